@@ -18,6 +18,8 @@ export type About =
 
 /** Something that is not as it has to be before the first change; all of them are reported together. */
 export interface Finding {
+  /** The stable kebab-case name of the rule that found it. Tests use it; the report does not have it. */
+  readonly kind?: string
   readonly about: About
   /** What is wrong, one clause. */
   readonly problem: string

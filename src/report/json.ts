@@ -35,12 +35,12 @@ export interface PlanDocument extends Omit<Partial<ReadyPlan>, 'kind' | 'stages'
 }
 
 /** Something that is not as it has to be before the first change; all of them are reported together. */
-export type FindingDocument = Omit<Finding, 'about'> & {
+export type FindingDocument = Omit<Finding, 'about' | 'kind'> & {
   /** Member name, or what else it is about: several names, `the cluster`, an input. */
   readonly member: string
 }
 
-const findingJson = ({ about, ...finding }: Finding): FindingDocument => ({
+const findingJson = ({ about, kind, ...finding }: Finding): FindingDocument => ({
   member: nameOfAbout(about),
   ...finding,
 })
