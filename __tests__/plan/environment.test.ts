@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { EnvironmentRow, HostObserved } from '../../src/cluster/observed-host.js'
+import { variableOf } from '../../src/etcd/environment.js'
 import { environmentFindings, environmentSaid } from '../../src/plan/environment.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan.js'
+import { flagChanges, wantedUnit } from '../../src/plan/unit-differs.js'
 import { makeCa } from '../pki/openssl.js'
 import { findingsOf, readyOf } from './acts.js'
 import { changed, planOf, unit } from './change/worlds.js'
@@ -215,4 +217,37 @@ describe('what members take from their environment', () => {
       expect(said(both(text), having(), having())).toEqual({ notes: [], warnings: [] })
     },
   )
+})
+
+describe.each([
+  ['heartbeat-interval', true],
+  ['initial-election-tick-advance', true],
+  ['experimental-initial-corrupt-check', true],
+  ['initial-cluster', false],
+  ['initial-cluster-state', false],
+  ['initial-cluster-token', false],
+  ['initial-advertise-peer-urls', false],
+])('--%s matters to a member with data: %s', (flag, matters) => {
+  const member = w.members[0]!
+  const host = w.runningHost(member)
+  const argv = [...host.process!.argv, `--${flag}=0`]
+  const dropIn = having(row('start', argv.map((word) => `"${word}"`).join(' ')))
+  const reports = matters ? 1 : 0
+
+  it('on the command line of its process', () => {
+    expect(flagChanges(argv, wantedUnit(w.desired, member), { founding: false })).toHaveLength(reports)
+  })
+
+  it('in a drop-in', () => {
+    expect(environmentFindings(w.desired, member, { ...host, ...dropIn })).toHaveLength(reports)
+  })
+
+  it('as a variable', () => {
+    const observed = changed({ 0: () => having(row('process', `${variableOf(flag)}=0`)) })
+    expect(environmentSaid(w.desired, observed).warnings).toHaveLength(reports)
+  })
+
+  it('and always matters in a drop-in on a host without data', () => {
+    expect(environmentFindings(w.desired, member, { ...w.bareHost(member), ...dropIn })).toHaveLength(1)
+  })
 })

@@ -14,11 +14,11 @@ import {
 } from '../etcd/environment.js'
 import { ignoredBy } from '../etcd/judge-flag.js'
 import { parseExecStart } from '../etcd/parse-unit.js'
-import { configFileOf, flagsIn } from '../etcd/settings.js'
+import { configFileOf } from '../etcd/settings.js'
 import { readCertificate } from '../pki/certificate.js'
 import { hostOf } from './evidence.js'
 import type { HostFinding } from './space.js'
-import { wantedUnit, changesBetween } from './unit-differs.js'
+import { flagChanges, ONLY_AT_BOOTSTRAP, wantedUnit } from './unit-differs.js'
 
 /** What a member is to be started with. */
 export interface NextStart {
@@ -83,7 +83,7 @@ export const environmentFindings = (
   return [
     ...configFile(start),
     ...conflicts(start, wantedFlags(desired, member)),
-    ...replacements(start, wantedUnit(desired, member)),
+    ...replacements(start, wantedUnit(desired, member), host),
     ...missing(start),
     ...losses(desired, host, start),
   ]
@@ -119,12 +119,16 @@ const conflicts = ({ variables }: NextStart, flags: readonly string[]): readonly
   })
 }
 
-const replacements = ({ replaced }: NextStart, unitText: string): readonly HostFinding[] => {
+const replacements = (
+  { replaced }: NextStart,
+  unitText: string,
+  host: HostObserved,
+): readonly HostFinding[] => {
   const wanted = parseExecStart(unitText)
   if (replaced === undefined || wanted === undefined) return []
   const differs =
     replaced.argv[0] !== wanted[0] ||
-    changesBetween(countingFlags(replaced.argv), countingFlags(wanted)).length > 0
+    flagChanges(replaced.argv, unitText, { founding: !host.hasMemberData }).length > 0
   return differs
     ? [
         {
@@ -134,10 +138,6 @@ const replacements = ({ replaced }: NextStart, unitText: string): readonly HostF
       ]
     : []
 }
-
-/** Without those that count at the bootstrap only. */
-const countingFlags = (argv: readonly string[]): ReadonlyMap<string, readonly string[]> =>
-  new Map([...flagsIn(argv)].filter(([name]) => !name.startsWith('--initial-')))
 
 const missing = ({ missing: files }: NextStart): readonly HostFinding[] =>
   files.map(({ path, source }) => ({
@@ -283,9 +283,7 @@ const nowOf = ({ environment }: HostObserved): readonly Variable[] | undefined =
 const counting = (variables: readonly Variable[]): readonly Variable[] =>
   variables.filter(
     ({ name, value }) =>
-      value !== '' &&
-      !SPARED.includes(name) &&
-      !(flagOf(name)?.startsWith('initial-') && !/corrupt/i.test(name)),
+      value !== '' && !SPARED.includes(name) && !ONLY_AT_BOOTSTRAP.includes(`--${flagOf(name) ?? ''}`),
   )
 
 /** `True` is `true` to etcd (strconv.ParseBool). */
