@@ -6,6 +6,11 @@ export const actionJson = (yaml: string): string => {
   const listed = Object.entries(readGroups(yaml, 'inputs')).flatMap(([group, names]) =>
     names.map((name) => ({ name, group, ...(inputs[name] as Described) })),
   )
-  const told = Object.entries(outputs).map(([name, { description: text }]) => ({ name, description: text }))
-  return `${JSON.stringify({ description, inputs: listed, outputs: told }, undefined, 2)}\n`
+  // TypeScript derives literal types from the keys of a JSON object, but not from its values.
+  const names = Object.fromEntries(listed.map(({ name }) => [name, true]))
+  const described = Object.entries(outputs).map(([name, { description: text }]) => ({
+    name,
+    description: text,
+  }))
+  return `${JSON.stringify({ description, names, inputs: listed, outputs: described }, undefined, 2)}\n`
 }

@@ -1,4 +1,5 @@
-import { REMOVED_FLAGS, type RemovedFlag } from '../src/etcd/flag-catalogue.js'
+import { FLAG_CATALOGUE } from '../src/etcd/flag-catalogue.js'
+import { findRemoval } from '../src/etcd/judge-flag.js'
 import { pinnedDigest } from '../src/etcd/release.js'
 import { BAD_RELEASES, FIXES, HOPS, type OldLog, BEST_PATCH } from '../src/etcd/upgrade-rules.js'
 import { pathBetween } from '../src/etcd/upgrade.js'
@@ -86,14 +87,23 @@ const fixes = (): string => {
 /** The newest minor that the action supports: flags that are removed later are nobody's concern yet. */
 const NEWEST = Math.max(...Object.keys(BEST_PATCH).map((minor) => Number(minor.split('.')[1])))
 
+/** Returns every flag that etcd has removed, in the order of the minors. */
+const removedFlags = () =>
+  [...FLAG_CATALOGUE.keys()]
+    .flatMap((name) => {
+      const removal = findRemoval(name)
+      return removal === undefined ? [] : [{ name, ...removal }]
+    })
+    .sort((a, b) => a.since.localeCompare(b.since, 'en', { numeric: true }))
+
 const flags = (): string =>
   table(
     ['flag', 'removed in', 'instead'],
-    REMOVED_FLAGS.filter(({ since }) => Number(since.split('.')[1]) <= NEWEST).map(
-      ({ name, value, since, instead }: RemovedFlag) => [
+    removedFlags()
+      .filter(({ since }) => Number(since.split('.')[1]) <= NEWEST)
+      .map(({ name, value, since, instead }) => [
         `\`--${name}${value === undefined ? '' : `=${value}`}\``,
         since,
         instead === '' ? 'leave it out' : instead.startsWith('-') ? `\`${instead}\`` : instead,
-      ],
-    ),
+      ]),
   )

@@ -1,8 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { archivesHere, flagsOf } from '../../script/binary-flags.js'
 import { minorOf } from '../../src/cluster/version.js'
-import { FREE_FLAGS, ownedFlags, REMOVED_FLAGS, RULED, rulesOf } from '../../src/etcd/flag-catalogue.js'
-import { judgeFlag, TABLED_FLAGS, TABLED_RELEASES, whyAbsent, whyNoFlag } from '../../src/etcd/judge-flag.js'
+import { FLAG_CATALOGUE } from '../../src/etcd/flag-catalogue.js'
+import {
+  findRemoval,
+  judgeFlag,
+  TABLED_FLAGS,
+  TABLED_RELEASES,
+  whyAbsent,
+  whyNoFlag,
+} from '../../src/etcd/judge-flag.js'
 import { BEST_PATCH } from '../../src/etcd/upgrade-rules.js'
 import { casesOf } from '../extent.js'
 
@@ -10,7 +17,18 @@ const sorted = (names: Iterable<string>): readonly string[] => [...names].sort()
 
 describe('the table of flags', () => {
   it('has every flag of every minor judged, once, and judges none that no release has', () =>
-    expect(sorted([...Object.keys(ownedFlags), ...RULED, ...FREE_FLAGS])).toEqual(sorted(TABLED_FLAGS)))
+    expect(sorted(FLAG_CATALOGUE.keys())).toEqual(
+      // Only patches of 3.4 that are newer than the table have the last one.
+      sorted([...TABLED_FLAGS, 'next-cluster-version-compatible']),
+    ))
+
+  it('states no removal that the binaries show, and no replacement for a flag that stays', () => {
+    for (const [name, { removed, instead }] of FLAG_CATALOGUE) {
+      if (instead !== undefined) expect(findRemoval(name), name).toMatchObject({ instead })
+      if (removed !== undefined && TABLED_FLAGS.includes(name))
+        expect(whyNoFlag(TABLED_RELEASES.at(-1)!, name), name).toBeUndefined()
+    }
+  })
 
   it('was made from a release of each minor that is deployed', () =>
     expect([...new Set(TABLED_RELEASES.map(minorOf))]).toEqual(Object.keys(BEST_PATCH)))
@@ -28,7 +46,8 @@ describe('the table of flags', () => {
   )
 
   it('knows each flag that is to be written instead of one that is gone', () => {
-    const instead = REMOVED_FLAGS.flatMap(({ name, since, instead: text }) => {
+    const instead = TABLED_FLAGS.flatMap((name) => {
+      const { since = '', instead: text = '' } = findRemoval(name) ?? {}
       const [, flag] = /^--([a-z0-9-]+)/.exec(text) ?? []
       return flag === undefined || since === '3.8' ? [] : [[name, BEST_PATCH[since] ?? '', flag] as const]
     })
@@ -183,7 +202,7 @@ describe('a flag of the user', () => {
   ])('of %s --%s: %s', (version, flag, said) => expect(say(version, flag)).toBe(said))
 
   it('is followed by its sentences, which are clauses', () => {
-    for (const name of RULED)
-      for (const { says } of rulesOf(name)) expect(says, name).toMatch(/^[a-z].*[^.]$/)
+    for (const [name, { rules = [] }] of FLAG_CATALOGUE)
+      for (const { says } of rules) expect(says, name).toMatch(/^[a-z].*[^.]$/)
   })
 })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { ownedFlags } from '../../src/etcd/flag-catalogue.js'
+import { FLAG_CATALOGUE } from '../../src/etcd/flag-catalogue.js'
 import { gatewayIsOff, memberFlags } from '../../src/etcd/flags.js'
 import { type DesiredChanges, desiredOf } from './desired.fixture.js'
 
@@ -99,7 +99,7 @@ describe('memberFlags', () => {
     ))
 })
 
-describe('ownedFlags', () => {
+describe('flags that an input owns', () => {
   const tuning = [
     'snapshot-count',
     'auto-compaction-retention',
@@ -112,7 +112,7 @@ describe('ownedFlags', () => {
     expect(
       flagsOf()
         .map(({ name }) => name)
-        .filter((name) => ownedFlags[name] === undefined),
+        .filter((name) => FLAG_CATALOGUE.get(name)?.owner === undefined),
     ).toEqual([...tuning, 'client-cert-auth', 'peer-client-cert-auth']))
 
   it.each([
@@ -120,7 +120,7 @@ describe('ownedFlags', () => {
     ['initial-cluster-token', 'cluster-token'],
     ['heartbeat-interval', undefined],
     ['constructor', undefined],
-  ])('%s belongs to %s', (flag, owner) => expect(ownedFlags[flag]).toBe(owner))
+  ])('%s belongs to %s', (flag, owner) => expect(FLAG_CATALOGUE.get(flag)?.owner).toBe(owner))
 })
 
 describe('gatewayIsOff', () => {

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { ownedFlags } from '../../src/etcd/flag-catalogue.js'
+import { FLAG_CATALOGUE } from '../../src/etcd/flag-catalogue.js'
 import { memberFlags } from '../../src/etcd/flags.js'
 import { RECOMMENDED } from '../../src/etcd/release.js'
 import { deploy, problemsIn, readWith, type Texts } from './setting.js'
@@ -77,7 +77,8 @@ describe('inputs of etcd that are wrong', () => {
     expect(problemsIn({ ...deploy, ...texts })).toEqual(problems)
   })
 
-  it.each(Object.keys(ownedFlags))('refuses --%s in etcd-args', (flag) => {
+  const owned = [...FLAG_CATALOGUE].filter(([, { owner }]) => owner !== undefined).map(([name]) => name)
+  it.each(owned)('refuses --%s in etcd-args', (flag) => {
     expect(problemsIn({ ...deploy, 'etcd-args': `--${flag}=x` })).toHaveLength(1)
   })
 })

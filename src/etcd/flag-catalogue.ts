@@ -1,4 +1,11 @@
 import type { EtcdFlag } from '../cluster/desired.js'
+import type table from './flag-table.json'
+
+/*
+ * One record for each of etcd's flags. The releases that have a flag are not repeated here: they are in
+ * flag-table.json, which script/flag-table.ts generates from the binaries. The compiler asks for a record
+ * when that table gains a flag.
+ */
 
 /** Go's words for false (strconv.ParseBool). */
 export const isGoFalse = (text: string): boolean => /^(?:0|f|F|false|FALSE|False)$/.test(text)
@@ -16,27 +23,42 @@ export interface FlagRule {
   /** A clause that follows the flag. */
   readonly says: string
   /** The values that it is said of, beside other flags, which `valueOf` gives by their names; absent: all of them. */
-  readonly of?: (value: string, valueOf: ValueOf) => boolean
+  readonly appliesTo?: (value: string, valueOf: ValueOf) => boolean
   /** Whoever runs with it already is to be warned: it opens a member, or puts its data at risk. */
   readonly risk?: true
+}
+
+/** The facts about a flag that etcd's binaries do not report. */
+export interface FlagRecord {
+  /** The inputs that set this flag. `etcd-args` must not set it. */
+  readonly owner?: string
+  readonly rules?: readonly FlagRule[]
+  /** The replacement once the flag is removed. `--experimental-X` becomes `--X` unless this is set. */
+  readonly instead?: string
+  /**
+   * A removal that the generated table cannot show, because it concerns one value or a release that is not
+   * in the table (etcd server/etcdmain/config.go, server/embed/config.go).
+   */
+  readonly removed?: { readonly since: string; readonly value?: string }
+  /** No patch of an older minor has this flag. Other flags may appear in patches newer than the table. */
+  readonly neverBackported?: true
 }
 
 /** What Go takes for true and false (strconv.ParseBool); anything else etcd itself refuses. */
 const isOn = (value: string): boolean => !isOff(value)
 const isOff = (value: string): boolean => value === '' || isGoFalse(value)
 
-const refused = (says: string, of?: FlagRule['of']): FlagRule => ({
-  verdict: 'refused',
-  says,
-  ...(of && { of }),
-})
-const warned = (says: string, of?: FlagRule['of']): FlagRule => ({
-  verdict: 'warned',
-  says,
-  ...(of && { of }),
-})
-
-const kept = (says: string, of?: FlagRule['of']): FlagRule => ({ ...refused(says, of), verdict: 'kept' })
+/** Returns a constructor for rules with this verdict. */
+const ruleWith =
+  (verdict: FlagRule['verdict']) =>
+  (clause: string, appliesTo?: FlagRule['appliesTo']): FlagRule => ({
+    verdict,
+    says: clause,
+    ...(appliesTo && { appliesTo }),
+  })
+const refused = ruleWith('refused')
+const warned = ruleWith('warned')
+const kept = ruleWith('kept')
 
 const risky = (rule: FlagRule): FlagRule => ({ ...rule, risk: true })
 
@@ -59,7 +81,8 @@ const ANY_PEER = risky(
   ),
 )
 const DISCOVERY = refused('takes the list of members from elsewhere: only hosts may say who they are')
-const OF_DISCOVERY = kept(DISCOVERY.says)
+/** etcd ignores the options of discovery unless another flag turns discovery on. */
+const DISCOVERY_OPTION = kept(DISCOVERY.says)
 const V2_PROXY = kept('is for a proxy of the v2 API, which keeps no data: this action deploys only members')
 
 /** Of `--log-outputs`: where the log goes that systemd takes into the journal, and the files beside it. */
@@ -99,296 +122,248 @@ const KEEPS_ALL = warned('keeps every file of the past until the disk is full', 
 const TRACES = warned('sends traces of requests to a collector without TLS', isOn)
 const LOCKED = warned('needs LimitMEMLOCK= in the unit, which this action does not set', isOn)
 
-/** Flags with something to be said of, without dashes. Those that inputs own are in owned-flags.ts. */
-const RULES: Readonly<Record<string, readonly FlagRule[]>> = {
-  h: [PRINTS],
-  help: [PRINTS],
-  version: [PRINTS],
-  'config-file': [refused('makes etcd read only that file and none of its flags')],
-  'force-new-cluster': [
-    risky(refused('removes all other members from the cluster at every restart', isOn)),
-    refused('would remove all other members from the cluster at every restart'),
-  ],
-  'unsafe-no-fsync': [risky(kept('loses writes that were acknowledged when a host goes down', isOn))],
-  'strict-reconfig-check': [risky(kept('allows a change of members that loses the quorum', isOff))],
-  'client-cert-auth': CERTIFICATE_AUTH,
-  'peer-client-cert-auth': CERTIFICATE_AUTH,
-  'auto-tls': [risky(refused(AUTO_TLS, isOn)), refused(AUTO_TLS)],
-  'peer-auto-tls': [risky(refused(AUTO_TLS, isOn)), refused(AUTO_TLS)],
-  'self-signed-cert-validity': [kept(AUTO_TLS)],
-  'client-cert-file': [OTHER_PAIR],
-  'client-key-file': [OTHER_PAIR],
-  'peer-client-cert-file': [OTHER_PAIR],
-  'peer-client-key-file': [OTHER_PAIR],
-  'peer-skip-client-san-verification': [ANY_PEER],
-  'experimental-peer-skip-client-san-verification': [ANY_PEER],
-  'listen-client-http-urls': [
-    risky(
-      refused(
-        'opens another port to all data, without TLS if its URL begins with http, and takes the JSON gateway away from client-port, where this action needs it',
+/** A tuning flag that may have any value: it exposes, hides and loses nothing. */
+const FREE: FlagRecord = {}
+
+const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatible', FlagRecord> = {
+  'advertise-client-urls': { owner: 'hosts and client-port' },
+  'auth-token': {
+    rules: [
+      warned(
+        'creates tokens that a member forgets when it restarts, so that clients with a password log in again during a rolling restart; jwt does not',
+        (value) => /^simple\b/.test(value),
       ),
-    ),
-  ],
-  discovery: [DISCOVERY],
-  'discovery-endpoints': [DISCOVERY],
-  'discovery-srv': [DISCOVERY],
-  'discovery-token': [DISCOVERY],
-  // Without one of these, etcd takes no notice of the others.
-  ...Object.fromEntries(
-    'cacert cert dial-timeout fallback insecure-skip-tls-verify insecure-transport keepalive-time keepalive-timeout key password proxy request-timeout srv-name user'
-      .split(' ')
-      .map((name) => [`discovery-${name}`, [OF_DISCOVERY]]),
-  ),
-  proxy: [refused(V2_PROXY.says, (value) => value !== 'off')],
-  'proxy-dial-timeout': [V2_PROXY],
-  'proxy-failure-wait': [V2_PROXY],
-  'proxy-read-timeout': [V2_PROXY],
-  'proxy-refresh-interval': [V2_PROXY],
-  'proxy-write-timeout': [V2_PROXY],
-  'log-output': OUTPUTS,
-  'log-outputs': OUTPUTS,
-  'enable-log-rotation': [ROTATION],
-  debug: [warned(DEBUG.says, isOn)],
-  'log-level': [warned(DEBUG.says, (value) => value === 'debug')],
-  'log-package-levels': [warned(DEBUG.says, (value) => /DEBUG|TRACE/i.test(value))],
-  'enable-pprof': [
-    warned('shows the memory and the command line of etcd to anyone with a client certificate', isOn),
-  ],
-  cors: [
-    warned(
-      'lets web pages of these origins ask etcd with the certificate that a browser holds',
-      (value) => value !== '',
-    ),
-  ],
-  'host-whitelist': [warned('has no effect: etcd checks by which name it is asked only without TLS')],
-  'auth-token': [
-    warned(
-      'creates tokens that a member forgets when it restarts, so that clients with a password log in again during a rolling restart; jwt does not',
-      (value) => /^simple\b/.test(value),
-    ),
-  ],
-  'bcrypt-cost': [
-    warned('makes passwords cheap to guess (10 is what etcd does by itself)', (value) => Number(value) < 10),
-  ],
-  'cipher-suites': [
-    warned(
-      'has suites that are known to be weak (RC4, 3DES, CBC, or a key exchange with only RSA)',
-      (value) => /RC4|3DES|_CBC_|(?:^|,)TLS_RSA_/.test(value),
-    ),
-  ],
-  'pre-vote': [warned('lets a member that comes back disturb the leader', isOff)],
-  'socket-reuse-port': [
-    warned('lets a second process of the same user take connections on the same ports', isOn),
-  ],
-  'client-crl-file': [REVOKED],
-  'peer-crl-file': [REVOKED],
-  'client-cert-allowed-hostname': [NAMES_ALLOWED],
-  'peer-cert-allowed-cn': [NAMES_ALLOWED],
-  'peer-cert-allowed-hostname': [NAMES_ALLOWED],
-  'max-snapshots': [KEEPS_ALL],
-  'max-wals': [KEEPS_ALL],
-  'quota-backend-bytes': [
-    warned('lets the database grow until the disk is full', (value) => /^-\d/.test(value)),
-  ],
-  'enable-v2': [V2_API],
-  'experimental-enable-v2v3': [V2_API],
-  'enable-distributed-tracing': [TRACES],
-  'experimental-enable-distributed-tracing': [TRACES],
-  'memory-mlock': [LOCKED],
-  'experimental-memory-mlock': [LOCKED],
-  'feature-gates': [
-    warned('switches on all unfinished features, now and in each later release', (value) =>
-      /(?:^|,)All(?:Alpha|Beta)=(?:true|1|t)\b/i.test(value),
-    ),
-  ],
-}
-
-/** What is to be said of a flag, as far as its name goes; empty where nothing is. The name may be any text: it comes from users. */
-export const rulesOf = (name: string): readonly FlagRule[] =>
-  Object.hasOwn(RULES, name) ? (RULES[name] ?? []) : []
-
-/** Those of them that are said of a flag with this value. `beside`: all flags that are given. */
-export const rulesOn = ({ name, value }: EtcdFlag, beside: readonly EtcdFlag[] = []): readonly FlagRule[] => {
-  const valueOf: ValueOf = (other) => beside.findLast((flag) => flag.name === other)?.value
-  return rulesOf(name).filter(({ of }) => of === undefined || of(value, valueOf))
-}
-
-/** All names that have rules. */
-export const RULED: readonly string[] = Object.keys(RULES)
-
-/**
- * Flags that etcd-args may give any value, without dashes: they tune a member, and open, hide or lose nothing. Each flag of each release
- * is here, or has rules (flag-judgements.ts), or an input that owns it (owned-flags.ts): one that is new to a release has to be judged.
- */
-export const FREE_FLAGS: readonly string[] = [
-  'auth-token-ttl',
-  'auto-compaction-mode',
-  'auto-compaction-retention',
-  'backend-batch-interval',
-  'backend-batch-limit',
-  'backend-bbolt-freelist-type',
-  'bootstrap-defrag-threshold-megabytes',
-  'compact-hash-check-time',
-  'compaction-batch-limit',
-  'compaction-sleep-interval',
-  'corrupt-check-time',
-  'distributed-tracing-address',
-  'distributed-tracing-instance-id',
-  'distributed-tracing-sampling-rate',
-  'distributed-tracing-service-name',
-  'downgrade-check-time',
-  'election-timeout',
-  'enable-grpc-gateway',
-  'experimental-backend-bbolt-freelist-type',
-  'experimental-bootstrap-defrag-threshold-megabytes',
-  'experimental-compact-hash-check-enabled',
-  'experimental-compact-hash-check-time',
-  'experimental-compaction-batch-limit',
-  'experimental-compaction-sleep-interval',
-  'experimental-corrupt-check-time',
-  'experimental-distributed-tracing-address',
-  'experimental-distributed-tracing-instance-id',
-  'experimental-distributed-tracing-sampling-rate',
-  'experimental-distributed-tracing-service-name',
-  'experimental-downgrade-check-time',
-  'experimental-enable-lease-checkpoint',
-  'experimental-enable-lease-checkpoint-persist',
-  'experimental-initial-corrupt-check',
-  'experimental-snapshot-catchup-entries',
-  'experimental-stop-grpc-service-on-defrag',
-  'experimental-txn-mode-write-with-shared-buffer',
-  'experimental-warning-apply-duration',
-  'experimental-warning-unary-request-duration',
-  'experimental-watch-progress-notify-interval',
-  'grpc-keepalive-interval',
-  'grpc-keepalive-min-time',
-  'grpc-keepalive-timeout',
-  'heartbeat-interval',
-  'initial-election-tick-advance',
-  'log-format',
-  'log-rotation-config-json',
-  'logger',
-  'max-concurrent-streams',
-  'max-learners',
-  'max-request-bytes',
-  'max-txn-ops',
-  'metrics',
-  'raft-read-timeout',
-  'raft-write-timeout',
-  'snapshot-catchup-entries',
-  'snapshot-count',
-  'socket-reuse-address',
-  'tls-max-version',
-  'tls-min-version',
-  'v2-deprecation',
-  'warning-apply-duration',
-  'warning-unary-request-duration',
-  'watch-progress-notify-interval',
-]
-
-const OWNERS: Readonly<Record<string, string>> = {
-  name: 'hosts',
-  'initial-advertise-peer-urls': 'hosts and peer-port',
-  'listen-peer-urls': 'hosts and peer-port',
-  'listen-client-urls': 'hosts, client-port and local-http-listener',
-  'advertise-client-urls': 'hosts and client-port',
-  'initial-cluster': 'hosts',
-  'initial-cluster-token': 'cluster-token',
-  'initial-cluster-state': 'cluster-state',
-  'cert-file': 'ca-dir',
-  'key-file': 'ca-dir',
-  'peer-cert-file': 'ca-dir',
-  'peer-key-file': 'ca-dir',
-  'trusted-ca-file': 'ca-dir',
-  'peer-trusted-ca-file': 'ca-dir',
-  'listen-metrics-urls': 'metrics-urls',
-  'data-dir': 'data-dir',
-  'wal-dir': 'wal-dir',
-}
-
-/**
- * etcd flags that other inputs than `etcd-args` set, each with the input that owns it. Has no prototype: flags come from users.
- */
-export const ownedFlags: Readonly<Record<string, string>> = Object.freeze(
-  Object.assign(Object.create(null) as Record<string, string>, OWNERS),
-)
-
-/** A flag that a minor no longer takes. etcd ends with status 2 on an unknown flag (etcd server/etcdmain/config.go parse). */
-export interface RemovedFlag {
-  /** Without dashes; a trailing `*` stands for the rest of the name. */
-  readonly name: string
-  /** Only this value is no longer taken; undefined: the flag itself. */
-  readonly value?: string
-  /** First minor without it. */
-  readonly since: string
-  /** What to write instead; empty where there is nothing. */
-  readonly instead: string
-}
-
-/** From the flags that the releases of each minor register (etcd server/etcdmain/config.go, server/embed/config.go). */
-export const REMOVED_FLAGS: readonly RemovedFlag[] = [
-  { name: 'debug', since: '3.5', instead: '--log-level=debug' },
-  { name: 'log-output', since: '3.5', instead: '--log-outputs' },
-  { name: 'log-package-levels', since: '3.5', instead: '--log-level' },
-  {
-    name: 'experimental-backend-bbolt-freelist-type',
-    since: '3.5',
-    instead: '--backend-bbolt-freelist-type',
+    ],
   },
-  { name: 'next-cluster-version-compatible', since: '3.5', instead: '' },
-  { name: 'logger', value: 'capnslog', since: '3.5', instead: '--logger=zap' },
-  { name: 'enable-v2', since: '3.6', instead: '' },
-  { name: 'experimental-enable-v2v3', since: '3.6', instead: '' },
-  { name: 'proxy', since: '3.6', instead: 'etcd grpc-proxy, a process of its own' },
-  { name: 'proxy-failure-wait', since: '3.6', instead: '' },
-  { name: 'proxy-refresh-interval', since: '3.6', instead: '' },
-  { name: 'proxy-dial-timeout', since: '3.6', instead: '' },
-  { name: 'proxy-write-timeout', since: '3.6', instead: '' },
-  { name: 'proxy-read-timeout', since: '3.6', instead: '' },
-  { name: 'discovery-fallback', value: 'proxy', since: '3.6', instead: '--discovery-fallback=exit' },
-  {
-    name: 'experimental-initial-corrupt-check',
-    since: '3.7',
-    instead: '--feature-gates=InitialCorruptCheck=true',
+  'auth-token-ttl': FREE,
+  'auto-compaction-mode': FREE,
+  'auto-compaction-retention': FREE,
+  'auto-tls': { rules: [risky(refused(AUTO_TLS, isOn)), refused(AUTO_TLS)] },
+  'backend-batch-interval': FREE,
+  'backend-batch-limit': FREE,
+  'backend-bbolt-freelist-type': { neverBackported: true },
+  'bcrypt-cost': {
+    rules: [
+      warned(
+        'makes passwords cheap to guess (10 is what etcd does by itself)',
+        (value) => Number(value) < 10,
+      ),
+    ],
   },
-  {
-    name: 'experimental-compact-hash-check-enabled',
-    since: '3.7',
-    instead: '--feature-gates=CompactHashCheck=true',
+  'bootstrap-defrag-threshold-megabytes': FREE,
+  'cert-file': { owner: 'ca-dir' },
+  'cipher-suites': {
+    rules: [
+      warned(
+        'has suites that are known to be weak (RC4, 3DES, CBC, or a key exchange with only RSA)',
+        (value) => /RC4|3DES|_CBC_|(?:^|,)TLS_RSA_/.test(value),
+      ),
+    ],
   },
-  {
-    name: 'experimental-stop-grpc-service-on-defrag',
-    since: '3.7',
-    instead: '--feature-gates=StopGRPCServiceOnDefrag=true',
+  'client-cert-allowed-hostname': { rules: [NAMES_ALLOWED] },
+  'client-cert-auth': { rules: CERTIFICATE_AUTH },
+  'client-cert-file': { rules: [OTHER_PAIR] },
+  'client-crl-file': { rules: [REVOKED] },
+  'client-key-file': { rules: [OTHER_PAIR] },
+  'compact-hash-check-time': FREE,
+  'compaction-batch-limit': FREE,
+  'compaction-sleep-interval': FREE,
+  'config-file': { rules: [refused('makes etcd read only that file and none of its flags')] },
+  'corrupt-check-time': FREE,
+  cors: {
+    rules: [
+      warned(
+        'lets web pages of these origins ask etcd with the certificate that a browser holds',
+        (value) => value !== '',
+      ),
+    ],
   },
-  {
-    name: 'experimental-txn-mode-write-with-shared-buffer',
-    since: '3.7',
+  'data-dir': { owner: 'data-dir' },
+  debug: { rules: [warned(DEBUG.says, isOn)], instead: '--log-level=debug' },
+  discovery: { rules: [DISCOVERY] },
+  'discovery-cacert': { rules: [DISCOVERY_OPTION] },
+  'discovery-cert': { rules: [DISCOVERY_OPTION] },
+  'discovery-dial-timeout': { rules: [DISCOVERY_OPTION] },
+  'discovery-endpoints': { rules: [DISCOVERY] },
+  'discovery-fallback': {
+    rules: [DISCOVERY_OPTION],
+    removed: { since: '3.6', value: 'proxy' },
+    instead: '--discovery-fallback=exit',
+  },
+  'discovery-insecure-skip-tls-verify': { rules: [DISCOVERY_OPTION] },
+  'discovery-insecure-transport': { rules: [DISCOVERY_OPTION] },
+  'discovery-keepalive-time': { rules: [DISCOVERY_OPTION] },
+  'discovery-keepalive-timeout': { rules: [DISCOVERY_OPTION] },
+  'discovery-key': { rules: [DISCOVERY_OPTION] },
+  'discovery-password': { rules: [DISCOVERY_OPTION] },
+  'discovery-proxy': { rules: [DISCOVERY_OPTION] },
+  'discovery-request-timeout': { rules: [DISCOVERY_OPTION] },
+  'discovery-srv': { rules: [DISCOVERY] },
+  'discovery-srv-name': { rules: [DISCOVERY_OPTION] },
+  'discovery-token': { rules: [DISCOVERY] },
+  'discovery-user': { rules: [DISCOVERY_OPTION] },
+  'distributed-tracing-address': FREE,
+  'distributed-tracing-instance-id': FREE,
+  'distributed-tracing-sampling-rate': FREE,
+  'distributed-tracing-service-name': FREE,
+  'downgrade-check-time': FREE,
+  'election-timeout': FREE,
+  'enable-distributed-tracing': { rules: [TRACES] },
+  'enable-grpc-gateway': FREE,
+  'enable-log-rotation': { rules: [ROTATION] },
+  'enable-pprof': {
+    rules: [
+      warned('shows the memory and the command line of etcd to anyone with a client certificate', isOn),
+    ],
+  },
+  'enable-v2': { rules: [V2_API] },
+  'experimental-backend-bbolt-freelist-type': { instead: '--backend-bbolt-freelist-type' },
+  'experimental-bootstrap-defrag-threshold-megabytes': FREE,
+  'experimental-compact-hash-check-enabled': { instead: '--feature-gates=CompactHashCheck=true' },
+  'experimental-compact-hash-check-time': FREE,
+  'experimental-compaction-batch-limit': FREE,
+  'experimental-compaction-sleep-interval': FREE,
+  'experimental-corrupt-check-time': FREE,
+  'experimental-distributed-tracing-address': FREE,
+  'experimental-distributed-tracing-instance-id': FREE,
+  'experimental-distributed-tracing-sampling-rate': FREE,
+  'experimental-distributed-tracing-service-name': FREE,
+  'experimental-downgrade-check-time': FREE,
+  'experimental-enable-distributed-tracing': { rules: [TRACES] },
+  'experimental-enable-lease-checkpoint': { instead: '--feature-gates=LeaseCheckpoint=true' },
+  'experimental-enable-lease-checkpoint-persist': { instead: '--feature-gates=LeaseCheckpointPersist=true' },
+  'experimental-enable-v2v3': { rules: [V2_API] },
+  'experimental-initial-corrupt-check': { instead: '--feature-gates=InitialCorruptCheck=true' },
+  'experimental-memory-mlock': { rules: [LOCKED] },
+  'experimental-peer-skip-client-san-verification': { rules: [ANY_PEER] },
+  'experimental-snapshot-catchup-entries': FREE,
+  'experimental-stop-grpc-service-on-defrag': { instead: '--feature-gates=StopGRPCServiceOnDefrag=true' },
+  'experimental-txn-mode-write-with-shared-buffer': {
     instead: '--feature-gates=TxnModeWriteWithSharedBuffer=true',
   },
-  {
-    name: 'experimental-enable-lease-checkpoint',
-    since: '3.7',
-    instead: '--feature-gates=LeaseCheckpoint=true',
+  'experimental-warning-apply-duration': FREE,
+  'experimental-warning-unary-request-duration': FREE,
+  'experimental-watch-progress-notify-interval': FREE,
+  'feature-gates': {
+    rules: [
+      warned('switches on all unfinished features, now and in each later release', (value) =>
+        /(?:^|,)All(?:Alpha|Beta)=(?:true|1|t)\b/i.test(value),
+      ),
+    ],
+    neverBackported: true,
   },
-  {
-    name: 'experimental-enable-lease-checkpoint-persist',
-    since: '3.7',
-    instead: '--feature-gates=LeaseCheckpointPersist=true',
+  'force-new-cluster': {
+    rules: [
+      risky(refused('removes all other members from the cluster at every restart', isOn)),
+      refused('would remove all other members from the cluster at every restart'),
+    ],
   },
-  // All others just lose their prefix, which they may do since 3.6.
-  { name: 'experimental-*', since: '3.7', instead: '--*' },
-  { name: 'discovery', since: '3.7', instead: '' },
-  { name: 'discovery-proxy', since: '3.7', instead: '' },
-  { name: 'max-snapshots', since: '3.8', instead: '' },
-  { name: 'v2-deprecation', since: '3.8', instead: '' },
-]
+  'grpc-keepalive-interval': FREE,
+  'grpc-keepalive-min-time': FREE,
+  'grpc-keepalive-timeout': FREE,
+  h: { rules: [PRINTS] },
+  'heartbeat-interval': FREE,
+  help: { rules: [PRINTS] },
+  'host-whitelist': {
+    rules: [warned('has no effect: etcd checks by which name it is asked only without TLS')],
+  },
+  'initial-advertise-peer-urls': { owner: 'hosts and peer-port' },
+  'initial-cluster': { owner: 'hosts' },
+  'initial-cluster-state': { owner: 'cluster-state' },
+  'initial-cluster-token': { owner: 'cluster-token' },
+  'initial-election-tick-advance': FREE,
+  'key-file': { owner: 'ca-dir' },
+  'listen-client-http-urls': {
+    rules: [
+      risky(
+        refused(
+          'opens another port to all data, without TLS if its URL begins with http, and takes the JSON gateway away from client-port, where this action needs it',
+        ),
+      ),
+    ],
+  },
+  'listen-client-urls': { owner: 'hosts, client-port and local-http-listener' },
+  'listen-metrics-urls': { owner: 'metrics-urls' },
+  'listen-peer-urls': { owner: 'hosts and peer-port' },
+  'log-format': FREE,
+  'log-level': { rules: [warned(DEBUG.says, (value) => value === 'debug')] },
+  'log-output': { rules: OUTPUTS, instead: '--log-outputs' },
+  'log-outputs': { rules: OUTPUTS },
+  'log-package-levels': {
+    rules: [warned(DEBUG.says, (value) => /DEBUG|TRACE/i.test(value))],
+    instead: '--log-level',
+  },
+  'log-rotation-config-json': { neverBackported: true },
+  logger: { removed: { since: '3.5', value: 'capnslog' }, instead: '--logger=zap' },
+  'max-concurrent-streams': FREE,
+  'max-learners': { neverBackported: true },
+  'max-request-bytes': FREE,
+  'max-snapshots': { rules: [KEEPS_ALL], removed: { since: '3.8' } },
+  'max-txn-ops': FREE,
+  'max-wals': { rules: [KEEPS_ALL] },
+  'memory-mlock': { rules: [LOCKED] },
+  metrics: FREE,
+  name: { owner: 'hosts' },
+  'next-cluster-version-compatible': { removed: { since: '3.5' } },
+  'peer-auto-tls': { rules: [risky(refused(AUTO_TLS, isOn)), refused(AUTO_TLS)] },
+  'peer-cert-allowed-cn': { rules: [NAMES_ALLOWED] },
+  'peer-cert-allowed-hostname': { rules: [NAMES_ALLOWED] },
+  'peer-cert-file': { owner: 'ca-dir' },
+  'peer-client-cert-auth': { rules: CERTIFICATE_AUTH },
+  'peer-client-cert-file': { rules: [OTHER_PAIR] },
+  'peer-client-key-file': { rules: [OTHER_PAIR] },
+  'peer-crl-file': { rules: [REVOKED] },
+  'peer-key-file': { owner: 'ca-dir' },
+  'peer-skip-client-san-verification': { rules: [ANY_PEER], neverBackported: true },
+  'peer-trusted-ca-file': { owner: 'ca-dir' },
+  'pre-vote': { rules: [warned('lets a member that comes back disturb the leader', isOff)] },
+  proxy: {
+    rules: [refused(V2_PROXY.says, (value) => value !== 'off')],
+    instead: 'etcd grpc-proxy, a process of its own',
+  },
+  'proxy-dial-timeout': { rules: [V2_PROXY] },
+  'proxy-failure-wait': { rules: [V2_PROXY] },
+  'proxy-read-timeout': { rules: [V2_PROXY] },
+  'proxy-refresh-interval': { rules: [V2_PROXY] },
+  'proxy-write-timeout': { rules: [V2_PROXY] },
+  'quota-backend-bytes': {
+    rules: [warned('lets the database grow until the disk is full', (value) => /^-\d/.test(value))],
+  },
+  'raft-read-timeout': FREE,
+  'raft-write-timeout': FREE,
+  'self-signed-cert-validity': { rules: [kept(AUTO_TLS)] },
+  'snapshot-catchup-entries': FREE,
+  'snapshot-count': FREE,
+  'socket-reuse-address': FREE,
+  'socket-reuse-port': {
+    rules: [warned('lets a second process of the same user take connections on the same ports', isOn)],
+  },
+  'strict-reconfig-check': {
+    rules: [risky(kept('allows a change of members that loses the quorum', isOff))],
+  },
+  'tls-max-version': FREE,
+  'tls-min-version': FREE,
+  'trusted-ca-file': { owner: 'ca-dir' },
+  'unsafe-no-fsync': {
+    rules: [risky(kept('loses writes that were acknowledged when a host goes down', isOn))],
+  },
+  'v2-deprecation': { removed: { since: '3.8' } },
+  version: { rules: [PRINTS] },
+  'wal-dir': { owner: 'wal-dir' },
+  'warning-apply-duration': FREE,
+  'warning-unary-request-duration': FREE,
+  'watch-progress-notify-interval': FREE,
+}
 
-/** Flags that older minors do not take yet, by the first minor that does. */
-export const ADDED_FLAGS: Readonly<Record<string, string>> = {
-  'feature-gates': '3.6',
-  'max-learners': '3.6',
-  'peer-skip-client-san-verification': '3.6',
-  'backend-bbolt-freelist-type': '3.5',
-  'log-rotation-config-json': '3.5',
+/** The record of each flag, by its name without dashes. A Map, because the names come from users. */
+export const FLAG_CATALOGUE: ReadonlyMap<string, FlagRecord> = new Map(Object.entries(RECORDS))
+
+/** Returns the rules that apply to a flag with this value. Some depend on another flag in `allFlags`. */
+export const rulesOn = (
+  { name, value }: EtcdFlag,
+  allFlags: readonly EtcdFlag[] = [],
+): readonly FlagRule[] => {
+  const valueOf: ValueOf = (other) => allFlags.findLast((flag) => flag.name === other)?.value
+  const rules = FLAG_CATALOGUE.get(name)?.rules ?? []
+  return rules.filter(({ appliesTo }) => appliesTo === undefined || appliesTo(value, valueOf))
 }

@@ -1,14 +1,7 @@
 import type { EtcdFlag } from '../cluster/desired.js'
 import { compareVersions, minorOf, parseVersion } from '../cluster/version.js'
 import { flagOf } from './environment.js'
-import {
-  ADDED_FLAGS,
-  REMOVED_FLAGS,
-  type RemovedFlag,
-  type FlagRule,
-  rulesOn,
-  ownedFlags,
-} from './flag-catalogue.js'
+import { FLAG_CATALOGUE, type FlagRule, rulesOn } from './flag-catalogue.js'
 import table from './flag-table.json'
 
 /** Of each flag, without dashes: by minor, the first release that was asked and has it. Made by script/flag-table.ts. */
@@ -20,6 +13,45 @@ export const TABLED_FLAGS: readonly string[] = Object.keys(FLAGS)
 /** The releases whose etcd was asked for its flags. */
 export const TABLED_RELEASES: readonly string[] = table.releases
 
+const TABLED_MINORS: readonly string[] = [...new Set(TABLED_RELEASES.map(minorOf))]
+
+/** Returns the minors in the generated table that have a flag, oldest first. */
+const minorsWith = (name: string): readonly string[] =>
+  Object.hasOwn(FLAGS, name) ? Object.keys(FLAGS[name] ?? {}) : []
+
+/** The removal of a flag from etcd. An unknown flag makes etcd exit with status 2 (server/etcdmain/config.go parse). */
+export interface FlagRemoval {
+  /** The first minor without the flag. */
+  readonly since: string
+  /** Set if only this value was removed. */
+  readonly value?: string
+  /** The replacement, or empty if there is none. */
+  readonly instead: string
+}
+
+const EXPERIMENTAL = 'experimental-'
+
+/** This minor has no `--experimental-*` flag at all, including those that the table does not list. */
+const EXPERIMENTAL_REMOVED_IN = '3.7'
+
+/** Returns when etcd removed a flag, or one of its values, and what replaces it. Undefined if it did not. */
+export const findRemoval = (name: string): FlagRemoval | undefined => {
+  const { removed, instead } = FLAG_CATALOGUE.get(name) ?? {}
+  if (removed !== undefined) return { ...removed, instead: instead ?? '' }
+  const last = minorsWith(name).at(-1)
+  const since = last && TABLED_MINORS[TABLED_MINORS.indexOf(last) + 1]
+  if (name.startsWith(EXPERIMENTAL) && (since === undefined || since === EXPERIMENTAL_REMOVED_IN)) {
+    return { since: EXPERIMENTAL_REMOVED_IN, instead: instead ?? `--${name.slice(EXPERIMENTAL.length)}` }
+  }
+  return since === undefined ? undefined : { since, instead: instead ?? '' }
+}
+
+/** Returns the removal that concerns a flag with this value, if there is one. */
+const removalFor = ({ name, value }: EtcdFlag): FlagRemoval | undefined => {
+  const removal = findRemoval(name)
+  return removal?.value === undefined || removal.value === value ? removal : undefined
+}
+
 /**
  * Why a release has no such flag, as a clause ("is no flag of etcd 3.5 (it is one of 3.6, 3.7)"); undefined where it has it, or that is
  * not known: a release that is newer than all of its minor that were asked may have it, as patches add flags and never take one away.
@@ -27,9 +59,8 @@ export const TABLED_RELEASES: readonly string[] = table.releases
 export const whyNoFlag = (version: string, name: string): string | undefined => {
   const minor = minorOf(version)
   const asked = TABLED_RELEASES.filter((release) => minorOf(release) === minor)
-  const since: Readonly<Record<string, string>> = Object.hasOwn(FLAGS, name) ? (FLAGS[name] ?? {}) : {}
-  if (since[minor] !== undefined || !asked.some((release) => !isBefore(release, version))) return undefined
-  const minors = Object.keys(since)
+  const minors = minorsWith(name)
+  if (minors.includes(minor) || asked.every((release) => isBefore(release, version))) return undefined
   return minors.length === 0
     ? `is not a flag of etcd ${minor}, nor of any other minor that this action knows`
     : `is not a flag of etcd ${minor} (it is one of ${minors.join(', ')})`
@@ -52,27 +83,18 @@ export interface UnknownFlag {
 
 /** Does a release not take this flag, by the tables? undefined where it does, or they do not tell: the binary itself has the last word. */
 export const unknownTo = (version: string, flag: EtcdFlag): UnknownFlag | undefined => {
-  const removed = REMOVED_FLAGS.find((rule) => matches(rule, flag))
-  if (removed !== undefined && !isBeforeMinor(version, removed.since)) {
-    const said = `--${flag.name}${removed.value === undefined ? '' : `=${removed.value}`}`
-    const use = insteadOf(flag, removed)
-    const why = `gone since ${removed.since}`
-    return { flag: said, why, use: use === '' ? 'leave it out' : `use ${use}` }
+  const removal = removalFor(flag)
+  if (removal !== undefined && !isBeforeMinor(version, removal.since)) {
+    return {
+      flag: `--${flag.name}${removal.value === undefined ? '' : `=${removal.value}`}`,
+      why: `gone since ${removal.since}`,
+      use: removal.instead === '' ? 'leave it out' : `use ${removal.instead}`,
+    }
   }
-  const since = Object.hasOwn(ADDED_FLAGS, flag.name) ? ADDED_FLAGS[flag.name] : undefined
+  const since = FLAG_CATALOGUE.get(flag.name)?.neverBackported && minorsWith(flag.name)[0]
   return since !== undefined && isBeforeMinor(version, since)
     ? { flag: `--${flag.name}`, why: `it came with ${since}`, use: '' }
     : undefined
-}
-
-/** What a flag that this release still takes is to be replaced by before a later one, and which; undefined where nothing is. */
-export const replacedLater = (
-  version: string,
-  flag: EtcdFlag,
-): { readonly since: string; readonly instead: string } | undefined => {
-  const rule = REMOVED_FLAGS.find((candidate) => matches(candidate, flag))
-  if (rule === undefined || rule.instead === '' || !isBeforeMinor(version, rule.since)) return undefined
-  return { since: rule.since, instead: insteadOf(flag, rule) }
 }
 
 /**
@@ -86,16 +108,6 @@ export const unknownFlags = (version: string, flags: readonly EtcdFlag[]): reado
     const { flag, why, use } = unknown
     return [`does not know ${flag} ${use === '' ? `yet (${why})` : `(${why}): ${use}`}`]
   })
-
-const matches = ({ name, value }: RemovedFlag, flag: EtcdFlag): boolean => {
-  const named = name.endsWith('*') ? flag.name.startsWith(name.slice(0, -1)) : flag.name === name
-  return named && (value === undefined || flag.value === value)
-}
-
-const insteadOf = (flag: EtcdFlag, { name, instead }: RemovedFlag): string => {
-  const rest = name.endsWith('*') ? flag.name.slice(name.length - 1) : ''
-  return instead.replace('*', () => rest)
-}
 
 /** Is a version of an older minor than this one? */
 const isBeforeMinor = (version: string, minor: string): boolean => {
@@ -121,7 +133,7 @@ export const judgeFlag = (
   flag: EtcdFlag,
   beside: readonly EtcdFlag[] = [],
 ): FlagJudgement | undefined => {
-  const owner = ownedFlags[flag.name]
+  const owner = FLAG_CATALOGUE.get(flag.name)?.owner
   const judgedAs = (verdict: FlagRule['verdict'], says: string): FlagJudgement => ({
     verdict,
     says,
@@ -134,16 +146,16 @@ export const judgeFlag = (
   const absent = version === '' ? undefined : whyAbsent(version, flag)
   if (absent !== undefined) return judgedAs('refused', absent)
   if (worst !== undefined) return judgedBy(worst, flag)
-  const later = version === '' ? undefined : replacedLater(version, flag)
+  const later = removalFor(flag)
   return later === undefined || !takes(version, later.instead)
     ? undefined
     : judgedAs('warned', `was removed in ${later.since}: use ${later.instead} instead`)
 }
 
-const judgedBy = ({ verdict, says, of }: FlagRule, { name, value }: EtcdFlag): FlagJudgement => ({
+const judgedBy = ({ verdict, says, appliesTo }: FlagRule, { name, value }: EtcdFlag): FlagJudgement => ({
   verdict,
   says,
-  flag: of === undefined ? `--${name}` : `--${name}=${value}`,
+  flag: appliesTo === undefined ? `--${name}` : `--${name}=${value}`,
 })
 
 const ownedBy = (owner: string): string =>
@@ -162,7 +174,7 @@ export const whyAbsent = (version: string, flag: EtcdFlag): string | undefined =
 
 /** Many a flag was experimental before it had its name. */
 const earlierName = (version: string, { name }: EtcdFlag): string => {
-  const earlier = `experimental-${name}`
+  const earlier = `${EXPERIMENTAL}${name}`
   return hasFlag(version, earlier) ? `: use --${earlier}` : ''
 }
 

@@ -17,7 +17,7 @@ import { readEtcd, readPorts, readRelease } from './etcd.js'
 import { complete, type Form, openForm, refuseLostLetters, refuseStrays } from './form.js'
 import { placeProblem, readLayout } from './layout.js'
 import { rowsOf } from './list.js'
-import { readMembers } from './members.js'
+import { readMembers, type SshDefaults } from './members.js'
 import {
   parseBoolean,
   parseThreshold,
@@ -33,7 +33,7 @@ import {
 } from './parse.js'
 import { gatherSecrets, type Secrets } from './secrets.js'
 import type { ReadInput } from './source.js'
-import { readProxyCommand, checkSshCertificate, readSsh, readSshDefaults } from './ssh.js'
+import { readProxyCommand, checkSshCertificate, readSsh, readSshDefaults, type SshNeeds } from './ssh.js'
 import { didYouMean, good, type SecretWords, inputFailure, type InputProblem } from './table.js'
 
 /** Reads which databases are defragmented, and whether a full one may be recovered. */
@@ -232,50 +232,52 @@ export interface HandedOver {
   readonly variables?: Readonly<Partial<Record<string, string>>>
 }
 
+/** Reads the inputs that `Desired` has a field for only if they are set. */
+const readOptionalSettings = (
+  form: Form,
+  asked: Asked | undefined,
+  members: readonly Member[] | undefined,
+): Pick<Desired, 'prune' | 'force' | 'maxFsyncMs' | 'moveData'> => {
+  const prune = form.ask('prune', parseBoolean)
+  const force = readForce(form, asked, members)
+  const maxFsync = form.askOr('max-fsync', durationUpTo(HOUR_MS, '20ms'), 'none' as const)
+  const moveData = form.ask('move-data', parseBoolean)
+  return {
+    ...(prune === true && { prune }),
+    ...(force && { force }),
+    ...(typeof maxFsync === 'number' && { maxFsyncMs: maxFsync }),
+    ...(moveData === true && { moveData }),
+  }
+}
+
+/** Reads everything that the hosts are reached with: logins, host keys, jump hosts and the proxy command. */
+const readSshAccess = (form: Form, defaults: SshDefaults, needs: SshNeeds, now: Date) => {
+  const ssh = readSsh(form, defaults, needs)
+  checkSshCertificate(form, now)
+  return { ssh, sshProxy: readProxyCommand(form, ssh?.jumps ?? [], needs.targets) }
+}
+
 /**
- * Reads every input once. Throws one Failure that lists everything that is wrong, with how they were handed over first, before anything is
- * connected to; it never holds a secret.
+ * Reads `Desired`, and the credentials and the proxy command that must stay out of it.
+ * Problems are reported in the order in which the inputs are read here.
  */
-export const readInputs = (
-  read: ReadInput,
-  env: RunnerEnvironment,
-  now: Date,
-  { problems: handedOver = [], secrets, from = {}, variables = {} }: HandedOver = {},
-): Inputs => {
-  const form = openForm(read, secrets)
+const readDesired = (form: Form, env: RunnerEnvironment, now: Date) => {
   const word = form.ask('operation', oneOf(OPERATION_WORDS))
   const asked = word && askedBy(word)
   const sshDefaults = readSshDefaults(form)
   const ports = readPorts(form)
   const hosts = readMembers(form, asked, sshDefaults, ports)
   const members = hosts?.members
-  const prune = form.ask('prune', parseBoolean)
-  const force = readForce(form, asked, members)
-  const maxFsync = form.askOr('max-fsync', durationUpTo(3_600_000, '20ms'), 'none' as const)
-  const moveData = form.ask('move-data', parseBoolean)
+  const optional = readOptionalSettings(form, asked, members)
   const endpoints = readEndpoints(form)
   checkUse(form, asked)
   const viaSsh = form.text('hosts') !== ''
   const targets = (hosts ? everyoneIn(hosts) : []).map((member) => member.ssh)
-  const ssh = readSsh(form, sshDefaults, {
-    needed: viaSsh,
-    targets,
-    agent: env.SSH_AUTH_SOCK,
-  })
-  checkSshCertificate(form, now)
-  const commands: Commands = {
-    sshProxy: readProxyCommand(form, ssh?.jumps ?? [], targets),
-    caSign: form.text('ca-sign-command').trim(),
-  }
-  const { certificates, authority, issuer, client } = readCertificates(form, {
-    asked,
-    tlsEndpoints:
-      needsOf(asked)?.endpoints === true &&
-      !viaSsh &&
-      (endpoints ?? []).some((url) => url.startsWith('https:')),
-    env,
-    now,
-  })
+  const sshNeeds = { needed: viaSsh, targets, agent: env.SSH_AUTH_SOCK }
+  const { ssh, sshProxy } = readSshAccess(form, sshDefaults, sshNeeds, now)
+  const hasHttps = (endpoints ?? []).some((url) => url.startsWith('https:'))
+  const tlsEndpoints = needsOf(asked)?.endpoints === true && !viaSsh && hasHttps
+  const { certificates, ...credentials } = readCertificates(form, { asked, tlsEndpoints, env, now })
   checkCaNames(form, { asked, members, certificates, now })
   const layout = readLayout(form, asked)
   const release = readRelease(form, asked)
@@ -284,10 +286,7 @@ export const readInputs = (
     mode: asked?.mode,
     members,
     ...(hosts?.leaving && { leaving: hosts.leaving }),
-    ...(prune === true && { prune }),
-    ...(force && { force }),
-    ...(typeof maxFsync === 'number' && { maxFsyncMs: maxFsync }),
-    ...(moveData === true && { moveData }),
+    ...optional,
     endpoints,
     ssh,
     release,
@@ -306,6 +305,21 @@ export const readInputs = (
     defrag: readDefrag(form, asked),
     expectPlan: form.askOr('expect-plan', parseSha256, ''),
   })
+  return { desired, sshProxy, ...credentials }
+}
+
+/**
+ * Reads every input once. Throws one Failure that lists everything that is wrong, with how they were handed over first, before anything is
+ * connected to; it never holds a secret.
+ */
+export const readInputs = (
+  read: ReadInput,
+  env: RunnerEnvironment,
+  now: Date,
+  { problems: handedOver = [], secrets, from = {}, variables = {} }: HandedOver = {},
+): Inputs => {
+  const form = openForm(read, secrets)
+  const { desired, sshProxy, authority, issuer, client } = readDesired(form, env, now)
   // Whoever ends the run asks for its value, as it counts where others are wrong as well.
   form.ask('summary', parseBoolean)
   refuseStrays(form)
@@ -323,7 +337,7 @@ export const readInputs = (
   return Object.freeze({
     desired: deepFreeze(desired),
     secrets: gatherSecrets(form.text, client),
-    commands: Object.freeze(commands),
+    commands: Object.freeze({ sshProxy, caSign: form.text('ca-sign-command').trim() }),
     ...(authority === undefined ? {} : { authority }),
     ...(issuer === undefined ? {} : { issuer }),
     ...(variables['version'] === undefined ? {} : { versionFrom: variables['version'] }),
