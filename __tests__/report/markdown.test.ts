@@ -59,7 +59,7 @@ const walk = (tokens: readonly Token[]): readonly Token[] =>
     return [token, ...walk(inside)]
   })
 
-const HEADINGS = /^(?:Members|Problems|Warnings|Notes|Gates|Timeline|Latencies|Snapshot|Plan)$/
+const HEADINGS = /^(?:Problems|Warnings|Notes|Checks|Commits, ms|Snapshot|Plan)$/
 
 /** What a page may hold, whatever is in its texts. */
 const expectHarmless = (page: string): void => {
@@ -82,7 +82,7 @@ const expectHarmless = (page: string): void => {
   // Every mermaid block is one of ours.
   const code = tokens.filter(({ type }) => type === 'code') as Tokens.Code[]
   const drawn = code.filter(({ lang }) => lang === 'mermaid')
-  expect(drawn.every(({ text }) => /^(?:gantt|xychart-beta horizontal)$/m.test(text))).toBe(true)
+  expect(drawn.every(({ text }) => /^gantt$/m.test(text))).toBe(true)
   expect(code.every(({ lang }) => ['mermaid', 'diff', 'text'].includes(lang ?? ''))).toBe(true)
   expect(tokens.filter(({ type }) => type === 'hr' || type === 'blockquote' || type === 'del')).toEqual([])
 }

@@ -19,20 +19,37 @@ describe('the first line', () => {
     ['a plan', '✅ etcd plan: change cluster abc: restart 1 of 3 members'],
     ['a refusal', '❌ etcd deploy refused: existing cluster differs from what is asked'],
     ['wrong inputs', '❌ etcd deploy failed: nothing was changed'],
-    [
-      'a roll of 3',
-      '✅ etcd deploy: 3 of 3 endpoints healthy, 3 members upgraded from 3.5.16 to 3.6.14, one at a time',
-    ],
+    ['a roll of 3', '✅ etcd 3.5.16 → 3.6.14, 3 of 3 endpoints healthy'],
     [
       'a member reverted',
-      '❌ etcd deploy failed: etcd-192.168.1.2 was reverted, 1 member rolled, 1 not touched',
+      '❌ etcd deploy failed: etcd-192.168.1.2 was reverted, 1 member updated, 1 not touched',
     ],
     [
       'a cancelled roll',
-      '🛑 etcd deploy was cancelled: etcd-192.168.1.2 was reverted, 1 member rolled, 1 not touched',
+      '🛑 etcd deploy was cancelled: etcd-192.168.1.2 was reverted, 1 member updated, 1 not touched',
     ],
   ]
   it.each(cases)('of %s', (name, line) => expect(first(pageOf(OUTCOMES[name]!))).toBe(`## ${line}`))
+
+  it.each([
+    [['3.6.14', '3.6.14'], 'deploy: 3 of 3 endpoints healthy, 3 members restarted'],
+    [['3.5.16', '3.5.30', '3.6.14', ''], '3.5.16 and 3.5.30 → 3.6.14, 3 of 3 endpoints healthy'],
+    [['3.6.15'], '3.6.15 → 3.6.14 (downgrade), 3 of 3 endpoints healthy'],
+  ])('of a roll from %j', (versions, line) => {
+    const before = versions.map((version) => ({ member: 'm', version, storageVersion: '', isLeader: false }))
+    expect(first(pageOf({ ...rolled(3), before }))).toBe(`## ✅ etcd ${line}`)
+  })
+
+  it('claims no version change for a cluster that still has several versions', () => {
+    const mixed = verdict({ version: '3.5.16', endpoints: [endpoint(1, { version: '3.5.16' }), endpoint(2)] })
+    const before = mixed.endpoints.map(({ name, version }) => ({
+      member: name,
+      version,
+      storageVersion: '',
+      isLeader: false,
+    }))
+    expect(first(pageOf({ ...rolled(2), verdict: mixed, before }))).not.toContain('→')
+  })
 })
 
 describe('a failure', () => {
@@ -50,9 +67,9 @@ describe('a failure', () => {
       outcome({ failure: { what: 'it failed' }, service: { member: 'etcd-1', lines } }),
     )
     expect(page).toContain(
-      '<summary>What etcd-1 says</summary>\n\n````text\n' + lines.join('\n') + '\n````\n',
+      '<summary>Status and journal of etcd-1</summary>\n\n````text\n' + lines.join('\n') + '\n````\n',
     )
-    expect(pageOf(outcome({ failure: { what: 'it failed' } }))).not.toContain('<summary>What')
+    expect(pageOf(outcome({ failure: { what: 'it failed' } }))).not.toContain('<summary>Status')
   })
 
   it('keeps its list a list, after what to do', () => {
@@ -66,9 +83,7 @@ describe('a failure', () => {
 
   it('names every problem of a verdict, and which conditions did not hold', () => {
     const page = pageOf(OUTCOMES['health that failed']!)
-    expect(page).toContain(
-      '| etcd-192.168.1.2 | https://192.168.1.2:2379 | ❌ unhealthy: context deadline exceeded |',
-    )
+    expect(page).toContain('| etcd-192.168.1.2 | ❌ unhealthy: context deadline exceeded |')
     expect(page).toContain('### Problems\n\n- etcd-192.168.1.2 is unhealthy: context deadline exceeded\n')
     expect(page).toContain('| Every endpoint is healthy | ❌ | 2 of 3 |')
     expect(page).toContain('| All agree on one leader | ❌ | no |')
@@ -77,39 +92,67 @@ describe('a failure', () => {
 })
 
 describe('members', () => {
-  it('are shown with health, version, role, latency and size', () => {
-    expect(pageOf(outcome())).toContain(
-      '| etcd-192.168.1.1 8e9e05c521646941 | https://192.168.1.1:2379 | ✅ healthy | 3.6.14 | leader | 1.5 ms | 0.0 MiB |',
+  it('are shown with health, version and role; the rest is folded', () => {
+    const [open, folded] = pageOf(outcome()).split('<summary><b>Member details</b>')
+    expect(open).toContain('| etcd-192.168.1.1 | ✅ healthy | 3.6.14 | leader |\n')
+    expect(folded).toContain(
+      '| etcd-192.168.1.1 | 8e9e05c521646941 | https://192.168.1.1:2379 | 1.5 ms | 0.0 MiB |\n',
+    )
+  })
+
+  it('are shown by their endpoint if their name is unknown', () => {
+    const endpoints = [{ ...sick(2, 'refused'), name: '' }]
+    expect(pageOf(outcome({ verdict: verdict({ endpoints }) }))).toContain(
+      '| https://192.168.1.2:2379 | ❌ unhealthy: refused |',
     )
   })
 
   it('are shown as they were before, and with what the run did to them', () => {
     const page = pageOf(rolled(3))
-    expect(page).toContain('| Member | Endpoint | Health | This run | Version | Role | Read | DB size |')
-    expect(page).toContain('| ✅ healthy | rolled: release, unit | 3.5.16 → 3.6.14 | follower → leader |')
-    expect(page).toContain('| ✅ healthy | rolled: release, unit | 3.5.16 → 3.6.14 | leader → follower |')
+    expect(page).toContain('| Member | Health | Version | Role | This run |\n')
+    expect(page).toContain('| ✅ healthy | 3.5.16 → 3.6.14 | follower → leader | updated: release, unit |')
+    expect(page).toContain('| ✅ healthy | 3.5.16 → 3.6.14 | leader → follower | updated: release, unit |')
   })
 
-  it('are shown as the last look of a roll saw them where there is no verdict', () => {
-    const page = pageOf(reverted())
-    expect(page).toContain(
-      '| etcd-192.168.1.1 | ✅ serves | rolled: release, unit | 3.5.16 → 3.6.14 | follower |',
+  it('are shown as the last look of a roll saw them if there is no verdict', () => {
+    expect(pageOf(reverted())).toContain(
+      [
+        '| etcd-192.168.1.1 | ✅ healthy | 3.5.16 → 3.6.14 | follower | updated: release, unit |',
+        '| etcd-192.168.1.2 | ✅ healthy | 3.5.16 | leader → follower | ⏪ reverted: release, unit |',
+        '| etcd-192.168.1.3 | ✅ healthy | 3.5.16 | follower → leader | not touched (planned: release, unit) |',
+      ].join('\n'),
     )
-    expect(page).toContain('| etcd-192.168.1.2 | ✅ serves | ⏪ reverted: release, unit | 3.5.16 |')
-    expect(page).toContain('| etcd-192.168.1.3 | ✅ serves | not touched (planned: release, unit) | 3.5.16 |')
+  })
+
+  it('each have the longest write gap of all their turns', () => {
+    const turns = [40, 90, 60].map((ms) => ({ name: 'etcd-192.168.1.1', ms }))
+    expect(pageOf({ ...rolled(3), writeGap: { longestMs: 90, failed: 0, turns } })).toContain(
+      '| 1.5 ms | 0.0 MiB | 90 ms |\n',
+    )
   })
 })
 
-describe('gates', () => {
+describe('checks', () => {
+  it.each([
+    ['a roll of 3', rolled(3), false],
+    ['health that passed', outcome({ operation: 'health' }), false],
+    ['a member reverted', reverted(), true],
+    ['health that failed', OUTCOMES['health that failed']!, true],
+    ['a bad verdict after a good roll', { ...rolled(3), verdict: verdict({ healthy: false }) }, true],
+  ])('are open only if one failed: %s', (_, run, isOpen) => {
+    expect(pageOf(run).includes('### Checks')).toBe(isOpen)
+    expect(pageOf(run).includes('<summary><b>Checks</b>')).toBe(!isOpen)
+  })
+
   it('are a row for each member', () => {
     expect(pageOf(rolled(3))).toContain('| etcd-192.168.1.1 | ✅ 120 ms | ✅ 1.9 s | ✅ 5.1 s | ✅ 130 ms |')
   })
 
   it('name the condition that did not hold, and those before and after it', () => {
     const page = pageOf(reverted())
-    expect(page).toContain('| etcd-192.168.1.2 | ✅ 120 ms | ❌ 3.0 s: "service runs" did not hold | – | – |')
+    expect(page).toContain('| etcd-192.168.1.2 | ✅ 120 ms | ❌ 3.0 s: "service runs" failed | – | – |')
     expect(page).toContain(
-      '- etcd-192.168.1.2, healthy after its restart: condition "service runs" did not hold: etcd exited\n' +
+      '- etcd-192.168.1.2, healthy after its restart: condition "service runs" failed: etcd exited\n' +
         '- Passed before that: host answers, restarted\n- Not checked after that: same process, answers,',
     )
   })
@@ -136,11 +179,14 @@ describe('the plan', () => {
 
 it('tells how long writes stopped, and where the snapshot is', () => {
   const page = pageOf(rolled(3))
-  expect(page).toContain(
-    '- Longest time without a write: 343 ms (max-write-gap allows 1.0 s); failed writes: 0\n',
+  expect(page.split('\n')[2]).toBe(
+    'Took 25.5 s · **longest write gap 343 ms** (limit 1.0 s) · no failed writes',
+  )
+  expect(pageOf({ ...rolled(3), writeGap: { longestMs: 20, failed: 2 } })).toContain(
+    '20 ms** · 2 failed writes\n',
   )
   expect(page).toContain('- On etcd-2: /var/backups/etcd/a.db, revision 812, SHA-256 ab12\n')
-  expect(pageOf(outcome())).not.toContain('without a write')
+  expect(pageOf(outcome())).not.toContain('write gap')
 })
 
 it('shows commit latencies, warnings, notes, certificates and the run', () => {
@@ -157,5 +203,5 @@ it('shows commit latencies, warnings, notes, certificates and the run', () => {
   expect(page).toContain('- old release')
   expect(page).toContain('- one more member')
   expect(page).toContain('certificates expire in 42 days · [run](https://ci.example/run/1)')
-  expect(page).toContain('took 2.0 s')
+  expect(page).toMatch(/^Started \d{4}-\d\d-\d\d \d\d:\d\d UTC · took 2\.0 s/m)
 })

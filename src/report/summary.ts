@@ -1,43 +1,43 @@
 import { textsOf } from '../cluster/health.js'
-import { isPlanned, judgesHealth } from '../cluster/operations.js'
+import { isPlanned } from '../cluster/operations.js'
 import { headOf, itemsOf, type ToldFailure } from '../failure.js'
 import { formatDuration } from '../time/format.js'
-import { codeBlock, escaped, list, block, layOut, type Piece } from './markdown.js'
+import { codeBlock, escaped, list, block, layOut, type Piece, table } from './markdown.js'
 import type { Outcome } from './outcome.js'
 import { saidOnce } from './steps.js'
-import { members, obstacles, planned, refusing, verdictLine } from './summary/plan.js'
-import { gates, latency, timeline } from './summary/roll.js'
+import { checksSection } from './summary/checks.js'
+import { heading, totalMs } from './summary/heading.js'
+import { memberDetails, membersTable } from './summary/members.js'
+import { obstacles, planned, refusing } from './summary/plan.js'
+import { timeline } from './summary/timeline.js'
 
-/** GitHub refuses a step summary of more than 1 MiB as a whole; the rest is for other text of the same step. */
+/** GitHub rejects a step summary above 1 MiB. The rest is left for other text of the same step. */
 const MAX_BYTES = 900 * 1024
 
-/** The job summary as markdown, below 1 MiB: verdict first, then what a person needs most. */
-export const renderSummary = (outcome: Outcome, mostBytes = MAX_BYTES): string =>
+/** Renders the job summary as markdown: the result first, then whatever needs attention, then the details. */
+export const renderSummary = (outcome: Outcome, maxBytes = MAX_BYTES): string =>
   layOut(
     [
-      block(`## ${escaped(verdictLine(outcome))}`),
-      ...failed(outcome),
-      ...service(outcome),
-      // What members are is in the plan, as far as it matters to it.
-      ...(isPlanned(outcome.operation) ? planned(outcome) : members(outcome)),
-      ...listed('Problems', problems(outcome)),
-      ...listed('Warnings', saidOnce(outcome.warnings)),
-      ...listed('Notes', outcome.verdict?.notes),
-      ...(isPlanned(outcome.operation) ? [] : planned(outcome)),
-      ...gates(outcome),
-      ...(isCharted(outcome) ? timeline(outcome) : []),
-      ...latency(outcome, isCharted(outcome)),
-      ...snapshot(outcome),
-      ...facts(outcome),
+      ...heading(outcome),
+      ...failureSection(outcome),
+      ...serviceLog(outcome),
+      // A plan describes the members itself, as far as they matter to it.
+      ...(isPlanned(outcome.operation) ? planned(outcome) : membersTable(outcome)),
+      ...listSection('Problems', furtherProblems(outcome)),
+      ...listSection('Warnings', saidOnce(outcome.warnings)),
+      ...listSection('Notes', outcome.verdict?.notes),
+      ...commitLatencySection(outcome),
+      ...checksSection(outcome),
+      ...(isPlanned(outcome.operation) ? [] : [...planned(outcome), memberDetails(outcome)]),
+      ...timeline(outcome),
+      ...snapshotSection(outcome),
+      footer(outcome),
     ],
-    mostBytes,
+    maxBytes,
   )
 
-/** Time is worth a chart where members went through something: a look at them is over at once. */
-const isCharted = ({ operation, changed }: Outcome): boolean => changed && judgesHealth(operation)
-
-/** What to do stands by itself, below what is listed. What a plan is refused for is the headline already. */
-const failed = (outcome: Outcome): readonly Piece[] => {
+/** Renders what failed and, below it, what to do. For a refused plan the heading has the reason already. */
+const failureSection = (outcome: Outcome): readonly Piece[] => {
   const { failure } = outcome
   if (failure === undefined) return []
   const plan = refusing(outcome)
@@ -49,6 +49,7 @@ const failed = (outcome: Outcome): readonly Piece[] => {
   ]
 }
 
+/** Renders a failure and its list of items, without the advice. */
 const whatFailed = (failure: ToldFailure): readonly Piece[] => {
   const items = itemsOf(failure)
   return [
@@ -57,37 +58,58 @@ const whatFailed = (failure: ToldFailure): readonly Piece[] => {
   ]
 }
 
-/** Folded, as its journal may be long. */
-const service = ({ service: shown }: Outcome): readonly Piece[] =>
-  shown === undefined
+/** Renders the service status and journal of the member that failed, folded because they may be long. */
+const serviceLog = ({ service }: Outcome): readonly Piece[] =>
+  service === undefined
     ? []
-    : [{ title: escaped(`What ${shown.member} says`), pieces: [codeBlock('text', shown.lines)] }]
+    : [
+        {
+          title: escaped(`Status and journal of ${service.member}`),
+          pieces: [codeBlock('text', service.lines)],
+        },
+      ]
 
-/** One alone is why it failed, which is said above. */
-const problems = ({ verdict, failure, cancelled }: Outcome): readonly string[] => {
+/** Returns the verdict's problems, unless there is only one and the failure has named it already. */
+const furtherProblems = ({ verdict, failure, cancelled }: Outcome): readonly string[] => {
   const all = textsOf(verdict?.problems ?? [])
   return all.length === 1 && failure?.why !== undefined && cancelled !== true ? [] : all
 }
 
-const listed = (title: string, items: readonly string[] = []): readonly Piece[] =>
+/** Renders a list under a heading, or nothing if the list is empty. */
+const listSection = (title: string, items: readonly string[] = []): readonly Piece[] =>
   items.length === 0 ? [] : [block(`### ${title}`), list(items)]
 
-const snapshot = ({ snapshot: taken }: Outcome): readonly Piece[] =>
-  taken === undefined
+/** Renders the measurements of `commit-probe`. */
+const commitLatencySection = ({ commitLatencies }: Outcome): readonly Piece[] => {
+  const rows = commitLatencies.map(({ endpoint, p50, p99, max }) => [
+    endpoint,
+    ...[p50, p99, max].map((ms) => ms.toFixed(1)),
+  ])
+  return rows.length === 0
     ? []
-    : [
-        block('### Snapshot'),
-        list([`On ${taken.member}: ${taken.path}, revision ${taken.revision}, SHA-256 ${taken.sha256}`]),
-      ]
+    : [block('### Commits, ms'), table(['Endpoint', 'p50', 'p99', 'Slowest'], rows)]
+}
 
-const facts = ({ startedAt, timings, verdict, certificateDaysLeft, runUrl }: Outcome): readonly Piece[] => {
-  const total = timings.reduce((sum, { ms }) => sum + ms, 0)
-  const said = [
-    `Started ${startedAt}`,
-    ...(total > 0 ? [`took ${formatDuration(total)}`] : []),
+/** Renders the location, revision and digest of the snapshot, if one was taken. */
+const snapshotSection = ({ snapshot }: Outcome): readonly Piece[] =>
+  listSection(
+    'Snapshot',
+    snapshot && [
+      `On ${snapshot.member}: ${snapshot.path}, revision ${snapshot.revision}, SHA-256 ${snapshot.sha256}`,
+    ],
+  )
+
+/** Renders the last line: start, duration, cluster ID, certificate expiry and a link to the run. */
+const footer = (outcome: Outcome): Piece => {
+  const { startedAt, verdict, certificateDaysLeft, runUrl, writeGap } = outcome
+  const ms = totalMs(outcome)
+  const facts = [
+    `Started ${startedAt.replace(/T(\d\d:\d\d).*Z$/, ' $1 UTC')}`,
+    // The heading shows the duration next to the write gap.
+    ...(ms > 0 && writeGap === undefined ? [`took ${formatDuration(ms)}`] : []),
     ...(verdict?.clusterId ? [`cluster ${verdict.clusterId}`] : []),
     ...(certificateDaysLeft === undefined ? [] : [`certificates expire in ${certificateDaysLeft} days`]),
   ].map(escaped)
   const link = runUrl !== undefined && /^https?:\/\/[\w.:/-]+$/.test(runUrl) ? [`[run](${runUrl})`] : []
-  return [block([...said, ...link].join(' · '))]
+  return block([...facts, ...link].join(' · '))
 }

@@ -1,0 +1,114 @@
+import { raisedIn } from '../../cluster/health-advice.js'
+import type { HealthVerdict } from '../../cluster/health.js'
+import {
+  CLUSTER_CONDITIONS,
+  MEMBER_CONDITIONS,
+  type PhaseSpan,
+  type RollPhase,
+} from '../../cluster/roll-phase.js'
+import { formatDuration } from '../../time/format.js'
+import { block, list, type Piece, table } from '../markdown.js'
+import type { Outcome } from '../outcome.js'
+
+interface Check {
+  readonly phase: RollPhase
+  readonly title: string
+  readonly conditions: readonly string[]
+}
+
+/** The health checks around the change of one member, in order. */
+const CHECKS: readonly Check[] = [
+  { phase: 'gate', title: 'Others healthy before', conditions: CLUSTER_CONDITIONS },
+  { phase: 'join', title: 'Healthy after its restart', conditions: MEMBER_CONDITIONS },
+  { phase: 'soak', title: 'Stayed healthy', conditions: MEMBER_CONDITIONS },
+  { phase: 'gate after', title: 'All healthy after', conditions: CLUSTER_CONDITIONS },
+]
+
+const CONDITIONS: Piece = {
+  title: 'What is checked',
+  pieces: [
+    table(
+      ['Subject', 'Conditions, in this order'],
+      [
+        ['one member', MEMBER_CONDITIONS.join(', ')],
+        ['the cluster', CLUSTER_CONDITIONS.join(', ')],
+      ],
+    ),
+  ],
+}
+
+/** Renders the checks around each member's change and those of the verdict: folded, unless one failed. */
+export const checksSection = ({ phases = [], verdict }: Outcome): readonly Piece[] => {
+  const failed = phases.filter((span) => !span.ok && span.verdict?.ok === false)
+  const ofMembers = [
+    ...memberChecks(phases),
+    ...(failed.length === 0 ? [] : [list(failed.flatMap(explainFailedCheck))]),
+  ]
+  const pieces = [
+    ...ofMembers,
+    ...(verdict === undefined ? [] : [verdictChecks(verdict)]),
+    ...(ofMembers.length === 0 ? [] : [CONDITIONS]),
+  ]
+  return failed.length > 0 || verdict?.healthy === false
+    ? [block('### Checks'), ...pieces]
+    : [{ title: '<b>Checks</b>', pieces }]
+}
+
+/** Renders a row for each member that was changed, with a column for each check. */
+const memberChecks = (phases: readonly PhaseSpan[]): readonly Piece[] => {
+  const members = [...new Set(phases.map(({ member }) => member).filter((name) => name !== ''))]
+  const rows = members.map((member) => [
+    member,
+    ...CHECKS.map(({ phase }) =>
+      checkCell(phases.filter((span) => span.member === member && span.phase === phase)),
+    ),
+  ])
+  return rows.length === 0 ? [] : [table(['Member', ...CHECKS.map(({ title }) => title)], rows)]
+}
+
+/** Returns the result of the last attempt at a check, and the duration of all attempts. */
+const checkCell = (attempts: readonly PhaseSpan[]): string => {
+  const ms = attempts.reduce((sum, { from, to }) => sum + to - from, 0)
+  const last = attempts.at(-1)
+  if (!last) return '–'
+  if (last.ok) return `✅ ${formatDuration(ms)}`
+  const condition = last.verdict?.condition
+  return `❌ ${formatDuration(ms)}${condition ? `: "${condition}" failed` : ''}`
+}
+
+/** Returns lines that name the failed condition, its reason, and the conditions before and after it. */
+const explainFailedCheck = ({ member, phase, verdict }: PhaseSpan): readonly string[] => {
+  const check = CHECKS.find((candidate) => candidate.phase === phase)
+  const conditions = check?.conditions ?? []
+  const at = conditions.indexOf(verdict?.condition ?? '')
+  const where = `${member === '' ? 'The cluster' : member}, ${(check?.title ?? phase).toLowerCase()}`
+  return [
+    `${where}: ${verdict?.condition ? `condition "${verdict.condition}" failed: ` : ''}${verdict?.reason ?? ''}`,
+    ...(at > 0 ? [`Passed before that: ${conditions.slice(0, at).join(', ')}`] : []),
+    ...(at >= 0 && at < conditions.length - 1
+      ? [`Not checked after that: ${conditions.slice(at + 1).join(', ')}`]
+      : []),
+  ]
+}
+
+/** Renders the conditions of the health verdict, each with what was observed. */
+const verdictChecks = (verdict: HealthVerdict): Piece => {
+  const { endpoints, clusterId, leader, problems } = verdict
+  const healthy = endpoints.filter((endpoint) => endpoint.healthy).length
+  const alarms = raisedIn(verdict).map(({ alarm, by }) => `${alarm} of ${by}`)
+  const leaderName =
+    leader === '' ? 'no' : endpoints.find(({ memberId }) => memberId === leader)?.name || leader
+  const conditions: readonly (readonly [condition: string, passed: boolean, observed: string])[] = [
+    ['Every endpoint is healthy', healthy === endpoints.length, `${healthy} of ${endpoints.length}`],
+    ['All agree on one cluster', clusterId !== '', clusterId || 'no'],
+    ['All agree on one leader', leader !== '', leaderName],
+    ['No alarm is raised', alarms.length === 0, alarms.join(', ') || 'none'],
+  ]
+  const others = conditions.every(([, passed]) => passed) ? problems : []
+  return table(
+    ['Condition', 'Passed', 'Observed'],
+    [...conditions, ...others.map(({ text }) => ['Nothing else is wrong', false, text] as const)].map(
+      ([condition, passed, observed]) => [condition, passed ? '✅' : '❌', observed],
+    ),
+  )
+}

@@ -1,0 +1,78 @@
+import { isPlanned, judgesHealth } from '../../cluster/operations.js'
+import { isDowngrade } from '../../cluster/version.js'
+import { planKind } from '../../plan/plan.js'
+import { count } from '../../text.js'
+import { formatDuration } from '../../time/format.js'
+import { headline, healthLine } from '../lines.js'
+import { block, escaped, type Piece } from '../markdown.js'
+import type { Outcome } from '../outcome.js'
+
+/** Renders the top of the page: the result in one line, and below it what the change cost the clients. */
+export const heading = (outcome: Outcome): readonly Piece[] => [
+  block(`## ${escaped(`${statusIcon(outcome)} etcd ${describeResult(outcome)}`)}`),
+  ...writeGapLine(outcome),
+]
+
+/** Returns the duration of all parts of the run, in milliseconds. */
+export const totalMs = ({ timings }: Outcome): number => timings.reduce((sum, { ms }) => sum + ms, 0)
+
+/** Renders the run's duration, longest write gap and failed writes, if the canary measured them. */
+const writeGapLine = (outcome: Outcome): readonly Piece[] => {
+  if (outcome.writeGap === undefined) return []
+  const { longestMs, failed, limitMs } = outcome.writeGap
+  const limit = limitMs === undefined ? '' : ` (limit ${formatDuration(limitMs)})`
+  const figures = [
+    `Took ${formatDuration(totalMs(outcome))}`,
+    `**longest write gap ${formatDuration(longestMs)}**${limit}`,
+    failed === 0 ? 'no failed writes' : count(failed, 'failed write'),
+  ]
+  return [block(figures.join(' · '))]
+}
+
+/** Returns the icon for cancelled, passed or failed. Plans and backups pass without a health check. */
+const statusIcon = ({ operation, healthy, failure, cancelled }: Outcome): string =>
+  cancelled ? '🛑' : failure === undefined && (healthy || !judgesHealth(operation)) ? '✅' : '❌'
+
+/** Describes how the run ended, in words that follow "etcd". */
+const describeResult = (outcome: Outcome): string => {
+  const { operation, failure, cancelled, plan, verdict } = outcome
+  if (cancelled) return `${operation} was cancelled: ${describeProgress(outcome)}`
+  if (failure === undefined)
+    return describeVersionChange(outcome) ?? `${operation}: ${describeSuccess(outcome)}`
+  if (plan?.kind === 'blocked') return `${operation} refused: ${plan.summary}`
+  if (verdict !== undefined) return `${operation}: ${headline(outcome)}`
+  return `${operation} failed: ${describeProgress(outcome)}`
+}
+
+/** Describes how far a run got before it failed or was cancelled. */
+const describeProgress = ({ changed, roll }: Outcome): string => {
+  if (roll === undefined)
+    return changed ? 'hosts were changed, but the change is not complete' : 'nothing was changed'
+  const { rolled, reverted, untouched } = roll
+  return [
+    ...(reverted === undefined ? [] : [`${reverted} was reverted`]),
+    `${count(rolled.length, 'member')} updated`,
+    ...(untouched.length === 0 ? [] : [`${untouched.length} not touched`]),
+  ].join(', ')
+}
+
+/** Returns "3.5.33 → 3.6.15, 3 of 3 endpoints healthy", or undefined if the run changed no version. */
+const describeVersionChange = (outcome: Outcome): string | undefined => {
+  const { before = [], verdict, roll } = outcome
+  const to = verdict?.version ?? ''
+  const from = [...new Set(before.map(({ version }) => version))].filter((was) => was !== '' && was !== to)
+  const allServeIt = verdict?.endpoints.every(({ version }) => version === to)
+  if (roll === undefined || !allServeIt || from.length === 0) return undefined
+  return `${from.join(' and ')} → ${to}${isDowngrade(from, to) ? ' (downgrade)' : ''}, ${healthLine(outcome)}`
+}
+
+/** Describes a run that passed: the health of the cluster, and the kind of change if there was one. */
+const describeSuccess = (outcome: Outcome): string => {
+  const { operation, plan, verdict, changed, roll, defragmented = [] } = outcome
+  if (isPlanned(operation) || !changed || verdict === undefined) return headline(outcome)
+  const health = healthLine(outcome)
+  if (plan !== undefined && planKind(plan) === 'bootstrap') return `${health}, ${plan.summary}`
+  if (defragmented.length > 0) return `${health}, ${count(defragmented.length, 'member')} defragmented`
+  const restarted = roll?.rolled.length ?? 0
+  return `${health}, ${restarted === 0 ? 'changed without a restart' : `${count(restarted, 'member')} restarted`}`
+}

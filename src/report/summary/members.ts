@@ -1,0 +1,139 @@
+import type { EndpointHealth } from '../../cluster/health.js'
+import type { MemberSeen } from '../../cluster/roll-phase.js'
+import { inMebibytes } from '../../cluster/sizes.js'
+import { planKind } from '../../plan/plan.js'
+import { touchedBy } from '../../plan/stage.js'
+import { formatDuration } from '../../time/format.js'
+import { type Piece, table } from '../markdown.js'
+import type { Outcome } from '../outcome.js'
+
+/** A member at the end of the run. Cells that are unknown are empty or absent. */
+interface MemberRow {
+  readonly name: string
+  readonly health: string
+  readonly version: string
+  readonly role: string
+  readonly id?: string
+  readonly endpoint?: string
+  readonly readLatency?: string
+  readonly dbSize?: string
+}
+
+/** The columns of a table by their headings; each returns its cell for a member. */
+type Columns = Readonly<Record<string, (row: MemberRow) => string | undefined>>
+
+/** Renders a row for each member: its health, its version and role before and after, and what the run did. */
+export const membersTable = (outcome: Outcome): readonly Piece[] => {
+  const before = (name: string) => outcome.before?.find(({ member }) => member === name)
+  return tableByMember(outcome, {
+    Health: ({ health }) => health,
+    Version: ({ name, version }) => versionCell(before(name)?.version, version),
+    Role: ({ name, role }) => roleCell(before(name)?.isLeader, role),
+    'This run': ({ name }) => describeChange(outcome, name),
+  })
+}
+
+/** Renders the identifiers and measurements of each member, folded. */
+export const memberDetails = (outcome: Outcome): Piece => ({
+  title: '<b>Member details</b>',
+  pieces: tableByMember(outcome, {
+    ID: ({ id }) => id,
+    Endpoint: ({ endpoint }) => endpoint,
+    Read: ({ readLatency }) => readLatency,
+    'DB size': ({ dbSize }) => dbSize,
+    'Write gap': ({ name }) => writeGapCell(outcome, name),
+  }),
+})
+
+/** Renders a table of the members without the columns that are empty, or nothing if all of them are. */
+const tableByMember = (outcome: Outcome, columns: Columns): readonly Piece[] => {
+  const rows = memberRows(outcome)
+  const filled = Object.entries(columns).filter(([, cell]) => rows.some(cell))
+  if (filled.length === 0) return []
+  return [
+    table(
+      ['Member', ...filled.map(([title]) => title)],
+      // An endpoint that is checked from the runner has no name unless it responds.
+      rows.map((row) => [row.name || (row.endpoint ?? ''), ...filled.map(([, cell]) => cell(row) ?? '')]),
+    ),
+  ]
+}
+
+/** Returns the latest known state of the members: from the verdict, the engine's last look, or the first. */
+const memberRows = ({ verdict, lastSeen, before = [] }: Outcome): readonly MemberRow[] => {
+  if (verdict !== undefined && verdict.endpoints.length > 0) return verdict.endpoints.map(rowFromVerdict)
+  if (lastSeen !== undefined) return lastSeen.map(rowFromLastLook)
+  return before.map(({ member, version, isLeader }) => ({
+    name: member,
+    version,
+    health: 'not checked at the end',
+    role: isLeader ? 'leader' : 'follower',
+  }))
+}
+
+const rowFromVerdict = (seen: EndpointHealth): MemberRow => ({
+  name: seen.name,
+  id: seen.memberId,
+  endpoint: seen.endpoint,
+  health: [
+    seen.healthy ? '✅ healthy' : `❌ unhealthy: ${seen.error}`,
+    ...seen.alarms.map((alarm) => `alarm ${alarm}`),
+  ].join(', '),
+  version: seen.version,
+  role: seen.version === '' ? '' : seen.isLeader ? 'leader' : seen.isLearner ? 'learner' : 'follower',
+  // The duration of a failed read is only its timeout.
+  readLatency: seen.tookMs === undefined || !seen.healthy ? '' : `${seen.tookMs.toFixed(1)} ms`,
+  dbSize: seen.version === '' ? '' : inMebibytes(seen.dbSize),
+})
+
+const rowFromLastLook = ({ member, version, isLeader, ready, state }: MemberSeen): MemberRow => ({
+  name: member,
+  version,
+  health: ready
+    ? '✅ healthy'
+    : `❌ unhealthy: ${state === '' ? 'its host does not respond' : `its service is ${state}`}`,
+  role: version === '' ? '' : isLeader ? 'leader' : 'follower',
+})
+
+/** Returns the version, as "old → new" if it changed. */
+const versionCell = (before: string | undefined, now: string): string =>
+  before === undefined || before === '' || before === now ? now : `${before} → ${now === '' ? '?' : now}`
+
+/** Returns the role, as "old → new" if the member gained or lost the leadership. */
+const roleCell = (wasLeader: boolean | undefined, role: string): string => {
+  if (wasLeader === true && role === 'follower') return 'leader → follower'
+  if (wasLeader === false && role === 'leader') return 'follower → leader'
+  return role
+}
+
+/** Returns the longest write gap while the member was being changed, which can happen several times. */
+const writeGapCell = ({ writeGap }: Outcome, member: string): string => {
+  const gaps = (writeGap?.turns ?? []).filter(({ name }) => name === member).map(({ ms }) => ms)
+  return gaps.length === 0 ? '' : formatDuration(Math.max(...gaps))
+}
+
+/** Describes what was planned for a member and how far that got; empty if nothing was planned. */
+const describeChange = (
+  { plan, roll, defragmented = [], changed, failure }: Outcome,
+  name: string,
+): string => {
+  const size = defragmented.find(({ member }) => member === name)
+  if (size) return `defragmented: ${inMebibytes(size.before)} → ${inMebibytes(size.after)}`
+  const stages = plan?.kind === 'ready' ? plan.stages : []
+  const rolling = stages
+    .flatMap((stage) => (stage.kind === 'roll' ? stage.items : []))
+    .find(({ member }) => member === name)
+  const parts = rolling?.parts.join(', ') ?? ''
+  // Unused releases are pruned on all hosts, which changes no member.
+  const isTouched = stages.some((stage) => stage.kind !== 'prune' && touchedBy(stage).includes(name))
+  if (roll?.rolled.includes(name)) return `updated: ${parts}`
+  if (roll?.reverted === name) return `⏪ reverted: ${parts}`
+  if (roll?.untouched.includes(name)) return `not touched (planned: ${parts})`
+  if (!isTouched) return ''
+  const isComplete = changed && failure === undefined
+  if (!changed) return parts === '' ? '' : `planned: ${parts}`
+  if (rolling !== undefined) return `${isComplete ? 'updated' : 'may be incomplete'}: ${parts}`
+  const other =
+    plan !== undefined && planKind(plan) === 'bootstrap' ? 'created' : 'corrected without a restart'
+  return isComplete ? other : 'may be incomplete'
+}
