@@ -51,7 +51,7 @@ describe('why a member is down is said where it is noticed', () => {
       `etcd on ${nameOf(host)} could not be started by systemd ${STEPS[host]?.[1]}`,
     )
     expect(result.log).toContain(`systemctl status etcd on ${nameOf(host)}:`)
-    expect(result.summary).toContain(`<summary>What ${nameOf(host)} says</summary>`)
+    expect(result.summary).toContain(`<summary>Status and journal of ${nameOf(host)}</summary>`)
     expect(result.summary).toMatch(/code=exited, status=\d/)
   })
 

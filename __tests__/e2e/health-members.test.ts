@@ -107,9 +107,9 @@ test('a stopped member fails the job, which names it and shows its journal', asy
   expect(result.outputs['cluster-id']).toBe(deployed.outputs['cluster-id'])
   expect(result.summary).toContain('❌ etcd health: 2 of 3 endpoints healthy')
   expect(result.summary).toMatch(
-    /<summary>What etcd-\S+ says<\/summary>[^]*Active: inactive[^]*Stopped etcd\.service/,
+    /<summary>Status and journal of etcd-\S+<\/summary>[^]*Active: inactive[^]*Stopped etcd\.service/,
   )
-  expect(result.summary).toMatch(new RegExp(`\\| ${nameOf(2)} \\| https&#58;//[^|]+ \\| ❌ unhealthy: `))
+  expect(result.summary).toMatch(new RegExp(`\\| ${nameOf(2)} \\| ❌ unhealthy: `))
 
   const there = failed(await health(fromRunner))
   expectLines(there, 2)

@@ -79,32 +79,38 @@ describe('log and summary', () => {
   })
 
   test('the summary shows members before and after', () => {
-    expect(rolled.summary).toMatch(/^## ✅ .*3 members upgraded from 3\.5\.16 to 3\.5\.30, one at a time$/m)
+    expect(rolled.summary).toMatch(/^## ✅ etcd 3\.5\.16 → 3\.5\.30, 3 of 3 endpoints healthy$/m)
     for (const host of HOSTS)
       expect(rolled.summary).toMatch(
         new RegExp(
-          `^\\| ${nameOf(host)} \\S+ \\|.*\\| ✅ healthy \\| rolled: release.*\\| 3.5.16 → 3.5.30 \\|`,
+          `^\\| ${nameOf(host)} \\| ✅ healthy \\| 3.5.16 → 3.5.30 \\|[^|]+\\| updated: release`,
           'm',
         ),
       )
     expect(rolled.summary).toMatch(/\| leader → follower \|/)
   })
 
-  test('mermaid reads its diagrams: every member with its phases, reads, and the write gap of each turn', async () => {
+  test('every member has a bar that mermaid reads, its write gap, and its phases in the report', async () => {
     const diagrams = await Promise.all(diagramsIn(rolled.summary).map(parseDiagram))
-    expect(diagrams.map(({ kind }) => kind)).toEqual(['gantt', 'xychart', 'xychart'])
+    expect(diagrams.map(({ kind }) => kind)).toEqual(['gantt'])
     const { tasks } = diagrams[0]!
+    const { phases } = rolled.report as {
+      phases: { member: string; phase: string; from: number; to: number }[]
+    }
     for (const host of HOSTS) {
-      const phases = tasks.filter(({ section }) => section === nameOf(host))
-      const soak = phases.find(({ name }) => name.startsWith('soak'))
-      expect(soak?.ms).toBeGreaterThanOrEqual(2000)
-      // One that is healthy at the first look after its restart takes no time to become so.
-      for (const phase of ['arm timer', 'swap files', 'restart', 'confirm'])
-        expect(phases.map(({ name }) => name).join()).toContain(phase)
+      const bars = tasks.filter(({ name }) => name.startsWith(`${nameOf(host)} `))
+      expect(Math.max(...bars.map(({ ms }) => ms))).toBeGreaterThanOrEqual(2000)
+      expect(rolled.summary).toMatch(new RegExp(`^\\| ${nameOf(host)} \\|.* MiB \\| [\\d.]+ m?s \\|$`, 'm'))
+      const own = phases.filter(({ member }) => member === nameOf(host))
+      const soak = own.find(({ phase }) => phase === 'soak')
+      expect(soak && soak.to - soak.from).toBeGreaterThanOrEqual(2000)
+      expect(own.map(({ phase }) => phase)).toEqual(
+        expect.arrayContaining(['arm', 'swap', 'restart', 'confirm']),
+      )
     }
     expect(
       tasks
-        .filter(({ section }) => section === 'the run')
+        .filter(({ section }) => section === 'Run')
         .map(({ name }) => name)
         .join(),
     ).toMatch(/Roll 3 members/)

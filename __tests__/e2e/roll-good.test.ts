@@ -54,7 +54,7 @@ describe('three members at work', () => {
     expect(await cluster.versions()).toEqual([MIDDLE, MIDDLE, MIDDLE])
     const order = watched.restarted.map((place) => place + 1)
     expect([...order].sort()).toEqual(HOSTS)
-    expect(summary).toContain('Longest time without a write: ')
+    expect(summary).toContain('**longest write gap ')
     expect(summary).toContain(outputs['snapshot-sha256'])
 
     expect((await readFile(notes, 'utf8')).trim().split('\n')).toEqual(

@@ -3,7 +3,7 @@ import type { ReadyPlan } from '../../src/plan/plan.js'
 import type { Stage } from '../../src/plan/stage.js'
 import { layOut } from '../../src/report/markdown.js'
 import type { Outcome } from '../../src/report/outcome.js'
-import { members } from '../../src/report/summary/plan.js'
+import { membersTable } from '../../src/report/summary/members.js'
 import { endpoint, outcome, verdict } from './samples.js'
 
 const [one, two, three] = [1, 2, 3].map((number) => endpoint(number).name) as [string, string, string]
@@ -19,7 +19,7 @@ const guarded: Stage = { kind: 'guard', items: everybody.map(item) }
 
 /** Who is told on the page to be touched, and how. */
 const touchedIn = (plan: ReadyPlan, more: Partial<Outcome> = {}): readonly string[] => {
-  const page = layOut(members(outcome({ changed: true, verdict: verdict(), plan, ...more })), 100_000)
+  const page = layOut(membersTable(outcome({ changed: true, verdict: verdict(), plan, ...more })), 100_000)
   const rows = page.split('\n').map((line) => line.split('|').map((cell) => cell.trim()))
   const place = rows.find(([, head]) => head === 'Member')!.indexOf('This run')
   return rows.flatMap((cells) => {
@@ -65,6 +65,6 @@ describe('the members table calls touched', () => {
 
   it('begun, not done, where the run failed', () => {
     const plan = planOf({ kind: 'correct', items: [item(one)] })
-    expect(touchedIn(plan, { failure: { what: 'it failed' } })).toEqual([`${one}: begun`])
+    expect(touchedIn(plan, { failure: { what: 'it failed' } })).toEqual([`${one}: may be incomplete`])
   })
 })

@@ -110,7 +110,7 @@ export const REPORT: readonly Parser[] = [
   },
   {
     name: 'renderJunit, renderSummary',
-    files: ['report/junit.ts', 'report/summary.ts', 'report/summary/roll.ts'],
+    files: ['report/junit.ts', 'report/summary.ts', 'report/summary/timeline.ts'],
     read: (text) => {
       const outcome = {
         ...reverted(),
