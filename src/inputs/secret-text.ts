@@ -3,8 +3,14 @@ import { withoutHead, withoutTail } from '../text.js'
 /** More layers than anybody wraps a secret in; each one is read once. */
 const MAX_LAYERS = 12
 
-/** What secrets gain on their way and base64 never holds: quotes, braces, signs of mail and of tables, commas, backslashes, blanks. */
-export const NOISE = /[\s\u200b-\u200d\u2060\ufeff"'`\u2018-\u201d>|,{}\\]/g
+/** Characters that shells, JSON and YAML put around lines of base64: blanks, quotes, commas and the like. */
+const WRAPPING = /[\s\u200b-\u200d\u2060\ufeff"'`,{}\\]/g
+
+/** Marks of a quoted mail, a table or a word processor. No secret store adds them to the lines of a key. */
+const PASTE_MARKS = /[>|\u2018-\u201d]/g
+
+/** Removes the marks of a mail, a table or a word processor, so that a key can be recognized and masked. */
+export const withoutPasteMarks = (text: string): string => text.replace(PASTE_MARKS, '')
 
 /** A name that the value was given to: `export KEY=`, `"key":`. */
 const NAME = /^(?:[\w+-]{1,80}[:=]){1,4}(?=\w)/
@@ -20,7 +26,7 @@ export const layersOf = (given: string, isIt: (text: string) => boolean): readon
     const plain = withoutEscapes(text)
     if (plain !== text) layers.push(plain)
     if (isIt(plain)) return layers
-    const base64 = packed(plain).replace(NAME, '')
+    const base64 = packed(withoutPasteMarks(plain)).replace(NAME, '')
     if (!/^[A-Za-z0-9+/_-]{8,}={0,2}$/.test(base64)) break
     text = Buffer.from(base64, 'base64').toString('utf8')
     layers.push(text)
@@ -29,8 +35,7 @@ export const layersOf = (given: string, isIt: (text: string) => boolean): readon
 }
 
 /** The base64 in lines that may have more around it; also where a percent-encoded text was folded in the middle of an escape. */
-export const packed = (lines: string): string =>
-  settled(lines, (text) => withoutPercent(text.replace(NOISE, '')))
+const packed = (lines: string): string => settled(lines, (text) => withoutPercent(text.replace(WRAPPING, '')))
 
 const withoutEscapes = (given: string): string =>
   settled(given, (text) => withoutPercent(withoutBackslashes(text)))
@@ -66,7 +71,14 @@ export const withoutPercent = (text: string): string => {
  * What a text is that should be PEM and is not, with what to do about it, as a clause after the input's name; undefined where it is like
  * nothing in particular. `text` is what `cleanPem` made of it. Nothing of it is in the clause.
  */
-export const whyNoPem = (text: string): string | undefined => KINDS.find(([isIt]) => isIt(text))?.[1]
+export const whyNoPem = (text: string): string | undefined =>
+  KINDS.find(([isIt]) => isIt(text))?.[1] ?? whyBadlyPasted(text)
+
+/** Returns a clause for the user if the result of `cleanPem` has marks of a mail or a table inside a block. */
+export const whyBadlyPasted = (pem: string): string | undefined =>
+  pem.startsWith(`${DASHES}BEGIN `) && withoutPasteMarks(pem) !== pem
+    ? 'contains ">", "|" or curly quotes, as if copied from a mail or a document; set it from the original file'
+    : undefined
 
 const KINDS: readonly (readonly [isIt: (text: string) => boolean, clause: string])[] = [
   [
@@ -87,7 +99,7 @@ const KINDS: readonly (readonly [isIt: (text: string) => boolean, clause: string
     'is the path of a file; set the contents of that file instead',
   ],
   [
-    (text) => /^(?:MII|b3BlbnNzaC1rZXktdjE)[A-Za-z0-9+/]{40,}={0,2}$/.test(packed(text)),
+    (text) => /^(?:MII|b3BlbnNzaC1rZXktdjE)[A-Za-z0-9+/]{40,}={0,2}$/.test(packed(withoutPasteMarks(text))),
     'is PEM without its BEGIN and END lines; set the whole file, including them',
   ],
 ]
@@ -133,7 +145,9 @@ const blocksIn = (given: string): readonly Block[] => {
   const pieces = text.replace(/[-\u2010-\u2015\u2212]{2,}|[\u2013-\u2015]/g, DASHES).split(DASHES)
   for (const piece of pieces.slice(1)) {
     const [, word, label = ''] =
-      /^(BEGIN|END) ([A-Z0-9 ]{1,64})$/.exec(piece.split(NOISE).filter(Boolean).join(' ')) ?? []
+      /^(BEGIN|END) ([A-Z0-9 ]{1,64})$/.exec(
+        withoutPasteMarks(piece).split(WRAPPING).filter(Boolean).join(' '),
+      ) ?? []
     if (word === 'BEGIN') {
       close(false)
       open = { label: label.trim(), body: '' }
