@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Observed } from '../../src/cluster/observed.js'
 import { planDigest } from '../../src/plan/digest.js'
 import { makePlan } from '../../src/plan/make-plan.js'
-import { CONTENTS } from '../../src/plan/stage.js'
+import { stageKindsOf } from '../../src/plan/stages/planners.js'
 import { findingsOf, stagesOf } from './acts.js'
 import { changed, down, running, service } from './change/worlds.js'
 import * as w from './world.js'
@@ -81,7 +81,7 @@ describe('the stages of a plan', () => {
   })
 
   it('are in the order of the table of contents, each once', () => {
-    const contents = CONTENTS.deploy.flatMap((chapter) => chapter.stages)
+    const contents = stageKindsOf('deploy')
     for (const [, world] of CASES) {
       const kinds = stagesOf(planOf(world)).map(({ kind }) => kind)
       expect(kinds).toEqual(contents.filter((kind) => kinds.includes(kind)))

@@ -1,40 +1,14 @@
 import { clearStaged } from '../host/roll.js'
-import {
-  type Chapter,
-  CONTENTS,
-  type Stage,
-  type StageItems,
-  type StageKind,
-  touchedBy,
-} from '../plan/stage.js'
+import type { Stage, StageItems, StageKind, StageOf } from '../plan/stage.js'
+import { type Chapter, chaptersOf, STAGES, touchedBy } from '../plan/stages/planners.js'
 import { atMost } from '../time/abort.js'
 import { type ApplyContext, awaitAllThenThrowFirst } from './context.js'
-import {
-  certificates,
-  lateCertificates,
-  correct,
-  prune,
-  revertLeftovers,
-  roll,
-  snapshot,
-  staging,
-  tools,
-} from './stages/change.js'
-import { compact, defragment, disarm } from './stages/defrag.js'
-import { confirm, fetch, found, guard, prepare } from './stages/found.js'
+import * as change from './stages/change.js'
+import * as defrag from './stages/defrag.js'
+import * as bootstrap from './stages/found.js'
 import { memberRows } from './stages/member-rows.js'
-import {
-  disband,
-  force,
-  join,
-  remove,
-  retire,
-  takeOut,
-  makeReady,
-  readdress,
-  relocate,
-} from './stages/members.js'
-import { cancelLeftDowngrade, saveSnapshots } from './stages/save-snapshots.js'
+import * as members from './stages/members.js'
+import * as raft from './stages/save-snapshots.js'
 import { start } from './stages/start.js'
 
 /** What it may take after a cancel: a host that went silent must not take the time of what is to be told. */
@@ -61,76 +35,71 @@ type Executor<K extends StageKind> = (items: readonly StageItems[K][], context: 
 
 /** How each stage is carried out; all throw Failure, which says what state the hosts are in. */
 const EXECUTORS: { readonly [K in StageKind]: Executor<K> } = {
-  'revert-leftovers': revertLeftovers,
-  disband,
-  force,
-  fetch,
-  prepare,
-  found,
-  guard,
-  correct,
-  tools,
-  certificates,
+  'revert-leftovers': change.revertLeftovers,
+  disband: members.disband,
+  force: members.force,
+  fetch: bootstrap.fetch,
+  prepare: bootstrap.prepare,
+  found: bootstrap.found,
+  guard: bootstrap.guard,
+  correct: change.correct,
+  tools: change.tools,
+  certificates: change.certificates,
   start,
-  'cancel-downgrade': cancelLeftDowngrade,
-  'save-snapshots': saveSnapshots,
+  'cancel-downgrade': raft.cancelLeftDowngrade,
+  'save-snapshots': raft.saveSnapshots,
   'member-rows': memberRows,
-  snapshot,
-  'take-out': takeOut,
-  'make-ready': makeReady,
-  join,
-  remove,
-  retire,
-  readdress,
-  relocate,
-  staging,
-  roll,
-  'late-save-snapshots': saveSnapshots,
-  prune,
-  'late-certificates': lateCertificates,
-  compact,
-  defragment,
-  disarm,
+  snapshot: change.snapshot,
+  staging: change.staging,
+  'take-out': members.takeOut,
+  'make-ready': members.makeReady,
+  join: members.join,
+  remove: members.remove,
+  retire: members.retire,
+  readdress: members.readdress,
+  relocate: members.relocate,
+  roll: change.roll,
+  prune: change.prune,
+  'late-save-snapshots': raft.saveSnapshots,
+  'late-certificates': change.lateCertificates,
   verify: (_, context) => context.verify(),
-  confirm,
+  confirm: bootstrap.confirm,
+  compact: defrag.compact,
+  defragment: defrag.defragment,
+  disarm: defrag.disarm,
 }
-
-/** From the first of these on, something may lie on a host that was not swapped in yet. */
-const STAGES_FILES: ReadonlySet<StageKind> = new Set([
-  ...(['revert-leftovers', 'certificates', 'staging', 'roll', 'late-certificates'] as const),
-])
 
 /**
  * Carries out stages in the order of the table of contents, and nothing else. Throws the Failure of the first that fails; a later run goes on
  * from there.
  */
 export const carryOut = async (stages: readonly Stage[], context: ApplyContext): Promise<void> => {
-  for (const chapter of CONTENTS[context.desired.operation]) {
-    const its = stages.filter(({ kind }) => chapter.stages.includes(kind))
-    if (its.length > 0) await carryOutChapter(chapter, its, context)
+  for (const chapter of chaptersOf(context.desired.operation)) {
+    const planned = stages.filter(({ kind }) => chapter.stages.some((record) => record.kind === kind))
+    if (planned.length > 0) await carryOutChapter(chapter, planned, context)
   }
 }
 
 const carryOutChapter = (
-  { title, beside }: Chapter,
+  { title, parallel }: Chapter,
   stages: readonly Stage[],
   context: ApplyContext,
 ): Promise<void> => {
   const work = async (): Promise<void> => {
-    if (beside === true) return awaitAllThenThrowFirst(stages.map((stage) => execute(stage, context)))
+    if (parallel) return awaitAllThenThrowFirst(stages.map((stage) => execute(stage, context)))
     for (const stage of stages) await execute(stage, context)
   }
   const part = (): Promise<void> => (title ? context.part(title(stages[0]?.items.length ?? 0), work) : work())
   // Around the whole part: a cancelled run does not begin another one.
-  return stages.some(({ kind }) => STAGES_FILES.has(kind)) ? orNothingStaged(context, part) : part()
+  return stages.some(({ kind }) => STAGES[kind].stagesFiles) ? orNothingStaged(context, part) : part()
 }
 
 const execute = (stage: Stage, context: ApplyContext): Promise<void> => {
   if (touchedBy(stage).length > 0) context.touches()
-  return executorOf(stage, context)
+  return callExecutor(stage, context)
 }
 
-const executorOf = <K extends StageKind>(
-  { kind, items }: { readonly kind: K; readonly items: readonly StageItems[K][] },
+const callExecutor = <K extends StageKind>(
+  { kind, items }: StageOf<K>,
   context: ApplyContext,
 ): Promise<void> => EXECUTORS[kind](items, context)

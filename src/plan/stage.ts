@@ -1,24 +1,23 @@
 import type { Operation } from '../cluster/operations.js'
-import type { FolderMove } from '../cluster/places.js'
 import { count } from '../text.js'
 
-/** What a restart can change of a member. `address`: where the others look for it. */
+/** The parts of a member that a restart can change. `address` is its peer URL in the member list. */
 export type Restarted = 'address' | 'release' | 'unit' | 'ca' | 'certificate' | 'process'
 
-/** Something that is done on the host of one member, and why. */
+/** The work of a stage for one member, with its reason. */
 export interface Item {
   readonly member: string
   /** One clause. */
   readonly reason: string
 }
 
-/** One of several that follow each other. */
+/** An item of a stage that handles one member at a time. */
 export interface InTurn extends Item {
-  /** Its place among them is no matter of `hosts`: it is down, and comes first; it leads, and comes last. Absent: it is. */
+  /** Set if the order does not follow `hosts`: a member that is down goes first, the leader last. */
   readonly turn?: 'first' | 'last'
 }
 
-/** What makes a host ready on which a member is founded. */
+/** One step that prepares a host for a new member. */
 export type Preparation =
   | 'create-user'
   | 'make-directories'
@@ -27,93 +26,34 @@ export type Preparation =
   | 'place-certificates'
   | 'write-unit'
 
-/** A member gets a new key and certificate, together, and is not restarted. */
+/** A new key and certificate for a member, without a restart. */
 export interface Renewal extends Item {
-  /** Its pair is refused by all, so that it is down; absent: no. */
+  /** True if the member is down because all others reject its certificate. */
   readonly cutOff?: boolean
 }
 
-/** What makes a host ready whose member joins. `clear`: the member with that id, which was there, makes room as `retire` has it. */
+/** One step that prepares the host of a joining member. `clear` retires the former member with that ID. */
 export type Readying = Item & ({ readonly act: Preparation } | { readonly act: 'clear'; readonly id: string })
 
-/** What each kind of stage does, one item a member. Holds no secret: plans are printed. */
-export interface StageItems {
-  /** A change that an earlier run has left is confirmed, or reverted. The world is another one afterwards. */
-  readonly 'revert-leftovers': Item
-  /** Of a cluster that has lost its quorum: the service of a member is stopped and disabled, and what it holds, of that id, is set aside. */
-  readonly disband: Item & { readonly id: string }
-  /** Its data are copied, and it is made the only member of its cluster (`--force-new-cluster`). */
-  readonly force: Item & { readonly id: string }
-  /** The release is fetched and checked on the runner; on the host nothing is done. */
-  readonly fetch: Item & { readonly version: string }
-  /** What it takes to found it: user, directories, note, release, key and certificate, unit. */
-  readonly prepare: Item & { readonly act: Preparation }
-  /** Its service is enabled and started, all at once; one that runs already, on older files of an unfinished bootstrap, anew. */
-  readonly found: Item
-  /** It is waited for; once it is active, its unit asks for its log. */
-  readonly guard: Item
-  /** Modes, owners, the start at boot and, with `unit`, the text of a unit whose settings are right. */
-  readonly correct: Item & { readonly unit?: boolean }
-  /** The release is put in place for its tools; what runs is of it already. */
-  readonly tools: Item
-  /** It gets a new key and certificate, without a restart; one member at a time, behind the gates of a roll. */
-  readonly certificates: Renewal
-  /** It is stopped, and its data is whole: it is enabled and started on the files that are there, together with all others like it. */
-  readonly start: Item
-  /** A downgrade that an earlier run has enabled to have raft snapshots saved, and left so, is cancelled. */
-  readonly 'cancel-downgrade': Item
-  /** It saves a raft snapshot, as all others do, so that no restart of etcd 3.6 brings back old members; none is restarted for it. */
-  readonly 'save-snapshots': Item
-  /** A snapshot of it is taken, checked and kept on its host. */
-  readonly snapshot: Item
-  /** A member that is down, or works with old members, is removed from the member list. */
-  readonly 'take-out': Item & { readonly id: string }
-  /** What it takes to start a new member. */
-  readonly 'make-ready': Readying
-  /** It is added as a learner, started, and votes once it has caught up; one member at a time. */
-  readonly join: Item
-  /** A member that serves is removed from the member list, once it does not lead; one member at a time. */
-  readonly remove: Item & { readonly id: string }
-  /** Of a removed member: its service is stopped and disabled, and its data, of that id, are set aside. */
-  readonly retire: Item & { readonly id: string }
-  /** It serves where it is to be already, and the others are told to look for it there. */
-  readonly readdress: Item & { readonly id: string }
-  /** Its data, or its log, get other directories while it is stopped; put back where it does not start with them. */
-  readonly relocate: Item & { readonly moves: readonly FolderMove[] }
-  /** The members in its database, which an older release left incomplete, are written again; etcd 3.6 starts with these. Nothing is restarted. */
-  readonly 'member-rows': Item
-  /** What its restart swaps in is laid ready on its host. */
-  readonly staging: Item & { readonly parts: readonly Restarted[] }
-  /** It is restarted with what was laid ready, between gates and under a timer that reverts it; one member at a time, the leader last. */
-  readonly roll: InTurn & { readonly parts: readonly Restarted[] }
-  /** The same as `save-snapshots`, after members have changed, or were brought to 3.6. */
-  readonly 'late-save-snapshots': Item
-  /** Of the releases in its store only these stay, X.Y.Z, and what is linked or runs. */
-  readonly prune: Item & { readonly keep: readonly string[] }
-  /** Certificates that have to wait until a member that is down is back. */
-  readonly 'late-certificates': Renewal
-  /** The history of its full database is deleted. */
-  readonly compact: Item
-  /** It writes its database anew, without the room that is unused in it; one member at a time, behind the gates of a roll, the leader last. */
-  readonly defragment: InTurn
-  /** Its alarm NOSPACE is disarmed, and a key written. */
-  readonly disarm: Item
-  /** Every endpoint is healthy, and all agree. */
-  readonly verify: Item
-  /** The note of the bootstrap is taken away. */
-  readonly confirm: Item
-}
+/**
+ * The item type of each kind of stage. Items hold no secret, because plans are printed.
+ *
+ * Each file in stages/ adds its own kinds by declaration merging. This file cannot import them: their
+ * planners depend on the types of a plan, which depend on this one.
+ */
+// eslint-disable-next-line @typescript-eslint/no-empty-object-type
+export interface StageItems {}
 
 export type StageKind = keyof StageItems
 
-/** One line of the table of contents with something to do: at least one item. */
+/** A planned stage, with at least one item. */
 export type StageOf<K extends StageKind> = {
   [Kind in K]: { readonly kind: Kind; readonly items: readonly StageItems[Kind][] }
 }[K]
 
 export type Stage = StageOf<StageKind>
 
-/** The members that a kind of stage is for, in order; none where the plan has no such stage. */
+/** Returns the members that have an item in a stage of these kinds, in order. */
 export const membersIn = (stages: readonly Stage[], ...kinds: readonly StageKind[]): readonly string[] =>
   stages.flatMap(({ kind, items }) => (kinds.includes(kind) ? items.map(({ member }) => member) : []))
 
@@ -128,7 +68,7 @@ export const touchedBy = (stage: Stage): readonly string[] => {
   return items.map(({ member }) => member)
 }
 
-/** What is done before the world is looked at anew: nothing is built on files that may be reverted meanwhile. */
+/** Returns the stages to run before the next look. No stage may build on files that may be reverted. */
 export const firstLeg = (stages: readonly Stage[]): readonly Stage[] =>
   stages[0]?.kind === 'revert-leftovers' ? stages.slice(0, 1) : stages
 

@@ -1,24 +1,103 @@
 import type { Desired } from '../../cluster/desired.js'
-import { minorOf } from '../../cluster/version.js'
 import type { MemberChange } from '../change/member.js'
-import { incompleteRows } from '../change/upgrade.js'
-import { listedAt } from '../membership.js'
-import { canLoseMembers, owedSnapshots, snapshotsHindered } from '../raft-snapshots.js'
-import type { Renewal, StageItems, InTurn, Item } from '../stage.js'
+import type { Renewal, InTurn, Item } from '../stage.js'
 import { type Facts, rollingOf } from './facts.js'
+import type { StageRecord } from './record.js'
 
-/** Pairs that are exchanged before anything is restarted. */
-export const certificates = (facts: Facts): readonly Renewal[] =>
-  renewals(waitsForRoll(facts) ? facts.changes.filter(({ cutOff }) => cutOff) : facts.changes)
+declare module '../stage.js' {
+  interface StageItems {
+    readonly 'revert-leftovers': Item
+    readonly correct: Item & { readonly unit?: boolean }
+    readonly tools: Item
+    readonly certificates: Renewal
+    readonly 'late-certificates': Renewal
+    readonly start: Item
+    readonly snapshot: Item
+    readonly staging: Item & { readonly parts: readonly Restarted[] }
+    readonly roll: InTurn & { readonly parts: readonly Restarted[] }
+    readonly prune: Item & { readonly keep: readonly string[] }
+    readonly verify: Item
+  }
+}
 
-/** Pairs that are exchanged once those are back that were down. */
-export const lateCertificates = (facts: Facts): readonly Renewal[] =>
-  renewals(waitsForRoll(facts) ? facts.changes.filter(({ cutOff }) => !cutOff) : [])
+/** This stage comes first, because no other one may build on files that a host is about to revert. */
+export const revertLeftovers: StageRecord<'revert-leftovers'> = {
+  kind: 'revert-leftovers',
+  description: 'Confirms or reverts a change that an earlier run left unconfirmed.',
+  words: { mark: '~', action: 'confirm or revert', noun: 'member' },
+  writes: true,
+  stagesFiles: true,
+  closes: true,
+  digest: 'nothing',
+  plan: (facts) =>
+    facts.observed.hosts
+      .filter(({ unconfirmed }) => unconfirmed)
+      .map(({ member }) => ({
+        member,
+        reason: rollingOf(facts).some((change) => change.member.name === member)
+          ? 'an earlier run left its change unconfirmed, and a different one is planned: it is reverted'
+          : 'an earlier run left its change unconfirmed',
+      })),
+}
 
-/** A member that is down is rolled first: no pair is exchanged beside one that is down, but for those that are cut off by theirs. */
+/** Corrections need no restart. A unit that a restart will replace anyway is not written here. */
+export const correct: StageRecord<'correct'> = {
+  kind: 'correct',
+  description:
+    'Corrects file modes, owners, the start at boot and, with `unit`, the text of a unit whose settings are right.',
+  words: { mark: '~', action: 'correct', noun: 'host' },
+  writes: true,
+  plan: ({ changes }) =>
+    changes
+      .filter((change) => change.correct.length > 0)
+      .map(({ member, correct: reasons, rewritten, parts }) => ({
+        member: member.name,
+        reason: reasons.join('; '),
+        ...(rewritten && !parts.has('unit') ? { unit: true } : {}),
+      })),
+}
+
+export const tools: StageRecord<'tools'> = {
+  kind: 'tools',
+  description: "Installs etcd's tools if they are missing or do not match the running release.",
+  words: { mark: '+', action: 'install release on', noun: 'host' },
+  writes: true,
+  plan: ({ changes }) =>
+    changes
+      .filter((change) => change.tools.length > 0)
+      .map((change) => ({ member: change.member.name, reason: change.tools.join('; ') })),
+}
+
+export const certificates: StageRecord<'certificates'> = {
+  kind: 'certificates',
+  description: 'Gives one member at a time a new key and certificate, without a restart.',
+  words: { mark: '~', action: 'renew certificate of', noun: 'member', oneAtATime: true },
+  writes: true,
+  certifies: true,
+  stagesFiles: true,
+  affectsMember: true,
+  plan: (facts) =>
+    renewals(waitsForRoll(facts) ? facts.changes.filter(({ cutOff }) => cutOff) : facts.changes),
+}
+
+export const lateCertificates: StageRecord<'late-certificates'> = {
+  kind: 'late-certificates',
+  description: 'Renews the certificates that had to wait for a member that was down.',
+  words: certificates.words,
+  writes: true,
+  certifies: true,
+  stagesFiles: true,
+  affectsMember: true,
+  plan: (facts) => renewals(waitsForRoll(facts) ? facts.changes.filter(({ cutOff }) => !cutOff) : []),
+}
+
+/**
+ * Checks whether renewals must wait until the roll has brought back a member that is down. Members that are
+ * cut off by their own certificate never wait.
+ */
 const waitsForRoll = (facts: Facts): boolean => rollingOf(facts).some(({ down }) => down)
 
-/** Those that are cut off first, then followers, the leader last. */
+/** Returns the renewals in order: members that are cut off, then followers, then the leader. */
 const renewals = (changes: readonly MemberChange[]): readonly Renewal[] => {
   const renewing = changes.filter(({ renew }) => renew.length > 0)
   return [
@@ -32,112 +111,34 @@ const renewals = (changes: readonly MemberChange[]): readonly Renewal[] => {
   }))
 }
 
-/** What no member notices. A unit that its restart brings is not written here. */
-export const correct = ({ changes }: Facts): readonly StageItems['correct'][] =>
-  changes
-    .filter((change) => change.correct.length > 0)
-    .map(({ member, correct: reasons, rewritten, parts }) => ({
-      member: member.name,
-      reason: reasons.join('; '),
-      ...(rewritten && !parts.has('unit') ? { unit: true } : {}),
-    }))
-
-/** Before the first restart on 3.6. */
-export const memberRows = ({ desired, observed, upgrade }: Facts): readonly StageItems['member-rows'][] =>
-  upgrade === undefined
-    ? []
-    : incompleteRows(desired, observed).map(({ member }) => ({
-        member,
-        reason:
-          'etcd 3.6 starts with the members in its database, and releases before 3.5.20 left them there without names, or as learners',
-      }))
-
-/** Releases older than the one before go, 60 MB each, once all members serve what was asked for. */
-export const prune = ({ desired, upgrade }: Facts): readonly StageItems['prune'][] => {
-  const versions = upgrade?.from.map(({ version }) => version) ?? []
-  // Whoever does not tell may be needed again.
-  if (upgrade === undefined || versions.includes('')) return []
-  // Of all members: some may have been rolled by a run before this one.
-  const keep = [...new Set([...versions, upgrade.to])]
-  const reason = `only ${keep.join(' and ')} and what is in use stay in the store`
-  return desired.members.map(({ name }) => ({ member: name, keep, reason }))
+/** Stopped members start together, because none of them becomes ready without a quorum. */
+export const start: StageRecord<'start'> = {
+  kind: 'start',
+  description: 'Starts stopped members whose data is intact, all at once, with the files that they have.',
+  words: { mark: '~', action: 'start', noun: 'member' },
+  writes: true,
+  affectsMember: true,
+  plan: ({ stopped = [] }) => stopped,
 }
 
-/** Who is restarted, in order: what is down already first, then followers in the order of `hosts`, the leader last. */
-export const roll = (facts: Facts): readonly StageItems['roll'][] => {
-  const rolling = rollingOf(facts)
-  const inOrder = [
-    ...rolling.filter(({ down }) => down),
-    ...rolling.filter(({ down, leads, mendsLinks }) => !down && !leads && mendsLinks !== undefined),
-    ...rolling.filter(({ down, leads, mendsLinks }) => !down && !leads && mendsLinks === undefined),
-    ...rolling.filter(({ down, leads }) => !down && leads),
-  ]
-  return inOrder.map((change) => ({
-    member: change.member.name,
-    parts: [...change.parts.keys()],
-    reason: [...change.parts.values()].flat().join('; '),
-    ...turnOf(change),
-  }))
+/** A snapshot holds the data of the whole cluster, so its host does not count for the digest. */
+export const snapshot: StageRecord<'snapshot'> = {
+  kind: 'snapshot',
+  description: "Takes a snapshot, checks it and keeps it on the member's host.",
+  words: { mark: '+', action: 'take snapshot on', noun: 'host' },
+  writes: true,
+  digest: 'kind',
+  plan: ({ snapshotOn }) => (snapshotOn === undefined ? [] : [snapshotOn]),
 }
 
-const turnOf = ({ down, leads }: MemberChange): Pick<InTurn, 'turn'> =>
-  down ? { turn: 'first' } : leads ? { turn: 'last' } : {}
-
-/** New members are rejected while it is enabled, so it is cancelled before anything else is done. */
-export const cancelDowngrade = ({ observed }: Facts): readonly StageItems['cancel-downgrade'][] =>
-  observed.cluster === undefined
-    ? []
-    : observed.hosts
-        .filter(({ downgradeNote }) => downgradeNote)
-        .map(({ member }) => ({
-          member,
-          reason:
-            'an earlier run enabled it so that members save raft snapshots, and was stopped before it cancelled it',
-        }))
-
-/** Before any member is restarted. If members are added or removed, it is done after that. */
-export const saveSnapshots = (facts: Facts): readonly StageItems['save-snapshots'][] => {
-  const { desired, observed, seats, unlisted } = facts
-  const owed = owedSnapshots(observed)
-  if (owed === undefined || unlisted || changesList(seats) || snapshotsHindered(desired, observed)) return []
-  return desired.members.map(({ name }) => ({ member: name, reason: owed.reason }))
-}
-
-/**
- * After what a later restart could lose: members were changed, or were upgraded to 3.6 with earlier changes in their logs. What follows in the same run
- * is planned after another look, which shows whether it is needed before that.
- */
-export const lateSaveSnapshots = (facts: Facts): readonly StageItems['late-save-snapshots'][] => {
-  const { desired, later, observed, seats, upgrade } = facts
-  const { version } = desired.release
-  if (!canLoseMembers(version) || later.length > 0) return []
-  if (upgrade?.from.some(({ version: from }) => minorOf(from) !== minorOf(version))) {
-    return desired.members.map(({ name }) => ({ member: name, reason: AFTER_UPGRADE }))
-  }
-  const { cluster } = observed
-  if (seats === undefined || cluster === undefined || !changesList(seats)) return []
-  const coming = seats.joining.map(({ member }) => member.name)
-  return desired.members
-    .filter(({ name, peerUrl }) => coming.includes(name) || listedAt(cluster, peerUrl))
-    .map(({ name }) => ({ member: name, reason: AFTER_CHANGE }))
-}
-
-/** Of members that are out of the list already, only the hosts are cleared. */
-const changesList = (seats: Facts['seats']): boolean =>
-  seats !== undefined && (seats.joining.length > 0 || seats.going.some(({ listed }) => listed))
-
-const AFTER_UPGRADE =
-  'without it, restarts of etcd 3.6 could bring back the members from before an earlier change'
-const AFTER_CHANGE = 'without it, restarts of etcd 3.6 could bring back the members from before this change'
-
-export const snapshot = ({ snapshotOn }: Facts): readonly StageItems['snapshot'][] =>
-  snapshotOn === undefined ? [] : [snapshotOn]
-
-/** At the first one that follows; at the leader, which has enough to do, only where no other is there. */
+/** Picks the first follower. The leader is busier, and is picked only if there is no follower. */
 export const followerFirst = <T extends { readonly leads: boolean }>(up: readonly T[]): T | undefined =>
   up.find(({ leads }) => !leads) ?? up[0]
 
-/** Where the snapshot before a roll is taken: at a member that is up. undefined where none is asked for, or none is up. */
+/**
+ * Picks the member for the snapshot before a roll. Returns undefined if no snapshot is wanted or no member is
+ * up.
+ */
 export const snapshotMember = (
   { snapshot: { when } }: Desired,
   changes: readonly MemberChange[],
@@ -147,23 +148,99 @@ export const snapshotMember = (
     ? undefined
     : followerFirst(changes.filter(({ down }) => !down))
 
-/** The same as an item of the plan. */
+/** Returns the item for the snapshot before a roll, if a member was picked for it. */
 export const beforeRoll = (on: MemberChange | undefined): Item | undefined =>
   on && { member: on.member.name, reason: 'before the first member is restarted' }
 
-/** All is staged before the first member is stopped. */
-export const staging = (facts: Facts): readonly StageItems['staging'][] =>
-  rollingOf(facts).map(({ member, parts }) => ({
-    member: member.name,
-    parts: [...parts.keys()],
-    reason: [...parts.keys()].join(', '),
-  }))
+export const staging: StageRecord<'staging'> = {
+  kind: 'staging',
+  description: 'Puts everything that the restarts need on the hosts, before the first member is stopped.',
+  words: {
+    mark: '+',
+    action: 'stage files on',
+    noun: 'host',
+    reason: 'everything that a restart needs is in place before the first one',
+  },
+  writes: true,
+  certifies: ({ parts }) => parts.includes('certificate'),
+  stagesFiles: true,
+  plan: (facts) =>
+    rollingOf(facts).map(({ member, parts }) => ({
+      member: member.name,
+      parts: [...parts.keys()],
+      reason: [...parts.keys()].join(', '),
+    })),
+}
 
-/** Members that are stopped and can be started as they are, all at once, as none of them is ready without a quorum. */
-export const start = ({ stopped = [] }: Facts): readonly StageItems['start'][] => stopped
+/**
+ * The order is: members that are down, followers whose restart repairs peer links, the other followers as
+ * `hosts` lists them, the leader.
+ */
+export const roll: StageRecord<'roll'> = {
+  kind: 'roll',
+  description:
+    'Restarts one member at a time with the staged files, the leader last. A timer on the host reverts a restart that is not confirmed.',
+  words: {
+    mark: '~',
+    action: 'restart',
+    noun: 'member',
+    oneAtATime: true,
+    detail: ({ parts }) => parts.join(', '),
+  },
+  writes: true,
+  stagesFiles: true,
+  affectsMember: true,
+  plan: (facts) => {
+    const rolling = rollingOf(facts)
+    const inOrder = [
+      ...rolling.filter(({ down }) => down),
+      ...rolling.filter(({ down, leads, mendsLinks }) => !down && !leads && mendsLinks !== undefined),
+      ...rolling.filter(({ down, leads, mendsLinks }) => !down && !leads && mendsLinks === undefined),
+      ...rolling.filter(({ down, leads }) => !down && leads),
+    ]
+    return inOrder.map((change) => ({
+      member: change.member.name,
+      parts: [...change.parts.keys()],
+      reason: [...change.parts.values()].flat().join('; '),
+      ...turnOf(change),
+    }))
+  },
+}
 
-/** Hosts on which etcd's tools are missing, or of another release than its etcd. */
-export const tools = ({ changes }: Facts): readonly StageItems['tools'][] =>
-  changes
-    .filter((change) => change.tools.length > 0)
-    .map((change) => ({ member: change.member.name, reason: change.tools.join('; ') }))
+/** Returns the field `turn` for a member that goes first (it is down) or last (it is the leader). */
+const turnOf = ({ down, leads }: MemberChange): Pick<InTurn, 'turn'> =>
+  down ? { turn: 'first' } : leads ? { turn: 'last' } : {}
+
+/** A release takes 60 MB. The new one and the previous one are kept. */
+export const prune: StageRecord<'prune'> = {
+  kind: 'prune',
+  description: 'Deletes old releases from the hosts, except those in `keep` (X.Y.Z) and those in use.',
+  words: { mark: '-', action: 'delete older releases on', noun: 'host' },
+  writes: true,
+  plan: ({ desired, upgrade }) => {
+    const versions = upgrade?.from.map(({ version }) => version) ?? []
+    // If a member's version is unknown, any release may be needed again.
+    if (upgrade === undefined || versions.includes('')) return []
+    // The versions of all members count, because an earlier run may have upgraded some of them.
+    const keep = [...new Set([...versions, upgrade.to])]
+    const reason = `only ${keep.join(' and ')} and what is in use stay in the store`
+    return desired.members.map(({ name }) => ({ member: name, keep, reason }))
+  },
+}
+
+/** Every change ends with the verdict, except one that only restores the quorum. */
+export const verify: StageRecord<'verify'> = {
+  kind: 'verify',
+  description: 'Checks that every endpoint is healthy and that all members agree.',
+  words: { mark: ' ', action: 'check', noun: 'member' },
+  writes: false,
+  closes: true,
+  digest: 'nothing',
+  plan: ({ desired, first }) =>
+    first
+      ? []
+      : desired.members.map(({ name }) => ({
+          member: name,
+          reason: 'every endpoint is healthy, and all hold the same data',
+        })),
+}

@@ -2,24 +2,31 @@ import type { Desired, DefragThreshold } from '../../cluster/desired.js'
 import { newestOf } from '../../cluster/divergence.js'
 import type { Observed, MemberStatus } from '../../cluster/observed.js'
 import { inMebibytes } from '../../cluster/sizes.js'
-import type { StageItems } from '../stage.js'
-import type { Facts } from './facts.js'
+import type { StageRecord } from './record.js'
+
+declare module '../stage.js' {
+  interface StageItems {
+    readonly compact: Item
+    readonly defragment: InTurn
+    readonly disarm: Item
+  }
+}
 
 type Alarms = Pick<Observed, 'cluster'>
 
-/** Is a database full, and the cluster without writes for it? */
+/** Checks whether the alarm NOSPACE is raised: a database is full, and the cluster accepts no writes. */
 export const isFull = ({ cluster }: Alarms): boolean =>
   cluster?.alarms?.some(({ alarm }) => alarm === 'NOSPACE') === true
 
-/** Is it to be recovered? */
+/** Checks whether this run is to recover the cluster from the alarm NOSPACE. */
 export const recovers = ({ defrag }: Pick<Desired, 'defrag'>, observed: Alarms): boolean =>
   defrag.recoverSpace && isFull(observed)
 
-/** The newest revision that any member told; 0 where none did. */
+/** Returns the newest revision that any member reported, or 0 if none did. */
 export const newestKnown = ({ cluster }: Alarms): bigint =>
   BigInt(newestOf((cluster?.statuses ?? []).flatMap(({ revision }) => revision ?? [])))
 
-/** What a defragmentation would give back of a database, and whether that is worth it. */
+/** The space that defragmenting a database would free, and whether that is worthwhile. */
 export interface Worth {
   readonly member: string
   readonly isLeader: boolean
@@ -28,7 +35,10 @@ export interface Worth {
   readonly says: string
 }
 
-/** Both limits have to be reached. A member that does not tell its sizes is left alone. */
+/**
+ * Judges whether a database is worth defragmenting: it must reach both limits of the threshold. A member that
+ * does not report its sizes is left alone.
+ */
 export const worthOf = (
   { unusedShare, unusedBytes }: DefragThreshold,
   { member, isLeader, dbSize, dbSizeInUse }: MemberStatus,
@@ -45,38 +55,55 @@ export const worthOf = (
   }
 }
 
-/** "40 % and 100.0 MiB" */
+/** Formats a threshold: "40 % and 100.0 MiB". */
 export const describeThreshold = ({ unusedShare, unusedBytes }: DefragThreshold): string =>
   `${Math.round(unusedShare * 100)} % and ${inMebibytes(unusedBytes)}`
 
-/** Whose database is written anew: where that pays, or every one after a compaction. Followers in the order of `hosts`, the leader last. */
-export const defragment = ({ desired, observed }: Facts): readonly StageItems['defragment'][] => {
-  const all = recovers(desired, observed)
-  const worth = (observed.cluster?.statuses ?? [])
-    .map((status) => worthOf(desired.defrag.threshold, status))
-    .filter(({ pays }) => pays || all)
-  return [...worth.filter(({ isLeader }) => !isLeader), ...worth.filter(({ isLeader }) => isLeader)].map(
-    ({ member, says, isLeader }) => ({
-      member,
-      reason: `${says}${all ? ' before the compaction' : ''}`,
-      ...(isLeader ? { turn: 'last' as const } : {}),
-    }),
-  )
+export const compact: StageRecord<'compact'> = {
+  kind: 'compact',
+  description: 'Deletes the history of a full database. Every key keeps its newest value.',
+  words: { mark: '-', action: 'compact the history of', noun: 'member' },
+  writes: true,
+  plan: ({ desired, observed }) => {
+    if (!recovers(desired, observed)) return []
+    const reason = `to revision ${newestKnown(observed)}, the newest one: all history goes, as that frees most, and every key keeps its newest value`
+    return (observed.cluster?.statuses ?? []).map(({ member }) => ({ member, reason }))
+  },
 }
 
-/** The history is what can go without a key being lost: every key keeps its newest value. */
-export const compact = ({ desired, observed }: Facts): readonly StageItems['compact'][] => {
-  if (!recovers(desired, observed)) return []
-  const reason = `to revision ${newestKnown(observed)}, the newest one: all history goes, as that frees most, and every key keeps its newest value`
-  return (observed.cluster?.statuses ?? []).map(({ member }) => ({ member, reason }))
+/** After a compaction every database is rewritten, otherwise only those that reach the threshold. */
+export const defragment: StageRecord<'defragment'> = {
+  kind: 'defragment',
+  description: 'Rewrites the database of one member at a time without its unused space, the leader last.',
+  words: { mark: '~', action: 'defragment', noun: 'member', oneAtATime: true },
+  writes: true,
+  plan: ({ desired, observed }) => {
+    const all = recovers(desired, observed)
+    const worth = (observed.cluster?.statuses ?? [])
+      .map((status) => worthOf(desired.defrag.threshold, status))
+      .filter(({ pays }) => pays || all)
+    return [...worth.filter(({ isLeader }) => !isLeader), ...worth.filter(({ isLeader }) => isLeader)].map(
+      ({ member, says, isLeader }) => ({
+        member,
+        reason: `${says}${all ? ' before the compaction' : ''}`,
+        ...(isLeader ? { turn: 'last' as const } : {}),
+      }),
+    )
+  },
 }
 
-/** Once every file is below its quota: any earlier, the next write would raise it anew. */
-export const disarm = ({ desired, observed }: Facts): readonly StageItems['disarm'][] => {
-  const { cluster } = observed
-  if (!recovers(desired, observed)) return []
-  return (cluster?.alarms ?? []).flatMap(({ memberId }) => {
-    const member = cluster?.members.find(({ id }) => id === memberId)?.name
-    return member ? [{ member, reason: 'the alarm NOSPACE; then a key is written, to prove it' }] : []
-  })
+/** Every database must be below its quota first, or the next write would raise the alarm again. */
+export const disarm: StageRecord<'disarm'> = {
+  kind: 'disarm',
+  description: 'Disarms the alarm NOSPACE, and writes a key as proof.',
+  words: { mark: '~', action: 'disarm the alarm of', noun: 'member' },
+  writes: true,
+  plan: ({ desired, observed }) => {
+    const { cluster } = observed
+    if (!recovers(desired, observed)) return []
+    return (cluster?.alarms ?? []).flatMap(({ memberId }) => {
+      const member = cluster?.members.find(({ id }) => id === memberId)?.name
+      return member ? [{ member, reason: 'the alarm NOSPACE; then a key is written, to prove it' }] : []
+    })
+  },
 }

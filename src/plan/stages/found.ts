@@ -2,35 +2,54 @@ import type { Layout } from '../../cluster/desired.js'
 import { markerPath } from '../../cluster/places.js'
 import type { Aspect } from '../plan.js'
 import type { StageItems, Preparation } from '../stage.js'
-import type { Facts, FoundingHost } from './facts.js'
+import type { FoundingHost } from './facts.js'
+import type { StageRecord } from './record.js'
 
-/** The members that are started, all at once: what runs on the right files already is left alone. */
-export const found = ({ founding }: Facts): readonly StageItems['found'][] => {
-  const reasons = [...new Set(founding.map(startReason).filter((reason) => reason !== ''))].join(', ')
-  return founding
-    .filter((host) => startReason(host) !== '')
-    .map(({ member }) => ({ member: member.name, reason: reasons }))
+declare module '../stage.js' {
+  interface StageItems {
+    readonly fetch: Item & { readonly version: string }
+    readonly prepare: Item & { readonly act: Preparation }
+    readonly found: Item
+    readonly guard: Item
+    readonly confirm: Item
+  }
 }
 
-/** Every member of a bootstrap: it has had a quorum once it is active, so somebody may have written to it. */
-export const guard = ({ founding }: Facts): readonly StageItems['guard'][] =>
-  founding.map(({ member }) => ({
-    member: member.name,
-    reason: 'once it is active, its unit does not start without its data',
-  }))
-
-/** Why a member has to be started or, where it runs on what is changed now, started anew; empty where it has not. */
-const startReason = ({ host, differences }: FoundingHost): string => {
-  if (host.process === undefined)
-    return host.hasMemberData
-      ? 'members that stopped'
-      : 'all at once, since no member becomes ready without a quorum'
-  return differences.some(({ takes }) => takes === 'start') ? 'members that run on older files' : ''
+/** The releases of later steps are fetched too, so that a bad archive fails before any host is changed. */
+export const fetch: StageRecord<'fetch'> = {
+  kind: 'fetch',
+  description: 'Downloads the release to the runner and checks it.',
+  words: { mark: ' ', action: ({ version }) => `fetch etcd ${version}` },
+  writes: false,
+  plan: ({ desired, later, founding, seats, changes }) => {
+    const getting = [
+      ...[...founding, ...(seats?.founding ?? [])].filter(makesReleaseReady),
+      ...changes.filter(({ parts, tools }) => parts.has('release') || tools.length > 0),
+    ]
+    // Every member needs the later releases, even if it has the first one already.
+    const following = later.flatMap(({ release, members }) =>
+      members.map(({ name }) => ({ member: name, version: release.version })),
+    )
+    return [
+      ...getting.map(({ member }) => ({ member: member.name, version: desired.release.version })),
+      ...following,
+    ].map((item) => ({ ...item, reason: 'to the runner, where it is checked before anything is changed' }))
+  },
 }
 
 type Prepared = StageItems['prepare']
 
-/** What puts each aspect right on a host where nothing runs yet, or will be started anew. */
+/** The words for each preparation in the plan. */
+export const PREPARATION_WORDS: { readonly [K in Preparation]: string } = {
+  'create-user': 'create user on',
+  'make-directories': 'make directories on',
+  'note-bootstrap': 'write bootstrap marker on',
+  'install-release': 'install release on',
+  'place-certificates': 'place certificates on',
+  'write-unit': 'write unit on',
+}
+
+/** The differences that each preparation resolves, on a host whose member is about to be started. */
 const ACTS = {
   'create-user': ['user'],
   'install-release': ['release', 'tools'],
@@ -38,21 +57,26 @@ const ACTS = {
   'write-unit': ['unit'],
 } as const satisfies Partial<Record<Preparation, readonly Aspect[]>>
 
-/**
- * What makes each host ready to found its member. The note has to be on every one of them before the first is started, also where nothing
- * else is missing (see marker.ts).
- */
-export const prepare = ({ desired: { layout }, founding }: Facts): readonly Prepared[] =>
-  founding.flatMap((host) => {
-    const note: Prepared = {
-      member: host.member.name,
-      act: 'note-bootstrap',
-      reason: `${markerPath(layout.serviceName)} tells a later run that it is not finished`,
-    }
-    return preparations(layout, host, [note])
-  })
+/** Every host gets the marker before the first member starts, even if it lacks nothing else (marker.ts). */
+export const prepare: StageRecord<'prepare'> = {
+  kind: 'prepare',
+  description:
+    'Creates the user, directories, bootstrap marker, release, certificates and unit on each host.',
+  words: { mark: '+', action: ({ act }) => PREPARATION_WORDS[act], noun: 'host' },
+  writes: ({ act }) => act !== 'note-bootstrap',
+  certifies: ({ act }) => act === 'place-certificates',
+  plan: ({ desired: { layout }, founding }) =>
+    founding.flatMap((host) => {
+      const note: Prepared = {
+        member: host.member.name,
+        act: 'note-bootstrap',
+        reason: `${markerPath(layout.serviceName)} tells a later run that it is not finished`,
+      }
+      return preparations(layout, host, [note])
+    }),
+}
 
-/** What is missing on a host to start its member, in order; `notes` come before any file. */
+/** Returns the preparations that a host needs to start its member, in order. `notes` precede all files. */
 export const preparations = (
   layout: Layout,
   host: FoundingHost,
@@ -66,36 +90,74 @@ export const preparations = (
   return [...actOn(host, 'create-user'), ...(files.length === 0 ? [] : [directories]), ...notes, ...files]
 }
 
-/** Is a release put on this host? */
+/** Checks whether a release must be installed on this host. */
 export const makesReleaseReady = (host: FoundingHost): boolean => actOn(host, 'install-release').length > 0
 
+/** Returns the item for one preparation, or none if the host does not need it. */
 const actOn = ({ member, differences }: FoundingHost, act: keyof typeof ACTS): readonly Prepared[] => {
   const aspects: readonly Aspect[] = ACTS[act]
   const reasons = differences.filter(({ aspect }) => aspects.includes(aspect)).map(({ detail }) => detail)
   return reasons.length === 0 ? [] : [{ member: member.name, act, reason: reasons.join('; ') }]
 }
 
+/** Returns the reason that the plan shows for creating directories. */
 const directoriesOf = ({ binDir, caDir, dataDir, walDir }: Layout): string =>
   `what is missing of ${[binDir, caDir, dataDir, walDir].filter((path) => path !== '').join(', ')}`
 
-/** Whoever gets a release, and those that follow in the same run: what fails at an archive then has changed nothing on any host. */
-export const fetch = ({
-  desired,
-  later,
-  founding,
-  seats,
-  changes,
-}: Facts): readonly StageItems['fetch'][] => {
-  const getting = [
-    ...[...founding, ...(seats?.founding ?? [])].filter(makesReleaseReady),
-    ...changes.filter(({ parts, tools }) => parts.has('release') || tools.length > 0),
-  ]
-  // A member that has the first of them already gets the others too.
-  const following = later.flatMap(({ release, members }) =>
-    members.map(({ name }) => ({ member: name, version: release.version })),
-  )
-  return [
-    ...getting.map(({ member }) => ({ member: member.name, version: desired.release.version })),
-    ...following,
-  ].map((item) => ({ ...item, reason: 'to the runner, where it is checked before anything is changed' }))
+/** A member that already runs on the right files is left alone. */
+export const found: StageRecord<'found'> = {
+  kind: 'found',
+  description:
+    'Enables and starts all members at once. Restarts one that runs on older files of an unfinished bootstrap.',
+  words: { mark: '+', action: 'start', noun: 'member' },
+  writes: true,
+  plan: ({ founding }) => {
+    const reasons = [...new Set(founding.map(startReason).filter((reason) => reason !== ''))].join(', ')
+    return founding
+      .filter((host) => startReason(host) !== '')
+      .map(({ member }) => ({ member: member.name, reason: reasons }))
+  },
+}
+
+/** Returns why a member must be started or restarted, or an empty string if it need not be. */
+const startReason = ({ host, differences }: FoundingHost): string => {
+  if (host.process === undefined)
+    return host.hasMemberData
+      ? 'members that stopped'
+      : 'all at once, since no member becomes ready without a quorum'
+  return differences.some(({ takes }) => takes === 'start') ? 'members that run on older files' : ''
+}
+
+/** An active member has had a quorum, so clients may have written to it. */
+export const guard: StageRecord<'guard'> = {
+  kind: 'guard',
+  description: 'Waits until each member is active, then makes its unit require the WAL directory.',
+  words: { mark: ' ', action: 'wait for', noun: 'member' },
+  writes: false,
+  plan: ({ founding }) =>
+    founding.map(({ member }) => ({
+      member: member.name,
+      reason: 'once it is active, its unit does not start without its data',
+    })),
+}
+
+/**
+ * The markers are removed once the whole cluster is healthy. That includes markers left by a run that died
+ * while removing them, which would later look like an unfinished bootstrap.
+ */
+export const confirm: StageRecord<'confirm'> = {
+  kind: 'confirm',
+  description: 'Removes the bootstrap marker.',
+  words: { mark: '-', action: 'remove the bootstrap marker from', noun: 'host' },
+  writes: false,
+  closes: true,
+  plan: ({ observed, founding, first }) => {
+    const noted = first
+      ? []
+      : observed.hosts.filter(
+          ({ member, bootstrapMarker }) =>
+            bootstrapMarker !== undefined || founding.some((host) => host.member.name === member),
+        )
+    return noted.map(({ member }) => ({ member, reason: 'the bootstrap is finished' }))
+  },
 }

@@ -1,83 +1,175 @@
+import type { FolderMove } from '../../cluster/places.js'
+import { incompleteRows } from '../change/upgrade.js'
 import { UNKNOWN } from '../members/seats.js'
-import type { StageItems } from '../stage.js'
-import type { Facts } from './facts.js'
-import { preparations } from './found.js'
+import { PREPARATION_WORDS, preparations } from './found.js'
+import type { StageRecord } from './record.js'
 
-/** Members that are down go first: that takes away no vote that counts. Those whose hosts come back empty are among them. */
-export const takeOut = ({ seats }: Facts): readonly StageItems['take-out'][] => [
-  ...(seats?.joining ?? []).flatMap(({ member, instead, reason }) =>
-    instead?.listed ? [{ member: member.name, id: instead.id, reason }] : [],
-  ),
-  ...(seats?.going ?? []).flatMap(({ member, id, listed, up, reason }) =>
-    listed && !up ? [{ member: member.name, id, reason: `${reason}; it does not answer` }] : [],
-  ),
-]
-
-/** What it takes to start a new member, on all their hosts at once. */
-export const makeReady = ({ desired: { layout }, seats }: Facts): readonly StageItems['make-ready'][] => [
-  ...(seats?.joining ?? []).flatMap(({ member, instead, reason }) =>
-    instead ? [{ member: member.name, act: 'clear' as const, id: instead.id, reason }] : [],
-  ),
-  ...(seats?.founding ?? []).flatMap((host) => preparations(layout, host)),
-]
-
-export const join = ({ seats }: Facts): readonly StageItems['join'][] =>
-  (seats?.joining ?? []).map(({ member, reason }) => ({ member: member.name, reason }))
-
-/** Members that serve go last, once all others are there. */
-export const remove = ({ seats }: Facts): readonly StageItems['remove'][] =>
-  (seats?.going ?? []).flatMap(({ member, id, listed, up, reason }) =>
-    listed && up ? [{ member: member.name, id, reason }] : [],
-  )
-
-/** Its service would be started again and again, as a removed member ends by itself. */
-export const retire = ({ seats }: Facts): readonly StageItems['retire'][] =>
-  (seats?.going ?? [])
-    .filter(({ reached }) => reached)
-    .map(({ member, id }) => ({
-      member: member.name,
-      id,
-      reason: 'its service is stopped and disabled; its data stay there, set aside',
-    }))
-
-/** All other hosts that have a service or data of the old cluster. */
-export const disband = ({ observed, force }: Facts): readonly StageItems['disband'][] =>
-  force === undefined
-    ? []
-    : observed.hosts
-        .filter(
-          ({ member, service, hasMemberData }) =>
-            member !== force.survivor && (hasMemberData || service.loadState !== 'not-found'),
-        )
-        .map(({ member }) => {
-          const id = observed.remains?.find((of) => of.member === member)?.of.memberId
-          return {
-            member,
-            id: id ?? UNKNOWN,
-            reason:
-              'it must not come back as a member of the old cluster: its service is stopped and disabled, and what it holds is set aside',
-          }
-        })
-
-export const force = ({ force, observed }: Facts): readonly StageItems['force'][] => {
-  const id = observed.remains?.find(({ member }) => member === force?.survivor)?.of.memberId
-  return force === undefined || id === undefined ? [] : [{ member: force.survivor, id, reason: force.reason }]
+declare module '../stage.js' {
+  interface StageItems {
+    readonly disband: Item & { readonly id: string }
+    readonly force: Item & { readonly id: string }
+    readonly 'member-rows': Item
+    readonly 'take-out': Item & { readonly id: string }
+    readonly 'make-ready': Readying
+    readonly join: Item
+    readonly remove: Item & { readonly id: string }
+    readonly retire: Item & { readonly id: string }
+    readonly readdress: Item & { readonly id: string }
+    readonly relocate: Item & { readonly moves: readonly FolderMove[] }
+  }
 }
 
-/** Members that serve where the others do not look for them. */
-export const readdress = ({ unlisted = [] }: Facts): readonly StageItems['readdress'][] =>
-  unlisted.map(({ member, row }) => ({
-    member: member.name,
-    id: row.id,
-    reason: `listed at ${row.peerUrls.join(', ')}, and serves at ${member.peerUrl}`,
-  }))
+export const disband: StageRecord<'disband'> = {
+  kind: 'disband',
+  description: 'After a lost quorum, stops and disables all members but one, and sets their data aside.',
+  words: { mark: '-', action: 'stop and disable etcd, and set its data aside, on', noun: 'host' },
+  writes: true,
+  plan: ({ observed, force }) =>
+    force === undefined
+      ? []
+      : observed.hosts
+          .filter(
+            ({ member, service, hasMemberData }) =>
+              member !== force.survivor && (hasMemberData || service.loadState !== 'not-found'),
+          )
+          .map(({ member }) => {
+            const id = observed.remains?.find((of) => of.member === member)?.of.memberId
+            return {
+              member,
+              id: id ?? UNKNOWN,
+              reason:
+                'it must not come back as a member of the old cluster: its service is stopped and disabled, and what it holds is set aside',
+            }
+          }),
+}
 
-/** Members whose data are to be elsewhere. */
-export const relocate = ({ relocated = [] }: Facts): readonly StageItems['relocate'][] =>
-  relocated.map(({ member, moves }) => ({
-    member: member.name,
-    moves,
-    reason:
-      moves.map(([from, to]) => `${from} -> ${to}`).join(', then ') ||
-      'they are there already, and it is started',
-  }))
+export const force: StageRecord<'force'> = {
+  kind: 'force',
+  description: "Copies the remaining member's data, then makes it the only member (`--force-new-cluster`).",
+  words: { mark: '~', action: 'make the cluster again:', noun: 'member' },
+  writes: true,
+  plan: ({ force, observed }) => {
+    const id = observed.remains?.find(({ member }) => member === force?.survivor)?.of.memberId
+    return force === undefined || id === undefined
+      ? []
+      : [{ member: force.survivor, id, reason: force.reason }]
+  },
+}
+
+export const memberRows: StageRecord<'member-rows'> = {
+  kind: 'member-rows',
+  description:
+    'Completes the member list that an older release left in the database, before etcd 3.6 starts from it.',
+  words: { mark: '~', action: 'complete the member list in the database on', noun: 'host' },
+  writes: true,
+  plan: ({ desired, observed, upgrade }) =>
+    upgrade === undefined
+      ? []
+      : incompleteRows(desired, observed).map(({ member }) => ({
+          member,
+          reason:
+            'etcd 3.6 starts with the members in its database, and releases before 3.5.20 left them there without names, or as learners',
+        })),
+}
+
+/**
+ * Members that are down are removed first, which costs no working vote. They include members whose hosts
+ * rejoin with empty data.
+ */
+export const takeOut: StageRecord<'take-out'> = {
+  kind: 'take-out',
+  description: 'Removes members that are down, or that use an outdated member list.',
+  words: { mark: '-', action: 'remove from the member list', noun: 'member', oneAtATime: true },
+  writes: true,
+  plan: ({ seats }) => [
+    ...(seats?.joining ?? []).flatMap(({ member, instead, reason }) =>
+      instead?.listed ? [{ member: member.name, id: instead.id, reason }] : [],
+    ),
+    ...(seats?.going ?? []).flatMap(({ member, id, listed, up, reason }) =>
+      listed && !up ? [{ member: member.name, id, reason: `${reason}; it does not answer` }] : [],
+    ),
+  ],
+}
+
+export const makeReady: StageRecord<'make-ready'> = {
+  kind: 'make-ready',
+  description: 'Prepares the hosts of new members, and sets old data aside.',
+  words: {
+    mark: '+',
+    action: ({ act }) => (act === 'clear' ? 'set old data aside on' : PREPARATION_WORDS[act]),
+    noun: 'host',
+  },
+  writes: true,
+  certifies: ({ act }) => act === 'place-certificates',
+  plan: ({ desired: { layout }, seats }) => [
+    ...(seats?.joining ?? []).flatMap(({ member, instead, reason }) =>
+      instead ? [{ member: member.name, act: 'clear' as const, id: instead.id, reason }] : [],
+    ),
+    ...(seats?.founding ?? []).flatMap((host) => preparations(layout, host)),
+  ],
+}
+
+export const join: StageRecord<'join'> = {
+  kind: 'join',
+  description: 'Adds one member at a time as a learner, starts it, and promotes it once it has caught up.',
+  words: { mark: '+', action: 'add', noun: 'member', oneAtATime: true },
+  writes: true,
+  plan: ({ seats }) => (seats?.joining ?? []).map(({ member, reason }) => ({ member: member.name, reason })),
+}
+
+/** Running members are removed last, after all new members have joined. */
+export const remove: StageRecord<'remove'> = {
+  kind: 'remove',
+  description: 'Removes one running member at a time. A leader hands over the leadership first.',
+  words: takeOut.words,
+  writes: true,
+  plan: ({ seats }) =>
+    (seats?.going ?? []).flatMap(({ member, id, listed, up, reason }) =>
+      listed && up ? [{ member: member.name, id, reason }] : [],
+    ),
+}
+
+/** A removed member exits by itself, and systemd would keep restarting it. */
+export const retire: StageRecord<'retire'> = {
+  kind: 'retire',
+  description: 'Stops and disables the service of a removed member, and sets its data aside.',
+  words: { mark: '-', action: 'stop and disable etcd on', noun: 'host' },
+  writes: true,
+  plan: ({ seats }) =>
+    (seats?.going ?? [])
+      .filter(({ reached }) => reached)
+      .map(({ member, id }) => ({
+        member: member.name,
+        id,
+        reason: 'its service is stopped and disabled; its data stay there, set aside',
+      })),
+}
+
+export const readdress: StageRecord<'readdress'> = {
+  kind: 'readdress',
+  description: 'Updates the member list for a member that already serves at its new address.',
+  words: { mark: '~', action: 'correct the address in the member list of', noun: 'member' },
+  writes: true,
+  plan: ({ unlisted = [] }) =>
+    unlisted.map(({ member, row }) => ({
+      member: member.name,
+      id: row.id,
+      reason: `listed at ${row.peerUrls.join(', ')}, and serves at ${member.peerUrl}`,
+    })),
+}
+
+export const relocate: StageRecord<'relocate'> = {
+  kind: 'relocate',
+  description:
+    'Stops one member at a time and moves its data or WAL. Moves it back if the member does not start.',
+  words: { mark: '~', action: 'move the data of', noun: 'member', oneAtATime: true },
+  writes: true,
+  plan: ({ relocated = [] }) =>
+    relocated.map(({ member, moves }) => ({
+      member: member.name,
+      moves,
+      reason:
+        moves.map(([from, to]) => `${from} -> ${to}`).join(', then ') ||
+        'they are there already, and it is started',
+    })),
+}

@@ -1,101 +1,111 @@
-import { type StageItems, CONTENTS, type Stage, type StageKind } from '../stage.js'
-import {
-  certificates,
-  lateCertificates,
-  correct,
-  memberRows,
-  prune,
-  roll,
-  cancelDowngrade,
-  lateSaveSnapshots,
-  saveSnapshots,
-  snapshot,
-  start,
-  staging,
-  tools,
-} from './change.js'
-import { defragment, compact, disarm } from './defrag.js'
-import { type Facts, rollingOf } from './facts.js'
-import { fetch, found, guard, prepare } from './found.js'
-import { disband, force, join, makeReady, remove, retire, takeOut, relocate, readdress } from './members.js'
+import type { Operation } from '../../cluster/operations.js'
+import { count } from '../../text.js'
+import type { Stage, StageKind, StageOf } from '../stage.js'
+import * as change from './change.js'
+import * as defrag from './defrag.js'
+import type { Facts } from './facts.js'
+import * as bootstrap from './found.js'
+import * as members from './members.js'
+import type { StageRecord } from './record.js'
+import * as raft from './save-snapshots.js'
+
+type RecordsByKind<Kinds extends StageKind> = { readonly [K in Kinds]: StageRecord<K> }
+
+/** Stages that the log shows as one part of the run. */
+export interface Chapter {
+  /** Returns the title of the log group, given the number of items in the first stage. Absent: no group. */
+  readonly title?: (n: number) => string
+  readonly stages: readonly RecordsByKind<StageKind>[StageKind][]
+  /** Set if the stages are independent and run at the same time. */
+  readonly parallel?: true
+}
+
+const raftSnapshotTitle = (n: number): string => `Save a raft snapshot of ${count(n, 'member')}`
 
 /**
- * The notes of a bootstrap go once the whole cluster was seen healthy. Where a run died while it took them away, the rest of them would
- * pass for an unfinished bootstrap one day.
+ * Every stage that an operation may carry out, in order. Nothing changes a host outside of these stages.
+ * Stages that restart nothing come first: a member may need them to be healthy, and the rest needs healthy
+ * members.
  */
-export const confirm = ({ observed, founding, first }: Facts): readonly StageItems['confirm'][] => {
-  const noted = first
-    ? []
-    : observed.hosts.filter(
-        ({ member, bootstrapMarker }) =>
-          bootstrapMarker !== undefined || founding.some((host) => host.member.name === member),
-      )
-  return noted.map(({ member }) => ({ member, reason: 'the bootstrap is finished' }))
-}
+const CONTENTS = {
+  deploy: [
+    {
+      title: (n) => `Confirm or revert ${count(n, 'member')} of an earlier run`,
+      stages: [change.revertLeftovers],
+    },
+    { title: () => 'Make one member the cluster again', stages: [members.disband, members.force] },
+    { title: () => 'Fetch the release', stages: [bootstrap.fetch] },
+    { title: () => 'Bootstrap the cluster', stages: [bootstrap.prepare, bootstrap.found, bootstrap.guard] },
+    { title: () => 'Correct the hosts', stages: [change.correct, change.tools] },
+    { title: (n) => `Renew the certificate of ${count(n, 'member')}`, stages: [change.certificates] },
+    {
+      title: (n) => `Start ${count(n, 'member')} that ${n === 1 ? 'is' : 'are'} stopped`,
+      stages: [change.start],
+    },
+    { title: () => 'Cancel the downgrade of an earlier run', stages: [raft.cancelDowngrade] },
+    { title: raftSnapshotTitle, stages: [raft.saveSnapshots] },
+    { title: (n) => `Complete the member list on ${count(n, 'host')}`, stages: [members.memberRows] },
+    // Both take long.
+    { title: () => 'Prepare the change', stages: [change.snapshot, change.staging], parallel: true },
+    { title: (n) => `Take ${count(n, 'member')} out of the member list`, stages: [members.takeOut] },
+    { title: () => 'Prepare the hosts of new members', stages: [members.makeReady] },
+    { title: (n) => `Add ${count(n, 'member')}`, stages: [members.join] },
+    { title: (n) => `Remove ${count(n, 'member')}`, stages: [members.remove] },
+    { title: (n) => `Stop etcd on ${count(n, 'host')} without a member`, stages: [members.retire] },
+    { title: (n) => `Correct the address of ${count(n, 'member')}`, stages: [members.readdress] },
+    { title: (n) => `Move the data of ${count(n, 'member')}`, stages: [members.relocate] },
+    { title: (n) => `Roll ${count(n, 'member')}`, stages: [change.roll, change.prune] },
+    { title: raftSnapshotTitle, stages: [raft.lateSaveSnapshots] },
+    { title: (n) => `Renew the certificate of ${count(n, 'member')}`, stages: [change.lateCertificates] },
+    { stages: [change.verify, bootstrap.confirm] },
+  ],
+  health: [],
+  backup: [{ title: () => 'Take a snapshot', stages: [change.snapshot] }],
+  defrag: [
+    { title: () => 'Compact the history', stages: [defrag.compact] },
+    { title: (n) => `Defragment ${count(n, 'member')}`, stages: [defrag.defragment] },
+    { title: () => 'Disarm the alarm NOSPACE', stages: [defrag.disarm] },
+    { stages: [change.verify] },
+  ],
+} satisfies Record<Operation, readonly Chapter[]>
 
-/** A plan that is made for the files of an unconfirmed change would be one for files that are reverted meanwhile. */
-export const revertLeftovers = (facts: Facts): readonly StageItems['revert-leftovers'][] =>
-  facts.observed.hosts
-    .filter(({ unconfirmed }) => unconfirmed)
-    .map(({ member }) => ({
-      member,
-      reason: rollingOf(facts).some((change) => change.member.name === member)
-        ? 'an earlier run left its change unconfirmed, and a different one is planned: it is reverted'
-        : 'an earlier run left its change unconfirmed',
-    }))
+/** Returns the chapters of an operation, in order. */
+export const chaptersOf = (operation: Operation): readonly Chapter[] => CONTENTS[operation]
 
-/** Every change ends with the verdict, but for one that only comes first. */
-export const verify = ({ desired, first }: Facts): readonly StageItems['verify'][] =>
-  first
-    ? []
-    : desired.members.map(({ name }) => ({
-        member: name,
-        reason: 'every endpoint is healthy, and all hold the same data',
-      }))
+/** Returns the kinds of all stages that an operation may carry out, in order. */
+export const stageKindsOf = (operation: Operation): readonly StageKind[] =>
+  chaptersOf(operation).flatMap(({ stages }) => stages.map(({ kind }) => kind))
 
-/** What each stage has to do in a world; none: nothing. Pure. */
-const PLANNERS: { readonly [K in StageKind]: (facts: Facts) => readonly StageItems[K][] } = {
-  'revert-leftovers': revertLeftovers,
-  disband,
-  force,
-  fetch,
-  prepare,
-  found,
-  guard,
-  correct,
-  tools,
-  certificates,
-  start,
-  'cancel-downgrade': cancelDowngrade,
-  'save-snapshots': saveSnapshots,
-  'member-rows': memberRows,
-  snapshot,
-  'take-out': takeOut,
-  'make-ready': makeReady,
-  join,
-  remove,
-  retire,
-  readdress,
-  relocate,
-  staging,
-  roll,
-  'late-save-snapshots': lateSaveSnapshots,
-  prune,
-  'late-certificates': lateCertificates,
-  compact,
-  defragment,
-  disarm,
-  verify,
-  confirm,
-}
+type ListedKind = (typeof CONTENTS)[Operation][number]['stages'][number]['kind']
 
-/** The stages that this world needs, in the order of the table of contents; none where nothing is to be changed. */
+/** The records by kind. A type error here means that a stage is missing from `CONTENTS`. */
+export const STAGES: { readonly [K in StageKind]: StageRecord<K> } = Object.fromEntries(
+  Object.values<readonly Chapter[]>(CONTENTS)
+    .flat()
+    .flatMap(({ stages }) => stages.map((record) => [record.kind, record])),
+) as RecordsByKind<ListedKind>
+
+/** Plans every stage of the operation, and returns those with work to do. Returns none if nothing changes. */
 export const stagesFor = (facts: Facts): readonly Stage[] => {
-  const stages = CONTENTS[facts.desired.operation]
-    .flatMap((chapter) => chapter.stages)
-    .flatMap((kind) => {
-      const items = PLANNERS[kind](facts)
-      return items.length === 0 ? [] : [{ kind, items } as Stage]
-    })
+  const stages = stageKindsOf(facts.desired.operation)
+    .map((kind) => ({ kind, items: STAGES[kind].plan(facts) }) as Stage)
+    .filter(({ items }) => items.length > 0)
   return stages.every(({ kind }) => kind === 'verify') ? [] : stages
+}
+
+/** Returns the members whose hosts a stage changes. The action's own markers and guards do not count. */
+export const touchedBy = (stage: Stage): readonly string[] => membersWith('writes', stage)
+
+/** Returns the members that get a new certificate in these stages, each once. */
+export const certifiedIn = (stages: readonly Stage[]): readonly string[] => [
+  ...new Set(stages.flatMap((stage) => membersWith('certifies', stage))),
+]
+
+/** Returns the members of a stage whose items have an effect, according to the stage's record. */
+const membersWith = <K extends StageKind>(
+  effect: 'writes' | 'certifies',
+  { kind, items }: StageOf<K>,
+): readonly string[] => {
+  const test = STAGES[kind][effect]
+  return items.filter((item) => (typeof test === 'function' ? test(item) : test)).map(({ member }) => member)
 }

@@ -1,0 +1,50 @@
+import type { StageItems, StageKind } from '../stage.js'
+import type { Facts } from './facts.js'
+
+/**
+ * Everything about one kind of stage, except its executor (apply/carry-out.ts).
+ *
+ * To add a stage, write its record, declare its item in `StageItems` in the same file, and list the record in
+ * `CONTENTS`. The compiler then asks for the executor.
+ */
+export interface StageRecord<K extends StageKind> {
+  readonly kind: K
+  /** A sentence or two for the architecture page and the report's schema. */
+  readonly description: string
+  readonly words: StageWords<StageItems[K]>
+  /** True if the stage changes a host. The action's own markers and guards do not count. */
+  readonly writes: ItemTest<StageItems[K]>
+  /** True if the member gets a new key and certificate. */
+  readonly certifies?: ItemTest<StageItems[K]>
+  /** Set if a failure can leave staged files on a host, which must then be removed. */
+  readonly stagesFiles?: true
+  /** Set if a member of an existing cluster is started, rolled or given a new certificate. */
+  readonly affectsMember?: true
+  /** Set if the stage only finishes earlier work, and is not a change of its own. */
+  readonly closes?: true
+  /** The part of the stage that counts for the plan's digest. By default, its kind and its items do. */
+  readonly digest?: 'kind' | 'nothing'
+  /** Returns the items in the order of the work, or none if the stage is not needed. Must be pure. */
+  readonly plan: (facts: Facts) => readonly StageItems[K][]
+}
+
+/** One answer for all items of a stage, or a function that answers for each. */
+export type ItemTest<I> = boolean | ((item: I) => boolean)
+
+/** The effect on a host: `+` adds, `~` changes, `-` removes, and a blank does none of these. */
+export type Mark = '+' | '~' | '-' | ' '
+
+/** The parts of a stage's line in the plan, such as "~ restart all 3 members, one at a time (unit)". */
+export interface StageWords<I> {
+  readonly mark: Mark
+  /** The words before the names: "restart". */
+  readonly action: string | ((item: I) => string)
+  /** The noun in "all 3 members". Without it, the line names no member. */
+  readonly noun?: 'host' | 'member'
+  /** Set if each member waits for the one before it. */
+  readonly oneAtATime?: true
+  /** Returns the text in parentheses: "unit". */
+  readonly detail?: (item: I) => string
+  /** One reason to show instead of the reasons of the items. */
+  readonly reason?: string
+}

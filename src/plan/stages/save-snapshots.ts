@@ -1,0 +1,87 @@
+import { minorOf } from '../../cluster/version.js'
+import { listedAt } from '../membership.js'
+import { canLoseMembers, owedSnapshots, snapshotsHindered } from '../raft-snapshots.js'
+import type { Facts } from './facts.js'
+import type { StageRecord } from './record.js'
+
+declare module '../stage.js' {
+  interface StageItems {
+    readonly 'cancel-downgrade': Item
+    readonly 'save-snapshots': Item
+    readonly 'late-save-snapshots': Item
+  }
+}
+
+/** etcd rejects new members while a downgrade is enabled, so this comes before any change of members. */
+export const cancelDowngrade: StageRecord<'cancel-downgrade'> = {
+  kind: 'cancel-downgrade',
+  description: 'Cancels a downgrade that an earlier run enabled to save raft snapshots.',
+  words: { mark: '~', action: 'cancel the downgrade of the cluster' },
+  writes: true,
+  closes: true,
+  digest: 'nothing',
+  plan: ({ observed }) =>
+    observed.cluster === undefined
+      ? []
+      : observed.hosts
+          .filter(({ downgradeNote }) => downgradeNote)
+          .map(({ member }) => ({
+            member,
+            reason:
+              'an earlier run enabled it so that members save raft snapshots, and was stopped before it cancelled it',
+          })),
+}
+
+/**
+ * Raft snapshots are saved before any restart, but after members are added or removed. They need no approval:
+ * they restart nothing, and etcd may have saved them by itself since the plan was made.
+ */
+export const saveSnapshots: StageRecord<'save-snapshots'> = {
+  kind: 'save-snapshots',
+  description:
+    'Makes every member save a raft snapshot, so that restarts of etcd 3.6 cannot bring back removed members.',
+  words: { mark: '+', action: 'save a raft snapshot of', noun: 'member' },
+  writes: true,
+  digest: 'nothing',
+  plan: (facts) => {
+    const { desired, observed, seats, unlisted } = facts
+    const owed = owedSnapshots(observed)
+    if (owed === undefined || unlisted || changesList(seats) || snapshotsHindered(desired, observed))
+      return []
+    return desired.members.map(({ name }) => ({ member: name, reason: owed.reason }))
+  },
+}
+
+/**
+ * A later restart could lose a change of members, including one from before the upgrade to 3.6. If the run
+ * has further steps, the next look at the hosts shows whether snapshots are needed first.
+ */
+export const lateSaveSnapshots: StageRecord<'late-save-snapshots'> = {
+  kind: 'late-save-snapshots',
+  description: 'Saves raft snapshots after a change of members or an upgrade to 3.6.',
+  words: saveSnapshots.words,
+  writes: true,
+  digest: 'nothing',
+  plan: (facts) => {
+    const { desired, later, observed, seats, upgrade } = facts
+    const { version } = desired.release
+    if (!canLoseMembers(version) || later.length > 0) return []
+    if (upgrade?.from.some(({ version: from }) => minorOf(from) !== minorOf(version))) {
+      return desired.members.map(({ name }) => ({ member: name, reason: AFTER_UPGRADE }))
+    }
+    const { cluster } = observed
+    if (seats === undefined || cluster === undefined || !changesList(seats)) return []
+    const coming = seats.joining.map(({ member }) => member.name)
+    return desired.members
+      .filter(({ name, peerUrl }) => coming.includes(name) || listedAt(cluster, peerUrl))
+      .map(({ name }) => ({ member: name, reason: AFTER_CHANGE }))
+  },
+}
+
+/** Checks whether the member list changes. Clearing the host of a removed member does not change it. */
+const changesList = (seats: Facts['seats']): boolean =>
+  seats !== undefined && (seats.joining.length > 0 || seats.going.some(({ listed }) => listed))
+
+const AFTER_UPGRADE =
+  'without it, restarts of etcd 3.6 could bring back the members from before an earlier change'
+const AFTER_CHANGE = 'without it, restarts of etcd 3.6 could bring back the members from before this change'
