@@ -1,7 +1,6 @@
-import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { stageDocs, withContents } from '../../script/contents-table.js'
-import { CONTENTS } from '../../src/plan/stage.js'
+import { withContents } from '../../script/contents-table.js'
+import { STAGES } from '../../src/plan/stages/planners.js'
 import { claimsOf, testsIn } from './claims.js'
 import { projectFiles, textOf } from './pages.js'
 
@@ -9,16 +8,15 @@ const PAGE = 'docs/develop/architecture.md'
 const files = new Set(projectFiles())
 
 describe('the table of contents of the program', () => {
-  const stages = CONTENTS.deploy.flatMap((chapter) => chapter.stages)
+  const stages = Object.values(STAGES)
 
   it('is the one that the program follows', () => {
     expect(withContents(textOf(PAGE))).toBe(textOf(PAGE))
-    expect(stages.filter((kind) => !textOf(PAGE).includes(`| \`${kind}\` |`))).toEqual([])
+    expect(stages.filter(({ kind }) => !textOf(PAGE).includes(`| \`${kind}\` |`))).toEqual([])
   })
 
   it('says of each stage what is done', () => {
-    const docs = stageDocs(readFileSync('src/plan/stage.ts', 'utf8'))
-    expect(stages.filter((kind) => (docs.get(kind) ?? '').length < 20)).toEqual([])
+    expect(stages.filter(({ description }) => description.length < 20)).toEqual([])
   })
 })
 

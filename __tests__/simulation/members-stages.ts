@@ -2,7 +2,7 @@ import type { Engine } from '../../src/engine/engine.js'
 import { joinWith, MEMBER_RULES, remove } from '../../src/engine/members.js'
 import type { RollResult, RollTask, RollWorld } from '../../src/engine/port.js'
 import { Failure } from '../../src/failure.js'
-import { CONTENTS } from '../../src/plan/stage.js'
+import { stageKindsOf } from '../../src/plan/stages/planners.js'
 import type { Cluster } from './cluster.js'
 import type { Host } from './host.js'
 import { CLUSTER_ID, peerUrlOf } from './look.js'
@@ -35,7 +35,7 @@ export interface Hands {
 export const GOOD: Hands = {
   join: joinWith(() => Promise.resolve()),
   remove,
-  stages: CONTENTS.deploy.flatMap(({ stages }) => stages).filter(isKind),
+  stages: stageKindsOf('deploy').filter(isKind),
   isLost: (cluster, host) => host.life === undefined || worksOf(cluster, host) === 'no',
 }
 
