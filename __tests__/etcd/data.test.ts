@@ -209,7 +209,7 @@ describe('etcdutl check v2store', () => {
       ended(1, '', 'Error: open /var/lib/etcd/member/wal: no such file or directory\n'),
       { kind: 'unknown', reason: 'open /var/lib/etcd/member/wal: no such file or directory' },
     ],
-    [ended(0, ''), { kind: 'unknown', reason: 'its etcdutl said nothing' }],
+    [ended(0, ''), { kind: 'unknown', reason: 'its etcdutl printed nothing' }],
   ])('%j', (result, fact) => {
     expect(parseV2Check(result)).toEqual(fact)
   })

@@ -174,9 +174,9 @@ describe('a flag of the user', () => {
     [
       '3.5.33',
       'corrupt-check-time=1h',
-      'refused: is not a flag of etcd 3.5 (it is one of 3.6, 3.7): use --experimental-corrupt-check-time',
+      'refused: is not a flag of etcd 3.5 (it exists in 3.6, 3.7): use --experimental-corrupt-check-time',
     ],
-    ['3.4.23', 'tls-min-version=TLS1.2', 'refused: is not a flag of etcd 3.4 (it is one of 3.5, 3.6, 3.7)'],
+    ['3.4.23', 'tls-min-version=TLS1.2', 'refused: is not a flag of etcd 3.4 (it exists in 3.5, 3.6, 3.7)'],
     [
       '3.7.1',
       'experimental-corrupt-check-time=1h',

@@ -44,6 +44,6 @@ describe('flags that a release does not take', () => {
     expect(judgement.ok).toBe(says === undefined)
     if (judgement.ok) return
     expect(judgement.reason).toContain(says)
-    expect(judgement).toMatchObject({ path: [], next: 'set etcd-args so that it can be run' })
+    expect(judgement).toMatchObject({ path: [], next: 'correct that flag in etcd-args' })
   })
 })

@@ -240,7 +240,7 @@ describe('why Go refuses a pair', () => {
     [
       'etcdctl 3.4.23, which says nothing',
       '2026-11-26 01:21:56.757021 I | embed: rejected connection from "127.0.0.1:47786" (error "remote error: tls: bad certificate", ServerName "")\nError: context deadline exceeded',
-      'etcdctl refuses it as the certificate of a server',
+      'etcdctl rejects it as a server certificate',
     ],
   ])('%s', (_name, text, reason) => expect(pairRefusal(text)).toBe(reason))
 

@@ -119,7 +119,7 @@ describe('calls that never reached etcd', () => {
       title: 'something else than etcdctl',
       result: { code: 0, stdout: 'Welcome!\n', stderr: '' },
       reason:
-        'cannot read the answer of etcdctl endpoint health: it begins with "Welcome!"; check that this etcdctl is the one of an etcd release',
+        'cannot read the answer of etcdctl endpoint health: it begins with "Welcome!"; check that this etcdctl comes from an etcd release',
     },
   ])('$title', ({ result, reason }) => expect(healthAnswer(result, UP)).toEqual({ ok: false, reason }))
 

@@ -138,8 +138,8 @@ describe('an upgrade that is refused', () => {
       notes: [
         expect.stringContaining('none can go back'),
         expect.stringContaining('3.5.32 or later on all members'),
-        expect.stringMatching(/^m1: no data .* in the store, but .* the log .* only etcdutl of 3\.5\.32/),
-        expect.stringMatching(/^m2, m3: .* could not be told \(its disk is away; nothing was checked\)/),
+        expect.stringMatching(/^m1: no data .* in the store, but only etcdutl of 3\.5\.32 .* the log/),
+        expect.stringMatching(/^m2, m3: could not check .* \(its disk is away; nothing was checked\)/),
       ],
     })
   })

@@ -41,7 +41,7 @@ describe('inputs of etcd that are wrong', () => {
     [
       { 'local-http-listener': 'true', hosts: 'etcd.example.com' },
       [
-        'local-http-listener "true" cannot be: etcd-etcd.example.com is addressed by a DNS name, so etcd listens on ' +
+        'local-http-listener "true" cannot be used: etcd-etcd.example.com is addressed by a DNS name, so etcd listens on ' +
           'every address, where 127.0.0.1 is already used (example: false)',
       ],
     ],
@@ -185,7 +185,7 @@ describe('metrics-urls', () => {
   it('is refused with the address of one of several members, where no other can listen', () =>
     expect(problemsIn({ ...deploy, 'metrics-urls': 'http://192.168.1.2:9979' })).toEqual([
       'metrics-urls "http://192.168.1.2:9979" has the address of etcd-192.168.1.2, where no other member can listen; ' +
-        `{address} stands for that of each member ${EXAMPLE}`,
+        `{address} stands for the address of each member ${EXAMPLE}`,
     ]))
 
   it.each([
@@ -211,7 +211,7 @@ describe('metrics-urls', () => {
     ['http://0.0.0.0:2379', 'has the port of client-port; each needs its own'],
     [
       'http://etcd.example.com:2381',
-      'does not contain an IP address, and etcd listens on nothing else; {address} stands for that of each member',
+      'does not contain an IP address, and etcd listens on nothing else; {address} stands for the address of each member',
     ],
     [
       'https://0.0.0.0:2381',
@@ -219,7 +219,7 @@ describe('metrics-urls', () => {
     ],
     [
       'http://{address}:9979',
-      'cannot be for a, because etcd listens only on IP addresses, and a.example.com is a name',
+      'cannot be used for a, because etcd listens only on IP addresses, and a.example.com is a name',
       { hosts: 'a.example.com name=a' },
     ],
   ])('%s is refused: %s', (url, rule, more) =>
@@ -268,7 +268,7 @@ describe('releases that are none', () => {
     [{ version: '3.06.1' }, `version "3.06.1" ${NO_VERSION} ${VERSION}`],
     [
       { version: 'v3.7.0-rc.0' },
-      `version "v3.7.0-rc.0" is a pre-release or a build of its own; only releases X.Y.Z are deployed ${VERSION}`,
+      `version "v3.7.0-rc.0" is a pre-release or a custom build; only releases X.Y.Z are deployed ${VERSION}`,
     ],
     [{ version: '3.3.27' }, `version "3.3.27" is too old: 3.4.0 or later is needed ${VERSION}`],
     [{ version: '4.0.0' }, `version "4.0.0" is unknown: this action knows etcd 3 ${VERSION}`],
@@ -295,7 +295,7 @@ describe('releases that are none', () => {
     [{ archive: folder }, `archive "${folder}" is not a file but a directory or something else ${ARCHIVE}`],
     [
       { archive: `${folder}/x-{arch}.tar.gz` },
-      `archive "${folder}/x-{arch}.tar.gz" is on the runner for none of amd64, arm64, ppc64le, s390x ${ARCHIVE}`,
+      `archive "${folder}/x-{arch}.tar.gz" is not on the runner for any of amd64, arm64, ppc64le, s390x ${ARCHIVE}`,
     ],
     [
       { archive: `${folder}/{release}` },

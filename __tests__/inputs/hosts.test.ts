@@ -62,9 +62,9 @@ const LIST = '(example: 192.168.1.1, 192.168.1.2, 192.168.1.3)'
 
 describe('hosts that are wrong', () => {
   it.each([
-    ['192.168.1.300', `"192.168.1.300" looks like an IPv4 address but is none ${V4}`],
-    ['192.168.1', `"192.168.1" looks like an IPv4 address but is none ${V4}`],
-    ['fd00::1::2', `"fd00::1::2" looks like an IPv6 address but is none ${V6}`],
+    ['192.168.1.300', `"192.168.1.300" looks like an IPv4 address but is not a valid one ${V4}`],
+    ['192.168.1', `"192.168.1" looks like an IPv4 address but is not a valid one ${V4}`],
+    ['fd00::1::2', `"fd00::1::2" looks like an IPv6 address but is not a valid one ${V6}`],
     [
       'fd00::1%eth0',
       `"fd00::1%eth0" contains a % (a zone?), which cannot be in an address that other hosts use ${V6}`,
@@ -72,11 +72,11 @@ describe('hosts that are wrong', () => {
     ['https://10.0.0.1', `"https://10.0.0.1" is a URL; only the address goes here ${V4}`],
     [
       '10.0.0.1:2380',
-      `"10.0.0.1:2380" contains a port; write that of SSH after ssh= or into ssh-port, and etcd's into client-port and peer-port ${V4}`,
+      `"10.0.0.1:2380" contains a port; set the SSH port after ssh= or in ssh-port, and etcd's ports in client-port and peer-port ${V4}`,
     ],
     [
       '[fd00::1]:80',
-      `"[fd00::1]:80" contains a port; write that of SSH after ssh= or into ssh-port, and etcd's into client-port and peer-port ${V4}`,
+      `"[fd00::1]:80" contains a port; set the SSH port after ssh= or in ssh-port, and etcd's ports in client-port and peer-port ${V4}`,
     ],
     [
       'root@10.0.0.1',
@@ -87,7 +87,7 @@ describe('hosts that are wrong', () => {
     ['-a', `"-a" is neither an IPv4 address, nor an IPv6 address, nor a DNS name ${V4}`],
     ['0.0.0.0', `"0.0.0.0" means every address of a host, and no other host can connect to it ${V4}`],
     ['::', `"::" means every address of a host, and no other host can connect to it ${V6}`],
-    ['0.1.2.3', `"0.1.2.3" is of the network 0.0.0.0/8, which no host can have ${V4}`],
+    ['0.1.2.3', `"0.1.2.3" is in the network 0.0.0.0/8, which no host can have ${V4}`],
     ['224.0.0.1', `"224.0.0.1" is a multicast address, which no single host can have ${V4}`],
     ['ff02::1', `"ff02::1" is a multicast address, which no single host can have ${V6}`],
     ['255.255.255.255', `"255.255.255.255" is a reserved or broadcast address, which no host can have ${V4}`],
@@ -120,11 +120,11 @@ describe('hosts that are wrong', () => {
     ],
     [
       '127.0.0.1,10.0.0.2,10.0.0.3',
-      `"127.0.0.1" is the host itself on every host, so the other members cannot reach it ${LIST}`,
+      `"127.0.0.1" is a loopback address, so the other members cannot reach it ${LIST}`,
     ],
     [
       'localhost,10.0.0.2,10.0.0.3',
-      `"localhost" is the host itself on every host, so the other members cannot reach it ${LIST}`,
+      `"localhost" is a loopback address, so the other members cannot reach it ${LIST}`,
     ],
   ])('%s', (hosts, problem) => {
     expect(problemsIn({ ...deploy, hosts })).toEqual([`hosts ${problem}`])

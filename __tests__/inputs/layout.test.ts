@@ -90,7 +90,7 @@ describe('directories and names that are wrong', () => {
     ],
     [
       { 'service-name': 'etcd.timer' },
-      ['service-name "etcd.timer" names a systemd unit of another kind than a service (example: etcd)'],
+      ['service-name "etcd.timer" names a systemd unit that is not a service (example: etcd)'],
     ],
     [
       { 'service-name': 'sshd.service' },

@@ -120,14 +120,18 @@ describe('a list of hosts as people, programs and spreadsheets write it', () => 
       '10.0.0.1\n;10.0.0.2\n10.0.0.3',
       /";10\.0\.0\.2" begins with ;, .* write # instead/,
     ],
-    ['a comment of JavaScript', '// rack A\n["10.0.0.1"]', /begins with \/\/, which begins no comment here/],
+    [
+      'a comment of JavaScript',
+      '// rack A\n["10.0.0.1"]',
+      /begins with \/\/, which does not start a comment here/,
+    ],
     [
       'whole names and short ones',
       'db-1.example.com;db-1\ndb-2.example.com;db-2\ndb-3.example.com;db-3',
       /would be two members; .* \(example: db-1\.example\.com name=db-1\)/,
     ],
-    ['a list that became a word', 'Array', /left of a list .* toJSON/],
-    ['JSON of objects', '[{"ip":"10.0.0.1"}]', /is JSON, but not a list of texts/],
+    ['a list that became a word', 'Array', /lost its items .* toJSON/],
+    ['JSON of objects', '[{"ip":"10.0.0.1"}]', /is JSON, but not a list of strings/],
     ['nothing but a comment', '# see the wiki', /contains only comments/],
     [
       'too many',
@@ -167,7 +171,7 @@ describe('letters that are not in UTF-8, as in files in Latin-1 or GBK', () => {
     [{ 'before-member': 'echo gr\ufffd\ufffde' }, 'before-member "echo gr\ufffd\ufffde"'],
   ])('%o is refused, as they are lost', (texts, named) =>
     expect(problemsIn({ ...deploy, ...texts })).toContain(
-      `${named} contains letters that are not in UTF-8; save the file that it comes from in UTF-8`,
+      `${named} contains characters that are not valid UTF-8; save the file that it comes from in UTF-8`,
     ),
   )
 

@@ -101,7 +101,7 @@ describe('what is said of changing a running cluster', () => {
     [
       'a key that quantum computers break beside one that they do not',
       { 'snapshot-download': 'out', 'snapshot-encrypt-to': `${RECIPIENT}, ${HYBRID}` },
-      'snapshot-encrypt-to has keys that quantum computers do not break beside others, and whoever breaks one of those reads the copy; give keys of one kind',
+      'snapshot-encrypt-to mixes post-quantum keys with classic ones, which would make the copy only as safe as a classic key; use keys of one kind',
     ],
     ['no snapshot kept', { 'snapshot-keep': '0' }, 'snapshot-keep "0" is not a whole number from 1 to 1000'],
     [

@@ -220,5 +220,5 @@ it.each([
 
 it('refuses what never ends, and what is far too large', () =>
   expect(() => readTextFile('/dev/zero')).toThrow(
-    expect.objectContaining({ code: 'larger than 4 MiB, which no input is' }),
+    expect.objectContaining({ code: 'larger than 4 MiB, the limit for an input' }),
   ))

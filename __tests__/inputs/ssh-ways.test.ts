@@ -85,7 +85,7 @@ describe('ssh-certificate', () => {
     [
       'the certificate of another key',
       ca.sign('ed25519').certificate,
-      'is for another key than ssh-private-key; set a key and its own certificate',
+      'does not match ssh-private-key; set a key and its own certificate',
     ],
   ])('%s is refused', (_, text, rule) =>
     expect(told(text)).toEqual([`ssh-certificate (secret) ${rule} ${EXAMPLE}`]),

@@ -123,7 +123,7 @@ describe('SSH inputs that are wrong', () => {
         `ssh-jump "@b" has no login name in front of the @ ${JUMP}`,
         `ssh-jump "b:x" does not end in a port, a whole number from 1 to 65535 ${JUMP}`,
         `ssh-jump "b:70000" does not end in a port, a whole number from 1 to 65535 ${JUMP}`,
-        `ssh-jump "10.0.0.999" looks like an IPv4 address but is none ${JUMP}`,
+        `ssh-jump "10.0.0.999" looks like an IPv4 address but is not a valid one ${JUMP}`,
       ],
     ],
     [

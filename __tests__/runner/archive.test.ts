@@ -285,7 +285,7 @@ describe('withPartialFile', () => {
     withFolder(async (folder) => {
       writeFileSync(join(folder, 'file'), '')
       await expect(withPartialFile(join(folder, 'file', 'cache'), () => Promise.resolve())).rejects.toThrow(
-        /cannot make the cache folder .*: ENOTDIR; point RUNNER_TOOL_CACHE/,
+        /cannot create the cache folder .*: ENOTDIR; point RUNNER_TOOL_CACHE/,
       )
     }))
 })

@@ -51,7 +51,7 @@ describe('runEtcdctlHere', () => {
   it('ends one that hangs, and says so', () =>
     withProgram('sleep 60', async (program) => {
       await expect(runEtcdctlHere([program, '--key=/k', 'endpoint', 'health'], 1000)).rejects.toThrow(
-        /\/etcdctl endpoint health was not finished on the runner: it did not end within 1000 ms; what it did is not known; check/,
+        /\/etcdctl endpoint health was not finished on the runner: it did not end within 1000 ms; its outcome is unknown; check/,
       )
     }))
 

@@ -142,5 +142,5 @@ export const parseV2Check = (result: EtcdctlResult): Omit<V2Fact, 'member'> => {
   if (/^No custom content found/m.test(said)) {
     return { kind: 'unread-log', reason: 'its etcdutl looks at the store only, not at the log' }
   }
-  return { kind: 'unknown', reason: said.split('\n')[0] || 'its etcdutl said nothing' }
+  return { kind: 'unknown', reason: said.split('\n')[0] || 'its etcdutl printed nothing' }
 }

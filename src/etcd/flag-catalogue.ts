@@ -72,7 +72,7 @@ const CERTIFICATE_AUTH = [
   refused('is already set to true by this action; leave it out'),
 ]
 const OTHER_PAIR = kept(
-  'names another certificate than the one that this action places, checks and renews in ca-dir',
+  'names a certificate other than the one that this action installs, checks and renews in ca-dir',
 )
 const ANY_PEER = risky(
   kept(
@@ -80,7 +80,7 @@ const ANY_PEER = risky(
     isOn,
   ),
 )
-const DISCOVERY = refused('takes the list of members from elsewhere: only hosts may say who they are')
+const DISCOVERY = refused('takes the list of members from elsewhere: only the input hosts may define them')
 /** etcd ignores the options of discovery unless another flag turns discovery on. */
 const DISCOVERY_OPTION = kept(DISCOVERY.says)
 const V2_PROXY = kept('is for a proxy of the v2 API, which keeps no data: this action deploys only members')
@@ -93,7 +93,7 @@ const logFiles = (outputs: string): readonly string[] =>
 const OUTPUTS = [
   // embed/config_logging.go setupLogging, in 3.4 to 3.7.
   refused(
-    'keeps etcd from starting: default and systemd/journal are taken alone (write stderr to have a file as well)',
+    'keeps etcd from starting: default and systemd/journal cannot be combined with another output (write stderr to have a file as well)',
     (value) => value.includes(',') && /(?:^|,)(?:default|systemd\/journal)(?:,|$)/.test(value),
   ),
   kept(
@@ -118,7 +118,7 @@ const NAMES_ALLOWED = warned(
   'must match the certificates of all members and clients, including this action: otherwise they reject each other',
   (value) => value !== '',
 )
-const KEEPS_ALL = warned('keeps every file of the past until the disk is full', (value) => /^0+$/.test(value))
+const KEEPS_ALL = warned('keeps all old files until the disk is full', (value) => /^0+$/.test(value))
 const TRACES = warned('sends traces of requests to a collector without TLS', isOn)
 const LOCKED = warned('needs LimitMEMLOCK= in the unit, which this action does not set', isOn)
 
@@ -144,10 +144,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'backend-bbolt-freelist-type': { neverBackported: true },
   'bcrypt-cost': {
     rules: [
-      warned(
-        'makes passwords cheap to guess (10 is what etcd does by itself)',
-        (value) => Number(value) < 10,
-      ),
+      warned('makes passwords cheap to guess (the default of etcd is 10)', (value) => Number(value) < 10),
     ],
   },
   'bootstrap-defrag-threshold-megabytes': FREE,
@@ -265,7 +262,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'heartbeat-interval': FREE,
   help: { rules: [PRINTS] },
   'host-whitelist': {
-    rules: [warned('has no effect: etcd checks by which name it is asked only without TLS')],
+    rules: [warned('has no effect: etcd checks the requested host name only without TLS')],
   },
   'initial-advertise-peer-urls': { owner: 'hosts and peer-port' },
   'initial-cluster': { owner: 'hosts' },

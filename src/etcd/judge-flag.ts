@@ -53,7 +53,7 @@ const removalFor = ({ name, value }: EtcdFlag): FlagRemoval | undefined => {
 }
 
 /**
- * Why a release has no such flag, as a clause ("is no flag of etcd 3.5 (it is one of 3.6, 3.7)"); undefined where it has it, or that is
+ * Why a release has no such flag, as a clause ("is no flag of etcd 3.5 (it exists in 3.6, 3.7)"); undefined where it has it, or that is
  * not known: a release that is newer than all of its minor that were asked may have it, as patches add flags and never take one away.
  */
 export const whyNoFlag = (version: string, name: string): string | undefined => {
@@ -63,7 +63,7 @@ export const whyNoFlag = (version: string, name: string): string | undefined => 
   if (minors.includes(minor) || asked.every((release) => isBefore(release, version))) return undefined
   return minors.length === 0
     ? `is not a flag of etcd ${minor}, nor of any other minor that this action knows`
-    : `is not a flag of etcd ${minor} (it is one of ${minors.join(', ')})`
+    : `is not a flag of etcd ${minor} (it exists in ${minors.join(', ')})`
 }
 
 const isBefore = (one: string, other: string): boolean => {

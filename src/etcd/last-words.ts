@@ -26,7 +26,7 @@ const STEPS: Readonly<Record<number, string>> = {
   231: 'its AppArmor profile could not be set',
   232: 'its address families could not be restricted',
   233: 'its runtime directory could not be created',
-  235: 'a file could not be given to its user',
+  235: 'the owner of a file could not be changed',
   238: 'its state directory could not be created',
   240: 'its log directory could not be created',
   241: 'its configuration directory could not be created',
@@ -222,9 +222,7 @@ const harmless = (text: string): string => {
 export const pairRefusal = (text: string): string => {
   const reasons = text.split('\n').flatMap(reasonsIn)
   const first = reasons.find((reason) => reason.startsWith('x509: ')) ?? reasons[0]
-  return (
-    first ?? (text.includes('remote error: tls: ') ? 'etcdctl refuses it as the certificate of a server' : '')
-  )
+  return first ?? (text.includes('remote error: tls: ') ? 'etcdctl rejects it as a server certificate' : '')
 }
 
 const MARKS = ['x509: ', 'tls: '] as const

@@ -51,7 +51,7 @@ export const unreadable = (what: string, text: string, cause?: unknown): Failure
   return new Failure({
     what: `cannot read the answer of etcdctl ${what}`,
     why: shown === '' ? 'it is empty' : `it begins with ${JSON.stringify(shown)}`,
-    next: 'check that this etcdctl is the one of an etcd release',
+    next: 'check that this etcdctl comes from an etcd release',
     cause,
   })
 }

@@ -76,7 +76,7 @@ export const judgeDowngrade = (members: readonly MemberVersion[], to: string): U
     return {
       ok: true,
       minor: false,
-      notes: [`the cluster was told to go back to ${target}, and its data is ready for it`],
+      notes: [`a downgrade to ${target} is enabled, and the data is ready for it`],
     }
   }
   return {
@@ -156,12 +156,12 @@ export const judgeV2 = (
       ...(unread.length === 0
         ? []
         : [
-            `${list(unread)}: no data of the v2 API in the store, but whether the log holds a request of it (each /health that 3.4 answered is one) only etcdutl of 3.5.32 or later can tell; 3.6 does not start on it: if in doubt, ${SOUND_FIRST}`,
+            `${list(unread)}: no data of the v2 API in the store, but only etcdutl of 3.5.32 or later can check the log for v2 requests (each /health that 3.4 answered is one); 3.6 does not start with any: if in doubt, ${SOUND_FIRST}`,
           ]),
       ...(unknown.length === 0
         ? []
         : [
-            `${list(unknown)}: whether there is data of the v2 API, on which 3.6 does not start, could not be told (${[...new Set(unknown.map(({ reason }) => reason))].join('; ')}): if in doubt, ${SOUND_FIRST}`,
+            `${list(unknown)}: could not check for data of the v2 API, on which 3.6 does not start (${[...new Set(unknown.map(({ reason }) => reason))].join('; ')}): if in doubt, ${SOUND_FIRST}`,
           ]),
     ],
   }
@@ -171,7 +171,7 @@ export const judgeV2 = (
 const NEW_SNAPSHOT =
   'deploy the version that runs now with etcd-args: --snapshot-count=1, which makes every member write a new raft snapshot, then deploy this version without it'
 
-const SOUND_FIRST = `deploy ${BEST_PATCH['3.5']} first, with which the next plan can tell`
+const SOUND_FIRST = `deploy ${BEST_PATCH['3.5']} first, so that the next plan can check this`
 
 const list = (facts: readonly { readonly member: string }[]): string =>
   facts.map(({ member }) => member).join(', ')
@@ -189,13 +189,13 @@ export const judgeUpgrade = (question: UpgradeQuestion): UpgradeJudgement => {
     return refuse('no member reports its version', 'bring up a member that does, then run again')
   }
   const [clause] = unknownFlags(to, flags)
-  if (clause !== undefined) return refuse(`etcd ${to} ${clause}`, 'set etcd-args so that it can be run')
+  if (clause !== undefined) return refuse(`etcd ${to} ${clause}`, 'correct that flag in etcd-args')
   const told = known.find(
     ({ downgradeTo = '' }) => downgradeTo !== '' && minorOf(downgradeTo) !== minorOf(to),
   )
   if (told?.downgradeTo !== undefined) {
     return refuse(
-      `etcd was told to go back to ${minorOf(told.downgradeTo)}, and the cluster does not leave that version until it is told otherwise`,
+      `a downgrade to ${minorOf(told.downgradeTo)} is enabled in etcd, and the cluster stays at that version until the downgrade is cancelled`,
       `run etcdctl downgrade cancel, or set version to a release of ${minorOf(told.downgradeTo)}`,
     )
   }

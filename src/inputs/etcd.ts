@@ -76,7 +76,7 @@ const ofOne = ({ host }: MetricsUrl, members: readonly Member[]): string | undef
   const owner = members.find(({ address }) => address === bareHost(host))
   return owner === undefined || members.length === 1
     ? undefined
-    : `has the address of ${owner.name}, where no other member can listen; ${OWN_ADDRESS} stands for that of each member`
+    : `has the address of ${owner.name}, where no other member can listen; ${OWN_ADDRESS} stands for the address of each member`
 }
 
 const OUR_PORT = readMetricsUrl(METRICS_URL)?.port
@@ -88,10 +88,10 @@ const whyNot = (url: MetricsUrl, { client, peer }: Ports, named: Member | undefi
     return `has the port of ${port === client ? 'client-port' : 'peer-port'}; each needs its own`
   }
   if (host === OWN_ADDRESS && named !== undefined) {
-    return `cannot be for ${named.name}, because etcd listens only on IP addresses, and ${named.address} is a name`
+    return `cannot be used for ${named.name}, because etcd listens only on IP addresses, and ${named.address} is a name`
   }
   if (host !== OWN_ADDRESS && isIP(bareHost(host)) === 0) {
-    return `does not contain an IP address, and etcd listens on nothing else; ${OWN_ADDRESS} stands for that of each member`
+    return `does not contain an IP address, and etcd listens on nothing else; ${OWN_ADDRESS} stands for the address of each member`
   }
   const ours = port === OUR_PORT && (isEverywhere(url) || isLoopback(url))
   return scheme === 'https' && ours
@@ -208,7 +208,7 @@ const checkLocalListener = (form: Form, members: readonly Member[]): void => {
     const why =
       isIP(address) === 0 ? 'by a DNS name, so etcd listens on every address' : 'by 127.0.0.1 itself'
     if (isIP(address) !== 0 && address !== '127.0.0.1') continue
-    const rule = `cannot be: ${name} is addressed ${why}, where 127.0.0.1 is already used`
+    const rule = `cannot be used: ${name} is addressed ${why}, where 127.0.0.1 is already used`
     form.fault('local-http-listener', { value: 'true', rule, example: 'false' })
   }
 }
@@ -286,7 +286,7 @@ const checkArchive = (form: Form, archive: string, version: string): void => {
   const named = archive.replaceAll('{version}', version)
   if (named.includes('{arch}')) {
     const found = ARCHITECTURES.filter((arch) => kindOf(named.replaceAll('{arch}', arch)) === 'file')
-    if (found.length === 0) note(`is on the runner for none of ${ARCHITECTURES.join(', ')}`)
+    if (found.length === 0) note(`is not on the runner for any of ${ARCHITECTURES.join(', ')}`)
     return
   }
   const kind = kindOf(named)

@@ -239,7 +239,7 @@ export const refuseLostLetters = (form: Form): void => {
   }
 }
 
-const NO_UTF8 = 'contains letters that are not in UTF-8; save the file that it comes from in UTF-8'
+const NO_UTF8 = 'contains characters that are not valid UTF-8; save the file that it comes from in UTF-8'
 const STRAYED = 'contains what looks like a key, a certificate or a password, which does not belong here'
 const EMPTY = 'is empty; omit the input to use its default'
 

@@ -51,7 +51,11 @@ export const foreignComment = (line: string): Fault | undefined => {
   const [sign] = /^(?:\/\/|;(?=.*[^\s,;]))/.exec(line) ?? []
   return sign === undefined
     ? undefined
-    : { value: line, rule: `begins with ${sign}, which begins no comment here; write # instead`, example: '' }
+    : {
+        value: line,
+        rule: `begins with ${sign}, which does not start a comment here; write # instead`,
+        example: '',
+      }
 }
 
 /** Addresses, flags, URLs and keys are told from the words of a sentence. */
@@ -82,7 +86,7 @@ export const unpacked = (given: string): Parsed<string> => {
   if (LOST.test(whole)) {
     return bad(
       whole,
-      'is all that is left of a list that was put into a text; on GitHub, write toJSON(...) around it',
+      'is a list that lost its items when it was converted to a string; on GitHub, write toJSON(...) around it',
       EXAMPLE,
     )
   }
@@ -91,7 +95,7 @@ export const unpacked = (given: string): Parsed<string> => {
   if (value === undefined) return severalIn(whole) ?? good(withoutBrackets(whole) ?? text)
   return Array.isArray(value) && value.every((item) => typeof item === 'string' || typeof item === 'number')
     ? good(value.join('\n'))
-    : bad(whole, 'is JSON, but not a list of texts', EXAMPLE)
+    : bad(whole, 'is JSON, but not a list of strings', EXAMPLE)
 }
 
 /** A list on each line, as from a flag that was given several times. */

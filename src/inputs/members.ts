@@ -116,7 +116,7 @@ const checkClashes = (form: Form, lines: readonly HostLine[], defaults: SshDefau
   note(loginsOnly, 'is the SSH login of more than one member, but each member needs its own host')
   note(
     loopback.map(({ address }) => address),
-    'is the host itself on every host, so the other members cannot reach it',
+    'is a loopback address, so the other members cannot reach it',
   )
   return addresses.length + names.length + loginsOnly.length + loopback.length === 0
 }

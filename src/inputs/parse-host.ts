@@ -15,7 +15,7 @@ export const parseMemberAddress = (text: string): Parsed<Address> => {
   if (/^[^:]*:\d+$|^\[.*\]:\d+$/.test(text)) {
     return bad(
       text,
-      "contains a port; write that of SSH after ssh= or into ssh-port, and etcd's into client-port and peer-port",
+      "contains a port; set the SSH port after ssh= or in ssh-port, and etcd's ports in client-port and peer-port",
       MEMBER_EXAMPLE,
     )
   }
@@ -42,7 +42,7 @@ const unreachable = ({ address, kind }: Address): string | undefined => {
 const unreachableIpv4 = (address: string): string | undefined => {
   const first = Number(address.split('.')[0])
   if (address === '0.0.0.0') return 'means every address of a host, and no other host can connect to it'
-  if (first === 0) return 'is of the network 0.0.0.0/8, which no host can have'
+  if (first === 0) return 'is in the network 0.0.0.0/8, which no host can have'
   if (first >= 224 && first <= 239) return 'is a multicast address, which no single host can have'
   if (first >= 240) return 'is a reserved or broadcast address, which no host can have'
   return undefined

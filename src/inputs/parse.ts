@@ -48,11 +48,12 @@ const compressed = (ipv6: string): string => new URL(`http://[${ipv6}]`).hostnam
 const notAName = (text: string): string | undefined => {
   if (text.includes('://')) return 'is a URL; only the address goes here'
   if (/^[^:]*:\d+$|^\[.*\]:\d+$/.test(text)) return 'contains a port; only the address goes here'
-  if (text.includes(':')) return 'looks like an IPv6 address but is none'
+  if (text.includes(':')) return 'looks like an IPv6 address but is not a valid one'
   if (text.includes('/')) return 'contains a slash; an address goes here, not a network or a path'
   if (text.endsWith('.')) return 'ends with a dot; remove it'
   const labels = text.toLowerCase().split('.')
-  if (/^(?:\d+|0x[0-9a-f]*)$/.test(labels.at(-1) ?? '')) return 'looks like an IPv4 address but is none'
+  if (/^(?:\d+|0x[0-9a-f]*)$/.test(labels.at(-1) ?? ''))
+    return 'looks like an IPv4 address but is not a valid one'
   if (text.length > 253 || !labels.every((label) => LABEL.test(label))) {
     return 'is neither an IPv4 address, nor an IPv6 address, nor a DNS name'
   }
@@ -164,7 +165,7 @@ export const parseVersionInput = (text: string): Parsed<string> => {
   const version = readVersion(text)
   if (version === undefined) {
     return /^v?\d+\.\d+\.\d+[-+]/.test(text)
-      ? bad(text, 'is a pre-release or a build of its own; only releases X.Y.Z are deployed', VERSION_EXAMPLE)
+      ? bad(text, 'is a pre-release or a custom build; only releases X.Y.Z are deployed', VERSION_EXAMPLE)
       : bad(text, 'is not a version: three numbers X.Y.Z, with or without a v in front', VERSION_EXAMPLE)
   }
   const { major, minor } = version
@@ -266,7 +267,7 @@ export const parseServiceName = (text: string): Parsed<string> => {
       'etcd',
     )
   }
-  if (OTHER_UNIT.test(name)) return bad(text, 'names a systemd unit of another kind than a service', 'etcd')
+  if (OTHER_UNIT.test(name)) return bad(text, 'names a systemd unit that is not a service', 'etcd')
   if (SYSTEM_UNIT.test(name))
     return bad(text, 'is a service of the operating system, which etcd would replace', 'etcd')
   return good(name)

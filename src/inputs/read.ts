@@ -135,7 +135,7 @@ export const readSnapshot = (form: Form): SnapshotPolicy | undefined => {
   if (new Set(encryptTo?.map((recipient) => recipient.startsWith('age1pq1'))).size > 1) {
     // As age itself refuses it.
     const rule =
-      'has keys that quantum computers do not break beside others, and whoever breaks one of those reads the copy; give keys of one kind'
+      'mixes post-quantum keys with classic ones, which would make the copy only as safe as a classic key; use keys of one kind'
     form.fault('snapshot-encrypt-to', { value: '', rule, example: '' })
   }
   if (form.text('snapshot-encrypt-to') !== '' && form.text('snapshot-download') === '') {

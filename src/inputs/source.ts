@@ -183,7 +183,7 @@ export const readTextFile = (path: string): string => {
     for (let read = -1; read !== 0 && length < bytes.length; length += read)
       read = readSync(file, bytes, length, bytes.length - length, null)
     if (length > MAX_BYTES)
-      throw Object.assign(new Error('too large'), { code: 'larger than 4 MiB, which no input is' })
+      throw Object.assign(new Error('too large'), { code: 'larger than 4 MiB, the limit for an input' })
     const text = textIn(bytes.subarray(0, length))
     if (text.includes('\0')) throw Object.assign(new Error('not text'), { code: NO_TEXT })
     return text

@@ -219,6 +219,6 @@ export const checkSshCertificate = (form: Form, now: Date): void => {
   if (useless !== undefined) fault(`${useless}; have a new one signed`)
   const key = checkPrivateKey(cleanPem(form.text('ssh-private-key')), form.text('ssh-passphrase'))
   if (key.ok && !key.key.key.getPublicSSH().equals(certificate.key)) {
-    fault('is for another key than ssh-private-key; set a key and its own certificate')
+    fault('does not match ssh-private-key; set a key and its own certificate')
   }
 }

@@ -97,7 +97,7 @@ const makeFolder = async (folder: string): Promise<void> => {
     await mkdir(folder, { recursive: true, mode: 0o700 })
   } catch (cause) {
     throw new Failure({
-      what: `cannot make the cache folder ${folder} on the runner`,
+      what: `cannot create the cache folder ${folder} on the runner`,
       why: (cause as NodeJS.ErrnoException).code ?? String(cause),
       next: 'point RUNNER_TOOL_CACHE or XDG_CACHE_HOME to a folder that the runner may write',
       cause,

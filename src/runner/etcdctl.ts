@@ -53,7 +53,7 @@ const unfinished = (argv: readonly string[], why: string): Failure =>
       .slice(0, 3)
       .join(' ')} was not finished on the runner`,
     why,
-    state: 'what it did is not known',
+    state: 'its outcome is unknown',
     next: 'check that the runner reaches the endpoint, and has processor time and memory to spare',
   })
 
