@@ -1,10 +1,12 @@
 import { describe, expect, it } from 'vitest'
+import { DIVERGED } from '../../src/cluster/divergence.js'
 import type { HostObserved } from '../../src/cluster/observed-host.js'
 import type { ClusterObserved, MemberStatus, Observed } from '../../src/cluster/observed.js'
-import { blockedFailure } from '../../src/plan/blocked.js'
 import { planDigest } from '../../src/plan/digest.js'
 import { makePlan } from '../../src/plan/make-plan.js'
+import { findingsOf } from './acts.js'
 import { running } from './change/worlds.js'
+import { expectWording, finding, mentioning } from './findings.js'
 import * as w from './world.js'
 
 const desired = { ...w.desired, operation: 'backup' } as const
@@ -89,37 +91,54 @@ describe('planBackup', () => {
 
   const withDir = (availableBytes: number): readonly HostObserved[] =>
     seen.hosts.map((host) => ({ ...host, snapshotDir: { ...host.binDir, availableBytes } }))
-  it.each<readonly [string, Observed, RegExp]>([
-    [
-      'there is no cluster',
-      { ...seen, cluster: undefined },
-      /no member is healthy, so none gives a snapshot/,
-    ],
-    ['no member sees a leader', world({ statuses: answering(0, [0, 1, 2]) }), /no member is healthy/],
-    ['data may be corrupt', world({ alarms: [{ memberId: '', alarm: 'CORRUPT' }] }), /the alarm CORRUPT/],
-    [
-      'members hold different data',
-      world({ divergence: { shownBy: 'hashes', sides: [] } }),
-      /the members hold different data/,
-    ],
+  const refusals: readonly [string, Observed, unknown][] = [
+    ['there is no cluster', { ...seen, cluster: undefined }, finding('member-down', first!)],
+    ['no member sees a leader', world({ statuses: answering(0, [0, 1, 2]) }), finding('member-down', third!)],
     [
       'hosts are of two clusters',
       world({ elsewhere: [{ member: third!, clusterId: 'ab' }] }),
-      /belongs to cluster ab, and the others to cluster/,
+      finding('several-clusters', third!, 'cluster ab', cluster.clusterId),
+    ],
+  ]
+  it.each<readonly [string, Observed, unknown]>([
+    ...refusals,
+    [
+      'data may be corrupt',
+      world({ alarms: [{ memberId: '', alarm: 'CORRUPT' }] }),
+      finding('alarm', 'the cluster', 'CORRUPT'),
     ],
     [
-      'there is no room, with both numbers',
+      'there is no space',
       world({}, { hosts: withDir(1024 ** 2) }),
-      /\/var\/backups\/etcd has 1 MiB free, and 65 MiB are needed/,
+      finding('no-space', second!, '/var/backups/etcd', ' 1 MiB', '65 MiB'),
     ],
     [
       'the tool is missing that reads it back',
       world({}, { hosts: seen.hosts.map((host) => ({ ...host, binaries: {} })) }),
-      /there is no \/opt\/kube\/bin\/etcdutl.*run deploy with version 3\.5\.30/,
+      expect.objectContaining({
+        problem: mentioning('/opt/kube/bin/etcdutl'),
+        next: mentioning('deploy', '3.5.30'),
+      }),
     ],
-  ])('refuses where %s', (_, observed, words) => {
-    const made = plan(observed)
-    expect(made.kind === 'blocked' && blockedFailure(made).message).toMatch(words)
+  ])('refuses if %s', (_, observed, expected) => {
+    expect(findingsOf(plan(observed))).toContainEqual(expected)
+  })
+
+  it('words its refusals', async () => {
+    expect(plan({ ...seen, cluster: undefined }).summary).toBe(
+      'there is no healthy member to take a snapshot from',
+    )
+    await expectWording(
+      'backup',
+      refusals.flatMap(([, observed]) => findingsOf(plan(observed))),
+    )
+  })
+
+  it('refuses if members hold different data', () => {
+    expect(plan(world({ divergence: { shownBy: 'hashes', sides: [] } }))).toMatchObject({
+      kind: 'blocked',
+      summary: DIVERGED,
+    })
   })
 
   it('refuses another cluster than the one that is expected', () => {

@@ -5,6 +5,7 @@ import { preflight } from '../../src/plan/bootstrap.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan.js'
 import { actsOf, blockedOf, findingsOf, shortly, told } from './acts.js'
+import { finding } from './findings.js'
 import * as w from './world.js'
 
 const [first, second, third] = w.names as [string, string, string]
@@ -129,67 +130,84 @@ const bare = w.bareHost(w.members[0]!)
 const place = (of: DirectoryFact, change: Partial<DirectoryFact>): DirectoryFact => ({ ...of, ...change })
 
 describe('preflight', () => {
-  const cases: readonly [name: string, change: Partial<HostObserved>, problem: string][] = [
-    ['no systemd', { init: 'openrc-init' }, 'its init is openrc-init, not systemd'],
-    ['a machine without releases', { machine: 'riscv64' }, 'is a riscv64, which etcd has no release for'],
-    ['a masked unit', { service: { ...bare.service, loadState: 'masked' } }, 'etcd.service is masked'],
-    ['a clock ahead', { clockSkewMs: 3_600_000 }, "its clock is 60 min 0 s ahead of the runner's"],
-    ['a clock behind', { clockSkewMs: -7000 }, "its clock is 7.0 s behind the runner's"],
+  const cases: readonly [name: string, change: Partial<HostObserved>, kind: string, ...facts: string[]][] = [
+    ['no systemd', { init: 'openrc-init' }, 'no-systemd', 'openrc-init'],
+    ['a machine without releases', { machine: 'riscv64' }, 'unsupported-architecture', 'riscv64'],
+    ['a masked unit', { service: { ...bare.service, loadState: 'masked' } }, 'unit-masked', 'etcd.service'],
+    ['a clock ahead', { clockSkewMs: 3_600_000 }, 'clock-skew', '60 min 0 s ahead'],
+    ['a clock behind', { clockSkewMs: -7000 }, 'clock-skew', '7.0 s behind'],
     [
       'a client port taken',
       { listeners: [{ port: 2379, pid: 17, command: 'nginx' }] },
+      'port-in-use',
       'port 2379 is taken by nginx (pid 17)',
     ],
     [
       'a peer port taken',
       { listeners: [{ port: 2380, pid: 0, command: '' }] },
-      'taken by a process that cannot be named',
+      'port-in-use',
+      '2380',
+      'an unknown process',
     ],
     [
       'the metrics port taken',
       { listeners: [{ port: 2381, pid: 9, command: '' }] },
-      'port 2381 is taken by a process (pid 9)',
+      'port-in-use',
+      '2381',
+      'a process (pid 9)',
     ],
     [
       'files in the data directory',
       { dataDir: place(bare.dataDir, { empty: false }) },
-      '/var/lib/etcd is not empty',
+      'directory-not-empty',
+      '/var/lib/etcd',
     ],
     [
       'little room for binaries',
       { binDir: place(bare.binDir, { availableBytes: 20.5 * MIB }) },
-      '/opt/kube/bin has 20 MiB free, and 200 MiB are needed',
+      'no-space',
+      '/opt/kube/bin',
+      '20 MiB',
+      '200 MiB',
     ],
     [
       'little room for data',
       { dataDir: place(bare.dataDir, { availableBytes: 511 * MIB }) },
-      '/var/lib/etcd has 511 MiB free, and 512 MiB are needed',
+      'no-space',
+      '/var/lib/etcd',
+      '511 MiB',
+      '512 MiB',
     ],
     [
       'no room for temporary files',
       { tempDir: place(bare.tempDir, { availableBytes: 0 }) },
-      'has 0 MiB free',
+      'no-space',
+      'temporary',
+      ' 0 MiB',
     ],
     [
       'a read-only unit directory',
       { unitDir: place(bare.unitDir, { writable: false }) },
-      'units cannot be written to',
+      'not-writable',
+      'units',
     ],
     [
       'a read-only certificate directory',
       { caDir: place(bare.caDir, { writable: false }) },
-      '/etc/kubernetes/ssl cannot',
+      'not-writable',
+      '/etc/kubernetes/ssl',
     ],
     [
       'another etcd',
       { foreignEtcd: [{ pid: 5, unit: 'x.service', argv: [] }] },
-      'runs another etcd (pid 5 in x.service)',
+      'other-etcd',
+      'pid 5',
+      'x.service',
     ],
   ]
-  it.each(cases)('finds %s, and that alone', (_, change, problem) => {
+  it.each(cases)('finds %s, and that alone', (_, change, kind, ...facts) => {
     const found = preflight(w.desired, w.world(w.hostsOf(w.bareHost, w.but(w.bareHost, change)))).map(told)
-    expect(found).toHaveLength(1)
-    expect(found[0]).toMatchObject({ member: w.names[1], problem: expect.stringContaining(problem) })
+    expect(found).toEqual([finding(kind, second, ...facts)])
     expect(found[0]!.next).not.toBe('')
   })
 
@@ -239,6 +257,7 @@ describe('preflight', () => {
     })
     expect(found.map(told)).toEqual([
       {
+        kind: 'peer-unreachable',
         member: 'etcd-10.0.0.1',
         problem: 'cannot reach https://10.0.0.3:2380 of etcd-10.0.0.3: no route to host',
         next: 'check routes and firewalls between them',

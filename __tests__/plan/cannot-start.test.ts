@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { HostObserved } from '../../src/cluster/observed-host.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { findingsOf } from './acts.js'
+import { expectWording, finding } from './findings.js'
 import * as w from './world.js'
 
 const [one, two] = w.names as [string, string, string]
@@ -20,6 +21,7 @@ describe('members that hold their data and cannot start', () => {
     for (const desired of [w.desired, { ...w.desired, force }]) {
       expect(findingsOf(makePlan(desired, w.world(hosts), { now: w.now }))).toEqual([
         {
+          kind: 'data-not-writable',
           member: two,
           problem: '/var/lib/etcd/member belongs to root, and etcd runs as etcd, who cannot write there',
           next: 'run chown -R etcd: /var/lib/etcd there',
@@ -28,27 +30,23 @@ describe('members that hold their data and cannot start', () => {
     }
   })
 
-  it('are named with the address that their host has lost', () => {
+  it('are named with the address that their host has lost', async () => {
     const moved = w.but(stopped, { addresses: ['127.0.0.1', '::1', '10.9.9.9'] })
     const stays = (member: (typeof w.members)[number]): HostObserved => ({
       ...stopped(member),
       addresses: ['127.0.0.1', member.address],
     })
     const findings = findingsOf(makePlan(w.desired, w.world(w.hostsOf(moved, stays, stays)), { now: w.now }))
-    expect(findings).toHaveLength(1)
-    expect(findings[0]).toMatchObject({
-      member: one,
-      problem: expect.stringContaining(
-        'listens on 10.0.0.1, which its host does not have any more (it has 10.9.9.9)',
-      ),
-      next: expect.stringContaining('ip address add 10.0.0.1/PREFIX dev DEVICE'),
-    })
+    expect(findings).toEqual([finding('address-lost', one, '10.0.0.1', '10.9.9.9')])
+    await expectWording('cannot-start', findings)
   })
 
   it('may get another address while the others are a quorum', () => {
     const moved = w.but(stopped, { addresses: ['10.9.9.9'] })
     const seen = w.world(w.hostsOf(moved, w.runningHost, w.runningHost), { cluster: w.cluster })
-    expect(JSON.stringify(makePlan(w.desired, seen, { now: w.now }))).not.toContain('second address')
+    expect(findingsOf(makePlan(w.desired, seen, { now: w.now }))).not.toContainEqual(
+      finding('address-lost', one),
+    )
   })
 
   it('may be started at another address where that brings the quorum back', () => {
@@ -69,9 +67,9 @@ describe('members that hold their data and cannot start', () => {
       peerUrl: 'https://10.9.9.9:2380',
       clientUrl: 'https://10.9.9.9:2379',
     }
-    const said = (members: typeof w.members): string =>
-      JSON.stringify(makePlan({ ...w.desired, members }, w.world([host], { remains }), { now: w.now }))
-    expect(said([moved])).not.toContain('second address')
-    expect(said([member])).toContain('second address')
+    const said = (members: typeof w.members) =>
+      findingsOf(makePlan({ ...w.desired, members }, w.world([host], { remains }), { now: w.now }))
+    expect(said([moved])).not.toContainEqual(finding('address-lost', one))
+    expect(said([member])).toContainEqual(finding('address-lost', one))
   })
 })

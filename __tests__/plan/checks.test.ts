@@ -2,6 +2,7 @@ import { describe, expect, it, test } from 'vitest'
 import type { DirectoryFact, ExposedFact, HostObserved, MountFact } from '../../src/cluster/observed-host.js'
 import { CHECKS, findingsFor, restartNotes } from '../../src/plan/checks.js'
 import type { Work, WorkOnHost } from '../../src/plan/space.js'
+import { expectWording, mentioning } from './findings.js'
 import * as w from './world.js'
 
 const MIB = 1024 * 1024
@@ -26,92 +27,122 @@ const asked = (work: Work, change: (host: HostObserved) => Partial<HostObserved>
 const FAULTS: readonly [
   name: string,
   change: (host: HostObserved) => Partial<HostObserved>,
-  says: RegExp,
+  found: readonly [kind: string, ...facts: string[]],
   stops: readonly Work[],
 ][] = [
-  ['another init', () => ({ init: 'runit' }), /its init is runit/, ['found', 'restart', 'correct']],
-  ['a machine without a release', () => ({ machine: 'riscv64' }), /riscv64/, ['found', 'install']],
+  [
+    'a disk that is not mounted',
+    () => ({ unmounted: ['/var/lib'] }),
+    ['disk-not-mounted', '/var/lib'],
+    ['found'],
+  ],
+  ['another init', () => ({ init: 'runit' }), ['no-systemd', 'runit'], ['found', 'restart', 'correct']],
+  [
+    'a machine without a release',
+    () => ({ machine: 'riscv64' }),
+    ['unsupported-architecture', 'riscv64'],
+    ['found', 'install'],
+  ],
   [
     'a masked unit',
     ({ service }) => ({ service: { ...service, loadState: 'masked' } }),
-    /etcd\.service is masked/,
+    ['unit-masked', 'etcd.service'],
     ['found', 'restart', 'correct'],
   ],
   [
     'a clock hours ahead',
     () => ({ clockSkewMs: 3 * 3_600_000 }),
-    /its clock is .* ahead of the runner's/,
+    ['clock-skew', 'ahead'],
     ['found', 'restart', 'install', 'renew'],
   ],
   [
     'bin-dir mounted noexec',
     ({ binDir }) => ({ binDir: { ...binDir, mount: mount({ noexec: true, point: '/opt' }) } }),
-    /\/opt\/kube\/bin is on a file system that is mounted noexec \(\/opt\)/,
+    ['noexec', '/opt/kube/bin', '(/opt)'],
     ['found', 'restart', 'install'],
   ],
   [
     'a user without a group of the same name',
     () => ({ userExists: true, account: { uid: '998', nameOfUid: 'etcd', groupExists: false } }),
-    /there is a user etcd, but no group etcd/,
+    ['group-missing', 'etcd'],
     ['found', 'restart', 'renew', 'correct'],
   ],
   [
     'a user with the id of another one',
     () => ({ userExists: true, account: { uid: '0', nameOfUid: 'root', groupExists: true } }),
-    /the users etcd and root have one id \(0\)/,
+    ['uid-shared', 'etcd', 'root', '(0)'],
+    ['found', 'restart', 'renew', 'correct'],
+  ],
+  [
+    'a user with the id of another one that is not root',
+    () => ({ userExists: true, account: { uid: '998', nameOfUid: 'db', groupExists: true } }),
+    ['uid-shared', 'etcd', 'db', '(998)'],
     ['found', 'restart', 'renew', 'correct'],
   ],
   [
     'a user that is gone',
     () => ({ userExists: false }),
-    /there is no user etcd any more/,
+    ['user-missing', 'etcd'],
     ['restart', 'renew', 'correct'],
   ],
   [
     'a full data-dir',
     ({ dataDir }) => ({ dataDir: place({ availableBytes: 191 * MIB })(dataDir) }),
-    /\/var\/lib\/etcd has 191 MiB free, and (512|192) MiB are needed/,
+    ['no-space', '/var/lib/etcd', '191 MiB'],
     ['found', 'restart'],
   ],
   [
     'a data-dir without inodes',
     ({ dataDir }) => ({ dataDir: place({ availableInodes: 3 })(dataDir) }),
-    /\/var\/lib\/etcd has 3 inodes free, and 16 are needed/,
+    ['no-inodes', '/var/lib/etcd', '3', '16'],
     ['found', 'restart'],
   ],
   [
     'a data-dir that is read-only',
     ({ dataDir }) => ({ dataDir: place({ writable: false })(dataDir) }),
-    /\/var\/lib\/etcd cannot be written to/,
+    ['not-writable', '/var/lib/etcd'],
     ['found', 'restart', 'correct'],
   ],
   [
     'a full ca-dir',
     ({ caDir }) => ({ caDir: place({ availableBytes: 60 * 1024 })(caDir) }),
-    /\/etc\/kubernetes\/ssl has (0 MiB free|61440 bytes free)/,
+    ['no-space', '/etc/kubernetes/ssl'],
     ['found', 'restart', 'renew'],
   ],
   [
     'a full bin-dir',
     ({ binDir }) => ({ binDir: place({ availableBytes: 199 * MIB })(binDir) }),
-    /\/opt\/kube\/bin has 199 MiB free, and 200 MiB are needed/,
+    ['no-space', '/opt/kube/bin', '199 MiB', '200 MiB'],
     ['install'],
   ],
   [
     'no room for our own notes',
     ({ tempDir }) => ({ stateDir: place({ availableBytes: 0 })(tempDir) }),
-    /our own notes has 0 MiB free/,
+    ['no-space', 'state directory', ' 0 MiB'],
     ['found', 'restart'],
   ],
 ]
 
 describe('a host that is asked before something is done there', () => {
-  it.each(FAULTS)('%s', (_, change, says, stops) => {
+  it.each(FAULTS)('%s', (_, change, [kind, ...facts], stops) => {
     for (const work of WORKS) {
-      const found = findingsFor(asked(work, change)).map(({ problem }) => problem)
-      expect(found, work).toEqual(stops.includes(work) ? [expect.stringMatching(says)] : [])
+      const found = findingsFor(asked(work, change))
+      expect(found, work).toMatchObject(stops.includes(work) ? [{ kind, problem: mentioning(...facts) }] : [])
     }
   })
+
+  it('is never advised to change the UID of root', () => {
+    const account = { uid: '0', nameOfUid: 'root', groupExists: true }
+    expect(findingsFor(asked('restart', () => ({ account })))).toMatchObject([
+      { kind: 'uid-shared', next: expect.not.stringContaining('root') },
+    ])
+  })
+
+  it('words each fault', () =>
+    expectWording(
+      'checks',
+      FAULTS.flatMap(([, change, , stops]) => stops.flatMap((work) => findingsFor(asked(work, change)))),
+    ))
 
   it('has nothing to answer for where all is well, and every finding says what to do', () => {
     for (const work of WORKS) expect(findingsFor(asked(work, () => ({})))).toEqual([])
@@ -144,15 +175,16 @@ describe('a way that others can change', () => {
   const find = (facts: readonly ExposedFact[], work: Work = 'restart', more: Partial<WorkOnHost> = {}) => {
     const host = { ...(work === 'found' ? w.bareHost : w.runningHost)(member!), exposed: facts }
     const of = { desired: w.desired, observed: w.world([host]), host, works: new Set([work]), ...more }
-    return findingsFor(of).filter(({ problem }) => problem.includes('others than root'))
+    return findingsFor(of).filter(({ kind }) => kind === 'unsafe-directory')
   }
 
   it.each(WORKS)('stops the work "%s"', (work) => {
     expect(find([exposed()], work)).toEqual([
       {
+        kind: 'unsafe-directory',
         problem:
-          '/srv, on the way to data-dir /var/lib/etcd, is drwxrwxr-x, owner root: others than root could put a link there in the place of what root works on',
-        next: 'let root alone write there: chmod a+x,go-w /srv && chown root /srv',
+          "/srv, on the path to data-dir /var/lib/etcd, is drwxrwxr-x, owner root: users other than root can write there, and could redirect root's changes with a symbolic link",
+        next: 'make it writable only by root: chmod a+x,go-w /srv && chown root /srv',
       },
     ])
   })
@@ -162,7 +194,7 @@ describe('a way that others can change', () => {
     expect(find([ca])[0]?.problem).toMatch(/^ca-dir \/etc\/kubernetes\/ssl is drwxrwxr-x/)
     expect(find([exposed({ of: 'state' }), exposed({ of: 'bin' })])).toHaveLength(1)
     expect(find([exposed({ of: 'unit' })])[0]?.problem).toContain(
-      '/srv, on the way to the directory of systemd units, is',
+      '/srv, on the path to the directory of systemd units, is',
     )
   })
 

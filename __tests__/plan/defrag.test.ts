@@ -3,11 +3,13 @@ import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../src/cluster/desired.js'
 import type { HostObserved } from '../../src/cluster/observed-host.js'
 import type { MemberStatus, Observed } from '../../src/cluster/observed.js'
+import { defragFindings } from '../../src/plan/defrag.js'
 import { planDigest } from '../../src/plan/digest.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import type { Plan } from '../../src/plan/plan.js'
 import { findingsOf, readyOf, stagesOf } from './acts.js'
 import { changed, cluster, down, statuses } from './change/worlds.js'
+import { expectWording, finding, mentioning } from './findings.js'
 import * as w from './world.js'
 
 const MIB = 1024 ** 2
@@ -76,32 +78,53 @@ describe('a plan to defragment', () => {
     expect(plan.notes?.[1]).toBe(`${two} is left alone: 100.0 MiB of 500.0 MiB (20 %) are unused`)
   })
 
-  it.each<readonly [string, Observed, RegExp]>([
-    ['a member that is down', { ...withHost(1, down), silent: [] }, /^$/],
-    ['an alarm for corruption', alarmed('CORRUPT'), /alarm CORRUPT/],
-    ['a full database', alarmed('NOSPACE'), /its database is full: 500\.0 MiB of a quota of 8192\.0 MiB/],
-    ['an unconfirmed change', withHost(2, () => ({ unconfirmed: true })), /left a change of it unconfirmed/],
+  const oneDown = withHost(1, down)
+  const others = oneDown.cluster!.statuses!.filter(({ member }) => member !== two)
+  const refusals: readonly [string, Observed, unknown][] = [
+    [
+      'a member that is down',
+      { ...oneDown, cluster: { ...cluster, statuses: others } },
+      finding('member-down', two, 'failed'),
+    ],
+
+    ['a full database', alarmed('NOSPACE'), finding('database-full', two, '500.0 MiB', '8192.0 MiB')],
+    [
+      'an unconfirmed change',
+      withHost(2, () => ({ unconfirmed: true })),
+      finding('unconfirmed-change', three),
+    ],
     [
       'a disk without room for the new file',
       withHost(1, ({ dataDir }) => ({ dataDir: { ...dataDir, availableBytes: 100 * MIB } })),
-      /has 100\.0 MiB free, and 184\.0 MiB are needed/,
+      finding('no-space', two, '100.0 MiB', '184.0 MiB'),
     ],
-    ['data in another place', withHost(1, () => ({ hasMemberData: false })), /its data are not in/],
-    ['no cluster', w.freshWorld, /no member answers/],
-  ])('is blocked by %s', (name, seen, problem) => {
-    const isDown = name.includes('is down')
-    const world = isDown
-      ? {
-          ...seen,
-          cluster: {
-            ...seen.cluster!,
-            statuses: seen.cluster!.statuses!.filter(({ member }) => member !== two),
-          },
-        }
-      : seen
-    const [finding] = findingsOf(planOf(world))
-    expect(finding?.problem).toMatch(isDown ? /its service is failed/ : problem)
+    [
+      'data in another place',
+      withHost(1, () => ({ hasMemberData: false })),
+      finding('data-missing', two, '/var/lib/etcd'),
+    ],
+    ['no cluster', w.freshWorld, finding('no-member-answers', 'the cluster')],
+  ]
+  it.each<readonly [string, Observed, unknown]>([
+    ...refusals,
+    ['an alarm for corruption', alarmed('CORRUPT'), finding('alarm', two, 'CORRUPT')],
+    [
+      'authentication',
+      {
+        ...holding([AIRY, AIRY, AIRY]),
+        refused: [{ members: [one], user: 'etcd', reason: 'etcdserver: permission denied' }],
+      },
+      finding('authentication', one, 'defragment'),
+    ],
+  ])('is blocked by %s', (_, seen, expected) => {
+    expect(findingsOf(planOf(seen))[0]).toEqual(expected)
   })
+
+  it('words its refusals', () =>
+    expectWording(
+      'defrag',
+      refusals.flatMap(([, seen]) => defragFindings(defragOf(), seen, w.names)),
+    ))
 
   it('needs allow-downtime where one member is all there is', () => {
     const world = holding([AIRY, AIRY, AIRY])
@@ -116,8 +139,8 @@ describe('a plan to defragment', () => {
       },
     }
     const desired = { ...defragOf(), members: only }
-    expect(findingsOf(planOf(alone, desired)).map(({ next }) => next)).toEqual([
-      'set allow-downtime to true if that is acceptable',
+    expect(findingsOf(planOf(alone, desired))).toMatchObject([
+      { kind: 'downtime-not-allowed', member: one, next: mentioning('allow-downtime') },
     ])
     const allowed = { ...desired, roll: { ...desired.roll, allowDowntime: true } }
     expect(shown(planOf(alone, allowed))[0]).toBe(`defragment: ${one}`)
@@ -184,7 +207,5 @@ describe('whatever the sizes are', () => {
 
 it('is refused while a member works with old members', () => {
   const raftMembers = { now: { voters: ['abc'], learners: [] } }
-  expect(findingsOf(planOf(withHost(1, () => ({ raftMembers }))))).toEqual([
-    expect.objectContaining({ member: two, problem: expect.stringMatching(/^works with old members: /) }),
-  ])
+  expect(findingsOf(planOf(withHost(1, () => ({ raftMembers }))))).toEqual([finding('old-members', two)])
 })

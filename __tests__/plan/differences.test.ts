@@ -57,7 +57,7 @@ describe('one fact of one host changed', () => {
       'an older process',
       { process: { ...running.process!, exeSha256: 'ff' } },
       'process',
-      'runs another binary than the one at /opt/kube/bin/etcd',
+      'runs a different binary than the one at /opt/kube/bin/etcd',
     ],
     [
       'an older command line',

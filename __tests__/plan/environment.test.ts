@@ -8,6 +8,7 @@ import { flagChanges, wantedUnit } from '../../src/plan/unit-differs.js'
 import { makeCa } from '../pki/openssl.js'
 import { findingsOf, readyOf } from './acts.js'
 import { changed, planOf, unit } from './change/worlds.js'
+import { expectWording, finding, mentioning } from './findings.js'
 import * as w from './world.js'
 
 const DROP_IN = '/etc/systemd/system/etcd.service.d/10.conf'
@@ -32,61 +33,56 @@ const having = (...rows: readonly EnvironmentRow[]): Pick<HostObserved, 'environ
 const large = makeCa({ key: 'P-384', subject: '/CN=large' }).certPem
 const rolls = unit('--snapshot-count=50000', '--snapshot-count=1')
 
-const FATAL: readonly (readonly [string, EnvironmentRow, RegExp])[] = [
+const CONFLICT = 'variable-conflicts-with-flag'
+const FATAL: readonly [name: string, row: EnvironmentRow, kind: string, ...facts: string[]][] = [
   [
     'a variable of a flag',
     row('unit', 'ETCD_DATA_DIR=/x'),
-    /^ETCD_DATA_DIR=\/x is set in .*10.conf, line 2, .* its flag --data-dir/,
+    CONFLICT,
+    'ETCD_DATA_DIR=/x',
+    '10.conf, line 2',
+    '--data-dir',
   ],
-  ['one with the same value', row('unit', 'ETCD_CLIENT_CERT_AUTH=true'), /its flag --client-cert-auth/],
-  ['one that is empty', row('unit', 'ETCD_WAL_DIR='), /its flag --wal-dir/],
-  [
-    'one of systemd itself',
-    row('manager', 'ETCD_NAME=a'),
-    /^ETCD_NAME=a is set in the environment of systemd/,
-  ],
+  ['one with the same value', row('unit', 'ETCD_CLIENT_CERT_AUTH=true'), CONFLICT, '--client-cert-auth'],
+  ['one that is empty', row('unit', 'ETCD_WAL_DIR='), CONFLICT, '--wal-dir'],
+  ['one of systemd itself', row('manager', 'ETCD_NAME=a'), CONFLICT, 'ETCD_NAME=a', 'environment of systemd'],
   [
     'one in a file',
     row('file', 'ETCD_NAME=a', { file: '/etc/default/etcd' }),
-    /is set in \/etc\/default\/etcd, line 2/,
+    CONFLICT,
+    '/etc/default/etcd, line 2',
   ],
-  ['one that was passed on', row('passed', 'ETCD_NAME=a'), /10.conf, line 2 \(PassEnvironment=\)/],
+  ['one that was passed on', row('passed', 'ETCD_NAME=a'), CONFLICT, '10.conf, line 2 (PassEnvironment=)'],
   [
     'a token, whose value is not told',
     row('unit', 'ETCD_INITIAL_CLUSTER_TOKEN=', { hidden: true }),
-    /^ETCD_INITIAL_CLUSTER_TOKEN is set/,
+    CONFLICT,
+    'ETCD_INITIAL_CLUSTER_TOKEN ',
   ],
-  [
-    'a config file',
-    row('unit', 'ETCD_CONFIG_FILE=/etc/e.yml'),
-    /^ETCD_CONFIG_FILE makes etcd read all settings from \/etc\/e.yml/,
-  ],
-  [
-    'another command',
-    row('start', '/usr/bin/etcd --name=x'),
-    /^a drop-in starts another command .*10.conf, line 2/,
-  ],
+  ['a config file', row('unit', 'ETCD_CONFIG_FILE=/etc/e.yml'), 'config-file-variable', '/etc/e.yml'],
+  ['another command', row('start', '/usr/bin/etcd --name=x'), 'drop-in-replaces-command', '10.conf, line 2'],
   [
     'a file that is not there',
     row('missing', '', { file: '/etc/gone' }),
-    /^there is no \/etc\/gone, which .*10.conf, line 2 names/,
+    'environment-file-missing',
+    '/etc/gone',
+    '10.conf, line 2',
   ],
 ]
 
 describe('what a member would fail at', () => {
-  it.each(FATAL)('%s: blocks the roll, and is warned of where none is', (_name, one, said) => {
+  it.each(FATAL)('%s: blocks the roll, and is warned of where none is', (_name, one, kind, ...facts) => {
     const plan = planOf(changed({ 1: (host) => ({ ...rolls(host), ...having(one) }) }))
     expect(planKind(plan)).toBe('blocked')
-    expect(findingsOf(plan).map(({ member }) => member)).toEqual(['etcd-10.0.0.2'])
-    expect(findingsOf(plan)[0]?.problem).toMatch(said)
+    expect(findingsOf(plan)).toEqual([finding(kind, 'etcd-10.0.0.2', ...facts)])
 
     const idle = planOf(changed({ 1: () => having(one) }))
     expect(planKind(idle)).toBe('none')
     expect(readyOf(idle).warnings?.[0]).toMatch(/^etcd-10.0.0.2 would not come back from its next restart: /)
-    expect(readyOf(idle).warnings?.[0]?.replace(/^.*? restart: /, '')).toMatch(said)
+    expect(readyOf(idle).warnings?.[0]).toContain(findingsOf(plan)[0]!.problem)
   })
 
-  it.each(FATAL)('%s: blocks the bootstrap', (_name, one, said) => {
+  it.each(FATAL)('%s: blocks the bootstrap', (_name, one, kind, ...facts) => {
     const plan = makePlan(
       w.desired,
       w.world(w.hostsOf(w.bareHost, w.but(w.bareHost, having(one)), w.bareHost)),
@@ -95,7 +91,7 @@ describe('what a member would fail at', () => {
       },
     )
     expect(planKind(plan)).toBe('blocked')
-    expect(findingsOf(plan)[0]?.problem).toMatch(said)
+    expect(findingsOf(plan)).toEqual([finding(kind, 'etcd-10.0.0.2', ...facts)])
   })
 
   it.each<[string, readonly EnvironmentRow[]]>([
@@ -110,6 +106,16 @@ describe('what a member would fail at', () => {
   ])('is not %s', (_name, rows) => {
     const host = { ...w.bareHost(w.members[0]!), ...having(...rows) }
     expect(environmentFindings(w.desired, w.members[0]!, host)).toEqual([])
+  })
+
+  it('is worded', () => {
+    const member = w.members[0]!
+    return expectWording(
+      'environment',
+      FATAL.flatMap(([, one]) =>
+        environmentFindings(w.desired, member, { ...w.bareHost(member), ...having(one) }),
+      ),
+    )
   })
 
   it('is not the same command, started by a drop-in', () => {
@@ -127,9 +133,10 @@ describe('what a member would fail at', () => {
       ...having(row('file', `${check}=${value}`), row('process', `${check}=${value}`)),
     })
     const [lost] = environmentFindings(to('3.7.1'), w.members[0]!, host('True'))
-    expect(lost?.problem).toMatch(
-      /is in use, and etcd 3.7.1 takes no notice of it \(gone since 3.7: use --feature-gates/,
-    )
+    expect(lost).toMatchObject({
+      kind: 'variable-dropped',
+      problem: mentioning(check, '3.7.1', 'since 3.7', '--feature-gates'),
+    })
     expect(environmentFindings(to('3.7.1'), w.members[0]!, host('false'))).toEqual([])
     expect(environmentFindings(to('3.6.14'), w.members[0]!, host('True'))).toEqual([])
   })
@@ -143,8 +150,8 @@ describe('what members take from their environment', () => {
   it('is warned of where it is not the same for all', () => {
     expect(said(having(), both('ETCD_HEARTBEAT_INTERVAL=200'), having()).warnings).toEqual([
       'the members do not run with the same ETCD_HEARTBEAT_INTERVAL: etcd-10.0.0.1 without it, ' +
-        'etcd-10.0.0.2 200 (the environment of its process), etcd-10.0.0.3 without it; give it to all of them as etcd-args, ' +
-        'and take it out where it is set',
+        'etcd-10.0.0.2 200 (the environment of its process), etcd-10.0.0.3 without it; set it for all members in etcd-args, ' +
+        'and remove the variable',
     ])
   })
 
@@ -159,7 +166,7 @@ describe('what members take from their environment', () => {
     [
       'tlsauth=no256ecc',
       'ecdsa-p256',
-      /^etcd-10.0.0.1: .* refuse members' certificates .* ecdsa-p256; set certificate-key to ecdsa-p384/,
+      /^etcd-10.0.0.1: .* reject members' certificates .* ecdsa-p256; set certificate-key to ecdsa-p384/,
     ],
     ['http2server=0,tlsauth=all,tlsauth=no256ecc', 'ecdsa-p256', /10\.conf, line 2/],
     ['tlsauth=no256ecc', 'ecdsa-p384', undefined],
@@ -180,7 +187,7 @@ describe('what members take from their environment', () => {
     const host = () => both('GODEBUG=tlsauth=no256ecc')
     const { warnings } = environmentSaid(w.desired, changed({ 0: host, 1: host, 2: host }))
     expect(warnings.at(-1)).toMatch(
-      /^etcd-10.0.0.3: .* refuse all certificates of a CA whose key is of type ecdsa-p256/,
+      /^etcd-10.0.0.3: .* reject all certificates of a CA whose key is of type ecdsa-p256/,
     )
   })
 
@@ -188,7 +195,9 @@ describe('what members take from their environment', () => {
     const one = both('ETCD_LOG_LEVEL=debug')
     expect(said(one, one, one)).toEqual({
       warnings: [],
-      notes: w.names.map((name) => `${name}: ETCD_LOG_LEVEL=debug comes from ${DROP_IN}, line 2, and counts`),
+      notes: w.names.map(
+        (name) => `${name}: ETCD_LOG_LEVEL=debug comes from ${DROP_IN}, line 2, and is in effect`,
+      ),
     })
   })
 
@@ -207,7 +216,7 @@ describe('what members take from their environment', () => {
   it('is noted where the release takes no notice of it', () => {
     const host = both('ETCD_ENABLE_V2=true')
     expect(said(host, host, host).notes.at(-1)).toBe(
-      `etcd-10.0.0.3: etcd 3.6.14 takes no notice of ETCD_ENABLE_V2=true in ${DROP_IN}, line 2 (gone since 3.6: leave it out)`,
+      `etcd-10.0.0.3: etcd 3.6.14 ignores ETCD_ENABLE_V2=true in ${DROP_IN}, line 2 (gone since 3.6: leave it out)`,
     )
   })
 

@@ -6,6 +6,7 @@ import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan.js'
 import { actsOf, findingsOf, shortly } from './acts.js'
 import { changed, planOf } from './change/worlds.js'
+import { finding } from './findings.js'
 import * as w from './world.js'
 
 const UNIT = '/etc/systemd/system/etcd.service'
@@ -56,15 +57,15 @@ describe('a member that was given its settings by variables', () => {
     ['name', 'old', `runs with --name=old, expected ${second.name} (name= in hosts)`],
   ])('is refused where it runs with another %s', (flag, value, problem) => {
     const plan = planOf(changed({ 1: byVariables({ [flag]: value }) }))
-    expect(findingsOf(plan)).toContainEqual(expect.objectContaining({ member: second.name, problem }))
+    expect(findingsOf(plan)).toContainEqual(
+      expect.objectContaining({ kind: 'identity-flag-differs', member: second.name, problem }),
+    )
   })
 
   it('is refused where a config file is read in their place, whatever flags stand beside it', () => {
     const flags = memberFlags(w.desired, second).map(({ name, value }) => `--${name}=${value}`)
     const plan = planOf(changed({ 1: byVariables({}, [...flags, '--config-file=/etc/etcd.yml']) }))
-    expect(findingsOf(plan)).toContainEqual(
-      expect.objectContaining({ problem: 'has its settings from a file, /etc/etcd.yml' }),
-    )
+    expect(findingsOf(plan)).toContainEqual(finding('config-file', second.name, '/etc/etcd.yml'))
   })
 })
 
@@ -78,10 +79,5 @@ it('a unit that names the same directories by variables is nothing to found a cl
   const ready = w.world(w.hostsOf(w.bareHost, (member) => lost(w.runningHost(member)), w.bareHost))
   const plan = makePlan(w.desired, ready, { now: w.now })
   expect(planKind(plan)).toBe('blocked')
-  expect(findingsOf(plan)).toContainEqual(
-    expect.objectContaining({
-      member: second.name,
-      problem: expect.stringContaining('has a etcd.service that keeps its data in /var/lib/etcd'),
-    }),
-  )
+  expect(findingsOf(plan)).toContainEqual(finding('other-etcd', second.name, 'etcd.service', '/var/lib/etcd'))
 })

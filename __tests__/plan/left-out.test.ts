@@ -11,6 +11,7 @@ import { planKind } from '../../src/plan/plan.js'
 import { wantedUnit } from '../../src/plan/unit-differs.js'
 import { actsOf, findingsOf, readyOf } from './acts.js'
 import { statuses } from './change/worlds.js'
+import { finding } from './findings.js'
 import * as w from './world.js'
 
 const leftOut: Desired = {
@@ -164,14 +165,18 @@ describe('a flag that no member is given anew', () => {
     expect(planKind(made)).toBe('none')
     const warnings = (readyOf(made).warnings ?? []).filter((line) => line.includes(`--${flag.name}=`))
     expect(warnings).toHaveLength(3)
-    expect(warnings[0]).toContain('it stays as long as etcd-args have it')
+    expect(warnings[0]).toContain('it stays until you remove it from etcd-args')
   })
 
   it.each(KEPT)('--$name is refused for a new cluster, and where members would get it now', (flag) => {
     const fresh = plan(w.freshWorld, flag)
     expect(planKind(fresh)).toBe('blocked')
-    expect(findingsOf(fresh)[0]?.next).toBe('leave it out: only a cluster that runs with it already keeps it')
-    expect(findingsOf(plan(clusterWith([]), flag))[0]?.problem).toContain(`--${flag.name}`)
+    expect(findingsOf(fresh)[0]?.next).toBe(
+      'leave it out: only a cluster that already runs with it may keep it',
+    )
+    expect(findingsOf(plan(clusterWith([]), flag))[0]).toEqual(
+      finding('flag-unsafe', 'etcd-args', `--${flag.name}`),
+    )
     expect(findingsOf(plan(clusterWith([flag], [0, 1]), flag))[0]?.next).toBe(
       `leave it out: ${w.names[2]} runs without it`,
     )

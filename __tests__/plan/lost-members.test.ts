@@ -7,10 +7,10 @@ import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan.js'
 import { judgeSituation } from '../../src/plan/situation.js'
 import { wantedUnit } from '../../src/plan/unit-differs.js'
-import { actsOf, blockedOf } from './acts.js'
+import { actsOf, blockedOf, findingsOf } from './acts.js'
+import { expectWording, finding } from './findings.js'
 import * as w from './world.js'
 
-const LOG = '/var/lib/etcd/member/wal'
 const stopped = w.but(
   w.butService(w.runningHost, { activeState: 'inactive', subState: 'dead', mainPid: 0 }),
   { process: undefined, listeners: [] },
@@ -29,84 +29,77 @@ const elsewhere = (member: Member): HostObserved => {
 }
 const answers = { cluster: w.cluster }
 const hosts = w.hostsOf
+const findingsIn = (observed: Observed) => findingsOf(makePlan(w.desired, observed, { now: w.now }))
 const sentence = (observed: Observed): string =>
   blockedFailure(blockedOf(makePlan(w.desired, observed, { now: w.now }))).message
 
 describe('hosts that have lost the data of their members', () => {
+  const LOST = 'log-missing'
+  const DELETED = 'log-deleted-while-running'
   const NONE =
-    'the cluster was founded once, and no host holds data of it; no new one is founded in its place'
-  const two = '2 of 3 hosts hold no data of their members, and the 1 that does is fewer than the quorum of 2'
+    'the cluster existed before, but no host has its data; no new cluster is bootstrapped in its place'
+  const two =
+    '2 of 3 hosts hold no data of their members, and the 1 that does is fewer than the quorum of 2; no new cluster is bootstrapped in its place'
   const one = '1 of 3 hosts holds no data of its member; the 2 that do are enough for the quorum of 2'
-  const cases: readonly [name: string, observed: Observed, summary: string, says: readonly string[]][] = [
-    [
-      'all of them',
-      w.world(hosts(lost, lost, lost)),
-      NONE,
-      [`etcd-10.0.0.1: has lost the log of its member, which was in ${LOG} (bring its disk back`],
-    ],
+  const cases: readonly [name: string, observed: Observed, summary: string, kinds: readonly string[]][] = [
+    ['all of them', w.world(hosts(lost, lost, lost)), NONE, [LOST, LOST, LOST]],
     [
       'all, with the note of a bootstrap that was seen healthy',
       w.world(hosts(marked, marked, marked)),
       NONE,
-      ['delete /etc/systemd/system/etcd.service on all hosts, and the next run founds an empty one'],
+      [LOST, LOST, LOST],
     ],
-    [
-      'all, one of them reinstalled',
-      w.world(hosts(lost, w.bareHost, lost)),
-      NONE,
-      ['etcd-10.0.0.2: holds no'],
-    ],
+    ['all, one of them reinstalled', w.world(hosts(lost, w.bareHost, lost)), NONE, [LOST, 'no-data', LOST]],
     [
       'a majority, the rest stopped',
       w.world(hosts(stopped, refusedByHost, lost)),
       two,
-      [
-        'etcd-10.0.0.1: holds the data of an etcd member in /var/lib/etcd (keep /var/lib/etcd as it is: it may be the only copy',
-        `etcd-10.0.0.2: has lost the log of its member, which was in ${LOG}, and systemd refuses to start it without (bring`,
-        'where it is gone for good, see docs/lost-quorum.md',
-      ],
+      ['has-data', LOST, LOST],
     ],
     [
       'a majority, the rest waits for it',
       w.world(hosts(w.but(w.waitingHost, { bootstrapMarker: undefined }), lost, lost)),
       two,
-      ['no new cluster is founded in its place'],
+      ['has-data', LOST, LOST],
     ],
     [
       'a majority, with the note on all',
       w.world(hosts(w.but(stopped, { bootstrapMarker: w.marker }), marked, marked)),
       two,
-      ['(keep /var/lib/etcd as it is'],
+      ['data-of-this-bootstrap', LOST, LOST],
     ],
     [
       'a majority of units that ask for no log',
       w.world(hosts(stopped, unguarded, unguarded)),
       two,
-      ['etcd-10.0.0.2: holds no data in /var/lib/etcd (bring its disk back', 'where it never was a member'],
+      ['has-data', 'no-data', 'no-data'],
     ],
     [
       'one under its own process',
       w.world(hosts(w.runningHost, w.runningHost, unlinked), answers),
       one,
-      [
-        `etcd-10.0.0.3: runs etcd.service (pid 4711), and its log in ${LOG} was deleted under it`,
-        'take a snapshot of the cluster first',
-      ],
+      ['has-data', 'has-data', DELETED],
     ],
     [
       'all under their own processes',
       w.world(hosts(unlinked, unlinked, unlinked), answers),
       NONE,
-      ['do not stop it, as all that it holds ends with its process'],
+      [DELETED, DELETED, DELETED],
     ],
   ]
-  it.each(cases)('%s', (_, observed, summary, says) => {
+  it.each(cases)('%s', (_, observed, summary, kinds) => {
     expect(judgeSituation(w.desired, observed).kind).toBe('mixed')
     const text = sentence(observed)
     expect(text.startsWith(summary)).toBe(true)
-    for (const part of says) expect(text).toContain(part)
+    expect(findingsIn(observed)).toEqual(kinds.map((kind, at) => finding(kind, w.names[at]!)))
     expect(text).toContain('nothing was changed on any host')
   })
+
+  it('get advice that fits what is left', () =>
+    expectWording(
+      'lost-members',
+      cases.flatMap(([, observed]) => findingsIn(observed)),
+    ))
 
   it('are judged by whose data the others hold', () => {
     const of = (memberId: string, clusterId = w.cluster.clusterId) =>
@@ -117,9 +110,9 @@ describe('hosts that have lost the data of their members', () => {
       of: { clusterId: w.cluster.clusterId, memberId },
       members: [first!, w.cluster.members[2]!],
     }))
-    const removed = sentence(w.world(hosts(of('8e9e05c521646940'), of('dead'), lost), { remains }))
-    expect(removed).toContain('2 of 3 hosts hold no data of their members, and the 1 that does is fewer')
-    expect(removed).toContain(`${w.names[1]!}: holds data of member dead, which has no vote`)
+    const removed = w.world(hosts(of('8e9e05c521646940'), of('dead'), lost), { remains })
+    expect(sentence(removed)).toContain(two)
+    expect(findingsIn(removed)).toContainEqual(finding('data-of-non-voter', w.names[1]!, 'dead'))
     expect(sentence(w.world(hosts(stopped, stopped, lost)))).toContain('(run systemctl start etcd there)')
   })
 

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest'
 import type { ForceNewCluster } from '../../src/cluster/desired.js'
 import type { HostObserved } from '../../src/cluster/observed-host.js'
 import type { Observed, OfflineData } from '../../src/cluster/observed.js'
-import { describeFinding } from '../../src/plan/blocked.js'
 import { waysOut } from '../../src/plan/lost-quorum.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan.js'
-import { findingsOf, readyOf } from './acts.js'
+import { findingsOf, readyOf, told } from './acts.js'
+import { expectWording, finding } from './findings.js'
 import * as w from './world.js'
 
 const [one, two, three] = w.names as [string, string, string]
@@ -34,25 +34,24 @@ const remains = (
 const left = (hosts: readonly HostObserved[], ...of: readonly OfflineData[]): Observed =>
   w.world(hosts, { remains: of })
 const oneIsLeft = left(w.hostsOf(waits, lost, lost), remains(0, '3', '120'))
-const ways = (observed: Observed): readonly string[] => waysOut(w.desired, observed).map(describeFinding)
+const ways = (observed: Observed) => waysOut(w.desired, observed).map(told)
 
 describe('what is left of a cluster without a quorum', () => {
-  it('is told with each way out, what it loses and what it takes', () => {
+  it('is told with each way out, what it loses and what it takes', async () => {
     const expected = [
-      `the cluster: has lost its quorum of 2; no write is lost where 1 more member comes back with its data (first way out: bring back the disk or host of ${two} or ${three}, and start etcd there)`,
-      `${one}: holds the most of what is left (log up to term 3, index 120; revision 61); as the cluster again, it keeps all of that, and what only ${two} and ${three} had is lost (second way out, where those are gone for good: deploy with force-new-cluster: ${one} and confirm: ${clusterId}; see docs/lost-quorum.md)`,
-      'the cluster: restored from a snapshot, it loses all that was written since that was taken (last way out, where no data is of use any more: see docs/lost-quorum.md)',
+      finding('option-bring-members-back', 'the cluster'),
+      finding('option-force-new-cluster', one),
+      finding('option-restore-snapshot', 'the cluster'),
     ]
+    await expectWording('lost-quorum', ways(oneIsLeft))
     expect(ways(oneIsLeft)).toEqual(expected)
     const plan = makePlan(w.desired, oneIsLeft, { now: w.now })
-    expect(plan.kind === 'blocked' && plan.findings.map(describeFinding).slice(-3)).toEqual(expected)
+    expect(findingsOf(plan).slice(-3)).toEqual(expected)
   })
 
   it('names members whose hosts are not reached', () => {
     const hosts = w.hostsOf(waits, lost).slice(0, 2)
-    expect(ways(left(hosts, remains(0, '3', '120')))[1]).toContain(
-      `and, without their lines in hosts, gone-members: ${three}`,
-    )
+    expect(ways(left(hosts, remains(0, '3', '120')))[1]?.next).toContain(`gone-members: ${three}`)
   })
 
   it('is nothing to speak of where enough members have their data', () => {
@@ -69,24 +68,28 @@ describe('what is left of a cluster without a quorum', () => {
 
   it('is one vote where two hosts hold the data of one member', () => {
     const copy = remains(1, '3', '120', { of: remains(0, '', '').of })
-    expect(ways(left(w.hostsOf(stopped, stopped, lost), remains(0, '3', '121'), copy))[0]).toContain(
-      `bring back the disk or host of ${two} or ${three}`,
+    expect(ways(left(w.hostsOf(stopped, stopped, lost), remains(0, '3', '121'), copy))[0]?.next).toContain(
+      `${two} or ${three}`,
     )
   })
 
   it('is not what cannot be read any more', () => {
     const broken = w.but(stopped, { damaged: 'walpb: crc mismatch' })
     const both = [remains(0, '3', '120'), remains(1, '3', '121')] as const
-    expect(ways(left(w.hostsOf(stopped, broken, lost), ...both))[1]).toContain(`${one}: holds the most`)
-    const told = ways(left(w.hostsOf(broken, broken, lost), ...both))
-    expect(told.map((line) => /\((\w+) way out/.exec(line)?.[1])).toEqual(['first', 'last'])
+    expect(ways(left(w.hostsOf(stopped, broken, lost), ...both))[1]).toEqual(
+      finding('option-force-new-cluster', one),
+    )
+    expect(ways(left(w.hostsOf(broken, broken, lost), ...both)).map(({ kind }) => kind)).toEqual([
+      'option-bring-members-back',
+      'option-restore-snapshot',
+    ])
   })
 
   it('loses nothing by a member that was added and never started', () => {
     const added = { ...members[1]!, name: '', clientUrls: [] }
     const seen = left(w.hostsOf(waits, w.bareHost), remains(0, '3', '120', { members: [members[0]!, added] }))
-    expect(ways(seen)[0]).toContain(`has no quorum of 2, as ${two} was added and never started`)
-    expect(ways(seen)[1]).toContain('it keeps all of that, and nothing is lost')
+    expect(ways(seen)[0]).toEqual(finding('option-start-added-member', 'the cluster', 'quorum of 2', two))
+    expect(ways(seen)[1]).toEqual(finding('option-force-new-cluster', one, 'nothing is lost'))
   })
 
   it('stops a deploy that would find nothing to do on the hosts that are left', () => {
@@ -97,9 +100,9 @@ describe('what is left of a cluster without a quorum', () => {
   })
 
   it.each([
-    ['by the term of the last entry', ['9', '200'], ['10', '100'], 'more than'],
-    ['then by its index', ['10', '99'], ['10', '100'], 'more than'],
-    ['and says where nobody has more', ['10', '100'], ['10', '100'], 'as much as'],
+    ['by the term of the last entry', ['9', '200'], ['10', '100'], 'ahead of'],
+    ['then by its index', ['10', '99'], ['10', '100'], 'ahead of'],
+    ['and says where nobody has more', ['10', '100'], ['10', '100'], 'level with'],
   ] as const)('compares members as raft does: %s', (_, less, most, word) => {
     const five = { ...w.cluster.members[0]!, id: 'e5', name: 'etcd-5' }
     const of = { members: [...members, { ...five, id: 'e4', name: 'etcd-4' }, five] }
@@ -108,9 +111,8 @@ describe('what is left of a cluster without a quorum', () => {
       remains(0, less[0], less[1], of),
       remains(1, most[0], most[1], of),
     )
-    const [best, other] = word === 'more than' ? [two, one] : [one, two]
-    expect(ways(seen)[1]).toContain(`${best}: holds the most of what is left`)
-    expect(ways(seen)[1]).toContain(`, ${word} ${other} (`)
+    const [best, other] = word === 'ahead of' ? [two, one] : [one, two]
+    expect(ways(seen)[1]).toEqual(finding('option-force-new-cluster', best, `${word} ${other}`))
   })
 })
 
@@ -179,7 +181,7 @@ describe('force-new-cluster', () => {
       ),
       {},
       one,
-      'its data are damaged (walpb: crc mismatch)',
+      'damaged (walpb: crc mismatch)',
     ],
     [
       'where nobody knows who else could come back',
@@ -209,7 +211,7 @@ describe('force-new-cluster', () => {
       left(w.hostsOf(stopped, stopped, lost), remains(0, '3', '9'), elsewhere),
       {},
       two,
-      'holds data of another one, cluster c0ffee',
+      'cluster c0ffee',
     ],
     [
       'beside an etcd of others',

@@ -43,7 +43,7 @@ describe('the member list', () => {
   ]
   it.each(cases)('%s', (_, members, member, detail) => {
     const observed = { ...w.convergedWorld, cluster: { ...w.cluster, members } }
-    expect(findingsOf(makePlan(w.desired, observed, { now: w.now }))).toEqual([
+    expect(findingsOf(makePlan(w.desired, observed, { now: w.now }))).toMatchObject([
       { member, problem: expect.stringContaining(detail), next: expect.stringMatching(/member list|leave/) },
     ])
   })

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { blockedFailure } from '../../src/plan/blocked.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan.js'
-import { blockedOf, readyOf } from './acts.js'
+import { blockedOf, findingsOf, readyOf } from './acts.js'
+import { expectWording, finding, mentioning } from './findings.js'
 import { FOUND } from './other-etcds/cases.js'
 import * as w from './world.js'
 
@@ -10,24 +11,31 @@ const planOf = (observed: ReturnType<typeof w.world>, desired = w.desired) =>
   makePlan(desired, observed, { now: w.now })
 
 describe('an etcd that others left on a host where nothing of ours is', () => {
-  it.each(FOUND.filter(({ says }) => says !== undefined))(
+  it.each(FOUND.filter(({ facts }) => facts !== undefined))(
     'stops the bootstrap: $name',
-    ({ found, says, next }) => {
+    ({ found, facts = [] }) => {
       const plan = planOf(w.world(w.hostsOf(w.but(w.bareHost, found))))
       expect(plan).toMatchObject({ kind: 'blocked', summary: 'another etcd is on the hosts' })
-      const text = blockedFailure(blockedOf(plan)).message
-      expect(text).toContain(says)
-      expect(text).toContain(next)
-      expect(text).toContain('etcd-10.0.0.2: holds no data in /var/lib/etcd (nothing is to be done there)')
+      expect(findingsOf(plan)).toEqual([
+        finding('other-etcd', w.names[0]!, ...facts),
+        finding('no-data', w.names[1]!),
+        finding('no-data', w.names[2]!),
+      ])
     },
   )
 
-  it.each(FOUND.filter(({ says }) => says === undefined))('is left alone: $name', ({ name, found }) => {
+  it.each(FOUND.filter(({ facts }) => facts === undefined))('is left alone: $name', ({ name, found }) => {
     const plan = planOf(w.world(w.hostsOf(w.but(w.bareHost, found))))
     expect(planKind(plan)).toBe('bootstrap')
     const notes = (readyOf(plan).notes ?? []).filter((note) => note.includes('also here'))
     expect(notes).toHaveLength(name.includes('backs up') ? 0 : 1)
   })
+
+  it('is described, with advice for its situation', () =>
+    expectWording(
+      'other-etcds',
+      FOUND.flatMap(({ found }) => findingsOf(planOf(w.world(w.hostsOf(w.but(w.bareHost, found)))))),
+    ))
 
   it('is found on whichever host it is', () => {
     const found = FOUND.find(({ name }) => name === 'a stopped cluster by a file')!.found
@@ -37,7 +45,7 @@ describe('an etcd that others left on a host where nothing of ours is', () => {
 })
 
 describe('beside a cluster of ours', () => {
-  it.each(FOUND.filter(({ lives, says }) => !lives || says === undefined))(
+  it.each(FOUND.filter(({ lives, facts }) => !lives || facts === undefined))(
     'nothing is planned, and it is named: $name',
     ({ name, found }) => {
       const observed = w.world(w.hostsOf(w.but(w.runningHost, found), w.runningHost, w.runningHost), {
@@ -89,12 +97,11 @@ describe('a member of ours that is asked for elsewhere', () => {
         foreignEtcd: [{ pid: 5, unit: 'etcd.service', argv }],
       }
     })
-    const text = blockedFailure(blockedOf(planOf(w.world(hosts), renamed))).message
-    expect(text).toContain(
-      'runs an etcd at its own address (pid 5 in etcd.service) with data in /var/lib/etcd',
-    )
-    expect(text).toContain(
-      'leave it running: it is the member itself; set service-name to etcd, and run operation plan',
-    )
+    expect(findingsOf(planOf(w.world(hosts), renamed))).toContainEqual({
+      kind: 'other-etcd',
+      member: w.names[0],
+      problem: mentioning('pid 5', 'etcd.service', '/var/lib/etcd'),
+      next: mentioning('leave it running', 'service-name to etcd,'),
+    })
   })
 })

@@ -6,6 +6,7 @@ import { planFor } from '../../src/plan/make-plan.js'
 import { bootstrapMarker } from '../../src/plan/marker.js'
 import { planKind } from '../../src/plan/plan.js'
 import { findingsOf } from './acts.js'
+import { finding } from './findings.js'
 import * as w from './world.js'
 
 const asking = (version: string): Desired => ({ ...w.desired, release: { ...w.desired.release, version } })
@@ -22,8 +23,8 @@ describe('version left out at a bootstrap', () => {
     })
   const marked = (version: string) => w.but(w.bareHost, { bootstrapMarker: markedWith(version) })
   const begun = (version: string) =>
-    `version is left out: etcd ${version}, with which this bootstrap was begun`
-  const recommended = `version is left out: etcd ${RECOMMENDED}, which this version of the action recommends`
+    `version is not set: using etcd ${version}, which this bootstrap was started with`
+  const recommended = `version is not set: using etcd ${RECOMMENDED}, which this version of the action recommends`
 
   it.each<[string, Observed, string, string]>([
     ['of bare hosts', w.freshWorld, RECOMMENDED, recommended],
@@ -75,11 +76,11 @@ describe('version left out at a bootstrap', () => {
   it('refuses one that was begun with several', () => {
     const { plan } = planned(w.world(w.hostsOf(waiting('3.5.33'), waiting('3.5.30'), marked('3.5.30'))))
     expect(planKind(plan)).toBe('blocked')
-    expect(findingsOf(plan).map(({ problem }) => problem)).toEqual([
-      'its bootstrap was begun with etcd 3.5.33',
-      'its bootstrap was begun with etcd 3.5.30',
-      'its bootstrap was begun with etcd 3.5.30',
-    ])
+    expect(findingsOf(plan)).toEqual(
+      ['3.5.33', '3.5.30', '3.5.30'].map((version, at) =>
+        finding('bootstrap-versions-differ', w.names[at]!, version),
+      ),
+    )
   })
 
   it.each(['3.5.33', '3.6.14', '3.9.99'])('is never asked where version is %s', (version) => {

@@ -74,7 +74,7 @@ describe('version left out where a cluster exists is what runs', () => {
           }
     const { plan, desired, says } = planned(observed)
     expect(desired.release).toMatchObject({ version, kept: true })
-    expect(says).toEqual([`version is left out: etcd ${version} stays, as every member runs it`])
+    expect(says).toEqual([`version is not set: keeping etcd ${version}, which every member runs`])
     const parts = actsOf(plan).flatMap((step) => (step.kind === 'roll' ? step.parts : []))
     expect(parts.filter((part) => part !== 'process')).toEqual([])
   })
@@ -106,7 +106,7 @@ describe('version left out where a cluster exists is what runs', () => {
     expect(planKind(planned(changed({ 0: rebuilt, 1: rebuilt, 2: rebuilt })).plan)).toBe('none')
   })
 
-  const OTHER = ': set version to the release that every member is to run'
+  const OTHER = ': set version to the release that every member should run'
   const versions = (...list: readonly string[]) => ({ cluster: { ...cluster, statuses: statuses(0, list) } })
   it.each<[string, Observed, readonly string[]]>([
     [
@@ -133,7 +133,7 @@ describe('version left out where a cluster exists is what runs', () => {
     [
       'a file that was exchanged under a member that tells',
       changed({ 2: onDisk('3.7.1') }, versions('3.6.14', '3.6.14', '3.6.14')),
-      [`etcd-10.0.0.3: /opt/kube/bin/etcd is 3.7.1, which its next start would bring${OTHER}`],
+      [`etcd-10.0.0.3: /opt/kube/bin/etcd is 3.7.1, which it would run after a restart${OTHER}`],
     ],
     [
       'a file that was exchanged under one that does not tell',
@@ -141,7 +141,7 @@ describe('version left out where a cluster exists is what runs', () => {
       [
         `etcd-10.0.0.1: runs 3.6.14${OTHER}`,
         `etcd-10.0.0.2: runs 3.6.14${OTHER}`,
-        `etcd-10.0.0.3: does not tell what it runs, which is not /opt/kube/bin/etcd (3.7.1) as that is now${OTHER}`,
+        `etcd-10.0.0.3: does not report its version, and runs a different binary than /opt/kube/bin/etcd (3.7.1)${OTHER}`,
       ],
     ],
     [
@@ -181,7 +181,7 @@ describe('version left out where a cluster exists is what runs', () => {
   ])('refuses %s', (_, observed, lines) => {
     const { plan } = planned(observed)
     expect(planKind(plan)).toBe('blocked')
-    expect(plan.summary).toBe('version is left out, and it cannot be told which one is meant')
+    for (const { kind } of findingsOf(plan)) expect(kind).toBe('version-ambiguous')
     expect(findingsOf(plan).map(({ member, problem, next }) => `${member}: ${problem}: ${next}`)).toEqual(
       lines,
     )

@@ -6,6 +6,7 @@ import { planKind } from '../../src/plan/plan.js'
 import { fullDatabases } from '../../src/plan/risks.js'
 import { findingsOf, readyOf } from './acts.js'
 import { changed, planOf } from './change/worlds.js'
+import { finding } from './findings.js'
 import * as w from './world.js'
 
 const DROP_IN = '/etc/systemd/system/etcd.service.d/10.conf'
@@ -44,7 +45,7 @@ describe('what a member runs with by its own hand', () => {
     const [warning] = warnings(runningWith(flag))
     expect(warning).toMatch(new RegExp(`^${second}: its etcd runs with ${flag}`))
     expect(warning).toContain(says)
-    expect(warning).toMatch(/; a deploy that restarts it takes that out$/)
+    expect(warning).toMatch(/; the next deploy that restarts the member removes the flag$/)
   })
 
   it.each([
@@ -56,7 +57,7 @@ describe('what a member runs with by its own hand', () => {
     const plan = planOf(changed({ 1: given(text, kind) }))
     expect(planKind(plan)).toBe('none')
     expect(warnings(given(text, kind))).toEqual([
-      expect.stringMatching(new RegExp(`^${second}: ${text} \\(.*; take it out there, then`)),
+      expect.stringMatching(new RegExp(`^${second}: ${text} \\(.*; unset it there, then`)),
     ])
   })
 
@@ -94,8 +95,8 @@ describe('a flag that the release does not have, where version is left out', () 
     const plan = makePlan(asking('enable-v2'), world, { now: w.now })
     expect(planKind(plan)).toBe('blocked')
     expect(plan.summary).toMatch(/^etcd 3\.6\.\d+ would not start with etcd-args$/)
-    expect(findingsOf(plan)[0]?.problem).toMatch(
-      /^--enable-v2 is not known to etcd .* \(gone since 3\.6\): leave it out$/,
+    expect(findingsOf(plan)[0]).toEqual(
+      finding('flag-unknown-to-release', 'etcd-args', '--enable-v2', 'since 3.6'),
     )
     expect(planKind(makePlan(asking('max-wals'), world, { now: w.now }))).not.toBe('blocked')
   })

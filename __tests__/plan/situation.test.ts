@@ -5,7 +5,8 @@ import { blockedFailure } from '../../src/plan/blocked.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind, type PlanKind } from '../../src/plan/plan.js'
 import { judgeSituation } from '../../src/plan/situation.js'
-import { blockedOf } from './acts.js'
+import { blockedOf, findingsOf } from './acts.js'
+import { finding } from './findings.js'
 import * as w from './world.js'
 
 const foreign = [{ pid: 99, unit: 'etcd3.service', argv: ['etcd', '--data-dir=/data/etcd3'] }]
@@ -125,23 +126,24 @@ describe('what a mixed situation says', () => {
   const sentence = (observed: Observed): string =>
     blockedFailure(blockedOf(makePlan(w.desired, observed, { now: w.now }))).message
 
+  const findingsIn = (observed: Observed) => findingsOf(makePlan(w.desired, observed, { now: w.now }))
+  const [one, two, three] = w.names as [string, string, string]
+
   it('names each host and what is on it', () => {
-    const text = sentence(w.world(hosts(member, w.bareHost, w.but(w.bareHost, { foreignEtcd: foreign }))))
-    expect(text).toContain('etcd-10.0.0.1: holds the data of an etcd member in /var/lib/etcd')
-    expect(text).toContain('etcd-10.0.0.2: holds no data in /var/lib/etcd')
-    expect(text).toContain(
-      'etcd-10.0.0.3: runs another etcd (pid 99 in etcd3.service) with data in /data/etcd3',
-    )
-    expect(text).toContain('nothing was changed on any host')
+    const observed = w.world(hosts(member, w.bareHost, w.but(w.bareHost, { foreignEtcd: foreign })))
+    expect(findingsIn(observed)).toEqual([
+      finding('has-data', one, '/var/lib/etcd'),
+      finding('no-data', two, '/var/lib/etcd'),
+      finding('other-etcd', three, 'pid 99', 'etcd3.service', '/data/etcd3'),
+    ])
+    expect(sentence(observed)).toContain('nothing was changed on any host')
   })
 
   it('tells a lost disk from a host of another cluster', () => {
     const others = { ...w.cluster, members: w.cluster.members.slice(0, 2) }
-    const text = sentence(w.world(hosts(w.runningHost, w.readyHost, member), { cluster: others }))
-    expect(text).toContain('etcd-10.0.0.2: holds no data in /var/lib/etcd, and is member 8e9e05c521646941 of')
-    expect(text).toContain(
-      'etcd-10.0.0.3: holds the data of an etcd member in /var/lib/etcd, and is not a member of',
-    )
+    const findings = findingsIn(w.world(hosts(w.runningHost, w.readyHost, member), { cluster: others }))
+    expect(findings).toContainEqual(finding('no-data', two, 'is member 8e9e05c521646941'))
+    expect(findings).toContainEqual(finding('has-data', three, 'is not a member'))
   })
 
   it('names the cluster of each host where there are several', () => {
@@ -150,17 +152,17 @@ describe('what a mixed situation says', () => {
     expect(judgeSituation(w.desired, observed).kind).toBe('mixed')
     const text = sentence(observed)
     expect(text).toContain('the hosts belong to several clusters')
-    expect(text).toContain('and is member 8e9e05c521646940 of cluster cdf818194e3a8c32')
-    expect(text).toContain(
-      'etcd-10.0.0.3: holds the data of an etcd member in /var/lib/etcd, and is a member of cluster abc',
+    expect(findingsIn(observed)).toContainEqual(
+      finding('has-data', one, '8e9e05c521646940', 'cdf818194e3a8c32'),
     )
+    expect(findingsIn(observed)).toContainEqual(finding('has-data', three, 'cluster abc'))
   })
 
   it('says how to go on after an unfinished bootstrap that was asked for otherwise', () => {
     const text = sentence(w.world(hosts(w.but(w.waitingHost, { bootstrapMarker: w.otherMarker }))))
     expect(text).toContain('an unfinished bootstrap with different inputs was found')
     expect(text).toContain('initial-cluster=etcd-10.0.0.1=https://10.0.0.1:2380')
-    expect(text).toContain('run once more with the hosts and cluster-token of then')
+    expect(text).toContain('run again with the original hosts and cluster-token')
   })
 
   it('says where a peer port answers', () => {

@@ -9,6 +9,7 @@ import { bootstrapMarker } from '../../src/plan/marker.js'
 import { planKind } from '../../src/plan/plan.js'
 import { actsOf, findingsOf, readyOf } from './acts.js'
 import { type Change, changed, unit } from './change/worlds.js'
+import { finding } from './findings.js'
 import * as w from './world.js'
 
 const leftOut = withToken(w.desired, '')
@@ -64,7 +65,9 @@ describe('cluster-token left out', () => {
     const other = w.but(w.waitingHost, { bootstrapMarker: bootstrapMarker(withToken(w.desired, 'x')) })
     const { plan } = planned(w.world(w.hostsOf(waiting, other, marked)))
     expect(planKind(plan)).toBe('blocked')
-    expect(findingsOf(plan)[1]?.problem).toContain('asked for with initial-cluster-token=x')
+    expect(findingsOf(plan)[1]).toEqual(
+      finding('data-of-other-bootstrap', w.names[1]!, 'initial-cluster-token=x'),
+    )
   })
 
   it('says of a token that is given what it always said', () => {

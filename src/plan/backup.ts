@@ -36,7 +36,7 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
   const right = sources.filter(({ member }) => !old.some((of) => of.member === member.name))
   const source = followerFirst(right) ?? followerFirst(sources)
   if (cluster === undefined || source === undefined) {
-    return blocked('no member is healthy, so none gives a snapshot', {
+    return blocked('there is no healthy member to take a snapshot from', {
       findings: downFindings(desired, observed),
     })
   }
@@ -85,16 +85,23 @@ const downFindings = ({ members }: Desired, { hosts, silent = [] }: Observed): r
       state === undefined
         ? 'its host could not be reached'
         : state === 'active'
-          ? `does not answer as a member with a leader does${reason === undefined ? '' : `: ${reason}`}`
+          ? `does not answer, or sees no leader${reason === undefined ? '' : `: ${reason}`}`
           : `its service is ${state}`
-    return { about: aboutMembers(name), problem, next: 'bring it back first', down: state !== undefined }
+    return {
+      kind: 'member-down',
+      about: aboutMembers(name),
+      problem,
+      next: 'bring it back first',
+      down: state !== undefined,
+    }
   })
 
 const clusterFindings = (observed: Observed, cluster: ClusterObserved): readonly Finding[] => [
   ...(cluster.elsewhere ?? []).map(({ member, clusterId }) => ({
+    kind: 'several-clusters',
     about: aboutMembers(member),
     problem: `belongs to ${clusterNamed(clusterId)}, and the others to ${clusterNamed(cluster.clusterId)}`,
-    next: 'give the hosts of one cluster',
+    next: 'list only the members of one cluster in hosts',
   })),
   ...alarmFindings({ ...cluster, alarms: cluster.alarms?.filter(({ alarm }) => alarm === 'CORRUPT') ?? [] }),
   ...authenticationFindings(observed, 'take a snapshot'),

@@ -49,7 +49,7 @@ const worksOn = (desired: Desired, host: HostObserved): ReadonlySet<Work> =>
 const foreignFindings = (desired: Desired, member: Member, host: HostObserved): readonly HostFinding[] =>
   runningOthers(desired, member, host)
     .filter(inTheWay)
-    .map(({ says, next }) => ({ problem: says, next }))
+    .map(({ says, next }) => ({ kind: 'other-etcd', problem: says, next }))
 
 const contentFindings = (desired: Desired, host: HostObserved): readonly HostFinding[] => {
   const marker = host.bootstrapMarker
@@ -64,8 +64,9 @@ const contentFindings = (desired: Desired, host: HostObserved): readonly HostFin
   return places
     .filter(({ empty }) => !empty)
     .map(({ input, path }) => ({
+      kind: 'directory-not-empty',
       problem: `${path} is not empty, though it holds no etcd member`,
-      next: `choose another ${input}, or see whose files these are, and move them elsewhere if they are nobody's`,
+      next: `choose another ${input}, or find out who owns these files, and move them elsewhere if nobody needs them`,
     }))
 }
 
@@ -76,6 +77,7 @@ export const wayFindings = (members: readonly Member[], { links }: Observed): re
     if (outcome !== 'failed' || member === undefined || !members.some(({ name }) => name === from)) return []
     return [
       {
+        kind: 'peer-unreachable',
         about: aboutMembers(from),
         problem: `cannot reach ${member.peerUrl} of ${to}: ${reason}`,
         next: 'check routes and firewalls between them',
@@ -92,7 +94,7 @@ const portFindings = ({ etcd }: Desired, { listeners, service }: HostObserved): 
       port,
       next:
         index === 0
-          ? 'choose another host, or have that one listen elsewhere: etcd serves its metrics there'
+          ? 'choose another host, or give that process another port: etcd serves its metrics on this one'
           : 'choose another port in metrics-urls, or another host',
     })),
   ]
@@ -100,8 +102,8 @@ const portFindings = ({ etcd }: Desired, { listeners, service }: HostObserved): 
     const ours = ports.find((of) => of.port === port)
     const own = service.mainPid !== 0 && pid === service.mainPid
     if (ours === undefined || own) return []
-    const who = pid === 0 ? 'a process that cannot be named' : `${command || 'a process'} (pid ${pid})`
-    return [{ problem: `port ${port} is taken by ${who}`, next: ours.next }]
+    const who = pid === 0 ? 'an unknown process' : `${command || 'a process'} (pid ${pid})`
+    return [{ kind: 'port-in-use', problem: `port ${port} is taken by ${who}`, next: ours.next }]
   })
 }
 
@@ -130,9 +132,12 @@ export const planBootstrap = (
   })
   const differences = hosts.flatMap((host) => host.differences.filter(({ takes }) => takes === 'impossible'))
   if (differences.length > 0) {
-    return blocked('the members of an unfinished bootstrap run already, but differ from what is asked for', {
-      differences,
-    })
+    return blocked(
+      'the members of an unfinished bootstrap are already running, but do not match the inputs',
+      {
+        differences,
+      },
+    )
   }
   const findings = preflight(desired, observed)
   if (findings.length > 0) {

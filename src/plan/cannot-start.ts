@@ -22,7 +22,9 @@ export const refusalOfThoseStuck = (desired: Desired, observed: Observed): Plan 
   ])
   return findings.length === 0
     ? undefined
-    : blocked('members hold their data, and cannot start as their hosts are now', { findings })
+    : blocked('members still have their data, but a problem on their hosts keeps them from starting', {
+        findings,
+      })
 }
 
 /** Is there a quorum again once one member is started at its new address? All others have to have theirs. */
@@ -48,6 +50,7 @@ const lockedFindings = (
   const folders = [dataDir, ...(walDir === '' ? [] : [walDir])].join(' ')
   return [
     {
+      kind: 'data-not-writable',
       about: aboutMembers(member),
       problem: `${path} belongs to ${owner}, and etcd runs as ${user}, who cannot write there`,
       next: `run chown -R ${user}: ${folders} there`,
@@ -61,9 +64,10 @@ const addressFindings = (host: HostObserved): readonly Finding[] => {
     ? []
     : [
         {
+          kind: 'address-lost',
           about: aboutMembers(host.member),
           problem: `its member listens on ${missing.join(' and ')}, which its host does not have any more (it has ${ownAddresses(host).join(', ')}), and without a quorum no member can be given another address`,
-          next: `give it back as a second address (ip address add ${missing[0]}/PREFIX dev DEVICE), have the host connect from there, as its certificate has no other one (ip route replace NETWORK dev DEVICE src ${missing[0]}), and start etcd; then run again with the old and the new addresses of all members in certificate-sans: they move to the new ones one at a time`,
+          next: `add the old one back as a second address (ip address add ${missing[0]}/PREFIX dev DEVICE), make it the host's source address, because its certificate covers no other (ip route replace NETWORK dev DEVICE src ${missing[0]}), and start etcd; then run again with the old and the new addresses of all members in certificate-sans: the members then move to the new ones, one at a time`,
         },
       ]
 }

@@ -29,7 +29,8 @@ export const account: Check = {
         ? []
         : [
             {
-              problem: `there is a user ${user}, but no group ${user}, which the unit of the service names too: systemd would not start it`,
+              kind: 'group-missing',
+              problem: `there is a user ${user}, but no group ${user}, which the unit also needs: systemd would not start it`,
               next: `run groupadd --system ${user} there, or choose another service-user`,
             },
           ]),
@@ -37,10 +38,13 @@ export const account: Check = {
         ? []
         : [
             {
-              problem: `the users ${user} and ${nameOfUid} have one id (${uid}), so that what belongs to the one belongs to the other`,
+              kind: 'uid-shared',
+              problem: `the users ${user} and ${nameOfUid} have the same UID (${uid}), so each can read and change the other's files`,
               next: works.has('found')
                 ? 'choose another service-user'
-                : `give ${nameOfUid} an id of its own (usermod --uid), and leave that of ${user} as it is: the data belong to it`,
+                : uid === '0'
+                  ? `during maintenance, one host at a time, give ${user} another UID (usermod --uid) and chown the member's data, log and key to it`
+                  : `give ${nameOfUid} another UID (usermod --uid); do not change the UID of ${user}, which owns the data`,
             },
           ]),
     ]
@@ -48,8 +52,9 @@ export const account: Check = {
 }
 
 const gone = (user: string, dataDir: string): HostFinding => ({
-  problem: `there is no user ${user} any more, and its member could not be started`,
-  next: `make it again with the id that ${dataDir} belongs to (stat -c %u ${dataDir}): useradd --system --user-group --uid ID ${user}`,
+  kind: 'user-missing',
+  problem: `there is no user ${user} any more, so its member cannot start`,
+  next: `create it again with the UID that owns ${dataDir} (stat -c %u ${dataDir}): useradd --system --user-group --uid ID ${user}`,
 })
 
 /**
@@ -58,6 +63,7 @@ const gone = (user: string, dataDir: string): HostFinding => ({
  */
 export const alarmFindings = (cluster: ClusterObserved | undefined): readonly Finding[] =>
   (cluster?.alarms ?? []).map((entry) => ({
+    kind: 'alarm',
     about: entry.memberId === '' ? ABOUT_CLUSTER : aboutMembers(nameIn(cluster, entry.memberId)),
     problem: `has raised ${describeAlarm(entry)}`,
     next: alarmAdvice(entry.alarm),
@@ -75,6 +81,7 @@ export const quotaFindings = (
   return (cluster?.statuses ?? [])
     .filter(({ dbSize = 0 }) => isNearQuota(dbSize, quota))
     .map(({ member, dbSize }) => ({
+      kind: 'near-quota',
       about: aboutMembers(member),
       problem: `its database holds ${dbSize} bytes, 80 % or more of the quota of ${quota} bytes`,
       next: 'compact and defragment it, or raise --quota-backend-bytes in etcd-args',
@@ -97,11 +104,12 @@ export const authenticationFindings = (
   return [...refused, ...mute].flatMap(({ members, user, reason }): readonly Finding[] => {
     const refusal = authenticationRefusal(reason)
     if (refusal === undefined) return []
-    const name = user === '' ? '' : ` of the name (CN) ${user}`
+    const name = user === '' ? '' : ` with the name (CN) ${user}`
     return [
       {
+        kind: 'authentication',
         about: aboutMembers(...members),
-        problem: `etcd's authentication is switched on and refuses the certificate${name}: ${refusal.said}; to ${to} it has to have the role root`,
+        problem: `etcd's authentication is switched on and rejects the certificate${name}: ${refusal.said}; it needs the role root to ${to}`,
         next: authenticationAdvice(refusal, user),
       },
     ]
@@ -127,10 +135,11 @@ export const clock: Check = {
     return [
       all
         ? {
+            kind: 'runner-clock-skew',
             problem: `${problem}, and so are those of all hosts: the runner's own may be wrong`,
             next: "synchronise the runner's clock (NTP)",
           }
-        : { problem, next: NEXT },
+        : { kind: 'clock-skew', problem, next: NEXT },
     ]
   },
 }
@@ -150,6 +159,7 @@ const betweenHosts = (host: HostObserved, hosts: readonly HostObserved[]): reado
     ? []
     : [
         {
+          kind: 'clock-skew-between-hosts',
           problem: `its clock is ${apart(host.clockSkewMs - behind.clockSkewMs)} that of ${behind.member}`,
           next: NEXT,
         },
@@ -158,7 +168,7 @@ const betweenHosts = (host: HostObserved, hosts: readonly HostObserved[]): reado
 
 const apart = (ms: number): string => `${formatDuration(Math.abs(ms))} ${ms > 0 ? 'ahead of' : 'behind'}`
 
-const one = (problem: string, next: string): readonly HostFinding[] => [{ problem, next }]
+const one = (kind: string, problem: string, next: string): readonly HostFinding[] => [{ kind, problem, next }]
 
 /** All that we do with a service is said to systemd. */
 export const init: Check = {
@@ -167,7 +177,11 @@ export const init: Check = {
   find: ({ host }) =>
     host.init === 'systemd'
       ? []
-      : one(`its init is ${host.init || 'unknown'}, not systemd`, 'use a host that is run by systemd'),
+      : one(
+          'no-systemd',
+          `its init is ${host.init || 'unknown'}, not systemd`,
+          'use a host that runs systemd',
+        ),
 }
 
 /** Only where a release has to be chosen: what runs already proves that there is one. */
@@ -178,8 +192,9 @@ export const machine: Check = {
     hasRelease(host.machine)
       ? []
       : one(
-          `is a ${host.machine || 'machine of unknown kind'}, which etcd has no release for`,
-          'use a host of amd64, arm64, ppc64le or s390x',
+          'unsupported-architecture',
+          `its architecture is ${host.machine || 'unknown'}, which etcd has no release for`,
+          'use an amd64, arm64, ppc64le or s390x host',
         ),
 }
 
@@ -190,6 +205,7 @@ export const masked: Check = {
   find: ({ desired: { layout }, host: { service }, works }) =>
     service.loadState === 'masked'
       ? one(
+          'unit-masked',
           `${layout.serviceName}.service is masked`,
           `run systemctl unmask ${layout.serviceName} there${works.has('found') ? ', or choose another service-name' : ''}`,
         )
@@ -210,7 +226,7 @@ const hasRelease = (name: string): boolean => {
  * to change, and have it change something else. etcd's own directories are etcd's, but the ways to them are not.
  */
 export const ways: Check = {
-  name: "the ways to our directories are root's",
+  name: 'only root can write to parent directories',
   stops: ['found', 'restart', 'install', 'renew', 'correct', 'backup'],
   find: ({ desired, host: { exposed = [] }, works, snapshotOf }) => {
     const met = exposed.filter(({ of }) =>
@@ -227,20 +243,22 @@ const BACKUP: ReadonlySet<ExposedFact['of']> = new Set(['bin', 'snapshot'] as co
 const finding = (desired: Desired, fact: ExposedFact): HostFinding => {
   const { of, path, how } = fact
   const [input, asked] = PLACES[of](desired)
-  const ours = asked === path ? `${input} ${path}` : `${path}, on the way to ${input}${asked && ` ${asked}`},`
+  const ours =
+    asked === path ? `${input} ${path}` : `${path}, on the path to ${input}${asked && ` ${asked}`},`
   return {
-    problem: `${ours} is ${how}: others than root could put a link there in the place of what root works on`,
+    kind: 'unsafe-directory',
+    problem: `${ours} is ${how}: users other than root can write there, and could redirect root's changes with a symbolic link`,
     next: advice(fact, input),
   }
 }
 
 /** A running member is never shut out by it: it reads its certificates at each handshake, and its data belong to it. */
 const advice = ({ path, how, isEtcds }: ExposedFact, input: string): string => {
-  if (isEtcds) return `leave that directory to etcd, and have ${input} outside of it`
+  if (isEtcds) return `leave that directory to etcd, and put ${input} outside of it`
   if (isForAll(how))
-    return `leave that directory as it is, and have ${input} in one where root alone may write`
+    return `leave that directory as it is, and put ${input} in one that only root can write to`
   // In this order everybody who has to pass can do so all the time.
-  return `let root alone write there: chmod a+x,go-w ${path} && chown root ${path}`
+  return `make it writable only by root: chmod a+x,go-w ${path} && chown root ${path}`
 }
 
 /** By its sticky bit: nobody may remove there what is another's, but everybody may be the first to put something there. */
@@ -252,7 +270,7 @@ const PLACES: Readonly<Record<ExposedFact['of'], (desired: Desired) => readonly 
   data: ({ layout }) => ['data-dir', layout.dataDir],
   wal: ({ layout }) => ['wal-dir', layout.walDir],
   unit: () => ['the directory of systemd units', ''],
-  state: () => ['the directory of our own notes', ''],
+  state: () => ["the action's state directory", ''],
   snapshot: ({ snapshot }) => ['snapshot-dir', snapshot.dir],
 }
 

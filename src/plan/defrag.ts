@@ -23,26 +23,28 @@ export const defragFindings = (
 ): readonly Finding[] => {
   const { cluster } = observed
   if (cluster === undefined) {
-    const next = 'look at the services on the hosts (operation: health says more), or check hosts'
+    const next = 'look at the services on the hosts (operation: health shows more), or check hosts'
     return [
-      { about: ABOUT_CLUSTER, problem: 'no member answers', next },
+      { kind: 'no-member-answers', about: ABOUT_CLUSTER, problem: 'no member answers', next },
       ...silentFindings(desired, observed),
     ]
   }
   return [
-    ...membershipDifferences(desired, cluster).map(({ about, detail }) => ({
+    ...membershipDifferences(desired, cluster).map(({ kind, about, detail }) => ({
+      kind,
       about,
       problem: detail,
-      next: 'give all members of the cluster in hosts, and no others: none is defragmented while another one may be down',
+      next: 'list exactly the members of the cluster in hosts: no member is defragmented while another one may be down',
     })),
     ...silentFindings(desired, observed),
     // While a member writes its database anew, the others have to be able to do without it.
     ...oldMembersIn(observed).map(({ member, says }) => ({
+      kind: 'old-members',
       about: aboutMembers(member),
       problem: says,
       next: OLD_NEXT,
     })),
-    ...authenticationFindings(observed),
+    ...authenticationFindings(observed, 'defragment members'),
     ...fullFindings(desired, observed),
     ...alarmFindings({
       ...cluster,
@@ -63,9 +65,10 @@ const fullFindings = ({ defrag }: Desired, observed: Observed): readonly Finding
     const { dbSize = 0 } = cluster?.statuses?.find(({ member }) => member === name) ?? {}
     const quota = quotaOfMember(observed, name)
     return {
+      kind: 'database-full',
       about: aboutMembers(name),
-      problem: `its database is full: ${inMebibytes(dbSize)} of a quota of ${inMebibytes(quota)}, and the cluster takes no writes (the alarm NOSPACE)`,
-      next: 'run defrag with recover-space: true, which compacts the history, defragments every member and disarms the alarm; plan-defrag with it says what it would do',
+      problem: `its database is full: ${inMebibytes(dbSize)} of a quota of ${inMebibytes(quota)}, and the cluster accepts no writes (the alarm NOSPACE)`,
+      next: 'run defrag with recover-space: true, which compacts the history, defragments every member and disarms the alarm; plan-defrag with the same input shows the steps first',
     }
   })
 }
@@ -80,6 +83,7 @@ const silentFindings = (
       const state = hosts.find(({ member }) => member === name)?.service.activeState ?? 'unknown'
       const why = silent.find(({ member }) => member === name)?.reason
       return {
+        kind: 'member-down',
         about: aboutMembers(name),
         problem:
           state === 'active'
@@ -101,21 +105,24 @@ const hostFindings = (
   const host = hosts.find(({ member }) => member === name)
   const about = aboutMembers(name)
   if (host?.unconfirmed === true) {
-    const next = 'run deploy, which settles it, or wait some minutes: its host reverts it on its own'
-    return [{ about, problem: 'an earlier run left a change of it unconfirmed', next }]
+    const next =
+      'run deploy, which confirms or reverts it, or wait a few minutes: its host reverts it on its own'
+    return [
+      { kind: 'unconfirmed-change', about, problem: 'an earlier run left an unconfirmed change on it', next },
+    ]
   }
   if (host === undefined || !members.includes(name)) return []
   if (!host.hasMemberData) {
     const next =
-      'set data-dir to where they are: the new database is written beside the old one, and needs room there'
-    return [{ about, problem: `its data are not in ${layout.dataDir}`, next }]
+      'set data-dir to its data directory: the new database is written beside the old one, and needs space there'
+    return [{ kind: 'data-missing', about, problem: `its data is not in ${layout.dataDir}`, next }]
   }
   const inUse = cluster?.statuses?.find(({ member }) => member === name)?.dbSizeInUse ?? 0
   const [free, need] = [host.dataDir.availableBytes, defragmentRoom(inUse)]
   // After a compaction less is in use: it is looked once more before each member.
   if (free >= need || recovers(desired, observed)) return []
   const problem = `${layout.dataDir} has ${inMebibytes(free)} free, and ${inMebibytes(need)} are needed: etcd writes the new database beside the old one`
-  return [{ about, problem, next: 'make room there' }]
+  return [{ kind: 'no-space', about, problem, next: 'free up space there' }]
 }
 
 const downtimeFindings = ({ members: all, roll }: Desired, members: readonly string[]): readonly Finding[] =>
@@ -123,8 +130,9 @@ const downtimeFindings = ({ members: all, roll }: Desired, members: readonly str
     ? []
     : [
         {
+          kind: 'downtime-not-allowed',
           about: aboutMembers(...members),
-          problem: `serves nobody while it is defragmented, and with ${count(all.length, 'voter')} that may stop reads and writes`,
+          problem: `does not respond while it is defragmented, and with ${count(all.length, 'voter')} that may stop reads and writes`,
           next: 'set allow-downtime to true if that is acceptable',
         },
       ]
@@ -153,7 +161,7 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
     stages,
     summary:
       members.length === 0
-        ? `nothing to change: no database of ${named} has enough unused room to be worth it (${limit})`
+        ? `nothing to change: no database of ${named} has enough unused space to defragment (${limit})`
         : `${recovers(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${members.length} of ${count(desired.members.length, 'member')} of ${named}, one at a time`,
     units: hosts.map(({ member, service }) => ({ member, settled: service.unit?.text ?? '' })),
     ...(cluster === undefined ? {} : { clusterId: cluster.clusterId }),

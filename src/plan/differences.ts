@@ -75,7 +75,7 @@ const wireDiffers = (
     return [
       {
         aspect: 'certificate',
-        detail: `etcd ended for its key and ${filePaths(layout).serverCertificate}: ${pairRefused}`,
+        detail: `etcd exited because it cannot use its key with ${filePaths(layout).serverCertificate}: ${pairRefused}`,
       },
     ]
   }
@@ -168,10 +168,10 @@ export const processDiffers = (
     process === undefined || isRewritten(asked) ? [] : flagChanges(process.argv, asked.wanted, { founding })
   return [
     ...(etcd?.version === release.version && (otherBinary || otherVersion)
-      ? [differs(`runs another binary than the one at ${toolPath(layout, 'etcd')}`)]
+      ? [differs(`runs a different binary than the one at ${toolPath(layout, 'etcd')}`)]
       : []),
     ...(flags.length > 0
-      ? [differs(`runs with other flags than its unit has: ${flags.join(', ')}`, 'flags')]
+      ? [differs(`its flags differ from those in its unit: ${flags.join(', ')}`, 'flags')]
       : []),
     // A member of a bootstrap gets its unit anew, and systemd reads it, once it is active.
     ...(service.needsReload && asked.life !== 'formed' && !isRewritten(asked)

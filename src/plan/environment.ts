@@ -97,8 +97,9 @@ const configFile = ({ variables }: NextStart): readonly HostFinding[] => {
     ? []
     : [
         {
+          kind: 'config-file-variable',
           problem: `ETCD_CONFIG_FILE makes etcd read all settings from ${file.source} and ignore its flags`,
-          next: `take that variable out, give the settings of the file as etcd-args where they are needed, ${RELOAD}`,
+          next: `remove that variable, move the settings that you need from the file to etcd-args, ${RELOAD}`,
         },
       ]
 }
@@ -112,8 +113,9 @@ const conflicts = ({ variables }: NextStart, flags: readonly string[]): readonly
       ? []
       : [
           {
-            problem: `${shown(variable)} is set in ${variable.source}, and etcd does not start where a variable is set beside its flag --${flag}, whatever the values`,
-            next: `take it out there, ${RELOAD}; the flag stays as the inputs say`,
+            kind: 'variable-conflicts-with-flag',
+            problem: `${shown(variable)} is set in ${variable.source}, and etcd does not start if both a variable and its flag --${flag} are set, even to the same value`,
+            next: `unset it there, ${RELOAD}; the flag keeps the value from the inputs`,
           },
         ]
   })
@@ -132,8 +134,9 @@ const replacements = (
   return differs
     ? [
         {
-          problem: `a drop-in starts another command than its unit says (${replaced.source})`,
-          next: `give its flags as etcd-args where they are needed, take ExecStart= out there, ${RELOAD}`,
+          kind: 'drop-in-replaces-command',
+          problem: `a drop-in overrides the command in its unit (${replaced.source})`,
+          next: `move the flags that you need to etcd-args, remove ExecStart= from the drop-in, ${RELOAD}`,
         },
       ]
     : []
@@ -141,8 +144,9 @@ const replacements = (
 
 const missing = ({ missing: files }: NextStart): readonly HostFinding[] =>
   files.map(({ path, source }) => ({
+    kind: 'environment-file-missing',
     problem: `there is no ${path}, which ${source} names as EnvironmentFile=, and systemd does not start a service without it`,
-    next: `write that file, or put a - before its path, ${RELOAD}`,
+    next: `create that file, or put a - before its path, ${RELOAD}`,
   }))
 
 /**
@@ -160,8 +164,9 @@ const losses = (desired: Desired, host: HostObserved, { variables }: NextStart):
       ? []
       : [
           {
-            problem: `${shown(variable)} (${variable.source}) is in use, and etcd ${version} takes no notice of it (${why})`,
-            next: `take it out there, give what is still needed as etcd-args in the form that ${version} knows, ${RELOAD}`,
+            kind: 'variable-dropped',
+            problem: `${shown(variable)} (${variable.source}) is in use, and etcd ${version} ignores it (${why})`,
+            next: `unset it there, put what you still need in etcd-args, in the form that ${version} accepts, ${RELOAD}`,
           },
         ]
   })
@@ -195,22 +200,22 @@ export const tlsPolicyWarnings = (
     return policy === '' || (values as readonly string[]).includes(policy)
       ? []
       : [
-          `GODEBUG has ${name}=${policy} (${source}), with which newer releases of etcd do not start; take it out there, then run systemctl daemon-reload`,
+          `GODEBUG has ${name}=${policy} (${source}), with which newer releases of etcd do not start; unset it there, then run systemctl daemon-reload`,
         ]
   })
   if (settings.get('tlsauth') !== 'no256ecc') return unknown
-  const refuses = `GODEBUG has tlsauth=no256ecc (${source}), with which newer releases of etcd refuse`
+  const refuses = `GODEBUG has tlsauth=no256ecc (${source}), with which newer releases of etcd reject`
   const ca = readCertificate(certificates.issuerPem ?? certificates.caPem)?.key ?? ''
   return [
     ...unknown,
     ...(REFUSED.includes(certificates.key)
       ? [
-          `${refuses} members' certificates with a key of type ${certificates.key}; set certificate-key to ecdsa-p384, or take it out there, then run systemctl daemon-reload`,
+          `${refuses} members' certificates with a key of type ${certificates.key}; set certificate-key to ecdsa-p384, or unset it there, then run systemctl daemon-reload`,
         ]
       : []),
     ...(REFUSED.includes(ca)
       ? [
-          `${refuses} all certificates of a CA whose key is of type ${ca}; change the CA to one with ecdsa-p384, or take it out there, then run systemctl daemon-reload`,
+          `${refuses} all certificates of a CA whose key is of type ${ca}; change the CA to one with ecdsa-p384, or unset it there, then run systemctl daemon-reload`,
         ]
       : []),
   ]
@@ -249,7 +254,7 @@ export const environmentSaid = (desired: Desired, observed: Observed): Environme
         (name) =>
           `the members do not run with the same ${name}: ${members
             .map(({ member, used }) => `${member} ${described(used, name)}`)
-            .join(', ')}; give it to all of them as etcd-args, and take it out where it is set`,
+            .join(', ')}; set it for all members in etcd-args, and remove the variable`,
       ),
       ...members.flatMap(({ member, next }) =>
         tlsPolicyWarnings(desired, next).map((warning) => `${member}: ${warning}`),
@@ -258,7 +263,10 @@ export const environmentSaid = (desired: Desired, observed: Observed): Environme
     notes: members.flatMap(({ member, now, next, used }) => [
       ...used
         .filter(({ name }) => !differing.includes(name))
-        .map((variable) => `${member}: ${shown(variable)} comes from ${placeOf(variable, next)}, and counts`),
+        .map(
+          (variable) =>
+            `${member}: ${shown(variable)} comes from ${placeOf(variable, next)}, and is in effect`,
+        ),
       ...names
         .filter((name) => now !== undefined && valueOf(now, name) !== valueOf(next, name))
         .map((name) => `${member}: its next start changes ${name}: ${described(next, name)}`),
@@ -266,9 +274,7 @@ export const environmentSaid = (desired: Desired, observed: Observed): Environme
         const why = ignoredBy(version, variable.name, variable.value ?? '')
         return why === undefined
           ? []
-          : [
-              `${member}: etcd ${version} takes no notice of ${shown(variable)} in ${variable.source} (${why})`,
-            ]
+          : [`${member}: etcd ${version} ignores ${shown(variable)} in ${variable.source} (${why})`]
       }),
     ]),
   }

@@ -34,6 +34,18 @@ export interface Evidence {
   readonly next?: string
 }
 
+/** The kind of the finding that reports each kind of evidence. */
+export const FINDING_KINDS: Readonly<Record<Evidence['kind'], string>> = {
+  bare: 'no-data',
+  marked: 'prepared-without-data',
+  started: 'data-of-this-bootstrap',
+  'other-bootstrap': 'data-of-other-bootstrap',
+  member: 'has-data',
+  lost: 'log-missing',
+  unlinked: 'log-deleted-while-running',
+  foreign: 'other-etcd',
+}
+
 /** What was seen of the host of a member. Throws Error where nothing was: a plan without it would be a guess. */
 export const hostOf = ({ hosts }: Observed, { name }: Pick<Member, 'name'>): HostObserved => {
   const host = hosts.find(({ member }) => member === name)
@@ -59,7 +71,7 @@ export const evidenceOf = (desired: Desired, observed: Observed, member: Member)
     const asked = describeMarker(marker)
     return is(
       'other-bootstrap',
-      `holds data of an unfinished bootstrap that was asked for with ${asked} in ${dataDir}`,
+      `holds data in ${dataDir} from an unfinished bootstrap that was started with ${asked}`,
     )
   }
   const { process } = host
@@ -67,7 +79,7 @@ export const evidenceOf = (desired: Desired, observed: Observed, member: Member)
     const service = `${desired.layout.serviceName}.service (pid ${process.pid})`
     return is(
       'unlinked',
-      `runs ${service}, and its log in ${logDirectory(desired.layout)} was deleted under it`,
+      `runs ${service}, and its log in ${logDirectory(desired.layout)} was deleted while it was running`,
     )
   }
   const gone = dataGone(desired, member, host)
@@ -75,7 +87,7 @@ export const evidenceOf = (desired: Desired, observed: Observed, member: Member)
   const etcd =
     etcdElsewhere(desired, member, host, ours) ?? answersUnexplained(desired, observed, member, host, ours)
   if (etcd !== undefined) return is('foreign', etcd.says, etcd.next)
-  if (ours) return is('marked', 'was made ready for this bootstrap and holds no data')
+  if (ours) return is('marked', 'was prepared for this bootstrap and holds no data')
   return is('bare', `holds no data in ${dataDir}`)
 }
 
@@ -89,7 +101,7 @@ const dataGone = (desired: Desired, member: Member, host: HostObserved): string 
     return undefined
   if (!isGuarded(text, desired.layout) || !sameData(desired, member, settings)) return undefined
   const lost = `has lost the log of its member, which was in ${logDirectory(desired.layout)}`
-  return service.startRefused === 'assert' ? `${lost}, and systemd refuses to start it without` : lost
+  return service.startRefused === 'assert' ? `${lost}, so systemd refuses to start it` : lost
 }
 
 /** What an etcd that is there, though no member is where ours would be, says of itself, and what to do about it. */
@@ -105,7 +117,7 @@ const etcdElsewhere = (
   const other = runningOthers(desired, member, host, ours ? 'strangers' : 'all').find(inTheWay)
   if (other !== undefined) return other
   const service = unitName(desired.layout)
-  const place = (): string => ownPlaces(host)?.dataDir || 'its default place'
+  const place = (): string => ownPlaces(host)?.dataDir || 'its default directory'
   if (host.process !== undefined && !(ours && sameData(desired, member, runningSettings(host)))) {
     return {
       says: `runs ${service} (pid ${host.process.pid}) with data in ${place()}`,
@@ -115,7 +127,7 @@ const etcdElsewhere = (
   const settings = unitSettings(host)
   if (settings !== undefined && !sameData(desired, member, settings)) {
     return {
-      says: `has a ${service} that keeps its data in ${place()}`,
+      says: `has a unit ${service} that keeps its data in ${place()}`,
       next: adviceOnOwn(desired, member, host),
     }
   }
@@ -162,7 +174,7 @@ const answersUnexplained = (
   if (link === undefined || explained || restarting) return undefined
   return {
     says: `runs no etcd, but ${peerUrl} answers (asked from ${link.from})`,
-    next: 'find out who has that address before anything is done there (ip neigh on the host that asked), or choose another host or peer-port',
+    next: 'first find out which machine has that address (ip neigh on the host that asked), or choose another host or peer-port',
   }
 }
 

@@ -21,7 +21,14 @@ export const absentFlags = (
     const why = whyAbsent(version, flag)
     return why === undefined
       ? []
-      : [{ about: aboutInput('etcd-args'), problem: `--${flag.name} ${why}`, next }]
+      : [
+          {
+            kind: 'flag-unknown-to-release',
+            about: aboutInput('etcd-args'),
+            problem: `--${flag.name} ${why}`,
+            next,
+          },
+        ]
   })
 
 /** X.Y.Z that a member serves; where it does not tell, that of `versionOf`. */
@@ -43,7 +50,7 @@ export const withoutNewRisks = (plan: Plan, desired: Desired, observed: Observed
   if (findings.length === 0) return plan
   return plan.kind === 'blocked'
     ? { ...plan, findings: [...plan.findings, ...findings] }
-    : blocked('etcd-args have flags that no member is given anew', { findings })
+    : blocked('etcd-args contains flags that cannot be added to a member', { findings })
 }
 
 const newRisks = ({ etcd }: Desired, { hosts }: Observed): readonly Finding[] => {
@@ -58,10 +65,11 @@ const newRisks = ({ etcd }: Desired, { hosts }: Observed): readonly Finding[] =>
     if (members.length > 0 && without.length === 0) return []
     const why =
       without.length === members.length
-        ? 'only a cluster that runs with it already keeps it'
+        ? 'only a cluster that already runs with it may keep it'
         : `${without.join(' and ')} ${without.length === 1 ? 'runs' : 'run'} without it`
     return [
       {
+        kind: 'flag-unsafe',
         about: aboutInput('etcd-args'),
         problem: `${judgement.flag} ${judgement.says}`,
         next: `leave it out: ${why}`,
@@ -112,7 +120,7 @@ export const releaseMeant = (
   return situation === 'existing' ? asItRuns(desired, observed) : asBegun(desired, observed)
 }
 
-const NEXT = 'set version to the release that every member is to run'
+const NEXT = 'set version to the release that every member should run'
 
 const asItRuns = (desired: Desired, { hosts, cluster }: Observed): ReleaseMeant => {
   const members = hosts.map((host) => ({ host, runs: servedVersion(host, cluster) }))
@@ -124,14 +132,21 @@ const asItRuns = (desired: Desired, { hosts, cluster }: Observed): ReleaseMeant 
     ]
     return problems.length === 0
       ? []
-      : [{ about: aboutMembers(host.member), problem: problems.join(', and '), next: NEXT }]
+      : [
+          {
+            kind: 'version-ambiguous',
+            about: aboutMembers(host.member),
+            problem: problems.join(', and '),
+            next: NEXT,
+          },
+        ]
   })
   const [version = ''] = versions
   if (findings.length > 0 || version === '') return { ok: false, findings }
   return {
     ok: true,
     release: { ...desired.release, version, kept: true },
-    says: `version is left out: etcd ${version} stays, as every member runs it`,
+    says: `version is not set: keeping etcd ${version}, which every member runs`,
   }
 }
 
@@ -150,9 +165,9 @@ const whyNotKept = ({ layout }: Desired, host: HostObserved, runs: string): read
   }
   if (etcd.version === '') return [`${path} does not run`]
   if (runs === '')
-    return [`does not tell what it runs, which is not ${path} (${etcd.version}) as that is now`]
+    return [`does not report its version, and runs a different binary than ${path} (${etcd.version})`]
   return [
-    ...(etcd.version === runs ? [] : [`${path} is ${etcd.version}, which its next start would bring`]),
+    ...(etcd.version === runs ? [] : [`${path} is ${etcd.version}, which it would run after a restart`]),
     ...(etcdctl === undefined ? [`there is no ${path}ctl to ask it with`] : []),
   ]
 }
@@ -170,8 +185,9 @@ const asBegun = (desired: Desired, { hosts }: Observed): ReleaseMeant => {
     return {
       ok: false,
       findings: begun.map((of) => ({
+        kind: 'bootstrap-versions-differ',
         about: aboutMembers(of.member),
-        problem: `its bootstrap was begun with etcd ${of.version}`,
+        problem: `its bootstrap was started with etcd ${of.version}`,
         next: NEXT,
       })),
     }
@@ -180,12 +196,12 @@ const asBegun = (desired: Desired, { hosts }: Observed): ReleaseMeant => {
     ? {
         ok: true,
         release: { ...desired.release, version: RECOMMENDED },
-        says: `version is left out: etcd ${RECOMMENDED}, which this version of the action recommends`,
+        says: `version is not set: using etcd ${RECOMMENDED}, which this version of the action recommends`,
       }
     : {
         ok: true,
         release: { ...desired.release, version },
-        says: `version is left out: etcd ${version}, with which this bootstrap was begun`,
+        says: `version is not set: using etcd ${version}, which this bootstrap was started with`,
       }
 }
 

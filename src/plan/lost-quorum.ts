@@ -163,15 +163,17 @@ export const waysOut = (
       ? []
       : [
           {
+            kind: 'option-force-new-cluster',
             about: aboutMembers(best.member),
-            problem: `holds the most of what is left (${extentOf(best)})${others.map((of) => compared(of, best)).join('')}; as the cluster again, it keeps all of that, and ${lostWith(missing)}`,
-            next: `second way out, where ${missing.length === 0 ? `${unstarted.join(' and ')} cannot be started` : 'those are gone for good'}: deploy with ${inputsFor(best.member, standing, observed)}; see ${DOCS}`,
+            problem: `holds the most recent data (${extentOf(best)})${others.map((of) => compared(of, best)).join('')}; a cluster rebuilt from it keeps all of that, and ${lostWith(missing)}`,
+            next: `second option, if ${missing.length === 0 ? `${unstarted.join(' and ')} cannot be started` : 'the missing members are permanently lost'}: deploy with ${inputsFor(best.member, standing, observed)}; see ${DOCS}`,
           },
         ]),
     {
+      kind: 'option-restore-snapshot',
       about: ABOUT_CLUSTER,
-      problem: 'restored from a snapshot, it loses all that was written since that was taken',
-      next: `last way out, where no data is of use any more: see ${DOCS}`,
+      problem: 'restoring a snapshot loses everything that was written after it was taken',
+      next: `last option, if no member has usable data: see ${DOCS}`,
     },
   ]
 }
@@ -180,20 +182,22 @@ const firstWay = ({ holders, missing, unstarted, quorum }: Standing): Finding =>
   const more = quorum - holders.length
   return missing.length === 0
     ? {
+        kind: 'option-start-added-member',
         about: ABOUT_CLUSTER,
-        problem: `has no quorum of ${quorum}, as ${unstarted.join(' and ')} ${unstarted.length === 1 ? 'was' : 'were'} added and never started`,
-        next: 'first way out: start etcd there with what etcdctl member add has printed',
+        problem: `has no quorum of ${quorum}, because ${unstarted.join(' and ')} ${unstarted.length === 1 ? 'was' : 'were'} added and never started`,
+        next: 'first option: start etcd there with the settings that etcdctl member add printed',
       }
     : {
+        kind: 'option-bring-members-back',
         about: ABOUT_CLUSTER,
-        problem: `has lost its quorum of ${quorum}; no write is lost where ${count(more, 'more member')} ${more === 1 ? 'comes' : 'come'} back with ${more === 1 ? 'its' : 'their'} data`,
-        next: `first way out: bring back the disk or host of ${missing.join(' or ')}, and start etcd there`,
+        problem: `has lost its quorum of ${quorum}; no write is lost if ${count(more, 'more member')} ${more === 1 ? 'comes' : 'come'} back with ${more === 1 ? 'its' : 'their'} data`,
+        next: `first option: bring back the disk or host of ${missing.join(' or ')}, and start etcd there`,
       }
 }
 
 /** "what only etcd-2 and etcd-3 had is lost" */
 export const lostWith = (missing: Standing['missing']): string =>
-  missing.length === 0 ? 'nothing is lost' : `what only ${missing.join(' and ')} had is lost`
+  missing.length === 0 ? 'nothing is lost' : `writes that only ${missing.join(' and ')} had are lost`
 
 /**
  * The plan of a deploy with the ways out of a lost quorum, where none of them is taken yet. Nothing else is done then, but for what may bring members
@@ -217,12 +221,12 @@ export const extentOf = ({ last, revision }: OfflineData): string =>
   ].join('; ')
 
 const compared = (of: OfflineData, best: OfflineData): string =>
-  `, ${hasMore(best, of) ? 'more than' : 'as much as'} ${of.member} (${extentOf(of)})`
+  `, ${hasMore(best, of) ? 'ahead of' : 'level with'} ${of.member} (${extentOf(of)})`
 
 /** "force-new-cluster: etcd-1 and confirm: 8149bcdbc6aad324" */
 const inputsFor = (member: string, { clusterId, missing }: Standing, { hosts }: Observed): string => {
   const gone = missing.filter((name) => !hosts.some((host) => host.member === name))
   return gone.length === 0
     ? `force-new-cluster: ${member} and confirm: ${clusterId}`
-    : `force-new-cluster: ${member}, confirm: ${clusterId} and, without their lines in hosts, gone-members: ${gone.join(', ')}`
+    : `force-new-cluster: ${member}, confirm: ${clusterId} and gone-members: ${gone.join(', ')}, and leave those members out of hosts`
 }

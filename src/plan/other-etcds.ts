@@ -53,17 +53,17 @@ type Advice = (desired: Desired, facts: FoundFacts) => string
 const LEAVE = 'leave it running'
 const KEEP = 'keep its data, which may be the only copy of what was written'
 const DOCS = 'see "Hosts that do not fit together" in docs/troubleshooting.md'
-const PLAN = 'and run operation plan, which changes nothing and says what would be changed'
+const PLAN = 'and run operation plan, which changes nothing and shows what would be changed'
 
 const ADVICE: Readonly<Record<FoundSituation, Advice>> = {
   'member elsewhere': (desired, facts) =>
     `${LEAVE}: it is the member itself; ${inputsFor(desired, facts)} ${PLAN}`,
   'member in a container': () =>
-    `${LEAVE}: it is the member itself, and this action takes over none that runs in a container; give other hosts`,
+    `${LEAVE}: it is the member itself, and this action cannot manage an etcd in a container; use other hosts`,
   'member by a file': (_, { places }) =>
-    `${LEAVE}: it is the member itself, and this action takes over none that has its settings from a file (${places.configFile}); give other hosts`,
+    `${LEAVE}: it is the member itself, and this action cannot manage an etcd that uses a config file (${places.configFile}); use other hosts`,
   'member by hand': () =>
-    `${LEAVE}: it is the member itself, and this action looks after units alone; give other hosts`,
+    `${LEAVE}: it is the member itself, and this action only manages systemd services; use other hosts`,
   'data in use': () => `${LEAVE}; choose another data-dir and wal-dir, or another host`,
   'ports in use': () => `${LEAVE}; choose another host, or another client-port and peer-port`,
   'name in use': () => `${LEAVE}; choose another service-name, or another host`,
@@ -71,23 +71,23 @@ const ADVICE: Readonly<Record<FoundSituation, Advice>> = {
     `${KEEP}; if that is the cluster you mean, start it there (systemctl start ${facts.unit}) and ${
       facts.places.configFile === ''
         ? `${inputsFor(desired, facts)} ${PLAN}`
-        : 'leave it to whoever set it up, as this action takes over none that has its settings from a file'
-    }; else give other hosts`,
+        : 'keep managing it with the tool that set it up, because this action cannot manage an etcd that uses a config file'
+    }; otherwise use other hosts`,
   'another at rest': () => `${KEEP}; choose another host, or another data-dir, client-port and peer-port`,
-  'static pod at rest': () => `${KEEP}: the kubelet starts it again; give other hosts`,
+  'static pod at rest': () => `${KEEP}: the kubelet starts it again; use other hosts`,
   'container at rest': (_, { unit }) =>
-    `${KEEP}; if that is the cluster you mean, start its container again (${unit}), which this action does not take over; else give other hosts`,
+    `${KEEP}; if that is the cluster you mean, start its container again (${unit}), which this action cannot manage; otherwise use other hosts`,
   'unit alone': () =>
-    `see first whether its disk is mounted, as the unit tells of a member that was here; for a unit that nobody needs, ${DOCS}`,
+    `first check whether its disk is mounted, because the unit suggests that a member ran here; if nobody needs the unit, ${DOCS}`,
   'data alone': (_, { places }) =>
-    `${KEEP}; if they are this cluster's, set data-dir to ${places.dataDir}; else give another host, or ${DOCS}`,
+    `${KEEP}; if it belongs to this cluster, set data-dir to ${places.dataDir}; otherwise use another host, or ${DOCS}`,
   moved: (desired, facts) => {
     const inputs = setsFor(desired, facts)
     return inputs === ''
-      ? `nothing has to be moved there: its data is where it runs now, in ${facts.places.dataDir} with the log in ${facts.places.walDir}, which no input can say; leave it as it is`
-      : `nothing has to be moved there: ${inputs}, as it runs now`
+      ? `its data can stay where it is, in ${facts.places.dataDir} with the log in ${facts.places.walDir}, but no input can describe that layout; leave it as it is`
+      : `its data can stay where it is: ${inputs}, as it runs now`
   },
-  beside: () => 'nothing is to be done about it',
+  beside: () => 'no action is needed',
 }
 
 /** "set service-name to etcd-main, data-dir to /srv/etcd": the inputs that make this action look at that etcd; empty where they do. */
@@ -202,7 +202,7 @@ export const inTheWay = ({ relation }: Other): boolean => relation !== 'beside'
 
 type Seen = Pick<HostObserved, 'foreignEtcd' | 'dormantEtcd' | 'foundData' | 'process'>
 
-const DEFAULT_PLACE = 'its default place'
+const DEFAULT_PLACE = 'its default directory'
 
 /** The etcds that run on the host of a member outside of its service. `all`: those of its service too, as on a host that holds nothing of ours. */
 export const runningOthers = (
@@ -282,7 +282,7 @@ const running = (
           ? ''
           : ` in ${unit}`
   const data = `data in ${places.dataDir || DEFAULT_PLACE}`
-  const what = relation === 'member' ? 'an etcd at its own address' : 'another etcd'
+  const what = relation === 'member' ? "an etcd at this member's address" : 'another etcd'
   return {
     relation,
     lives: true,
@@ -338,8 +338,8 @@ const sleeping = (
   const data = `data in ${dataIn.join(' and ') || places.dataDir || DEFAULT_PLACE}${holds}`
   const what =
     kind !== 'unit'
-      ? `has the ${AT_REST[kind].what} of an etcd (${name}), which does not run now,`
-      : `has ${relation === 'member' ? 'the unit of an etcd at its own address' : 'the unit of another etcd'} (${name}, ${state})`
+      ? `has the ${AT_REST[kind].what} of an etcd (${name}), which is not running,`
+      : `has ${relation === 'member' ? "the unit of an etcd at this member's address" : 'the unit of another etcd'} (${name}, ${state})`
   const situation =
     relation === 'beside'
       ? ('beside' as const)
@@ -383,7 +383,7 @@ const dataAlone = (desired: Desired, member: Member, { dir, holder }: FoundDataF
 }
 
 const fromFile = ({ configFile }: EtcdPlaces): string =>
-  configFile === '' ? '' : `, by its file ${configFile}`
+  configFile === '' ? '' : `, according to its config file ${configFile}`
 
 /** Whose places these are. */
 const OWNERS: readonly (readonly [RegExp, string])[] = [

@@ -24,12 +24,12 @@ export const riskWarnings = (desired: Desired, host: Risky): readonly string[] =
     ({ flag, says, isAsked }) =>
       `${host.member}: its etcd runs with ${flag}, which ${says}; ` +
       (isAsked
-        ? 'it stays as long as etcd-args have it, and members are restarted once it is taken out there'
-        : 'a deploy that restarts it takes that out'),
+        ? 'it stays until you remove it from etcd-args, which restarts the members'
+        : 'the next deploy that restarts the member removes the flag'),
   ),
   ...variableRisks(desired, host).map(
     ({ variable, says }) =>
-      `${host.member}: ${variable} ${says}; take it out there, then run systemctl daemon-reload, and restart the members one at a time`,
+      `${host.member}: ${variable} ${says}; unset it there, then run systemctl daemon-reload, and restart the members one at a time`,
   ),
 ]
 

@@ -4,7 +4,7 @@ import { type Member, quorumOf } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../cluster/observed.js'
 import { otherCaWords } from './change/quorum.js'
-import { type Evidence, hostOf, atRest, evidenceOf } from './evidence.js'
+import { type Evidence, hostOf, atRest, evidenceOf, FINDING_KINDS } from './evidence.js'
 import { type Standing, standingOf } from './lost-quorum.js'
 import { listedAt } from './membership.js'
 import { othersBeforeFounding } from './other-etcds.js'
@@ -25,6 +25,7 @@ interface Host {
 }
 
 interface Useless {
+  readonly kind: string
   readonly says: string
   readonly next?: string
 }
@@ -69,6 +70,7 @@ export const lostMembers = (
   return {
     summary: SUMMARY[left](hosts.length - held, held, quorum),
     findings: hosts.map((host) => ({
+      kind: host.useless?.kind ?? FINDING_KINDS[host.of.kind],
       about: aboutMembers(host.of.member),
       problem: (host.useless?.says ?? host.of.says) + placeIn(cluster, host),
       next: host.lost ? adviceToLost(left, desired, host) : adviceToHolder(left, desired, host),
@@ -79,9 +81,9 @@ export const lostMembers = (
 
 const SUMMARY: Readonly<Record<Left, (lost: number, held: number, quorum: number) => string>> = {
   none: () =>
-    'the cluster was founded once, and no host holds data of it; no new one is founded in its place',
+    'the cluster existed before, but no host has its data; no new cluster is bootstrapped in its place',
   minority: (lost, held, quorum) =>
-    `${ofAll(lost, held)}, and the ${held} that ${held === 1 ? 'does is' : 'do are'} fewer than the quorum of ${quorum}; no new cluster is founded in its place`,
+    `${ofAll(lost, held)}, and the ${held} that ${held === 1 ? 'does is' : 'do are'} fewer than the quorum of ${quorum}; no new cluster is bootstrapped in its place`,
   quorum: (lost, held, quorum) =>
     `${ofAll(lost, held)}; the ${held} that ${held === 1 ? 'does is' : 'do are'} enough for the quorum of ${quorum}, and nothing is changed while one is missing`,
 }
@@ -101,17 +103,18 @@ const adviceToLost = (left: Left, { layout }: Desired, { of, listed, runs }: Hos
   if (of.kind === 'unlinked') {
     return left === 'quorum'
       ? `take a snapshot of the cluster first (etcdctl snapshot save); then, while all others are healthy, run systemctl stop ${serviceName} there, and run again: the member is replaced`
-      : 'do not stop it, as all that it holds ends with its process: take a snapshot of it now (etcdctl snapshot save), and restore that on all hosts with etcdutl'
+      : 'do not stop it, because its data is lost when the process exits: take a snapshot of it now (etcdctl snapshot save), and restore that on all hosts with etcdutl'
   }
-  if (runs) return 'leave it running and look at its journal: it may be about to make its log; then run again'
+  if (runs)
+    return 'leave it running and look at its journal: it may be about to create its log; then run again'
   const mayBeNew = of.kind !== 'lost' && listed === undefined
-  const back = `bring its disk back (is it mounted?) and run systemctl start ${serviceName} there${mayBeNew ? ', or leave it out of hosts where it never was a member' : ''}`
+  const back = `bring its disk back (is it mounted?) and run systemctl start ${serviceName} there${mayBeNew ? ', or leave it out of hosts if it was never a member' : ''}`
   if (left === 'none') {
-    return `${back}; else restore a snapshot on all hosts with etcdutl; only where nothing of that cluster is needed any more, delete /etc/systemd/system/${serviceName}.service on all hosts, and the next run founds an empty one`
+    return `${back}; otherwise restore a snapshot on all hosts with etcdutl; only if you no longer need any of the cluster's data, delete /etc/systemd/system/${serviceName}.service on all hosts, and the next run bootstraps an empty cluster`
   }
   return left === 'minority'
-    ? `${back}; where it is gone for good, see docs/lost-quorum.md`
-    : `${back}; where it is gone for good, see that all others are healthy, and run again: the member is replaced`
+    ? `${back}; if it is permanently lost, see docs/lost-quorum.md`
+    : `${back}; if it is permanently lost, make sure that all others are healthy, and run again: the member is replaced`
 }
 
 const adviceToHolder = (left: Left, { layout }: Desired, { runs, useless }: Host): string => {
@@ -119,7 +122,7 @@ const adviceToHolder = (left: Left, { layout }: Desired, { runs, useless }: Host
   if (useless?.next !== undefined) return `${keep}, and ${useless.next}`
   if (left !== 'quorum' || useless !== undefined)
     return `${keep}: it may be the only copy of what was written`
-  return runs ? 'nothing is to be done there' : `run systemctl start ${layout.serviceName} there`
+  return runs ? 'no action is needed there' : `run systemctl start ${layout.serviceName} there`
 }
 
 const whyUseless = (
@@ -128,16 +131,16 @@ const whyUseless = (
   standing: Standing | undefined,
 ): Useless | undefined => {
   if (!hasMemberData) return undefined
-  if (damaged !== undefined) return { says: `holds damaged data (${damaged})` }
+  if (damaged !== undefined) return { kind: 'data-damaged', says: `holds damaged data (${damaged})` }
   if (dataOf === undefined || clusterId === undefined) return undefined
   if (dataOf.clusterId !== clusterId) {
-    const says = `holds data of another one, ${clusterNamed(dataOf.clusterId)}`
-    return { says, next: 'take its host out of hosts' }
+    const says = `holds data of a different cluster, ${clusterNamed(dataOf.clusterId)}`
+    return { kind: 'data-of-other-cluster', says, next: 'leave its host out of hosts' }
   }
   const counts = standing?.holders.some((of) => of.member === member) ?? true
   return counts || standing?.unread.includes(member) === true
     ? undefined
-    : { says: `holds data of member ${dataOf.memberId}, which has no vote` }
+    : { kind: 'data-of-non-voter', says: `holds data of member ${dataOf.memberId}, which has no vote` }
 }
 
 /**
@@ -250,37 +253,38 @@ const ADVICE: Advice = {
   marked: 'bring its data directory back, or leave it out of hosts',
   lost: 'bring its disk back (is it mounted?)',
   unlinked:
-    'do not stop it, as all that it holds ends with its process: take a snapshot of it now (etcdctl snapshot save)',
+    'do not stop it, because its data is lost when the process exits: take a snapshot of it now (etcdctl snapshot save)',
   started: 'keep its data: it may be the only copy of what was written',
   'other-bootstrap': 'keep its data until it is clear what it belongs to',
   member:
-    'keep its data: it may be the only copy of what was written; give the hosts of one cluster alone, or choose another host',
+    'keep its data: it may be the only copy of what was written; list only the members of one cluster in hosts, or choose another host',
   foreign: 'leave it as it is, and choose another host',
 }
 
 const ADVICE_ANOTHER: Advice = {
   ...ADVICE,
-  bare: 'nothing is to be done there',
-  marked: 'nothing is to be done there',
+  bare: 'no action is needed there',
+  marked: 'no action is needed there',
 }
 
 const ADVICE_OTHER: Advice = {
   ...ADVICE_ANOTHER,
   started: 'keep its data until it is clear whether that cluster was ever used',
   'other-bootstrap':
-    'run once more with the hosts and cluster-token of then to finish it; to give it up, see "A bootstrap with other inputs" in docs/troubleshooting.md',
+    'run again with the original hosts and cluster-token to finish it; to abandon it, see "A bootstrap with other inputs" in docs/troubleshooting.md',
 }
 
 const ADVICE_SEVERAL: Advice = {
   ...ADVICE,
-  started: 'give the hosts of one cluster alone',
-  member: 'give the hosts of one cluster alone',
+  started: 'list only the members of one cluster in hosts',
+  member: 'list only the members of one cluster in hosts',
 }
 
 const mixed = (summary: string, evidence: readonly Evidence[], advice: Advice): Situation => ({
   kind: 'mixed',
   summary,
   findings: evidence.map(({ member, kind, says, next }) => ({
+    kind: FINDING_KINDS[kind],
     about: aboutMembers(member),
     problem: says,
     next: next ?? advice[kind],

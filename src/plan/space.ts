@@ -109,7 +109,7 @@ export const neededFor = (of: WorkOnHost): readonly Place[] => {
       does('found', 'restart', 'renew', 'install'),
       small,
     ),
-    ...place('the directory of our own notes', host.stateDir, does('found', 'restart'), small),
+    ...place("the action's state directory", host.stateDir, does('found', 'restart'), small),
     ...place(
       layout.dataDir,
       host.dataDir,
@@ -134,7 +134,7 @@ export const neededFor = (of: WorkOnHost): readonly Place[] => {
 const whySnapshot = ({ works, desired: { snapshot }, legs = 1 }: WorkOnHost): string => {
   const taken = legs > 1 ? 'before each minor' : 'before the first restart'
   const it = works.has('backup') ? 'it holds the snapshot' : `a snapshot is taken ${taken}`
-  return snapshot.verify === 'restore' ? `${it}, and the scratch member that proves it` : it
+  return snapshot.verify === 'restore' ? `${it}, and a test restore of it` : it
 }
 
 /** A member that is founded, one that is started on its data, and one that goes on as it runs. */
@@ -161,8 +161,9 @@ export const space: Check = {
 }
 
 const unwritable = ({ path }: Place): HostFinding => ({
+  kind: 'not-writable',
   problem: `${path} cannot be written to`,
-  next: 'mount its file system for writing, or choose another place',
+  next: 'mount its file system read-write, or choose another directory',
 })
 
 /** Places that share a file system share its room; where it is not known which one it is, each stands for itself. */
@@ -216,15 +217,17 @@ const describe = ({ paths, bytes, inodes, why, free }: Sum): readonly HostFindin
     const [left, needed] = amounts(free.availableBytes, bytes)
     return [
       {
+        kind: 'no-space',
         problem: `${has} ${left} free, and ${needed} are needed${because}`,
-        next: 'make room there, or choose another place',
+        next: 'free up space there, or choose another directory',
       },
     ]
   }
   return [
     {
+      kind: 'no-inodes',
       problem: `${has} ${free.availableInodes} inodes free, and ${inodes} are needed${because}`,
-      next: 'delete files there that nobody needs (df -i), or choose another place',
+      next: 'delete files there that nobody needs (df -i), or choose another directory',
     },
   ]
 }
@@ -246,6 +249,7 @@ export const executable: Check = {
     binDir.mount?.noexec === true
       ? [
           {
+            kind: 'noexec',
             problem: `${layout.binDir} is on a file system that is mounted noexec (${binDir.mount.point}), and no program can be started there`,
             next: `mount it without noexec (mount -o remount,exec ${binDir.mount.point}, and in /etc/fstab), or choose another bin-dir`,
           },
@@ -255,12 +259,13 @@ export const executable: Check = {
 
 /** A member on the wrong disk is hidden once the right one is mounted, and the one that is on that comes back. */
 export const mounted: Check = {
-  name: 'data have their disk',
+  name: 'disks are mounted',
   stops: ['found', 'start'],
   find: ({ host: { unmounted = [] } }) =>
     unmounted.map((point) => ({
-      problem: `${point} is a disk of its own by /etc/fstab, and is not mounted`,
-      next: `mount it (mount ${point}) and run again: the member's data may be on it; where that disk is gone, correct /etc/fstab`,
+      kind: 'disk-not-mounted',
+      problem: `${point} is listed in /etc/fstab, but is not mounted`,
+      next: `mount it (mount ${point}) and run again: the member's data may be on it; if that disk is gone, correct /etc/fstab`,
     })),
 }
 
@@ -277,11 +282,11 @@ export const storageNotes = (host: HostObserved, { dataDir, walDir }: Paths): re
     if (mount === undefined) return []
     if (IN_MEMORY.test(mount.type))
       return [
-        `${host.member}: ${path} is on ${mount.type}, in memory: what its member has written is gone when the host restarts`,
+        `${host.member}: ${path} is on ${mount.type}, in memory: the member's data is lost when the host restarts`,
       ]
     return OVER_NETWORK.test(mount.type)
       ? [
-          `${host.member}: ${path} is on ${mount.type}: etcd waits for its disk at every write, and one over a network is slow and fails with that network`,
+          `${host.member}: ${path} is on ${mount.type}: etcd waits for its disk at every write, and storage over a network is slow and fails when the network does`,
         ]
       : []
   })

@@ -47,7 +47,7 @@ type Values = readonly string[] | undefined
 
 const shownChange = (name: string, from: Values, to: Values): string => {
   const shown = (values: Values): string => describe(values?.map((value) => shownValue(name, value)))
-  return `${isStray(name) ? `a word beside its flags ${NOT_SHOWN}` : name}: ${shown(from)} -> ${shown(to)}`
+  return `${isStray(name) ? `an argument that is not a flag ${NOT_SHOWN}` : name}: ${shown(from)} -> ${shown(to)}`
 }
 
 const describe = (values: Values): string =>
@@ -71,13 +71,13 @@ export const ONLY_AT_BOOTSTRAP = [
  */
 const AT_NEXT_START: Readonly<Record<string, { readonly put: string; readonly taken?: string }>> = {
   '[Unit] AssertPathExists': {
-    put: 'so that a member which has lost its disk does not found an empty cluster',
+    put: 'so that a member which has lost its disk does not bootstrap an empty cluster',
     taken: 'until the host holds a member again',
   },
   '[Unit] RequiresMountsFor': {
     put: 'so that a member is not started before the disk of its log is there',
   },
-  UnsetEnvironment: { put: 'so that no proxy comes between members' },
+  UnsetEnvironment: { put: 'so that members do not connect through a proxy' },
 }
 
 /** What of a unit counts. */
@@ -114,7 +114,7 @@ export const unitDiffers = (
   const same = !counts.founding && skeletonOf(text) === skeletonOf(wanted)
   return same
     ? []
-    : [{ aspect: 'unit', hot: 'text', detail: 'comments, blanks or the order of lines in its unit differ' }]
+    : [{ aspect: 'unit', hot: 'text', detail: 'its unit differs only in comments, whitespace or line order' }]
 }
 
 /** Flags that a process runs with and that its unit has otherwise, one clause each. */

@@ -6,6 +6,7 @@ import { blockedFailure } from '../../../src/plan/blocked.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan.js'
 import { actsOf, blockedOf, findingsOf } from '../acts.js'
+import { expectWording, mentioning } from '../findings.js'
 import * as w from '../world.js'
 import { type Change, changed, cluster, down, planOf, statuses } from './worlds.js'
 
@@ -36,54 +37,70 @@ const answering = (...reach: readonly Reach[]): Partial<Observed> => ({
   },
 })
 
-const REFUSED: readonly [name: string, change: Change, more: Partial<Observed>, problem: string][] = [
+const REFUSED: readonly [
+  name: string,
+  change: Change,
+  more: Partial<Observed>,
+  kind: string,
+  ...facts: string[],
+][] = [
   [
     'a cluster founded anew by the others: its row was never published',
     down,
     listed({ clientUrls: [] }),
-    'holds data in /var/lib/etcd, but its place there, member 8e9e05c521646940 of cluster cdf818194e3a8c32, has never started',
+    'data-of-unstarted-member',
+    '/var/lib/etcd',
+    '8e9e05c521646940',
+    'cdf818194e3a8c32',
   ],
   [
     'a place that was added and never started',
     down,
     listed({ name: '', clientUrls: [] }),
-    'has never started',
+    'data-of-unstarted-member',
   ],
-  ['the same while it runs', () => ({}), listed({ clientUrls: [] }), 'has never started'],
+  ['the same while it runs', () => ({}), listed({ clientUrls: [] }), 'data-of-unstarted-member'],
   [
     'while it waits for others',
     (host) => ({ service: { ...host.service, activeState: 'activating' } }),
     listed({ clientUrls: [] }),
-    'has never started',
+    'data-of-unstarted-member',
   ],
   [
     'no place in the cluster',
     down,
     listed(undefined),
-    'no member of cluster cdf818194e3a8c32 is at https://10.0.0.1:2380',
+    'data-of-unlisted-member',
+    'cdf818194e3a8c32',
+    'https://10.0.0.1:2380',
   ],
   [
     'its place at another address',
     down,
     listed({ peerUrls: ['https://10.9.9.9:2380'] }),
-    'is at https://10.0.0.1:2380',
+    'data-of-unlisted-member',
+    'https://10.0.0.1:2380',
   ],
   [
     'a snapshot of an index that the others never came to',
     withSnapshot('2', '100001'),
     answering(['2', '40'], ['2', '41']),
-    'its newest raft snapshot is of term 2, index 100001, theirs is at term 2, index 41, so it is of another life',
+    'data-ahead-of-cluster',
+    'term 2, index 100001',
+    'term 2, index 41',
   ],
   [
     'a snapshot of a term that the others never came to',
     withSnapshot('9', '5'),
     answering(['2', '40'], undefined),
-    'of term 9, index 5',
+    'data-ahead-of-cluster',
+    'term 9, index 5',
   ],
   [
     'an index beyond what a number holds exactly',
     withSnapshot('2', '9007199254740993'),
     answering(['2', '9007199254740992'], undefined),
+    'data-ahead-of-cluster',
     'index 9007199254740993',
   ],
 ]
@@ -95,18 +112,29 @@ const TAKEN: readonly [name: string, change: Change, more: Partial<Observed>][] 
   ['a snapshot, and others of an older release of ours', withSnapshot('2', '100001'), {}],
 ]
 
-describe('data of another life', () => {
-  it.each(REFUSED)('is refused: %s', (_, change, more, problem) => {
+describe('data that the running cluster does not contain', () => {
+  it.each(REFUSED)('is refused: %s', (_, change, more, kind, ...facts) => {
     const observed = changed({ 0: change }, more)
     const plan = makePlan(w.desired, observed, { now: w.now })
     expect(plan).toMatchObject({ kind: 'blocked' })
     expect(findingsOf(plan)).toContainEqual({
       member: one,
-      problem: expect.stringContaining(problem),
+      kind,
+      problem: mentioning(...facts),
       next: expect.stringMatching(/^keep \/var\/lib\/etcd as it is: it may be the only copy/),
     })
     expect(blockedFailure(blockedOf(plan)).message).toContain('nothing was changed on any host')
   })
+
+  it('is worded', () =>
+    expectWording(
+      'identity',
+      REFUSED.flatMap(([, change, more]) =>
+        findingsOf(planOf(changed({ 0: change }, more))).filter(({ kind }) =>
+          String(kind).startsWith('data-'),
+        ),
+      ),
+    ))
 
   it.each(TAKEN)('is not: %s', (_, change, more) => {
     expect(actsOf(planOf(changed({ 0: change }, more))).map(({ kind }) => kind)).toEqual(['staging', 'roll'])
@@ -122,9 +150,9 @@ describe('data of another life', () => {
   it('says how its place is given to an empty member, with both directories', () => {
     const desired = { ...w.desired, layout: { ...w.desired.layout, walDir: '/wal' } }
     const observed = changed({ 0: down }, listed({ clientUrls: [] }))
-    const next = findingsOf(planOf(observed, desired)).find(({ problem }) =>
-      problem.includes('never started'),
+    const next = findingsOf(planOf(observed, desired)).find(
+      ({ kind }) => kind === 'data-of-unstarted-member',
     )?.next
-    expect(next).toContain('begins empty, move what is in /var/lib/etcd and /wal elsewhere, and run again')
+    expect(next).toContain('/var/lib/etcd and /wal')
   })
 })

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { planKind } from '../../../src/plan/plan.js'
 import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
+import { mentioning } from '../findings.js'
 import * as w from '../world.js'
 import { type Change, changed, planOf, unit } from './worlds.js'
 
@@ -34,7 +35,11 @@ describe('a member without a live connection to another one', () => {
     const plan = planOf(changed({ ...cut, 0: both(cut[0], rolls) }))
     expect(plan.summary).toBe('restarting members now is not safe')
     expect(findingsOf(plan)).toMatchObject([
-      { member: 'etcd-10.0.0.2', problem: 'has no live connection of its own to etcd-10.0.0.3' },
+      {
+        kind: 'peer-link-missing',
+        member: 'etcd-10.0.0.2',
+        problem: 'has no live connection of its own to etcd-10.0.0.3',
+      },
     ])
   })
 
@@ -60,9 +65,7 @@ describe('a member without a live connection to another one', () => {
     const plan = planOf(changed(cut))
     expect(planKind(plan)).toBe('none')
     expect(readyOf(plan).warnings).toEqual([
-      expect.stringMatching(
-        /^etcd-10.0.0.2 has no live connection of its own to etcd-10.0.0.3: look in its journal/,
-      ),
+      mentioning('etcd-10.0.0.2', 'connection', 'etcd-10.0.0.3', 'journal'),
     ])
   })
 
@@ -83,6 +86,7 @@ describe('a member without a live connection to another one', () => {
     it('is told that address', () => {
       expect(findingsOf(planOf(world))).toEqual([
         {
+          kind: 'source-address-rejected',
           member: w.names[0],
           problem: expect.stringContaining(`connects to the other members from ${from}`) as string,
           next: expect.stringContaining(`add ${from} to certificate-sans`) as string,
@@ -103,7 +107,7 @@ describe('a member without a live connection to another one', () => {
   it('is not one that is down', () => {
     const { statuses } = planStatuses()
     const plan = planOf(changed({ 0: linked(1), 1: linked(0) }, { cluster: { ...w.cluster, statuses } }))
-    expect(findingsOf(plan).filter(({ problem }) => problem.includes('live connection'))).toEqual([])
+    expect(findingsOf(plan).filter(({ kind }) => kind === 'peer-link-missing')).toEqual([])
   })
 })
 
@@ -142,7 +146,7 @@ describe('a proxy in the environment of a process', () => {
     const plan = planOf(changed({ 1: change }))
     expect(planKind(plan)).toBe('none')
     expect(readyOf(plan).warnings).toEqual([
-      'etcd-10.0.0.2 runs with HTTPS_PROXY=http://p:1: connections to its peers are made through that proxy; its next restart takes it away',
+      'etcd-10.0.0.2 runs with HTTPS_PROXY=http://p:1: connections to its peers are made through that proxy; its next restart removes the variable',
     ])
   })
 
@@ -161,7 +165,7 @@ describe('a proxy in the environment of a process', () => {
     const hosts = Object.fromEntries([0, 1, 2].map((index) => [index, both(without, proxied(), linked())]))
     const plan = planOf(changed(hosts), keeping)
     expect(planKind(plan)).toBe('none')
-    expect(readyOf(plan).warnings?.[0]).toContain('keep-proxy leaves it')
+    expect(readyOf(plan).warnings?.[0]).toContain('it stays because keep-proxy is set')
   })
 })
 
@@ -170,7 +174,7 @@ it('a unit that takes no proxies away yet is written anew, and nothing is restar
   const plan = planOf(changed({ 0: old, 1: old, 2: old }))
   expect(actsOf(plan).map(shortly)).toEqual(w.names.map((name) => `correct ${name}`))
   expect(actsOf(plan)[0]?.reason).toBe(
-    'its unit: UnsetEnvironment: (none) -> HTTP_PROXY HTTPS_PROXY ALL_PROXY http_proxy https_proxy all_proxy, so that no proxy comes between members',
+    'its unit: UnsetEnvironment: (none) -> HTTP_PROXY HTTPS_PROXY ALL_PROXY http_proxy https_proxy all_proxy, so that members do not connect through a proxy',
   )
   expect(readyOf(plan).files).toHaveLength(3)
 })

@@ -4,6 +4,7 @@ import type { Observed } from '../../../src/cluster/observed.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan.js'
 import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
+import { expectWording, finding, mentioning } from '../findings.js'
 import { members } from '../states/hosts.js'
 import { type Hosts, worldOf } from '../states/worlds.js'
 import * as w from '../world.js'
@@ -60,10 +61,9 @@ describe('a member that is down', () => {
     const plan = planOf(changed({ 1: down, 2: down }, { cluster: undefined }))
     expect(plan).toMatchObject({ kind: 'blocked', summary: 'restarting members now is not safe' })
     expect(findingsOf(plan)).toContainEqual({
+      kind: 'no-quorum',
       member: two,
-      problem: expect.stringContaining(
-        'its service is failed, and 0 of 3 voters are fewer than the quorum of 2',
-      ),
+      problem: mentioning('failed', '0 of 3', 'quorum of 2'),
       next: expect.stringContaining('bring the members back first'),
       down: true,
     })
@@ -73,6 +73,7 @@ describe('a member that is down', () => {
     const silent = { cluster: { ...cluster, statuses: statuses(0).slice(0, 2) } }
     expect(findingsOf(planOf(changed({ 0: older }, silent)))).toEqual([
       {
+        kind: 'restart-while-member-down',
         member: three,
         problem: 'does not answer at its client URL, and no member is restarted while another one is down',
         next: 'look at its journal and bring it back first',
@@ -81,7 +82,7 @@ describe('a member that is down', () => {
     ])
     const why = [{ member: three, reason: '/opt/kube/bin/etcdctl: not found' }]
     expect(findingsOf(planOf(changed({ 0: older }, { ...silent, silent: why })))[0]?.problem).toContain(
-      'does not answer at its client URL (/opt/kube/bin/etcdctl: not found), and',
+      '(/opt/kube/bin/etcdctl: not found)',
     )
     expect(actsOf(planOf(changed({ 2: older }, silent))).map(shortly)).toContain(`roll ${three} release`)
     expect(
@@ -107,7 +108,7 @@ describe('one and two voters', () => {
     const refused = planOf(restartAll(count), few(count, false))
     expect(refused).toMatchObject({ kind: 'blocked' })
     expect(findingsOf(refused)[0]).toMatchObject({
-      problem: expect.stringContaining('that stops writes'),
+      kind: 'downtime-not-allowed',
       next: expect.stringContaining('allow-downtime'),
     })
     const plan = planOf(restartAll(count), few(count, true))
@@ -121,11 +122,7 @@ describe('one and two voters', () => {
     const world = fewSeen(count, changed({ 0: down }, { cluster: undefined }))
     const plan = planOf(world, few(count, true))
     expect(planKind(plan)).toBe('blocked')
-    expect(findingsOf(plan)[0]).toMatchObject({
-      member: one,
-      problem: expect.stringContaining('fewer than the quorum'),
-      next: expect.stringContaining('bring the members back first'),
-    })
+    expect(findingsOf(plan)[0]).toEqual(finding('no-quorum', one))
   })
 
   it('take what restarts nothing without a word', () => {
@@ -134,21 +131,25 @@ describe('one and two voters', () => {
   })
 })
 
-const saidOf = (states: Hosts): readonly string[] => {
+const findingsOfLast = (states: Hosts) => {
   const { desired, observed } = worldOf(states)
   const last = members[states.length - 1]!.name
-  return findingsOf(makePlan(desired, observed, { now: w.now }))
-    .filter(({ member }) => member === last)
-    .map(({ problem, next }) => `${problem}: ${next}`)
+  return findingsOf(makePlan(desired, observed, { now: w.now })).filter(({ member }) => member === last)
 }
 
-const SAYS =
-  'has files of another CA than all other members, so that they reject each other: replace /etc/kubernetes/ssl/ca.pem there with that of another member and run systemctl restart etcd there; then run again: it gets a new certificate'
+it('words what keeps members from being restarted', () =>
+  expectWording('quorum', [
+    ...findingsOfLast(['healthy', 'damaged', 'otherCa']),
+    ...findingsOf(planOf(changed({ 1: down, 2: down }, { cluster: undefined }))),
+    ...findingsOf(planOf(restartAll(1), few(1, false))),
+  ]))
 
 it.each<[string, Hosts]>([
   ['without a quorum', ['healthy', 'damaged', 'otherCa']],
   ['where data are lost too', ['healthy', 'wiped', 'otherCa']],
   ['where another member has to be replaced', ['healthy', 'healthy', 'healthy', 'damaged', 'otherCa']],
 ])('a member that all others reject for its CA is told what helps: %s', (_, states) => {
-  expect(saidOf(states)).toEqual([SAYS])
+  expect(findingsOfLast(states)).toMatchObject([
+    { kind: 'different-ca', next: mentioning('/etc/kubernetes/ssl/ca.pem', 'systemctl restart etcd') },
+  ])
 })

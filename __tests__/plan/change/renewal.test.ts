@@ -5,6 +5,7 @@ import { isCutOff } from '../../../src/plan/change/links.js'
 import { planDigest } from '../../../src/plan/digest.js'
 import { planKind } from '../../../src/plan/plan.js'
 import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
+import { finding } from '../findings.js'
 import * as w from '../world.js'
 import { type Change, changed, cluster, down, planOf, runs, service, statuses } from './worlds.js'
 
@@ -64,8 +65,8 @@ describe('members that are cut off by their certificates', () => {
     })
     const seen = changed(all(both(waiting, moved, () => ({ rejectedFrom: [from] }))), none)
     expect(stepsOf(seen, sans)).toEqual(renewals(one, two, three))
-    expect(findingsOf(planOf(seen)).map(({ problem }) => problem)).toEqual(
-      w.names.map(() => expect.stringContaining(`connects to the other members from ${from}`) as string),
+    expect(findingsOf(planOf(seen))).toEqual(
+      w.names.map((name) => finding('source-address-rejected', name, from)),
     )
   })
 
@@ -111,9 +112,10 @@ describe('a certificate that somebody takes', () => {
     const beside = planOf(changed({ 0: () => ({ wire: { kind: 'served', serial: 'abc' } }) }, seen))
     expect(findingsOf(beside)).toEqual([
       {
+        kind: 'renewal-while-member-down',
         member: three,
         problem:
-          'does not answer at its client URL, and no certificate is exchanged while another member is down',
+          'does not answer at its client URL, and no certificate is replaced while another member is down',
         next: 'look at its journal and bring it back first',
         down: true,
       },
@@ -139,11 +141,7 @@ describe('a certificate that somebody takes', () => {
 
   it('is not made where a clock is off, which is named', () => {
     const plan = planOf(changed({ 1: () => ({ clockSkewMs: -2 * HOUR }) }), moreNames)
-    expect(findingsOf(plan)).toContainEqual({
-      member: two,
-      problem: expect.stringMatching(/its clock is 120 min .* behind the runner's/),
-      next: 'synchronise both clocks (NTP)',
-    })
+    expect(findingsOf(plan)).toContainEqual(finding('clock-skew', two, '120 min', 'behind'))
   })
 })
 

@@ -7,6 +7,7 @@ import { documentUnit } from '../../e2e/document.js'
 import { issueForMembers } from '../../pki/issue-for-members.js'
 import { authorityOf } from '../../pki/members.js'
 import { actsOf, findingsOf, shortly } from '../acts.js'
+import { finding } from '../findings.js'
 import * as w from '../world.js'
 import { changed, planOf } from './worlds.js'
 
@@ -81,8 +82,8 @@ describe('a cluster that was made as the document says', () => {
   it('is refused where another user is asked for', () => {
     const plan = planOf(observed)
     expect(planKind(plan)).toBe('blocked')
-    expect(findingsOf(plan).map(({ problem }) => problem)).toEqual(
-      w.names.map(() => 'runs as root, expected etcd, who could not read its data'),
+    expect(findingsOf(plan)).toEqual(
+      w.names.map((name) => finding('service-user-differs', name, 'root', 'etcd')),
     )
   })
 })

@@ -4,6 +4,7 @@ import { planKind } from '../../../src/plan/plan.js'
 import { issueForMembers } from '../../pki/issue-for-members.js'
 import { authorityOf } from '../../pki/members.js'
 import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
+import { expectWording } from '../findings.js'
 import * as w from '../world.js'
 import { changed, planOf } from './worlds.js'
 
@@ -40,11 +41,12 @@ const roll = (part: string) => [
 ]
 
 describe('a change of the CA', () => {
-  it('for another one is refused while the certificates come from the old one', () => {
+  it('for another one is refused while the certificates come from the old one', async () => {
     const plan = planOf(hosts(old, 'old'), asking(young, young))
     expect(plan).toMatchObject({ kind: 'blocked' })
-    expect(findingsOf(plan).map(({ member }) => member)).toEqual(expect.arrayContaining([...w.names]))
-    expect(findingsOf(plan).at(-1)?.next).toContain('put the old CA beside the new one')
+    const inUse = findingsOf(plan).filter(({ kind }) => kind === 'ca-still-in-use')
+    expect(inUse.map(({ member }) => member)).toEqual(w.names)
+    await expectWording('trust', inUse)
   })
 
   it('for a bundle with the old one rolls the bundle, and leaves certificates as they are', () => {
@@ -70,7 +72,7 @@ describe('a change of the CA', () => {
     const plan = planOf(hosts(old + young, 'young'), asking(young, young))
     expect(actsOf(plan).map(shortly)).toEqual(roll('ca'))
     expect(readyOf(plan).notes).toEqual([
-      expect.stringMatching(/^clients with a certificate from .*plan.* are refused/),
+      expect.stringMatching(/^clients with a certificate from .*plan.* are rejected/),
     ])
   })
 
@@ -92,9 +94,10 @@ describe('a certificate that has to be new', () => {
   it('cannot be had while another member does not trust its CA yet', () => {
     const plan = planOf(changed({ 0: without, 1: w.files({ ca: w.publicFile(young) }) }))
     expect(findingsOf(plan)).toContainEqual({
+      kind: 'issuer-not-trusted',
       member: w.names[0],
       problem: expect.stringContaining('not every member trusts the CA'),
-      next: 'give the ca-cert and ca-key that all members trust',
+      next: 'set ca-cert and ca-key to a CA that all members trust',
     })
   })
 })

@@ -12,7 +12,7 @@ it.each([
     'comes',
     bare,
     guarded,
-    `(none) -> ${GUARD}, so that a member which has lost its disk does not found an empty cluster`,
+    `(none) -> ${GUARD}, so that a member which has lost its disk does not bootstrap an empty cluster`,
   ],
   ['goes', guarded, bare, `${GUARD} -> (none), until the host holds a member again`],
 ])('the guard of a unit says why it %s', (_, has, wanted, said) => {

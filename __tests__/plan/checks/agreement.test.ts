@@ -6,6 +6,7 @@ import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan.js'
 import { actsOf, blockedOf, findingsOf, readyOf } from '../acts.js'
 import { type Change, changed, cluster, runs, statuses, unit } from '../change/worlds.js'
+import { finding } from '../findings.js'
 import * as w from '../world.js'
 
 const MIB = 1024 * 1024
@@ -31,49 +32,45 @@ describe('a running cluster', () => {
     [
       'a full disk where its member is restarted',
       changed({ 1: both(restart, full) }),
-      /MiB are needed/,
-      w.names[1],
+      finding('no-space', w.names[1]!),
     ],
     [
       'a clock that is off where its member is restarted',
       changed({ 1: both(runs('3.6.13'), off) }),
-      /its clock is/,
-      w.names[1],
+      finding('clock-skew', w.names[1]!),
     ],
     [
       'a clock that is off where a certificate is renewed',
       changed({ 1: both(renewal, off) }),
-      /its clock is/,
-      w.names[1],
+      finding('clock-skew', w.names[1]!),
     ],
-    ['an alarm before a restart', changed({ 0: restart }, { cluster: alarmed }), /alarm NOSPACE/, w.names[2]],
+    [
+      'an alarm before a restart',
+      changed({ 0: restart }, { cluster: alarmed }),
+      finding('alarm', w.names[2]!, 'NOSPACE'),
+    ],
     [
       'authentication before a restart',
       changed({ 0: restart }, { refused }),
-      /refuses the certificate of the name \(CN\) etcd/,
-      w.names.join(', '),
+      finding('authentication', w.names.join(', '), '(CN) etcd'),
     ],
     [
       'a database near the quota that is asked for',
       changed({ 0: restart }, { cluster: { ...cluster, statuses: sized(7_000_000_000) } }),
-      /7000000000 bytes, 80 % or more of the quota of 8589934592 bytes/,
-      w.names[1],
+      finding('near-quota', w.names[1]!, '7000000000', '80 %', '8589934592'),
     ],
     [
       'authentication that lets nobody tell anything',
       changed({ 0: restart }, { silent: [{ member: w.names[0]!, reason: 'etcdserver: permission denied' }] }),
-      /authentication is switched on/,
-      w.names[0],
+      finding('authentication', w.names[0]!),
     ],
-  ])('is left alone: %s', (_, observed, problem, member) => {
+  ])('is left alone: %s', (_, observed, expected) => {
     const plan = planOf(observed)
     expect(plan).toMatchObject({
       kind: 'blocked',
       summary: 'the hosts are not ready for this change',
     })
-    expect(findingsOf(plan)).toContainEqual(
-      expect.objectContaining({ member, problem: expect.stringMatching(problem) as string }),
-    )
+    expect(findingsOf(plan)).toContainEqual(expected)
   })
 
   it.each([
@@ -81,13 +78,13 @@ describe('a running cluster', () => {
       'a full disk, and a certificate to renew',
       changed({ 1: both(renewal, full) }),
       'change',
-      /would stop a restart/,
+      /would block a restart/,
     ],
     [
       'a full disk, and modes to correct',
       changed({ 1: both(correction, full) }),
       'change',
-      /would stop a restart/,
+      /would block a restart/,
     ],
     [
       'a clock that is off, and modes to correct',
@@ -99,22 +96,27 @@ describe('a running cluster', () => {
       'a full disk on another host than the one restarted',
       changed({ 0: restart, 1: full }),
       'change',
-      /would stop a restart/,
+      /would block a restart/,
     ],
     ['a clock that is off, and nothing to do', changed({ 1: off }), 'none', /its clock is/],
     [
       'an alarm, and a certificate to renew',
       changed({ 1: renewal }, { cluster: alarmed }),
       'change',
-      /no member is restarted while .* NOSPACE/,
+      /no member can be restarted until .* NOSPACE/,
     ],
     [
       'authentication, and a certificate to renew',
       changed({ 1: renewal }, { refused }),
       'change',
-      /no member is restarted while .*role root/,
+      /no member can be restarted until .*role root/,
     ],
-    ['authentication, and nothing to do', changed({}, { refused }), 'none', /no member is restarted while/],
+    [
+      'authentication, and nothing to do',
+      changed({}, { refused }),
+      'none',
+      /no member can be restarted until/,
+    ],
   ] as const)('goes on: %s', (_, observed, kind, note) => {
     const plan = planOf(observed)
     expect(planKind(plan)).toBe(kind)
@@ -124,7 +126,7 @@ describe('a running cluster', () => {
   it('hears of no member that is down where authentication is what keeps it silent', () => {
     const silent = w.names.map((member) => ({ member, reason: 'etcdserver: permission denied' }))
     const { findings } = blockedOf(planOf(changed({ 0: restart }, { cluster: undefined, silent })))
-    expect(findings.map(({ problem }) => problem).join()).not.toMatch(/quorum|does not answer/)
+    expect(new Set(findings.map(({ kind }) => kind))).toEqual(new Set(['authentication']))
   })
 })
 

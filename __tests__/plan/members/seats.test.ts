@@ -4,6 +4,7 @@ import type { DataIdentity, HostObserved } from '../../../src/cluster/observed-h
 import type { Observed } from '../../../src/cluster/observed.js'
 import { memberAt } from '../../pki/members.js'
 import { findingsOf, readyOf } from '../acts.js'
+import { finding } from '../findings.js'
 import * as w from '../world.js'
 import { CLUSTER, planOf, rowOf, rows, stopped, toldBy, worldOf } from './worlds.js'
 
@@ -48,7 +49,11 @@ describe('a host whose data are not those of its member', () => {
   ])('is not cleared when it is to go, as they are of %s', (_, dataOf, says) => {
     const plan = planOf(worldOf(rows, w.but(w.runningHost, { dataOf })), leave)
     expect(findingsOf(plan)).toMatchObject([
-      { member: three.name, problem: `is to go, and its host holds the data of ${says}` },
+      {
+        kind: 'leaving-host-has-other-data',
+        member: three.name,
+        problem: `is marked to leave, but its host holds the data of ${says}`,
+      },
     ])
   })
 })
@@ -59,7 +64,7 @@ describe('a new member', () => {
     const { cluster, ...world } = worldOf(rows.slice(0, 2), w.bareHost)
     const statuses = cluster!.statuses!.map((status) => ({ ...status, version: '3.5.30' }))
     const [first] = findingsOf(planOf({ ...world, cluster: { ...cluster!, statuses } }, { etcd }))
-    expect(first?.problem).toContain('--feature-gates is not known to etcd 3.5.30')
+    expect(first).toEqual(finding('flag-unknown-to-release', 'etcd-args', '--feature-gates', '3.5.30'))
     expect(first?.next).toContain('write it once all run 3.6.14')
   })
 })
@@ -99,19 +104,24 @@ describe('all members go to other hosts', () => {
     }
   })
 
-  it.each<[what: string, world: Observed, more: Partial<Desired>, says: string]>([
+  it.each<[what: string, world: Observed, more: Partial<Desired>, expected: unknown]>([
     [
       'where those are only stopped',
       worldWith(
         w.members.map((member, at) => stopped({ clusterId: CLUSTER, memberId: rows[at]!.id })(member)),
       ),
       toThem,
-      `${w.names[0]}: is to go, and holds the data of an etcd member`,
+      finding('leave-without-cluster', one.name, '/var/lib/etcd'),
     ],
-    ['where the hosts of all others are gone', w.freshWorld, { prune: true }, 'prune: removes members'],
-  ])('and no empty cluster is founded in their place %s', (_, world, more, says) => {
+    [
+      'where the hosts of all others are gone',
+      w.freshWorld,
+      { prune: true },
+      finding('prune-without-cluster', 'prune'),
+    ],
+  ])('and no empty cluster is founded in their place %s', (_, world, more, expected) => {
     const [first] = findingsOf(planOf(world, more))
-    expect(`${first?.member}: ${first?.problem}`).toContain(says)
+    expect(first).toEqual(expected)
   })
 
   it('but one is where they have left nothing', () => {

@@ -47,7 +47,7 @@ const anyHost = (index: number) => {
         dataDir: { ...base.dataDir, empty: !full && !facts.hasMemberData },
       } satisfies HostObserved,
       // What lives beside is in nobody's way, and what is advised is not about it.
-      livesFound: found?.lives === true && found.says !== undefined,
+      livesFound: found?.lives === true && found.facts !== undefined,
     }))
 }
 
@@ -72,14 +72,10 @@ describe('law: no advice ends an etcd that lives', () => {
             { cluster },
           )
           const plan = makePlan(desired, observed, { now: w.now })
-          for (const { member, problem, next } of findingsOf(plan)) {
+          for (const { kind, member, problem, next } of findingsOf(plan)) {
             const of = all.find(({ host }) => host.member === member)
             // It runs without its log: all that can be done is to bring what it holds to safety first.
-            if (
-              of === undefined ||
-              !lives(of.host, of.livesFound) ||
-              problem.includes('was deleted under it')
-            )
+            if (of === undefined || !lives(of.host, of.livesFound) || kind === 'log-deleted-while-running')
               continue
             seen++
             if (of.livesFound) elsewhere++

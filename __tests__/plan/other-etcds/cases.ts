@@ -51,47 +51,36 @@ const STATIC_POD: DormantEtcdFact = {
 export interface FoundCase {
   readonly name: string
   readonly found: Found
-  /** What is said of a host of the member 10.0.0.1 that holds nothing of ours; undefined: it lives beside. */
-  readonly says: string | undefined
-  readonly next: string
+  /** Facts that the finding names on an otherwise bare host of 10.0.0.1; undefined if it does not conflict. */
+  readonly facts: readonly string[] | undefined
   /** Something of it runs, or has its data open. */
   readonly lives: boolean
 }
 
-const running = (name: string, found: Found, says: string | undefined, next = ''): FoundCase => ({
+const running = (name: string, found: Found, facts: FoundCase['facts']): FoundCase => ({
   name,
   found,
-  says,
-  next,
+  facts,
   lives: true,
 })
-const atRest = (name: string, found: Found, says: string | undefined, next = ''): FoundCase => ({
+const atRest = (name: string, found: Found, facts: FoundCase['facts']): FoundCase => ({
   name,
   found,
-  says,
-  next,
+  facts,
   lives: false,
 })
 
 /** What others leave on hosts, each as it was seen or is documented. */
 export const FOUND: readonly FoundCase[] = [
-  running(
-    'our member in another unit',
-    process(AT_OURS),
-    'runs an etcd at its own address (pid 99 in etcd-main.service) with data in /srv/etcd',
-    'leave it running: it is the member itself; set service-name to etcd-main, data-dir to /srv/etcd, and run operation plan',
-  ),
-  running(
-    'our member by a file',
-    process(['--config-file=/etc/etcd/etcd.yml'], { config }),
-    'with data in /srv/etcd, by its file /etc/etcd/etcd.yml',
-    'leave it running: it is the member itself, and this action takes over none that has its settings from a file',
-  ),
+  running('our member in another unit', process(AT_OURS), ['pid 99', 'etcd-main.service', '/srv/etcd']),
+  running('our member by a file', process(['--config-file=/etc/etcd/etcd.yml'], { config }), [
+    '/srv/etcd',
+    '/etc/etcd/etcd.yml',
+  ]),
   running(
     'our member with an IPv4 address and plain http',
     process(['--data-dir=/srv/etcd', '--listen-peer-urls=http://10.0.0.1:2380']),
-    'runs an etcd at its own address',
-    'leave it running',
+    ["member's address"],
   ),
   running(
     "kubeadm's static pod",
@@ -99,20 +88,16 @@ export const FOUND: readonly FoundCase[] = [
       ...process(AT_OURS, { unit: '', container: 'kubepods/cri-containerd-abc.scope' }),
       dormantEtcd: [{ ...STATIC_POD, argv: ['etcd', ...AT_OURS] }],
     },
-    'runs an etcd at its own address (pid 99 in the container kubepods/cri-containerd-abc.scope)',
-    'leave it running: it is the member itself, and this action takes over none that runs in a container',
+    ['pid 99', 'kubepods/cri-containerd-abc.scope'],
   ),
-  running(
-    'one that somebody started by hand',
-    process(AT_OURS, { unit: 'cron.service', byHand: true }),
-    '(pid 99, started by hand in cron.service)',
-    'leave it running: it is the member itself, and this action looks after units alone',
-  ),
+  running('one that somebody started by hand', process(AT_OURS, { unit: 'cron.service', byHand: true }), [
+    'pid 99',
+    'cron.service',
+  ]),
   running(
     "Debian's package, which knows no address",
     process([], { unit: 'etcd2.service', variables: { ETCD_DATA_DIR: '/var/lib/etcd/default' } }),
-    'runs another etcd (pid 99 in etcd2.service) with data in /var/lib/etcd/default',
-    'leave it running; choose another data-dir',
+    ['etcd2.service', '/var/lib/etcd/default'],
   ),
   running(
     'one that has a port of ours',
@@ -121,8 +106,7 @@ export const FOUND: readonly FoundCase[] = [
       '--listen-client-urls=http://127.0.0.1:2379',
       '--listen-peer-urls=http://127.0.0.1:1',
     ]),
-    'runs another etcd',
-    'leave it running; choose another host, or another client-port and peer-port',
+    ['another etcd', '/x'],
   ),
   running(
     'one at our address and other ports',
@@ -131,8 +115,7 @@ export const FOUND: readonly FoundCase[] = [
       '--initial-advertise-peer-urls=https://10.0.0.1:12380',
       '--advertise-client-urls=https://10.0.0.1:12379',
     ]),
-    'runs an etcd at its own address (pid 99 in etcd-main.service) with data in /srv/etcd',
-    'set service-name to etcd-main, data-dir to /srv/etcd, client-port to 12379, peer-port to 12380, and run operation plan',
+    ["member's address", '/srv/etcd'],
   ),
   atRest(
     'a stopped container',
@@ -148,8 +131,7 @@ export const FOUND: readonly FoundCase[] = [
         },
       ],
     },
-    "has the container of an etcd (etcd1), which does not run now, with data in /srv/kv, which holds a member's data",
-    'keep its data, which may be the only copy of what was written; if that is the cluster you mean, start its container again (etcd1)',
+    ['etcd1', '/srv/kv'],
   ),
   running('the cluster for events', process(EVENTS, { unit: 'etcd-events.service' }), undefined),
   running(
@@ -160,14 +142,12 @@ export const FOUND: readonly FoundCase[] = [
   atRest(
     'a stopped cluster by a file',
     unit('/usr/local/bin/etcd --config-file=/etc/etcd/etcd.yml', { config, dataIn: ['/srv/etcd'] }),
-    'has the unit of an etcd at its own address (etcd-main.service, inactive) with data in /srv/etcd, which holds a member',
-    'keep its data, which may be the only copy of what was written; if that is the cluster you mean, start it there (systemctl start etcd-main.service)',
+    ['etcd-main.service', 'inactive', '/srv/etcd'],
   ),
   atRest(
     'a stopped cluster of other tools',
     unit(`/usr/bin/etcd ${AT_OURS.join(' ')}`, { state: 'failed', enabled: false, dataIn: ['/srv/etcd'] }),
-    '(etcd-main.service, failed)',
-    'set service-name to etcd-main, data-dir to /srv/etcd, and run operation plan',
+    ['etcd-main.service', 'failed'],
   ),
   atRest(
     'a stopped package of a distribution, of which a shell tells',
@@ -175,33 +155,18 @@ export const FOUND: readonly FoundCase[] = [
       variables: { ETCD_DATA_DIR: '/var/lib/etcd/default.etcd' },
       dataIn: ['/var/lib/etcd/default.etcd'],
     }),
-    'has the unit of another etcd (etcd-main.service, inactive) with data in /var/lib/etcd/default.etcd',
-    'keep its data',
+    ['another etcd', '/var/lib/etcd/default.etcd'],
   ),
-  atRest(
-    'a unit whose disk is not there',
-    unit(`/usr/bin/etcd ${AT_OURS.join(' ')}`),
-    'with data in /srv/etcd',
-    'see first whether its disk is mounted',
-  ),
-  atRest(
-    'a static pod while the kubelet is stopped',
-    { dormantEtcd: [STATIC_POD] },
-    'has the static pod of an etcd (/etc/kubernetes/manifests/etcd.yaml), which does not run now',
-    'keep its data, which may be the only copy of what was written: the kubelet starts it again',
-  ),
-  atRest(
-    'data that nothing tells of',
-    data('/srv/etcd'),
-    'holds the data of an etcd member in /srv/etcd',
-    "keep its data, which may be the only copy of what was written; if they are this cluster's, set data-dir to /srv/etcd",
-  ),
+  atRest('a unit whose disk is not there', unit(`/usr/bin/etcd ${AT_OURS.join(' ')}`), ['/srv/etcd']),
+  atRest('a static pod while the kubelet is stopped', { dormantEtcd: [STATIC_POD] }, [
+    '/etc/kubernetes/manifests/etcd.yaml',
+  ]),
+  atRest('data that nothing tells of', data('/srv/etcd'), ['/srv/etcd']),
   {
     ...running(
       'data of k3s, which has it open',
       data('/var/lib/rancher/k3s/server/db/etcd', { pid: 7, command: 'k3s-server' }),
-      "(k3s' or RKE2's), which k3s-server (pid 7) has open",
-      'leave it running',
+      ['RKE2', 'k3s-server', 'pid 7'],
     ),
   },
   atRest('a package that was never started', unit('/usr/bin/etcd', { enabled: false }), undefined),

@@ -24,7 +24,11 @@ export const identityFindings = (
   ...dataFindings(desired, member, host),
   ...placeFindings(desired, member, host, listed),
   ...userFindings(desired, host),
-  ...othersInTheWay(desired, member, host).map(({ says, next }) => ({ problem: says, next })),
+  ...othersInTheWay(desired, member, host).map(({ says, next }) => ({
+    kind: 'other-etcd',
+    problem: says,
+    next,
+  })),
 ]
 
 const othersInTheWay = (desired: Desired, member: Member, host: HostObserved): readonly Other[] =>
@@ -37,12 +41,18 @@ const dataFindings = (desired: Desired, member: Member, host: HostObserved): rea
   // Nor where the member runs in another unit: that is said too.
   if (othersInTheWay(desired, member, host).some(({ relation }) => relation === 'member')) return []
   const lost =
-    'bring its disk back (is it mounted?): a member that forgot its votes may not start under its old id'
+    'bring its disk back (is it mounted?): a member that has lost its data must not start with its old ID'
   if (!host.hasMemberData || !host.dataDir.exists) {
-    return [{ problem: `holds no member data in ${layout.dataDir}`, next: lost }]
+    return [{ kind: 'data-missing', problem: `holds no member data in ${layout.dataDir}`, next: lost }]
   }
   return layout.walDir !== '' && (host.walDir === undefined || !host.walDir.exists || host.walDir.empty)
-    ? [{ problem: `holds data in ${layout.dataDir}, but no log in ${layout.walDir}`, next: lost }]
+    ? [
+        {
+          kind: 'log-missing',
+          problem: `holds data in ${layout.dataDir}, but no log in ${layout.walDir}`,
+          next: lost,
+        },
+      ]
     : []
 }
 
@@ -58,14 +68,16 @@ const placeFindings = (
   if (file !== undefined) {
     return [
       {
-        problem: `has its settings from a file, ${file.source}`,
-        next: 'leave it as it is, with whoever set it up: this action takes over none that has its settings from a file',
+        kind: 'config-file',
+        problem: `reads its settings from a config file, ${file.source}`,
+        next: 'keep managing it with the tool that set it up: this action cannot manage an etcd that uses a config file',
       },
     ]
   }
   return movedOf(desired, member, host)
     .filter(({ flag }) => flag !== PEER_URL || !(listed || listensThere(member, host)))
     .map(({ flag, from, to }) => ({
+      kind: 'identity-flag-differs',
       problem: `runs with --${flag}=${from}, expected ${to || 'none'} (${UNMOVABLE[flag].input})`,
       next: UNMOVABLE[flag].next(desired, host),
     }))
@@ -107,7 +119,7 @@ const moveOrKeep: Next = (desired, host) =>
 const UNMOVABLE = {
   name: {
     input: 'name= in hosts',
-    next: () => 'write name=NAME behind its address in hosts, as it runs now',
+    next: () => 'write name=NAME after its address in hosts, with the name that it has now',
   },
   // With an empty log an old member takes itself for a new one (etcd server/embed/etcd.go, wal.Exist).
   'data-dir': { input: 'data-dir', next: moveOrKeep },
@@ -115,7 +127,7 @@ const UNMOVABLE = {
   [PEER_URL]: {
     input: 'hosts and peer-port',
     next: () =>
-      'the others can be told another address only while there is a quorum: have the cluster serve with hosts and peer-port as they were, then change them',
+      'an address can only be changed while there is a quorum: get the cluster running with the previous hosts and peer-port, then change them',
   },
 } as const satisfies Readonly<Record<string, { readonly input: string; readonly next: Next }>>
 
@@ -130,6 +142,7 @@ const userFindings = ({ layout }: Desired, { service, dataDir }: HostObserved): 
     ? []
     : [
         {
+          kind: 'service-user-differs',
           problem: `runs as ${user}, expected ${layout.serviceUser}, who could not read its data`,
           next: `set service-user to ${user}, as it runs now`,
         },
@@ -150,45 +163,57 @@ export const anotherLifeFindings = (
   if (cluster === undefined || !host.hasMemberData) return []
   const listed = listedAt(cluster, member.peerUrl)
   const stopped = host.service.activeState !== 'active'
-  const foreign = (why: string, next: string): readonly HostFinding[] => [
-    { problem: `holds data in ${layout.dataDir}, but ${why}`, next: `${keep(layout.dataDir)}; ${next}` },
+  const foreign = (kind: string, why: string, next: string): readonly HostFinding[] => [
+    {
+      kind,
+      problem: `holds data in ${layout.dataDir}, but ${why}`,
+      next: `${keep(layout.dataDir)}; ${next}`,
+    },
   ]
   if (listed === undefined) {
     if (!stopped) return []
     return foreign(
+      'data-of-unlisted-member',
       `no member of ${clusterNamed(cluster.clusterId)} is at ${member.peerUrl}: it is the data of another cluster, or of a member that was removed`,
-      'take the host out of hosts until it is clear whose data that is',
+      'leave the host out of hosts until it is clear whose data that is',
     )
   }
   const { id, clientUrls } = listed
-  const place = `its place there, member ${id} of ${clusterNamed(cluster.clusterId)},`
+  const place = `its entry in the member list, member ${id} of ${clusterNamed(cluster.clusterId)},`
   const aside = layout.walDir === '' ? layout.dataDir : `${layout.dataDir} and ${layout.walDir}`
-  const seat = `decide first which of the two has what is needed; to fill that place with a member that begins empty, move what is in ${aside} elsewhere, and run again`
+  const seat = `decide first whether you need this data or the running cluster's; to replace the member with an empty one, move the contents of ${aside} elsewhere, and run again`
   // A member publishes its client URLs through raft when it is up (etcd server/etcdserver/server.go publishV3).
   if (clientUrls.length === 0) {
     if (isAtWork(host, cluster, id)) return []
     const [newer] = newerThan(host, cluster)
     if (newer !== undefined) {
       return foreign(
-        `${place} has no client URL in the member list: etcd ${minorOf(newer)} has either taken that list from a database that 3.5 had left incomplete, or the members that answer bootstrapped the cluster again, without this data`,
-        `if the cluster was only being upgraded, start the member on the release that it has (systemctl start ${layout.serviceName}) and run again; else ${seat}`,
+        'data-of-incompletely-listed-member',
+        `${place} has no client URL: etcd ${minorOf(newer)} has either taken that list from a database that 3.5 had left incomplete, or the members that answer bootstrapped the cluster again, without this data`,
+        `if the cluster was only being upgraded, start the member on the release that it has (systemctl start ${layout.serviceName}) and run again; otherwise ${seat}`,
       )
     }
     return foreign(
-      `${place} has never started: the ${members.length === 2 ? 'other member' : 'members that answer'} founded that cluster anew, without this data`,
+      'data-of-unstarted-member',
+      `${place} has never started: the ${members.length === 2 ? 'other member' : 'members that answer'} bootstrapped that cluster again, without this data`,
       seat,
     )
   }
   if (!stopped) return []
   const { dataOf } = host
   if (dataOf !== undefined && dataOf.clusterId !== cluster.clusterId) {
-    return foreign(`it is the data of ${clusterNamed(dataOf.clusterId)}, not of the one that answers`, seat)
+    return foreign(
+      'data-of-other-cluster',
+      `it is the data of ${clusterNamed(dataOf.clusterId)}, not of the one that answers`,
+      seat,
+    )
   }
   if (!isAhead(host, cluster)) return []
   const { term, index } = host.raftSnapshot!
   return foreign(
-    `it goes further than the cluster that answers: its newest raft snapshot is of term ${term}, index ${index}, ${reachOf(cluster)}, so it is of another life of that cluster`,
-    `decide first which of the two has what is needed. ${seat}`,
+    'data-ahead-of-cluster',
+    `it is ahead of the running cluster: its newest raft snapshot is at term ${term}, index ${index}, ${reachOf(cluster)}, so it is from a cluster that was bootstrapped separately with the same IDs`,
+    seat,
   )
 }
 
@@ -210,7 +235,7 @@ const newerThan = ({ binaries }: HostObserved, { statuses = [] }: ClusterObserve
 }
 
 const keep = (dataDir: string): string =>
-  `keep ${dataDir} as it is: it may be the only copy of what was written, and no run starts it`
+  `keep ${dataDir} as it is: it may be the only copy of what was written, and this action will not start etcd on it`
 
 /** Does it have what the cluster has not? What was committed once cannot be missing in a cluster that it belongs to. */
 export const isAhead = ({ raftSnapshot }: HostObserved, cluster: ClusterObserved): boolean => {
@@ -236,5 +261,5 @@ const furthest = ({ statuses = [] }: ClusterObserved) => {
 
 const reachOf = (cluster: ClusterObserved): string => {
   const raft = furthest(cluster)
-  return `theirs is at term ${raft?.term}, index ${raft?.index}`
+  return `and the cluster is at term ${raft?.term}, index ${raft?.index}`
 }

@@ -105,7 +105,9 @@ export const proxyWarnings = (desired: Desired, observed: Observed, member: Memb
     desired.members.filter(({ name }) => name !== member.name),
   )
   if (proxy === undefined) return []
-  const then = desired.etcd.keepProxy ? 'keep-proxy leaves it' : 'its next restart takes it away'
+  const then = desired.etcd.keepProxy
+    ? 'it stays because keep-proxy is set'
+    : 'its next restart removes the variable'
   return [
     `${member.name} runs with ${shown(proxy)}: connections to its peers are made through that proxy; ${then}`,
   ]
@@ -141,6 +143,7 @@ export const linkFindings = (
       ? []
       : [
           {
+            kind: 'peer-link-missing',
             about: aboutMembers(name),
             problem: `has no live connection of its own to ${namesOf(others)}`,
             next: LINK_ADVICE,
@@ -151,17 +154,18 @@ export const linkFindings = (
 }
 
 /** Why others reject the connections of a member, where they do so for the address that these come from; nothing where they do not. */
-export const uncoveredWords = (host: HostObserved): Partial<Pick<Finding, 'problem' | 'next'>> => {
+export const uncoveredWords = (host: HostObserved): Partial<Pick<Finding, 'kind' | 'problem' | 'next'>> => {
   const from = uncoveredOf(host).join(', ')
   return from === ''
     ? {}
     : {
-        problem: `connects to the other members from ${from}, and they reject that, as its certificate does not have that address`,
+        kind: 'source-address-rejected',
+        problem: `connects to the other members from ${from}, and they reject it because its certificate does not cover that address`,
         next: `add ${from} to certificate-sans, or have its host use the address in hosts as its source`,
       }
 }
 
 const LINK_ADVICE =
-  'look in its journal for "dial", and at firewalls and routes from it to their peer port and at a proxy in its environment'
+  'look in its journal for "dial"; check firewalls and routes to their peer port, and whether its environment sets a proxy'
 
 const namesOf = (members: readonly Member[]): string => members.map(({ name }) => name).join(', ')

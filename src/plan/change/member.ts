@@ -162,6 +162,7 @@ const dropInFindings = (
   dropIns.length === 0 || needsReload
     ? []
     : flags.map((detail) => ({
+        kind: 'drop-in-sets-flags',
         problem: `${detail}, which a restart would not change: ${dropIns.join(', ')} may set them`,
         next: 'move what is set there to etcd-args, delete the file and run systemctl daemon-reload',
       }))
@@ -189,7 +190,9 @@ const leafReasons = (
   const waits = certificates.caChange?.step === 'trust' && !isRefused
   if (mayRenew && !waits) return { renew: reasons, notes: [], findings: [] }
   const lasts = !isRefused && isTrustedBy(certificate?.text ?? '', certificates.caPem)
-  const until = waits ? 'until members get those of the new CA' : 'in this run, and is renewed by the next'
+  const until = waits
+    ? 'until members get certificates from the new CA'
+    : 'in this run, and is renewed by the next'
   return lasts
     ? { renew: [], notes: [`its certificate stays ${until}: ${reasons.join('; ')}`], findings: [] }
     : {
@@ -197,8 +200,9 @@ const leafReasons = (
         notes: [],
         findings: [
           {
-            problem: `${reasons.join('; ')}, and not every member trusts the CA that a new one would come from yet`,
-            next: 'give the ca-cert and ca-key that all members trust',
+            kind: 'issuer-not-trusted',
+            problem: `${reasons.join('; ')}, and not every member trusts the CA that would sign a new certificate`,
+            next: 'set ca-cert and ca-key to a CA that all members trust',
           },
         ],
       }

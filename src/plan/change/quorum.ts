@@ -28,8 +28,9 @@ export const otherCaWords = (
   const others = hosts.filter((other) => other !== host && other.files.ca !== undefined)
   if (process === undefined || others.length === 0 || !trusts(host) || others.some(trusts)) return {}
   return {
-    problem: 'has files of another CA than all other members, so that they reject each other',
-    next: `replace ${filePaths(layout).ca} there with that of another member and run systemctl restart ${layout.serviceName} there; then run again: it gets a new certificate`,
+    kind: 'different-ca',
+    problem: 'uses a different CA than all other members, so they reject each other',
+    next: `replace ${filePaths(layout).ca} there with a copy from another member and run systemctl restart ${layout.serviceName} there; then run again: it gets a new certificate`,
   }
 }
 
@@ -75,16 +76,18 @@ export const judgeQuorum = (
     findings: [
       ...(!held
         ? down.map((change) => ({
+            kind: 'no-quorum',
             about: aboutMembers(change.member.name),
-            problem: `${downClause(change)}, and ${voters - down.length} of ${voters} voters are fewer than the quorum of ${quorum}`,
+            problem: `${downClause(change)}, and ${voters - down.length} of ${voters} voters are up, fewer than the quorum of ${quorum}`,
             down: true,
-            next: `bring the members back first (systemctl start ${layout.serviceName}); nothing is restarted, and no certificate exchanged, until the quorum holds`,
+            next: `bring the members back first (systemctl start ${layout.serviceName}); nothing is restarted, and no certificate replaced, until there is a quorum`,
             ...otherCaWords({ layout }, change.host, hosts),
             ...uncoveredWords(change.host),
           }))
         : []),
       ...(tolerance > 0 && held && running.some((change) => !change.down)
         ? waiting.map((change) => ({
+            kind: 'restart-while-member-down',
             about: aboutMembers(change.member.name),
             problem: `${downClause(change)}, and no member is restarted while another one is down`,
             next: 'look at its journal and bring it back first',
@@ -95,8 +98,9 @@ export const judgeQuorum = (
         ? waiting
             .filter((change) => change.renew.length === 0 || down.length > 1)
             .map((change) => ({
+              kind: 'renewal-while-member-down',
               about: aboutMembers(change.member.name),
-              problem: `${downClause(change)}, and no certificate is exchanged while another member is down`,
+              problem: `${downClause(change)}, and no certificate is replaced while another member is down`,
               next: 'look at its journal and bring it back first',
               down: true,
             }))
@@ -104,8 +108,9 @@ export const judgeQuorum = (
       ...(tolerance === 0 && running.length > 0 && !roll.allowDowntime
         ? [
             {
+              kind: 'downtime-not-allowed',
               about: aboutMembers(...running.map(({ member }) => member.name)),
-              problem: `has to be restarted, and with ${count(voters, 'voter')} that stops writes`,
+              problem: `must be restarted, and with ${count(voters, 'voter')} that stops writes`,
               next: 'set allow-downtime to true if that is acceptable',
             },
           ]
@@ -125,8 +130,8 @@ const noteOf = (
   if (tolerance > 0) return `${count(voters, 'voter')}, 1 down at a time, quorum ${quorum} held`
   const times = restarts === 1 ? 'once, for' : `${restarts} times, each time for`
   return (
-    `${count(voters, 'voter')}, quorum ${quorum}: writes stop ${times} as long as a restart takes: some seconds, more where the ` +
-    `database is large, and up to ${formatDuration(timeoutMs)} (health-timeout) more where the member does not come up and is reverted`
+    `${count(voters, 'voter')}, quorum ${quorum}: writes stop ${times} as long as a restart takes: some seconds, more if the ` +
+    `database is large, and up to ${formatDuration(timeoutMs)} (health-timeout) more if the member does not come up and is reverted`
   )
 }
 
@@ -167,10 +172,12 @@ export const judgeReadiness = (
     notes: [
       ...(restarts
         ? []
-        : cluster.map((finding) => `no member is restarted while this is so: ${describeFinding(finding)}`)),
+        : cluster.map(
+            (finding) => `no member can be restarted until this is fixed: ${describeFinding(finding)}`,
+          )),
       ...hosts.flatMap(({ change: { member, host }, of }) => [
         ...restartNotes(of).map(
-          (problem) => `${member.name}: ${problem}, which would stop a restart of its member`,
+          (problem) => `${member.name}: ${problem}, which would block a restart of its member`,
         ),
         ...storageNotes(host, desired.layout),
       ]),

@@ -35,16 +35,17 @@ export const judgeTrust = ({ certificates }: Desired, all: readonly HostObserved
   return {
     mayRenew,
     findings: refused.map(({ member }) => ({
+      kind: 'ca-still-in-use',
       about: aboutMembers(member),
       problem:
-        'its certificate comes from a CA that is not in ca-cert: members that have read the new CA would refuse it, and the others refuse certificates of the new one',
-      next: 'put the old CA beside the new one in ca-cert and deploy; after that, certificates of the new one, and last the new one alone',
+        'its certificate comes from a CA that is not in ca-cert: members that have read the new CA would reject it, and the others reject certificates from the new CA',
+      next: 'put both the old and the new CA in ca-cert and deploy; deploy again to get certificates from the new CA; then deploy with only the new CA',
     })),
     notes:
       refused.length > 0
         ? []
         : dropped.map(
-            (name) => `clients with a certificate from ${name} are refused once their member is restarted`,
+            (name) => `clients with a certificate from ${name} are rejected once their member is restarted`,
           ),
   }
 }

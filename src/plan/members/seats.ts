@@ -60,7 +60,7 @@ export const seatOf = (
     return 'unclear'
   if (row === undefined) return { member, reason: 'it is not a member yet' }
   if (row.isLearner && row.name === '') return { member, reason: UNFINISHED, added: row.id }
-  const was = row.name === '' ? 'was added and has never started' : 'was there'
+  const was = row.name === '' ? 'was added and has never started' : 'ran there before'
   return { member, reason: `it holds no data of member ${row.id}, which ${was}`, instead: formerOf(row) }
 }
 
@@ -99,7 +99,7 @@ const seatWithData = (
     return { member, reason, instead: formerOf(owner) }
   }
   if (row !== undefined && damaged !== undefined) {
-    return { member, reason: `its data are damaged (${damaged})`, instead: formerOf(row) }
+    return { member, reason: `its data is damaged (${damaged})`, instead: formerOf(row) }
   }
   // A damaged log may not even tell whose it is.
   const unread = damaged !== undefined && isServiceOf(host, cluster) ? UNKNOWN : undefined
@@ -198,21 +198,23 @@ const strangerFindings = (
   if (isOurs && owner === undefined) return []
   return [
     {
+      kind: 'leaving-host-has-other-data',
       about: aboutMembers(member.name),
-      problem: `is to go, and its host holds the data of ${isOurs ? `${owner?.name} (${dataOf.memberId})` : clusterNamed(dataOf.clusterId)}`,
-      next: 'check its line in hosts, above all ssh=',
+      problem: `is marked to leave, but its host holds the data of ${isOurs ? `${owner?.name} (${dataOf.memberId})` : clusterNamed(dataOf.clusterId)}`,
+      next: 'check its line in hosts, especially ssh=',
     },
   ]
 }
 
 /** What to do about a member that is in no line of `hosts`. */
 export const surplusFinding = (row: Pick<MemberListed, 'id' | 'name' | 'peerUrls'>): Finding => ({
+  kind: 'not-in-hosts',
   about: { kind: 'listed', row },
   problem: 'is in the member list but not in hosts',
   next:
     row.name === ''
-      ? 'set prune to true to have it taken out of the member list; to keep it, add its host to hosts, with the address that is listed'
-      : 'add its host to hosts to keep it; to remove it, add its host with leave at the end of the line, or, where that host is gone for good, set prune to true',
+      ? 'set prune to true to remove it from the member list; to keep it, add its host to hosts, with the address that is listed'
+      : 'add its host to hosts to keep it; to remove it, add its host with leave at the end of the line, or, if that host is permanently lost, set prune to true',
 })
 
 const leavingOne = (observed: Observed, cluster: ClusterObserved, member: Member): readonly Going[] => {
@@ -224,7 +226,7 @@ const leavingOne = (observed: Observed, cluster: ClusterObserved, member: Member
   const { hasMemberData, dataOf, service } = host
   const isOurs = dataOf ? dataOf.clusterId === cluster.clusterId : isServiceOf(host, cluster)
   if (!isOurs || !(hasMemberData || service.unitFileState === 'enabled')) return []
-  const reason = `it is out of the member list already, and its service ${hasMemberData ? 'and data are' : 'is'} still there`
+  const reason = `it was already removed from the member list, but its service ${hasMemberData ? 'and data are' : 'is'} still there`
   const id = dataOf?.memberId ?? UNKNOWN
   return [{ member, reason, id, listed: false, votes: false, up: false, reached: true }]
 }
@@ -232,7 +234,7 @@ const leavingOne = (observed: Observed, cluster: ClusterObserved, member: Member
 const pruned = (observed: Observed, row: MemberListed): Going => ({
   ...goingOf(observed, row),
   member: memberOfRow(row),
-  reason: 'it is in no line of hosts, and prune is true',
+  reason: 'it is not listed in hosts, and prune is true',
   reached: false,
 })
 
@@ -254,13 +256,17 @@ export const refusalOfFounding = (desired: Desired, observed: Observed): Plan | 
   const findings = [...leftBehind(desired, observed), ...(desired.prune === true ? [PRUNE] : [])]
   return findings.length === 0
     ? undefined
-    : blocked('members are to go, but no cluster answers; no new one is founded in its place', { findings })
+    : blocked(
+        'the inputs remove members, but no cluster answers; no new cluster is bootstrapped in its place',
+        { findings },
+      )
 }
 
 const PRUNE: Finding = {
+  kind: 'prune-without-cluster',
   about: aboutInput('prune'),
-  problem: 'removes members of a cluster that is there, and the hosts hold none',
-  next: 'check hosts: some of them have to be its members; leave prune out to found a new cluster',
+  problem: 'removes members of an existing cluster, but there is none on these hosts',
+  next: 'check hosts: at least one must be a member of that cluster; leave prune out to bootstrap a new cluster',
 }
 
 const leftBehind = (desired: Desired, observed: Observed): readonly Finding[] =>
@@ -271,9 +277,10 @@ const leftBehind = (desired: Desired, observed: Observed): readonly Finding[] =>
       ? []
       : [
           {
+            kind: 'leave-without-cluster',
             about: aboutMembers(member.name),
-            problem: `is to go, and ${left.says}`,
-            next: `start etcd there (systemctl start ${desired.layout.serviceName}), as new members get their data from it; where nothing of it is needed, take its line out of hosts`,
+            problem: `is marked to leave, and ${left.says}`,
+            next: `start etcd there (systemctl start ${desired.layout.serviceName}), because new members get their data from it; if you do not need its data, leave it out of hosts`,
           },
         ]
   })
