@@ -58,7 +58,7 @@ describe('a system that is told by files', () => {
     ci.output('plan', 'x'.repeat(99))
     ci.output('healthy', '')
     expect(log).toEqual([
-      'note: etcd-deploy.env holds no plan: it would be too large; the other results have it',
+      'note: etcd-deploy.env omits plan, because the file would be too large; the other result files have it',
     ])
   })
 

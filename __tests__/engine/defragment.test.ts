@@ -67,8 +67,8 @@ describe('a defragmentation', () => {
       }),
     )
     expect(failure.message).toBe(
-      'etcd-2: it is not known to have been defragmented: cannot defragment it: no answer within 1m; it serves, and its database holds ' +
-        '0.0 MiB (0.0 MiB before), no member was defragmented, not touched: etcd-1, etcd-3; fix what is named here and run again: ' +
+      'etcd-2: its defragmentation may not have finished: cannot defragment it: no answer within 1m; it is healthy, and its database holds ' +
+        '0.0 MiB (0.0 MiB before), no member was defragmented, not touched: etcd-1, etcd-3; fix this problem and run again: ' +
         'the next run continues from here.',
     )
     expect(touched()).toEqual(['defragment etcd-2'])
@@ -96,7 +96,7 @@ describe('a defragmentation', () => {
     )
     expect(failure.cancelled).toBe(true)
     expect(failure.message).toMatch(
-      /^etcd-2: the run was cancelled while it was defragmented; it does not serve yet: etcd finishes by itself/,
+      /^etcd-2: the run was cancelled while it was being defragmented; it is not healthy yet: if it is still defragmenting/,
     )
   })
 

@@ -50,7 +50,7 @@ const CASES: readonly Case[] = [
     name: 'an untold member list',
     view: { listed: undefined },
     member: undefined,
-    reason: /tells the member list/,
+    reason: /returned the member list/,
     final: false,
   },
   {
@@ -73,7 +73,7 @@ const CASES: readonly Case[] = [
     view: { listed: [rowA!, rowB!, { ...rowC!, clientUrls: [] }] },
     want: { except: ['c'] },
     member: 'c',
-    reason: /never been up in the cluster that answers .*what it holds is of an earlier life of it/,
+    reason: /never been up in the current cluster .*from before the cluster was re-created/,
     final: true,
   },
   {
@@ -108,7 +108,7 @@ const CASES: readonly Case[] = [
     name: 'untold alarms',
     view: { alarms: undefined },
     member: undefined,
-    reason: /tells the alarms/,
+    reason: /returned the alarms/,
     final: false,
   },
   {
@@ -279,7 +279,7 @@ describe('judgeMember', () => {
     {
       name: 'a failed unit',
       member: { activeState: 'failed', subState: 'failed', mainPid: 0, status: undefined },
-      reason: /systemd says failed\/failed/,
+      reason: /systemd reports failed\/failed/,
       final: true,
     },
     {
@@ -298,7 +298,7 @@ describe('judgeMember', () => {
     {
       name: 'a unit that starts',
       member: { activeState: 'activating', subState: 'start', status: undefined },
-      reason: /systemd says activating\/start/,
+      reason: /systemd reports activating\/start/,
       final: false,
     },
     {

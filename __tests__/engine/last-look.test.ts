@@ -26,7 +26,7 @@ describe('the last look before a member is restarted', () => {
   it('takes none down that systemd has started on them meanwhile, as another one is down', async () => {
     const { state, calls, cluster } = await disturbed('etcd-2 too')
     expect(state).toContain(
-      '; it serves and was not reverted, as that would take a second member down while another one is unhealthy (etcd-3: ',
+      '; it is running and was not reverted, because that would take a second member down while another one is unhealthy (etcd-3: ',
     )
     expect(calls).not.toContain('revert etcd-2')
     expect(cluster.isHealthy(cluster.hosts[1]!)).toBe(true)

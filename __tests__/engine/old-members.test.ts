@@ -15,7 +15,7 @@ describe('a member that works with old members', () => {
     }
     const { facts, result } = await failureOf(go({ oldMembers }))
     expect(facts).toMatchObject({
-      what: 'a fault of etcd 3.6 has shown in its restart',
+      what: 'its restart triggered a bug in etcd 3.6',
       where: 'etcd-3',
       why: `it ${SAYS}`,
       next: expect.stringMatching(/^run deploy, which repairs it; /),

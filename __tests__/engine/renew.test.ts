@@ -64,8 +64,8 @@ describe('a renewal', () => {
     const { go, calls, cluster } = renewing()
     const failure = await failureOf(go({ prove: refusing('etcd-3') }))
     expect(failure.message).toBe(
-      'etcd-3: its new certificate is refused: refused: bad certificate; it was reverted and is healthy with 3.5.16, ' +
-        'renewed and confirmed: etcd-2, not touched: etcd-1; fix what is named here and run again: the next run continues from here.',
+      'etcd-3: its new certificate is rejected: refused: bad certificate; it was reverted and is healthy with 3.5.16, ' +
+        'renewed and confirmed: etcd-2, not touched: etcd-1; fix this problem and run again: the next run continues from here.',
     )
     expect(failure.result).toEqual({ rolled: ['etcd-2'], reverted: 'etcd-3', untouched: ['etcd-1'] })
     expect(calls().filter((call) => call.includes('restart'))).toEqual([])
@@ -85,7 +85,7 @@ describe('a renewal', () => {
     cluster.takeDown(cluster.hosts[2]!, 'other', true)
     const failure = await failureOf(go())
     expect(failure.message).toMatch(
-      /^etcd-3: no certificate may be exchanged while another member is unhealthy: /,
+      /^etcd-3: no certificate may be replaced while another member is unhealthy: /,
     )
     expect(calls()).toEqual([])
   })

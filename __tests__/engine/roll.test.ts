@@ -40,7 +40,7 @@ describe('roll', () => {
     cluster.hosts[2]!.staged = { ...cluster.hosts[2]!.staged, startMs: 600_000 }
     const { message } = await failureOf(go(words('', 'x509: unknown authority')))
     expect(message).toContain(
-      'within 20 s: systemd says activating/start, and etcd says: x509: unknown authority; ',
+      'within 20 s: systemd reports activating/start, and etcd logged: x509: unknown authority; ',
     )
   })
 
@@ -49,7 +49,7 @@ describe('roll', () => {
     const lost = { lastWords: () => Promise.reject(new Failure({ what: 'the connection was lost' })) }
     const { message } = await failureOf(go(lost))
     expect(message).toContain(
-      'etcd exited; systemd says activating/auto-restart; it was reverted and is healthy',
+      'etcd exited; systemd reports activating/auto-restart; it was reverted and is healthy',
     )
   })
 
@@ -73,7 +73,7 @@ describe('roll', () => {
       go({ revert, ...words('exited with status 1', 'no space left on device') }),
     )
     expect(failure.message).toContain(
-      'it was reverted, but that did not heal it: etcd exited with status 1 (no space left on device), rolled and confirmed: etcd-2, not touched: etcd-1; ',
+      'it was reverted, but is still not healthy: etcd exited with status 1 (no space left on device), updated and confirmed: etcd-2, not touched: etcd-1; ',
     )
     expect(failure.result.reverted).toBe('etcd-3')
   })
@@ -82,9 +82,9 @@ describe('roll', () => {
     const { go, calls, cluster } = setUp(['good', 'good', 'no-start'])
     const failure = await failureOf(go())
     expect(failure.message).toBe(
-      'etcd-3: it did not become healthy after its restart: etcd exited; systemd says activating/auto-restart; ' +
-        'it was reverted and is healthy with 3.5.16, rolled and confirmed: etcd-2, not touched: etcd-1; ' +
-        'fix what is named here and run again: the next run continues from here.',
+      'etcd-3: it did not become healthy after its restart: etcd exited; systemd reports activating/auto-restart; ' +
+        'it was reverted and is healthy with 3.5.16, updated and confirmed: etcd-2, not touched: etcd-1; ' +
+        'fix this problem and run again: the next run continues from here.',
     )
     expect(failure.result).toEqual({ rolled: ['etcd-2'], reverted: 'etcd-3', untouched: ['etcd-1'] })
     expect(calls().slice(-2)).toEqual(['revert etcd-3', 'audit etcd-3'])
@@ -95,7 +95,7 @@ describe('roll', () => {
     const { go, calls } = setUp(['good', 'good', 'good'])
     const hook = () => Promise.reject(new Failure({ what: 'exit status 1' }))
     const failure = await failureOf(go({ hook }))
-    expect(failure.message).toMatch(/^etcd-2: before-member failed: exit status 1; no member was rolled/)
+    expect(failure.message).toMatch(/^etcd-2: before-member failed: exit status 1; no member was updated/)
     expect(failure.result.untouched).toEqual(['etcd-1', 'etcd-2', 'etcd-3'])
     expect(calls()).toEqual(['hashKv'])
   })
@@ -136,7 +136,7 @@ describe('roll', () => {
       )
     const failure = await failureOf(go({ hashKv }))
     expect(failure.message).toMatch(
-      /data could not be shown to be the same before the roll: etcd-2: its data/,
+      /could not verify that the members have the same data before the rolling restart: etcd-2: its data/,
     )
     expect(calls()).toEqual([])
   })
@@ -154,7 +154,7 @@ describe('roll', () => {
       )
     const failure = await failureOf(go({ hashKv }))
     expect(failure.message).toMatch(
-      /same before etcd-2 was touched: etcd-3: its data .*rolled and confirmed: etcd-3, not touched: etcd-1, etcd-2; restart, remove and replace no member/,
+      /same data before etcd-2 was touched: etcd-3: its data .*updated and confirmed: etcd-3, not touched: etcd-1, etcd-2; restart, remove and replace no member/,
     )
     expect(calls().filter((call) => call.startsWith('restart'))).toEqual(['restart etcd-3'])
   })
@@ -165,7 +165,7 @@ describe('roll', () => {
     cluster.takeDown(third!, 'other', true)
     const failure = await failureOf(go({ look: withoutLink(run.world, first!.name, third!.memberId) }))
     expect(failure.message).toMatch(
-      /^etcd-1: the cluster is not healthy after etcd-3 was rolled, which is healthy itself: it has no live connection of its own to etcd-3; /,
+      /^etcd-1: the cluster is not healthy after etcd-3 was updated \(etcd-3 itself is healthy\): it has no live connection of its own to etcd-3; /,
     )
     expect(failure.result).toEqual({
       rolled: ['etcd-3'],
@@ -188,7 +188,7 @@ describe('roll', () => {
 
   it('needs to be allowed to stop the writes of a lone member', async () => {
     const { go, calls } = setUp(['good'])
-    expect((await failureOf(go())).message).toMatch(/takes no writes while one restarts.*allow-downtime/)
+    expect((await failureOf(go())).message).toMatch(/accepts no writes while one restarts.*allow-downtime/)
     expect(calls()).toEqual([])
     const { go: allowed } = setUp(['good'])
     expect((await allowed({}, { allowDowntime: true })).rolled).toEqual(['etcd-1'])
@@ -199,7 +199,7 @@ describe('roll', () => {
     const failure = await goUntil('restart')
     expect(failure.cancelled).toBe(true)
     expect(failure.message).toMatch(
-      /cancelled .*rolled and confirmed: etcd-2, not touched: etcd-1, etcd-3; run again/,
+      /cancelled .*updated and confirmed: etcd-2, not touched: etcd-1, etcd-3; run again/,
     )
     expect(calls()).toContain('disarm etcd-2')
   })

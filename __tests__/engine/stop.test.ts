@@ -25,10 +25,10 @@ const workOn = (...members: readonly ReturnType<typeof member>[]) =>
 describe('what a roll that stopped says of its members', () => {
   it('does not call one untouched that an earlier run left unconfirmed: its host may have reverted it meanwhile', () => {
     const work = workOn(member('etcd-1', true), member('etcd-2', false), member('etcd-3', false, false))
-    const failure = cancelledBefore(work, 'the roll began')
+    const failure = cancelledBefore(work, 'the rolling restart began')
     expect(failure.result.untouched).toEqual(['etcd-2'])
     expect(failure.message).toContain(
-      'no member was rolled, neither confirmed nor reverted since an earlier run: etcd-1, not touched: etcd-2; run again',
+      'no member was updated, still unconfirmed from an earlier run: etcd-1, not touched: etcd-2; run again',
     )
   })
 
@@ -36,8 +36,8 @@ describe('what a roll that stopped says of its members', () => {
     const work = workOn(member('etcd-1', true), member('etcd-2', true))
     work.undone.push('etcd-1')
     const { message, result } = stopped(work, { what: 'it failed', member: 'etcd-2', inHand: true })
-    expect(message).not.toContain('neither confirmed')
-    expect(message).toContain('reverted, as an earlier run had left it: etcd-1')
+    expect(message).not.toContain('still unconfirmed')
+    expect(message).toContain('reverted because an earlier run left it unconfirmed: etcd-1')
     expect(result.untouched).toEqual([])
   })
 })

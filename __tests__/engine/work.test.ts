@@ -141,7 +141,7 @@ describe('the phases of a roll', () => {
     expect(spans.find(({ ok }) => !ok)?.verdict).toEqual({
       ok: false,
       condition: 'service runs',
-      reason: 'etcd exited; systemd says activating/auto-restart',
+      reason: 'etcd exited; systemd reports activating/auto-restart',
     })
     expect(phasesOf('etcd-1')).toEqual([])
   })

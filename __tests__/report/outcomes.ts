@@ -83,7 +83,7 @@ export const rolled = (count: number): Outcome => {
 /** The second of three was reverted. */
 export const reverted = (): Outcome => {
   const [first = '', second = '', third = ''] = namesOf(3)
-  const next = 'fix what is named here and run again: the next run continues from here'
+  const next = 'fix this problem and run again: the next run continues from here'
   return {
     ...rolled(3),
     healthy: false,

@@ -57,7 +57,7 @@ describe('a failure', () => {
     const page = pageOf(reverted())
     expect(page).toContain(
       '**Failed:** etcd-192.168.1.2: it did not become healthy after its restart: etcd exited; it was reverted.\n\n' +
-        '**Next:** fix what is named here and run again: the next run continues from here.\n',
+        '**Next:** fix this problem and run again: the next run continues from here.\n',
     )
   })
 

@@ -152,10 +152,10 @@ describe('a run that ends itself', () => {
   it('fails with that reason, where it stopped, and what its work came to', () => {
     const signal = AbortSignal.abort(lost)
     const part = { at: 'during "Roll 3 members"', changed: true }
-    const error = new Failure({ what: 'stopped before etcd-3', state: 'rolled and confirmed: etcd-1' })
+    const error = new Failure({ what: 'stopped before etcd-3', state: 'updated and confirmed: etcd-1' })
     expect(cancelledFailure(signal, error, part).message).toBe(
       'etcd-2 (10.0.0.2:22): the lock of etcd was lost: its connection ended, during "Roll 3 members"; ' +
-        'see that no other run works there:\n- stopped before etcd-3; rolled and confirmed: etcd-1.',
+        'see that no other run works there:\n- stopped before etcd-3; updated and confirmed: etcd-1.',
     )
     expect(isCancelled(AbortSignal.abort(new Cancelled()))).toBe(true)
     expect(isCancelled(AbortSignal.abort())).toBe(true)

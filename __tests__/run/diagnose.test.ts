@@ -129,7 +129,7 @@ describe('a failed health check', () => {
     expect(error.message).toContain(
       'systemd refuses to start etcd.service on etcd-10.0.0.2 without /var/lib/etcd/member/wal',
     )
-    expect(error.message).toContain('bring the disk back and start the service there')
+    expect(error.message).toContain('mount the disk and start the service there')
   })
 })
 

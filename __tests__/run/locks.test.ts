@@ -53,7 +53,7 @@ describe('locks', () => {
     })
     expect(reasons.map(({ message }) => message)).toEqual([
       expect.stringMatching(
-        /^etcd-2 \(root@etcd-2:22\): the lock of etcd was lost: .*; another run may work there by now/,
+        /^etcd-2 \(root@etcd-2:22\): the lock of etcd was lost: .*; make sure that no other run is active/,
       ),
     ])
   })

@@ -49,10 +49,10 @@ describe('an operation that leaves members as they are', () => {
 
   it('says at once which input is wrong', async () => {
     await expect(found({ ...DEFAULT, binDir: '/no/such' })).rejects.toThrow(
-      `no host has /no/such/etcdctl; nothing was changed on any host; set bin-dir to ${bin}, as the members have it`,
+      `no host has /no/such/etcdctl; nothing was changed on any host; set bin-dir to ${bin}, to match the members' units`,
     )
     await expect(found({ binDir: '/no', caDir: '/such' })).rejects.toThrow(
-      `set bin-dir to ${bin} and ca-dir to ${pki}, as the members have it`,
+      `set bin-dir to ${bin} and ca-dir to ${pki}, to match the members' units`,
     )
   })
 

@@ -104,7 +104,9 @@ export const fileCi = (log: ErrorLog, { folder, form, setFailed }: FileResults):
       const { text, leftOut } = dotenv(outputs, form)
       for (const left of leftOut) {
         tellOnce(left, () =>
-          log.notice(`${FILES.outputs} holds no ${left}: it would be too large; the other results have it`),
+          log.notice(
+            `${FILES.outputs} omits ${left}, because the file would be too large; the other result files have it`,
+          ),
         )
       }
       try {

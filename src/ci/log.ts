@@ -109,7 +109,8 @@ export const gitlabLog = (plain: PlainLog, now: () => number = Date.now): ErrorL
   return {
     ...plainLog(plain),
     group: async (title, work) => {
-      const name = `etcd_deploy_${(sections += 1)}`
+      sections += 1
+      const name = `etcd_deploy_${sections}`
       mark('start', name, inert(plain.redact(title)))
       try {
         return await work()

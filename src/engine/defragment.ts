@@ -37,7 +37,7 @@ export const defragmentMember: Act = async (work, { member }, before) => {
   if (!verdict.ok) {
     const what = cancelled
       ? 'the run was cancelled before it was seen to be healthy again'
-      : 'it was defragmented, and is not healthy since'
+      : 'it has not been healthy since it was defragmented'
     throw stopped(work, { what, ...stopOf(verdict), member, inHand: true, cancelled })
   }
   const now = sizeIn(after, member) ?? dbSize
@@ -47,7 +47,7 @@ export const defragmentMember: Act = async (work, { member }, before) => {
   await world
     .audit(member, `defragmented, from ${inMebibytes(dbSize)} to ${inMebibytes(now)}`)
     .catch((error: unknown) =>
-      world.say(`${member}: the line for its journal was lost: ${sentenceOf(error)}`),
+      world.say(`${member}: could not write the audit line to its journal: ${sentenceOf(error)}`),
     )
 }
 
@@ -106,16 +106,16 @@ const unknown = async (work: EngineState, { member, dbSize, cause, view }: Unkno
   leave(work, waited.verdict.ok)
   return stopped(work, {
     what: cancelled
-      ? 'the run was cancelled while it was defragmented'
-      : 'it is not known to have been defragmented',
+      ? 'the run was cancelled while it was being defragmented'
+      : 'its defragmentation may not have finished',
     ...(cancelled ? {} : { why: clauseOf(cause) }),
     member,
     cause,
     cancelled,
     inHand: true,
     state: waited.verdict.ok
-      ? `it serves${size}`
-      : 'it does not serve yet: etcd finishes by itself what it has begun, and serves then',
+      ? `it is healthy${size}`
+      : 'it is not healthy yet: if it is still defragmenting, it will respond again when that is done',
   })
 }
 

@@ -70,7 +70,7 @@ const open = async (work: EngineState): Promise<void> => {
       const id = idOf(view, name)
       if (id !== undefined) ids.set(name, id)
     }
-    return view.listed ? PASSED : notYet('no healthy member tells the member list')
+    return view.listed ? PASSED : notYet('no healthy member returned the member list')
   }
   // Where nobody told when this was planned, nobody does before it is done: members have their new certificates, or one that is down is back.
   const patience = task.clusterId === '' ? 0 : policy.timeoutMs
@@ -92,7 +92,7 @@ export const steady = async (
   const until = world.now() + policy.timeoutMs + policy.soakMs
   const patience = soak ? { until, steadyMs: policy.soakMs } : { until }
   const { verdict, cancelled } = await waitFor(work, judgeRest(work, except), patience)
-  if (cancelled) throw cancelledBefore(work, 'it was over')
+  if (cancelled) throw cancelledBefore(work, 'the health check of the whole cluster had finished')
   if (verdict.ok) return
   throw stopped(work, { what, ...stopOf(verdict) })
 }
@@ -113,7 +113,7 @@ export const compareData = async (
   let why = ''
   let next: string | undefined
   for (let attempt = 0; attempt < HASH_ATTEMPTS; attempt++) {
-    if (work.signal.aborted) throw cancelledBefore(work, `the data were compared ${when}`)
+    if (work.signal.aborted) throw cancelledBefore(work, `the data was compared ${when}`)
     if (attempt > 0) await world.sleep(policy.pollMs * attempt, work.signal)
     try {
       const { view } = await look(work)
@@ -134,5 +134,5 @@ export const compareData = async (
       why = clauseOf(error)
     }
   }
-  throw stopped(work, { what: `the members' data could not be shown to be the same ${when}`, why, next })
+  throw stopped(work, { what: `could not verify that the members have the same data ${when}`, why, next })
 }

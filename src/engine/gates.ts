@@ -49,13 +49,13 @@ export const judgeMember = (view: ClusterView, want: MemberWant): Verdict => {
   const { activeState, subState, mainPid, restarts, status } = member
   const old = want.notPid !== undefined && want.notPid !== 0 && mainPid === want.notPid
   if (old) return waiting('restarted', 'its service has not been restarted yet')
-  if (activeState === 'failed') return lost('service runs', `systemd says ${activeState}/${subState}`)
+  if (activeState === 'failed') return lost('service runs', `systemd reports ${activeState}/${subState}`)
   if (subState.startsWith('auto-restart'))
-    return lost('service runs', `etcd exited; systemd says ${activeState}/${subState}`)
+    return lost('service runs', `etcd exited; systemd reports ${activeState}/${subState}`)
   if (want.process && (mainPid !== want.process.pid || restarts !== want.process.restarts)) {
     return lost('same process', 'etcd has restarted since it was first seen healthy')
   }
-  if (activeState !== 'active') return waiting('service runs', `systemd says ${activeState}/${subState}`)
+  if (activeState !== 'active') return waiting('service runs', `systemd reports ${activeState}/${subState}`)
   if (member.vouchedFor) return PASSED
   if (!status) return waiting('answers', member.reason || 'etcd does not answer')
   if (want.clusterId !== '' && status.clusterId !== want.clusterId) {
@@ -110,8 +110,8 @@ export const judgeLinks = (view: ClusterView, want: LinkWant): Verdict => {
       return {
         ok: false,
         reason:
-          `it has no live connection of its own to ${to.name}; its journal says why (look for "dial"): a firewall or route from it to ` +
-          `the peer port of ${to.name}, or a proxy in its environment`,
+          `it has no live connection of its own to ${to.name}; search its journal for "dial", then check firewalls and routes to ` +
+          `the peer port of ${to.name}, and proxy variables in its environment`,
         member: from.name,
         final: false,
       }
@@ -205,7 +205,7 @@ const isHelpless = ({ listed }: ClusterView, { task, except }: ClusterWant): boo
 const lost = (reason: string, member?: string): Refusal => ({ ok: false, reason, member, final: true })
 
 const membership = ({ listed }: ClusterView, { ids, task, changing, except }: Want): Verdict => {
-  if (!listed) return notYet('no healthy member tells the member list')
+  if (!listed) return notYet('no healthy member returned the member list')
   // etcd 3.6 may not know the name of a member of 3.5 before that one is started again (plan/change/upgrade.ts): its id tells who it is.
   const isUnnamed = (name: string, row: (typeof listed)[number]): boolean =>
     row.name === '' && ids.get(name) === row.id && except.includes(name)
@@ -217,12 +217,13 @@ const membership = ({ listed }: ClusterView, { ids, task, changing, except }: Wa
     if (except.some((of) => isUnnamed(of, row))) continue
     if (name === '') return lost(`the member ${id} at ${peerUrls.join(', ')} was added but has never started`)
     if (isLearner) return lost(`member ${name} is a learner, not a voter`)
-    if (!isKnown(name, id)) return lost(`member ${name} (${id}) was not in the member list before the roll`)
+    if (!isKnown(name, id))
+      return lost(`member ${name} (${id}) was not in the member list before this change`)
     // A member publishes its client URLs when it is up (etcd server/etcdserver/server.go, publishV3). Members that lost their disks may
     // have founded the cluster once more, with the same ids: whoever holds data of the life before must not be started into it.
     if (clientUrls.length === 0) {
       return lost(
-        'it has never been up in the cluster that answers (no client URL in the member list), so what it holds is of an earlier life of it',
+        'it has never been up in the current cluster (no client URL in the member list), so its data is from before the cluster was re-created',
         name,
       )
     }
@@ -257,7 +258,7 @@ const leadership = ({ members, listed }: ClusterView): Verdict => {
 }
 
 const alarms = ({ alarms, members }: ClusterView): Verdict => {
-  if (!alarms) return notYet('no healthy member tells the alarms')
+  if (!alarms) return notYet('no healthy member returned the alarms')
   const alarm = alarms[0]
   if (!alarm) return PASSED
   const raiser = members.find(({ status }) => status?.memberId === alarm.memberId)

@@ -50,7 +50,7 @@ export const insist = async <T>(
     try {
       return await ask()
     } catch (cause) {
-      if (signal.aborted) throw cancelledBefore(work, `${member} was through; ${state}`)
+      if (signal.aborted) throw cancelledBefore(work, `the change of ${member} was complete; ${state}`)
       if (world.now() + AGAIN_MS > until)
         throw stopped(work, { what, member, ...within(cause), state, cause })
       await world.sleep(AGAIN_MS, signal)
@@ -68,13 +68,12 @@ export const throughWhom = async (work: EngineState, member: string): Promise<st
   const others = serving.filter(({ name }) => name !== member)
   const leader = leaderOf(view)?.name
   const through = others.find(({ name }) => name === leader) ?? others[0] ?? serving[0]
-  if (!through) throw new Error('no member serves')
+  if (!through) throw new Error('no voting member is healthy')
   return through.name
 }
 
 /** The state of things from the moment a member was added until it votes. */
-export const LEARNER =
-  'it is in the member list as a learner, which has no vote; the next run goes on with it'
+export const LEARNER = 'it is still a learner without a vote; the next run continues with it'
 
 /**
  * A new member asks another one for the member list, and ends at once where that one has not heard of it yet (etcd
@@ -180,7 +179,7 @@ const joinMember = async (work: EngineState, member: string, before: ClusterView
   const id = await insist(work, member, {
     phase: 'add',
     what: 'it could not be added to the member list',
-    state: 'nothing of the cluster has changed',
+    state: 'the cluster is unchanged',
     ask: async () => world.addLearner(member, await throughWhom(work, member)),
   })
   work.ids.set(member, id)
@@ -189,7 +188,7 @@ const joinMember = async (work: EngineState, member: string, before: ClusterView
   await catchUp(work, member, { before, runs })
   await insist(work, member, {
     phase: 'promote',
-    what: 'it got no vote',
+    what: 'it could not be promoted to a voter',
     state: LEARNER,
     ask: async () => {
       const through = await throughWhom(work, member)
@@ -212,12 +211,12 @@ const staysHealthy = async (work: EngineState, member: string): Promise<void> =>
     onPass: (at) => enter(work, member, 'soak', at),
   })
   if (verdict.ok) return
-  if (cancelled) throw cancelledBefore(work, `${member} was seen to stay healthy; it has its vote`)
+  if (cancelled) throw cancelledBefore(work, `${member} was seen to stay healthy; it is a voter now`)
   throw stopped(work, {
-    what: 'it has its vote, and is not healthy',
+    what: 'it was promoted to a voter but is not healthy',
     ...stopOf(verdict),
     member,
-    state: 'it is a member, and the others are as they were',
+    state: 'it remains a member, and the others are unchanged',
   })
 }
 

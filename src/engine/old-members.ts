@@ -26,10 +26,10 @@ export const withItsMembers = async (
   const says = await oldMembersOf(work, member)
   if (says === undefined) return
   throw stopped(work, {
-    what: 'a fault of etcd 3.6 has shown in its restart',
+    what: 'its restart triggered a bug in etcd 3.6',
     member,
     why: `it ${says}`,
-    state: 'it serves, and no other member is restarted while this is so',
+    state: 'it is running, and no other member is restarted until this is fixed',
     next: OLD_NEXT,
   })
 }
@@ -41,8 +41,7 @@ const oldMembersOf = async (work: EngineState, member: string): Promise<string |
     const { view } = await look(work, [])
     const version = memberOf(view, member)?.status?.version
     // Nothing is asked where that cannot be: another look would follow.
-    if (!canLoseMembers(version ?? '') || view.listed === undefined || !('oldMembers' in world))
-      return undefined
+    if (!canLoseMembers(version ?? '') || view.listed === undefined) return undefined
     return await world.oldMembers?.(member, version!, view.listed)
   } catch {
     // Whoever does not answer is told of by the gate that follows.

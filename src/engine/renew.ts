@@ -90,7 +90,7 @@ export const renewMember = async (work: EngineState, pick: Pick, prove: Prove): 
   if (!isCutOff(work, member)) await staysHealthy(work, pick, hand, view)
   await gateAndConfirm(work, hand)
   work.rolled.push(member)
-  world.say(`${member}: its new certificate is served and taken, confirmed`)
+  world.say(`${member}: its new certificate is served, accepted and confirmed`)
 }
 
 const isCutOff = ({ task }: EngineState, member: string): boolean =>
@@ -105,7 +105,7 @@ const ready = async (work: EngineState, { member, sick }: Pick): Promise<Cluster
   if (cancelled) throw cancelledBefore(work, `${member} was touched`)
   if (verdict.ok && view) return view
   throw stopped(work, {
-    what: `the cluster is not healthy, so the certificate of ${member} was not exchanged`,
+    what: `the cluster is not healthy, so the certificate of ${member} was not replaced`,
     ...stopOf(verdict),
   })
 }
@@ -125,7 +125,7 @@ const exchange = async (
   const { world } = work
   const { member } = pick
   const starts = hand.pid === 0
-  let what = 'the timer on its host could not be armed'
+  let what = 'the revert timer on its host could not be started'
   let failure: RollFailure | undefined
   try {
     enter(work, member, 'arm')
@@ -153,7 +153,7 @@ const exchange = async (
   enter(work, member, 'prove')
   const why = await proof(work, pick, hand, prove)
   if (why === undefined) return
-  throw await reverted(work, hand, { what: 'its new certificate is refused', why, started: false })
+  throw await reverted(work, hand, { what: 'its new certificate is rejected', why, started: false })
 }
 
 /** undefined: proven. Tried again for a while, as connections fail for other reasons too. */
@@ -277,7 +277,7 @@ const close = async (work: EngineState): Promise<void> => {
   const { verdict, cancelled } = await waitFor(work, (view, index) => judgeRenewed(work, view, index), {
     until: world.now() + policy.timeoutMs,
   })
-  if (cancelled) throw cancelledBefore(work, 'it was over')
+  if (cancelled) throw cancelledBefore(work, 'the health check of the whole cluster had finished')
   if (verdict.ok) return
   if (task.clusterId === '') return world.say(`the new certificates are served, but ${saidOf(verdict)}`)
   throw stopped(work, {

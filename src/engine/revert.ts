@@ -33,9 +33,7 @@ export const confirm = async (
     } catch (error) {
       const graceEnd = work.cancelledAt === undefined ? Infinity : work.cancelledAt + 2 * policy.cancelGraceMs
       if (world.now() > Math.min(armedUntil, graceEnd)) return 'unknown'
-      world.say(
-        `${member}: asking once more, as it is not known whether it was confirmed: ${sentenceOf(error)}`,
-      )
+      world.say(`${member}: the confirmation may not have arrived, sending it again: ${sentenceOf(error)}`)
       await world.sleep(policy.pollMs)
     }
   }
@@ -104,7 +102,7 @@ export const reverted = async (
     const kept = (await confirm(work, hand)) === 'confirmed'
     return stopped(work, {
       ...stop,
-      state: `it was not reverted, as the cluster has moved to ${seen?.clusterVersion} and refuses the version before${kept ? '' : '; its host could not be told and may still revert it'}`,
+      state: `it was not reverted because the cluster has moved to ${seen?.clusterVersion} and rejects the previous version${kept ? '' : '; the revert timer on its host could not be stopped and may still revert it'}`,
     })
   }
   const obstacle = started || startedAgain ? await obstacleTo(work, hand) : undefined
@@ -115,7 +113,7 @@ export const reverted = async (
     return stopped(work, {
       ...stop,
       blames: obstacle.member,
-      state: `it serves and was not reverted, as that would take a second member down while another one is unhealthy (${obstacle.reason})${kept ? '' : '; its host could not be told and may still revert it'}`,
+      state: `it is running and was not reverted, because that would take a second member down while another one is unhealthy (${obstacle.reason})${kept ? '' : '; the revert timer on its host could not be stopped and may still revert it'}`,
     })
   }
   enter(work, member, 'revert')
@@ -179,7 +177,7 @@ export const stateAfter = async (work: EngineState, { member, version }: InHand)
   if (!verdict.ok) {
     const { reason, final } = verdict
     const why = work.cancelledAt === undefined ? await whyUnhealthy(work, member, reason, view) : reason
-    return `it was reverted, but ${final ? 'that did not heal it' : 'is not healthy yet'}: ${withoutStop(why)}`
+    return `it was reverted, but ${final ? 'is still not healthy' : 'is not healthy yet'}: ${withoutStop(why)}`
   }
   return `it was reverted and is healthy${version === undefined ? '' : ` with ${version}`}`
 }
@@ -221,9 +219,9 @@ export const finishLeftovers = async (work: EngineState, then: 'go on' | 'look a
   const { world, policy } = work
   const until = world.now() + policy.timeoutMs
   const { verdict, view, cancelled } = await waitFor(work, judgeAnswers, { until })
-  if (cancelled) throw cancelledBefore(work, 'the roll began')
+  if (cancelled) throw cancelledBefore(work, 'the rolling restart began')
   if (!verdict.ok) {
-    const what = 'it cannot be told whether an earlier run left it unconfirmed'
+    const what = 'cannot check whether an earlier run left it unconfirmed'
     throw stopped(work, { what, ...stopOf(verdict) })
   }
   for (const seen of view?.members ?? []) {
@@ -232,7 +230,7 @@ export const finishLeftovers = async (work: EngineState, then: 'go on' | 'look a
     const unconfirmed = work.task.members.some((member) => member.name === name && member.unconfirmed)
     if (!armed && !unconfirmed) continue
     if (work.signal.aborted)
-      throw cancelledBefore(work, `${name} was confirmed or reverted, which an earlier run left unconfirmed`)
+      throw cancelledBefore(work, `an earlier run's change of ${name} was confirmed or reverted`)
     enter(work, name, 'earlier run')
     world.say(`${name} was left unconfirmed by an earlier run`)
     // When its timer fires is not known here, only that it does: what the host says when it is disarmed counts.
@@ -244,11 +242,11 @@ export const finishLeftovers = async (work: EngineState, then: 'go on' | 'look a
     }
     const outcome = await finishOne(work, hand, seen)
     if (outcome === 'confirmed') continue
-    const what = 'an earlier run left it unconfirmed, and so does this one'
+    const what = 'an earlier run left it unconfirmed, and this run could not confirm it either'
     const why =
       outcome === 'reverted'
-        ? 'its host has reverted it meanwhile'
-        : 'it was reverted, as its process is from before the change and shows nothing of it'
+        ? 'its host has reverted it since'
+        : 'it was reverted because its process is older than the change, so the change cannot be checked'
     if (then === 'go on') throw stopped(work, { what, why, member: name, inHand: true, reverted: true })
     if (outcome === 'reverted') await noteUndone(work, hand)
     else await notePutUnder(work, name)
@@ -293,8 +291,7 @@ const adopt = async (work: EngineState, hand: InHand): Promise<'confirmed' | 're
     until: world.now() + policy.timeoutMs + policy.soakMs,
     steadyMs: policy.soakMs,
   })
-  if (waited.cancelled)
-    throw cancelledBefore(work, `${member} was confirmed, which an earlier run left unconfirmed`)
+  if (waited.cancelled) throw cancelledBefore(work, `an earlier run's change of ${member} was confirmed`)
   const { verdict, view } = waited
   const fired = view && !isSilent(view, member) && memberOf(view, member)?.armed === false
   if (!verdict.ok && fired) {
@@ -311,7 +308,7 @@ const adopt = async (work: EngineState, hand: InHand): Promise<'confirmed' | 're
 const confirmed = async (work: EngineState, hand: InHand): Promise<'confirmed' | 'reverted'> => {
   const outcome = await confirm(work, hand)
   if (outcome !== 'unknown') return outcome
-  const what = 'an earlier run left it unconfirmed, and so does this one'
+  const what = 'an earlier run left it unconfirmed, and this run could not confirm it either'
   throw stopped(work, { what, why: 'its host did not answer', member: hand.member, inHand: true })
 }
 
@@ -325,7 +322,7 @@ const undo = async (work: EngineState, hand: InHand): Promise<void> => {
   const judge = (view: ClusterView, index: string | undefined): Verdict =>
     !isSilent(view, member) && memberOf(view, member)?.status === undefined ? PASSED : rest(view, index)
   const { verdict, cancelled } = await waitFor(work, judge, { until })
-  if (cancelled) throw cancelledBefore(work, `${member} was reverted, which an earlier run left unconfirmed`)
+  if (cancelled) throw cancelledBefore(work, `an earlier run's change of ${member} was reverted`)
   if (!verdict.ok) {
     throw stopped(work, {
       what: `an earlier run left ${member} unconfirmed, and it cannot be reverted while the cluster is not healthy`,
@@ -353,6 +350,8 @@ const noteUndone = async (work: EngineState, hand: InHand): Promise<void> => {
 const notePutUnder = async (work: EngineState, member: string): Promise<void> => {
   const { world } = work
   work.undone.push(member)
-  world.say(`${member}: the new certificate was reverted, as nothing shows that others take it`)
+  world.say(
+    `${member}: the new certificate was reverted because it is unknown whether the other members accept it`,
+  )
   await world.audit(member, 'reverted').catch((error: unknown) => world.say(sentenceOf(error)))
 }

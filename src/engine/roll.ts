@@ -56,14 +56,14 @@ const change = async (
   { seconds, moves }: { readonly seconds: number; readonly moves: Moves | undefined },
 ): Promise<void> => {
   const { world } = work
-  let what = 'the timer on its host could not be armed'
+  let what = 'the revert timer on its host could not be started'
   let started = false
   let failure: RollFailure | undefined
   try {
     enter(work, member, 'arm')
     hand.pid = await world.arm(member, seconds)
     if (moves && work.cancelledAt === undefined) {
-      what = 'the others could not be told its new address'
+      what = 'its new address could not be written to the member list'
       await tellNewAddress(work, hand, moves)
     }
     if (work.cancelledAt === undefined) {
@@ -103,8 +103,8 @@ const tellNewAddress = async (work: EngineState, hand: InHand, { id, from, to }:
 const tellWhereItServes = async (work: EngineState, member: string, { id, to }: Moves): Promise<void> =>
   insist(work, member, {
     phase: 'move',
-    what: 'the others could not be told its new address',
-    state: `it serves at ${to}, and the next run tells them`,
+    what: 'its new address could not be written to the member list',
+    state: `it serves at ${to}, and the next run updates the member list`,
     ask: async () => work.world.readdress(id, to, await throughWhom(work, member)),
   })
 
@@ -118,7 +118,7 @@ const tellOldAddress = async (work: EngineState, member: string, { id, from, to 
     } catch (error) {
       if (world.now() + policy.pollMs > until) {
         return world.say(
-          `${member}: the others still look for it at ${to}, and it reaches them; the next run goes on from there: ${clauseOf(error)}`,
+          `${member}: the member list still has its new address ${to}, but it can reach the others; the next run continues from there: ${clauseOf(error)}`,
         )
       }
       await world.sleep(policy.pollMs)
@@ -153,7 +153,10 @@ const lastLook = async (work: EngineState, pick: Pick, hand: InHand): Promise<Ro
     return reverted(work, hand, { ...trouble, why: 'it has become the leader again' })
   }
   if (world.now() > latest) {
-    return reverted(work, hand, { ...trouble, why: 'its host took so long that too little time was left' })
+    return reverted(work, hand, {
+      ...trouble,
+      why: 'its host was too slow, so not enough time was left to restart it safely',
+    })
   }
   return undefined
 }
@@ -209,7 +212,7 @@ const gateAndConfirm = async (
       inHand: true,
       why,
       shown: true,
-      state: `it was not reverted and stays on ${want.version}: the cluster moves to ${minorOf(want.version ?? '')} once its last member serves, and refuses the version before`,
+      state: `it was not reverted and stays on ${want.version}: the cluster moves to ${minorOf(want.version ?? '')} once its last member serves, and rejects the previous version`,
     })
   }
 }
@@ -243,7 +246,7 @@ const rollAll = async (work: EngineState): Promise<RollResult> => {
   await finishLeftovers(work, 'go on')
   if (leftOf(work).length === 0) return resultOf(work)
   refuseDowntime(work)
-  let compared = await compareData(work, 'before the roll')
+  let compared = await compareData(work, 'before the rolling restart')
   await oneByOne(work, async (pick) => {
     if (work.task.minorUpgrade && leftOf(work).length === 1) await pointOfNoReturn(work, pick.sick)
     if (!compared && pick.sick.length === 0) {
@@ -261,18 +264,18 @@ const rollAll = async (work: EngineState): Promise<RollResult> => {
 const pointOfNoReturn = async (work: EngineState, sick: readonly string[]): Promise<void> => {
   const [last] = leftOf(work)
   work.world.say(
-    `${last} is the last one: after it there is no way back, so the others are watched once more`,
+    `restarting ${last} completes the upgrade and cannot be undone: checking all members again first`,
   )
   await steady(
     work,
     sick,
-    `${last} was not touched: after it there is no way back, and the cluster is not steady`,
+    `${last} was not touched: its upgrade cannot be undone, and the cluster is not stable`,
   )
   if (sick.length === 0) await compareData(work, `before the last member`)
 }
 
 /** All members as asked and healthy; after a minor upgrade the cluster has to have moved to it. */
 const close = async (work: EngineState): Promise<void> => {
-  await steady(work, [], 'all members were rolled, but the cluster is not healthy', false)
-  await compareData(work, 'after the roll')
+  await steady(work, [], 'all members were updated, but the cluster is not healthy', false)
+  await compareData(work, 'after the rolling restart')
 }

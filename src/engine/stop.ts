@@ -21,11 +21,11 @@ export interface RollWords {
 }
 
 const OF_ROLL: RollWords = {
-  done: 'rolled',
-  finished: 'rolled and confirmed',
-  none: 'no member was rolled',
-  began: 'the roll began',
-  cannot: 'the roll cannot begin',
+  done: 'updated',
+  finished: 'updated and confirmed',
+  none: 'no member was updated',
+  began: 'the rolling restart began',
+  cannot: 'the rolling restart cannot begin',
   blocked: 'no member may be restarted while another one is unhealthy',
   act: 'restart',
   meanwhile: 'restarts',
@@ -35,10 +35,10 @@ const OF_RENEWAL: RollWords = {
   ...OF_ROLL,
   done: 'renewed',
   finished: 'renewed and confirmed',
-  none: 'no certificate was exchanged',
-  began: 'the first certificate was exchanged',
-  cannot: 'no certificate can be exchanged',
-  blocked: 'no certificate may be exchanged while another member is unhealthy',
+  none: 'no certificate was replaced',
+  began: 'the first certificate was replaced',
+  cannot: 'no certificate can be replaced',
+  blocked: 'no certificate may be replaced while another member is unhealthy',
 }
 
 const OF_DEFRAGMENTATION: RollWords = {
@@ -54,7 +54,7 @@ const OF_DEFRAGMENTATION: RollWords = {
 
 const OF_JOINING: RollWords = {
   done: 'added',
-  finished: 'added, with a vote',
+  finished: 'added as voters',
   none: 'no member was added',
   began: 'a member was added',
   cannot: 'no member can be added',
@@ -136,7 +136,7 @@ export interface Stop {
   readonly cause?: unknown
 }
 
-const RUN_AGAIN = 'fix what is named here and run again: the next run continues from here'
+const RUN_AGAIN = 'fix this problem and run again: the next run continues from here'
 const GO_ON = 'run again: the next run continues from here'
 
 /** The failure to throw, saying also which members were rolled and which were not touched. */
@@ -152,10 +152,10 @@ export const stopped = (work: EngineState, stop: Stop): RollFailure => {
   const states = [
     state,
     work.rolled.length > 0 ? `${words.finished}: ${work.rolled.join(', ')}` : words.none,
-    work.undone.length > 0 ? `reverted, as an earlier run had left it: ${work.undone.join(', ')}` : undefined,
-    unsettled.length > 0
-      ? `neither confirmed nor reverted since an earlier run: ${unsettled.join(', ')}`
+    work.undone.length > 0
+      ? `reverted because an earlier run left it unconfirmed: ${work.undone.join(', ')}`
       : undefined,
+    unsettled.length > 0 ? `still unconfirmed from an earlier run: ${unsettled.join(', ')}` : undefined,
     untouched.length > 0 ? `not touched: ${untouched.join(', ')}` : undefined,
   ].filter((clause) => clause !== undefined)
   return new RollFailure(

@@ -100,7 +100,7 @@ const judgeHandOver = ({ members }: ClusterView, member: string): Verdict => {
   const old = members.find(({ name }) => name === member)?.status?.memberId
   const waiting: Verdict = {
     ok: false,
-    reason: 'no two members name one new leader',
+    reason: 'the members do not agree on a new leader',
     member,
     final: leaders.size === 1 && old !== undefined && leaders.has(old),
   }
@@ -115,8 +115,8 @@ export const refuseDowntime = (work: EngineState): void => {
   const voters = votersOf(work.task).length
   if (voters > 2 || work.policy.allowDowntime || work.task.clusterId === '') return
   throw stopped(work, {
-    what: `a cluster of ${count(voters, 'member')} takes no writes while one ${wordsOf(work.task).meanwhile}`,
-    next: 'allow that with allow-downtime, or add members',
+    what: `a cluster of ${count(voters, 'member')} accepts no writes while one ${wordsOf(work.task).meanwhile}`,
+    next: 'set allow-downtime to accept that, or add members',
   })
 }
 
@@ -129,7 +129,7 @@ export const refuseToGoOn = (work: EngineState): void => {
   if (policy.maxWriteGapMs === undefined || longest <= policy.maxWriteGapMs) return
   throw stopped(work, {
     what: `writes stopped for ${formatDuration(longest)}, longer than max-write-gap allows (${formatDuration(policy.maxWriteGapMs)})`,
-    next: 'find out why, or allow more, and run again: the next run continues from here',
+    next: 'find the cause or raise max-write-gap, then run again: the next run continues from here',
   })
 }
 
@@ -223,7 +223,7 @@ const othersAfter = async (work: EngineState, { member, sick }: Pick): Promise<v
   if (waited.verdict.ok) return
   if (waited.cancelled) throw cancelledBefore(work, 'the next member was touched')
   throw stopped(work, {
-    what: `the cluster is not healthy after ${member} was ${wordsOf(work.task).done}, which is healthy itself`,
+    what: `the cluster is not healthy after ${member} was ${wordsOf(work.task).done} (${member} itself is healthy)`,
     ...stopOf(waited.verdict),
   })
 }

@@ -55,7 +55,7 @@ export const waitFor = async (
   const samples = steadyMs === undefined ? 1 : 2
   let passes = 0
   let view: ClusterView | undefined
-  let verdict: Verdict = notYet('not looked at yet')
+  let verdict: Verdict = notYet('not checked yet')
   /** The last refusal since it last passed that rests on answers. */
   let answered: Refusal | undefined
   /** When the first of the looks began that have all passed. */
@@ -121,5 +121,5 @@ export const whyUnhealthy = async (
   // What it complains of in passing while it serves is not why it failed here; nor is anything where no look has followed the restart.
   if (state === undefined || state === '' || state === 'active') return reason
   if (ended !== '') return `etcd ${ended}${said === '' ? '' : ` (${said})`}`
-  return said === '' ? reason : `${reason}, and etcd says: ${said}`
+  return said === '' ? reason : `${reason}, and etcd logged: ${said}`
 }

@@ -112,7 +112,9 @@ export const createWork = (
     signal,
     rules,
     listener,
-    world: watchActions(world, () => (work.fresh = undefined)),
+    world: watchActions(world, () => {
+      work.fresh = undefined
+    }),
     ids: new Map(),
     rolled: [],
     undone: [...(task.undone ?? [])],
@@ -125,23 +127,43 @@ export const createWork = (
   return work
 }
 
-/** What neither changes anything nor takes time; of a hook only its end tells whether there was one. */
-const IDLE: ReadonlySet<string | symbol> = new Set<keyof RollWorld>([
-  'now',
-  'say',
-  'writeGap',
-  'look',
-  'hook',
-])
-
-/** The same world; `acted` hears of all else that is asked of it. */
-const watchActions = (world: RollWorld, acted: () => void): RollWorld =>
-  new Proxy(world, {
-    get: (target, name) => {
-      if (!IDLE.has(name)) acted()
-      return Reflect.get(target, name) as unknown
-    },
-  })
+/**
+ * Wraps the world so that `onAction` runs before every call that changes something or takes time. Hooks are
+ * left to `runHook` in turns.ts, because only their result shows whether there was one.
+ */
+const watchActions = (world: RollWorld, onAction: () => void): RollWorld => {
+  const action =
+    <Args extends unknown[], Result>(method: (...args: Args) => Result) =>
+    (...args: Args): Result => {
+      onAction()
+      return method.apply(world, args)
+    }
+  return {
+    now: () => world.now(),
+    say: (line) => world.say(line),
+    writeGap: () => world.writeGap(),
+    look: (closely) => world.look(closely),
+    hook: (when, member) => world.hook(when, member),
+    sleep: action(world.sleep),
+    hashKv: action(world.hashKv),
+    moveLeader: action(world.moveLeader),
+    arm: action(world.arm),
+    swap: action(world.swap),
+    restart: action(world.restart),
+    disarm: action(world.disarm),
+    revert: action(world.revert),
+    defragment: action(world.defragment),
+    addLearner: action(world.addLearner),
+    found: action(world.found),
+    promote: action(world.promote),
+    readdress: action(world.readdress),
+    remove: action(world.remove),
+    lastWords: action(world.lastWords),
+    audit: action(world.audit),
+    ...(world.leftChange && { leftChange: action(world.leftChange) }),
+    ...(world.oldMembers && { oldMembers: action(world.oldMembers) }),
+  }
+}
 
 /** A look, with the leader's raft index at the look before it: what a member must have applied by now. */
 export interface Look {
@@ -161,7 +183,8 @@ export const look = async (work: EngineState, closely?: readonly string[]): Prom
   const index = work.index
   work.index = leaderOf(view)?.status?.raftIndex ?? index
   work.listener.looked?.(view)
-  return (work.fresh = { view, index, closely })
+  work.fresh = { view, index, closely }
+  return work.fresh
 }
 
 const covers = ({ closely: seen }: Look, closely: readonly string[] | undefined): boolean =>

@@ -56,8 +56,12 @@ const cut = ({ before, rows, after }: Block, mostBytes: number): LaidOut => {
   const more = ['', `… and ${rows.length} more.`]
   let room = mostBytes - sizeOf(['', ...before, ...after, ...more])
   if (room < 0) return { lines: [], isWhole: false }
-  const end = rows.findIndex((row) => (room -= sizeOf([row])) < 0)
-  const kept = end === -1 ? rows : rows.slice(0, end)
+  const kept: string[] = []
+  for (const row of rows) {
+    room -= sizeOf([row])
+    if (room < 0) break
+    kept.push(row)
+  }
   const dropped = rows.length - kept.length
   const lines = ['', ...before, ...kept, ...after]
   if (dropped === 0) return { lines, isWhole: true }

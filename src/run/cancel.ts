@@ -90,9 +90,7 @@ export const watchSignals = (
     overdue,
     abort: (reason) => {
       if (controller.signal.aborted) return
-      say(
-        `${reason.message} Work in progress has a while to finish or is reverted, and nothing new is started.`,
-      )
+      say(`${reason.message} Work in progress is finished or reverted, and nothing new is started.`)
       timer = setTimeout(() => isLate(tooLate(WIND_UP_UNHURRIED_MS, doing())), WIND_UP_UNHURRIED_MS)
       controller.abort(reason)
     },

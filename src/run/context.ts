@@ -55,7 +55,7 @@ export const beginCanary = async (
   ]
   if (members.length === 0) return undefined
   const first: CanaryStart = gatewayIsOff(run.inputs.desired)
-    ? { kind: 'unusable', reason: 'the JSON gateway is to be switched off' }
+    ? { kind: 'unusable', reason: 'the inputs switch off the JSON gateway' }
     : await throughGateway(members, tls)
   if (first.kind !== 'unusable') return canaryOrReason(run, first)
   run.ci.info(
@@ -71,7 +71,7 @@ const throughGateway = async (
   if (!tls)
     return {
       kind: 'unusable',
-      reason: 'there is no client certificate on the runner that every member takes',
+      reason: 'the runner has no client certificate that every member accepts',
     }
   const endpoints = ways.map(({ member, session }): CanaryEndpoint => {
     const agent = memberAgent(session, member, tls)
@@ -118,8 +118,8 @@ const DOING: Readonly<Record<RollPhase, string>> = {
   defragment: 'defragmenting its database',
   add: 'being added as a learner',
   start: 'being started for the first time',
-  'catch up': 'getting all data',
-  promote: 'getting its vote',
+  'catch up': 'catching up with the leader',
+  promote: 'being promoted to a voter',
   remove: 'being removed from the member list',
   move: 'being moved',
   prove: 'checking with new connections that its new certificate is accepted',
@@ -239,7 +239,7 @@ export const runEngine = async <T>(
   const { full = [] } = task
   if (writes && full.length > 0) {
     run.ci.info(
-      `No canary, so the write gap is not measured: the database of ${full.join(', ')} is near its quota, where a write may raise the alarm NOSPACE`,
+      `No canary, so the write gap is not measured: the database of ${full.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`,
     )
   }
   const canary = writes && full.length === 0 ? await beginCanary(run, steady, tls, places) : undefined
@@ -387,7 +387,7 @@ export const contextOf = (
     warn: (text) => ci.warning(text),
     audit: ({ member, session }, what) =>
       audit(session, { what, run: place.runUrl, actor: place.actor }).catch((error: unknown) =>
-        ci.info(`${member.name}: the line for its journal was lost: ${sentenceOf(error)}`),
+        ci.info(`${member.name}: could not write the audit line to its journal: ${sentenceOf(error)}`),
       ),
     touches: () => {
       progress.changed = true

@@ -61,7 +61,7 @@ const lookAt = async (run: Run, session: HostSession): Promise<DownMember | unde
     member,
     kind: 'other',
     journal,
-    why: said === '' ? '' : `${unit} is ${state.activeState}, and etcd says: ${said}`,
+    why: said === '' ? '' : `${unit} is ${state.activeState}, and etcd logged: ${said}`,
   }
 }
 
@@ -103,7 +103,7 @@ export const withDiagnosis = async <T>(
     const to = blamed(run, member, down)
     const session = sessions.find((candidate) => candidate.member === to)
     if (session)
-      await run.part(`What ${session.member} says`, () =>
+      await run.part(`Status and journal of ${session.member}`, () =>
         showService(run, session, down.find((one) => one.member === to)?.journal),
       )
     const told = error.facts.isTold ? down.filter((one) => one.member === member) : down
@@ -132,24 +132,31 @@ const withCauses = (
   const lost =
     refused.length === 0
       ? ''
-      : `systemd refuses to start ${serviceName}.service on ${refused.join(', ')} without ${log}, the log of a member that was founded: ${refused.length === 1 ? 'its disk is' : 'their disks are'} lost, or not mounted`
+      : `systemd refuses to start ${serviceName}.service on ${refused.join(', ')} without ${log}, the member's write-ahead log: ${refused.length === 1 ? 'its disk is' : 'their disks are'} lost, or not mounted`
   const causes = [...down.map((one) => one.why), lost].filter(
     (cause) => cause !== '' && why?.includes(cause) !== true,
   )
-  const names = down.map(({ member }) => member).join(', ')
-  const stopped = down.length > 0 && down.every(({ kind }) => kind === 'stopped')
   return {
     why: [why, ...causes].filter((clause) => clause !== undefined && clause !== '').join('; ') || undefined,
-    next:
-      refused.length > 0
-        ? 'bring the disk back and start the service there; operation plan says for each host how to go on where it is gone for good'
-        : // Without a quorum that depends on the data of all members, which whoever failed has looked at.
-          !stopped || run.progress.verdict === undefined || !hasQuorum(run.progress.verdict)
-          ? next
-          : deployStarts(down, run.progress.verdict)
-            ? `operation deploy starts ${down.length === 1 ? 'it' : 'them'} (or systemctl start ${serviceName} on ${names})`
-            : `run systemctl start ${serviceName} on ${names}: under an alarm no deploy starts ${down.length === 1 ? 'it' : 'them'}`,
+    next: adviceForDown(run, down) ?? next,
   }
+}
+
+/** Returns what to do about members that lost their disk or were stopped; undefined for other causes. */
+const adviceForDown = (
+  { inputs, progress: { verdict } }: Run,
+  down: readonly DownMember[],
+): string | undefined => {
+  if (down.some(({ kind }) => kind === 'refused')) {
+    return 'mount the disk and start the service there; if the disk is permanently lost, operation plan shows what to do for each host'
+  }
+  const allStopped = down.length > 0 && down.every(({ kind }) => kind === 'stopped')
+  // Without a quorum the advice depends on the data of all members, and the failure has it already.
+  if (!allStopped || verdict === undefined || !hasQuorum(verdict)) return undefined
+  const start = `systemctl start ${inputs.desired.layout.serviceName} on ${down.map(({ member }) => member).join(', ')}`
+  return deployStarts(down, verdict)
+    ? `operation deploy starts ${down.length === 1 ? 'it' : 'them'} (or ${start})`
+    : `run ${start}: deploy starts no member while an alarm is raised or the members' data differs`
 }
 
 /** The member's service status and last journal lines, for the log and the page; says so where they cannot be had. */

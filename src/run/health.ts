@@ -71,7 +71,7 @@ const findEtcdctl = async (run: Run): Promise<string> => {
   // Any etcdctl that we know asks any member.
   const release = { ...asked, version: asked.version || RECOMMENDED }
   const why = found === undefined ? 'no etcdctl on PATH' : `${found} cannot be used (${unusable})`
-  run.ci.info(`${why}: taking the one of etcd ${release.version}`)
+  run.ci.info(`${why}: using the one from etcd ${release.version}`)
   const archive = await obtainArchive({
     release,
     arch: archOfMachine(MACHINES[process.arch] ?? process.arch, 'the runner'),

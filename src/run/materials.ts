@@ -54,7 +54,7 @@ export const signedByCommand = async (
   const signed = readSigned(printed, { issuer, request, publicKey, renewBeforeMs, now: new Date() })
   if ('certificatePem' in signed) return { certificatePem: signed.certificatePem, privateKeyPem }
   const next =
-    'have it sign what is requested, or request what it signs: certificate-subject, certificate-sans and renew-before; ' +
+    'make it sign the request unchanged, or adjust certificate-subject, certificate-sans and renew-before; ' +
     'the CA that signs must be first in ca-cert'
   throw signerFailure('member' in of ? of.member : of.client, signed.wrong.join('; '), next)
 }

@@ -43,7 +43,7 @@ export const withSessions = async <T>(run: Run, work: Work<T>): Promise<T> => {
 const orReplaced = (failure: unknown): unknown =>
   failure instanceof Failure && isAway(failure)
     ? failure.withFacts({
-        next: `${failure.facts.next}; if that host is gone for good, replace or remove its member: see docs/members.md#replace-a-member`,
+        next: `${failure.facts.next}; if that host is permanently lost, replace or remove its member: see docs/members.md#replace-a-member`,
       })
     : failure
 
@@ -67,12 +67,9 @@ const connecting = (
   open: (options: OpenOptions) => Promise<HostSession[]>,
 ): Promise<HostSession[]> =>
   run.part(`Connect to ${count(everyoneIn(run.inputs.desired).length, 'host')} over SSH`, async () => {
-    const packets = { told: run.ci.debugging }
-    const opening = open(optionsOf(run, packets))
+    const opening = logIn(run, open)
     try {
       const opened = await untilAborted(opening, run.signal)
-      // From here on the transcripts tell what goes on.
-      packets.told = false
       const { debugging, debug } = run.ci
       const sessions = debugging ? opened.map((session) => transcribed(session, debug)) : opened
       for (const { member, target } of sessions) run.ci.info(`${member}: logged in as ${target}`)
@@ -82,6 +79,21 @@ const connecting = (
       throw error instanceof Failure ? error.withState('nothing was changed on any host') : error
     }
   })
+
+/** Opens the sessions. In debug mode it logs every SSH packet until the login is over and transcripts begin. */
+const logIn = async (
+  run: Run,
+  open: (options: OpenOptions) => Promise<HostSession[]>,
+): Promise<HostSession[]> => {
+  if (!run.ci.debugging) return open(optionsOf(run))
+  let isLoggedIn = false
+  const debug = (line: string): void => {
+    if (!isLoggedIn) run.ci.debug(line)
+  }
+  const sessions = await open({ ...optionsOf(run), debug })
+  isLoggedIn = true
+  return sessions
+}
 
 const closingAfter = async <T>(run: Run, sessions: readonly HostSession[], work: Work<T>): Promise<T> => {
   try {
@@ -101,10 +113,7 @@ const closeAll = async (sessions: readonly HostSession[]): Promise<void> => {
   await Promise.all(sessions.map((session) => session.close()))
 }
 
-const optionsOf = (
-  { ci, inputs: { desired, secrets, commands }, place }: Run,
-  packets: { readonly told: boolean },
-): OpenOptions => ({
+const optionsOf = ({ ci, inputs: { desired, secrets, commands }, place }: Run): OpenOptions => ({
   auth: {
     privateKey: secrets.sshPrivateKey,
     passphrase: secrets.sshPassphrase,
@@ -125,8 +134,6 @@ const optionsOf = (
       `${host}: accepted host key ${fingerprint} without verification (ssh-host-key-checking: accept-new). ` +
         `Compare it on the host, then put this line into ssh-known-hosts: ${line}`,
     ),
-  // A line for each packet: worth its noise only where someone asked for it, and until the login is over.
-  ...(packets.told ? { debug: (line: string) => void (packets.told && ci.debug(line)) } : {}),
 })
 
 /**
@@ -174,9 +181,9 @@ const lostLock = ({ member, target }: HostSession, serviceName: string): Failure
   new Failure({
     what: `the lock of ${serviceName} was lost`,
     where: `${member} (${target})`,
-    why: 'the connection that held it, or its process there, ended',
+    why: 'the connection or the process that held it ended',
     next:
-      'another run may work there by now: see to it that none does and that the host can be reached, then run again: it looks at the ' +
+      'make sure that no other run is active and that the host is reachable, then run again: it looks at the ' +
       'hosts first and continues from there',
   })
 
@@ -239,10 +246,10 @@ export const withPathsFound = async (
   const wrong = found.filter(({ input, was }) => was !== defaultOf(input))
   if (wrong.length > 0) {
     throw new Failure({
-      what: 'the members cannot be asked with these inputs',
+      what: 'the members cannot be queried with these inputs',
       why: wrong.map(({ file }) => `no host has ${file}`).join(', and '),
       state: 'nothing was changed on any host',
-      next: `set ${wrong.map(({ input, is }) => `${input} to ${is}`).join(' and ')}, as the members have it`,
+      next: `set ${wrong.map(({ input, is }) => `${input} to ${is}`).join(' and ')}, to match the members' units`,
     })
   }
   run.ci.info(`the members have ${found.map(({ input, is }) => `${input} ${is}`).join(' and ')}`)

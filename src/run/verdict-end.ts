@@ -94,7 +94,7 @@ const measure = (run: Run, targets: readonly Target[]): Promise<void> =>
       const latency = await commitProbe({ ...target, count, signal: run.signal })
       if (latency.method === 'etcdctl') {
         run.ci.info(
-          `${target.name || target.endpoint}: measured with etcdctl, the start of its process included: ${latency.reason}`,
+          `${target.name || target.endpoint}: measured with etcdctl, including its startup time: ${latency.reason}`,
         )
       }
       latencies.push(latency)
@@ -123,12 +123,12 @@ export const checkLinks = async (
   if (endpoints.length < 2) return
   const { timeoutMs } = run.inputs.desired.health
   const end = performance.now() + (strict ? timeoutMs : Math.min(timeoutMs, PATIENCE_MS))
-  for (let told = await first; ; told = undefined) {
-    told ??= await peersTold(endpoints, sessions)
-    const dead = deadLinks(told)
-    if (dead.length === 0 || performance.now() + LOOK_EVERY_MS > end) return conclude(run, told, dead, strict)
+  let peers = await (first ?? peersTold(endpoints, sessions))
+  while (deadLinks(peers).length > 0 && performance.now() + LOOK_EVERY_MS <= end) {
     await pause(LOOK_EVERY_MS, run.signal)
+    peers = await peersTold(endpoints, sessions)
   }
+  conclude(run, peers, strict)
 }
 
 /** What each member tells of its links; never rejects. */
@@ -143,22 +143,18 @@ export const peersTold = (
     }),
   )
 
-const conclude = (
-  run: Run,
-  told: readonly PeersTold[],
-  dead: ReturnType<typeof deadLinks>,
-  strict: boolean,
-): void => {
+const conclude = (run: Run, told: readonly PeersTold[], strict: boolean): void => {
   const silent = told.filter(({ peers }) => peers === undefined).map(({ name }) => name)
   if (silent.length > 0) {
     run.ci.info(
-      `whether ${silent.join(', ')} can open connections to the other members is not known: no metrics at port 2381`,
+      `cannot check whether ${silent.join(', ')} can open connections to the other members: no metrics at port 2381`,
     )
   }
+  const dead = deadLinks(told)
   if (dead.length === 0) return
   const clauses = dead.map(({ from, to }) => `${from} has no live connection of its own to ${to.join(', ')}`)
   const next =
-    'look in its journal for "dial", and at firewalls and routes from it to their peer port and at a proxy in its environment'
+    'search its journal for "dial", then check firewalls and routes to the peer port, and proxy variables in its environment'
   if (!strict) {
     for (const clause of clauses) run.ci.warning(`${clause}: ${next}`)
     return
@@ -166,7 +162,7 @@ const conclude = (
   throw new Failure({
     what: `not every member can reach every other one after ${formatDuration(run.inputs.desired.health.timeoutMs)}`,
     why: clauses.join('; '),
-    state: 'every endpoint is healthy, but not all of them stay so when a member is down',
+    state: 'every endpoint is healthy, but some will not be if another member goes down',
     next,
     member: dead[0]?.from,
   })

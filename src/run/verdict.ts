@@ -90,7 +90,7 @@ export const expiryWarning = (
   }
   const next =
     caChange?.step === 'trust'
-      ? 'finish the change of the CA before that (ca-rotation: finish), or members refuse each other'
+      ? 'finish the change of the CA before that (ca-rotation: finish), or the members will reject each other'
       : 'deploy with ca-cert and ca-key renews it'
   return `A certificate expires in ${days} days: ${next}.`
 }
@@ -100,7 +100,7 @@ export const warnOfClientCertificate = (run: Run): void => {
   const { clientCert } = run.inputs.secrets
   if (!endsSoon(clientCert, run.startedAt, run.inputs.desired.certificates.renewBeforeMs)) return
   run.ci.warning(
-    `client-cert expires in ${daysLeft(clientCert, run.startedAt)} days: give a new one, with its client-key.`,
+    `client-cert expires in ${daysLeft(clientCert, run.startedAt)} days: replace it and client-key.`,
   )
 }
 
@@ -115,12 +115,12 @@ export const tellConnected = async (run: Run, sessions: readonly HostSession[]):
   const describeWaysOut = await Promise.all(
     sessions.map((session) =>
       readClients(session, etcd.clientPort).then(
-        (seen) => ({ member: session.member, seen, why: 'it has no ss' }),
+        (seen) => ({ member: session.member, seen, why: 'ss is not installed' }),
         (error: unknown) => ({ member: session.member, seen: undefined, why: clauseOf(error) }),
       ),
     ),
   )
-  run.ci.info('Connected at the moment, whichever CA they use, which etcd does not tell:')
+  run.ci.info('Clients connected now (etcd does not report which CA they use):')
   for (const { member, seen, why } of describeWaysOut) {
     run.ci.info(`  ${member}: ${seen === undefined ? `not known: ${why}` : clientsOf(seen, members)}`)
   }
@@ -131,7 +131,7 @@ const clientsOf = ({ addresses, programs }: ClientsSeen, members: readonly Membe
   const own = [...members.map(({ address }) => address), '127.0.0.1', '::1']
   const others = addresses.filter((address) => !own.includes(address))
   const here = programs.filter((name) => name !== 'etcd').map((name) => `${name} on its host`)
-  return [...others, ...here].join(', ') || 'nobody but members'
+  return [...others, ...here].join(', ') || 'only members'
 }
 
 const LOOK_EVERY_MS = 250
@@ -171,7 +171,10 @@ export const gateOnHealth = (
     }
     let answers: ClusterAnswers | undefined
     const waited = await waitHealthy({
-      look: async () => judge((answers = await probeHealth(limited)), expectations),
+      look: async () => {
+        answers = await probeHealth(limited)
+        return judge(answers, expectations)
+      },
       timeoutMs: health.timeoutMs,
       everyMs: LOOK_EVERY_MS,
       signal: run.signal,
@@ -297,7 +300,8 @@ export const lookAtRunning = async (
       ),
     ),
   )
-  for (const { silent } of told) if (silent !== '') ci.info(`not looked for open settings: ${silent}`)
+  for (const { silent } of told)
+    if (silent !== '') ci.info(`could not check for insecure settings: ${silent}`)
   for (const warning of told.flatMap(({ warnings }) => warnings)) ci.warning(warning)
   return {
     certificates: told.map(({ pems }) => pems),
