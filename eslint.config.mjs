@@ -20,6 +20,19 @@ const ROOMS = {
   observe: ['cluster', 'etcd', 'host', 'ssh'],
   report: ['cluster', 'plan'],
   apply: ['cluster', 'engine', 'etcd', 'host', 'observe', 'plan', 'ssh'],
+  init: [
+    'cluster',
+    'command-line',
+    'etcd',
+    'host',
+    'inputs',
+    'observe',
+    'pki',
+    'plan',
+    'report',
+    'runner',
+    'ssh',
+  ],
   run: [
     'apply',
     'ci',
@@ -47,7 +60,7 @@ const PACKAGES = {
   'node-forge': ['pki'],
   'node-ssh': ['ssh'],
   ssh2: ['ssh'],
-  yaml: ['etcd'],
+  yaml: ['etcd', 'init'],
 }
 
 /** Rooms whose code is pure: no clock of their own, no files, no processes, no network. */

@@ -15,7 +15,16 @@ if (tooOld !== undefined) {
   console.error(process.env['GITHUB_ACTIONS'] === 'true' ? `::error::${tooOld}` : tooOld)
   process.exitCode = 1
 } else if (text !== '') {
-  ;(code === 0 ? process.stdout : process.stderr).write(text)
+  const stream = code === 0 ? process.stdout : process.stderr
+  stream.write(text)
   process.exitCode = code
-} else if (commandLine.asksFor === 'replay') process.exitCode = replayFile(commandLine.about || undefined)
-else void main(commandLine)
+} else if (commandLine.asksFor === 'replay') {
+  process.exitCode = replayFile(commandLine.about || undefined)
+} else if (commandLine.asksFor === 'init') {
+  // The module is in the same bundle, but other commands do not spend time on loading it.
+  void import(/* webpackMode: "eager" */ './init/init.js').then(async ({ init }) => {
+    process.exitCode = await init(commandLine)
+  })
+} else {
+  void main(commandLine)
+}

@@ -3,7 +3,7 @@ import { detect, STATE } from './ci/port.js'
 import { isPlanned } from './cluster/operations.js'
 import type { CommandLine } from './command-line/words.js'
 import { Failure } from './failure.js'
-import { readInputs, wantsSummary } from './inputs/read.js'
+import { type Inputs, readInputs, wantsSummary } from './inputs/read.js'
 import { secretTexts } from './inputs/secrets.js'
 import { userKnownHosts, openSource, readTextFile } from './inputs/source.js'
 import { BY_VARIABLE, BY_WORKFLOW } from './inputs/table.js'
@@ -19,25 +19,55 @@ import { newRun, outcomeOf, type Run } from './run/run.js'
 import { PARTIAL } from './runner/archive.js'
 import { visible } from './text.js'
 
-/** Exit status where an input is not right; GitHub, whose action ends with 0 or 1, is not told apart. */
+/** The exit status for invalid inputs. On GitHub an action ends only with 0 or 1. */
 const BAD_INPUT = 2
-/** With --exit-code, where a plan changes something; whatever fails ends with 1 then. */
+/** The exit status with --exit-code if a plan changes something. Every failure then ends with 1. */
 const CHANGES = 2
 
-/** How long whoever reads the log may take for what is left of it; after a cancel a runner soon loses patience. Milliseconds. */
+/** The time that the log's reader gets for the last lines. After a cancel, a runner soon kills the job. */
 const FLUSH_MS = 10_000
 const FLUSH_CANCELLED_MS = 1000
 
-/** The whole action: inputs, the operation, the report. The only place that catches everything and fails the job. */
+/** Runs the whole action: reads the inputs, performs the operation, reports, and ends the process. */
 export const main = async (commandLine: CommandLine): Promise<void> => {
+  const { stdout, stderr } = process
+  // A reader of the log that goes away is no reason to leave a member half changed.
+  for (const stream of [stdout, stderr]) stream.on('error', () => undefined)
+  const job = openJob(commandLine)
+  const { system, place, source, startedAt, annotations, ci } = job
+  const { run, failure, signal } = await runOperation(job)
+  const outcome = outcomeOf({
+    run,
+    startedAt,
+    place,
+    failure,
+    cancelled: isCancelled(signal),
+    warnings: annotations.warnings,
+    operation: source.read('operation'),
+  })
+  const redacted = redactAll(outcome, job.keeper)
+  await finish(ci, redacted, { folder: place.resultsDir, withSummary: wantsSummary(source.read) })
+  annotations.end()
+  if (commandLine.json) stdout.write(visible(renderReportJson(redacted)))
+  if (run === undefined && system !== 'github' && !commandLine.exitCode) process.exitCode = BAD_INPUT
+  if (commandLine.exitCode && outcome.failure === undefined && plansChange(outcome))
+    process.exitCode = CHANGES
+  ci.state(STATE.finished, 'true')
+  await flushed([stdout, stderr], isCancelled(signal) ? FLUSH_CANCELLED_MS : FLUSH_MS)
+  // A socket that is slow to close must not keep the job waiting.
+  process.exit()
+}
+
+type Job = ReturnType<typeof openJob>
+
+/** Opens the log and the inputs of the CI system, and masks every secret before anything is printed. */
+const openJob = (commandLine: CommandLine) => {
   const startedAt = new Date()
   const { env, stdout, stderr } = process
-  // Whoever reads the log may go away: that is no reason to leave a member half changed.
-  for (const stream of [stdout, stderr]) stream.on('error', () => undefined)
   const system = detect(env)
   const place = placeOf(system, env, commandLine.resultsDir)
   const keeper = makeKeeper()
-  const told = limitAnnotations(
+  const annotations = limitAnnotations(
     openCi(system, {
       redact: keeper.redact,
       env,
@@ -46,7 +76,7 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
       stdout: commandLine.json ? stderr : stdout,
     }),
   )
-  const { ci } = told
+  const { ci } = annotations
   ci.state(STATE.partial, PARTIAL)
   const keepSecret = (secret: string): void => {
     keeper.keep(secret)
@@ -62,7 +92,15 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
     }),
   })
   for (const secret of secretTexts(source.read)) keepSecret(secret)
+  return { startedAt, system, place, keeper, keepSecret, annotations, ci, source }
+}
 
+/**
+ * Performs the operation until it ends or is cancelled. This is the only place that catches every error.
+ * `run` is undefined in the result if the inputs were invalid.
+ */
+const runOperation = async (job: Job) => {
+  const { system, place, startedAt, ci, keepSecret } = job
   let run: Run | undefined
   const cancellation = watchSignals(process, {
     say: (line) => ci.info(line),
@@ -71,50 +109,36 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   const { signal, abort } = cancellation
   let failure: unknown
   try {
-    if (system !== 'github') {
-      await removeStale(place, startedAt)
-      for (const warning of source.warnings) ci.warning(warning)
-    }
-    const inputs = readInputs(source.read, env, startedAt, {
-      problems: source.problems,
-      secrets: system === 'github' ? BY_WORKFLOW : BY_VARIABLE,
-      from: source.from,
-      variables: source.variables,
-    })
-    const knownHosts = source.from['ssh-known-hosts']
-    if (knownHosts && source.read('hosts') !== '') ci.info(`Host keys are checked against ${knownHosts}.`)
-    for (const warning of inputs.warnings) ci.warning(warning)
+    if (system !== 'github') await removeStale(place, startedAt)
+    const inputs = readJobInputs(job)
     run = newRun({ ci, inputs, place, startedAt, signal, abort, keepSecret })
     await Promise.race([perform(run, inputs.desired), cancellation.overdue])
   } catch (error) {
     failure = signal.aborted ? cancelledFailure(signal, error, run?.progress) : error
     if (!isExpected(error) && error instanceof Error) ci.info(error.stack ?? '')
   }
-  const outcome = outcomeOf({
-    run,
-    startedAt,
-    place,
-    failure,
-    cancelled: isCancelled(signal),
-    warnings: told.warnings,
-    operation: source.read('operation'),
-  })
-  const shown = redactAll(outcome, keeper)
-  await finish(ci, shown, { folder: place.resultsDir, withSummary: wantsSummary(source.read) })
-  told.end()
-  if (commandLine.json) stdout.write(visible(renderReportJson(shown)))
-  if (run === undefined && system !== 'github' && !commandLine.exitCode) process.exitCode = BAD_INPUT
-  if (commandLine.exitCode && outcome.failure === undefined && plansChange(outcome))
-    process.exitCode = CHANGES
-  ci.state(STATE.finished, 'true')
-  await flushed([stdout, stderr], isCancelled(signal) ? FLUSH_CANCELLED_MS : FLUSH_MS)
-  // A socket that is slow to close must not keep the job waiting.
-  process.exit()
+  return { run, failure, signal }
 }
 
-/** Its sentence says it all; of anything else the stack helps. */
+/** Parses the inputs and logs their warnings. Throws Failure with all that is wrong. */
+const readJobInputs = ({ system, source, startedAt, ci }: Job): Inputs => {
+  if (system !== 'github') for (const warning of source.warnings) ci.warning(warning)
+  const inputs = readInputs(source.read, process.env, startedAt, {
+    problems: source.problems,
+    secrets: system === 'github' ? BY_WORKFLOW : BY_VARIABLE,
+    from: source.from,
+    variables: source.variables,
+  })
+  const knownHosts = source.from['ssh-known-hosts']
+  if (knownHosts && source.read('hosts') !== '') ci.info(`Host keys are checked against ${knownHosts}.`)
+  for (const warning of inputs.warnings) ci.warning(warning)
+  return inputs
+}
+
+/** Checks whether an error's message explains it fully. For any other error, the stack is logged too. */
 const isExpected = (error: unknown): boolean =>
   error instanceof Failure || (error instanceof Error && error.name === 'AbortError')
 
+/** Checks whether the run only made a plan, and that plan changes something. */
 const plansChange = ({ operation, plan }: Outcome): boolean =>
   isPlanned(operation) && plan !== undefined && planKind(plan) !== 'none'

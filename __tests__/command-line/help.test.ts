@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { readAction, readGroups } from '../../script/action-tables.js'
 import { OPERATION_WORDS } from '../../src/cluster/operations.js'
 import { helpText, answerWithoutRun } from '../../src/command-line/help.js'
-import { FIRST_WORDS, readWords } from '../../src/command-line/words.js'
+import { FIRST_WORDS, INIT_FLAGS, readWords } from '../../src/command-line/words.js'
 import { HIDDEN_INPUTS } from '../../src/inputs/table.js'
 import { ACTION_YML } from '../inputs/setting.js'
 
@@ -94,6 +94,13 @@ describe('what is told without a run', () => {
     expect(tell(words)).toEqual({ text, code: 2 })
   })
 
+  it('is the help of init, with each of its flags', () => {
+    const { text, code } = tell(['init', '--help'])
+    expect(code).toBe(0)
+    for (const name of Object.keys(INIT_FLAGS)) expect(text).toContain(`  --${name} VALUE`)
+    expect(tell(['help', 'init']).text).toBe(text)
+  })
+
   it('is our version', () => {
     expect(tell(['--version'])).toEqual({ text: '1.2.3\n', code: 0 })
   })
@@ -120,6 +127,8 @@ describe('the completion of bash', () => {
     [[''], FIRST_WORDS],
     [['h'], ['health', 'help']],
     [['health', '--ho'], ['--hosts']],
+    [['i'], ['init']],
+    [['init', '--keys'], ['--keys-dir']],
     [['deploy', '--no-c'], ['--no-canary']],
     [
       ['completion', ''],

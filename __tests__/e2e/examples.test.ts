@@ -1,3 +1,4 @@
+import { readdirSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Lab } from '../../lab/lab.js'
 import { run, type RunResult } from '../../lab/runner.js'
@@ -12,6 +13,18 @@ const OLDER = '3.5.16'
 const HOSTS = [1, 2, 3]
 /** A public key; nobody has to decrypt what these tests encrypt. */
 const AGE_KEY = 'age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p'
+
+/** Examples with one job: file, job, and whether it changes a host. */
+const ONE_JOB = [
+  ['deploy', 'deploy', 'false'],
+  ['nightly', 'deploy', 'false'],
+  ['fleet', 'deploy', 'false'],
+  ['health', 'health', 'false'],
+  ['defrag', 'defrag', 'false'],
+  ['backup', 'backup', 'true'],
+] as const
+/** Examples with the jobs `plan` and `deploy`. */
+const WITH_APPROVAL = ['upgrade', 'renovate']
 
 /** The release that a person, or Renovate, asks for. */
 const versionAsked = (version: string): Context => ({
@@ -56,21 +69,28 @@ describe('the examples, with the inputs that they give the action', () => {
     passed(await run({ ...settings.defaults, version: OLDER, ...inputs }, cache.options))
   })
 
+  it('no step of any example is left out below', () => {
+    const steps = readdirSync(new URL('../../docs/examples', import.meta.url))
+      .flatMap((file) => /^(.+)\.yml$/.exec(file)?.[1] ?? [])
+      .flatMap((name) =>
+        Object.entries(example(name).jobs).flatMap(([id, job]) => ourSteps(job).map(() => `${name} ${id}`)),
+      )
+    const tested = [
+      ...ONE_JOB.map(([name, id]) => `${name} ${id}`),
+      ...WITH_APPROVAL.flatMap((name) => [`${name} plan`, `${name} deploy`]),
+    ]
+    expect(steps.sort()).toEqual(tested.sort())
+  })
+
   // None has a line more than its file. What they would change there would be a surprise to whoever began with README.
-  it.each([
-    ['deploy', 'deploy', 'false'],
-    ['fleet', 'deploy', 'false'],
-    ['health', 'health', 'false'],
-    ['defrag', 'defrag', 'false'],
-    ['backup', 'backup', 'true'],
-  ])('%s: works there as it stands', async (name, job, changed) => {
+  it.each(ONE_JOB)('%s: works there as it stands', async (name, job, changed) => {
     const more = { 'matrix.cluster': 'production', 'vars.SNAPSHOT_ENCRYPT_TO': AGE_KEY }
     const done = await runJob(jobOf(name, job), { version: OLDER, more })
     expect(done.outputs, shownLog(done)).toMatchObject({ failure: '', changed })
     expect(done.exitCode).toBe(0)
   })
 
-  it.each(['upgrade', 'renovate'])('%s: has nothing to approve for the release that runs', async (name) => {
+  it.each(WITH_APPROVAL)('%s: has nothing to approve for the release that runs', async (name) => {
     const planned = await runJob(jobOf(name, 'plan'), { version: OLDER, more: versionAsked(OLDER) })
     expect(planned.outputs).toMatchObject({ failure: '', 'plan-kind': 'none' })
     const digest = planned.outputs['plan-digest']!

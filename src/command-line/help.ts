@@ -1,11 +1,19 @@
 import { type OperationWord, OPERATION_WORDS } from '../cluster/operations.js'
 import action from '../inputs/action.json'
 import { HIDDEN_INPUTS, type InputName, variableOf, didYouMean, INPUT_NAMES } from '../inputs/table.js'
-import { OWN_FLAGS, RESULTS_DIR, SWITCHES, FIRST_WORDS, isSwitch, type CommandLine } from './words.js'
+import {
+  INIT_FLAGS,
+  OWN_FLAGS,
+  RESULTS_DIR,
+  SWITCHES,
+  FIRST_WORDS,
+  isSwitch,
+  type CommandLine,
+} from './words.js'
 
 const HOSTS = '--hosts 192.168.1.1,192.168.1.2,192.168.1.3'
 
-/** What each operation does, in a line, and how it is called. */
+/** A one-line description and an example call of each operation. */
 export const EXAMPLES: Readonly<Record<OperationWord, { readonly does: string; readonly call: string }>> = {
   deploy: {
     does: 'bootstraps or updates the cluster, one member at a time, and checks its health',
@@ -39,8 +47,8 @@ export const EXAMPLES: Readonly<Record<OperationWord, { readonly does: string; r
 
 const WIDTH = 100
 
-/** A text in lines that fit a terminal, each behind `indent` blanks. */
-export const wrapped = (text: string, indent = 0): readonly string[] => {
+/** Breaks a text into lines that fit a terminal, each indented by `indent` blanks. */
+export const wrapText = (text: string, indent = 0): readonly string[] => {
   const lines: string[] = []
   let line = ''
   for (const word of text.split(/\s+/)) {
@@ -55,63 +63,96 @@ export const wrapped = (text: string, indent = 0): readonly string[] => {
 
 const INDENT = 6
 
-/** What a bare call prints: enough to go on. */
+/** Returns the short help that a call without arguments prints. */
 export const usageText = (): string =>
   [
-    ...usage(),
+    ...usageLines(),
     '',
+    'To write a workflow for new hosts or for a running cluster: etcd-deploy init',
     'To look at a cluster, which changes nothing:',
     `  ${EXAMPLES.health.call}`,
-    '',
     'etcd-deploy --help lists every input, etcd-deploy health --help is about that operation.',
     '',
   ].join('\n')
 
-/** What `--help` prints: how to call us, an example of each operation, every input in the groups and words of action.yml, and the outputs. */
+/** Returns the text of `--help`: usage, examples, and the inputs and outputs of action.yml. */
 export const helpText = (): string => {
   const groups = new Map<string, typeof action.inputs>()
   for (const input of action.inputs) groups.set(input.group, [...(groups.get(input.group) ?? []), input])
   const inputs = [...groups].flatMap(([title, list]) => ['', `${title}:`, ...list.flatMap(inputLines)])
   const outputs = action.outputs.flatMap(({ name, description }) => [
     `  ${name}`,
-    ...wrapped(plain(description), INDENT),
+    ...wrapText(withoutBackticks(description), INDENT),
   ])
-  return [...intro(), ...inputs, '', 'Outputs, in etcd-deploy.env and the JSON report:', ...outputs, ''].join(
-    '\n',
-  )
+  return [
+    ...introLines(),
+    ...inputs,
+    '',
+    'Outputs, in etcd-deploy.env and the JSON report:',
+    ...outputs,
+    '',
+  ].join('\n')
 }
 
-/** What `OPERATION --help` prints. */
+/** Returns the text of `OPERATION --help`. */
 export const operationHelp = (operation: OperationWord): string =>
   [
-    ...wrapped(`etcd-deploy ${operation} ${EXAMPLES[operation].does}.`),
+    ...wrapText(`etcd-deploy ${operation} ${EXAMPLES[operation].does}.`),
     '',
     'Example:',
     `  ${EXAMPLES[operation].call}`,
     '',
-    ...ownFlags(),
+    ...ownFlagLines(),
     '',
     'etcd-deploy --help lists every input and output.',
     '',
   ].join('\n')
 
-const usage = (): readonly string[] => [
+/** Returns the text of `init --help`. */
+const initHelp = (): string =>
+  [
+    ...wrapText(
+      'etcd-deploy init looks at hosts and writes a GitHub workflow for them. For a running cluster, it finds the inputs that describe it. ' +
+        'For blank hosts, it also creates a CA and an SSH key. It prints the commands that store the secrets, changes nothing on the hosts, and overwrites no file.',
+    ),
+    '',
+    ...wrapText(
+      'At a terminal, it asks for what the flags leave open, and lets you confirm unknown host keys. Without one, it needs --hosts, a login and known host keys.',
+    ),
+    '',
+    'Examples:',
+    '  etcd-deploy init',
+    `  etcd-deploy init ${HOSTS} \\\n      --ssh-private-key @id_ed25519 --ssh-known-hosts @known_hosts`,
+    '',
+    'Flags:',
+    ...Object.entries(INIT_FLAGS).flatMap(([name, flag]) => [
+      `  --${name} VALUE   (default: ${flag.default})`,
+      ...wrapText(flag.description, INDENT),
+    ]),
+    '',
+    ...wrapText(
+      'Inputs such as --ssh-jump or --data-dir are flags too, and go into the workflow. etcd-deploy --help lists them.',
+    ),
+    '',
+  ].join('\n')
+
+const usageLines = (): readonly string[] => [
   'Usage: etcd-deploy OPERATION [--INPUT VALUE]...',
-  '       etcd-deploy replay REPORT | completion bash|zsh|fish | help [OPERATION] | version',
+  '       etcd-deploy init | replay REPORT | completion bash|zsh|fish | help [OPERATION] | version',
   '',
   'Operations:',
   ...OPERATION_WORDS.map((name) => `  ${name.padEnd(13)}${EXAMPLES[name].does}`),
 ]
 
-const intro = (): readonly string[] => [
-  ...wrapped(action.description),
+const introLines = (): readonly string[] => [
+  ...wrapText(action.description),
   '',
-  ...usage(),
+  ...usageLines(),
   '',
   'Examples:',
   ...OPERATION_WORDS.map((name) => `  ${EXAMPLES[name].call}`),
   '',
-  ...wrapped(
+  ...wrapText(
     `Every input below is a flag, --name=VALUE or --name VALUE; --name=@FILE reads the value from a file, and a repeated flag makes a list. ` +
       `Inputs that are true or false can be written --name or --no-name. ` +
       `A variable works too: ${variableOf('ssh-port')} is --ssh-port. ` +
@@ -119,30 +160,32 @@ const intro = (): readonly string[] => [
       'Host keys are checked against ~/.ssh/known_hosts, unless ssh-known-hosts is set.',
   ),
   '',
-  ...wrapped(
-    'Results are written to files only if --results-dir or ETCD_DEPLOY_RESULTS_DIR is set, or the variable CI, as CI systems do, or where an earlier run has left them: ' +
+  ...wrapText(
+    'Results are written to files only if --results-dir or ETCD_DEPLOY_RESULTS_DIR is set, or the variable CI, as CI systems do, or if an earlier run has left them: ' +
       'etcd-deploy.env (outputs, for a shell), etcd-deploy-summary.md, etcd-deploy-junit.xml and a JSON report, in that folder or else in the ' +
       'current folder. ETCD_DEPLOY_DEBUG=true prints more, NO_COLOR=1 without colour.',
   ),
   '',
-  ...wrapped(
-    'replay makes the plan of a JSON report again, without a connection, and shows where it differs: so anyone who has the report can examine ' +
+  ...wrapText(
+    'init writes a workflow for new hosts or for a running cluster: see etcd-deploy init --help. ' +
+      'replay makes the plan of a JSON report again, without a connection, and shows where it differs: so anyone who has the report can examine ' +
       'what a run decided. completion prints the completions of a shell: eval "$(etcd-deploy completion bash)".',
   ),
   '',
-  ...ownFlags(),
+  ...ownFlagLines(),
   '',
   'Exit status: 0 when all is done and healthy, 1 when not, 2 when an input is invalid.',
 ]
 
-const ownFlags = (): readonly string[] => [
+const ownFlagLines = (): readonly string[] => [
   'Flags:',
   ...Object.entries(OWN_FLAGS).flatMap(([name, does]) => [
     `  --${name}${name === RESULTS_DIR ? ' FOLDER' : name === 'help' ? ', -h' : ''}`,
-    ...wrapped(does, INDENT),
+    ...wrapText(does, INDENT),
   ]),
 ]
 
+/** Returns the help for one input: its flag, default and description. */
 const inputLines = ({
   name,
   description,
@@ -151,36 +194,46 @@ const inputLines = ({
   const note = HIDDEN_INPUTS.has(name as InputName) ? ' @FILE' : SWITCHES.has(name) ? '' : ' VALUE'
   return [
     `  --${SWITCHES.has(name) ? '[no-]' : ''}${name}${note}${text === undefined ? '' : `   (default: ${text})`}`,
-    ...wrapped(plain(description), INDENT),
+    ...wrapText(withoutBackticks(description), INDENT),
   ]
 }
 
-const plain = (markdown: string): string => markdown.replaceAll('`', '')
+const withoutBackticks = (markdown: string): string => markdown.replaceAll('`', '')
 
-/** What each shell needs to complete our words, made from action.yml. */
+/** The generator of each shell's completion script. */
 const SHELLS: Readonly<Record<string, () => string>> = {
-  bash: () => bash(),
-  zsh: () => zsh(),
-  fish: () => fish(),
+  bash: () => bashScript(),
+  zsh: () => zshScript(),
+  fish: () => fishScript(),
 }
 
 export const SHELL_NAMES: readonly string[] = Object.keys(SHELLS)
 
-/** The completion of a shell as a script that it reads; undefined for a shell that we know nothing of. */
+/** Returns the completion script for a shell, or undefined if the shell is not supported. */
 export const completion = (shell: string): string | undefined =>
   Object.hasOwn(SHELLS, shell) ? SHELLS[shell]?.() : undefined
 
-const flags = (): readonly { readonly name: string; readonly says: string; readonly takes: boolean }[] => [
+/** Returns every flag that a shell can complete. */
+const completableFlags = (): readonly {
+  readonly name: string
+  readonly summary: string
+  readonly takesValue: boolean
+}[] => [
   ...action.inputs.map(({ name, description }) => ({
     name,
-    says: firstSentence(description),
-    takes: !isSwitch(name),
+    summary: firstSentence(description),
+    takesValue: !isSwitch(name),
   })),
-  ...[...SWITCHES].map((name) => ({ name: `no-${name}`, says: `${name} is false`, takes: false })),
-  ...Object.entries(OWN_FLAGS).map(([name, says]) => ({ name, says, takes: !isSwitch(name) })),
+  ...[...SWITCHES].map((name) => ({ name: `no-${name}`, summary: `${name} is false`, takesValue: false })),
+  ...Object.entries(OWN_FLAGS).map(([name, summary]) => ({ name, summary, takesValue: !isSwitch(name) })),
+  ...Object.entries(INIT_FLAGS).map(([name, { description }]) => ({
+    name,
+    summary: `For init. ${description}`,
+    takesValue: true,
+  })),
 ]
 
-/** In characters that no shell reads in its own way. */
+/** Returns the first sentence of a description, without characters that are special to a shell. */
 const firstSentence = (markdown: string): string =>
   (/^.*?(?:[.;:](?= )|$)/s.exec(markdown)?.[0] ?? '')
     .replace(/[^\w ,./=@-]/g, '')
@@ -188,11 +241,11 @@ const firstSentence = (markdown: string): string =>
     .trim()
 
 const allFlags = (): string =>
-  flags()
+  completableFlags()
     .map(({ name }) => `--${name}`)
     .join(' ')
 
-const bash = (): string => `_etcd_deploy() {
+const bashScript = (): string => `_etcd_deploy() {
   local word=\${COMP_WORDS[COMP_CWORD]}
   COMPREPLY=()
   if [ "$COMP_CWORD" = 1 ] && [ "\${word#-}" = "$word" ]; then COMPREPLY=($(compgen -W '${FIRST_WORDS.join(' ')}' -- "$word"))
@@ -204,72 +257,77 @@ const bash = (): string => `_etcd_deploy() {
 complete -F _etcd_deploy etcd-deploy
 `
 
-const zsh = (): string => `#compdef etcd-deploy
+const zshScript = (): string => `#compdef etcd-deploy
 _etcd_deploy() {
   _arguments '1:operation:(${FIRST_WORDS.join(' ')})' \\
-${flags()
-  .map(({ name, says, takes }) => `    '*--${name}[${says}]${takes ? ':value:_files' : ''}'`)
+${completableFlags()
+  .map(({ name, summary, takesValue }) => `    '*--${name}[${summary}]${takesValue ? ':value:_files' : ''}'`)
   .join(' \\\n')}
 }
 compdef _etcd_deploy etcd-deploy
 `
 
-const fish = (): string =>
+const fishScript = (): string =>
   [
     `complete -c etcd-deploy -n __fish_use_subcommand -f -a '${FIRST_WORDS.join(' ')}'`,
     `complete -c etcd-deploy -n '__fish_seen_subcommand_from completion' -f -a '${SHELL_NAMES.join(' ')}'`,
-    ...flags().map(
-      ({ name, says, takes }) => `complete -c etcd-deploy -l ${name} -d '${says}'${takes ? ' -r' : ' -f'}`,
+    ...completableFlags().map(
+      ({ name, summary, takesValue }) =>
+        `complete -c etcd-deploy -l ${name} -d '${summary}'${takesValue ? ' -r' : ' -f'}`,
     ),
     '',
   ].join('\n')
 
-/** What is told at once, without a run; an empty text where there is nothing of the kind to tell. */
-export interface Told {
+/** An answer that needs no run. Its text is empty if the command line asks for more than that. */
+export interface Answer {
   readonly text: string
-  /** Exit status: 0, or 2 where the command line is not right; then the text belongs on standard error. */
+  /** The exit status. 2 means that the command line is wrong, and the text belongs on standard error. */
   readonly code: 0 | 2
 }
 
-export interface Asked {
-  /** There was not a single word, and no CI system has started us. */
+export interface Invocation {
+  /** The program was started without arguments, and not by a CI system. */
   readonly bare: boolean
   readonly env: NodeJS.ProcessEnv
-  /** Our own. */
+  /** The version of this program. */
   readonly version: string
 }
 
 /** Answers what needs no run: help, our version, a completion, and a bare call, which does nothing. */
-export const answerWithoutRun = (commandLine: CommandLine, { bare, env, version }: Asked): Told => {
+export const answerWithoutRun = (commandLine: CommandLine, { bare, env, version }: Invocation): Answer => {
   const { asksFor, about } = commandLine
-  if (asksFor === 'help') return help(about)
+  if (asksFor === 'help') return helpAbout(about)
   if (asksFor === 'unknown') {
-    return wrong(`unknown operation${about === '' ? `; ${OPERATIONS}` : `: did you mean ${about}?`}`)
+    return usageError(
+      `unknown operation${about === '' ? `; ${OPERATIONS_HINT}` : `: did you mean ${about}?`}`,
+    )
   }
-  if (asksFor === 'version') return right(`${version}\n`)
+  if (asksFor === 'version') return success(`${version}\n`)
   if (asksFor === 'completion') {
     const script = completion(about)
     return script === undefined
-      ? wrong(`completion needs the name of a shell: ${SHELL_NAMES.join(', ')}`)
-      : right(script)
+      ? usageError(`completion needs the name of a shell: ${SHELL_NAMES.join(', ')}`)
+      : success(script)
   }
-  // Inputs may come by variables alone.
+  // A call without arguments is a run if variables set inputs.
   if (bare && !INPUT_NAMES.some((name) => env[variableOf(name)] || env[`INPUT_${name.toUpperCase()}`])) {
     return { text: usageText(), code: 2 }
   }
-  return right('')
+  return success('')
 }
 
-const OPERATIONS = `the operations are ${OPERATION_WORDS.join(', ')}, and etcd-deploy --help lists the flags`
+const OPERATIONS_HINT = `the operations are ${OPERATION_WORDS.join(', ')}, and etcd-deploy --help lists the flags`
 
-const help = (about: string): Told => {
+/** Returns the help for a command, or all help if none is named. */
+const helpAbout = (about: string): Answer => {
+  if (about === 'init') return success(initHelp())
   const operation = OPERATION_WORDS.find((name) => name === about)
-  if (operation !== undefined) return right(operationHelp(operation))
-  if (about === '') return right(helpText())
-  const meant = didYouMean(about, OPERATION_WORDS)
-  return wrong(`unknown operation${meant || `; ${OPERATIONS}`}`)
+  if (operation !== undefined) return success(operationHelp(operation))
+  if (about === '') return success(helpText())
+  const suggestion = didYouMean(about, OPERATION_WORDS)
+  return usageError(`unknown operation${suggestion || `; ${OPERATIONS_HINT}`}`)
 }
 
-const right = (text: string): Told => ({ text, code: 0 })
+const success = (text: string): Answer => ({ text, code: 0 })
 
-const wrong = (sentence: string): Told => ({ text: `error: ${sentence}\n`, code: 2 })
+const usageError = (sentence: string): Answer => ({ text: `error: ${sentence}\n`, code: 2 })

@@ -8,10 +8,10 @@ export const SWITCHES: ReadonlySet<string> = new Set(
   action.inputs.filter(({ default: text }) => text === 'true' || text === 'false').map(({ name }) => name),
 )
 
-/** The one of them that takes a value. */
+/** The only one of OWN_FLAGS that takes a value. */
 export const RESULTS_DIR = 'results-dir'
 
-/** Flags that are no inputs, with what each does. */
+/** Flags that are not inputs, with what each does. */
 export const OWN_FLAGS = {
   json: 'Prints the JSON report on standard output, and the log on standard error.',
   'exit-code': 'Exits with 2 if a plan would change something, and with 1 if anything fails.',
@@ -19,87 +19,116 @@ export const OWN_FLAGS = {
   help: 'Shows this help. After an operation: help for that operation.',
 } as const
 
-/** Words that stand first and ask for something else than an operation. */
-export const OTHER_WORDS = ['replay', 'completion', 'help', 'version'] as const
+/** Flags that only `init` has. Each takes a value. */
+export const INIT_FLAGS = {
+  workflow: { description: 'The workflow file to write.', default: '.github/workflows/etcd.yml' },
+  'keys-dir': {
+    description: 'The folder for keys and known_hosts, outside any repository.',
+    default: '~/.config/etcd-deploy/FIRST-ADDRESS',
+  },
+  environment: { description: 'The GitHub environment that holds the secrets.', default: 'etcd' },
+  'runs-on': { description: 'The label of a runner that reaches the hosts.', default: 'self-hosted' },
+  uses: { description: 'The repository and version of this action.', default: 'your-org/etcd-deploy@main' },
+} as const
+
+/** Commands that are not operations. */
+export const OTHER_WORDS = ['init', 'replay', 'completion', 'help', 'version'] as const
 
 export const FIRST_WORDS: readonly string[] = [...OPERATION_WORDS, ...OTHER_WORDS]
 
 export const INPUT_FLAGS: readonly string[] = action.inputs.map(({ name }) => name)
 
-/** All that may stand behind `--`, but for `no-` before a switch. */
+/** The names of all flags of a run, without the `no-` forms of switches. */
 export const FLAGS: readonly string[] = [...INPUT_FLAGS, ...Object.keys(OWN_FLAGS)]
 
-/** Flags that stand alone. */
+/** Checks whether a flag needs no value. */
 export const isSwitch = (name: string): boolean =>
   SWITCHES.has(name) || (Object.hasOwn(OWN_FLAGS, name) && name !== RESULTS_DIR)
 
-/** What a command line asks for. */
+/** A parsed command line. */
 export interface CommandLine extends GivenFlags {
-  /** `unknown`: the first word is none of ours. */
-  readonly asksFor: 'run' | 'help' | 'version' | 'completion' | 'replay' | 'unknown'
-  /** The word behind the first one: a shell, a report, an operation; of an unknown one, what was probably meant. Empty where there is none. */
+  /** The command; `unknown` if the first word is not one. */
+  readonly asksFor: 'run' | 'init' | 'help' | 'version' | 'completion' | 'replay' | 'unknown'
+  /** The command's argument (a shell, report or operation), or a suggestion for an unknown command. */
   readonly about: string
   readonly json: boolean
   readonly exitCode: boolean
-  /** Empty where it was not given. */
+  /** The value of `--results-dir`; empty if it was not given. */
   readonly resultsDir: string
 }
 
 /**
- * Reads `OPERATION`, `--name=value`, `--name value`, and of inputs that are true or false `--name` and `--no-name`. A value that
- * begins with `--` has to be written with `=`, but for flags of etcd's. `--version` alone asks for our own version: with a value it is the input of that name.
+ * Parses `COMMAND`, `--name=value`, `--name value`, and for switches `--name` and `--no-name`.
+ * A value that begins with `--` must be written with `=`, unless it is a flag for `etcd-args`.
+ * A bare `--version` asks for this program's version. With a value, it is the input of that name.
  */
 export const readWords = (words: readonly string[]): CommandLine => {
   const flags = new Map<string, string[]>()
   const faults: { word: string; rule: string }[] = []
-  const give = (name: string, value: string): void => {
+  const addValue = (name: string, value: string): void => {
     flags.set(name, [...(flags.get(name) ?? []), value])
   }
   const [first = '', second = ''] = words
-  const asksFor = askOf(first, words)
+  const asksFor = commandNamed(first, words)
   const hasOperation = isOperationWord(first)
-  const led = hasOperation || asksFor === 'unknown' ? 1 : asksFor !== 'run' && !first.startsWith('-') ? 2 : 0
-  readFlags(words.slice(led), { give, fault: (word, rule) => void faults.push({ word, rule }) })
+  const takesInputs = hasOperation || asksFor === 'init'
+  const takesArgument = asksFor !== 'run' && !first.startsWith('-')
+  const flagsStart = takesInputs || asksFor === 'unknown' ? 1 : takesArgument ? 2 : 0
+  readFlags(words.slice(flagsStart), { addValue, addFault: (word, rule) => void faults.push({ word, rule }) })
+  if (asksFor === 'init') faults.push(...initFaults(flags))
   if (hasOperation) {
     if (flags.get('operation')?.some((other) => other !== first)) {
       faults.push({ word: '--operation', rule: `is not ${first}, the operation in the first word` })
     }
     flags.set('operation', [first])
   }
-  const own = (name: keyof typeof OWN_FLAGS): string | undefined => {
+  /** Removes a flag that is not an input, and returns its last value. */
+  const takeOwnFlag = (name: keyof typeof OWN_FLAGS): string | undefined => {
     const value = flags.get(name)?.at(-1)
     flags.delete(name)
     return value
   }
-  const help = own('help') !== undefined
-  const known = {
-    json: own('json') === 'true',
-    exitCode: own('exit-code') === 'true',
-    resultsDir: own(RESULTS_DIR) ?? '',
+  const help = takeOwnFlag('help') !== undefined
+  const options = {
+    json: takeOwnFlag('json') === 'true',
+    exitCode: takeOwnFlag('exit-code') === 'true',
+    resultsDir: takeOwnFlag(RESULTS_DIR) ?? '',
   }
   return help
-    ? { flags, faults, ...known, asksFor: 'help', about: hasOperation ? first : '' }
-    : { flags, faults, ...known, asksFor, about: aboutOf(asksFor, first, second) }
+    ? { flags, faults, ...options, asksFor: 'help', about: takesInputs ? first : '' }
+    : { flags, faults, ...options, asksFor, about: commandArgument(asksFor, first, second) }
 }
 
-/** A first word that is none of ours may be a value that lost its flag, and a secret: what was meant is shown, and not the word. */
-const aboutOf = (asksFor: CommandLine['asksFor'], first: string, second: string): string => {
+/** Returns a fault for each flag of `init` that has no value. */
+const initFaults = (flags: GivenFlags['flags']): GivenFlags['faults'] =>
+  Object.keys(INIT_FLAGS)
+    .filter((name) => flags.get(name)?.includes(''))
+    .map((name) => ({ word: `--${name}`, rule: 'has no value' }))
+
+/**
+ * Returns the argument of a command, or for an unknown command the nearest known one.
+ * The unknown word itself is never shown: it may be a secret that lost its flag.
+ */
+const commandArgument = (asksFor: CommandLine['asksFor'], first: string, second: string): string => {
   if (asksFor === 'unknown') return nearest(first, FIRST_WORDS) ?? ''
   return asksFor === 'run' || second.startsWith('-') ? '' : second
 }
 
-const askOf = (first: string, words: readonly string[]): CommandLine['asksFor'] => {
-  if (first === 'help' || first === 'version' || first === 'completion' || first === 'replay') return first
+/** Returns the command that the first word names. Operations, and flags without a command, are a `run`. */
+const commandNamed = (first: string, words: readonly string[]): CommandLine['asksFor'] => {
+  const command = OTHER_WORDS.find((word) => word === first)
+  if (command !== undefined) return command
   if (words.length === 1 && ['--version', '-v', '-V'].includes(first)) return 'version'
   return words.length === 0 || first.startsWith('-') || isOperationWord(first) ? 'run' : 'unknown'
 }
 
-interface Taken {
-  readonly give: (name: string, value: string) => void
-  readonly fault: (word: string, rule: string) => void
+interface FlagCollector {
+  readonly addValue: (name: string, value: string) => void
+  readonly addFault: (word: string, rule: string) => void
 }
 
-const tokensOf = (words: readonly string[]) => {
+/** Splits words into flags, values and positional words. Unknown flags are kept. */
+const tokenize = (words: readonly string[]) => {
   const options = Object.fromEntries(
     FLAGS.map((name) => [
       name,
@@ -111,54 +140,55 @@ const tokensOf = (words: readonly string[]) => {
     .tokens
 }
 
-const readFlags = (words: readonly string[], { give, fault }: Taken): void => {
-  const tokens = tokensOf(words)
+/** Passes each flag with its value, and each mistake, to the collector. */
+const readFlags = (words: readonly string[], { addValue, addFault }: FlagCollector): void => {
+  const tokens = tokenize(words)
   for (let at = 0; at < tokens.length; at++) {
     const token = tokens[at]!
     if (token.kind !== 'option' || !token.rawName.startsWith('--')) {
       const word = words[token.index] ?? ''
-      // The letters of `-hosts` are tokens of one word each.
+      // parseArgs makes a token of each letter of `-hosts`.
       while (tokens[at + 1]?.index === token.index) at++
-      if (word === '-h') give('help', 'true')
-      else fault('', strayRule(word))
+      if (word === '-h') addValue('help', 'true')
+      else addFault('', describeStrayWord(word))
       continue
     }
     const { name, value, rawName } = token
     const next = tokens[at + 1]
     const nextWord = next?.kind === 'positional' && value === undefined ? next.value : undefined
-    const off = name.startsWith('no-') ? name.slice('no-'.length) : ''
-    if (SWITCHES.has(off)) {
-      if (value === undefined) give(off, 'false')
-      else fault(rawName, `takes no value: it means that ${off} is false`)
+    const negated = name.startsWith('no-') ? name.slice('no-'.length) : ''
+    if (SWITCHES.has(negated)) {
+      if (value === undefined) addValue(negated, 'false')
+      else addFault(rawName, `takes no value: it means that ${negated} is false`)
     } else if (isSwitch(name)) {
-      const said = nextWord !== undefined && /^(?:true|false)$/i.test(nextWord) ? nextWord : undefined
-      if (said !== undefined) at++
-      give(name, value ?? said ?? 'true')
+      const explicit = nextWord !== undefined && /^(?:true|false)$/i.test(nextWord) ? nextWord : undefined
+      if (explicit !== undefined) at++
+      addValue(name, value ?? explicit ?? 'true')
     } else if (!FLAGS.includes(name)) {
-      // No input; what stands behind it is taken for its value, as it may be a secret.
+      // The word after an unknown flag counts as its value, because it may be a secret.
       if (nextWord !== undefined) at++
-      give(name, value ?? nextWord ?? '')
+      addValue(name, value ?? nextWord ?? '')
     } else if (
       value === undefined ||
       (!token.inlineValue && value.startsWith('--') && !isEtcdFlag(name, value))
     ) {
-      fault(rawName, 'has no value')
-      if (value !== undefined) return readFlags(words.slice(token.index + 1), { give, fault })
+      addFault(rawName, 'has no value')
+      if (value !== undefined) return readFlags(words.slice(token.index + 1), { addValue, addFault })
     } else {
-      give(name, value)
+      addValue(name, value)
     }
   }
 }
 
-/** `--etcd-args --heartbeat-interval=200`: a flag of etcd's that is none of ours, and so the value. */
+/** Checks whether a value that looks like a flag is one for etcd: `--etcd-args --heartbeat-interval=200`. */
 const isEtcdFlag = (name: string, value: string): boolean =>
   name === 'etcd-args' && !FLAGS.includes(value.slice(2).replace(/=[^]*/, ''))
 
-/** It may be a value that lost its flag, and a secret: what was probably meant is shown, and not the word. */
-const strayRule = (word: string): string => {
+/** Says what is wrong with a stray word without repeating it: it may be a secret that lost its flag. */
+const describeStrayWord = (word: string): string => {
   const [, flag = ''] = /^-([a-z][a-z-]+)(?:=|$)/.exec(word) ?? []
-  const meant = nearest(flag, FLAGS)
-  if (meant !== undefined) return `has a flag with one dash: did you mean --${meant}?`
+  const suggestion = nearest(flag, FLAGS)
+  if (suggestion !== undefined) return `has a flag with one dash: did you mean --${suggestion}?`
   const hint = /^\d+(?:\.\d+){3}/.test(word) ? '; put addresses after --hosts' : ''
   return `has a word that is neither a flag, --name=value, nor the value of one${hint}`
 }

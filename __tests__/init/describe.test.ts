@@ -1,0 +1,106 @@
+import { expect, it } from 'vitest'
+import type { HostObserved } from '../../src/cluster/observed-host.js'
+import { renderUnit } from '../../src/etcd/unit.js'
+import { describeMembers, otherServices } from '../../src/init/describe.js'
+import { type InputTexts, parseForLook } from '../../src/init/request.js'
+import { checkAuthority } from '../../src/pki/authority.js'
+import { issueForRequest, requestFor } from '../../src/pki/issue.js'
+import { createCa } from '../../src/pki/new-ca.js'
+import { bareHost, publicFile } from '../plan/world.js'
+import { userKey } from '../ssh/server.js'
+
+const now = new Date()
+const ca = await createCa(now)
+const { authority } = checkAuthority(ca.certificatePem, ca.privateKeyPem(), now)
+const desiredFor = (texts: InputTexts) =>
+  parseForLook(
+    {
+      hosts: '10.0.0.1,10.0.0.2,10.0.0.3',
+      'ssh-private-key': userKey,
+      'certificate-key': 'ecdsa-p256',
+      ...texts,
+    },
+    {},
+  ).desired
+
+/** Describes hosts that have the units and certificates of these inputs. `edit` changes the units. */
+const describeDeployed = async (texts: InputTexts, edit = (unit: string, _index: number) => unit) => {
+  const desired = desiredFor(texts)
+  const { members, certificates } = desired
+  const hosts = members.map(async (member, index): Promise<HostObserved> => {
+    const host = bareHost(member)
+    const issued = await issueForRequest(authority!, requestFor({ member, members, certificates }), {
+      days: certificates.days,
+      now,
+    })
+    const placed = (text: string) => ({ ...publicFile(text), path: '' })
+    return {
+      ...host,
+      service: {
+        ...host.service,
+        unit: publicFile(edit(renderUnit(desired, member, { founded: true }), index)),
+      },
+      files: {
+        ...host.files,
+        ca: placed(ca.certificatePem),
+        serverCertificate: placed(issued.certificatePem),
+      },
+    }
+  })
+  const seen = await Promise.all(hosts)
+  const look = (known: InputTexts) => describeMembers(desiredFor(known), seen, { user: 'root', port: 22 })
+  // As in init, the second look knows the addresses that the first one has found.
+  return look({ hosts: look({}).inputs.hosts! })
+}
+
+it.each<InputTexts>([
+  { hosts: '10.0.0.1\n10.0.0.2 name=b\nfd00::3 ssh=root@10.0.0.3:22' },
+  { 'bin-dir': '/opt/e/bin', 'ca-dir': '/opt/e/pki', 'data-dir': '/srv/e', 'wal-dir': '/srv/log' },
+  { 'service-user': 'root', hardening: 'false', 'keep-proxy': 'true' },
+  { 'service-user': 'kv', hardening: 'true', 'keep-proxy': 'false', 'etcd-args': '', 'certificate-sans': '' },
+  { 'client-port': '443', 'peer-port': '7001', 'local-http-listener': 'true' },
+  { 'metrics-urls': 'http://{address}:9379' },
+  { 'metrics-urls': 'http://{address}:9379\nhttp://127.0.0.1:2381' },
+  { 'metrics-urls': 'http://0.0.0.0:2381' },
+  { 'etcd-args': '--quota-backend-bytes=4294967296\n--log-level=warn' },
+  { 'certificate-mode': 'shared', 'certificate-sans': 'lb.example\n10.0.0.9' },
+  { 'certificate-subject': 'O=A\\, B,CN=kv', 'certificate-key': 'ecdsa-p384' },
+  { 'certificate-days': '3', 'renew-before': '24h' },
+])('finds %j again', async (inputs) => {
+  expect(await describeDeployed(inputs)).toMatchObject({ inputs, gaps: [] })
+})
+
+it.each([
+  ['--config-file=/etc/etcd.yml', '/etc/etcd.yml'],
+  ['--wal-dir=/srv/log', 'not in a folder called wal'],
+  ['--peer-cert-file=/etc/peer.crt', 'TLS files'],
+  ['--advertise-client-urls=http://10.9.9.9:2379', 'without TLS'],
+  ['--advertise-client-urls=https://10.9.9.9:2379', 'different addresses'],
+  ['--force-new-cluster=true', 'does not accept'],
+  ['--discovery-password=hunter22', 'may contain a secret'],
+  ['--log-outputs=/$${{hunter22}}', 'starts an expression'],
+])('says that no input describes %s', async (flag, gap) => {
+  const found = await describeDeployed({}, (unit) => unit.replace('\nRestart=', () => ` ${flag}\nRestart=`))
+  expect(found.gaps.join()).toContain(gap)
+  expect(JSON.stringify(found)).not.toContain('hunter22')
+})
+
+it('follows the majority, and names the member that differs', async () => {
+  const found = await describeDeployed({}, (unit, index) =>
+    index === 0 ? unit.replace('User=etcd', 'User=kv') : unit,
+  )
+  expect(found.inputs['service-user']).toBe('etcd')
+  expect(found.gaps).toEqual(['etcd-10.0.0.1: service-user differs from that of the other members'])
+})
+
+it('counts as a service only an etcd that systemd has started itself', () => {
+  const foreignEtcd = [
+    { unit: 'kv.service' },
+    { unit: 'ssh.service', byHand: true },
+    { unit: 'docker.service', container: 'c' },
+    { unit: 'session-1.scope' },
+  ].map((etcd) => ({ pid: 7, argv: ['etcd'], ...etcd }))
+  expect(
+    otherServices(desiredFor({}).members.map((member) => ({ ...bareHost(member), foreignEtcd }))),
+  ).toEqual(['kv'])
+})

@@ -1,0 +1,94 @@
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, describe, expect, it } from 'vitest'
+import { readWords } from '../../src/command-line/words.js'
+import { writeNewFiles } from '../../src/init/files.js'
+import { readRequest } from '../../src/init/request.js'
+import { openSshKey } from '../ssh/keys.js'
+import { answering } from './answers.js'
+
+const home = realpathSync(mkdtempSync(join(tmpdir(), 'etcd-deploy-init-')))
+for (const folder of ['repo/.git', 'repo/sub', '.config/etcd-deploy/192.0.2.1'])
+  mkdirSync(join(home, folder), { recursive: true })
+writeFileSync(join(home, 'key'), openSshKey('ed25519'))
+symlinkSync(join(home, 'repo/sub'), join(home, 'link'))
+symlinkSync(join(home, 'nowhere'), join(home, 'dangling'))
+afterAll(() => rmSync(home, { recursive: true }))
+
+const FLAGS = ['--hosts=192.0.2.1', `--ssh-private-key=@${home}/key`]
+const request = (words: readonly string[], dialog = answering()) =>
+  readRequest(readWords(['init', ...words]), {
+    env: { HOME: home },
+    cwd: join(home, 'repo/sub'),
+    dialog,
+    keepSecret: () => {},
+  })
+
+describe('readRequest', () => {
+  it('names all missing flags if there is no terminal', async () => {
+    await expect(request([])).rejects.toThrow(/- --hosts .*\n- --ssh-private-key/)
+  })
+
+  it("suggests the repository's own workflows, and an unused folder for keys", async () => {
+    expect(await request(FLAGS)).toMatchObject({
+      workflowPath: join(home, 'repo/.github/workflows/etcd.yml'),
+      keysDir: join(home, '.config/etcd-deploy/192.0.2.1-2'),
+    })
+  })
+
+  it('asks only for what flags leave open, and again after a wrong answer', async () => {
+    const dialog = answering(['', '192.0.2.300', '192.0.2.2', '~/none', '~/key', 'keys', '~/keys'])
+    const flags = [
+      '--ssh-user=root',
+      '--uses=a/b@v1',
+      '--runs-on=x',
+      '--environment',
+      'y',
+      '--workflow=w.yml',
+    ]
+    expect(await request(flags, dialog)).toMatchObject({
+      given: { hosts: '192.0.2.2' },
+      inputFiles: { 'ssh-private-key': join(home, 'key') },
+      keysDir: join(home, 'keys'),
+      environment: 'y',
+    })
+  })
+
+  it.each([
+    ['--keys-dir=keys', 'inside the repository'],
+    ['--keys-dir=~/link/keys', 'inside the repository'],
+    ['--keys-dir=~/new/keys --workflow=~/new/.github/workflows/a.yml', 'inside the repository'],
+    ['--keys-dir', 'has no value'],
+    ['--workflow=~/key', 'overwrites no file'],
+    ['--workflow=~/dangling', 'overwrites no file'],
+    ["--environment=it's", 'one word'],
+    ['--uses=etcd-deploy', 'OWNER/REPO@REF'],
+    ['--ssh-host-key-checking=accept-new', 'does not apply to init'],
+    ['--json', 'does not apply to init'],
+    ['--client-port=x', 'client-port'],
+    ['--data-dri=/srv', '--data-dir'],
+  ])('refuses %s', async (words, message) => {
+    await expect(request([...FLAGS, ...words.split(' ')])).rejects.toThrow(message)
+  })
+})
+
+describe('writeNewFiles', () => {
+  const file = (name: string, text = 'new') => ({ path: join(home, name), text, isPrivate: true })
+
+  it.each(['key', 'dangling'])('leaves no file if %s is in the way', (name) => {
+    const key = readFileSync(join(home, 'key'), 'utf8')
+    expect(() => writeNewFiles([file('first'), file('key', key), file(name)])).toThrow('overwrites no file')
+    expect(['first', 'nowhere'].filter((other) => existsSync(join(home, other)))).toEqual([])
+    expect(readFileSync(join(home, 'key'), 'utf8')).toBe(key)
+  })
+})

@@ -1,0 +1,77 @@
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { basename, join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import { parse } from 'yaml'
+import { writeNewFiles } from '../../src/init/files.js'
+import { type InputTexts, parseForLook } from '../../src/init/request.js'
+import { keyFiles, nextSteps, renderWorkflow } from '../../src/init/results.js'
+import { NEW_CLUSTER } from '../../src/init/survey.js'
+import { createCa } from '../../src/pki/new-ca.js'
+import { firstJob } from '../docs/quick-start.js'
+import { userKey } from '../ssh/server.js'
+import type { Workflow } from '../workflows/workflow.js'
+
+const keysDir = mkdtempSync(join(tmpdir(), 'etcd-deploy-init-'))
+afterAll(() => rmSync(keysDir, { recursive: true }))
+
+const ca = await createCa(new Date())
+const given = { hosts: '192.168.1.1, 192.168.1.2, 192.168.1.3', 'ssh-private-key': userKey }
+const request = {
+  given,
+  inputFiles: {},
+  keysDir,
+  workflowPath: '',
+  environment: 'etcd',
+  runsOn: 'self-hosted',
+  uses: 'your-org/etcd-deploy@main',
+}
+const findings = (more: InputTexts = {}) => {
+  const inputs = {
+    ...NEW_CLUSTER,
+    ...given,
+    'ca-cert': ca.certificatePem,
+    'ca-key': ca.privateKeyPem(),
+    ...more,
+  }
+  return { inputs, isNewCluster: true, desired: parseForLook(inputs, {}).desired }
+}
+
+it("writes README's job for a new cluster, which the examples fit", () => {
+  const { jobs } = parse(renderWorkflow(request, findings().inputs)) as Workflow
+  expect(jobs['etcd']).toEqual(firstJob('README.md'))
+})
+
+it('asks for no CA key if a command signs', () => {
+  const { inputs } = findings({ 'ca-key': '', 'ca-sign-command': 'sign' })
+  expect(renderWorkflow(request, inputs)).not.toContain('ca-key')
+})
+
+it('creates keys that OpenSSH and OpenSSL accept', () => {
+  const files = keyFiles(request, findings())
+  writeNewFiles(files)
+  const output = (line: string): string =>
+    execFileSync('sh', ['-c', line], { cwd: keysDir }).toString().trim()
+  expect(output('cat etcd-deploy.pub')).toBe(`${output('ssh-keygen -yf etcd-deploy')} etcd-deploy`)
+  expect(output('openssl verify -x509_strict -check_ss_sig -CAfile ca.pem ca.pem')).toBe('ca.pem: OK')
+})
+
+it("copies no given key, and does not propose to upload the person's own SSH key", () => {
+  const running = { ...findings(), isNewCluster: false }
+  const own = {
+    ...request,
+    given: running.inputs,
+    inputFiles: { 'ssh-private-key': '/me/id', 'ca-key': '/me/ca key' },
+  }
+  const files = keyFiles(own, running)
+  expect(files.map(({ path }) => basename(path))).toEqual(['ca.pem'])
+  expect(nextSteps(own, running, files)).toContain("CA_KEY --env etcd <'/me/ca key'")
+  expect(nextSteps(own, running, files)).not.toContain('/me/id')
+})
+
+it('has the new key put on the jump host too', () => {
+  const steps = nextSteps(request, findings({ 'ssh-jump': 'ops@192.0.2.1:2222' }), [])
+  expect(steps).toContain('-o Port=2222 ops@192.0.2.1\n')
+  expect(steps).toContain('-o ProxyJump=ops@192.0.2.1:2222 root@192.168.1.3\n')
+})

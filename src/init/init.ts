@@ -1,0 +1,82 @@
+/** `etcd-deploy init`: ask, log in, look at the hosts, write the files, and say what is left to do. */
+import type { CommandLine } from '../command-line/words.js'
+import { Failure } from '../failure.js'
+import { planLines } from '../report/lines.js'
+import { makeKeeper } from '../report/redact.js'
+import { count, inert } from '../text.js'
+import { Cancelled, terminalPrompt } from './dialog.js'
+import { writeNewFiles } from './files.js'
+import { logIn } from './log-in.js'
+import { type InitRequest, parseForLook, readRequest, type Surroundings } from './request.js'
+import { keyFiles, nextSteps, renderWorkflow } from './results.js'
+import { type Survey, surveyHosts } from './survey.js'
+
+const EXIT = { done: 0, failed: 1, badInput: 2, cancelled: 130 } as const
+
+/** Runs `init` on the streams of this process, and returns the exit status. */
+export const init = async (commandLine: CommandLine): Promise<number> => {
+  const { stdin, stdout, stderr, env } = process
+  const keeper = makeKeeper()
+  for (const stream of [stdout, stderr]) stream.on('error', () => undefined)
+  const printTo = (stream: NodeJS.WriteStream) => (text: string) =>
+    void stream.write(`${inert(keeper.redact(text))}\n`)
+  // The conversation is on standard error, so that it stays visible if the result is redirected to a file.
+  const dialog = {
+    print: printTo(stderr),
+    prompt: stdin.isTTY && stderr.isTTY ? terminalPrompt(stdin, stderr) : undefined,
+  }
+  const around = { env, dialog, cwd: process.cwd(), keepSecret: keeper.keep }
+  let request: InitRequest | undefined
+  try {
+    request = await readRequest(commandLine, around)
+    printTo(stdout)(await setUp(request, around))
+    return EXIT.done
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error
+    const failure = request ? error.withState('no file was written and no host was changed') : error
+    dialog.print(`error: ${failure.message}`)
+    if (error instanceof Cancelled) return EXIT.cancelled
+    return request ? EXIT.failed : EXIT.badInput
+  }
+}
+
+/** Looks at the hosts and writes the files. Returns the text that sums it up. Throws Failure. */
+const setUp = async (request: InitRequest, around: Surroundings): Promise<string> => {
+  const { env, dialog } = around
+  const inputs = parseForLook(request.given, env)
+  dialog.print(`Looking at ${count(inputs.desired.members.length, 'host')}. Nothing is changed there.`)
+  const { sessions, knownHosts } = await logIn(inputs, env, dialog)
+  let survey: Survey
+  try {
+    survey = await surveyHosts({ ...request.given, 'ssh-known-hosts': knownHosts }, sessions, around)
+  } finally {
+    await Promise.all(sessions.map((session) => session.close()))
+  }
+  const workflow = {
+    path: request.workflowPath,
+    text: renderWorkflow(request, survey.inputs),
+    isPrivate: false,
+  }
+  const files = [workflow, ...keyFiles(request, survey)]
+  writeNewFiles(files)
+  return [
+    '',
+    ...firstRunLines(survey),
+    '',
+    'Files:',
+    ...files.map(({ path }) => `  ${path}`),
+    '',
+    'Next:',
+    nextSteps(request, survey, files),
+  ].join('\n')
+}
+
+/** Says what the first run of the workflow will do. */
+const firstRunLines = ({ isNewCluster, plan }: Survey): readonly string[] => {
+  if (isNewCluster) return [`The hosts are ready for a new cluster. The first run's plan: ${plan.summary}.`]
+  if (plan.stages.length === 0) return ['The workflow describes the cluster as it runs: its plan is empty.']
+  return [
+    'The workflow does not describe the cluster exactly. Its first run would CHANGE the cluster:',
+    ...planLines(plan),
+  ]
+}

@@ -1,0 +1,110 @@
+import type { SshTarget } from '../cluster/member.js'
+import { Failure } from '../failure.js'
+import type { Inputs } from '../inputs/read.js'
+import { startCommand, withCredentials } from '../runner/shell.js'
+import { checkHostKey, knownHostsLine, lookupName, parseKnownHosts } from '../ssh/known-hosts.js'
+import type { HostSession } from '../ssh/port.js'
+import { openAll } from '../ssh/session.js'
+import { type ConnectTrouble, TroubleError } from '../ssh/trouble.js'
+import { ask, type Dialog } from './dialog.js'
+
+export interface LoggedIn {
+  /** One session for each member, in the order of `hosts`. */
+  readonly sessions: readonly HostSession[]
+  /** The known_hosts lines of these hosts and their jump hosts, and of no others. */
+  readonly knownHosts: string
+}
+
+type UnknownKey = Extract<ConnectTrouble, { kind: 'host-key' }>
+
+/**
+ * Logs in to every host. An unknown host key ends its connection before the login; the person then confirms
+ * the fingerprint, and the next attempt knows the key. A changed or revoked key is never offered for that.
+ * Throws Failure.
+ */
+export const logIn = async (
+  { desired, secrets, commands }: Inputs,
+  env: NodeJS.ProcessEnv,
+  dialog: Dialog,
+): Promise<LoggedIn> => {
+  const { members, ssh } = desired
+  const auth = {
+    privateKey: secrets.sshPrivateKey,
+    passphrase: secrets.sshPassphrase,
+    certificate: secrets.sshCertificate,
+    agentSocket: env['SSH_AUTH_SOCK'],
+  }
+  const start = (line: string) => startCommand(line, { env: withCredentials(env) })
+  const proxy = commands.sshProxy === '' ? undefined : { command: commands.sshProxy, start }
+  let { knownHosts } = ssh
+  for (;;) {
+    try {
+      const sessions = await openAll(members, {
+        auth,
+        proxy,
+        knownHosts,
+        hostKeyChecking: 'strict',
+        jumps: ssh.jumps,
+      })
+      return {
+        sessions,
+        knownHosts: knownHostsFor([...ssh.jumps, ...members.map((member) => member.ssh)], knownHosts),
+      }
+    } catch (error) {
+      const keys = unknownKeysIn(error)
+      if (keys.length === 0) throw error
+      await confirmKeys(keys, dialog)
+      knownHosts = [knownHosts, ...keys.map(({ line }) => line)].join('\n')
+    }
+  }
+}
+
+/** Returns the unknown host keys among the causes of a failure. */
+const unknownKeysIn = (error: unknown): readonly UnknownKey[] => {
+  if (error instanceof AggregateError) return error.errors.flatMap(unknownKeysIn)
+  if (!(error instanceof TroubleError)) return error instanceof Error ? unknownKeysIn(error.cause) : []
+  const { trouble } = error
+  return trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : []
+}
+
+const SHOW_FINGERPRINTS = 'cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -'
+
+/** Shows the fingerprints of host keys, and throws Failure unless the person confirms them. */
+const confirmKeys = async (keys: readonly UnknownKey[], dialog: Dialog): Promise<void> => {
+  dialog.print('These host keys are not known yet:')
+  for (const { line, key } of keys) dialog.print(`  ${line.split(' ')[0]}  ${key.type}  ${key.fingerprint}`)
+  dialog.print(`Compare them with what this prints on each host's own console:\n  ${SHOW_FINGERPRINTS}`)
+  if (dialog.prompt === undefined) {
+    throw new Failure({
+      what: 'host keys cannot be confirmed without a terminal',
+      next: 'if the fingerprints match, add these lines to a file, and pass it as --ssh-known-hosts @FILE',
+      each: keys.map(({ line }) => line),
+    })
+  }
+  const answer = await ask(dialog, {
+    text: 'Do all of them match? (yes/no)',
+    suggested: '',
+    check: (text) => {
+      if (!/^(?:yes|no?)$/i.test(text)) throw new Failure({ what: 'type yes or no' })
+    },
+  })
+  if (answer.toLowerCase() !== 'yes')
+    throw new Failure({
+      what: 'the host keys were not confirmed',
+      next: 'check the addresses, and find out who answers there',
+    })
+}
+
+/** Returns a plain line for each key that `knownHosts` trusts for one of the targets. */
+export const knownHostsFor = (targets: readonly SshTarget[], knownHosts: string): string => {
+  const { entries } = parseKnownHosts(knownHosts)
+  const lines = targets.flatMap(({ host, port }) => {
+    const listed = entries.filter(
+      ({ matches }) => matches(lookupName(host, port)) || matches(lookupName(host, 22)),
+    )
+    return listed
+      .filter(({ blob }) => checkHostKey(listed, host, port, blob).kind === 'known')
+      .map(({ blob }) => `${knownHostsLine(host, port, blob)}\n`)
+  })
+  return [...new Set(lines)].join('')
+}

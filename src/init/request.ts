@@ -1,0 +1,308 @@
+import { existsSync } from 'node:fs'
+import { homedir } from 'node:os'
+import { dirname, join, relative, resolve } from 'node:path'
+import { type CommandLine, INIT_FLAGS } from '../command-line/words.js'
+import { Failure, sentenceOf } from '../failure.js'
+import { looksSecret } from '../inputs/form.js'
+import { parseList } from '../inputs/list.js'
+import { parseHostLine, parseLogin } from '../inputs/parse-host.js'
+import { isWithin } from '../inputs/parse.js'
+import { type Inputs, readInputs } from '../inputs/read.js'
+import { secretTexts } from '../inputs/secrets.js'
+import { openSource, readTextFile, userKnownHosts } from '../inputs/source.js'
+import {
+  BY_VARIABLE,
+  defaultOf,
+  type Fault,
+  INPUT_NAMES,
+  inputFailure,
+  type InputName,
+  renderProblem,
+  SECRET,
+} from '../inputs/table.js'
+import { checkPrivateKey } from '../ssh/private-key.js'
+import { ask, type Dialog } from './dialog.js'
+import { isTaken, realPath, repositoryRoot, unusedPath } from './files.js'
+
+/** Texts of inputs, by name. An input that is absent has its default. */
+export type InputTexts = Readonly<Partial<Record<InputName, string>>>
+
+/** The machine and the terminal that `init` runs on. */
+export interface Surroundings {
+  readonly env: NodeJS.ProcessEnv
+  readonly cwd: string
+  readonly dialog: Dialog
+  /** Keeps a text out of everything that is printed from now on. */
+  readonly keepSecret: (secret: string) => void
+}
+
+/** Everything that the person has decided, by flags, variables and answers. Paths are absolute. */
+export interface InitRequest {
+  readonly given: InputTexts
+  /** The files that inputs were read from. */
+  readonly inputFiles: InputTexts
+  readonly workflowPath: string
+  readonly keysDir: string
+  readonly environment: string
+  readonly runsOn: string
+  readonly uses: string
+}
+
+/** Parses inputs as a run does. Throws Failure with all that is wrong. */
+export const parseInputs = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =>
+  readInputs((name) => (texts[name] ?? defaultOf(name)).trim(), env, new Date(), { secrets: BY_VARIABLE })
+
+/**
+ * Parses inputs while the CA and the host keys may still be unknown.
+ * `accept-new` only keeps the parser from asking for host keys: `logIn` always checks them strictly.
+ */
+export const parseForLook = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =>
+  parseInputs(
+    {
+      ...texts,
+      operation: 'health',
+      'ssh-host-key-checking': 'accept-new',
+      'client-certificates': '',
+      'ca-key': texts['ca-cert'] ? (texts['ca-key'] ?? '') : '',
+    },
+    env,
+  )
+
+/** Reads the flags, and asks for what they leave open. Contacts no host. Throws Failure. */
+export const readRequest = async (commandLine: CommandLine, around: Surroundings): Promise<InitRequest> => {
+  const { dialog, env, cwd } = around
+  const flagged = readGivenInputs(commandLine, around)
+  if (dialog.prompt === undefined) requireFlags(flagged, env)
+  const hosts = await ask(dialog, {
+    text: 'Addresses of the hosts, with commas',
+    given: flagged.hosts,
+    suggested: '',
+    check: checkHosts,
+  })
+  const user = await ask(dialog, {
+    text: 'SSH user (root, or one with passwordless sudo)',
+    given: flagged['ssh-user'],
+    suggested: defaultOf('ssh-user'),
+    check: (answer) => {
+      const parsed = parseLogin(answer)
+      if (!parsed.ok) throw faultsFailure('ssh-user', parsed.faults)
+    },
+  })
+  const keyFile = flagged['ssh-private-key'] || !dialog.prompt ? undefined : await askKeyFile(around)
+  const key = keyFile === undefined ? (flagged['ssh-private-key'] ?? '') : readTextFile(keyFile)
+  const passphrase = flagged['ssh-passphrase'] ?? (await askPassphrase(key, dialog))
+  const given: InputTexts = {
+    ...flagged,
+    hosts,
+    'ssh-user': user,
+    'ssh-private-key': key,
+    'ssh-passphrase': passphrase,
+  }
+  secretTexts((name) => given[name] ?? '').forEach(around.keepSecret)
+  const [first] = parseForLook(given, env).desired.members
+  const flaggedFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) =>
+    value.startsWith('@') && more.length === 0 ? [[name, resolve(cwd, value.slice(1))] as const] : [],
+  )
+  return {
+    given,
+    inputFiles: { ...Object.fromEntries(flaggedFiles), ...(keyFile && { 'ssh-private-key': keyFile }) },
+    ...(await askJobSettings(commandLine, dialog)),
+    ...(await askPaths(commandLine, first?.address ?? '', around)),
+  }
+}
+
+/** Returns the inputs that flags and variables set. Throws Failure if any of them makes no sense for `init`. */
+const readGivenInputs = (commandLine: CommandLine, { env, dialog, keepSecret }: Surroundings): InputTexts => {
+  const flags = new Map([...commandLine.flags].filter(([name]) => !Object.hasOwn(INIT_FLAGS, name)))
+  const source = openSource({
+    env,
+    commandLine: { flags, faults: commandLine.faults },
+    plugin: false,
+    readFile: readTextFile,
+    instead: { 'ssh-known-hosts': () => userKnownHosts(env, readTextFile) },
+  })
+  secretTexts(source.read).forEach(keepSecret)
+  const isChanged = (name: InputName): boolean => source.read(name) !== defaultOf(name)
+  const unusable = [
+    ['--json', commandLine.json, 'it makes no report'],
+    ['--results-dir', commandLine.resultsDir !== '', 'it makes no report'],
+    ['--exit-code', commandLine.exitCode, 'use plan for that'],
+    ['operation', isChanged('operation'), 'it writes a workflow that deploys'],
+    [
+      'ssh-host-key-checking',
+      isChanged('ssh-host-key-checking'),
+      'every host key must be known or confirmed',
+    ],
+  ] as const
+  const problems = [
+    ...source.problems,
+    ...unusable.flatMap(([input, isSet, why]) =>
+      isSet ? [{ input, value: '', rule: `does not apply to init: ${why}`, example: '' }] : [],
+    ),
+  ]
+  if (problems.length > 0) throw inputFailure(problems)
+  for (const warning of source.warnings) dialog.print(`warning: ${warning}`)
+  const names = INPUT_NAMES.filter((name) => flags.has(name) || name in source.variables || isChanged(name))
+  return Object.fromEntries(names.map((name) => [name, source.read(name)]))
+}
+
+/** Throws Failure that names every flag which is needed because nobody can be asked. */
+const requireFlags = (given: InputTexts, env: NodeJS.ProcessEnv): void => {
+  const missing = [
+    ...(given.hosts ? [] : ['--hosts ADDRESS,ADDRESS,ADDRESS']),
+    ...(given['ssh-private-key'] || env['SSH_AUTH_SOCK']
+      ? []
+      : ['--ssh-private-key @FILE, or an SSH agent, to log in to the hosts']),
+  ]
+  if (missing.length > 0)
+    throw new Failure({
+      what: 'init cannot ask questions without a terminal',
+      next: 'add these flags',
+      each: missing,
+    })
+}
+
+/** Returns the faults of one answer as a failure, without any value that may be a secret. */
+const faultsFailure = (input: InputName, faults: readonly Fault[]): Failure =>
+  new Failure({
+    what: faults
+      .map((fault) =>
+        renderProblem({
+          ...fault,
+          input,
+          value: fault.secret || looksSecret(fault.value) ? SECRET : fault.value,
+        }),
+      )
+      .join('\n  '),
+  })
+
+const checkHosts = (text: string): void => {
+  const { values, faults } = parseList(text, parseHostLine)
+  if (faults.length > 0) throw faultsFailure('hosts', faults)
+  if (values.length === 0)
+    throw new Failure({ what: 'hosts is empty (example: 192.168.1.1, 192.168.1.2, 192.168.1.3)' })
+  if (values.some(({ leaves }) => leaves))
+    throw new Failure({
+      what: 'init describes a cluster as it is',
+      next: 'omit leave here, and add it to the workflow afterwards',
+    })
+}
+
+/** Makes a path absolute, and expands `~/`: no shell has seen an answer. */
+const absolutePath = (path: string, { env, cwd }: Surroundings): string =>
+  resolve(
+    cwd,
+    path.replace(/^~(?=\/|$)/, () => env['HOME'] || homedir()),
+  )
+
+const AGENT = 'agent'
+
+/** Asks which private key logs in to the hosts today. Returns its path, or undefined for the SSH agent. */
+const askKeyFile = async (around: Surroundings): Promise<string | undefined> => {
+  const hasAgent = Boolean(around.env['SSH_AUTH_SOCK'])
+  const usual = ['ed25519', 'ecdsa', 'rsa']
+    .map((type) => `~/.ssh/id_${type}`)
+    .find((path) => existsSync(absolutePath(path, around)))
+  const answer = await ask(around.dialog, {
+    text: 'File of the private key that you log in with',
+    suggested: hasAgent ? AGENT : (usual ?? ''),
+    check: (path) => {
+      if (!hasAgent || path !== AGENT) checkKeyFile(absolutePath(path, around))
+    },
+  })
+  return hasAgent && answer === AGENT ? undefined : absolutePath(answer, around)
+}
+
+const checkKeyFile = (path: string): void => {
+  let text: string
+  try {
+    text = readTextFile(path)
+  } catch (error) {
+    // The path is not repeated, because somebody may have pasted the key itself.
+    throw new Failure({
+      what: 'cannot read that file',
+      why: (error as NodeJS.ErrnoException).code ?? sentenceOf(error),
+    })
+  }
+  const key = checkPrivateKey(text)
+  if (!key.ok && key.kind !== 'needs-passphrase')
+    throw new Failure({ what: 'cannot use that file', why: key.problem })
+}
+
+/** Asks for the passphrase of a key that has one. Returns an empty text for other keys, and without a terminal. */
+const askPassphrase = async (key: string, dialog: Dialog): Promise<string> => {
+  const plain = checkPrivateKey(key)
+  if (plain.ok || plain.kind !== 'needs-passphrase' || !dialog.prompt) return ''
+  return ask(dialog, {
+    text: 'Passphrase of that key',
+    kind: 'secret',
+    suggested: '',
+    check: (passphrase) => {
+      if (!checkPrivateKey(key, passphrase).ok) throw new Failure({ what: 'wrong passphrase' })
+    },
+  })
+}
+
+/** Asks for the parts of the job that are not inputs. */
+const askJobSettings = async ({ flags }: CommandLine, dialog: Dialog) => {
+  const askFor = (flag: keyof typeof INIT_FLAGS, text: string, pattern: RegExp, form: string) =>
+    ask(dialog, {
+      text,
+      given: flags.get(flag)?.at(-1),
+      suggested: INIT_FLAGS[flag].default,
+      check: (answer) => {
+        if (!pattern.test(answer)) throw new Failure({ what: `${flag} must be ${form}` })
+      },
+    })
+  const word = [/^\w[\w.-]*$/, 'one word of letters, digits, dots and dashes'] as const
+  return {
+    uses: await askFor(
+      'uses',
+      'Repository and version of this action',
+      /^(?:[\w.:-]+\/[\w./:-]+@[\w./-]+|\.\/[\w./-]*)$/,
+      'OWNER/REPO@REF',
+    ),
+    runsOn: await askFor('runs-on', 'Label of a runner that reaches the hosts', ...word),
+    environment: await askFor('environment', 'GitHub environment for the secrets', ...word),
+  }
+}
+
+/** Asks where the workflow and the keys go. The folder that is suggested for keys is named after `address`. */
+const askPaths = async ({ flags }: CommandLine, address: string, around: Surroundings) => {
+  const { dialog, cwd, env } = around
+  const workflow = await ask(dialog, {
+    text: 'Workflow file to write',
+    given: flags.get('workflow')?.at(-1),
+    suggested: relative(
+      realPath(cwd),
+      join(repositoryRoot(cwd) ?? realPath(cwd), INIT_FLAGS.workflow.default),
+    ),
+    check: (path) => {
+      if (isTaken(absolutePath(path, around)))
+        throw new Failure({
+          what: `${path} exists, and init overwrites no file`,
+          next: 'choose another name (--workflow)',
+        })
+    },
+  })
+  const workflowPath = absolutePath(workflow, around)
+  const configDir = absolutePath(env['XDG_CONFIG_HOME'] || '~/.config', around)
+  const keys = await ask(dialog, {
+    text: 'Folder for keys, outside the repository',
+    given: flags.get('keys-dir')?.at(-1),
+    suggested: unusedPath(join(configDir, 'etcd-deploy', address)),
+    check: (path) => checkKeysDir(absolutePath(path, around), workflowPath),
+  })
+  return { workflowPath, keysDir: absolutePath(keys, around) }
+}
+
+/** Throws Failure if keys could be committed: from any work tree, or from the project that gets the workflow. */
+const checkKeysDir = (folder: string, workflowPath: string): void => {
+  const project = /^(.+)\/\.\w+\/workflows$/.exec(realPath(dirname(workflowPath)))?.[1]
+  const root = repositoryRoot(folder) ?? project
+  if (root === undefined || !isWithin(realPath(folder), root)) return
+  throw new Failure({
+    what: `${folder} is inside the repository ${root}, where keys could be committed`,
+    next: 'choose a folder outside it (--keys-dir)',
+  })
+}

@@ -1,0 +1,171 @@
+/** The results of `init`, as texts: the workflow, the key files, and the commands that are left to the person. */
+import { join } from 'node:path'
+import { stringify } from 'yaml'
+import type { SshTarget } from '../cluster/member.js'
+import {
+  BY_WORKFLOW,
+  defaultOf,
+  INPUT_NAMES,
+  type InputName,
+  SECRET_INPUTS,
+  variableOf,
+} from '../inputs/table.js'
+import { formatTarget } from '../ssh/known-hosts.js'
+import { createSshKey } from '../ssh/new-key.js'
+import { quote } from '../ssh/shell.js'
+import type { NewFile } from './files.js'
+import type { InitRequest, InputTexts } from './request.js'
+import type { Survey } from './survey.js'
+
+type Findings = Omit<Survey, 'plan'>
+
+/** The files in `keys-dir` have the names that docs/secrets.md gives them. */
+const FILE_NAMES = {
+  'ssh-private-key': 'etcd-deploy',
+  'ssh-known-hosts': 'known_hosts',
+  'ca-cert': 'ca.pem',
+  'ca-key': 'ca-key.pem',
+} as const
+
+/**
+ * Returns the inputs that the workflow takes from GitHub's settings.
+ * The person's own SSH key, passphrase and certificate are only for the login of `init`, and are never stored.
+ */
+const storedInputs = (inputs: InputTexts): readonly InputName[] => [
+  'ssh-private-key',
+  'ssh-known-hosts',
+  'ca-cert',
+  ...(inputs['ca-sign-command'] ? [] : (['ca-key'] as const)),
+  ...(inputs['client-key'] ? (['client-cert', 'client-key'] as const) : []),
+]
+
+/** Returns a workflow that deploys with these inputs. It omits defaults, and only names secrets. */
+export const renderWorkflow = ({ uses, runsOn, environment }: InitRequest, inputs: InputTexts): string => {
+  const literal = INPUT_NAMES.filter((name) => !SECRET_INPUTS.has(name) && name !== 'ssh-known-hosts')
+    .map((name) => [name, inputs[name] ?? defaultOf(name)] as const)
+    .filter(([name, text]) => text !== defaultOf(name))
+  const stored = storedInputs(inputs).map(
+    (name) =>
+      [name, name === 'ssh-known-hosts' ? '${{ vars.SSH_KNOWN_HOSTS }}' : BY_WORKFLOW.example(name)] as const,
+  )
+  const job = {
+    'runs-on': runsOn,
+    environment,
+    concurrency: environment,
+    steps: [{ uses, with: Object.fromEntries([...literal, ...stored]) }],
+  }
+  const workflow = {
+    name: `${environment} deploy`,
+    on: 'workflow_dispatch',
+    permissions: {},
+    jobs: { etcd: job },
+  }
+  const heading =
+    '# Deploys the etcd cluster, or updates it to match these inputs. It changes only what differs.'
+  return `${heading}\n${stringify(workflow, { lineWidth: 0, singleQuote: true })}`
+}
+
+/** Returns the files for `keys-dir`, with a new SSH key for a new cluster. No given private key is copied. */
+export const keyFiles = (
+  { keysDir, given }: InitRequest,
+  { inputs, isNewCluster }: Findings,
+): readonly NewFile[] => {
+  const sshKey = isNewCluster ? createSshKey('etcd-deploy') : undefined
+  return Object.entries({
+    [FILE_NAMES['ssh-known-hosts']]: inputs['ssh-known-hosts'],
+    [FILE_NAMES['ca-cert']]: inputs['ca-cert'],
+    [FILE_NAMES['ca-key']]: given['ca-key'] ? undefined : inputs['ca-key'],
+    [FILE_NAMES['ssh-private-key']]: sshKey?.privateKey,
+    [`${FILE_NAMES['ssh-private-key']}.pub`]: sshKey?.publicKey,
+  }).flatMap(([name, text]) =>
+    text ? [{ path: join(keysDir, name), text: `${text.trimEnd()}\n`, isPrivate: true }] : [],
+  )
+}
+
+/** Quotes a word for a shell only if it needs that, because people read these commands. */
+const shellWord = (word: string): string => (/^[\w@=:,./-]+$/.test(word) ? word : quote(word))
+
+/** Returns the numbered steps that are left to the person, with commands to paste. */
+export const nextSteps = (request: InitRequest, findings: Findings, written: readonly NewFile[]): string => {
+  const { environment, keysDir, uses } = request
+  const store = storeCommands(request, findings.inputs, written)
+  const step = (text: readonly string[], commands: readonly string[] = []): string =>
+    [text.join('\n   '), ...commands.map((command) => `     ${command}`)].join('\n')
+  const steps = [
+    ...(findings.isNewCluster
+      ? [step(['Let the new SSH key log in:'], authorizeCommands(request, findings))]
+      : []),
+    step(
+      [
+        `In the repository, store the secrets. This replaces any that the environment ${environment} has under these names.`,
+        ...(store.some((command) => command.includes(PLACEHOLDER))
+          ? [`Replace ${PLACEHOLDER}... with your own files; see docs/secrets.md.`]
+          : []),
+      ],
+      store,
+    ),
+    step([`On GitHub, under Settings, Environments, limit ${environment} to your default branch.`]),
+    ...(findings.isNewCluster
+      ? [step([`Move ${keysDir} into your password manager or vault.`, 'GitHub never shows a secret again.'])]
+      : []),
+    ...(uses.startsWith('your-org/')
+      ? [step(['In the workflow, replace your-org with the organisation that has this action.'])]
+      : []),
+    step(['Commit and push the workflow, and run it under Actions.']),
+  ]
+  return steps.map((text, index) => `${index + 1}. ${text}`).join('\n')
+}
+
+const PLACEHOLDER = 'PATH/TO/'
+
+/** Returns the `gh` commands that create the environment, and fill it from files. */
+const storeCommands = (
+  { environment, keysDir, inputFiles }: InitRequest,
+  inputs: InputTexts,
+  written: readonly NewFile[],
+): readonly string[] => {
+  const fileNames: InputTexts = FILE_NAMES
+  const sourceFile = (input: InputName): string =>
+    written.find(({ path }) => path === join(keysDir, fileNames[input] ?? input))?.path ??
+    (input === 'ssh-private-key' ? undefined : inputFiles[input]) ??
+    `${PLACEHOLDER}${input}`
+  return [
+    `gh api --silent --method PUT 'repos/{owner}/{repo}/environments/${environment}'`,
+    ...storedInputs(inputs).map((input) => {
+      const kind = input === 'ssh-known-hosts' ? 'variable' : 'secret'
+      return `gh ${kind} set ${variableOf(input, '')} --env ${environment} <${shellWord(sourceFile(input))}`
+    }),
+  ]
+}
+
+/** Returns an `ssh-copy-id` for each jump host and host, with the confirmed host keys and the person's login. */
+const authorizeCommands = (
+  { keysDir, inputFiles }: InitRequest,
+  { desired, inputs }: Findings,
+): readonly string[] => {
+  const { jumps } = desired.ssh
+  const ownKey = inputFiles['ssh-private-key']
+  const proxy = inputs['ssh-proxy-command']
+  // ssh splits the value of an option at blanks, unless it is in double quotes.
+  const optionPath = (path: string): string => (/\s/.test(path) ? `"${path}"` : path)
+  const command = ({ user, host, port }: SshTarget, through: readonly SshTarget[]): string => {
+    const route =
+      through.length > 0
+        ? `ProxyJump=${through.map(formatTarget).join(',')}`
+        : proxy && `ProxyCommand=${proxy}`
+    const options = [
+      `UserKnownHostsFile=${optionPath(join(keysDir, FILE_NAMES['ssh-known-hosts']))}`,
+      ownKey && `IdentityFile=${optionPath(ownKey)}`,
+      port !== 22 && `Port=${port}`,
+      route,
+    ].flatMap((option) => (option ? ['-o', option] : []))
+    const publicKey = join(keysDir, `${FILE_NAMES['ssh-private-key']}.pub`)
+    // Without -f, ssh-copy-id mistakes a login with the person's key for one with the new key, and skips it.
+    return ['ssh-copy-id', '-f', '-i', publicKey, ...options, `${user}@${host}`].map(shellWord).join(' ')
+  }
+  return [
+    'mkdir -p ~/.ssh',
+    ...jumps.map((jump, index) => command(jump, jumps.slice(0, index))),
+    ...desired.members.map(({ ssh }) => command(ssh, jumps)),
+  ]
+}

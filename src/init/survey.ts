@@ -1,0 +1,142 @@
+import type { Desired } from '../cluster/desired.js'
+import type { HostObserved } from '../cluster/observed-host.js'
+import { Failure, withoutStop } from '../failure.js'
+import { readFacts } from '../host/facts.js'
+import type { Inputs } from '../inputs/read.js'
+import { defaultOf } from '../inputs/table.js'
+import { observe } from '../observe/observe.js'
+import { createCa } from '../pki/new-ca.js'
+import { blockedFailure } from '../plan/blocked.js'
+import { makePlan } from '../plan/make-plan.js'
+import type { ReadyPlan } from '../plan/plan.js'
+import type { HostSession } from '../ssh/port.js'
+import { describeMembers, otherServices, serviceSettings } from './describe.js'
+import { ask, type Dialog } from './dialog.js'
+import { type InputTexts, parseForLook, parseInputs, type Surroundings } from './request.js'
+
+/** The inputs that a workflow needs for some hosts, and what its first run would do. */
+export interface Survey {
+  readonly isNewCluster: boolean
+  readonly inputs: InputTexts
+  readonly desired: Desired
+  readonly plan: ReadyPlan
+}
+
+/** A new cluster gets these, as in README.md and docs/examples. The defaults of action.yml are kubeasz's. */
+export const NEW_CLUSTER: InputTexts = {
+  'bin-dir': '/usr/local/bin',
+  'ca-dir': '/etc/etcd/pki',
+  'certificate-subject': 'CN=etcd',
+}
+
+/**
+ * Finds the inputs for these hosts, and makes a plan with them. Given inputs win over found ones.
+ * Only reads on the hosts. Throws Failure if a deploy would be refused.
+ */
+export const surveyHosts = async (
+  given: InputTexts,
+  sessions: readonly HostSession[],
+  around: Surroundings,
+): Promise<Survey> => {
+  const { env, dialog } = around
+  const found = await findCluster(given, sessions, around)
+  const inputs = found ?? { ...NEW_CLUSTER, ...given, ...(await caForNewCluster(given, around)) }
+  const { desired, warnings } = parseFound(() => parseInputs({ ...inputs, operation: 'plan' }, env))
+  // The members may have turned out to have other names than their sessions.
+  const renamed = sessions.map((session, index) => ({
+    ...session,
+    member: desired.members[index]?.name ?? session.member,
+  }))
+  const observed = await observe(desired, renamed)
+  const plan = makePlan(desired, observed, { now: new Date() })
+  if (plan.kind === 'blocked') throw blockedFailure(plan, 'a deploy would be refused')
+  for (const warning of new Set([...warnings, ...(plan.warnings ?? [])])) dialog.print(`warning: ${warning}`)
+  return {
+    isNewCluster: found === undefined,
+    inputs: { 'expect-cluster-id': observed.cluster?.clusterId ?? '', ...inputs },
+    desired,
+    plan,
+  }
+}
+
+/** Creates a CA, unless the person brings one. */
+const caForNewCluster = async (given: InputTexts, { keepSecret }: Surroundings): Promise<InputTexts> => {
+  if (given['ca-cert'] || given['ca-key'] || given['ca-sign-command']) return {}
+  const { certificatePem, privateKeyPem } = await createCa(new Date())
+  keepSecret(privateKeyPem())
+  return { 'ca-cert': certificatePem, 'ca-key': privateKeyPem() }
+}
+
+/**
+ * Returns the inputs of the cluster on the hosts, or undefined if no host has an etcd service.
+ * Each look shows where the next one must go: the service, then its directories, then its certificates.
+ */
+const findCluster = async (
+  given: InputTexts,
+  sessions: readonly HostSession[],
+  { env, dialog }: Surroundings,
+): Promise<InputTexts | undefined> => {
+  const login = {
+    user: given['ssh-user'] ?? defaultOf('ssh-user'),
+    port: Number(given['ssh-port'] ?? defaultOf('ssh-port')),
+  }
+  const look = async (texts: InputTexts) => {
+    const { desired } = parseFound(() => parseForLook(texts, env))
+    const request = { layout: desired.layout, ports: [desired.etcd.clientPort, desired.etcd.peerPort] }
+    const hosts = await Promise.all(sessions.map(async (session) => (await readFacts(session, request)).host))
+    const { inputs, gaps } = describeMembers(desired, hosts, login)
+    const service = desired.layout.serviceName
+    const merged: InputTexts = { ...inputs, ...given, hosts: inputs.hosts ?? '', 'service-name': service }
+    return { hosts, gaps, inputs: merged }
+  }
+  const first = await look(given)
+  const service = given['service-name'] ?? (await chooseService(first.hosts, dialog))
+  const atService =
+    service === first.inputs['service-name'] ? first : await look({ ...given, 'service-name': service })
+  if (!atService.hosts.some(serviceSettings)) return undefined
+  // Certificates that were seen so far are from the default directory, and may be another cluster's.
+  const { hosts = '', 'ca-dir': caDir = defaultOf('ca-dir') } = atService.inputs
+  const { inputs, gaps } = await look({ ...given, hosts, 'service-name': service, 'ca-dir': caDir })
+  dialog.print(`Found etcd as ${service}.service.`)
+  if (gaps.length > 0) dialog.print(['No input can describe this:', ...gaps].join('\n  - '))
+  if (inputs['ca-cert']) return inputs
+  throw new Failure({
+    what: 'the inputs cannot describe this cluster',
+    why: `no host has a CA certificate in ${caDir}/ca.pem`,
+    next: 'if the cluster uses TLS, pass its CA as --ca-cert @FILE to see what a deploy would do; see docs/from-ansible.md',
+  })
+}
+
+/** Returns the name of the etcd service on the hosts, and asks if there are several. */
+const chooseService = async (hosts: readonly HostObserved[], dialog: Dialog): Promise<string> => {
+  const standard = defaultOf('service-name')
+  const names = [...new Set([...(hosts.some(serviceSettings) ? [standard] : []), ...otherServices(hosts)])]
+  if (names.length < 2) return names[0] ?? standard
+  return ask(dialog, {
+    text: `Which service is the cluster? (${names.join(', ')})`,
+    suggested: '',
+    check: (name) => {
+      if (!names.includes(name))
+        throw new Failure({
+          what: `the hosts have several etcd services: ${names.join(', ')}`,
+          next: 'choose one (--service-name)',
+        })
+    },
+  })
+}
+
+/** Runs a parser of inputs, and replaces the headline of its failure, which says that no host was contacted. */
+const parseFound = (parse: () => Inputs): Inputs => {
+  try {
+    return parse()
+  } catch (cause) {
+    if (!(cause instanceof Failure)) throw cause
+    const [, ...each] = withoutStop(cause.message).split('\n- ')
+    throw new Failure({
+      what: 'a deploy would reject the inputs for these hosts',
+      next: 'set other values with flags',
+      each,
+      cause,
+    })
+  }
+}

@@ -1,0 +1,53 @@
+import { createPrivateKey, randomBytes, sign } from 'node:crypto'
+import { signatureOf } from './authority.js'
+import { keyIdentifierOf, writePem } from './certificate.js'
+import {
+  bits,
+  boolean,
+  decode,
+  encode,
+  encodeName,
+  explicit,
+  EXTENSION,
+  integer,
+  octets,
+  oid,
+  sequence,
+  time,
+} from './der.js'
+import { DAY_MS, generateKey, type IssuedCertificate } from './issue.js'
+
+const VALID_DAYS = 3650
+
+/** keyCertSign and cRLSign are bits 5 and 6 (RFC 5280 4.2.1.3). */
+const CA_KEY_USAGE = 0b0000_0110
+
+/**
+ * Creates a self-signed CA like the one that docs/secrets.md creates with openssl.
+ * Its validity begins a day early, because the clocks of runners and hosts may be behind this machine's.
+ */
+export const createCa = async (now: Date): Promise<IssuedCertificate> => {
+  const { publicKey, privateKeyPem } = await generateKey('rsa-3072')
+  const key = createPrivateKey(privateKeyPem())
+  const { digest, algorithm } = signatureOf(key)
+  const name = encodeName([['CN', 'etcd-ca']])
+  const inDays = (days: number) => time(new Date(now.getTime() + days * DAY_MS))
+  const extensions = sequence(
+    sequence(oid(EXTENSION.basicConstraints), boolean(true), octets(encode(sequence(boolean(true))))),
+    sequence(oid(EXTENSION.keyUsage), boolean(true), octets(encode(bits(Buffer.from([CA_KEY_USAGE]), 1)))),
+    sequence(oid(EXTENSION.subjectKeyIdentifier), octets(encode(octets(keyIdentifierOf(publicKey))))),
+  )
+  const toBeSigned = sequence(
+    explicit(0, integer(Buffer.from([2]))),
+    // The fixed first octet keeps the serial number positive.
+    integer(Buffer.concat([Buffer.from([1]), randomBytes(15)])),
+    algorithm(),
+    name,
+    sequence(inDays(-1), inDays(VALID_DAYS)),
+    name,
+    decode(publicKey.export({ type: 'spki', format: 'der' })),
+    explicit(3, extensions),
+  )
+  const signed = sequence(toBeSigned, algorithm(), bits(sign(digest, encode(toBeSigned), key)))
+  return { certificatePem: writePem('CERTIFICATE', encode(signed)), privateKeyPem }
+}
