@@ -8,7 +8,7 @@ const unit = (exec: string, more = ''): EtcdStart => ({
 })
 const nothing = { dataDir: '', walDir: '', peerUrls: [], clientUrls: [], configFile: '' }
 
-describe('placesOf', () => {
+describe('findPlaces', () => {
   const cases: readonly [name: string, start: EtcdStart, places: object][] = [
     [
       'flags, the last one counts',

@@ -38,7 +38,7 @@ const flags = (...pairs: readonly (readonly [string, string])[]) => [
 ]
 
 /** Seen with 3.4.23, 3.5.33, 3.6.14 and 3.7.1. */
-describe('settingOf', () => {
+describe('effectiveSetting', () => {
   it.each([
     ['the default', flags(), [], { from: 'default', value: undefined, source: '' }],
     ['a flag', flags(['name', 'a']), [], { from: 'flag', value: 'a', source: '--name' }],
@@ -91,7 +91,7 @@ it.each([
   expect(shown({ name, value })).toBe(expected)
 })
 
-describe('ignoredBy', () => {
+describe('whyVariableIgnored', () => {
   it.each([
     ['3.5.33', 'ETCD_ENABLE_V2', 'true', undefined],
     ['3.6.14', 'ETCD_ENABLE_V2', 'true', 'gone since 3.6: leave it out'],

@@ -169,7 +169,7 @@ describe('etcdctlFromArchive', () => {
 const put = (folder: string, name: string, mode = 0o755): void =>
   writeFileSync(join(folder, name), '#!/bin/sh\n', { mode })
 
-describe('insistOnTools', () => {
+describe('requireTools', () => {
   it('is content where all are there, in whichever folder', () =>
     withFolder(async (folder) => {
       for (const name of ['a', 'b']) mkdirSync(join(folder, name))

@@ -1,80 +1,84 @@
 import { type Document, isAlias, isMap, isScalar, isSeq, parseAllDocuments, type YAMLMap } from 'yaml'
 import { withoutEnds } from '../text.js'
 
-/** A value that a form gives under a name of its own. */
+/** One setting as it is written in a command line, an environment or a config file. */
 export interface Given {
-  /** As the form has it: `--data-dir`, `ETCD_DATA_DIR`, `data-dir`. */
+  /** The name in that format: `--data-dir`, `ETCD_DATA_DIR`, `data-dir`. */
   readonly name: string
-  /** undefined: it may be secret, and was not read. */
+  /** Undefined if the value may be secret and was not read. */
   readonly value: string | undefined
-  /** As people look for it: `--data-dir`, `/etc/default/etcd, line 3`, `/etc/etcd.yml`. */
+  /** The place that a message points to: `--data-dir`, `/etc/default/etcd, line 3`, `/etc/etcd.yml`. */
   readonly source: string
 }
 
-/** A form in which etcd can be given its settings: a command line, an environment file, a config file. */
+/** A format in which etcd accepts settings: a command line, an environment file or a config file. */
 export interface Form<Written> {
-  /** What is given there, in order: of a name that is given twice the last one counts. `file`: where it is written, if in one. */
+  /**
+   * Returns the settings in order. If a name occurs twice, the last one counts. `file` names their source.
+   */
   readonly read: (written: Written, file: string) => readonly Given[]
-  /** What a flag, named without dashes, is called there. */
+  /** Returns the name that a flag (without dashes) has in this format. */
   readonly nameOf: (flag: string) => string
 }
 
-/** Groups of a config file, and what stands before the flags of each (etcd server/embed/config.go, configYAML). */
+/** The groups of a config file, with the prefix of their flags (etcd server/embed/config.go, configYAML). */
 const GROUPS: Readonly<Record<string, string>> = {
   'client-transport-security': '',
   'peer-transport-security': 'peer-',
 }
 
-/** Flags that a file has in a group alone, with their names there. */
-const IN_GROUPS = ['cert-file', 'key-file', 'client-cert-auth', 'trusted-ca-file', 'auto-tls'] as const
+/** Flags that a config file accepts only inside a group, by their names there. */
+const GROUPED_FLAGS = ['cert-file', 'key-file', 'client-cert-auth', 'trusted-ca-file', 'auto-tls'] as const
 
 /**
- * The file of --config-file, YAML or JSON as etcd reads it (sigs.k8s.io/yaml, then encoding/json; the same in 3.4 to 3.7): the first
- * document, names in any case, of a name that is there twice the last one, what is null as if it were not there. Values are as they are
- * written, lists joined with commas. Where only some lines of a file are known, which need be no YAML together, each is read by itself.
+ * The format of --config-file: YAML or JSON as etcd 3.4 to 3.7 read it (sigs.k8s.io/yaml, then
+ * encoding/json). Only the first document counts. Names are case-insensitive, the last duplicate wins, and
+ * null means not set. Values stay as written, and lists are joined with commas. An excerpt of a file may not
+ * be valid YAML, and is then read line by line.
  */
 export const configFile: Form<string> = {
   read: (text, file) => {
-    const whole = settingsIn(text)
+    const whole = parseSettings(text)
     const settings =
-      whole ?? text.split('\n').flatMap((line) => settingsIn(withoutEnds(line, /[\s{},]/)) ?? [])
+      whole ?? text.split('\n').flatMap((line) => parseSettings(withoutEnds(line, /[\s{},]/)) ?? [])
     return settings.map(([name, value]) => ({ name, value, source: file }))
   },
   nameOf: (flag) => {
     const group = flag.startsWith('peer-') ? 'peer-transport-security' : 'client-transport-security'
     const name = flag.slice(GROUPS[group]?.length)
-    return IN_GROUPS.some((one) => one === name) ? `${group}.${name}` : flag
+    return GROUPED_FLAGS.some((one) => one === name) ? `${group}.${name}` : flag
   },
 }
 
 type Entries = readonly (readonly [name: string, value: string])[]
 
 const OPTIONS = {
-  // As text: which type a value has to have is a matter of its flag.
+  // Values stay strings, because their type depends on the flag.
   schema: 'failsafe',
   uniqueKeys: false,
   logLevel: 'silent',
-  // Only their number counts, and a picture of each takes as long as the text is.
+  // Only the number of errors matters, and formatting each one takes a pass over the whole text.
   prettyErrors: false,
 } as const
 
-/** undefined where the text is no map of YAML. */
-const settingsIn = (text: string): Entries | undefined => {
-  if (isDeep(text)) return undefined
+/** Returns the settings in a YAML text, or undefined if the text is not a YAML map. */
+const parseSettings = (text: string): Entries | undefined => {
+  if (isNestedTooDeeply(text)) return undefined
   const [document] = parseAllDocuments(text, OPTIONS)
   if (document === undefined || !('contents' in document) || document.errors.length > 0) return undefined
-  return isMap(document.contents) ? entriesOf(document, document.contents) : undefined
+  return isMap(document.contents) ? flattenSettings(document, document.contents) : undefined
 }
 
-/** Far more than the settings of etcd have. */
+/** This nesting is far deeper than etcd's settings need. */
 const MAX_DEPTH = 20
 const NESTED_ITEMS = new RegExp(`^[ \\t]*(?:[-?:][ \\t]+){${MAX_DEPTH}}`, 'm')
 
 /**
- * Is more open at once than any config file has? The parser calls itself for each level, and Node.js ends without a word to anybody where a
- * pattern is compiled at the very end of the stack. Brackets in texts count too, as nobody has so many of them.
+ * Checks whether a text is nested more deeply than any config file. The YAML parser recurses for each level,
+ * and Node.js exits silently if it compiles a pattern at the very end of the stack. Brackets inside strings
+ * count too, because no real file has that many.
  */
-const isDeep = (text: string): boolean => {
+const isNestedTooDeeply = (text: string): boolean => {
   let depth = 0
   for (const sign of text) {
     if (sign === '[' || sign === '{') depth++
@@ -85,26 +89,31 @@ const isDeep = (text: string): boolean => {
 }
 
 /**
- * In the order of their names, as etcd takes them: one in capitals comes before the same one in small letters. `group`: the map is in another one;
- * what is still deeper is no setting, and may be an alias for the map that it is in.
+ * Returns a YAML map as pairs of name and value, with `group.name` for a nested map. The pairs are sorted as
+ * etcd applies them: upper case before lower case. `group` is true for a nested map. Deeper maps are skipped:
+ * they are not settings, and may be aliases of their parent.
  */
-const entriesOf = (document: Document, map: YAMLMap, group = false): Entries =>
+const flattenSettings = (document: Document, map: YAMLMap, group = false): Entries =>
   map.items
-    .map(({ key, value }) => [textOf(key), isAlias(value) ? value.resolve(document) : value] as const)
+    .map(({ key, value }) => [scalarText(key), isAlias(value) ? value.resolve(document) : value] as const)
     .sort(([one = ''], [other = '']) => (one < other ? -1 : one > other ? 1 : 0))
     .flatMap(([key, value]): Entries => {
       const name = key?.toLowerCase()
       if (name === undefined) return []
       if (isMap(value)) {
         if (group) return []
-        return entriesOf(document, value, true).map(([inner, text]) => [`${name}.${inner}`, text] as const)
+        return flattenSettings(document, value, true).map(
+          ([inner, text]) => [`${name}.${inner}`, text] as const,
+        )
       }
-      const text = isSeq(value) ? value.items.map((item) => textOf(item) ?? '').join(',') : textOf(value)
+      const text = isSeq(value)
+        ? value.items.map((item) => scalarText(item) ?? '').join(',')
+        : scalarText(value)
       return text === undefined ? [] : [[name, text]]
     })
 
-/** undefined for null, and for what is no scalar. */
-const textOf = (node: unknown): string | undefined =>
+/** Returns the text of a YAML scalar, or undefined for null and for any other node. */
+const scalarText = (node: unknown): string | undefined =>
   isScalar(node) && typeof node.value === 'string' && !(node.type === 'PLAIN' && NULL.test(node.value))
     ? node.value
     : undefined

@@ -7,10 +7,11 @@ import type { EtcdctlCommand, EtcdctlResult } from './etcdctl.js'
 import { decimalOf, isFields, numberOf, parseExactJson, unreadable, reasonOf } from './replies.js'
 
 /**
- * What etcd, and bbolt in it, say where a member cannot be started on its log or its database (etcd server/storage/wal, storage/backend,
- * etcdserver/bootstrap.go; bbolt errors, internal/common/page.go, internal/freelist). A torn last record is none: etcd mends that itself.
+ * Errors of etcd and bbolt that mean a damaged log or database (etcd server/storage/wal, storage/backend,
+ * etcdserver/bootstrap.go; bbolt errors, internal/common/page.go, internal/freelist). A torn last record is
+ * not among them, because etcd repairs it.
  */
-const SIGNS = [
+const DAMAGE_PATTERNS = [
   /\bwal(?:pb)?: /,
   /\bfailed to (?:read|open) WAL\b/,
   /\binvalid database\b|\bchecksum error\b|\bfile size too small\b/,
@@ -22,17 +23,18 @@ const SIGNS = [
   /\bexceeds the last WAL entry index\b|\bfailed to unmarshal raft entry\b/,
 ]
 
-/** What is in the way of data that may be whole: their owner, their disk, or another process that has them. */
+/** Errors that can occur with intact data: a wrong owner, a failing disk, or a lock of another process. */
 const OBSTACLES =
   /permission denied|no space left|read-only file system|input\/output error|too many open files|cannot allocate memory|already locked/i
 
-/** Did a member end because its data are damaged? `said`: its last words. */
-export const isDamage = (said: string): boolean =>
-  !OBSTACLES.test(said) && SIGNS.some((sign) => sign.test(said))
+/** Checks whether the last output of a member shows that it exited because its data is damaged. */
+export const isDamage = (output: string): boolean =>
+  !OBSTACLES.test(output) && DAMAGE_PATTERNS.some((sign) => sign.test(output))
 
 /**
- * The id that a founding member of a cluster with this token has: no time is in it, unlike in that of a member which was added
- * later (etcd server/etcdserver/api/membership/member.go, computeMemberID). Lower-case hex without leading zeros.
+ * Computes the ID that a member gets when a cluster is bootstrapped with this token, in lower-case hex
+ * without leading zeros. The ID of a member that is added later also depends on the time (etcd
+ * server/etcdserver/api/membership/member.go, computeMemberID).
  */
 export const founderId = (peerUrls: readonly string[], token: string): string =>
   createHash('sha1')
@@ -42,8 +44,9 @@ export const founderId = (peerUrls: readonly string[], token: string): string =>
     .replace(/^0+/, '')
 
 /**
- * The id of a cluster that was founded with these members: it never changes, whoever is added or removed later (etcd
- * server/etcdserver/api/membership/cluster.go, genID). All ids lower-case hex without leading zeros.
+ * Computes the ID of a cluster from the IDs of its initial members. Later changes of members do not affect it
+ * (etcd server/etcdserver/api/membership/cluster.go, genID). All IDs are lower-case hex without leading
+ * zeros.
  */
 export const clusterIdOf = (founderIds: readonly string[]): string =>
   createHash('sha1')
@@ -60,9 +63,9 @@ export const clusterIdOf = (founderIds: readonly string[]): string =>
     .slice(0, 16)
     .replace(/^0+/, '')
 
-/** What a snapshot file holds, as etcd's own tool reads it; it checks the file's structure on the way. */
+/** The summary of a snapshot file from etcd's own tool, which also checks the file's structure. */
 export interface SnapshotStatus {
-  /** Of the keys, hex without leading zeros, as etcd's table prints it. */
+  /** The hash of the keys in hex without leading zeros, as etcd's table prints it. */
   readonly hash: string
   /** Decimal text (64-bit). */
   readonly revision: string
@@ -71,22 +74,22 @@ export interface SnapshotStatus {
   readonly totalSize: number
 }
 
-/** A full check reads the whole file; big ones on slow disks take their time. */
+/** The check reads the whole file, which takes long for a big one on a slow disk. */
 const STATUS_TIMEOUT_MS = 300_000
 
-/** The tool that a release has for snapshots that lie there: etcdutl since 3.5, etcdctl before (3.6 took it out of etcdctl). */
+/** Returns a release's tool for snapshot files. etcdutl exists since 3.5, and etcdctl lost the job in 3.6. */
 export const snapshotTool = (version: string): 'etcdctl' | 'etcdutl' => {
   const { major = 3, minor = 5 } = parseVersion(version) ?? {}
   return major > 3 || minor >= 5 ? 'etcdutl' : 'etcdctl'
 }
 
-/** `snapshot status` of a file. `version` of the tools in `binDir`. */
+/** Builds the command `snapshot status` for a file. `version` is the release of the tools in `binDir`. */
 export const snapshotStatus = (binDir: string, version: string, path: string): EtcdctlCommand => ({
   argv: [toolPath({ binDir }, snapshotTool(version)), '--write-out=json', 'snapshot', 'status', path],
   timeoutMs: STATUS_TIMEOUT_MS,
 })
 
-/** Throws Failure where the tool wrote something else. */
+/** Parses the output of `snapshot status`. Throws Failure if it has another form. */
 export const parseSnapshotStatus = (stdout: string): SnapshotStatus => {
   const reply = parseExactJson(stdout, 'snapshot status')
   if (!isFields(reply) || reply['totalSize'] === undefined) throw unreadable('snapshot status', stdout)
@@ -98,17 +101,17 @@ export const parseSnapshotStatus = (stdout: string): SnapshotStatus => {
   }
 }
 
-/** `etcd-CLUSTERID-20261123T091500Z-rev42.db`: sorted by name, a cluster's snapshots are sorted by time. */
+/** Returns a file name like `etcd-CLUSTERID-20261123T091500Z-rev42.db`. Such names sort by time. */
 export const snapshotName = (clusterId: string, at: Date, revision: string): string =>
   `${snapshotPrefix(clusterId)}${dayAndTime(at)}-rev${revision}.db`
 
-/** How the names of a cluster's snapshots begin; then comes the time. */
+/** Returns the start of the file names of a cluster's snapshots, up to the time. */
 export const snapshotPrefix = (clusterId: string): string => `etcd-${clusterId}-`
 
-/** The log of a member is read from its latest raft snapshot on; a big one on a slow disk takes its time. */
+/** The check reads a member's log from its latest raft snapshot on, which takes long on a slow disk. */
 const CHECK_TIMEOUT_MS = 60_000
 
-/** Where a member keeps its data, and the tools of the release it runs; `walDir` empty: inside `dataDir`. */
+/** The directories of a member's tools and data. An empty `walDir` means that the log is in `dataDir`. */
 export interface V2Places {
   readonly binDir: string
   readonly dataDir: string
@@ -116,8 +119,9 @@ export interface V2Places {
 }
 
 /**
- * `etcdutl check v2store`: is there anything of the v2 API that 3.6 would not start on? It only reads, and the member may run
- * meanwhile. Early releases of 3.5 lack it, and before 3.5.32 it does not read the log (etcd CHANGELOG-3.5).
+ * Builds the command `etcdutl check v2store`, which looks for v2 data that keeps 3.6 from starting. The
+ * command only reads, so the member may keep running. Early releases of 3.5 lack it, and before 3.5.32 it
+ * does not read the log (etcd CHANGELOG-3.5).
  */
 export const checkV2Store = ({ binDir, dataDir, walDir }: V2Places): EtcdctlCommand => ({
   argv: [
@@ -130,17 +134,17 @@ export const checkV2Store = ({ binDir, dataDir, walDir }: V2Places): EtcdctlComm
   timeoutMs: CHECK_TIMEOUT_MS,
 })
 
-/** What `checkV2Store` found. */
+/** Parses the result of `checkV2Store`: whether it found v2 data, or why that is unknown. */
 export const parseV2Check = (result: EtcdctlResult): Omit<V2Fact, 'member'> => {
   if (result.code !== 0) {
     const reason = reasonOf(result)
     if (/unknown command/.test(reason)) return { kind: 'unknown', reason: 'its etcdutl has no check v2store' }
     return { kind: /detected custom/.test(reason) ? 'found' : 'unknown', reason }
   }
-  const said = result.stdout.trim()
-  if (/^No custom content found in both v2store and WAL/m.test(said)) return { kind: 'none', reason: '' }
-  if (/^No custom content found/m.test(said)) {
+  const output = result.stdout.trim()
+  if (/^No custom content found in both v2store and WAL/m.test(output)) return { kind: 'none', reason: '' }
+  if (/^No custom content found/m.test(output)) {
     return { kind: 'unread-log', reason: 'its etcdutl looks at the store only, not at the log' }
   }
-  return { kind: 'unknown', reason: said.split('\n')[0] || 'its etcdutl printed nothing' }
+  return { kind: 'unknown', reason: output.split('\n')[0] || 'its etcdutl printed nothing' }
 }

@@ -6,21 +6,22 @@ import { fieldsOf, hexIdOf, parseExactJson, textOf, textsOf } from './replies.js
 type Bucket = ReadonlyMap<string, Buffer>
 
 /**
- * Reads buckets of an etcd database from the lines of host/sh/lib/database-pages.sh. Gives undefined for a bucket that is not there, is too large, or
- * cannot be read: a damaged database looks like one that says nothing. The format is that of go.etcd.io/bbolt.
+ * Returns a look-up for the buckets of an etcd database (go.etcd.io/bbolt), from the output of
+ * host/sh/lib/database-pages.sh. The look-up returns undefined for a bucket that is missing, too large or
+ * damaged.
  */
 export const readDatabase = (lines: readonly string[]): ((bucket: string) => Bucket | undefined) => {
-  const [header, ...pages] = lines.map(numbered)
-  const root = header && rootIn(header.octets)
-  const pageOf = new Map(pages.map(({ number, octets }) => [number, octets]))
+  const [header, ...pages] = lines.map(decodePageLine)
+  const root = header && rootPageNumber(header.octets)
+  const pagesByNumber = new Map(pages.map(({ number, octets }) => [number, octets]))
   return (bucket) => {
     try {
-      const value = root === undefined ? undefined : rowsBelow(root, pageOf).get(bucket)
+      const value = root === undefined ? undefined : treeRows(root, pagesByNumber).get(bucket)
       if (value === undefined) return undefined
       const number = Number(value.readBigUInt64LE(0))
-      // The rows of a small bucket are behind its entry, in a page without a number.
-      const page = number === 0 ? value.subarray(BUCKET_HEADER) : pageOf.get(number)
-      return page && rowsIn(page)
+      // A small bucket is stored inline, in a page without a number after its entry.
+      const page = number === 0 ? value.subarray(BUCKET_HEADER) : pagesByNumber.get(number)
+      return page && leafRows(page)
     } catch (error) {
       if (error instanceof RangeError) return undefined
       throw error
@@ -28,23 +29,24 @@ export const readDatabase = (lines: readonly string[]): ((bucket: string) => Buc
   }
 }
 
-const numbered = (line: string): { readonly number: number; readonly octets: Buffer } => {
+/** Decodes a line of the script's output: a page number, a tab and the page in base64. */
+const decodePageLine = (line: string): { readonly number: number; readonly octets: Buffer } => {
   const [number = '', text = ''] = line.split('\t')
   return { number: Number(number), octets: Buffer.from(text, 'base64') }
 }
 
 const MAGIC = 0xed0cdaed
-const SUMMED = 56
+const CHECKSUM_OFFSET = 56
 
-/** The page where the list of buckets begins; undefined where the header was not written as a whole. */
-const rootIn = (header: Buffer): number | undefined =>
-  header.length >= SUMMED + 8 &&
+/** Returns the page at which the list of buckets begins, or undefined if the header is incomplete. */
+const rootPageNumber = (header: Buffer): number | undefined =>
+  header.length >= CHECKSUM_OFFSET + 8 &&
   header.readUInt32LE(0) === MAGIC &&
-  fnv64(header.subarray(0, SUMMED)) === header.readBigUInt64LE(SUMMED)
+  fnv64(header.subarray(0, CHECKSUM_OFFSET)) === header.readBigUInt64LE(CHECKSUM_OFFSET)
     ? Number(header.readBigUInt64LE(16))
     : undefined
 
-/** FNV-1a. */
+/** Computes the 64-bit FNV-1a hash, which is bbolt's checksum. */
 const fnv64 = (octets: Buffer): bigint =>
   octets.reduce(
     (hash, octet) => BigInt.asUintN(64, (hash ^ BigInt(octet)) * 0x100000001b3n),
@@ -57,32 +59,34 @@ const ELEMENT = 16
 const BRANCH = 1
 const LEAF = 2
 
-/** All rows of a tree. Each page is entered once: a damaged one may lead in circles. */
-const rowsBelow = (root: number, pageOf: ReadonlyMap<number, Buffer>): Bucket => {
+/** Collects all rows of the tree below a page. Each page is visited once: a damaged tree may have cycles. */
+const treeRows = (root: number, pagesByNumber: ReadonlyMap<number, Buffer>): Bucket => {
   const rows = new Map<string, Buffer>()
   const open = [root]
   const entered = new Set<number>()
   for (let number = open.pop(); number !== undefined; number = open.pop()) {
-    const page = pageOf.get(number)
+    const page = pagesByNumber.get(number)
     if (page === undefined || entered.has(number)) continue
     entered.add(number)
-    if (page.readUInt16LE(8) === BRANCH) open.push(...childrenIn(page))
-    else for (const [key, value] of rowsIn(page) ?? []) rows.set(key, value)
+    if (page.readUInt16LE(8) === BRANCH) open.push(...childPageNumbers(page))
+    else for (const [key, value] of leafRows(page) ?? []) rows.set(key, value)
   }
   return rows
 }
 
-const elementsIn = (page: Buffer): readonly number[] =>
+/** Returns the byte offset of each element header in a bbolt page. */
+const elementOffsets = (page: Buffer): readonly number[] =>
   Array.from({ length: page.readUInt16LE(10) }, (_, index) => PAGE_HEADER + index * ELEMENT)
 
-const childrenIn = (page: Buffer): readonly number[] =>
-  elementsIn(page).map((at) => Number(page.readBigUInt64LE(at + 8)))
+/** Returns the numbers of the pages that a branch page points to. */
+const childPageNumbers = (page: Buffer): readonly number[] =>
+  elementOffsets(page).map((at) => Number(page.readBigUInt64LE(at + 8)))
 
-/** undefined where the rows are on further pages. */
-const rowsIn = (page: Buffer): Bucket | undefined => {
+/** Returns the rows of a leaf page, or undefined for another page. Throws RangeError if it is cut off. */
+const leafRows = (page: Buffer): Bucket | undefined => {
   if (page.readUInt16LE(8) !== LEAF) return undefined
   return new Map(
-    elementsIn(page).map((at) => {
+    elementOffsets(page).map((at) => {
       const key = at + page.readUInt32LE(at + 4)
       const value = key + page.readUInt32LE(at + 8)
       const end = value + page.readUInt32LE(at + 12)
@@ -92,66 +96,69 @@ const rowsIn = (page: Buffer): Bucket | undefined => {
   )
 }
 
-/** What the database of a member says of its cluster. */
+/** The cluster's members as one member's database records them. */
 export interface MembersKnown {
-  /** Its rows of members, as they stand there. etcd 3.6 starts with these; 3.5 writes them, and does not read them. */
+  /** The rows of the bucket `members`. etcd 3.6 starts from them; 3.5 writes them but does not read them. */
   readonly rows: readonly MemberListed[]
-  /** Who is a member, as far as can be told. */
+  /** The actual members, as far as the database shows. */
   readonly members: readonly MemberListed[]
-  /** Who has a row and no place in the configuration of raft: a restore or `--force-new-cluster` may have left it, or brought it. */
+  /** Rows that are not in raft's configuration. A restore or `--force-new-cluster` may have caused them. */
   readonly perhaps: readonly MemberListed[]
 }
 
 /**
- * Reads the members that a database knows, from its lines (host/sh/lib/database-pages.sh); none where it cannot be read. `own`: the id of the member
- * whose database it is.
+ * Reads the members from a database (the output of host/sh/lib/database-pages.sh), or none if it is
+ * unreadable. `ownId` is the member that the database belongs to.
  *
- * Since 3.5 there is also the configuration that raft works with, which knows best who votes. It is written with each change of members and not by a
- * restore from a snapshot: one that lacks the member itself, or names others that have no row, is of the cluster that the snapshot was taken of.
+ * Since 3.5 the database also has raft's configuration, which is the best source for who votes. Each change
+ * of members writes it, but a restore does not. So a configuration that lacks the member itself, or names
+ * members without a row, belongs to the cluster that the snapshot came from.
  */
-export const knownMembers = (lines: readonly string[], own: string): MembersKnown => {
+export const knownMembers = (lines: readonly string[], ownId: string): MembersKnown => {
   const bucket = readDatabase(lines)
-  const rows = [...(bucket('members')?.values() ?? [])].flatMap(rowIn)
+  const rows = [...(bucket('members')?.values() ?? [])].flatMap(parseMemberRow)
   const state = bucket('meta')?.get('confState')
-  const configuration = state === undefined ? [] : configurationIn(state)
-  const members = configuration.flatMap((of) => {
-    const row = rows.find(({ id }) => id === of.id)
-    return row === undefined ? [] : [{ ...row, ...of }]
+  const configuration = state === undefined ? [] : parseConfState(state)
+  const members = configuration.flatMap((entry) => {
+    const row = rows.find(({ id }) => id === entry.id)
+    return row === undefined ? [] : [{ ...row, ...entry }]
   })
-  const isCurrent = members.some(({ id }) => id === own) && members.length === configuration.length
+  const isCurrent = members.some(({ id }) => id === ownId) && members.length === configuration.length
   if (!isCurrent) return { rows, members: rows, perhaps: [] }
   const isKnown = (row: MemberListed): boolean =>
     members.some(({ id, peerUrls }) => id === row.id || peerUrls.some((url) => row.peerUrls.includes(url)))
-  return { rows, members: namedIfStarted(members, rows), perhaps: rows.filter((row) => !isKnown(row)) }
+  return { rows, members: nameStartedMembers(members, rows), perhaps: rows.filter((row) => !isKnown(row)) }
 }
 
 /**
- * etcd 3.5.1 to 3.5.19 never writes a row a second time, so that a member that joined keeps one without a name, though it has been up (etcd issue 19557).
- * Such a member is called by the address of its host: without any name it would count as one that was added and has never started.
+ * Gives a name to each nameless voter that must have started before. Without one it would count as added but
+ * never started. etcd 3.5.1 to 3.5.19 never rewrites a row, so a member that joined stays nameless there
+ * (etcd issue 19557).
  */
-const namedIfStarted = (
+const nameStartedMembers = (
   members: readonly MemberListed[],
   rows: readonly MemberListed[],
 ): readonly MemberListed[] => {
   const voters = members.filter(({ isLearner }) => !isLearner)
-  // To add a voter takes a quorum of those before it: where fewer have a name, names are not written.
+  // Adding a voter needs a quorum of the earlier ones. If fewer have a name, names were not written.
   const areNamesKept = voters.filter(({ name }) => name !== '').length >= quorumOf(voters.length - 1)
   // Only a learner that is up can be made a voter.
   const wasPromoted = ({ id }: MemberListed): boolean => rows.some((row) => row.id === id && row.isLearner)
   return members.map((member) =>
     member.name === '' && !member.isLearner && (!areNamesKept || wasPromoted(member))
-      ? { ...member, name: addressOf(member) }
+      ? { ...member, name: fallbackName(member) }
       : member,
   )
 }
 
-/** As people may write it where they name a member; else its id. */
-const addressOf = ({ id, peerUrls: [url = ''] }: MemberListed): string => {
+/** Returns the host of a member's peer URL if that is a valid member name, otherwise its ID. */
+const fallbackName = ({ id, peerUrls: [url = ''] }: MemberListed): string => {
   const address = URL.canParse(url) ? new URL(url).hostname : ''
   return /^[\w.-]+$/.test(address) ? address : id
 }
 
-const jsonIn = (value: Buffer): unknown => {
+/** Parses a database value as JSON. Returns undefined if that fails. */
+const tryParseJson = (value: Buffer): unknown => {
   try {
     return parseExactJson(value.toString('utf8'), 'a member')
   } catch {
@@ -160,8 +167,9 @@ const jsonIn = (value: Buffer): unknown => {
   }
 }
 
-const rowIn = (value: Buffer): readonly MemberListed[] => {
-  const row = fieldsOf(jsonIn(value))
+/** Parses a row of the bucket `members`. Returns one member, or none if the row is damaged. */
+const parseMemberRow = (value: Buffer): readonly MemberListed[] => {
+  const row = fieldsOf(tryParseJson(value))
   const id = hexIdOf(row['id'])
   return id === ''
     ? []
@@ -176,10 +184,10 @@ const rowIn = (value: Buffer): readonly MemberListed[] => {
       ]
 }
 
-/** raftpb.ConfState as Go writes it in JSON. */
-const configurationIn = (value: Buffer): readonly Pick<MemberListed, 'id' | 'isLearner'>[] => {
-  const state = fieldsOf(jsonIn(value))
-  const idsIn = (field: string, isLearner: boolean) =>
+/** Returns the voters and learners of a raftpb.ConfState in Go's JSON. */
+const parseConfState = (value: Buffer): readonly Pick<MemberListed, 'id' | 'isLearner'>[] => {
+  const state = fieldsOf(tryParseJson(value))
+  const membersInField = (field: string, isLearner: boolean) =>
     textsOf(state[field]).map((id) => ({ id: hexIdOf(id), isLearner }))
-  return [...idsIn('voters', false), ...idsIn('learners', true)]
+  return [...membersInField('voters', false), ...membersInField('learners', true)]
 }

@@ -7,15 +7,15 @@ import { splitWords } from './parse-unit.js'
 
 const PREFIX = 'ETCD_'
 
-/** The variable that etcd takes for a flag, named without dashes: `data-dir` -> `ETCD_DATA_DIR` (etcd pkg/flags/flag.go FlagToEnv). */
+/** Returns etcd's variable for a flag: `data-dir` -> `ETCD_DATA_DIR` (etcd pkg/flags/flag.go FlagToEnv). */
 export const variableOf = (flag: string): string =>
   PREFIX + flag.replace(/^-+/, '').toUpperCase().replaceAll('-', '_')
 
-/** The flag that a variable stands for, without dashes; undefined where it is none of etcd's. */
+/** Returns the flag (without dashes) that a variable sets, or undefined if it lacks etcd's prefix. */
 export const flagOf = (variable: string): string | undefined =>
   variable.startsWith(PREFIX) ? variable.slice(PREFIX.length).toLowerCase().replaceAll('_', '-') : undefined
 
-/** `NAME=VALUE`, or the name alone where the value may be secret. */
+/** Returns `NAME=VALUE`, or only the name if the value may be secret. */
 export const shown = ({
   name,
   value,
@@ -25,8 +25,9 @@ export const shown = ({
 }): string => (value === undefined || isSecretVariable(name) ? name : `${name}=${value}`)
 
 /**
- * A file that a unit names as EnvironmentFile=, as systemd reads it (src/basic/env-file.c, parse_env_file_internal): a line `NAME=VALUE`
- * each, with comments, quotes, escapes, and values that go on in later lines. The variables of other programs are read too.
+ * The format of a unit's EnvironmentFile=, as systemd reads it (src/basic/env-file.c,
+ * parse_env_file_internal): lines of `NAME=VALUE` with comments, quotes, escapes and continuations. Variables
+ * of other programs are read too.
  */
 export const environmentFile: Form<string> = {
   read: (text, file) => {
@@ -41,7 +42,7 @@ export const environmentFile: Form<string> = {
       else {
         const value = valueAt(text, equals + 1)
         const source = `${file}, line ${lineAt(start)}`
-        // A byte order mark is no blank to systemd: it makes the first name another one.
+        // systemd does not skip a byte order mark: it becomes part of the first name.
         found.push({ name: withoutTail(text.slice(start, equals), SPACES), value: value.text, source })
         at = value.end
       }
@@ -59,40 +60,42 @@ const SPACE = /[ \t]*/y
 const SPACES = /[ \t]/
 const SINGLE = /'[^']*'?/y
 const DOUBLE = /"(?:\\[^]|[^"\\])*\\?"?/y
-/** From here on quotes mean themselves. */
+/** The unquoted rest of a value, in which quotes are ordinary characters. */
 const BARE = /(?:\\[^]|[^\\\n\r])*\\?/y
 
-/** Where a match at this place ends; the place itself where there is none. */
+/** Returns the offset after a match of a sticky pattern at `at`, or `at` if it does not match. */
 const skip = (pattern: RegExp, text: string, at: number): number => {
   pattern.lastIndex = at
   return pattern.test(text) ? pattern.lastIndex : at
 }
 
-/** Pieces in quotes, blanks between them left out, then the rest of the line. */
+/** Reads the value that starts at `from`: its quoted pieces, joined, and then the rest of the line. */
 const valueAt = (text: string, from: number): { readonly text: string; readonly end: number } => {
   const pieces: string[] = []
   let at = skip(SPACE, text, from)
   while (text[at] === '"' || text[at] === "'") {
     const end = skip(text[at] === '"' ? DOUBLE : SINGLE, text, at)
-    pieces.push(text[at] === '"' ? inDouble(text.slice(at, end)) : inside(text.slice(at, end)))
+    pieces.push(
+      text[at] === '"' ? unescapeDoubleQuoted(text.slice(at, end)) : stripQuotes(text.slice(at, end)),
+    )
     at = skip(SPACE, text, end)
   }
   const end = skip(BARE, text, at)
-  return { text: [...pieces, bare(text.slice(at, end))].join(''), end }
+  return { text: [...pieces, unescapeUnquoted(text.slice(at, end))].join(''), end }
 }
 
-/** Without the quotes around it; the last one may be missing at the end of the file. */
-const inside = (quoted: string): string =>
+/** Removes the quotes around a text. The closing one may be missing at the end of the file. */
+const stripQuotes = (quoted: string): string =>
   quoted.slice(1, quoted.length > 1 && quoted.endsWith(quoted[0] ?? '') ? -1 : undefined)
 
-/** A backslash escapes four characters, joins lines, and is itself before any other one. */
-const inDouble = (quoted: string): string =>
+/** Decodes a text in double quotes. A backslash joins lines and escapes four characters; others keep it. */
+const unescapeDoubleQuoted = (quoted: string): string =>
   (/^"((?:\\[^]|[^"\\])*)/.exec(quoted)?.[1] ?? '').replace(/\\([^])/g, (all, next: string) =>
     next === '\n' ? '' : '"\\`$'.includes(next) ? next : all,
   )
 
-/** A backslash escapes any character, joins lines, and keeps a blank at the end. */
-const bare = (text: string): string => {
+/** Decodes an unquoted value. A backslash joins lines and escapes any character, even a trailing blank. */
+const unescapeUnquoted = (text: string): string => {
   const parts = text.match(/\\[^]|[^\\]+/g) ?? []
   const last = parts.at(-1) ?? ''
   const end = last.startsWith('\\') ? last : withoutTail(last, /[ \t]/)
@@ -101,7 +104,7 @@ const bare = (text: string): string => {
     .join('')
 }
 
-/** The line, from 1, of places that are asked for in order. */
+/** Returns a function that maps an offset to its line number, from 1. Offsets must come in rising order. */
 const lineCounter = (text: string): ((at: number) => number) => {
   let line = 1
   let seen = 0
@@ -111,40 +114,41 @@ const lineCounter = (text: string): ((at: number) => number) => {
   }
 }
 
-/** A variable of an environment, and where it is set: `/etc/default/etcd, line 3`, or in the environment of systemd or of the process. */
+/** An environment variable with its source: a line of a file, systemd itself or the running process. */
 export type Variable = Given
 
 const MANAGER = 'the environment of systemd (systemctl show-environment)'
 
-/** What the running process was given; undefined where it could not be looked at. */
+/** Returns the variables of the running process, or undefined if they could not be read. */
 export const processVariables = ({ process }: EnvironmentFact): readonly Variable[] | undefined =>
-  process && latest(process.flatMap(variableIn))
+  process && lastPerName(process.flatMap(parseVariables))
 
 /**
- * What a service is given at its start, each variable once, from the place that has the last word (systemd.exec(5), ENVIRONMENT): systemd's own
- * variables, PassEnvironment=, Environment=, EnvironmentFile=, without what UnsetEnvironment= takes away. `without`: a file whose
- * settings will be gone by then, a unit that is about to be replaced.
+ * Returns the variables that a service gets at its next start. Later sources override earlier ones
+ * (systemd.exec(5), ENVIRONMENT): systemd's own, PassEnvironment=, Environment=, EnvironmentFile=.
+ * UnsetEnvironment= and `unset` remove variables. `without` names a file to ignore, such as a unit that is
+ * about to be replaced.
  */
 export const givenVariables = (
   { given }: EnvironmentFact,
   { without, unset = [] }: { readonly without?: string; readonly unset?: readonly string[] } = {},
 ): readonly Variable[] => {
   const rows = given.filter(({ file, by }) => without === undefined || (file !== without && by !== without))
-  const gone = new Set([
+  const removed = new Set([
     ...unset,
     ...rows.filter(({ kind }) => kind === 'unset').map(({ text }) => withoutQuotes(text)),
   ])
-  return latest(
+  return lastPerName(
     [
       ...rows.filter(({ kind }) => kind === 'manager'),
       ...rows.filter(({ kind }) => kind === 'passed'),
       ...sinceReset(rows, 'unit', 'Environment'),
       ...sinceReset(rows, 'file', 'EnvironmentFile'),
-    ].flatMap(variableIn),
-  ).filter(({ name }) => !gone.has(name))
+    ].flatMap(parseVariables),
+  ).filter(({ name }) => !removed.has(name))
 }
 
-/** An empty setting forgets all that stand before it. */
+/** Returns the rows of one kind after the last empty `key=`, which makes systemd forget earlier ones. */
 const sinceReset = (
   rows: readonly EnvironmentRow[],
   kind: EnvironmentRow['kind'],
@@ -154,27 +158,32 @@ const sinceReset = (
   return rows.slice(last + 1).filter((row) => row.kind === kind)
 }
 
-const latest = (variables: readonly Variable[]): readonly Variable[] => [
+/** Keeps only the last value of each variable. */
+const lastPerName = (variables: readonly Variable[]): readonly Variable[] => [
   ...new Map(variables.map((variable) => [variable.name, variable])).values(),
 ]
 
-const variableIn = (row: EnvironmentRow): readonly Variable[] =>
-  (row.kind === 'file' ? environmentFile.read(row.text, '') : assignmentIn(row)).map(
+/** Returns the variables that a row of a host's facts sets, without secret values or logins in URLs. */
+const parseVariables = (row: EnvironmentRow): readonly Variable[] =>
+  (row.kind === 'file' ? environmentFile.read(row.text, '') : parseAssignment(row)).map(
     ({ name, value = '' }) => ({
       name,
       value: row.hidden ? undefined : withoutUser(name, value),
-      source: sourceOf(row),
+      source: describeSource(row),
     }),
   )
 
-const assignmentIn = (row: EnvironmentRow): readonly { readonly name: string; readonly value: string }[] => {
-  const text = row.kind === 'process' ? row.text : unquoted(row)
+/** Splits a row into name and value. Returns nothing if the row is not an assignment. */
+const parseAssignment = (
+  row: EnvironmentRow,
+): readonly { readonly name: string; readonly value: string }[] => {
+  const text = row.kind === 'process' ? row.text : unquoteAssignment(row)
   const equals = text.indexOf('=')
   return equals <= 0 ? [] : [{ name: text.slice(0, equals), value: text.slice(equals + 1) }]
 }
 
-/** By the rules of the place: a word of systemd's, or of the shell (`$'...'`). */
-const unquoted = ({ kind, text }: EnvironmentRow): string => {
+/** Removes quotes and escapes from a row by the rules of its source: systemd's, or the shell's (`$'...'`). */
+const unquoteAssignment = ({ kind, text }: EnvironmentRow): string => {
   if (kind === 'manager') {
     const equals = text.indexOf('=') + 1
     const value = text.slice(equals).replace(/^\$?(["'])(.*)\1$/s, '$2')
@@ -184,7 +193,7 @@ const unquoted = ({ kind, text }: EnvironmentRow): string => {
   return splitWords(text).join(' ').replaceAll('%%', '%')
 }
 
-/** Once more, in case it was written in a way that the host's filter does not see through. */
+/** Removes the login from a URL in a variable. The host's filter does so too, but may miss a spelling. */
 const withoutUser = (name: string, value: string): string =>
   /_proxy$/i.test(name)
     ? value.replace(/^(?:([a-z0-9+.-]+:\/\/))?.*@/i, '$1')
@@ -192,14 +201,15 @@ const withoutUser = (name: string, value: string): string =>
 
 const withoutQuotes = (word: string): string => word.replace(/^(["'])(.*)\1$/, '$2')
 
-const sourceOf = ({ kind, file, line }: EnvironmentRow): string => {
+/** Returns the place where a variable is set, in words for a message. */
+const describeSource = ({ kind, file, line }: EnvironmentRow): string => {
   if (kind === 'manager') return MANAGER
   if (kind === 'process') return 'the environment of its process'
   const place = `${file}, line ${line}`
   return kind === 'passed' ? `${place} (PassEnvironment=)` : place
 }
 
-/** What Go programs look for, in either case (net/http ProxyFromEnvironment), and what other ones do. */
+/** The proxy variables of Go (net/http ProxyFromEnvironment) and of other programs. */
 export const PROXY_VARIABLES = [
   'HTTP_PROXY',
   'HTTPS_PROXY',
@@ -209,66 +219,67 @@ export const PROXY_VARIABLES = [
   'all_proxy',
 ] as const
 
-/** Where a connection goes: an address without brackets, or a name. */
+/** The destination of a connection. The address is a name, or an IP address without brackets. */
 interface Host {
   readonly address: string
   readonly port: number
 }
 
 /**
- * The variable that etcd's connections to `host` go through a proxy for; undefined: they go
- * straight. Peers and the other way of gRPC's gateway are https, for which Go takes HTTPS_PROXY first, then the name in lower case; loopback and what
- * NO_PROXY names is spared (golang.org/x/net/http/httpproxy).
+ * Returns the variable that sends etcd's connections to `host` through a proxy, or undefined if they are
+ * direct. Peers and the gRPC gateway use https, for which Go reads HTTPS_PROXY and then https_proxy. Loopback
+ * and the entries of NO_PROXY are exempt (golang.org/x/net/http/httpproxy).
  */
 export const proxyFor = (variables: readonly Variable[], host: Host): Variable | undefined => {
   const first = (...names: readonly string[]): Variable | undefined =>
     names.flatMap((name) => variables.filter((one) => one.name === name && one.value !== '')).at(0)
   const proxy = first('HTTPS_PROXY', 'https_proxy')
   if (proxy === undefined) return undefined
-  const spared = first('NO_PROXY', 'no_proxy')?.value ?? ''
-  const isHere = host.address === 'localhost' || LOOPBACK.some((network) => has(network, host.address))
-  return isHere || spared.split(',').some((rule) => spares(rule, host)) ? undefined : proxy
+  const noProxy = first('NO_PROXY', 'no_proxy')?.value ?? ''
+  const isLocal =
+    host.address === 'localhost' || LOOPBACK.some((network) => containsAddress(network, host.address))
+  return isLocal || noProxy.split(',').some((rule) => matchesNoProxy(rule, host)) ? undefined : proxy
 }
 
-/** Does a rule of NO_PROXY spare this host? (httpproxy/proxy.go, config.init and useProxy) */
-const spares = (rule: string, { address, port }: Host): boolean => {
+/** Checks whether an entry of NO_PROXY matches a host (httpproxy/proxy.go, config.init and useProxy). */
+const matchesNoProxy = (rule: string, { address, port }: Host): boolean => {
   const text = rule.trim().toLowerCase()
   if (text === '*') return true
   const [, start = '', bits] = /^([^/]+)\/(\d+)$/.exec(text) ?? []
-  const network = networkOf(start, Number(bits))
+  const network = makeNetwork(start, Number(bits))
   if (network) {
-    // The largest networks of IPv6 have all of IPv4 in them as well, and mean none of it.
+    // The largest IPv6 networks contain all mapped IPv4 addresses, but Go does not match those.
     const isSix = isIPv6(start) && Number(bits) < MAPPED_BITS
-    return has(network, address) && !(isSix && has(IPV4, address))
+    return containsAddress(network, address) && !(isSix && containsAddress(IPV4, address))
   }
   const [, bracketed, bare, wanted = ''] = HOST_AND_PORT.exec(text) ?? []
   const host = bracketed ?? bare ?? text
   if (host === '' || (wanted !== '' && wanted !== String(port))) return false
-  const one = networkOf(host)
-  if (one || isIP(address) !== 0) return one !== undefined && has(one, address)
+  const one = makeNetwork(host)
+  if (one || isIP(address) !== 0) return one !== undefined && containsAddress(one, address)
   const domain = host.replace(/^\*(?=\.)/, '')
   const name = address.toLowerCase()
   return domain.startsWith('.') ? name.endsWith(domain) : name === domain || name.endsWith(`.${domain}`)
 }
 
-/** As Go's net.SplitHostPort reads it: an address in brackets with no port behind them is none to it. */
+/** A host and port as Go's net.SplitHostPort reads them. Brackets without a port do not match. */
 const HOST_AND_PORT = /^(?:\[([^[\]]*)\]|([^:[\]]*)):([^:[\]]*)$/
 
-/** The network that begins there, or the one address where no bits are given; undefined where there is none. */
-const networkOf = (start: string, bits?: number): BlockList | undefined => {
-  const most = isIPv4(start) ? 32 : 128
-  // Node takes an address with a zone, Go does not.
-  if (isIP(start) === 0 || start.includes('%') || (bits ?? most) > most) return undefined
+/** Returns the network `start/bits`, or the single address without `bits`. Undefined if it is invalid. */
+const makeNetwork = (start: string, bits?: number): BlockList | undefined => {
+  const maxBits = isIPv4(start) ? 32 : 128
+  // Node.js accepts an address with a zone, but Go does not.
+  if (isIP(start) === 0 || start.includes('%') || (bits ?? maxBits) > maxBits) return undefined
   const network = new BlockList()
-  network.addSubnet(start, bits ?? most, isIPv4(start) ? 'ipv4' : 'ipv6')
+  network.addSubnet(start, bits ?? maxBits, isIPv4(start) ? 'ipv4' : 'ipv6')
   return network
 }
 
-/** An address of IPv4 may be written as one of IPv6 on either side. False for a name. */
-const has = (network: BlockList, address: string): boolean =>
+/** Checks whether a network contains an IP address. Either may be IPv4 in IPv6 form. False for a name. */
+const containsAddress = (network: BlockList, address: string): boolean =>
   isIP(address) !== 0 && network.check(address, isIPv4(address) ? 'ipv4' : 'ipv6')
 
-/** Where IPv6 has the addresses of IPv4: ::ffff:10.0.0.1. */
+/** The prefix length of IPv4 addresses in IPv6 form, such as ::ffff:10.0.0.1. */
 const MAPPED_BITS = 96
-const IPV4 = networkOf('::ffff:0:0', MAPPED_BITS)!
-const LOOPBACK = [networkOf('127.0.0.0', 8)!, networkOf('::1')!]
+const IPV4 = makeNetwork('::ffff:0:0', MAPPED_BITS)!
+const LOOPBACK = [makeNetwork('127.0.0.0', 8)!, makeNetwork('::1')!]

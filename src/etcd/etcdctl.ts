@@ -1,7 +1,7 @@
 import type { Desired } from '../cluster/desired.js'
 import { runningSettings, settingOf } from './settings.js'
 
-/** What etcdctl left behind after it ran to its end; the same shape as a command's result over SSH. */
+/** The result of a finished etcdctl process, in the same shape as that of a command over SSH. */
 export interface EtcdctlResult {
   readonly code: number
   readonly stdout: string
@@ -9,83 +9,85 @@ export interface EtcdctlResult {
 }
 
 /**
- * Runs an etcdctl argv somewhere: on a host over SSH, or on the runner. Whoever implements it clears the environment of
- * ETCDCTL_* (a flag that is in the environment too is fatal to etcdctl), keeps stdout and stderr apart, and throws Failure
- * where it could not be run to its end within `timeoutMs`. A non-zero exit is a result.
+ * Runs etcdctl on a host or on the runner. An implementation must remove ETCDCTL_* from the environment,
+ * because etcdctl exits if a flag is also set there. It must keep stdout and stderr apart, and throw Failure
+ * if the process does not finish within `timeoutMs`. A non-zero exit status is a result.
  */
 export type RunEtcdctl = (argv: readonly string[], timeoutMs: number) => Promise<EtcdctlResult>
 
 /** One call of etcdctl as a value. */
 export interface EtcdctlCommand {
-  /** Program first, absolute. */
+  /** The absolute path of the program, then its arguments. */
   readonly argv: readonly string[]
-  /** Milliseconds for the whole process; longer than etcdctl's own limits, so that it can tell what went wrong. */
+  /** The limit for the whole process. It is longer than etcdctl's own limits, so that its error arrives. */
   readonly timeoutMs: number
 }
 
-/** How etcdctl reaches an endpoint. */
+/** The program, endpoint and TLS files for a call of etcdctl. */
 export interface EtcdctlAccess {
   /** Absolute path of etcdctl. */
   readonly etcdctl: string
-  /** Client URL; several, parted by commas, where who reads the answers knows that one failure hides others. */
+  /** A client URL, or several with commas between them. With several, one failure can hide others. */
   readonly endpoint: string
-  /** The three files: not looked at where the endpoint is `http://`, for which etcdctl would read them all the same. */
+  /** The three TLS files are not passed for an `http://` endpoint, because etcdctl would still read them. */
   readonly caFile: string
   readonly certFile: string
   readonly keyFile: string
-  /** etcdctl's `--command-timeout`, milliseconds; 5 s, its own default, where not given. */
+  /** etcdctl's `--command-timeout`. The default is etcdctl's own, 5 s. */
   readonly commandTimeoutMs?: number
 }
 
 const COMMAND_TIMEOUT_MS = 5000
 const DIAL_TIMEOUT_MS = 2000
-/** For the process to start on a busy host, and to write its answer. */
+/** Extra time for the process to start on a busy host and to write its answer. */
 const SLACK_MS = 5000
 
-/** `endpoint health`: JSON array with a row for each endpoint, also where it is unhealthy (exit 1 then). */
-export const endpointHealth = (access: EtcdctlAccess): EtcdctlCommand => command(access, 'endpoint', 'health')
+/** Builds `endpoint health`, which prints a row for each endpoint. It exits with 1 if one is unhealthy. */
+export const endpointHealth = (access: EtcdctlAccess): EtcdctlCommand =>
+  buildCommand(access, 'endpoint', 'health')
 
-/** `endpoint status`: JSON array with a row for each endpoint that did not fail. */
-export const endpointStatus = (access: EtcdctlAccess): EtcdctlCommand => command(access, 'endpoint', 'status')
+/** Builds `endpoint status`, which prints a row for each endpoint that did not fail. */
+export const endpointStatus = (access: EtcdctlAccess): EtcdctlCommand =>
+  buildCommand(access, 'endpoint', 'status')
 
-/** `member list`. */
-export const memberList = (access: EtcdctlAccess): EtcdctlCommand => command(access, 'member', 'list')
+/** Builds `member list`. */
+export const memberList = (access: EtcdctlAccess): EtcdctlCommand => buildCommand(access, 'member', 'list')
 
-/** `member add --learner`: of a member that is not started yet. Never without `--learner`, which would give it a vote at once. */
+/** Builds `member add --learner`. Without `--learner` a member would get a vote before it has started. */
 export const memberAdd = (access: EtcdctlAccess, name: string, peerUrl: string): EtcdctlCommand =>
-  command(access, 'member', 'add', name, '--learner', `--peer-urls=${peerUrl}`)
+  buildCommand(access, 'member', 'add', name, '--learner', `--peer-urls=${peerUrl}`)
 
-/** `member promote`: gives a learner (id in hex) its vote; etcd refuses while it has not caught up. */
+/** Builds `member promote` for a learner (ID in hex). etcd refuses until the learner has caught up. */
 export const memberPromote = (access: EtcdctlAccess, id: string): EtcdctlCommand =>
-  command(access, 'member', 'promote', id)
+  buildCommand(access, 'member', 'promote', id)
 
-/** `member update`: the others look for the member with this id (hex) at that peer URL from then on. */
+/** Builds `member update`, which changes the peer URL of a member (ID in hex). */
 export const memberUpdate = (access: EtcdctlAccess, id: string, peerUrl: string): EtcdctlCommand =>
-  command(access, 'member', 'update', id, `--peer-urls=${peerUrl}`)
+  buildCommand(access, 'member', 'update', id, `--peer-urls=${peerUrl}`)
 
-/** `member remove`: by id in hex. */
+/** Builds `member remove` for a member (ID in hex). */
 export const memberRemove = (access: EtcdctlAccess, id: string): EtcdctlCommand =>
-  command(access, 'member', 'remove', id)
+  buildCommand(access, 'member', 'remove', id)
 
 /**
- * `endpoint status` in the name of a user that there is not, to tell whether authentication is switched on: etcd 3.4 has no
- * other way to ask, and etcdctl goes on without a login where it is off (client/v3/client.go getToken). Read by
- * `authenticationOf`. No secret: the name and the password are of nobody.
+ * Builds `endpoint status` with a made-up login, to find out whether authentication is on. etcd 3.4 has no
+ * command for that. If it is off, etcdctl continues without the login (client/v3/client.go getToken).
+ * `isAuthenticationOn` reads the result.
  */
 export const statusAsStranger = (access: EtcdctlAccess): EtcdctlCommand =>
-  command(access, '--user=etcd-deploy-nobody:nothing', 'endpoint', 'status')
+  buildCommand(access, '--user=etcd-deploy-nobody:nothing', 'endpoint', 'status')
 
-/** A lease of `seconds`; parseLeaseGrant reads its id. */
+/** Builds `lease grant`. `parseLeaseGrant` reads the ID of the new lease. */
 export const leaseGrant = (access: EtcdctlAccess, seconds: number): EtcdctlCommand =>
-  command(access, 'lease', 'grant', String(seconds))
+  buildCommand(access, 'lease', 'grant', String(seconds))
 
-/** Ends a lease and deletes its keys. `lease` in hex, as etcdctl takes ids. */
+/** Builds `lease revoke`, which ends a lease (ID in hex) and deletes its keys. */
 export const leaseRevoke = (access: EtcdctlAccess, lease: string): EtcdctlCommand =>
-  command(access, 'lease', 'revoke', lease)
+  buildCommand(access, 'lease', 'revoke', lease)
 
-/** Writes a key that goes with its lease (hex). */
+/** Builds `put` for a key that expires with a lease (ID in hex). */
 export const putLeased = (access: EtcdctlAccess, key: string, value: string, lease: string): EtcdctlCommand =>
-  command(access, 'put', `--lease=${lease}`, '--', key, value)
+  buildCommand(access, 'put', `--lease=${lease}`, '--', key, value)
 
 const tlsFlags = ({ caFile, certFile, keyFile }: EtcdctlAccess): readonly string[] => [
   `--cacert=${caFile}`,
@@ -93,50 +95,58 @@ const tlsFlags = ({ caFile, certFile, keyFile }: EtcdctlAccess): readonly string
   `--key=${keyFile}`,
 ]
 
-/** `endpoint hashkv` at a revision (decimal); "0": at the newest one that the member has. A scan of the whole keyspace. */
+/** Builds `endpoint hashkv`, which scans all keys at a decimal revision. "0" means the member's newest. */
 export const endpointHashKv = (access: EtcdctlAccess, revision: string): EtcdctlCommand =>
-  command(access, 'endpoint', 'hashkv', `--rev=${revision}`)
+  buildCommand(access, 'endpoint', 'hashkv', `--rev=${revision}`)
 
 /**
- * `move-leader`: the endpoint has to be the leader's and no other (etcdctl/ctlv3/command/move_leader_command.go gives up at the
- * first endpoint that does not answer). `target` in hex. The server waits for as long as it is asked to (server/etcdserver/server.go, MoveLeader).
+ * Builds `move-leader` to the member `target` (ID in hex). The endpoint must be only the leader's: etcdctl
+ * gives up at the first one that does not respond (etcdctl/ctlv3/command/move_leader_command.go). The server
+ * waits as long as the client does (server/etcdserver/server.go, MoveLeader).
  */
 export const moveLeader = (access: EtcdctlAccess, target: string): EtcdctlCommand =>
-  command(access, 'move-leader', target)
+  buildCommand(access, 'move-leader', target)
 
-/** `defrag`: of one endpoint, which serves nobody until it is done; no time limit but the access's own. */
-export const defrag = (access: EtcdctlAccess): EtcdctlCommand => command(access, 'defrag')
-
-/** `compact`: ends the history before a revision (decimal) in all members; answers once this one has deleted it. */
-export const compact = (access: EtcdctlAccess, revision: string): EtcdctlCommand =>
-  command(access, 'compact', '--physical', revision)
-
-/** `alarm disarm`: every alarm of every member, whatever it is for. */
-export const alarmDisarm = (access: EtcdctlAccess): EtcdctlCommand => command(access, 'alarm', 'disarm')
-
-/** `downgrade enable`: members save a raft snapshot, and go on with their data in the form of that minor (X.Y.0), until it is cancelled. */
-export const downgradeEnable = (access: EtcdctlAccess, minor: string): EtcdctlCommand =>
-  command(access, 'downgrade', 'enable', minor)
+/** Builds `defrag`. The member serves no client until it is done. Only `access` limits the time. */
+export const defrag = (access: EtcdctlAccess): EtcdctlCommand => buildCommand(access, 'defrag')
 
 /**
- * `downgrade cancel`: etcd says that it is done also where it failed (server/etcdserver/v3_server.go, downgradeCancel), so that only
- * `endpoint status` tells.
+ * Builds `compact`, which deletes the history before a decimal revision on all members. The command returns
+ * once the endpoint's own member has done so.
+ */
+export const compact = (access: EtcdctlAccess, revision: string): EtcdctlCommand =>
+  buildCommand(access, 'compact', '--physical', revision)
+
+/** Builds `alarm disarm`, which clears every alarm of every member. */
+export const alarmDisarm = (access: EtcdctlAccess): EtcdctlCommand => buildCommand(access, 'alarm', 'disarm')
+
+/**
+ * Builds `downgrade enable`. Members then save a raft snapshot, and keep their data in the format of that
+ * minor (X.Y.0) until the downgrade is cancelled.
+ */
+export const downgradeEnable = (access: EtcdctlAccess, minor: string): EtcdctlCommand =>
+  buildCommand(access, 'downgrade', 'enable', minor)
+
+/**
+ * Builds `downgrade cancel`. Check the result with `endpoint status`, because etcd reports success even after
+ * a failure (server/etcdserver/v3_server.go, downgradeCancel).
  */
 export const downgradeCancel = (access: EtcdctlAccess): EtcdctlCommand =>
-  command(access, 'downgrade', 'cancel')
+  buildCommand(access, 'downgrade', 'cancel')
 
 /**
- * `downgrade validate`: could the cluster be told to go back to that minor (X.Y.0)? Changes nothing. A member says yes only where it knows the
- * whole cluster at the minor after that, and no downgrade enabled.
+ * Builds `downgrade validate` for a minor (X.Y.0), which changes nothing. A member agrees only if the whole
+ * cluster is at the next minor and no downgrade is enabled.
  */
 export const downgradeValidate = (access: EtcdctlAccess, minor: string): EtcdctlCommand =>
-  command(access, 'downgrade', 'validate', minor)
+  buildCommand(access, 'downgrade', 'validate', minor)
 
-/** `snapshot save`: of one endpoint, into a file that is not there yet; no time limit but the access's own. */
+/** Builds `snapshot save` from one endpoint into a new file. Only `access` limits the time. */
 export const snapshotSave = (access: EtcdctlAccess, path: string): EtcdctlCommand =>
-  command(access, 'snapshot', 'save', path)
+  buildCommand(access, 'snapshot', 'save', path)
 
-const command = (access: EtcdctlAccess, ...words: readonly string[]): EtcdctlCommand => {
+/** Builds an etcdctl call with the flags that all calls share: endpoint, TLS, timeouts and JSON output. */
+const buildCommand = (access: EtcdctlAccess, ...words: readonly string[]): EtcdctlCommand => {
   const commandTimeoutMs = access.commandTimeoutMs ?? COMMAND_TIMEOUT_MS
   const argv = [
     access.etcdctl,
@@ -150,19 +160,23 @@ const command = (access: EtcdctlAccess, ...words: readonly string[]): EtcdctlCom
   return { argv, timeoutMs: commandTimeoutMs + DIAL_TIMEOUT_MS + SLACK_MS }
 }
 
-const FLAG = 'election-timeout'
-/** Where none is given, milliseconds (etcd server/embed/config.go). */
+const ELECTION_FLAG = 'election-timeout'
+/** etcd's default election timeout (server/embed/config.go). */
 const DEFAULT_ELECTION_MS = 1000
 
-/** How long etcd itself works on a request before it gives up, where no election timeout is given, milliseconds. */
+/** etcd's own timeout for a request, with the default election timeout. */
 export const USUAL_REQUEST_MS = 7000
 
-/** etcdctl's `--command-timeout` for what members have to agree on: longer than etcd itself takes, so that its reason arrives. */
+/**
+ * Returns the `--command-timeout` for a request that needs consensus. It outlasts etcd's own timeout, so that
+ * etcd's error arrives.
+ */
 export const agreementMs = (requestMs: number): number => requestMs + 1000
 
 /**
- * How long etcd itself works on a request before it gives up, milliseconds: 5 s, and two elections (server/config/config.go, ReqTimeout). Members may
- * have different election timeouts while these are changed: the longest counts, of those that run and of what is asked for.
+ * Returns etcd's own timeout for a request: 5 s plus two election timeouts (server/config/config.go,
+ * ReqTimeout). Election timeouts differ while they are being changed, so the longest running or requested one
+ * counts.
  */
 export const requestMsOf = (
   { etcd }: { readonly etcd: Pick<Desired['etcd'], 'args'> },
@@ -170,9 +184,9 @@ export const requestMsOf = (
 ): number => {
   const running = hosts.map((host) => {
     const settings = runningSettings(host)
-    return settings && settingOf(FLAG, settings).value
+    return settings && settingOf(ELECTION_FLAG, settings).value
   })
-  const asked = etcd.args.findLast(({ name }) => name === FLAG)?.value
+  const asked = etcd.args.findLast(({ name }) => name === ELECTION_FLAG)?.value
   const given = [asked, ...running].map(Number).filter((ms) => ms > 0)
   return 5000 + 2 * Math.max(DEFAULT_ELECTION_MS, ...given)
 }

@@ -7,24 +7,24 @@ import type table from './flag-table.json'
  * when that table gains a flag.
  */
 
-/** Go's words for false (strconv.ParseBool). */
+/** Checks whether Go parses a text as false (strconv.ParseBool). */
 export const isGoFalse = (text: string): boolean => /^(?:0|f|F|false|FALSE|False)$/.test(text)
 
-/** The value of a flag, named without dashes; undefined where it is not given. */
-type ValueOf = (name: string) => string | undefined
+/** Returns the value of a flag (named without dashes), or undefined if it is not set. */
+type FlagLookup = (name: string) => string | undefined
 
-/** What is said of a flag of the user's, where there is something to say. */
+/** An objection to a flag in `etcd-args`. */
 export interface FlagRule {
   /**
-   * `refused`: the run stops before any connection. `kept`: it stops too, unless the members run with it already, as those may that an earlier
-   * version has given it. `warned`: it goes on.
+   * `refused` stops the run before any connection. `kept` stops it unless the members already run with the
+   * flag, which an earlier version of this action may have allowed. `warned` lets the run continue.
    */
   readonly verdict: 'refused' | 'kept' | 'warned'
-  /** A clause that follows the flag. */
+  /** The reason, as a clause that follows the flag in a message. */
   readonly says: string
-  /** The values that it is said of, beside other flags, which `valueOf` gives by their names; absent: all of them. */
-  readonly appliesTo?: (value: string, valueOf: ValueOf) => boolean
-  /** Whoever runs with it already is to be warned: it opens a member, or puts its data at risk. */
+  /** Limits the rule to some values. `flagValue` looks up other flags. Without it the rule always applies. */
+  readonly appliesTo?: (value: string, flagValue: FlagLookup) => boolean
+  /** The flag exposes a member or endangers its data, so a member that already has it gets a warning. */
   readonly risk?: true
 }
 
@@ -44,7 +44,7 @@ export interface FlagRecord {
   readonly neverBackported?: true
 }
 
-/** What Go takes for true and false (strconv.ParseBool); anything else etcd itself refuses. */
+/** Checks whether a value turns a switch on. etcd itself rejects a value that is not a boolean. */
 const isOn = (value: string): boolean => !isOff(value)
 const isOff = (value: string): boolean => value === '' || isGoFalse(value)
 
@@ -60,13 +60,14 @@ const refused = ruleWith('refused')
 const warned = ruleWith('warned')
 const kept = ruleWith('kept')
 
-const risky = (rule: FlagRule): FlagRule => ({ ...rule, risk: true })
+/** Returns the rule with `risk` set. */
+const markRisky = (rule: FlagRule): FlagRule => ({ ...rule, risk: true })
 
 const PRINTS = refused('makes etcd print something and exit, so that no member would ever start')
 const AUTO_TLS =
   'is for certificates that etcd creates itself and nobody can verify: those of members come from ca-cert and ca-key'
 const CERTIFICATE_AUTH = [
-  risky(
+  markRisky(
     refused('lets anyone who can reach the port read and write everything, without a certificate', isOff),
   ),
   refused('is already set to true by this action; leave it out'),
@@ -74,7 +75,7 @@ const CERTIFICATE_AUTH = [
 const OTHER_PAIR = kept(
   'names a certificate other than the one that this action installs, checks and renews in ca-dir',
 )
-const ANY_PEER = risky(
+const ANY_PEER = markRisky(
   kept(
     'lets a certificate be used from any address: one that was stolen from a member would work for a member elsewhere',
     isOn,
@@ -85,8 +86,9 @@ const DISCOVERY = refused('takes the list of members from elsewhere: only the in
 const DISCOVERY_OPTION = kept(DISCOVERY.says)
 const V2_PROXY = kept('is for a proxy of the v2 API, which keeps no data: this action deploys only members')
 
-/** Of `--log-outputs`: where the log goes that systemd takes into the journal, and the files beside it. */
+/** Checks whether an entry of `--log-outputs` ends up in systemd's journal. */
 const isInJournal = (output: string): boolean => /^(?:default|stderr|stdout|systemd\/journal)$/.test(output)
+/** Returns the entries of `--log-outputs` that are files. */
 const logFiles = (outputs: string): readonly string[] =>
   outputs.split(',').filter((output) => output !== '' && !isInJournal(output))
 
@@ -103,7 +105,7 @@ const OUTPUTS = [
 ]
 const ROTATION = refused(
   'keeps etcd from starting unless --log-outputs has exactly one file to rotate, as in stderr,FILE',
-  (value, valueOf) => isOn(value) && logFiles(valueOf('log-outputs') ?? '').length !== 1,
+  (value, flagValue) => isOn(value) && logFiles(flagValue('log-outputs') ?? '').length !== 1,
 )
 const V2_API = warned(
   'serves the v2 API, which has separate users, and which no release from 3.6 on has',
@@ -138,7 +140,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'auth-token-ttl': FREE,
   'auto-compaction-mode': FREE,
   'auto-compaction-retention': FREE,
-  'auto-tls': { rules: [risky(refused(AUTO_TLS, isOn)), refused(AUTO_TLS)] },
+  'auto-tls': { rules: [markRisky(refused(AUTO_TLS, isOn)), refused(AUTO_TLS)] },
   'backend-batch-interval': FREE,
   'backend-batch-limit': FREE,
   'backend-bbolt-freelist-type': { neverBackported: true },
@@ -251,7 +253,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   },
   'force-new-cluster': {
     rules: [
-      risky(refused('removes all other members from the cluster at every restart', isOn)),
+      markRisky(refused('removes all other members from the cluster at every restart', isOn)),
       refused('would remove all other members from the cluster at every restart'),
     ],
   },
@@ -272,7 +274,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'key-file': { owner: 'ca-dir' },
   'listen-client-http-urls': {
     rules: [
-      risky(
+      markRisky(
         refused(
           'opens another port to all data, without TLS if its URL begins with http, and takes the JSON gateway away from client-port, where this action needs it',
         ),
@@ -302,7 +304,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   metrics: FREE,
   name: { owner: 'hosts' },
   'next-cluster-version-compatible': { removed: { since: '3.5' } },
-  'peer-auto-tls': { rules: [risky(refused(AUTO_TLS, isOn)), refused(AUTO_TLS)] },
+  'peer-auto-tls': { rules: [markRisky(refused(AUTO_TLS, isOn)), refused(AUTO_TLS)] },
   'peer-cert-allowed-cn': { rules: [NAMES_ALLOWED] },
   'peer-cert-allowed-hostname': { rules: [NAMES_ALLOWED] },
   'peer-cert-file': { owner: 'ca-dir' },
@@ -336,13 +338,13 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
     rules: [warned('lets a second process of the same user take connections on the same ports', isOn)],
   },
   'strict-reconfig-check': {
-    rules: [risky(kept('allows a change of members that loses the quorum', isOff))],
+    rules: [markRisky(kept('allows a change of members that loses the quorum', isOff))],
   },
   'tls-max-version': FREE,
   'tls-min-version': FREE,
   'trusted-ca-file': { owner: 'ca-dir' },
   'unsafe-no-fsync': {
-    rules: [risky(kept('loses writes that were acknowledged when a host goes down', isOn))],
+    rules: [markRisky(kept('loses writes that were acknowledged when a host goes down', isOn))],
   },
   'v2-deprecation': { removed: { since: '3.8' } },
   version: { rules: [PRINTS] },
@@ -360,7 +362,7 @@ export const rulesOn = (
   { name, value }: EtcdFlag,
   allFlags: readonly EtcdFlag[] = [],
 ): readonly FlagRule[] => {
-  const valueOf: ValueOf = (other) => allFlags.findLast((flag) => flag.name === other)?.value
+  const flagValue: FlagLookup = (other) => allFlags.findLast((flag) => flag.name === other)?.value
   const rules = FLAG_CATALOGUE.get(name)?.rules ?? []
-  return rules.filter(({ appliesTo }) => appliesTo === undefined || appliesTo(value, valueOf))
+  return rules.filter(({ appliesTo }) => appliesTo === undefined || appliesTo(value, flagValue))
 }

@@ -5,35 +5,35 @@ import { Failure } from '../failure.js'
 import { isGoFalse } from './flag-catalogue.js'
 
 /**
- * Where metrics and readiness are served without TLS, whatever else is asked for: loopback, and from the first moment of a start. All that we ask
- * of a member beside etcdctl is asked there.
+ * The URL at which every member serves metrics and readiness without TLS, from the first moment of its start.
+ * The action reads readiness, peer links and versions there, so `metrics-urls` can only add to it.
  */
 export const METRICS_URL = 'http://127.0.0.1:2381'
 
-/** Stands for the member's own address. */
+/** The placeholder for a member's own address in `metrics-urls`. */
 export const OWN_ADDRESS = '{address}'
 
 /** A URL to listen at, as `metrics-urls` has it. */
 export interface MetricsUrl {
   readonly scheme: 'http' | 'https'
-  /** An IP address, in brackets where it is IPv6, or OWN_ADDRESS. */
+  /** An IP address (IPv6 in brackets), or OWN_ADDRESS. */
   readonly host: string
   readonly port: number
 }
 
-/** `SCHEME://HOST:PORT`, with nothing behind; undefined where it is none. */
+/** Parses exactly `SCHEME://HOST:PORT`. Returns undefined for anything else. */
 export const readMetricsUrl = (url: string): MetricsUrl | undefined => {
   const [, scheme, host, port] = /^(https?):\/\/(\[[\da-f:.]+\]|[\w.{}-]+):(\d{1,5})\/?$/i.exec(url) ?? []
   if (scheme === undefined || host === undefined) return undefined
   return { scheme: scheme.toLowerCase() === 'http' ? 'http' : 'https', host, port: Number(port) }
 }
 
-/** On every address of the host, IPv4 and IPv6 alike, as Go listens. */
+/** Checks whether a URL listens on every address of the host. In Go, both forms cover IPv4 and IPv6. */
 export const isEverywhere = ({ host }: MetricsUrl): boolean => host === '0.0.0.0' || host === '[::]'
 
 export const isLoopback = ({ host }: MetricsUrl): boolean => host.startsWith('127.') || host === '[::1]'
 
-/** The value of etcd's flag for one member: what is asked for, and METRICS_URL unless that is in it. */
+/** Returns a member's `--listen-metrics-urls`: the requested URLs, plus METRICS_URL unless they cover it. */
 export const metricsUrlsOf = ({ etcd }: Pick<Desired, 'etcd'>, { clientUrl }: Member): string => {
   const address = /^https:\/\/(.*):\d+$/.exec(clientUrl)?.[1] ?? ''
   const urls = (etcd.metricsUrls ?? []).map((url) => url.replace(OWN_ADDRESS, address))
@@ -45,7 +45,7 @@ export const metricsUrlsOf = ({ etcd }: Pick<Desired, 'etcd'>, { clientUrl }: Me
   return [...new Set(covered ? urls : [METRICS_URL, ...urls])].join(',')
 }
 
-/** The ports of all of them, that of METRICS_URL first. */
+/** Returns the ports of all metrics URLs, beginning with that of METRICS_URL. */
 export const metricsPorts = ({
   metricsUrls = [],
 }: Pick<Desired['etcd'], 'metricsUrls'>): readonly number[] => [
@@ -55,45 +55,48 @@ export const metricsPorts = ({
 /** A flag that is set unless `etcd-args` says otherwise. */
 export interface TuningFlag extends EtcdFlag {
   /**
-   * Values that this action set before it had this one. A member that runs with one of them keeps it: who updates the action has
-   * not asked for a restart. Any other value was set by hand, and is put right. Absent: it always had this one.
+   * Earlier defaults of this action. A member that runs with one keeps it, because updating the action must
+   * not cause a restart. Any other value was set by hand, and is corrected.
    */
   readonly before?: readonly string[]
 }
 
-/** etcd makes the id of a cluster from it and its founders' peer URLs, and does not look at it again. */
+/**
+ * The flag for the cluster token. etcd uses it once, with the initial peer URLs, to derive the cluster ID.
+ */
 export const TOKEN = 'initial-cluster-token'
 
-/** The flags that a member keeps, as the inputs leave them out. */
+/** Returns the flags that the named member keeps because the inputs do not set them. */
 export const keptBy = ({ etcd }: Pick<Desired, 'etcd'>, name: string): readonly EtcdFlag[] =>
   etcd.kept?.find(({ member }) => member === name)?.flags ?? []
 
 /**
- * What of a member's present flags stays where the inputs leave it out: the token that its cluster was founded with, and tuning
- * values that were this action's own once (`before` in `tuning`). `valueOf`: the value that the member has of a flag.
+ * Selects the current flags of a member that stay if the inputs do not set them: the cluster's token, and
+ * tuning values that were once this action's defaults. `currentValue` looks up a flag of the member.
  */
 export const flagsToKeep = (
   { clusterToken, args }: Pick<Desired['etcd'], 'clusterToken' | 'args'>,
-  valueOf: (name: string) => string | undefined,
+  currentValue: (name: string) => string | undefined,
   tuning: readonly TuningFlag[],
 ): readonly EtcdFlag[] => [
-  ...(clusterToken === '' ? present(TOKEN, valueOf(TOKEN)) : []),
+  ...(clusterToken === '' ? flagIfSet(TOKEN, currentValue(TOKEN)) : []),
   ...tuning.flatMap(({ name, before = [] }) => {
-    const value = valueOf(name)
+    const value = currentValue(name)
     const asked = args.some((flag) => flag.name === name)
-    return asked || value === undefined || !before.includes(value) ? [] : present(name, value)
+    return asked || value === undefined || !before.includes(value) ? [] : flagIfSet(name, value)
   }),
 ]
 
-const present = (name: string, value: string | undefined): readonly EtcdFlag[] =>
+/** Returns a list with the flag, or an empty list if it has no value. */
+const flagIfSet = (name: string, value: string | undefined): readonly EtcdFlag[] =>
   value === undefined ? [] : [{ name, value }]
 
 export interface FlagOptions {
-  /** Values of flags that stay as a unit has them, by name without dashes; absent: none. */
+  /** Values from an existing unit that override the computed ones, by flag name without dashes. */
   readonly kept?: ReadonlyMap<string, string>
 }
 
-/** The document's tuning values, which `etcd-args` may replace. Whoever changes one puts the old one into its `before`. */
+/** kubeasz's tuning values, which `etcd-args` may replace. If you change one, add the old one to `before`. */
 export const TUNING: readonly TuningFlag[] = [
   { name: 'snapshot-count', value: '50000' },
   { name: 'auto-compaction-retention', value: '1' },
@@ -103,9 +106,9 @@ export const TUNING: readonly TuningFlag[] = [
 ]
 
 /**
- * etcd's flags for one member: the document's, in its order and with its values, then ours, then the user's own. Flags of
- * the user replace a tuning value in its place; of a flag given twice the last one counts, as in etcd itself.
- * Throws Failure where the inputs contradict each other.
+ * Returns etcd's flags for one member: those of kubeasz's guide in its order, then ours, then the user's. A
+ * user's flag replaces a tuning value in place. If a flag is set twice, the last one counts, as in etcd.
+ * Throws Failure if the inputs contradict each other.
  */
 export const memberFlags = (
   desired: Desired,
@@ -145,6 +148,7 @@ export const memberFlags = (
   return flags.map(({ name, value }) => ({ name, value: options.kept?.get(name) ?? value }))
 }
 
+/** Returns a member's `--listen-client-urls`. Throws Failure if the local HTTP listener would clash. */
 const listenClientUrls = ({ etcd }: Desired, member: Member): string => {
   const url = listenUrl(member.clientUrl)
   if (!etcd.localHttpListener) return url
@@ -160,35 +164,35 @@ const listenClientUrls = ({ etcd }: Desired, member: Member): string => {
 }
 
 /**
- * What to bind for an advertised URL. etcd refuses host names in listen URLs ("expected IP in URL for binding", embed/config.go
- * checkBindURLs); 0.0.0.0 makes Go listen on IPv4 and IPv6 alike.
+ * Returns the URL to bind for an advertised URL. A host name becomes 0.0.0.0, which covers IPv4 and IPv6 in
+ * Go. etcd rejects names there ("expected IP in URL for binding", embed/config.go checkBindURLs).
  */
 const listenUrl = (url: string): string => {
   const { hostname, port } = splitUrl(url)
   return isAddress(bareHost(hostname)) || hostname === 'localhost' ? url : `https://0.0.0.0:${port}`
 }
 
-/** Not `new URL`: it drops a port that is the scheme's default, and the port has to stay. */
+/** Splits a member's URL into host and port. `new URL` would drop the default port of the scheme. */
 const splitUrl = (url: string): { hostname: string; port: string } => {
   const match = /^https:\/\/(\[[^\]]+\]|[^:/]+):(\d+)$/.exec(url)
   if (!match) throw new Error(`not a member URL: ${url}`)
   return { hostname: match[1] ?? '', port: match[2] ?? '' }
 }
 
-/** Is the JSON gateway to be switched off? It is on where nothing is said. */
+/** Checks whether `etcd-args` turns off the JSON gateway, which is on by default. */
 export const gatewayIsOff = ({ etcd }: Pick<Desired, 'etcd'>): boolean =>
-  isGoFalse(lastOf(etcd, 'enable-grpc-gateway')?.value ?? '')
+  isGoFalse(lastFlag(etcd, 'enable-grpc-gateway')?.value ?? '')
 
-/** Of flags given more than once the last one counts. */
-const lastOf = ({ args }: Desired['etcd'], name: string) => args.findLast((flag) => flag.name === name)
+/** Returns the last flag with this name in `etcd-args`, which is the one that etcd uses. */
+const lastFlag = ({ args }: Desired['etcd'], name: string) => args.findLast((flag) => flag.name === name)
 
-/** The quota of the database that the members run with, bytes; undefined where it is no number. */
+/** Returns the members' database quota in bytes, or undefined if it is negative or not a number. */
 export const quotaOf = ({ etcd }: Pick<Desired, 'etcd'>): number | undefined => {
   const name = 'quota-backend-bytes'
   const kept = (etcd.kept ?? []).flatMap(({ flags }) => flags.filter((flag) => flag.name === name))
-  const [least] = kept.map(({ value }) => Number(value)).sort((a, b) => a - b)
-  const set = lastOf(etcd, name) ?? TUNING.find((flag) => flag.name === name)
-  const bytes = lastOf(etcd, name) === undefined && least !== undefined ? least : Number(set?.value)
+  const [smallest] = kept.map(({ value }) => Number(value)).sort((a, b) => a - b)
+  const set = lastFlag(etcd, name) ?? TUNING.find((flag) => flag.name === name)
+  const bytes = lastFlag(etcd, name) === undefined && smallest !== undefined ? smallest : Number(set?.value)
   // 0 stands for etcd's own default of 2 GiB (server/storage/quota.go).
   return Number.isFinite(bytes) && bytes >= 0 ? bytes || 2 * 1024 ** 3 : undefined
 }

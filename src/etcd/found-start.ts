@@ -4,7 +4,7 @@ import { configFile } from './config-file.js'
 import { parseExecStart, parseUnit, splitWords } from './parse-unit.js'
 import { besideConfigFile } from './settings.js'
 
-const SHELLS = [
+const WRAPPERS = [
   'sh',
   'bash',
   'dash',
@@ -17,17 +17,17 @@ const SHELLS = [
   'timeout',
   'exec',
 ]
-const ENGINES = ['docker', 'podman', 'nerdctl', 'ctr', 'rkt']
+const CONTAINER_ENGINES = ['docker', 'podman', 'nerdctl', 'ctr', 'rkt']
 
 /**
- * The command line of the etcd that a unit starts: its own, or one in the words of a shell, as CentOS' package has it, or of a container
- * engine. undefined where it starts none: directories are called etcd, too.
+ * Extracts etcd's command line from that of a unit. It may be wrapped in a shell, as in CentOS's package, or
+ * in a container engine. Returns undefined if the unit starts no etcd: directories have that name too.
  */
 export const etcdCommand = (argv: readonly string[]): readonly string[] | undefined => {
-  const program = baseOf(argv[0] ?? '')
+  const program = baseName(argv[0] ?? '')
   if (program === 'etcd') return argv
-  const image = ENGINES.includes(program)
-  if (!image && !SHELLS.includes(program)) return undefined
+  const image = CONTAINER_ENGINES.includes(program)
+  if (!image && !WRAPPERS.includes(program)) return undefined
   const words = argv.slice(1).flatMap((word) => word.replace(/["']/g, '').split(/\s+/))
   const at = words.findIndex((word, index) => {
     const name = image ? withoutTag(word) : word
@@ -40,37 +40,37 @@ export const etcdCommand = (argv: readonly string[]): readonly string[] | undefi
   return at < 0 ? undefined : words.slice(at)
 }
 
-/** The name of an image, without its tag or digest. */
+/** Returns the name of an image without its tag or digest. */
 const withoutTag = (image: string): string => {
   const last = image.lastIndexOf('/') + 1
   const mark = image.slice(last).search(/[:@]/)
   return mark < 0 ? image : image.slice(0, last + mark)
 }
 
-const baseOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
-/** Where an etcd keeps its data and listens, as its start tells. */
+/** The directories and URLs of an etcd, as its start settings give them. */
 export interface EtcdPlaces {
-  /** Empty: its default place, below the folder that it is started in. */
+  /** Empty for etcd's default, which is below its working directory. */
   readonly dataDir: string
-  /** Empty: inside its data. */
+  /** Empty if the log is inside the data directory. */
   readonly walDir: string
-  /** Of its peers: advertised and listened at. Empty: etcd's defaults. */
+  /** Advertised and listening peer URLs. Empty for etcd's defaults. */
   readonly peerUrls: readonly string[]
   readonly clientUrls: readonly string[]
-  /** The file that it reads its settings from; empty where there is none. */
+  /** The path of the config file, or empty if there is none. */
   readonly configFile: string
 }
 
-/** Of an etcd that tells nothing of them. */
+/** The places of an etcd whose settings name none. */
 export const NOWHERE: EtcdPlaces = { dataDir: '', walDir: '', peerUrls: [], clientUrls: [], configFile: '' }
 
-/** undefined where a unit, looked at closely, starts no etcd. */
+/** Returns the directories and URLs of an etcd found on a host. Undefined if its unit starts no etcd. */
 export const placesOf = (start: EtcdStart): EtcdPlaces | undefined => {
   const { unitText } = start
   const argv = unitText === undefined ? start.argv : etcdCommand(parseExecStart(unitText) ?? [])
   if (argv === undefined) return undefined
-  const variables = { ...(unitText === undefined ? {} : environmentOf(unitText)), ...start.variables }
+  const variables = { ...(unitText === undefined ? {} : unitVariables(unitText)), ...start.variables }
   const { config } = start
   const settings =
     config && new Map(configFile.read(config.lines, config.path).map(({ name, value }) => [name, value]))
@@ -79,7 +79,7 @@ export const placesOf = (start: EtcdStart): EtcdPlaces | undefined => {
     variables: Object.entries(variables).map(([name, value]) => ({ name, value, source: name })),
   }
   const value = (flag: string): string => {
-    // Where no file is known, what it was told beside one is a hint at least.
+    // If no config file could be read, flags and variables are at least a hint.
     const given = settings === undefined ? besideConfigFile(flag, sources).value : settings.get(flag)
     return (given ?? '').replace(
       /\$(?:\{(\w+)\}|(\w+))/g,
@@ -104,7 +104,8 @@ export const placesOf = (start: EtcdStart): EtcdPlaces | undefined => {
   }
 }
 
-const environmentOf = (unitText: string): Readonly<Record<string, string>> =>
+/** Returns the variables that the Environment= lines of a unit set. */
+const unitVariables = (unitText: string): Readonly<Record<string, string>> =>
   Object.fromEntries(
     parseUnit(unitText)
       .filter(({ section, key }) => section === 'Service' && key === 'Environment')

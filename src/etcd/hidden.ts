@@ -1,43 +1,45 @@
 import { configFile } from './config-file.js'
 
-/** In place of what may be a secret. */
+/** The replacement for text that may be a secret. */
 export const NOT_SHOWN = '(not shown)'
 
 /** Settings of a unit whose value people keep passwords in. */
 const SECRET_SETTING = /^(?:Environment|SetCredential|SetCredentialEncrypted)$/
 
-/** Commands of a unit beside the one that etcd is started with: what they are given may be anything. */
+/** A unit's commands other than ExecStart=. Their arguments could be anything. */
 const COMMAND = /^Exec(?:Condition|StartPre|StartPost|Reload|Stop|StopPost)$/
 
-/** Flags of etcd with a password, or a word that lets its holder join. */
+/** Flags of etcd that hold a login, or a token that lets its holder join. */
 const SECRET_FLAG = /^-{1,2}discovery(?:-password|-user|-token)?$/
 
-/** The names of variables that may hold a secret, whatever program they are for. Paths of files are none. */
+/** Names of variables that may hold a secret, for any program. Paths of key files do not match. */
 const SECRET_VARIABLE = /TOKEN|PASS|PW|SECRET|CREDENTIAL|ACCESS|PRIVATE|DISCOVERY|_KEY(?:_ID)?$/
 
-/** By the name, as etcd ignores variables that it does not know: whatever others call them may stand there. */
+/** Checks by its name whether a variable may hold a secret. etcd ignores unknown ones, so any may occur. */
 export const isSecretVariable = (name: string): boolean => SECRET_VARIABLE.test(name)
 
 /**
- * The value of a setting of somebody's unit as it may be shown, or of a flag in it. `name`: `Key`, `[Section] Key`, or the flag with its
- * dashes.
+ * Hides possible secrets in the value of a unit's setting or of a flag. `name` is `Key`, `[Section] Key`, or
+ * the flag with its dashes.
  */
 export const shownValue = (name: string, value: string): string => {
   if (value === '') return value
   if (name.startsWith('-')) return SECRET_FLAG.test(name) ? NOT_SHOWN : shownWords(value)
   const key = name.replace(/^\[[^\]]*\] /, '')
   if (SECRET_SETTING.test(key)) return NOT_SHOWN
-  return COMMAND.test(key) ? shownCommand(value) : shownWords(value)
+  return COMMAND.test(key) ? redactArguments(value) : shownWords(value)
 }
 
-/** The program of a command, without its arguments. */
-const shownCommand = (command: string): string => {
+/** Keeps the program of a command and hides its arguments. */
+const redactArguments = (command: string): string => {
   const text = command.trim()
   const end = text.search(/\s/)
   return end < 0 ? text : `${text.slice(0, end)} ${NOT_SHOWN}`
 }
 
-/** A command line, or anything else, without users in URLs, the values of secret flags, and those of variables that may be secret. */
+/**
+ * Hides logins in URLs, and the values of secret flags and variables, in a command line or any other text.
+ */
 export const shownWords = (text: string): string =>
   text
     .replace(/:\/\/[^\s/@"']*@/g, `://${NOT_SHOWN}@`)
@@ -49,8 +51,8 @@ export const shownWords = (text: string): string =>
       isSecretVariable(name.toUpperCase()) ? `${before}${name}=${NOT_SHOWN}` : whole,
     )
 
-/** What tells where an etcd keeps its data and listens: none of it is a secret. */
-const PLACES: readonly string[] = [
+/** Settings that name an etcd, its directories and its URLs. None of them is a secret. */
+const PUBLIC_SETTINGS: readonly string[] = [
   'name',
   'data-dir',
   'wal-dir',
@@ -61,21 +63,23 @@ const PLACES: readonly string[] = [
   'advertise-client-urls',
 ]
 
-/** Lines of somebody's config file as they may be shown: none that holds anything but places. */
+/**
+ * Hides every line of a config file that sets anything other than a name, a directory or a listener's URL.
+ */
 export const shownConfigLines = (lines: string): string =>
   lines
     .split('\n')
-    .map((line) => (line === '' || isPlaces(line) ? shownWords(line) : NOT_SHOWN))
+    .map((line) => (line === '' || hasOnlyPublicSettings(line) ? shownWords(line) : NOT_SHOWN))
     .join('\n')
 
-const isPlaces = (line: string): boolean => {
+const hasOnlyPublicSettings = (line: string): boolean => {
   const given = configFile.read(line, '')
-  return given.length > 0 && given.every(({ name }) => PLACES.includes(name))
+  return given.length > 0 && given.every(({ name }) => PUBLIC_SETTINGS.includes(name))
 }
 
-/** The lines of somebody's unit as they may be shown, one for each: of settings that go on in later lines, and of comments, too. */
+/** Hides possible secrets in each line of a unit, including continued lines and comments. */
 export const shownUnitLines = (lines: readonly string[]): readonly string[] => {
-  // The setting that the next line belongs to. A comment may be one that was put out of force.
+  // Tracks the setting that the next line continues. A comment may be a setting that was commented out.
   const open = { setting: '', comment: '' }
   return lines.map((line) => {
     const blanks = line.length - line.trimStart().length
@@ -88,13 +92,14 @@ export const shownUnitLines = (lines: readonly string[]): readonly string[] => {
     open[kind] = /\\\r?$/.test(text) ? key : ''
     const value = text.slice(head.length)
     if (key === '' || value === '') return line
-    return lead + head + (before === '' ? shownValue(key, value) : shownRest(key, value))
+    return lead + head + (before === '' ? shownValue(key, value) : redactContinuation(key, value))
   })
 }
 
-/** A later line of a setting: of a command it is all arguments. */
-const shownRest = (key: string, value: string): string =>
-  SECRET_SETTING.test(key) || COMMAND.test(key) ? hiddenText(value) : shownWords(value)
+/** Hides possible secrets in a continued line of a setting. For a command, that is the whole line. */
+const redactContinuation = (key: string, value: string): string =>
+  SECRET_SETTING.test(key) || COMMAND.test(key) ? redactLine(value) : shownWords(value)
 
-const hiddenText = (text: string): string =>
+/** Hides all of a line except its indentation. */
+const redactLine = (text: string): string =>
   text.trim() === '' ? text : text.slice(0, text.length - text.trimStart().length) + NOT_SHOWN

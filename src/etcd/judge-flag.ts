@@ -4,13 +4,13 @@ import { flagOf } from './environment.js'
 import { FLAG_CATALOGUE, type FlagRule, rulesOn } from './flag-catalogue.js'
 import table from './flag-table.json'
 
-/** Of each flag, without dashes: by minor, the first release that was asked and has it. Made by script/flag-table.ts. */
+/** For each flag and minor, the first release in the table that has it. script/flag-table.ts generates it. */
 const FLAGS: Readonly<Record<string, Readonly<Record<string, string>>>> = table.flags
 
-/** Every flag of every release that was asked. */
+/** Every flag of every release in the generated table. */
 export const TABLED_FLAGS: readonly string[] = Object.keys(FLAGS)
 
-/** The releases whose etcd was asked for its flags. */
+/** The releases whose binaries the table was generated from, oldest first. */
 export const TABLED_RELEASES: readonly string[] = table.releases
 
 const TABLED_MINORS: readonly string[] = [...new Set(TABLED_RELEASES.map(minorOf))]
@@ -19,7 +19,10 @@ const TABLED_MINORS: readonly string[] = [...new Set(TABLED_RELEASES.map(minorOf
 const minorsWith = (name: string): readonly string[] =>
   Object.hasOwn(FLAGS, name) ? Object.keys(FLAGS[name] ?? {}) : []
 
-/** The removal of a flag from etcd. An unknown flag makes etcd exit with status 2 (server/etcdmain/config.go parse). */
+/**
+ * The removal of a flag from etcd. An unknown flag makes etcd exit with status 2 (server/etcdmain/config.go
+ * parse).
+ */
 export interface FlagRemoval {
   /** The first minor without the flag. */
   readonly since: string
@@ -53,35 +56,40 @@ const removalFor = ({ name, value }: EtcdFlag): FlagRemoval | undefined => {
 }
 
 /**
- * Why a release has no such flag, as a clause ("is no flag of etcd 3.5 (it exists in 3.6, 3.7)"); undefined where it has it, or that is
- * not known: a release that is newer than all of its minor that were asked may have it, as patches add flags and never take one away.
+ * Returns a clause if the generated table proves that a release lacks a flag: "is not a flag of etcd 3.5 (it
+ * exists in 3.6, 3.7)". Patches add flags and never remove one, so the table proves nothing for a release
+ * that is newer than all of its minor in it.
  */
 export const whyNoFlag = (version: string, name: string): string | undefined => {
   const minor = minorOf(version)
-  const asked = TABLED_RELEASES.filter((release) => minorOf(release) === minor)
+  const tabled = TABLED_RELEASES.filter((release) => minorOf(release) === minor)
   const minors = minorsWith(name)
-  if (minors.includes(minor) || asked.every((release) => isBefore(release, version))) return undefined
+  if (minors.includes(minor) || tabled.every((release) => isBefore(release, version))) return undefined
   return minors.length === 0
     ? `is not a flag of etcd ${minor}, nor of any other minor that this action knows`
     : `is not a flag of etcd ${minor} (it exists in ${minors.join(', ')})`
 }
 
+/** Checks whether release `one` is older than `other`. False if either is not a version. */
 const isBefore = (one: string, other: string): boolean => {
   const [a, b] = [parseVersion(one), parseVersion(other)]
   return a !== undefined && b !== undefined && compareVersions(a, b) < 0
 }
 
-/** A flag that a release does not take. */
+/** A flag that a release does not accept. */
 export interface UnknownFlag {
-  /** As people know it: `--debug`, or `--logger=capnslog` where it is that value alone. */
+  /** The flag for a message: `--debug`, or `--logger=capnslog` if only that value is unknown. */
   readonly flag: string
-  /** "gone since 3.5", "it came with 3.6". */
+  /** The reason: "gone since 3.5" or "it came with 3.6". */
   readonly why: string
-  /** What to write instead, one clause; empty where that is not known. */
+  /** The advice, as a clause. Empty for a flag that comes only with a later minor. */
   readonly use: string
 }
 
-/** Does a release not take this flag, by the tables? undefined where it does, or they do not tell: the binary itself has the last word. */
+/**
+ * Explains that a flag was removed before a release, or comes only with a later minor. Returns undefined
+ * otherwise. That is no guarantee: the binary itself is tried on the host before a member is stopped.
+ */
 export const unknownTo = (version: string, flag: EtcdFlag): UnknownFlag | undefined => {
   const removal = removalFor(flag)
   if (removal !== undefined && !isBeforeMinor(version, removal.since)) {
@@ -97,10 +105,7 @@ export const unknownTo = (version: string, flag: EtcdFlag): UnknownFlag | undefi
     : undefined
 }
 
-/**
- * Flags that an etcd of this version ends with instead of starting, one clause each: "does not know --enable-v2 (gone since
- * 3.6)".
- */
+/** Returns a clause for each flag that keeps a release from starting: "does not know --enable-v2 (...)". */
 export const unknownFlags = (version: string, flags: readonly EtcdFlag[]): readonly string[] =>
   flags.flatMap((given) => {
     const unknown = unknownTo(version, given)
@@ -109,94 +114,102 @@ export const unknownFlags = (version: string, flags: readonly EtcdFlag[]): reado
     return [`does not know ${flag} ${use === '' ? `yet (${why})` : `(${why}): ${use}`}`]
   })
 
-/** Is a version of an older minor than this one? */
+/** Checks whether a version belongs to an older minor than `minor`. */
 const isBeforeMinor = (version: string, minor: string): boolean => {
   const [a, b] = [parseVersion(`${minorOf(version)}.0`), parseVersion(`${minor}.0`)]
   return a !== undefined && b !== undefined && compareVersions(a, b) < 0
 }
 
-/** What is to be said of a flag, and whether it stops the run (see FlagRule). */
+/** The objection to a flag, and whether it stops the run (see FlagRule). */
 export interface FlagJudgement {
   readonly verdict: FlagRule['verdict']
-  /** `--flag`; with its value where something is said of that alone. */
+  /** `--flag`, with its value if the objection depends on the value. */
   readonly flag: string
-  /** A clause that follows it. */
+  /** The reason, as a clause that follows the flag in a message. */
   readonly says: string
 }
 
 /**
- * What is to be said of a flag that etcd-args ask for; undefined where nothing is. `version`: X.Y.Z that is to run it; empty where that is
- * not known yet, and a flag is then judged by what it does alone. `beside`: all flags that are asked for.
+ * Returns the most serious objection to a flag in `etcd-args`, or undefined if there is none. `version` is
+ * the release that will run it. If it is empty, only the flag's effect is judged. `allFlags` is all of
+ * `etcd-args`.
  */
 export const judgeFlag = (
   version: string,
   flag: EtcdFlag,
-  beside: readonly EtcdFlag[] = [],
+  allFlags: readonly EtcdFlag[] = [],
 ): FlagJudgement | undefined => {
   const owner = FLAG_CATALOGUE.get(flag.name)?.owner
-  const judgedAs = (verdict: FlagRule['verdict'], says: string): FlagJudgement => ({
+  const judgement = (verdict: FlagRule['verdict'], says: string): FlagJudgement => ({
     verdict,
     says,
     flag: `--${flag.name}`,
   })
-  if (owner !== undefined) return judgedAs('refused', ownedBy(owner))
-  const rules = rulesOn(flag, beside)
+  if (owner !== undefined) return judgement('refused', describeOwner(owner))
+  const rules = rulesOn(flag, allFlags)
   const worst = rules.find(({ verdict }) => verdict === 'refused') ?? rules[0]
-  if (worst?.verdict === 'refused') return judgedBy(worst, flag)
+  if (worst?.verdict === 'refused') return judgementFromRule(worst, flag)
   const absent = version === '' ? undefined : whyAbsent(version, flag)
-  if (absent !== undefined) return judgedAs('refused', absent)
-  if (worst !== undefined) return judgedBy(worst, flag)
+  if (absent !== undefined) return judgement('refused', absent)
+  if (worst !== undefined) return judgementFromRule(worst, flag)
   const later = removalFor(flag)
-  return later === undefined || !takes(version, later.instead)
+  return later === undefined || !acceptsReplacement(version, later.instead)
     ? undefined
-    : judgedAs('warned', `was removed in ${later.since}: use ${later.instead} instead`)
+    : judgement('warned', `was removed in ${later.since}: use ${later.instead} instead`)
 }
 
-const judgedBy = ({ verdict, says, appliesTo }: FlagRule, { name, value }: EtcdFlag): FlagJudgement => ({
+/** Turns a rule that applies to a flag into the judgement of that flag. */
+const judgementFromRule = (
+  { verdict, says, appliesTo }: FlagRule,
+  { name, value }: EtcdFlag,
+): FlagJudgement => ({
   verdict,
   says,
   flag: appliesTo === undefined ? `--${name}` : `--${name}=${value}`,
 })
 
-const ownedBy = (owner: string): string =>
+/** Returns the clause that points the user to the inputs that set a flag. */
+const describeOwner = (owner: string): string =>
   `is set by the input${owner.includes(' and ') ? 's' : ''} ${owner}; set it there`
 
-/** Why a release would end at once with that flag, and what to write instead; undefined where it is not known to. */
+/** Returns a clause, with advice, if a release is known not to accept a flag. Otherwise undefined. */
 export const whyAbsent = (version: string, flag: EtcdFlag): string | undefined => {
   const unknown = unknownTo(version, flag)
   if (unknown !== undefined) {
     const { why, use } = unknown
-    return `is not known to etcd ${version} (${why})${use === '' ? earlierName(version, flag) : `: ${use}`}`
+    return `is not known to etcd ${version} (${why})${use === '' ? suggestExperimentalName(version, flag) : `: ${use}`}`
   }
   const absent = whyNoFlag(version, flag.name)
-  return absent && `${absent}${earlierName(version, flag)}`
+  return absent && `${absent}${suggestExperimentalName(version, flag)}`
 }
 
-/** Many a flag was experimental before it had its name. */
-const earlierName = (version: string, { name }: EtcdFlag): string => {
+/** Returns ": use --experimental-NAME" if the release may have the flag by that name, otherwise nothing. */
+const suggestExperimentalName = (version: string, { name }: EtcdFlag): string => {
   const earlier = `${EXPERIMENTAL}${name}`
   return hasFlag(version, earlier) ? `: use --${earlier}` : ''
 }
 
+/** Checks whether a release accepts a flag, as far as the tables know. False without a release. */
 const hasFlag = (version: string, name: string): boolean =>
   minorOf(version) !== '' &&
   whyNoFlag(version, name) === undefined &&
   unknownTo(version, { name, value: '' }) === undefined
 
-/** Does the release take this flag already? */
-const takes = (version: string, instead: string): boolean => {
+/** Checks whether a release already accepts the flag that a replacement begins with. */
+const acceptsReplacement = (version: string, instead: string): boolean => {
   const name = /^--([a-z0-9-]+)/.exec(instead)?.[1]
   return name !== undefined && hasFlag(version, name)
 }
 
 /**
- * Why a release takes no notice of a variable but for a warning in its journal; undefined where it does. As a flag it would keep etcd from
- * starting; in the environment it is gone without a sound, and with it what it protected from.
+ * Returns the reason if a release ignores an `ETCD_*` variable, otherwise undefined. An unknown flag keeps
+ * etcd from starting, but an unknown variable only causes a warning in the journal. So a protection that it
+ * configured would be lost unnoticed.
  */
 export const ignoredBy = (version: string, name: string, value: string): string | undefined => {
   const flag = flagOf(name)
   const unknown = flag === undefined ? undefined : unknownTo(version, { name: flag, value })
   if (unknown === undefined) return undefined
-  const { flag: said, why, use } = unknown
-  return use === '' ? `does not know ${said} yet (${why})` : `${why}: ${use}`
+  const { flag: shownFlag, why, use } = unknown
+  return use === '' ? `does not know ${shownFlag} yet (${why})` : `${why}: ${use}`
 }

@@ -1,8 +1,8 @@
 /**
- * What systemd itself could not do before it ran the program, by the exit status that it then gives the process (systemd.exec(5),
- * PROCESS EXIT CODES), with where to look; clauses. Others than these are about settings that no unit of ours has.
+ * The steps that can fail in systemd before it runs the program, by exit status (systemd.exec(5), PROCESS
+ * EXIT CODES). Other statuses concern settings that our units do not have.
  */
-const STEPS: Readonly<Record<number, string>> = {
+const START_FAILURES: Readonly<Record<number, string>> = {
   200: 'it could not enter its working directory: does data-dir exist, and may its user enter it',
   203: 'its program is missing or may not be executed: is it in bin-dir, on a file system without noexec, and made for this machine',
   204: 'there was not enough memory to start it',
@@ -33,17 +33,19 @@ const STEPS: Readonly<Record<number, string>> = {
   243: 'its credentials could not be loaded',
 }
 
-/** "could not be started (217/USER): its user could not be set: ..."; a status of systemd's own, from 200 on. */
+/**
+ * Describes an exit status of systemd itself (200 and up): "could not be started by systemd (217/USER: ...)".
+ */
 export const startStep = (status: number, name: string): string => {
-  const step = STEPS[status]
+  const step = START_FAILURES[status]
   return `could not be started by systemd (${status}/${name}${step === undefined ? '' : `: ${step}`})`
 }
 
-/** How the process of a member ended, and why, in its own words. */
+/** The end of a member's process, and the reason that it logged. */
 export interface LastWords {
-  /** "exited with status 1", "was killed by SIGSEGV"; empty where it is not known to have ended. */
+  /** A clause such as "exited with status 1" or "was killed by SIGSEGV". Empty if no end is known. */
   readonly ended: string
-  /** What it said of the reason, one clause; empty where it said nothing of the kind. */
+  /** The logged reason as one clause, or empty if there is none. */
   readonly said: string
 }
 
@@ -52,9 +54,9 @@ export const NO_WORDS: LastWords = { ended: '', said: '' }
 const MAX_LENGTH = 300
 
 /**
- * Reads the journal of one start of the service (`journalctl --output=short-iso`, oldest line first): systemd's word on how the
- * process ended (src/core/service.c, "Main process exited"), and the line in which etcd says why. A process that still runs has not
- * ended: then `said` is the last thing it complained of.
+ * Finds out how and why etcd ended, from the journal of one start (`journalctl --output=short-iso`, oldest
+ * line first). systemd logs how (src/core/service.c, "Main process exited"), and etcd logs why. For a process
+ * that still runs, `said` is its latest error or warning.
  */
 export const lastWords = (journal: string): LastWords => {
   const lines = journal.split('\n').flatMap((line) => {
@@ -62,37 +64,45 @@ export const lastWords = (journal: string): LastWords => {
     return from === undefined || message === undefined ? [] : [{ from, message }]
   })
   const isSystemd = ({ from }: { readonly from: string }): boolean => /^(?:systemd\b|\()/.test(from)
-  const ofUnit = lines.filter((line) => isSystemd(line) && UNIT.test(line.message))
-  const bySystemd = ofUnit.map(({ message }) => message.replace(UNIT, ''))
-  const byEtcd = lines.filter((line) => !isSystemd(line)).flatMap(({ message }) => complaintIn(message))
-  const ended = endOf(bySystemd)
-  const said = ended === '' ? latest(byEtcd) : decisive(byEtcd) || failedStep(bySystemd)
-  // Who was killed did not see it coming: its last line is about something else.
+  const unitLines = lines.filter((line) => isSystemd(line) && UNIT.test(line.message))
+  const bySystemd = unitLines.map(({ message }) => message.replace(UNIT, ''))
+  const byEtcd = lines.filter((line) => !isSystemd(line)).flatMap(({ message }) => parseComplaint(message))
+  const ended = describeExit(bySystemd)
+  const said = ended === '' ? latestComplaint(byEtcd) : fatalComplaint(byEtcd) || failedStep(bySystemd)
+  // A killed process had no warning, so its last line is about something else.
   const last = ended.startsWith('exited') ? byEtcd.at(-1)?.text : undefined
-  return { ended, said: explained(harmless(said || (last ?? ''))) }
+  return { ended, said: withV2Hint(sanitizeClause(said || (last ?? ''))) }
 }
 
-/** 3.6 and later end for what an application once wrote with the v2 API (etcd server/storage/util.go, etcdserver/apply_v2.go), and do not call it so. */
-const explained = (said: string): string =>
+/**
+ * Adds a pointer to the manual if an error is about v2 data. etcd 3.6 and later exit on such data without
+ * saying so clearly (etcd server/storage/util.go, etcdserver/apply_v2.go).
+ */
+const withV2Hint = (said: string): string =>
   /\bdisallowed (?:custom content in v2store|v2 WAL)\b/.test(said)
     ? `${said}: this is data of the old v2 API, see "Before 3.6" in docs/upgrading.md`
     : said
 
-/** The same of an etcd that wrote no journal, from its output; empty where it complained of nothing. */
+/**
+ * Returns the most relevant error in the output of an etcd that ran without a journal, or an empty string.
+ */
 export const complaintOf = (output: string): string => {
-  const all = output.split('\n').flatMap(complaintIn)
-  return harmless(decisive(all) || latest(all))
+  const all = output.split('\n').flatMap(parseComplaint)
+  return sanitizeClause(fatalComplaint(all) || latestComplaint(all))
 }
 
 /**
- * "2026-11-24T21:15:57+0000 HOST etcd[123]: "; continued lines of one message are indented and have none. What systemd does between
- * fork and exec it writes as "(etcd)".
+ * A journal line, which begins like "2026-11-24T21:15:57+0000 HOST etcd[123]: ". Continued lines are indented
+ * and have no prefix. systemd logs as "(etcd)" between fork and exec.
  */
 const PREFIX = /^\d{4}-\S+ \S+ ([^\s:]+): (.*)$/
 const UNIT = /^\S+\.service: /
 
-/** systemd's exit statuses from 200 on are those of its own steps before the program runs (systemd.exec(5)). */
-const endOf = (bySystemd: readonly string[]): string => {
+/**
+ * Returns how the process ended according to systemd's messages, or an empty string if they do not say.
+ * Statuses from 200 on are failures of systemd's own steps before the program runs (systemd.exec(5)).
+ */
+const describeExit = (bySystemd: readonly string[]): string => {
   // The control process is what the unit runs before and after etcd (ExecStartPre= and the like).
   const exit =
     bySystemd.findLast((message) => message.startsWith('Main process exited, ')) ??
@@ -109,21 +119,26 @@ const endOf = (bySystemd: readonly string[]): string => {
     : ''
 }
 
+/** Returns systemd's first message about a step that failed, or an empty string. */
 const failedStep = (bySystemd: readonly string[]): string =>
   bySystemd.find((message) => /^(?:Failed to|Failed at step|Unable to) /.test(message)) ?? ''
 
 interface Complaint {
-  /** How it weighs: `end`, the process ends with it; `error`; `warning`, with an error in it; `plain`, the loader's, the shell's, or 3.4's, whose levels get lost on the way into the journal. */
+  /**
+   * The severity. `end` is fatal, and a `warning` in JSON counts only with an error. `plain` has no level: it
+   * comes from the loader, the shell, or etcd 3.4, whose levels get lost in the journal.
+   */
   readonly weight: 'end' | 'error' | 'warning' | 'plain'
   readonly text: string
-  /** The error in it, where it names one. */
+  /** The field `error` of the log line, if it has one. */
   readonly error?: string
 }
 
-const complaintIn = (message: string): readonly Complaint[] =>
-  message.startsWith('{') ? inJson(message) : inText(message)
+/** Parses a log line of etcd. Returns one complaint, or none for a routine line. */
+const parseComplaint = (message: string): readonly Complaint[] =>
+  message.startsWith('{') ? parseJsonComplaint(message) : parseTextComplaint(message)
 
-/** Messages that only say that there was an error; the error beside them says it all. */
+/** Messages that add nothing to the error that comes with them. */
 const WRAPPERS = [
   'discovery failed',
   'failed to start etcd',
@@ -133,16 +148,17 @@ const WRAPPERS = [
   'creating peer listener failed',
   'setting up serving from embedded etcd failed.',
 ]
-/** Fields of zap's own, which tell where and when. */
-const FRAME = ['level', 'ts', 'caller', 'logger', 'msg', 'stacktrace', 'error', 'errorVerbose']
+/** The standard fields of the logger zap. All others are details of the message. */
+const ZAP_FIELDS = ['level', 'ts', 'caller', 'logger', 'msg', 'stacktrace', 'error', 'errorVerbose']
 const WEIGHTS = new Map<unknown, Complaint['weight']>([
   ...['fatal', 'panic', 'dpanic'].map((level) => [level, 'end'] as const),
   ['error', 'error'],
   ['warn', 'warning'],
 ])
 
-const inJson = (message: string): readonly Complaint[] => {
-  const fields = fieldsOf(message)
+/** Parses a JSON log line. Returns one complaint, or none for a routine line. */
+const parseJsonComplaint = (message: string): readonly Complaint[] => {
+  const fields = jsonFields(message)
   const weight = WEIGHTS.get(fields['level'])
   if (!weight) return []
   const msg = typeof fields['msg'] === 'string' ? fields['msg'] : ''
@@ -152,13 +168,14 @@ const inJson = (message: string): readonly Complaint[] => {
   }
   if (weight === 'warning') return []
   const rest = Object.entries(fields).filter(
-    ([name, value]) => !FRAME.includes(name) && typeof value === 'string',
+    ([name, value]) => !ZAP_FIELDS.includes(name) && typeof value === 'string',
   )
   const details = rest.map(([name, value]) => `${name} ${String(value)}`).join(', ')
   return [{ weight, text: details === '' ? msg : `${msg}: ${details}` }]
 }
 
-const fieldsOf = (message: string): Readonly<Record<string, unknown>> => {
+/** Returns the fields of a JSON log line, or none if it is not valid JSON. */
+const jsonFields = (message: string): Readonly<Record<string, unknown>> => {
   try {
     return JSON.parse(message) as Record<string, unknown>
   } catch {
@@ -166,18 +183,19 @@ const fieldsOf = (message: string): Readonly<Record<string, unknown>> => {
   }
 }
 
-/** "2026-11-24 21:15:54.502390 C | etcdmain: ", as 3.4 logs unless it is told otherwise. */
+/** The default log format of etcd 3.4: "2026-11-24 21:15:54.502390 C | etcdmain: ". */
 const CAPNSLOG = /^\d{4}-\d\d-\d\d [\d:.]+ ([A-Z]) \| \S+: (.*)$/
 const CAPNSLOG_WEIGHTS = new Map<string, Complaint['weight']>([
   ['C', 'end'],
   ['E', 'error'],
   ['W', 'warning'],
 ])
-/** Go's own last lines: a panic, a fault that the runtime notices, a signal, a flag that `flag` refuses. */
+/** Fatal lines of Go itself: a panic, a runtime fault, a signal, or a rejected flag. */
 const GO_END =
   /^(?:panic: |fatal error: |SIG[A-Z]+: |flag provided but not defined: |invalid (?:boolean )?value .* for (?:boolean )?flag )/
 
-const inText = (message: string): readonly Complaint[] => {
+/** Parses a plain-text log line. Returns one complaint, or none for a routine line. */
+const parseTextComplaint = (message: string): readonly Complaint[] => {
   const [, level, text] = CAPNSLOG.exec(message) ?? []
   if (level !== undefined && text !== undefined) {
     const weight = CAPNSLOG_WEIGHTS.get(level)
@@ -188,22 +206,23 @@ const inText = (message: string): readonly Complaint[] => {
 }
 
 /**
- * Of a process that has ended: the first line that it ended with, after the last error before it where that says more; else the last
- * error or warning.
+ * Returns the first fatal line of a process, preceded by the last error before it if that adds something.
+ * Without a fatal line, returns the last error or warning.
  */
-const decisive = (complaints: readonly Complaint[]): string => {
+const fatalComplaint = (complaints: readonly Complaint[]): string => {
   const at = complaints.findIndex(({ weight }) => weight === 'end')
   const end = complaints[at]
-  if (end === undefined) return latest(complaints)
+  if (end === undefined) return latestComplaint(complaints)
   const cause = complaints.slice(0, at).findLast(({ weight }) => weight === 'error')?.text
   return cause === undefined || cause.includes(end.error ?? end.text) ? end.text : `${cause} / ${end.text}`
 }
 
-const latest = (complaints: readonly Complaint[]): string =>
+/** Returns the text of the last complaint that has a log level, or an empty string. */
+const latestComplaint = (complaints: readonly Complaint[]): string =>
   complaints.findLast(({ weight }) => weight !== 'plain')?.text ?? ''
 
-/** Part of a sentence of ours: one line, without what separates its clauses or would steer the runner, and not too long. */
-const harmless = (text: string): string => {
+/** Makes foreign text fit into a message: one short line, without "; " and without commands to the runner. */
+const sanitizeClause = (text: string): string => {
   const line = text
     .replace(/\p{Cc}+/gu, ' ')
     .replace(/; /g, ', ')
@@ -212,38 +231,43 @@ const harmless = (text: string): string => {
   return line.length <= MAX_LENGTH ? line : `${line.slice(0, MAX_LENGTH - 1)}…`
 }
 
-/** Longest text of a reason, characters. */
-
 /**
- * Why Go's TLS refuses a pair of key and certificate, in its own words, out of what etcd and etcdctl wrote: "x509: a root or
- * intermediate certificate is not authorized to sign for this name: ...", "tls: private key does not match public key". Empty where
- * neither gives a reason. Where etcdctl 3.4 keeps its reason to itself, that it broke off is all there is to be told.
+ * Extracts from the output of etcd and etcdctl why Go's TLS rejects a key and certificate, such as "tls:
+ * private key does not match public key". Returns an empty string if there is no reason in it. etcdctl 3.4
+ * does not print its reason, so the result then only says that it rejected the certificate.
  */
 export const pairRefusal = (text: string): string => {
-  const reasons = text.split('\n').flatMap(reasonsIn)
+  const reasons = text.split('\n').flatMap(tlsReasons)
   const first = reasons.find((reason) => reason.startsWith('x509: ')) ?? reasons[0]
   return first ?? (text.includes('remote error: tls: ') ? 'etcdctl rejects it as a server certificate' : '')
 }
 
 const MARKS = ['x509: ', 'tls: '] as const
-/** That the other side broke off, or words before the reason: no reason by themselves. */
-const ECHOES = [
+/** Errors that only report that the other side gave up, or that introduce the real reason. */
+const FOLLOW_UP_ERRORS = [
   'tls: failed to verify',
   'tls: bad certificate',
   'tls: internal error',
   'tls: certificate required',
 ]
 
-const reasonsIn = (line: string): readonly string[] =>
+/** Returns the errors of Go's x509 and tls packages in a log line, except follow-up errors. */
+const tlsReasons = (line: string): readonly string[] =>
   MARKS.flatMap((mark) => {
     const at = line.indexOf(mark)
-    const reason = at < 0 ? '' : quoted(line.slice(at))
-    return reason === '' || ECHOES.some((echo) => reason.startsWith(echo)) ? [] : [reason]
+    const reason = at < 0 ? '' : upToClosingQuote(line.slice(at))
+    return reason === '' || FOLLOW_UP_ERRORS.some((echo) => reason.startsWith(echo)) ? [] : [reason]
   })
 
-/** A text that stands between quotation marks, up to the closing one; those inside it come in pairs and are escaped deeper. */
-const quoted = (text: string): string => {
-  const marks = [...text.matchAll(/"/g)].map(({ index }) => ({ index, depth: depthAt(text, index) }))
+/**
+ * Cuts the rest of a quoted string at its closing quote, and returns it unescaped and shortened. Inner quotes
+ * are recognized because they are escaped and come in pairs.
+ */
+const upToClosingQuote = (text: string): string => {
+  const marks = [...text.matchAll(/"/g)].map(({ index }) => ({
+    index,
+    depth: backslashesBefore(text, index),
+  }))
   let end = text.length
   for (let place = 0; place < marks.length; place += 2) {
     const [mark, next] = [marks[place]!, marks[place + 1]]
@@ -262,14 +286,14 @@ const quoted = (text: string): string => {
 
 const MAX_DEPTH = 7
 
-/** Backslashes before it. */
-const depthAt = (text: string, index: number): number => {
+/** Counts the backslashes directly before an index, up to MAX_DEPTH. */
+const backslashesBefore = (text: string, index: number): number => {
   let depth = 0
   while (depth < MAX_DEPTH && text[index - depth - 1] === '\\') depth++
   return depth
 }
 
-/** An address from which a member has made connections that another one has rejected, as its certificate lacks it. */
+/** A source address of peer connections that were rejected because their certificate does not list it. */
 export interface RejectedPeer {
   readonly from: string
   /** Addresses and names in that certificate. */
@@ -277,14 +301,15 @@ export interface RejectedPeer {
 }
 
 /**
- * Reads lines of etcd's journal. A peer listener looks for the address of a connection in the certificate that comes with it (client/pkg/transport/listener_tls.go,
- * checkCertSAN); what it rejects it writes down with the names of that certificate (server/embed/config_logging.go). Each address once.
+ * Finds the rejected peer addresses in etcd's journal, without duplicates. A peer listener looks for the
+ * source address in the client's certificate (client/pkg/transport/listener_tls.go, checkCertSAN). It logs a
+ * rejection with the names in that certificate (server/embed/config_logging.go).
  */
 export const rejectedPeers = (journal: string): readonly RejectedPeer[] => {
   const found = new Map<string, RejectedPeer>()
   for (const line of journal.split('\n')) {
     if (!line.includes('rejected connection')) continue
-    // Quotes are escaped where the line is JSON.
+    // Quotes are escaped if the line is JSON.
     const text = line.replaceAll('\\"', '"')
     const from =
       /"([0-9a-fA-F.:]+)" does not match any of DNSNames/.exec(text)?.[1] ??

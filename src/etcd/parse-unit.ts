@@ -16,7 +16,10 @@ export interface UnitSetting {
   readonly value: string
 }
 
-/** All settings of a unit file in order (systemd.syntax(7)): comments dropped, also those between continued lines. */
+/**
+ * Returns the settings of a unit file in order (systemd.syntax(7)). Comments are skipped, also between
+ * continued lines.
+ */
 export const parseUnit = (text: string): UnitSetting[] => {
   const settings: UnitSetting[] = []
   let section = ''
@@ -30,7 +33,7 @@ export const parseUnit = (text: string): UnitSetting[] => {
     }
     const joined = [...pending, line].join(' ').trim()
     pending = []
-    const header = headerIn(joined)
+    const header = sectionName(joined)
     const equals = joined.indexOf('=')
     const key = joined.slice(0, Math.max(equals, 0)).trimEnd()
     if (header !== undefined) section = header
@@ -41,12 +44,13 @@ export const parseUnit = (text: string): UnitSetting[] => {
   return settings
 }
 
-const headerIn = (line: string): string | undefined =>
+/** Returns the name in a `[Section]` line, or undefined for any other line. */
+const sectionName = (line: string): string | undefined =>
   line.length > 2 && line.startsWith('[') && line.endsWith(']') ? line.slice(1, -1) : undefined
 
 /**
- * The argv that a unit's ExecStart= starts, the program first; undefined where it has none. An empty ExecStart= forgets
- * the ones before it, as systemd does. Specifiers other than `%%` and variables other than `$$` stay as they are written.
+ * Returns the argv of a unit's ExecStart=, or undefined if there is none. An empty ExecStart= resets earlier
+ * ones, as in systemd. Specifiers and variables stay as written, except `%%` and `$$`.
  */
 export const parseExecStart = (unitText: string): readonly string[] | undefined => {
   let argv: readonly string[] | undefined
@@ -57,13 +61,14 @@ export const parseExecStart = (unitText: string): readonly string[] | undefined 
   return argv
 }
 
+/** Splits the value of ExecStart= into an argv, without systemd's prefixes before the program. */
 const parseCommandLine = (line: string): string[] => {
   const words = splitWords(line).map((word) => word.replaceAll('%%', '%'))
   const [program = '', ...rest] = words
   return [program.replace(/^[@\-:+!|]+/, ''), ...rest.map((word) => word.replaceAll('$$', '$'))]
 }
 
-/** Words by systemd's rules: both quotes hold words together, backslash escapes in and outside of quotes. */
+/** Splits a line into words as systemd does. Both kinds of quotes group, and a backslash escapes anywhere. */
 export const splitWords = (line: string): string[] => {
   const words: string[] = []
   const token = /\s+|"((?:\\[^]|[^"\\])*)"|'((?:\\[^]|[^'\\])*)'|((?:\\[^]|[^\s"'\\])+|["'\\])/g
@@ -80,6 +85,7 @@ export const splitWords = (line: string): string[] => {
   return current === undefined ? words : [...words, current]
 }
 
+/** Decodes systemd's backslash escapes. Unknown ones stay as written. */
 const unescape = (text: string): string =>
   text.replace(
     /\\(?:x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8})|([0-7]{3})|([^]))/g,
@@ -94,7 +100,7 @@ const unescape = (text: string): string =>
     },
   )
 
-/** One that an odd number of backslashes ends: each of the others stands before its own. */
+/** Checks whether a line continues on the next one, which it does after an odd number of backslashes. */
 const isContinued = (line: string): boolean => {
   let end = line.length
   while (line[end - 1] === '\\') end--
@@ -103,27 +109,28 @@ const isContinued = (line: string): boolean => {
 
 const LAST_CODE_POINT = 0x10ffff
 
-/** Characters that mean only themselves in every place of a systemd command line. */
+/** Characters that need no quoting anywhere in a systemd command line. */
 const PLAIN = /^[A-Za-z0-9_@:/.,=+[\]-]+$/
 
 /**
- * One argument for systemd's ExecStart= (systemd.service(5), COMMAND LINES): specifiers and variables are switched off, and
- * whatever else could be read as syntax is quoted. Any text without NUL is understood.
+ * Quotes any text without NUL as one argument of ExecStart=, so that systemd expands no specifier or variable
+ * in it (systemd.service(5), COMMAND LINES).
  */
 export const quoteArgument = (text: string): string => quoteWord(text.replaceAll('$', '$$$$'))
 
-/** The program of ExecStart=, where systemd replaces specifiers but no variables. */
+/** Quotes the program of ExecStart=, in which systemd expands specifiers but not variables. */
 export const quoteProgram = (path: string): string => quoteWord(path)
 
-/** One word of a setting that is a list of words, such as ReadWritePaths=. */
+/** Quotes one word of a setting that is a list of words, such as ReadWritePaths=. */
 export const quoteWord = (text: string): string => {
   const specified = quotePath(text)
   return PLAIN.test(specified) ? specified : `"${[...specified].map(escapeCharacter).join('')}"`
 }
 
-/** A setting that takes the rest of its line as a path, such as WorkingDirectory=: only specifiers mean something. */
+/** Escapes specifiers for a setting whose whole value is a path, such as WorkingDirectory=. */
 export const quotePath = (path: string): string => path.replaceAll('%', '%%')
 
+/** Escapes a character for use between double quotes in a unit. */
 const escapeCharacter = (character: string): string => {
   if (character === '"' || character === '\\') return `\\${character}`
   const code = character.codePointAt(0) ?? 0

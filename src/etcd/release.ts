@@ -5,7 +5,7 @@ import digests from './release-digests.json'
 /** Architectures etcd publishes for Linux, by its own names. */
 export type Arch = 'amd64' | 'arm64' | 'ppc64le' | 's390x'
 
-/** In the order in which etcd lists them (etcd scripts/build-release.sh). */
+/** All architectures, in etcd's own order (etcd scripts/build-release.sh). */
 export const ARCHITECTURES: readonly Arch[] = ['amd64', 'arm64', 'ppc64le', 's390x']
 
 const ARCH_OF_MACHINE: ReadonlyMap<string, Arch> = new Map([
@@ -15,7 +15,10 @@ const ARCH_OF_MACHINE: ReadonlyMap<string, Arch> = new Map([
   ['s390x', 's390x'],
 ])
 
-/** The architecture of a `uname -m`; throws Failure where etcd publishes no binaries for it. `where`: the host, for the message. */
+/**
+ * Maps the output of `uname -m` to etcd's architecture. Throws Failure, naming the host `where`, if etcd
+ * publishes no binaries for it.
+ */
 export const archOfMachine = (machine: string, where?: string): Arch => {
   const arch = ARCH_OF_MACHINE.get(machine)
   if (arch) return arch
@@ -27,7 +30,7 @@ export const archOfMachine = (machine: string, where?: string): Arch => {
   })
 }
 
-/** Where a release's archive is, and what is in it (scripts/build-binary.sh of etcd). */
+/** The names and URLs of a release archive (etcd scripts/build-binary.sh). */
 export interface ReleaseArchive {
   /** `etcd-v3.6.14-linux-amd64.tar.gz`. */
   readonly fileName: string
@@ -38,7 +41,7 @@ export interface ReleaseArchive {
   readonly sumsUrl: string
 }
 
-/** `version` is X.Y.Z; `baseUrl` has no trailing slash. */
+/** Returns the names and URLs of the archive of release X.Y.Z. `baseUrl` has no trailing slash. */
 export const releaseArchive = (baseUrl: string, version: string, arch: Arch): ReleaseArchive => {
   const folder = `etcd-v${version}-linux-${arch}`
   const fileName = `${folder}.tar.gz`
@@ -50,20 +53,20 @@ export const releaseArchive = (baseUrl: string, version: string, arch: Arch): Re
   }
 }
 
-/** SHA-256 (lower-case hex) of upstream's archive as known to this action; undefined for releases it does not know. */
+/** Returns the SHA-256 (lower-case hex) of an official archive, or undefined if this action has none. */
 export const pinnedDigest = (version: string, arch: Arch): string | undefined =>
   Object.hasOwn(PINNED, version) ? PINNED[version]?.[arch] : undefined
 
-/** By release, the newest first, then by architecture. */
+/** The known digests by release, newest first, and by architecture. */
 const PINNED: Readonly<Record<string, Readonly<Record<string, string>>>> = digests.sha256
 
-/** The newest release of the same minor whose digest is known for that architecture; undefined where there is none. */
+/** Returns the newest release of the same minor that has a known digest for this architecture, if any. */
 export const newestPinned = (version: string, arch: Arch): string | undefined =>
   Object.keys(PINNED).find(
     (release) => minorOf(release) === minorOf(version) && pinnedDigest(release, arch) !== undefined,
   )
 
-/** The digest of one file in a SHA256SUMS text (`<64 hex>  <file>` or `<64 hex> *<file>`); undefined where it is not in it. */
+/** Looks up the digest of a file in a SHA256SUMS text (`<64 hex>  <file>` or `<64 hex> *<file>`). */
 export const digestInSums = (sums: string, fileName: string): string | undefined => {
   for (const line of sums.split(/\r?\n/)) {
     const match = /^([0-9a-fA-F]{64}) [ *](?:\.\/)?(.+)$/.exec(line.trimEnd())
@@ -73,8 +76,9 @@ export const digestInSums = (sums: string, fileName: string): string | undefined
 }
 
 /**
- * The release that a bootstrap gets where `version` is left out: BEST_PATCH of a minor that other projects have run for a while. A
- * cluster that exists is never brought to it unasked, so a newer action may have a newer one here. 3.6.17 also refuses to make a cluster anew
- * from a log that lacks entries (`--force-new-cluster`), but no digest of it is known for arm64 (December 2026).
+ * The release for a new cluster if `version` is not set: BEST_PATCH of a minor that other projects have run
+ * for a while. An existing cluster is never upgraded to it unasked, so a newer action may raise it. 3.6.17
+ * would also refuse `--force-new-cluster` on a log that lacks entries, but its digest for arm64 is not known
+ * (December 2026).
  */
 export const RECOMMENDED = '3.6.15'

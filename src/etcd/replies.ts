@@ -7,9 +7,9 @@ import type { EtcdctlResult } from './etcdctl.js'
 export type Fields = Readonly<Record<string, unknown>>
 
 /**
- * Parses etcdctl's JSON without losing a digit: every integer becomes its decimal text, whatever its size, since Go writes
- * 64-bit ids as bare numbers and JSON.parse rounds what is above 2^53. (The JSON gateway writes text itself: read alike.)
- * Throws Failure, with the first line of the answer, where it is no JSON. `what`: "endpoint status".
+ * Parses etcd's JSON with every integer as a decimal string, as the JSON gateway already writes them. etcdctl
+ * writes 64-bit IDs as bare numbers, which JSON.parse would round above 2^53. Throws Failure if the text is
+ * not JSON. `what` names the command for that message.
  */
 export const parseExactJson = (text: string, what: string): unknown => {
   try {
@@ -19,23 +19,25 @@ export const parseExactJson = (text: string, what: string): unknown => {
   }
 }
 
-/** Strings are passed over as wholes: what looks like a number inside of one is none. */
+/** Puts quotes around every integer in a JSON text that is not inside a string. */
 const withQuotedIntegers = (json: string): string => {
   const pieces: string[] = []
   for (let at = 0; at < json.length;) {
     const found = json.indexOf('"', at)
     const open = found < 0 ? json.length : found
     const close = endOfString(json, open)
-    pieces.push(json.slice(at, open).replace(NUMBER, quoted), json.slice(open, close))
+    pieces.push(json.slice(at, open).replace(NUMBER, quoteIfInteger), json.slice(open, close))
     at = close
   }
   return pieces.join('')
 }
 
 const NUMBER = /-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g
-const quoted = (number: string): string => (/^-?\d+$/.test(number) ? `"${number}"` : number)
+const quoteIfInteger = (number: string): string => (/^-?\d+$/.test(number) ? `"${number}"` : number)
 
-/** Behind the quote that closes the string that begins there; the end of the text where none does. */
+/**
+ * Returns the offset after the JSON string that opens at `open`, or the end of the text if it is unclosed.
+ */
 const endOfString = (json: string, open: number): number => {
   for (let at = open + 1; at < json.length; at++) {
     if (json[at] === '"') return at + 1
@@ -44,7 +46,7 @@ const endOfString = (json: string, open: number): number => {
   return json.length
 }
 
-/** An answer that is not what etcdctl is known to write; shows its first line. */
+/** Returns the Failure for unexpected output of etcdctl, with the first line of that output. */
 export const unreadable = (what: string, text: string, cause?: unknown): Failure => {
   const line = text.trim().split(/\r?\n/, 1)[0] ?? ''
   const shown = line.length > 200 ? `${line.slice(0, 200)}...` : line
@@ -56,34 +58,37 @@ export const unreadable = (what: string, text: string, cause?: unknown): Failure
   })
 }
 
+/** Checks whether a JSON value is an object. */
 export const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** Objects of a list; Go writes null for an empty one, and leaves it out where it can. */
+/** Returns the objects in a JSON list. Go omits an empty list or writes null for it. */
 export const listOf = (value: unknown): Fields[] => (Array.isArray(value) ? value.filter(isFields) : [])
 
-/** An object field; empty where it is left out. */
+/** Returns a JSON value if it is an object, otherwise an empty object. */
 export const fieldsOf = (value: unknown): Fields => (isFields(value) ? value : {})
 
+/** Returns a JSON value if it is a string, otherwise an empty string. */
 export const textOf = (value: unknown): string => (typeof value === 'string' ? value : '')
 
+/** Returns the strings in a JSON list, or none if the value is not a list. */
 export const textsOf = (value: unknown): string[] =>
   Array.isArray(value) ? value.filter((item) => typeof item === 'string') : []
 
-/** A 64-bit id as etcd prints it: lower-case hex without leading zeros; empty for 0 and where it is left out. */
+/** Converts a decimal 64-bit ID to lower-case hex without leading zeros. Empty if it is 0 or omitted. */
 export const hexIdOf = (value: unknown): string => {
   if (!isInteger(value)) return ''
   const id = BigInt.asUintN(64, BigInt(value))
   return id === 0n ? '' : id.toString(16)
 }
 
-/** A 64-bit number as decimal text; "0" where it is left out. */
+/** Returns a 64-bit number as a decimal string, or "0" if it is omitted. */
 export const decimalOf = (value: unknown): string => (isInteger(value) ? value : '0')
 
-/** A number that is known to be small enough to be exact (sizes in bytes); undefined where it is left out. */
+/** Converts an integer that is known to be below 2^53, such as a size. Undefined if it is omitted. */
 export const numberOf = (value: unknown): number | undefined => (isInteger(value) ? Number(value) : undefined)
 
-/** As many digits as 64 bits can have: more are no number of etcd's, and take their time as one. */
+/** Checks for a decimal string of at most 20 digits. etcd has no longer numbers, and they convert slowly. */
 const isInteger = (value: unknown): value is string => typeof value === 'string' && /^-?\d{1,20}$/.test(value)
 
 /** Milliseconds of each unit of Go's time.Duration.String(); micro has two code points (U+00B5, U+03BC). */
@@ -98,25 +103,27 @@ const UNIT_MS = {
   h: 3_600_000,
 }
 
-/** Milliseconds of a Go duration (`925.4µs`, `1m2.5s`, `0s`); undefined where the text is none, as for an empty `took`. */
+/** Converts a Go duration (`925.4µs`, `1m2.5s`, `0s`) to milliseconds. Undefined for any other text. */
 export const parseGoDuration = (text: string): number | undefined => {
   if (text === '0') return 0
   const total = sumOfUnits(text.startsWith('-') ? text.slice(1) : text, UNIT_MS)
   if (total === undefined) return undefined
-  // To the nanosecond, which is what Go counts in: sums of fractions are off behind that.
+  // Go counts nanoseconds. Further digits are floating-point error.
   const exact = Math.round(total * 1e6) / 1e6
   return text.startsWith('-') ? -exact : exact
 }
 
 /*
- * Readers of `etcdctl -w json`, 3.4 to 3.7. etcdctl writes Go structs: zero, false and empty fields are left out, enums are
- * numbers, and naming styles mix. All readers take stdout alone (stderr holds log lines) and throw Failure where it is
- * not what etcdctl writes.
+ * The parsers below read the stdout of `etcdctl -w json`, 3.4 to 3.7, and throw Failure for anything else.
+ * etcdctl writes Go structs: zero, false and empty fields are omitted, enums are numbers, and naming styles
+ * are mixed.
  */
 
-/** `endpoint health`: one row an endpoint, in no order (etcdctl/ctlv3/command/ep_command.go, epHealth). */
+/**
+ * Parses `endpoint health`: a row per endpoint, unordered (etcdctl/ctlv3/command/ep_command.go, epHealth).
+ */
 export const parseEndpointHealth = (stdout: string): HealthEntry[] =>
-  rowsOf(stdout, 'endpoint health').map((row) => {
+  parseRows(stdout, 'endpoint health').map((row) => {
     const took = textOf(row['took'])
     return {
       endpoint: textOf(row['endpoint']),
@@ -128,18 +135,21 @@ export const parseEndpointHealth = (stdout: string): HealthEntry[] =>
     }
   })
 
-/** `endpoint status`: endpoints that failed are left out (api/etcdserverpb/rpc.proto, StatusResponse). */
+/** Parses `endpoint status`, which omits failed endpoints (api/etcdserverpb/rpc.proto, StatusResponse). */
 export const parseEndpointStatus = (stdout: string): StatusEntry[] =>
-  rowsOf(stdout, 'endpoint status').map((row) => statusOf(textOf(row['Endpoint']), fieldsOf(row['Status'])))
+  parseRows(stdout, 'endpoint status').map((row) =>
+    toStatusEntry(textOf(row['Endpoint']), fieldsOf(row['Status'])),
+  )
 
-/** The same of one member's JSON gateway, which writes numbers as text and no endpoint. */
+/** Parses a status from a member's JSON gateway. That reply does not name the endpoint. */
 export const parseGatewayStatus = (text: string, endpoint: string): StatusEntry => {
-  const status = statusOf(endpoint, replyOf(text, 'endpoint status'))
+  const status = toStatusEntry(endpoint, parseReply(text, 'endpoint status'))
   if (status.memberId === '' || status.version === '') throw unreadable('endpoint status', text)
   return status
 }
 
-const statusOf = (endpoint: string, status: Fields): StatusEntry => {
+/** Converts the fields of etcd's StatusResponse to a typed entry. */
+const toStatusEntry = (endpoint: string, status: Fields): StatusEntry => {
   const header = fieldsOf(status['header'])
   const downgrade = fieldsOf(status['downgradeInfo'])
   return {
@@ -162,10 +172,10 @@ const statusOf = (endpoint: string, status: Fields): StatusEntry => {
   }
 }
 
-/** `member list`: a member without a name was added but never started. */
+/** Parses `member list`. A member without a name was added but has never started. */
 export const parseMemberList = (stdout: string): MemberListReply => {
-  const reply = replyOf(stdout, 'member list')
-  // No cluster is without members: an answer that names none was written by something else.
+  const reply = parseReply(stdout, 'member list')
+  // Every cluster has members, so an answer without them does not come from etcd.
   if (!Array.isArray(reply['members'])) throw unreadable('member list', stdout)
   const header = fieldsOf(reply['header'])
   return {
@@ -182,11 +192,11 @@ export const parseMemberList = (stdout: string): MemberListReply => {
 }
 
 /**
- * `endpoint hashkv`: what the member says of its own keys. `revision`: the newest it has; `hashRevision`: the one that was hashed,
- * "0" before 3.6, which does not tell. All decimal text.
+ * Parses `endpoint hashkv`. `revision` is the member's newest, and `hashRevision` the one that was hashed.
+ * Releases before 3.6 do not report the latter, so it is "0". Numbers are decimal strings.
  */
 export const parseEndpointHashKv = (stdout: string): HashKvEntry[] =>
-  rowsOf(stdout, 'endpoint hashkv').map((row) => {
+  parseRows(stdout, 'endpoint hashkv').map((row) => {
     const reply = fieldsOf(row['HashKV'])
     const header = fieldsOf(reply['header'])
     return {
@@ -199,28 +209,30 @@ export const parseEndpointHashKv = (stdout: string): HashKvEntry[] =>
     }
   })
 
-/** `lease grant`: the lease's id in hex, as etcdctl takes it back. */
+/** Parses `lease grant`, and returns the lease's ID in hex, as etcdctl expects it. */
 export const parseLeaseGrant = (stdout: string): string => {
-  const reply = replyOf(stdout, 'lease grant')
+  const reply = parseReply(stdout, 'lease grant')
   const id = hexIdOf(reply['ID'] ?? reply['id'])
   if (id === '') throw unreadable('lease grant', stdout)
   return id
 }
 
-const rowsOf = (stdout: string, what: string) => {
+/** Parses output that must be a JSON list of objects, or null. Throws Failure otherwise. */
+const parseRows = (stdout: string, what: string) => {
   const rows = parseExactJson(stdout, what)
   if (rows === null) return []
   if (!Array.isArray(rows) || !rows.every(isFields)) throw unreadable(what, stdout)
   return rows
 }
 
-const replyOf = (stdout: string, what: string) => {
+/** Parses output that must be one JSON object. Throws Failure otherwise. */
+const parseReply = (stdout: string, what: string) => {
   const reply = parseExactJson(stdout, what)
   if (!isFields(reply)) throw unreadable(what, stdout)
   return reply
 }
 
-/** What one `endpoint health` says of its one endpoint; exit 1 comes with a row that says why. */
+/** Returns one endpoint's row of `endpoint health`, or why it has none. Exit status 1 still has a row. */
 export const healthAnswer = (result: EtcdctlResult, endpoint: string): Answer<HealthEntry> => {
   // A program that never reached etcd (a bad flag, a certificate that cannot be read) writes no row.
   const answer = answerOf(
@@ -233,7 +245,7 @@ export const healthAnswer = (result: EtcdctlResult, endpoint: string): Answer<He
   return { ok: true, value: row.healthy ? row : { ...row, cause: connectionCause(result.stderr) } }
 }
 
-/** What one `endpoint status` says of its one endpoint; a failed endpoint is left out of the rows. */
+/** Returns one endpoint's row of `endpoint status`, or why it has none. */
 export const statusAnswer = (result: EtcdctlResult, endpoint: string): Answer<StatusEntry> => {
   const answer = answerOf(result, parseEndpointStatus)
   if (!answer.ok) return answer
@@ -241,13 +253,13 @@ export const statusAnswer = (result: EtcdctlResult, endpoint: string): Answer<St
   return row ? { ok: true, value: row } : { ok: false, reason: reasonOf(result) }
 }
 
-/** Is authentication switched on, by the end of `statusAsStranger`? undefined where it does not tell. */
+/** Reads from the result of `statusAsStranger` whether authentication is on. Undefined if that is unclear. */
 export const authenticationOf = ({ code, stderr }: EtcdctlResult): boolean | undefined => {
   if (code === 0) return false
   return /authentication failed/.test(stderr) ? true : undefined
 }
 
-/** What one `endpoint hashkv` says of its one endpoint; a failed endpoint is left out of the rows. */
+/** Returns one endpoint's row of `endpoint hashkv`, or why it has none. */
 export const hashKvAnswer = (result: EtcdctlResult, endpoint: string): Answer<HashKvEntry> => {
   const answer = answerOf(result, parseEndpointHashKv)
   if (!answer.ok) return answer
@@ -255,7 +267,7 @@ export const hashKvAnswer = (result: EtcdctlResult, endpoint: string): Answer<Ha
   return row ? { ok: true, value: row } : { ok: false, reason: reasonOf(result) }
 }
 
-/** The answer of a call that fails as a whole: what `parse` reads, or the reason etcdctl gave on stderr. */
+/** Returns the parsed stdout of an etcdctl call, or the reason why the call or the parser failed. */
 export const answerOf = <T>(result: EtcdctlResult, parse: (stdout: string) => T): Answer<T> => {
   if (result.code !== 0) return { ok: false, reason: reasonOf(result) }
   try {
@@ -265,7 +277,7 @@ export const answerOf = <T>(result: EtcdctlResult, parse: (stdout: string) => T)
   }
 }
 
-/** etcdctl's own last word on stderr, with what the connection failed with; its JSON log lines are left out. */
+/** Returns etcdctl's last error on stderr, with the cause of a failed connection. Skips JSON log lines. */
 export const reasonOf = ({ code, stderr }: EtcdctlResult): string => {
   const lines = stderr.split(/\r?\n/).filter((line) => line.trim() !== '' && !line.startsWith('{'))
   const error = lines.findLast((line) => /^(?:Error:|Failed to )/.test(line)) ?? lines.at(-1)
@@ -276,13 +288,13 @@ export const reasonOf = ({ code, stderr }: EtcdctlResult): string => {
 }
 
 /**
- * Why the connection failed, from the client's log: "context deadline exceeded" alone does not tell a stopped member from a
- * wrong certificate. Empty where the log does not tell.
+ * Extracts the TLS or TCP error from the client's log, or an empty string. etcdctl's own "context deadline
+ * exceeded" is the same for a stopped member and for a wrong certificate.
  */
 const connectionCause = (stderr: string): string => {
-  // Where etcd refuses a certificate, whether its alert or the end of the connection is seen first is a matter of luck.
+  // If etcd rejects a certificate, either its alert or the closed connection may be seen first.
   const [cause = ''] = TLS_CAUSE.exec(stderr) ?? TCP_CAUSE.exec(stderr) ?? []
-  // Our own port is another one each time, and tells nothing.
+  // The local address is dropped, because its port differs each time.
   const arrow = cause.indexOf('->')
   return (
     arrow < 0 ? cause : cause.slice(0, cause.lastIndexOf(' ', arrow) + 1) + cause.slice(arrow + 2)

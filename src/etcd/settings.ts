@@ -5,7 +5,7 @@ import type { Form, Given } from './config-file.js'
 import { variableOf, type Variable, givenVariables, processVariables } from './environment.js'
 import { quoteArgument, quoteProgram, parseExecStart } from './parse-unit.js'
 
-/** etcd's flags in an argv, without the program: `--name=value`, `--name value` and a bare `--name` alike. */
+/** Returns the values of each flag in an argv. Understands `--name=value`, `--name value` and `--name`. */
 export const flagsIn = (argv: readonly string[]): ReadonlyMap<string, readonly string[]> => {
   const pairs: (readonly [string, string])[] = []
   for (let at = 1; at < argv.length; at++) {
@@ -13,19 +13,19 @@ export const flagsIn = (argv: readonly string[]): ReadonlyMap<string, readonly s
     const equals = word.indexOf('=')
     const next = argv[at + 1]
     if (!word.startsWith('-')) pairs.push([strayWord(word), ''])
-    else if (equals > 0) pairs.push([nameOf(word.slice(0, equals)), word.slice(equals + 1)])
+    else if (equals > 0) pairs.push([normalizeDashes(word.slice(0, equals)), word.slice(equals + 1)])
     else if (next !== undefined && !next.startsWith('-')) {
-      pairs.push([nameOf(word), next])
+      pairs.push([normalizeDashes(word), next])
       at++
-    } else pairs.push([nameOf(word), 'true'])
+    } else pairs.push([normalizeDashes(word), 'true'])
   }
   return groupValues(pairs)
 }
 
-/** Go's flag package takes one dash as two. */
-const nameOf = (word: string): string => `--${word.replace(/^-+/, '')}`
+/** Returns a flag's name with two dashes. Go's flag package accepts one as well. */
+const normalizeDashes = (word: string): string => `--${word.replace(/^-+/, '')}`
 
-/** Values by name, in order. */
+/** Groups values by name, keeping their order. */
 export const groupValues = (
   pairs: readonly (readonly [name: string, value: string])[],
 ): ReadonlyMap<string, readonly string[]> => {
@@ -38,20 +38,21 @@ export const groupValues = (
   return groups
 }
 
-/** Before a word of a command line that is no flag, nor the value of one: not the name of anything, and perhaps a secret. */
+/** The prefix that marks a word of a command line that is neither a flag nor a value. It may be a secret. */
 const STRAY = 'word '
 
+/** Returns the key under which `flagsIn` lists a word that is neither a flag nor a value. */
 const strayWord = (word: string): string => `${STRAY}${word}`
 
-/** Is this name in what `flagsIn` gives a word beside the flags? */
+/** Checks whether a key from `flagsIn` stands for a word that is neither a flag nor a value. */
 export const isStray = (name: string): boolean => name.startsWith(STRAY)
 
 interface ExecStart extends Form<readonly string[]> {
-  /** The line of a unit that starts a program with these flags, each on a line of its own. */
+  /** Renders a unit's ExecStart= for a program, with each flag on its own line. */
   readonly render: (program: string, flags: readonly EtcdFlag[]) => string
 }
 
-/** The words that a process is started with, the program first, by its unit or otherwise. A flag is its own source. */
+/** The format of a command line, with the program first. The source of a setting is the flag itself. */
 export const execStart: ExecStart = {
   read: (argv) =>
     [...flagsIn(argv)].flatMap(([name, values]) =>
@@ -64,13 +65,13 @@ export const execStart: ExecStart = {
   },
 }
 
-/** What etcd runs, or will run, with: its command line from the program on, and its environment. */
+/** The command line and environment that etcd runs with, or will run with. */
 export interface Sources {
   readonly argv: readonly string[]
   readonly variables: readonly Variable[]
 }
 
-/** A setting as etcd takes it. `value` is undefined where it is not known: in a file that was not read, or it may be secret. */
+/** A setting as etcd resolves it. `value` is undefined for a default, a config file or a possible secret. */
 export interface Setting {
   readonly value: string | undefined
   readonly from: 'config file' | 'flag' | 'variable' | 'default'
@@ -78,11 +79,11 @@ export interface Setting {
   readonly source: string
 }
 
-/** The file that etcd reads its settings from, and then from nowhere else; undefined where there is none. */
+/** Returns etcd's config file as a source of settings, if it has one. etcd then reads no other source. */
 export const configFileOf = ({ argv, variables }: Sources): Setting | undefined => {
-  const flag = lastOf(givenBy(argv), execStart.nameOf(CONFIG_FILE))
+  const flag = lastSetting(argvSettings(argv), execStart.nameOf(CONFIG_FILE))
   if (flag?.value) return { value: undefined, from: 'config file', source: flag.value }
-  const variable = lastOf(variables, variableOf(CONFIG_FILE))
+  const variable = lastSetting(variables, variableOf(CONFIG_FILE))
   if (!variable?.value) return undefined
   return { value: undefined, from: 'config file', source: `${variable.value} (${variable.source})` }
 }
@@ -90,44 +91,46 @@ export const configFileOf = ({ argv, variables }: Sources): Setting | undefined 
 const CONFIG_FILE = 'config-file'
 
 /**
- * Where etcd has a setting from, named by its flag without dashes: the config file alone where there is one, else the flag, else the
- * variable unless it is empty, else the default (etcd server/etcdmain/config.go parse, pkg/flags/flag.go; the same in 3.4 to 3.7). With a
- * flag and its variable side by side etcd does not start, so that one which runs has no such pair.
+ * Resolves a setting, named like its flag without dashes, as etcd 3.4 to 3.7 do (server/etcdmain/config.go
+ * parse, pkg/flags/flag.go). If there is a config file, only that counts. Otherwise the order is the flag, a
+ * variable that is not empty, and the default. etcd does not start if both a flag and its variable are set.
  */
 export const settingOf = (name: string, sources: Sources): Setting =>
   configFileOf(sources) ?? besideConfigFile(name, sources)
 
-/** The same by flags and variables alone, which is what etcd was told, and not what it does, where it has a config file. */
+/** Resolves a setting only from flags and variables. An etcd with a config file does not use this value. */
 export const besideConfigFile = (name: string, sources: Sources): Setting => {
-  const flag = lastOf(givenBy(sources.argv), execStart.nameOf(name))
+  const flag = lastSetting(argvSettings(sources.argv), execStart.nameOf(name))
   if (flag !== undefined) return { value: flag.value, from: 'flag', source: flag.source }
-  const variable = lastOf(sources.variables, variableOf(name))
+  const variable = lastSetting(sources.variables, variableOf(name))
   return variable !== undefined && variable.value !== ''
     ? { value: variable.value, from: 'variable', source: variable.source }
     : { value: undefined, from: 'default', source: '' }
 }
 
-const lastOf = (all: readonly Given[], name: string): Given | undefined =>
+/** Returns the last setting with this name, which is the one that counts. */
+const lastSetting = (all: readonly Given[], name: string): Given | undefined =>
   all.findLast((given) => given.name === name)
 
-/** What command lines give, each read once: whoever asks for one setting asks for many. */
-const READ = new WeakMap<readonly string[], readonly Given[]>()
+/** A cache of parsed command lines, because callers look up many settings in the same one. */
+const PARSED_ARGV = new WeakMap<readonly string[], readonly Given[]>()
 
-const givenBy = (argv: readonly string[]): readonly Given[] => {
-  const given = READ.get(argv) ?? execStart.read(argv, '')
-  READ.set(argv, given)
+/** Returns the settings in a command line, from the cache if possible. */
+const argvSettings = (argv: readonly string[]): readonly Given[] => {
+  const given = PARSED_ARGV.get(argv) ?? execStart.read(argv, '')
+  PARSED_ARGV.set(argv, given)
   return given
 }
 
-type Seen = Pick<HostObserved, 'environment'> & {
+type ProcessFacts = Pick<HostObserved, 'environment'> & {
   readonly process?: Pick<NonNullable<HostObserved['process']>, 'argv'> | undefined
 }
 
-/** What the process of a member was started with; undefined where none runs. */
-export const runningSettings = ({ process, environment }: Seen): Sources | undefined =>
+/** Returns the command line and environment of a member's process, or undefined if none runs. */
+export const runningSettings = ({ process, environment }: ProcessFacts): Sources | undefined =>
   process && { argv: process.argv, variables: (environment && processVariables(environment)) ?? [] }
 
-/** What the unit of a member would start it with, as it stands on the disk; undefined where it starts nothing. */
+/** Returns the command line and environment of the unit on disk, or undefined if it starts nothing. */
 export const unitSettings = ({
   service,
   environment,
@@ -136,27 +139,27 @@ export const unitSettings = ({
   return argv && { argv, variables: (environment && givenVariables(environment)) ?? [] }
 }
 
-const EVERYWHERE = ['0.0.0.0', '::']
+const WILDCARD_ADDRESSES = ['0.0.0.0', '::']
 
 /**
- * Does an etcd with these settings hear who dials this URL, of its peers or of its clients? One that is told another address or port does not. true too
- * where it cannot be told: a host name may lead to any address, and what a config file says is not known.
+ * Checks whether an etcd with these settings listens at a peer or client URL. Also true if that is unknown: a
+ * host name may resolve to any address, and a config file is not read.
  */
 export const listensAt = (sources: Sources, asked: string, to: 'peer' | 'client' = 'peer'): boolean => {
-  const urls = settingOf(`listen-${to}-urls`, sources).value?.split(',').map(placeOf)
-  const place = placeOf(asked)
+  const urls = settingOf(`listen-${to}-urls`, sources).value?.split(',').map(hostAndPort)
+  const place = hostAndPort(asked)
   if (urls === undefined || place === undefined) return true
   return urls.some(
     (url) =>
       url === undefined ||
       (url.port === place.port &&
-        (url.host === place.host || EVERYWHERE.includes(url.host) || !isAddress(place.host))),
+        (url.host === place.host || WILDCARD_ADDRESSES.includes(url.host) || !isAddress(place.host))),
   )
 }
 
 /**
- * The place at which a member answers now. It is another one than `hosts` asks for until the member was restarted with the new address or port. The member
- * itself is given where it is there already, or does not run.
+ * Returns the member with the address and URLs at which it responds now. They differ from `hosts` until it is
+ * restarted with a new address or port. A member that does not run is returned unchanged.
  */
 export const presentPlace = (member: Member, host: Parameters<typeof runningSettings>[0]): Member => {
   const settings = runningSettings(host)
@@ -165,13 +168,14 @@ export const presentPlace = (member: Member, host: Parameters<typeof runningSett
   const first = (...flags: readonly string[]): string | undefined =>
     flags
       .flatMap((flag) => settingOf(flag, settings).value?.split(',') ?? [])
-      .find((url) => !EVERYWHERE.includes(placeOf(url)?.host ?? '0.0.0.0'))
+      .find((url) => !WILDCARD_ADDRESSES.includes(hostAndPort(url)?.host ?? '0.0.0.0'))
   const clientUrl = first('advertise-client-urls', 'listen-client-urls') ?? member.clientUrl
   const peerUrl = first('initial-advertise-peer-urls', 'listen-peer-urls') ?? member.peerUrl
-  return { ...member, address: placeOf(clientUrl)?.host ?? member.address, clientUrl, peerUrl }
+  return { ...member, address: hostAndPort(clientUrl)?.host ?? member.address, clientUrl, peerUrl }
 }
 
-const placeOf = (url: string): { readonly host: string; readonly port: string } | undefined => {
+/** Returns the host (without brackets) and port of a URL, or undefined if it is not a URL. */
+const hostAndPort = (url: string): { readonly host: string; readonly port: string } | undefined => {
   if (!URL.canParse(url)) return undefined
   const { hostname, port } = new URL(url)
   return { host: bareHost(hostname), port }

@@ -7,17 +7,19 @@ import { quotePath, quoteWord, parseUnit } from './parse-unit.js'
 import { execStart } from './settings.js'
 
 /**
- * Lines of `[Unit]` for a member that has once been founded. etcd takes a member without a log for a new one, and members of a
- * majority that lost their disks would found an empty cluster, with the ids of the old one; so systemd refuses to start it
- * (systemd.unit(5), AssertPathExists=). A log on a disk of its own is there only once that disk is mounted; for the data
- * directory WorkingDirectory= sees to that.
+ * Returns the `[Unit]` lines that keep a member from starting without its log (systemd.unit(5),
+ * AssertPathExists=). etcd treats a member without a log as new, so a majority that lost its disks would
+ * bootstrap an empty cluster with the old IDs. `Condition...=` would refuse silently.
+ *
+ * A log on its own disk exists only once that is mounted. WorkingDirectory= already waits for the mount of
+ * the data directory.
  */
 export const logGuard = (layout: Layout): readonly string[] => [
   ...(layout.walDir === '' ? [] : [`RequiresMountsFor=${quoteWord(layout.walDir)}`]),
   `AssertPathExists=${quotePath(logDirectory(layout))}`,
 ]
 
-/** Does this unit refuse to start a member without its log? Then the member had one. */
+/** Checks whether a unit refuses to start its member without the log. If so, the member once had a log. */
 export const isGuarded = (unitText: string, layout: Layout): boolean =>
   parseUnit(unitText).some(
     ({ section, key, value }) =>
@@ -25,12 +27,12 @@ export const isGuarded = (unitText: string, layout: Layout): boolean =>
   )
 
 /**
- * The lines that fence etcd in: it may write its own directories and speak TCP, nothing else. A fence that would hide one
- * of the configured paths is left out.
+ * Returns the unit's hardening lines: etcd may only write its own directories and use the network. A line
+ * that would hide one of the configured paths is omitted.
  */
 export const sandboxLines = ({ layout, etcd }: Desired): readonly string[] => {
   const paths = [layout.binDir, layout.caDir, layout.dataDir, layout.walDir].filter((path) => path !== '')
-  const clearOf = (...roots: string[]) =>
+  const usesNoneOf = (...roots: string[]) =>
     !paths.some((path) => roots.some((root) => path === root || path.startsWith(`${root}/`)))
   const writable = [layout.dataDir, layout.walDir].filter((path) => path !== '').map(quoteWord)
   // Only root may bind ports below 1024.
@@ -41,8 +43,8 @@ export const sandboxLines = ({ layout, etcd }: Desired): readonly string[] => {
     ...(capability === '' ? [] : [`AmbientCapabilities=${capability}`]),
     'ProtectSystem=strict',
     `ReadWritePaths=${writable.join(' ')}`,
-    ...(clearOf('/home', '/root', '/run/user') ? ['ProtectHome=yes'] : []),
-    ...(clearOf('/tmp', '/var/tmp') ? ['PrivateTmp=yes'] : []),
+    ...(usesNoneOf('/home', '/root', '/run/user') ? ['ProtectHome=yes'] : []),
+    ...(usesNoneOf('/tmp', '/var/tmp') ? ['PrivateTmp=yes'] : []),
     'PrivateDevices=yes',
     'DevicePolicy=closed',
     'ProtectClock=yes',
@@ -70,16 +72,14 @@ export const sandboxLines = ({ layout, etcd }: Desired): readonly string[] => {
 }
 
 export interface UnitOptions extends FlagOptions {
-  /**
-   * The member has its log, and is not started without it. Not while it is founded, joins or is restored: it has none then.
-   */
+  /** The member has a log and must not start without it. False during a bootstrap, a join or a restore. */
   readonly founded: boolean
 }
 
 /**
- * The member's systemd unit, whole: the document's lines with its values (kubeasz, docs/setup/02-install_etcd.md), each
- * flag on a line of its own, and what the inputs add to it. The same inputs always give the same text.
- * Throws Failure where the inputs contradict each other.
+ * Renders a member's systemd unit: the lines of kubeasz's guide (docs/setup/02-install_etcd.md), and those
+ * that the inputs add. The same inputs always give the same text. Throws Failure if they contradict each
+ * other.
  */
 export const renderUnit = (desired: Desired, member: Member, options: UnitOptions): string => {
   const { layout, etcd } = desired

@@ -1,15 +1,17 @@
 import { compareVersions, minorOf, parseVersion } from '../cluster/version.js'
 
-/** A fault of etcd that concerns data, or who may read and write them, and since when a minor is without it. */
+/** A bug in etcd that affects data or access to it, and the releases that fix it. */
 export interface Fix {
-  /** What can happen before, one clause. */
+  /** The effect of the bug, as one clause. */
   readonly fault: string
-  /** By minor, the first patch without the fault. A minor that is not here never had it, or no release of it is known to be without it. */
+  /** The first fixed patch of each minor. A missing minor never had the bug, or has no known fix. */
   readonly in: Readonly<Record<string, string>>
   readonly source: string
 }
 
-/** The worst first. Faults that only a rebuilt cluster meets (`--force-new-cluster`) are not here: nobody runs another release for these. */
+/**
+ * Known fixes, the most serious first. Bugs of `--force-new-cluster` are no reason to upgrade, and omitted.
+ */
 export const FIXES: readonly Fix[] = [
   {
     fault: 'members can end up with different data after a crash',
@@ -59,7 +61,7 @@ export const FIXES: readonly Fix[] = [
   },
 ]
 
-/** Those that a release lacks. */
+/** Returns the fixes that a release lacks and a later patch of its minor has. */
 export const fixesAfter = (release: string): readonly Fix[] =>
   FIXES.filter((fix) => {
     const first = parseVersion(fix.in[minorOf(release)] ?? '')
@@ -68,14 +70,14 @@ export const fixesAfter = (release: string): readonly Fix[] =>
   })
 
 /*
- * What etcd's own changelogs, upgrade guides and issues say of going from one release to another, as data. Patches of one minor
- * are exchangeable both ways; everything else is one minor at a time.
+ * The upgrade rules below come from etcd's changelogs, upgrade guides and issues. Patches of one minor can
+ * replace each other in both directions. Everything else goes one minor at a time.
  */
 
 /**
- * The release of each minor that a way over several minors leads over: the newest one that can be checked on amd64 and on arm64, as both of its
- * digests are pinned (release-digests.json). Later ones exist, and mend more (fixes.ts): 3.5.37, 3.6.17, 3.7.4 (December 2026). 3.4, of which no
- * digest is pinned, is only left.
+ * The release at which an upgrade over several minors stops in each minor: the newest one with pinned digests
+ * for amd64 and arm64 (release-digests.json). Later ones fix more (see FIXES): 3.5.37, 3.6.17, 3.7.4
+ * (December 2026). 3.4 has no pinned digest, and is only upgraded from.
  */
 export const BEST_PATCH: Readonly<Record<string, string>> = {
   '3.4': '3.4.45',
@@ -84,11 +86,11 @@ export const BEST_PATCH: Readonly<Record<string, string>> = {
   '3.7': '3.7.3',
 }
 
-/** What older minors may have left in the log, on which a release does not start: a raft snapshot has to be newer than that. */
+/** Log entries of older minors that keep a release from starting until a newer raft snapshot exists. */
 export interface OldLog {
-  /** The first patch that starts on it all the same; absent where none does. */
+  /** The first patch that can read these entries. Absent if none can. */
   readonly readSince?: string
-  /** What a plan says of it; absent where it finds out whether there is any. */
+  /** The warning in the plan. Absent if the plan can check for such entries. */
   readonly warning?: string
 }
 
@@ -100,7 +102,7 @@ export interface Hop {
   /** Oldest patch that a member may be upgraded from. */
   readonly least: string
   readonly why: string
-  /** Oldest patch that may be upgraded from without a word; the same as `least` where there is nothing between. */
+  /** Oldest patch that may be upgraded from without a note. Equal to `minimumFrom` if there is no advice. */
   readonly advised: string
   readonly advice: string
   /** Oldest patch that may be upgraded to. */
@@ -156,12 +158,12 @@ export const HOPS: readonly Hop[] = [
   },
 ]
 
-/** Releases that a running cluster is not brought to; both ends included. */
+/** A range of releases that a running cluster should not move to. Both ends are included. */
 export interface BadReleases {
   readonly first: string
   readonly last: string
   readonly why: string
-  /** Refused; else only said. */
+  /** True if the run is refused, false if it only gets a note. */
   readonly refused: boolean
   readonly source: string
 }
@@ -183,7 +185,7 @@ export const BAD_RELEASES: readonly BadReleases[] = [
   },
 ]
 
-/** What may be in the log of members that take this hop, and keeps that release from starting; undefined where it starts on all of it. */
+/** Returns a hop's old log entries if they can keep `release` from starting, otherwise undefined. */
 export const oldLogBefore = ({ oldLog }: Hop, release: string): OldLog | undefined => {
   const [version, reads] = [release, oldLog?.readSince ?? ''].map(parseVersion)
   return version !== undefined && reads !== undefined && compareVersions(version, reads) >= 0

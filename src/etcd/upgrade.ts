@@ -8,11 +8,11 @@ import { HOPS, BEST_PATCH, oldLogBefore, BAD_RELEASES, type Hop } from './upgrad
 /** The release that a member serves now. */
 export interface MemberVersion {
   readonly member: string
-  /** X.Y.Z; empty where it could not be told. */
+  /** X.Y.Z, or empty if it is unknown. */
   readonly version: string
-  /** Of its data, X.Y.Z as 3.6 and later tell it; empty or absent where it does not. */
+  /** The version of the member's data, X.Y.Z. Only 3.6 and later report it. */
   readonly storageVersion?: string
-  /** X.Y.Z that etcd was told to go back to; absent where it was not. */
+  /** The target X.Y.Z of an enabled downgrade, if there is one. */
   readonly downgradeTo?: string
 }
 
@@ -20,16 +20,16 @@ export interface UpgradeQuestion {
   readonly from: readonly MemberVersion[]
   /** X.Y.Z. */
   readonly to: string
-  /** What the members are to be started with. */
+  /** The flags that the members will be started with. */
   readonly flags: readonly EtcdFlag[]
-  /** What was looked at for this upgrade; what is absent is not known. */
+  /** The results of the checks for this upgrade. An absent result is unknown. */
   readonly facts?: UpgradeFacts | undefined
 }
 
 export type UpgradeJudgement =
   | {
       readonly ok: true
-      /** It crosses a minor version upwards: once the last member is there, none can go back. */
+      /** The upgrade goes to a higher minor. Once the last member runs it, none can go back. */
       readonly minor: boolean
       readonly notes: readonly string[]
     }
@@ -37,16 +37,18 @@ export type UpgradeJudgement =
       readonly ok: false
       /** One clause. */
       readonly reason: string
-      /** Releases in order, the present one first, that lead to where it was to go; empty where that is not the way. */
+      /**
+       * Releases that lead to the target, starting with the current one. Empty if other releases do not help.
+       */
       readonly path: readonly string[]
-      /** The way that works, one clause. */
+      /** The advice, as one clause. */
       readonly next: string
     }
 
 /**
- * A way back to an earlier minor. etcd 3.6 and later can do it once told to: `etcdctl downgrade enable` makes every member write
- * its data in the older form, which is then their storage version (etcd.io docs/v3.6/downgrades). Without it, the older
- * binary cannot read the data.
+ * Judges a downgrade to an earlier minor. The older binary can read the data only after `etcdctl downgrade
+ * enable`, which etcd 3.6 and later support. Every member then writes the older format, and reports it as its
+ * storage version (etcd.io docs/v3.6/downgrades).
  */
 export const judgeDowngrade = (members: readonly MemberVersion[], to: string): UpgradeJudgement => {
   const target = minorOf(to)
@@ -65,7 +67,7 @@ export const judgeDowngrade = (members: readonly MemberVersion[], to: string): U
       ok: false,
       reason: `etcd goes back one minor version at a time, and ${from} to ${target} skips ${before}`,
       path: [],
-      next: `go back to ${BEST_PATCH[before] ?? before} first: ${wayTo(before)}`,
+      next: `go back to ${BEST_PATCH[before] ?? before} first: ${downgradeInstructions(before)}`,
     }
   }
   const ready = members.every(
@@ -83,18 +85,20 @@ export const judgeDowngrade = (members: readonly MemberVersion[], to: string): U
     ok: false,
     reason: `the data of ${from} cannot be read by ${target} until a downgrade has been enabled in etcd`,
     path: [],
-    next: wayTo(target),
+    next: downgradeInstructions(target),
   }
 }
 
-const wayTo = (minor: string): string =>
+/** Returns the advice on how to enable a downgrade to this minor. */
+const downgradeInstructions = (minor: string): string =>
   `run etcdctl downgrade validate ${minor} and etcdctl downgrade enable ${minor} on a member, wait until etcdctl endpoint status shows the ` +
   `storage version ${minor}.0 for every member, then run this again`
 
 /**
- * Releases that lead from one to another, both included, each step of which is allowed: first within the minor to where the
- * next one may be reached from, then one minor after the other. A stop that is only advised is left out where its digest is not known:
- * nobody could tell then whether it is what was released. Empty where no rule leads there, or it leads back.
+ * Returns a sequence of allowed upgrades between two releases, both included. It first goes to a patch from
+ * which the next minor can be reached, then one minor at a time. A stop that is only recommended is skipped
+ * if its digest is unknown, because it could not be verified. The result is empty for an older minor, or if
+ * no rule leads there.
  */
 export const pathBetween = (from: string, to: string): readonly string[] => {
   const path = [from]
@@ -110,24 +114,27 @@ export const pathBetween = (from: string, to: string): readonly string[] => {
   return path
 }
 
+/** Checks whether this action knows the digest of a release for amd64. */
 const isPinned = (release: string): boolean => pinnedDigest(release, 'amd64') !== undefined
 
-const isAfter = (a: string, b: string): boolean => compareVersions(version(a), version(b)) > 0
+/** Checks whether release `a` is newer than `b`. */
+const isAfter = (a: string, b: string): boolean => compareVersions(versionOrZero(a), versionOrZero(b)) > 0
 
-/** What is no release version comes before every release. */
-const version = (text: string): Version => parseVersion(text) ?? { major: 0, minor: 0, patch: 0 }
+/** Parses a version. Any other text becomes 0.0.0, which is older than every release. */
+const versionOrZero = (text: string): Version => parseVersion(text) ?? { major: 0, minor: 0, patch: 0 }
 
-/** What the data of the v2 API means for an upgrade from 3.5 to 3.6: a refusal with the way out, or what to say with the plan. */
+/** The effect of v2 data on an upgrade from 3.5 to 3.6: a refusal with advice, or notes for the plan. */
 export type V2Judgement =
   { readonly refusal: string; readonly next: string } | { readonly notes: readonly string[] }
 
-/** Is it the store itself that holds something? A newer raft snapshot does not help then, as it does where it is the log alone. */
+/** Checks whether v2 data was found in the store. A new raft snapshot helps only if it is just in the log. */
 export const isInStore = ({ kind, reason }: V2Fact): boolean => kind === 'found' && /v2store/.test(reason)
 
 /**
- * etcd 3.6 panics at its start where the v2 store holds anything, and where the log behind the latest raft snapshot holds a
- * request of the v2 API, be it a mere /health of 3.4 (etcd issues 20809, 21849; docs/v3.6/upgrades/upgrade_3_6). A raft snapshot that is
- * newer than the request takes it out of the log. `members`: those that still run 3.5.
+ * Judges whether v2 data blocks the upgrade of `members`, which still run 3.5. etcd 3.6 panics at its start
+ * if the v2 store holds anything. It also panics if the log after the latest raft snapshot has a v2 request,
+ * even a /health of 3.4 (etcd issues 20809, 21849; docs/v3.6/upgrades/upgrade_3_6). A newer raft snapshot
+ * removes such a request.
  */
 export const judgeV2 = (
   facts: readonly V2Fact[],
@@ -137,15 +144,15 @@ export const judgeV2 = (
   if (found.length > 0) {
     return {
       refusal:
-        `${list(found)} holds data of the v2 API, on which etcd 3.6 does not start ` +
+        `${memberNames(found)} holds data of the v2 API, on which etcd 3.6 does not start ` +
         `(${[...new Set(found.map(({ reason }) => reason))].join('; ')})`,
       next: found.some(isInStore)
         ? `delete the keys of the v2 API (ETCDCTL_API=2 etcdctl ls --recursive shows them), then ${NEW_SNAPSHOT}`
         : NEW_SNAPSHOT,
     }
   }
-  const told = facts.map(({ member }) => member)
-  const unasked = members.filter(({ member }) => !told.includes(member))
+  const checked = facts.map(({ member }) => member)
+  const unasked = members.filter(({ member }) => !checked.includes(member))
   const unread = facts.filter(({ kind }) => kind === 'unread-log')
   const unknown = [
     ...facts.filter(({ kind }) => kind === 'unknown'),
@@ -156,69 +163,74 @@ export const judgeV2 = (
       ...(unread.length === 0
         ? []
         : [
-            `${list(unread)}: no data of the v2 API in the store, but only etcdutl of 3.5.32 or later can check the log for v2 requests (each /health that 3.4 answered is one); 3.6 does not start with any: if in doubt, ${SOUND_FIRST}`,
+            `${memberNames(unread)}: no data of the v2 API in the store, but only etcdutl of 3.5.32 or later can check the log for v2 requests (each /health that 3.4 answered is one); 3.6 does not start with any: if in doubt, ${UPDATE_PATCH_FIRST}`,
           ]),
       ...(unknown.length === 0
         ? []
         : [
-            `${list(unknown)}: could not check for data of the v2 API, on which 3.6 does not start (${[...new Set(unknown.map(({ reason }) => reason))].join('; ')}): if in doubt, ${SOUND_FIRST}`,
+            `${memberNames(unknown)}: could not check for data of the v2 API, on which 3.6 does not start (${[...new Set(unknown.map(({ reason }) => reason))].join('; ')}): if in doubt, ${UPDATE_PATCH_FIRST}`,
           ]),
     ],
   }
 }
 
-/** etcd writes a raft snapshot once more entries than that were applied; the writes of the canary are enough. */
+/** etcd saves a raft snapshot after more than `--snapshot-count` entries. The canary's writes are enough. */
 const NEW_SNAPSHOT =
   'deploy the version that runs now with etcd-args: --snapshot-count=1, which makes every member write a new raft snapshot, then deploy this version without it'
 
-const SOUND_FIRST = `deploy ${BEST_PATCH['3.5']} first, so that the next plan can check this`
+const UPDATE_PATCH_FIRST = `deploy ${BEST_PATCH['3.5']} first, so that the next plan can check this`
 
-const list = (facts: readonly { readonly member: string }[]): string =>
+/** Joins the names of members with commas. */
+const memberNames = (facts: readonly { readonly member: string }[]): string =>
   facts.map(({ member }) => member).join(', ')
 
 /**
- * May a running cluster be brought to a release, by replacing one member's binary after the other? Members may run different
- * releases: a roll that was interrupted goes on, or is taken back as long as one member still has the old minor (etcd
- * server/etcdserver/version/monitor.go raises the cluster's version only when no member is below).
+ * Judges whether a rolling restart may bring a cluster to a release. Members may run different releases after
+ * an interrupted run. That upgrade can continue, or be reverted while one member still runs the old minor:
+ * etcd raises the cluster version only when no member is below it (server/etcdserver/version/monitor.go).
  */
 export const judgeUpgrade = (question: UpgradeQuestion): UpgradeJudgement => {
   const { to, flags } = question
   const known = question.from.filter(({ version }) => parseVersion(version) !== undefined)
-  const [oldest] = [...known].sort((a, b) => order(a.version, b.version))
+  const [oldest] = [...known].sort((a, b) => compareReleases(a.version, b.version))
   if (oldest === undefined) {
     return refuse('no member reports its version', 'bring up a member that does, then run again')
   }
   const [clause] = unknownFlags(to, flags)
   if (clause !== undefined) return refuse(`etcd ${to} ${clause}`, 'correct that flag in etcd-args')
-  const told = known.find(
+  const downgrading = known.find(
     ({ downgradeTo = '' }) => downgradeTo !== '' && minorOf(downgradeTo) !== minorOf(to),
   )
-  if (told?.downgradeTo !== undefined) {
+  if (downgrading?.downgradeTo !== undefined) {
     return refuse(
-      `a downgrade to ${minorOf(told.downgradeTo)} is enabled in etcd, and the cluster stays at that version until the downgrade is cancelled`,
-      `run etcdctl downgrade cancel, or set version to a release of ${minorOf(told.downgradeTo)}`,
+      `a downgrade to ${minorOf(downgrading.downgradeTo)} is enabled in etcd, and the cluster stays at that version until the downgrade is cancelled`,
+      `run etcdctl downgrade cancel, or set version to a release of ${minorOf(downgrading.downgradeTo)}`,
     )
   }
-  const leaving = known.filter(({ version }) => version !== to)
-  if (leaving.length === 0) return { ok: true, minor: false, notes: [] }
-  const bad = BAD_RELEASES.find(({ first, last }) => order(first, to) <= 0 && order(to, last) <= 0)
+  const changing = known.filter(({ version }) => version !== to)
+  if (changing.length === 0) return { ok: true, minor: false, notes: [] }
+  const bad = BAD_RELEASES.find(
+    ({ first, last }) => compareReleases(first, to) <= 0 && compareReleases(to, last) <= 0,
+  )
   if (bad?.refused === true) {
-    return along(`etcd ${to} ${bad.why}`, pathBetween(oldest.version, BEST_PATCH[minorOf(to)] ?? to))
+    return refuseWithPath(`etcd ${to} ${bad.why}`, pathBetween(oldest.version, BEST_PATCH[minorOf(to)] ?? to))
   }
   const judgement =
     minorOf(oldest.version) === minorOf(to)
       ? judgePatch(known, to)
-      : order(oldest.version, to) > 0
+      : compareReleases(oldest.version, to) > 0
         ? judgeDowngrade(known, to)
         : judgeHop(question, known, oldest.version)
   if (!judgement.ok || bad === undefined) return judgement
   return { ...judgement, notes: [...judgement.notes, `etcd ${to} ${bad.why}`] }
 }
 
-/** Within a minor, or back to the minor that some members never left. */
+/** Allows a change within a minor, or back to a minor that some members never left. Notes each downgrade. */
 const judgePatch = (known: readonly MemberVersion[], to: string): UpgradeJudgement => {
   const ahead = known.filter(({ version }) => minorOf(version) !== minorOf(to))
-  const newer = known.filter(({ version }) => minorOf(version) === minorOf(to) && order(version, to) > 0)
+  const newer = known.filter(
+    ({ version }) => minorOf(version) === minorOf(to) && compareReleases(version, to) > 0,
+  )
   const notes = [
     ...ahead.map(
       ({ member, version }) =>
@@ -235,6 +247,7 @@ const judgePatch = (known: readonly MemberVersion[], to: string): UpgradeJudgeme
   return { ok: true, minor: false, notes }
 }
 
+/** Judges an upgrade to a higher minor by the rules in HOPS. `oldest` is the oldest running release. */
 const judgeHop = (
   { to, facts = {} }: UpgradeQuestion,
   known: readonly MemberVersion[],
@@ -249,19 +262,25 @@ const judgeHop = (
     )
   }
   if (hop.to !== minorOf(to)) {
-    return along(`etcd is upgraded one minor version at a time, and ${oldest} to ${to} skips ${hop.to}`, path)
+    return refuseWithPath(
+      `etcd is upgraded one minor version at a time, and ${oldest} to ${to} skips ${hop.to}`,
+      path,
+    )
   }
   const old = known.filter(({ version }) => minorOf(version) === hop.from)
-  const below = old.filter(({ version }) => order(version, hop.least) < 0)
+  const below = old.filter(({ version }) => compareReleases(version, hop.least) < 0)
   if (below.length > 0) {
-    return along(
+    return refuseWithPath(
       `${below.map(({ member, version }) => `${member} runs ${version}`).join(', ')}, and ${hop.to} accepts members only from ` +
         `${hop.least} on: ${hop.why}`,
       path,
     )
   }
-  if (order(to, hop.landing) < 0) {
-    return along(`etcd ${to} ${hop.landingWhy}`, pathBetween(oldest, BEST_PATCH[hop.to] ?? hop.landing))
+  if (compareReleases(to, hop.landing) < 0) {
+    return refuseWithPath(
+      `etcd ${to} ${hop.landingWhy}`,
+      pathBetween(oldest, BEST_PATCH[hop.to] ?? hop.landing),
+    )
   }
   if (hop.from === '3.4' && facts.authentication === true) return AUTHENTICATION
   const v2 = hop.from === '3.5' ? judgeV2(facts.v2 ?? [], old) : { notes: [] }
@@ -269,6 +288,7 @@ const judgeHop = (
   return { ok: true, minor: true, notes: [...hopNotes(hop, to, old, facts), ...v2.notes] }
 }
 
+/** Returns the plan's notes on an allowed upgrade to the next minor. `old` lists the members to upgrade. */
 const hopNotes = (
   hop: Hop,
   to: string,
@@ -278,7 +298,7 @@ const hopNotes = (
   const log = oldLogBefore(hop, to)?.warning
   return [
     `once the last member runs ${to}, none can go back to ${hop.from}`,
-    ...(old.some(({ version }) => order(version, hop.advised) < 0) ? [hop.advice] : []),
+    ...(old.some(({ version }) => compareReleases(version, hop.advised) < 0) ? [hop.advice] : []),
     ...(log === undefined ? [] : [log]),
     ...(hop.from === '3.4' && authentication === undefined
       ? [
@@ -288,10 +308,11 @@ const hopNotes = (
   ]
 }
 
+/** Returns a refusal with advice and without an upgrade path. */
 const refuse = (reason: string, next: string): UpgradeJudgement => ({ ok: false, reason, path: [], next })
 
-/** A refusal with the releases that lead there; where none do, another release has to be asked for. */
-const along = (reason: string, path: readonly string[]): UpgradeJudgement => ({
+/** Returns a refusal that recommends an upgrade path, or another target if there is no path. */
+const refuseWithPath = (reason: string, path: readonly string[]): UpgradeJudgement => ({
   ok: false,
   reason,
   path,
@@ -303,7 +324,8 @@ const AUTHENTICATION = refuse(
   'run etcdctl auth disable, deploy this version, then run etcdctl auth enable: users, roles and permissions stay; until then every client can read all keys: block those that must not',
 )
 
-const order = (a: string, b: string): number => {
+/** Compares two releases for sorting, oldest first. Returns 0 if either is not a version. */
+const compareReleases = (a: string, b: string): number => {
   const [left, right] = [parseVersion(a), parseVersion(b)]
   return left === undefined || right === undefined ? 0 : compareVersions(left, right)
 }

@@ -18,23 +18,14 @@ import { fixesAfter, BEST_PATCH } from '../etcd/upgrade-rules.js'
 import { type Form, complete } from './form.js'
 import { parseList, BETWEEN_FLAGS } from './list.js'
 import type { Ports } from './members.js'
-import {
-  parseBoolean,
-  oneOf,
-  portLike,
-  parseEtcdFlag,
-  parseClusterToken,
-  archiveDigestOf,
-  givenTwice,
-  parseBaseUrl,
-  parseVersionInput,
-} from './parse.js'
+import { parseBoolean, oneOf, portLike, parseEtcdFlag, parseClusterToken, parseBaseUrl } from './parse.js'
+import { archiveDigestOf, givenTwice, parseVersionInput } from './parse-release.js'
 import { bad, good } from './table.js'
 
 const INPUT = 'metrics-urls'
 const METRICS_URL_EXAMPLE = `http://${OWN_ADDRESS}:2381`
 
-/** Reads where etcd serves its metrics beside METRICS_URL, which it always does; empty where that is all. Notes what no etcd could listen at. */
+/** Reads `metrics-urls`, and reports URLs that etcd cannot listen at. Empty if it is just METRICS_URL. */
 export const readMetricsUrls = (form: Form, ports: Ports, members: readonly Member[]): readonly string[] => {
   const fault = (value: string, rule: string): void =>
     form.fault(INPUT, { value, rule, example: METRICS_URL_EXAMPLE })
@@ -42,37 +33,40 @@ export const readMetricsUrls = (form: Form, ports: Ports, members: readonly Memb
   for (const one of faults) form.fault(INPUT, one)
   const urls = [...new Set(values)]
   const named = members.find(({ address }) => isIP(address) === 0)
-  const taken = urls.flatMap((url) => {
+  const accepted = urls.flatMap((url) => {
     const read = readMetricsUrl(url)
     if (read === undefined) return []
-    // Ports are held against the default where they are read.
-    const problem = url === METRICS_URL ? undefined : (whyNot(read, ports, named) ?? ofOne(read, members))
+    // `readPorts` reports a clash with the default URL.
+    const problem =
+      url === METRICS_URL
+        ? undefined
+        : (whyCannotListen(read, ports, named) ?? whyNotForAllMembers(read, members))
     if (problem !== undefined) fault(url, problem)
     return problem === undefined ? [{ ...read, url }] : []
   })
-  for (const one of taken.filter(isEverywhere)) {
-    const beside = taken.find(({ url, port }) => port === one.port && url !== one.url)
-    if (beside) fault(one.url, `takes the port of ${beside.url} on every address; remove the other one`)
+  for (const one of accepted.filter(isEverywhere)) {
+    const clashing = accepted.find(({ url, port }) => port === one.port && url !== one.url)
+    if (clashing) fault(one.url, `takes the port of ${clashing.url} on every address; remove the other one`)
   }
-  for (const { url } of taken.filter((one) => one.scheme === 'http' && !isLoopback(one))) {
+  for (const { url } of accepted.filter((one) => one.scheme === 'http' && !isLoopback(one))) {
     form.warn(
       `metrics-urls: ${url} is not on loopback and has no TLS: anyone who can reach that port can read the metrics, which name members and show what they do; ` +
         'let only your monitoring in, or write https, which requires a client certificate',
     )
   }
-  return taken.length === 1 && taken[0]?.url === METRICS_URL ? [] : taken.map(({ url }) => url)
+  return accepted.length === 1 && accepted[0]?.url === METRICS_URL ? [] : accepted.map(({ url }) => url)
 }
 
 const NO_URL = 'is not http:// or https:// with an address and a port, and nothing after them'
 
-/** A URL without the slash that may end it. */
+/** Parses a metrics URL, and removes a trailing slash. */
 const parseMetricsUrl = (text: string) => {
   const url = text.replace(/\/$/, '')
   return readMetricsUrl(url) === undefined ? bad(url, NO_URL, METRICS_URL_EXAMPLE) : good(url)
 }
 
-/** All members get the same URLs, and one of them cannot listen at the address of another. */
-const ofOne = ({ host }: MetricsUrl, members: readonly Member[]): string | undefined => {
+/** Returns a clause if a URL has the address of one member. All members get the same URLs. */
+const whyNotForAllMembers = ({ host }: MetricsUrl, members: readonly Member[]): string | undefined => {
   const owner = members.find(({ address }) => address === bareHost(host))
   return owner === undefined || members.length === 1
     ? undefined
@@ -81,7 +75,12 @@ const ofOne = ({ host }: MetricsUrl, members: readonly Member[]): string | undef
 
 const OUR_PORT = readMetricsUrl(METRICS_URL)?.port
 
-const whyNot = (url: MetricsUrl, { client, peer }: Ports, named: Member | undefined): string | undefined => {
+/** Returns a clause if a metrics URL is unusable. `named` is a member that is addressed by a DNS name. */
+const whyCannotListen = (
+  url: MetricsUrl,
+  { client, peer }: Ports,
+  named: Member | undefined,
+): string | undefined => {
   const { scheme, host, port } = url
   if (port < 1 || port > 65_535) return NO_URL
   if (port === client || port === peer) {
@@ -99,9 +98,10 @@ const whyNot = (url: MetricsUrl, { client, peer }: Ports, named: Member | undefi
     : undefined
 }
 
-/** Where etcd serves metrics and its ready endpoint on every host. */
+/** The port on which every member serves metrics and readiness. */
 const METRICS_PORT = 2381
 
+/** Reads `client-port` and `peer-port`, which must differ from each other and from the metrics port. */
 export const readPorts = (form: Form): Ports => {
   const client = form.ask('client-port', portLike('2379'))
   const peer = form.ask('peer-port', portLike('2380'))
@@ -132,9 +132,12 @@ export interface EtcdNeeds {
   /** service-user, which decides on which ports etcd may listen. */
   readonly user: string | undefined
   readonly members: readonly Member[]
-  /** X.Y.Z; empty where it is left out, or no version. */
+  /** X.Y.Z, or empty if `version` is not set or invalid. */
   readonly version: string
-  /** The run may write units; else nothing is said of what flags do, as a cluster that an earlier version gave one has to be looked after. */
+  /**
+   * The run may write units. Other runs do not judge flags, so that they still work on a cluster that got a
+   * rejected flag from an earlier version of this action.
+   */
   readonly writesUnits: boolean
 }
 
@@ -170,7 +173,10 @@ export const readEtcd = (
 
 const EXAMPLE = '--heartbeat-interval=200'
 
-/** Values may hold commas, so only lines separate flags. `version`: that is to take them; empty: not known yet. */
+/**
+ * Reads `etcd-args`, and judges each flag for `version`, which is empty if it is not known yet. Values may
+ * contain commas, so a comma separates flags only before `--`.
+ */
 const readArgs = (form: Form, version: string, writesUnits: boolean): readonly EtcdFlag[] | undefined => {
   const { values, faults } = parseList(form.text('etcd-args'), parseEtcdFlag, BETWEEN_FLAGS)
   for (const fault of faults) form.fault('etcd-args', fault)
@@ -191,6 +197,7 @@ const readArgs = (form: Form, version: string, writesUnits: boolean): readonly E
   return faults.length + wrong.length === 0 ? values : undefined
 }
 
+/** Reports each port below 1024, which the service user cannot bind without the hardened unit. */
 const checkLowPorts = (form: Form, ports: Ports, user: string): void => {
   for (const [input, port, example] of [
     ['client-port', ports.client, '2379'],
@@ -202,7 +209,7 @@ const checkLowPorts = (form: Form, ports: Ports, user: string): void => {
   }
 }
 
-/** The listener is on 127.0.0.1; a member that listens there already, or on every address, leaves no room for it. */
+/** Reports each member that already listens on 127.0.0.1, which `local-http-listener` needs for itself. */
 const checkLocalListener = (form: Form, members: readonly Member[]): void => {
   for (const { address, name } of members) {
     const why =
@@ -213,10 +220,10 @@ const checkLocalListener = (form: Form, members: readonly Member[]): void => {
   }
 }
 
-/** How many faults are named: the worst ones are enough of a reason. */
-const NAMED = 3
+/** A warning names only the most serious bugs, which are reason enough. */
+const MAX_FAULTS_NAMED = 3
 
-/** What to know before running a release that has something against it; undefined where there is nothing. */
+/** Returns a warning if a release is at its end of life or lacks important fixes, otherwise undefined. */
 export const adviceOn = (text: string): string | undefined => {
   const version = parseVersion(text)
   if (version === undefined) return undefined
@@ -231,7 +238,7 @@ export const adviceOn = (text: string): string | undefined => {
     .sort(compareVersions)
     .at(-1)
   if (better === undefined || compareVersions(version, better) >= 0) return undefined
-  const faults = lacking.slice(0, NAMED).map(({ fault }) => fault)
+  const faults = lacking.slice(0, MAX_FAULTS_NAMED).map(({ fault }) => fault)
   const more = lacking.length - faults.length
   return (
     `etcd ${text} lacks fixes for security and data safety that ${formatVersion(better)} has; use that or later` +
@@ -240,8 +247,8 @@ export const adviceOn = (text: string): string | undefined => {
 }
 
 /**
- * Reads which release to run and where it comes from; an archive has to be there already. What is said of a release that is left
- * out has to wait until it is known which one that is.
+ * Reads which release to run and where it comes from. An archive must already exist. If `version` is not set,
+ * warnings about the release wait until it is known.
  */
 export const readRelease = (form: Form, asked: Asked | undefined): DesiredRelease | undefined => {
   const version = form.askOr('version', parseVersionInput, '')
@@ -262,6 +269,7 @@ export const readRelease = (form: Form, asked: Asked | undefined): DesiredReleas
   return complete<DesiredRelease>({ version, downloadBaseUrl, archive, archiveSha256 })
 }
 
+/** Reads `archive-sha256`, and reports a release that has more than one digest. */
 const readDigests = (form: Form, version: string): DesiredRelease['archiveSha256'] | undefined => {
   const { values, faults } = parseList(form.text('archive-sha256'), archiveDigestOf(version))
   for (const fault of faults) form.fault('archive-sha256', fault)
@@ -273,7 +281,7 @@ const readDigests = (form: Form, version: string): DesiredRelease['archiveSha256
 
 const ARCHIVE_EXAMPLE = 'dist/etcd-v{version}-linux-{arch}.tar.gz'
 
-/** Whether the archives of releases on the way are there is known once it is known which ones those are. */
+/** Checks that `archive` names a file on the runner. Archives of intermediate releases are checked later. */
 const checkArchive = (form: Form, archive: string, version: string): void => {
   const note = (rule: string): void =>
     form.fault('archive', { value: archive, rule, example: ARCHIVE_EXAMPLE })
@@ -285,21 +293,22 @@ const checkArchive = (form: Form, archive: string, version: string): void => {
   if (archive.includes('{version}') && version === '') return
   const named = archive.replaceAll('{version}', version)
   if (named.includes('{arch}')) {
-    const found = ARCHITECTURES.filter((arch) => kindOf(named.replaceAll('{arch}', arch)) === 'file')
+    const found = ARCHITECTURES.filter((arch) => pathKind(named.replaceAll('{arch}', arch)) === 'file')
     if (found.length === 0) note(`is not on the runner for any of ${ARCHITECTURES.join(', ')}`)
     return
   }
-  const kind = kindOf(named)
+  const kind = pathKind(named)
   if (kind === 'none') note('is not on the runner; a step before this one must put it there')
   if (kind === 'other') note('is not a file but a directory or something else')
 }
 
-const kindOf = (path: string): 'file' | 'other' | 'none' => {
+/** Returns whether a path on the runner is a file, something else, or missing. */
+const pathKind = (path: string): 'file' | 'other' | 'none' => {
   try {
     const stats = statSync(path, { throwIfNoEntry: false })
     return stats === undefined ? 'none' : stats.isFile() ? 'file' : 'other'
   } catch {
-    // A file where a directory is expected, no permission, a name too long: for the user it is not there.
+    // A file in place of a directory, a missing permission or too long a name all count as missing.
     return 'none'
   }
 }

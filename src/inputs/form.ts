@@ -13,16 +13,16 @@ import {
   type InputName,
 } from './table.js'
 
-/** How deep keys are wrapped: base64 of a base64, as a Kubernetes secret that was put into a variable. */
+/** The number of encodings to look through. A Kubernetes secret in a variable is already base64 twice. */
 const MAX_LAYERS = 3
 
 /** Beginnings of private keys, also without their blanks. */
 const PRIVATE = /PRIVATE KEY|PRIVATEKEY---|---- BEGIN SSH2 ENC|PuTTY-User-Key-File|openssh-key-v1/i
 
-/** Of anything in PEM. */
+/** The beginning of any PEM block. */
 const PEM = /-----BEGIN/
 
-/** A password inside a URL; the user of an SSH login is none. */
+/** Checks whether a text has a URL with credentials. The user name in an `ssh://` URL does not count. */
 const holdsUserInUrl = (text: string): boolean =>
   text.split(/\s/).some((word) => {
     const slashes = word.indexOf('://')
@@ -36,89 +36,102 @@ const DER_KEY = /^\x30(?:\x82[\s\S]{2}|\x81[\s\S]|[\x20-\x7f])\x02\x01[\x00\x01]
 /** A line of a key on its own. */
 const KEY_LINE = /^(?=.*[A-Z])(?=.*[a-z])(?=.*\d)[A-Za-z0-9+/]{40,}={0,2}$/
 
-/** A part of a line of a key between two slashes, of which every 64th character is one; names in paths are shorter, or plainer. */
+/** A piece of a key's line between slashes, which are one in 64 characters. Path segments look plainer. */
 const KEY_PART = /^(?=.*[A-Z])(?=.*[a-z])(?=.*\d)[A-Za-z0-9+]{20,}$/
 
-/** The same in the alphabet for URLs, and hexadecimal. */
+/** A line of a key in base64url or in hexadecimal. */
 const OTHER_LINE =
   /^(?![/.])(?=.*[A-Z])(?=.*[a-z])(?=.*\d)[\w-]{40,}={0,2}$|^(?:[0-9a-f]{2}){32,}$|^(?:[0-9A-F]{2}){32,}$/
 
 /**
- * Is a private key in it, however it was wrapped: base64 or base64url or hexadecimal of it (once or more often, on one line or several,
- * in quotes, percent-encoded), its line ends written out?
+ * Checks whether a text contains a private key. It may be encoded, even repeatedly, as base64, base64url or
+ * hexadecimal, and may be folded, quoted, escaped or percent-encoded.
  */
 export const holdsPrivateKey = (text: string): boolean =>
-  holds(text, (inside) => PRIVATE.test(inside) || DER_KEY.test(inside), MAX_LAYERS)
+  matchesAnyLayer(text, (inside) => PRIVATE.test(inside) || DER_KEY.test(inside), MAX_LAYERS)
 
-/** Is that in it, or anything else that comes as PEM? */
+/** Checks whether a text contains a private key or any other PEM, in the encodings of `holdsPrivateKey`. */
 export const holdsPem = (text: string): boolean =>
-  holds(text, (inside) => PRIVATE.test(inside) || PEM.test(inside) || DER_KEY.test(inside), MAX_LAYERS)
+  matchesAnyLayer(
+    text,
+    (inside) => PRIVATE.test(inside) || PEM.test(inside) || DER_KEY.test(inside),
+    MAX_LAYERS,
+  )
 
-const holds = (text: string, found: (inside: string) => boolean, layers: number): boolean => {
+/** Checks whether `found` is true for a text, or for anything it decodes to in up to `layers` steps. */
+const matchesAnyLayer = (text: string, found: (inside: string) => boolean, layers: number): boolean => {
   if (found(text)) return true
-  const whole = unfolded(text)
+  const whole = unfold(text)
   return (
-    found(whole) || (layers > 0 && unwrapped(text, whole).some((inside) => holds(inside, found, layers - 1)))
+    found(whole) ||
+    (layers > 0 &&
+      possibleDecodings(text, whole).some((inside) => matchesAnyLayer(inside, found, layers - 1)))
   )
 }
 
-/** Line ends and quotes, written out or not: they break a code up, and are no part of it. */
-const JOINTS = /\\{1,16}[nrt]|[\s"'`\\]+/g
+/** Blanks, line ends and quotes, escaped or not. They interrupt encoded text and are not part of it. */
+const SEPARATORS = /\\{1,16}[nrt]|[\s"'`\\]+/g
 
-/** In one piece, and without percent signs, even where a line ended in the middle of `%0A`. */
-const unfolded = (given: string): string => settled(given, (text) => withoutPercent(text.replace(JOINTS, '')))
+/** Joins a text into one piece and percent-decodes it, even if a line ended in the middle of `%0A`. */
+const unfold = (given: string): string =>
+  settled(given, (text) => withoutPercent(text.replace(SEPARATORS, '')))
 
-/** What a text may be the coded form of, as Latin-1; empty where it is too short to be a key. */
-const unwrapped = (text: string, whole: string): readonly string[] => {
-  // Blanks may also stand before a code.
+/**
+ * Decodes each run of base64 or hex that is long enough for a key, as Latin-1. `whole` is `text` unfolded.
+ */
+const possibleDecodings = (text: string, whole: string): readonly string[] => {
+  // A blank may also be what separates the encoded text from a word before it.
   const texts = [whole, withoutPercent(text)]
   const runs = [...new Set(texts.flatMap((each) => each.match(/[A-Za-z0-9+/_=-]{32,}/g) ?? []))]
   return runs.flatMap((run) => [
-    ...starts(run).map((code) => Buffer.from(code, 'base64').toString('latin1')),
+    ...base64Candidates(run).map((code) => Buffer.from(code, 'base64').toString('latin1')),
     ...(/^[0-9a-f]+$/i.test(run) ? [Buffer.from(run, 'hex').toString('latin1')] : []),
   ])
 }
 
-/** A name in front of the key, as in `KEY=LS0t`, is in the alphabet too. */
-const starts = (run: string): readonly string[] => {
-  const behind = run.search(/=(?=[^=])/) + 1
-  return behind > 0 ? [run, run.slice(behind)] : [run]
+/** Returns a run of base64 with and without a leading name. `KEY=` in `KEY=LS0t` is in the alphabet too. */
+const base64Candidates = (run: string): readonly string[] => {
+  const valueStart = run.search(/=(?=[^=])/) + 1
+  return valueStart > 0 ? [run, run.slice(valueStart)] : [run]
 }
 
-/** Has a value, in which something is wrong, to be kept out of the message? It may be a key, a part of one, or hold a password. */
+/** Checks whether a value must be kept out of messages, because it may hold a password or part of a key. */
 export const looksSecret = (text: string): boolean =>
   holdsUserInUrl(text) || holdsPem(text) || looksLikeKeyLine(text) || OTHER_LINE.test(text)
 
-/** A line out of a key, or a key without any mark. */
+/** Checks whether a text looks like a line of a key, or a key without BEGIN and END, rather than a path. */
 export const looksLikeKeyLine = (text: string): boolean =>
   KEY_LINE.test(text) && (!text.startsWith('/') || text.split('/').some((part) => KEY_PART.test(part)))
 
-/** Where texts become values and everything that is wrong is noted down, so that all of it is reported together. */
+/** A reader of inputs that collects every problem, so that all of them are reported together. */
 export interface Form {
-  /** How secrets are handed over, in words. */
+  /** The wording of advice about secrets on this CI system. */
   readonly secrets: SecretWords
-  /** The text of an input as given. */
+  /** Returns the text of an input as given. */
   text(input: InputName): string
-  /** The value of an input that must not be empty; undefined once a problem was noted. */
+  /** Parses an input that must not be empty. Returns undefined after recording a problem. */
   ask<T>(input: InputName, parse: Parser<T>): T | undefined
-  /** The same where an empty input means `empty`. */
+  /** Parses an optional input. Returns `empty` if it is empty, and undefined after recording a problem. */
   askOr<T, E>(input: InputName, parse: Parser<T>, empty: E): T | E | undefined
-  /** The items of a list, empty where the input is. */
+  /** Parses an input as a list, which may be empty. Returns undefined after recording a problem. */
   askList<T>(input: InputName, parse: Parser<T>): readonly T[] | undefined
-  /** Notes a problem with (a part of) an input; secrets in `value` are never kept. */
+  /** Records a problem with an input or a part of it. A secret in `value` is never kept. */
   fault(input: InputName, fault: Fault): void
-  /** Notes what may be a problem, as a look at the hosts will tell: it stops no run, and is reported with the problems that do. */
+  /**
+   * Records a possible problem that depends on the hosts. It is only shown if other problems stop the run.
+   */
   doubt(input: InputName, fault: Fault): void
-  /** Notes something the user should know though the run goes on. */
+  /** Records a warning. The run continues. */
   warn(warning: string): void
   readonly problems: readonly InputProblem[]
   readonly doubts: readonly InputProblem[]
   readonly warnings: readonly string[]
 }
 
-/** Shorter texts are in too many ordinary words to be looked for. */
+/** Shorter secrets occur in too many ordinary words to search for them. */
 const MIN_SECRET_LENGTH = 4
 
+/** Creates a Form that reads each input at most once, and keeps secrets out of the problems it records. */
 export const openForm = (read: ReadInput, secrets: SecretWords = BY_WORKFLOW): Form => {
   const texts = new Map<InputName, string>()
   const problems: InputProblem[] = []
@@ -141,26 +154,26 @@ export const openForm = (read: ReadInput, secrets: SecretWords = BY_WORKFLOW): F
     return found
   }
 
-  const strayedSecret = (input: InputName, value: string): boolean =>
+  const mayRevealSecret = (input: InputName, value: string): boolean =>
     hasSecret(input) ||
     (!isDigest(input, text(input)) && looksSecret(value)) ||
     [...SECRET_INPUTS]
       .map(text)
       .filter((secret) => secret.length >= MIN_SECRET_LENGTH)
-      .some((secret) => value.includes(secret) || isPart(value, secret))
+      .some((secret) => value.includes(secret) || isPartOfSecret(value, secret))
 
-  const noteIn = (list: InputProblem[], input: InputName, { value, rule, example, secret }: Fault): void => {
+  const record = (list: InputProblem[], input: InputName, { value, rule, example, secret }: Fault): void => {
     const problem =
       SECRET_INPUTS.has(input) || secret
         ? { input, value: value === '' ? '' : SECRET, rule, example }
-        : strayedSecret(input, value)
+        : mayRevealSecret(input, value)
           ? { input, value: SECRET, rule: STRAYED, example: '' }
           : { input, value, rule, example }
     const key = JSON.stringify([problem.input, problem.value, problem.rule])
     if (!noted.has(key)) list.push(problem)
     noted.add(key)
   }
-  const fault = (input: InputName, of: Fault): void => noteIn(problems, input, of)
+  const fault = (input: InputName, found: Fault): void => record(problems, input, found)
 
   const askOr = <T, E>(input: InputName, parse: Parser<T>, empty: E): T | E | undefined => {
     if (text(input) === '') return empty
@@ -180,7 +193,7 @@ export const openForm = (read: ReadInput, secrets: SecretWords = BY_WORKFLOW): F
     askOr,
     askList: (input, parse) => askOr(input, listOf(parse), []),
     fault,
-    doubt: (input, of) => noteIn(doubts, input, of),
+    doubt: (input, found) => record(doubts, input, found),
     warn: (warning) => void warnings.push(warning),
     problems,
     doubts,
@@ -188,13 +201,14 @@ export const openForm = (read: ReadInput, secrets: SecretWords = BY_WORKFLOW): F
   }
 }
 
-/** Digests look like keys in hexadecimal, and are public. */
+/** Inputs that hold digests, which look like keys in hexadecimal but are public. */
 const PUBLIC_DIGESTS: ReadonlySet<InputName> = new Set(['archive-sha256', 'expect-plan'])
 
+/** Checks whether an input is meant for a digest and contains only hexadecimal digits. */
 const isDigest = (input: InputName, text: string): boolean =>
   PUBLIC_DIGESTS.has(input) && /^[0-9a-f]*$/i.test(text)
 
-/** Commands, tokens and places may hold long words of anybody's making. */
+/** Inputs that may have long arbitrary words: commands, tokens and paths. */
 const FREE_WORDS: ReadonlySet<InputName> = new Set<InputName>([
   'ssh-known-hosts',
   'ssh-proxy-command',
@@ -208,7 +222,9 @@ const FREE_WORDS: ReadonlySet<InputName> = new Set<InputName>([
   'after-member',
 ])
 
-/** Notes each input that holds a key, or a line of one, which belongs elsewhere: taken for a name it would be shown in every log. */
+/**
+ * Reports each ordinary input that holds a key or a line of one. Used as a name, it would be in every log.
+ */
 export const refuseStrays = (form: Form): void => {
   for (const input of INPUT_NAMES) {
     if (SECRET_INPUTS.has(input)) continue
@@ -220,21 +236,24 @@ export const refuseStrays = (form: Form): void => {
   }
 }
 
-/** What Node.js makes of bytes that are no UTF-8. */
-const LOST_LETTER = '\ufffd'
+/** Node.js puts this character in place of bytes that are not valid UTF-8. */
+const REPLACEMENT_CHARACTER = '\ufffd'
 
-/** Texts in which letters outside of what is read are anybody's: known_hosts has remarks, and PEM stands among words. */
+/** Inputs that may contain arbitrary unused text: comments in known_hosts, or words around PEM. */
 const WITH_REMARKS: ReadonlySet<InputName> = new Set<InputName>([
   'ssh-known-hosts',
   ...[...SECRET_INPUTS].filter((input) => input !== 'ssh-passphrase'),
 ])
 
-/** Notes each input that has lost letters, as a file in Latin-1 or GBK does: they would be missing in a name, a path or a passphrase. */
+/**
+ * Reports each input that is not valid UTF-8 outside of comments, as happens with Latin-1 or GBK files. A
+ * name, a path or a passphrase would silently lose characters.
+ */
 export const refuseLostLetters = (form: Form): void => {
   for (const input of INPUT_NAMES) {
     const text = form.text(input)
-    if (WITH_REMARKS.has(input) || !text.includes(LOST_LETTER)) continue
-    const line = text.split(/[\r\n]+/).find((each) => withoutComment(each).includes(LOST_LETTER))
+    if (WITH_REMARKS.has(input) || !text.includes(REPLACEMENT_CHARACTER)) continue
+    const line = text.split(/[\r\n]+/).find((each) => withoutComment(each).includes(REPLACEMENT_CHARACTER))
     if (line !== undefined) form.fault(input, { value: line, rule: NO_UTF8, example: '' })
   }
 }
@@ -243,9 +262,10 @@ const NO_UTF8 = 'contains characters that are not valid UTF-8; save the file tha
 const STRAYED = 'contains what looks like a key, a certificate or a password, which does not belong here'
 const EMPTY = 'is empty; omit the input to use its default'
 
-/** A line of a secret, pasted alone. */
-const isPart = (value: string, secret: string): boolean => value.length >= 16 && secret.includes(value)
+/** Checks whether a value is a longer piece of a secret, such as one pasted line. */
+const isPartOfSecret = (value: string, secret: string): boolean =>
+  value.length >= 16 && secret.includes(value)
 
-/** The fields as an object once none of them is missing; undefined while one is. */
+/** Returns the object if none of its fields is undefined, otherwise undefined. */
 export const complete = <T extends object>(fields: { [K in keyof T]: T[K] | undefined }): T | undefined =>
   Object.values(fields).includes(undefined) ? undefined : (fields as T)

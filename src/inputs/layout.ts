@@ -4,13 +4,13 @@ import { complete, type Form } from './form.js'
 import { isWithin, parseServiceName, parseServiceUser, parseDirectory } from './parse.js'
 
 export type DirectoryInput = 'bin-dir' | 'ca-dir' | 'data-dir' | 'wal-dir'
-/** Directories that snapshots are kept in follow the same rules. */
+/** Inputs that name a directory on the hosts. The same rules apply to snapshots. */
 export type PlaceInput = DirectoryInput | 'snapshot-dir'
 
 const LOST_AT_REBOOT = 'which does not survive a reboot'
 const NO_FILES = 'which is not a place for files'
 
-/** Directories in which nothing of ours can be, with the reason. */
+/** Directories that must not hold anything of ours, with the reason. */
 const FORBIDDEN: Readonly<Record<string, string>> = {
   '/tmp': LOST_AT_REBOOT,
   '/run': LOST_AT_REBOOT,
@@ -24,8 +24,8 @@ const FORBIDDEN: Readonly<Record<string, string>> = {
 }
 
 /** Directories that belong to the host's packages. */
-const OF_THE_SYSTEM = ['/etc', '/usr', '/bin', '/sbin', '/lib', '/lib32', '/lib64', '/libx32']
-const OF_PACKAGES = [
+const SYSTEM_DIRECTORIES = ['/etc', '/usr', '/bin', '/sbin', '/lib', '/lib32', '/lib64', '/libx32']
+const PACKAGE_DIRECTORIES = [
   '/usr/bin',
   '/usr/sbin',
   '/bin',
@@ -37,7 +37,9 @@ const OF_PACKAGES = [
   '/libx32',
 ]
 
-/** Directories that others share: etcd's own get mode 0700 and another owner, which would lock everybody else out. */
+/**
+ * Directories that other programs share. etcd's get mode 0700 and another owner, which would lock them out.
+ */
 const SHARED = [
   '/home',
   '/media',
@@ -58,26 +60,30 @@ const SHARED = [
   '/var/mail',
 ]
 
-/** Why a directory cannot be where it is asked for; a clause that follows the path. undefined: it can. */
+/**
+ * Returns why a path is unsuitable for an input, as a clause that follows the path. Undefined if it is fine.
+ */
 export const placeProblem = (input: PlaceInput, path: string): string | undefined => {
   for (const [directory, reason] of Object.entries(FORBIDDEN)) {
     if (isWithin(path, directory)) return `is in ${directory}, ${reason}`
   }
-  if (SHARED.includes(path) || OF_THE_SYSTEM.includes(path)) {
+  if (SHARED.includes(path) || SYSTEM_DIRECTORIES.includes(path)) {
     return 'is a directory that other programs use; choose one that only etcd uses, below it or elsewhere'
   }
   const holdsData = input === 'data-dir' || input === 'wal-dir' || input === 'snapshot-dir'
-  const system = (holdsData ? OF_THE_SYSTEM : OF_PACKAGES).find((directory) => isWithin(path, directory))
+  const system = (holdsData ? SYSTEM_DIRECTORIES : PACKAGE_DIRECTORIES).find((directory) =>
+    isWithin(path, directory),
+  )
   if (system !== undefined) return `is in ${system}, which belongs to the operating system`
   return undefined
 }
 
-/** Where the hardened unit would see nothing (systemd.exec(5), ProtectHome=) if it kept that line. */
+/** Checks whether a path is in a home directory, which ProtectHome= would hide (systemd.exec(5)). */
 export const isInHome = (path: string): boolean => ['/home', '/root'].some((home) => isWithin(path, home))
 
 type Directories = Readonly<Record<DirectoryInput, string | undefined>>
 
-/** Reads where things are on the hosts. */
+/** Reads and checks the directories, the service name and the service user for the hosts. */
 export const readLayout = (form: Form, asked: Asked | undefined): Layout | undefined => {
   const directories: Directories = {
     'bin-dir': form.ask('bin-dir', parseDirectory),
@@ -127,37 +133,41 @@ const EXAMPLES: Readonly<Record<DirectoryInput, string>> = {
   'wal-dir': '/var/lib/etcd-wal',
 }
 
-/** etcd expects its directories to itself: a foreign file in them makes it refuse to start, or is lost with a wipe. */
+/**
+ * Reports directories that are inside etcd's own. A foreign file there keeps etcd from starting, or is lost
+ * when the data is wiped.
+ */
 const checkNesting = (
   { 'data-dir': data, 'wal-dir': wal, 'bin-dir': bin, 'ca-dir': ca }: Directories,
   note: (input: DirectoryInput, value: string, rule: string) => void,
 ): void => {
-  const inside = (path: string | undefined, directory: string | undefined): path is string =>
+  const isBelow = (path: string | undefined, directory: string | undefined): path is string =>
     Boolean(path) && Boolean(directory) && path !== directory && isWithin(path ?? '', directory ?? '')
   for (const [input, path] of [
     ['bin-dir', bin],
     ['ca-dir', ca],
   ] as const) {
-    if (inside(path, data)) note(input, path, 'is inside data-dir, which only etcd may use')
-    if (inside(path, wal)) note(input, path, 'is inside wal-dir, which only etcd may use')
+    if (isBelow(path, data)) note(input, path, 'is inside data-dir, which only etcd may use')
+    if (isBelow(path, wal)) note(input, path, 'is inside wal-dir, which only etcd may use')
   }
-  if (inside(data, wal)) note('data-dir', data, 'is inside wal-dir, which is only for the write-ahead log')
-  if (wal && data && isOfEtcd(wal, data)) {
+  if (isBelow(data, wal)) note('data-dir', data, 'is inside wal-dir, which is only for the write-ahead log')
+  if (wal && data && isInMemberDirectory(wal, data)) {
     note('wal-dir', wal, 'is where etcd keeps its own files; omit wal-dir to keep the log inside data-dir')
   }
 }
 
-const isOfEtcd = (wal: string, data: string): boolean => isWithin(wal, `${data}/member`)
+/** Checks whether wal-dir is in `member`, the part of data-dir that etcd manages itself. */
+const isInMemberDirectory = (wal: string, data: string): boolean => isWithin(wal, `${data}/member`)
 
 /**
- * data-dir belongs to etcd, who could put a link to any directory of the host in the place of one inside it, which root would then give
- * to etcd. Health changes nothing on a host, and takes a cluster as it is.
+ * Reports a wal-dir inside data-dir. The service user could replace it with a link to any directory, which
+ * root would then hand over to that user. Operations that write no units accept a cluster as it is.
  */
 const checkLogInData = (
   { 'data-dir': data, 'wal-dir': wal }: Directories,
   note: (input: DirectoryInput, value: string, rule: string) => void,
 ): void => {
-  if (!wal || !data || wal === data || !isWithin(wal, data) || isOfEtcd(wal, data)) return
+  if (!wal || !data || wal === data || !isWithin(wal, data) || isInMemberDirectory(wal, data)) return
   note(
     'wal-dir',
     wal,

@@ -16,12 +16,12 @@ export interface Ports {
   readonly peer: number | undefined
 }
 
-/** What `hosts` comes to. */
+/** The result of reading `hosts`. */
 export type HostsRead = Pick<Desired, 'members' | 'leaving'>
 
 /**
- * Reads `hosts`: one member per line, each name, address and login only once. Those that are to go matter to whoever changes members, and
- * are passed over by everybody else. undefined once a problem was noted.
+ * Reads `hosts`: one member per line, each with its own name, address and login. Members marked `leave` are
+ * returned only to operations that change members. Returns undefined if the lines cannot be used.
  */
 export const readMembers = (
   form: Form,
@@ -37,18 +37,18 @@ export const readMembers = (
   }
   const { values: lines, faults, count } = parseList(form.text('hosts'), parseHostLine)
   for (const fault of faults) form.fault('hosts', fault)
-  const clear = checkClashes(form, lines, ssh)
-  const shapes = needsOf(asked)?.shapesMembers !== false
+  const hasNoClash = checkClashes(form, lines, ssh)
+  const changesMembers = needsOf(asked)?.shapesMembers !== false
   const staying = lines.filter(({ leaves }) => !leaves)
-  if (shapes && evenAllowed === false) checkEven(form, count - (lines.length - staying.length))
+  if (changesMembers && evenAllowed === false) checkEven(form, count - (lines.length - staying.length))
   if (lines.length > 0 && staying.length + faults.length === 0) {
     const rule = 'has leave on every line, and the last member cannot be removed'
     form.fault('hosts', { value: '', rule, example: '' })
   }
-  if (!clear || faults.length > 0) return undefined
-  const members = membersOf(staying, ssh, ports)
-  const leaving = shapes
-    ? membersOf(
+  if (!hasNoClash || faults.length > 0) return undefined
+  const members = toMembers(staying, ssh, ports)
+  const leaving = changesMembers
+    ? toMembers(
         lines.filter(({ leaves }) => leaves),
         ssh,
         ports,
@@ -57,16 +57,17 @@ export const readMembers = (
   return members && leaving && { members, ...(leaving.length === 0 ? {} : { leaving }) }
 }
 
-const membersOf = (
+/** Converts lines of `hosts` to members. Returns undefined if a port or an SSH default is invalid. */
+const toMembers = (
   lines: readonly HostLine[],
   ssh: SshDefaults,
   ports: Ports,
 ): readonly Member[] | undefined => {
-  const members = lines.map((line) => memberOf(line, ssh, ports))
+  const members = lines.map((line) => toMember(line, ssh, ports))
   return members.includes(undefined) ? undefined : members.filter((member) => member !== undefined)
 }
 
-/** A login with what the input leaves out; undefined while a default is wrong itself. */
+/** Completes a login with the default user and port. Returns undefined if a needed default is invalid. */
 export const resolveTarget = (
   { user, host, port }: PartialTarget,
   defaults: SshDefaults,
@@ -77,8 +78,9 @@ export const resolveTarget = (
     : { user: resolved.user, host, port: resolved.port }
 }
 
-const memberOf = (line: HostLine, defaults: SshDefaults, ports: Ports): Member | undefined => {
-  const ssh = resolveTarget(targetOf(line), defaults)
+/** Converts a line of `hosts` to a member. Returns undefined if a port or an SSH default is invalid. */
+const toMember = (line: HostLine, defaults: SshDefaults, ports: Ports): Member | undefined => {
+  const ssh = resolveTarget(sshTarget(line), defaults)
   if (ssh === undefined || ports.client === undefined || ports.peer === undefined) return undefined
   const host = inUrl(line.address)
   return {
@@ -90,18 +92,21 @@ const memberOf = (line: HostLine, defaults: SshDefaults, ports: Ports): Member |
   }
 }
 
-const targetOf = ({ ssh, address }: HostLine): PartialTarget =>
+/** Returns the `ssh=` of a line, or the member's own address if it has none. */
+const sshTarget = ({ ssh, address }: HostLine): PartialTarget =>
   ssh ?? { user: undefined, host: address, port: undefined }
 
 const EXAMPLE = '192.168.1.1, 192.168.1.2, 192.168.1.3'
 
-/** Notes what two lines must not share; true where there is nothing of that. */
+/** Reports shared addresses, names and logins, and loopback among several hosts. True if there are none. */
 const checkClashes = (form: Form, lines: readonly HostLine[], defaults: SshDefaults): boolean => {
-  const addresses = repeated(lines.map(({ address }) => address))
-  const names = repeated(lines.map(({ name }) => name)).filter((name) => !namesOnly(lines, name, addresses))
-  const logins = repeated(
+  const addresses = duplicates(lines.map(({ address }) => address))
+  const names = duplicates(lines.map(({ name }) => name)).filter(
+    (name) => !isDueToSameAddress(lines, name, addresses),
+  )
+  const logins = duplicates(
     lines.map((line) => {
-      const { host, port } = targetOf(line)
+      const { host, port } = sshTarget(line)
       return `${inUrl(host)}:${port ?? defaults.port ?? 'ssh-port'}`
     }),
   )
@@ -121,28 +126,34 @@ const checkClashes = (form: Form, lines: readonly HostLine[], defaults: SshDefau
   return addresses.length + names.length + loginsOnly.length + loopback.length === 0
 }
 
-/** Do lines share a name only because they share an address? Then one sentence about the address is enough. */
-const namesOnly = (lines: readonly HostLine[], name: string, addresses: readonly string[]): boolean =>
+/** Checks whether lines share a name only because they share an address, which is reported already. */
+const isDueToSameAddress = (
+  lines: readonly HostLine[],
+  name: string,
+  addresses: readonly string[],
+): boolean =>
   new Set(lines.filter((line) => line.name === name).map(({ address }) => address)).size === 1 &&
   lines.some((line) => line.name === name && addresses.includes(line.address))
 
-const repeated = (texts: readonly string[]): readonly string[] => {
+/** Returns the texts that occur more than once. */
+const duplicates = (texts: readonly string[]): readonly string[] => {
   const seen = new Set<string>()
   return [...new Set(texts.filter((text) => seen.size === seen.add(text).size))]
 }
 
+/** Reports an even number of members, which tolerates no more failures than one member fewer. */
 const checkEven = (form: Form, count: number): void => {
   if (count === 0 || count % 2 === 1) return
   const fewer = count - 1
   form.fault('hosts', {
     value: '',
     rule:
-      `has an even number of hosts: ${count} members tolerate ${failures(toleranceOf(count))}, ` +
+      `has an even number of hosts: ${count} members tolerate ${formatFailureCount(toleranceOf(count))}, ` +
       `no more than ${fewer} ${fewer === 1 ? 'does' : 'do'}; use ${fewer} or ${count + 1}, ` +
       'or set allow-even-members to true',
     example: '',
   })
 }
 
-const failures = (count: number): string =>
+const formatFailureCount = (count: number): string =>
   count === 0 ? 'no failure' : count === 1 ? 'one failure' : `${count} failures`

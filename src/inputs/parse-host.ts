@@ -3,7 +3,7 @@ import { bad, type Parsed, good, type Fault } from './table.js'
 
 const MEMBER_EXAMPLE = '192.168.1.1'
 
-/** An address that etcd can listen on and that the other members and clients can reach. */
+/** Parses an address that etcd can listen on and that other members and clients can reach. */
 export const parseMemberAddress = (text: string): Parsed<Address> => {
   if (!text.includes('://') && text.includes('@')) {
     return bad(
@@ -21,25 +21,26 @@ export const parseMemberAddress = (text: string): Parsed<Address> => {
   }
   const parsed = parseAddress(text)
   if (!parsed.ok) return parsed
-  const rule = unreachable(parsed.value)
+  const rule = whyUnreachable(parsed.value)
   return rule === undefined
     ? parsed
     : bad(text, rule, parsed.value.kind === 'ipv6' ? 'fd00::1' : MEMBER_EXAMPLE)
 }
 
-/** Is it an address of the host itself, whatever host that is? */
+/** Checks whether an address or a name means loopback. */
 export const isLoopback = ({ address, kind }: Address): boolean =>
   kind === 'ipv4'
     ? address.startsWith('127.')
     : address === '::1' || address === 'localhost' || address.endsWith('.localhost')
 
-const unreachable = ({ address, kind }: Address): string | undefined => {
-  if (kind === 'ipv4') return unreachableIpv4(address)
-  if (kind === 'ipv6') return unreachableIpv6(address)
+/** Returns a clause if no other host can connect to an IP address, otherwise undefined. */
+const whyUnreachable = ({ address, kind }: Address): string | undefined => {
+  if (kind === 'ipv4') return whyUnreachableIpv4(address)
+  if (kind === 'ipv6') return whyUnreachableIpv6(address)
   return undefined
 }
 
-const unreachableIpv4 = (address: string): string | undefined => {
+const whyUnreachableIpv4 = (address: string): string | undefined => {
   const first = Number(address.split('.')[0])
   if (address === '0.0.0.0') return 'means every address of a host, and no other host can connect to it'
   if (first === 0) return 'is in the network 0.0.0.0/8, which no host can have'
@@ -48,7 +49,7 @@ const unreachableIpv4 = (address: string): string | undefined => {
   return undefined
 }
 
-const unreachableIpv6 = (address: string): string | undefined => {
+const whyUnreachableIpv6 = (address: string): string | undefined => {
   if (address === '::') return 'means every address of a host, and no other host can connect to it'
   if (/^ff/.test(address)) return 'is a multicast address, which no single host can have'
   if (/^fe[89ab]/.test(address)) return 'is a link-local address, which means something else on every host'
@@ -56,17 +57,17 @@ const unreachableIpv6 = (address: string): string | undefined => {
   return undefined
 }
 
-/** Where to log in, as far as it is written; the rest comes from ssh-user and ssh-port. */
+/** An SSH login as written. A missing user or port comes from ssh-user and ssh-port. */
 export interface PartialTarget {
   readonly user: string | undefined
-  /** As parseAddress gives it. */
+  /** The host in the normal form of `parseAddress`. */
   readonly host: string
   readonly port: number | undefined
 }
 
 const TARGET_EXAMPLE = 'admin@bastion.example.com:2222'
 
-/** `[USER@]HOST[:PORT]`, also as a URL of ssh://; an IPv6 address with a port is in brackets. */
+/** Parses `[USER@]HOST[:PORT]`, with or without `ssh://`. An IPv6 address with a port needs brackets. */
 export const parseTarget = (given: string): Parsed<PartialTarget> => {
   const text = given.replace(/^ssh:\/\/([^/]*)\/?$/, '$1')
   if (text.includes('://')) return bad(text, 'is a URL; write it as [USER@]HOST[:PORT]', TARGET_EXAMPLE)
@@ -85,13 +86,16 @@ export const parseTarget = (given: string): Parsed<PartialTarget> => {
     : bad(text, 'does not end in a port, a whole number from 1 to 65535', TARGET_EXAMPLE)
 }
 
-/** A port follows the only colon, or the closing bracket; an IPv6 address without brackets has none behind it. */
+/** Splits `HOST[:PORT]` at the only colon or after the closing bracket. A bare IPv6 address has no port. */
 const splitPort = (place: string): { readonly host: string; readonly portText: string | undefined } => {
   const [, host, portText] = /^(\[.*\]|[^:]*):([^:]*)$/s.exec(place) ?? []
   return host === undefined ? { host: place, portText: undefined } : { host, portText }
 }
 
-/** Login names go to the SSH server only, never into a shell; directories like LDAP allow far more than POSIX. What separates items of a list is in none. */
+/**
+ * Checks whether a text can be a login name. LDAP and the like allow far more than POSIX, and the name goes
+ * only to the SSH server. Separators of list items are excluded.
+ */
 export const isLogin = (text: string): boolean => /^[^\s:/,;|\p{C}-][^\s:/,;|\p{C}]*$/u.test(text)
 
 export const parseLogin = (text: string): Parsed<string> =>
@@ -101,27 +105,27 @@ export const parseLogin = (text: string): Parsed<string> =>
 
 /** A line of `hosts`. */
 export interface HostLine {
-  /** As parseAddress gives it. */
+  /** The address in the normal form of `parseAddress`. */
   readonly address: string
   readonly loopback: boolean
   readonly name: string
-  /** undefined where the line has no `ssh=`. */
+  /** Undefined if the line has no `ssh=`. */
   readonly ssh: PartialTarget | undefined
-  /** Its member is to go. */
+  /** The member is marked to be removed. */
   readonly leaves: boolean
 }
 
 const EXAMPLE = '192.168.1.1 name=etcd-1 ssh=admin@10.0.0.1:22'
-/** The last word of a line whose member is to go. */
+/** The word at the end of a line that marks its member to be removed. */
 const LEAVE = 'leave'
 
-/** `ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [leave]`. */
+/** Parses a line of `hosts`: `ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [leave]`. */
 export const parseHostLine = (text: string): Parsed<HostLine> => {
   const [addressText = '', ...attributes] = text.split(/\s+/)
   if (/^(?:name|ssh)=/.test(addressText)) return bad(text, 'does not begin with the address', EXAMPLE)
   const address = parseMemberAddress(addressText)
   const faults: Fault[] = address.ok ? [] : [...address.faults]
-  const take = <T>(parsed: Parsed<T> | undefined): T | undefined => {
+  const valueOrRecordFaults = <T>(parsed: Parsed<T> | undefined): T | undefined => {
     if (parsed?.ok) return parsed.value
     faults.push(...(parsed?.faults ?? []))
     return undefined
@@ -131,7 +135,7 @@ export const parseHostLine = (text: string): Parsed<HostLine> => {
   const leaves = attributes.at(-1) === LEAVE
   for (const attribute of leaves ? attributes.slice(0, -1) : attributes) {
     const [, key, value] = /^(name|ssh)=(.*)$/s.exec(attribute) ?? []
-    if (key === undefined || value === undefined) faults.push(strayWord(attribute))
+    if (key === undefined || value === undefined) faults.push(unexpectedWordFault(attribute))
     else if (given.has(key))
       faults.push({ value: attribute, rule: `is a second ${key}= on one line`, example: EXAMPLE })
     else given.set(key, value)
@@ -139,8 +143,8 @@ export const parseHostLine = (text: string): Parsed<HostLine> => {
 
   const nameText = given.get('name')
   const sshText = given.get('ssh')
-  const ssh = take(sshText === undefined ? undefined : parseTarget(sshText))
-  const name = take(nameText === undefined ? undefined : parseMemberName(nameText))
+  const ssh = valueOrRecordFaults(sshText === undefined ? undefined : parseTarget(sshText))
+  const name = valueOrRecordFaults(nameText === undefined ? undefined : parseMemberName(nameText))
   if (!address.ok || faults.length > 0) return { ok: false, faults }
   const fallback = nameText === undefined ? parseMemberName(defaultName(address.value.address)) : undefined
   if (fallback?.ok === false) {
@@ -155,10 +159,13 @@ export const parseHostLine = (text: string): Parsed<HostLine> => {
   })
 }
 
-/** `etcd-ADDRESS`; the colons of IPv6 would be hard to read in `--initial-cluster`, so they become dashes. */
+/**
+ * Returns the member name `etcd-ADDRESS`. IPv6 colons become dashes, to keep `--initial-cluster` readable.
+ */
 export const defaultName = (address: string): string => `etcd-${address.replaceAll(':', '-')}`
 
-const strayWord = (word: string): Fault => {
+/** Returns the fault for a word in a line of `hosts` that is unknown or in the wrong place. */
+const unexpectedWordFault = (word: string): Fault => {
   if (word === LEAVE)
     return { value: word, rule: 'must be the last word of its line', example: `192.168.1.4 ${LEAVE}` }
   return word.includes('=')

@@ -1,14 +1,12 @@
 import { bech32 } from '@scure/base'
 import { isIPv4, isIPv6 } from 'node:net'
-import type { ArchiveDigest, EtcdFlag, DefragThreshold } from '../cluster/desired.js'
+import type { EtcdFlag, DefragThreshold } from '../cluster/desired.js'
 import { withoutEndingSlashes } from '../cluster/places.js'
-import { formatVersion, parseVersion as readVersion } from '../cluster/version.js'
-import { RECOMMENDED, ARCHITECTURES } from '../etcd/release.js'
 import { checkSubject } from '../pki/der.js'
 import { parseDuration } from '../time/format.js'
 import { bad, good, type Parsed, badSecret, didYouMean, type Parser, type Fault } from './table.js'
 
-/** An address in the one form it is compared and printed in: IPv6 compressed without brackets, names in lower case. */
+/** An address in its normal form: IPv6 compressed and without brackets, names in lower case. */
 export interface Address {
   readonly address: string
   readonly kind: 'ipv4' | 'ipv6' | 'name'
@@ -16,18 +14,18 @@ export interface Address {
 
 const ADDRESS_EXAMPLE = '192.168.1.1'
 
-/** Go's rule for names in certificates (crypto/x509 validHostname): underscores are not DNS, but are in use. */
+/** A label as Go accepts it in certificates (crypto/x509 validHostname), which includes underscores. */
 const LABEL = /^[a-z0-9_](?:[a-z0-9_-]{0,61}[a-z0-9_])?$/
 
-/** IPv4, IPv6 (plain or in brackets) or DNS name. */
+/** Parses an IPv4 address, an IPv6 address (with or without brackets) or a DNS name. */
 export const parseAddress = (text: string): Parsed<Address> => {
   if (isIPv4(text)) return good({ address: text, kind: 'ipv4' })
   const bare = /^\[([^\]]*)\]$/.exec(text)?.[1] ?? text
   if (bare.includes('%')) {
     return bad(text, 'contains a % (a zone?), which cannot be in an address that other hosts use', 'fd00::1')
   }
-  if (isIPv6(bare)) return good({ address: compressed(bare), kind: 'ipv6' })
-  const rule = notAName(text)
+  if (isIPv6(bare)) return good({ address: compressIpv6(bare), kind: 'ipv6' })
+  const rule = whyNotHostName(text)
   return rule === undefined
     ? good({ address: text.toLowerCase(), kind: 'name' })
     : bad(
@@ -39,13 +37,13 @@ export const parseAddress = (text: string): Parsed<Address> => {
       )
 }
 
-/** A literal address or name as it stands in a URL: IPv6 in brackets. */
+/** Formats an address or a name for a URL, which needs IPv6 in brackets. */
 export const inUrl = (address: string): string => (isIPv6(address) ? `[${address}]` : address)
 
-const compressed = (ipv6: string): string => new URL(`http://[${ipv6}]`).hostname.slice(1, -1)
+const compressIpv6 = (ipv6: string): string => new URL(`http://[${ipv6}]`).hostname.slice(1, -1)
 
-/** Why a text is no host name; undefined where it is one. Ordered from the usual mistakes to the general rule. */
-const notAName = (text: string): string | undefined => {
+/** Returns why a text is not a host name, or undefined if it is one. Common mistakes are checked first. */
+const whyNotHostName = (text: string): string | undefined => {
   if (text.includes('://')) return 'is a URL; only the address goes here'
   if (/^[^:]*:\d+$|^\[.*\]:\d+$/.test(text)) return 'contains a port; only the address goes here'
   if (text.includes(':')) return 'looks like an IPv6 address but is not a valid one'
@@ -60,14 +58,14 @@ const notAName = (text: string): string | undefined => {
   return undefined
 }
 
-/** Bytes of a public key by how its recipient begins: X25519, and the hybrid that quantum computers do not break. */
-const KINDS: Readonly<Record<string, number>> = { age: 32, age1pq: 1216 }
+/** The length of an age public key by its prefix: X25519, and the post-quantum hybrid. */
+const AGE_KEY_BYTES: Readonly<Record<string, number>> = { age: 32, age1pq: 1216 }
 
 const RECIPIENT_EXAMPLE = 'age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p'
 
-/** A public key as age-keygen prints it (https://age-encryption.org/v1). */
+/** Parses a public key as age-keygen prints it (https://age-encryption.org/v1). */
 export const parseAgeRecipient = (given: string): Parsed<string> => {
-  // Codes that are scanned have capitals.
+  // A key from a QR code is in upper case.
   const text = /^AGE1[A-Z0-9]+$/.test(given) ? given.toLowerCase() : given
   if (/AGE-SECRET-KEY-/i.test(text)) {
     return badSecret(
@@ -78,18 +76,18 @@ export const parseAgeRecipient = (given: string): Parsed<string> => {
   }
   if (/^(?:ssh-|ecdsa-)/.test(text))
     return bad(text, 'is an SSH key: only keys of age itself are accepted', RECIPIENT_EXAMPLE)
-  return isRecipient(text)
+  return isAgeRecipient(text)
     ? { ok: true, value: text }
     : bad(text, 'is not an age recipient, the public key that age-keygen prints', RECIPIENT_EXAMPLE)
 }
 
-const isRecipient = (text: string): boolean => {
+const isAgeRecipient = (text: string): boolean => {
   const decoded = /^age1[a-z0-9]+$/.test(text)
     ? bech32.decodeUnsafe(text as `${string}1${string}`, false)
     : undefined
   if (decoded === undefined) return false
   try {
-    return bech32.fromWords(decoded.words).length === KINDS[decoded.prefix]
+    return bech32.fromWords(decoded.words).length === AGE_KEY_BYTES[decoded.prefix]
   } catch {
     // Bits are left over.
     return false
@@ -111,7 +109,7 @@ export const parseBoolean = (text: string): Parsed<boolean> => {
   return value === undefined ? bad(text, 'is neither true nor false', 'true') : good(value)
 }
 
-/** One of the words of a closed list. */
+/** Returns a parser that accepts only these words. */
 export const oneOf =
   <const Words extends readonly [string, ...string[]]>(words: Words): Parser<Words[number]> =>
   (text) => {
@@ -121,15 +119,15 @@ export const oneOf =
       : good(word)
   }
 
-/** A whole number within bounds, both included. */
+/** Returns a parser for a whole number from `min` to `max`, inclusive. */
 export const integer =
-  (least: number, most: number, example: string): Parser<number> =>
+  (min: number, max: number, example: string): Parser<number> =>
   (text) =>
-    /^\d{1,15}$/.test(text) && Number(text) >= least && Number(text) <= most
+    /^\d{1,15}$/.test(text) && Number(text) >= min && Number(text) <= max
       ? good(Number(text))
-      : bad(text, `is not a whole number from ${least} to ${most}`, example)
+      : bad(text, `is not a whole number from ${min} to ${max}`, example)
 
-/** A TCP port: digits, 1 to 65535. */
+/** Returns a parser for a TCP port, whose fault shows `example`. */
 export const portLike =
   (example: string): Parser<number> =>
   (text) =>
@@ -137,7 +135,7 @@ export const portLike =
       ? good(Number(text))
       : bad(text, 'is not a port, a whole number from 1 to 65535', example)
 
-/** A SHA-256 as `sha256sum` prints it, `sha256:` in front allowed. Gives lower-case hexadecimal. */
+/** Parses a SHA-256 digest, with or without `sha256:` in front, to lower-case hex. */
 export const parseSha256 = (text: string): Parsed<string> => {
   const hex = text.replace(/^sha256:/i, '')
   return /^[0-9a-f]{64}$/i.test(hex)
@@ -145,7 +143,7 @@ export const parseSha256 = (text: string): Parsed<string> => {
     : bad(text, 'is not a SHA-256 digest (64 hexadecimal digits)', '0123456789abcdef'.repeat(4))
 }
 
-/** A cluster id in hexadecimal; gives it as etcd prints it, lower case without leading zeros. */
+/** Parses a hexadecimal cluster ID to etcd's form: lower case without leading zeros. */
 export const parseClusterId = (text: string): Parsed<string> => {
   const digits = text.replace(/^0x/i, '').toLowerCase()
   const id = digits.replace(/^0+/, '')
@@ -158,90 +156,31 @@ export const parseClusterId = (text: string): Parsed<string> => {
       )
 }
 
-const VERSION_EXAMPLE = RECOMMENDED
-
-/** `3.6.14` or `v3.6.14`, from 3.4.0 on, within etcd 3. Gives X.Y.Z. */
-export const parseVersionInput = (text: string): Parsed<string> => {
-  const version = readVersion(text)
-  if (version === undefined) {
-    return /^v?\d+\.\d+\.\d+[-+]/.test(text)
-      ? bad(text, 'is a pre-release or a custom build; only releases X.Y.Z are deployed', VERSION_EXAMPLE)
-      : bad(text, 'is not a version: three numbers X.Y.Z, with or without a v in front', VERSION_EXAMPLE)
-  }
-  const { major, minor } = version
-  if (major < 3 || (major === 3 && minor < 4))
-    return bad(text, 'is too old: 3.4.0 or later is needed', VERSION_EXAMPLE)
-  if (major > 3) return bad(text, 'is unknown: this action knows etcd 3', VERSION_EXAMPLE)
-  return good(formatVersion(version))
-}
-
-const DIGEST_EXAMPLE = `${RECOMMENDED}/amd64 ${'0123456789abcdef'.repeat(4)}`
-
-/** A line as `sha256sum` prints it and SHA256SUMS has it: the digest, and the name of the archive. */
-const SUMMED = new RegExp(
-  String.raw`^(?<digest>[0-9a-f]{64})\s+\*?(?:\S*/)?etcd-v(?<version>\d+\.\d+\.\d+)-linux-(?<arch>${ARCHITECTURES.join('|')})\.tar\.gz$`,
-  'i',
-)
-
-/** `DIGEST`, which is of the `version` that is asked for, or `X.Y.Z DIGEST`, or `X.Y.Z/ARCH DIGEST`, or a line of SHA256SUMS. */
-export const archiveDigestOf =
-  (version: string): Parser<ArchiveDigest> =>
-  (line) => {
-    const summed = SUMMED.exec(line)?.groups
-    if (summed?.['version'] !== undefined)
-      return withSha256(summed['digest'] ?? '', {
-        version: summed['version'],
-        arch: (summed['arch'] ?? '').toLowerCase(),
-      })
-    const [of, digest, ...more] = line.split(/\s+/)
-    if (digest === undefined) return withSha256(line, { version, arch: '' })
-    if (of === undefined || more.length > 0)
-      return bad(line, 'is not one release and its digest: X.Y.Z/ARCH DIGEST, one per line', DIGEST_EXAMPLE)
-    const [release = '', given = '', ...rest] = of.split('/')
-    const arch = given.toLowerCase()
-    const parsed = parseVersionInput(release)
-    if (!parsed.ok) return parsed
-    if (rest.length > 0 || (of.includes('/') && !ARCHITECTURES.some((known) => known === arch)))
-      return bad(of, `names no architecture after the /: ${ARCHITECTURES.join(', ')}`, DIGEST_EXAMPLE)
-    return withSha256(digest, { version: parsed.value, arch })
-  }
-
-const withSha256 = (text: string, of: Omit<ArchiveDigest, 'sha256'>): Parsed<ArchiveDigest> => {
-  const parsed = parseSha256(text)
-  return parsed.ok ? good({ ...of, sha256: parsed.value }) : parsed
-}
-
-/** Releases that have two digests, as the input names them: nobody can tell which one is meant. */
-export const givenTwice = (digests: readonly ArchiveDigest[]): readonly string[] => {
-  const names = digests.map(({ version, arch }) => (arch === '' ? version : `${version}/${arch}`))
-  return [...new Set(names.filter((name, at) => names.indexOf(name) !== at))]
-}
-
 const HOUR_MS = 3_600_000
 const DAY_MS = 24 * HOUR_MS
 
-/** Milliseconds of a duration of at least `leastMs` and at most `mostMs`, whole hours. */
+/** Returns a parser for a duration from `minMs` to `maxMs` (whole hours). The result is in milliseconds. */
 export const durationUpTo =
-  (mostMs: number, example: string, leastMs = 1): Parser<number> =>
+  (maxMs: number, example: string, minMs = 1): Parser<number> =>
   (text) => {
     if (/^\d+(?:\.\d+)?$/.test(text)) return bad(text, 'has no unit: ms, s, m, h or d', example)
     const ms = parseDuration(text)
     if (ms === undefined) return bad(text, 'is not a duration: numbers with ms, s, m, h or d', example)
-    if (ms < leastMs) return bad(text, 'is too short', example)
-    if (ms > mostMs) {
-      return bad(text, `is longer than ${inWords(mostMs)}`, example)
+    if (ms < minMs) return bad(text, 'is too short', example)
+    if (ms > maxMs) {
+      return bad(text, `is longer than ${formatHoursOrDays(maxMs)}`, example)
     }
     return good(ms)
   }
 
-const inWords = (ms: number): string => {
+const formatHoursOrDays = (ms: number): string => {
   if (ms > DAY_MS) return `${ms / DAY_MS} days`
   return ms === HOUR_MS ? 'an hour' : `${ms / HOUR_MS} hours`
 }
 
 const FLAG_EXAMPLE = '--heartbeat-interval=200'
 
-/** `--flag=value`, or `--flag` alone for `--flag=true`. */
+/** Parses `--flag=value`. A bare `--flag` means `--flag=true`. */
 export const parseEtcdFlag = (text: string): Parsed<EtcdFlag> => {
   if (/[\s,;|&；]-/.test(text))
     return bad(text, 'contains more than one flag; each goes on a line of its own', FLAG_EXAMPLE)
@@ -253,11 +192,11 @@ export const parseEtcdFlag = (text: string): Parsed<EtcdFlag> => {
   return good({ name, value: value ?? 'true' })
 }
 
-/** Units whose files or processes the host itself lives by. */
+/** Units that the host itself depends on. */
 const SYSTEM_UNIT = /^(?:systemd-.*|dbus|ssh|sshd|cron|crond|rsyslog|networking|NetworkManager|getty|init)$/
 const OTHER_UNIT = /\.(?:socket|device|mount|automount|swap|target|path|timer|slice|scope)$/
 
-/** A systemd service name; `.service` at its end is taken off. */
+/** Parses the name of a systemd service, and removes a trailing `.service`. */
 export const parseServiceName = (text: string): Parsed<string> => {
   const name = text.replace(/\.service$/, '')
   if (!/^[A-Za-z0-9][A-Za-z0-9_.-]{0,199}$/.test(name)) {
@@ -273,7 +212,7 @@ export const parseServiceName = (text: string): Parsed<string> => {
   return good(name)
 }
 
-/** A POSIX user name (as useradd takes it). */
+/** Parses a POSIX user name as useradd accepts it. Rejects `nobody`. */
 export const parseServiceUser = (text: string): Parsed<string> => {
   if (text === 'nobody') {
     return bad(text, "is shared by other services, which could then read etcd's data and keys", 'etcd')
@@ -288,7 +227,8 @@ export const parseServiceUser = (text: string): Parsed<string> => {
 }
 
 /**
- * A member name: etcd splits `--initial-cluster` at `=` and `,`, systemd reads blanks, quotes, `%` and `$` in a unit.
+ * Parses a member name. etcd splits `--initial-cluster` at `=` and `,`, and systemd interprets blanks,
+ * quotes, `%` and `$`, so none of them is allowed.
  */
 export const parseMemberName = (text: string): Parsed<string> =>
   /^[A-Za-z0-9][A-Za-z0-9._-]{0,127}$/.test(text)
@@ -299,7 +239,7 @@ export const parseMemberName = (text: string): Parsed<string> =>
         'name=etcd-1',
       )
 
-/** A cluster token, which ends in the unit too. */
+/** Parses a cluster token. Its characters are limited because it is written into the unit. */
 export const parseClusterToken = (text: string): Parsed<string> =>
   /^[A-Za-z0-9][A-Za-z0-9._:-]{0,127}$/.test(text)
     ? good(text)
@@ -312,8 +252,8 @@ export const parseClusterToken = (text: string): Parsed<string> =>
 const PATH_EXAMPLE = '/var/lib/etcd'
 
 /**
- * An absolute directory path in its normal form, without trailing slash. Only characters that mean nothing to systemd
- * (`%` specifiers, `$` variables, quotes, blanks in a unit) and to a shell.
+ * Parses an absolute, normalized directory path, and removes trailing slashes. Rejects characters that
+ * systemd or a shell would interpret, such as `%`, `$`, quotes and blanks.
  */
 export const parseDirectory = (text: string): Parsed<string> => {
   if (!text.startsWith('/')) return bad(text, 'is not an absolute path: it must begin with /', PATH_EXAMPLE)
@@ -332,13 +272,13 @@ export const parseDirectory = (text: string): Parsed<string> => {
   return good(path)
 }
 
-/** Is `path` the directory itself or below it? Both absolute and normal. */
+/** Checks whether `path` is the directory or below it. Both must be absolute and normalized. */
 export const isWithin = (path: string, directory: string): boolean =>
   path === directory || path.startsWith(`${directory}/`)
 
 const SAN_EXAMPLE = 'etcd.example.com'
 
-/** A DNS name (`*.` in front is allowed) or an IP address for a certificate. */
+/** Parses a subject alternative name: an IP address, or a DNS name that may begin with `*.`. */
 export const parseSan = (text: string): Parsed<string> => {
   const wildcard = text.startsWith('*.')
   const parsed = parseAddress(wildcard ? text.slice(2) : text)
@@ -352,7 +292,7 @@ export const parseSan = (text: string): Parsed<string> => {
 
 const SUBJECT_EXAMPLE = 'C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd'
 
-/** `KEY=VALUE,...`; in a value, `\,` is a comma and `\\` a backslash. Pairs in the order they are written. */
+/** Parses a certificate subject, `KEY=VALUE,...`, to ordered pairs. `\,` is a comma and `\\` a backslash. */
 export const parseSubject = (text: string): Parsed<readonly (readonly [string, string])[]> => {
   if (/\p{Cc}/u.test(text))
     return bad(text, 'contains a line break or another control character', SUBJECT_EXAMPLE)
@@ -378,7 +318,7 @@ export const parseSubject = (text: string): Parsed<readonly (readonly [string, s
   return faults.length === 0 ? good(pairs) : { ok: false, faults }
 }
 
-/** Splits at commas that no backslash stands before, and takes the backslashes off. */
+/** Splits a text at unescaped commas, and removes the escaping backslashes. */
 const splitUnescaped = (text: string): string[] => {
   const parts: string[] = []
   let part = ''
@@ -395,10 +335,10 @@ const splitUnescaped = (text: string): string[] => {
 
 const MIB = 1024 * 1024
 const UNITS: Readonly<Record<string, number>> = { MiB: MIB, GiB: 1024 * MIB }
-/** Less is not worth the moment in which a member does not serve. */
-const MIN = 100 * MIB
+/** Less unused space is not worth the pause in which a member does not serve. */
+const DEFAULT_UNUSED_BYTES = 100 * MIB
 
-/** `40%`, or `40% 100MiB`: how much of a database has to be unused, as a share of the file and, where that is said, in bytes. */
+/** Parses `40%` or `40% 100MiB`: the share and size of unused space from which a database is defragmented. */
 export const parseThreshold = (text: string): Parsed<DefragThreshold> => {
   const [, percent, size, unit = ''] = /^(\d{1,3}) ?%(?: (\d{1,7}) ?([MG]iB))?$/.exec(text) ?? []
   return percent === undefined || Number(percent) > 100
@@ -409,16 +349,16 @@ export const parseThreshold = (text: string): Parsed<DefragThreshold> => {
       )
     : good({
         unusedShare: Number(percent) / 100,
-        unusedBytes: size === undefined ? MIN : Number(size) * (UNITS[unit] ?? MIB),
+        unusedBytes: size === undefined ? DEFAULT_UNUSED_BYTES : Number(size) * (UNITS[unit] ?? MIB),
       })
 }
 
 const MIRROR = 'https://mirror.example.com/etcd'
 const ENDPOINT = 'https://192.168.1.1:2379'
 
-/** An http or https URL that paths can be added to, without trailing slash. */
+/** Parses an http or https URL that paths can be appended to, and removes trailing slashes. */
 export const parseBaseUrl = (text: string): Parsed<string> => {
-  const url = parse(text)
+  const url = parseHttpUrl(text)
   if (url === undefined) return bad(text, 'is not a URL that begins with https:// or http://', MIRROR)
   if (url.username !== '' || url.password !== '') {
     return badSecret(text, 'contains a user name or password, which logs would show', MIRROR)
@@ -429,9 +369,9 @@ export const parseBaseUrl = (text: string): Parsed<string> => {
   return good(withoutEndingSlashes(url.href))
 }
 
-/** A client URL of a member as etcdctl takes it: `https://HOST:PORT`, nothing behind. */
+/** Parses a member's client URL for etcdctl: exactly `http(s)://HOST:PORT`. */
 export const parseEndpoint = (text: string): Parsed<string> => {
-  const url = parse(/:\/\//.test(text) ? text : 'none:')
+  const url = parseHttpUrl(/:\/\//.test(text) ? text : 'none:')
   if (url === undefined) return bad(text, 'is not a URL that begins with https:// or http://', ENDPOINT)
   if (url.username !== '' || url.password !== '')
     return badSecret(text, 'contains a user name or password, which logs would show', ENDPOINT)
@@ -444,7 +384,7 @@ export const parseEndpoint = (text: string): Parsed<string> => {
   return good(`${url.protocol}//${url.hostname}:${Number(port)}`)
 }
 
-const parse = (text: string): URL | undefined => {
+const parseHttpUrl = (text: string): URL | undefined => {
   if (/\s/.test(text) || !URL.canParse(text)) return undefined
   const url = new URL(text)
   return (url.protocol === 'http:' || url.protocol === 'https:') && url.hostname !== '' ? url : undefined

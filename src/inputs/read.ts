@@ -45,8 +45,8 @@ export const readDefrag = (form: Form, asked: Asked | undefined): DefragPolicy |
 }
 
 /**
- * Reads which member is to be the cluster again. undefined where none is, where whoever asks changes no members, and once a problem was noted: nothing
- * of it is ever taken for granted.
+ * Reads `force-new-cluster` and its companions, none of which has a default. Returns undefined if it is not
+ * set, if the operation changes no members, or if a part is missing or malformed.
  */
 export const readForce = (
   form: Form,
@@ -77,7 +77,7 @@ export const readForce = (
   return member && clusterId && gone ? { member, clusterId, gone } : undefined
 }
 
-/** Freezes an object and everything in it; gives the same object back. */
+/** Freezes an object and everything in it. Returns the same object. */
 export const deepFreeze = <T>(value: T): T => {
   if (typeof value === 'object' && value !== null && !Object.isFrozen(value)) {
     Object.freeze(value)
@@ -133,7 +133,7 @@ export const readSnapshot = (form: Form): SnapshotPolicy | undefined => {
   }
   const encryptTo = form.askList('snapshot-encrypt-to', parseAgeRecipient)
   if (new Set(encryptTo?.map((recipient) => recipient.startsWith('age1pq1'))).size > 1) {
-    // As age itself refuses it.
+    // age itself rejects such a mix.
     const rule =
       'mixes post-quantum keys with classic ones, which would make the copy only as safe as a classic key; use keys of one kind'
     form.fault('snapshot-encrypt-to', { value: '', rule, example: '' })
@@ -165,68 +165,68 @@ export const readEndpoints = (form: Form): readonly string[] | undefined => {
   return endpoints
 }
 
-/** Is it said where to work, in the one way that the operation takes? */
+/** Checks that exactly one of `hosts` and `endpoints` is set, and that the operation accepts it. */
 export const checkUse = (form: Form, asked: Asked | undefined): void => {
   const needs = needsOf(asked)
   if (asked === undefined || needs === undefined) return
   const word = wordOf(asked)
   const hosts = rowsOf(form.text('hosts')).length > 0
   const endpoints = rowsOf(form.text('endpoints')).length > 0
-  const nothing = (rule: string): void => form.fault('hosts', { value: '', rule, example: HOSTS_EXAMPLE })
-  const noEndpoints = (rule: string): void =>
+  const rejectHosts = (rule: string): void => form.fault('hosts', { value: '', rule, example: HOSTS_EXAMPLE })
+  const rejectEndpoints = (rule: string): void =>
     form.fault('endpoints', { value: form.text('endpoints'), rule, example: '' })
   if (needs.endpoints) {
-    if (!hosts && !endpoints) nothing(`is empty, and so is endpoints: ${word} needs one of them`)
+    if (!hosts && !endpoints) rejectHosts(`is empty, and so is endpoints: ${word} needs one of them`)
     if (hosts && endpoints)
-      noEndpoints(
+      rejectEndpoints(
         'is set together with hosts; set either hosts (checked over SSH) or endpoints (checked from the runner)',
       )
     return
   }
   if (!hosts) {
     const holds = form.text('hosts').includes('#') ? 'contains only comments' : 'is empty'
-    nothing(`${holds}: ${word} needs the hosts that become the members, one per line`)
+    rejectHosts(`${holds}: ${word} needs the hosts that become the members, one per line`)
   }
-  if (endpoints) noEndpoints(`is for health without SSH; ${word} works on hosts`)
+  if (endpoints) rejectEndpoints(`is for health without SSH; ${word} works on hosts`)
 }
 
-/** Each empty where none was given. */
+/** The user's command lines for the runner. Each is empty if it is not set. */
 export interface Commands {
-  /** The first connection goes by it; with `%h` and the like in it. */
+  /** The proxy command for the first connection, with `%h` and the like not yet filled in. */
   readonly sshProxy: string
-  /** Signs members' certificates. */
+  /** The command that signs certificates. */
   readonly caSign: string
 }
 
-/** What a run is given. */
+/** The validated inputs of a run. */
 export interface Inputs {
-  /** Frozen, without a secret. */
+  /** The requested state. It is frozen, and contains no secret. */
   readonly desired: Desired
   readonly secrets: Secrets
   /** Command lines for the runner, which are in no plan and in no report. */
   readonly commands: Commands
-  /** Absent where no `ca-key` was given. */
+  /** The CA with its key. Absent if `ca-key` is not set. */
   readonly authority?: Authority
   /** The CA that `ca-sign-command` signs for; absent without it. */
   readonly issuer?: Issuer
-  /** The variable that `version` was taken from; absent where it was given otherwise, or nobody can tell. */
+  /** The variable that `version` came from, if it is known to come from one. */
   readonly versionFrom?: string
   /** Sentences the user should see though the run goes on. */
   readonly warnings: readonly string[]
 }
 
-/** What of the runner's environment matters here. */
+/** The runner's environment variables that affect how inputs are read. */
 export interface RunnerEnvironment extends WorkspaceEnvironment {
   readonly SSH_AUTH_SOCK?: string | undefined
 }
 
-/** How the inputs were handed over. */
+/** The origin of the inputs, for messages. */
 export interface HandedOver {
-  /** What is wrong with it. */
+  /** Problems with the command line, variables or files that the inputs came from. */
   readonly problems?: readonly InputProblem[]
-  /** How secrets are, in words; those of a workflow where it is left out. */
+  /** The wording of advice about secrets. The default is that for a GitHub workflow. */
   readonly secrets?: SecretWords
-  /** Where the text of an input was taken from that nobody gave, by its name. */
+  /** The fallback files that unset inputs were read from, by input name. */
   readonly from?: Readonly<Partial<Record<string, string>>>
   /** The variables that inputs were taken from, by the inputs' names. */
   readonly variables?: Readonly<Partial<Record<string, string>>>
@@ -309,8 +309,8 @@ const readDesired = (form: Form, env: RunnerEnvironment, now: Date) => {
 }
 
 /**
- * Reads every input once. Throws one Failure that lists everything that is wrong, with how they were handed over first, before anything is
- * connected to; it never holds a secret.
+ * Reads and validates every input, before any connection. Throws one Failure that lists all problems, those
+ * of the inputs' origin first. The Failure never contains a secret.
  */
 export const readInputs = (
   read: ReadInput,
@@ -320,7 +320,7 @@ export const readInputs = (
 ): Inputs => {
   const form = openForm(read, secrets)
   const { desired, sshProxy, authority, issuer, client } = readDesired(form, env, now)
-  // Whoever ends the run asks for its value, as it counts where others are wrong as well.
+  // This only validates it. `wantsSummary` reads the value, which is needed even if other inputs are invalid.
   form.ask('summary', parseBoolean)
   refuseStrays(form)
   refuseLostLetters(form)
@@ -345,7 +345,7 @@ export const readInputs = (
   })
 }
 
-/** Is a summary page wanted? Known also where other inputs are wrong; a text that is neither true nor false is told on one. */
+/** Checks whether to write a summary page. An invalid `summary` counts as true, so the page can report it. */
 export const wantsSummary = (read: ReadInput): boolean => {
   const parsed = parseBoolean(read('summary'))
   return !parsed.ok || parsed.value

@@ -1,6 +1,6 @@
 import { withoutHead, withoutTail } from '../text.js'
 
-/** More layers than anybody wraps a secret in; each one is read once. */
+/** A limit on nested encodings that no real secret reaches. */
 const MAX_LAYERS = 12
 
 /** Characters that shells, JSON and YAML put around lines of base64: blanks, quotes, commas and the like. */
@@ -12,35 +12,38 @@ const PASTE_MARKS = /[>|\u2018-\u201d]/g
 /** Removes the marks of a mail, a table or a word processor, so that a key can be recognized and masked. */
 export const withoutPasteMarks = (text: string): string => text.replace(PASTE_MARKS, '')
 
-/** A name that the value was given to: `export KEY=`, `"key":`. */
-const NAME = /^(?:[\w+-]{1,80}[:=]){1,4}(?=\w)/
+/** The name before an assigned value, once blanks and quotes are gone: `export KEY=`, `"key":`. */
+const ASSIGNMENT = /^(?:[\w+-]{1,80}[:=]){1,4}(?=\w)/
 
 /**
- * The text as given, and each text that it was before it went through a tool that escaped or encoded it, down to the first one that
- * `isIt`. Undone are escapes of JSON and of shells (`\n`, `\\n`, `\/`, `\u003d`), percent-encoding (`%0A`, and `+` for blanks in a
- * form) and base64 of the whole, in any order, several times too. Just the text where none of that leads to one that `isIt`.
+ * Decodes a text step by step until `matches` is true, and returns the text and every step. Returns only the
+ * text if no step matches. These encodings are understood, in any order and repeatedly: JSON and shell
+ * escapes (`\n`, `\\n`, `\/`, `\u003d`), percent-encoding (`%0A`, and `+` in a form), and base64 of the
+ * whole.
  */
-export const layersOf = (given: string, isIt: (text: string) => boolean): readonly string[] => {
+export const layersOf = (given: string, matches: (text: string) => boolean): readonly string[] => {
   const layers = [given]
   for (let text = given; layers.length <= MAX_LAYERS;) {
     const plain = withoutEscapes(text)
     if (plain !== text) layers.push(plain)
-    if (isIt(plain)) return layers
-    const base64 = packed(withoutPasteMarks(plain)).replace(NAME, '')
+    if (matches(plain)) return layers
+    const base64 = compactBase64(withoutPasteMarks(plain)).replace(ASSIGNMENT, '')
     if (!/^[A-Za-z0-9+/_-]{8,}={0,2}$/.test(base64)) break
     text = Buffer.from(base64, 'base64').toString('utf8')
     layers.push(text)
   }
-  return layers.some(isIt) ? layers : [given]
+  return layers.some(matches) ? layers : [given]
 }
 
-/** The base64 in lines that may have more around it; also where a percent-encoded text was folded in the middle of an escape. */
-const packed = (lines: string): string => settled(lines, (text) => withoutPercent(text.replace(WRAPPING, '')))
+/** Joins lines of base64, without the wrapping around them. Decodes percent escapes that a line end split. */
+const compactBase64 = (lines: string): string =>
+  settled(lines, (text) => withoutPercent(text.replace(WRAPPING, '')))
 
+/** Decodes all layers of backslash escapes and percent-encoding. */
 const withoutEscapes = (given: string): string =>
   settled(given, (text) => withoutPercent(withoutBackslashes(text)))
 
-/** Changed until nothing more changes, or as often as anybody wraps a text. */
+/** Applies `change` until the text stays the same, at most MAX_LAYERS times. */
 export const settled = (given: string, change: (text: string) => string): string => {
   let text = given
   for (let round = 0; round < MAX_LAYERS; round++) {
@@ -51,7 +54,7 @@ export const settled = (given: string, change: (text: string) => string): string
   return text
 }
 
-/** However many times it was escaped. */
+/** Decodes `\n`, `\r`, `\t`, `\/` and `\uXXXX`, also if the backslash was escaped again. */
 const withoutBackslashes = (text: string): string =>
   text.replace(/\\{1,16}(?:u([0-9a-fA-F]{4})|([nrt/]))/g, (_, code: string | undefined, letter: string) =>
     code === undefined ? (ESCAPED[letter] ?? '') : String.fromCharCode(parseInt(code, 16)),
@@ -59,7 +62,7 @@ const withoutBackslashes = (text: string): string =>
 
 const ESCAPED: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', '/': '/' }
 
-/** One layer of it. No PEM and no base64 holds a percent sign. */
+/** Decodes one layer of percent-encoding. That is safe, because PEM and base64 have no percent sign. */
 export const withoutPercent = (text: string): string => {
   const isForm = /BEGIN\+[A-Z]/.test(text)
   return (isForm ? text.replaceAll('+', ' ') : text).replace(/(?:%[0-9A-F]{2})+/gi, (bytes) =>
@@ -68,19 +71,21 @@ export const withoutPercent = (text: string): string => {
 }
 
 /**
- * What a text is that should be PEM and is not, with what to do about it, as a clause after the input's name; undefined where it is like
- * nothing in particular. `text` is what `cleanPem` made of it. Nothing of it is in the clause.
+ * Recognizes a common mistake in a result of `cleanPem` that is not usable PEM. Returns a clause with advice
+ * that follows the input's name, or undefined. The clause never quotes the text.
  */
 export const whyNoPem = (text: string): string | undefined =>
-  KINDS.find(([isIt]) => isIt(text))?.[1] ?? whyBadlyPasted(text)
+  COMMON_MISTAKES.find(([matches]) => matches(text))?.[1] ?? whyBadlyPasted(text)
 
-/** Returns a clause for the user if the result of `cleanPem` has marks of a mail or a table inside a block. */
+/**
+ * Returns a clause for the user if the result of `cleanPem` has marks of a mail or a table inside a block.
+ */
 export const whyBadlyPasted = (pem: string): string | undefined =>
   pem.startsWith(`${DASHES}BEGIN `) && withoutPasteMarks(pem) !== pem
     ? 'contains ">", "|" or curly quotes, as if copied from a mail or a document; set it from the original file'
     : undefined
 
-const KINDS: readonly (readonly [isIt: (text: string) => boolean, clause: string])[] = [
+const COMMON_MISTAKES: readonly (readonly [isIt: (text: string) => boolean, clause: string])[] = [
   [
     (text) => /^PuTTY-User-Key-File-\d/.test(text),
     'is a PuTTY key (.ppk); export it in PuTTYgen with "Conversions", "Export OpenSSH key"',
@@ -99,28 +104,31 @@ const KINDS: readonly (readonly [isIt: (text: string) => boolean, clause: string
     'is the path of a file; set the contents of that file instead',
   ],
   [
-    (text) => /^(?:MII|b3BlbnNzaC1rZXktdjE)[A-Za-z0-9+/]{40,}={0,2}$/.test(packed(withoutPasteMarks(text))),
+    (text) =>
+      /^(?:MII|b3BlbnNzaC1rZXktdjE)[A-Za-z0-9+/]{40,}={0,2}$/.test(compactBase64(withoutPasteMarks(text))),
     'is PEM without its BEGIN and END lines; set the whole file, including them',
   ],
 ]
 
 /**
- * What an input that takes PEM was before it came here: every block in its plain form (64 columns, `\n`), one after the other, without
- * what is around them. Undone are the line ends of Windows, a byte order mark, quotes, indented, joined or quoted lines, dashes that a
- * text processor changed or of which one was lost, and what `layersOf` undoes. A private key that is there twice counts once.
- * The file of a PuTTY key keeps its lines. Any other text is given back trimmed. Never throws.
+ * Returns the PEM blocks of an input in their plain form (64 columns, `\n`), without the text around them.
+ * This is the only place that repairs PEM: files on hosts are read as strictly as etcd reads them.
+ *
+ * The repairs cover Windows line ends, a byte order mark, quotes, indented or joined lines, changed or
+ * missing dashes, and the encodings of `decodeLayers`. A repeated private key counts once. A PuTTY key keeps
+ * its lines, and any other text is only trimmed. Never throws.
  */
 export const cleanPem = (given: string): string => {
   const text = pemLayers(given).at(-1) ?? given
-  const blocks = blocksIn(text)
-  if (blocks.length > 0) return blocks.map(written).filter(isFirstKey).join('')
+  const blocks = findBlocks(text)
+  if (blocks.length > 0) return blocks.map(formatBlock).filter(isNotRepeatedKey).join('')
   const putty = text.indexOf(PUTTY)
-  return putty < 0 ? text.replaceAll('\ufeff', '').trim() : linesOf(text.slice(putty))
+  return putty < 0 ? text.replaceAll('\ufeff', '').trim() : cleanPuttyLines(text.slice(putty))
 }
 
-/** The text as given and what it was before, the last one with PEM in it where there is any; see `layersOf`. */
+/** Returns a text and its decoded layers, down to the one that contains PEM or a PuTTY key. */
 export const pemLayers = (given: string): readonly string[] =>
-  layersOf(given, (text) => text.includes(PUTTY) || blocksIn(text).length > 0)
+  layersOf(given, (text) => text.includes(PUTTY) || findBlocks(text).length > 0)
 
 interface Block {
   readonly label: string
@@ -132,7 +140,8 @@ interface Block {
 const PUTTY = 'PuTTY-User-Key-File-'
 const DASHES = '-----'
 
-const blocksIn = (given: string): readonly Block[] => {
+/** Finds the PEM blocks in a text, including those with damaged dashes or without an END line. */
+const findBlocks = (given: string): readonly Block[] => {
   const text = given.replaceAll('\ufeff', '')
   if (!text.includes('BEGIN')) return []
   const blocks: Block[] = []
@@ -141,7 +150,7 @@ const blocksIn = (given: string): readonly Block[] => {
     if (open !== undefined) blocks.push({ ...open, ended })
     open = undefined
   }
-  // Runs of dashes touch where lines were joined, so each stands for the end of one line or the start of the next, or both.
+  // Joined lines merge their dashes, so a run of them may end one line and start the next.
   const pieces = text.replace(/[-\u2010-\u2015\u2212]{2,}|[\u2013-\u2015]/g, DASHES).split(DASHES)
   for (const piece of pieces.slice(1)) {
     const [, word, label = ''] =
@@ -158,24 +167,27 @@ const blocksIn = (given: string): readonly Block[] => {
   return blocks
 }
 
-/** Headers of the old encryption of PEM (RFC 1421), also where the lines were joined; the length of the hex is that of the cipher's block. */
+/** The headers of legacy PEM encryption (RFC 1421). In joined lines, the cipher's block size ends the IV. */
 const PROC_TYPE = /Proc-Type:\s*4,\s*ENCRYPTED/
 const DEK_INFO = /DEK-Info:\s*(DES[A-Z0-9-]*),\s*([0-9A-F]{16})|DEK-Info:\s*([A-Z0-9-]+),\s*([0-9A-F]{32})/i
 
-const written = ({ label, body, ended }: Block): string => {
+/** Writes a block as plain PEM with 64 columns. A missing END line stays missing. */
+const formatBlock = ({ label, body, ended }: Block): string => {
   const [, des, desIv, other, otherIv] = DEK_INFO.exec(body) ?? []
   const headers = PROC_TYPE.test(body)
     ? ['Proc-Type: 4,ENCRYPTED', `DEK-Info: ${des ?? other},${desIv ?? otherIv}`, '']
     : []
-  const lines = packed(body.replace(PROC_TYPE, '').replace(DEK_INFO, '')).match(/.{1,64}/g) ?? []
+  const lines = compactBase64(body.replace(PROC_TYPE, '').replace(DEK_INFO, '')).match(/.{1,64}/g) ?? []
   const end = ended ? [`${DASHES}END ${label}${DASHES}`] : []
   return [`${DASHES}BEGIN ${label}${DASHES}`, ...headers, ...lines, ...end, ''].join('\n')
 }
 
-const isFirstKey = (block: string, index: number, all: readonly string[]): boolean =>
+/** Returns false for a private key that already occurs earlier in the list of blocks. */
+const isNotRepeatedKey = (block: string, index: number, all: readonly string[]): boolean =>
   !/BEGIN [A-Z0-9 ]*PRIVATE KEY-/.test(block) || all.indexOf(block) === index
 
-const linesOf = (text: string): string =>
+/** Removes indentation, quotes and empty lines from a PuTTY key. */
+const cleanPuttyLines = (text: string): string =>
   `${text
     .replaceAll('\r', '')
     .split('\n')

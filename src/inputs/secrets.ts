@@ -7,25 +7,26 @@ import { cleanCertificate } from './ssh.js'
 import { HIDDEN_INPUTS, INPUT_NAMES, type InputName } from './table.js'
 
 /**
- * What the run may know and nobody else. The fields are getters outside of every enumeration, so that printing,
- * spreading or serialising the object shows nothing. The CA's key is not here: it is behind `Authority.sign`.
+ * The credentials of a run. The fields are non-enumerable getters, so printing, spreading or serializing the
+ * object shows nothing. The CA's key is not here: only `Authority.sign` has it.
  */
 export interface Secrets {
-  /** In its plain form, whatever it came in; empty: the agent is used. */
+  /** The decoded key. Empty if the agent is used. */
   readonly sshPrivateKey: string
   readonly sshPassphrase: string
-  /** Public; for the key before it, or one in the agent. */
+  /** The public certificate for `sshPrivateKey`, or for a key in the agent. */
   readonly sshCertificate: string
-  /** PEM; both empty where none was given. */
+  /** The client's certificate and key in PEM. Both are empty if they are not set. */
   readonly clientCert: string
   readonly clientKey: string
 }
 
-/** Below this length a secret is no secret, and hiding it would tear every line of the log. */
+/** A shorter secret protects nothing, and masking it would garble every line of the log. */
 const MIN_LENGTH = 4
 
+/** Collects the decoded SSH and client credentials in an object that cannot be printed. */
 export const gatherSecrets = (read: (input: InputName) => string, client: ClientPair | undefined): Secrets =>
-  hide({
+  makeUnprintable({
     sshPrivateKey: cleanPem(read('ssh-private-key')),
     sshPassphrase: read('ssh-passphrase'),
     sshCertificate: cleanCertificate(read('ssh-certificate')),
@@ -34,8 +35,8 @@ export const gatherSecrets = (read: (input: InputName) => string, client: Client
   })
 
 /**
- * Every secret among the inputs, in each form that it has on its way: as given, without each layer that some tool put around it, and as
- * PEM in its plain form. Takes the inputs as they come, right or wrong.
+ * Returns every text that must be masked: each secret input as given, each of its decoded layers, and its
+ * plain PEM. The inputs need not be valid, because secrets are masked before anything else happens.
  */
 export const secretTexts = (read: ReadInput): readonly string[] => {
   const forms = [...HIDDEN_INPUTS].map(read).flatMap((given) => {
@@ -43,7 +44,7 @@ export const secretTexts = (read: ReadInput): readonly string[] => {
     // A key that is rejected for the marks of a mail is masked without them too.
     return [...pemLayers(given), pem, ...(whyBadlyPasted(pem) ? [cleanPem(withoutPasteMarks(pem))] : [])]
   })
-  // A key in the wrong input is as secret there.
+  // A key in the wrong input is still a secret.
   const strays = INPUT_NAMES.filter((input) => !HIDDEN_INPUTS.has(input))
     .map(read)
     .filter(holdsPrivateKey)
@@ -52,7 +53,8 @@ export const secretTexts = (read: ReadInput): readonly string[] => {
   )
 }
 
-const hide = (fields: Secrets): Secrets => {
+/** Returns a frozen copy whose fields can be read, but which prints and serializes as "(secrets)". */
+const makeUnprintable = (fields: Secrets): Secrets => {
   const shown = '(secrets)'
   const getters = Object.fromEntries(
     Object.entries(fields).map(([name, value]) => [name, { get: () => value as unknown, enumerable: false }]),

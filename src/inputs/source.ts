@@ -17,29 +17,31 @@ import {
   variableOf,
 } from './table.js'
 
-/** Gives the text of an input: trimmed, lines kept, empty where it is not set. */
+/** Returns the trimmed text of an input with its line ends, or an empty string if it is not set. */
 export type ReadInput = (name: InputName) => string
 
 /** Inputs as the system handed them over. */
 export interface Source {
   readonly read: ReadInput
-  /** What is wrong with how they were handed over. */
+  /** Problems with the command line, variables or files that the inputs came from. */
   readonly problems: readonly InputProblem[]
-  /** Paths of the files that inputs were found in which nobody gave, by their names. */
+  /** The fallback files that unset inputs were read from, by input name. */
   readonly from: Readonly<Partial<Record<string, string>>>
   /** Variables of ours that inputs were taken from, by the inputs' names. */
   readonly variables: Readonly<Partial<Record<string, string>>>
-  /** Sentences about files that are empty, and about variables that have our prefix and belong to no input. */
+  /**
+   * Sentences about files that are empty, and about variables that have our prefix and belong to no input.
+   */
   readonly warnings: readonly string[]
 }
 
-/** Inputs from a plain record, trimmed as the CI systems do. */
+/** Returns a reader of inputs from a plain record. Values are trimmed, as CI systems do. */
 export const fromRecord =
   (texts: Readonly<Record<string, string>>): ReadInput =>
   (name) =>
     (Object.hasOwn(texts, name) ? (texts[name] ?? '') : '').trim()
 
-/** The text of an input that stood somewhere on this machine. */
+/** A file on this machine that supplies an input that is not set. */
 export interface Found {
   readonly path: string
   readonly text: string
@@ -48,24 +50,26 @@ export interface Found {
 export interface Places {
   readonly env: NodeJS.ProcessEnv
   readonly commandLine: GivenFlags
-  /** Are we a plugin, whose settings are variables named PLUGIN_...? */
+  /** True if the program runs as a plugin, whose settings are the variables PLUGIN_*. */
   readonly plugin: boolean
-  /** Text of a file; throws where it cannot be read. */
+  /** Returns the text of a file. Throws if it cannot be read. */
   readonly readFile: (path: string) => string
-  /** Where an input that nobody gives is looked for, before its default is taken. */
+  /** Look-ups for inputs that are not set. They take precedence over the defaults. */
   readonly instead?: Readonly<Partial<Record<InputName, () => Found | undefined>>>
 }
 
-/** Of the variables that hold the settings of a plugin. */
+/** The prefix of the variables that hold a plugin's settings. */
 const PLUGIN = 'PLUGIN_'
 
-/** Variables with our prefix that are no inputs: settings of ours, what hooks are told, what an earlier job put out. */
+/**
+ * Variables with our prefix that are not inputs: other settings, facts for hooks, outputs of earlier jobs.
+ */
 const NO_INPUT = /^ETCD_DEPLOY_(?:RESULTS_DIR|DEBUG|MEMBER|ENDPOINT|STEP|OUTPUT_\w+)$/
 
 /**
- * Looks for each input on the command line, then in INPUT_NAME (GitHub, Gitea, Forgejo), PLUGIN_NAME (Woodpecker, Drone) and
- * ETCD_DEPLOY_NAME, then takes the default that action.yml gives it. An empty variable is a value on GitHub, where the runner sets
- * all of them, and nothing elsewhere.
+ * Looks for each input on the command line, then in INPUT_NAME (GitHub, Gitea, Forgejo), PLUGIN_NAME
+ * (Woodpecker, Drone) and ETCD_DEPLOY_NAME, then in its fallback and the default of action.yml. An empty
+ * INPUT_NAME is a value, because the runner sets all of them. Other empty variables count as not set.
  */
 export const openSource = ({ env, commandLine, plugin, readFile, instead = {} }: Places): Source => {
   const problems: InputProblem[] = commandLine.faults.map(({ word, rule }) =>
@@ -75,7 +79,7 @@ export const openSource = ({ env, commandLine, plugin, readFile, instead = {} }:
   const fileText = (input: string, path: string): string => {
     try {
       const text = readFile(path)
-      // What was to write it may have failed, and without it a list of flags or names is none.
+      // The step that writes the file may have failed, which would silently empty a list of flags or names.
       if (text.trim() === '') emptyFiles.push(`${input} names a file that is empty: ${path}`)
       return text
     } catch (error) {
@@ -86,7 +90,7 @@ export const openSource = ({ env, commandLine, plugin, readFile, instead = {} }:
   }
   const flagText = (name: InputName, value: string): string => {
     if (value.startsWith('@')) return fileText(`--${name}`, value.slice(1))
-    if (HIDDEN_INPUTS.has(name) && value !== '') problems.push(onCommandLine(name))
+    if (HIDDEN_INPUTS.has(name) && value !== '') problems.push(secretOnCommandLine(name))
     return value
   }
   const variableText = (variable: string): string | undefined => {
@@ -118,16 +122,16 @@ export const openSource = ({ env, commandLine, plugin, readFile, instead = {} }:
     INPUT_NAMES.map((name) => [name, given(name) ?? foundText(name) ?? defaultOf(name)]),
   )
   const unknown = (prefix: string): string[] =>
-    Object.keys(env).filter((name) => name.startsWith(prefix) && !isVariable(name, prefix))
+    Object.keys(env).filter((name) => name.startsWith(prefix) && !isInputVariable(name, prefix))
   for (const name of commandLine.flags.keys()) {
     if (isInput(name)) continue
-    const meant = didYouMean(name, INPUT_NAMES, '--')
+    const suggestion = didYouMean(name, INPUT_NAMES, '--')
     problems.push(
-      problem(`--${name}`, `is not an input${meant === '' ? '; --help lists all of them' : meant}`),
+      problem(`--${name}`, `is not an input${suggestion === '' ? '; --help lists all of them' : suggestion}`),
     )
   }
   for (const name of plugin ? unknown(PLUGIN) : []) {
-    const setting = settingOf(name)
+    const setting = pluginSettingName(name)
     const rule = `is not a setting of this plugin; its settings are the inputs${didYouMean(setting, INPUT_NAMES)}`
     problems.push(problem(setting, rule))
   }
@@ -140,29 +144,32 @@ export const openSource = ({ env, commandLine, plugin, readFile, instead = {} }:
       ...emptyFiles,
       ...unknown(VARIABLE_PREFIX)
         .filter((name) => !NO_INPUT.test(name))
-        .map((name) => `${name} matches no input and is ignored${meantBy(name) || '.'}`),
+        .map((name) => `${name} matches no input and is ignored${suggestVariable(name) || '.'}`),
     ],
   }
 }
 
 const isInput = (name: string): boolean => DEFAULTS.has(name)
 
-/** `: did you mean ETCD_DEPLOY_SSH_PORT?` */
-const meantBy = (variable: string): string => {
+/** Returns `: did you mean ETCD_DEPLOY_SSH_PORT?` for a misspelled variable, or an empty string. */
+const suggestVariable = (variable: string): string => {
   const name = variable.slice(VARIABLE_PREFIX.length).toLowerCase().replaceAll('_', '-')
-  const meant = nearest(name, INPUT_NAMES)
-  return meant === undefined ? '' : `: did you mean ${variableOf(meant)}?`
+  const suggestion = nearest(name, INPUT_NAMES)
+  return suggestion === undefined ? '' : `: did you mean ${variableOf(suggestion)}?`
 }
 
-const isVariable = (variable: string, prefix: string): boolean =>
+const isInputVariable = (variable: string, prefix: string): boolean =>
   INPUT_NAMES.some((name) => variableOf(name, prefix) === variable)
 
-const settingOf = (variable: string): string =>
+/** Converts a plugin's variable to the name of its setting: `PLUGIN_SSH_PORT` -> `ssh-port`. */
+const pluginSettingName = (variable: string): string =>
   variable.slice(PLUGIN.length).toLowerCase().replaceAll('_', '-')
 
+/** Returns a problem that shows neither a value nor an example. */
 const problem = (input: string, rule: string): InputProblem => ({ input, value: '', rule, example: '' })
 
-const onCommandLine = (name: InputName): InputProblem => ({
+/** Returns the problem for a secret that was passed as an argument, where other users can read it. */
+const secretOnCommandLine = (name: InputName): InputProblem => ({
   input: name,
   value: SECRET,
   rule:
@@ -171,10 +178,10 @@ const onCommandLine = (name: InputName): InputProblem => ({
   example: `--${name}=@/run/secrets/${name}`,
 })
 
-/** Far more than any input needs; a device or a disk image that is named by mistake is refused at once. */
+/** No input is this large. A device or a disk image that is named by mistake is rejected at once. */
 const MAX_BYTES = 4 * 1024 * 1024
 
-/** The text of a file that holds an input, in UTF-8 or in UTF-16, as PowerShell's `>` writes it. Refuses what is no text. */
+/** Reads an input's file in UTF-8, or in UTF-16 as PowerShell's `>` writes it. Throws if it is not text. */
 export const readTextFile = (path: string): string => {
   const file = openSync(path, 'r')
   try {
@@ -194,10 +201,10 @@ export const readTextFile = (path: string): string => {
 
 const NO_TEXT = 'not a text file, but a spreadsheet, an archive or the like; save it as text, in UTF-8'
 
-/** Bytes as text, whatever they are. */
+/** Decodes any bytes as text: as UTF-16 if they begin like it, otherwise as UTF-8. */
 export const textIn = (bytes: Buffer): string => {
   const [first, second] = bytes
-  // Without a mark at its start, UTF-16 is known by the zero beside each ordinary letter.
+  // Without a byte order mark, UTF-16 shows in the zero byte next to an ASCII letter.
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return bytes.toString('utf16le')
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) {
     return Buffer.from(bytes.subarray(0, bytes.length - (bytes.length % 2)))
@@ -208,8 +215,8 @@ export const textIn = (bytes: Buffer): string => {
 }
 
 /**
- * What the ssh of this user goes by where nothing else is said, with the path to show: the lines of ~/.ssh/known_hosts that can be read, as ssh
- * passes over others too. Undefined where there is no such file, or no such line.
+ * Returns the valid lines of ~/.ssh/known_hosts, and its path. Invalid lines are skipped, as ssh does.
+ * Undefined if the file is missing or has no valid line.
  */
 export const userKnownHosts = (
   env: NodeJS.ProcessEnv,

@@ -14,37 +14,39 @@ import { layersOf, whyBadlyPasted, whyNoPem, cleanPem } from './secret-text.js'
 import { emptySecret } from './table.js'
 
 /**
- * known_hosts lines as they were before a tool escaped, quoted or encoded the whole of them (see `layersOf`), joined them, or made a list of them. A text
- * that can be read as it is stays as it is, so that no line of it is taken for two; one that cannot be read either way does as well.
+ * Restores known_hosts lines that a tool escaped, quoted, encoded (see `decodeLayers`), joined or turned into
+ * a list. A valid text is returned unchanged, so that no line is split by mistake. So is a text that cannot
+ * be repaired.
  */
 export const cleanKnownHosts = (given: string): string => {
-  if (isReadable(given) && !joined(given)) return given
-  const inside = layersOf(given, hasKeys).at(-1) ?? given
-  const lines = separate(withoutEnds(inside, /[\s"'\ufeff]/))
-  if (isReadable(lines)) return lines
-  const listed = separate(
+  if (isValidKnownHosts(given) && !hasJoinedLines(given)) return given
+  const inside = layersOf(given, hasHostKey).at(-1) ?? given
+  const lines = splitJoinedLines(withoutEnds(inside, /[\s"'\ufeff]/))
+  if (isValidKnownHosts(lines)) return lines
+  const listed = splitJoinedLines(
     linesIn(inside)
       .map((line) => line.replace(/\s+/g, ' '))
       .join('\n'),
   )
-  return isReadable(listed) ? listed : given
+  return isValidKnownHosts(listed) ? listed : given
 }
 
 const KEY = /(?:^|\s)(?:ssh-|ecdsa-sha2-|sk-)[\w@.-]{1,60}\s{1,8}AAAA/
 
-const hasKeys = (text: string): boolean => KEY.test(text)
+const hasHostKey = (text: string): boolean => KEY.test(text)
 
-const isReadable = (text: string): boolean => {
+const isValidKnownHosts = (text: string): boolean => {
   const { entries, problems } = parseKnownHosts(text)
   return entries.length > 0 && problems.length === 0 && !/^["']/.test(text.trim())
 }
 
-/** Several keys on the one line there is. Markers would lose what they belong to, and comments say what they like. */
-const joined = (text: string): boolean =>
+/** Checks whether a text is one line with several keys. Markers and comments make it unsafe to split. */
+const hasJoinedLines = (text: string): boolean =>
   !/[\n\r@#]/.test(text.trim()) && (text.match(new RegExp(KEY, 'g')) ?? []).length > 1
 
-const separate = (text: string): string =>
-  joined(text)
+/** Puts each known_hosts entry on its own line again, if they were joined into one. */
+const splitJoinedLines = (text: string): string =>
+  hasJoinedLines(text)
     ? text
         .trim()
         .replace(/[\s\p{Cf}]+/gu, ' ')
@@ -52,7 +54,7 @@ const separate = (text: string): string =>
     : text
 
 export interface SshNeeds {
-  /** Does the run log in anywhere? What is given is checked either way. */
+  /** True if the run logs in anywhere. Inputs that are set are checked either way. */
   readonly needed: boolean
   /** Logins of the members, as far as they are known. */
   readonly targets: readonly SshTarget[]
@@ -60,18 +62,19 @@ export interface SshNeeds {
   readonly agent: string | undefined
 }
 
+/** Reads `ssh-user` and `ssh-port`, which apply to every login that does not name its own. */
 export const readSshDefaults = (form: Form): SshDefaults => ({
   user: form.ask('ssh-user', parseLogin),
   port: form.ask('ssh-port', portLike('22')),
 })
 
-/** Reads how to log in and whom to trust; the private key itself is only checked here. */
+/** Reads the jump hosts, the host keys and how they are checked. The private key is only validated. */
 export const readSsh = (form: Form, defaults: SshDefaults, needs: SshNeeds): DesiredSsh | undefined => {
   const hostKeyChecking = form.ask('ssh-host-key-checking', oneOf(['strict', 'accept-new']))
   const partial = form.askList('ssh-jump', parseTarget)
   const jumps = partial?.map((jump) => resolveTarget(jump, defaults)).filter((jump) => jump !== undefined)
   if (jumps !== undefined) checkJumps(form, jumps)
-  checkKey(form, needs)
+  checkLoginKey(form, needs)
   if (hostKeyChecking === 'accept-new' && needs.needed) {
     form.warn(
       'ssh-host-key-checking is accept-new: the key of a host that is not in ssh-known-hosts is accepted unchecked, ' +
@@ -84,6 +87,7 @@ export const readSsh = (form: Form, defaults: SshDefaults, needs: SshNeeds): Des
   return complete<DesiredSsh>({ knownHosts, hostKeyChecking, jumps })
 }
 
+/** Reports a jump host that is listed twice. */
 const checkJumps = (form: Form, jumps: readonly SshTarget[]): void => {
   const places = jumps.map(({ host, port }) => lookupName(host, port))
   const twice = places.find((place, index) => places.indexOf(place) !== index)
@@ -92,7 +96,8 @@ const checkJumps = (form: Form, jumps: readonly SshTarget[]): void => {
   form.fault('ssh-jump', { value: twice, rule, example: 'admin@bastion.example.com' })
 }
 
-const checkKey = (form: Form, { needed, agent }: SshNeeds): void => {
+/** Reports an `ssh-private-key` that is unusable, or that is needed and missing without an agent. */
+const checkLoginKey = (form: Form, { needed, agent }: SshNeeds): void => {
   const text = form.text('ssh-private-key')
   const example = form.secrets.example('ssh-private-key')
   if (text === '') {
@@ -110,13 +115,14 @@ const checkKey = (form: Form, { needed, agent }: SshNeeds): void => {
   const key = cleanPem(text)
   const check = checkPrivateKey(key, form.text('ssh-passphrase'))
   if (check.ok) return
-  const strange = check.kind === 'no-key' ? whyNoPem(key) : whyBadlyPasted(key)
-  const rule = strange ?? `cannot be used: ${check.problem}; ${check.next}`
+  const mistake = check.kind === 'no-key' ? whyNoPem(key) : whyBadlyPasted(key)
+  const rule = mistake ?? `cannot be used: ${check.problem}; ${check.next}`
   form.fault('ssh-private-key', { value: text, rule, example })
 }
 
 const KNOWN_HOSTS_EXAMPLE = '192.168.1.1 ssh-ed25519 AAAAC3Nza...'
 
+/** Reports invalid known_hosts lines, each target without a key, and an empty text if `strict`. */
 const checkKnownHosts = (
   form: Form,
   text: string,
@@ -138,7 +144,7 @@ const checkKnownHosts = (
   for (const { line, problem } of problems) note('', `has a line ${line} that cannot be read: ${problem}`)
   if (problems.length > 0) return
   const unknown = targets.filter(({ host, port }) => knownKeyTypes(entries, host, port).length === 0)
-  for (const { host, port } of distinct(unknown)) {
+  for (const { host, port } of distinctHosts(unknown)) {
     const authority = authorityOf(authorities, host, port)
     const scan = `ssh-keyscan ${port === 22 ? '' : `-p ${port} `}${host}`
     note(
@@ -150,7 +156,8 @@ const checkKnownHosts = (
   }
 }
 
-const distinct = (targets: readonly SshTarget[]): readonly SshTarget[] => [
+/** Keeps one target for each host and port. */
+const distinctHosts = (targets: readonly SshTarget[]): readonly SshTarget[] => [
   ...new Map(targets.map((target) => [lookupName(target.host, target.port), target])).values(),
 ]
 
@@ -158,8 +165,8 @@ const INPUT = 'ssh-proxy-command'
 const EXAMPLE = 'ssh -W %h:%p gateway.example.com'
 
 /**
- * Reads the command that the first connection goes by; `jumps` and `targets` as far as they are known. Empty: none. Notes what would be
- * refused, or reach another host than the one that is meant.
+ * Reads `ssh-proxy-command`, which makes the first connection, or an empty string. Reports unknown tokens,
+ * values that are unsafe in a shell, and a command that would reach the wrong host.
  */
 export const readProxyCommand = (
   form: Form,
@@ -173,7 +180,7 @@ export const readProxyCommand = (
     fault(token, 'is unknown: use %h (host), %p (port), %r (login), and %% for a percent sign')
   }
   if (command === '' || unknown.length > 0) return command
-  // Whatever lies behind the first bastion is reached from there.
+  // All hosts after the first jump host are reached through it.
   const reached = jumps.length > 0 ? jumps.slice(0, 1) : targets
   const unsafe = [...new Set(reached.flatMap((target) => unsafeWords(command, target)))]
   for (const word of unsafe) fault(word, 'cannot be filled in: a shell could read it as more than one word')
@@ -190,12 +197,12 @@ export const readProxyCommand = (
 
 const isCertificate = (text: string): boolean => readCertificate(text) !== undefined
 
-/** A certificate as it was before a tool escaped, quoted or encoded it; as it is where there is none in it. */
+/** Decodes an SSH certificate that a tool escaped or encoded. Returns any other text unchanged. */
 export const cleanCertificate = (given: string): string => layersOf(given, isCertificate).at(-1) ?? given
 
 /**
- * Notes why no host would take `ssh-certificate`. Whether a host lets its principals in as the login that is asked for is up to that host
- * (AuthorizedPrincipalsFile), so that is told where it refuses.
+ * Reports an `ssh-certificate` that no host would accept. Principals are not checked here: only the host
+ * knows which ones fit a login (AuthorizedPrincipalsFile).
  */
 export const checkSshCertificate = (form: Form, now: Date): void => {
   const given = form.text('ssh-certificate')

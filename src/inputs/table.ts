@@ -18,135 +18,146 @@ export const SECRET_INPUTS: ReadonlySet<InputName> = new Set<InputName>([
   'client-key',
 ])
 
-/** Of these, the ones that are secrets: a certificate may be a text that nobody should have to see, but it is public. */
+/** The inputs that are masked in logs. Certificates are not quoted in messages, but they are public. */
 export const HIDDEN_INPUTS: ReadonlySet<InputName> = new Set(
   [...SECRET_INPUTS].filter((input) => !/-cert(?:ificate)?$/.test(input)),
 )
 
-/** Of the variables that hold inputs anywhere but on GitHub. */
+/** The prefix of the variables that hold inputs outside of GitHub. */
 export const VARIABLE_PREFIX = 'ETCD_DEPLOY_'
 
-/** The variable of an input: `ssh-port` is `ETCD_DEPLOY_SSH_PORT`. */
+/** Returns the environment variable of an input: `ssh-port` -> `ETCD_DEPLOY_SSH_PORT`. */
 export const variableOf = (name: string, prefix = VARIABLE_PREFIX): string =>
   `${prefix}${name.toUpperCase().replaceAll('-', '_')}`
 
-/** What action.yml gives inputs that nobody sets. */
+/** The default of each input in action.yml, or an empty string. */
 export const DEFAULTS: ReadonlyMap<string, string> = new Map(
   action.inputs.map(({ name, default: text }) => [name, text ?? '']),
 )
 
+/** Returns the default of an input, or an empty string if it has none. */
 export const defaultOf = (name: InputName): string => DEFAULTS.get(name) ?? ''
 
-/** What stands on a command line about inputs. */
+/** The inputs on a command line. */
 export interface GivenFlags {
   /** Every value that was given for a name, in order. */
   readonly flags: ReadonlyMap<string, readonly string[]>
-  /** What is wrong with it, as clauses about a word of it. */
+  /** Invalid words of the command line, each with a clause that explains why. */
   readonly faults: readonly { readonly word: string; readonly rule: string }[]
 }
 
-/** What is wrong with a text; the input it came from is known to the caller. */
+/** A problem that a parser found in a text. The caller knows which input it belongs to. */
 export interface Fault {
   /** The part that is wrong, as given. */
   readonly value: string
-  /** A clause that follows the value: "is not a port: a whole number from 1 to 65535". Never repeats the value. */
+  /**
+   * A clause that follows the value: "is not a port: a whole number from 1 to 65535". Never repeats the
+   * value.
+   */
   readonly rule: string
-  /** Something that would be right. */
+  /** An example of a valid value. */
   readonly example: string
-  /** Set where the value holds a secret, so that it is never shown. */
+  /** Set if the value holds a secret, so that it is never shown. */
   readonly secret?: true
 }
 
-/** What a parser says of a text: the value it means, or what is wrong with it. */
+/** The result of a parser: a value, or the faults of the text. */
 export type Parsed<T> =
   { readonly ok: true; readonly value: T } | { readonly ok: false; readonly faults: readonly Fault[] }
 
 export type Parser<T> = (text: string) => Parsed<T>
 
+/** Returns a successful parse result. As a parser, it accepts any text. */
 export const good = <T>(value: T): Parsed<T> => ({ ok: true, value })
 
-/** A text that is wrong because it holds a secret in a place where it would be seen. */
+/** Returns a failed parse result whose value is a secret and must not be shown. */
 export const badSecret = (value: string, rule: string, example: string): Parsed<never> => ({
   ok: false,
   faults: [{ value, rule, example, secret: true }],
 })
 
+/** Returns a failed parse result with one fault. */
 export const bad = (value: string, rule: string, example: string): Parsed<never> => ({
   ok: false,
   faults: [{ value, rule, example }],
 })
 
-/** How secrets are handed over where we run, and what it means where one arrives empty. */
+/** The wording of advice about secrets and empty values, which depends on the CI system. */
 export interface SecretWords {
   readonly example: (input: InputName) => string
   readonly emptyBecause: string
-  /** How an input gets its default where a value that is handed on may be empty; empty where it can be left out. */
+  /**
+   * Returns an expression that falls back to the default if a forwarded value is empty. Empty if not needed.
+   */
   readonly handedOn: (input: InputName) => string
 }
 
-/** By a workflow: `${{ secrets.CA_KEY }}`. The usual mistake is a secret that does not exist, or that this run may not see. */
+/** The wording for a GitHub workflow, where a secret often does not exist or is not visible to the run. */
 export const BY_WORKFLOW: SecretWords = {
   example: (input) => `\${{ secrets.${input.toUpperCase().replaceAll('-', '_')} }}`,
   emptyBecause:
     'the secret it comes from is probably not set, or not visible to this workflow ' +
     '(forks and other environments do not see it)',
-  // `inputs.soak` is empty on runs that nobody started by hand. `format` keeps a false that was chosen.
+  // `inputs.soak` is empty unless the run was started by hand. `format` preserves an explicit false.
   handedOn: (input) => `\${{ format('{0}', inputs.${input}) || '${defaultOf(input)}' }}`,
 }
 
-/** By a variable or a file, on any other system and at a terminal. */
+/** The wording for other systems and for a terminal, where secrets come from variables or files. */
 export const BY_VARIABLE: SecretWords = {
   example: (input) => `--${input}=@FILE, or the variable ${variableOf(input)}`,
   emptyBecause: 'it was not given, or the variable it comes from is not set or not visible to this job',
   handedOn: () => '',
 }
 
+/** Returns the fault for a required secret that is empty. `more` is inserted after "is empty". */
 export const emptySecret = (words: SecretWords, input: InputName, more = ''): Fault => ({
   value: '',
   rule: `is empty${more}: ${words.emptyBecause}`,
   example: words.example(input),
 })
 
-/** Of more letters than this, no slip of the fingers is made. */
-const MAX_SLIPS = 3
+/** A larger edit distance is not a typo. */
+const MAX_TYPOS = 3
 
-/** The word that was probably meant by another one, which is none of them; undefined where none comes close. */
+/**
+ * Returns the known word that a misspelled or shortened one probably means, or undefined if none is close.
+ */
 export const nearest = (word: string, known: readonly string[]): string | undefined => {
-  const most = Math.min(MAX_SLIPS, Math.floor(word.length / 3))
+  const maxTypos = Math.min(MAX_TYPOS, Math.floor(word.length / 3))
   const [best] = known
-    .map((name) => ({ name, slips: distance(word.toLowerCase(), name) }))
-    .filter(({ name, slips }) => slips <= most || isBeginning(word, name))
-    .sort((a, b) => a.slips - b.slips)
+    .map((name) => ({ name, typos: distance(word.toLowerCase(), name) }))
+    .filter(({ name, typos }) => typos <= maxTypos || isAbbreviation(word, name))
+    .sort((a, b) => a.typos - b.typos)
   return best?.name
 }
 
-/** A word that somebody has cut short: `--host` for `--hosts`, `--ssh-known` for `--ssh-known-hosts`. */
-const isBeginning = (word: string, name: string): boolean => word.length >= 4 && name.startsWith(word)
+/** Checks whether a word is a name cut short, such as `ssh-known` for `ssh-known-hosts`. */
+const isAbbreviation = (word: string, name: string): boolean => word.length >= 4 && name.startsWith(word)
 
-/** `: did you mean --hosts?`, or nothing. */
+/** Returns a suggestion like `: did you mean --hosts?`, or an empty string if no known word is close. */
 export const didYouMean = (word: string, known: readonly string[], prefix = ''): string => {
-  const meant = nearest(word, known)
-  return meant === undefined ? '' : `: did you mean ${prefix}${meant}?`
+  const suggestion = nearest(word, known)
+  return suggestion === undefined ? '' : `: did you mean ${prefix}${suggestion}?`
 }
 
-/** Shown instead of a value that is or may hold a secret. */
+/** The replacement for a value that may hold a secret. */
 export const SECRET = '(secret)'
 
 /** One thing that is wrong with the inputs. */
 export interface InputProblem {
-  /** Its name, or that of the flag or variable it was to come from. */
+  /** The name of the input, or of the flag or variable that should have set it. */
   readonly input: string
-  /** The part of the input that is wrong, as given; empty where nothing was given; `(secret)` for secrets. */
+  /** The invalid part as given. Empty if nothing was given, and `(secret)` for secrets. */
   readonly value: string
-  /** What is wrong, as a clause that follows the value: "is not a port, a whole number from 1 to 65535". */
+  /** The problem, as a clause that follows the value: "is not a port, a whole number from 1 to 65535". */
   readonly rule: string
-  /** Something that would be right, on one line; empty where there is none to give. */
+  /** An example of a valid value on one line, or empty. */
   readonly example: string
 }
 
 const MAX_VALUE_LENGTH = 80
 
-/** The one failure that stands for all problems, one line each. */
+/** Returns one Failure that lists all problems, one per line. */
 export const inputFailure = (problems: readonly InputProblem[]): Failure => {
   const headline =
     problems.length === 1
@@ -157,16 +168,17 @@ export const inputFailure = (problems: readonly InputProblem[]): Failure => {
   })
 }
 
-/** `ssh-port "70000" is not a port, a whole number from 1 to 65535 (example: 22)`. */
+/** Formats a problem: `ssh-port "70000" is not a port, a whole number from 1 to 65535 (example: 22)`. */
 export const renderProblem = ({ input, value, rule, example }: InputProblem): string =>
   `${input}${showValue(value)} ${rule}${example === '' ? '' : ` (example: ${example})`}`
 
+/** Formats a problem's value to follow the input's name: quoted, `(secret)`, or nothing. */
 const showValue = (value: string): string => {
   if (value === '') return ''
   return value === SECRET ? ` ${SECRET}` : ` ${quoted(value)}`
 }
 
-/** A text between quotes, on one line and shortened. */
+/** Returns a text in quotes and on one line, shortened if it is long. */
 export const quoted = (text: string): string => {
   const characters = [...text]
   return JSON.stringify(

@@ -9,7 +9,7 @@ import { Failure, clauseOf } from '../failure.js'
 import { progressLines } from '../time/live.js'
 import { downloadFile, downloadText, type DownloadLimits, publicUrl } from './download.js'
 
-/** SHA-256 of a file, lower-case hex. */
+/** Computes the SHA-256 of a file, in lower-case hex. */
 export const sha256OfFile = async (path: string, signal?: AbortSignal): Promise<string> => {
   const hash = createHash('sha256')
   await pipeline(createReadStream(path), hash, signal ? { signal } : {})
@@ -19,7 +19,7 @@ export const sha256OfFile = async (path: string, signal?: AbortSignal): Promise<
 /** No etcd release is smaller (the oldest have 9 MB), and no error page is larger. */
 export const SMALLEST_ARCHIVE_BYTES = 1_000_000
 
-/** What a file is, where it can be no release archive ("an HTML page", "only 512 bytes long"); undefined where it can. */
+/** Returns why a file cannot be a release archive, judging by its start and size. Undefined if it can be. */
 export const whyNoArchive = async (path: string): Promise<string | undefined> => {
   const handle = await open(path, 'r')
   try {
@@ -35,10 +35,10 @@ export const whyNoArchive = async (path: string): Promise<string | undefined> =>
   }
 }
 
-/** The folder of everything that belongs to one archive: named by its digest, so that it can only ever mean one thing. */
+/** Returns the cache folder of an archive. It is named by the digest, so it is never ambiguous. */
 export const folderOf = (cacheDir: string, sha256: string): string => join(cacheDir, sha256)
 
-/** The cached file of that digest; undefined where there is none. One that was damaged meanwhile is removed. */
+/** Returns the path of the cached file with this digest, if there is one. A damaged file is removed. */
 export const findCached = async (
   cacheDir: string,
   sha256: string,
@@ -52,15 +52,15 @@ export const findCached = async (
   return undefined
 }
 
-/** Start of the names of whatever is worked on in the cache. */
+/** The prefix of all unfinished files in the cache. */
 export const PARTIALS = '.partial-'
 
-/** Start of the names of what this process has in the cache while it works on it; after its death nobody else's. */
+/** The prefix of this process's unfinished files in the cache. No other process ever uses it. */
 export const PARTIAL = `${PARTIALS}${randomUUID()}-`
 
-/** Removes what a process that is gone has left in the cache; `partial` is its `PARTIAL`. Gives the names. */
+/** Removes the unfinished files of an ended process, whose `PARTIAL` was `partial`. Returns their names. */
 export const removePartials = async (cacheDir: string, partial: string): Promise<readonly string[]> => {
-  // Its own shape and nothing else: an empty or short one would fit the files of others.
+  // An empty or shorter prefix would match the files of other processes.
   if (!/^\.partial-[0-9a-f-]{36}-$/.test(partial)) return []
   const left = (await readdir(cacheDir).catch(() => [])).filter((name) => name.startsWith(partial))
   for (const name of left) await rm(join(cacheDir, name), { recursive: true, force: true })
@@ -70,8 +70,8 @@ export const removePartials = async (cacheDir: string, partial: string): Promise
 export type Keep = (sha256: string, fileName: string, inside?: string) => Promise<string>
 
 /**
- * Lends a path inside the cache that nobody else uses, and removes what is left there in the end. `keep` moves the file
- * there (or `inside` a folder there) to its place in one step, so that a file in the cache is always whole.
+ * Runs `work` with a unique path in the cache, and removes that path afterwards. `keep` renames the file (or
+ * the file `inside` that folder) to its final place, so that a cached file is always complete.
  */
 export const withPartialFile = async <T>(
   cacheDir: string,
@@ -92,6 +92,7 @@ export const withPartialFile = async <T>(
   }
 }
 
+/** Creates a private cache folder if it is missing. Throws Failure if that fails. */
 const makeFolder = async (folder: string): Promise<void> => {
   try {
     await mkdir(folder, { recursive: true, mode: 0o700 })
@@ -108,9 +109,9 @@ const makeFolder = async (folder: string): Promise<void> => {
 export interface ObtainOptions {
   readonly release: DesiredRelease
   readonly arch: Arch
-  /** Folder on the runner; made if missing. */
+  /** The cache folder on the runner. It is created if it is missing. */
   readonly cacheDir: string
-  /** Lines about the download, now and then. */
+  /** Receives occasional lines about the download. */
   readonly onProgress?: ((line: string) => void) | undefined
   /** Warnings the user should see. */
   readonly warn: (message: string) => void
@@ -119,29 +120,30 @@ export interface ObtainOptions {
 }
 
 export interface ObtainedArchive {
-  /** On the runner. */
+  /** The path on the runner. */
   readonly path: string
   /** Lower-case hex. */
   readonly sha256: string
   readonly origin: 'archive' | 'download' | 'cache'
 }
 
-/** Where the digest comes from that an archive has to have. */
+/** The digest that an archive must have, and its source. */
 interface ExpectedDigest {
   readonly sha256: string
-  /** As a clause: "the digest pinned for etcd 3.6.14". */
+  /** The source in words: "the digest pinned for etcd 3.6.14". */
   readonly source: string
 }
 
 /**
- * The release archive for one architecture, on the runner and checked: the `archive` input, else from the cache, else
- * downloaded. The digest it must have is `archive-sha256`, else the one pinned for this release, else the one in the mirror's
- * SHA256SUMS (with a warning). Throws Failure; leaves nothing behind of an archive that is not what it should be.
+ * Provides the verified release archive for one architecture on the runner: from `archive`, the cache or a
+ * download. The expected digest is `archive-sha256`, else the pinned one, else that in the mirror's
+ * SHA256SUMS (with a warning). Throws Failure, and keeps nothing of a bad download.
  */
 export const obtainArchive = async (options: ObtainOptions): Promise<ObtainedArchive> =>
-  options.release.archive === '' ? fromMirror(options) : fromRunner(options)
+  options.release.archive === '' ? obtainFromMirror(options) : obtainFromRunner(options)
 
-const fromRunner = async ({ release, arch, warn, signal }: ObtainOptions): Promise<ObtainedArchive> => {
+/** Verifies the file that `archive` names. Only warns if no digest is known for it. */
+const obtainFromRunner = async ({ release, arch, warn, signal }: ObtainOptions): Promise<ObtainedArchive> => {
   const path = release.archive.replaceAll('{version}', release.version).replaceAll('{arch}', arch)
   const file = await stat(path).catch(() => undefined)
   if (!file?.isFile()) {
@@ -166,15 +168,16 @@ const fromRunner = async ({ release, arch, warn, signal }: ObtainOptions): Promi
         `it is the published one. Its SHA-256 is ${sha256}; set archive-sha256 to that once you have compared it.`,
     )
   } else if (sha256 !== expected.sha256) {
-    throw wrongDigest(path, sha256, expected)
+    throw digestFailure(path, sha256, expected)
   }
   return { path, sha256, origin: 'archive' }
 }
 
-const fromMirror = async (options: ObtainOptions): Promise<ObtainedArchive> => {
+/** Returns the archive from the cache, or downloads, verifies and caches it. */
+const obtainFromMirror = async (options: ObtainOptions): Promise<ObtainedArchive> => {
   const { release, arch, cacheDir, signal, onProgress, limits } = options
   const { fileName, url } = releaseArchive(release.downloadBaseUrl, release.version, arch)
-  const expected = knownDigest(release, arch) ?? (await digestOfMirror(options))
+  const expected = knownDigest(release, arch) ?? (await fetchMirrorDigest(options))
   const cached = await findCached(cacheDir, expected.sha256, fileName, signal)
   if (cached !== undefined) return { path: cached, sha256: expected.sha256, origin: 'cache' }
   return withPartialFile(cacheDir, async (partial, keep) => {
@@ -188,15 +191,17 @@ const fromMirror = async (options: ObtainOptions): Promise<ObtainedArchive> => {
     })
     if (sha256 !== expected.sha256) {
       const wrong = await whyNoArchive(partial)
-      throw wrongDigest(publicUrl(url), sha256, expected, wrong)
+      throw digestFailure(publicUrl(url), sha256, expected, wrong)
     }
     return { path: await keep(sha256, fileName), sha256, origin: 'download' as const }
   })
 }
 
+/** Returns the expected digest from `archive-sha256`, else the pinned one, else undefined. */
 const knownDigest = ({ version, archiveSha256 }: DesiredRelease, arch: Arch): ExpectedDigest | undefined => {
   const given = archiveSha256.find(
-    (of) => (of.version === '' || of.version === version) && (of.arch === '' || of.arch === arch),
+    (digest) =>
+      (digest.version === '' || digest.version === version) && (digest.arch === '' || digest.arch === arch),
   )
   if (given !== undefined) return { sha256: given.sha256, source: 'archive-sha256' }
   const pinned = pinnedDigest(version, arch)
@@ -205,7 +210,8 @@ const knownDigest = ({ version, archiveSha256 }: DesiredRelease, arch: Arch): Ex
     : { sha256: pinned, source: `the digest pinned for etcd ${version} on ${arch}` }
 }
 
-const digestOfMirror = async ({
+/** Fetches an archive's digest from the mirror's SHA256SUMS, and warns that it cannot detect a forgery. */
+const fetchMirrorDigest = async ({
   release,
   arch,
   warn,
@@ -221,7 +227,7 @@ const digestOfMirror = async ({
   const sums = await withPartialFile(options.cacheDir, (partial) =>
     downloadText(sumsUrl, partial, { limits: options.limits, signal: options.signal, ifMissing: next }),
   ).catch((error: unknown) => {
-    // That this file is needed at all is news to whoever only wants a release.
+    // The user asked for a release, so the message must explain why this file is needed.
     throw error instanceof Failure
       ? error.withFacts({ what, why: `this action has none, and ${clauseOf(error)}` })
       : error
@@ -238,7 +244,8 @@ const digestOfMirror = async ({
   return { sha256, source: address }
 }
 
-const wrongDigest = (what: string, sha256: string, expected: ExpectedDigest, why?: string): Failure =>
+/** Returns the Failure for an archive whose SHA-256 is not the expected one. */
+const digestFailure = (what: string, sha256: string, expected: ExpectedDigest, why?: string): Failure =>
   new Failure({
     what: `${what} is not the release it should be`,
     why: `${why === undefined ? '' : `${why}; `}its SHA-256 is ${sha256}, expected ${expected.sha256} (${expected.source})`,

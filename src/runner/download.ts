@@ -11,13 +11,13 @@ import { Failure } from '../failure.js'
 const REDIRECTS: readonly number[] = [301, 302, 303, 307, 308]
 const MAX_REDIRECTS = 5
 
-/** A URL without the user and password it may hold: for messages. */
+/** Returns a URL without its user and password, for messages. */
 export const publicUrl = (url: string): string => url.replace(/^([a-z]+:\/\/)[^/@]*@/i, '$1')
 
 /**
- * The response of a GET, redirects followed (http-client's own way of doing so fails on relative ones). User and password
- * of the URL are sent to its own host and port only. Rejects with the signal's reason when it is aborted; the request
- * itself then ends by the client's socket timeout.
+ * Sends a GET and follows redirects, which http-client itself gets wrong for relative ones. The URL's user
+ * and password go only to its own host and port. An abort rejects with the signal's reason, and the client's
+ * socket timeout then ends the request.
  */
 export const httpGet = async (
   client: HttpClient,
@@ -25,7 +25,7 @@ export const httpGet = async (
   signal: AbortSignal,
 ): Promise<IncomingMessage> => {
   let address = new URL(url)
-  const authorization = authorizationOf(address)
+  const authorization = basicAuthorization(address)
   const { host } = address
   for (let redirects = 0; ; redirects++) {
     const headers =
@@ -43,6 +43,7 @@ export const httpGet = async (
   }
 }
 
+/** Sends one GET without following redirects. Rejects as soon as the signal is aborted. */
 const getOnce = async (
   client: HttpClient,
   url: string,
@@ -63,34 +64,36 @@ const getOnce = async (
     return await Promise.race([request, aborted])
   } finally {
     signal.removeEventListener('abort', onAbort)
-    // Nobody waits for it after an abort.
+    // Nothing awaits the request after an abort.
     request.catch(() => undefined)
   }
 }
 
-const authorizationOf = ({ username, password }: URL): string | undefined => {
+/** Returns the Authorization header for a URL's user and password, or undefined if it has neither. */
+const basicAuthorization = ({ username, password }: URL): string | undefined => {
   if (username === '' && password === '') return undefined
   const pair = `${decodeURIComponent(username)}:${decodeURIComponent(password)}`
   return `Basic ${Buffer.from(pair).toString('base64')}`
 }
 
 export interface DownloadLimits {
-  /** Milliseconds without a byte after which a try is given up. */
+  /** An attempt fails after this long without a byte. */
   readonly stallMs: number
-  /** In each window of this many milliseconds at least this many bytes have to come. */
+  /** An attempt fails if fewer than `minBytes` arrive in a window of this length. */
   readonly windowMs: number
   readonly leastBytes: number
-  /** How often it is tried in all. */
+  /** The total number of attempts. */
   readonly attempts: number
-  /** Milliseconds before the second try; doubled before each further one. */
+  /** The wait before the second attempt. It doubles for each further one. */
   readonly backoffMs: number
-  /** No download of ours is larger. */
+  /** The maximum size of a download. */
   readonly maxBytes: number
 }
 
 /**
- * Slow is no fault: over 256 kbit/s the 24 MB of a release take 13 min. A quarter of that (8 kB/s) over a whole minute is: an archive would
- * take an hour, and a server that sends a byte now and then, for ever.
+ * The default limits allow slow links: at 256 kbit/s the 24 MB of a release take 13 min. A quarter of that
+ * speed (8 kB/s) for a whole minute is a failure. An archive would then take an hour, and a trickling server
+ * would never finish.
  */
 export const DOWNLOAD_LIMITS: DownloadLimits = {
   stallMs: 20_000,
@@ -103,12 +106,12 @@ export const DOWNLOAD_LIMITS: DownloadLimits = {
 
 export interface DownloadOptions {
   readonly limits?: Partial<DownloadLimits> | undefined
-  /** Bytes so far, and in all where the server says. */
+  /** Receives the bytes so far, and the total if the server reports it. */
   readonly onProgress?: ((bytes: number, total: number | undefined) => void) | undefined
-  /** Told of each try that failed and is repeated, as a sentence. */
+  /** Receives a sentence for each failed attempt that is repeated. */
   readonly onRetry?: ((sentence: string) => void) | undefined
   readonly signal?: AbortSignal | undefined
-  /** What to do where the server does not have it; a clause. */
+  /** The advice if the server does not have the file, as a clause. */
   readonly ifMissing: string
 }
 
@@ -119,9 +122,9 @@ export interface Downloaded {
 }
 
 /**
- * Downloads a URL into a file, through the proxy of the environment (HTTPS_PROXY, NO_PROXY), hashing on the way. Network
- * errors, truncation, stalls, 429 and 5xx are tried again; other statuses are final. Throws Failure; an abort passes
- * through. What was written of a failed download stays for the caller to remove.
+ * Downloads a URL into a file and hashes it, using the environment's proxy (HTTPS_PROXY, NO_PROXY). Network
+ * errors, truncation, stalls, 429 and 5xx are retried; other statuses are final. Throws Failure, or the
+ * reason of an abort. The caller must remove the file after a failure.
  */
 export const downloadFile = async (
   url: string,
@@ -135,7 +138,7 @@ export const downloadFile = async (
     } catch (error) {
       options.signal?.throwIfAborted()
       if (error instanceof Failure) throw error
-      if (isDiskError(error)) throw unwritable(url, path, error)
+      if (isDiskError(error)) throw diskFailure(url, path, error)
       const why = error instanceof Error ? error.message : String(error)
       if (attempt >= limits.attempts) {
         throw new Failure({
@@ -153,12 +156,13 @@ export const downloadFile = async (
   }
 }
 
-/** The same for a small text file, by way of `path`. */
+/** Downloads a text of at most 1 MB into `path`, and returns it. */
 export const downloadText = async (url: string, path: string, options: DownloadOptions): Promise<string> => {
   await downloadFile(url, path, { ...options, limits: { ...options.limits, maxBytes: 1_000_000 } })
   return readFile(path, 'utf8')
 }
 
+/** Makes one attempt at a download, within the limits for stalls, speed and size. */
 const tryDownload = async (
   url: string,
   path: string,
@@ -168,31 +172,31 @@ const tryDownload = async (
   const client = new HttpClient('etcd-deploy', [], {
     allowRetries: false,
     allowRedirects: false,
-    // Only to end requests that an abort left behind; stalls are noticed by the timer below, which can say so.
+    // This only ends requests after an abort. The timer below detects stalls, with a better message.
     socketTimeout: 2 * limits.stallMs,
   })
   const stall = new AbortController()
   const timer = setTimeout(() => stall.abort(new Error(`no data for ${limits.stallMs} ms`)), limits.stallMs)
   let bytes = 0
   let before = 0
-  const floor = setInterval(() => {
-    if (bytes - before < limits.leastBytes) stall.abort(tooSlow(bytes - before, limits))
+  const speedCheck = setInterval(() => {
+    if (bytes - before < limits.leastBytes) stall.abort(tooSlowError(bytes - before, limits))
     before = bytes
   }, limits.windowMs)
   const stop = signal ? AbortSignal.any([signal, stall.signal]) : stall.signal
   try {
     const response = await httpGet(client, url, stop)
     timer.refresh()
-    floor.refresh()
+    speedCheck.refresh()
     checkStatus(response, url, ifMissing)
     const total = contentLength(response)
-    if (total !== undefined && total > limits.maxBytes) throw tooLarge(url, total)
+    if (total !== undefined && total > limits.maxBytes) throw tooLargeFailure(url, total)
     const hash = createHash('sha256')
     const meter = new Transform({
       transform(chunk: Buffer, _encoding, done) {
         timer.refresh()
         bytes += chunk.length
-        if (bytes > limits.maxBytes) return done(tooLarge(url, bytes))
+        if (bytes > limits.maxBytes) return done(tooLargeFailure(url, bytes))
         hash.update(chunk)
         onProgress?.(bytes, total)
         done(null, chunk)
@@ -201,7 +205,7 @@ const tryDownload = async (
     try {
       await pipeline(response, meter, createWriteStream(path, { mode: 0o600 }), { signal: stop })
     } catch (error) {
-      // A body that ends before its Content-Length is an error of the response itself, which only says "aborted".
+      // Node.js reports a body that ends before its Content-Length only as "aborted".
       if ((error as NodeJS.ErrnoException).code !== 'ECONNRESET') throw error
       const all = total ?? 'an unknown number of'
       throw new Error(`the connection ended after ${bytes} of ${all} bytes`, { cause: error })
@@ -211,17 +215,17 @@ const tryDownload = async (
     throw stall.signal.aborted ? (stall.signal.reason as Error) : error
   } finally {
     clearTimeout(timer)
-    clearInterval(floor)
+    clearInterval(speedCheck)
     client.dispose()
   }
 }
 
-const tooSlow = (bytes: number, { windowMs, leastBytes }: DownloadLimits): Error =>
+const tooSlowError = (bytes: number, { windowMs, leastBytes }: DownloadLimits): Error =>
   new Error(
     `the download is too slow: ${bytes} bytes in ${windowMs} ms, and at least ${leastBytes} are needed`,
   )
 
-/** Final statuses become a Failure, others an error that is worth another try. */
+/** Throws unless the status is 200: a plain Error if a retry may help, otherwise Failure. */
 const checkStatus = (response: IncomingMessage, url: string, ifMissing: string): void => {
   const status = response.statusCode ?? 0
   if (status === 200) return
@@ -237,20 +241,22 @@ const checkStatus = (response: IncomingMessage, url: string, ifMissing: string):
   })
 }
 
+/** Returns the size of the body that a response announces, or undefined if that is unknown. */
 const contentLength = ({ headers }: IncomingMessage): number | undefined => {
-  // Of an encoded body the length is another one than that of the bytes which arrive.
+  // The length of an encoded body is not the size of the file.
   if (headers['content-encoding']) return undefined
   const length = headers['content-length']
   return length !== undefined && /^\d+$/.test(length) ? Number(length) : undefined
 }
 
-/** Errors of the runner's own disk: the network's have none of these codes. */
+/** Checks by its code whether an error comes from the runner's disk rather than the network. */
 const isDiskError = (error: unknown): error is NodeJS.ErrnoException =>
   ['ENOSPC', 'EDQUOT', 'EROFS', 'EACCES', 'EPERM', 'EIO', 'EFBIG', 'ENOENT', 'ENOTDIR'].includes(
     (error as NodeJS.ErrnoException).code ?? '',
   )
 
-const unwritable = (url: string, path: string, cause: NodeJS.ErrnoException): Failure =>
+/** Returns the Failure for a download that cannot be written to the runner's disk. */
+const diskFailure = (url: string, path: string, cause: NodeJS.ErrnoException): Failure =>
   new Failure({
     what: `cannot keep the download of ${publicUrl(url)} on the runner`,
     why: `writing ${path} fails with ${cause.code}`,
@@ -258,7 +264,7 @@ const unwritable = (url: string, path: string, cause: NodeJS.ErrnoException): Fa
     cause,
   })
 
-const tooLarge = (url: string, bytes: number): Failure =>
+const tooLargeFailure = (url: string, bytes: number): Failure =>
   new Failure({
     what: `cannot download ${publicUrl(url)}`,
     why: `it is too large for an etcd release (${bytes} bytes or more)`,

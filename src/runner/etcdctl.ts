@@ -7,15 +7,18 @@ import { Failure } from '../failure.js'
 import { visibleLine } from '../text.js'
 import { withPartialFile } from './archive.js'
 
-/** What a child of ours may see of the environment: nothing of ETCDCTL_* (fatal beside flags), no inputs, no tokens. */
+/**
+ * The variables that child processes inherit: no inputs, no tokens, and no ETCDCTL_* (fatal next to flags).
+ */
 const PASSED_ON = ['PATH', 'HOME', 'TMPDIR', 'LANG', 'LC_ALL']
 
-/** How long a process has, after it was asked to end, until it is killed. */
+/** The time between SIGTERM and SIGKILL. */
 const KILL_AFTER_S = 2
 
-/** coreutils timeout: the command was ended by TERM, or had to be killed. */
+/** The exit statuses of coreutils' timeout after it sent SIGTERM or SIGKILL. */
 const TIMED_OUT: readonly number[] = [124, 137]
 
+/** Returns the few variables of `env` that etcdctl and tar may inherit. */
 export const childEnvironment = (env: NodeJS.ProcessEnv): Record<string, string> =>
   Object.fromEntries(
     PASSED_ON.flatMap((name) => {
@@ -24,7 +27,7 @@ export const childEnvironment = (env: NodeJS.ProcessEnv): Record<string, string>
     }),
   )
 
-/** Runs etcdctl on the runner itself, silently, within its time. */
+/** Runs etcdctl on the runner without logging. Throws Failure if it times out or is killed. */
 export const runEtcdctlHere: RunEtcdctl = async (argv, timeoutMs) => {
   const program = argv[0] ?? ''
   // @actions/exec cannot end a process that hangs; coreutils' timeout does it from inside.
@@ -35,18 +38,19 @@ export const runEtcdctlHere: RunEtcdctl = async (argv, timeoutMs) => {
     ignoreReturnCode: true,
     env: childEnvironment(process.env),
   }).catch((cause: unknown) => {
-    throw new Failure({ what: `cannot run ${program} on the runner`, why: messageOf(cause), cause })
+    throw new Failure({ what: `cannot run ${program} on the runner`, why: errorMessage(cause), cause })
   })
   // A killed timeout (it may kill itself together with the command) has no exit code, whatever the types say.
   const killed = typeof exitCode !== 'number'
   if (TIMED_OUT.includes(exitCode) || (killed && Date.now() - startedAt >= timeoutMs)) {
-    throw unfinished(argv, `it did not end within ${timeoutMs} ms`)
+    throw unfinishedFailure(argv, `it did not end within ${timeoutMs} ms`)
   }
-  if (killed) throw unfinished(argv, 'it was killed')
+  if (killed) throw unfinishedFailure(argv, 'it was killed')
   return { code: exitCode, stdout, stderr }
 }
 
-const unfinished = (argv: readonly string[], why: string): Failure =>
+/** Returns the Failure for an etcdctl call that timed out or was killed. */
+const unfinishedFailure = (argv: readonly string[], why: string): Failure =>
   new Failure({
     what: `${argv
       .filter((word) => !word.startsWith('-'))
@@ -57,9 +61,9 @@ const unfinished = (argv: readonly string[], why: string): Failure =>
     next: 'check that the runner reaches the endpoint, and has processor time and memory to spare',
   })
 
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error))
+const errorMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error))
 
-/** Where a program is by this search path, absolute; undefined where it is in none of its folders. */
+/** Returns the absolute path of a program in a search path, or undefined if it is not found. */
 export const programOnPath = async (
   name: string,
   searchPath: string | undefined,
@@ -71,6 +75,7 @@ export const programOnPath = async (
   return undefined
 }
 
+/** Checks whether a path is an executable file. */
 export const isProgram = async (path: string): Promise<boolean> => {
   try {
     await access(path, constants.X_OK)
@@ -85,7 +90,7 @@ const PACKAGES = { timeout: 'coreutils', tar: 'tar', gzip: 'gzip' } as const
 
 export type Tool = keyof typeof PACKAGES
 
-/** Throws Failure where the runner lacks any of these, which is then said of the runner and not of a member. */
+/** Throws Failure if the runner lacks one of these tools, so that no member is blamed for it. */
 export const insistOnTools = async (
   tools: readonly Tool[],
   searchPath: string | undefined,
@@ -101,26 +106,27 @@ export const insistOnTools = async (
   })
 }
 
-/** The etcdctl of the runner's PATH, absolute; undefined where there is none. */
+/** Returns the absolute path of etcdctl in a search path, or undefined if it is not found. */
 export const etcdctlOnPath = (searchPath: string | undefined): Promise<string | undefined> =>
   programOnPath('etcdctl', searchPath)
 
 /**
- * Why an etcdctl is of no use here, as a clause: made for another machine, without its libraries, no etcdctl at all. undefined where it
- * says its version. Throws Failure where nothing can be run.
+ * Runs `etcdctl version`, and returns a clause if that prints no version. The file may be for another
+ * architecture, lack libraries, or not be etcdctl. Throws Failure if nothing can be run.
  */
 export const whyNoEtcdctl = async (etcdctl: string): Promise<string | undefined> => {
   const { code, stdout, stderr } = await runEtcdctlHere([etcdctl, 'version'], VERSION_TIMEOUT_MS)
   if (/^etcdctl version: \d/m.test(stdout)) return undefined
-  const said = visibleLine(`${stderr}\n${stdout}`)
-  return `"etcdctl version" ended with exit status ${code}${said === '' ? '' : `: ${said}`}`
+  const output = visibleLine(`${stderr}\n${stdout}`)
+  return `"etcdctl version" ended with exit status ${code}${output === '' ? '' : `: ${output}`}`
 }
 
 const VERSION_TIMEOUT_MS = 10_000
 
 /**
- * The etcdctl inside a release archive that was checked a moment ago, unpacked into the cache beside it. Each time anew: what an earlier job left
- * there nobody has checked, and anybody who had that runner may have put there. Throws Failure where the archive holds none or cannot be unpacked.
+ * Unpacks etcdctl from a just verified archive into the cache, and returns its path. An earlier copy is never
+ * reused, because any job on this runner could have replaced it. Throws Failure if the archive has no etcdctl
+ * or cannot be unpacked.
  */
 export const etcdctlFromArchive = async (
   archive: { readonly path: string; readonly sha256: string },
@@ -142,6 +148,7 @@ export const etcdctlFromArchive = async (
   })
 }
 
+/** Runs tar on the runner and returns its stdout. Throws a Failure that names `archive` if it fails. */
 const tar = async (archive: string, args: readonly string[]): Promise<string> => {
   const { exitCode, stdout, stderr } = await getExecOutput('tar', [...args], {
     silent: true,

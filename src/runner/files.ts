@@ -6,9 +6,9 @@ import type { ReadableStream } from 'node:stream/web'
 import { clauseOf, Failure } from '../failure.js'
 
 /**
- * Writes files that only their owner may read, from the first byte on, and gives them their names once all are whole. The folder is made where
- * it is missing, and has to be our own. It is held open, and files are reached through it (`/proc/self/fd`), so that no link that
- * somebody puts in its way, or in that of a file, is followed. Linux only. Throws Failure.
+ * Writes files that only their owner can ever read, and renames them into place once all are complete. The
+ * folder is created if necessary, and must belong to this user. Files are reached through its open descriptor
+ * (`/proc/self/fd`), so no planted link is followed. Linux only. Throws Failure.
  */
 export const writePrivately = async (
   folder: string,
@@ -19,7 +19,7 @@ export const writePrivately = async (
   try {
     await mkdir(folder, { recursive: true, mode: 0o700 })
     handle = await open(folder, constants.O_RDONLY | constants.O_DIRECTORY | constants.O_NOFOLLOW)
-    await mustBeOurs(folder, handle)
+    await requirePrivateFolder(folder, handle)
     const inside = `/proc/self/fd/${handle.fd}`
     const placed: (readonly [from: string, to: string])[] = []
     for (const [name, text] of Object.entries(files)) {
@@ -28,7 +28,7 @@ export const writePrivately = async (
       await writeNew(partial, text)
       placed.push([partial, `${inside}/${name}`])
     }
-    // What stands at a name gives way, a link as such.
+    // A rename replaces an existing file or link, and does not follow the link.
     for (const [from, to] of placed) await rename(from, to)
   } catch (cause) {
     for (const path of made) await rm(path, { force: true }).catch(() => undefined)
@@ -43,26 +43,27 @@ export const writePrivately = async (
   }
 }
 
-/** Nobody else can write there, or put something else in its place. */
-const mustBeOurs = async (path: string, folder: FileHandle): Promise<void> => {
+/** Throws unless the folder belongs to this user, and no other user can write to it or replace it. */
+const requirePrivateFolder = async (path: string, folder: FileHandle): Promise<void> => {
   const own = await folder.stat()
   if (own.uid !== process.getuid?.()) throw new Error('it belongs to another user')
-  if (isShared(own)) throw new Error('others may write there')
+  if (isWritableByOthers(own)) throw new Error('others may write there')
   for (let below = path; below !== dirname(below); below = dirname(below)) {
     const above = await lstat(`${dirname(below)}/.`)
     const { uid } = await lstat(below)
-    // In a folder like /tmp everybody may make something, and nobody replaces what is another one's.
-    const stays = (above.mode & STICKY) !== 0 && (uid === process.getuid() || uid === 0)
-    if (isShared(above) && !stays) throw new Error(`others may replace ${below}`)
+    // In a sticky folder like /tmp, users cannot replace each other's entries.
+    const isProtected = (above.mode & STICKY) !== 0 && (uid === process.getuid() || uid === 0)
+    if (isWritableByOthers(above) && !isProtected) throw new Error(`others may replace ${below}`)
   }
 }
 
 const STICKY = 0o1000
 
-/** A group of our own, as many systems give each user, is nobody else. */
-const isShared = ({ mode, gid }: { readonly mode: number; readonly gid: number }): boolean =>
+/** Checks whether other users may write to a file. Root's group and this user's own group do not count. */
+const isWritableByOthers = ({ mode, gid }: { readonly mode: number; readonly gid: number }): boolean =>
   (mode & 0o002) !== 0 || ((mode & 0o020) !== 0 && gid !== process.getgid?.() && gid !== 0)
 
+/** Creates a file with mode 0600, writes it and syncs it. Fails if the file exists. */
 const writeNew = async (path: string, text: string): Promise<void> => {
   const file = await open(path, 'wx', 0o600)
   try {
@@ -74,8 +75,8 @@ const writeNew = async (path: string, text: string): Promise<void> => {
 }
 
 /**
- * The same bytes encrypted to age recipients, as they come: nothing is held but a piece of 64 KiB. The library is loaded by the first call, as
- * hardly any run needs it.
+ * Encrypts a stream to age recipients, holding only 64 KiB at a time. The library is loaded on the first
+ * call, because few runs need it.
  */
 export const sealedTo = async (
   recipients: readonly string[],
@@ -88,10 +89,10 @@ export const sealedTo = async (
 }
 
 /**
- * Lends a secret to child processes of ours as a path, for programs that take secrets as files only (etcdctl's --key).
- * The text is in no file that has a name: one is made (0600, empty, in memory where the system has /dev/shm), its name is
- * taken away, and only then is it filled; the path is `/proc/PID/fd/N`, open to our own user alone and readable any number
- * of times, for as long as `work` runs. Linux only. `fallbackFolder`: where there is no /dev/shm.
+ * Runs `work` with a path from which child processes can read a secret, as etcdctl's --key requires. The
+ * secret is never in a named file: an empty one (0600) is created, unlinked, and only then filled. The path
+ * is `/proc/PID/fd/N`, which only this user can read, any number of times. The file is in /dev/shm, or else
+ * in `fallbackFolder`. Linux only.
  */
 export const withSecretFile = async <T>(
   text: string,
@@ -116,6 +117,7 @@ export const withSecretFile = async <T>(
   }
 }
 
+/** Creates and unlinks a private file in the first folder that allows it. Returns the open handle. */
 const openNameless = async (folders: readonly string[]): Promise<FileHandle> => {
   const reasons: string[] = []
   for (const folder of folders) {
@@ -126,7 +128,7 @@ const openNameless = async (folders: readonly string[]): Promise<FileHandle> => 
         await unlink(path)
         return handle
       } catch (error) {
-        // The name stays, but the file is empty and will be.
+        // The file keeps its name, but nothing is ever written to it.
         await handle.close()
         throw error
       }

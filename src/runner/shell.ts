@@ -5,29 +5,30 @@ import { Failure } from '../failure.js'
 import { visibleLine } from '../text.js'
 import { formatDuration } from '../time/format.js'
 
-/** What a background process may still have to say after the end of the command that left it, milliseconds. */
-const LAST_WORDS_MS = 500
-/** From the request to end until all is killed that does not listen, milliseconds. */
+/** The time for which output of background processes is still read after their command has exited. */
+const OUTPUT_GRACE_MS = 500
+/** The time between SIGTERM and SIGKILL. */
 const KILL_AFTER_MS = 1000
 
-/** A command line of the user's on the runner, with all that it started. */
+/** A user's command that runs on the runner, with all processes that it started. */
 export interface ShellCommand {
   readonly stdin: Writable
   readonly stdout: Readable
   readonly stderr: Readable
-  /** Resolves with how it ended, as a clause; empty where it ended well. What it has left in the background is not waited for. */
+  /** Resolves with a clause if the command failed, otherwise empty. Background processes are not awaited. */
   readonly ended: Promise<string>
-  /** Ends it with everything that it started; resolves once nothing of that is left. */
+  /** Ends the command's whole process group. Resolves once it has exited or was killed. */
   stop(): Promise<void>
 }
 
-/** Groups that end with this process at the latest, however that ends by itself. */
+/** The process groups to kill when this process exits. */
 const running = new Set<number>()
-process.on('exit', () => running.forEach((group) => signal(group, 'SIGKILL')))
+process.on('exit', () => running.forEach((group) => signalGroup(group, 'SIGKILL')))
 
 /**
- * Starts a command line: with bash, stopping at the first error as the runner's own `run` steps do, with `sh -e` where there is no bash. Its
- * process group is its own, so that it can be ended as a whole. Rejects with an Error where there is no shell.
+ * Starts a command line in its own process group, so that it can be ended as a whole. It runs in bash and
+ * stops at the first error, like a `run` step, or in `sh -e` if bash is missing. Rejects with an Error if no
+ * shell starts.
  */
 export const startCommand = async (
   command: string,
@@ -40,13 +41,13 @@ export const startCommand = async (
   let why = ''
   for (const [program, ...words] of shells) {
     const child = spawn(program, words, { cwd, env, detached: true, stdio: ['pipe', 'pipe', 'pipe'] })
-    // Who does not read what it is given is no error of ours.
+    // A command need not read its stdin.
     child.stdin.on('error', () => {})
     const error = await new Promise<Error | undefined>((resolve) => {
       child.once('spawn', () => resolve(undefined))
       child.once('error', resolve)
     })
-    if (!error && child.pid !== undefined) return commandOf(child, child.pid)
+    if (!error && child.pid !== undefined) return trackCommand(child, child.pid)
     why = error?.message ?? ''
   }
   throw new Error(`neither bash nor sh could be started in ${cwd}: ${why}`)
@@ -54,40 +55,44 @@ export const startCommand = async (
 
 type Child = ChildProcessByStdio<Writable, Readable, Readable>
 
-const commandOf = (child: Child, group: number): ShellCommand => {
+/** Wraps a started shell as a ShellCommand, and registers its group to be killed when this process exits. */
+const trackCommand = (child: Child, group: number): ShellCommand => {
   running.add(group)
   child.once('exit', () => running.delete(group))
   const { stdin, stdout, stderr } = child
   const stop = async (): Promise<void> => {
-    signal(group, 'SIGTERM')
-    // The shell may be gone while what it started does not listen.
-    for (let waited = 0; waited < KILL_AFTER_MS && signal(group, 0); waited += 50) {
+    signalGroup(group, 'SIGTERM')
+    // The shell may have exited while its children ignore the signal.
+    for (let waited = 0; waited < KILL_AFTER_MS && signalGroup(group, 0); waited += 50) {
       await new Promise((resolve) => setTimeout(resolve, 50))
     }
-    signal(group, 'SIGKILL')
+    signalGroup(group, 'SIGKILL')
   }
-  return { stdin, stdout, stderr, ended: endOf(child), stop }
+  return { stdin, stdout, stderr, ended: waitForExit(child), stop }
 }
 
-const endOf = (child: Child): Promise<string> =>
+/**
+ * Waits for a child's exit and its remaining output. Resolves with a clause if it failed, otherwise empty.
+ */
+const waitForExit = (child: Child): Promise<string> =>
   new Promise((resolve) => {
     child.once('exit', (code, killedBy) => {
-      const how =
+      const failure =
         code === 0 ? '' : code === null ? `it was ended by ${killedBy}` : `it ended with exit status ${code}`
       const timer = setTimeout(() => {
         child.stdout.destroy()
         child.stderr.destroy()
-        resolve(how)
-      }, LAST_WORDS_MS)
+        resolve(failure)
+      }, OUTPUT_GRACE_MS)
       child.once('close', () => {
         clearTimeout(timer)
-        resolve(how)
+        resolve(failure)
       })
     })
   })
 
-/** To the whole group; false where nothing of it is left. */
-const signal = (group: number, name: NodeJS.Signals | 0): boolean => {
+/** Sends a signal to a process group. Returns false if none of its processes is left. */
+const signalGroup = (group: number, name: NodeJS.Signals | 0): boolean => {
   try {
     return process.kill(-group, name)
   } catch {
@@ -96,8 +101,8 @@ const signal = (group: number, name: NodeJS.Signals | 0): boolean => {
 }
 
 /**
- * Waits for the end of a command, and stops it with everything that it started where it takes too long or the run is cancelled. Gives how it
- * ended, as a clause; empty where it ended well. Rejects with the signal's reason.
+ * Waits for a command, and stops its process group on a timeout or a cancel. Returns a clause if it failed or
+ * timed out, otherwise an empty string. Rejects with the signal's reason after a cancel.
  */
 export const endOfCommand = async (
   { ended, stop }: ShellCommand,
@@ -107,18 +112,19 @@ export const endOfCommand = async (
   const end = (): void => void (stopped ??= stop())
   const timer = setTimeout(end, timeoutMs)
   cancel?.addEventListener('abort', end, { once: true })
-  const how = await ended
+  const failure = await ended
   clearTimeout(timer)
   cancel?.removeEventListener('abort', end)
-  if (!stopped) return how
+  if (!stopped) return failure
   await stopped
   cancel?.throwIfAborted()
   return `it did not end within ${formatDuration(timeoutMs)}`
 }
 
 /**
- * What a command of the user's may see of the runner's environment: where it is and for what run, and nothing that could hold a token, a
- * password or an input of this action. RUNNER_TRACKING_ID lets the runner end what such a command left behind.
+ * The variables that every user command inherits. They describe the runner and the run. This is an allowlist,
+ * because most CI systems put the job's secrets, and our inputs, into variables too. RUNNER_TRACKING_ID lets
+ * the runner end processes that a command left behind.
  */
 const HARMLESS: ReadonlySet<string> = new Set([
   'PATH',
@@ -180,30 +186,37 @@ const HARMLESS: ReadonlySet<string> = new Set([
   'RUNNER_TRACKING_ID',
 ])
 
-/** How tools find their way out of the runner, and whom they trust there. */
+/** Variables for proxies, trusted CAs, the SSH agent and the configuration folders of tools. */
 const NETWORK = /^(?:(?:https?|all|no)_proxy|ssl_cert_(?:file|dir)|ssh_auth_sock|xdg_\w+)$/i
 
 /**
- * The families of variables in which the tools of clouds, certificate authorities and gateways look for their own credentials: AWS, Google
- * Cloud, Azure, Cloudflare, Vault and OpenBao, step, Teleport, Boundary.
+ * The families of variables in which the tools of clouds, certificate authorities and gateways look for their
+ * own credentials: AWS, Google Cloud, Azure, Cloudflare, Vault and OpenBao, step, Teleport, Boundary.
  */
 const CREDENTIALS =
   /^(?:AWS|GOOGLE|CLOUDSDK|GCLOUD|GCP|AZURE|ARM|TUNNEL|CLOUDFLARED?|VAULT|BAO|STEP|TELEPORT|TSH|BOUNDARY)_|^STEPPATH$/
 
-const only = (env: NodeJS.ProcessEnv, passes: (name: string) => boolean): Record<string, string> =>
+/** Returns the variables whose names pass a test. */
+const filterEnvironment = (
+  env: NodeJS.ProcessEnv,
+  passes: (name: string) => boolean,
+): Record<string, string> =>
   Object.fromEntries(
     Object.entries(env).flatMap(([name, value]) =>
       value !== undefined && passes(name) ? [[name, value]] : [],
     ),
   )
 
-/** For commands that need no credentials. */
+/** Returns the environment for a user's command that needs no credentials. */
 export const harmless = (env: NodeJS.ProcessEnv): Record<string, string> =>
-  only(env, (name) => HARMLESS.has(name))
+  filterEnvironment(env, (name) => HARMLESS.has(name))
 
-/** For commands that reach a service elsewhere, which has to know them: with the credentials of its tool, and none of ours or of the job. */
+/**
+ * Returns the environment for a user's command that logs in to an external service. It has the network
+ * settings and the credentials of known tools, but no other secret of the job.
+ */
 export const withCredentials = (env: NodeJS.ProcessEnv): Record<string, string> =>
-  only(env, (name) => HARMLESS.has(name) || NETWORK.test(name) || CREDENTIALS.test(name))
+  filterEnvironment(env, (name) => HARMLESS.has(name) || NETWORK.test(name) || CREDENTIALS.test(name))
 
 const MAX_REASON_LENGTH = 300
 
@@ -213,35 +226,35 @@ export interface Hook {
   readonly member: string
   /** Client URL of that member. */
   readonly endpoint: string
-  /** What is done to the member: `roll`. */
+  /** The step that the member goes through, such as `roll`. */
   readonly step: string
   /** Milliseconds. */
   readonly timeoutMs: number
-  /** Each line it prints, on stdout or stderr, with the hook's name before it. */
+  /** Receives each line of the hook's stdout and stderr, prefixed with the hook's name. */
   readonly say: (line: string) => void
   readonly signal?: AbortSignal | undefined
-  /** The runner's environment; this process's own where not given. */
+  /** The runner's environment. The default is that of this process. */
   readonly env?: NodeJS.ProcessEnv
 }
 
 /**
- * Runs a command line of the user's on the runner, in the workspace. Throws Failure where it fails or takes too long, the signal's reason
- * where the run is cancelled; in both cases the hook is ended with everything that it started.
+ * Runs a hook in the runner's workspace. Throws Failure if it fails or times out, and the signal's reason if
+ * the run is cancelled. A timeout or a cancel also ends all processes that the hook started.
  */
 export const runHook = async (command: string, hook: Hook): Promise<void> => {
   hook.signal?.throwIfAborted()
   const shell = await startCommand(command, { env: hookEnvironment(hook.env ?? process.env, hook) }).catch(
     (error: Error) => {
-      throw failed(hook, error.message)
+      throw hookFailure(hook, error.message)
     },
   )
   shell.stdin.end()
-  const last = tellLines(shell, hook)
-  const how = await endOfCommand(shell, hook)
-  if (how !== '') throw failed(hook, `${how}${after(last())}`)
+  const last = logLines(shell, hook)
+  const failure = await endOfCommand(shell, hook)
+  if (failure !== '') throw hookFailure(hook, `${failure}${reasonSuffix(last())}`)
 }
 
-/** The environment of a hook: what is passed on of `env`, and what the hook is about. */
+/** Returns a hook's environment: the safe variables of `env`, and the member, endpoint and step. */
 export const hookEnvironment = (
   env: NodeJS.ProcessEnv,
   { member, endpoint, step }: Pick<Hook, 'member' | 'endpoint' | 'step'>,
@@ -252,8 +265,8 @@ export const hookEnvironment = (
   ETCD_DEPLOY_STEP: step,
 })
 
-/** Hands on each line; gives the last one that was not blank. */
-const tellLines = (
+/** Logs each line of a hook's output. Returns a getter for the last line that was not blank. */
+const logLines = (
   { stdout, stderr }: Pick<ShellCommand, 'stdout' | 'stderr'>,
   { name, member, say }: Hook,
 ): (() => string) => {
@@ -261,14 +274,14 @@ const tellLines = (
   for (const input of [stdout, stderr]) {
     createInterface({ input, crlfDelay: Infinity }).on('line', (line) => {
       if (line.trim() !== '') last = line.trim()
-      // A runner takes a line that begins with :: for a command; a hook's words are never one.
+      // The prefix keeps the runner from reading a line that begins with :: as a command.
       say(`${name} ${member} | ${line}`)
     })
   }
   return () => last
 }
 
-const failed = ({ name, member }: Hook, why: string): Failure =>
+const hookFailure = ({ name, member }: Hook, why: string): Failure =>
   new Failure({
     what: `the hook ${name} failed`,
     where: member,
@@ -276,30 +289,31 @@ const failed = ({ name, member }: Hook, why: string): Failure =>
     next: `see its lines in the log, fix what it found, or change ${name}`,
   })
 
-const after = (line: string): string => (line === '' ? '' : `: ${line.slice(0, MAX_REASON_LENGTH)}`)
+/** Returns ": LINE", shortened, for the end of a message. Empty for an empty line. */
+const reasonSuffix = (line: string): string => (line === '' ? '' : `: ${line.slice(0, MAX_REASON_LENGTH)}`)
 
 export interface Signing {
-  /** PEM of the request, for its stdin. */
+  /** The signing request in PEM, for the command's stdin. */
   readonly request: string
-  /** Whose certificate it is to be. */
+  /** The member or client that the certificate is for. */
   readonly of: { readonly member: string } | { readonly client: string }
-  /** How long the certificate is to be good, which no request says. */
+  /** The requested validity, which a signing request cannot express. */
   readonly days: number
   /** Milliseconds. */
   readonly timeoutMs: number
   readonly signal: AbortSignal
-  /** The runner's environment; this process's own where not given. */
+  /** The runner's environment. The default is that of this process. */
   readonly env?: NodeJS.ProcessEnv
 }
 
-/** A chain of certificates has a few thousand characters. */
+/** The limit for the signer's stdout. A certificate chain has a few thousand characters. */
 const MAX_PRINTED = 1024 * 1024
-/** What is kept of its words on stderr, the last ones, in characters. */
-const MAX_SAID = 600
+/** The number of characters kept from the end of the signer's stderr. */
+const MAX_STDERR = 600
 
 /**
- * What `ca-sign-command` prints for a request, judged by nobody yet. Throws Failure where it fails, prints without end or takes too long, the
- * signal's reason where the run is cancelled.
+ * Runs `ca-sign-command` on a request, and returns its unchecked stdout. Throws Failure if it fails, prints
+ * too much or times out, and the signal's reason if the run is cancelled.
  */
 export const printedBySigner = async (command: string, signing: Signing): Promise<string> => {
   const { request, of, days, env = process.env } = signing
@@ -312,21 +326,21 @@ export const printedBySigner = async (command: string, signing: Signing): Promis
       throw signerFailure(name, error.message)
     },
   )
-  let [printed, said] = ['', '']
+  let [printed, stderr] = ['', '']
   shell.stdout.setEncoding('utf8').on('data', (text: string) => {
     printed += text
     if (printed.length > MAX_PRINTED) void shell.stop()
   })
-  shell.stderr.setEncoding('utf8').on('data', (text: string) => (said = (said + text).slice(-MAX_SAID)))
+  shell.stderr.setEncoding('utf8').on('data', (text: string) => (stderr = (stderr + text).slice(-MAX_STDERR)))
   shell.stdin.end(request)
-  const how = await endOfCommand(shell, signing)
+  const failure = await endOfCommand(shell, signing)
   if (printed.length > MAX_PRINTED) throw signerFailure(name, 'it printed more than 1 MiB')
-  if (how === '') return printed
-  const words = visibleLine(said.trim())
-  throw signerFailure(name, words === '' ? how : `${how}; it said: ${words}`)
+  if (failure === '') return printed
+  const words = visibleLine(stderr.trim())
+  throw signerFailure(name, words === '' ? failure : `${failure}; it said: ${words}`)
 }
 
-/** The one sentence for a signer that gave no certificate to work with. */
+/** Returns the Failure for a `ca-sign-command` that returned no usable certificate for `name`. */
 export const signerFailure = (name: string, why: string, next?: string): Failure =>
   new Failure({
     what: 'ca-sign-command returned no usable certificate',

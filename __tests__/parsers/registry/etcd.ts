@@ -168,7 +168,7 @@ export const ETCD: readonly Parser[] = [
     ],
   },
   {
-    name: 'parseVersion, minorOf, lowestVersion, ignoredBy',
+    name: 'parseVersion, minorOf, lowestVersion, whyVariableIgnored',
     files: ['cluster/version.ts', 'etcd/judge-flag.ts', 'etcd/environment.ts'],
     read: (text) => [
       parseVersion(text),

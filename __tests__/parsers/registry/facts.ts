@@ -89,7 +89,7 @@ export const FACTS_OF_HOSTS: readonly Parser[] = [
     share: 0.15,
   },
   {
-    name: 'etcdCommand, placesOf',
+    name: 'etcdCommand, findPlaces',
     files: ['etcd/found-start.ts'],
     read: (text) => [
       etcdCommand(text.split(' ')),
@@ -108,7 +108,7 @@ export const FACTS_OF_HOSTS: readonly Parser[] = [
     share: 0.3,
   },
   {
-    name: 'shownWords, shownValue, shownUnitLines',
+    name: 'redactWords, redactValue, redactUnitLines',
     files: ['etcd/hidden.ts'],
     read: (text) => [
       shownWords(text),

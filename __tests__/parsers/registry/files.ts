@@ -29,7 +29,7 @@ const BY_HAND =
 /** Files of a member on its host: settings in each form, and its log. */
 export const FILES: readonly Parser[] = [
   {
-    name: 'configFile, shownConfigLines',
+    name: 'configFile, redactConfigLines',
     files: ['etcd/config-file.ts', 'etcd/hidden.ts'],
     read: (text) => [configFile.read(text, '/etc/etcd.yml'), shownConfigLines(text)],
     samples: [

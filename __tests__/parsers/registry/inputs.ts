@@ -22,9 +22,9 @@ import {
   parseSha256,
   parseSubject,
   parseThreshold,
-  parseVersionInput,
   portLike,
 } from '../../../src/inputs/parse.js'
+import { parseVersionInput } from '../../../src/inputs/parse-release.js'
 import { readEndpoints } from '../../../src/inputs/read.js'
 import { whyNoPem } from '../../../src/inputs/secret-text.js'
 import { cleanKnownHosts } from '../../../src/inputs/ssh.js'
@@ -130,7 +130,7 @@ export const INPUTS: readonly Parser[] = [
       attacks: [['https://a', '/', '?']],
     },
   ),
-  input('parse', { parseVersionInput }, ['3.6.14', 'v3.4.0', '3.6.0-rc.0'], {
+  input('parse-release', { parseVersionInput }, ['3.6.14', 'v3.4.0', '3.6.0-rc.0'], {
     law: again(parseVersionInput),
   }),
   {

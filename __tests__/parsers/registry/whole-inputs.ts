@@ -2,7 +2,8 @@ import { readClients } from '../../../src/inputs/certificates.js'
 import { readEtcd } from '../../../src/inputs/etcd.js'
 import { openForm, refuseLostLetters, refuseStrays } from '../../../src/inputs/form.js'
 import { listOf, parseList } from '../../../src/inputs/list.js'
-import { archiveDigestOf, parseSan } from '../../../src/inputs/parse.js'
+import { archiveDigestOf } from '../../../src/inputs/parse-release.js'
+import { parseSan } from '../../../src/inputs/parse.js'
 import { textIn, userKnownHosts } from '../../../src/inputs/source.js'
 import { readProxyCommand, readSsh } from '../../../src/inputs/ssh.js'
 import type { InputName } from '../../../src/inputs/table.js'
@@ -39,8 +40,8 @@ export const WHOLE_INPUTS: readonly Parser[] = [
     share: 0.5,
   },
   {
-    name: 'archiveDigestOf',
-    files: ['inputs/parse.ts'],
+    name: 'archiveDigestParser',
+    files: ['inputs/parse-release.ts'],
     read: listOf(archiveDigestOf('3.6.14')),
     samples: [
       `${'0a'.repeat(32)}  etcd-v3.6.14-linux-arm64.tar.gz`,
@@ -67,7 +68,7 @@ export const WHOLE_INPUTS: readonly Parser[] = [
     share: 0.2,
   },
   {
-    name: 'readClients, readProxyCommand, readSsh, refuseLostLetters, refuseStrays',
+    name: 'readClients, readProxyCommand, readSsh, rejectInvalidUtf8, rejectMisplacedSecrets',
     files: ['inputs/certificates.ts', 'inputs/ssh.ts'],
     read: (text) => {
       const opened = form(text)

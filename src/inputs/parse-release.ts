@@ -1,0 +1,65 @@
+import type { ArchiveDigest } from '../cluster/desired.js'
+import { formatVersion, parseVersion as readVersion } from '../cluster/version.js'
+import { RECOMMENDED, ARCHITECTURES } from '../etcd/release.js'
+import { parseSha256 } from './parse.js'
+import { bad, good, type Parsed, type Parser } from './table.js'
+
+const VERSION_EXAMPLE = RECOMMENDED
+
+/** Parses `3.6.14` or `v3.6.14` to X.Y.Z. Accepts releases of etcd 3 from 3.4.0 on. */
+export const parseVersionInput = (text: string): Parsed<string> => {
+  const version = readVersion(text)
+  if (version === undefined) {
+    return /^v?\d+\.\d+\.\d+[-+]/.test(text)
+      ? bad(text, 'is a pre-release or a custom build; only releases X.Y.Z are deployed', VERSION_EXAMPLE)
+      : bad(text, 'is not a version: three numbers X.Y.Z, with or without a v in front', VERSION_EXAMPLE)
+  }
+  const { major, minor } = version
+  if (major < 3 || (major === 3 && minor < 4))
+    return bad(text, 'is too old: 3.4.0 or later is needed', VERSION_EXAMPLE)
+  if (major > 3) return bad(text, 'is unknown: this action knows etcd 3', VERSION_EXAMPLE)
+  return good(formatVersion(version))
+}
+
+const DIGEST_EXAMPLE = `${RECOMMENDED}/amd64 ${'0123456789abcdef'.repeat(4)}`
+
+/** A line as `sha256sum` prints it and SHA256SUMS has it: the digest, and the name of the archive. */
+const SUMS_LINE = new RegExp(
+  String.raw`^(?<digest>[0-9a-f]{64})\s+\*?(?:\S*/)?etcd-v(?<version>\d+\.\d+\.\d+)-linux-(?<arch>${ARCHITECTURES.join('|')})\.tar\.gz$`,
+  'i',
+)
+
+/** Returns a parser for `DIGEST` (for `version`), `X.Y.Z[/ARCH] DIGEST`, or a line of SHA256SUMS. */
+export const archiveDigestOf =
+  (version: string): Parser<ArchiveDigest> =>
+  (line) => {
+    const summed = SUMS_LINE.exec(line)?.groups
+    if (summed?.['version'] !== undefined)
+      return withSha256(summed['digest'] ?? '', {
+        version: summed['version'],
+        arch: (summed['arch'] ?? '').toLowerCase(),
+      })
+    const [build, digest, ...more] = line.split(/\s+/)
+    if (digest === undefined) return withSha256(line, { version, arch: '' })
+    if (build === undefined || more.length > 0)
+      return bad(line, 'is not one release and its digest: X.Y.Z/ARCH DIGEST, one per line', DIGEST_EXAMPLE)
+    const [release = '', given = '', ...rest] = build.split('/')
+    const arch = given.toLowerCase()
+    const parsed = parseVersionInput(release)
+    if (!parsed.ok) return parsed
+    if (rest.length > 0 || (build.includes('/') && !ARCHITECTURES.some((known) => known === arch)))
+      return bad(build, `names no architecture after the /: ${ARCHITECTURES.join(', ')}`, DIGEST_EXAMPLE)
+    return withSha256(digest, { version: parsed.value, arch })
+  }
+
+/** Parses a digest, and combines it with the release and architecture that it belongs to. */
+const withSha256 = (text: string, build: Omit<ArchiveDigest, 'sha256'>): Parsed<ArchiveDigest> => {
+  const parsed = parseSha256(text)
+  return parsed.ok ? good({ ...build, sha256: parsed.value }) : parsed
+}
+
+/** Returns the releases (`X.Y.Z` or `X.Y.Z/ARCH`) that have more than one digest. */
+export const givenTwice = (digests: readonly ArchiveDigest[]): readonly string[] => {
+  const names = digests.map(({ version, arch }) => (arch === '' ? version : `${version}/${arch}`))
+  return [...new Set(names.filter((name, at) => names.indexOf(name) !== at))]
+}
