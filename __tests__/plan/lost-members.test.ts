@@ -8,7 +8,7 @@ import { planKind } from '../../src/plan/plan.js'
 import { judgeSituation } from '../../src/plan/situation.js'
 import { wantedUnit } from '../../src/plan/unit-differs.js'
 import { actsOf, blockedOf, findingsOf } from './acts.js'
-import { expectWording, finding } from './findings.js'
+import { expectWording, finding, mentioning } from './findings.js'
 import * as w from './world.js'
 
 const stopped = w.but(
@@ -114,6 +114,17 @@ describe('hosts that have lost the data of their members', () => {
     expect(sentence(removed)).toContain(two)
     expect(findingsIn(removed)).toContainEqual(finding('data-of-non-voter', w.names[1]!, 'dead'))
     expect(sentence(w.world(hosts(stopped, stopped, lost)))).toContain('(run systemctl start etcd there)')
+  })
+
+  it.each<[string, Partial<HostObserved>, string]>([
+    ['data-damaged', { damaged: 'crc mismatch' }, 'crc mismatch'],
+    ['data-of-other-cluster', { dataOf: { clusterId: 'c0ffee', memberId: 'ab' } }, 'c0ffee'],
+  ])('do not count %s toward the quorum', (kind, change, fact) => {
+    const observed = w.world(hosts(w.runningHost, w.but(stopped, change), lost), answers)
+    expect(judgeSituation(w.desired, observed)).toMatchObject({
+      summary: two,
+      findings: [{ kind: 'has-data' }, { kind, problem: mentioning(fact) }, { kind: LOST }],
+    })
   })
 
   it('are never told to stop a member that runs, nor to delete data', () => {

@@ -139,6 +139,12 @@ describe('what a mixed situation says', () => {
     expect(sentence(observed)).toContain('nothing was changed on any host')
   })
 
+  it('names hosts that were only prepared', () => {
+    expect(findingsIn(w.world(hosts(startedOnce, marked, marked)))).toContainEqual(
+      finding('prepared-without-data', two),
+    )
+  })
+
   it('tells a lost disk from a host of another cluster', () => {
     const others = { ...w.cluster, members: w.cluster.members.slice(0, 2) }
     const findings = findingsIn(w.world(hosts(w.runningHost, w.readyHost, member), { cluster: others }))

@@ -104,7 +104,7 @@ describe('clocks', () => {
     }))
     return hosts.map((host) =>
       findingsFor({ desired: w.desired, observed: w.world(hosts), host, works: new Set(['renew']) }).map(
-        ({ problem }) => problem,
+        ({ kind, problem }) => `${kind}: ${problem}`,
       ),
     )
   }
@@ -135,7 +135,7 @@ describe('clocks', () => {
         [0, 5],
         [0, 5],
       ],
-      ["1 min 0 s ahead of the runner's", '', ''],
+      ['clock-skew:.* 1 min 0 s ahead', '', ''],
     ],
     [
       'one behind',
@@ -144,7 +144,7 @@ describe('clocks', () => {
         [-7000, 5],
         [0, 5],
       ],
-      ['', "7.0 s behind the runner's", ''],
+      ['', 'clock-skew:.* 7.0 s behind', ''],
     ],
     [
       'two apart, each near the runner',
@@ -153,7 +153,7 @@ describe('clocks', () => {
         [-4000, 5],
         [0, 5],
       ],
-      [`8.0 s ahead of that of ${w.names[1]}`, '', ''],
+      [`clock-skew-between-hosts:.* 8.0 s ahead of that of ${w.names[1]}`, '', ''],
     ],
     [
       'two that may be one with the errors',
@@ -171,12 +171,10 @@ describe('clocks', () => {
         [60_100, 5],
         [59_900, 5],
       ],
-      Array(3).fill("the runner's own may be wrong"),
+      Array(3).fill("runner-clock-skew:.* the runner's own may be wrong"),
     ],
   ] as const)('%s', (_, skews, expected) => {
-    expect(said(...skews)).toEqual(
-      expected.map((text) => (text === '' ? [] : [expect.stringContaining(text)])),
-    )
+    expect(said(...skews)).toEqual(expected.map((text) => (text === '' ? [] : [expect.stringMatching(text)])))
   })
 })
 

@@ -15,7 +15,7 @@ import { NOTHING } from './stages/facts.js'
 import { stagesFor } from './stages/planners.js'
 
 /** A member whose snapshot can be taken. */
-interface Source {
+interface SnapshotSource {
   readonly member: Member
   readonly host: HostObserved
   readonly status: MemberStatus
@@ -23,18 +23,19 @@ interface Source {
 }
 
 /**
- * Where a backup takes its snapshot: on a healthy follower, on the leader only where there is no other. Members that are down stop it
- * as little as the alarm NOSPACE; blocked where nobody knows whose data is right, as what is taken then may drive out what was. Pure.
+ * Plans a backup: a snapshot on a healthy follower, or on the leader if there is none. Neither a member that
+ * is down nor the alarm NOSPACE blocks it. It is blocked if it is unknown whose data is right, because a bad
+ * snapshot could push out a good one.
  */
 export const planBackup = (desired: Desired, observed: Observed): Plan => {
   const { cluster } = observed
   const refusal = refusalOfOtherCluster(desired, observed) ?? refusalOfDivergence(observed)
   if (refusal !== undefined) return refusal
   const old = oldMembersIn(observed)
-  const sources = cluster ? sourcesIn(desired, observed, cluster) : []
-  // What the others have taken may never have come to one that works with old members.
-  const right = sources.filter(({ member }) => !old.some((of) => of.member === member.name))
-  const source = followerFirst(right) ?? followerFirst(sources)
+  const sources = cluster ? snapshotSources(desired, observed, cluster) : []
+  // A member whose raft works with old members may have missed writes.
+  const upToDate = sources.filter(({ member }) => !old.some((entry) => entry.member === member.name))
+  const source = followerFirst(upToDate) ?? followerFirst(sources)
   if (cluster === undefined || source === undefined) {
     return blocked('there is no healthy member to take a snapshot from', {
       findings: downFindings(desired, observed),
@@ -52,7 +53,7 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
         : 'no other member is healthy',
   }
   const warnings = [
-    ...warningsOf(observed, cluster),
+    ...backupWarnings(observed, cluster),
     ...old.map(({ member, says }) => `${member} ${says}; ${OLD_NEXT}`),
   ]
   return {
@@ -65,8 +66,15 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
   }
 }
 
-/** Members that see a leader; a learner gives no snapshot (server/etcdserver/api/v3rpc/interceptor.go). */
-const sourcesIn = ({ members }: Desired, { hosts }: Observed, cluster: ClusterObserved): readonly Source[] =>
+/**
+ * Returns the voters that see a leader. A learner serves no snapshot
+ * (server/etcdserver/api/v3rpc/interceptor.go).
+ */
+const snapshotSources = (
+  { members }: Desired,
+  { hosts }: Observed,
+  cluster: ClusterObserved,
+): readonly SnapshotSource[] =>
   members.flatMap((member) => {
     const host = hosts.find((one) => one.member === member.name)
     const status = cluster.statuses?.find((one) => one.member === member.name)
@@ -77,6 +85,7 @@ const sourcesIn = ({ members }: Desired, { hosts }: Observed, cluster: ClusterOb
       : [{ member, host, status, leads: status.isLeader }]
   })
 
+/** Explains for each member why it cannot serve a snapshot. */
 const downFindings = ({ members }: Desired, { hosts, silent = [] }: Observed): readonly Finding[] =>
   members.map(({ name }) => {
     const state = hosts.find(({ member }) => member === name)?.service.activeState
@@ -96,6 +105,7 @@ const downFindings = ({ members }: Desired, { hosts, silent = [] }: Observed): r
     }
   })
 
+/** Checks for what blocks a backup on any host: mixed clusters, the alarm CORRUPT, authentication. */
 const clusterFindings = (observed: Observed, cluster: ClusterObserved): readonly Finding[] => [
   ...(cluster.elsewhere ?? []).map(({ member, clusterId }) => ({
     kind: 'several-clusters',
@@ -107,10 +117,11 @@ const clusterFindings = (observed: Observed, cluster: ClusterObserved): readonly
   ...authenticationFindings(observed, 'take a snapshot'),
 ]
 
+/** Checks that the chosen host can store and verify the snapshot. */
 const hostFindings = (
   desired: Desired,
   observed: Observed,
-  { member, host, status: { dbSize = 0, version } }: Source,
+  { member, host, status: { dbSize = 0, version } }: SnapshotSource,
 ): readonly Finding[] =>
   [
     ...findingsFor({ desired, observed, host, works: new Set(['backup']), snapshotOf: dbSize }),
@@ -121,8 +132,8 @@ const hostFindings = (
     ),
   ].map((finding) => ({ about: aboutMembers(member.name), ...finding }))
 
-/** What somebody should look at who reads of a backup that went well. */
-const warningsOf = ({ silent = [] }: Observed, { alarms = [] }: ClusterObserved): readonly string[] => [
+/** Returns warnings about silent members and alarms, which do not block a backup. */
+const backupWarnings = ({ silent = [] }: Observed, { alarms = [] }: ClusterObserved): readonly string[] => [
   ...silent.map(({ member, reason }) => `${member} does not answer: ${reason}`),
   ...alarms.map((alarm) => `the cluster has raised ${describeAlarm(alarm)}`),
 ]

@@ -18,15 +18,18 @@ import { stagesFor } from './stages/planners.js'
 import { foundingUnit, unitAsMeant } from './unit-differs.js'
 
 /**
- * Everything on the hosts that would make a bootstrap fail half-way, all at once: what every host is asked (checks/), and what
- * only a bootstrap asks, as on a cluster that exists, taken ports and full directories are as they should be.
+ * Reports everything that would make a bootstrap fail half-way. Besides the checks of checks.ts, it requires
+ * free ports, empty directories, and that the hosts reach each other.
  */
 export const preflight = (desired: Desired, observed: Observed): readonly Finding[] => [
   ...desired.members.flatMap((member) => hostFindings(desired, observed, member)),
   ...wayFindings(desired.members, observed),
 ]
 
-/** What would keep the host of one new member from starting it. `begun`: what lies in its directories is known. */
+/**
+ * Reports what would keep a new member from starting on its host. `begun` allows files in its directories,
+ * whose origin is known.
+ */
 export const hostFindings = (
   desired: Desired,
   observed: Observed,
@@ -38,19 +41,22 @@ export const hostFindings = (
     ...portFindings(desired, host),
     ...foreignFindings(desired, member, host),
     ...(begun ? [] : contentFindings(desired, host)),
-    ...findingsFor({ desired, observed, host, works: worksOn(desired, host) }),
+    ...findingsFor({ desired, observed, host, works: bootstrapWork(desired, host) }),
     ...environmentFindings(desired, member, host),
   ].map((finding) => ({ about: aboutMembers(member.name), ...finding }))
 }
 
-const worksOn = (desired: Desired, host: HostObserved): ReadonlySet<Work> =>
+/** Returns the work that a host is checked for: the bootstrap, and the installation if one is needed. */
+const bootstrapWork = (desired: Desired, host: HostObserved): ReadonlySet<Work> =>
   new Set<Work>(['found', ...(releaseDiffers(desired, host).length > 0 ? (['install'] as const) : [])])
 
+/** Reports other running etcds that conflict with the member. */
 const foreignFindings = (desired: Desired, member: Member, host: HostObserved): readonly HostFinding[] =>
   runningOthers(desired, member, host)
     .filter(inTheWay)
     .map(({ says, next }) => ({ kind: 'other-etcd', problem: says, next }))
 
+/** Reports a data or log directory that contains unknown files. */
 const contentFindings = (desired: Desired, host: HostObserved): readonly HostFinding[] => {
   const marker = host.bootstrapMarker
   // A first start of ours that failed early leaves files without a log behind.
@@ -70,7 +76,7 @@ const contentFindings = (desired: Desired, host: HostObserved): readonly HostFin
     }))
 }
 
-/** Pairs of members of which one cannot reach the other. */
+/** Reports each member that cannot reach the peer URL of another. */
 export const wayFindings = (members: readonly Member[], { links }: Observed): readonly Finding[] =>
   links.flatMap(({ from, to, outcome, reason }) => {
     const member = members.find(({ name }) => name === to)
@@ -85,7 +91,7 @@ export const wayFindings = (members: readonly Member[], { links }: Observed): re
     ]
   })
 
-/** Ports that a member will listen on and that somebody else has. */
+/** Reports ports that the member needs and another process has. */
 const portFindings = ({ etcd }: Desired, { listeners, service }: HostObserved): readonly HostFinding[] => {
   const ports = [
     { port: etcd.clientPort, next: 'choose another client-port, or another host' },
@@ -99,7 +105,7 @@ const portFindings = ({ etcd }: Desired, { listeners, service }: HostObserved): 
     })),
   ]
   return listeners.flatMap(({ port, pid, command }) => {
-    const ours = ports.find((of) => of.port === port)
+    const ours = ports.find((needed) => needed.port === port)
     const own = service.mainPid !== 0 && pid === service.mainPid
     if (ours === undefined || own) return []
     const who = pid === 0 ? 'an unknown process' : `${command || 'a process'} (pid ${pid})`
@@ -110,20 +116,20 @@ const portFindings = ({ etcd }: Desired, { listeners, service }: HostObserved): 
 export interface BootstrapOptions {
   readonly now: Date
   readonly kind: 'fresh' | 'unfinished'
-  /** What is asked for, with the token that was made in place of the word for it: in units alone, which nobody is shown. */
+  /** The inputs with the generated token in place of `NEW_TOKEN`. Only units, which are not shown, use it. */
   readonly named: Desired
 }
 
 /**
- * The plan for a cluster that does not exist yet, or whose bootstrap stopped somewhere. Once its members have found each
- * other it takes writes, so from then on those that run are no longer changed, only the missing ones brought up.
+ * Plans a new cluster, or the rest of an interrupted bootstrap. Once the members have formed a cluster it
+ * accepts writes, so running members are no longer changed, and only missing ones are started.
  */
 export const planBootstrap = (
   desired: Desired,
   observed: Observed,
   { now, kind, named }: BootstrapOptions,
 ): Plan => {
-  const begun = formed(desired, observed)
+  const begun = hasFormedCluster(desired, observed)
   const hosts = desired.members.map((member): FoundingHost => {
     const host = hostOf(observed, member)
     const unit = foundingUnit(desired, member, host)
@@ -144,13 +150,13 @@ export const planBootstrap = (
     return blocked('the hosts are not ready for a bootstrap', { findings })
   }
   const verb = kind === 'fresh' ? 'bootstrap' : 'finish the bootstrap of'
-  const said = environmentSaid(desired, observed)
+  const remarks = environmentSaid(desired, observed)
   const notes = [
     ...desired.members.flatMap((member) => storageNotes(hostOf(observed, member), desired.layout)),
-    ...said.notes,
+    ...remarks.notes,
     ...othersNotes(desired, observed),
   ]
-  const warnings = [...said.warnings, ...observed.hosts.flatMap((host) => riskWarnings(desired, host))]
+  const warnings = [...remarks.warnings, ...observed.hosts.flatMap((host) => riskWarnings(desired, host))]
   return {
     kind: 'ready',
     stages: stagesFor({
@@ -171,7 +177,10 @@ export const planBootstrap = (
   }
 }
 
-/** Type=notify: a unit is active only once its member has had a quorum (etcd server/etcdmain/etcd.go). */
-const formed = (desired: Desired, observed: Observed): boolean =>
+/**
+ * Checks whether the members have had a quorum. With Type=notify, a unit is active only after that (etcd
+ * server/etcdmain/etcd.go).
+ */
+const hasFormedCluster = (desired: Desired, observed: Observed): boolean =>
   observed.cluster !== undefined ||
   desired.members.some((member) => hostOf(observed, member).service.activeState === 'active')

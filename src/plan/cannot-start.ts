@@ -9,15 +9,15 @@ import { waitingElsewhere } from './members/start-elsewhere.js'
 import { aboutMembers, type Finding, type Plan } from './plan.js'
 
 /**
- * The refusal where members have their data and cannot start, for something on their hosts that only a person can mend. It comes before every other
- * judgement: such members look as if they were lost, and nothing of them is. undefined where all can start, or run. Pure.
+ * Returns a blocked plan if members have their data, but a fault on their hosts that only a person can fix
+ * keeps them from starting. Call it before other checks: such members look lost, and are not.
  */
 export const refusalOfThoseStuck = (desired: Desired, observed: Observed): Plan | undefined => {
   const hosts = observed.hosts.filter(({ member }) => desired.members.some(({ name }) => name === member))
-  const isLost = observed.cluster === undefined && !comesBackElsewhere(desired, observed)
+  const isLost = observed.cluster === undefined && !regainsQuorumAtNewAddress(desired, observed)
   const findings = hosts.flatMap((host): readonly Finding[] => [
-    ...lockedFindings(desired.layout, host),
-    // Where there is a quorum, or will be one, the others can be told of the new address.
+    ...unwritableDataFindings(desired.layout, host),
+    // With a quorum, now or after one start, the member list can be given the new address.
     ...(isLost ? addressFindings(host) : []),
   ])
   return findings.length === 0
@@ -27,21 +27,25 @@ export const refusalOfThoseStuck = (desired: Desired, observed: Observed): Plan 
       })
 }
 
-/** Is there a quorum again once one member is started at its new address? All others have to have theirs. */
-const comesBackElsewhere = (desired: Desired, observed: Observed): boolean => {
+/**
+ * Checks whether starting one member at its new address restores the quorum. The other members of that quorum
+ * must still have their addresses.
+ */
+const regainsQuorumAtNewAddress = (desired: Desired, observed: Observed): boolean => {
   const standing = standingOf(desired, observed)
-  const there = standing?.holders.filter(({ member }) => {
-    const host = observed.hosts.find((of) => of.member === member)
+  const atOwnAddress = standing?.holders.filter(({ member }) => {
+    const host = observed.hosts.find((candidate) => candidate.member === member)
     return host !== undefined && missingAddresses(host).length === 0
   })
   return (
     standing !== undefined &&
-    (there ?? []).length + 1 >= standing.quorum &&
+    (atOwnAddress ?? []).length + 1 >= standing.quorum &&
     waitingElsewhere(desired, observed).length > 0
   )
 }
 
-const lockedFindings = (
+/** Reports data that the service user cannot write to. */
+const unwritableDataFindings = (
   { dataDir, walDir }: Desired['layout'],
   { member, locked }: HostObserved,
 ): readonly Finding[] => {
@@ -58,6 +62,7 @@ const lockedFindings = (
   ]
 }
 
+/** Reports a member that listens on an address which its host has lost. */
 const addressFindings = (host: HostObserved): readonly Finding[] => {
   const missing = missingAddresses(host)
   return missing.length === 0
@@ -66,13 +71,13 @@ const addressFindings = (host: HostObserved): readonly Finding[] => {
         {
           kind: 'address-lost',
           about: aboutMembers(host.member),
-          problem: `its member listens on ${missing.join(' and ')}, which its host does not have any more (it has ${ownAddresses(host).join(', ')}), and without a quorum no member can be given another address`,
+          problem: `its member listens on ${missing.join(' and ')}, which its host does not have any more (it has ${routableAddresses(host).join(', ')}), and without a quorum no member can be given another address`,
           next: `add the old one back as a second address (ip address add ${missing[0]}/PREFIX dev DEVICE), make it the host's source address, because its certificate covers no other (ip route replace NETWORK dev DEVICE src ${missing[0]}), and start etcd; then run again with the old and the new addresses of all members in certificate-sans: the members then move to the new ones, one at a time`,
         },
       ]
 }
 
-/** Addresses that etcd is to listen on and its host does not have; none where it serves, or nobody can tell. */
+/** Returns the listen addresses of the unit that the host does not have; none if either is unknown. */
 const missingAddresses = (host: HostObserved): readonly string[] => {
   const settings = host.addresses === undefined ? undefined : unitSettings(host)
   if (settings === undefined) return []
@@ -80,20 +85,21 @@ const missingAddresses = (host: HostObserved): readonly string[] => {
     (name) => settingOf(name, settings).value?.split(',') ?? [],
   )
   const listened = urls.flatMap((url) => (URL.canParse(url) ? [bareHost(new URL(url).hostname)] : []))
-  const own = (host.addresses ?? []).map(canonical)
+  const own = (host.addresses ?? []).map(canonicalAddress)
   return [...new Set(listened)].filter(
-    (address) => isAddress(address) && !EVERY.includes(address) && !own.includes(canonical(address)),
+    (address) =>
+      isAddress(address) && !WILDCARD_ADDRESSES.includes(address) && !own.includes(canonicalAddress(address)),
   )
 }
 
-const EVERY = ['0.0.0.0', '::']
+const WILDCARD_ADDRESSES = ['0.0.0.0', '::']
 
-/** Addresses by which others may reach the host. */
-const ownAddresses = ({ addresses = [] }: HostObserved): readonly string[] =>
+/** Returns the host's addresses, except loopback and link-local ones. */
+const routableAddresses = ({ addresses = [] }: HostObserved): readonly string[] =>
   addresses.filter((address) => !/^(?:127\.|::1$|fe80:)/.test(address))
 
-/** IPv6 addresses have several spellings. */
-const canonical = (address: string): string => {
+/** Normalises an IPv6 address, which has several spellings. Other addresses are unchanged. */
+const canonicalAddress = (address: string): string => {
   const url = `http://[${address}]`
   return URL.canParse(url) ? bareHost(new URL(url).hostname) : address
 }

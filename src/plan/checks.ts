@@ -1,3 +1,8 @@
+/*
+ * The checks before a bootstrap and before every change. There is one list, so that `plan` fails whenever
+ * `deploy` would. Each check names the work that it blocks: a member is never stopped if it could not start
+ * again.
+ */
 import { authenticationAdvice, authenticationRefusal } from '../cluster/answers.js'
 import type { Desired } from '../cluster/desired.js'
 import { alarmAdvice, describeAlarm } from '../cluster/health.js'
@@ -11,8 +16,8 @@ import { ABOUT_CLUSTER, aboutMembers, type Finding } from './plan.js'
 import { type Check, type HostFinding, type WorkOnHost, executable, mounted, space } from './space.js'
 
 /**
- * The unit's `User=` and `Group=` have to be there before systemd starts anything (systemd.exec(5)), and files have to be the user's
- * own. A login shell is not needed.
+ * Checks that the unit's `User=` and `Group=` exist (systemd.exec(5)), and that no other user has the same
+ * UID. A login shell is not needed.
  */
 export const account: Check = {
   name: 'service user and group',
@@ -20,8 +25,8 @@ export const account: Check = {
   find: ({ desired: { layout }, host, works }) => {
     const { serviceUser: user, dataDir } = layout
     if (user === 'root') return []
-    // A bootstrap makes it.
-    if (!host.userExists) return works.has('found') ? [] : [gone(user, dataDir)]
+    // A bootstrap creates the user.
+    if (!host.userExists) return works.has('found') ? [] : [missingUserFinding(user, dataDir)]
     if (host.account === undefined) return []
     const { uid, nameOfUid, groupExists } = host.account
     return [
@@ -51,28 +56,30 @@ export const account: Check = {
   },
 }
 
-const gone = (user: string, dataDir: string): HostFinding => ({
+const missingUserFinding = (user: string, dataDir: string): HostFinding => ({
   kind: 'user-missing',
   problem: `there is no user ${user} any more, so its member cannot start`,
   next: `create it again with the UID that owns ${dataDir} (stat -c %u ${dataDir}): useradd --system --user-group --uid ID ${user}`,
 })
 
 /**
- * Alarms that are raised, each with the member that raised it. No member is restarted under one: with NOSPACE the cluster takes no
- * writes, so that nothing can be proven of a restarted member, and with CORRUPT nobody knows whose data is right.
+ * Reports each alarm with the member that raised it. No member is restarted under an alarm. NOSPACE allows no
+ * write that could verify a restart, and with CORRUPT it is unknown whose data is right.
  */
 export const alarmFindings = (cluster: ClusterObserved | undefined): readonly Finding[] =>
   (cluster?.alarms ?? []).map((entry) => ({
     kind: 'alarm',
-    about: entry.memberId === '' ? ABOUT_CLUSTER : aboutMembers(nameIn(cluster, entry.memberId)),
+    about: entry.memberId === '' ? ABOUT_CLUSTER : aboutMembers(memberNameOrId(cluster, entry.memberId)),
     problem: `has raised ${describeAlarm(entry)}`,
     next: alarmAdvice(entry.alarm),
   }))
 
-const nameIn = (cluster: ClusterObserved | undefined, memberId: string): string =>
+const memberNameOrId = (cluster: ClusterObserved | undefined, memberId: string): string =>
   cluster?.members.find(({ id }) => id === memberId)?.name || memberId
 
-/** Members whose database is near the quota that is asked for, which the first gate of a roll would stop at. */
+/**
+ * Reports databases near the requested quota, which would fail the first health check of a rolling restart.
+ */
 export const quotaFindings = (
   desired: Pick<Desired, 'etcd'>,
   cluster: ClusterObserved | undefined,
@@ -89,13 +96,13 @@ export const quotaFindings = (
 }
 
 /**
- * Where etcd's authentication is switched on, a roll has to compare hashes, hand leadership over and take snapshots, which etcd lets
- * nobody do but who has the role root (server/etcdserver/api/v3rpc/maintenance.go authMaintenanceServer). What restarts nothing goes on
- * without. `to`: what the role is needed for.
+ * Reports members whose authentication rejects our certificate. Hashes, snapshots and moving the leadership
+ * need the role root (server/etcdserver/api/v3rpc/maintenance.go authMaintenanceServer). `purpose` completes
+ * "it needs the role root to".
  */
 export const authenticationFindings = (
   { refused = [], silent = [] }: Pick<Observed, 'refused' | 'silent'>,
-  to = 'restart members one at a time',
+  purpose = 'restart members one at a time',
 ): readonly Finding[] => {
   const known = refused.flatMap(({ members }) => members)
   const mute = silent.flatMap(({ member, reason }) =>
@@ -109,29 +116,30 @@ export const authenticationFindings = (
       {
         kind: 'authentication',
         about: aboutMembers(...members),
-        problem: `etcd's authentication is switched on and rejects the certificate${name}: ${refusal.said}; it needs the role root to ${to}`,
+        problem: `etcd's authentication is switched on and rejects the certificate${name}: ${refusal.said}; it needs the role root to ${purpose}`,
         next: authenticationAdvice(refusal, user),
       },
     ]
   })
 }
 
-/** Beyond this, certificates that were just made and the leases of clients are judged differently on each host. */
+/** The largest tolerated clock difference. Beyond it, hosts disagree on new certificates and on leases. */
 const MAX_SKEW_MS = 5000
 
-const NEXT = 'synchronise both clocks (NTP)'
+const CLOCK_ADVICE = 'synchronise both clocks (NTP)'
 
 /**
- * The host's clock against the runner's, by which certificates are made, and against those of the other hosts, by which they are
- * judged. What the way there and back took says nothing of a clock, so that much is forgiven.
+ * Compares the host's clock with the runner's, which dates certificates, and with those of the other hosts,
+ * which verify them. The error of the measurement is allowed for.
  */
 export const clock: Check = {
   name: 'clock',
   stops: ['found', 'restart', 'install', 'renew'],
   find: ({ host, observed: { hosts } }) => {
-    if (!isOff(host)) return betweenHosts(host, hosts)
-    const all = hosts.length > 1 && hosts.every(isOff) && hosts.every((other) => agree(host, other))
-    const problem = `its clock is ${apart(host.clockSkewMs)} the runner's`
+    if (!differsFromRunner(host)) return hostSkewFindings(host, hosts)
+    const all =
+      hosts.length > 1 && hosts.every(differsFromRunner) && hosts.every((other) => clocksAgree(host, other))
+    const problem = `its clock is ${describeSkew(host.clockSkewMs)} the runner's`
     return [
       all
         ? {
@@ -139,72 +147,80 @@ export const clock: Check = {
             problem: `${problem}, and so are those of all hosts: the runner's own may be wrong`,
             next: "synchronise the runner's clock (NTP)",
           }
-        : { kind: 'clock-skew', problem, next: NEXT },
+        : { kind: 'clock-skew', problem, next: CLOCK_ADVICE },
     ]
   },
 }
 
-const isOff = ({ clockSkewMs, clockErrorMs }: HostObserved): boolean =>
+/** Checks whether the host's clock is too far from the runner's. */
+const differsFromRunner = ({ clockSkewMs, clockErrorMs }: HostObserved): boolean =>
   Math.abs(clockSkewMs) - clockErrorMs > MAX_SKEW_MS
 
-const agree = (a: HostObserved, b: HostObserved): boolean =>
+const clocksAgree = (a: HostObserved, b: HostObserved): boolean =>
   Math.abs(a.clockSkewMs - b.clockSkewMs) - a.clockErrorMs - b.clockErrorMs <= MAX_SKEW_MS
 
-/** Said once for a pair, of the one that is ahead; a host that is off from the runner has its own sentence. */
-const betweenHosts = (host: HostObserved, hosts: readonly HostObserved[]): readonly HostFinding[] => {
+/**
+ * Reports a host whose clock is too far ahead of another host's. Hosts that differ from the runner are
+ * skipped, because they have their own finding.
+ */
+const hostSkewFindings = (host: HostObserved, hosts: readonly HostObserved[]): readonly HostFinding[] => {
   const behind = hosts.find(
-    (other) => !isOff(other) && !agree(host, other) && host.clockSkewMs > other.clockSkewMs,
+    (other) => !differsFromRunner(other) && !clocksAgree(host, other) && host.clockSkewMs > other.clockSkewMs,
   )
   return behind === undefined
     ? []
     : [
         {
           kind: 'clock-skew-between-hosts',
-          problem: `its clock is ${apart(host.clockSkewMs - behind.clockSkewMs)} that of ${behind.member}`,
-          next: NEXT,
+          problem: `its clock is ${describeSkew(host.clockSkewMs - behind.clockSkewMs)} that of ${behind.member}`,
+          next: CLOCK_ADVICE,
         },
       ]
 }
 
-const apart = (ms: number): string => `${formatDuration(Math.abs(ms))} ${ms > 0 ? 'ahead of' : 'behind'}`
+/** Formats a clock difference: "7.0 s behind". */
+const describeSkew = (ms: number): string =>
+  `${formatDuration(Math.abs(ms))} ${ms > 0 ? 'ahead of' : 'behind'}`
 
-const one = (kind: string, problem: string, next: string): readonly HostFinding[] => [{ kind, problem, next }]
+const singleFinding = (kind: string, problem: string, next: string): readonly HostFinding[] => [
+  { kind, problem, next },
+]
 
-/** All that we do with a service is said to systemd. */
+/** Checks that the host runs systemd, through which the service is managed. */
 export const init: Check = {
   name: 'init',
   stops: ['found', 'restart', 'start', 'correct'],
   find: ({ host }) =>
     host.init === 'systemd'
       ? []
-      : one(
+      : singleFinding(
           'no-systemd',
           `its init is ${host.init || 'unknown'}, not systemd`,
           'use a host that runs systemd',
         ),
 }
 
-/** Only where a release has to be chosen: what runs already proves that there is one. */
+/** Checks that etcd has a release for the host's architecture, if one must be installed. */
 export const machine: Check = {
   name: 'machine',
   stops: ['found', 'install'],
   find: ({ host }) =>
     hasRelease(host.machine)
       ? []
-      : one(
+      : singleFinding(
           'unsupported-architecture',
           `its architecture is ${host.machine || 'unknown'}, which etcd has no release for`,
           'use an amd64, arm64, ppc64le or s390x host',
         ),
 }
 
-/** systemd starts no masked unit, and enables none. */
+/** Checks that the unit is not masked, because systemd would neither start nor enable it. */
 export const masked: Check = {
   name: 'masked unit',
   stops: ['found', 'restart', 'start', 'correct'],
   find: ({ desired: { layout }, host: { service }, works }) =>
     service.loadState === 'masked'
-      ? one(
+      ? singleFinding(
           'unit-masked',
           `${layout.serviceName}.service is masked`,
           `run systemctl unmask ${layout.serviceName} there${works.has('found') ? ', or choose another service-name' : ''}`,
@@ -212,6 +228,7 @@ export const masked: Check = {
       : [],
 }
 
+/** Checks whether etcd is released for the architecture that `uname -m` printed. */
 const hasRelease = (name: string): boolean => {
   try {
     archOfMachine(name)
@@ -222,59 +239,64 @@ const hasRelease = (name: string): boolean => {
 }
 
 /**
- * Root works on paths: where somebody else may write in a directory on the way, he can put a link in the place of what root is about
- * to change, and have it change something else. etcd's own directories are etcd's, but the ways to them are not.
+ * Checks that only root can write to the directories in which root works, and to their parents. Another user
+ * could redirect root's changes with a symbolic link. etcd owns its data directories, but not their parents.
  */
 export const ways: Check = {
   name: 'only root can write to parent directories',
   stops: ['found', 'restart', 'install', 'renew', 'correct', 'backup'],
   find: ({ desired, host: { exposed = [] }, works, snapshotOf }) => {
-    const met = exposed.filter(({ of }) =>
-      works.has('backup') ? BACKUP.has(of) : of !== 'snapshot' || snapshotOf !== undefined,
+    const relevant = exposed.filter(({ of }) =>
+      works.has('backup') ? BACKUP_DIRECTORIES.has(of) : of !== 'snapshot' || snapshotOf !== undefined,
     )
-    // One directory may be on the way to several.
-    return [...new Map(met.map((fact) => [fact.path, fact])).values()].map((fact) => finding(desired, fact))
+    // One directory may be a parent of several.
+    return [...new Map(relevant.map((fact) => [fact.path, fact])).values()].map((fact) =>
+      unsafeDirectoryFinding(desired, fact),
+    )
   },
 }
 
-/** What a backup works on: it runs etcd's tools, and writes below `snapshot-dir`. */
-const BACKUP: ReadonlySet<ExposedFact['of']> = new Set(['bin', 'snapshot'] as const)
+/** The directories that a backup uses: it runs etcd's tools, and writes below `snapshot-dir`. */
+const BACKUP_DIRECTORIES: ReadonlySet<ExposedFact['of']> = new Set(['bin', 'snapshot'] as const)
 
-const finding = (desired: Desired, fact: ExposedFact): HostFinding => {
+/** Reports one directory that users other than root can write to. */
+const unsafeDirectoryFinding = (desired: Desired, fact: ExposedFact): HostFinding => {
   const { of, path, how } = fact
-  const [input, asked] = PLACES[of](desired)
+  const [input, asked] = DIRECTORY_NAMES[of](desired)
   const ours =
     asked === path ? `${input} ${path}` : `${path}, on the path to ${input}${asked && ` ${asked}`},`
   return {
     kind: 'unsafe-directory',
     problem: `${ours} is ${how}: users other than root can write there, and could redirect root's changes with a symbolic link`,
-    next: advice(fact, input),
+    next: unsafeDirectoryAdvice(fact, input),
   }
 }
 
-/** A running member is never shut out by it: it reads its certificates at each handshake, and its data belong to it. */
-const advice = ({ path, how, isEtcds }: ExposedFact, input: string): string => {
+/** Returns advice that never locks out a running member, which reads its certificates at each handshake. */
+const unsafeDirectoryAdvice = ({ path, how, isEtcds }: ExposedFact, input: string): string => {
   if (isEtcds) return `leave that directory to etcd, and put ${input} outside of it`
-  if (isForAll(how))
+  if (hasStickyBit(how))
     return `leave that directory as it is, and put ${input} in one that only root can write to`
-  // In this order everybody who has to pass can do so all the time.
+  // chmod comes first, so that the former owner never loses access.
   return `make it writable only by root: chmod a+x,go-w ${path} && chown root ${path}`
 }
 
-/** By its sticky bit: nobody may remove there what is another's, but everybody may be the first to put something there. */
-const isForAll = (how: string): boolean => /^d\S{8}[tT]/.test(how)
+/** Checks whether a mode such as `drwxrwxrwt` marks a directory that all users share. */
+const hasStickyBit = (how: string): boolean => /^d\S{8}[tT]/.test(how)
 
-const PLACES: Readonly<Record<ExposedFact['of'], (desired: Desired) => readonly [string, string]>> = {
-  bin: ({ layout }) => ['bin-dir', layout.binDir],
-  ca: ({ layout }) => ['ca-dir', layout.caDir],
-  data: ({ layout }) => ['data-dir', layout.dataDir],
-  wal: ({ layout }) => ['wal-dir', layout.walDir],
-  unit: () => ['the directory of systemd units', ''],
-  state: () => ["the action's state directory", ''],
-  snapshot: ({ snapshot }) => ['snapshot-dir', snapshot.dir],
-}
+/** The name of each directory in messages, and its path if an input sets one. */
+const DIRECTORY_NAMES: Readonly<Record<ExposedFact['of'], (desired: Desired) => readonly [string, string]>> =
+  {
+    bin: ({ layout }) => ['bin-dir', layout.binDir],
+    ca: ({ layout }) => ['ca-dir', layout.caDir],
+    data: ({ layout }) => ['data-dir', layout.dataDir],
+    wal: ({ layout }) => ['wal-dir', layout.walDir],
+    unit: () => ['the directory of systemd units', ''],
+    state: () => ["the action's state directory", ''],
+    snapshot: ({ snapshot }) => ['snapshot-dir', snapshot.dir],
+  }
 
-/** Everything that a host is asked before anything is done there, whatever the operation: one list, so that none of them forgets one. */
+/** All checks of a host, for every operation. */
 export const CHECKS: readonly Check[] = [
   init,
   machine,
@@ -287,24 +309,23 @@ export const CHECKS: readonly Check[] = [
   space,
 ]
 
-/** What stops the works on a host. */
-export const findingsFor = (of: WorkOnHost): readonly HostFinding[] =>
-  CHECKS.filter(({ stops }) => stops.some((work) => of.works.has(work))).flatMap(({ find }) => find(of))
+/** Runs the checks that apply to the planned work on a host, and returns their findings. */
+export const findingsFor = (planned: WorkOnHost): readonly HostFinding[] =>
+  CHECKS.filter(({ stops }) => stops.some((work) => planned.works.has(work))).flatMap(({ find }) =>
+    find(planned),
+  )
 
-/** What stops every restart, whichever member it is of. */
+/** Reports problems of the cluster that block the restart of any member. */
 export const restartFindings = (desired: Desired, observed: Observed): readonly Finding[] => [
   ...authenticationFindings(observed),
   ...alarmFindings(observed.cluster),
   ...quotaFindings(desired, observed.cluster),
 ]
 
-/**
- * What would stop a restart of a member that is not restarted now: it may be a restart by somebody else, or the host's own, that finds
- * it out. One clause each.
- */
-export const restartNotes = (of: WorkOnHost): readonly string[] => {
-  const stopping = findingsFor(of).map(({ problem }) => problem)
-  return findingsFor({ ...of, works: new Set(['restart']) })
+/** Returns the problems that do not block the planned work, but would block a later restart of the member. */
+export const restartNotes = (planned: WorkOnHost): readonly string[] => {
+  const stopping = findingsFor(planned).map(({ problem }) => problem)
+  return findingsFor({ ...planned, works: new Set(['restart']) })
     .map(({ problem }) => problem)
     .filter((problem) => !stopping.includes(problem))
 }

@@ -15,7 +15,7 @@ import { isFull, recovers, describeThreshold, worthOf } from './stages/defrag.js
 import { NOTHING } from './stages/facts.js'
 import { stagesFor } from './stages/planners.js'
 
-/** Why none of `members` may be taken out of service for a while, or could not be defragmented; all of it at once. */
+/** Reports everything that keeps `members` from being defragmented safely. */
 export const defragFindings = (
   desired: Desired,
   observed: Observed,
@@ -37,7 +37,7 @@ export const defragFindings = (
       next: 'list exactly the members of the cluster in hosts: no member is defragmented while another one may be down',
     })),
     ...silentFindings(desired, observed),
-    // While a member writes its database anew, the others have to be able to do without it.
+    // While a member rewrites its database, the others must be able to work without it.
     ...oldMembersIn(observed).map(({ member, says }) => ({
       kind: 'old-members',
       about: aboutMembers(member),
@@ -55,7 +55,7 @@ export const defragFindings = (
   ]
 }
 
-/** What is full, by how much, and the input that recovers it. */
+/** Reports each member that raised the alarm NOSPACE, unless `recover-space` is set. */
 const fullFindings = ({ defrag }: Desired, observed: Observed): readonly Finding[] => {
   const { cluster } = observed
   if (defrag.recoverSpace || !isFull(observed)) return []
@@ -73,6 +73,7 @@ const fullFindings = ({ defrag }: Desired, observed: Observed): readonly Finding
   })
 }
 
+/** Reports members that returned no status. */
 const silentFindings = (
   { members }: Desired,
   { cluster, silent = [], hosts }: Observed,
@@ -94,6 +95,9 @@ const silentFindings = (
       }
     })
 
+/**
+ * Reports an unconfirmed change on a host, and for one of `members` also missing data or too little space.
+ */
 const hostFindings = (
   desired: Desired,
   observed: Observed,
@@ -119,12 +123,13 @@ const hostFindings = (
   }
   const inUse = cluster?.statuses?.find(({ member }) => member === name)?.dbSizeInUse ?? 0
   const [free, need] = [host.dataDir.availableBytes, defragmentRoom(inUse)]
-  // After a compaction less is in use: it is looked once more before each member.
+  // A compaction lowers the need, so a recovery checks the space later, before each member.
   if (free >= need || recovers(desired, observed)) return []
   const problem = `${layout.dataDir} has ${inMebibytes(free)} free, and ${inMebibytes(need)} are needed: etcd writes the new database beside the old one`
   return [{ kind: 'no-space', about, problem, next: 'free up space there' }]
 }
 
+/** Requires `allow-downtime` if the cluster cannot spare a member. */
 const downtimeFindings = ({ members: all, roll }: Desired, members: readonly string[]): readonly Finding[] =>
   members.length === 0 || toleranceOf(all.length) > 0 || roll.allowDowntime
     ? []
@@ -137,10 +142,7 @@ const downtimeFindings = ({ members: all, roll }: Desired, members: readonly str
         },
       ]
 
-/**
- * The plan that gives back the unused room in databases, where that pays; blocked where a member could not be spared, with every reason.
- * Pure.
- */
+/** Plans the defragmentation of databases with enough unused space, or returns all reasons that block it. */
 export const planDefrag = (desired: Desired, observed: Observed): Plan => {
   const { cluster, hosts } = observed
   const existing = { ...desired, etcd: { ...desired.etcd, clusterState: 'auto' as const } }
@@ -170,7 +172,10 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
   }
 }
 
-/** Its log goes on while a member writes its database anew, but it answers nobody. */
+/**
+ * Describes the effect on the quorum. A member that is defragmented keeps writing its log, but serves no
+ * client.
+ */
 const quorumPlan = (voters: number): QuorumPlan => {
   const [quorum, tolerance] = [quorumOf(voters), toleranceOf(voters)]
   const held = `1 at a time does not respond while it is defragmented, quorum ${quorum} held`

@@ -1,3 +1,7 @@
+/*
+ * One list of differences serves both a bootstrap and a change. Each difference has an aspect and a remedy:
+ * no restart, a start, a restart, or none that is possible.
+ */
 import type { Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import type { FileFact, HostObserved, DirectoryFact } from '../cluster/observed-host.js'
@@ -10,29 +14,36 @@ import { sameCaBundle, droppedFrom } from '../pki/trust.js'
 import type { Aspect, Difference, Takes } from './plan.js'
 import { type Differing, type Life, flagChanges, unitDiffers } from './unit-differs.js'
 
-/** How the CA, the certificate and the key of a member differ from what is asked for. */
+/** Compares the CA, certificate and key of a member with the inputs. */
 export const certificateDiffers = (
   desired: Desired,
   member: Member,
   host: HostObserved,
   now: Date,
 ): readonly Differing[] => [
-  ...caDiffers(desired, host.files.ca),
-  ...leafDiffers(desired, member, host, now),
-  ...wireDiffers(desired, member, host),
-  ...keyDiffers(desired, host.files.serverKey),
+  ...caDifferences(desired, host.files.ca),
+  ...leafDifferences(desired, member, host, now),
+  ...servedCertificateDifferences(desired, member, host),
+  ...keyDifferences(desired, host.files.serverKey),
 ]
 
-const caDiffers = ({ certificates, layout }: Desired, file: FileFact | undefined): readonly Differing[] => {
+/** Compares the host's CA file with `ca-cert`. */
+const caDifferences = (
+  { certificates, layout }: Desired,
+  file: FileFact | undefined,
+): readonly Differing[] => {
   const path = filePaths(layout).ca
   if (file === undefined) return [{ aspect: 'ca', detail: `there is no ${path}` }]
   // Without `ca-cert` nothing is asked of the CA.
   if (certificates.caPem === '' || sameCaBundle(file.text, certificates.caPem)) return []
-  return [{ aspect: 'ca', detail: `${path} ${holdsOthers(file.text, certificates)}` }]
+  return [{ aspect: 'ca', detail: `${path} ${describeCaMismatch(file.text, certificates)}` }]
 }
 
-/** While a CA is being changed, what a file is to hold is not what is in `ca-cert`. */
-const holdsOthers = (text: string, { caPem, caChange }: Desired['certificates']): string => {
+/**
+ * Describes how a CA file differs. During a change of the CA it names the CAs, because the target is not
+ * `ca-cert` then.
+ */
+const describeCaMismatch = (text: string, { caPem, caChange }: Desired['certificates']): string => {
   const [lacks, surplus] = [droppedFrom(caPem, text), droppedFrom(text, caPem)]
   if (caChange === undefined || lacks.length + surplus.length === 0) {
     return 'holds other CA certificates than ca-cert'
@@ -43,7 +54,8 @@ const holdsOthers = (text: string, { caPem, caChange }: Desired['certificates'])
   ].join(', and ')
 }
 
-const leafDiffers = (
+/** Returns the reasons why the certificate on the host's disk must be reissued. */
+const leafDifferences = (
   { members, certificates, layout }: Desired,
   member: Member,
   { files: { ca, serverCertificate: certificate } }: HostObserved,
@@ -63,10 +75,11 @@ const leafDiffers = (
 }
 
 /**
- * What is served is what lies on the disk, as etcd reads both files anew at each handshake (client/pkg/transport/listener.go); where it
- * is not, the two files are no pair, or something else answers there. Placing a new pair heals the first, and shows the second.
+ * Compares the certificate that is served with the one on disk. etcd reads it at each handshake
+ * (client/pkg/transport/listener.go), so a mismatch means a broken pair, or that another server answers. A
+ * new pair fixes the first and exposes the second.
  */
-const wireDiffers = (
+const servedCertificateDifferences = (
   { layout }: Desired,
   { clientUrl, peerUrl }: Member,
   { files, wire, service, pairRefused }: HostObserved,
@@ -91,7 +104,8 @@ const wireDiffers = (
   return [{ aspect: 'certificate', detail }]
 }
 
-const keyDiffers = ({ layout }: Desired, key: FileFact | undefined): readonly Differing[] => {
+/** Checks that the private key exists, has mode 0600, and belongs to the service user. */
+const keyDifferences = ({ layout }: Desired, key: FileFact | undefined): readonly Differing[] => {
   const path = filePaths(layout).serverKey
   if (key === undefined) return [{ aspect: 'certificate', detail: `there is no ${path}` }]
   return [
@@ -109,13 +123,20 @@ const keyDiffers = ({ layout }: Desired, key: FileFact | undefined): readonly Di
   ]
 }
 
-/** Where the directories of a member that has been started are open to others, not its own, or not there. */
+/** Checks the existence, mode and owner of the data and log directories. */
 export const directoriesDiffer = ({ layout }: Desired, host: HostObserved): readonly Differing[] => [
-  ...ownDirectory(layout.dataDir, host.dataDir, layout.serviceUser),
-  ...(host.walDir === undefined ? [] : ownDirectory(layout.walDir, host.walDir, layout.serviceUser)),
+  ...privateDirectoryDifferences(layout.dataDir, host.dataDir, layout.serviceUser),
+  ...(host.walDir === undefined
+    ? []
+    : privateDirectoryDifferences(layout.walDir, host.walDir, layout.serviceUser)),
 ]
 
-const ownDirectory = (path: string, directory: DirectoryFact, owner: string): readonly Differing[] => {
+/** Checks that a directory exists, has mode 0700, and belongs to `owner`. */
+const privateDirectoryDifferences = (
+  path: string,
+  directory: DirectoryFact,
+  owner: string,
+): readonly Differing[] => {
   if (!directory.exists) return [{ aspect: 'data', detail: `there is no ${path}` }]
   return [
     ...(directory.mode === '700'
@@ -136,15 +157,15 @@ export interface ProcessAsked {
   readonly life: Life
   /** The unit that is asked for. */
   readonly wanted: string
-  /** How the unit on the host differs from it. */
+  /** The differences between the unit on the host and `wanted`. */
   readonly unit: readonly Differing[]
-  /** X.Y.Z as the member itself tells; undefined where it does not. */
+  /** The version that the member reports, X.Y.Z; undefined if it does not answer. */
   readonly served?: string | undefined
 }
 
 /**
- * Where what runs is not what the files on the host say, or will say: they were changed, and the member was not restarted. What a bootstrap
- * founds may still be on its way, so only what does run counts there.
+ * Compares the running process with the files on the host, which may have changed since it started. A stopped
+ * service is a difference too, except during a bootstrap.
  */
 export const processDiffers = (
   desired: Desired,
@@ -163,9 +184,11 @@ export const processDiffers = (
   }
   const otherBinary = process !== undefined && process.exeSha256 !== '' && process.exeSha256 !== etcd?.sha256
   const otherVersion = asked.served !== undefined && asked.served !== release.version
-  // Where the unit is to be written anew, it is that unit's flags that count, at the next start.
+  // If the unit is rewritten anyway, the next start brings the right flags.
   const flags =
-    process === undefined || isRewritten(asked) ? [] : flagChanges(process.argv, asked.wanted, { founding })
+    process === undefined || unitNeedsRestart(asked)
+      ? []
+      : flagChanges(process.argv, asked.wanted, { founding })
   return [
     ...(etcd?.version === release.version && (otherBinary || otherVersion)
       ? [differs(`runs a different binary than the one at ${toolPath(layout, 'etcd')}`)]
@@ -173,8 +196,8 @@ export const processDiffers = (
     ...(flags.length > 0
       ? [differs(`its flags differ from those in its unit: ${flags.join(', ')}`, 'flags')]
       : []),
-    // A member of a bootstrap gets its unit anew, and systemd reads it, once it is active.
-    ...(service.needsReload && asked.life !== 'formed' && !isRewritten(asked)
+    // A bootstrap rewrites and reloads the unit once the member is active.
+    ...(service.needsReload && asked.life !== 'formed' && !unitNeedsRestart(asked)
       ? [differs(`systemd has not read the latest ${name}, and it may run with an older one`)]
       : []),
     ...(!founding && process?.caChangedSince === true
@@ -183,16 +206,16 @@ export const processDiffers = (
   ]
 }
 
-/** Settings of the unit differ, so that it takes a start anyway. */
-const isRewritten = ({ unit }: Pick<ProcessAsked, 'unit'>): boolean =>
-  unit.some(({ hot }) => hot === undefined)
+/** Checks whether the unit differs in settings that need a restart. */
+const unitNeedsRestart = ({ unit }: Pick<ProcessAsked, 'unit'>): boolean =>
+  unit.some(({ needsNoRestart }) => needsNoRestart === undefined)
 
 /** etcdutl was split off etcdctl in 3.5.0 (etcd CHANGELOG-3.5); releases before it have none. */
 const FIRST_WITH_ETCDUTL = { major: 3, minor: 5, patch: 0 }
 
 /**
- * How the binaries in `bin-dir` differ from the release that is asked for; not at all where none is. Where etcd itself does, all of them are
- * of its `release`: they are switched together.
+ * Compares the binaries in `bin-dir` with the requested release, if there is one. If etcd itself differs, all
+ * differences have the aspect `release`, because the binaries are switched together.
  */
 export const releaseDiffers = ({ release, layout }: Desired, host: HostObserved): readonly Differing[] => {
   if (release.kept === true) return []
@@ -204,7 +227,7 @@ export const releaseDiffers = ({ release, layout }: Desired, host: HostObserved)
     const binary = host.binaries[name]
     const path = toolPath(layout, name)
     if (binary === undefined) return [{ aspect, detail: `there is no ${path}` }]
-    // The tools are not asked for their version where that costs a process; etcd itself always is.
+    // A tool's version may be unknown, to save starting it. etcd itself is always asked.
     if (binary.version === '' && name !== 'etcd') return []
     if (binary.version === '') return [{ aspect, detail: `${path} does not run` }]
     return binary.version === release.version
@@ -213,8 +236,10 @@ export const releaseDiffers = ({ release, layout }: Desired, host: HostObserved)
   })
 }
 
-/** What each difference takes, by where the member is; what is not listed is not looked at there. */
-const TAKES: Readonly<Record<Life, Readonly<Partial<Record<Aspect, Takes>>>>> = {
+/**
+ * The remedy for each aspect, by the member's phase. An aspect that is not listed is ignored in that phase.
+ */
+const REMEDIES: Readonly<Record<Life, Readonly<Partial<Record<Aspect, Takes>>>>> = {
   founding: {
     user: 'start',
     release: 'start',
@@ -227,7 +252,7 @@ const TAKES: Readonly<Record<Life, Readonly<Partial<Record<Aspect, Takes>>>>> = 
     process: 'start',
   },
   formed: {
-    // Its next start needs it, what runs does not.
+    // Only the next start needs the user.
     user: 'nothing',
     release: 'impossible',
     tools: 'impossible',
@@ -256,18 +281,15 @@ const TAKES: Readonly<Record<Life, Readonly<Partial<Record<Aspect, Takes>>>>> = 
 
 export interface DifferenceOptions {
   readonly life: Life
-  /** The unit that it is to have. */
+  /** The text that the unit should have. */
   readonly unit: string
-  /** The runner's clock, for certificates near their end. */
+  /** The runner's time, to find certificates that are about to expire. */
   readonly now: Date
-  /** X.Y.Z that the member itself tells; undefined where it does not. */
+  /** The version that the member reports, X.Y.Z; undefined if it does not answer. */
   readonly served?: string | undefined
 }
 
-/**
- * Everything on the host of a member that is not as asked, files and what runs of them alike, with what each takes: the same looks,
- * whether a cluster is founded or changed. What runs counts, not only what lies on the disks.
- */
+/** Returns all differences between a member's files and process and the inputs, each with its remedy. */
 export const differencesOf = (
   desired: Desired,
   member: Member,
@@ -277,36 +299,40 @@ export const differencesOf = (
   const founding = life !== 'cluster'
   const unit = unitDiffers(desired.layout, host, wanted, { founding })
   const all = [
-    ...userDiffers(desired, host),
+    ...userDifferences(desired, host),
     ...releaseDiffers(desired, host),
     ...certificateDiffers(desired, member, host, now),
     ...directoriesDiffer(desired, host),
-    ...bootDiffers(desired, host),
-    // What runs is not started anew for these, and they are put in once it is seen active.
-    ...unit.filter(({ hot }) => !(founding && hot !== undefined && host.process !== undefined)),
+    ...bootDifferences(desired, host),
+    // A bootstrap restarts no process for these, and writes them once the member is active.
+    ...unit.filter(
+      ({ needsNoRestart }) => !(founding && needsNoRestart !== undefined && host.process !== undefined),
+    ),
     ...processDiffers(desired, host, { wanted, unit, life, served }),
   ]
-  return all.flatMap(({ aspect, detail, hot }) => {
-    const takes = TAKES[life][aspect]
+  return all.flatMap(({ aspect, detail, needsNoRestart }) => {
+    const takes = REMEDIES[life][aspect]
     if (takes === undefined) return []
     return [
       {
         member: member.name,
         aspect,
-        takes: hot !== undefined && takes === 'restart' ? 'nothing' : takes,
+        takes: needsNoRestart !== undefined && takes === 'restart' ? 'nothing' : takes,
         detail,
       },
     ]
   })
 }
 
-const userDiffers = (
+/** Checks that the service user exists. */
+const userDifferences = (
   { layout: { serviceUser } }: Desired,
   { userExists }: HostObserved,
 ): readonly Differing[] =>
   serviceUser === 'root' || userExists ? [] : [{ aspect: 'user', detail: `there is no user ${serviceUser}` }]
 
-const bootDiffers = (
+/** Checks that the service is enabled, so that it starts at boot. */
+const bootDifferences = (
   { layout }: Desired,
   { service: { unitFileState } }: HostObserved,
 ): readonly Differing[] =>

@@ -20,17 +20,19 @@ import { hostOf } from './evidence.js'
 import type { HostFinding } from './space.js'
 import { flagChanges, ONLY_AT_BOOTSTRAP, wantedUnit } from './unit-differs.js'
 
-/** What a member is to be started with. */
+/** The settings from outside its unit that a member gets at its next start. */
 export interface NextStart {
-  /** What it is given beside its unit, which is ours by then: by systemd, drop-ins and the files that these name. */
+  /** Variables from systemd, from drop-ins, and from the files that drop-ins name. */
   readonly variables: readonly Variable[]
   /** The command line that a drop-in starts in place of the unit's; undefined: none does. */
   readonly replaced: { readonly source: string; readonly argv: readonly string[] } | undefined
-  /** Files that have to be there and are not. */
+  /** Environment files that drop-ins require, and that do not exist. */
   readonly missing: readonly { readonly path: string; readonly source: string }[]
 }
 
-/** What the next start of a member inherits, once its unit is the one asked for; undefined where its host was not asked. */
+/**
+ * Returns what a member inherits at its next start with our unit; undefined if its environment was not read.
+ */
 export const nextStartOf = (
   desired: Desired,
   { environment }: Pick<HostObserved, 'environment'>,
@@ -40,21 +42,21 @@ export const nextStartOf = (
   const unset = desired.etcd.keepProxy ? [] : PROXY_VARIABLES
   return {
     variables: givenVariables(environment, { without: unit, unset }),
-    replaced: replacedStart(environment),
+    replaced: dropInCommand(environment),
     missing: environment.given
       .filter(({ kind, by }) => kind === 'missing' && by !== unit)
       .map(({ file = '', by = '', line = 0 }) => ({ path: file, source: `${by}, line ${line}` })),
   }
 }
 
-/** The flags that the unit of a member will have, without dashes. */
+/** Returns the names of the flags that the member's unit will have, without dashes. */
 export const wantedFlags = (desired: Desired, member: Member): readonly string[] =>
   (parseExecStart(wantedUnit(desired, member)) ?? [])
     .slice(1)
     .flatMap((word) => /^--([^=]+)=/.exec(word)?.[1] ?? [])
 
-/** Of the lines of all drop-ins, in order: a line that ends in a backslash goes on in the next one. */
-const replacedStart = ({ given }: EnvironmentFact): NextStart['replaced'] => {
+/** Returns the command that drop-ins set with `ExecStart=`, and its source; undefined if they set none. */
+const dropInCommand = ({ given }: EnvironmentFact): NextStart['replaced'] => {
   const rows = given.filter(({ kind }) => kind === 'start')
   const text = rows
     .map((row, index) => (isContinuation(rows, index) ? '' : 'ExecStart=') + row.text)
@@ -66,12 +68,13 @@ const replacedStart = ({ given }: EnvironmentFact): NextStart['replaced'] => {
     : { source: `${first.file}, line ${first.line}`, argv }
 }
 
+/** Checks whether the previous line ends in a backslash. */
 const isContinuation = (rows: readonly { readonly text: string }[], index: number): boolean =>
   rows[index - 1]?.text.endsWith('\\') ?? false
 
 /**
- * What a member inherits at its next start that would keep its etcd from starting, or from running as asked: none of it can be seen in its
- * unit, and no restart, nor the revert of one, changes it.
+ * Reports inherited settings that would keep etcd from starting, or from running as requested. They are
+ * outside the unit, so neither a restart nor its revert changes them.
  */
 export const environmentFindings = (
   desired: Desired,
@@ -81,17 +84,18 @@ export const environmentFindings = (
   const start = nextStartOf(desired, host)
   if (start === undefined) return []
   return [
-    ...configFile(start),
-    ...conflicts(start, wantedFlags(desired, member)),
-    ...replacements(start, wantedUnit(desired, member), host),
-    ...missing(start),
-    ...losses(desired, host, start),
+    ...configFileFindings(start),
+    ...conflictFindings(start, wantedFlags(desired, member)),
+    ...dropInCommandFindings(start, wantedUnit(desired, member), host),
+    ...missingFileFindings(start),
+    ...droppedVariableFindings(desired, host, start),
   ]
 }
 
 const RELOAD = 'then run systemctl daemon-reload'
 
-const configFile = ({ variables }: NextStart): readonly HostFinding[] => {
+/** Reports ETCD_CONFIG_FILE, which makes etcd ignore all flags. */
+const configFileFindings = ({ variables }: NextStart): readonly HostFinding[] => {
   const file = configFileOf({ argv: [], variables })
   return file === undefined
     ? []
@@ -104,8 +108,11 @@ const configFile = ({ variables }: NextStart): readonly HostFinding[] => {
       ]
 }
 
-/** Fatal in every release, with an equal or an empty value too (etcd pkg/flags/flag.go verifyEnv). */
-const conflicts = ({ variables }: NextStart, flags: readonly string[]): readonly HostFinding[] => {
+/**
+ * Reports variables whose flag is also set. Every release exits then, even if the value is equal or empty
+ * (etcd pkg/flags/flag.go verifyEnv).
+ */
+const conflictFindings = ({ variables }: NextStart, flags: readonly string[]): readonly HostFinding[] => {
   const taken = new Map(flags.map((flag) => [variableOf(flag), flag]))
   return variables.flatMap((variable) => {
     const flag = taken.get(variable.name)
@@ -121,7 +128,8 @@ const conflicts = ({ variables }: NextStart, flags: readonly string[]): readonly
   })
 }
 
-const replacements = (
+/** Reports a drop-in that starts another binary, or other flags, than the unit. */
+const dropInCommandFindings = (
   { replaced }: NextStart,
   unitText: string,
   host: HostObserved,
@@ -142,7 +150,8 @@ const replacements = (
     : []
 }
 
-const missing = ({ missing: files }: NextStart): readonly HostFinding[] =>
+/** Reports required environment files that do not exist. */
+const missingFileFindings = ({ missing: files }: NextStart): readonly HostFinding[] =>
   files.map(({ path, source }) => ({
     kind: 'environment-file-missing',
     problem: `there is no ${path}, which ${source} names as EnvironmentFile=, and systemd does not start a service without it`,
@@ -150,17 +159,21 @@ const missing = ({ missing: files }: NextStart): readonly HostFinding[] =>
   }))
 
 /**
- * A variable that the running release goes by and the one asked for does not know is gone without a word but a warning in the
- * journal: what was switched on by it is off.
+ * Reports variables that the running release uses and the requested one ignores. etcd would only log a
+ * warning, and run without the setting.
  */
-const losses = (desired: Desired, host: HostObserved, { variables }: NextStart): readonly HostFinding[] => {
+const droppedVariableFindings = (
+  desired: Desired,
+  host: HostObserved,
+  { variables }: NextStart,
+): readonly HostFinding[] => {
   const runs = host.binaries.etcd?.version ?? ''
   const used = (host.environment && processVariables(host.environment)) ?? []
   const { version } = desired.release
   return variables.flatMap((variable) => {
-    const why = whyLost(variable, version)
+    const why = whyIgnored(variable, version)
     const inUse = used.some(({ name }) => name === variable.name)
-    return why === undefined || !inUse || runs === '' || whyLost(variable, runs) !== undefined
+    return why === undefined || !inUse || runs === '' || whyIgnored(variable, runs) !== undefined
       ? []
       : [
           {
@@ -172,19 +185,22 @@ const losses = (desired: Desired, host: HostObserved, { variables }: NextStart):
   })
 }
 
-/** What is off already cannot be lost. */
-const whyLost = ({ name, value = '' }: Variable, version: string): string | undefined =>
+/** Returns why a release ignores a variable; undefined if it does not, or if the value means "off" anyway. */
+const whyIgnored = ({ name, value = '' }: Variable, version: string): string | undefined =>
   /^(?:|0|f|false|off)$/i.test(value) ? undefined : ignoredBy(version, name, value)
 
-/** What Go takes for a setting of GODEBUG that says what TLS may use; any other value ends the program (crypto/tls/policy.go, since 1.26.12). */
-const KNOWN = { tlsauth: ['all', 'no256ecc'], tlskex: ['all', 'no256ecc', 'pq'] } as const
+/**
+ * The values that Go accepts for the TLS settings in GODEBUG. Any other value ends the program
+ * (crypto/tls/policy.go, since 1.26.12).
+ */
+const TLS_POLICIES = { tlsauth: ['all', 'no256ecc'], tlskex: ['all', 'no256ecc', 'pq'] } as const
 
 /** Keys that `tlsauth=no256ecc` refuses, in a certificate or in that of its CA. */
-const REFUSED: readonly string[] = ['ecdsa-p256', 'ed25519']
+const REJECTED_KEY_TYPES: readonly string[] = ['ecdsa-p256', 'ed25519']
 
 /**
- * What GODEBUG keeps a member from, each a clause that follows its name. Only warned of: a release of etcd that was built with an older Go takes no notice
- * of it, and which Go that was is not known before the release runs.
+ * Warns of GODEBUG settings that keep etcd from starting, or make it reject our certificates. They block
+ * nothing: an etcd built with an older Go ignores them, and its Go version is unknown until it runs.
  */
 export const tlsPolicyWarnings = (
   { certificates }: Pick<Desired, 'certificates'>,
@@ -193,9 +209,9 @@ export const tlsPolicyWarnings = (
   const variable = variables.find(({ name }) => name === 'GODEBUG')
   if (variable?.value === undefined) return []
   const { source, value } = variable
-  // Of a setting that is given twice the last one counts.
-  const settings = new Map(value.split(',').map((one) => pairIn(one)))
-  const unknown = Object.entries(KNOWN).flatMap(([name, values]) => {
+  // The last value of a repeated setting wins.
+  const settings = new Map(value.split(',').map((one) => splitSetting(one)))
+  const unknown = Object.entries(TLS_POLICIES).flatMap(([name, values]) => {
     const policy = settings.get(name) ?? ''
     return policy === '' || (values as readonly string[]).includes(policy)
       ? []
@@ -208,12 +224,12 @@ export const tlsPolicyWarnings = (
   const ca = readCertificate(certificates.issuerPem ?? certificates.caPem)?.key ?? ''
   return [
     ...unknown,
-    ...(REFUSED.includes(certificates.key)
+    ...(REJECTED_KEY_TYPES.includes(certificates.key)
       ? [
           `${refuses} members' certificates with a key of type ${certificates.key}; set certificate-key to ecdsa-p384, or unset it there, then run systemctl daemon-reload`,
         ]
       : []),
-    ...(REFUSED.includes(ca)
+    ...(REJECTED_KEY_TYPES.includes(ca)
       ? [
           `${refuses} all certificates of a CA whose key is of type ${ca}; change the CA to one with ecdsa-p384, or unset it there, then run systemctl daemon-reload`,
         ]
@@ -221,39 +237,42 @@ export const tlsPolicyWarnings = (
   ]
 }
 
-const pairIn = (setting: string): readonly [string, string] => {
+/** Splits `name=value`. */
+const splitSetting = (setting: string): readonly [string, string] => {
   const [name = '', value = ''] = setting.split('=')
   return [name, value]
 }
 
 export interface EnvironmentSaid {
   readonly notes: readonly string[]
-  /** What should not stay as it is, though it keeps nothing from going on. */
+  /** Problems that should be fixed, but do not block the plan. */
   readonly warnings: readonly string[]
 }
 
-const SPARED: readonly string[] = [...PROXY_VARIABLES, 'NO_PROXY', 'no_proxy']
+const PROXY_SETTINGS: readonly string[] = [...PROXY_VARIABLES, 'NO_PROXY', 'no_proxy']
 
 /**
- * What the members take from their environment besides what the inputs ask for: said, so that nobody looks for it in the unit, and
- * warned of where it is not the same for all, as most settings have to be.
+ * Returns notes on the variables that members inherit, because their units do not show them. Warns of those
+ * that differ between members.
  */
 export const environmentSaid = (desired: Desired, observed: Observed): EnvironmentSaid => {
   const members = desired.members.map((member) => {
     const host = hostOf(observed, member)
-    const next = counting(nextStartOf(desired, host)?.variables ?? [])
-    const now = nowOf(host)
+    const next = relevantVariables(nextStartOf(desired, host)?.variables ?? [])
+    const now = runningVariables(host)
     return { member: member.name, now, next, used: now ?? next }
   })
   const names = [...new Set(members.flatMap(({ used, next }) => [...used, ...next].map(({ name }) => name)))]
-  const differing = names.filter((name) => new Set(members.map(({ used }) => valueOf(used, name))).size > 1)
+  const differing = names.filter(
+    (name) => new Set(members.map(({ used }) => normalisedValue(used, name))).size > 1,
+  )
   const { version } = desired.release
   return {
     warnings: [
       ...differing.map(
         (name) =>
           `the members do not run with the same ${name}: ${members
-            .map(({ member, used }) => `${member} ${described(used, name)}`)
+            .map(({ member, used }) => `${member} ${describeVariable(used, name)}`)
             .join(', ')}; set it for all members in etcd-args, and remove the variable`,
       ),
       ...members.flatMap(({ member, next }) =>
@@ -265,11 +284,11 @@ export const environmentSaid = (desired: Desired, observed: Observed): Environme
         .filter(({ name }) => !differing.includes(name))
         .map(
           (variable) =>
-            `${member}: ${shown(variable)} comes from ${placeOf(variable, next)}, and is in effect`,
+            `${member}: ${shown(variable)} comes from ${variableSource(variable, next)}, and is in effect`,
         ),
       ...names
-        .filter((name) => now !== undefined && valueOf(now, name) !== valueOf(next, name))
-        .map((name) => `${member}: its next start changes ${name}: ${described(next, name)}`),
+        .filter((name) => now !== undefined && normalisedValue(now, name) !== normalisedValue(next, name))
+        .map((name) => `${member}: its next start changes ${name}: ${describeVariable(next, name)}`),
       ...next.flatMap((variable) => {
         const why = ignoredBy(version, variable.name, variable.value ?? '')
         return why === undefined
@@ -280,31 +299,37 @@ export const environmentSaid = (desired: Desired, observed: Observed): Environme
   }
 }
 
-const nowOf = ({ environment }: HostObserved): readonly Variable[] | undefined => {
+/** Returns the relevant variables of the running process; undefined if they are unknown. */
+const runningVariables = ({ environment }: HostObserved): readonly Variable[] | undefined => {
   const now = environment && processVariables(environment)
-  return now && counting(now)
+  return now && relevantVariables(now)
 }
 
-/** Proxies are judged by where they lead, and who a member is comes from its data (etcd server/etcdserver/bootstrap.go). */
-const counting = (variables: readonly Variable[]): readonly Variable[] =>
+/**
+ * Drops empty variables, proxies (which change/links.ts judges), and those that matter only at the bootstrap.
+ */
+const relevantVariables = (variables: readonly Variable[]): readonly Variable[] =>
   variables.filter(
     ({ name, value }) =>
-      value !== '' && !SPARED.includes(name) && !ONLY_AT_BOOTSTRAP.includes(`--${flagOf(name) ?? ''}`),
+      value !== '' &&
+      !PROXY_SETTINGS.includes(name) &&
+      !ONLY_AT_BOOTSTRAP.includes(`--${flagOf(name) ?? ''}`),
   )
 
-/** `True` is `true` to etcd (strconv.ParseBool). */
-const valueOf = (variables: readonly Variable[], name: string): string | undefined => {
+/** Returns the value of a variable, with booleans in lower case: etcd reads `True` as `true`. */
+const normalisedValue = (variables: readonly Variable[], name: string): string | undefined => {
   const value = variables.find((variable) => variable.name === name)?.value
   return /^true$/i.test(value ?? '') ? 'true' : /^false$/i.test(value ?? '') ? 'false' : value
 }
 
-const described = (variables: readonly Variable[], name: string): string => {
+/** Returns the value and source of a variable for a message, or "without it". */
+const describeVariable = (variables: readonly Variable[], name: string): string => {
   const variable = variables.find((one) => one.name === name)
   if (variable === undefined) return 'without it'
   return `${variable.value === undefined ? 'with it' : variable.value} (${variable.source})`
 }
 
-/** The process itself does not know where a variable of its came from. */
-const placeOf = (variable: Variable, next: readonly Variable[]): string =>
+/** Returns where a variable of the process is set, by looking it up among those of the next start. */
+const variableSource = (variable: Variable, next: readonly Variable[]): string =>
   next.find(({ name, value }) => name === variable.name && value === variable.value)?.source ??
   variable.source

@@ -17,20 +17,23 @@ import {
 } from './other-etcds.js'
 
 /**
- * What a host shows of etcd:
- * `bare`: nothing. `marked`: our marker of this bootstrap, no data. `started`: the marker and a member's data.
- * `other-bootstrap`: data, and the marker of a bootstrap that was asked for otherwise. `member`: data without a marker.
- * `lost`: no data, and a unit that asks for a log, which it does only once there was one. `unlinked`: our member runs, and its data are
- * not there any more.
- * `foreign`: no data where ours would be, but an etcd all the same.
+ * The traces of etcd on one host.
+ * - `bare`: none.
+ * - `marked`: the marker of this bootstrap, and no data.
+ * - `started`: that marker and data.
+ * - `other-bootstrap`: data, and the marker of a bootstrap with other inputs.
+ * - `member`: data without a marker.
+ * - `lost`: no data, but a unit that requires a log, so there once was one.
+ * - `unlinked`: our member runs, but its data was deleted.
+ * - `foreign`: no data in our directory, but some other etcd.
  */
 export interface Evidence {
   readonly member: string
   readonly kind:
     'bare' | 'marked' | 'started' | 'other-bootstrap' | 'member' | 'lost' | 'unlinked' | 'foreign'
-  /** As a clause that follows the member's name. */
+  /** A clause that follows the member's name. */
   readonly says: string
-  /** What to do about just that, one clause; absent where it depends on what the other hosts show. */
+  /** Advice in one clause; absent if it depends on the other hosts. */
   readonly next?: string
 }
 
@@ -46,86 +49,98 @@ export const FINDING_KINDS: Readonly<Record<Evidence['kind'], string>> = {
   foreign: 'other-etcd',
 }
 
-/** What was seen of the host of a member. Throws Error where nothing was: a plan without it would be a guess. */
+/** Returns the observed host of a member. Throws Error if there is none, because a plan would be a guess. */
 export const hostOf = ({ hosts }: Observed, { name }: Pick<Member, 'name'>): HostObserved => {
   const host = hosts.find(({ member }) => member === name)
   if (host === undefined) throw new Error(`host of ${name} was not observed`)
   return host
 }
 
-/** What the host of a member shows of etcd, with the peer port as the other hosts see it. */
+/** Classifies the traces of etcd on a member's host, including whether its peer port answers other hosts. */
 export const evidenceOf = (desired: Desired, observed: Observed, member: Member): Evidence => {
   const host = hostOf(observed, member)
   const { dataDir } = desired.layout
   const marker = host.bootstrapMarker
-  const ours = marker !== undefined && sameMarker(marker, bootstrapMarker(desired))
-  const is = (kind: Evidence['kind'], says: string, next?: string): Evidence => ({
+  const hasOurMarker = marker !== undefined && sameMarker(marker, bootstrapMarker(desired))
+  const evidence = (kind: Evidence['kind'], says: string, next?: string): Evidence => ({
     member: member.name,
     kind,
     says,
     ...(next === undefined ? {} : { next }),
   })
   if (host.hasMemberData) {
-    if (marker === undefined) return is('member', `holds the data of an etcd member in ${dataDir}`)
-    if (ours) return is('started', `holds data of this bootstrap, which was not finished, in ${dataDir}`)
+    if (marker === undefined) return evidence('member', `holds the data of an etcd member in ${dataDir}`)
+    if (hasOurMarker)
+      return evidence('started', `holds data of this bootstrap, which was not finished, in ${dataDir}`)
     const asked = describeMarker(marker)
-    return is(
+    return evidence(
       'other-bootstrap',
       `holds data in ${dataDir} from an unfinished bootstrap that was started with ${asked}`,
     )
   }
   const { process } = host
-  if (process !== undefined && !ours && sameData(desired, member, runningSettings(host))) {
+  if (
+    process !== undefined &&
+    !hasOurMarker &&
+    usesRequestedDirectories(desired, member, runningSettings(host))
+  ) {
     const service = `${desired.layout.serviceName}.service (pid ${process.pid})`
-    return is(
+    return evidence(
       'unlinked',
       `runs ${service}, and its log in ${logDirectory(desired.layout)} was deleted while it was running`,
     )
   }
-  const gone = dataGone(desired, member, host)
-  if (gone !== undefined) return is('lost', gone)
+  const gone = describeLostLog(desired, member, host)
+  if (gone !== undefined) return evidence('lost', gone)
   const etcd =
-    etcdElsewhere(desired, member, host, ours) ?? answersUnexplained(desired, observed, member, host, ours)
-  if (etcd !== undefined) return is('foreign', etcd.says, etcd.next)
-  if (ours) return is('marked', 'was prepared for this bootstrap and holds no data')
-  return is('bare', `holds no data in ${dataDir}`)
+    etcdElsewhere(desired, member, host, hasOurMarker) ??
+    unexplainedListener(desired, observed, member, host, hasOurMarker)
+  if (etcd !== undefined) return evidence('foreign', etcd.says, etcd.next)
+  if (hasOurMarker) return evidence('marked', 'was prepared for this bootstrap and holds no data')
+  return evidence('bare', `holds no data in ${dataDir}`)
 }
 
-/** The log that the unit asks for is not there. */
-const dataGone = (desired: Desired, member: Member, host: HostObserved): string | undefined => {
+/** Returns a clause if our unit requires a log and no etcd runs in its place. The host must have no data. */
+const describeLostLog = (desired: Desired, member: Member, host: HostObserved): string | undefined => {
   const { service, process } = host
   const text = service.unit?.text
   const settings = unitSettings(host)
   const others = runningOthers(desired, member, host, 'all').filter(inTheWay)
   if (text === undefined || settings === undefined || process !== undefined || others.length > 0)
     return undefined
-  if (!isGuarded(text, desired.layout) || !sameData(desired, member, settings)) return undefined
+  if (!isGuarded(text, desired.layout) || !usesRequestedDirectories(desired, member, settings))
+    return undefined
   const lost = `has lost the log of its member, which was in ${logDirectory(desired.layout)}`
   return service.startRefused === 'assert' ? `${lost}, so systemd refuses to start it` : lost
 }
 
-/** What an etcd that is there, though no member is where ours would be, says of itself, and what to do about it. */
-type Found = Pick<Evidence, 'says' | 'next'>
+/** The description of an unexpected etcd, and the advice for it. */
+type FoundEtcd = Pick<Evidence, 'says' | 'next'>
 
-/** An etcd that runs here, or that our own unit would run, although there is no member where ours would be. */
+/**
+ * Finds a conflicting etcd that runs on the host, or a service with our name that keeps its data elsewhere.
+ */
 const etcdElsewhere = (
   desired: Desired,
   member: Member,
   host: HostObserved,
-  ours: boolean,
-): Found | undefined => {
-  const other = runningOthers(desired, member, host, ours ? 'strangers' : 'all').find(inTheWay)
+  hasOurMarker: boolean,
+): FoundEtcd | undefined => {
+  const other = runningOthers(desired, member, host, hasOurMarker ? 'strangers' : 'all').find(inTheWay)
   if (other !== undefined) return other
   const service = unitName(desired.layout)
   const place = (): string => ownPlaces(host)?.dataDir || 'its default directory'
-  if (host.process !== undefined && !(ours && sameData(desired, member, runningSettings(host)))) {
+  if (
+    host.process !== undefined &&
+    !(hasOurMarker && usesRequestedDirectories(desired, member, runningSettings(host)))
+  ) {
     return {
       says: `runs ${service} (pid ${host.process.pid}) with data in ${place()}`,
       next: adviceOnOwn(desired, member, host),
     }
   }
   const settings = unitSettings(host)
-  if (settings !== undefined && !sameData(desired, member, settings)) {
+  if (settings !== undefined && !usesRequestedDirectories(desired, member, settings)) {
     return {
       says: `has a unit ${service} that keeps its data in ${place()}`,
       next: adviceOnOwn(desired, member, host),
@@ -135,8 +150,8 @@ const etcdElsewhere = (
 }
 
 /**
- * What a host that shows nothing of a member has of etcds that do not run: units, static pods and data, wherever they are. Each may be
- * all that is left of the cluster that is meant. undefined where there is none, or only what can live beside.
+ * Returns evidence of conflicting etcds that do not run: units, static pods and data. Any of them may be all
+ * that is left of the intended cluster. `others` finds the candidates.
  */
 export const atRest = (
   desired: Desired,
@@ -157,20 +172,20 @@ export const atRest = (
 }
 
 /**
- * Somebody answers at the peer address, and nothing on the host explains it: an etcd in a container, or another machine
- * that has the address. A listener on the port that is known is a finding of its own, with its name.
+ * Reports a peer address that answers although nothing on the host listens there. It may be an etcd in a
+ * container, or another machine with that address.
  */
-const answersUnexplained = (
+const unexplainedListener = (
   { etcd }: Desired,
   { links }: Observed,
   { name, peerUrl }: Member,
   host: HostObserved,
-  ours: boolean,
-): Found | undefined => {
+  hasOurMarker: boolean,
+): FoundEtcd | undefined => {
   const link = links.find(({ to, outcome }) => to === name && outcome === 'reached')
   const explained = host.process !== undefined || host.listeners.some(({ port }) => port === etcd.peerPort)
   // Between two attempts of a member that keeps failing, the port opens and closes while we look.
-  const restarting = ours && host.service.activeState === 'activating'
+  const restarting = hasOurMarker && host.service.activeState === 'activating'
   if (link === undefined || explained || restarting) return undefined
   return {
     says: `runs no etcd, but ${peerUrl} answers (asked from ${link.from})`,
@@ -179,10 +194,14 @@ const answersUnexplained = (
 }
 
 /**
- * Are the directories those of the member, by its flags? Variables and config files count against it alone: where they name the same
- * ones, this is somebody else's service all the same, and may have lost its data.
+ * Checks whether flags set the requested data and log directories. Variables and config files do not qualify
+ * even with the same paths: that service is somebody else's, and may have lost its data.
  */
-const sameData = (desired: Desired, member: Member, settings: Sources | undefined): boolean => {
+const usesRequestedDirectories = (
+  desired: Desired,
+  member: Member,
+  settings: Sources | undefined,
+): boolean => {
   if (settings === undefined) return false
   const wanted = memberFlags(desired, member)
   return ['data-dir', 'wal-dir'].every((flag) => {

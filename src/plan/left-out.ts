@@ -1,3 +1,7 @@
+/*
+ * The values of inputs that are not set. A default never changes a running cluster: it only says what a new
+ * cluster gets. So `version`, `cluster-token` and tuning flags are resolved after the hosts were observed.
+ */
 import type { Desired, EtcdFlag, DesiredRelease } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../cluster/observed.js'
@@ -11,7 +15,7 @@ import { blocked } from './blocked.js'
 import { begunVersion, bootstrapMarker, sameMarker, begunToken } from './marker.js'
 import { aboutInput, type Finding, type Plan, aboutMembers } from './plan.js'
 
-/** Flags in `etcd-args` that a release, X.Y.Z, would end at. `next`: what to do about them. */
+/** Reports flags in `etcd-args` that the release X.Y.Z does not know. `next` is the advice to give. */
 export const absentFlags = (
   { etcd }: Pick<Desired, 'etcd'>,
   version: string,
@@ -31,37 +35,38 @@ export const absentFlags = (
         ]
   })
 
-/** X.Y.Z that a member serves; where it does not tell, that of `versionOf`. */
+/** Returns the version that a member reports, X.Y.Z, or else the one that is installed. */
 export const servedVersion = (host: HostObserved, cluster: ClusterObserved | undefined): string =>
   cluster?.statuses?.find(({ member }) => member === host.member)?.version ?? versionOf(host)
 
-/** X.Y.Z of what runs, else of what would start; empty where the file was exchanged since: nobody knows unless the member tells. */
+/** Returns the version of the host's etcd binary; empty if the process runs a different binary. */
 export const versionOf = ({ binaries, process }: HostObserved): string => {
   const { sha256 = '', version = '' } = binaries.etcd ?? {}
   return process === undefined || process.exeSha256 === '' || process.exeSha256 === sha256 ? version : ''
 }
 
 /**
- * The plan of a deploy, blocked where `etcd-args` would give members a flag that only those may keep who run with it already: an earlier
- * version took it, and its workflow goes on working. What else blocks the plan is reported with it.
+ * Blocks a deploy whose `etcd-args` would add an unsafe flag to a member. A cluster that already runs with
+ * the flag keeps it, so that its workflow goes on working. Other findings of the plan are kept.
  */
 export const withoutNewRisks = (plan: Plan, desired: Desired, observed: Observed): Plan => {
-  const findings = desired.operation === 'deploy' ? newRisks(desired, observed) : []
+  const findings = desired.operation === 'deploy' ? newRiskFindings(desired, observed) : []
   if (findings.length === 0) return plan
   return plan.kind === 'blocked'
     ? { ...plan, findings: [...plan.findings, ...findings] }
     : blocked('etcd-args contains flags that cannot be added to a member', { findings })
 }
 
-const newRisks = ({ etcd }: Desired, { hosts }: Observed): readonly Finding[] => {
-  // What lies on a host without data is of no cluster.
+/** Reports unsafe flags in `etcd-args`, unless all members already have them. */
+const newRiskFindings = ({ etcd }: Desired, { hosts }: Observed): readonly Finding[] => {
+  // A unit on a host without data belongs to no cluster.
   const members = hosts.filter(
     (host) => host.hasMemberData && (runningSettings(host) ?? unitSettings(host)) !== undefined,
   )
   return etcd.args.flatMap((flag) => {
     const judgement = judgeFlag('', flag, etcd.args)
     if (judgement?.verdict !== 'kept') return []
-    const without = members.filter((host) => !hasAlready(host, flag)).map(({ member }) => member)
+    const without = members.filter((host) => !hasUnsafeFlag(host, flag)).map(({ member }) => member)
     if (members.length > 0 && without.length === 0) return []
     const why =
       without.length === members.length
@@ -78,38 +83,38 @@ const newRisks = ({ etcd }: Desired, { hosts }: Observed): readonly Finding[] =>
   })
 }
 
-/** Does a member run with the flag, or would its unit start it so, with a value of which the same is to be said? */
-const hasAlready = (host: HostObserved, { name }: EtcdFlag): boolean =>
+/** Checks whether the member's process or unit already has this flag with an unsafe value. */
+const hasUnsafeFlag = (host: HostObserved, { name }: EtcdFlag): boolean =>
   [runningSettings(host), unitSettings(host)].some(
     (settings) =>
       settings !== undefined &&
-      namesOf(name).some((known) => {
+      flagAliases(name).some((known) => {
         const { value } = settingOf(known, settings)
         return value !== undefined && judgeFlag('', { name: known, value })?.verdict === 'kept'
       }),
   )
 
-/** The release that runs may have it by another name: many a flag was experimental first. */
-const namesOf = (name: string): readonly string[] => [
+/** Returns the names that a flag may have in different releases. Many flags began as experimental. */
+const flagAliases = (name: string): readonly string[] => [
   name,
   name.startsWith('experimental-') ? name.slice('experimental-'.length) : `experimental-${name}`,
   ...(name === 'log-outputs' ? ['log-output'] : []),
 ]
 
-/** What `version` means in this world, or why it has to be given. */
+/** The release to use, or the findings that explain why `version` must be set. */
 export type ReleaseMeant =
   | {
       readonly ok: true
       readonly release: DesiredRelease
-      /** For the log; empty where `version` is given. */
+      /** A line for the log; empty if `version` is set. */
       readonly says: string
     }
   | { readonly ok: false; readonly findings: readonly Finding[] }
 
 /**
- * The release that is meant. One that is left out is, where a cluster exists, the one that runs; of a bootstrap that was begun, the one
- * it was begun with; else the one that this action recommends. Findings where members do not agree on it: nobody but the
- * user knows which of them is meant.
+ * Resolves `version`. If it is not set, an existing cluster keeps its release, an unfinished bootstrap keeps
+ * the one that it started with, and a new cluster gets the recommended one. Returns findings if members
+ * disagree.
  */
 export const releaseMeant = (
   desired: Desired,
@@ -117,17 +122,20 @@ export const releaseMeant = (
   situation: 'fresh' | 'unfinished' | 'existing',
 ): ReleaseMeant => {
   if (desired.release.version !== '') return { ok: true, release: desired.release, says: '' }
-  return situation === 'existing' ? asItRuns(desired, observed) : asBegun(desired, observed)
+  return situation === 'existing'
+    ? releaseOfCluster(desired, observed)
+    : releaseOfBootstrap(desired, observed)
 }
 
-const NEXT = 'set version to the release that every member should run'
+const SET_VERSION = 'set version to the release that every member should run'
 
-const asItRuns = (desired: Desired, { hosts, cluster }: Observed): ReleaseMeant => {
+/** Returns the release that all members run and would start again, or findings if there is none. */
+const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed): ReleaseMeant => {
   const members = hosts.map((host) => ({ host, runs: servedVersion(host, cluster) }))
   const versions = new Set(members.map(({ runs }) => runs))
   const findings = members.flatMap(({ host, runs }) => {
     const problems = [
-      ...(versions.size > 1 && runs !== '' ? [saysVersion(host, runs)] : []),
+      ...(versions.size > 1 && runs !== '' ? [describeVersion(host, runs)] : []),
       ...whyNotKept(desired, host, runs),
     ]
     return problems.length === 0
@@ -137,7 +145,7 @@ const asItRuns = (desired: Desired, { hosts, cluster }: Observed): ReleaseMeant 
             kind: 'version-ambiguous',
             about: aboutMembers(host.member),
             problem: problems.join(', and '),
-            next: NEXT,
+            next: SET_VERSION,
           },
         ]
   })
@@ -150,10 +158,14 @@ const asItRuns = (desired: Desired, { hosts, cluster }: Observed): ReleaseMeant 
   }
 }
 
-const saysVersion = ({ process }: HostObserved, version: string): string =>
+/** Returns a clause on the version that a member runs, or would start. */
+const describeVersion = ({ process }: HostObserved, version: string): string =>
   process === undefined ? `is down and would start ${version}` : `runs ${version}`
 
-/** Why a member cannot be left on what it runs: its next start would be of something else, or it cannot be asked. */
+/**
+ * Returns why a member cannot stay on its release: its binary has changed or is unusable, or etcdctl is
+ * missing.
+ */
 const whyNotKept = ({ layout }: Desired, host: HostObserved, runs: string): readonly string[] => {
   const { etcd, etcdctl } = host.binaries
   const path = toolPath(layout, 'etcd')
@@ -172,23 +184,24 @@ const whyNotKept = ({ layout }: Desired, host: HostObserved, runs: string): read
   ]
 }
 
-const asBegun = (desired: Desired, { hosts }: Observed): ReleaseMeant => {
+/** Returns the release that a bootstrap was started with, or else the recommended one. */
+const releaseOfBootstrap = (desired: Desired, { hosts }: Observed): ReleaseMeant => {
   const ours = hosts.flatMap(({ member, bootstrapMarker: marker }) => {
     const version =
       marker !== undefined && sameMarker(marker, bootstrapMarker(desired)) ? begunVersion(marker) : undefined
     return version === undefined ? [] : [{ member, version }]
   })
-  // A note without a version is an older action's; its members run what is on their disks.
-  const begun = ours.length > 0 ? ours : hosts.flatMap(startedOn)
-  const [version, ...others] = new Set(begun.map((of) => of.version))
+  // An older action wrote no version into the marker. Its members run what is installed.
+  const begun = ours.length > 0 ? ours : hosts.flatMap(startedVersion)
+  const [version, ...others] = new Set(begun.map((entry) => entry.version))
   if (others.length > 0) {
     return {
       ok: false,
-      findings: begun.map((of) => ({
+      findings: begun.map((entry) => ({
         kind: 'bootstrap-versions-differ',
-        about: aboutMembers(of.member),
-        problem: `its bootstrap was started with etcd ${of.version}`,
-        next: NEXT,
+        about: aboutMembers(entry.member),
+        problem: `its bootstrap was started with etcd ${entry.version}`,
+        next: SET_VERSION,
       })),
     }
   }
@@ -205,34 +218,35 @@ const asBegun = (desired: Desired, { hosts }: Observed): ReleaseMeant => {
       }
 }
 
-const startedOn = ({ member, hasMemberData, binaries }: HostObserved) =>
+/** Returns the installed version of a host that has data, as a list of at most one entry. */
+const startedVersion = ({ member, hasMemberData, binaries }: HostObserved) =>
   hasMemberData && binaries.etcd !== undefined && binaries.etcd.version !== ''
     ? [{ member, version: binaries.etcd.version }]
     : []
 
 /**
- * Stands in plans, and so in their digests, for the token that a bootstrap makes for its cluster alone: a plan is the same each time it
- * is made. No input can hold it.
+ * The placeholder for a generated token in plans and digests, which must be the same each time. No input can
+ * have this value.
  */
 export const NEW_TOKEN = '(unique)'
 
-/** What `cluster-token` means where it is left out and there may be no cluster: the token of the bootstrap that was begun, else a new one. */
+/** Fills in an unset `cluster-token`: from an unfinished bootstrap, or else with `NEW_TOKEN`. */
 export const withBegunToken = (asked: Desired, { hosts }: Observed): Desired =>
   asked.etcd.clusterToken === '' ? withToken(asked, begunToken(asked, hosts) ?? NEW_TOKEN) : asked
 
-/** The same with the token that was made, where one is to be. */
-export const withNewToken = (desired: Desired, made: string): Desired =>
-  desired.etcd.clusterToken === NEW_TOKEN ? withToken(desired, made) : desired
+/** Replaces the placeholder `NEW_TOKEN` with the generated token. */
+export const withNewToken = (desired: Desired, generated: string): Desired =>
+  desired.etcd.clusterToken === NEW_TOKEN ? withToken(desired, generated) : desired
 
-/** A token in the place of the one there is. */
+/** Returns the inputs with this cluster token. */
 export const withToken = (desired: Desired, clusterToken: string): Desired => ({
   ...desired,
   etcd: { ...desired.etcd, clusterToken },
 })
 
 /**
- * The same where there is a cluster: each member keeps the token that its unit has, and tuning values that this action once set. One
- * without a unit gets the token of the others, and none where nobody tells it: etcd does not look at it any more.
+ * Lets each member of an existing cluster keep its token, and the tuning values that this action once set. A
+ * member without a unit gets the token of the others, or none: etcd no longer reads it.
  */
 export const withKeptFlags = (
   desired: Desired,
@@ -243,7 +257,7 @@ export const withKeptFlags = (
   const kept = desired.members.flatMap(({ name }) => {
     const host = hosts.find(({ member }) => member === name)
     if (host === undefined) return []
-    const flags = flagsToKeep(asked.etcd, valuesOf(host), tuning)
+    const flags = flagsToKeep(asked.etcd, flagReader(host), tuning)
     return flags.length === 0 ? [] : [{ member: host.member, flags }]
   })
   const tokens = kept.flatMap(({ flags }) => flags.filter(({ name }) => name === TOKEN))
@@ -252,8 +266,8 @@ export const withKeptFlags = (
   return { ...desired, etcd: { ...etcd, clusterToken, ...(kept.length === 0 ? {} : { kept }) } }
 }
 
-/** What the unit of a host has of a flag, else what runs there. */
-const valuesOf = (host: HostObserved): ((name: string) => string | undefined) => {
+/** Returns a function that reads a flag from the host's unit, or from its process if it has no unit. */
+const flagReader = (host: HostObserved): ((name: string) => string | undefined) => {
   const settings = unitSettings(host) ?? runningSettings(host)
   return (name) => settings && settingOf(name, settings).value
 }

@@ -6,27 +6,27 @@ import { count } from '../text.js'
 import { blocked } from './blocked.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan } from './plan.js'
 
-/** What is left of a cluster that has lost its quorum. */
+/** The remains of a cluster that has lost its quorum. */
 export interface Standing {
   readonly clusterId: string
-  /** Voters that have data of use, whoever has the most first: as raft compares logs, by the term of the last entry, then by its index. */
+  /** Voters with usable data, the most recent log first. */
   readonly holders: readonly OfflineData[]
-  /** Names of the voters that have none, but for those in `unstarted`. */
+  /** Names of the voters without usable data, except those in `unstarted`. */
   readonly missing: readonly string[]
-  /** Names of those that may be members besides, and are on none of these hosts. */
+  /** Names of possible further members that are on none of these hosts. */
   readonly perhaps: readonly string[]
-  /** Names of voters that were added and have never been up: nothing is lost with them, and they cannot come back. */
+  /** Names of voters that were added and never started. They have no data to lose or to bring back. */
   readonly unstarted: readonly string[]
   /** Voters that have to be up. */
   readonly quorum: number
   /**
-   * Hosts whose data make a quorum by themselves, for each configuration that one of them has; none: nowhere. The one that holds the most may have been
-   * made the only member by hand, while the others are still a quorum of what was before.
+   * Sets of hosts whose data forms a quorum of some host's member list. The most recent member may have been
+   * made the only one by hand, while the others are still a quorum of the earlier list.
    */
   readonly majorities: readonly Majority[]
   /** Data of other clusters on these hosts. */
   readonly others: readonly OfflineData[]
-  /** Hosts that have data of which nobody can tell whose they are, or how far they go. */
+  /** Hosts with data whose owner or extent could not be read. */
   readonly unread: readonly string[]
   /** Names of members that are on none of these hosts, and whose peer address answers one of them. */
   readonly answering: readonly string[]
@@ -39,58 +39,59 @@ export interface Majority {
 }
 
 /**
- * How its members stand to each other; undefined where there is a quorum, no cluster, or nothing that could be read. Which cluster: the one that is meant,
- * else the one that most hosts have data of.
+ * Works out which voters still have their data. It looks at the cluster that `confirm` names, or else at the
+ * one on most hosts. Returns undefined if there is a quorum, or no readable data.
  */
 export const standingOf = (
   desired: Pick<Desired, 'members' | 'leaving' | 'force'>,
   { remains = [], hosts }: Observed,
 ): Standing | undefined => {
-  const clusterId = clusterIn(remains, desired.force?.clusterId)
-  const found = remains.filter(({ of }) => of.clusterId === clusterId).sort(byLog)
+  const clusterId = chooseClusterId(remains, desired.force?.clusterId)
+  const found = remains.filter(({ of }) => of.clusterId === clusterId).sort(newestLogFirst)
   const damaged = hosts.filter((host) => host.damaged !== undefined).map(({ member }) => member)
-  const good = found
+  const usable = found
     .filter(({ member }) => !damaged.includes(member))
-    // A copy on another host is no second vote.
+    // A copy on another host is not a second vote.
     .filter(({ of }, at, all) => all.findIndex((other) => other.of.memberId === of.memberId) === at)
-  // A member that was removed, or has no vote yet, may have its data too. Whoever has the most knows best who votes.
-  const best = good.find((of) => votes(of, of.members)) ?? good[0]
-  const knowing = best ?? found[0]
-  if (clusterId === undefined || knowing === undefined) return undefined
+  // Removed members and learners may have data too. The most recent voter has the best member list.
+  const best = usable.find((entry) => isVoter(entry, entry.members)) ?? usable[0]
+  const reference = best ?? found[0]
+  if (clusterId === undefined || reference === undefined) return undefined
   const everyone = everyoneIn(desired)
-  const placeOf = ({ peerUrls }: MemberListed): number => {
+  const indexInHosts = ({ peerUrls }: MemberListed): number => {
     const place = everyone.findIndex(({ peerUrl }) => peerUrls.includes(peerUrl))
     return place < 0 ? everyone.length : place
   }
-  const voters = knowing.members
+  const voters = reference.members
     .filter(({ isLearner }) => !isLearner)
-    .sort((one, other) => placeOf(one) - placeOf(other))
-  const holders = good.filter((of) => of === best || votes(of, knowing.members))
+    .sort((one, other) => indexInHosts(one) - indexInHosts(other))
+  const holders = usable.filter((entry) => entry === best || isVoter(entry, reference.members))
   const without = voters.filter(({ id }) => !holders.some(({ of }) => of.memberId === id))
   const asked = everyone.map(({ name }) => name)
-  const nameOf = (of: MemberListed): string => everyone[placeOf(of)]?.name ?? (of.name || of.id)
+  const nameOf = (entry: MemberListed): string =>
+    everyone[indexInHosts(entry)]?.name ?? (entry.name || entry.id)
   return {
     clusterId,
     holders,
-    // Where its database tells nobody, those that are asked for are taken for them.
+    // If its database lists no members, assume those in `hosts`.
     missing:
       voters.length > 0
         ? without.filter(({ name }) => name !== '').map(nameOf)
         : asked.filter((name) => !holders.some(({ member }) => member === name)),
-    perhaps: (knowing.perhaps ?? [])
+    perhaps: (reference.perhaps ?? [])
       .filter(({ id }) => !found.some(({ of }) => of.memberId === id))
       .map(nameOf),
     unstarted: without.filter(({ name }) => name === '').map(nameOf),
     quorum: quorumOf(voters.length || asked.length),
-    majorities: good.flatMap(({ members, perhaps = [] }) => [
-      ...majorityOf(members, good),
-      ...(perhaps.length === 0 ? [] : majorityOf([...members, ...perhaps], good)),
+    majorities: usable.flatMap(({ members, perhaps = [] }) => [
+      ...majorityOf(members, usable),
+      ...(perhaps.length === 0 ? [] : majorityOf([...members, ...perhaps], usable)),
     ]),
     others: remains.filter(({ of }) => of.clusterId !== clusterId),
     unread: hosts
       .filter(
         ({ member, hasMemberData }) =>
-          hasMemberData && !damaged.includes(member) && !remains.some((of) => of.member === member),
+          hasMemberData && !damaged.includes(member) && !remains.some((entry) => entry.member === member),
       )
       .map(({ member }) => member),
     answering: voters
@@ -99,46 +100,54 @@ export const standingOf = (
   }
 }
 
-const majorityOf = (members: readonly MemberListed[], good: readonly OfflineData[]): readonly Majority[] => {
+/** Returns the hosts that have the data of these voters, if they form a quorum. */
+const majorityOf = (
+  members: readonly MemberListed[],
+  usable: readonly OfflineData[],
+): readonly Majority[] => {
   const voters = members.filter(({ isLearner }) => !isLearner)
-  const there = good.filter((of) => votes(of, voters))
+  const present = usable.filter((entry) => isVoter(entry, voters))
   const quorum = quorumOf(voters.length)
-  return voters.length > 0 && there.length >= quorum
-    ? [{ members: there.map(({ member }) => member), quorum }]
+  return voters.length > 0 && present.length >= quorum
+    ? [{ members: present.map(({ member }) => member), quorum }]
     : []
 }
 
-/** Do enough members have their data for the quorum to come back by itself? */
+/** Checks whether enough members have their data to form a quorum once they are started. */
 export const isEnough = ({ holders, quorum, majorities }: Standing): boolean =>
   holders.length >= quorum || majorities.length > 0
 
 /**
- * Could it come back by itself for all that anybody can tell? Members that answer somewhere else, and data that could not be read, are not lost: whoever
- * was told so might give them up.
+ * Checks whether the quorum might still return. Unreadable data and members that answer elsewhere count as
+ * present, so that nobody is advised to give them up.
  */
 export const mayComeBack = (standing: Standing): boolean => {
   const { holders, unread, answering, quorum } = standing
   return isEnough(standing) || holders.length + unread.length + answering.length >= quorum
 }
 
-/** Has one more than another? */
+/** Checks whether the log of `one` is more recent than that of `other`. */
 export const hasMore = (one: OfflineData, other: OfflineData): boolean => compareLogs(one, other) > 0
 
-const clusterIn = (remains: readonly OfflineData[], meant = ''): string | undefined => {
+/** Returns the preferred cluster ID if any host has data of it, otherwise the most common one. */
+const chooseClusterId = (remains: readonly OfflineData[], preferred = ''): string | undefined => {
   const ids = remains.map(({ of }) => of.clusterId)
   const hostsOf = (id: string): number => ids.filter((other) => other === id).length
-  return ids.includes(meant) ? meant : [...ids].sort((a, b) => hostsOf(b) - hostsOf(a))[0]
+  return ids.includes(preferred) ? preferred : [...ids].sort((a, b) => hostsOf(b) - hostsOf(a))[0]
 }
 
-const votes = ({ of }: OfflineData, members: readonly MemberListed[]): boolean =>
+/** Checks whether the data belongs to a voter in `members`. An empty list means unknown, and returns true. */
+const isVoter = ({ of }: OfflineData, members: readonly MemberListed[]): boolean =>
   members.length === 0 || members.some(({ id, isLearner }) => id === of.memberId && !isLearner)
 
-const byLog = (one: OfflineData, other: OfflineData): number => compareLogs(other, one)
+const newestLogFirst = (one: OfflineData, other: OfflineData): number => compareLogs(other, one)
 
+/** Compares logs as raft does: by the term of the last entry, then by its index. */
 const compareLogs = ({ last: one }: OfflineData, { last: other }: OfflineData): number =>
-  compare(one?.term, other?.term) || compare(one?.index, other?.index)
+  compareDecimals(one?.term, other?.term) || compareDecimals(one?.index, other?.index)
 
-const compare = (one = '-1', other = '-1'): number => {
+/** Compares two 64-bit numbers in decimal. A missing one is the smallest. */
+const compareDecimals = (one = '-1', other = '-1'): number => {
   const difference = BigInt(one) - BigInt(other)
   return difference > 0n ? 1 : difference < 0n ? -1 : 0
 }
@@ -146,8 +155,8 @@ const compare = (one = '-1', other = '-1'): number => {
 const DOCS = 'docs/lost-quorum.md'
 
 /**
- * What is left of a cluster that cannot get its quorum back by itself, and each way out with what it loses and takes, the best first. None where
- * there is a quorum, or enough members have their data: then they only have to be started.
+ * Returns the options after a lost quorum, the best first, each with what it loses. Returns none if there is
+ * a quorum, or if it may still return.
  */
 export const waysOut = (
   desired: Pick<Desired, 'members' | 'leaving'>,
@@ -158,15 +167,15 @@ export const waysOut = (
   const { holders, missing, unstarted } = standing
   const [best, ...others] = holders
   return [
-    firstWay(standing),
+    losslessOption(standing),
     ...(best === undefined
       ? []
       : [
           {
             kind: 'option-force-new-cluster',
             about: aboutMembers(best.member),
-            problem: `holds the most recent data (${extentOf(best)})${others.map((of) => compared(of, best)).join('')}; a cluster rebuilt from it keeps all of that, and ${lostWith(missing)}`,
-            next: `second option, if ${missing.length === 0 ? `${unstarted.join(' and ')} cannot be started` : 'the missing members are permanently lost'}: deploy with ${inputsFor(best.member, standing, observed)}; see ${DOCS}`,
+            problem: `holds the most recent data (${extentOf(best)})${others.map((entry) => describeComparison(entry, best)).join('')}; a cluster rebuilt from it keeps all of that, and ${lostWith(missing)}`,
+            next: `second option, if ${missing.length === 0 ? `${unstarted.join(' and ')} cannot be started` : 'the missing members are permanently lost'}: deploy with ${forceInputs(best.member, standing, observed)}; see ${DOCS}`,
           },
         ]),
     {
@@ -178,7 +187,8 @@ export const waysOut = (
   ]
 }
 
-const firstWay = ({ holders, missing, unstarted, quorum }: Standing): Finding => {
+/** Returns the option that loses nothing: starting the members that are missing. */
+const losslessOption = ({ holders, missing, unstarted, quorum }: Standing): Finding => {
   const more = quorum - holders.length
   return missing.length === 0
     ? {
@@ -195,23 +205,24 @@ const firstWay = ({ holders, missing, unstarted, quorum }: Standing): Finding =>
       }
 }
 
-/** "what only etcd-2 and etcd-3 had is lost" */
+/** Returns a clause on the writes that are lost with the missing members. */
 export const lostWith = (missing: Standing['missing']): string =>
   missing.length === 0 ? 'nothing is lost' : `writes that only ${missing.join(' and ')} had are lost`
 
 /**
- * The plan of a deploy with the ways out of a lost quorum, where none of them is taken yet. Nothing else is done then, but for what may bring members
- * back: new certificates in place of those that nobody takes.
+ * Blocks a deploy after a lost quorum, and adds the recovery options. A plan is left unchanged if
+ * `force-new-cluster` is set, or if it may bring members back.
  */
 export const withWaysOut = (plan: Plan, desired: Desired, observed: Observed): Plan => {
-  const ways = desired.operation === 'deploy' && desired.force === undefined ? waysOut(desired, observed) : []
-  if (ways.length === 0 || (plan.kind === 'ready' && plan.first === true)) return plan
+  const options =
+    desired.operation === 'deploy' && desired.force === undefined ? waysOut(desired, observed) : []
+  if (options.length === 0 || (plan.kind === 'ready' && plan.first === true)) return plan
   return plan.kind === 'blocked'
-    ? { ...plan, findings: [...plan.findings, ...ways] }
-    : blocked('the cluster has lost its quorum', { findings: ways })
+    ? { ...plan, findings: [...plan.findings, ...options] }
+    : blocked('the cluster has lost its quorum', { findings: options })
 }
 
-/** "log up to term 3, index 120; revision 61" */
+/** Describes how far a member's data goes: "log up to term 3, index 120; revision 61". */
 export const extentOf = ({ last, revision }: OfflineData): string =>
   [
     last === undefined
@@ -220,11 +231,12 @@ export const extentOf = ({ last, revision }: OfflineData): string =>
     ...(revision === undefined ? [] : [`revision ${revision}`]),
   ].join('; ')
 
-const compared = (of: OfflineData, best: OfflineData): string =>
-  `, ${hasMore(best, of) ? 'ahead of' : 'level with'} ${of.member} (${extentOf(of)})`
+/** Returns a clause that compares the most recent data with another member's. */
+const describeComparison = (entry: OfflineData, best: OfflineData): string =>
+  `, ${hasMore(best, entry) ? 'ahead of' : 'level with'} ${entry.member} (${extentOf(entry)})`
 
-/** "force-new-cluster: etcd-1 and confirm: 8149bcdbc6aad324" */
-const inputsFor = (member: string, { clusterId, missing }: Standing, { hosts }: Observed): string => {
+/** Returns the inputs that rebuild the cluster: "force-new-cluster: etcd-1 and confirm: 8149bcdbc6aad324". */
+const forceInputs = (member: string, { clusterId, missing }: Standing, { hosts }: Observed): string => {
   const gone = missing.filter((name) => !hosts.some((host) => host.member === name))
   return gone.length === 0
     ? `force-new-cluster: ${member} and confirm: ${clusterId}`

@@ -3,7 +3,7 @@ import type { Desired } from '../cluster/desired.js'
 import { clusterNamed, type ClusterObserved } from '../cluster/observed.js'
 import type { About } from './plan.js'
 
-/** One way in which the member list is not what `hosts` asks for; `detail` is a clause about it. */
+/** One difference between the member list and `hosts`. `detail` is a clause about its subject. */
 export interface MembershipDifference {
   /** The kind of the finding that reports this difference. */
   readonly kind: string
@@ -12,8 +12,8 @@ export interface MembershipDifference {
 }
 
 /**
- * How the member list of the cluster differs from `hosts`. Members are told by their peer URL: an unstarted one has no
- * name, and a name changes with a restart.
+ * Compares the member list with `hosts`. Members are matched by peer URL, because an unstarted one has no
+ * name, and a restart can change a name.
  */
 export const membershipDifferences = (
   { members }: Desired,
@@ -26,7 +26,7 @@ export const membershipDifferences = (
     ...members.flatMap((member): readonly MembershipDifference[] => {
       const listed = listedAt(cluster, member.peerUrl)
       if (listed !== undefined) {
-        return stateOf(listed, member.name).map((difference) => ({
+        return entryDifferences(listed, member.name).map((difference) => ({
           ...difference,
           about: { kind: 'asked', member },
         }))
@@ -47,11 +47,12 @@ export const membershipDifferences = (
   ]
 }
 
-/** The row of the member list with this peer URL. */
+/** Returns the entry of the member list that has this peer URL. */
 export const listedAt = ({ members }: ClusterObserved, peerUrl: string): MemberListed | undefined =>
   members.find((listed) => hasPeerUrl(listed, peerUrl))
 
-const stateOf = (
+/** Returns how an entry differs from a started voter with the requested name and one peer URL. */
+const entryDifferences = (
   { id, name, isLearner, peerUrls }: MemberListed,
   wantedName: string,
 ): readonly Omit<MembershipDifference, 'about'>[] => [
@@ -72,8 +73,8 @@ const stateOf = (
     : []),
 ]
 
-/** IPv6 addresses have several spellings, and host names do not care for case. */
+/** Checks whether an entry has this peer URL, in any spelling of its IPv6 address or host name. */
 const hasPeerUrl = ({ peerUrls }: MemberListed, url: string): boolean =>
-  peerUrls.some((peer) => canonical(peer) === canonical(url))
+  peerUrls.some((peer) => canonicalUrl(peer) === canonicalUrl(url))
 
-const canonical = (url: string): string => (URL.canParse(url) ? new URL(url).href : url)
+const canonicalUrl = (url: string): string => (URL.canParse(url) ? new URL(url).href : url)

@@ -4,14 +4,18 @@ import type { Observed } from '../cluster/observed.js'
 import { snapshotRoom } from '../cluster/sizes.js'
 import type { Finding } from './plan.js'
 
-/** A finding before it is known whose host it is. */
+/** A finding before its subject is added. */
 export type HostFinding = Omit<Finding, 'about'>
 
 /**
- * What is about to be done on a host. `found`: its member is founded, or its bootstrap finished. `restart`: a roll stops its member and
- * starts it anew, or starts one that is down. `start`: a member that is stopped is started on the files that are there. `install`: a
- * release goes there. `renew`: key and certificate change, without a restart. `correct`: modes, owners, enablement and the unit's text,
- * without a restart. `backup`: a snapshot is taken, and nothing else.
+ * A kind of work on a host.
+ * - `found`: bootstrap its member, or finish that.
+ * - `restart`: restart its member in a rolling restart, even if it is down.
+ * - `start`: start a stopped member with the files that it has.
+ * - `install`: install a release.
+ * - `renew`: replace key and certificate, without a restart.
+ * - `correct`: fix modes, owners, the start at boot or the unit's text, without a restart.
+ * - `backup`: only take a snapshot.
  */
 export type Work = 'found' | 'restart' | 'start' | 'install' | 'renew' | 'correct' | 'backup'
 
@@ -23,60 +27,63 @@ export interface WorkOnHost {
   readonly works: ReadonlySet<Work>
   /** Bytes of the database whose snapshot is taken there; absent: none is. */
   readonly snapshotOf?: number
-  /** How many releases, one after the other, are brought there in this run; absent: one at most. */
+  /** The number of releases that this run installs one after another; absent: at most one. */
   readonly legs?: number
 }
 
-/** One question to a host. */
+/** One check of a host. */
 export interface Check {
   readonly name: string
-  /** The works that are not begun where it finds something; any other goes on. */
+  /** The kinds of work that a finding blocks. */
   readonly stops: readonly Work[]
-  readonly find: (of: WorkOnHost) => readonly HostFinding[]
+  readonly find: (planned: WorkOnHost) => readonly HostFinding[]
 }
 
-/** A directory that a work writes to, and the room it takes there. */
+/** A directory that is written to, and the space that is needed there. */
 export interface Place {
   readonly path: string
   readonly fact: DirectoryFact
   readonly bytes: number
   readonly inodes: number
-  /** What takes it, where that is not plain; else empty. */
+  /** The reason for the need; empty if it is obvious. */
   readonly why: string
 }
 
 const MIB = 1024 * 1024
 
-/** Three binaries of up to 80 MiB unpacked and their archive of up to 30; an upgrade later keeps the old ones beside them. */
-const RELEASE = 200 * MIB
-/** Of several releases that follow each other, those before the last two are deleted on the way (plan/stages/change.ts). */
+/** Three binaries of up to 80 MiB, and their archive of up to 30 MiB. An upgrade keeps the old ones too. */
+const RELEASE_BYTES = 200 * MIB
+/** An upgrade over several releases keeps only the last two (the stage `prune`). */
 const MAX_RELEASES = 2
-/** Two log segments of 64 MB that are allocated at once, the database, snapshots: the least a small cluster lives with. */
-const NEW_DATA = 512 * MIB
-/** The log keeps five segments of 64 MB unless told otherwise. */
-const NEW_LOG = 320 * MIB
+/** The minimum for a small cluster: two preallocated log segments of 64 MB, the database, and snapshots. */
+const NEW_DATA_BYTES = 512 * MIB
+/** The log keeps five segments of 64 MB by default. */
+const NEW_LOG_BYTES = 320 * MIB
 /**
- * At each start etcd cuts the log's last segment off where it ends and allocates it again to 64 MB, and the one after it beside it
- * (server/storage/wal/wal.go SegmentSizeBytes, ReadAll with fileutil.ZeroToEnd, file_pipeline.go); where either fails it ends.
+ * etcd extends the last log segment to 64 MB at each start, and preallocates the next. It exits if either
+ * fails (server/storage/wal/wal.go SegmentSizeBytes, ReadAll with fileutil.ZeroToEnd, file_pipeline.go).
  */
 const LOG_AT_START = 128 * MIB
-/** The database grows by 16 MiB at a time (bbolt db.go AllocSize), and a snapshot of the store is written every `snapshot-count` entries. */
+/**
+ * The database grows by 16 MiB at a time (bbolt db.go AllocSize). A snapshot of the store is written every
+ * `snapshot-count` entries.
+ */
 const DATA_AT_START = 64 * MIB
 /** Certificates, units and small scratch files. */
-const SMALL = MIB
+const SMALL_FILES_BYTES = MIB
 /** A key and a certificate, each written beside the one that it replaces. */
-const PAIR = 64 * 1024
+const PAIR_BYTES = 64 * 1024
 
 const FEW_FILES = 16
 
-const START = 'at each start etcd allocates two segments of its log, 64 MB each, before it serves'
+const START_REASON = 'at each start etcd allocates two segments of its log, 64 MB each, before it serves'
 
-/** Every place that the works on a host write to, with the room that all of them together take there. */
-export const neededFor = (of: WorkOnHost): readonly Place[] => {
-  const { desired, host, works, snapshotOf, legs = 1 } = of
+/** Returns each directory that the planned work writes to, with the bytes and inodes that it needs. */
+export const neededFor = (planned: WorkOnHost): readonly Place[] => {
+  const { desired, host, works, snapshotOf, legs = 1 } = planned
   const { layout, snapshot } = desired
   const does = (...any: readonly Work[]): boolean => any.some((work) => works.has(work))
-  const small = does('found', 'restart') ? SMALL : does('renew', 'install') ? PAIR : 0
+  const small = does('found', 'restart') ? SMALL_FILES_BYTES : does('renew', 'install') ? PAIR_BYTES : 0
   const files = does('found', 'restart', 'renew', 'install') ? FEW_FILES : 0
   const place = (
     path: string,
@@ -86,15 +93,15 @@ export const neededFor = (of: WorkOnHost): readonly Place[] => {
     inodes = files,
     why = '',
   ): readonly Place[] => (fact === undefined || !isUsed ? [] : [{ path, fact, bytes, inodes, why }])
-  const { data, log } = dataOf(of)
-  const why = does('restart', 'start') ? START : ''
-  const inOne = host.walDir === undefined
+  const { data, log } = dataAndLogBytes(planned)
+  const why = does('restart', 'start') ? START_REASON : ''
+  const logIsInDataDir = host.walDir === undefined
   return [
     ...place(
       layout.binDir,
       host.binDir,
       does('found', 'install'),
-      does('install') ? RELEASE * Math.min(legs, MAX_RELEASES) : 0,
+      does('install') ? RELEASE_BYTES * Math.min(legs, MAX_RELEASES) : 0,
     ),
     ...place(layout.caDir, host.caDir, does('found', 'restart', 'renew', 'correct'), small),
     ...place(
@@ -114,9 +121,9 @@ export const neededFor = (of: WorkOnHost): readonly Place[] => {
       layout.dataDir,
       host.dataDir,
       does('found', 'restart', 'start', 'correct'),
-      inOne ? data + log : data,
+      logIsInDataDir ? data + log : data,
       files,
-      inOne ? why : '',
+      logIsInDataDir ? why : '',
     ),
     ...place(layout.walDir, host.walDir, does('found', 'restart', 'start', 'correct'), log, files, why),
     ...place(
@@ -126,47 +133,49 @@ export const neededFor = (of: WorkOnHost): readonly Place[] => {
       snapshotRoom(snapshotOf ?? 0, snapshot.verify) +
         (snapshotOf ?? 0) * (Math.min(legs, snapshot.keep) - 1),
       2,
-      whySnapshot(of),
+      whySnapshot(planned),
     ),
   ]
 }
 
+/** Returns a clause on why `snapshot-dir` needs space. */
 const whySnapshot = ({ works, desired: { snapshot }, legs = 1 }: WorkOnHost): string => {
   const taken = legs > 1 ? 'before each minor' : 'before the first restart'
-  const it = works.has('backup') ? 'it holds the snapshot' : `a snapshot is taken ${taken}`
-  return snapshot.verify === 'restore' ? `${it}, and a test restore of it` : it
+  const reason = works.has('backup') ? 'it holds the snapshot' : `a snapshot is taken ${taken}`
+  return snapshot.verify === 'restore' ? `${reason}, and a test restore of it` : reason
 }
 
-/** A member that is founded, one that is started on its data, and one that goes on as it runs. */
-const dataOf = ({ host, works }: WorkOnHost): { readonly data: number; readonly log: number } => {
+/** Returns the bytes needed for data and log: most for a new member, less for a start, none without one. */
+const dataAndLogBytes = ({ host, works }: WorkOnHost): { readonly data: number; readonly log: number } => {
   if (works.has('restart') || works.has('start')) return { data: DATA_AT_START, log: LOG_AT_START }
   if (!works.has('found') || (host.hasMemberData && host.process !== undefined)) return { data: 0, log: 0 }
   if (host.hasMemberData) return { data: DATA_AT_START, log: LOG_AT_START }
-  // What a new member needs counts its log in where that is in the same place.
-  return { data: NEW_DATA, log: host.walDir === undefined ? 0 : NEW_LOG }
+  // NEW_DATA_BYTES includes the log, unless that has its own directory.
+  return { data: NEW_DATA_BYTES, log: host.walDir === undefined ? 0 : NEW_LOG_BYTES }
 }
 
-/** Directories that cannot be written to, and file systems without the room, in bytes or in inodes, that the work needs. */
+/** Checks that directories are writable, and that each file system has enough bytes and inodes. */
 export const space: Check = {
   name: 'space',
   stops: ['found', 'restart', 'start', 'install', 'renew', 'correct', 'backup'],
-  find: (of) => {
-    const places = neededFor(of)
-    const down = of.host.service.activeState !== 'active' && of.works.has('restart') ? { down: true } : {}
+  find: (planned) => {
+    const places = neededFor(planned)
+    const down =
+      planned.host.service.activeState !== 'active' && planned.works.has('restart') ? { down: true } : {}
     return [
-      ...places.filter(({ fact }) => !fact.writable).map(unwritable),
-      ...byFileSystem(places.filter(({ fact }) => fact.writable)).flatMap(lacking),
+      ...places.filter(({ fact }) => !fact.writable).map(unwritableFinding),
+      ...byFileSystem(places.filter(({ fact }) => fact.writable)).flatMap(shortageFindings),
     ].map((finding) => ({ ...finding, ...down }))
   },
 }
 
-const unwritable = ({ path }: Place): HostFinding => ({
+const unwritableFinding = ({ path }: Place): HostFinding => ({
   kind: 'not-writable',
   problem: `${path} cannot be written to`,
   next: 'mount its file system read-write, or choose another directory',
 })
 
-/** Places that share a file system share its room; where it is not known which one it is, each stands for itself. */
+/** Groups needs by file system. A directory on an unknown file system forms its own group. */
 const byFileSystem = (places: readonly Place[]): readonly (readonly Place[])[] => {
   const groups = new Map<string, Place[]>()
   for (const place of places) {
@@ -177,18 +186,19 @@ const byFileSystem = (places: readonly Place[]): readonly (readonly Place[])[] =
   return [...groups.values()]
 }
 
-const lacking = (places: readonly Place[]): readonly HostFinding[] => {
-  const all = sumOf(places)
-  // What is enough for each alone but not for all of them is said of all of them.
-  const alone = places.filter((place) => isShort(sumOf([place])))
+/** Reports the needs that one file system cannot meet. */
+const shortageFindings = (places: readonly Place[]): readonly HostFinding[] => {
+  const all = totalNeed(places)
+  // Directories are reported together only if each would fit by itself.
+  const alone = places.filter((place) => isShort(totalNeed([place])))
   return alone.length > 0
-    ? alone.flatMap((place) => describe(sumOf([place])))
+    ? alone.flatMap((place) => describeShortage(totalNeed([place])))
     : isShort(all)
-      ? describe(all)
+      ? describeShortage(all)
       : []
 }
 
-interface Sum {
+interface TotalNeed {
   readonly paths: readonly string[]
   readonly bytes: number
   readonly inodes: number
@@ -196,7 +206,8 @@ interface Sum {
   readonly free: Pick<DirectoryFact, 'availableBytes' | 'availableInodes'>
 }
 
-const sumOf = (places: readonly Place[]): Sum => {
+/** Adds up the needs on one file system, and notes the least free space that was seen there. */
+const totalNeed = (places: readonly Place[]): TotalNeed => {
   const bytes = places.reduce((sum, place) => sum + place.bytes, 0)
   const inodes = places.reduce((sum, place) => sum + place.inodes, 0)
   const why = [...new Set(places.map((place) => place.why).filter((reason) => reason !== ''))].join('; ')
@@ -207,14 +218,16 @@ const sumOf = (places: readonly Place[]): Sum => {
   return { paths: places.map(({ path }) => path), bytes, inodes, why, free }
 }
 
-const isShort = ({ bytes, inodes, free }: Sum): boolean =>
+/** Checks whether fewer bytes or inodes are free than needed. */
+const isShort = ({ bytes, inodes, free }: TotalNeed): boolean =>
   free.availableBytes < bytes || (free.availableInodes ?? Infinity) < inodes
 
-const describe = ({ paths, bytes, inodes, why, free }: Sum): readonly HostFinding[] => {
-  const has = paths.length > 1 ? `${list(paths)} share a file system that has` : `${paths[0]} has`
+/** Returns the finding for a shortage of bytes, or else of inodes. */
+const describeShortage = ({ paths, bytes, inodes, why, free }: TotalNeed): readonly HostFinding[] => {
+  const has = paths.length > 1 ? `${joinWithAnd(paths)} share a file system that has` : `${paths[0]} has`
   const because = why === '' ? '' : `: ${why}`
   if (free.availableBytes < bytes) {
-    const [left, needed] = amounts(free.availableBytes, bytes)
+    const [left, needed] = formatAmounts(free.availableBytes, bytes)
     return [
       {
         kind: 'no-space',
@@ -232,16 +245,16 @@ const describe = ({ paths, bytes, inodes, why, free }: Sum): readonly HostFindin
   ]
 }
 
-/** In MiB, and in bytes where that would show one number twice. */
-const amounts = (left: number, needed: number): readonly [string, string] =>
+/** Formats the free and the needed space in MiB, or in bytes if less than 1 MiB is needed. */
+const formatAmounts = (left: number, needed: number): readonly [string, string] =>
   needed < MIB
     ? [`${left} bytes`, `${needed} bytes`]
     : [`${Math.floor(left / MIB)} MiB`, `${Math.ceil(needed / MIB)} MiB`]
 
-const list = (paths: readonly string[]): string =>
+const joinWithAnd = (paths: readonly string[]): string =>
   `${paths.slice(0, -1).join(', ')} and ${paths.at(-1) ?? ''}`
 
-/** Programs cannot be started from everywhere; scripts that we run come over the connection and need no such place. */
+/** Checks that `bin-dir` is not mounted noexec. Our scripts come over SSH, and need no such directory. */
 export const executable: Check = {
   name: 'bin-dir can be executed from',
   stops: ['found', 'restart', 'start', 'install'],
@@ -257,7 +270,10 @@ export const executable: Check = {
       : [],
 }
 
-/** A member on the wrong disk is hidden once the right one is mounted, and the one that is on that comes back. */
+/**
+ * Checks that the data disks in /etc/fstab are mounted. A later mount would hide the new data, and bring back
+ * the old.
+ */
 export const mounted: Check = {
   name: 'disks are mounted',
   stops: ['found', 'start'],
@@ -273,7 +289,7 @@ const IN_MEMORY = /^(?:tmpfs|ramfs)$/
 const OVER_NETWORK =
   /^(?:nfs\d?|cifs|smb\d?|smbfs|9p|ceph|afs|lustre|glusterfs|gfs2|ocfs2|fuse\.(?:glusterfs|ceph|sshfs|s3fs|rclone))$/
 
-/** Places where etcd runs, but not as its data deserves: worth a word, and no reason to stop. */
+/** Returns notes on data that is kept in memory or on a network file system. Neither blocks a plan. */
 export const storageNotes = (host: HostObserved, { dataDir, walDir }: Paths): readonly string[] =>
   [
     { path: dataDir, mount: host.dataDir.mount },

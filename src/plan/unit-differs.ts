@@ -12,23 +12,25 @@ import { listedAt } from './membership.js'
 import type { Difference } from './plan.js'
 
 /**
- * Where a member is. `founding`: no cluster yet, or one of ours that has not found together. `formed`: one that has, unfinished, and it
- * takes writes: what runs is not changed any more. `cluster`: one that exists.
+ * The phase that a member is in.
+ * - `founding`: a bootstrap, before the members have formed a cluster.
+ * - `formed`: an unfinished bootstrap that accepts writes already. Running members are no longer changed.
+ * - `cluster`: an existing cluster.
  */
 export type Life = 'founding' | 'formed' | 'cluster'
 
-/** One way in which something on a host is not as asked, before it is known whose host it is, and what it takes to change it. */
+/** A difference on a host, before its member and its remedy are added. */
 export type Differing = Pick<Difference, 'aspect' | 'detail'> & {
-  /** Absent: what runs has to be started anew for it. `next-start`: it counts then alone; `text`: nothing that counts. */
-  readonly hot?: 'next-start' | 'text'
+  /** Set if the change applies only from the `next-start`, or affects only the `text` of the unit. */
+  readonly needsNoRestart?: 'next-start' | 'text'
 }
 
-/** A long list of changes hides the first ones; the text on the host holds the rest. */
+/** The number of changes that a message lists. More would bury the first ones. */
 const MAX_SHOWN = 20
 
 /**
- * What differs between two sets of named values, one clause each: `--snapshot-count: 10000 -> 50000`. A name may have
- * several values; one that is missing on a side reads `(none)`. What a hand-written unit may keep secrets in is not shown.
+ * Returns one clause for each setting that differs: `--snapshot-count: 10000 -> 50000`. A missing setting
+ * reads `(none)`. Values that may be secrets of a hand-written unit are hidden.
  */
 export const changesBetween = (
   old: ReadonlyMap<string, readonly string[]>,
@@ -37,7 +39,7 @@ export const changesBetween = (
   const names = [...new Set([...old.keys(), ...wanted.keys()])]
   const changes = names.flatMap((name) => {
     const [from, to] = [old.get(name), wanted.get(name)]
-    return describe(from) === describe(to) ? [] : [shownChange(name, from, to)]
+    return describeValues(from) === describeValues(to) ? [] : [describeChange(name, from, to)]
   })
   const more = changes.length - MAX_SHOWN
   return more > 0 ? [...changes.slice(0, MAX_SHOWN), `and ${more} more`] : changes
@@ -45,18 +47,20 @@ export const changesBetween = (
 
 type Values = readonly string[] | undefined
 
-const shownChange = (name: string, from: Values, to: Values): string => {
-  const shown = (values: Values): string => describe(values?.map((value) => shownValue(name, value)))
+/** Formats one change as `name: old -> new`, with possible secrets hidden. */
+const describeChange = (name: string, from: Values, to: Values): string => {
+  const shown = (values: Values): string => describeValues(values?.map((value) => shownValue(name, value)))
   return `${isStray(name) ? `an argument that is not a flag ${NOT_SHOWN}` : name}: ${shown(from)} -> ${shown(to)}`
 }
 
-const describe = (values: Values): string =>
+/** Joins the values of a setting; `(none)` if it is not set. */
+const describeValues = (values: Values): string =>
   values === undefined ? '(none)' : values.map((value) => (value === '' ? '""' : value)).join(', ')
 
 /**
- * Flags that a member which has a WAL does not look at: who it is and who the others are comes from its log (etcd
- * server/etcdserver/bootstrap.go bootstrapClusterWithWAL). They say how the cluster was once made, so a unit that
- * differs in them alone is as asked for: it is neither rewritten nor a reason to restart.
+ * The flags that etcd ignores once a member has a WAL (server/etcdserver/bootstrap.go
+ * bootstrapClusterWithWAL). A unit that differs only in these is neither rewritten nor restarted. The prefix
+ * is not a test: `--initial-election-tick-advance` applies at every start.
  */
 export const ONLY_AT_BOOTSTRAP = [
   '--initial-cluster',
@@ -65,116 +69,127 @@ export const ONLY_AT_BOOTSTRAP = [
   '--initial-advertise-peer-urls',
 ]
 
-/**
- * Lines that count at a member's next start alone, by section and name: systemd has to read them, and nothing to restart. With what each
- * is for, and what is said where it goes.
- */
-const AT_NEXT_START: Readonly<Record<string, { readonly put: string; readonly taken?: string }>> = {
+/** Unit settings that need a reload but no restart, with the reason to show when one is added or removed. */
+const AT_NEXT_START: Readonly<Record<string, { readonly added: string; readonly removed?: string }>> = {
   '[Unit] AssertPathExists': {
-    put: 'so that a member which has lost its disk does not bootstrap an empty cluster',
-    taken: 'until the host holds a member again',
+    added: 'so that a member which has lost its disk does not bootstrap an empty cluster',
+    removed: 'until the host holds a member again',
   },
   '[Unit] RequiresMountsFor': {
-    put: 'so that a member is not started before the disk of its log is there',
+    added: 'so that a member is not started before the disk of its log is there',
   },
-  UnsetEnvironment: { put: 'so that members do not connect through a proxy' },
+  UnsetEnvironment: { added: 'so that members do not connect through a proxy' },
 }
 
-/** What of a unit counts. */
+/** Options for comparing units and flags. */
 export interface UnitCounts {
-  /** How a cluster is made counts too: the member is to be founded with it. */
+  /** True if the member has yet to be bootstrapped, so that `ONLY_AT_BOOTSTRAP` is compared too. */
   readonly founding: boolean
 }
 
 /**
- * How the unit on a host differs from the one that is asked for; not at all where it does in flags alone that do not count. `hot`: other
- * comments, blanks or order, and lines that count at the next start alone: it is written anew, and nothing restarted.
+ * Compares the unit on a host with the requested one. Differences only in comments, whitespace, order or
+ * `AT_NEXT_START` are marked as needing no restart.
  */
 export const unitDiffers = (
   layout: Pick<Layout, 'serviceName'>,
   { service }: Pick<HostObserved, 'service'>,
   wanted: string,
-  counts: UnitCounts,
+  comparison: UnitCounts,
 ): readonly Differing[] => {
   const text = service.unit?.text
   if (text === undefined) return [{ aspect: 'unit', detail: `there is no ${unitPath(layout)}` }]
   if (text === wanted) return []
-  const [have, want] = [settingsOf(text, counts), settingsOf(wanted, counts)]
+  const [have, want] = [comparableSettings(text, comparison), comparableSettings(wanted, comparison)]
   const changes = changesBetween(have, want)
-  if (changesBetween(withoutLate(have), withoutLate(want)).length > 0) {
+  if (changesBetween(withoutNextStartSettings(have), withoutNextStartSettings(want)).length > 0) {
     return [{ aspect: 'unit', detail: `its unit differs: ${changes.join(', ')}` }]
   }
   if (changes.length > 0) {
-    return lateChanges(have, want).map((change) => ({
+    return nextStartChanges(have, want).map((change) => ({
       aspect: 'unit',
-      hot: 'next-start',
+      needsNoRestart: 'next-start',
       detail: `its unit: ${change}`,
     }))
   }
-  const same = !counts.founding && skeletonOf(text) === skeletonOf(wanted)
+  const same = !comparison.founding && withoutBootstrapFlags(text) === withoutBootstrapFlags(wanted)
   return same
     ? []
-    : [{ aspect: 'unit', hot: 'text', detail: 'its unit differs only in comments, whitespace or line order' }]
+    : [
+        {
+          aspect: 'unit',
+          needsNoRestart: 'text',
+          detail: 'its unit differs only in comments, whitespace or line order',
+        },
+      ]
 }
 
-/** Flags that a process runs with and that its unit has otherwise, one clause each. */
+/** Returns one clause for each flag that differs between a command line and a unit. */
 export const flagChanges = (
   argv: readonly string[],
   unitText: string,
-  counts: UnitCounts,
+  comparison: UnitCounts,
 ): readonly string[] => {
   const wanted = parseExecStart(unitText)
   return wanted === undefined
     ? []
-    : changesBetween(countingFlags(argv, counts), countingFlags(wanted, counts))
+    : changesBetween(relevantFlags(argv, comparison), relevantFlags(wanted, comparison))
 }
 
 type Settings = ReadonlyMap<string, readonly string[]>
 
-const withoutLate = (settings: Settings): Settings =>
+/** Drops the settings in `AT_NEXT_START`. */
+const withoutNextStartSettings = (settings: Settings): Settings =>
   new Map([...settings].filter(([name]) => !Object.hasOwn(AT_NEXT_START, name)))
 
-const lateChanges = (have: Settings, want: Settings): readonly string[] =>
-  Object.entries(AT_NEXT_START).flatMap(([name, { put, taken }]) => {
+/** Describes the changes to settings in `AT_NEXT_START`, each with its reason. */
+const nextStartChanges = (have: Settings, want: Settings): readonly string[] =>
+  Object.entries(AT_NEXT_START).flatMap(([name, { added, removed }]) => {
     const only = (settings: Settings): Settings => new Map([...settings].filter(([key]) => key === name))
-    const why = want.has(name) ? put : taken
+    const why = want.has(name) ? added : removed
     return changesBetween(only(have), only(want)).map((change) =>
       why === undefined ? change : `${change}, ${why}`,
     )
   })
 
-const countingFlags = (argv: readonly string[], { founding }: UnitCounts): Settings =>
+/** Returns the flags of a command line, without those that a bootstrapped member ignores. */
+const relevantFlags = (argv: readonly string[], { founding }: UnitCounts): Settings =>
   new Map([...flagsIn(argv)].filter(([name]) => founding || !ONLY_AT_BOOTSTRAP.includes(name)))
 
-/** Settings by section and name, etcd's flags among them each by its own. */
-const settingsOf = (text: string, counts: UnitCounts): Settings => {
+/** Parses a unit into its settings, with each relevant flag of etcd as a setting of its own. */
+const comparableSettings = (text: string, comparison: UnitCounts): Settings => {
   const argv = parseExecStart(text) ?? []
   const settings = parseUnit(text).flatMap(({ section, key, value }) =>
-    key === 'ExecStart' ? [] : [[label(section, key), value] as const],
+    key === 'ExecStart' ? [] : [[settingLabel(section, key), value] as const],
   )
-  return new Map([...groupValues(settings), ['ExecStart', argv.slice(0, 1)], ...countingFlags(argv, counts)])
+  return new Map([
+    ...groupValues(settings),
+    ['ExecStart', argv.slice(0, 1)],
+    ...relevantFlags(argv, comparison),
+  ])
 }
 
-/** Most settings are of [Service], and known by their name alone. */
-const label = (section: string, key: string): string => (section === 'Service' ? key : `[${section}] ${key}`)
+/** Names a setting in messages, with its section unless that is [Service]. */
+const settingLabel = (section: string, key: string): string =>
+  section === 'Service' ? key : `[${section}] ${key}`
 
-/** The text without the flags for the bootstrap, each of which has a line of its own in our units. */
-const skeletonOf = (text: string): string =>
+/** Removes the bootstrap flags from the text of one of our units, which has each on its own line. */
+const withoutBootstrapFlags = (text: string): string =>
   text
     .split('\n')
     .filter((line) => !ONLY_AT_BOOTSTRAP.some((flag) => line.trim().startsWith(`${flag}=`)))
     .join('\n')
 
-/** Of etcd, where no flag gives one (server/embed/config.go, NewConfig). */
+/** etcd's default cluster token (server/embed/config.go, NewConfig). */
 const DEFAULT_TOKEN = 'etcd-cluster'
 
-/** The unit that a member has to have once it was founded. */
+/** Renders the unit of a bootstrapped member from the inputs only. */
 export const wantedUnit = (desired: Desired, member: Member): string =>
   renderUnit(desired, member, { founded: true })
 
 /**
- * The unit that a member is founded with: nothing in it asks for the log that it is to make. Where a run died while it finished the
- * bootstrap, a member that has its log has the unit for later already.
+ * Renders the unit for a member's first start, which does not require a log yet. A member that got that
+ * requirement from an interrupted run keeps it.
  */
 export const foundingUnit = (
   desired: Desired,
@@ -186,10 +201,9 @@ export const foundingUnit = (
 }
 
 /**
- * The unit that a member of an existing cluster has to have. Its log tells it who it is; what its unit says of how the cluster was
- * made stays, as that is true of this cluster. Only a member that is known to have joined later never keeps, or gets,
- * `initial-cluster-state=new`: without its disk it would found a cluster instead of being refused. A unit beside no data is of no
- * cluster, and says nothing.
+ * Renders the unit of a member of an existing cluster. If the host has data, it keeps the bootstrap flags of
+ * its present unit. A member that joined later always gets `initial-cluster-state=existing`, so that it
+ * cannot bootstrap a new cluster after losing its disk.
  */
 export const unitAsMeant = (
   desired: Desired,
@@ -212,7 +226,7 @@ export const unitAsMeant = (
   return renderUnit(desired, member, { kept, founded: true })
 }
 
-/** It was added to a cluster that was there already, as its id tells; a member that is not in the list tells nothing. */
+/** Checks by its ID whether a member was added after the bootstrap; false if it is not listed. */
 const hasJoined = ({ peerUrl }: Member, token: string, cluster: Observed['cluster']): boolean => {
   const listed = cluster && listedAt(cluster, peerUrl)
   return listed !== undefined && listed.id !== founderId(listed.peerUrls, token)

@@ -19,6 +19,6 @@ it.each([
   const host = w.runningHost(member)
   const unit = { ...host, service: { ...host.service, unit: { ...host.service.unit!, text: has } } }
   expect(unitDiffers(w.desired.layout, unit, wanted, { founding: false })).toEqual([
-    { aspect: 'unit', hot: 'next-start', detail: `its unit: [Unit] AssertPathExists: ${said}` },
+    { aspect: 'unit', needsNoRestart: 'next-start', detail: `its unit: [Unit] AssertPathExists: ${said}` },
   ])
 })

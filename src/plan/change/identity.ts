@@ -12,8 +12,9 @@ import { inTheWay, type Other, runningOthers, adviceOnMoved } from '../other-etc
 import type { HostFinding } from '../space.js'
 
 /**
- * What is not as asked for on a host of an existing member and cannot be put right by restarting it on other files, because
- * the member would no longer be the one it was. `listed`: the member list is known, and tells more of peer URLs than any flag.
+ * Reports differences that a restart cannot fix, because it would no longer be the same member: its data,
+ * name, directories, peer URL or user. `listed` means that the member list is known, which then decides on
+ * the peer URL instead of the flag.
  */
 export const identityFindings = (
   desired: Desired,
@@ -22,24 +23,29 @@ export const identityFindings = (
   listed: boolean,
 ): readonly HostFinding[] => [
   ...dataFindings(desired, member, host),
-  ...placeFindings(desired, member, host, listed),
+  ...identityFlagFindings(desired, member, host, listed),
   ...userFindings(desired, host),
-  ...othersInTheWay(desired, member, host).map(({ says, next }) => ({
+  ...conflictingEtcds(desired, member, host).map(({ says, next }) => ({
     kind: 'other-etcd',
     problem: says,
     next,
   })),
 ]
 
-const othersInTheWay = (desired: Desired, member: Member, host: HostObserved): readonly Other[] =>
+/** Returns the other running etcds on the host that conflict with the member. */
+const conflictingEtcds = (desired: Desired, member: Member, host: HostObserved): readonly Other[] =>
   runningOthers(desired, member, host).filter(inTheWay)
 
+/** Reports a member whose data or log is missing. */
 const dataFindings = (desired: Desired, member: Member, host: HostObserved): readonly HostFinding[] => {
   const { layout } = desired
-  // Where it keeps its data elsewhere, that is said, and nothing is lost.
-  if (movedOf(desired, member, host).some(({ flag }) => flag === 'data-dir' || flag === 'wal-dir')) return []
-  // Nor where the member runs in another unit: that is said too.
-  if (othersInTheWay(desired, member, host).some(({ relation }) => relation === 'member')) return []
+  // Data in another directory is not lost, and has its own finding.
+  if (
+    changedIdentityFlags(desired, member, host).some(({ flag }) => flag === 'data-dir' || flag === 'wal-dir')
+  )
+    return []
+  // The same goes for a member that runs in another unit.
+  if (conflictingEtcds(desired, member, host).some(({ relation }) => relation === 'member')) return []
   const lost =
     'bring its disk back (is it mounted?): a member that has lost its data must not start with its old ID'
   if (!host.hasMemberData || !host.dataDir.exists) {
@@ -56,7 +62,8 @@ const dataFindings = (desired: Desired, member: Member, host: HostObserved): rea
     : []
 }
 
-const placeFindings = (
+/** Reports a name, directory or peer URL that differs from the inputs, or a config file that hides them. */
+const identityFlagFindings = (
   desired: Desired,
   member: Member,
   host: HostObserved,
@@ -64,7 +71,7 @@ const placeFindings = (
 ): readonly HostFinding[] => {
   const settings = runningSettings(host) ?? unitSettings(host)
   const file = settings && configFileOf(settings)
-  // Nothing is known of its name and places then, and no advice on them would be right.
+  // The name and directories are unknown then, so any advice on them could be wrong.
   if (file !== undefined) {
     return [
       {
@@ -74,34 +81,42 @@ const placeFindings = (
       },
     ]
   }
-  return movedOf(desired, member, host)
-    .filter(({ flag }) => flag !== PEER_URL || !(listed || listensThere(member, host)))
+  return changedIdentityFlags(desired, member, host)
+    .filter(({ flag }) => flag !== PEER_URL || !(listed || listensAtPeerUrl(member, host)))
     .map(({ flag, from, to }) => ({
       kind: 'identity-flag-differs',
-      problem: `runs with --${flag}=${from}, expected ${to || 'none'} (${UNMOVABLE[flag].input})`,
-      next: UNMOVABLE[flag].next(desired, host),
+      problem: `runs with --${flag}=${from}, expected ${to || 'none'} (${IDENTITY_FLAGS[flag].input})`,
+      next: IDENTITY_FLAGS[flag].next(desired, host),
     }))
 }
 
-/** Once it has data, etcd does not look at the flag that names its peer URL, and one that was moved keeps it as it was. */
-const listensThere = ({ peerUrl }: Member, host: HostObserved): boolean => {
+/**
+ * Checks whether the member listens at its requested peer URL. The advertised URL proves nothing: etcd
+ * ignores that flag once it has data, and a member that moved keeps the old value.
+ */
+const listensAtPeerUrl = ({ peerUrl }: Member, host: HostObserved): boolean => {
   const settings = runningSettings(host) ?? unitSettings(host)
   return settings !== undefined && listensAt(settings, peerUrl)
 }
 
-interface Moved {
-  readonly flag: Unmovable
+interface ChangedFlag {
+  readonly flag: IdentityFlag
   readonly from: string
   readonly to: string
 }
 
-const movedOf = (desired: Desired, member: Member, host: HostObserved): readonly Moved[] => {
-  // Where there is neither, nothing can be said.
+/** Returns the identity flags whose present value differs from the requested one. */
+const changedIdentityFlags = (
+  desired: Desired,
+  member: Member,
+  host: HostObserved,
+): readonly ChangedFlag[] => {
+  // Without a process or a unit there is nothing to compare.
   const settings = runningSettings(host) ?? unitSettings(host)
   if (settings === undefined) return []
   const wanted = memberFlags(desired, member)
-  return (Object.keys(UNMOVABLE) as readonly Unmovable[])
-    .map((flag): Moved => ({
+  return (Object.keys(IDENTITY_FLAGS) as readonly IdentityFlag[])
+    .map((flag): ChangedFlag => ({
       flag,
       from: withoutEndingSlashes(settingOf(flag, settings).value ?? ''),
       to: withoutEndingSlashes(wanted.find(({ name }) => name === flag)?.value ?? ''),
@@ -111,12 +126,14 @@ const movedOf = (desired: Desired, member: Member, host: HostObserved): readonly
 
 const PEER_URL = 'initial-advertise-peer-urls'
 
-type Next = (desired: Desired, host: HostObserved) => string
+type Advice = (desired: Desired, host: HostObserved) => string
 
-const moveOrKeep: Next = (desired, host) =>
+/** Advises either to keep a directory where it is, or to set `move-data`. */
+const moveOrKeep: Advice = (desired, host) =>
   `${adviceOnMoved(desired, host)}; or set move-data to true to have it moved`
 
-const UNMOVABLE = {
+/** The flags that a restart cannot simply change, each with its input and the advice to give. */
+const IDENTITY_FLAGS = {
   name: {
     input: 'name= in hosts',
     next: () => 'write name=NAME after its address in hosts, with the name that it has now',
@@ -129,12 +146,13 @@ const UNMOVABLE = {
     next: () =>
       'an address can only be changed while there is a quorum: get the cluster running with the previous hosts and peer-port, then change them',
   },
-} as const satisfies Readonly<Record<string, { readonly input: string; readonly next: Next }>>
+} as const satisfies Readonly<Record<string, { readonly input: string; readonly next: Advice }>>
 
-type Unmovable = keyof typeof UNMOVABLE
+type IdentityFlag = keyof typeof IDENTITY_FLAGS
 
+/** Reports a member that runs as another user than `service-user`. */
 const userFindings = ({ layout }: Desired, { service, dataDir }: HostObserved): readonly HostFinding[] => {
-  // A masked unit names nobody, and is refused for that.
+  // A masked unit names no user, and has its own finding.
   const unit = service.loadState === 'masked' ? undefined : service.unit
   const users = unit && parseUnit(unit.text).filter(({ key }) => key === 'User')
   const user = users === undefined ? dataDir.owner : (users.at(-1)?.value ?? 'root')
@@ -150,9 +168,12 @@ const userFindings = ({ layout }: Desired, { service, dataDir }: HostObserved): 
 }
 
 /**
- * Data that the cluster which answers does not know. Members that lost their disks found a cluster anew with the ids of the old one,
- * as ids come from URLs and token alone, and a member of the old one that is started then takes it for its own: raft compares
- * neither term nor entries that both lives have at the same places. So data is started only into a cluster that shows to contain it.
+ * Reports data that the running cluster does not contain, and that must therefore not be started.
+ * IDs are derived only from URLs and the token, so members that lost their disks bootstrap a new cluster with
+ * the old IDs. A member of the old cluster would join it, and raft would not notice that their entries
+ * differ.
+ * The proofs are: no entry in the member list, an entry without a client URL, another cluster ID, or a raft
+ * snapshot that the cluster has not reached. File times prove nothing, because disks are copied and restored.
  */
 export const anotherLifeFindings = (
   { layout, members }: Desired,
@@ -163,62 +184,62 @@ export const anotherLifeFindings = (
   if (cluster === undefined || !host.hasMemberData) return []
   const listed = listedAt(cluster, member.peerUrl)
   const stopped = host.service.activeState !== 'active'
-  const foreign = (kind: string, why: string, next: string): readonly HostFinding[] => [
+  const report = (kind: string, why: string, next: string): readonly HostFinding[] => [
     {
       kind,
       problem: `holds data in ${layout.dataDir}, but ${why}`,
-      next: `${keep(layout.dataDir)}; ${next}`,
+      next: `${keepDataAdvice(layout.dataDir)}; ${next}`,
     },
   ]
   if (listed === undefined) {
     if (!stopped) return []
-    return foreign(
+    return report(
       'data-of-unlisted-member',
       `no member of ${clusterNamed(cluster.clusterId)} is at ${member.peerUrl}: it is the data of another cluster, or of a member that was removed`,
       'leave the host out of hosts until it is clear whose data that is',
     )
   }
   const { id, clientUrls } = listed
-  const place = `its entry in the member list, member ${id} of ${clusterNamed(cluster.clusterId)},`
-  const aside = layout.walDir === '' ? layout.dataDir : `${layout.dataDir} and ${layout.walDir}`
-  const seat = `decide first whether you need this data or the running cluster's; to replace the member with an empty one, move the contents of ${aside} elsewhere, and run again`
-  // A member publishes its client URLs through raft when it is up (etcd server/etcdserver/server.go publishV3).
+  const entry = `its entry in the member list, member ${id} of ${clusterNamed(cluster.clusterId)},`
+  const directories = layout.walDir === '' ? layout.dataDir : `${layout.dataDir} and ${layout.walDir}`
+  const replaceAdvice = `decide first whether you need this data or the running cluster's; to replace the member with an empty one, move the contents of ${directories} elsewhere, and run again`
+  // A member publishes its client URLs once it is up (etcd server/etcdserver/server.go publishV3).
   if (clientUrls.length === 0) {
-    if (isAtWork(host, cluster, id)) return []
-    const [newer] = newerThan(host, cluster)
+    if (isServingAs(host, cluster, id)) return []
+    const [newer] = newerMinorVersions(host, cluster)
     if (newer !== undefined) {
-      return foreign(
+      return report(
         'data-of-incompletely-listed-member',
-        `${place} has no client URL: etcd ${minorOf(newer)} has either taken that list from a database that 3.5 had left incomplete, or the members that answer bootstrapped the cluster again, without this data`,
-        `if the cluster was only being upgraded, start the member on the release that it has (systemctl start ${layout.serviceName}) and run again; otherwise ${seat}`,
+        `${entry} has no client URL: etcd ${minorOf(newer)} has either taken that list from a database that 3.5 had left incomplete, or the members that answer bootstrapped the cluster again, without this data`,
+        `if the cluster was only being upgraded, start the member on the release that it has (systemctl start ${layout.serviceName}) and run again; otherwise ${replaceAdvice}`,
       )
     }
-    return foreign(
+    return report(
       'data-of-unstarted-member',
-      `${place} has never started: the ${members.length === 2 ? 'other member' : 'members that answer'} bootstrapped that cluster again, without this data`,
-      seat,
+      `${entry} has never started: the ${members.length === 2 ? 'other member' : 'members that answer'} bootstrapped that cluster again, without this data`,
+      replaceAdvice,
     )
   }
   if (!stopped) return []
   const { dataOf } = host
   if (dataOf !== undefined && dataOf.clusterId !== cluster.clusterId) {
-    return foreign(
+    return report(
       'data-of-other-cluster',
       `it is the data of ${clusterNamed(dataOf.clusterId)}, not of the one that answers`,
-      seat,
+      replaceAdvice,
     )
   }
   if (!isAhead(host, cluster)) return []
   const { term, index } = host.raftSnapshot!
-  return foreign(
+  return report(
     'data-ahead-of-cluster',
-    `it is ahead of the running cluster: its newest raft snapshot is at term ${term}, index ${index}, ${reachOf(cluster)}, so it is from a cluster that was bootstrapped separately with the same IDs`,
-    seat,
+    `it is ahead of the running cluster: its newest raft snapshot is at term ${term}, index ${index}, ${describeRaftPosition(cluster)}, so it is from a cluster that was bootstrapped separately with the same IDs`,
+    replaceAdvice,
   )
 }
 
-/** It answers, sees a leader, and is in the list by the id that its data have: then it is a member, whatever else the list lacks. */
-const isAtWork = (
+/** Checks whether the host's member answers, sees a leader, and has no other ID in its data than `id`. */
+const isServingAs = (
   { member, dataOf }: HostObserved,
   { statuses = [] }: ClusterObserved,
   id: string,
@@ -226,20 +247,26 @@ const isAtWork = (
   (dataOf === undefined || dataOf.memberId === id) &&
   statuses.some((status) => status.member === member && status.raft !== undefined)
 
-/** Releases of members that answer and are of a later minor than the one on this host. */
-const newerThan = ({ binaries }: HostObserved, { statuses = [] }: ClusterObserved): readonly string[] => {
+/** Returns the versions of answering members that run a later minor than this host has. */
+const newerMinorVersions = (
+  { binaries }: HostObserved,
+  { statuses = [] }: ClusterObserved,
+): readonly string[] => {
   const own = binaries.etcd?.version ?? ''
   return own === ''
     ? []
     : statuses.flatMap(({ version }) => (version !== '' && compareMinors(version, own) > 0 ? [version] : []))
 }
 
-const keep = (dataDir: string): string =>
+const keepDataAdvice = (dataDir: string): string =>
   `keep ${dataDir} as it is: it may be the only copy of what was written, and this action will not start etcd on it`
 
-/** Does it have what the cluster has not? What was committed once cannot be missing in a cluster that it belongs to. */
+/**
+ * Checks whether the host's raft snapshot is ahead of the cluster. It is then from another cluster, because a
+ * cluster never loses committed entries.
+ */
 export const isAhead = ({ raftSnapshot }: HostObserved, cluster: ClusterObserved): boolean => {
-  const raft = furthest(cluster)
+  const raft = highestRaftPosition(cluster)
   return (
     raft !== undefined &&
     raftSnapshot !== undefined &&
@@ -247,7 +274,8 @@ export const isAhead = ({ raftSnapshot }: HostObserved, cluster: ClusterObserved
   )
 }
 
-const furthest = ({ statuses = [] }: ClusterObserved) => {
+/** Returns the highest term and index that any member reports; undefined if none does. */
+const highestRaftPosition = ({ statuses = [] }: ClusterObserved) => {
   const seen = statuses.flatMap(({ raft }) => (raft === undefined ? [] : [raft]))
   const most = (values: readonly bigint[]): bigint =>
     values.reduce((most, value) => (value > most ? value : most))
@@ -259,7 +287,8 @@ const furthest = ({ statuses = [] }: ClusterObserved) => {
       }
 }
 
-const reachOf = (cluster: ClusterObserved): string => {
-  const raft = furthest(cluster)
+/** Returns a clause with the cluster's term and index. */
+const describeRaftPosition = (cluster: ClusterObserved): string => {
+  const raft = highestRaftPosition(cluster)
   return `and the cluster is at term ${raft?.term}, index ${raft?.index}`
 }

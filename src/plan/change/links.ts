@@ -12,10 +12,10 @@ import { hostOf } from '../evidence.js'
 import { aboutMembers, type Finding } from '../plan.js'
 
 /**
- * Is the pair on the host of a member one that nobody takes? Every new connection to it and from it is refused then, as etcd reads both
- * files at each handshake (client/pkg/transport/listener.go): the member is down, or goes down with the connections it still has, and
- * another pair takes nothing from anybody. Times are judged by the clock of each host that would have to take it, and what cannot
- * be told is not cut off.
+ * Checks whether the member's key and certificate are missing, broken, or rejected by all members.
+ * etcd reads both files at each handshake (client/pkg/transport/listener.go), so such a member gets no new
+ * connection, and replacing its pair can do no harm. Validity dates count only if all clocks agree. In doubt,
+ * returns false.
  */
 export const isCutOff = (host: HostObserved, hosts: readonly HostObserved[], now: Date): boolean => {
   const { wire, pairRefused } = host
@@ -24,30 +24,28 @@ export const isCutOff = (host: HostObserved, hosts: readonly HostObserved[], now
   if (wire?.kind === 'broken' || pairRefused !== undefined) return true
   const leaf = readCertificate(certificate.text)
   if (leaf === undefined) return true
-  const clocks = [now, ...hosts.map((other) => clockOf(other, now))]
+  const clocks = [now, ...hosts.map((other) => hostTime(other, now))]
   if (clocks.every((clock) => leaf.notAfter <= clock)) return true
   if (clocks.every((clock) => leaf.notBefore > clock)) return true
-  // What a process has read of a CA file that was changed since is not known.
+  // If a CA file changed after its process started, the CAs that the process trusts are unknown.
   const known = hosts.every(
     ({ files, process }) => files.ca !== undefined && process?.caChangedSince !== true,
   )
   return known && !hosts.some(({ files }) => isTrustedBy(certificate.text, files.ca?.text ?? ''))
 }
 
-/**
- * Addresses from which the member connects to others, who reject that, as its certificate lacks them. Those that the certificate on its host has by now are of
- * the past.
- */
+/** Returns the source addresses that peers have rejected, and that the member's certificate still lacks. */
 export const uncoveredOf = ({ files, rejectedFrom = [] }: HostObserved): readonly string[] => {
   const { ips = [] } = readCertificate(files.peerCertificate?.text ?? '')?.sans ?? {}
   return sortSans(rejectedFrom).ips.filter((address) => !ips.includes(address))
 }
 
-const clockOf = ({ clockSkewMs }: HostObserved, now: Date): Date => new Date(now.getTime() + clockSkewMs)
+/** Returns the time that the host's clock shows when the runner's shows `now`. */
+const hostTime = ({ clockSkewMs }: HostObserved, now: Date): Date => new Date(now.getTime() + clockSkewMs)
 
 /**
- * Other members that answer and to which this one tells that it has no live connection of its own; empty where it does not tell. Whether
- * those have one to it is their own to tell.
+ * Returns the running peers to which this member has no outgoing connection; none if it does not report its
+ * connections.
  */
 export const unlinkedFrom = (desired: Desired, observed: Observed, member: Member): readonly Member[] => {
   const { peers } = hostOf(observed, member)
@@ -62,8 +60,12 @@ export const unlinkedFrom = (desired: Desired, observed: Observed, member: Membe
   })
 }
 
-/** The variable of its process that leads the connections of a member to one of these by way of a proxy; undefined where none does. */
-const proxyOf = (observed: Observed, member: Member, others: readonly Member[]): Variable | undefined => {
+/** Returns the variable, if any, that sends the member's connections to one of `others` through a proxy. */
+const peerProxyVariable = (
+  observed: Observed,
+  member: Member,
+  others: readonly Member[],
+): Variable | undefined => {
   const { environment } = hostOf(observed, member)
   const variables = (environment && processVariables(environment)) ?? []
   return others.flatMap(({ address, peerUrl }) => {
@@ -72,19 +74,19 @@ const proxyOf = (observed: Observed, member: Member, others: readonly Member[]):
   })[0]
 }
 
-/** Why a member has to be restarted to reach its peers: its process goes through a proxy, which its unit takes away. */
+/** Returns a reason to restart a member that a proxy cuts off from its peers. Its unit unsets the proxy. */
 export const proxyReasons = (desired: Desired, observed: Observed, member: Member): readonly string[] => {
   if (desired.etcd.keepProxy) return []
   const cut = unlinkedFrom(desired, observed, member)
-  const proxy = proxyOf(observed, member, cut)
+  const proxy = peerProxyVariable(observed, member, cut)
   return proxy === undefined
     ? []
-    : [`runs with ${shown(proxy)}, and has no live connection of its own to ${namesOf(cut)}`]
+    : [`runs with ${shown(proxy)}, and has no live connection of its own to ${joinNames(cut)}`]
 }
 
 /**
- * Which links the restart of a member is to mend; undefined: none. One that got another address and was not restarted since, or was put back, still
- * listens where nobody looks for it.
+ * Returns which connections a restart of the member repairs: `all` if it still listens at an old address, its
+ * `own` outgoing ones if a proxy blocks them, otherwise undefined.
  */
 export const linksMendedBy = (
   desired: Desired,
@@ -96,10 +98,12 @@ export const linksMendedBy = (
   return proxyReasons(desired, observed, member).length > 0 ? 'own' : undefined
 }
 
-/** A proxy that did no harm yet: etcd keeps the connections it has, and makes new ones through it. */
+/**
+ * Warns of a proxy that is no reason to restart. etcd keeps open connections, but makes new ones through it.
+ */
 export const proxyWarnings = (desired: Desired, observed: Observed, member: Member): readonly string[] => {
   if (proxyReasons(desired, observed, member).length > 0) return []
-  const proxy = proxyOf(
+  const proxy = peerProxyVariable(
     observed,
     member,
     desired.members.filter(({ name }) => name !== member.name),
@@ -114,9 +118,10 @@ export const proxyWarnings = (desired: Desired, observed: Observed, member: Memb
 }
 
 /**
- * Pairs of members without a live connection in one direction, which no restart is known to mend: while one of them is down the other may
- * be cut off from the leader. `mended`: members whose restart is to mend it, to which one way is enough until then, and between two of which none is needed.
- * `refused`: members whose pair is exchanged first, as the others refuse it, which takes nothing from anybody.
+ * Reports missing connections between members: while one member is down, another could lose the leader.
+ * - `mended`: members whose restart repairs their connections. Until then one direction is enough, and two
+ *   such members need none between them.
+ * - `refused`: members whose rejected certificate is replaced first. Their connections are not checked.
  */
 export const linkFindings = (
   desired: Desired,
@@ -132,7 +137,7 @@ export const linkFindings = (
   return desired.members.flatMap(({ name }) => {
     const others = (cut.get(name) ?? []).filter((other) => {
       if (refused.includes(name) || refused.includes(other.name)) return false
-      // What is wrong with that one is said of itself.
+      // The peer whose address is rejected gets the finding.
       if (uncovered.includes(other.name) && !uncovered.includes(name) && cut.get(other.name)?.length)
         return false
       const [isMended, isOtherMended] = [mended.has(name), mended.has(other.name)]
@@ -145,7 +150,7 @@ export const linkFindings = (
           {
             kind: 'peer-link-missing',
             about: aboutMembers(name),
-            problem: `has no live connection of its own to ${namesOf(others)}`,
+            problem: `has no live connection of its own to ${joinNames(others)}`,
             next: LINK_ADVICE,
             ...uncoveredWords(hostOf(observed, { name })),
           },
@@ -153,7 +158,7 @@ export const linkFindings = (
   })
 }
 
-/** Why others reject the connections of a member, where they do so for the address that these come from; nothing where they do not. */
+/** Returns a more exact finding, to spread over another, if peers reject the member's source address. */
 export const uncoveredWords = (host: HostObserved): Partial<Pick<Finding, 'kind' | 'problem' | 'next'>> => {
   const from = uncoveredOf(host).join(', ')
   return from === ''
@@ -168,4 +173,4 @@ export const uncoveredWords = (host: HostObserved): Partial<Pick<Finding, 'kind'
 const LINK_ADVICE =
   'look in its journal for "dial"; check firewalls and routes to their peer port, and whether its environment sets a proxy'
 
-const namesOf = (members: readonly Member[]): string => members.map(({ name }) => name).join(', ')
+const joinNames = (members: readonly Member[]): string => members.map(({ name }) => name).join(', ')

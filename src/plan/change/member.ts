@@ -19,33 +19,33 @@ import { anotherLifeFindings, identityFindings } from './identity.js'
 import { isCutOff, uncoveredOf, linksMendedBy, proxyReasons } from './links.js'
 import type { Trust } from './trust.js'
 
-/** Everything that is not as asked for on one member, sorted by what it takes to change it. */
+/** All differences between one member and the inputs, grouped by how they are fixed. */
 export interface MemberChange {
   readonly member: Member
   readonly host: HostObserved
-  /** Its service is not active, or it does not answer. */
+  /** True if the service is not active, or the member does not answer. */
   readonly down: boolean
-  /** Its pair is refused by all (see cut-off.ts), and is to be exchanged; then it is down for that, and comes back by itself. */
+  /** True if all members reject its certificate (`isCutOff`), and a new one brings it back. */
   readonly cutOff: boolean
   readonly leads: boolean
-  /** Which missing links its restart is to mend; undefined: none. */
+  /** The missing connections that its restart repairs; undefined if none. */
   readonly mendsLinks: MendsLinks | undefined
-  /** X.Y.Z that it runs; empty where it cannot be told. */
+  /** The version that it runs, X.Y.Z; empty if unknown. */
   readonly version: string
-  /** Takes a restart; with reasons. */
+  /** The parts that need a restart, each with its reasons. */
   readonly parts: ReadonlyMap<Restarted, readonly string[]>
-  /** Take no restart; reasons. */
+  /** Reasons for changes without a restart, as are `tools` and `renew`. */
   readonly correct: readonly string[]
   readonly tools: readonly string[]
   readonly renew: readonly string[]
-  /** Cannot be done by a roll. */
+  /** Problems that a rolling restart cannot fix. */
   readonly findings: readonly HostFinding[]
-  /** The text that its unit is to have. */
+  /** The text that its unit should have. */
   readonly unit: string
-  /** It is not the one that it has. */
+  /** True if the unit on the host differs from `unit`. */
   readonly rewritten: boolean
   readonly notes: readonly string[]
-  /** What its next restart would fail at, though this run does not restart it. */
+  /** Problems that its next restart would run into, if this run does not restart it. */
   readonly warnings: readonly string[]
 }
 
@@ -56,7 +56,7 @@ export interface ChangeContext {
   readonly moved?: readonly Moved[]
 }
 
-/** Sorts what `desired` asks for of one member and is not so. */
+/** Compares one member with `desired`, and groups the differences by how they are fixed. */
 export const memberChange = (
   desired: Desired,
   observed: Observed,
@@ -64,7 +64,7 @@ export const memberChange = (
   { trust, now, moved = [] }: ChangeContext,
 ): MemberChange => {
   const host = hostOf(observed, member)
-  const moves = moved.filter((of) => of.member.name === member.name)
+  const moves = moved.filter((entry) => entry.member.name === member.name)
   const statuses = observed.cluster?.statuses
   const status = statuses?.find((candidate) => candidate.member === member.name)
   const active = host.service.activeState === 'active'
@@ -75,33 +75,37 @@ export const memberChange = (
     now,
     served: status?.version,
   })
-  const reasonsOf = (...aspects: readonly Aspect[]): readonly string[] =>
-    detailsOf(differences, 'restart', aspects)
-  const hotReasonsOf = (...aspects: readonly Aspect[]): readonly string[] =>
-    detailsOf(differences, 'nothing', aspects)
-  const reasons = hotReasonsOf('certificate')
+  const restartReasons = (...aspects: readonly Aspect[]): readonly string[] =>
+    matchingDetails(differences, 'restart', aspects)
+  const liveReasons = (...aspects: readonly Aspect[]): readonly string[] =>
+    matchingDetails(differences, 'nothing', aspects)
+  const reasons = liveReasons('certificate')
   const isRefused =
-    reasons.length > 0 && (isCutOff(host, observed.hosts, now) || isCoveredAgain(desired, member, host))
-  const leaf = leafReasons(desired, host, reasons, { trust, isRefused })
-  const cutOff = leaf.renew.length > 0 && isRefused
-  // One that waits for its peers does not need to be started anew once they take it again.
+    reasons.length > 0 &&
+    (isCutOff(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host))
+  const renewal = decideRenewal(desired, host, reasons, { trust, isRefused })
+  const cutOff = renewal.renew.length > 0 && isRefused
+  // A process that waits for its peers needs no restart once they accept its certificate.
   const waits = cutOff && host.process !== undefined
-  // While there is no quorum, one that does not run is started with the new pair: nothing can be done without it. One that moves gets it with its new address.
-  const ended = cutOff && host.process === undefined && observed.cluster === undefined && moves.length === 0
+  // Without a quorum, a member that has exited is started with its new pair, because nothing else can be done
+  // first. A member that moves gets the pair together with its new address.
+  const hasExited =
+    cutOff && host.process === undefined && observed.cluster === undefined && moves.length === 0
   const place = presentPlace(member, host)
-  // Where it is now nobody could prove a certificate for where it is to be, and the old place may miss in it: both change with one restart.
-  const hot = (active && place === member) || waits || ended
+  // A certificate for a new address cannot be verified at the old one, and may not cover it. So address and
+  // certificate change in one restart.
+  const canSwapWhileRunning = (active && place === member) || waits || hasExited
   const links = proxyReasons(desired, observed, member)
   const parts = new Map<Restarted, readonly string[]>(
     (
       [
         ['address', moves.flatMap(movedReason)],
-        ['release', reasonsOf('release')],
-        ['unit', reasonsOf('unit')],
-        ['ca', reasonsOf('ca')],
-        // It cannot be proven on the wire where nothing runs, so it is proven by the start.
-        ['certificate', hot ? [] : leaf.renew],
-        ['process', !active && hot ? [] : [...reasonsOf('process', 'flags'), ...links]],
+        ['release', restartReasons('release')],
+        ['unit', restartReasons('unit')],
+        ['ca', restartReasons('ca')],
+        // Without a process there is no connection to verify the certificate on, so the start does that.
+        ['certificate', canSwapWhileRunning ? [] : renewal.renew],
+        ['process', !active && canSwapWhileRunning ? [] : [...restartReasons('process', 'flags'), ...links]],
       ] as const
     ).filter(([, reasons]) => reasons.length > 0),
   )
@@ -111,19 +115,19 @@ export const memberChange = (
     member,
     host,
     down: !active || observed.cluster === undefined || (statuses !== undefined && status === undefined),
-    cutOff: cutOff && hot,
+    cutOff: cutOff && canSwapWhileRunning,
     leads: status?.isLeader ?? false,
     mendsLinks: restarts ? linksMendedBy(desired, observed, member) : undefined,
     version: servedVersion(host, observed.cluster),
     parts,
-    correct: hotReasonsOf('modes', 'directories', 'boot', 'unit'),
-    tools: hotReasonsOf('tools'),
-    renew: hot ? leaf.renew : [],
+    correct: liveReasons('modes', 'directories', 'boot', 'unit'),
+    tools: liveReasons('tools'),
+    renew: canSwapWhileRunning ? renewal.renew : [],
     findings: [
       ...identityFindings(desired, member, host, observed.cluster !== undefined || moves.length > 0),
       ...anotherLifeFindings(desired, member, host, observed.cluster),
-      ...leaf.findings,
-      ...(restarts && inherited.length > 0 ? inherited : dropInFindings(host, reasonsOf('flags'))),
+      ...renewal.findings,
+      ...(restarts && inherited.length > 0 ? inherited : dropInFindings(host, restartReasons('flags'))),
     ],
     unit,
     rewritten: differences.some(({ aspect }) => aspect === 'unit'),
@@ -133,28 +137,39 @@ export const memberChange = (
           ({ problem, next }) =>
             `${member.name} would not come back from its next restart: ${problem}; ${next}`,
         ),
-    notes: [...leaf.notes, ...dropInNotes(host)].map((note) => `${member.name}: ${note}`),
+    notes: [...renewal.notes, ...dropInNotes(host)].map((note) => `${member.name}: ${note}`),
   }
 }
 
+/** Returns a reason to restart a member whose entry in the member list has another peer URL. */
 const movedReason = ({ member: { peerUrl }, row: { peerUrls } }: Moved): readonly string[] =>
   peerUrls.includes(peerUrl) ? [] : [`listed at ${peerUrls.join(', ') || 'no URL'}, expected ${peerUrl}`]
 
-/** Others reject its connections for the address that they come from, and take them with the certificate that it is to get. */
-const isCoveredAgain = ({ members, certificates }: Desired, member: Member, host: HostObserved): boolean => {
+/** Checks whether peers reject source addresses of the member that its new certificate would cover. */
+const renewalCoversRejectedSources = (
+  { members, certificates }: Desired,
+  member: Member,
+  host: HostObserved,
+): boolean => {
   const uncovered = uncoveredOf(host)
   const { ips } = requestFor({ member, members, certificates }).sans
   return uncovered.length > 0 && uncovered.every((address) => ips.includes(address))
 }
 
-const detailsOf = (
+/** Returns the details of the differences that have this remedy and one of these aspects. */
+const matchingDetails = (
   differences: readonly Difference[],
   takes: Takes,
   aspects: readonly Aspect[],
 ): readonly string[] =>
-  differences.flatMap((of) => (of.takes === takes && aspects.includes(of.aspect) ? [of.detail] : []))
+  differences.flatMap((entry) =>
+    entry.takes === takes && aspects.includes(entry.aspect) ? [entry.detail] : [],
+  )
 
-/** A drop-in is nothing that we write or delete, and as long as it is there a restart brings the same flags again. */
+/**
+ * Reports differing flags that a drop-in may set. The action never edits drop-ins, so a restart would not
+ * help.
+ */
 const dropInFindings = (
   { service: { dropIns = [], needsReload } }: HostObserved,
   flags: readonly string[],
@@ -167,25 +182,27 @@ const dropInFindings = (
         next: 'move what is set there to etcd-args, delete the file and run systemctl daemon-reload',
       }))
 
+/** Returns a note that names the drop-ins of the unit, if it has any. */
 const dropInNotes = ({ service: { dropIns = [] } }: HostObserved): readonly string[] =>
   dropIns.length === 0 ? [] : [`${dropIns.join(', ')} changes its unit, and stays as it is`]
 
-interface LeafReasons {
+interface RenewalDecision {
   readonly renew: readonly string[]
   readonly notes: readonly string[]
   readonly findings: readonly HostFinding[]
 }
 
 /**
- * A certificate of a CA that is not trusted everywhere yet would be refused: the one in place has to last until then. So it does while a
- * new CA waits for the clients, as only that one signs; a pair that nobody takes has nothing to wait for.
+ * Decides whether a certificate that is due is renewed now, kept for later, or blocks the plan.
+ * Renewal waits until every member trusts the signing CA. It also waits while a change of the CA pauses for
+ * clients, unless the present certificate is rejected already.
  */
-const leafReasons = (
+const decideRenewal = (
   { certificates }: Desired,
   { files: { serverCertificate: certificate } }: HostObserved,
   reasons: readonly string[],
   { trust: { mayRenew }, isRefused }: { readonly trust: Trust; readonly isRefused: boolean },
-): LeafReasons => {
+): RenewalDecision => {
   if (reasons.length === 0) return { renew: [], notes: [], findings: [] }
   const waits = certificates.caChange?.step === 'trust' && !isRefused
   if (mayRenew && !waits) return { renew: reasons, notes: [], findings: [] }

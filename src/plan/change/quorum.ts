@@ -14,8 +14,8 @@ import { uncoveredWords } from './links.js'
 import type { MemberChange } from './member.js'
 
 /**
- * What to do about a member that runs with files of a CA which no other member has: they reject each other, so that it is down however often it is
- * started. For where no restart can be planned, since too many members are down. Gives nothing where that is not so, or not known.
+ * Returns a more exact finding, to spread over another, if the member runs with a CA that no other member
+ * has. Starting it again would not help. Used when too many members are down to plan a restart.
  */
 export const otherCaWords = (
   { layout }: Pick<Desired, 'layout'>,
@@ -24,7 +24,7 @@ export const otherCaWords = (
 ): Partial<HostFinding> => {
   const { files, process } = host
   const certificate = files.peerCertificate?.text ?? ''
-  const trusts = (of: HostObserved): boolean => isTrustedBy(certificate, of.files.ca?.text ?? '')
+  const trusts = (peer: HostObserved): boolean => isTrustedBy(certificate, peer.files.ca?.text ?? '')
   const others = hosts.filter((other) => other !== host && other.files.ca !== undefined)
   if (process === undefined || others.length === 0 || !trusts(host) || others.some(trusts)) return {}
   return {
@@ -36,15 +36,15 @@ export const otherCaWords = (
 
 export interface QuorumJudgement {
   readonly quorum: QuorumPlan
-  /** The members that are up are a quorum. */
+  /** True if the members that are up form a quorum. */
   readonly held: boolean
-  /** Why no member may be restarted, and no pair exchanged, now. */
+  /** Reasons why no member may be restarted, and no certificate replaced, now. */
   readonly findings: readonly Finding[]
 }
 
 /**
- * Does the quorum hold while `rolling` are restarted one after the other? A voter may be stopped where those that are left are
- * a quorum, and none while another one is down, unless it is down itself.
+ * Checks that the quorum holds while `rolling` are restarted one at a time. A healthy voter may be stopped
+ * only if the others form a quorum and none of them stays down.
  */
 export const judgeQuorum = (
   { members, roll, health, layout }: Desired,
@@ -71,7 +71,7 @@ export const judgeQuorum = (
       voters,
       quorum,
       tolerance,
-      note: noteOf({ voters, quorum, tolerance }, running.length, health),
+      note: describeDowntime({ voters, quorum, tolerance }, running.length, health),
     },
     findings: [
       ...(!held
@@ -121,8 +121,11 @@ export const judgeQuorum = (
 
 type Voters = Omit<QuorumPlan, 'note'>
 
-/** A member that did not come up within `health-timeout` is reverted, which is a second restart. */
-const noteOf = (
+/**
+ * Describes how the restarts affect writes. A member that is not up within `health-timeout` is reverted,
+ * which is a second restart.
+ */
+const describeDowntime = (
   { voters, quorum, tolerance }: Voters,
   restarts: number,
   { timeoutMs }: Desired['health'],
@@ -136,20 +139,20 @@ const noteOf = (
 }
 
 export interface Readiness {
-  /** Why what is planned may not begin. */
+  /** Problems that block the planned changes. */
   readonly findings: readonly Finding[]
-  /** What stops nothing now. */
+  /** Problems that block nothing now. */
   readonly notes: readonly string[]
 }
 
 export interface Coming {
-  /** The member whose snapshot is taken before. */
+  /** The member on which a snapshot is taken first. */
   readonly snapshotOn: MemberChange | undefined
-  /** How many rolls there are, this one included. */
+  /** The number of rolling restarts in the run, including this one. */
   readonly legs: number
 }
 
-/** Are the hosts, and the cluster, ready for these changes? */
+/** Checks that the hosts and the cluster are ready for these changes. */
 export const judgeReadiness = (
   desired: Desired,
   observed: Observed,
@@ -159,13 +162,13 @@ export const judgeReadiness = (
   const restarts = changes.some(({ parts }) => parts.size > 0)
   const hosts = changes.map((change) => ({
     change,
-    of: { ...workOn(desired, observed, change, change === snapshotOn), legs },
+    planned: { ...plannedWork(desired, observed, change, change === snapshotOn), legs },
   }))
   const cluster = restartFindings(desired, observed)
   return {
     findings: [
-      ...hosts.flatMap(({ change: { member }, of }) =>
-        findingsFor(of).map((finding) => ({ about: aboutMembers(member.name), ...finding })),
+      ...hosts.flatMap(({ change: { member }, planned }) =>
+        findingsFor(planned).map((finding) => ({ about: aboutMembers(member.name), ...finding })),
       ),
       ...(restarts ? cluster : []),
     ],
@@ -175,8 +178,8 @@ export const judgeReadiness = (
         : cluster.map(
             (finding) => `no member can be restarted until this is fixed: ${describeFinding(finding)}`,
           )),
-      ...hosts.flatMap(({ change: { member, host }, of }) => [
-        ...restartNotes(of).map(
+      ...hosts.flatMap(({ change: { member, host }, planned }) => [
+        ...restartNotes(planned).map(
           (problem) => `${member.name}: ${problem}, which would block a restart of its member`,
         ),
         ...storageNotes(host, desired.layout),
@@ -185,7 +188,8 @@ export const judgeReadiness = (
   }
 }
 
-const workOn = (
+/** Translates the change of a member into the kinds of work that its host is checked for. */
+const plannedWork = (
   desired: Desired,
   observed: Observed,
   { member, host, parts, tools, renew, correct }: MemberChange,

@@ -3,7 +3,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import { sameCaBundle, bundleHolds, droppedFrom, isTrustedBy } from '../../pki/trust.js'
 import { aboutMembers, type Finding } from '../plan.js'
 
-/** What may be done about CAs and certificates while members run side by side with the old and the new files. */
+/** The verdict on changing CAs and certificates while members run with old and new files side by side. */
 export interface Trust {
   /** Every running member trusts the CA that new certificates would come from. */
   readonly mayRenew: boolean
@@ -12,14 +12,14 @@ export interface Trust {
 }
 
 /**
- * A CA file is read once, at the start (etcd client/pkg/transport/listener.go), a certificate at every handshake. So while a CA
- * is rolled out, members with the old file and members with the new one talk to each other, and the certificate of each has
- * to be good for both. That holds where `ca-cert` has the issuers of all certificates in use; certificates of a new CA have
- * to wait until every member trusts it.
+ * Checks that members keep accepting each other while `ca-cert` is rolled out.
+ * etcd reads its CA file once, and its certificate at every handshake (client/pkg/transport/listener.go). So
+ * each certificate must be valid under both the old and the new file: a CA is never removed while
+ * certificates from it are in use, and a new CA signs only once every member trusts it.
  */
 export const judgeTrust = ({ certificates }: Desired, all: readonly HostObserved[]): Trust => {
   const wanted = certificates.caPem
-  const hosts = all.filter((host) => !isStranger(host, all))
+  const hosts = all.filter((host) => !isDownWithForeignCa(host, all))
   const present = hosts.map(({ files }) => files.ca?.text ?? '')
   const changes = wanted !== '' && !present.every((ca) => sameCaBundle(ca, wanted))
   const issuer = certificates.issuerPem ?? wanted
@@ -28,7 +28,7 @@ export const judgeTrust = ({ certificates }: Desired, all: readonly HostObserved
   )
   const refused = hosts.filter(({ files }) => {
     const leaf = files.peerCertificate?.text ?? ''
-    // One that nobody trusts now is no worse off afterwards.
+    // A certificate that no member trusts now is no worse off afterwards.
     return changes && present.some((ca) => isTrustedBy(leaf, ca)) && !isTrustedBy(leaf, wanted)
   })
   const dropped = changes ? [...new Set(present.flatMap((ca) => droppedFrom(ca, wanted)))] : []
@@ -51,17 +51,17 @@ export const judgeTrust = ({ certificates }: Desired, all: readonly HostObserved
 }
 
 /**
- * Is a member down that has files of another CA than all others? It takes nobody, and nobody takes it, so that its CA is none that is in use: its restart
- * brings it those of the others.
+ * Checks whether a member is down and shares no trust with any other member. Its CA does not count as in use,
+ * because its restart gives it the CA of the others.
  */
-const isStranger = (host: HostObserved, hosts: readonly HostObserved[]): boolean => {
+const isDownWithForeignCa = (host: HostObserved, hosts: readonly HostObserved[]): boolean => {
   const others = hosts.filter((other) => other !== host)
-  const takes = ({ files }: HostObserved, leaf: HostObserved): boolean =>
+  const accepts = ({ files }: HostObserved, leaf: HostObserved): boolean =>
     isTrustedBy(leaf.files.peerCertificate?.text ?? '', files.ca?.text ?? '')
   return (
     host.service.activeState !== 'active' &&
     host.files.ca !== undefined &&
     others.some((other) => other.service.activeState === 'active') &&
-    others.every((other) => other.files.ca !== undefined && !takes(other, host) && !takes(host, other))
+    others.every((other) => other.files.ca !== undefined && !accepts(other, host) && !accepts(host, other))
   )
 }

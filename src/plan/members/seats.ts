@@ -21,30 +21,32 @@ import {
 } from '../plan.js'
 import { memberOfRow, type Moved } from './moved.js'
 
-/** A host in `hosts` whose member is to come into the cluster. */
+/** A member in `hosts` that must be added to the cluster. */
 export interface Joining {
   readonly member: Member
-  /** Why it is none yet, one clause. */
+  /** A clause on why it is not a member yet. */
   readonly reason: string
-  /** Id of its own row: an earlier run has added it and did not finish. Absent: it is added. */
+  /** The ID of its entry, if an interrupted run has added it already. */
   readonly added?: string
-  /** The member that was here before, and makes room; absent: there was none. */
+  /** The member on this host that it replaces, if any. */
   readonly instead?: Former
 }
 
 export interface Former {
   readonly id: string
-  /** It is still in the member list, and is taken out of it before anything is done to its data. */
+  /** True if it is still in the member list. It is removed there before its data is touched. */
   readonly listed: boolean
   readonly votes: boolean
-  /** It serves until it is taken out; absent: it is down, or without data. */
+  /** Set if it serves until it is removed; absent if it is down or has no data. */
   readonly serves?: true
 }
 
-/** `taken`: its member is there. `unclear`: the host shows something that is not for this to decide. */
+/**
+ * The role of a host: `taken` by its member, `unclear` and left to other rules, or that of a joining member.
+ */
 export type Seat = 'taken' | 'unclear' | Joining
 
-/** What becomes of the host of a member, in a cluster that answers. */
+/** Decides whether a host has its member in the running cluster, or needs one added or replaced. */
 export const seatOf = (
   desired: Desired,
   observed: Observed,
@@ -53,7 +55,7 @@ export const seatOf = (
 ): Seat => {
   const host = hostOf(observed, member)
   const row = listedAt(cluster, member.peerUrl)
-  if (host.hasMemberData) return seatWithData(host, cluster, member, row)
+  if (host.hasMemberData) return roleOfHostWithData(host, cluster, member, row)
   const { kind } = evidenceOf(desired, observed, member)
   const empty = kind === 'bare' || kind === 'lost'
   if (!empty || host.process !== undefined || atRest(desired, observed, member) !== undefined)
@@ -61,13 +63,17 @@ export const seatOf = (
   if (row === undefined) return { member, reason: 'it is not a member yet' }
   if (row.isLearner && row.name === '') return { member, reason: UNFINISHED, added: row.id }
   const was = row.name === '' ? 'was added and has never started' : 'ran there before'
-  return { member, reason: `it holds no data of member ${row.id}, which ${was}`, instead: formerOf(row) }
+  return {
+    member,
+    reason: `it holds no data of member ${row.id}, which ${was}`,
+    instead: replacedMember(row),
+  }
 }
 
-/** Stands for the id of a member that left nothing which tells it. */
+/** The placeholder for a member ID that cannot be read from the host. */
 export const UNKNOWN = 'unknown'
 
-/** Is its service that of a member of this cluster? It names those that were there when it joined. */
+/** Checks whether the host's unit belongs to this cluster: its `--initial-cluster` names a present member. */
 export const isServiceOf = (
   host: Pick<HostObserved, 'service' | 'environment'>,
   { members }: ClusterObserved,
@@ -80,28 +86,33 @@ export const isServiceOf = (
 
 const UNFINISHED = 'an earlier run added it and did not finish'
 
-const formerOf = ({ id, isLearner }: MemberListed): Former => ({ id, listed: true, votes: !isLearner })
+/** Describes an entry of the member list as a member to replace. */
+const replacedMember = ({ id, isLearner }: MemberListed): Former => ({ id, listed: true, votes: !isLearner })
 
-const seatWithData = (
+/**
+ * Decides the role of a host that has data. A member joins there only if the data is damaged, a learner's, or
+ * a removed member's.
+ */
+const roleOfHostWithData = (
   host: HostObserved,
   cluster: ClusterObserved,
   member: Member,
   row: MemberListed | undefined,
 ): Seat => {
   const { dataOf, damaged } = host
-  // Of another cluster: whoever that is may need them.
+  // Data of another cluster is never replaced, because somebody may need it.
   if (dataOf !== undefined && dataOf.clusterId !== cluster.clusterId) {
     return row === undefined || row.isLearner ? 'unclear' : 'taken'
   }
   const owner = cluster.members.find(({ id }) => id === dataOf?.memberId)
   if (row === undefined && owner?.isLearner === true) {
     const reason = `it is a learner that is listed at ${owner.peerUrls.join(', ')}, and is added again at ${member.peerUrl}`
-    return { member, reason, instead: formerOf(owner) }
+    return { member, reason, instead: replacedMember(owner) }
   }
   if (row !== undefined && damaged !== undefined) {
-    return { member, reason: `its data is damaged (${damaged})`, instead: formerOf(row) }
+    return { member, reason: `its data is damaged (${damaged})`, instead: replacedMember(row) }
   }
-  // A damaged log may not even tell whose it is.
+  // A damaged log may not even show which member it belongs to.
   const unread = damaged !== undefined && isServiceOf(host, cluster) ? UNKNOWN : undefined
   const removed = dataOf === undefined ? unread : owner ? undefined : dataOf.memberId
   if (row?.isLearner === true) {
@@ -109,83 +120,85 @@ const seatWithData = (
     return removed === undefined ? added : { ...added, instead: { id: removed, listed: false, votes: false } }
   }
   const holds = `it holds the data of member ${removed}, which was removed`
-  // One that has never been up may be of a cluster that was founded anew, without these data.
+  // An entry that never started may belong to a cluster that was bootstrapped again, without this data.
   const isGone = host.service.activeState !== 'active' && (row === undefined || row.clientUrls.length > 0)
   if (removed === undefined || !isGone || isAhead(host, cluster))
     return row === undefined ? 'unclear' : 'taken'
   return row === undefined
     ? { member, reason: holds, instead: { id: removed, listed: false, votes: false } }
-    : { member, reason: `${holds}, and none of member ${row.id}`, instead: formerOf(row) }
+    : { member, reason: `${holds}, and none of member ${row.id}`, instead: replacedMember(row) }
 }
 
-/** A member that goes. */
+/** A member that is removed. */
 export interface Going {
   readonly member: Member
   readonly reason: string
   readonly id: string
-  /** false: it is out of the list already, and its host is still to be cleared. */
+  /** False if it was already removed from the list, and only its host must be cleared. */
   readonly listed: boolean
   readonly votes: boolean
-  /** It serves, as far as anybody can tell. */
+  /** True if it is known to be serving. */
   readonly up: boolean
-  /** Its host is reached: its service is stopped there, and its data set aside. */
+  /** True if its host is in `hosts`, so that its service can be stopped and its data set aside. */
   readonly reached: boolean
 }
 
-/** How `hosts` and the member list go together. */
+/** The members that stay, join and leave, so that the member list matches `hosts`. */
 export interface MembershipChange {
   readonly staying: readonly Member[]
   readonly joining: readonly Joining[]
   readonly going: readonly Going[]
-  /** Members that nobody has asked to go, and that are in no line of `hosts`. */
+  /** Problems that block the change, such as a listed member that is missing from `hosts`. */
   readonly findings: readonly Finding[]
 }
 
-type FirstToGo = Pick<Going, 'member' | 'votes'> & Pick<Former, 'serves'>
+type RemovedFirst = Pick<Going, 'member' | 'votes'> & Pick<Former, 'serves'>
 
-/** Those in the member list that are down, without data, or to be repaired: they go before any other comes. */
+/**
+ * Returns the members that are removed before any is added: those that are replaced, or leave and are down.
+ */
 export const firstToGo = ({
   joining,
   going,
-}: Pick<MembershipChange, 'joining' | 'going'>): readonly FirstToGo[] => [
+}: Pick<MembershipChange, 'joining' | 'going'>): readonly RemovedFirst[] => [
   ...joining.flatMap(({ member, instead }) => (instead?.listed ? [{ member, ...instead }] : [])),
   ...going.filter(({ listed, up }) => listed && !up),
 ]
 
 /**
- * What has to come and go for the members to be those in `hosts`; undefined where none has, and where that is not for this to decide: no cluster
- * answers, or a host shows something else than a member of it, or nothing.
+ * Works out which members must be added and removed. Returns undefined if none, or if other rules must
+ * decide: no single cluster answers, a bootstrap is unfinished, or the role of a host is unclear.
  */
 export const membershipChange = (desired: Desired, observed: Observed): MembershipChange | undefined => {
   const { cluster, hosts } = observed
   const unfinished = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined)
   if (cluster === undefined || cluster.elsewhere !== undefined || unfinished) return undefined
-  const seats = desired.members.map((member) => seatOf(desired, observed, cluster, member))
-  if (seats.includes('unclear')) return undefined
-  const coming = seats.filter((seat) => typeof seat === 'object')
+  const roles = desired.members.map((member) => seatOf(desired, observed, cluster, member))
+  if (roles.includes('unclear')) return undefined
+  const newMembers = roles.filter((role) => typeof role === 'object')
   // etcd has one learner at a time.
-  const joining = [...coming.filter(({ added }) => added), ...coming.filter(({ added }) => !added)]
+  const joining = [...newMembers.filter(({ added }) => added), ...newMembers.filter(({ added }) => !added)]
   const known = everyoneIn(desired).map(({ peerUrl }) => listedAt(cluster, peerUrl)?.id)
-  const replaced = coming.flatMap(({ instead }) => instead?.id ?? [])
+  const replaced = newMembers.flatMap(({ instead }) => instead?.id ?? [])
   const surplus = cluster.members.filter(({ id }) => !known.includes(id) && !replaced.includes(id))
   const going = [
-    ...(desired.leaving ?? []).flatMap((member) => leavingOne(observed, cluster, member)),
-    ...(desired.prune === true ? surplus.map((row) => pruned(observed, row)) : []),
+    ...(desired.leaving ?? []).flatMap((member) => removalByLeave(observed, cluster, member)),
+    ...(desired.prune === true ? surplus.map((row) => removalByPrune(observed, row)) : []),
   ]
   if (joining.length + going.length === 0) return undefined
   return {
-    staying: desired.members.filter((_, index) => seats[index] === 'taken'),
+    staying: desired.members.filter((_, index) => roles[index] === 'taken'),
     joining,
     going,
     findings: [
       ...(desired.prune === true ? [] : surplus.map(surplusFinding)),
-      ...(desired.leaving ?? []).flatMap((member) => strangerFindings(observed, cluster, member)),
+      ...(desired.leaving ?? []).flatMap((member) => wrongHostFindings(observed, cluster, member)),
     ],
   }
 }
 
-/** What is stopped on the host of a line has to be the member of that line: a wrong `ssh=` leads to somebody else's. */
-const strangerFindings = (
+/** Reports a leaving member whose host has the data of another. A wrong `ssh=` would stop the wrong etcd. */
+const wrongHostFindings = (
   observed: Observed,
   cluster: ClusterObserved,
   member: Member,
@@ -206,7 +219,7 @@ const strangerFindings = (
   ]
 }
 
-/** What to do about a member that is in no line of `hosts`. */
+/** Returns the finding for a listed member that is not in `hosts`. */
 export const surplusFinding = (row: Pick<MemberListed, 'id' | 'name' | 'peerUrls'>): Finding => ({
   kind: 'not-in-hosts',
   about: { kind: 'listed', row },
@@ -217,10 +230,11 @@ export const surplusFinding = (row: Pick<MemberListed, 'id' | 'name' | 'peerUrls
       : 'add its host to hosts to keep it; to remove it, add its host with leave at the end of the line, or, if that host is permanently lost, set prune to true',
 })
 
-const leavingOne = (observed: Observed, cluster: ClusterObserved, member: Member): readonly Going[] => {
+/** Returns the removal of a member that is marked `leave`; none if nothing of it is left. */
+const removalByLeave = (observed: Observed, cluster: ClusterObserved, member: Member): readonly Going[] => {
   const row = listedAt(cluster, member.peerUrl)
   if (row !== undefined) {
-    return [{ ...goingOf(observed, row), member, reason: 'its line in hosts says leave', reached: true }]
+    return [{ ...listedState(observed, row), member, reason: 'its line in hosts says leave', reached: true }]
   }
   const host = hostOf(observed, member)
   const { hasMemberData, dataOf, service } = host
@@ -231,14 +245,16 @@ const leavingOne = (observed: Observed, cluster: ClusterObserved, member: Member
   return [{ member, reason, id, listed: false, votes: false, up: false, reached: true }]
 }
 
-const pruned = (observed: Observed, row: MemberListed): Going => ({
-  ...goingOf(observed, row),
+/** Returns the removal of a member that is not in `hosts`. Its host is not touched. */
+const removalByPrune = (observed: Observed, row: MemberListed): Going => ({
+  ...listedState(observed, row),
   member: memberOfRow(row),
   reason: 'it is not listed in hosts, and prune is true',
   reached: false,
 })
 
-const goingOf = ({ cluster, hosts }: Observed, { id, name, isLearner }: MemberListed) => ({
+/** Returns the ID of a listed member, whether it votes, and whether anything shows that it is up. */
+const listedState = ({ cluster, hosts }: Observed, { id, name, isLearner }: MemberListed) => ({
   id,
   listed: true,
   votes: !isLearner,
@@ -249,11 +265,11 @@ const goingOf = ({ cluster, hosts }: Observed, { id, name, isLearner }: MemberLi
 })
 
 /**
- * The refusal to found a cluster where the inputs speak of members that are to go: they mean one that is there, and only does not answer. A new one would
- * serve without a key of it. undefined where nothing speaks of one.
+ * Refuses a bootstrap if `leave` or `prune` implies an existing cluster that just does not answer. A new
+ * cluster would serve without any of its keys.
  */
 export const refusalOfFounding = (desired: Desired, observed: Observed): Plan | undefined => {
-  const findings = [...leftBehind(desired, observed), ...(desired.prune === true ? [PRUNE] : [])]
+  const findings = [...leavingHostFindings(desired, observed), ...(desired.prune === true ? [PRUNE] : [])]
   return findings.length === 0
     ? undefined
     : blocked(
@@ -269,7 +285,8 @@ const PRUNE: Finding = {
   next: 'check hosts: at least one must be a member of that cluster; leave prune out to bootstrap a new cluster',
 }
 
-const leftBehind = (desired: Desired, observed: Observed): readonly Finding[] =>
+/** Reports hosts that are marked `leave` and still have traces of an etcd. */
+const leavingHostFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
   (desired.leaving ?? []).flatMap((member) => {
     const seen = evidenceOf(desired, observed, member)
     const left = seen.kind === 'bare' ? atRest(desired, observed, member) : seen
@@ -285,16 +302,20 @@ const leftBehind = (desired: Desired, observed: Observed): readonly Finding[] =>
         ]
   })
 
-/** What a change of members comes to, in words, and how many votes there are at each step of it. */
+/** Summarises a change of members, with the number of voters after each step. */
 export const onTheWay = (
   listed: readonly MemberListed[],
-  seats: MembershipChange,
+  change: MembershipChange,
 ): { readonly summary: string; readonly quorum: QuorumPlan } => {
-  const { joining, going } = seats
+  const { joining, going } = change
   const last = going.filter(({ listed, up }) => listed && up)
-  const steps = [...firstToGo(seats).map(leaves), ...joining.map(() => 1), ...last.map(leaves)]
+  const steps = [
+    ...firstToGo(change).map(voterChangeOnRemoval),
+    ...joining.map(() => 1),
+    ...last.map(voterChangeOnRemoval),
+  ]
   const voters = steps.reduce<readonly number[]>(
-    (way, step) => [...way, way.at(-1)! + step],
+    (counts, step) => [...counts, counts.at(-1)! + step],
     [listed.filter(({ isLearner }) => !isLearner).length],
   )
   const fewest = Math.min(...voters)
@@ -303,15 +324,15 @@ export const onTheWay = (
     joining.filter(({ instead }) => !instead?.listed),
   ]
   const parts = [
-    ...named('replace', replaced),
-    ...named('add', added),
-    ...named(
+    ...describeAction('replace', replaced),
+    ...describeAction('add', added),
+    ...describeAction(
       'remove',
-      going.filter((of) => of.listed),
+      going.filter((entry) => entry.listed),
     ),
-    ...named(
+    ...describeAction(
       'clear the host of',
-      going.filter((of) => !of.listed),
+      going.filter((entry) => !entry.listed),
     ),
   ]
   return {
@@ -325,24 +346,27 @@ export const onTheWay = (
   }
 }
 
-const leaves = ({ votes }: { readonly votes: boolean }): number => (votes ? -1 : 0)
+/** Returns -1 for a voter, and 0 for a learner. */
+const voterChangeOnRemoval = ({ votes }: { readonly votes: boolean }): number => (votes ? -1 : 0)
 
-const named = (
+/** Returns a phrase such as "add a and b" or "add 4 members"; none if there are no members. */
+const describeAction = (
   verb: string,
-  of: readonly { readonly member: { readonly name: string } }[],
+  members: readonly { readonly member: { readonly name: string } }[],
 ): readonly string[] =>
-  of.length === 0
+  members.length === 0
     ? []
     : [
-        `${verb} ${of.length > 3 ? count(of.length, 'member') : of.map(({ member }) => member.name).join(' and ')}`,
+        `${verb} ${members.length > 3 ? count(members.length, 'member') : members.map(({ member }) => member.name).join(' and ')}`,
       ]
 
+/** Drops each number that equals the one before it. */
 const withoutRepeats = (numbers: readonly number[]): readonly number[] =>
   numbers.filter((number, index) => number !== numbers[index - 1])
 
 /**
- * The same cluster with those alone that serve in it, or are to, where one that stays has to be restarted before anybody may come or go: it does not
- * run, or the others look for it where it does not listen yet. undefined where all that stay serve.
+ * Narrows the inputs to the present members, if one of them must be restarted before any is added or removed.
+ * That is so if it is stopped, moves, or cannot connect until it restarts. Returns undefined otherwise.
  */
 export const onlyThoseThere = (
   { leaving, prune, ...desired }: Desired,
@@ -354,25 +378,25 @@ export const onlyThoseThere = (
     (member) =>
       hostOf(observed, member).service.activeState !== 'active' ||
       linksMendedBy(desired, observed, member) !== undefined ||
-      moved.some((of) => of.member.name === member.name),
+      moved.some((entry) => entry.member.name === member.name),
   )
   const serving = going.filter(({ listed, up, reached }) => listed && up && reached)
   return waits ? { ...desired, members: [...staying, ...serving.map(({ member }) => member)] } : undefined
 }
 
 /**
- * The units of members that join, each with the members that there are when its turn comes: etcd holds `--initial-cluster` against the member list
- * and ends where one is missing (server/etcdserver/api/membership/cluster.go, ValidateClusterAndAssignIDs). With `existing` it never
- * founds a cluster.
+ * Renders the units of joining members, each with the members that exist at its turn. etcd exits if
+ * `--initial-cluster` does not match the member list (server/etcdserver/api/membership/cluster.go,
+ * ValidateClusterAndAssignIDs). With the state `existing` it never bootstraps a cluster.
  */
 export const joiningUnits = (
   desired: Desired,
-  there: readonly MemberListed[],
+  present: readonly MemberListed[],
   joining: readonly Joining[],
 ): readonly PlannedUnit[] =>
   joining.map(({ member }, turn) => {
     const members = [
-      ...there.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)),
+      ...present.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)),
       ...joining.slice(0, turn + 1).map(({ member: { name, peerUrl } }) => `${name}=${peerUrl}`),
     ]
     const kept = new Map([
