@@ -1,98 +1,68 @@
-import { createServer } from 'node:tls'
 import { describe, expect, it } from 'vitest'
-import { askDisk, stillServing } from '../../src/apply/judge-pair.js'
-import { type HostSession, OpenFailure } from '../../src/ssh/port.js'
-import { hostWith } from '../observe/host.fixture.js'
-import { makeCa } from '../pki/openssl.js'
-import { desired, members } from '../plan/world.js'
-import { hostsThat } from './context.fixture.js'
+import { staging } from '../../src/apply/stages/change.js'
+import type { Restarted, Stage } from '../../src/plan/stage.js'
+import type { Command } from '../../src/ssh/port.js'
+import { names } from '../plan/world.js'
+import { type Answer, hostsThat } from './context.fixture.js'
 
-/** What dd says of a hundred writes; `slow` of them take 30 ms. */
-const writes = (slow: number): string =>
-  Array.from(
-    { length: 100 },
-    (_, at) => `8192 bytes (8.2 kB, 8.0 KiB) copied, ${at < slow ? '0.03' : '0.0004'} s, 23 MB/s`,
-  ).join('\n')
+const member = names[0]!
+const ACCEPTED = { stdout: 'accepted\n' }
+const REJECTED = { stderr: 'x509: invalid certificate policies\n' }
 
-/** Asks the first host, which answers each time with the next of these. */
-const ask = async (maxFsyncMs: number | undefined, ...answers: readonly string[]) => {
-  const left = [...answers]
-  const { context, said, ran } = hostsThat(() => ({ stdout: left.shift() ?? '' }))
-  const desired = { ...context.desired, ...(maxFsyncMs === undefined ? {} : { maxFsyncMs }) }
-  const told = askDisk({ ...context, desired }, context.hosts[0]!)
-  const failure = await told().then(
-    () => '',
-    (error: Error) => error.message,
+/** Stages one member, whose scratch etcd gives these answers in turn. e2e/kept-certificate uses a real one. */
+const stage = async (
+  parts: readonly Restarted[],
+  answers: readonly Answer[],
+  stages: readonly Stage[] = [],
+) => {
+  const trials: Command[] = []
+  const { context, said } = hostsThat(
+    (_, command) => (command.label.includes('key and certificate') ? answers[trials.push(command) - 1]! : {}),
+    { stages },
   )
-  return { said: said.join('\n'), failure, times: ran.length }
+  await staging([{ member, parts, reason: '' }], {
+    ...context,
+    materials: {
+      certificateFor: () => Promise.resolve({ certificatePem: '<renewed>', privateKeyPem: () => '<key>' }),
+      archiveFor: () =>
+        Promise.resolve({ path: '/a.tar.gz', sha256: 'ab'.repeat(32), size: 1, arch: 'amd64' }),
+    },
+  })
+  return { trials, log: said.join('\n') }
 }
 
-describe('the disk of a new member', () => {
-  it('is told of, with a warning where it is slow', async () => {
-    const quick = await ask(undefined, writes(1))
-    expect(quick).toEqual({
-      failure: '',
-      times: 1,
-      said: "etcd-10.0.0.1: its disk takes 0.4 ms (p50), 0.4 ms (p99) for a write of etcd's log",
-    })
-    const slow = await ask(undefined, writes(2))
-    expect(slow).toMatchObject({ failure: '', times: 1 })
-    expect(slow.said).toContain(
-      "warning: etcd-10.0.0.1: its disk takes 0.4 ms (p50), 30 ms (p99) for a write of etcd's log",
+describe('the pair that a member is restarted with', () => {
+  it.each<[Restarted[], number]>([
+    [['unit', 'process'], 0],
+    [['release'], 1],
+    [['ca'], 1],
+    [['release', 'ca', 'certificate'], 1],
+  ])('is tried for a change of %j %i times', async (parts, times) => {
+    expect((await stage(parts, [ACCEPTED])).trials).toHaveLength(times)
+  })
+
+  it('is the renewed one if an earlier stage replaced it, with the key on the host', async () => {
+    const { trials } = await stage(
+      ['release'],
+      [ACCEPTED],
+      [{ kind: 'certificates', items: [{ member, reason: '' }] }],
     )
+    expect(String(trials[0]!.stdin)).toMatch(/<renewed>$/)
   })
 
-  it('is refused above max-fsync, once it was asked with nothing beside it', async () => {
-    expect(await ask(20, writes(2), writes(1))).toMatchObject({ failure: '', times: 2 })
-    const refused = await ask(20, writes(2), writes(2))
-    expect(refused.times).toBe(2)
-    expect(refused.failure).toContain("30 ms (p99) for a write of etcd's log, and max-fsync is 20 ms")
-    expect(await ask(40, writes(2))).toMatchObject({ failure: '', times: 1 })
-  })
-
-  it('may be unknown where nobody set a limit', async () => {
-    const unknown = await ask(undefined, "dd: error writing './.etcd-deploy-sync': No space left on device")
-    expect(unknown).toMatchObject({ failure: '', said: expect.stringContaining('no space left on the disk') })
-    expect((await ask(20)).failure).toContain('cannot tell how fast its disk is')
-  })
-})
-
-const member = members[0]!
-const ca = makeCa({ key: 'P-256', subject: '/CN=still' })
-const serving = () => hostWith(createServer({ cert: ca.certPem, key: ca.keyPem }))
-
-/** The first connection finds `before`, those after the correction `after`. */
-const corrected = async (before: HostSession['openTcp'], after: HostSession['openTcp']): Promise<boolean> => {
-  let done = false
-  const openTcp: HostSession['openTcp'] = (...at) => (done ? after : before)(...at)
-  await stillServing({ desired }, { member, session: { openTcp } as HostSession }, () =>
-    Promise.resolve(void (done = true)),
-  )
-  return done
-}
-const no = (kind: OpenFailure['kind']) => () => Promise.reject(new OpenFailure(kind, 'open failed'))
-const broken = () => Promise.reject(new Error('alert internal error'))
-
-describe('a host that is corrected', () => {
-  it('goes on serving', async () => {
-    const { openTcp } = await serving()
-    expect(await corrected(openTcp, openTcp)).toBe(true)
+  it('stops the run if only the change makes etcd reject it', async () => {
+    await expect(stage(['ca'], [REJECTED, ACCEPTED])).rejects.toThrow(
+      /with the new ca-cert rejects the member's current certificate: x509: invalid certificate policies; no member was restarted/,
+    )
   })
 
   it.each([
-    ['breaks handshakes off', broken],
-    ['listens no longer', no('refused')],
-  ])('stops the run where it %s since', async (_name, after) => {
-    const { openTcp } = await serving()
-    await expect(corrected(openTcp, after)).rejects.toThrow(
-      /takes no new connection since: .*; it was not restarted, and no host after it was corrected/,
-    )
-  })
-
-  it('may be what was broken before, and says nothing of who cannot be asked', async () => {
-    expect(await corrected(broken, broken)).toBe(true)
-    expect(await corrected(no('prohibited'), no('prohibited'))).toBe(true)
-    const { openTcp } = await serving()
-    expect(await corrected(openTcp, no('timeout'))).toBe(true)
+    ['fails the same test without the change', [REJECTED, REJECTED]],
+    ['cannot be tried', [{ code: 21, stderr: 'no space' }]],
+    ['gets no verdict', [{ stderr: 'context deadline exceeded' }]],
+  ])('is logged, and does not stop the run, if it %s', async (_, answers) => {
+    const { log, trials } = await stage(['release'], answers)
+    expect(log).toContain('could not check')
+    expect(trials).toHaveLength(answers.length)
   })
 })

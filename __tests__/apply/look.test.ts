@@ -240,7 +240,7 @@ describe('lookOverSsh', () => {
       host(name, { run: () => Promise.reject(new Error('the connection is lost')) }),
     )
     await expect(look(gone)).rejects.toThrow(
-      /no host can be asked for the state of its member.*\n- etcd-192\.168\.1\.1: the connection is lost\n/,
+      /no host reports the state of its member.*\n- etcd-192\.168\.1\.1: the connection is lost\n/,
     )
   })
 })

@@ -105,6 +105,6 @@ describe('the member list is changed', () => {
 
   it('or it is said that it was not', async () => {
     const { through } = answering(ok({}), listed(row(1), learner))
-    await expect(through.promote('ab')).rejects.toThrow('the member list is as before')
+    await expect(through.promote('ab')).rejects.toThrow('the member list did not change')
   })
 })

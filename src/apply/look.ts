@@ -252,7 +252,7 @@ export const lookOverSsh = async (at: LookAt, closely?: readonly string[]): Prom
   const [seen, list] = await Promise.all([asking, listOf(at, readiness)])
   if (seen.every(({ view }) => view.activeState === '' && view.status === undefined)) {
     throw new Failure({
-      what: 'no host can be asked for the state of its member',
+      what: 'no host reports the state of its member',
       each: seen.map(({ view, why }) => `${view.name}: ${why}`),
       next: 'check the network between the runner and the hosts, then run again',
     })

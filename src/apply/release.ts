@@ -1,7 +1,19 @@
+import type { Layout } from '../cluster/desired.js'
+import { toolPath } from '../cluster/places.js'
 import { timeForBytes } from '../cluster/sizes.js'
-import { activateRelease, releaseInstalled, uploadArchive } from '../host/release.js'
+import { activateRelease, releaseInstalled, releasePath, uploadArchive } from '../host/release.js'
 import { bytesOf } from '../time/format.js'
 import type { ApplyContext, HostContext } from './context.js'
+
+/** A release in the store of a host. */
+export interface StoredRelease {
+  readonly version: string
+  readonly sha256: string
+}
+
+/** Returns the path of etcd in a stored release or, without one, in `bin-dir`. */
+export const etcdBinary = ({ binDir }: Pick<Layout, 'binDir'>, release?: StoredRelease): string =>
+  release ? `${releasePath({ binDir, ...release })}/etcd` : toolPath({ binDir }, 'etcd')
 
 /** Slower than this a link counts as stalled, in bytes a second. */
 const SLOWEST_UPLOAD = 50_000
@@ -10,7 +22,7 @@ const SLOWEST_UPLOAD = 50_000
 export const sendRelease = async (
   { desired, materials, say, live }: ApplyContext,
   { member, machine, session }: HostContext,
-): Promise<{ readonly version: string; readonly sha256: string }> => {
+): Promise<StoredRelease> => {
   const { layout, release } = desired
   const { path, sha256, size, arch } = await materials.archiveFor(machine, release.version)
   const place = { binDir: layout.binDir, version: release.version, sha256 }

@@ -58,13 +58,13 @@ export const ageOf = async (
   const [held, least] = [BigInt(revision), BigInt(before)]
   if (held > BigInt(after)) {
     return {
-      wrong: `it holds revision ${revision}, which its member has not come to: that is at ${after}`,
+      wrong: `the snapshot has revision ${revision}, but its member is only at ${after}`,
     }
   }
   if (held >= least || least <= UNWRITTEN) return 'right'
   if (BigInt(await compacted()) >= least) return 'unsure'
   return {
-    wrong: `it ends at revision ${revision}, and its member was at ${before} before it was saved: it is an older one`,
+    wrong: `the snapshot is too old: it ends at revision ${revision}, but its member was already at ${before}`,
   }
 }
 
@@ -100,7 +100,7 @@ export const proveSnapshot = async (of: SnapshotToProve): Promise<string> => {
   const { session, access, layout, version, saved, size, revision, age, verify, stepMs } = of
   const fail = (why: string, next: string): Failure =>
     new Failure({
-      what: 'the snapshot is not proven',
+      what: 'the test restore of the snapshot failed',
       where: session.member,
       why,
       next,
@@ -124,7 +124,7 @@ export const proveSnapshot = async (of: SnapshotToProve): Promise<string> => {
   const newest = known?.ok && known.value.revision !== revision ? known : await hashAt(NEWEST)
   const isNewest = !known?.ok || (newest.ok && newest.value.revision === revision)
   const [member, at] = isNewest ? [newest, NEWEST] : [known, revision]
-  if (!member.ok) throw fail(`its member does not hash its keys: ${member.reason}`, 'run again')
+  if (!member.ok) throw fail(`its member returned no hash of its keys: ${member.reason}`, 'run again')
   const { compactRevision } = member.value
   const tool = snapshotTool(version)
   const result = await restoreScratch(session, { saved, layout, tool, revision: at, compactRevision, stepMs })
@@ -133,13 +133,13 @@ export const proveSnapshot = async (of: SnapshotToProve): Promise<string> => {
   if (scratch === undefined) {
     const refused = result.code === 22
     const why = restored.ok
-      ? 'its scratch member told no hash'
+      ? 'the temporary etcd returned no hash'
       : complaintOf(result.stderr) || restored.reason
     throw fail(
       `${refused ? 'etcd does not start on it' : 'it could not be tried'}: ${why}`,
       refused
         ? 'look at the disk there (dmesg), then run again'
-        : `put that right${verify === 'restore' ? ', or set snapshot-verify to digest' : ', then run again'}`,
+        : `fix that${verify === 'restore' ? ', or set snapshot-verify to digest' : ', then run again'}`,
     )
   }
   const differs = difference(member.value, scratch, at)
@@ -150,14 +150,14 @@ export const proveSnapshot = async (of: SnapshotToProve): Promise<string> => {
 /** How a scratch member differs from the one whose snapshot it holds, one clause; undefined where it does not. `at` "0": each at its newest revision. */
 export const difference = (member: Hashed, scratch: Hashed, at: string): string | undefined => {
   if (at === NEWEST && member.revision !== scratch.revision) {
-    return `restored, it ends at revision ${scratch.revision}, and its member is at ${member.revision} and has compacted what came between`
+    return `the restored data ends at revision ${scratch.revision}, but its member is at ${member.revision} and has compacted the revisions in between`
   }
   if (member.compactRevision !== scratch.compactRevision) {
-    return `its member has compacted to revision ${member.compactRevision}, and what was restored to ${scratch.compactRevision}`
+    return `its member has compacted to revision ${member.compactRevision}, but the restored data to ${scratch.compactRevision}`
   }
   return member.hash === scratch.hash
     ? undefined
-    : `restored, its keys hash to ${scratch.hash}, and those of its member to ${member.hash}, at the same revision`
+    : `the restored keys hash to ${scratch.hash}, and those of its member to ${member.hash}, at the same revision`
 }
 
 /** What its member said before it was saved, and afterwards. */
@@ -180,7 +180,7 @@ export const judgeSnapshot = async (
     new Failure({ what, where: session.member, why, state: 'no member was touched', next })
   const told = <T>(answer: Answer<T>): T => {
     if (answer.ok) return answer.value
-    throw fail('cannot tell whether the snapshot is what its member held', answer.reason, 'run again')
+    throw fail('cannot check the snapshot against the data of its member', answer.reason, 'run again')
   }
   const compacted = async (): Promise<string> => {
     const { argv, timeoutMs } = endpointHashKv({ ...access, commandTimeoutMs: stepMs }, NEWEST)
@@ -191,9 +191,9 @@ export const judgeSnapshot = async (
     return verify === 'restore' || age === 'unsure' ? proveSnapshot({ ...snapshot, age }) : undefined
   }
   throw fail(
-    'the snapshot is not what its member held',
+    'the snapshot does not match the data of its member',
     age.wrong,
-    `see what else writes to ${folderOf(folderOf(saved))}, or stands in the place of etcdctl there, then run again`,
+    `check whether another program writes to ${folderOf(folderOf(saved))} or has replaced etcdctl on that host, then run again`,
   )
 }
 
@@ -318,6 +318,6 @@ export const takeSnapshot = async (
     }
   } catch (error) {
     const gone = await discardSnapshot(steady, saved)
-    throw gone && error instanceof Failure ? error.withState('nothing of it is left there') : error
+    throw gone && error instanceof Failure ? error.withState('no partial file was left behind') : error
   }
 }

@@ -55,8 +55,8 @@ export const defragmentOn = async (
   const free = await freeRoom(session, dataDir)
   if (free < need) {
     throw failure(
-      `${dataDir} has ${inMebibytes(free)} free, and ${inMebibytes(need)} are needed, as etcd writes the new database beside the old one`,
-      'make room there',
+      `${dataDir} has ${inMebibytes(free)} free, and ${inMebibytes(need)} are needed, because etcd writes the new database beside the old one`,
+      'free some space there',
     )
   }
   const { argv, timeoutMs: processMs } = defrag({
@@ -162,7 +162,7 @@ const change = async (
   const changed = await call(command, () => undefined)
   if (!changed.ok && NOT_YET.test(changed.reason)) throw failure(through, changed.reason)
   const rows = await list()
-  if (!isDone(rows)) throw failure(through, changed.ok ? 'the member list is as before' : changed.reason)
+  if (!isDone(rows)) throw failure(through, changed.ok ? 'the member list did not change' : changed.reason)
   return rows
 }
 

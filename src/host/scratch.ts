@@ -35,7 +35,7 @@ export const judgePair = async (
     Buffer.from(text),
   )
   const { code, stdout, stderr } = await session.run({
-    label: 'have etcd judge key and certificate',
+    label: 'check the key and certificate with etcd',
     script: sh['judge-pair'],
     args: [
       scratch,
@@ -80,7 +80,7 @@ export const restoreScratch = (
 ): Promise<CommandResult> => {
   const { ca, serverCertificate, serverKey } = filePaths(layout)
   return session.run({
-    label: 'restore the snapshot into a scratch member',
+    label: 'test the restore of the snapshot',
     script: sh['restore-scratch'],
     args: [
       folderOf(saved),

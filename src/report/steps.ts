@@ -139,7 +139,7 @@ export interface Answer {
 /** Does anything restart, in which order, and do writes go on? None where there is no cluster yet, or nothing to do. */
 export const answersOf = (plan: ReadyShown): readonly Answer[] => {
   if (planKind(plan) !== 'change') return []
-  const restarted = itemsOf(plan, 'roll')
+  const restarted = [...itemsOf(plan, 'relocate'), ...itemsOf(plan, 'roll')]
   const defragmented = itemsOf(plan, 'defragment')
   return [
     { about: 'Restarts', says: restarted.length === 0 ? 'none' : inTurn(restarted) },

@@ -80,7 +80,7 @@ describe('the proof of a new pair', () => {
 
   it('fails where a peer that keeps its pair does not trust it', async () => {
     await expect(prove({ caOfSecond: certificates.otherCa })).rejects.toThrow(
-      /a new connection for second, which is to trust it, failed: .*certificate/,
+      /a new connection for second, which must trust it, failed: .*certificate/,
     )
   })
 

@@ -57,7 +57,7 @@ it('tells of a unit that could not be guarded, also where the run fails with ano
   const { said, context } = hosts()
   const items = names.map((member) => ({ member, reason: '' }))
   await expect(guard(items, context)).rejects.toThrow(`${last} (root@host:22): etcd did not start`)
-  expect(said.join('\n')).toContain(`${first}: its unit does not ask for its log yet: `)
+  expect(said.join('\n')).toContain(`${first}: its unit does not yet check that the data exists: `)
 })
 
 const ASKED = 'check how fast its disk is'

@@ -33,11 +33,9 @@ const failureWith = async (moves: readonly FolderMove[]): Promise<string> => {
 }
 
 it('says where the data of a member are that does not start again', async () => {
-  expect(await failureWith([['/old', '/new']])).toContain(
-    'its data were on their way back, and are all there',
-  )
+  expect(await failureWith([['/old', '/new']])).toContain('its data was being moved back, and is complete')
   const failure = await failureWith([])
-  expect(failure).toContain('its data are where they were')
+  expect(failure).toContain('its data was not moved')
   expect(failure).toMatch(/fix what it names, then run again: [^:]+$/)
   expect(failure).not.toContain('not touched: etcd-2')
 })

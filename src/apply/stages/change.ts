@@ -3,13 +3,12 @@ import { mkdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
-import { toolPath } from '../../cluster/places.js'
 import { type Prove, RENEW_RULES, renewWith } from '../../engine/renew.js'
 import { finishEarlier, roll as rollEngine } from '../../engine/roll.js'
 import { parseExecStart } from '../../etcd/parse-unit.js'
 import { clauseOf, Failure, sentenceOf } from '../../failure.js'
 import { correctHost, ensureDirectories, putUnit } from '../../host/files.js'
-import { pruneReleases, releasePath, tryFlags } from '../../host/release.js'
+import { pruneReleases, tryFlags } from '../../host/release.js'
 import { stageNext, type NextFiles } from '../../host/roll.js'
 import { fetchFile } from '../../host/snapshot.js'
 import { accessOf } from '../../observe/cluster.js'
@@ -29,8 +28,9 @@ import {
   settlingTask,
   rollTask,
 } from '../context.js'
-import { judge, stillServing } from '../judge-pair.js'
-import { sendRelease, installRelease } from '../release.js'
+import { judgeKeptPair, judgeNewPair } from '../judge-pair.js'
+import { etcdBinary, sendRelease, installRelease, type StoredRelease } from '../release.js'
+import { stillServing } from '../serving.js'
 import { statusFrom, type Snapshot, takeSnapshot } from '../snapshot.js'
 
 export interface ProofOverSsh {
@@ -79,13 +79,13 @@ export const provePair =
         if (given) {
           const theirs = { cert: given.certificatePem, key: given.privateKeyPem(), ca }
           await answers(from, at(member), theirs, `${other} as its peer`)
-        } else await nameTheFailing(trustServer(from, at(member), ca), `${other}, which is to trust it,`)
+        } else await nameTheFailing(trustServer(from, at(member), ca), `${other}, which must trust it,`)
         await answers(session, at(memberOf(over, other)), own, `it as a peer of ${other}`)
       }
     } catch (error) {
       if (!(error instanceof OpenFailure) || error.kind !== 'prohibited') throw error
       over.say(
-        `${name}: its SSH server forwards nothing, so that its peers could not be asked about its new certificate; etcdctl on its host is`,
+        `${name}: its SSH server does not allow forwarding, so its new certificate is checked only with etcdctl on its host, not from its peers`,
       )
     }
   }
@@ -140,7 +140,7 @@ const exchange = async (
   const giving = hostsOf(context, items).map(({ host }) => host)
   const stageOne = async (host: HostContext): Promise<void> => {
     const pair = await materials.certificateFor(host.member)
-    await judge(context, host, { caPem: caOf(host.member.name), pair })
+    await judgeNewPair(context, host, pair, { caPem: caOf(host.member.name) })
     await stageNext(host.session, desired.layout, { pair })
   }
   await awaitAllThenThrowFirst(
@@ -225,7 +225,7 @@ export const roll = async (_: unknown, context: ApplyContext): Promise<void> => 
   const result = await context.conduct(rollTask(context), rollEngine)
   context.keep.rolled(result)
   const { rolled } = result
-  context.say(rolled.length > 0 ? `rolled: ${rolled.join(', ')}` : 'no member needed to be rolled')
+  context.say(rolled.length > 0 ? `rolled: ${rolled.join(', ')}` : 'no member needed a restart')
 }
 
 /** Takes a snapshot on the host of a member, and copies it to the runner where that is wished. Throws Failure. */
@@ -267,10 +267,10 @@ const take = async (context: ApplyContext, { member, place, session }: HostConte
     `snapshot of ${taken.member}: ${taken.path}, revision ${taken.revision}, ${taken.size} bytes`,
   )
   if (taken.proven !== undefined) {
-    say(`restored into a scratch member, it held the same as ${taken.member} at revision ${taken.proven}`)
+    say(`the test restore had the same data as ${taken.member} at revision ${taken.proven}`)
   }
   for (const path of taken.deleted)
-    say(`${taken.member}: deleted ${path}, as snapshot-keep is ${desired.snapshot.keep}`)
+    say(`${taken.member}: deleted ${path}, because snapshot-keep is ${desired.snapshot.keep}`)
   return taken
 }
 
@@ -303,27 +303,38 @@ type Staged = StageItems['staging']
 export const staging = (items: readonly Staged[], context: ApplyContext): Promise<void> =>
   awaitAllThenThrowFirst(
     hostsOf(context, items).map(({ item, host }) =>
-      logDuration(context, host, 'stage: done', () => stageOne(item, context, host)),
+      logDuration(context, host, 'stage: done', () => stageMember(item, context, host)),
     ),
   )
 
-/**
- * Has everything on the host that the restart of its member will swap in, and the binary's own word that it takes its flags; what
- * runs is untouched.
- */
-const stageOne = async ({ parts }: Staged, context: ApplyContext, host: HostContext): Promise<void> => {
+/** Prepares the restart of one member, and has the etcd that will run judge its flags and certificate. */
+const stageMember = async ({ parts }: Staged, context: ApplyContext, host: HostContext): Promise<void> => {
+  await ensureDirectories(host.session, context.desired.layout)
+  const release = parts.includes('release') ? await sendRelease(context, host) : undefined
+  const caChanges = parts.includes('ca')
+  const work = [stageFiles(context, host, parts, release)]
+  // The files need not wait for this verdict: a failure removes everything that was staged.
+  if ((release || caChanges) && !parts.includes('certificate'))
+    work.push(judgeKeptPair(context, host, { release, caChanges }))
+  await awaitAllThenThrowFirst(work)
+}
+
+/** Stages the files that a restart swaps in, once etcd has accepted the flags and any new certificate. */
+const stageFiles = async (
+  context: ApplyContext,
+  host: HostContext,
+  parts: Staged['parts'],
+  release: StoredRelease | undefined,
+): Promise<void> => {
   const { desired, materials } = context
   const { member, session } = host
-  await ensureDirectories(session, desired.layout)
-  const release = parts.includes('release') ? await sendRelease(context, host) : undefined
-  const { binDir } = desired.layout
   await tryFlags(session, {
-    binary: release ? `${releasePath({ binDir, ...release })}/etcd` : toolPath({ binDir }, 'etcd'),
+    binary: etcdBinary(desired.layout, release),
     version: desired.release.version,
     flags: (parseExecStart(host.unit.settled) ?? []).slice(1),
   })
   const pair = parts.includes('certificate') ? await materials.certificateFor(member) : undefined
-  if (pair) await judge(context, host, { release, caPem: desired.certificates.caPem, pair })
+  if (pair) await judgeNewPair(context, host, pair, { release, caPem: desired.certificates.caPem })
   const next: NextFiles = {
     ...(release ? { release } : {}),
     ...(parts.includes('unit') ? { unit: host.unit.settled } : {}),

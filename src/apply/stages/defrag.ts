@@ -44,11 +44,11 @@ const compactThrough = async (context: ApplyContext, host: HostContext, revision
   const answer = answerOf(await etcdctlOn(session)(argv, timeoutMs), () => undefined)
   if (!answer.ok && !DONE.test(answer.reason)) {
     throw new Failure({
-      what: 'the history is not known to have been compacted',
+      what: 'could not confirm that the history was compacted',
       where: member.name,
       why: answer.reason,
       state:
-        'no member was defragmented, and the alarm NOSPACE is still raised; etcd finishes by itself a compaction that it has begun',
+        'no member was defragmented, and the alarm NOSPACE is still raised; if the compaction has begun, etcd finishes it',
       next: adviceOnRefusal(answer.reason) ?? 'run again: the next run continues from here',
       member: member.name,
     })
@@ -99,16 +99,16 @@ export const disarm = async (
     fallback: { run, access },
     signal,
   })
-  say('the alarm NOSPACE is disarmed, and a key was written: the cluster takes writes again')
+  say('the alarm NOSPACE is disarmed, and a key was written: the cluster accepts writes again')
 }
 
-const LOOK = 'run operation: health, which says what that one means'
+const LOOK = 'run operation: health, which explains that alarm'
 const AGAIN = 'run again: the next run continues from here'
 
 const notDisarmed = (facts: Omit<FailureFacts, 'what' | 'state'>): Failure =>
   new Failure({
     what: 'the alarm NOSPACE was not disarmed',
-    state: 'the history is compacted and every member defragmented, but the cluster takes no writes yet',
+    state: 'the history is compacted and every member defragmented, but the cluster accepts no writes yet',
     ...facts,
   })
 
@@ -126,7 +126,7 @@ const stillFull = (name: string, { dbSize, dbSizeInUse, quota }: Fullness): Fail
     next:
       dbSizeInUse < quota / 2
         ? AGAIN
-        : 'delete keys that are not needed (deletes still work) and run again; where none can go, stop what writes, run etcdctl alarm disarm and ' +
+        : 'delete keys that are not needed (deletes still work) and run again; if all are needed, stop the clients that write, run etcdctl alarm disarm and ' +
           'deploy with a larger --quota-backend-bytes in etcd-args',
   })
 

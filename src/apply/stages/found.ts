@@ -21,8 +21,10 @@ import {
   awaitAll,
   logDuration,
 } from '../context.js'
-import { waitUntilActive, askDisk, judge } from '../judge-pair.js'
+import { askDisk } from '../disk.js'
+import { judgeNewPair } from '../judge-pair.js'
 import { installRelease } from '../release.js'
+import { waitUntilActive } from '../serving.js'
 
 /**
  * Starts members without waiting for any to be ready, as none is alone (etcd server/etcdmain/etcd.go): the one that the others ask first until
@@ -60,7 +62,7 @@ const asAsked = (a: HostContext, b: HostContext): number => (a.member.peerUrl < 
 export const confirm = (items: readonly StageItems['confirm'][], context: ApplyContext): Promise<void> =>
   onAll(
     hostsOf(context, items).map(({ host }) => host),
-    'the cluster is healthy; the next run removes the notes',
+    'the cluster is healthy; the next run removes the bootstrap markers',
     ({ session }) => removeBootstrapMarker(session, context.desired.layout.serviceName),
     context.signal,
   )
@@ -91,7 +93,7 @@ export const guard = async (items: readonly StageItems['guard'][], context: Appl
     const guarded = putUnit(session, desired.layout, unit.settled)
     // Said at once: where another member never comes, that is what the run fails with.
     guarded.catch((error: unknown) =>
-      say(`${member.name}: its unit does not ask for its log yet: ${sentenceOf(error)}`),
+      say(`${member.name}: its unit does not yet check that the data exists: ${sentenceOf(error)}`),
     )
     guarding.push(guarded)
   }
@@ -156,9 +158,8 @@ export const prepare = async (
 }
 
 const judgeNew = async (context: ApplyContext, host: HostContext): Promise<void> =>
-  judge(context, host, {
+  judgeNewPair(context, host, await context.materials.certificateFor(host.member), {
     caPem: context.desired.certificates.caPem,
-    pair: await context.materials.certificateFor(host.member),
   }).catch((error: unknown) => {
     throw withState(error, 'no certificate was sent')
   })

@@ -38,7 +38,7 @@ export const memberRows = async (
     if (performance.now() > until) {
       const names = left.map(({ member }) => member.name).join(', ')
       throw new Failure({
-        what: 'the members in the database are still not those of the member list',
+        what: 'the members in its database still differ from the member list',
         where: names,
         state: 'no member was restarted',
         next: `run systemctl restart ${desired.layout.serviceName} on one host after the other, then run again`,
@@ -47,7 +47,7 @@ export const memberRows = async (
     await pause(AGAIN_MS, signal)
   }
   for (const host of incomplete) {
-    say(`${host.member.name}: its database lists all members as they are`)
+    say(`${host.member.name}: its database now lists all members correctly`)
     await context.audit(host, 'members in the database completed, with etcdctl member update')
   }
 }

@@ -20,7 +20,8 @@ import {
   logDuration,
   withState,
 } from '../context.js'
-import { waitUntilActive, askDisk } from '../judge-pair.js'
+import { askDisk } from '../disk.js'
+import { waitUntilActive } from '../serving.js'
 import { membershipOver } from '../world.js'
 import { prepare } from './found.js'
 import { saveSnapshots } from './save-snapshots.js'
@@ -95,13 +96,13 @@ export const retire = async (
     return logDuration(context, host, 'stopped and disabled', () => clearHost(context, host, id))
   }
   const hosts = hostsOf(context, items).map(({ host }) => host)
-  await onAll(hosts, 'what members were there is out of the member list', clear, context.signal)
+  await onAll(hosts, 'the removed members are no longer in the member list', clear, context.signal)
 }
 
 const clearHost = async (context: ApplyContext, host: HostContext, id: string): Promise<void> => {
   const { desired, startedAt, say } = context
   const paths = await setAside(host.session, desired.layout, { id, at: startedAt })
-  for (const path of paths) say(`${host.member.name}: the data of member ${id} are kept in ${path}`)
+  for (const path of paths) say(`${host.member.name}: the data of member ${id} is kept in ${path}`)
   await context.audit(host, `member ${id}, which was removed: service stopped and disabled, data set aside`)
 }
 
@@ -138,7 +139,7 @@ export const disband = async (
 ): Promise<void> => {
   const { desired, startedAt, say, signal } = context
   const disbanding = hostsOf(context, items)
-  const state = 'no member was made the cluster again; what other hosts held is there, set aside'
+  const state = 'the cluster was not rebuilt yet; the other hosts still have their data, possibly set aside'
   await onAll(
     disbanding.map(({ host }) => host),
     state,
@@ -146,7 +147,7 @@ export const disband = async (
       logDuration(context, host, 'stopped and disabled', async () => {
         const { id } = disbanding.find((of) => of.host === host)!.item
         const paths = await setAside(host.session, desired.layout, { id, at: startedAt })
-        for (const path of paths) say(`${host.member.name}: what it held is kept in ${path}`)
+        for (const path of paths) say(`${host.member.name}: its data is kept in ${path}`)
         await context.audit(
           host,
           `its cluster lost its quorum: service stopped and disabled, data of member ${id} set aside`,
@@ -167,7 +168,7 @@ export const force = async (items: readonly StageItems['force'][], context: Appl
       timeoutMs: desired.health.timeoutMs,
       members,
     })
-    for (const path of kept) say(`${host.member.name}: a copy of its data as they were is in ${path}`)
+    for (const path of kept) say(`${host.member.name}: a copy of its original data is in ${path}`)
     if (members !== undefined) {
       // Its next start would bring the others back, and wait for them.
       await saveSnapshots([item], context)
@@ -178,7 +179,7 @@ export const force = async (items: readonly StageItems['force'][], context: Appl
       host,
       `made the only member of its cluster (--force-new-cluster), as member ${item.id}`,
     )
-    notice(`${host.member.name} is the cluster again, with all that it held; the others join it now`)
+    notice(`the cluster runs again from ${host.member.name}, with all of its data; adding the other members`)
   }
 }
 
@@ -261,12 +262,10 @@ const relocateOne = async (
       await startIn(context, host, { moves: back, way: 'back', unit: before })
     } catch (second) {
       const state =
-        moves.length === 0
-          ? 'its data are where they were'
-          : 'its data were on their way back, and are all there'
-      throw withState(second, `${state}, and the next run goes on with them`)
+        moves.length === 0 ? 'its data was not moved' : 'its data was being moved back, and is complete'
+      throw withState(second, `${state}; the next run continues from there`)
     }
-    throw withState(error, 'its data are where they were, and it serves with them')
+    throw withState(error, 'its data is in the old directory, and it serves from there')
   }
   const moved = moves.map(([from, to]) => `${from} to ${to}`).join(', ')
   await context.audit(host, moved === '' ? 'started where its data had been moved' : `data moved: ${moved}`)
@@ -289,7 +288,7 @@ const startIn = async (
   await stopService(session, layout.serviceName)
   const kept = await moveData(session, layout, { moves, way, at: startedAt, timeoutMs: timeBySize(dbSize) })
   for (const path of kept)
-    say(`${member.name}: what was copied from stays in ${path}; delete it when you like`)
+    say(`${member.name}: the original data stays in ${path}; delete it when you no longer need it`)
   await putUnit(session, layout, unit)
   await enableAndStart(session, layout.serviceName)
   await waitUntilActive({ ...context, hosts: [host], signal: new AbortController().signal }, () => undefined)

@@ -77,7 +77,7 @@ export const enableDowngrade = async (saver: Saver, before: string): Promise<voi
   if (answer.ok) return
   throw notSaved({
     where: saver.name,
-    why: `etcd could not be told to go back to ${minorOf(before)} for a moment: ${answer.reason}`,
+    why: `the temporary downgrade to ${minorOf(before)} that triggers them could not be enabled: ${answer.reason}`,
     next: adviceOnRefusal(answer.reason) ?? 'run again',
   })
 }
@@ -89,10 +89,10 @@ export const untilAtOneVersion = (
   before: string,
 ): Promise<void> =>
   untilAll(context, savers, {
-    doing: 'waiting for the version of the cluster as known to',
+    doing: 'waiting for the cluster version to be updated on',
     check: async (saver) => {
       const answer = await run(saver, downgradeValidate(saver.access, before))
-      return answer.ok ? undefined : `it does not know the cluster at its own version yet: ${answer.reason}`
+      return answer.ok ? undefined : `its cluster version does not match its release yet: ${answer.reason}`
     },
   })
 
@@ -154,8 +154,8 @@ export const cancelDowngrade = async (
   }
   throw new Failure({
     what: 'a downgrade of the cluster is still enabled',
-    why: `it was to have members save raft snapshots, and could not be cancelled: ${why}`,
-    state: 'members go on serving, but the cluster accepts no new ones',
+    why: `it was enabled so that members save raft snapshots, and could not be cancelled: ${why}`,
+    state: 'the cluster keeps serving, but accepts no new members',
     next: 'run again, which cancels it first, or run etcdctl downgrade cancel on a member',
   })
 }
@@ -194,7 +194,7 @@ export const saveSnapshots = async (items: readonly Item[], context: ApplyContex
     if (enabling && !isOthers) await cancelDowngrade(context, savers)
     // On a host that is not reached it stays, and the next run removes it.
     await forget(context, savers).catch(() => undefined)
-    throw withState(error, 'no member was restarted, and no downgrade of ours is enabled any more')
+    throw withState(error, 'no member was restarted, and this run left no downgrade enabled')
   }
   await cancelDowngrade(context, savers)
   await forget(context, savers)
@@ -266,7 +266,7 @@ const askStatus = async (saver: Saver): Promise<StatusEntry> => {
   if (answer.ok) return answer.value
   throw notSaved({
     where: saver.name,
-    why: `it does not return its status (${answer.reason}), and etcd has members save one only while all of them are up`,
+    why: `it does not return its status (${answer.reason}), and members can save one only while all of them are up`,
     next: adviceOnRefusal(answer.reason) ?? 'bring it back, then run again',
     member: saver.name,
   })
@@ -276,9 +276,9 @@ const whyNotSaved = async ({ session, dataDir }: Saver, committed: bigint): Prom
   const file = await readRaftSnapshot(session, { dataDir })
   const last = (file && lastEntryIn(file)) ?? 0n
   if (last <= committed)
-    return `its newest one ends with entry ${last}, and ${committed} were committed before`
+    return `its newest raft snapshot ends at entry ${last}, but must be newer than entry ${committed}`
   const members = membersInSnapshot(file!)
   return members && areSame(members.raft, members.listed)
     ? undefined
-    : 'its newest one has other members than the member list'
+    : 'the members in its newest raft snapshot differ from the member list'
 }

@@ -21,19 +21,19 @@ stop() { echo "$1" >&2; sweep; exit 21; }
 # etcd sets aside 128 MiB for its log, and members that run have to keep room for theirs.
 df -P -B1 -- "${scratch%/*}" | {
   read -r _ && read -r _ _ _ free _ && [ "$free" -ge 536870912 ]
-} || stop "there is less than 512 MiB of room in ${scratch%/*}"
-{ rm -rf -- "$scratch" && mkdir -m 0711 -- "$scratch"; } || stop "cannot make $scratch"
-put() { { head -c "$2" >"$scratch/$1" && [ "$(wc -c <"$scratch/$1")" -eq "$2" ]; } || stop "what came was cut off"; }
+} || stop "there is less than 512 MiB of free space in ${scratch%/*}"
+{ rm -rf -- "$scratch" && mkdir -m 0711 -- "$scratch"; } || stop "cannot create $scratch"
+put() { { head -c "$2" >"$scratch/$1" && [ "$(wc -c <"$scratch/$1")" -eq "$2" ]; } || stop "the upload was cut off"; }
 put ca.pem "$1"
 put etcd.pem "$2"
 if [ -n "$known" ]; then cp -- "$known" "$scratch/etcd-key.pem" || stop "cannot read $known"; else put etcd-key.pem "$3"; fi
 {
   mkdir -- "$scratch/data" && chown -- "$user:" "$scratch/data" "$scratch/etcd-key.pem" &&
     chmod 0644 -- "$scratch/ca.pem" "$scratch/etcd.pem"
-} || stop "cannot hand it to $user"
+} || stop "cannot make $user the owner of $scratch/data"
 
 . lib/scratch-etcd.sh
-gentle "$user" || stop 'neither setpriv nor runuser is there'
+gentle "$user" || stop 'neither setpriv nor runuser is installed'
 cd -- "$scratch" || stop "cannot enter $scratch"
 start_scratch 30 "$scratch/said" "$etcd" --data-dir="$scratch/data" --listen-peer-urls=http://127.0.0.1:0 \
   --cert-file="$scratch/etcd.pem" --key-file="$scratch/etcd-key.pem" --trusted-ca-file="$scratch/ca.pem"

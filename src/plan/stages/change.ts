@@ -223,7 +223,7 @@ export const prune: StageRecord<'prune'> = {
     if (upgrade === undefined || versions.includes('')) return []
     // The versions of all members count, because an earlier run may have upgraded some of them.
     const keep = [...new Set([...versions, upgrade.to])]
-    const reason = `only ${keep.join(' and ')} and what is in use stay in the store`
+    const reason = `only ${keep.join(', ')} and releases in use are kept`
     return desired.members.map(({ name }) => ({ member: name, keep, reason }))
   },
 }

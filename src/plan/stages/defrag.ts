@@ -44,7 +44,7 @@ export const worthOf = (
   { member, isLeader, dbSize, dbSizeInUse }: MemberStatus,
 ): Worth => {
   if (dbSize === undefined || dbSizeInUse === undefined) {
-    return { member, isLeader, pays: false, says: 'it does not tell how much of its database is in use' }
+    return { member, isLeader, pays: false, says: 'it does not report how much of its database is in use' }
   }
   const unused = Math.max(0, dbSize - dbSizeInUse)
   return {
@@ -66,7 +66,7 @@ export const compact: StageRecord<'compact'> = {
   writes: true,
   plan: ({ desired, observed }) => {
     if (!recovers(desired, observed)) return []
-    const reason = `to revision ${newestKnown(observed)}, the newest one: all history goes, as that frees most, and every key keeps its newest value`
+    const reason = `to revision ${newestKnown(observed)}, the newest one: all history is removed, because that frees the most space, and every key keeps its newest value`
     return (observed.cluster?.statuses ?? []).map(({ member }) => ({ member, reason }))
   },
 }
@@ -103,7 +103,9 @@ export const disarm: StageRecord<'disarm'> = {
     if (!recovers(desired, observed)) return []
     return (cluster?.alarms ?? []).flatMap(({ memberId }) => {
       const member = cluster?.members.find(({ id }) => id === memberId)?.name
-      return member ? [{ member, reason: 'the alarm NOSPACE; then a key is written, to prove it' }] : []
+      return member
+        ? [{ member, reason: 'the alarm NOSPACE; then a key is written to check that writes work' }]
+        : []
     })
   },
 }

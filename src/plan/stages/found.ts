@@ -42,7 +42,7 @@ type Prepared = StageItems['prepare']
 /** The words for each preparation in the plan. */
 export const PREPARATION_WORDS: { readonly [K in Preparation]: string } = {
   'create-user': 'create user on',
-  'make-directories': 'make directories on',
+  'make-directories': 'create directories on',
   'note-bootstrap': 'write bootstrap marker on',
   'install-release': 'install release on',
   'place-certificates': 'place certificates on',
@@ -70,7 +70,7 @@ export const prepare: StageRecord<'prepare'> = {
       const note: Prepared = {
         member: host.member.name,
         act: 'note-bootstrap',
-        reason: `${markerPath(layout.serviceName)} tells a later run that it is not finished`,
+        reason: `${markerPath(layout.serviceName)} marks the bootstrap as unfinished for later runs`,
       }
       return preparations(layout, host, [note])
     }),
@@ -102,7 +102,7 @@ const actOn = ({ member, differences }: FoundingHost, act: keyof typeof ACTS): r
 
 /** Returns the reason that the plan shows for creating directories. */
 const directoriesOf = ({ binDir, caDir, dataDir, walDir }: Layout): string =>
-  `what is missing of ${[binDir, caDir, dataDir, walDir].filter((path) => path !== '').join(', ')}`
+  `if missing: ${[binDir, caDir, dataDir, walDir].filter((path) => path !== '').join(', ')}`
 
 /** A member that already runs on the right files is left alone. */
 export const found: StageRecord<'found'> = {

@@ -38,7 +38,7 @@ export const disband: StageRecord<'disband'> = {
               member,
               id: id ?? UNKNOWN,
               reason:
-                'it must not come back as a member of the old cluster: its service is stopped and disabled, and what it holds is set aside',
+                'it must not come back as a member of the old cluster: its service is stopped and disabled, and its data is set aside',
             }
           }),
 }
@@ -46,7 +46,7 @@ export const disband: StageRecord<'disband'> = {
 export const force: StageRecord<'force'> = {
   kind: 'force',
   description: "Copies the remaining member's data, then makes it the only member (`--force-new-cluster`).",
-  words: { mark: '~', action: 'make the cluster again:', noun: 'member' },
+  words: { mark: '~', action: 'rebuild the cluster from', noun: 'member' },
   writes: true,
   plan: ({ force, observed }) => {
     const id = observed.remains?.find(({ member }) => member === force?.survivor)?.of.memberId
@@ -141,7 +141,7 @@ export const retire: StageRecord<'retire'> = {
       .map(({ member, id }) => ({
         member: member.name,
         id,
-        reason: 'its service is stopped and disabled; its data stay there, set aside',
+        reason: 'its service is stopped and disabled; its data is set aside on the host',
       })),
 }
 
@@ -170,6 +170,6 @@ export const relocate: StageRecord<'relocate'> = {
       moves,
       reason:
         moves.map(([from, to]) => `${from} -> ${to}`).join(', then ') ||
-        'they are there already, and it is started',
+        'its data is already moved, so it is only started',
     })),
 }

@@ -33,7 +33,7 @@ const CONTENTS = {
       title: (n) => `Confirm or revert ${count(n, 'member')} of an earlier run`,
       stages: [change.revertLeftovers],
     },
-    { title: () => 'Make one member the cluster again', stages: [members.disband, members.force] },
+    { title: () => 'Rebuild the cluster from one member', stages: [members.disband, members.force] },
     { title: () => 'Fetch the release', stages: [bootstrap.fetch] },
     { title: () => 'Bootstrap the cluster', stages: [bootstrap.prepare, bootstrap.found, bootstrap.guard] },
     { title: () => 'Correct the hosts', stages: [change.correct, change.tools] },

@@ -1,0 +1,53 @@
+import { describe, expect, it } from 'vitest'
+import { askDisk } from '../../src/apply/disk.js'
+import { hostsThat } from './context.fixture.js'
+
+/** What dd says of a hundred writes; `slow` of them take 30 ms. */
+const writes = (slow: number): string =>
+  Array.from(
+    { length: 100 },
+    (_, at) => `8192 bytes (8.2 kB, 8.0 KiB) copied, ${at < slow ? '0.03' : '0.0004'} s, 23 MB/s`,
+  ).join('\n')
+
+/** Asks the first host, which answers each time with the next of these. */
+const ask = async (maxFsyncMs: number | undefined, ...answers: readonly string[]) => {
+  const left = [...answers]
+  const { context, said, ran } = hostsThat(() => ({ stdout: left.shift() ?? '' }))
+  const desired = { ...context.desired, ...(maxFsyncMs === undefined ? {} : { maxFsyncMs }) }
+  const told = askDisk({ ...context, desired }, context.hosts[0]!)
+  const failure = await told().then(
+    () => '',
+    (error: Error) => error.message,
+  )
+  return { said: said.join('\n'), failure, times: ran.length }
+}
+
+describe('the disk of a new member', () => {
+  it('is told of, with a warning where it is slow', async () => {
+    const quick = await ask(undefined, writes(1))
+    expect(quick).toEqual({
+      failure: '',
+      times: 1,
+      said: "etcd-10.0.0.1: its disk takes 0.4 ms (p50), 0.4 ms (p99) for a write of etcd's log",
+    })
+    const slow = await ask(undefined, writes(2))
+    expect(slow).toMatchObject({ failure: '', times: 1 })
+    expect(slow.said).toContain(
+      "warning: etcd-10.0.0.1: its disk takes 0.4 ms (p50), 30 ms (p99) for a write of etcd's log",
+    )
+  })
+
+  it('is refused above max-fsync, once it was asked with nothing beside it', async () => {
+    expect(await ask(20, writes(2), writes(1))).toMatchObject({ failure: '', times: 2 })
+    const refused = await ask(20, writes(2), writes(2))
+    expect(refused.times).toBe(2)
+    expect(refused.failure).toContain("30 ms (p99) for a write of etcd's log, and max-fsync is 20 ms")
+    expect(await ask(40, writes(2))).toMatchObject({ failure: '', times: 1 })
+  })
+
+  it('may be unknown where nobody set a limit', async () => {
+    const unknown = await ask(undefined, "dd: error writing './.etcd-deploy-sync': No space left on device")
+    expect(unknown).toMatchObject({ failure: '', said: expect.stringContaining('no space left on the disk') })
+    expect((await ask(20)).failure).toContain('cannot tell how fast its disk is')
+  })
+})

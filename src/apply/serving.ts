@@ -1,0 +1,82 @@
+import { Failure, sentenceOf } from '../failure.js'
+import { serviceState, type ServiceState } from '../host/service.js'
+import { OpenFailure } from '../ssh/port.js'
+import { servedSerial } from '../ssh/tls.js'
+import { pause } from '../time/abort.js'
+import { formatDuration } from '../time/format.js'
+import type { ApplyContext, HostContext } from './context.js'
+
+/**
+ * Corrects a host: modes and owners of what etcd reads at each handshake are in it. A member that took new connections at its peer
+ * port before has to take them afterwards; where it does not, no other host is corrected. Throws Failure.
+ */
+export const stillServing = async (
+  { desired }: Pick<ApplyContext, 'desired'>,
+  { member, session }: Pick<HostContext, 'member' | 'session'>,
+  correct: () => Promise<void>,
+): Promise<void> => {
+  const served = () => servedSerial(session, member.address, desired.etcd.peerPort)
+  const before = await served().catch(() => undefined)
+  await correct()
+  if (before === undefined) return
+  await served().catch((error: unknown) => {
+    if (error instanceof OpenFailure && error.kind !== 'refused') return
+    throw new Failure({
+      what: 'it has accepted no new connections since its file modes and owners were corrected',
+      where: member.name,
+      why: sentenceOf(error),
+      state: 'it was not restarted, and no host after it was corrected',
+      next: 'check that the user that etcd runs as can read the key, then run again',
+      member: member.name,
+    })
+  })
+}
+
+const LOOK_EVERY_MS = 100
+
+/**
+ * Waits until systemd says of every member that it is active: it has joined the cluster; `onActive` is told of each at once. Stops
+ * at once when a member's process ended, as waiting would only repeat that. Throws Failure naming the member; nothing is stopped or undone.
+ * An abort rejects with the signal's reason.
+ */
+export const waitUntilActive = async (
+  { desired, hosts, live, signal }: ApplyContext,
+  onActive: (host: HostContext) => void,
+): Promise<void> => {
+  const { serviceName } = desired.layout
+  const end = Date.now() + desired.health.timeoutMs
+  let waiting: readonly HostContext[] = hosts
+  for (;;) {
+    const states = await Promise.all(
+      waiting.map(async (host) => ({ host, state: await serviceState(host.session, serviceName) })),
+    )
+    for (const { host, state } of states) if (state.activeState === 'active') onActive(host)
+    for (const { host, state } of states) if (hasFailed(state)) throw startFailure(host, state, serviceName)
+    waiting = states.filter(({ state }) => state.activeState !== 'active').map(({ host }) => host)
+    if (waiting.length === 0) return
+    const names = waiting.map(({ member }) => member.name).join(', ')
+    if (Date.now() >= end) throw tooLong(waiting[0]!, names, desired.health.timeoutMs, serviceName)
+    live.set(`waiting for ${names} to join the cluster`)
+    await pause(LOOK_EVERY_MS, signal)
+  }
+}
+
+const hasFailed = ({ activeState, subState }: ServiceState): boolean =>
+  activeState === 'failed' || subState.startsWith('auto-restart')
+
+const startFailure = ({ member, session }: HostContext, state: ServiceState, serviceName: string): Failure =>
+  new Failure({
+    what: `etcd did not start`,
+    where: `${member.name} (${session.target})`,
+    why: `systemd reports ${state.activeState}/${state.subState}, result ${state.result || 'unknown'}`,
+    next: `see the last lines of its journal (journalctl -u ${serviceName}) in the log and fix what it names`,
+    member: member.name,
+  })
+
+const tooLong = ({ member }: HostContext, names: string, timeoutMs: number, serviceName: string): Failure =>
+  new Failure({
+    what: `etcd was started but did not join the cluster within ${formatDuration(timeoutMs)}`,
+    where: names,
+    next: `see the last lines of the journal (journalctl -u ${serviceName}) in the log, and check that the peer port is open between the hosts`,
+    member: member.name,
+  })
