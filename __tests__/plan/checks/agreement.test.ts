@@ -30,11 +30,6 @@ const refused = [{ members: w.names, user: 'etcd', reason: 'etcdserver: user nam
 describe('a running cluster', () => {
   it.each([
     [
-      'a full disk where its member is restarted',
-      changed({ 1: both(restart, full) }),
-      finding('no-space', w.names[1]!),
-    ],
-    [
       'a clock that is off where its member is restarted',
       changed({ 1: both(runs('3.6.13'), off) }),
       finding('clock-skew', w.names[1]!),
@@ -121,6 +116,13 @@ describe('a running cluster', () => {
     const plan = planOf(observed)
     expect(planKind(plan)).toBe(kind)
     expect(readyOf(plan).notes).toContainEqual(expect.stringMatching(note))
+  })
+
+  it('restarts no member whose disk is full', () => {
+    const observed = changed({ 1: both(restart, full) })
+    expect(findingsOf(planOf(observed))).toEqual([
+      finding('no-space', w.names[1]!, '/var/lib/etcd', '192 MiB'),
+    ])
   })
 
   it('hears of no member that is down where authentication is what keeps it silent', () => {
