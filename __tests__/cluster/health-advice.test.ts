@@ -63,7 +63,7 @@ describe('advice on an unhealthy cluster', () => {
       runner,
       'client-cert and client-key',
     ],
-    ['authentication', verdict(['authentication'], well), runner, 'needs the role root'],
+    ['authentication', verdict(['authentication'], well), runner, 'must exist and have the role root'],
     [
       'a full database',
       verdict(['alarm'], ill('Active Alarm(s): NOSPACE', ['NOSPACE'])),

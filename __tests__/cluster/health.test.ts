@@ -38,7 +38,9 @@ describe('alarms in a status', () => {
 
   it('have advice that destroys nothing, in the order that works', () => {
     expect(alarmAdvice('NOSPACE')).toMatch(/delete .*compact .*defrag .*disarm/)
-    expect(alarmAdvice('CORRUPT')).toMatch(/remove and replace no member: take a snapshot of each/)
+    expect(alarmAdvice('CORRUPT')).toMatch(
+      /^do not restart, remove or replace any member: take a snapshot of each/,
+    )
     expect([alarmMeaning({ memberId: 'a', alarm: 'alarm 7' }), alarmAdvice('alarm 7')]).toEqual([
       '',
       expect.stringContaining('journal'),

@@ -36,7 +36,7 @@ describe('a verdict with the comparison of the data', () => {
     'gives no advice that ends a copy, asked from the %s',
     (askedFrom) => {
       const advice = adviceOn(withData(verdict, { divergence }), { askedFrom })
-      expect(advice).toMatch(/^restart, remove and replace no member: take a snapshot of each/)
+      expect(advice).toMatch(/^do not restart, remove or replace any member: take a snapshot of each/)
     },
   )
 

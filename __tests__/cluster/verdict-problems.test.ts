@@ -44,7 +44,7 @@ const CASES: readonly Case[] = [
   {
     title: 'a healthy endpoint whose status cannot be read',
     answers: withEndpoint(2, (answers) => ({ ...answers, status: failed('context deadline exceeded') })),
-    problems: [/etcd-10\.0\.0\.3 .* does not tell its status: context deadline exceeded$/],
+    problems: [/etcd-10\.0\.0\.3 .* did not return its status: context deadline exceeded$/],
   },
   {
     title: 'an endpoint that sees no leader',
@@ -140,7 +140,7 @@ const CASES: readonly Case[] = [
     title: 'an alarm that 3.4 does not look at',
     answers: withAlarms({ memberId: IDS[1] ?? '', alarm: 'NOSPACE' }),
     problems: [
-      'member etcd-10.0.0.2 has raised the alarm NOSPACE: its database has reached the quota and the cluster takes no writes',
+      'member etcd-10.0.0.2 has raised the alarm NOSPACE: its database has reached the quota and the cluster accepts no writes',
     ],
   },
   {
@@ -160,7 +160,7 @@ const CASES: readonly Case[] = [
     title: 'an alarm of no member, though every endpoint calls itself healthy',
     answers: withAlarms({ memberId: '', alarm: 'CORRUPT' }),
     problems: [
-      'the cluster has raised the alarm CORRUPT: the data of its members differs, and etcd cannot tell whose is right',
+      'the cluster has raised the alarm CORRUPT: the data of its members differs, and etcd does not know which copy is right',
     ],
   },
   {

@@ -43,7 +43,7 @@ describe('a verdict with the members that each member works with', () => {
       },
     ])
     expect(adviceOn(verdict, { askedFrom: 'hosts' })).toMatch(
-      /^run deploy, which repairs it; until then restart no/,
+      /^run deploy, which repairs it; until then, do not restart/,
     )
   })
 

@@ -33,12 +33,12 @@ const CASES: readonly Case[] = [
   {
     name: 'a full one, once',
     more: { dbSize: 100 * MIB, alarms: ['NOSPACE'] },
-    warning: /has raised the alarm NOSPACE: .* takes no writes; .*compact.*defrag.*disarm/,
+    warning: /has raised the alarm NOSPACE: .* accepts no writes; .*compact.*defrag.*disarm/,
   },
   {
     name: 'one with other data',
     more: { alarms: ['CORRUPT'] },
-    warning: /alarm CORRUPT: .*restart, remove and replace no member/,
+    warning: /alarm CORRUPT: .*do not restart, remove or replace any member/,
   },
   {
     name: 'an alarm of a kind that is not known',
@@ -73,9 +73,9 @@ describe('warningsOf', () => {
       { member: 'etcd-2', works: 'no', says: 'works with old members' },
     ] as const
     expect(warningsOf(verdict({ atOdds, downgradeTo: '3.5.0' }), OF)).toEqual([
-      'etcd-1 would come back with old members: run deploy before you restart it, which prevents that',
+      'etcd-1 would come back with old members: to prevent that, run deploy before you restart it',
       expect.stringMatching(
-        /told to go back to etcd 3\.5\.0, and takes no new members .* etcdctl downgrade cancel/,
+        /downgrade to etcd 3\.5\.0 is enabled, and the cluster accepts no new members .* etcdctl downgrade cancel/,
       ),
     ])
   })

@@ -62,7 +62,7 @@ describe('the data of a member that is moved', () => {
 
   it('comes back as far as it has gone, whatever was in its way', async () => {
     mkdirSync(path('fast/wal'))
-    await expect(move(...BOTH)).rejects.toThrow(`${path('fast/wal')} is there already`)
+    await expect(move(...BOTH)).rejects.toThrow(`${path('fast/wal')} already exists`)
     await going('back', BOTH.map(([from, to]) => [to, from] as const).reverse())
     expect(log('old/member/wal/0.wal')).toBe('log')
     expect([readdirSync(path('new')), readdirSync(path('fast/wal'))]).toEqual([[], []])
@@ -70,9 +70,9 @@ describe('the data of a member that is moved', () => {
 
   it('replaces nothing that is there, and is missed where it is nowhere', async () => {
     mkdirSync(path('new/member'))
-    await expect(move(BOTH[0])).rejects.toThrow(`${path('new/member')} is there already`)
+    await expect(move(BOTH[0])).rejects.toThrow(`${path('new/member')} already exists`)
     expect(log('old/member/wal/0.wal')).toBe('log')
-    await expect(move(['x', 'y'])).rejects.toThrow(`there is neither ${path('x')} nor ${path('y')}`)
+    await expect(move(['x', 'y'])).rejects.toThrow(`neither ${path('x')} nor ${path('y')} exists`)
   })
 
   /** /dev/shm is a file system of its own. */
@@ -146,7 +146,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('how fast a disk is, told
 
   it('is not known where it cannot be written to', async () => {
     const asked = syncTimes(localSession(argv), layout(join(folder, 'none')))
-    await expect(asked).rejects.toThrow('cannot tell how fast its disk is')
+    await expect(asked).rejects.toThrow('cannot measure the speed of its disk')
   })
 })
 

@@ -85,6 +85,6 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('ensureDirectories under 
 
   it('says what is in the way', async () => {
     execFileSync('touch', [join(folder, 'var')])
-    await expect(ensureDirectories(session, layout())).rejects.toThrow(/cannot make the directories: .*var/)
+    await expect(ensureDirectories(session, layout())).rejects.toThrow(/cannot create the directories: .*var/)
   })
 })

@@ -112,19 +112,19 @@ describe('a program that could not be started', () => {
   it.each([
     [
       "timeout: failed to run command '/opt/kube/bin/etcd': Permission denied",
-      /may not be started there/,
+      /does not permit running/,
       /noexec.*SELinux/,
     ],
-    ['sh: 1: /opt/kube/bin/etcd: Operation not permitted', /may not be started there/, /noexec/],
+    ['sh: 1: /opt/kube/bin/etcd: Operation not permitted', /does not permit running/, /noexec/],
     [
       "timeout: failed to run command '/opt/kube/bin/etcd': No such file or directory",
       /program loader/,
-      /as etcd publishes it/,
+      /official etcd release archive/,
     ],
     [
       'bash: /opt/kube/bin/etcd: cannot execute: required file not found',
       /program loader/,
-      /as etcd publishes it/,
+      /official etcd release archive/,
     ],
     [
       'etcd: error while loading shared libraries: libx.so.1: cannot open shared object file: No such file or directory',
@@ -136,7 +136,7 @@ describe('a program that could not be started', () => {
       /no memory left/,
       /free -m/,
     ],
-    ["timeout: failed to run command '/opt/kube/bin/etcd': Text file busy", /being written/, /run again/],
+    ["timeout: failed to run command '/opt/kube/bin/etcd': Text file busy", /is writing to/, /run again/],
   ])('%s', (said, why, next) => {
     const reason = cannotRun(said, '/opt/kube/bin')
     expect(reason?.why).toMatch(why)

@@ -103,7 +103,7 @@ describe.each(SHELLS)('fetchFile under $name', ({ argv }) => {
     expect(seen.length).toBeGreaterThan(1)
     expect(seen.at(-1)).toBe(5 * MIB)
     await expect(fetchFile(session, { ...file, size: 1e16 })).rejects.toThrow(
-      /the runner has .* MB free in .*make room on the runner/,
+      /the runner has .* MB free in .*free some space on the runner/,
     )
   })
 

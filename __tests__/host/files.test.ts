@@ -172,7 +172,7 @@ describe.each(SHELLS)('putFiles under $name', ({ argv }) => {
         session.run({ ...command, stdin: Buffer.from(command.stdin as Buffer).subarray(0, -3) }),
     }
     await expect(putFiles(cut, [fileOf('cert', 'new cert'), fileOf('key', 'new key')])).rejects.toThrow(
-      /cannot write .*\/key: its content was cut off on the way; the old files are untouched/,
+      /cannot write .*\/key: the transfer was cut off; the old files are untouched/,
     )
     expect(readdirSync(folder)).toEqual(['key'])
     expect(read('key')).toBe('old key')

@@ -40,7 +40,7 @@ describe.skipIf(process.getuid?.() !== 0)('a directory that somebody else may ex
       symlinkSync(join(host.folder, 'way'), path)
       const before = look(real)
       await expect(go(host)).rejects.toThrow(
-        /trap is drwxr-xr-x, owner daemon: others than root could exchange/,
+        /trap is drwxr-xr-x, owner daemon: users other than root can write there/,
       )
       expect(look(real)).toBe(before)
     },

@@ -60,7 +60,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('putUnit under $name', ({
   test('says so where systemd does not read it', async () => {
     const session = withSystemctl(argv, 'echo "Failed to reload daemon" >&2; exit 1')
     await expect(putUnit(session, { serviceName: 'etcd' }, 'new\n', units)).rejects.toThrow(
-      /systemd does not read its units anew.*no service was restarted; run systemctl daemon-reload there/s,
+      /systemctl daemon-reload failed.*no service was restarted; run systemctl daemon-reload there/s,
     )
   })
 })

@@ -166,7 +166,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
     [
       'another version inside',
       () => ({ ...complete('3.5.16'), version: '3.5.30' }),
-      /holds another version: it prints 'etcd Version: 3\.5\.16', expected 3\.5\.30/,
+      /contains another version: it prints 'etcd Version: 3\.5\.16', expected 3\.5\.30/,
     ],
     [
       'a binary of another architecture',
@@ -186,7 +186,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
     [
       'no etcdctl',
       () => archiveOf('half', '3.5.16', { etcd: prints('3.5.16') }),
-      /the archive holds no etcdctl/,
+      /the archive does not contain etcdctl/,
     ],
   ]
   it.each(refusals)('refuses %s, and leaves what was there', async (_name, make, sentence) => {
@@ -206,7 +206,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
       run: (command: Command) =>
         session.run({ ...command, stdin: readFileSync(wanted.archive).subarray(0, -10) }),
     }
-    await expect(uploadArchive(cut, wanted)).rejects.toThrow(/cut off on the way: \d+ of \d+ bytes/)
+    await expect(uploadArchive(cut, wanted)).rejects.toThrow(/archive was cut off: \d+ of \d+ bytes/)
     expect(store()).toEqual([])
   })
 

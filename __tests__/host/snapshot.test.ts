@@ -104,7 +104,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', 
     ['empty', Buffer.alloc(0)],
   ])('does not keep one that is %s', async (_name, bytes) => {
     await expect(keep(folder, 'etcd-c1-20260101T000000Z-rev7.db', 1, bytes)).rejects.toThrow(
-      /cannot keep the snapshot: the digest that etcd sent with it is not that of the file/,
+      /cannot keep the snapshot: the file does not match the digest that etcd sent with it/,
     )
     expect(readdirSync(folder).filter((name) => !name.startsWith('.'))).toEqual([])
   })
@@ -154,7 +154,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', 
 
   it('never replaces a file of the same name', async () => {
     writeFileSync(join(folder, 'etcd-c1-20260101T000000Z-rev7.db'), 'there')
-    await expect(keep(folder, 'etcd-c1-20260101T000000Z-rev7.db', 1)).rejects.toThrow(/is there already/)
+    await expect(keep(folder, 'etcd-c1-20260101T000000Z-rev7.db', 1)).rejects.toThrow(/already exists/)
     expect(readFileSync(join(folder, 'etcd-c1-20260101T000000Z-rev7.db'), 'utf8')).toBe('there')
   })
 })

@@ -59,16 +59,12 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a prepared change under 
     expect(host.leftovers()).toEqual([])
     expect(readdirSync(join(host.systemd.units, 'multi-user.target.wants'))).toEqual([])
     await host.confirm()
-    await expect(host.revert()).rejects.toThrow(/cannot take the change back: it was confirmed before/)
+    await expect(host.revert()).rejects.toThrow(/cannot revert the change: it was already confirmed/)
   })
 
   test.each([
-    [
-      'a release that is not there',
-      { release: { version: '3.6.0', sha256: 'c'.repeat(64) } },
-      /is not there/,
-    ],
-    ['nothing', undefined, /nothing is prepared there; the member was not touched/],
+    ['a release that is not there', { release: { version: '3.6.0', sha256: 'c'.repeat(64) } }, /is missing/],
+    ['nothing', undefined, /no files are staged on the host; the member was not touched/],
   ])('refuses to swap in %s and touches nothing', async (_name, files, message) => {
     const before = host.world()
     if (files) await host.stage({ ...files, unit: 'new unit\n' })

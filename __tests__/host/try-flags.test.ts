@@ -47,7 +47,7 @@ describe.each(SHELLS)('tryFlags under $name', ({ argv }) => {
     ],
   ])('names the flag: %s', async (said, shown) => {
     await expect(tried(`echo '${said}' >&2; echo Usage: >&2; exit 2`)).rejects.toThrow(
-      `etcd 3.6.14 does not take the flags that it is to be started with: ${shown}; no member was restarted; correct etcd-args`,
+      `etcd 3.6.14 rejects the flags that it would be started with: ${shown}; no member was restarted; correct the flag in etcd-args`,
     )
   })
 
@@ -56,7 +56,7 @@ describe.each(SHELLS)('tryFlags under $name', ({ argv }) => {
       'may not be started',
       '',
       0o644,
-      /cannot be started on the host: its etcd may not be started there .*noexec/,
+      /cannot be started on the host: the host does not permit running its etcd .*noexec/,
     ],
     [
       'has no loader here',
@@ -70,7 +70,7 @@ describe.each(SHELLS)('tryFlags under $name', ({ argv }) => {
     await chmod(binary, mode)
     const trying = tryFlags(session, { binary, version: '3.6.14', flags: [] })
     await expect(trying).rejects.toThrow(sentence)
-    await expect(trying).rejects.not.toThrow(/does not take the flags/)
+    await expect(trying).rejects.not.toThrow(/rejects the flags/)
   })
 
   it('is no success where etcd says nothing', async () => {

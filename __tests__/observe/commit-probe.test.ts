@@ -110,7 +110,7 @@ describe('commitProbe', () => {
     expect([method, /ECONNREFUSED/.test(reason)]).toEqual(['etcdctl', true])
     expect(await commitProbe(probe(endpoint, { agent: undefined }))).toMatchObject({
       method: 'etcdctl',
-      reason: 'there is no client certificate on the runner that every member takes',
+      reason: 'the runner has no client certificate that every member accepts',
     })
   })
 
@@ -120,7 +120,7 @@ describe('commitProbe', () => {
       path === '/v3/kv/put' && index > 2 ? noSpace : undefined,
     )
     await expect(commitProbe(probe(endpoint))).rejects.toThrow(
-      /cannot write a key: etcdserver: mvcc: database space exceeded; the keys written so far vanish/,
+      /cannot write a key: etcdserver: mvcc: database space exceeded; the keys written so far expire/,
     )
     expect(calls.at(-1)?.path).toBe('/v3/lease/revoke')
   })

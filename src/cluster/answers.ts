@@ -147,7 +147,7 @@ export const authenticationRefusal = (text: string): AuthenticationRefusal | und
 
 /** What to do about it, a clause. `user`: the common name (CN) of the certificate that was refused; empty where that is not known. */
 export const authenticationAdvice = ({ cause }: AuthenticationRefusal, user: string): string => {
-  const name = user === '' ? 'named like the common name (CN) of that certificate' : user
+  const name = user === '' ? 'named after the common name (CN) of that certificate' : user
   const arg = user === '' ? 'NAME' : shown(user)
   switch (cause) {
     case 'no-user':
@@ -155,9 +155,9 @@ export const authenticationAdvice = ({ cause }: AuthenticationRefusal, user: str
     case 'no-role':
       return `as etcd's root user, give the user ${name} the role root: etcdctl user grant-role ${arg} root`
     case 'no-name':
-      return 'etcd takes the name of a user from a certificate only with --client-cert-auth=true: start its members with that flag first, one at a time'
+      return 'etcd reads the user name from a certificate only with --client-cert-auth=true: start its members with that flag first, one at a time'
     case 'login':
-      return 'run again; where it stays, look at the journal of that member: its authentication is not that of the others'
+      return 'run again; if the error persists, check the journal of that member: its authentication state differs from that of the others'
   }
 }
 

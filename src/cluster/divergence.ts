@@ -35,7 +35,7 @@ export const DIVERGED = 'the members hold different data'
 
 /** What to do about it. Nothing that ends a copy: which one is right is for people to decide, and may not be the one of most members. */
 export const DIVERGED_NEXT =
-  'restart, remove and replace no member: take a snapshot of each of them first (etcdctl snapshot save), then decide which copy is right; ' +
+  'do not restart, remove or replace any member: take a snapshot of each of them first (etcdctl snapshot save), then decide which copy is right; ' +
   'docs/troubleshooting.md, "The members hold different data", shows how'
 
 /** Which member holds what, one clause: "etcd-1 hashes to 77 at revision 61, etcd-2 and etcd-3 hash to ...". */

@@ -55,7 +55,7 @@ export const adviceOn = (verdict: HealthVerdict, { askedFrom }: AdviceContext): 
   const isSickOf = (kind: ProblemKind): boolean => verdict.problems.some((problem) => problem.kind === kind)
   const alarms = raisedIn(verdict).map(({ alarm }) => alarm)
   if (isSickOf('authentication')) {
-    return 'authentication is switched on in this cluster: the user named like the common name (CN) of the certificate it is asked with has to exist and needs the role root'
+    return 'authentication is switched on in this cluster: a user named after the common name (CN) of the client certificate must exist and have the role root'
   }
   if (isSickOf('tls')) {
     return askedFrom === 'runner'
@@ -65,7 +65,7 @@ export const adviceOn = (verdict: HealthVerdict, { askedFrom }: AdviceContext): 
   if (downMember(verdict)) return 'look at systemctl status and journalctl of the members named here'
   const alarm = ['CORRUPT', 'NOSPACE'].find((name) => alarms.includes(name))
   if (alarm !== undefined) return alarmAdvice(alarm)
-  return 'every endpoint answers: fix what is named here, or the inputs that ask for something else'
+  return 'every endpoint answers: fix the problems named here, or change the inputs to match the cluster'
 }
 
 /** What a cluster is held against. */
@@ -97,7 +97,7 @@ const space = ({ endpoints }: HealthVerdict, { quotaBytes }: WarnedOf): readonly
     const percent = Math.floor((100 * dbSize) / quota)
     return [
       `the database of ${name || endpoint} is at ${percent} % of its quota of ${(quota / 2 ** 20).toFixed(0)} MiB; when it is ` +
-        'full the cluster takes no writes: compact and defragment, or raise --quota-backend-bytes',
+        'full, the cluster accepts no writes: compact and defragment, or raise --quota-backend-bytes',
     ]
   })
 
@@ -113,19 +113,17 @@ const plaintext = ({ members }: HealthVerdict): readonly string[] =>
     return urls.length === 0
       ? []
       : [
-          `${name} serves clients without TLS at ${urls.join(', ')}: whoever reaches that address reads and writes everything`,
+          `${name} serves clients without TLS at ${urls.join(', ')}: anyone who can reach that address can read and write all data`,
         ]
   })
 
 const raft = ({ atOdds = [], downgradeTo }: HealthVerdict): readonly string[] => [
   ...atOdds.flatMap(({ member, works, says }) =>
-    works === 'until-restart'
-      ? [`${member} ${says}: run deploy before you restart it, which prevents that`]
-      : [],
+    works === 'until-restart' ? [`${member} ${says}: to prevent that, run deploy before you restart it`] : [],
   ),
   ...(downgradeTo === undefined
     ? []
     : [
-        `the cluster was told to go back to etcd ${downgradeTo}, and takes no new members until it has: if nobody means to, run etcdctl downgrade cancel on a member (where an earlier deploy has left it so, the next one does that)`,
+        `a downgrade to etcd ${downgradeTo} is enabled, and the cluster accepts no new members until it is finished: if it is not intended, run etcdctl downgrade cancel on a member (if an earlier deploy left it enabled, the next one cancels it)`,
       ]),
 ]

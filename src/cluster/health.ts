@@ -106,16 +106,16 @@ interface AlarmWords {
 /** As tried on real clusters; any other order is refused, or raises the alarm anew with the next write. */
 const WORDS: Readonly<Record<string, AlarmWords>> = {
   NOSPACE: {
-    meaning: 'its database has reached the quota and the cluster takes no writes',
+    meaning: 'its database has reached the quota and the cluster accepts no writes',
     next:
-      'run operation: defrag with recover-space: true, which compacts, defragments every member and disarms the alarm; or, where keys have to go, ' +
-      'with etcdctl on one member, in this order: delete what is not needed (deletes still work), compact to the revision that endpoint status tells, ' +
-      'defrag every member, one after the other, the leader last, then alarm disarm; where nothing can be deleted, stop what writes, run ' +
+      'run operation: defrag with recover-space: true, which compacts, defragments every member and disarms the alarm; or, if keys must be deleted, ' +
+      'use etcdctl on one member, in this order: delete what is not needed (deletes still work), compact to the revision that endpoint status shows, ' +
+      'defrag every member, one after the other, the leader last, then alarm disarm; if nothing can be deleted, stop the clients that write, run ' +
       'alarm disarm and deploy with a larger --quota-backend-bytes in etcd-args',
   },
   CORRUPT: {
     meaning: 'its data differs from that of the other members',
-    ofNobody: 'the data of its members differs, and etcd cannot tell whose is right',
+    ofNobody: 'the data of its members differs, and etcd does not know which copy is right',
     next: DIVERGED_NEXT,
   },
 }

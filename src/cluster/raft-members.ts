@@ -73,8 +73,7 @@ export const atOddsOf = (
 }
 
 /** What to do about a member that works with old members. */
-export const OLD_NEXT =
-  'run deploy, which repairs it; until then restart no member, and neither add nor remove one'
+export const OLD_NEXT = 'run deploy, which repairs it; until then, do not restart, add or remove any member'
 
 const differences = (now: RaftMembers, listed: readonly MemberListed[]): string => {
   const named = (rows: readonly MemberListed[]): string =>

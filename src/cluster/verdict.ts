@@ -87,7 +87,7 @@ const stateProblems = (member: MemberListed, answers: ClusterAnswers): string[] 
     const serves = statusesOf(answers).some(({ status }) => status.memberId === member.id)
     return [
       serves
-        ? `${describeMember(member)} serves, but etcd 3.6 does not know its name, as 3.5 had left the member list in its database incomplete: run operation deploy, which completes it`
+        ? `${describeMember(member)} serves, but etcd 3.6 does not know its name, because 3.5 left the member list in its database incomplete: run operation deploy, which completes it`
         : `${describeMember(member)} was added but has never started`,
     ]
   }
@@ -257,7 +257,7 @@ const answerProblems = (
     : [
         {
           kind: kindOfAnswer(status.reason, 'status'),
-          text: `${name} does not tell its status: ${status.reason}`,
+          text: `${name} did not return its status: ${status.reason}`,
         },
       ]
 }

@@ -29,7 +29,7 @@ export const forceNewCluster = async (
   { id, at, timeoutMs, members }: Forced,
 ): Promise<readonly string[]> => {
   const result = await session.run({
-    label: 'make its member the cluster again',
+    label: 'rebuild the cluster from this member',
     script: sh['force-new-cluster'],
     args: [
       serviceName,
@@ -43,20 +43,20 @@ export const forceNewCluster = async (
     timeoutMs: COPY_MS + 2 * timeoutMs,
   })
   const began = {
-    state: 'its data are there, and a copy of them as they were beside them',
-    next: 'mend what its etcd says, then run again with the same inputs',
+    state: 'its data is still there, with a copy from before this attempt next to it',
+    next: 'fix the error that etcd reports, then run again with the same inputs',
     // Whoever shows this failure adds what etcd said.
     member: session.member,
   }
-  mustSucceed(session, 'cannot make its member the cluster again', result, {
+  mustSucceed(session, 'cannot rebuild the cluster from this member', result, {
     21: {
       why: `its data could not be copied first: ${result.stderr.trim()}`,
-      state: 'the member is as it was',
-      next: 'make room on that disk, then run again',
+      state: 'the member is unchanged',
+      next: 'free some space on that disk, then run again',
     },
-    22: { why: 'its etcd did not start as one', ...began },
+    22: { why: 'etcd did not start as a single-member cluster', ...began },
     23: {
-      why: `it was not ready as one within ${formatDuration(timeoutMs)} (health-timeout)`,
+      why: `the single-member cluster was not ready within ${formatDuration(timeoutMs)} (health-timeout)`,
       ...began,
     },
   })
@@ -120,13 +120,13 @@ export const databasePath = ({ dataDir }: Pick<Layout, 'dataDir'>): string => `$
 /** Reads what tells how far a member is, whether it runs or not. Throws Failure. */
 export const readRemains = async (session: HostSession, layout: Layout): Promise<RemainsTold> => {
   const result = await session.run({
-    label: 'read how far the data of its member go',
+    label: 'read the log position of its member',
     script: sh.remains,
     args: [logDirectory(layout), databasePath(layout)],
     timeoutMs: 120_000,
     mostBytes: 4 * 1024 * 1024,
   })
-  mustSucceed(session, 'cannot read how far the data of its member go', result)
+  mustSucceed(session, 'cannot read the log position of its member', result)
   const [head = '', end = '', published = '', ...database] = result.stdout.split('\n')
   return {
     head: Buffer.from(head, 'hex'),
@@ -184,7 +184,7 @@ export const syncTimes = async (
   })
   const times = parseSyncTimes(result.stdout)
   const why = times.length === 0 ? `${result.stdout}${result.stderr}` : ''
-  mustSucceed(session, 'cannot tell how fast its disk is', {
+  mustSucceed(session, 'cannot measure the speed of its disk', {
     ...result,
     stderr: why,
     code: result.code || (times.length === 0 ? 1 : 0),

@@ -137,7 +137,7 @@ const REASONS: readonly {
 }[] = [
   {
     pattern: /permission denied|operation not permitted/i,
-    why: 'its etcd may not be started there',
+    why: 'the host does not permit running its etcd',
     next: (binDir) =>
       `check that ${binDir} is not on a file system that is mounted noexec (look at /proc/mounts), and that no security policy of the host forbids it (SELinux, AppArmor, fapolicyd)`,
   },
@@ -145,13 +145,13 @@ const REASONS: readonly {
     // Its loader says more than that of a file that is damaged.
     pattern: /cannot open shared object file/i,
     why: 'its etcd needs libraries that this host does not have',
-    next: () => 'give a release archive as etcd publishes it, whose binaries need none, or install them',
+    next: () => 'install them, or use an official etcd release archive, whose binaries need none',
   },
   {
     // Of a file that is there: its loader is not.
     pattern: /no such file or directory|required file not found/i,
     why: 'its etcd needs a program loader (ld.so) that this host does not have',
-    next: () => 'give a release archive as etcd publishes it, whose binaries need none',
+    next: () => 'use an official etcd release archive, whose binaries need none',
   },
   {
     pattern: /cannot allocate memory|out of memory/i,
@@ -160,8 +160,8 @@ const REASONS: readonly {
   },
   {
     pattern: /text file busy/i,
-    why: 'its etcd is being written by somebody else',
-    next: () => 'run again once that has ended',
+    why: 'another process is writing to its etcd binary',
+    next: () => 'run again when that process has finished',
   },
 ]
 

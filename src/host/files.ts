@@ -61,7 +61,7 @@ export const putFiles = async (session: HostSession, files: readonly FileToPut[]
     21: { why: 'a directory is in its place', next: 'move that directory away', state: OLD_KEPT },
     22: { why: `its folder ${folderOf(path)} does not exist`, state: OLD_KEPT },
     23: { state: OLD_KEPT },
-    24: { why: 'its content was cut off on the way', state: OLD_KEPT, next: 'run again' },
+    24: { why: 'the transfer was cut off', state: OLD_KEPT, next: 'run again' },
     25: { state: 'files named before it may already be the new ones', next: 'run again' },
   })
 }
@@ -88,7 +88,7 @@ export const ensureDirectories = async (
 ): Promise<readonly string[]> => {
   const own = [dataDir, walDir].filter((path) => path !== '').sort((a, b) => a.length - b.length)
   const result = await session.run({
-    label: 'make directories',
+    label: 'create directories',
     script: sh.directories,
     args: [
       serviceUser,
@@ -97,11 +97,11 @@ export const ensureDirectories = async (
     ],
     timeoutMs: 30_000,
   })
-  mustSucceed(session, 'cannot make the directories', result, {
+  mustSucceed(session, 'cannot create the directories', result, {
     21: {
       what: `the service user ${serviceUser} cannot reach its files`,
       why: result.stderr.trim(),
-      next: `let it pass (chmod o+x on that directory), or use service-user: root`,
+      next: `give it access (chmod o+x on that directory), or use service-user: root`,
     },
   })
   return linesIn(result.stdout)
@@ -132,12 +132,12 @@ export const removeDowngradeNote = (session: HostSession, serviceName: string): 
 const writeNote = async (session: HostSession, path: string, text: string): Promise<void> => {
   const folder = folderOf(path)
   const made = await session.run({
-    label: `make ${folder}`,
+    label: `create ${folder}`,
     script: sh['own-folder'],
     args: [folder],
     timeoutMs: 15_000,
   })
-  mustSucceed(session, `cannot make ${folder}`, made)
+  mustSucceed(session, `cannot create ${folder}`, made)
   await putFiles(session, [{ path, mode: '600', owner: 'root', group: 'root', content: text }])
 }
 
@@ -209,10 +209,10 @@ export const putUnit = async (
   })
   mustSucceed(session, `cannot write ${path}`, result, {
     23: { state: OLD_UNIT_KEPT },
-    24: { why: 'its content was cut off on the way', state: OLD_UNIT_KEPT, next: 'run again' },
+    24: { why: 'the transfer was cut off', state: OLD_UNIT_KEPT, next: 'run again' },
     25: { state: 'the new unit is in place, but may be gone after a power loss; no service was restarted' },
     26: {
-      why: `systemd does not read its units anew: ${result.stderr.trim()}`,
+      why: `systemctl daemon-reload failed: ${result.stderr.trim()}`,
       state: 'the new unit is in place, and no service was restarted',
       next: 'run systemctl daemon-reload there, then run again',
     },
@@ -222,15 +222,15 @@ export const putUnit = async (
 /** Makes the system user (and its group) that runs the service, without home and login; true where it was missing. */
 export const ensureUser = async (session: HostSession, user: string): Promise<boolean> => {
   const result = await session.run({
-    label: `make user ${user}`,
+    label: `create user ${user}`,
     script: sh['make-user'],
     args: [user],
     timeoutMs: 30_000,
   })
-  mustSucceed(session, `cannot make the system user ${user}`, result, {
+  mustSucceed(session, `cannot create the system user ${user}`, result, {
     21: {
       why: 'the host has neither useradd nor adduser',
-      next: `make the user ${user} by hand, then run again`,
+      next: `create the user ${user}, then run again`,
     },
   })
   return result.stdout.includes('made')

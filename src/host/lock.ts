@@ -93,6 +93,6 @@ const describe = (coded: string): string => {
     const { run, actor, since } = JSON.parse(Buffer.from(coded, 'base64').toString('utf8')) as LockInfo
     return `${run}, started by ${actor}, since ${since}`
   } catch {
-    return 'it did not say which one'
+    return 'its lock does not name the run'
   }
 }

@@ -68,7 +68,8 @@ export const reachFromHost = async (session: HostSession, address: string, port:
     timeoutMs: 10_000,
   })
   if (code === 0) return { kind: 'connected', word: stdout.trim() }
-  if (code === 21) return { kind: 'no-tool', reason: 'its SSH server forwards nothing, and it has no bash' }
+  if (code === 21)
+    return { kind: 'no-tool', reason: 'its SSH server does not allow port forwarding, and it has no bash' }
   if (code === 124) return { kind: 'failed', reason: 'no answer within 4 s' }
   if (/connection refused/i.test(stderr)) return { kind: 'refused' }
   return {

@@ -62,18 +62,31 @@ export interface EtcdsFound {
 
 /** Reads the rows of every etcd of a host (sh/facts/etcds.sh). */
 export const parseEtcds = (all: All): EtcdsFound => {
+  const foreignEtcd = parseRunningEtcds(all)
+  return {
+    foreignEtcd,
+    dormantEtcd: parseDormantEtcds(all, new Set(foreignEtcd.map(({ unit }) => unit))),
+    foundData: all('found-data').map(([dir = '', pid = '0', command = '']) => ({
+      dir,
+      ...(Number(pid) > 0 ? { holder: { pid: Number(pid), command } } : {}),
+    })),
+  }
+}
+
+/** Returns the other etcd processes of the host, each with the unit or container that it runs in. */
+const parseRunningEtcds = (all: All): readonly ForeignEtcdFact[] => {
   const states = statesOf(all('unit-show'))
   const startOf = startsFrom(all)
   const root = decoded(all('first')[0]?.[0])
-  const units = all('dormant').map(([name = '', , text]) => ({ name, unitText: decoded(text) }))
-  const foreignEtcd = all('foreign')
-    // One that ends has no command line any more.
-    .filter(([, , line]) => line)
+  const etcdUnits = new Set(all('dormant').map(([name = '']) => name))
+  // An exiting process no longer has a command line.
+  const rows = all('foreign').filter(([, , line]) => line)
+  return rows
     .map(([pid = '', cgroup, line]): ForeignEtcdFact => {
       const owner = cgroupOwner(decoded(cgroup), root)
       const state = states.get(owner.unit)
-      const started = units.some(({ name }) => name === owner.unit) || state?.mainPid === pid
-      const byHand = owner.container === undefined && state !== undefined && !started
+      const startedByUnit = etcdUnits.has(owner.unit) || state?.mainPid === pid
+      const byHand = owner.container === undefined && state !== undefined && !startedByUnit
       return {
         pid: Number(pid),
         ...owner,
@@ -82,15 +95,25 @@ export const parseEtcds = (all: All): EtcdsFound => {
         ...(byHand ? { byHand } : {}),
       }
     })
-    // Our own, for some moments: it may still run where a run was killed, or while another one only plans.
-    .filter(
-      ({ argv }) => !argv.some((word) => word.startsWith(`--data-dir=${SCRATCH}-`) || word === '--version'),
-    )
-  const running = new Set(foreignEtcd.map(({ unit }) => unit))
+    .filter(({ argv }) => !isOurTemporaryEtcd(argv))
+}
+
+/**
+ * Checks whether a command line is that of a short-lived etcd started by this action.
+ * A killed run may leave one behind, and a plan may see the one of a concurrent run.
+ */
+const isOurTemporaryEtcd = (argv: readonly string[]): boolean =>
+  argv.some((word) => word.startsWith(`--data-dir=${SCRATCH}-`) || word === '--version')
+
+/** Returns the stopped units, static pod manifests and stopped containers that could start an etcd. */
+const parseDormantEtcds = (all: All, runningUnits: ReadonlySet<string>): readonly DormantEtcdFact[] => {
+  const states = statesOf(all('unit-show'))
+  const startOf = startsFrom(all)
+  const units = all('dormant').map(([name = '', , text]) => ({ name, unitText: decoded(text) }))
   const holds = all('holds')
-  const dataIn = (key: string) => holds.filter(([of]) => of === key).map(([, dir = '']) => dir)
+  const dataIn = (key: string) => holds.filter(([owner]) => owner === key).map(([, dir = '']) => dir)
   const stopped = units
-    .filter(({ name }) => !running.has(name))
+    .filter(({ name }) => !runningUnits.has(name))
     .map(({ name, unitText }): DormantEtcdFact => {
       const { active = 'inactive', enabled = '' } = states.get(name) ?? {}
       return {
@@ -124,14 +147,7 @@ export const parseEtcds = (all: All): EtcdsFound => {
       ...startOf(id),
     }
   })
-  return {
-    foreignEtcd,
-    dormantEtcd: [...stopped, ...manifests, ...containers],
-    foundData: all('found-data').map(([dir = '', pid = '0', command = '']) => ({
-      dir,
-      ...(Number(pid) > 0 ? { holder: { pid: Number(pid), command } } : {}),
-    })),
-  }
+  return [...stopped, ...manifests, ...containers]
 }
 
 const linesOf = (text: string | undefined): readonly string[] =>

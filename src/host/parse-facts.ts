@@ -175,11 +175,11 @@ export interface FactsText {
   readonly text: string
 }
 
-/** Turns what the facts script printed into facts. Throws Failure when it is cut off: half the facts are no facts. */
-export const parseFacts = ({ member, layout, tempDir, snapshotDir, trip, text }: FactsText): HostObserved => {
-  const rows = text.split('\n').map((line) => line.split('\t'))
-  const all = (key: string): string[][] => rows.filter((row) => row[0] === key).map((row) => row.slice(1))
-  const first = (key: string): string[] | undefined => all(key)[0]
+/** Turns the output of sh/facts.sh into the facts of a host. Throws Failure if the output is cut off. */
+export const parseFacts = (input: FactsText): HostObserved => {
+  const { member, layout, trip } = input
+  const output = indexOutput(input.text)
+  const { all, first, values } = output
   if (!first('end')) {
     throw new Failure({
       what: 'cannot read the facts of the host',
@@ -188,111 +188,140 @@ export const parseFacts = ({ member, layout, tempDir, snapshotDir, trip, text }:
     })
   }
 
-  const texts = new Map(all('text').map(([label, coded]) => [label, decoded(coded)]))
-  const stats = new Map(
-    all('stat').map(([mode = '', owner = '', type = '', path, changed = '']) => [
-      path,
-      { mode, owner, type, changed },
-    ]),
-  )
-  const storage = storageOf({
-    mounts: all('mount'),
-    lines: all('mountinfo'),
-    storage: all('storage'),
-    labels: all('dir').map(([label = '']) => label),
-  })
-  const directories = new Map(all('dir').map(([label, writable, empty]) => [label, { writable, empty }]))
-
-  const file = (label: string, path: string): FileFact | undefined => {
-    const stat = stats.get(path)
-    if (!stat || stat.type === 'directory') return undefined
-    return { mode: stat.mode, owner: stat.owner, text: texts.get(label) ?? '' }
-  }
-  const directory = (label: string, path: string): DirectoryFact => {
-    const stat = stats.get(path)
-    const seen = directories.get(label)
-    const exists = stat?.type === 'directory'
-    return {
-      exists,
-      empty: seen?.empty !== 'no',
-      mode: exists ? stat.mode : '',
-      owner: exists ? stat.owner : '',
-      writable: seen?.writable === 'yes',
-      availableBytes: 0,
-      ...storage.get(label),
-    }
-  }
-
-  const binaries = new Map<string | undefined, BinaryFact>(
-    all('binary').map(([name, sha256 = '', version = '']) => [
-      name,
-      { sha256, version: versionOnly(version) },
-    ]),
-  )
-  const binary = (name: 'etcd' | 'etcdctl' | 'etcdutl'): Record<string, BinaryFact> =>
-    binaries.has(name) ? { [name]: binaries.get(name)! } : {}
-
-  // One that ends has no command line any more.
-  const [pid, argv] = all('process').find(([, line]) => line) ?? []
-  const exe = first('exe')?.[0]
+  const binaries = parseBinaries(all('binary'))
+  const process = parseProcess(output, layout, binaries.etcd)
   const account = accountOf(first('user'))
-  const etcds = parseEtcds(all)
+  const hasStoppedUnit = process === undefined && output.texts.has('unit')
+  const unitHolds = all('holds').flatMap(([unit, dir = '']) => (unit === unitName(layout) ? [dir] : []))
   return {
     member,
     init: first('init')?.[0] ?? '',
     machine: first('machine')?.[0] ?? '',
-    ...clockOf(
-      all('clock').map(([nanoseconds = '']) => nanoseconds),
-      trip,
-    ),
-    service: {
-      ...serviceOf(all('show').map(([property = '']) => property)),
-      unit: file('unit', unitPath(layout)),
-    },
-    process:
-      pid === undefined
-        ? undefined
-        : {
-            pid: Number(pid),
-            exeSha256: (exe === 'same' ? binaries.get('etcd')?.sha256 : exe) ?? '',
-            argv: argvOf(argv),
-            ...caAge(stats.get(filePaths(layout).ca)?.changed, first('born')?.[0]),
-          },
-    binaries: { ...binary('etcd'), ...binary('etcdctl'), ...binary('etcdutl') },
-    files: filesByRole(layout, file),
-    dataDir: directory('data', layout.dataDir),
+    ...clockOf(values('clock'), trip),
+    service: { ...serviceOf(values('show')), unit: parseFile(output, 'unit', unitPath(layout)) },
+    process,
+    binaries,
+    files: filesByRole(layout, (label, path) => parseFile(output, label, path)),
     hasMemberData: first('data') !== undefined,
     ...raftSnapshotOf(first('snap')?.[0]),
     ...lockedOf(first('locked')),
-    ...(first('address') === undefined ? {} : { addresses: all('address').map(([address = '']) => address) }),
-    ...(pid === undefined && texts.has('unit')
-      ? { unitHolds: all('holds').flatMap(([of, dir = '']) => (of === unitName(layout) ? [dir] : [])) }
-      : {}),
+    ...(first('address') === undefined ? {} : { addresses: values('address') }),
+    ...(hasStoppedUnit ? { unitHolds } : {}),
+    ...parseDirectories(output, input),
+    ...(first('unmounted') === undefined ? {} : { unmounted: values('unmounted') }),
+    ...exposedOf(all('exposed'), all('nested')),
+    userExists: first('user') !== undefined,
+    ...(account === undefined ? {} : { account }),
+    listeners: parseListeners(all('listener')),
+    ...parseEtcds(all),
+    bootstrapMarker: output.texts.get('marker'),
+    ...(first('unconfirmed') === undefined ? {} : { unconfirmed: true }),
+    ...(first('downgrade') === undefined ? {} : { downgradeNote: true as const }),
+    environment: parseEnvironment(all('env')),
+  }
+}
+
+/** The script's output, ready for look-ups. A row is a line of tab-separated fields after a key. */
+interface FactsOutput {
+  /** Returns all rows with this key. */
+  readonly all: (key: string) => Rows
+  /** Returns the first row with this key. */
+  readonly first: (key: string) => readonly string[] | undefined
+  /** Returns the first field of each row with this key. */
+  readonly values: (key: string) => readonly string[]
+  /** File contents by label. */
+  readonly texts: ReadonlyMap<string | undefined, string>
+  /** Results of stat(1) by path. */
+  readonly stats: ReadonlyMap<string | undefined, Record<'mode' | 'owner' | 'type' | 'changed', string>>
+}
+
+/** Splits the script's output into rows that can be looked up by key. */
+const indexOutput = (text: string): FactsOutput => {
+  const rows = text.split('\n').map((line) => line.split('\t'))
+  const all = (key: string): Rows => rows.filter((row) => row[0] === key).map((row) => row.slice(1))
+  return {
+    all,
+    first: (key) => all(key)[0],
+    values: (key) => all(key).map(([value = '']) => value),
+    texts: new Map(all('text').map(([label, coded]) => [label, decoded(coded)])),
+    stats: new Map(
+      all('stat').map(([mode = '', owner = '', type = '', path, changed = '']) => [
+        path,
+        { mode, owner, type, changed },
+      ]),
+    ),
+  }
+}
+
+/** Returns mode, owner and text of a file, or undefined if it is missing or a directory. */
+const parseFile = ({ stats, texts }: FactsOutput, label: string, path: string): FileFact | undefined => {
+  const stat = stats.get(path)
+  if (!stat || stat.type === 'directory') return undefined
+  return { mode: stat.mode, owner: stat.owner, text: texts.get(label) ?? '' }
+}
+
+/** Returns the state and the free space of each directory that the action uses on a host. */
+const parseDirectories = (
+  { all, values, stats }: FactsOutput,
+  { layout, tempDir, snapshotDir }: FactsText,
+) => {
+  const storage = storageOf({
+    mounts: all('mount'),
+    lines: all('mountinfo'),
+    storage: all('storage'),
+    labels: values('dir'),
+  })
+  const rows = new Map(all('dir').map(([label, writable, empty]) => [label, { writable, empty }]))
+  const directory = (label: string, path: string): DirectoryFact => {
+    const stat = stats.get(path)
+    const row = rows.get(label)
+    const exists = stat?.type === 'directory'
+    return {
+      exists,
+      empty: row?.empty !== 'no',
+      mode: exists ? stat.mode : '',
+      owner: exists ? stat.owner : '',
+      writable: row?.writable === 'yes',
+      availableBytes: 0,
+      ...storage.get(label),
+    }
+  }
+  return {
+    dataDir: directory('data', layout.dataDir),
     walDir: layout.walDir === '' ? undefined : directory('wal', layout.walDir),
     binDir: directory('bin', layout.binDir),
     caDir: directory('ca', layout.caDir),
     unitDir: directory('unit', UNIT_DIR),
     tempDir: directory('temp', tempDir),
-    ...(directories.has('state')
-      ? { stateDir: directory('state', `${STATE_DIR}/${layout.serviceName}`) }
-      : {}),
+    ...(rows.has('state') ? { stateDir: directory('state', `${STATE_DIR}/${layout.serviceName}`) } : {}),
     ...(snapshotDir === undefined ? {} : { snapshotDir: directory('snapshot', snapshotDir) }),
-    ...(first('unmounted') === undefined ? {} : { unmounted: all('unmounted').map(([point = '']) => point) }),
-    ...exposedOf(all('exposed'), all('nested')),
-    userExists: first('user') !== undefined,
-    ...(account === undefined ? {} : { account }),
-    listeners: uniqueListeners(
-      all('listener').map(([port = '', owner, command = '']) => ({
-        port: Number(port),
-        pid: Number(owner),
-        command,
-      })),
-    ),
-    ...etcds,
-    bootstrapMarker: texts.get('marker'),
-    ...(first('unconfirmed') === undefined ? {} : { unconfirmed: true }),
-    ...(first('downgrade') === undefined ? {} : { downgradeNote: true as const }),
-    environment: parseEnvironment(all('env')),
+  }
+}
+
+/** Parses the `binary` rows: digest and version of each of etcd's programs that is installed. */
+const parseBinaries = (rows: Rows): HostObserved['binaries'] =>
+  Object.fromEntries(
+    ['etcd', 'etcdctl', 'etcdutl'].flatMap((tool) => {
+      const [found, sha256 = '', version = ''] = rows.findLast(([name]) => name === tool) ?? []
+      return found ? [[tool, { sha256, version: versionOnly(version) }]] : []
+    }),
+  )
+
+/** Returns the main process of the service, or undefined if none runs. */
+const parseProcess = (
+  { all, first, stats }: FactsOutput,
+  layout: Layout,
+  installed: BinaryFact | undefined,
+): HostObserved['process'] => {
+  // An exiting process no longer has a command line.
+  const [pid, argv] = all('process').find(([, line]) => line) ?? []
+  if (pid === undefined) return undefined
+  const exe = first('exe')?.[0]
+  return {
+    pid: Number(pid),
+    exeSha256: (exe === 'same' ? installed?.sha256 : exe) ?? '',
+    argv: argvOf(argv),
+    ...caAge(stats.get(filePaths(layout).ca)?.changed, first('born')?.[0]),
   }
 }
 
@@ -346,7 +375,12 @@ const millisecondsOf = (text: string): number =>
 
 const versionOnly = (text: string): string => /^v?(\d+\.\d+\.\d+(?:[^\d\s]\S*)?)$/.exec(text)?.[1] ?? ''
 
-/** One line for each port and process: a process that listens on several addresses counts once. */
-const uniqueListeners = (listeners: readonly ListenerFact[]): readonly ListenerFact[] => [
-  ...new Map(listeners.map((listener) => [`${listener.port} ${listener.pid}`, listener])).values(),
-]
+/** Parses the `listener` rows. A process that listens on one port at several addresses counts once. */
+const parseListeners = (rows: Rows): readonly ListenerFact[] => {
+  const listeners = rows.map(([port = '', pid, command = '']) => ({
+    port: Number(port),
+    pid: Number(pid),
+    command,
+  }))
+  return [...new Map(listeners.map((listener) => [`${listener.port} ${listener.pid}`, listener])).values()]
+}

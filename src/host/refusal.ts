@@ -13,7 +13,7 @@ const EXPOSED = 29
 
 /** A script looks at all ways before it changes anything. */
 const NOTHING_DONE = 'nothing was changed by this step'
-const CLOSE = 'see who has opened that directory; operation: plan says how to close it'
+const CLOSE = 'find out who changed the owner or mode of that directory; operation: plan shows how to fix it'
 
 const DISK_REASONS: readonly (readonly [RegExp, string, string])[] = [
   [

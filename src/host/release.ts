@@ -80,17 +80,17 @@ export const uploadArchive = async (session: HostSession, release: ReleaseArchiv
         why: `the archive that arrived is not the one asked for: ${said}`,
         next: 'check the archive, download-base-url and archive-sha256',
       },
-      22: { why: `the archive was cut off on the way: ${said}`, next: 'run again' },
-      24: { why: `the archive holds no ${said}`, next: 'give a release archive as etcd publishes it' },
+      22: { why: `the upload of the archive was cut off: ${said}`, next: 'run again' },
+      24: { why: `the archive does not contain ${said}`, next: 'use an official etcd release archive' },
       25: cannotRun(said, release.binDir) ?? {
         why: `its etcd does not run on this host: ${said}`,
         next: `check that the archive is the one for this host's architecture (${arch}) and that its libraries are there`,
       },
       27: {
         why: `its etcd is built for ${ELF_MACHINES[said] ?? `another architecture (ELF machine ${said})`}, and this host is ${arch}`,
-        next: `give the archive for ${arch}; in the name of archive, {arch} stands for the architecture of each host`,
+        next: `use the archive for ${arch}; in the name of archive, {arch} stands for the architecture of each host`,
       },
-      26: { why: `the archive holds another version: ${said}`, next: 'check archive and version' },
+      26: { why: `the archive contains another version: ${said}`, next: 'check archive and version' },
     },
     'the release that was there is untouched',
   )
@@ -109,7 +109,7 @@ export const activateRelease = async (session: HostSession, place: ReleasePlace)
     timeoutMs: 30_000,
   })
   mustSucceed(session, `cannot switch to etcd ${place.version}`, result, {
-    21: { why: `${releasePath(place)} is not there`, next: 'run again: the archive is then sent anew' },
+    21: { why: `${releasePath(place)} is not there`, next: 'run again: that uploads the archive again' },
     22: {
       why: `${result.stderr.trim()} is a directory`,
       next: 'move it away: the binary of that name belongs there',
@@ -175,11 +175,11 @@ export const tryFlags = async (
     })
   }
   throw new Failure({
-    what: `etcd ${version} does not take the flags that it is to be started with`,
+    what: `etcd ${version} rejects the flags that it would be started with`,
     where: whereOf(session),
     // Go writes one dash.
     why: said.replace(/(not defined: |for flag )-(?=\w)/, '$1--'),
     state: 'no member was restarted',
-    next: 'correct etcd-args, or take the flag out',
+    next: 'correct the flag in etcd-args, or remove it',
   })
 }

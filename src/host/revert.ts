@@ -22,7 +22,7 @@ export const armRevert = async (
 ): Promise<number> => {
   const state = rollState(layout, roots)
   const result = await session.run(
-    command('set the timer that takes the change back', sh['arm-revert'], [
+    command('set the timer that reverts a failed change', sh['arm-revert'], [
       state,
       layout.serviceName,
       revertUnit(layout.serviceName),
@@ -36,12 +36,12 @@ export const armRevert = async (
   )
   mustSucceed(
     session,
-    'cannot set the timer that would take the change back',
+    'cannot set the timer that reverts a failed change',
     result,
     {
       ...lockRefusals(state),
-      21: { why: 'an earlier change is being taken back and that has not ended', next: NEXT_LOOK },
-      23: { why: 'the host has no systemd-run', next: 'install the whole of systemd there' },
+      21: { why: 'an earlier change is still being reverted', next: NEXT_LOOK },
+      23: { why: 'the host has no systemd-run', next: 'install the full systemd package there' },
     },
     'the member was not touched',
   )
@@ -64,7 +64,7 @@ export const disarm = async (
   mustSucceed(session, 'cannot confirm the change', result, {
     ...lockRefusals(rollState(layout, roots)),
     21: {
-      why: 'the host has begun to take it back and has not ended, as it was not confirmed in time',
+      why: 'it was not confirmed in time, and the host is already reverting it',
       next: NEXT_LOOK,
     },
   })
@@ -84,29 +84,29 @@ export const revertNow = async (
   const state = rollState(layout, roots)
   const args = [...argumentsOf(layout, roots), layout.serviceName]
   const result = await session.run({
-    ...command('take the change back', sh['revert-now'], args),
+    ...command('revert the change', sh['revert-now'], args),
     timeoutMs: 180_000,
   })
   mustSucceed(
     session,
-    'cannot take the change back',
+    'cannot revert the change',
     result,
     {
       ...lockRefusals(state),
       21: {
         why: result.stderr.trim().split('\n').slice(-3).join(' / ') || 'its script ended with an error',
-        next: `fix what it names: the host goes on trying by itself (systemctl status ${revertUnit(layout.serviceName)}-again)`,
+        next: `fix that error: the host keeps retrying by itself (systemctl status ${revertUnit(layout.serviceName)}-again)`,
       },
     },
-    `what was there before is kept in ${state}/previous`,
+    `the previous files are kept in ${state}/previous`,
   )
   const outcome = result.stdout.trim()
   if (outcome === 'confirmed') {
     throw new Failure({
-      what: 'cannot take the change back',
+      what: 'cannot revert the change',
       where: whereOf(session),
-      why: 'it was confirmed before',
-      state: 'the member runs what is new',
+      why: 'it was already confirmed',
+      state: 'the member keeps the change',
     })
   }
   return outcome === 'reverted' ? 'reverted' : 'none'

@@ -53,12 +53,12 @@ export const leftChange = async (
   roots = ROOTS,
 ): Promise<'same-process' | 'started' | undefined> => {
   const result = await session.run({
-    label: 'ask what an unconfirmed change has come to',
+    label: 'read the state of an unconfirmed change',
     script: sh['left-change'],
     args: [rollState(layout, roots), layout.serviceName],
     timeoutMs: 15_000,
   })
-  mustSucceed(session, 'cannot ask what an unconfirmed change has come to', result)
+  mustSucceed(session, 'cannot read the state of an unconfirmed change', result)
   const said = result.stdout.trim()
   return said === 'same-process' || said === 'started' ? said : undefined
 }
@@ -125,12 +125,7 @@ export const stageNext = async (
 
 /** Takes away what was staged and never swapped in; no error where there is nothing, or a change of it is unconfirmed. */
 export const clearStaged = (session: HostSession, layout: Layout, roots = ROOTS): Promise<void> =>
-  runOnState(
-    session,
-    rollState(layout, roots),
-    'remove what was prepared for the member',
-    sh['clear-staging'],
-  )
+  runOnState(session, rollState(layout, roots), 'remove the files staged for the member', sh['clear-staging'])
 
 const runOnState = async (
   session: HostSession,
@@ -139,7 +134,7 @@ const runOnState = async (
   script: string,
 ): Promise<void> => {
   const result = await session.run({ label, script, args: [state], timeoutMs: 90_000 })
-  mustSucceed(session, `cannot ${label}`, result, lockRefusals(state), 'what runs is untouched')
+  mustSucceed(session, `cannot ${label}`, result, lockRefusals(state), 'the running member is untouched')
 }
 
 const lockBeside = (folder: string): string => {
@@ -151,12 +146,12 @@ const lockBeside = (folder: string): string => {
 export const lockRefusals = (state: string) => ({
   31: { why: 'the host has no flock', next: 'install util-linux there' },
   32: {
-    why: `something else has worked on ${state} for a minute`,
-    next: `see who holds it there: fuser -v ${lockBeside(state)}`,
+    why: `another process has been using ${state} for a minute`,
+    next: `find that process on the host: fuser -v ${lockBeside(state)}`,
   },
 })
 
-const NEXT_STATE = 'the host takes back by itself what was already replaced'
+const NEXT_STATE = 'the host reverts any replaced files by itself'
 
 /**
  * Puts what was staged in place, each thing by one rename, key and certificate back to back, and lets systemd read a new unit.
@@ -184,15 +179,15 @@ export const swapStaged = async (session: HostSession, layout: Layout, roots = R
     {
       ...lockRefusals(state),
       21: {
-        why: 'no timer runs there that would take the change back',
+        why: 'the timer that reverts a failed change is not running',
         state: 'the member was not touched',
         next: 'see the journal of that host (journalctl -t etcd-deploy), then run again',
       },
-      22: { why: 'nothing is prepared there', state: 'the member was not touched', next: 'run again' },
+      22: { why: 'no files are staged on the host', state: 'the member was not touched', next: 'run again' },
       23: {
-        why: `the release ${result.stderr.trim()} is not there, or not as it was checked`,
+        why: `the release ${result.stderr.trim()} is missing, or has changed since it was verified`,
         state: 'the member was not touched',
-        next: 'run again: the archive is then sent anew',
+        next: 'run again: that uploads the archive again',
       },
       25: {
         why: `${result.stderr.trim()} is a directory`,

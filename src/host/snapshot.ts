@@ -61,7 +61,7 @@ export const checkSnapshot = async (session: HostSession, saved: string): Promis
     timeoutMs: LONG_MS,
   })
   const broken = {
-    why: 'the digest that etcd sent with it is not that of the file: it was damaged on its way to the disk, or there',
+    why: 'the file does not match the digest that etcd sent with it: it was damaged during or after the write to disk',
     next: 'look at that disk (dmesg), then run again',
   }
   mustSucceed(session, 'cannot keep the snapshot', result, { 22: broken }, 'no member was touched')
@@ -161,7 +161,7 @@ export const fetchFile = async (session: HostSession, file: FileToFetch): Promis
       why,
       state: `the file on the host is untouched, and nothing is left at ${to}`,
       next: RUNNER_ERROR.test(why)
-        ? 'make room on the runner, or choose another folder'
+        ? 'free some space on the runner, or choose another folder'
         : (reasonIn(why)?.next ?? 'run again'),
       cause: error,
     })
@@ -232,10 +232,10 @@ const send = async (session: HostSession, { path, size }: FileToFetch, content: 
 /** Bytes that are free on the file system of a directory. Throws Failure. */
 export const freeRoom = async (session: HostSession, directory: string): Promise<number> => {
   const result = await session.run({
-    label: 'look for free room',
+    label: 'read the free space',
     script: sh['free-room'],
     args: [directory],
     timeoutMs: 15_000,
   })
-  return Number(mustSucceed(session, `cannot tell how much room ${directory} has`, result).stdout.trim())
+  return Number(mustSucceed(session, `cannot read the free space of ${directory}`, result).stdout.trim())
 }

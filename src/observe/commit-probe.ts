@@ -70,7 +70,7 @@ export const commitProbe = async (probe: CommitProbe): Promise<CommitLatencies> 
     })
     return { endpoint, method: 'etcdctl', reason, ...(await write(probe, writer, lease)) }
   }
-  if (!agent) return viaEtcdctl('there is no client certificate on the runner that every member takes')
+  if (!agent) return viaEtcdctl('the runner has no client certificate that every member accepts')
 
   try {
     const writer = gatewayWriter(agent, endpoint, probe.requestMs)
@@ -125,7 +125,7 @@ const writeFailure = (probe: CommitProbe, cause: unknown): Failure =>
     what: 'cannot write a key',
     where: describeEndpoint(probe),
     why: withoutStop(sentenceOf(cause)),
-    state: 'the keys written so far vanish with their lease',
+    state: 'the keys written so far expire with their lease',
     next: 'look at the health of the cluster, its alarms and its disks',
     ...(probe.name === '' ? {} : { member: probe.name }),
     cause,

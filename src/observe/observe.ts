@@ -251,27 +251,8 @@ export const observeWire = async (
  * Sessions in any order, one for each member of `desired`. Throws Failure where a host cannot be read.
  */
 export const observe = async (desired: Desired, sessions: readonly HostSession[]): Promise<Observed> => {
-  const { layout, etcd, snapshot } = desired
-  const snapshotDir = snapshot.when === 'never' ? undefined : snapshot.dir
-  const ports = [etcd.clientPort, etcd.peerPort, ...metricsPorts(etcd)]
-  const hosts = await Promise.all(
-    everyoneIn(desired).map(async (member) => {
-      const session = sessions.find((candidate) => candidate.member === member.name)
-      if (!session) throw new Error(`there is no session for ${member.name}`)
-      // Asked beside the facts, which tell only then of whom that was of use: whoever does not serve refuses, or answers nobody.
-      const [wire, peers] = [observeWire(session, member), peersOf(session)]
-      const asks = questionsTo(desired, member)
-      const seen = withIdentity(await readFacts(session, { layout, ports, snapshotDir, asks }))
-      return {
-        member,
-        session,
-        wire,
-        peers,
-        ...seen,
-        ...(await askedWhereItServes(desired, member, session, seen)),
-      }
-    }),
-  )
+  const { layout } = desired
+  const hosts = await Promise.all(everyoneIn(desired).map((member) => observeHost(desired, member, sessions)))
   const { cluster: told, silent, serving } = observeCluster(hosts)
   const comparing = observeData(desired, serving)
   const [{ data }, answering, refused, upgrade, links, wire, ends, peers, raftMembers] = await Promise.all([
@@ -312,6 +293,28 @@ export const observe = async (desired: Desired, sessions: readonly HostSession[]
     ...(refused.length > 0 ? { refused } : {}),
     ...(upgrade === undefined ? {} : { upgrade }),
     ...(remains === undefined ? {} : { remains }),
+  }
+}
+
+/** Reads the facts of a member's host, and starts to fetch the member's certificate and peer connections. */
+const observeHost = async (desired: Desired, member: Member, sessions: readonly HostSession[]) => {
+  const session = sessions.find((candidate) => candidate.member === member.name)
+  if (!session) throw new Error(`there is no session for ${member.name}`)
+  const { layout, etcd, snapshot } = desired
+  const snapshotDir = snapshot.when === 'never' ? undefined : snapshot.dir
+  const ports = [etcd.clientPort, etcd.peerPort, ...metricsPorts(etcd)]
+  // These two are not awaited here: a member that does not serve may never answer, and only the facts show
+  // which members serve.
+  const [wire, peers] = [observeWire(session, member), peersOf(session)]
+  const asks = questionsTo(desired, member)
+  const facts = withIdentity(await readFacts(session, { layout, ports, snapshotDir, asks }))
+  return {
+    member,
+    session,
+    wire,
+    peers,
+    ...facts,
+    ...(await askedWhereItServes(desired, member, session, facts)),
   }
 }
 

@@ -6,7 +6,7 @@ user=$1
 shift
 . lib/private-way.sh
 
-stop() { [ "$1" -ne 29 ] || not_private; echo "cannot make $path: there is something else in its place, or on the way" >&2; exit "$1"; }
+stop() { [ "$1" -ne 29 ] || not_private; echo "cannot create $path: it, or one of its parents, is not a directory" >&2; exit "$1"; }
 say() { [ $made = yes ] || echo "$1"; }
 reaches() { setpriv --reuid="$id" --regid="$group" --init-groups test -x "$1" 2>/dev/null; }
 can_check=no

@@ -6,7 +6,7 @@ service=$1 user=$2 data=$3 wal=$4 tail=$5 seconds=$6 members=$7 newest=
 . lib/private-way.sh
 . lib/as-user.sh
 
-as_user "$user" || { echo 'neither setpriv nor runuser is there' >&2; exit 21; }
+as_user "$user" || { echo 'the host has neither setpriv nor runuser' >&2; exit 21; }
 # Its settings stay as they are, in whatever form: systemd tells it of this one, from a file that systemd itself takes away once the member is ready, or has
 # failed. Wherever this script is killed, no later start finds it: that would part the member from all that have joined it by then.
 folder=/run/systemd/system/$service.service.d

@@ -5,7 +5,7 @@
 
 dir=$1 folder=$2 name=$3 prefix=$4 keep=$5
 guard "$dir"
-[ ! -e "$dir/$name" ] || { echo "$dir/$name is there already" >&2; exit 23; }
+[ ! -e "$dir/$name" ] || { echo "$dir/$name already exists" >&2; exit 23; }
 chown root:root -- "$folder/snapshot.db" && chmod 0600 -- "$folder/snapshot.db" && sync -- "$folder/snapshot.db" || exit 23
 mv -T -- "$folder/snapshot.db" "$dir/$name" && sync -- "$dir" || exit 23
 rm -rf -- "$folder"

@@ -16,7 +16,7 @@ elif command -v addgroup >/dev/null && command -v adduser >/dev/null; then
   grep -q "^$user:" /etc/group || addgroup -S "$user" >&2
   adduser -S -D -H -h /nonexistent -s "$shell" -G "$user" "$user" >&2
 else
-  echo 'neither useradd nor adduser is there' >&2
+  echo 'the host has neither useradd nor adduser' >&2
   exit 21
 fi
 echo made

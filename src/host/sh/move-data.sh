@@ -5,7 +5,7 @@
 
 . lib/scratch-etcd.sh
 . lib/sha256.sh
-gentle "$1" || { echo 'there is neither setpriv nor runuser' >&2; exit 24; }
+gentle "$1" || { echo 'the host has neither setpriv nor runuser' >&2; exit 24; }
 shift
 # shellcheck disable=SC2016,SC2086 # expanded by that shell; words of their own
 $as sh -euc '
@@ -21,17 +21,17 @@ while [ $# -ge 2 ]; do
     [ -e "$to" ] && continue
     # A whole copy, as what it was made from has its other name.
     [ -e "$to.moving" ] && mv -T -n -- "$to.moving" "$to" && continue
-    echo "there is neither $from nor $to" >&2
+    echo "neither $from nor $to exists" >&2
     exit 25
   fi
-  [ ! -e "$to" ] || { echo "$to is there already" >&2; exit 23; }
+  [ ! -e "$to" ] || { echo "$to already exists" >&2; exit 23; }
   if [ "$(stat -L -c %d -- "$from")" = "$(stat -L -c %d -- "${to%/*}")" ]; then
     mv -T -n -- "$from" "$to"
     continue
   fi
   rm -rf -- "$to.moving"
   cp -a -- "$from" "$to.moving"
-  [ "$(sums "$from")" = "$(sums "$to.moving")" ] || { echo "$to.moving is not what $from is" >&2; exit 26; }
+  [ "$(sums "$from")" = "$(sums "$to.moving")" ] || { echo "the copy $to.moving differs from $from" >&2; exit 26; }
   sync
   mv -T -n -- "$from" "$from.moved-$when"
   mv -T -n -- "$to.moving" "$to"

@@ -21,8 +21,8 @@ trap '' PIPE
 stop() { echo "$2" >&2; sweep; exit "$1"; }
 . lib/scratch-etcd.sh
 
-{ rm -rf -- "$scratch" && mkdir -m 0700 -- "$scratch" && cd -- "$scratch"; } || stop 21 "cannot make $scratch"
-gentle "$user" || stop 21 'neither setpriv nor runuser is there'
+{ rm -rf -- "$scratch" && mkdir -m 0700 -- "$scratch" && cd -- "$scratch"; } || stop 21 "cannot create $scratch"
+gentle "$user" || stop 21 'the host has neither setpriv nor runuser'
 said=$scratch/said
 # What root writes is given away only once it is whole, and nobody else gets into its folder.
 # shellcheck disable=SC2086 # words of their own
@@ -31,7 +31,7 @@ env -i PATH="$PATH" ETCDCTL_API=3 timeout -k 1 "$seconds" $gently "$tool" snapsh
 scratch_etcd=$!
 wait $scratch_etcd || stop 22 "$(tail -c 2000 -- "$said")"
 scratch_etcd=
-chown -R -- "$user:" "$scratch" || stop 21 "cannot hand it to $user"
+chown -R -- "$user:" "$scratch" || stop 21 "cannot make $user the owner of $scratch"
 # The service user cannot come here by the whole way, and etcd makes a relative one whole.
 start_scratch "$((3 * seconds))" "$said" "$etcd" --data-dir=/proc/self/cwd/data --quota-backend-bytes=-1 \
   --cert-file="$cert" --key-file="$key" --trusted-ca-file="$ca" --listen-peer-urls=https://127.0.0.1:0 \

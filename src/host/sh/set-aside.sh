@@ -20,7 +20,7 @@ aside() {
   cd -P "./$last"
   [ -e "./$2" ] || return 0
   mv -T -n -- "./$2" "./$2.$tail"
-  [ ! -e "./$2" ] || { echo "there is a $1/$2.$tail already" >&2; exit 23; }
+  [ ! -e "./$2" ] || { echo "$1/$2.$tail already exists" >&2; exit 23; }
   sync -- .
   echo "$1/$2.$tail"
 }

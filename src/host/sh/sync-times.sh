@@ -6,7 +6,7 @@
 . lib/private-way.sh
 . lib/as-user.sh
 
-as_user "$1" || { echo 'neither setpriv nor runuser is there' >&2; exit 21; }
+as_user "$1" || { echo 'the host has neither setpriv nor runuser' >&2; exit 21; }
 approach "$2" || { [ $? -ne 29 ] || not_private; exit 28; }
 cd -P "./$last" || exit 28
 # A host may have lost its power on the way.

@@ -71,7 +71,7 @@ enter() {
   private
 }
 not_private() {
-  echo "$exposed is $openness: others than root could exchange what root works on in it" >&2
+  echo "$exposed is $openness: users other than root can write there, and could redirect root's changes" >&2
   exit 29
 }
 guard() {
