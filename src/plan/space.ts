@@ -28,7 +28,7 @@ export interface WorkOnHost {
   /** Bytes of the database whose snapshot is taken there; absent: none is. */
   readonly snapshotOf?: number
   /** The number of releases that this run installs one after another; absent: at most one. */
-  readonly legs?: number
+  readonly rolls?: number
 }
 
 /** One check of a host. */
@@ -80,7 +80,7 @@ const START_REASON = 'at each start etcd allocates two segments of its log, 64 M
 
 /** Returns each directory that the planned work writes to, with the bytes and inodes that it needs. */
 export const neededFor = (planned: WorkOnHost): readonly Place[] => {
-  const { desired, host, works, snapshotOf, legs = 1 } = planned
+  const { desired, host, works, snapshotOf, rolls = 1 } = planned
   const { layout, snapshot } = desired
   const does = (...any: readonly Work[]): boolean => any.some((work) => works.has(work))
   const small = does('found', 'restart') ? SMALL_FILES_BYTES : does('renew', 'install') ? PAIR_BYTES : 0
@@ -101,7 +101,7 @@ export const neededFor = (planned: WorkOnHost): readonly Place[] => {
       layout.binDir,
       host.binDir,
       does('found', 'install'),
-      does('install') ? RELEASE_BYTES * Math.min(legs, MAX_RELEASES) : 0,
+      does('install') ? RELEASE_BYTES * Math.min(rolls, MAX_RELEASES) : 0,
     ),
     ...place(layout.caDir, host.caDir, does('found', 'restart', 'renew', 'correct'), small),
     ...place(
@@ -131,7 +131,7 @@ export const neededFor = (planned: WorkOnHost): readonly Place[] => {
       host.snapshotDir,
       snapshotOf !== undefined,
       snapshotRoom(snapshotOf ?? 0, snapshot.verify) +
-        (snapshotOf ?? 0) * (Math.min(legs, snapshot.keep) - 1),
+        (snapshotOf ?? 0) * (Math.min(rolls, snapshot.keep) - 1),
       2,
       whySnapshot(planned),
     ),
@@ -139,8 +139,8 @@ export const neededFor = (planned: WorkOnHost): readonly Place[] => {
 }
 
 /** Returns a clause on why `snapshot-dir` needs space. */
-const whySnapshot = ({ works, desired: { snapshot }, legs = 1 }: WorkOnHost): string => {
-  const taken = legs > 1 ? 'before each minor' : 'before the first restart'
+const whySnapshot = ({ works, desired: { snapshot }, rolls = 1 }: WorkOnHost): string => {
+  const taken = rolls > 1 ? 'before each minor' : 'before the first restart'
   const reason = works.has('backup') ? 'it holds the snapshot' : `a snapshot is taken ${taken}`
   return snapshot.verify === 'restore' ? `${reason}, and a test restore of it` : reason
 }

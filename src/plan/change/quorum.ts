@@ -162,7 +162,7 @@ export const judgeReadiness = (
   const restarts = changes.some(({ parts }) => parts.size > 0)
   const hosts = changes.map((change) => ({
     change,
-    planned: { ...plannedWork(desired, observed, change, change === snapshotOn), legs },
+    planned: { ...plannedWork(desired, observed, change, change === snapshotOn), rolls: legs },
   }))
   const cluster = restartFindings(desired, observed)
   return {
