@@ -1,4 +1,7 @@
-/** Why this Node.js cannot run us; undefined where it can. Some runners take the Node.js of the job's container, whatever action.yml asks for. */
+/**
+ * Returns the error message if this Node.js is too old. Some runners use the Node.js of the job's container,
+ * whatever action.yml asks for.
+ */
 export const whyTooOld = (version: string, hasCanParse: boolean): string | undefined =>
   hasCanParse
     ? undefined

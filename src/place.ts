@@ -4,18 +4,18 @@ import { holdsResults } from './ci/files.js'
 import type { System } from './ci/port.js'
 import type { RunPlace } from './run/run.js'
 
-/** Where a run happens, and where it leaves its results. */
+/** The environment of a run, and the location of its results. */
 export interface Place extends RunPlace {
   /**
-   * The report goes here, and on systems that take results as files, those. Undefined at a terminal, where nobody asked for any: neither now, nor
-   * of an earlier run, whose files would tell of that one for ever.
+   * The folder for the report and any result files. Undefined at a terminal, unless one was requested or the
+   * working directory has earlier results, which would otherwise go stale.
    */
   readonly resultsDir: string | undefined
 }
 
 /**
- * Where and for whom this job runs, from the environment that its system gives it, the folder for results that was asked for, and the one that
- * it was started in.
+ * Derives the run's URL, user and folders from the CI system's environment, the requested results folder and
+ * the working directory.
  */
 export const placeOf = (
   system: System,
@@ -29,13 +29,13 @@ export const placeOf = (
     const tempDir = env['RUNNER_TEMP'] || join(tmpdir(), 'etcd-deploy')
     const cacheDir = join(env['RUNNER_TOOL_CACHE'] || tempDir, 'etcd-deploy')
     const actor = env['GITHUB_ACTOR'] ?? ''
-    return { runUrl: githubRun(env), actor, agentSocket, cacheDir, tempDir, resultsDir: tempDir }
+    return { runUrl: githubRunUrl(env), actor, agentSocket, cacheDir, tempDir, resultsDir: tempDir }
   }
-  // Below the home of the user: a folder in /tmp that others can guess may be theirs already.
+  // The cache is in the user's home, because another user could create a predictable folder in /tmp first.
   const cacheDir = join(env['XDG_CACHE_HOME'] || join(env['HOME'] || homedir(), '.cache'), 'etcd-deploy')
   return {
-    runUrl: first(env, ['CI_JOB_URL', 'CI_PIPELINE_URL', 'DRONE_BUILD_LINK', 'BUILD_URL']),
-    actor: first(env, [
+    runUrl: firstVariableSet(env, ['CI_JOB_URL', 'CI_PIPELINE_URL', 'DRONE_BUILD_LINK', 'BUILD_URL']),
+    actor: firstVariableSet(env, [
       'GITLAB_USER_LOGIN',
       'CI_PIPELINE_AUTHOR',
       'DRONE_COMMIT_AUTHOR',
@@ -48,19 +48,23 @@ export const placeOf = (
     resultsDir:
       resultsDir ||
       env['ETCD_DEPLOY_RESULTS_DIR'] ||
-      (isWatched(system, env) || holdsResults(startedIn) ? startedIn : undefined),
+      (isInCi(system, env) || holdsResults(startedIn) ? startedIn : undefined),
   }
 }
 
-/** Does a CI system look for results in the folder that it has started us in? Jenkins sets no `CI`. */
-const isWatched = (system: System, env: NodeJS.ProcessEnv): boolean =>
+/**
+ * Checks whether a CI system runs the command, and so expects results in the working directory. Jenkins does
+ * not set `CI`.
+ */
+const isInCi = (system: System, env: NodeJS.ProcessEnv): boolean =>
   system !== 'command-line' || Boolean(env['CI'] || env['JENKINS_URL'] || env['BUILD_URL'])
 
-const first = (env: NodeJS.ProcessEnv, names: readonly string[]): string =>
+/** Returns the first non-empty value of these variables, or an empty string. */
+const firstVariableSet = (env: NodeJS.ProcessEnv, names: readonly string[]): string =>
   names.map((name) => env[name] ?? '').find((value) => value !== '') ?? ''
 
-/** Forgejo counts the pages of runs for each repository, GitHub and Gitea for all of them together. */
-const githubRun = (env: NodeJS.ProcessEnv): string => {
+/** Returns the URL of the run's page. Forgejo numbers runs per repository, GitHub and Gitea globally. */
+const githubRunUrl = (env: NodeJS.ProcessEnv): string => {
   const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository } = env
   const id = env['FORGEJO_ACTIONS'] === 'true' ? env['GITHUB_RUN_NUMBER'] : env['GITHUB_RUN_ID']
   return server && repository && id ? `${server}/${repository}/actions/runs/${id}` : ''

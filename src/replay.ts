@@ -4,14 +4,17 @@ import { textIn } from './inputs/source.js'
 import { replay } from './report/json.js'
 import { visible, visibleLine } from './text.js'
 
-/** Exit statuses beside 0, the same plan. */
+/** Exit statuses. 0 means that the plan is the same. */
 const DIFFERS = 1
 const NO_REPORT = 2
 
-/** `etcd-deploy replay REPORT`: prints the plan that the report's own record gives, and where it is another one. Gives the exit status. */
+/**
+ * Runs `etcd-deploy replay REPORT`: plans again from the report's record, and prints the plan and any
+ * differences. Returns the exit status.
+ */
 export const replayFile = (path: string | undefined): number => {
   try {
-    const { lines, same } = replay(textOf(path))
+    const { lines, same } = replay(readReport(path))
     for (const line of lines) process.stdout.write(`${visible(line)}\n`)
     return same ? 0 : DIFFERS
   } catch (error) {
@@ -20,7 +23,8 @@ export const replayFile = (path: string | undefined): number => {
   }
 }
 
-const textOf = (path: string | undefined): string => {
+/** Reads the report file. Throws Failure if none is named or it cannot be read. */
+const readReport = (path: string | undefined): string => {
   if (path === undefined) {
     throw new Failure({
       what: 'there is no report to replay',

@@ -13,10 +13,10 @@ describe('a system that is told by files', () => {
   let log: string[]
   let failed: boolean
   const redact = (text: string): string => text.replaceAll('hunter22', '***')
-  const open = (mostBytes = Infinity, place = folder): Ci =>
+  const open = (maxBytes = Infinity, place = folder): Ci =>
     fileCi(plainLog({ print: (text) => void log.push(text), redact, debugging: false }), {
       folder: place,
-      form: { ...SHELL, mostBytes },
+      form: { ...SHELL, maxBytes },
       setFailed: () => (failed = true),
     })
   const text = (name: string): Promise<string> => readFile(join(folder, name), 'utf8')

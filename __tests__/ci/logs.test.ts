@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { COLOURS, gitlabLog, plainLog, sparsely, terminalLog } from '../../src/ci/log.js'
+import { COLOURS, gitlabLog, plainLog, throttleLines, terminalLog } from '../../src/ci/log.js'
 import type { Log } from '../../src/ci/port.js'
 
 /** What a log prints, with a secret to keep out of it. */
@@ -124,7 +124,7 @@ describe('sparsely', () => {
   it('passes on the first line and then one every ten seconds', () => {
     let at = 0
     const written: string[] = []
-    const write = sparsely(
+    const write = throttleLines(
       (line) => void written.push(line),
       () => at,
     )

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import { MEMBER_CONDITIONS } from '../../src/cluster/roll-phase.js'
 import {
-  type ClusterWant,
+  type ClusterRequirements,
   judgeCluster,
   judgeHashes,
   judgeMember,
-  type MemberWant,
+  type MemberRequirements,
 } from '../../src/engine/gates.js'
 import type { ClusterView, MemberView } from '../../src/engine/port.js'
 import { IDS, memberOf, statusOf, taskOf, viewOf } from './views.fixture.js'
 
-const WANT: ClusterWant = { task: taskOf('3.5.30'), ids: IDS, done: [], except: [], index: '500' }
+const WANT: ClusterRequirements = { task: taskOf('3.5.30'), ids: IDS, done: [], except: [], index: '500' }
 const [rowA, rowB, rowC] = viewOf().listed!
 const DOWN = { activeState: 'failed', status: undefined, ready: false }
 
@@ -18,7 +18,7 @@ interface Case {
   readonly name: string
   readonly members?: readonly MemberView[]
   readonly view?: Partial<ClusterView>
-  readonly want?: Partial<ClusterWant>
+  readonly want?: Partial<ClusterRequirements>
   readonly member: string | undefined
   readonly reason: RegExp
   readonly final: boolean
@@ -242,7 +242,7 @@ describe('judgeHashes', () => {
 })
 
 describe('judgeMember', () => {
-  const WANT: MemberWant = {
+  const WANT: MemberRequirements = {
     name: 'b',
     clusterId: 'c1',
     memberId: 'b1',
@@ -256,7 +256,7 @@ describe('judgeMember', () => {
     readonly name: string
     readonly member?: Partial<MemberView>
     readonly view?: Partial<ClusterView>
-    readonly want?: Partial<MemberWant>
+    readonly want?: Partial<MemberRequirements>
     readonly reason: RegExp
     readonly final: boolean
   }

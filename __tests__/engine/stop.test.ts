@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { ROLL_RULES } from '../../src/engine/engine.js'
 import type { RollPolicy, RollWorld } from '../../src/engine/port.js'
-import { cancelledBefore, stopped } from '../../src/engine/stop.js'
-import { createWork } from '../../src/engine/work.js'
+import { cancelledBefore, rollFailure } from '../../src/engine/stop.js'
+import { createState } from '../../src/engine/work.js'
 
 const member = (name: string, unconfirmed: boolean, roll = true) => ({
   name,
@@ -13,7 +13,7 @@ const member = (name: string, unconfirmed: boolean, roll = true) => ({
 })
 
 const workOn = (...members: readonly ReturnType<typeof member>[]) =>
-  createWork(
+  createState(
     { members, clusterId: 'abc', quotaBytes: undefined, minorUpgrade: false },
     {} as RollPolicy,
     { now: () => 0 } as RollWorld,
@@ -34,8 +34,8 @@ describe('what a roll that stopped says of its members', () => {
 
   it('names it once only where it was reverted, or is the one in hand', () => {
     const work = workOn(member('etcd-1', true), member('etcd-2', true))
-    work.undone.push('etcd-1')
-    const { message, result } = stopped(work, { what: 'it failed', member: 'etcd-2', inHand: true })
+    work.revertedLeftovers.push('etcd-1')
+    const { message, result } = rollFailure(work, { what: 'it failed', member: 'etcd-2', inHand: true })
     expect(message).not.toContain('still unconfirmed')
     expect(message).toContain('reverted because an earlier run left it unconfirmed: etcd-1')
     expect(result.untouched).toEqual([])

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { annotations, failureDetails } from '../../src/report/annotations.js'
+import { limitedAnnotations, failureDetails } from '../../src/report/annotations.js'
 
 const shownOf = (messages: readonly string[]): readonly string[] => {
   const shown: string[] = []
-  const { add, end } = annotations((message) => void shown.push(message))
+  const { add, end } = limitedAnnotations((message) => void shown.push(message))
   messages.forEach(add)
   end()
   return shown
@@ -27,7 +27,7 @@ describe('annotations', () => {
 
   it('shows those with room at once, and nothing twice', () => {
     const shown: string[] = []
-    const { add, end, all } = annotations((message) => void shown.push(message), 2)
+    const { add, end, all } = limitedAnnotations((message) => void shown.push(message), 2)
     add('a')
     expect(shown).toEqual(['a'])
     add('b')

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { githubCi } from '../../src/ci/github.js'
 import type { Outcome } from '../../src/report/outcome.js'
-import { finish, leftovers, removeStale } from '../../src/run/finish.js'
+import { finish, cleanUpAfterMainStep, removeStale } from '../../src/run/finish.js'
 import { outcome } from '../report/samples.js'
 
 afterEach(() => {
@@ -80,7 +80,7 @@ describe('leftovers', () => {
   afterEach(() => rm(folder, { recursive: true }))
 
   it('removes what this run left, and nothing of others', async () => {
-    await leftovers(ci, place(), { at: 'after "Plan"', partial: PARTIAL, finished: true })
+    await cleanUpAfterMainStep(ci, place(), { at: 'after "Plan"', partial: PARTIAL, finished: true })
     expect((await readdir(place().cacheDir)).sort()).toEqual(['.partial-of-another-run', 'digest'])
     expect(await readdir(place().tempDir)).toEqual(['report.json'])
     expect(said[0]).toContain(`${PARTIAL}a`)
@@ -90,19 +90,23 @@ describe('leftovers', () => {
   it.each(['', '.', '.partial-', '../', '.partial-0b0a9e3c'])(
     'takes no other start of a name: "%s"',
     async (partial) => {
-      await leftovers(ci, place(), { at: '', partial, finished: true })
+      await cleanUpAfterMainStep(ci, place(), { at: '', partial, finished: true })
       expect(await readdir(place().cacheDir)).toHaveLength(4)
     },
   )
 
   it('tells where a run that was killed had come to, and what to do', async () => {
-    await leftovers(ci, place(), { at: 'during "Bootstrap the cluster"', partial: PARTIAL, finished: false })
+    await cleanUpAfterMainStep(ci, place(), {
+      at: 'during "Bootstrap the cluster"',
+      partial: PARTIAL,
+      finished: false,
+    })
     expect(warned[0]).toMatch(/^The run was killed during "Bootstrap the cluster", before .* Run it again/)
   })
 
   it('is content with folders that are not there', async () => {
     await rm(folder, { recursive: true })
-    await leftovers(ci, place(), { at: '', partial: PARTIAL, finished: true })
+    await cleanUpAfterMainStep(ci, place(), { at: '', partial: PARTIAL, finished: true })
     expect(said).toEqual(['Nothing was left on the runner.'])
     await mkdir(folder)
   })

@@ -4,7 +4,7 @@ import { ROLL_RULES } from '../../src/engine/engine.js'
 import { type ClusterView, PASSED, type RollTask, type RollWorld } from '../../src/engine/port.js'
 import { roll } from '../../src/engine/roll.js'
 import { RollFailure } from '../../src/engine/stop.js'
-import { leaderOf } from '../../src/engine/view.js'
+import { findLeader } from '../../src/engine/view.js'
 import { nextMember } from '../../src/engine/work.js'
 import { type Scenario, scenarios, unguarded } from './scenario.js'
 import { type Engine, simulate } from './simulate.js'
@@ -22,7 +22,7 @@ const leaderFirst: Engine = (task, policy, world, signal) =>
     ...ROLL_RULES,
     nextMember: (view, asked, done, sick) => {
       const next = nextMember(view, asked, done, sick)
-      const leader = leaderOf(view)?.name
+      const leader = findLeader(view)?.name
       const waits = asked.members.some(({ name, roll }) => roll && name === leader && !done.includes(name))
       return next.kind === 'next' && waits && leader !== undefined ? { ...next, member: leader } : next
     },

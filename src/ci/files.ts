@@ -4,63 +4,70 @@ import { sentenceOf } from '../failure.js'
 import { visible } from '../text.js'
 import type { Ci, ErrorLog } from './port.js'
 
-/** How a line of a dotenv file is read: by a shell, or with everything behind the `=` taken as it is. */
+/** A dotenv dialect: its quoting and its limits. */
 export interface DotenvForm {
   readonly quote: (value: string) => string
-  /** What the whole file may have, in bytes. */
-  readonly mostBytes: number
-  readonly mostLines: number
+  /** The size limit of the whole file. */
+  readonly maxBytes: number
+  readonly maxLines: number
 }
 
-/** For `. ./etcd-deploy.env` in a shell. */
+/** The dialect for `. ./etcd-deploy.env` in a shell. */
 export const SHELL: DotenvForm = {
   quote: (value) => (/^[\w.:/@%+,-]*$/.test(value) ? value : `'${value.replaceAll("'", "'\\''")}'`),
-  mostBytes: Infinity,
-  mostLines: Infinity,
+  maxBytes: Infinity,
+  maxLines: Infinity,
 }
 
 /**
- * For GitLab, which knows no quotes. A file that is larger or has more variables makes the job fail, whatever it came to
- * (https://docs.gitlab.com/ci/yaml/artifacts_reports/#artifactsreportsdotenv; 20 is the default of an instance of one's own).
+ * GitLab's dialect, which has no quotes. A larger file, or one with more variables, fails the job. 20 is the
+ * default of a self-managed instance:
+ * https://docs.gitlab.com/ci/yaml/artifacts_reports/#artifactsreportsdotenv
  */
-export const GITLAB: DotenvForm = { quote: (value) => value, mostBytes: 5 * 1024, mostLines: 20 }
+export const GITLAB: DotenvForm = { quote: (value) => value, maxBytes: 5 * 1024, maxLines: 20 }
 
-/** Not the prefix of inputs: an output that a later job inherits must not become one of its inputs. */
+/**
+ * The prefix differs from that of inputs, so that a later job does not take an inherited output for an input.
+ */
 const PREFIX = 'ETCD_DEPLOY_OUTPUT_'
 
 /**
- * Outputs as lines `ETCD_DEPLOY_OUTPUT_NAME=value`, each on one line. Where they are too much for the form, the longest are
- * emptied until the others fit; their names are in `leftOut`. Where they are too many, empty ones have no line, and then the longest.
+ * Formats outputs as lines `ETCD_DEPLOY_OUTPUT_NAME=value`. If the file is too large, the longest values are
+ * emptied. If there are too many lines, empty ones are dropped first, then the longest. `leftOut` names the
+ * lost values.
  */
 export const dotenv = (
   outputs: ReadonlyMap<string, string>,
-  { quote, mostBytes, mostLines }: DotenvForm,
+  { quote, maxBytes, maxLines }: DotenvForm,
 ): { readonly text: string; readonly leftOut: readonly string[] } => {
-  const lines = new Map([...outputs].map(([name, value]) => [name, lineOf(name, quote(oneLine(value)))]))
+  const lines = new Map([...outputs].map(([name, value]) => [name, dotenvLine(name, quote(oneLine(value)))]))
   const leftOut: string[] = []
-  const byLength = [...lines.keys()].sort((a, b) => bytes(lines.get(b)) - bytes(lines.get(a)))
-  let total = [...lines.values()].reduce((sum, line) => sum + bytes(line), 0)
+  const byLength = [...lines.keys()].sort((a, b) => byteLength(lines.get(b)) - byteLength(lines.get(a)))
+  let total = [...lines.values()].reduce((sum, line) => sum + byteLength(line), 0)
   for (const name of byLength) {
-    if (total <= mostBytes) break
-    total -= bytes(lines.get(name)) - bytes(lineOf(name, ''))
-    lines.set(name, lineOf(name, ''))
+    if (total <= maxBytes) break
+    total -= byteLength(lines.get(name)) - byteLength(dotenvLine(name, ''))
+    lines.set(name, dotenvLine(name, ''))
     leftOut.push(name)
   }
-  const isEmpty = (name: string): boolean => lines.get(name) === lineOf(name, '')
-  const fewer = [...[...lines.keys()].filter(isEmpty).reverse(), ...byLength.filter((name) => !isEmpty(name))]
-  for (const name of fewer.slice(0, Math.max(0, lines.size - mostLines))) {
+  const isEmpty = (name: string): boolean => lines.get(name) === dotenvLine(name, '')
+  const dropOrder = [
+    ...[...lines.keys()].filter(isEmpty).reverse(),
+    ...byLength.filter((name) => !isEmpty(name)),
+  ]
+  for (const name of dropOrder.slice(0, Math.max(0, lines.size - maxLines))) {
     if (!isEmpty(name)) leftOut.push(name)
     lines.delete(name)
   }
   return { text: [...lines.values()].join(''), leftOut }
 }
 
-const lineOf = (name: string, value: string): string =>
+const dotenvLine = (name: string, value: string): string =>
   `${PREFIX}${name.toUpperCase().replaceAll('-', '_')}=${value}\n`
 
-const bytes = (line = ''): number => Buffer.byteLength(line)
+const byteLength = (line = ''): number => Buffer.byteLength(line)
 
-/** Line ends and other control characters have no place in such a file, in whatever quotes. */
+/** Replaces line ends and control characters with spaces: no quoting makes them safe in a dotenv file. */
 const oneLine = (value: string): string => value.replace(/[\p{Cc}\u2028\u2029]+/gu, ' ').trim()
 
 /** Names of the files in which results are handed over. */
@@ -71,24 +78,24 @@ export const FILES = {
 } as const
 
 export interface FileResults {
-  /** Undefined: nobody asked for files. */
+  /** The folder for the files; undefined writes none. */
   readonly folder: string | undefined
   readonly form: DotenvForm
-  /** Called once where the run has failed. */
+  /** Called once if the run failed. */
   readonly setFailed: () => void
 }
 
 /**
- * A CI system that is told by files and by the exit status, and knows no masking: what is handed to it is without secrets. Files of an
- * earlier run are removed first, so that nobody takes them for this one's.
+ * Returns a CI port that reports through files and the exit status. It cannot mask, so its input must be
+ * redacted. It first removes the files of an earlier run, which could be mistaken for this one's.
  */
 export const fileCi = (log: ErrorLog, { folder, form, setFailed }: FileResults): Ci => {
-  if (folder !== undefined) removeEarlier(folder)
+  if (folder !== undefined) removeEarlierResults(folder)
   const outputs = new Map<string, string>()
-  const told = new Set<string>()
-  const tellOnce = (what: string, tell: () => void): void => {
-    if (!told.has(what)) tell()
-    told.add(what)
+  const logged = new Set<string>()
+  const logOnce = (what: string, print: () => void): void => {
+    if (!logged.has(what)) print()
+    logged.add(what)
   }
   const write = (name: string, text: string): void => {
     if (folder === undefined) return
@@ -103,7 +110,7 @@ export const fileCi = (log: ErrorLog, { folder, form, setFailed }: FileResults):
       outputs.set(name, value)
       const { text, leftOut } = dotenv(outputs, form)
       for (const left of leftOut) {
-        tellOnce(left, () =>
+        logOnce(left, () =>
           log.notice(
             `${FILES.outputs} omits ${left}, because the file would be too large; the other result files have it`,
           ),
@@ -112,11 +119,11 @@ export const fileCi = (log: ErrorLog, { folder, form, setFailed }: FileResults):
       try {
         write(FILES.outputs, text)
       } catch (error) {
-        // How the run ended matters more.
-        tellOnce('', () => log.warning(`the outputs could not be written: ${sentenceOf(error)}`))
+        // This error must not hide the result of the run.
+        logOnce('', () => log.warning(`the outputs could not be written: ${sentenceOf(error)}`))
       }
     },
-    // Whoever asked for a promise is told by it of what went wrong.
+    // `async` turns a write error into a rejection, as callers expect.
     summary: async (markdown) => write(FILES.summary, markdown),
     testReport: async (junit) => write(FILES.testReport, junit),
     fail: (sentence) => {
@@ -126,25 +133,26 @@ export const fileCi = (log: ErrorLog, { folder, form, setFailed }: FileResults):
   }
 }
 
-/** The JSON report bears the time of its run; `startedAt`: ISO 8601. */
+/** Returns the file name of the JSON report, which includes the run's ISO 8601 start time. */
 export const reportName = (startedAt: string): string =>
   `etcd-deploy-report-${startedAt.replace(/[^0-9]/g, '')}.json`
 
 /**
- * Does a folder have files that are written anew by each run? A script may read them there. A report bears the time of its run, and may have been
- * put there to be looked at.
+ * Checks whether a folder has result files that each run overwrites, and that a script may be reading. JSON
+ * reports do not count: one may have been copied there for inspection.
  */
 export const holdsResults = (folder: string): boolean =>
   Object.values(FILES).some((name) => existsSync(join(folder, name)))
 
-/** Our names in a folder, of whatever run. */
+/** Checks whether a file name is that of a result of any run. */
 const isResult = (name: string): boolean =>
   Object.values<string>(FILES).includes(name) || /^etcd-deploy-report-\d+\.json$/.test(name)
 
-const removeEarlier = (folder: string): void => {
+/** Deletes the result files in a folder. Ignores errors. */
+const removeEarlierResults = (folder: string): void => {
   try {
     for (const name of readdirSync(folder).filter(isResult)) rmSync(join(folder, name), { force: true })
   } catch {
-    // There is none, or writing there will fail too, and say so.
+    // Either the folder does not exist, or writing to it will fail too and report the error.
   }
 }

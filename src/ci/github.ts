@@ -1,32 +1,32 @@
 import * as core from '@actions/core'
 import { inert, visible } from '../text.js'
-import { sparsely } from './log.js'
+import { throttleLines } from './log.js'
 import type { Ci, StateName } from './port.js'
 
-/** Longest annotation worth sending: GitHub cuts them, and a page of annotation helps nobody. In characters. */
+/** The length limit of an annotation, in characters. GitHub truncates long ones. */
 const ANNOTATION_LIMIT = 3500
 
 /**
- * GitHub Actions, and the systems that speak its commands (Gitea, Forgejo). Every line goes through `redact` first:
- * the runner masks too, but only what it was told, and not every system does. Then all that could steer the runner is taken out of
- * it, whoever wrote it: text of a host that stops commands would have later keys printed instead of hidden.
+ * Returns the port for GitHub Actions, Gitea and Forgejo. Every line is redacted, because runners mask only
+ * what they know and not all of them mask. Workflow commands in it are then neutralized: a host's text that
+ * stops commands would get later keys printed instead of masked.
  */
 export const githubCi = (redact: (text: string) => string): Ci => {
-  const line = (text: string): string => inert(redact(text))
-  /** What is too long for an annotation stands whole in the log before it. */
+  const sanitize = (text: string): string => inert(redact(text))
+  /** Wraps an annotation function, so that a text that is too long is first logged in full. */
   const annotation =
     (say: (text: string) => void) =>
     (text: string): void => {
-      const whole = line(text)
+      const whole = sanitize(text)
       if (whole.length > ANNOTATION_LIMIT) core.info(whole)
       say(shorten(whole))
     }
   return {
-    group: (title, work) => core.group(line(title), work),
-    info: (text) => core.info(line(text)),
-    progress: sparsely((text) => core.info(line(text))),
+    group: (title, work) => core.group(sanitize(title), work),
+    info: (text) => core.info(sanitize(text)),
+    progress: throttleLines((text) => core.info(sanitize(text))),
     debugging: core.isDebug(),
-    debug: (text) => core.debug(line(text)),
+    debug: (text) => core.debug(sanitize(text)),
     notice: annotation(core.notice),
     warning: annotation(core.warning),
     mask: (secret) => core.setSecret(secret),
@@ -35,7 +35,7 @@ export const githubCi = (redact: (text: string) => string): Ci => {
       try {
         core.saveState(name, value)
       } catch {
-        // Without it the post step knows less; that is no reason to fail.
+        // The post step then knows less, which is no reason to fail.
       }
     },
     summary: async (markdown) => {
@@ -48,8 +48,9 @@ export const githubCi = (redact: (text: string) => string): Ci => {
   }
 }
 
-/** What the main step has kept for the post step; empty where it kept nothing. */
+/** Returns a value that the main step saved for the post step; empty if there is none. */
 export const savedState = (name: StateName): string => core.getState(name)
 
+/** Truncates a text to the length of an annotation. */
 const shorten = (text: string): string =>
   text.length <= ANNOTATION_LIMIT ? text : `${text.slice(0, ANNOTATION_LIMIT)} ... (the rest is in the log)`

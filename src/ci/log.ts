@@ -3,8 +3,10 @@ import type { ErrorLog } from './port.js'
 
 const EVERY_MS = 10_000
 
-/** Passes on the first line, and then one every ten seconds: what a log that cannot take lines back can bear of progress. */
-export const sparsely = (
+/**
+ * Passes on the first line and then one every ten seconds, for progress in a log that cannot overwrite lines.
+ */
+export const throttleLines = (
   write: (line: string) => void,
   now: () => number = Date.now,
 ): ((line: string) => void) => {
@@ -16,31 +18,34 @@ export const sparsely = (
   }
 }
 
-/** What a log of plain lines needs. */
+/** The settings of a log of plain lines. */
 export interface PlainLog {
-  /** Takes one text, without its last line end. */
+  /** Prints a text and adds a line end. */
   readonly print: (text: string) => void
-  /** The same, for what is wrong; absent: `print`. */
+  /** Prints warnings and errors; default `print`. */
   readonly printError?: (text: string) => void
-  /** Absent: without colour. */
+  /** The colours; default none. */
   readonly style?: Style
   readonly redact: (text: string) => string
   readonly debugging: boolean
 }
 
-/** How texts of each kind are made to stand out. */
+/** The highlighting of each kind of text. */
 export interface Style {
   readonly title: (text: string) => string
-  /** Of any line of the log. */
+  /** Styles an ordinary log line. */
   readonly line: (text: string) => string
   readonly warning: (text: string) => string
   readonly error: (text: string) => string
 }
 
-const asItIs = (text: string): string => text
-const PLAIN: Style = { title: asItIs, line: asItIs, warning: asItIs, error: asItIs }
+const unstyled = (text: string): string => text
+const PLAIN: Style = { title: unstyled, line: unstyled, warning: unstyled, error: unstyled }
 
-/** A log of plain lines, for systems without commands in theirs; nothing secret passes it, and nothing that steers who shows it. */
+/**
+ * Returns a log of plain lines, for systems without log commands. It redacts secrets and neutralizes control
+ * sequences.
+ */
 export const plainLog = ({
   print,
   printError = print,
@@ -48,34 +53,34 @@ export const plainLog = ({
   redact,
   debugging,
 }: PlainLog): ErrorLog => {
-  const harmless = (line: string): string => inert(redact(line))
-  const info = (line: string): void => print(style.line(harmless(line)))
+  const sanitize = (line: string): string => inert(redact(line))
+  const info = (line: string): void => print(style.line(sanitize(line)))
   return {
     group: (title, work) => {
-      print(style.title(harmless(`== ${title}`)))
+      print(style.title(sanitize(`== ${title}`)))
       return work()
     },
     info,
-    progress: sparsely(info),
+    progress: throttleLines(info),
     debugging,
     debug: (line) => {
       if (debugging) info(`debug: ${line}`)
     },
     notice: (message) => info(`note: ${message}`),
-    warning: (message) => printError(style.warning(harmless(`warning: ${message}`))),
-    error: (sentence) => printError(style.error(harmless(`error: ${sentence}`))),
+    warning: (message) => printError(style.warning(sanitize(`warning: ${message}`))),
+    error: (sentence) => printError(style.error(sanitize(`error: ${sentence}`))),
   }
 }
 
-/** Select Graphic Rendition of ECMA-48: what switches a look on, and what switches it off again. */
-const styled =
+/** Returns a function that wraps text in two ECMA-48 Select Graphic Rendition codes. */
+const ansiStyle =
   (on: number, off: number) =>
   (text: string): string =>
     `\x1b[${on}m${text}\x1b[${off}m`
 
-const [bold, red, green, yellow] = [styled(1, 22), styled(31, 39), styled(32, 39), styled(33, 39)]
+const [bold, red, green, yellow] = [ansiStyle(1, 22), ansiStyle(31, 39), ansiStyle(32, 39), ansiStyle(33, 39)]
 
-/** What comes, goes or changes, as plans and differences mark it behind blanks. */
+/** The colours of indented lines that plans and diffs mark as added, removed or changed. */
 const MARKS: Readonly<Record<string, (text: string) => string>> = { '+': green, '-': red, '~': yellow }
 
 export const COLOURS: Style = {
@@ -86,10 +91,10 @@ export const COLOURS: Style = {
 }
 
 /**
- * Does who reads this stream take colours? By what terminals and people agree on: https://no-color.org and https://force-color.org, where
- * an empty variable counts as none.
+ * Checks whether to colour a stream, following https://no-color.org and https://force-color.org. An empty
+ * variable counts as unset.
  */
-export const takesColour = (stream: { readonly isTTY?: boolean }, env: NodeJS.ProcessEnv): boolean => {
+export const supportsColour = (stream: { readonly isTTY?: boolean }, env: NodeJS.ProcessEnv): boolean => {
   if (env['NO_COLOR']) return false
   if (env['FORCE_COLOR']) return env['FORCE_COLOR'] !== '0'
   return stream.isTTY === true && env['TERM'] !== 'dumb'
@@ -99,8 +104,9 @@ export const takesColour = (stream: { readonly isTTY?: boolean }, env: NodeJS.Pr
 const ERASE = '\x1b[0K'
 
 /**
- * A GitLab job log: groups are sections that can be folded
- * (https://docs.gitlab.com/ci/jobs/job_logs/#custom-collapsible-sections). GitLab has no command for masking or annotations.
+ * Returns a GitLab job log, whose groups are collapsible sections
+ * (https://docs.gitlab.com/ci/jobs/job_logs/#custom-collapsible-sections). GitLab has no command for masking
+ * or annotations.
  */
 export const gitlabLog = (plain: PlainLog, now: () => number = Date.now): ErrorLog => {
   let sections = 0
@@ -122,22 +128,24 @@ export const gitlabLog = (plain: PlainLog, now: () => number = Date.now): ErrorL
 }
 
 export interface TerminalLog extends PlainLog {
-  /** Takes text as it is, without a line end. */
+  /** Writes text without adding a line end. */
   readonly write: (text: string) => void
-  /** Columns of the terminal, which may change. */
+  /** Returns the current number of columns. */
   readonly width: () => number
 }
 
-/** Back to the start of the line, and the line erased. */
+/** Moves to the start of the line and erases it. */
 const ERASE_LINE = '\r\x1b[2K'
 
-/** Of a terminal that does not tell its own. */
-const COLUMNS = 80
+/** The width of a terminal that does not report one. */
+const DEFAULT_COLUMNS = 80
 
-/** A log on a person's terminal: progress is one line that is written over and over, and gone when something else is said. */
+/**
+ * Returns a log for a terminal. Progress is one line that is updated in place and erased before other output.
+ */
 export const terminalLog = ({ write, width, ...plain }: TerminalLog): ErrorLog => {
   let shown = false
-  const over =
+  const erasingProgress =
     (print: (text: string) => void) =>
     (text: string): void => {
       if (shown) write(ERASE_LINE)
@@ -146,11 +154,11 @@ export const terminalLog = ({ write, width, ...plain }: TerminalLog): ErrorLog =
     }
   const { print, printError = print } = plain
   return {
-    ...plainLog({ ...plain, print: over(print), printError: over(printError) }),
+    ...plainLog({ ...plain, print: erasingProgress(print), printError: erasingProgress(printError) }),
     progress: (line) => {
-      // A line that wraps could not be taken back as a whole.
+      // A line that wraps could not be erased completely.
       const [first = ''] = inert(plain.redact(line)).split('\n')
-      write(`${ERASE_LINE}${[...first].slice(0, (width() || COLUMNS) - 1).join('')}`)
+      write(`${ERASE_LINE}${[...first].slice(0, (width() || DEFAULT_COLUMNS) - 1).join('')}`)
       shown = true
     },
   }

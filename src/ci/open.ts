@@ -2,7 +2,7 @@ import type { Writable } from 'node:stream'
 import { atMost } from '../time/abort.js'
 import { GITLAB, SHELL, fileCi, type FileResults } from './files.js'
 import { githubCi } from './github.js'
-import { gitlabLog, plainLog, type PlainLog, COLOURS, takesColour, terminalLog } from './log.js'
+import { gitlabLog, plainLog, type PlainLog, COLOURS, supportsColour, terminalLog } from './log.js'
 import type { System, Ci } from './port.js'
 
 export interface CiSettings {
@@ -10,39 +10,42 @@ export interface CiSettings {
   readonly env: NodeJS.ProcessEnv
   readonly stdout: NodeJS.WriteStream
   readonly stderr: NodeJS.WriteStream
-  /** Where results go as files, where the system takes no other; undefined: nobody asked for them. */
+  /** The folder for result files, on systems that use them; undefined writes none. */
   readonly folder: string | undefined
 }
 
-/** The port to the system that we run in. */
+/** Returns the port for the given CI system. */
 export const openCi = (system: System, settings: CiSettings): Ci => OPENERS[system](settings)
 
 const OPENERS: Readonly<Record<System, (settings: CiSettings) => Ci>> = {
   github: ({ redact }) => githubCi(redact),
-  gitlab: (settings) => fileCi(gitlabLog(plain(settings)), { ...results(settings), form: GITLAB }),
-  woodpecker: (settings) => fileCi(plainLog(plain(settings)), results(settings)),
+  gitlab: (settings) =>
+    fileCi(gitlabLog(logSettings(settings)), { ...resultSettings(settings), form: GITLAB }),
+  woodpecker: (settings) => fileCi(plainLog(logSettings(settings)), resultSettings(settings)),
   'command-line': (settings) => {
     const { stdout, stderr, env } = settings
     const lines = {
-      ...plain(settings),
+      ...logSettings(settings),
       printError: (text: string) => void stderr.write(`${text}\n`),
-      ...(takesColour(stdout, env) ? { style: COLOURS } : {}),
+      ...(supportsColour(stdout, env) ? { style: COLOURS } : {}),
     }
     const log =
       stdout.isTTY && env['TERM'] !== 'dumb'
         ? terminalLog({ ...lines, write: (text) => stdout.write(text), width: () => stdout.columns })
         : plainLog(lines)
-    return fileCi(log, results(settings))
+    return fileCi(log, resultSettings(settings))
   },
 }
 
-const plain = ({ redact, env, stdout }: CiSettings): PlainLog => ({
+/** Returns the settings of a plain log on stdout. */
+const logSettings = ({ redact, env, stdout }: CiSettings): PlainLog => ({
   print: (text) => stdout.write(`${text}\n`),
   redact,
   debugging: env['ETCD_DEPLOY_DEBUG'] === 'true' || env['CI_DEBUG_TRACE'] === 'true',
 })
 
-const results = ({ folder }: CiSettings): FileResults => ({
+/** Returns the default settings of result files: shell quoting, and exit status 1 on failure. */
+const resultSettings = ({ folder }: CiSettings): FileResults => ({
   folder,
   form: SHELL,
   setFailed: () => {
@@ -51,8 +54,8 @@ const results = ({ folder }: CiSettings): FileResults => ({
 })
 
 /**
- * Waits until all that was written to these streams has left the process, `ms` milliseconds at most: what a pipe does not take at once,
- * as nobody reads it fast enough, Node keeps for later, and `process.exit` drops it. Never rejects.
+ * Waits at most `ms` until everything written to the streams has left the process. Node buffers what a slow
+ * pipe does not accept, and `process.exit` would drop it. Never rejects.
  */
 export const flushed = (streams: readonly Writable[], ms: number): Promise<void> =>
   atMost(

@@ -1,10 +1,13 @@
-/** What the main step keeps for the post step of the same job. Never a secret: a runner keeps it in a file. */
+/**
+ * The values that the main step saves for the post step. The runner stores them in a file, so none may be a
+ * secret.
+ */
 export const STATE = {
-  /** Where the run is: `during "Plan"`. */
+  /** The position of the run: `during "Plan"`. */
   at: 'at',
-  /** Start of the names of files that only this run leaves in the cache while it works. */
+  /** The name prefix of this run's unfinished files in the cache. */
   partial: 'partial',
-  /** Set when the outcome was told. */
+  /** Set once the outcome is reported. */
   finished: 'finished',
 } as const
 
@@ -12,47 +15,52 @@ export type StateName = (typeof STATE)[keyof typeof STATE]
 
 /** The log of a CI system, line by line. */
 export interface Log {
-  /** A titled section around `work`, foldable where the system can fold. */
+  /** Runs `work` in a titled section, collapsible if the system supports that. */
   group<T>(title: string, work: () => Promise<T>): Promise<T>
-  /** One line. */
+  /** Prints one line. */
   info(line: string): void
-  /** What is being waited for, or how far something is: replaced by what comes next on a terminal, printed now and then elsewhere. */
+  /** Shows progress: updated in place on a terminal, printed now and then elsewhere. */
   progress(line: string): void
-  /** Someone asked for debug output. */
+  /** True if debug output is on. */
   readonly debugging: boolean
-  /** A line only people who asked for debug output see. */
+  /** Prints a line only if debug output is on. */
   debug(line: string): void
-  /** Something that was decided and is worth knowing; nothing is wrong. */
+  /** Highlights a decision that is worth knowing and is not a problem. */
   notice(message: string): void
-  /** Something the user should see; the job goes on. */
+  /** Shows a warning. The job continues. */
   warning(message: string): void
 }
 
-/** A log that has a place of its own for the sentence that a run failed with. */
+/** A log that can also print the final error of a run. */
 export interface ErrorLog extends Log {
   error(sentence: string): void
 }
 
-/** The CI system we run in. One implementation a system; everything else speaks only to this. */
+/** The interface to the CI system, with one implementation for each. */
 export interface Ci extends Log {
-  /** Hides a value in all later output, where the system does that. Our own redaction does not depend on it. */
+  /** Hides a value in later output, if the system can. The action's own redaction does not depend on it. */
   mask(secret: string): void
-  /** Sets an output. This, the summary and the test report are documents, made of what is without secrets already. */
+  /** Sets an output. Outputs, summary and test report must be rendered from redacted data. */
   output(name: string, value: string): void
-  /** Keeps a value for the post step of this job, where there is one; never a secret. */
+  /** Saves a value, never a secret, for the job's post step if it has one. */
   state(name: StateName, value: string): void
   /** Adds markdown to the job's summary page. */
   summary(markdown: string): Promise<void>
-  /** Hands over the checks of this run as a JUnit document, where the system shows such reports. */
+  /** Publishes the run's checks as a JUnit document, if the system shows those. */
   testReport(junit: string): Promise<void>
-  /** Says the failure sentence and makes the job fail. */
+  /** Prints the failure and fails the job. */
   fail(sentence: string): void
 }
 
-/** `github` is everything that speaks its commands: Gitea and Forgejo do. `command-line` is Jenkins, other systems, and people. */
+/**
+ * The kind of CI system. `github` includes Gitea and Forgejo. `command-line` is Jenkins, other systems, and
+ * terminals.
+ */
 export type System = 'github' | 'gitlab' | 'woodpecker' | 'command-line'
 
-/** Which system has started us, by the variables that each of them documents. Drone's plugins are Woodpecker's. */
+/**
+ * Detects the CI system by its documented variables. Drone counts as Woodpecker, whose plugins work alike.
+ */
 export const detect = (env: NodeJS.ProcessEnv): System => {
   if (env['GITHUB_ACTIONS'] === 'true') return 'github'
   if (env['GITLAB_CI'] === 'true') return 'gitlab'

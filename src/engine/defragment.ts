@@ -1,46 +1,47 @@
 import { inMebibytes, timeBySize } from '../cluster/sizes.js'
 import { clauseOf, sentenceOf } from '../failure.js'
-import { engine, compareData, steady } from './engine.js'
+import { defineEngine, compareData, waitForCluster } from './engine.js'
 import { judgeCluster, judgeMember } from './gates.js'
-import { type ClusterView, stopOf, type Verdict, type RollResult } from './port.js'
-import { cancelledBefore, stopped, type RollFailure } from './stop.js'
+import { type ClusterView, refusalFacts, type Verdict, type RollResult } from './port.js'
+import { cancelledBefore, rollFailure, type RollFailure } from './stop.js'
 import { type Act, oneByOne, refuseDowntime, takeTurn } from './turns.js'
-import { leaderOf, memberOf, votersOf } from './view.js'
-import { waitFor, type Waited } from './wait.js'
+import { findLeader, findMember, voterNames } from './view.js'
+import { waitFor, type WaitResult } from './wait.js'
 import {
-  judgeRest,
+  judgeAllExcept,
   judgeSteady,
-  wantOf,
-  enter,
-  leave,
+  memberRequirements,
+  enterPhase,
+  endPhase,
   type EngineState,
   nextMember,
-  resultOf,
+  successResult,
   type RollRules,
 } from './work.js'
 
 /**
- * Defragments one member that does not lead. Throws RollFailure where it is not known to have been done, after it was waited for: what
- * etcd has begun it finishes, whoever still listens.
+ * Defragments one member that does not lead, and waits until it is healthy. etcd can neither cancel nor
+ * revert a defragmentation. So if the outcome is unknown, this waits for the member before it throws
+ * RollFailure.
  */
 export const defragmentMember: Act = async (work, { member }, before) => {
   const { world } = work
-  const view = await lastLook(work, member, before)
-  const dbSize = memberOf(view, member)?.status?.dbSize ?? 0
-  enter(work, member, 'defragment')
+  const view = await checkBeforeDefragment(work, member, before)
+  const dbSize = findMember(view, member)?.status?.dbSize ?? 0
+  enterPhase(work, member, 'defragment')
   try {
     await world.defragment(member, timeBySize(dbSize), work.signal)
   } catch (cause) {
-    throw await unknown(work, { member, dbSize, cause, view })
+    throw await explainInterruption(work, { member, dbSize, cause, view })
   }
-  const { verdict, view: after, cancelled } = await healthyAgain(work, member, view)
+  const { verdict, view: after, cancelled } = await waitUntilHealthyAgain(work, member, view)
   if (!verdict.ok) {
     const what = cancelled
       ? 'the run was cancelled before it was seen to be healthy again'
       : 'it has not been healthy since it was defragmented'
-    throw stopped(work, { what, ...stopOf(verdict), member, inHand: true, cancelled })
+    throw rollFailure(work, { what, ...refusalFacts(verdict), member, inHand: true, cancelled })
   }
-  const now = sizeIn(after, member) ?? dbSize
+  const now = databaseSize(after, member) ?? dbSize
   work.rolled.push(member)
   work.listener.defragmented?.({ member, before: dbSize, after: now })
   world.say(`${member}: its database went from ${inMebibytes(dbSize)} to ${inMebibytes(now)}`)
@@ -51,60 +52,75 @@ export const defragmentMember: Act = async (work, { member }, before) => {
     )
 }
 
-/** Leadership may have come back to it, and others may have failed, since it was handed over. */
-const lastLook = async (work: EngineState, member: string, before: ClusterView): Promise<ClusterView> => {
+/**
+ * Checks that the member has not become the leader again and that all are still healthy. Returns that view.
+ */
+const checkBeforeDefragment = async (
+  work: EngineState,
+  member: string,
+  before: ClusterView,
+): Promise<ClusterView> => {
   const { world, policy, task } = work
-  const rest = judgeRest(work, [])
+  const rest = judgeAllExcept(work, [])
   const judge = (view: ClusterView, index: string | undefined): Verdict => {
-    const leads = votersOf(task).length > 1 && leaderOf(view)?.name === member
+    const leads = voterNames(task).length > 1 && findLeader(view)?.name === member
     return leads
       ? { ok: false, reason: 'it has become the leader again', member, final: true }
       : rest(view, index)
   }
-  const patience = { until: world.now() + policy.timeoutMs, closely: [member] }
-  const { verdict, view, cancelled } = await waitFor(work, judge, patience)
+  const wait = { until: world.now() + policy.timeoutMs, closely: [member] }
+  const { verdict, view, cancelled } = await waitFor(work, judge, wait)
   if (cancelled) throw cancelledBefore(work, `${member} was touched`)
   if (verdict.ok) return view ?? before
-  throw stopped(work, { what: `${member} was not defragmented`, ...stopOf(verdict) })
+  throw rollFailure(work, { what: `${member} was not defragmented`, ...refusalFacts(verdict) })
 }
 
-/** The same process serves, and goes on to. `busyMs`: how long etcd may still be at work on it. */
-const healthyAgain = (
+/**
+ * Waits until the member has stayed healthy for the soak time. `busyMs` is extra time for a defragmentation
+ * that may still run.
+ */
+const waitUntilHealthyAgain = (
   work: EngineState,
   member: string,
   before: ClusterView,
   busyMs = 0,
-): Promise<Waited> => {
+): Promise<WaitResult> => {
   const { world, policy } = work
-  const seen = memberOf(before, member)
+  const seen = findMember(before, member)
   const process = seen && { pid: seen.mainPid, restarts: seen.restarts }
-  enter(work, member, 'join')
-  return waitFor(work, judgeSteady(work, { ...wantOf(work, member), process }), {
+  enterPhase(work, member, 'join')
+  return waitFor(work, judgeSteady(work, { ...memberRequirements(work, member), process }), {
     until: world.now() + busyMs + policy.timeoutMs + policy.soakMs,
     steadyMs: policy.soakMs,
     closely: [member],
     onCancel: 'finish',
-    onPass: (at) => enter(work, member, 'soak', at),
+    onPass: (at) => enterPhase(work, member, 'soak', at),
   })
 }
 
-interface Unknown {
+interface Interruption {
   readonly member: string
   readonly dbSize: number
   readonly cause: unknown
   readonly view: ClusterView
 }
 
-/** Whether etcd has done it, does it still or never began is not known: it is waited for, and the run ends. */
-const unknown = async (work: EngineState, { member, dbSize, cause, view }: Unknown): Promise<RollFailure> => {
+/**
+ * Waits for a member whose defragmentation has an unknown outcome, and returns the failure that describes its
+ * state.
+ */
+const explainInterruption = async (
+  work: EngineState,
+  { member, dbSize, cause, view }: Interruption,
+): Promise<RollFailure> => {
   const cancelled = work.cancelledAt !== undefined
-  leave(work, false)
-  const waited = await healthyAgain(work, member, view, timeBySize(dbSize))
-  const now = sizeIn(waited.view, member)
+  endPhase(work, false)
+  const waited = await waitUntilHealthyAgain(work, member, view, timeBySize(dbSize))
+  const now = databaseSize(waited.view, member)
   const size =
     now === undefined ? '' : `, and its database holds ${inMebibytes(now)} (${inMebibytes(dbSize)} before)`
-  leave(work, waited.verdict.ok)
-  return stopped(work, {
+  endPhase(work, waited.verdict.ok)
+  return rollFailure(work, {
     what: cancelled
       ? 'the run was cancelled while it was being defragmented'
       : 'its defragmentation may not have finished',
@@ -119,11 +135,15 @@ const unknown = async (work: EngineState, { member, dbSize, cause, view }: Unkno
   })
 }
 
-const sizeIn = (view: ClusterView | undefined, member: string): number | undefined =>
-  view && memberOf(view, member)?.status?.dbSize
+/** Returns the size of a member's database in bytes, if it responded. */
+const databaseSize = (view: ClusterView | undefined, member: string): number | undefined =>
+  view && findMember(view, member)?.status?.dbSize
 
-/** A full database, and the alarm for it, are what this is for; any other alarm stops it. */
-const whateverFull = (view: ClusterView): ClusterView => ({
+/**
+ * Returns the view without database sizes and NOSPACE alarms, which defragmentation is meant to cure. Other
+ * alarms still stop it.
+ */
+const ignoringFullDatabases = (view: ClusterView): ClusterView => ({
   ...view,
   alarms: view.alarms?.filter(({ alarm }) => alarm !== 'NOSPACE'),
   members: view.members.map((member) =>
@@ -131,10 +151,10 @@ const whateverFull = (view: ClusterView): ClusterView => ({
   ),
 })
 
-/** The decisions of a defragmentation: those of a roll, but that it repairs nobody. */
+/** The rules of a defragmentation: those of a roll, except that any unhealthy member blocks it. */
 export const DEFRAGMENT_RULES: RollRules = {
-  judgeMember: (view, want) => judgeMember(whateverFull(view), want),
-  judgeCluster: (view, want) => judgeCluster(whateverFull(view), want),
+  judgeMember: (view, want) => judgeMember(ignoringFullDatabases(view), want),
+  judgeCluster: (view, want) => judgeCluster(ignoringFullDatabases(view), want),
   nextMember: (view, task, done, sick) => {
     const next = nextMember(view, task, done, [])
     return next.kind === 'next' && sick[0] ? { kind: 'blocked', ...sick[0] } : next
@@ -142,14 +162,14 @@ export const DEFRAGMENT_RULES: RollRules = {
 }
 
 /**
- * Defragments members one at a time behind the gates of a roll: none while another one is unhealthy, none while it leads, the leader
- * last. Throws RollFailure, which says what failed and who was not touched; a new run continues from there. To be given DEFRAGMENT_RULES.
+ * Defragments members one at a time between gates, never while they lead, and the leader last. Needs
+ * `DEFRAGMENT_RULES`. Throws RollFailure; a new run continues from there.
  */
-export const defragment = engine<RollResult>(async (work) => {
+export const defragment = defineEngine<RollResult>(async (work) => {
   refuseDowntime(work)
   await compareData(work, 'before the first member was defragmented')
-  await oneByOne(work, (pick) => takeTurn(work, pick, defragmentMember))
-  await steady(work, [], 'all members were defragmented, but the cluster is not healthy', false)
+  await oneByOne(work, (turn) => takeTurn(work, turn, defragmentMember))
+  await waitForCluster(work, [], 'all members were defragmented, but the cluster is not healthy', false)
   await compareData(work, 'after the last member was defragmented')
-  return resultOf(work)
+  return successResult(work)
 })

@@ -14,66 +14,73 @@ import {
   notYet,
   type Refusal,
 } from './port.js'
-import { memberOf, votersOf, isMoving } from './view.js'
+import { findMember, voterNames, isOutsideCluster } from './view.js'
 
-/** What one member has to be to pass; undefined fields are not looked at. */
-export interface MemberWant {
+/** The requirements for one member. Undefined fields are not checked. */
+export interface MemberRequirements {
   readonly name: string
-  /** Empty: any, as nobody could tell it. */
+  /** The cluster ID; empty accepts any, because it was unknown. */
   readonly clusterId: string
-  /** Id that it had before; undefined where nobody knew it. */
+  /** The ID that the member had before; undefined if unknown. */
   readonly memberId: string | undefined
-  /** X.Y.Z; empty: any. */
+  /** The version, X.Y.Z; empty accepts any. */
   readonly version?: string | undefined
-  /** The process from before our restart: it must be gone. */
+  /** The PID from before the restart, which must be gone. */
   readonly notPid?: number | undefined
-  /** The process that it was first seen healthy with: it must still be the same. */
+  /** The process that was first seen healthy, which must still run. */
   readonly process?: { readonly pid: number; readonly restarts: number } | undefined
-  /** The leader's raft index at an earlier look: it must have applied all up to it. */
+  /** The leader's raft index at an earlier look, which the member must have applied. */
   readonly index?: string | undefined
 }
 
 /**
- * Is this member, by itself, what it has to be? From the outside in: service, process, identity, version, leader, ready, caught
- * up (etcd's READY=1 alone is no proof: it is also sent when the server stops before it has joined, server/etcdmain/etcd.go).
+ * Checks one member from the outside in: service, process, identity, version, leader, readiness, progress.
+ * etcd's READY=1 is no proof: it is also sent when the server stops before it has joined
+ * (server/etcdmain/etcd.go).
  */
-export const judgeMember = (view: ClusterView, want: MemberWant): Verdict => {
-  const no = (condition: MemberCondition, reason: string, final: boolean): Verdict => {
+export const judgeMember = (view: ClusterView, want: MemberRequirements): Verdict => {
+  const refusal = (condition: MemberCondition, reason: string, final: boolean): Verdict => {
     return { ok: false, reason, member: want.name, final, condition }
   }
-  const waiting = (condition: MemberCondition, reason: string): Verdict => no(condition, reason, false)
-  const lost = (condition: MemberCondition, reason: string): Verdict => no(condition, reason, true)
-  const member = memberOf(view, want.name)
+  const waiting = (condition: MemberCondition, reason: string): Verdict => refusal(condition, reason, false)
+  const finalRefusal = (condition: MemberCondition, reason: string): Verdict =>
+    refusal(condition, reason, true)
+  const member = findMember(view, want.name)
   if (!member || member.activeState === '')
     return waiting('host answers', member?.reason || 'its host does not answer')
   const { activeState, subState, mainPid, restarts, status } = member
   const old = want.notPid !== undefined && want.notPid !== 0 && mainPid === want.notPid
   if (old) return waiting('restarted', 'its service has not been restarted yet')
-  if (activeState === 'failed') return lost('service runs', `systemd reports ${activeState}/${subState}`)
+  if (activeState === 'failed')
+    return finalRefusal('service runs', `systemd reports ${activeState}/${subState}`)
   if (subState.startsWith('auto-restart'))
-    return lost('service runs', `etcd exited; systemd reports ${activeState}/${subState}`)
+    return finalRefusal('service runs', `etcd exited; systemd reports ${activeState}/${subState}`)
   if (want.process && (mainPid !== want.process.pid || restarts !== want.process.restarts)) {
-    return lost('same process', 'etcd has restarted since it was first seen healthy')
+    return finalRefusal('same process', 'etcd has restarted since it was first seen healthy')
   }
   if (activeState !== 'active') return waiting('service runs', `systemd reports ${activeState}/${subState}`)
   if (member.vouchedFor) return PASSED
   if (!status) return waiting('answers', member.reason || 'etcd does not answer')
   if (want.clusterId !== '' && status.clusterId !== want.clusterId) {
-    return lost(
+    return finalRefusal(
       'same cluster and id',
       `it is in ${clusterNamed(status.clusterId)}, expected ${clusterNamed(want.clusterId)}`,
     )
   }
   if (want.memberId !== undefined && status.memberId !== want.memberId) {
-    return lost('same cluster and id', `its member id is ${status.memberId}, it was ${want.memberId} before`)
+    return finalRefusal(
+      'same cluster and id',
+      `its member id is ${status.memberId}, it was ${want.memberId} before`,
+    )
   }
-  // A member says so until it has applied its promotion, which the others may have agreed on long before; no voter becomes a learner again.
+  // Waiting helps: a member reports itself as a learner until it has applied its promotion. A voter never
+  // becomes a learner again.
   if (status.isLearner) return waiting('voter', 'it is a learner, not a voter')
   if (want.version !== undefined && want.version !== '' && status.version !== want.version) {
-    return lost('version', `it serves version ${status.version}, expected ${want.version}`)
+    return finalRefusal('version', `it serves version ${status.version}, expected ${want.version}`)
   }
   const alarm = view.alarms?.find(({ memberId }) => memberId === status.memberId)
-  if (alarm) return lost('no alarm', `it raised the alarm ${alarm.alarm}`)
+  if (alarm) return finalRefusal('no alarm', `it raised the alarm ${alarm.alarm}`)
   if (status.leader === '') return waiting('sees a leader', 'it sees no leader')
   if (!member.ready) return waiting('ready', 'it is not ready: it serves no linearizable reads')
   if (want.index !== undefined && BigInt(status.raftAppliedIndex) < BigInt(want.index)) {
@@ -85,23 +92,24 @@ export const judgeMember = (view: ClusterView, want: MemberWant): Verdict => {
   return PASSED
 }
 
-export interface LinkWant {
+export interface LinkRequirements {
   readonly members: RollTask['members']
-  /** As before the roll, by name. */
+  /** Member IDs by name, from before the roll. */
   readonly ids: ReadonlyMap<string, string>
-  /** Members whose process is one that has to reach all others: found as asked, rolled, or restarted just now. */
+  /** Members that must reach all others by now: up to date, finished, or just restarted. */
   readonly done: readonly string[]
-  /** Names of members that are not looked at. */
+  /** Members that are not checked. */
   readonly except: readonly string[]
-  /** Only links from and to this member; undefined: all. */
+  /** Limits the check to connections from and to this member. */
   readonly of?: string
 }
 
 /**
- * Does every member that answers have a live connection of its own to each other one that does? A connection that the other one opened
- * is not enough: each of them is to last when the other is restarted. Where a member does not tell, nothing is known and nothing is asked.
+ * Checks that every responding member has an outgoing connection to each other one. An incoming connection is
+ * not enough, because each must last when the other is restarted. `etcd_network_active_peers` is 0 for a peer
+ * that the member cannot dial, even while that peer reaches it. Members without metrics pass.
  */
-export const judgeLinks = (view: ClusterView, want: LinkWant): Verdict => {
+export const judgeLinks = (view: ClusterView, want: LinkRequirements): Verdict => {
   const up = view.members.filter(({ name, status }) => status !== undefined && !want.except.includes(name))
   for (const from of up) {
     for (const to of up) {
@@ -120,27 +128,38 @@ export const judgeLinks = (view: ClusterView, want: LinkWant): Verdict => {
   return PASSED
 }
 
-const isLinked = (from: MemberView, to: MemberView, { ids }: LinkWant): boolean => {
+/** Checks whether `from` has an outgoing connection to `to`; true if that is unknown. */
+const isLinked = (from: MemberView, to: MemberView, { ids }: LinkRequirements): boolean => {
   const id = to.status?.memberId ?? ids.get(to.name)
   return from.peers === undefined || id === undefined || from.peers.includes(id)
 }
 
 /**
- * The restart of one of them is what is to mend it. Until then it is enough that the other end has a connection of its own; two that both wait for
- * their restart may have none at all, as long as somebody reaches a quorum of those that are left.
+ * Checks whether a missing connection is tolerated because a coming restart will repair it. Until then the
+ * opposite direction is enough. Two members that both await their restart need no connection at all, as long
+ * as some member reaches a quorum.
  */
-const isExcused = (from: MemberView, to: MemberView, up: readonly MemberView[], want: LinkWant): boolean => {
-  const [own, other] = [awaited(from, want), awaited(to, want)]
-  if (own !== undefined && other !== undefined && someoneLeads(up, want)) return true
+const isExcused = (
+  from: MemberView,
+  to: MemberView,
+  up: readonly MemberView[],
+  want: LinkRequirements,
+): boolean => {
+  const [own, other] = [pendingLinkRepair(from, want), pendingLinkRepair(to, want)]
+  if (own !== undefined && other !== undefined && someoneReachesQuorum(up, want)) return true
   return (own !== undefined || other === 'all') && isLinked(to, from, want)
 }
 
-/** Which links its restart, which is still to come, is to mend. */
-const awaited = ({ name: of }: MemberView, { members, done }: LinkWant): MendsLinks | undefined =>
+/** Returns which connections the member's coming restart will repair; undefined once it is done. */
+const pendingLinkRepair = (
+  { name: of }: MemberView,
+  { members, done }: LinkRequirements,
+): MendsLinks | undefined =>
   done.includes(of) ? undefined : members.find(({ name }) => name === of)?.mendsLinks
 
-const someoneLeads = (up: readonly MemberView[], want: LinkWant): boolean => {
-  const voters = votersOf(want)
+/** Checks whether any member is connected, in either direction, to a quorum of voters. */
+const someoneReachesQuorum = (up: readonly MemberView[], want: LinkRequirements): boolean => {
+  const voters = voterNames(want)
   return up.some((one) => {
     const reached = up.filter(
       (other) =>
@@ -151,26 +170,26 @@ const someoneLeads = (up: readonly MemberView[], want: LinkWant): boolean => {
   })
 }
 
-/** What the cluster has to be, besides one member or some that are known to be unhealthy. */
-export interface ClusterWant {
+/** The requirements for the cluster as a whole. */
+export interface ClusterRequirements {
   readonly task: RollTask
   /** Member ids by name, as before the roll. */
   readonly ids: ReadonlyMap<string, string>
-  /** Names of members that are as asked already: they have to serve their version. */
+  /** Members that are up to date, and so must serve their target version. */
   readonly done: readonly string[]
-  /** Names of members that are not looked at: the one in hand, and those already known to be unhealthy. */
+  /** Members that are not checked: the current one, and those known to be unhealthy. */
   readonly except: readonly string[]
   /** The leader's raft index at an earlier look. */
   readonly index?: string | undefined
 }
 
 /**
- * Is everything but the members in `except` healthy, and the cluster what it was before: same members, all started voters, no
- * alarm, room in the database, one leader for all that answer, nobody else's timer armed?
+ * Checks `CLUSTER_CONDITIONS` in order and returns the first refusal: unchanged member list, healthy members,
+ * one leader, no alarm, free quota, no revert timer, peer connections, cluster version.
  */
-export const judgeCluster = (view: ClusterView, asked: ClusterWant): Verdict => {
-  const want = ofThoseThatStay(asked)
-  if (isHelpless(view, want)) return PASSED
+export const judgeCluster = (view: ClusterView, asked: ClusterRequirements): Verdict => {
+  const want = forCurrentMembers(asked)
+  if (isQuorumLost(view, want)) return PASSED
   for (const condition of CLUSTER_CONDITIONS) {
     const verdict = JUDGES[condition](view, want)
     if (!verdict.ok) return { ...verdict, condition }
@@ -178,13 +197,14 @@ export const judgeCluster = (view: ClusterView, asked: ClusterWant): Verdict => 
   return PASSED
 }
 
-interface Want extends ClusterWant {
-  /** Members that come or go, before and after: whatever the list says of them is right. */
+interface CurrentRequirements extends ClusterRequirements {
+  /** Members that join or leave. The member list may or may not have them. */
   readonly changing: RollTask['members']
 }
 
-const ofThoseThatStay = ({ task, except, ...want }: ClusterWant): Want => {
-  const away = task.members.filter((member) => isMoving(member, want.done))
+/** Narrows the requirements to the members that are in the cluster now. */
+const forCurrentMembers = ({ task, except, ...want }: ClusterRequirements): CurrentRequirements => {
+  const away = task.members.filter((member) => isOutsideCluster(member, want.done))
   const members = task.members.filter((member) => !away.includes(member))
   const changing = task.members.filter(({ joins, leaves }) => joins !== undefined || leaves !== undefined)
   return {
@@ -195,18 +215,32 @@ const ofThoseThatStay = ({ task, except, ...want }: ClusterWant): Want => {
   }
 }
 
-/** Without a quorum nobody tells the list, the alarms or a leader: then a member that is down may be repaired all the same. */
-const isHelpless = ({ listed }: ClusterView, { task, except }: ClusterWant): boolean => {
-  const voters = votersOf(task)
+/**
+ * Checks whether the members known to be unhealthy leave no quorum. Nothing can be checked then, and a member
+ * that is down may still be repaired.
+ */
+const isQuorumLost = ({ listed }: ClusterView, { task, except }: ClusterRequirements): boolean => {
+  const voters = voterNames(task)
   const left = voters.filter((name) => !except.includes(name))
   return listed === undefined && left.length < quorumOf(voters.length)
 }
 
-const lost = (reason: string, member?: string): Refusal => ({ ok: false, reason, member, final: true })
+/** Returns a refusal that waiting will not resolve. */
+const finalRefusal = (reason: string, member?: string): Refusal => ({
+  ok: false,
+  reason,
+  member,
+  final: true,
+})
 
-const membership = ({ listed }: ClusterView, { ids, task, changing, except }: Want): Verdict => {
+/** Checks that the member list has exactly the expected members, all of them started voters. */
+const judgeMemberList = (
+  { listed }: ClusterView,
+  { ids, task, changing, except }: CurrentRequirements,
+): Verdict => {
   if (!listed) return notYet('no healthy member returned the member list')
-  // etcd 3.6 may not know the name of a member of 3.5 before that one is started again (plan/change/upgrade.ts): its id tells who it is.
+  // etcd 3.6 may not know the name of a 3.5 member until that restarts (plan/change/upgrade.ts). Its ID
+  // identifies it.
   const isUnnamed = (name: string, row: (typeof listed)[number]): boolean =>
     row.name === '' && ids.get(name) === row.id && except.includes(name)
   const isKnown = (name: string, id: string) =>
@@ -215,14 +249,16 @@ const membership = ({ listed }: ClusterView, { ids, task, changing, except }: Wa
     const { name, id, isLearner, peerUrls, clientUrls } = row
     if (changing.some(({ leaves, joins = '' }) => leaves === id || peerUrls.includes(joins))) continue
     if (except.some((of) => isUnnamed(of, row))) continue
-    if (name === '') return lost(`the member ${id} at ${peerUrls.join(', ')} was added but has never started`)
-    if (isLearner) return lost(`member ${name} is a learner, not a voter`)
+    if (name === '')
+      return finalRefusal(`the member ${id} at ${peerUrls.join(', ')} was added but has never started`)
+    if (isLearner) return finalRefusal(`member ${name} is a learner, not a voter`)
     if (!isKnown(name, id))
-      return lost(`member ${name} (${id}) was not in the member list before this change`)
-    // A member publishes its client URLs when it is up (etcd server/etcdserver/server.go, publishV3). Members that lost their disks may
-    // have founded the cluster once more, with the same ids: whoever holds data of the life before must not be started into it.
+      return finalRefusal(`member ${name} (${id}) was not in the member list before this change`)
+    // A member publishes its client URLs once it is up (etcd server/etcdserver/server.go, publishV3). Members
+    // that lost their disks may have bootstrapped the cluster again, with the same IDs. A member with data
+    // from before that must not be started.
     if (clientUrls.length === 0) {
-      return lost(
+      return finalRefusal(
         'it has never been up in the current cluster (no client URL in the member list), so its data is from before the cluster was re-created',
         name,
       )
@@ -232,10 +268,14 @@ const membership = ({ listed }: ClusterView, { ids, task, changing, except }: Wa
     ({ name, leaves }) =>
       leaves === undefined && !listed.some((row) => row.name === name || isUnnamed(name, row)),
   )
-  return missing ? lost('it is no longer in the member list', missing.name) : PASSED
+  return missing ? finalRefusal('it is no longer in the member list', missing.name) : PASSED
 }
 
-const health = (view: ClusterView, { task, ids, done, except, index }: ClusterWant): Verdict => {
+/** Checks every member outside `except`, and returns the first refusal. */
+const judgeEachMember = (
+  view: ClusterView,
+  { task, ids, done, except, index }: ClusterRequirements,
+): Verdict => {
   for (const { name, version } of task.members) {
     if (except.includes(name)) continue
     const asked = done.includes(name) ? version : undefined
@@ -246,7 +286,8 @@ const health = (view: ClusterView, { task, ids, done, except, index }: ClusterWa
   return PASSED
 }
 
-const leadership = ({ members, listed }: ClusterView): Verdict => {
+/** Checks that all members that see a leader see the same one, and that it is in the member list. */
+const judgeLeader = ({ members, listed }: ClusterView): Verdict => {
   const answered = members.flatMap(({ status }) => (status ? [status] : []))
   const leaders = new Set(answered.map(({ leader }) => leader).filter((leader) => leader !== ''))
   const [leader] = leaders
@@ -257,20 +298,22 @@ const leadership = ({ members, listed }: ClusterView): Verdict => {
     : notYet(`the leader ${leader} is not in the member list`)
 }
 
-const alarms = ({ alarms, members }: ClusterView): Verdict => {
+/** Checks that no alarm is raised. */
+const judgeAlarms = ({ alarms, members }: ClusterView): Verdict => {
   if (!alarms) return notYet('no healthy member returned the alarms')
   const alarm = alarms[0]
   if (!alarm) return PASSED
   const raiser = members.find(({ status }) => status?.memberId === alarm.memberId)
-  return lost(`the alarm ${alarm.alarm} is raised`, raiser?.name)
+  return finalRefusal(`the alarm ${alarm.alarm} is raised`, raiser?.name)
 }
 
-const space = ({ members }: ClusterView, { task }: ClusterWant): Verdict => {
+/** Checks that every database is below 80 % of its quota. */
+const judgeQuota = ({ members }: ClusterView, { task }: ClusterRequirements): Verdict => {
   for (const { name, status } of members) {
-    // What is asked for comes first: a roll may be what raises a quota that is nearly reached.
+    // The requested quota takes precedence: the roll may be raising one that is nearly reached.
     const quota = task.quotaBytes ?? status?.dbSizeQuota
     if (status && quota !== undefined && quota > 0 && isNearQuota(status.dbSize, quota)) {
-      return lost(
+      return finalRefusal(
         `its database holds ${status.dbSize} bytes, 80 % or more of the quota of ${quota} bytes`,
         name,
       )
@@ -279,13 +322,19 @@ const space = ({ members }: ClusterView, { task }: ClusterWant): Verdict => {
   return PASSED
 }
 
-const timers = ({ members }: ClusterView, { except }: ClusterWant): Verdict => {
+/** Checks that no revert timer runs for a member outside `except`. */
+const judgeTimers = ({ members }: ClusterView, { except }: ClusterRequirements): Verdict => {
   const armed = members.find((member) => member.armed && !except.includes(member.name))
-  return armed ? lost('its host is about to revert it on its own: the timer is armed', armed.name) : PASSED
+  return armed
+    ? finalRefusal('its host is about to revert it on its own: the timer is armed', armed.name)
+    : PASSED
 }
 
-/** The leader raises it within seconds once every member serves the new minor (server/etcdserver/version/monitor.go). */
-const clusterVersion = (view: ClusterView, { task, done }: ClusterWant): Verdict => {
+/**
+ * Checks that the cluster version has followed once all members serve the new minor. The leader raises it
+ * within seconds (etcd server/etcdserver/version/monitor.go).
+ */
+const judgeClusterVersion = (view: ClusterView, { task, done }: ClusterRequirements): Verdict => {
   const asked = task.members.map(({ version }) => minorOf(version))
   const settled =
     task.members.every(({ name }) => done.includes(name)) && new Set(asked).size === 1 && asked[0] !== ''
@@ -294,29 +343,31 @@ const clusterVersion = (view: ClusterView, { task, done }: ClusterWant): Verdict
   return notYet(`all members serve ${asked[0]}, but the cluster version is still ${view.clusterVersion}`)
 }
 
-const links = (view: ClusterView, { task, ids, done, except }: ClusterWant): Verdict =>
+/** Checks the peer connections between all members outside `except`. */
+const judgeAllLinks = (view: ClusterView, { task, ids, done, except }: ClusterRequirements): Verdict =>
   judgeLinks(view, { members: task.members, ids, done, except })
 
-const JUDGES: Readonly<Record<ClusterCondition, (view: ClusterView, want: Want) => Verdict>> = {
-  'member list': membership,
-  'members healthy': health,
-  'one leader': leadership,
-  'no alarms': alarms,
-  'room in the database': space,
-  'no timer armed': timers,
-  'links up': links,
-  'cluster version': clusterVersion,
-}
+const JUDGES: Readonly<Record<ClusterCondition, (view: ClusterView, want: CurrentRequirements) => Verdict>> =
+  {
+    'member list': judgeMemberList,
+    'members healthy': judgeEachMember,
+    'one leader': judgeLeader,
+    'no alarms': judgeAlarms,
+    'room in the database': judgeQuota,
+    'no timer armed': judgeTimers,
+    'links up': judgeAllLinks,
+    'cluster version': judgeClusterVersion,
+  }
 
 /**
- * Do members hold the same data? Only those of one version are compared, as what goes into the hash differs between minors, and only
- * at one compact revision: where that differs, a compaction is under way and one has to ask again (etcd
- * tests/robustness/client/kvhash.go).
+ * Checks that the members' hashes match. Compares only members of one version, because the hash's input
+ * differs between minors. Different compact revisions mean that a compaction is in progress, and call for a
+ * retry (etcd tests/robustness/client/kvhash.go).
  */
 export const judgeHashes = (hashes: readonly KeysHash[], view: ClusterView): Verdict => {
   const firsts = new Map<string, KeysHash>()
   for (const hash of hashes) {
-    const version = memberOf(view, hash.member)?.status?.version ?? ''
+    const version = findMember(view, hash.member)?.status?.version ?? ''
     const first = firsts.get(version)
     firsts.set(version, first ?? hash)
     if (!first) continue

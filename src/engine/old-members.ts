@@ -1,16 +1,17 @@
 import { canLoseMembers, OLD_NEXT } from '../cluster/raft-members.js'
 import type { RollTask } from './port.js'
-import { RollFailure, stopped } from './stop.js'
-import { memberOf } from './view.js'
+import { RollFailure, rollFailure } from './stop.js'
+import { findMember } from './view.js'
 import { look, type EngineState } from './work.js'
 
-const RESTARTS: ReadonlySet<RollTask['act']> = new Set([undefined, 'roll', 'move'] as const)
+const RESTARTING_ACTS: ReadonlySet<RollTask['act']> = new Set([undefined, 'roll', 'move'] as const)
 
 /**
- * Does what restarts a member, and ends the way there if it came back with old members, as etcd 3.6 can. If it fails, that is the reason, although
- * another member may be the one that is unhealthy. Throws RollFailure.
+ * Runs `act`, then throws RollFailure if the member restarted with an outdated membership, a bug of etcd 3.6.
+ * If `act` fails, this cause is added to its failure, because another member may be the one that looks
+ * unhealthy.
  */
-export const withItsMembers = async (
+export const withMembershipCheck = async (
   work: EngineState,
   member: string,
   act: () => Promise<void>,
@@ -18,33 +19,38 @@ export const withItsMembers = async (
   try {
     await act()
   } catch (error) {
-    const says = error instanceof RollFailure && !error.cancelled && (await oldMembersOf(work, member))
-    if (!says) throw error
-    const why = [`${member} ${says}`, error.facts.why].filter((clause) => clause !== undefined).join('; ')
+    const clause =
+      error instanceof RollFailure && !error.cancelled && (await describeOldMembership(work, member))
+    if (!clause) throw error
+    const why = [`${member} ${clause}`, error.facts.why].filter((clause) => clause !== undefined).join('; ')
     throw error.withFacts({ why, next: OLD_NEXT })
   }
-  const says = await oldMembersOf(work, member)
-  if (says === undefined) return
-  throw stopped(work, {
+  const clause = await describeOldMembership(work, member)
+  if (clause === undefined) return
+  throw rollFailure(work, {
     what: 'its restart triggered a bug in etcd 3.6',
     member,
-    why: `it ${says}`,
+    why: `it ${clause}`,
     state: 'it is running, and no other member is restarted until this is fixed',
     next: OLD_NEXT,
   })
 }
 
-const oldMembersOf = async (work: EngineState, member: string): Promise<string | undefined> => {
+/**
+ * Describes how a restarted member's raft differs from the member list; undefined if it matches or is
+ * unknown.
+ */
+const describeOldMembership = async (work: EngineState, member: string): Promise<string | undefined> => {
   const { world, task } = work
-  if (!RESTARTS.has(task.act)) return undefined
+  if (!RESTARTING_ACTS.has(task.act)) return undefined
   try {
     const { view } = await look(work, [])
-    const version = memberOf(view, member)?.status?.version
-    // Nothing is asked where that cannot be: another look would follow.
+    const version = findMember(view, member)?.status?.version
+    // Unaffected versions are not queried, because that would discard the cached look.
     if (!canLoseMembers(version ?? '') || view.listed === undefined) return undefined
     return await world.oldMembers?.(member, version!, view.listed)
   } catch {
-    // Whoever does not answer is told of by the gate that follows.
+    // The next gate reports a member that does not respond.
     return undefined
   }
 }

@@ -1,3 +1,8 @@
+// The engine knows no host: it is control flow over `RollWorld`, and reports to a `RollListener`. The real
+// world is apply/world.ts, the simulated one is in __tests__/simulation.
+//
+// A look is one query of all members. A gate is a health check that must pass before the engine continues.
+
 import type { AlarmEntry, StatusEntry, MemberListed } from '../cluster/answers.js'
 import type { HashPace, KeysHash } from '../cluster/divergence.js'
 import type { ClusterCondition, MemberCondition, PhaseSpan, RollPhase } from '../cluster/roll-phase.js'
@@ -5,52 +10,60 @@ import type { Defragmented } from '../cluster/sizes.js'
 import type { MendsLinks } from '../cluster/verdict.js'
 import type { LastWords } from '../etcd/last-words.js'
 
-/** One member as it is at this moment. */
+/** The current state of one member. */
 export interface MemberView {
   /** Name in `hosts`. */
   readonly name: string
   /**
-   * systemd's words; empty where the host did not answer. Of a member that serves and was not looked at closely, nobody has asked:
-   * it is active and running then, with no restarts, no pid and no timer.
+   * systemd's ActiveState; empty if the host did not respond. The host of a serving member is only queried on
+   * request (see `RollWorld.look`). Otherwise the member is reported as active and running, without restarts,
+   * PID or timer.
    */
   readonly activeState: string
   readonly subState: string
-  /** NRestarts: how often systemd has restarted it by itself. */
+  /** systemd's NRestarts: the number of automatic restarts. */
   readonly restarts: number
   readonly mainPid: number
-  /** It serves linearizable reads: `/readyz` answers 200, or etcdctl reads a key where the release has no `/readyz`. */
+  /**
+   * True if it serves linearizable reads: `/readyz` returns 200 or, in releases without it, etcdctl can read
+   * a key.
+   */
   readonly ready: boolean
-  /** What the member itself says; undefined where it does not answer. */
+  /** The member's own status; undefined if it does not respond. */
   readonly status: StatusEntry | undefined
-  /** Why there is no status, one clause; empty where there is. */
+  /** The reason why there is no status, as one clause; otherwise empty. */
   readonly reason: string
-  /** The host's own timer is armed: a roll holds this member, or one died holding it. false where the host did not answer. */
+  /**
+   * True while the revert timer on its host runs, started by this run or by one that died. False if the host
+   * did not respond.
+   */
   readonly armed: boolean
-  /** Ids of members to which it has a live connection of its own; absent where it does not tell. */
+  /** IDs of the members that it has an outgoing connection to; absent if unknown. */
   readonly peers?: readonly string[]
   /**
-   * Neither its host nor the member itself can be asked, as no session leads there and its client URL is not open to other hosts, but all others have live
-   * connections to it. Absent: it can be asked, or is down.
+   * Set if all other members have live connections to it, but it cannot be queried itself: there is no
+   * session to its host, and other hosts cannot reach its client URL.
    */
   readonly vouchedFor?: true
 }
 
-/** The cluster as it is at this moment, asked anew each time; nothing is remembered. */
+/** The result of one look at the cluster. Nothing in it comes from an earlier look. */
 export interface ClusterView {
-  /** In the order of `hosts`. */
+  /** The members in the order of `hosts`. */
   readonly members: readonly MemberView[]
-  /** `member list` as a healthy member tells it; undefined where none does. */
+  /** The member list, from a healthy member; undefined if none returned it. */
   readonly listed: readonly MemberListed[] | undefined
-  /** Alarms that are raised, as the statuses have them; undefined where no member says. */
+  /** Raised alarms, taken from the statuses; undefined if no member returned one. */
   readonly alarms: readonly AlarmEntry[] | undefined
   /**
-   * `etcdcluster` of `/version`, X.Y.Z, the highest that any member tells, ready or not; undefined where none does. Once it has reached a new
-   * minor, older binaries refuse to start (etcd server/etcdserver/version/downgrade.go).
+   * The highest `etcdcluster` (X.Y.Z) in `/version` of any member, ready or not; undefined if none responds.
+   * Once it has reached a new minor, older binaries refuse to start (etcd
+   * server/etcdserver/version/downgrade.go).
    */
   readonly clusterVersion: string | undefined
 }
 
-/** Who is to lead. */
+/** The member that is to become the leader. */
 export interface Heir {
   readonly name: string
   readonly id: string
@@ -64,200 +77,213 @@ export interface WriteGap {
 }
 
 /**
- * All that the roll engine may ask of the world. The real one works over SSH, the simulated one in memory; the engine cannot tell.
- * Every call may throw Failure. The engine takes each of them for one of unknown outcome (it may have happened), so calls on one
- * member are idempotent, and the engine calls again, or reverts the member, before it does anything else. It makes one call
- * at a time.
+ * Everything the engine can do to a cluster. The engine makes one call at a time.
+ *
+ * Any call may throw Failure, and may have taken effect all the same. Calls on one member are therefore
+ * idempotent. After a failure the engine repeats the call or reverts the member before it does anything else.
  */
 export interface RollWorld {
-  /** Milliseconds of a clock that never goes back. */
+  /** Returns the time of a monotonic clock, in milliseconds. */
   now(): number
-  /** Never rejects; ends early when `wake` is aborted, at once where it already is. */
+  /** Waits for `ms`, or until `wake` is aborted. Never rejects. */
   sleep(ms: number, wake?: AbortSignal): Promise<void>
   /**
-   * Every member says itself how it is. The hosts are asked as well of those in `closely`, all where that is absent, and of those that do
-   * not serve. Members that cannot be asked are in it, with their reason; throws only where nothing can be asked at all.
+   * Queries every member. Also queries the hosts of the members in `closely` (default: all) and of members
+   * that do not serve. systemd can add nothing about the others, and skipping them keeps the duration of a
+   * roll linear in the number of members.
+   *
+   * Unreachable members are included with a reason. Throws only if nothing can be queried at all.
    */
   look(closely?: readonly string[]): Promise<ClusterView>
-  /** Of all members at one and the same revision: at this one, the newest that a look has told, unless it cannot be had. */
+  /** Hashes the keys of all members at one revision: at `revision`, unless that is unavailable. */
   hashKv(revision: string, pace: HashPace): Promise<readonly KeysHash[]>
-  /** Hands leadership to another voter, by name and member id; resolves when etcd says it is done. */
+  /** Transfers the leadership to another voter, and resolves when etcd reports success. */
   moveLeader(from: string, to: Heir): Promise<void>
   /**
-   * Arms the host's own timer and notes the main process that runs now; gives its pid, 0 where none runs. Unless disarmed within
-   * `seconds`, the host does by itself what `revert` does. Clears what `disarm` would tell of an earlier revert.
+   * Starts the revert timer on the host: unless `disarm` follows within `seconds`, the host reverts the
+   * member by itself. Clears the record of an earlier revert. Records and returns the current PID, 0 if none.
    */
   arm(member: string, seconds: number): Promise<number>
-  /** Puts the staged files in place. Keeps those that it replaces; where they are swapped already, the ones kept stay. */
+  /** Puts the staged files in place and keeps the old ones. A repeated call preserves the originals. */
   swap(member: string): Promise<void>
   /**
-   * Restarts the service and does not wait for it to be ready. When it resolves, no look shows an earlier state any more (the
-   * old process, an earlier failure), and the service's restart counter has begun anew.
+   * Restarts the service without waiting for it to be ready. Afterwards no look shows the old process or an
+   * earlier failure, and the restart counter is reset.
    */
   restart(member: string): Promise<void>
   /**
-   * Confirms the change: the timer is gone, the swap final, and `done` in the host's own journal. `reverted`: too late, the host has
-   * reverted the member since it was armed. Where nothing is armed and nothing was reverted: `confirmed`.
+   * Confirms the change: stops the timer, makes the swap final and writes `done` to the host's journal.
+   * Returns `reverted` if the host has reverted the member since `arm`. Otherwise returns `confirmed`, even
+   * if no timer was running.
    */
   disarm(member: string, done?: string): Promise<'confirmed' | 'reverted'>
   /**
-   * Does at once what the timer would do; also where it already did. Files that were swapped and not confirmed are reverted;
-   * the service is restarted only where they were and the process noted by `arm` no longer runs, so that a change which was
-   * never started costs no restart. The timer is gone afterwards, and no look shows an earlier state any more.
+   * Restores the files of an unconfirmed change now, as the timer would; harmless if it already has. Restarts
+   * the service only if files were restored and the process recorded by `arm` has ended, so a change that
+   * never started costs no restart. Afterwards the timer is stopped, and no look shows an earlier state.
    */
   revert(member: string): Promise<void>
   /**
-   * What the unconfirmed change of a member means to its process. `same-process`: nothing was swapped, or what runs is from before it,
-   * and `revert` restarts nothing. `started`: none ran before, and one was started with a new pair and nothing else new.
-   * undefined: anything else. A world without this cannot tell.
+   * Reports how an unconfirmed change relates to the member's process.
+   * - `same-process`: nothing was swapped, or the process is older, so `revert` restarts nothing.
+   * - `started`: no process ran before, and one was started with only a new key and certificate.
+   * - undefined: anything else.
    */
   leftChange?(member: string): Promise<'same-process' | 'started' | undefined>
   /**
-   * Has the member write its database anew, without what is free in it, and resolves when etcd says that it has; it serves nobody
-   * meanwhile. Waits `timeoutMs` at the most, and no longer once `wake` is aborted: etcd goes on with it then.
+   * Defragments the member's database, during which the member serves no requests. Stops waiting after
+   * `timeoutMs` or when `wake` is aborted; etcd then continues on its own.
    */
   defragment(member: string, timeoutMs: number, wake: AbortSignal): Promise<void>
-  /** Adds a new member to the list as a learner by way of one that serves, unless it is there; gives its id. */
+  /** Asks the member `through` to add a learner, unless it is listed already. Returns its ID. */
   addLearner(member: string, through: string): Promise<string>
-  /** Starts a member for the first time, by what was prepared on its host, and does not wait until it serves. */
+  /** Starts a prepared member for the first time, without waiting for it to serve. */
   found(member: string): Promise<void>
-  /** Gives a learner its vote, unless it has it; etcd refuses while it has not caught up. */
+  /** Promotes a learner, unless it votes already. etcd refuses until it has caught up. */
   promote(member: string, id: string, through: string): Promise<void>
-  /** Has the others look for the member with this id at `peerUrl`, unless they do. */
+  /** Sets the peer URL of a member in the member list, unless it is set already. */
   readdress(id: string, peerUrl: string, through: string): Promise<void>
-  /** Takes the member with this id out of the list, unless it is out. */
+  /** Removes a member from the member list, if it is still there. */
   remove(id: string, through: string): Promise<void>
   /**
-   * How the members that a member of this version works with differ from those in the list, a clause that follows its name; undefined: they
-   * do not, or nobody can tell. A world without this cannot.
+   * Describes how the membership in the member's raft differs from the member list, as a clause that follows
+   * its name. Returns undefined if they match or if that is unknown.
    */
   oldMembers?(member: string, version: string, listed: readonly MemberListed[]): Promise<string | undefined>
-  /** How the member's process that was started last has ended, if it has, and why; all that it said is shown in the log. */
+  /** Logs the journal of the member's last start, and returns whether and why that process exited. */
   lastWords(member: string): Promise<LastWords>
-  /** Runs the user's hook on the runner, and gives whether there is one; a failing one throws. */
+  /** Runs the user's hook on the runner and returns whether there is one. Throws if it fails. */
   hook(when: 'before' | 'after', member: string): Promise<boolean>
-  /** One line in the host's own journal. */
+  /** Writes one line to the host's journal. */
   audit(member: string, text: string): Promise<void>
-  /** undefined where no canary runs. */
+  /** Returns the canary's figures; undefined if no canary runs. */
   writeGap(): WriteGap | undefined
   say(line: string): void
 }
 
 export interface RollPolicy {
-  /** How long a member may take to become healthy, milliseconds. */
+  /** The time a member has to become healthy, in milliseconds. */
   readonly timeoutMs: number
-  /** How long it must stay so, milliseconds. */
+  /** The time it must then stay healthy, in milliseconds. */
   readonly soakMs: number
-  /** A roll stops at the next safe point after a longer gap; undefined: no limit. Milliseconds. */
+  /** A longer write gap stops the roll before the next member; undefined means no limit. */
   readonly maxWriteGapMs: number | undefined
   /** Time between two looks, milliseconds. */
   readonly pollMs: number
-  /** How long after a cancel the member in hand may still be waited for, milliseconds: less than the CI system leaves us. */
+  /**
+   * The time the current member still gets after a cancel. It is shorter than the CI system's grace period.
+   */
   readonly cancelGraceMs: number
-  /** One or two voters: a restart stops writes, and the user has allowed it. */
+  /** True if the user accepts that restarting one of one or two voters stops writes. */
   readonly allowDowntime: boolean
 }
 
 /**
- * What the engine is to do: members in the order of `hosts`, each with what it has to be afterwards. Made from a fresh look at
- * what runs and what files are in place, so that members rolled by an earlier run are not rolled again. A member whose timer
- * is armed has to be given to the engine even where nothing is left to roll: it confirms that member, or reverts it.
+ * The engine's assignment: the members in the order of `hosts`, each with its target state. It is built from
+ * a fresh look at processes and files, so members that an earlier run finished are not changed again.
+ *
+ * A member whose revert timer runs must be passed even if nothing is left to change: the engine confirms or
+ * reverts it.
  */
 export interface RollTask {
   readonly members: readonly {
     readonly name: string
-    /** It counts for the quorum; a learner does not. */
+    /** True for a voter, false for a learner. */
     readonly votes: boolean
-    /** Version that it has to serve afterwards; empty: whatever it is. */
+    /** The version that it must serve afterwards; empty means any. */
     readonly version: string
-    /** It has to be rolled; others are as asked and only part of every gate. */
+    /** True if it needs the change. Other members only take part in the gates. */
     readonly roll: boolean
     /**
-     * Its timer was armed when that was looked at: an earlier run has left it unconfirmed. Needed also where the timer has fired
-     * by the time the roll begins, as the host has then undone what this task takes for granted.
+     * True if an earlier run's revert timer was running when the task was built. The timer may fire before
+     * the roll begins, and the host then undoes what this task relies on.
      */
     readonly unconfirmed?: boolean
-    /** Its key and certificate are refused by all: it is down already, and a new pair takes nothing from anybody. */
+    /** True if all others reject its certificate. It is down already, so a new one cannot do harm. */
     readonly cutOff?: boolean
-    /** Which missing links its restart is to mend; absent: none. */
+    /** The missing peer connections that its restart is expected to repair, if any. */
     readonly mendsLinks?: MendsLinks | undefined
-    /** Its restart brings it to another peer URL, where the others are to look for it; absent: it stays where it is. */
+    /** Set if its restart changes its peer URL, which the member list must follow. */
     readonly moves?: { readonly id: string; readonly from: string; readonly to: string }
-    /** It is to come into the cluster, at this peer URL; absent: it is there. */
+    /** The peer URL of a member that is to be added. */
     readonly joins?: string
-    /** It is to go from where it is, by its id; absent: it stays. */
+    /** The ID of a member that is to be removed. */
     readonly leaves?: string
-    /** It works with old members, and must not lead: it would leave new ones out; absent: no. */
+    /** Set if its raft has an outdated membership. It must not lead, because it would ignore new members. */
     readonly isOld?: true
   }[]
-  /** `renew`: pairs are exchanged, nothing is restarted. `defragment`: databases are. `join`, `remove`, `move`: who is there changes, or where. Absent: a roll. */
+  /** The kind of change; default `roll`. `renew` replaces keys and certificates without a restart. */
   readonly act?: 'roll' | 'renew' | 'defragment' | 'join' | 'remove' | 'move'
-  /** Put back by this very run before the task was made, as an earlier run had left them unconfirmed; absent: none. */
+  /** Members that this run has already reverted because an earlier run left them unconfirmed. */
   readonly undone?: readonly string[]
-  /** Empty: no member tells it, as no quorum is there. */
+  /** The cluster ID; empty if it is unknown because there is no quorum. */
   readonly clusterId: string
-  /** `--quota-backend-bytes`, for members that do not tell it (before 3.6); undefined: unknown. */
+  /** `--quota-backend-bytes`, which members before 3.6 do not report; undefined if unknown. */
   readonly quotaBytes: number | undefined
-  /** Members whose database is so near its quota that nobody may write; absent: none. */
+  /** Members whose database is so near its quota that the action must not write. */
   readonly full?: readonly string[]
-  /** The roll crosses a minor version: the last member is the point of no return. */
+  /** True if the roll changes the minor version. The last member is then the point of no return. */
   readonly minorUpgrade: boolean
 }
 
-/** How a roll ended. */
+/** The progress that a roll made. */
 export interface RollResult {
   /** Members that were rolled and confirmed, in the order it happened. */
   readonly rolled: readonly string[]
-  /** The member that was reverted, where one was. */
+  /** The member that was reverted, if any. */
   readonly reverted: string | undefined
-  /** Members that were not touched though they had to be rolled. */
+  /** Members that needed the change but were not touched. */
   readonly untouched: readonly string[]
 }
 
-/** What a gate says of the cluster, or of a member of it. */
+/** The result of a health check of the cluster or of one member. */
 export type Verdict = { readonly ok: true } | Refusal
 
 export interface Refusal {
   readonly ok: false
-  /** One clause, of `member` where there is one. */
+  /** One clause, about `member` if that is set. */
   readonly reason: string
-  /** Whom it is about; undefined: the cluster as a whole. */
+  /** The member concerned; undefined for the cluster as a whole. */
   readonly member?: string | undefined
-  /** Waiting will not help. */
+  /** True if waiting will not help. */
   readonly final: boolean
-  /** What did not hold, in a word or two; those before it in its list did. */
+  /** The condition that failed. Those before it in its list have passed. */
   readonly condition?: MemberCondition | ClusterCondition
 }
 
 export const PASSED: Verdict = { ok: true }
 
-/** It does not hold yet, and no member is to blame. */
+/** Returns a refusal that waiting may resolve and that blames no member. */
 export const notYet = (reason: string): Refusal => ({ ok: false, reason, final: false })
 
-/** One clause, which names whom it is about, unless that is `inHand`. */
-export const saidOf = ({ member, reason }: Pick<Refusal, 'member' | 'reason'>, inHand?: string): string =>
-  member === undefined || member === inHand ? reason : `${member}: ${reason}`
+/** Returns the reason, prefixed with the member's name unless that is the current member, `inHand`. */
+export const describeRefusal = (
+  { member, reason }: Pick<Refusal, 'member' | 'reason'>,
+  inHand?: string,
+): string => (member === undefined || member === inHand ? reason : `${member}: ${reason}`)
 
-/** What a Stop says of the verdict that it stopped at. */
-export const stopOf = (verdict: Verdict): { readonly member?: string | undefined; readonly why?: string } =>
+/** Returns the member and the reason of a failed check, as fields of a `Stop`. */
+export const refusalFacts = (
+  verdict: Verdict,
+): { readonly member?: string | undefined; readonly why?: string } =>
   verdict.ok ? {} : { member: verdict.member, why: verdict.reason }
 
-/** Hears of a roll while it goes on; none of this may throw, or changes what the roll does. */
+/** Observer of a roll in progress. Its methods must not throw or influence the roll. */
 export interface RollListener {
-  /** `member` is empty where it is the cluster as a whole. */
+  /** Reports the start of a phase. `member` is empty for the cluster as a whole. */
   began?(member: string, phase: RollPhase): void
   ended?(span: PhaseSpan): void
   looked?(view: ClusterView): void
-  /** What is waited for in the phase under way, one clause; empty where it holds and only has to go on doing so. */
+  /** Reports what the current phase waits for; empty if the check passes and only has to keep passing. */
   waiting?(reason: string): void
-  /** The database of a member was written anew, and it is healthy. */
+  /** Reports that a member was defragmented and is healthy. */
   defragmented?(of: Defragmented): void
-  /** Something was decided that people want to know, one sentence without full stop. */
+  /** Reports a decision worth a notice, as a sentence without a full stop. */
   decided?(what: string): void
 }
 
 /** The phase under way. */
-export interface PhaseNow {
+export interface CurrentPhase {
   readonly member: string
   readonly phase: RollPhase
   readonly from: number

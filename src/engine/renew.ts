@@ -1,174 +1,196 @@
 import { clauseOf } from '../failure.js'
-import { engine } from './engine.js'
+import { defineEngine } from './engine.js'
 import { judgeCluster, judgeMember } from './gates.js'
 import {
   type ClusterView,
   type RollTask,
-  saidOf,
-  stopOf,
+  describeRefusal,
+  refusalFacts,
   PASSED,
   type Verdict,
   type RollResult,
 } from './port.js'
-import { confirm, reverted, RESERVE_MS, stateAfter, type InHand, finishLeftovers } from './revert.js'
-import { cancelledBefore, stopped, type RollFailure } from './stop.js'
-import { type Pick, oneByOne } from './turns.js'
-import { leaderOf, memberOf } from './view.js'
+import {
+  confirm,
+  revertAndExplain,
+  RESERVE_MS,
+  stateAfterRevert,
+  type PendingChange,
+  finishLeftovers,
+} from './revert.js'
+import { cancelledBefore, rollFailure, type RollFailure } from './stop.js'
+import { type Turn, oneByOne } from './turns.js'
+import { findLeader, findMember } from './view.js'
 import { waitFor } from './wait.js'
 import {
   type Next,
-  type Sick,
-  judgeRest,
+  type Unhealthy,
+  judgeAllExcept,
   judgeSteady,
-  wantOf,
-  enter,
+  memberRequirements,
+  enterPhase,
   type EngineState,
-  resultOf,
+  successResult,
   type RollRules,
 } from './work.js'
 
 /**
- * Whose pair is exchanged next. Members that are cut off by theirs first, whatever else is wrong: they are down already, so that
- * nobody is hurt, and nothing else is possible before. Then followers in the order of `hosts`, the leader last, and none while
- * another voter is unhealthy.
+ * Chooses the next member to get a new certificate. Members whose certificate is rejected come first: they
+ * are down already, and nothing else works before. Then come followers in the order of `hosts` and the leader
+ * last, but none while another voter is unhealthy.
  */
 export const nextRenewal = (
   view: ClusterView,
   task: RollTask,
   done: readonly string[],
-  sick: readonly Sick[],
+  sick: readonly Unhealthy[],
 ): Next => {
   const waiting = task.members.filter(({ name, roll }) => roll && !done.includes(name))
   if (waiting.length === 0) return { kind: 'finished' }
-  const cutOff = waiting.find(({ name, cutOff }) => cutOff === true && answers(view, name))
+  const cutOff = waiting.find(({ name, cutOff }) => cutOff === true && hostResponds(view, name))
   if (cutOff) return { kind: 'next', member: cutOff.name }
   const other = sick.find(({ member }) => sick.length > 1 || !waiting.some(({ name }) => name === member))
   if (other) return { kind: 'blocked', ...other }
   const repair = waiting.find(({ name }) => name === sick[0]?.member)
   if (repair) return { kind: 'next', member: repair.name }
-  const leader = leaderOf(view)?.name
+  const leader = findLeader(view)?.name
   const next = waiting.find(({ name }) => name !== leader) ?? waiting[0]!
   return { kind: 'next', member: next.name }
 }
 
-/** Its host answers: something can be done there. */
-const answers = (view: ClusterView, name: string): boolean =>
-  !['', undefined].includes(memberOf(view, name)?.activeState)
+/** Checks whether the member's host responded, so that it can be worked on. */
+const hostResponds = (view: ClusterView, name: string): boolean =>
+  !['', undefined].includes(findMember(view, name)?.activeState)
 
 /**
- * Shows with new connections that a member serves its new pair, and is taken with it by those in `beside`, as server and as client;
- * rejects with why not. `serves`: it serves clients too; without a quorum a member listens to its peers alone.
+ * Verifies on new connections that a member serves its new certificate, and that the members in `beside`
+ * accept it as server and as client. Rejects with the reason otherwise. `serves` includes the client port:
+ * without a quorum a member listens only to its peers.
  */
 export type Prove = (
   member: string,
   about: { readonly beside: readonly string[]; readonly serves: boolean },
 ) => Promise<void>
 
-/** Time that the host's timer leaves besides that for becoming healthy and staying so: slow connections, a look or two. */
+/** Extra time on the revert timer beyond the health timeout and the soak, for slow connections and looks. */
 const SLACK_MS = 60_000
-/** etcd reads the pair at each handshake: what is refused for as long as this stays refused. Milliseconds. */
+/** etcd reads the certificate at each handshake, so one that is rejected for this long stays rejected. */
 const PROOF_MS = 10_000
 
 /**
- * Exchanges the pair of one member: gate, timer, swap, proof on the wire, gate, soak, confirmation. A process that runs is not
- * restarted; one that ended for its pair is started. Throws RollFailure, before which the old pair is back, unless the member
- * was not touched.
+ * Replaces the key and certificate of one member: gate, timer, swap, proof, soak, confirmation. A running
+ * process is not restarted; one that exited over its certificate is started. On a failure it restores the old
+ * pair and throws RollFailure.
  */
-export const renewMember = async (work: EngineState, pick: Pick, prove: Prove): Promise<void> => {
-  const { member } = pick
+export const renewMember = async (work: EngineState, turn: Turn, prove: Prove): Promise<void> => {
+  const { member } = turn
   const { world, policy } = work
-  const view = await ready(work, pick)
-  const seen = memberOf(view, member)
+  const view = await gateBefore(work, turn)
+  const seen = findMember(view, member)
   const seconds = Math.ceil((policy.timeoutMs + policy.soakMs + SLACK_MS) / 1000)
-  const hand: InHand = {
+  const pending: PendingChange = {
     member,
     version: seen?.status?.version,
     armedUntil: world.now() + seconds * 1000,
     pid: seen?.mainPid,
   }
-  await exchange(work, pick, hand, { seconds, prove })
-  if (!isCutOff(work, member)) await staysHealthy(work, pick, hand, view)
-  await gateAndConfirm(work, hand)
+  await replaceAndProve(work, turn, pending, { seconds, prove })
+  if (!isCutOff(work, member)) await soakOrRevert(work, turn, pending, view)
+  await confirmRenewal(work, pending)
   work.rolled.push(member)
   world.say(`${member}: its new certificate is served, accepted and confirmed`)
 }
 
+/** Checks whether the other members reject this member's current certificate. */
 const isCutOff = ({ task }: EngineState, member: string): boolean =>
   task.members.some(({ name, cutOff }) => name === member && cutOff === true)
 
-/** Everything else is healthy; a member that is cut off is down already, and waits for nobody. */
-const ready = async (work: EngineState, { member, sick }: Pick): Promise<ClusterView> => {
-  enter(work, member, 'gate')
+/**
+ * Waits until the cluster is healthy, and returns that view. A member that is cut off is down already and
+ * does not wait.
+ */
+const gateBefore = async (work: EngineState, { member, sick }: Turn): Promise<ClusterView> => {
+  enterPhase(work, member, 'gate')
   const until = work.world.now() + work.policy.timeoutMs
-  const judge = isCutOff(work, member) ? () => ({ ok: true }) as const : judgeRest(work, sick)
+  const judge = isCutOff(work, member) ? () => ({ ok: true }) as const : judgeAllExcept(work, sick)
   const { verdict, view, cancelled } = await waitFor(work, judge, { until, closely: [member] })
   if (cancelled) throw cancelledBefore(work, `${member} was touched`)
   if (verdict.ok && view) return view
-  throw stopped(work, {
+  throw rollFailure(work, {
     what: `the cluster is not healthy, so the certificate of ${member} was not replaced`,
-    ...stopOf(verdict),
+    ...refusalFacts(verdict),
   })
 }
 
-interface Exchange {
+interface ReplaceOptions {
   readonly seconds: number
   readonly prove: Prove
 }
 
-/** Arms, swaps, has it proven. Any failure leaves an unknown outcome: the old pair is reverted. */
-const exchange = async (
+/**
+ * Starts the revert timer, swaps the pair and verifies it. After any failure it restores the old pair and
+ * throws RollFailure.
+ */
+const replaceAndProve = async (
   work: EngineState,
-  pick: Pick,
-  hand: InHand,
-  { seconds, prove }: Exchange,
+  turn: Turn,
+  pending: PendingChange,
+  { seconds, prove }: ReplaceOptions,
 ): Promise<void> => {
   const { world } = work
-  const { member } = pick
-  const starts = hand.pid === 0
+  const { member } = turn
+  const starts = pending.pid === 0
   let what = 'the revert timer on its host could not be started'
   let failure: RollFailure | undefined
   try {
-    enter(work, member, 'arm')
+    enterPhase(work, member, 'arm')
     await world.arm(member, seconds)
     if (work.cancelledAt === undefined) {
       what = 'its new certificate could not be put in place'
-      enter(work, member, 'swap')
+      enterPhase(work, member, 'swap')
       await world.swap(member)
     }
     if (work.cancelledAt === undefined && starts) {
       what = 'it could not be started'
-      enter(work, member, 'restart')
+      enterPhase(work, member, 'restart')
       await world.restart(member)
     }
     if (work.cancelledAt !== undefined) {
-      failure = await reverted(work, hand, {
+      failure = await revertAndExplain(work, pending, {
         what: 'the run was cancelled before it was confirmed',
         started: false,
       })
     }
   } catch (cause) {
-    failure = await reverted(work, hand, { what, why: clauseOf(cause), cause, started: false })
+    failure = await revertAndExplain(work, pending, { what, why: clauseOf(cause), cause, started: false })
   }
   if (failure) throw failure
-  enter(work, member, 'prove')
-  const why = await proof(work, pick, hand, prove)
+  enterPhase(work, member, 'prove')
+  const why = await proveWithRetries(work, turn, pending, prove)
   if (why === undefined) return
-  throw await reverted(work, hand, { what: 'its new certificate is rejected', why, started: false })
+  throw await revertAndExplain(work, pending, {
+    what: 'its new certificate is rejected',
+    why,
+    started: false,
+  })
 }
 
-/** undefined: proven. Tried again for a while, as connections fail for other reasons too. */
-const proof = async (
+/**
+ * Verifies the new certificate, retrying because connections also fail for other reasons. Returns the last
+ * error, or undefined on success.
+ */
+const proveWithRetries = async (
   work: EngineState,
-  { member, sick }: Pick,
-  hand: InHand,
+  { member, sick }: Turn,
+  pending: PendingChange,
   prove: Prove,
 ): Promise<string | undefined> => {
   const { world, policy, task } = work
-  const patience = isCutOff(work, member) ? policy.timeoutMs : Math.min(PROOF_MS, policy.timeoutMs)
-  const until = Math.min(world.now() + patience, hand.armedUntil - RESERVE_MS)
+  const timeoutMs = isCutOff(work, member) ? policy.timeoutMs : Math.min(PROOF_MS, policy.timeoutMs)
+  const until = Math.min(world.now() + timeoutMs, pending.armedUntil - RESERVE_MS)
   const beside = task.members
     .map(({ name }) => name)
-    .filter((name) => name !== member && (work.rolled.includes(name) || !isUnwell(work, sick, name)))
+    .filter((name) => name !== member && (work.rolled.includes(name) || !isUnfitAsPeer(work, sick, name)))
   for (;;) {
     let why: string
     try {
@@ -182,24 +204,27 @@ const proof = async (
   }
 }
 
-/** Nothing that is between it and another member says anything of the other one's pair. */
-const isUnwell = (work: EngineState, sick: readonly string[], name: string): boolean =>
+/** Checks whether a member is cut off or unhealthy, so that it cannot verify another member's certificate. */
+const isUnfitAsPeer = (work: EngineState, sick: readonly string[], name: string): boolean =>
   isCutOff(work, name) || sick.includes(name)
 
-/** The same process goes on, healthy in looks of new connections, for as long as a rolled one has to be; and so do the others. */
-const staysHealthy = async (
+/**
+ * Waits until the member, on new connections, and all others have stayed healthy for the soak time. Otherwise
+ * restores the old pair and throws RollFailure.
+ */
+const soakOrRevert = async (
   work: EngineState,
-  { member, sick }: Pick,
-  hand: InHand,
+  { member, sick }: Turn,
+  pending: PendingChange,
   before: ClusterView,
 ): Promise<void> => {
   const { world, policy } = work
-  const seen = memberOf(before, member)
+  const seen = findMember(before, member)
   const process = seen && seen.mainPid !== 0 ? { pid: seen.mainPid, restarts: seen.restarts } : undefined
-  enter(work, member, 'soak')
-  const itself = judgeSteady(work, { ...wantOf(work, member), process }, sick)
-  const others = judgeRest(work, [member, ...sick])
-  const until = Math.min(world.now() + policy.timeoutMs + policy.soakMs, hand.armedUntil - RESERVE_MS)
+  enterPhase(work, member, 'soak')
+  const itself = judgeSteady(work, { ...memberRequirements(work, member), process }, sick)
+  const others = judgeAllExcept(work, [member, ...sick])
+  const until = Math.min(world.now() + policy.timeoutMs + policy.soakMs, pending.armedUntil - RESERVE_MS)
   const { verdict, view, cancelled } = await waitFor(
     work,
     (latest, index) => {
@@ -209,29 +234,36 @@ const staysHealthy = async (
     { until, steadyMs: policy.soakMs, closely: [member], onCancel: 'finish' },
   )
   if (verdict.ok) return
-  const pid = view && memberOf(view, member)?.mainPid
-  throw await reverted(work, hand, {
+  const pid = view && findMember(view, member)?.mainPid
+  throw await revertAndExplain(work, pending, {
     what: cancelled
       ? 'the run was cancelled before it was confirmed'
       : 'it did not stay healthy with its new certificate',
-    ...(cancelled ? {} : { why: saidOf(verdict, member), blames: verdict.member }),
+    ...(cancelled ? {} : { why: describeRefusal(verdict, member), blames: verdict.member }),
     seen: view,
     started: false,
-    startedAgain: pid !== undefined && pid !== 0 && pid !== hand.pid,
+    startedAgain: pid !== undefined && pid !== 0 && pid !== pending.pid,
   })
 }
 
-const gateAndConfirm = async (work: EngineState, hand: InHand): Promise<void> => {
-  const { member } = hand
-  enter(work, member, 'confirm')
-  const outcome = await confirm(work, hand, 'certificate renewed, without a restart')
+/** Stops the revert timer. Throws RollFailure if it has fired already or the host does not respond. */
+const confirmRenewal = async (work: EngineState, pending: PendingChange): Promise<void> => {
+  const { member } = pending
+  enterPhase(work, member, 'confirm')
+  const outcome = await confirm(work, pending, 'certificate renewed, without a restart')
   if (outcome === 'confirmed') return
   const inHand = true
   if (outcome === 'reverted') {
     const what = 'its host reverted its certificate before the new one could be confirmed'
-    throw stopped(work, { what, member, inHand, reverted: true, state: await stateAfter(work, hand) })
+    throw rollFailure(work, {
+      what,
+      member,
+      inHand,
+      reverted: true,
+      state: await stateAfterRevert(work, pending),
+    })
   }
-  throw stopped(work, {
+  throw rollFailure(work, {
     what: 'its new certificate is served but could not be confirmed',
     member,
     inHand,
@@ -240,8 +272,8 @@ const gateAndConfirm = async (work: EngineState, hand: InHand): Promise<void> =>
   })
 }
 
-/** An alarm and a full database are nothing that a certificate makes worse, and none of its business. */
-const unburdened = (view: ClusterView): ClusterView => ({
+/** Returns the view without alarms and database sizes: a new certificate makes neither worse. */
+const ignoringAlarmsAndSize = (view: ClusterView): ClusterView => ({
   ...view,
   alarms: [],
   members: view.members.map((member) =>
@@ -249,51 +281,57 @@ const unburdened = (view: ClusterView): ClusterView => ({
   ),
 })
 
-/** The decisions of a renewal: those of a roll, in an order of its own. */
+/** The rules of a renewal: those of a roll, with their own order of members. */
 export const RENEW_RULES: RollRules = {
-  judgeMember: (view, want) => judgeMember(unburdened(view), want),
-  judgeCluster: (view, want) => judgeCluster(unburdened(view), want),
+  judgeMember: (view, want) => judgeMember(ignoringAlarmsAndSize(view), want),
+  judgeCluster: (view, want) => judgeCluster(ignoringAlarmsAndSize(view), want),
   nextMember: nextRenewal,
 }
 
 /**
- * Exchanges the pairs of members one at a time without a restart, each behind the gate of a roll: proven on the wire with new
- * connections, confirmed or reverted, the rest untouched where one fails. Members that are cut off by their pair go first, and need
- * no healthy cluster. Throws RollFailure; a new run continues from there. To be given RENEW_RULES.
+ * Returns the engine that replaces certificates one member at a time, without restarts. Each is verified on
+ * new connections, then confirmed or reverted. Members that are cut off come first and need no healthy
+ * cluster.
+ *
+ * The engine needs `RENEW_RULES`. It throws RollFailure; a new run continues from there.
  */
 export const renewWith = (prove: Prove) =>
-  engine<RollResult>(async (work) => {
-    await finishLeftovers(work, 'go on')
-    await oneByOne(work, (pick) => renewMember(work, pick, prove))
-    await close(work)
-    return resultOf(work)
+  defineEngine<RollResult>(async (work) => {
+    await finishLeftovers(work, 'continue')
+    await oneByOne(work, (turn) => renewMember(work, turn, prove))
+    await verifyAfterRenewal(work)
+    return successResult(work)
   })
 
-/** Nobody knows what a cluster without a quorum is like until it has one again: that is looked at and planned for anew. */
-const close = async (work: EngineState): Promise<void> => {
+/**
+ * Waits until the cluster is healthy after the renewal. If it had no quorum before, a failure is only logged:
+ * the caller looks and plans again.
+ */
+const verifyAfterRenewal = async (work: EngineState): Promise<void> => {
   const { world, policy, task } = work
   if (work.rolled.length === 0) return
-  enter(work, '', 'whole cluster')
+  enterPhase(work, '', 'whole cluster')
   const { verdict, cancelled } = await waitFor(work, (view, index) => judgeRenewed(work, view, index), {
     until: world.now() + policy.timeoutMs,
   })
   if (cancelled) throw cancelledBefore(work, 'the health check of the whole cluster had finished')
   if (verdict.ok) return
-  if (task.clusterId === '') return world.say(`the new certificates are served, but ${saidOf(verdict)}`)
-  throw stopped(work, {
+  if (task.clusterId === '')
+    return world.say(`the new certificates are served, but ${describeRefusal(verdict)}`)
+  throw rollFailure(work, {
     what: 'the new certificates are served, but the cluster is not healthy',
-    ...stopOf(verdict),
+    ...refusalFacts(verdict),
   })
 }
 
-/** Those that were cut off have come back; what else is down is for what follows. */
+/** Checks the whole cluster or, after a repair, only the renewed members. Later stages handle the others. */
 const judgeRenewed = (work: EngineState, view: ClusterView, index: string | undefined): Verdict => {
   const { task, rules } = work
   const repaired = task.members.some(({ name, cutOff }) => cutOff === true && work.rolled.includes(name))
-  if (!repaired) return judgeRest(work, [])(view, index)
+  if (!repaired) return judgeAllExcept(work, [])(view, index)
   for (const name of work.rolled) {
-    const clusterId = task.clusterId || (memberOf(view, name)?.status?.clusterId ?? '')
-    const verdict = rules.judgeMember(view, { ...wantOf(work, name), clusterId })
+    const clusterId = task.clusterId || (findMember(view, name)?.status?.clusterId ?? '')
+    const verdict = rules.judgeMember(view, { ...memberRequirements(work, name), clusterId })
     if (!verdict.ok) return verdict
   }
   return PASSED

@@ -1,25 +1,36 @@
+// A member's change is confirmed, or its host reverts it. Before a member is stopped, its files are kept on
+// its host, and a systemd timer is started that restores them. Confirming stops the timer. One script serves
+// the timer, the engine's own revert and the next boot. It retries until it succeeds, and never touches data.
+
 import { minorOf } from '../cluster/version.js'
 import { sentenceOf, clauseOf, withoutStop } from '../failure.js'
 import { formatDuration } from '../time/format.js'
-import { PASSED, saidOf, type Verdict, type ClusterView, stopOf, type MemberView } from './port.js'
-import { stopped, type RollFailure, cancelledBefore } from './stop.js'
-import { isSilent, memberOf } from './view.js'
+import {
+  PASSED,
+  describeRefusal,
+  type Verdict,
+  type ClusterView,
+  refusalFacts,
+  type MemberView,
+} from './port.js'
+import { rollFailure, type RollFailure, cancelledBefore } from './stop.js'
+import { isHostUnreachable, findMember } from './view.js'
 import { waitFor, whyUnhealthy } from './wait.js'
 import {
   type EngineState,
   judgeSteady,
-  sickOf,
-  enter,
-  leave,
-  versionOf,
-  judgeRest,
-  wantOf,
-  doneOf,
+  unhealthyMembers,
+  enterPhase,
+  endPhase,
+  targetVersion,
+  judgeAllExcept,
+  memberRequirements,
+  doneMembers,
 } from './work.js'
 
 /**
- * Disarms the host's timer, with a line on what was `done` for its journal, asking again while it is not known whether that happened.
- * `unknown`: no answer came by the time at which the host reverts the member by itself, or for as long as a cancel leaves.
+ * Stops the host's revert timer and writes `done` to its journal, retrying while the outcome is unknown.
+ * Returns `unknown` if no response comes before the timer fires or the grace period of a cancel ends.
  */
 export const confirm = async (
   work: EngineState,
@@ -39,53 +50,54 @@ export const confirm = async (
   }
 }
 
-/** A member between arming and confirming. */
-export interface InHand {
+/** The change of a member whose revert timer is running. */
+export interface PendingChange {
   readonly member: string
-  /** What it served before; undefined where it did not. */
+  /** The version that it served before; undefined if it was down. */
   readonly version: string | undefined
-  /** When its host reverts it on its own, by the world's clock, at the latest. */
+  /** The time by which its host reverts it, by the world's clock. */
   readonly armedUntil: number
-  /** Its process before it was touched, as its host noted it with the timer; 0: none ran, undefined: not known. */
+  /** The PID from before the change: 0 if no process ran, undefined if unknown. */
   pid?: number | undefined
-  /** Takes back what is not on its host, once that is as it was; never rejects. Absent: there is nothing. */
-  alsoTakenBack?: () => Promise<void>
+  /** Undoes changes outside the host, after the host is restored. Never rejects. */
+  afterRevert?: () => Promise<void>
 }
 
 const ATTEMPTS = 3
-/** Confirmed this long before the timer fires, or not at all. */
+/** A change must be confirmed at least this long before the timer fires. */
 export const RESERVE_MS = 15_000
 
-/** Why a member is reverted. */
-export interface Trouble {
+/** The reason for reverting a member. */
+export interface RevertReason {
   readonly what: string
   readonly why?: string
-  /** Another member, which that reason is about. */
+  /** Another member that caused the failure. */
   readonly blames?: string | undefined
   readonly cause?: unknown
   /** The last look. */
   readonly seen?: ClusterView | undefined
-  /** It runs, or may run, on the new files; true where nothing is said. */
+  /** True (the default) if the member may be running on the new files. */
   readonly started?: boolean
-  /** Not by us, but by systemd, as its process had ended: what runs now may run on the new files, and serve. */
+  /** True if systemd restarted the process by itself, so that it may be serving on the new files. */
   readonly startedAgain?: boolean
 }
 
 /**
- * Reverts the member in hand and waits until it is healthy as it was. Resolves with the failure to throw, which says what became
- * of it; never throws itself.
+ * Reverts the member, waits until it is healthy again, and returns the failure for the caller to throw. Keeps
+ * the change if the cluster rejects the old version, or if a revert would take a second member down. Never
+ * throws.
  */
-export const reverted = async (
+export const revertAndExplain = async (
   work: EngineState,
-  hand: InHand,
-  { what, why: reason, blames, cause, seen, started = true, startedAgain = false }: Trouble,
+  pending: PendingChange,
+  { what, why: reason, blames, cause, seen, started = true, startedAgain = false }: RevertReason,
 ): Promise<RollFailure> => {
   const { world } = work
-  const { member } = hand
-  leave(work, false)
+  const { member } = pending
+  endPhase(work, false)
   const cancelled = work.cancelledAt !== undefined
-  const silent = seen !== undefined && isSilent(seen, member)
-  // A cancelled run has no time to ask; before its restart a member has nothing to say.
+  const silent = seen !== undefined && isHostUnreachable(seen, member)
+  // A cancelled run has no time to read the journal, and before the restart there is nothing new in it.
   const shown = started && !cancelled && !silent && reason !== undefined
   const why = shown ? await whyUnhealthy(work, member, reason, seen) : reason
   const stop = {
@@ -98,72 +110,79 @@ export const reverted = async (
     shown,
     cancelled: cancelled && reason === undefined,
   }
-  if (isPastReturn(work, hand, seen)) {
-    const kept = (await confirm(work, hand)) === 'confirmed'
-    return stopped(work, {
+  if (isPastReturn(work, pending, seen)) {
+    const kept = (await confirm(work, pending)) === 'confirmed'
+    return rollFailure(work, {
       ...stop,
       state: `it was not reverted because the cluster has moved to ${seen?.clusterVersion} and rejects the previous version${kept ? '' : '; the revert timer on its host could not be stopped and may still revert it'}`,
     })
   }
-  const obstacle = started || startedAgain ? await obstacleTo(work, hand) : undefined
+  const obstacle = started || startedAgain ? await findRevertObstacle(work, pending) : undefined
   if (obstacle?.silent)
-    return stopped(work, { ...stop, state: `its host does not answer; ${byItself(work, hand)}` })
+    return rollFailure(work, { ...stop, state: `its host does not answer; ${describeTimer(work, pending)}` })
   if (obstacle) {
-    const kept = (await confirm(work, hand)) === 'confirmed'
-    return stopped(work, {
+    const kept = (await confirm(work, pending)) === 'confirmed'
+    return rollFailure(work, {
       ...stop,
       blames: obstacle.member,
       state: `it is running and was not reverted, because that would take a second member down while another one is unhealthy (${obstacle.reason})${kept ? '' : '; the revert timer on its host could not be stopped and may still revert it'}`,
     })
   }
-  enter(work, member, 'revert')
+  enterPhase(work, member, 'revert')
   world.say(`reverting ${member}: ${why ?? what}`)
-  const error = await revert(work, member)
+  const error = await tryRevert(work, member)
   if (error !== undefined) {
-    return stopped(work, { ...stop, state: `it could not be reverted (${error}); ${byItself(work, hand)}` })
+    return rollFailure(work, {
+      ...stop,
+      state: `it could not be reverted (${error}); ${describeTimer(work, pending)}`,
+    })
   }
-  await hand.alsoTakenBack?.()
-  const state = await stateAfter(work, hand)
-  leave(work, work.now?.verdict?.ok === true)
-  return stopped(work, { ...stop, reverted: true, state })
+  await pending.afterRevert?.()
+  const state = await stateAfterRevert(work, pending)
+  endPhase(work, work.currentPhase?.verdict?.ok === true)
+  return rollFailure(work, { ...stop, reverted: true, state })
 }
 
-const byItself = ({ world }: EngineState, { armedUntil }: InHand): string =>
+/** Returns the clause that says when the host's timer will revert the member. */
+const describeTimer = ({ world }: EngineState, { armedUntil }: PendingChange): string =>
   `its host reverts it on its own within ${formatDuration(Math.max(0, armedUntil - world.now()))}`
 
-/** Why a member is not reverted. `silent`: its host does not answer, so that nobody knows whether it serves. */
+/** The reason not to revert a member. `silent`: its host does not respond, so it may be serving. */
 interface Obstacle {
   readonly reason: string
-  /** Who is unhealthy. */
+  /** The other member that is unhealthy. */
   readonly member: string | undefined
   readonly silent: boolean
 }
 
 /**
- * A member that serves, or may serve, though not as it should, is not taken down while another one is unhealthy: that one is waited
- * for as long as the timer allows. undefined: nothing is in the way.
+ * Waits, as long as the timer allows, until a revert would not take a second member down. That is so if the
+ * member itself is unhealthy or all others are healthy. Returns the remaining obstacle, if any.
  */
-const obstacleTo = async (
+const findRevertObstacle = async (
   work: EngineState,
-  { member, armedUntil }: InHand,
+  { member, armedUntil }: PendingChange,
 ): Promise<Obstacle | undefined> => {
   const judge = (view: ClusterView, index: string | undefined): Verdict => {
-    const sick = sickOf(work, view, index)
+    const sick = unhealthyMembers(work, view, index)
     const other = sick.find((each) => each.member !== member)
-    const fails = sick.some((each) => each.member === member) && !isSilent(view, member)
+    const fails = sick.some((each) => each.member === member) && !isHostUnreachable(view, member)
     return other === undefined || fails ? PASSED : { ok: false, ...other, final: false }
   }
-  const patience = { until: armedUntil - RESERVE_MS, onCancel: 'shorten' } as const
-  const { verdict, view } = await waitFor(work, judge, patience)
+  const wait = { until: armedUntil - RESERVE_MS, onCancel: 'shorten' } as const
+  const { verdict, view } = await waitFor(work, judge, wait)
   if (verdict.ok || !view) return undefined
-  return { reason: saidOf(verdict), member: verdict.member, silent: isSilent(view, member) }
+  return { reason: describeRefusal(verdict), member: verdict.member, silent: isHostUnreachable(view, member) }
 }
 
 /**
- * Waits for a member that was reverted, until it has been healthy for as long as a rolled one has to be; one clause on how it is.
- * This is waited for in a run that is cancelled too, but not long: a healthy look is enough there.
+ * Waits until a reverted member has stayed healthy for the soak time, and describes its state in one clause.
+ * After a cancel the wait is short, and one healthy look is enough.
  */
-export const stateAfter = async (work: EngineState, { member, version }: InHand): Promise<string> => {
+export const stateAfterRevert = async (
+  work: EngineState,
+  { member, version }: PendingChange,
+): Promise<string> => {
   const { world, policy, task, ids } = work
   const want = { name: member, clusterId: task.clusterId, memberId: ids.get(member), version }
   const steady = work.cancelledAt === undefined ? { steadyMs: policy.soakMs } : {}
@@ -182,8 +201,11 @@ export const stateAfter = async (work: EngineState, { member, version }: InHand)
   return `it was reverted and is healthy${version === undefined ? '' : ` with ${version}`}`
 }
 
-/** The error of the last attempt; undefined: done. */
-export const revert = async ({ world, policy }: EngineState, member: string): Promise<string | undefined> => {
+/** Reverts a member, with retries. Returns the error of the last attempt, or undefined on success. */
+export const tryRevert = async (
+  { world, policy }: EngineState,
+  member: string,
+): Promise<string | undefined> => {
   let why: string | undefined
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     if (attempt > 0) await world.sleep(policy.pollMs)
@@ -197,63 +219,73 @@ export const revert = async ({ world, policy }: EngineState, member: string): Pr
   return why
 }
 
-/** Once all members run a new minor, the cluster moves to it within seconds, and the old binary refuses to start. */
+/**
+ * Checks whether the cluster version has moved to the new minor, after which the old binary refuses to start.
+ * That happens within seconds once all members run the new one.
+ */
 const isPastReturn = (
   work: EngineState,
-  { member, version }: InHand,
+  { member, version }: PendingChange,
   seen: ClusterView | undefined,
 ): boolean => {
   if (!work.task.minorUpgrade || version === undefined) return false
-  const asked = minorOf(versionOf(work, member))
+  const asked = minorOf(targetVersion(work, member))
   return minorOf(version) !== asked && minorOf(seen?.clusterVersion ?? '') === asked
 }
 
 /**
- * Settles members whose timer is armed: an earlier run died with them in hand, and a timer that fires while another member is down would
- * take a second one down. One that is as asked is gated and confirmed like any other; one that has to be rolled is reverted
- * first, so that what is kept for a revert is what ran before. One whose timer fires meanwhile has lost what the task took for
- * granted: whoever goes on with that task has to stop, whoever looks anew has one more that was reverted. So is one whose process is
- * from before the change: what it has open tells nothing of a pair that was put under it. Throws RollFailure.
+ * Settles members that an earlier run left with a running revert timer, which could otherwise fire while
+ * another member is down. Throws RollFailure.
+ * - A member that is up to date is checked and confirmed like any other.
+ * - A member that needs this run's change is reverted first, so that the files kept for a revert are proven
+ *   ones.
+ * - A certificate that is newer than the member's process is reverted. Open connections prove nothing about
+ *   it, and the key that a proof would need is only on that host.
+ *
+ * If an up-to-date member ends up reverted, the task is outdated. With `continue` that is a failure; with
+ * `replan` the member is recorded as reverted.
  */
-export const finishLeftovers = async (work: EngineState, then: 'go on' | 'look anew'): Promise<void> => {
+export const finishLeftovers = async (work: EngineState, then: 'continue' | 'replan'): Promise<void> => {
   const { world, policy } = work
   const until = world.now() + policy.timeoutMs
-  const { verdict, view, cancelled } = await waitFor(work, judgeAnswers, { until })
+  const { verdict, view, cancelled } = await waitFor(work, judgeHostsRespond, { until })
   if (cancelled) throw cancelledBefore(work, 'the rolling restart began')
   if (!verdict.ok) {
     const what = 'cannot check whether an earlier run left it unconfirmed'
-    throw stopped(work, { what, ...stopOf(verdict) })
+    throw rollFailure(work, { what, ...refusalFacts(verdict) })
   }
   for (const seen of view?.members ?? []) {
     const { name, armed } = seen
-    // A timer that has fired since the task was made has undone what the task took for granted: the host will say so.
+    // The timer may have fired since the task was built. The host reports that when it is disarmed.
     const unconfirmed = work.task.members.some((member) => member.name === name && member.unconfirmed)
     if (!armed && !unconfirmed) continue
     if (work.signal.aborted)
       throw cancelledBefore(work, `an earlier run's change of ${name} was confirmed or reverted`)
-    enter(work, name, 'earlier run')
+    enterPhase(work, name, 'earlier run')
     world.say(`${name} was left unconfirmed by an earlier run`)
-    // When its timer fires is not known here, only that it does: what the host says when it is disarmed counts.
+    // The timer's real deadline is unknown here. The host's response to `disarm` decides.
     const armedUntil = world.now() + policy.timeoutMs + policy.soakMs
-    const hand: InHand = { member: name, version: undefined, armedUntil }
-    if (!doneOf(work).includes(name)) {
-      await undo(work, hand)
+    const pending: PendingChange = { member: name, version: undefined, armedUntil }
+    if (!doneMembers(work).includes(name)) {
+      await revertWhenSafe(work, pending)
       continue
     }
-    const outcome = await finishOne(work, hand, seen)
+    const outcome = await settleLeftover(work, pending, seen)
     if (outcome === 'confirmed') continue
     const what = 'an earlier run left it unconfirmed, and this run could not confirm it either'
     const why =
       outcome === 'reverted'
         ? 'its host has reverted it since'
         : 'it was reverted because its process is older than the change, so the change cannot be checked'
-    if (then === 'go on') throw stopped(work, { what, why, member: name, inHand: true, reverted: true })
-    if (outcome === 'reverted') await noteUndone(work, hand)
-    else await notePutUnder(work, name)
+    if (then === 'continue')
+      throw rollFailure(work, { what, why, member: name, inHand: true, reverted: true })
+    if (outcome === 'reverted') await recordRevert(work, pending)
+    else await recordCertificateRevert(work, name)
   }
 }
 
-const judgeAnswers = ({ members }: ClusterView): Verdict => {
+/** Checks that the host of every member responds. */
+const judgeHostsRespond = ({ members }: ClusterView): Verdict => {
   const silent = members.find(({ activeState }) => activeState === '')
   if (!silent) return PASSED
   const { name, reason } = silent
@@ -261,95 +293,116 @@ const judgeAnswers = ({ members }: ClusterView): Verdict => {
 }
 
 /**
- * `taken back`: nothing was restarted for that, and nobody could tell whether others take what is new. Without a quorum no member
- * becomes healthy: one that had ended for its pair and runs with the new one is better off than before, and confirmed.
+ * Confirms or reverts an unconfirmed member whose files are up to date. Returns `taken back` if it reverted a
+ * change that cannot be verified, and `reverted` if the timer fired first.
+ *
+ * Without a quorum no member can become healthy. One that had exited over its certificate and runs with the
+ * new one is better off than before, so it is confirmed.
  */
-const finishOne = async (
+const settleLeftover = async (
   work: EngineState,
-  hand: InHand,
+  pending: PendingChange,
   { mainPid, subState }: MemberView,
 ): Promise<'confirmed' | 'reverted' | 'taken back'> => {
   const { world, task } = work
-  const { member } = hand
+  const { member } = pending
   const change = await world.leftChange?.(member).catch((error: unknown) => {
     world.say(`${member}: ${sentenceOf(error)}`)
     return undefined
   })
-  const alone = change === 'started' && task.clusterId === ''
+  const startedWithoutQuorum = change === 'started' && task.clusterId === ''
   const runs = mainPid !== 0 && !subState.startsWith('auto-restart')
-  if (alone && runs) return confirmed(work, hand)
-  if (!alone && change !== 'same-process') return adopt(work, hand)
-  await takeBack(work, member)
+  if (startedWithoutQuorum && runs) return confirmLeftover(work, pending)
+  if (!startedWithoutQuorum && change !== 'same-process') return soakAndConfirm(work, pending)
+  await revertLeftover(work, member)
   return 'taken back'
 }
 
-/** `reverted`: its timer has fired meanwhile, and all of that is done. */
-const adopt = async (work: EngineState, hand: InHand): Promise<'confirmed' | 'reverted'> => {
+/**
+ * Confirms an earlier run's change once the member has stayed healthy. Returns `reverted` if the timer fires
+ * first. Reverts an unhealthy member and throws RollFailure.
+ */
+const soakAndConfirm = async (
+  work: EngineState,
+  pending: PendingChange,
+): Promise<'confirmed' | 'reverted'> => {
   const { world, policy } = work
-  const { member } = hand
-  const waited = await waitFor(work, judgeSteady(work, wantOf(work, member)), {
+  const { member } = pending
+  const waited = await waitFor(work, judgeSteady(work, memberRequirements(work, member)), {
     until: world.now() + policy.timeoutMs + policy.soakMs,
     steadyMs: policy.soakMs,
   })
   if (waited.cancelled) throw cancelledBefore(work, `an earlier run's change of ${member} was confirmed`)
   const { verdict, view } = waited
-  const fired = view && !isSilent(view, member) && memberOf(view, member)?.armed === false
+  const fired = view && !isHostUnreachable(view, member) && findMember(view, member)?.armed === false
   if (!verdict.ok && fired) {
-    await takeBack(work, member)
+    await revertLeftover(work, member)
     return 'reverted'
   }
   if (!verdict.ok) {
     const what = 'an earlier run left it unconfirmed, and it did not become healthy'
-    throw await reverted(work, hand, { what, why: verdict.reason, seen: view })
+    throw await revertAndExplain(work, pending, { what, why: verdict.reason, seen: view })
   }
-  return confirmed(work, hand)
+  return confirmLeftover(work, pending)
 }
 
-const confirmed = async (work: EngineState, hand: InHand): Promise<'confirmed' | 'reverted'> => {
-  const outcome = await confirm(work, hand)
+/** Confirms an earlier run's change. Throws RollFailure if the host does not respond. */
+const confirmLeftover = async (
+  work: EngineState,
+  pending: PendingChange,
+): Promise<'confirmed' | 'reverted'> => {
+  const outcome = await confirm(work, pending)
   if (outcome !== 'unknown') return outcome
   const what = 'an earlier run left it unconfirmed, and this run could not confirm it either'
-  throw stopped(work, { what, why: 'its host did not answer', member: hand.member, inHand: true })
+  throw rollFailure(work, { what, why: 'its host did not answer', member: pending.member, inHand: true })
 }
 
-/** A member that serves is reverted, which restarts it, only while all others do; one that is down takes nothing from anybody. */
-const undo = async (work: EngineState, hand: InHand): Promise<void> => {
+/**
+ * Reverts an earlier run's change. That restarts the member, so if it serves, all others must be healthy
+ * first.
+ */
+const revertWhenSafe = async (work: EngineState, pending: PendingChange): Promise<void> => {
   const { world, policy } = work
-  const { member } = hand
+  const { member } = pending
   const until = world.now() + policy.timeoutMs
-  const rest = judgeRest(work, [member])
-  // One whose process ends again and again may serve at the next look: what the last one shows counts.
+  const rest = judgeAllExcept(work, [member])
+  // A member in a crash loop may serve again at any time, so this is decided at every look.
   const judge = (view: ClusterView, index: string | undefined): Verdict =>
-    !isSilent(view, member) && memberOf(view, member)?.status === undefined ? PASSED : rest(view, index)
+    !isHostUnreachable(view, member) && findMember(view, member)?.status === undefined
+      ? PASSED
+      : rest(view, index)
   const { verdict, cancelled } = await waitFor(work, judge, { until })
   if (cancelled) throw cancelledBefore(work, `an earlier run's change of ${member} was reverted`)
   if (!verdict.ok) {
-    throw stopped(work, {
+    throw rollFailure(work, {
       what: `an earlier run left ${member} unconfirmed, and it cannot be reverted while the cluster is not healthy`,
-      ...stopOf(verdict),
+      ...refusalFacts(verdict),
       unsettled: member,
       state: `the host of ${member} reverts it on its own when its timer fires`,
     })
   }
-  await takeBack(work, member)
-  await noteUndone(work, hand)
+  await revertLeftover(work, member)
+  await recordRevert(work, pending)
 }
 
-const takeBack = async (work: EngineState, member: string): Promise<void> => {
-  const error = await revert(work, member)
+/** Reverts an earlier run's change now. Throws RollFailure if that fails. */
+const revertLeftover = async (work: EngineState, member: string): Promise<void> => {
+  const error = await tryRevert(work, member)
   if (error === undefined) return
   const what = 'an earlier run left it unconfirmed, and it could not be reverted'
-  throw stopped(work, { what, member, inHand: true, why: error })
+  throw rollFailure(work, { what, member, inHand: true, why: error })
 }
 
-const noteUndone = async (work: EngineState, hand: InHand): Promise<void> => {
-  work.undone.push(hand.member)
-  work.world.say(`${hand.member}: ${await stateAfter(work, hand)}`)
+/** Records a member as reverted, waits for it, and logs its state. */
+const recordRevert = async (work: EngineState, pending: PendingChange): Promise<void> => {
+  work.revertedLeftovers.push(pending.member)
+  work.world.say(`${pending.member}: ${await stateAfterRevert(work, pending)}`)
 }
 
-const notePutUnder = async (work: EngineState, member: string): Promise<void> => {
+/** Records and logs that an unverified certificate was reverted. */
+const recordCertificateRevert = async (work: EngineState, member: string): Promise<void> => {
   const { world } = work
-  work.undone.push(member)
+  work.revertedLeftovers.push(member)
   world.say(
     `${member}: the new certificate was reverted because it is unknown whether the other members accept it`,
   )

@@ -1,120 +1,146 @@
 import { minorOf } from '../cluster/version.js'
 import { clauseOf } from '../failure.js'
 import { formatDuration } from '../time/format.js'
-import { engine, compareData, steady } from './engine.js'
-import type { MemberWant } from './gates.js'
-import { insist, throughWhom } from './members.js'
-import { type ClusterView, type RollTask, saidOf, type Verdict, type RollResult } from './port.js'
-import { confirm, reverted, RESERVE_MS, stateAfter, type InHand, finishLeftovers } from './revert.js'
-import { stopped, type RollFailure, within } from './stop.js'
-import { type Pick, type Act, oneByOne, refuseDowntime, takeTurn } from './turns.js'
-import { leaderOf, memberOf, votersOf } from './view.js'
-import { waitFor, type Waited, whyUnhealthy } from './wait.js'
+import { defineEngine, compareData, waitForCluster } from './engine.js'
+import type { MemberRequirements } from './gates.js'
+import { retryRequest, chooseCoordinator } from './members.js'
+import { type ClusterView, type RollTask, describeRefusal, type Verdict, type RollResult } from './port.js'
 import {
-  judgeRest,
+  confirm,
+  revertAndExplain,
+  RESERVE_MS,
+  stateAfterRevert,
+  type PendingChange,
+  finishLeftovers,
+} from './revert.js'
+import { rollFailure, type RollFailure, causeFacts } from './stop.js'
+import { type Turn, type Act, oneByOne, refuseDowntime, takeTurn } from './turns.js'
+import { findLeader, findMember, voterNames } from './view.js'
+import { waitFor, type WaitResult, whyUnhealthy } from './wait.js'
+import {
+  judgeAllExcept,
   judgeSteady,
-  wantOf,
-  enter,
+  memberRequirements,
+  enterPhase,
   servingVoters,
-  leftOf,
-  versionOf,
+  remainingMembers,
+  targetVersion,
   type EngineState,
-  resultOf,
+  successResult,
 } from './work.js'
 
-/** Time that the host's timer leaves besides that for becoming healthy and staying so: slow connections, a look or two. */
+/** Extra time on the revert timer beyond the health timeout and the soak, for slow connections and looks. */
 const SLACK_MS = 60_000
 
 /**
- * Rolls one member: timer, swap, restart, gate, soak, confirmation. Throws RollFailure, before which the member is reverted, unless it
- * is past that point or was not touched.
+ * Rolls one member: timer, swap, restart, gate, soak, confirmation. On a failure it reverts the member, if
+ * that is still possible, and throws RollFailure.
  */
-export const rollMember: Act = async (work, pick, view) => {
-  const { member } = pick
+export const rollMember: Act = async (work, turn, view) => {
+  const { member } = turn
   const { world } = work
   const seconds = Math.ceil((work.policy.timeoutMs + work.policy.soakMs + SLACK_MS) / 1000)
-  const hand: InHand = {
+  const pending: PendingChange = {
     member,
-    version: memberOf(view, member)?.status?.version,
+    version: findMember(view, member)?.status?.version,
     armedUntil: world.now() + seconds * 1000,
   }
   const moves = work.task.members.find(({ name }) => name === member)?.moves
-  // The list can be changed while there is a quorum, which this restart may be what brings back.
-  const isToldFirst = servingVoters(work, view).length > 0
-  await change(work, pick, hand, { seconds, moves: isToldFirst ? moves : undefined })
-  const want: MemberWant = { ...wantOf(work, member), notPid: hand.pid }
-  await gateAndConfirm(work, pick, hand, want)
-  if (moves && !isToldFirst) await tellWhereItServes(work, member, moves)
+  // Changing the member list needs a quorum, which may only return with this restart.
+  const canReaddressNow = servingVoters(work, view).length > 0
+  await swapAndRestart(work, turn, pending, { seconds, moves: canReaddressNow ? moves : undefined })
+  const want: MemberRequirements = { ...memberRequirements(work, member), notPid: pending.pid }
+  await gateAndConfirm(work, turn, pending, want)
+  if (moves && !canReaddressNow) await readdressAfterRestart(work, member, moves)
   work.rolled.push(member)
 }
 
-/** Arms, swaps, looks once more, restarts. Any failure leaves an unknown outcome: the member is reverted. */
-const change = async (
+/**
+ * Starts the revert timer, swaps the files, checks the cluster again and restarts the member. After any
+ * failure the outcome is unknown, so it reverts the member and throws RollFailure.
+ */
+const swapAndRestart = async (
   work: EngineState,
-  { member, sick }: Pick,
-  hand: InHand,
-  { seconds, moves }: { readonly seconds: number; readonly moves: Moves | undefined },
+  { member, sick }: Turn,
+  pending: PendingChange,
+  { seconds, moves }: { readonly seconds: number; readonly moves: AddressChange | undefined },
 ): Promise<void> => {
   const { world } = work
   let what = 'the revert timer on its host could not be started'
   let started = false
   let failure: RollFailure | undefined
   try {
-    enter(work, member, 'arm')
-    hand.pid = await world.arm(member, seconds)
+    enterPhase(work, member, 'arm')
+    pending.pid = await world.arm(member, seconds)
     if (moves && work.cancelledAt === undefined) {
       what = 'its new address could not be written to the member list'
-      await tellNewAddress(work, hand, moves)
+      await readdressBeforeRestart(work, pending, moves)
     }
     if (work.cancelledAt === undefined) {
       what = 'its new files could not be put in place'
-      enter(work, member, 'swap')
+      enterPhase(work, member, 'swap')
       await world.swap(member)
     }
     what = 'it could not be restarted'
-    failure = await lastLook(work, { member, sick }, hand)
+    failure = await checkBeforeRestart(work, { member, sick }, pending)
     started = true
     if (!failure) {
-      enter(work, member, 'restart')
+      enterPhase(work, member, 'restart')
       await world.restart(member)
     }
   } catch (cause) {
-    failure = await reverted(work, hand, { what, why: within(cause).why, cause, started })
+    failure = await revertAndExplain(work, pending, { what, why: causeFacts(cause).why, cause, started })
   }
   if (failure) throw failure
 }
 
-type Moves = NonNullable<RollTask['members'][number]['moves']>
+type AddressChange = NonNullable<RollTask['members'][number]['moves']>
 
 /**
- * Has the others look for the member where its restart is to bring it. That is done while it still serves, as one or two voters are no quorum without it. Until
- * then, and where it is reverted, it reaches the others by itself, so that it is not cut off.
+ * Writes the member's new peer URL to the member list while it still serves, because one or two voters have
+ * no quorum without it. Its outgoing connections keep it in the cluster until the restart, and after a
+ * revert.
  */
-const tellNewAddress = async (work: EngineState, hand: InHand, { id, from, to }: Moves): Promise<void> => {
+const readdressBeforeRestart = async (
+  work: EngineState,
+  pending: PendingChange,
+  { id, from, to }: AddressChange,
+): Promise<void> => {
   const { world } = work
-  const { member, version } = hand
-  enter(work, member, 'move')
-  // Where it did not serve, nobody misses it there.
-  if (version !== undefined) hand.alsoTakenBack = () => tellOldAddress(work, member, { id, from, to })
-  await world.readdress(id, to, await throughWhom(work, member))
+  const { member, version } = pending
+  enterPhase(work, member, 'move')
+  // The old address is only worth restoring if the member served there.
+  if (version !== undefined) pending.afterRevert = () => restoreOldAddress(work, member, { id, from, to })
+  await world.readdress(id, to, await chooseCoordinator(work, member))
 }
 
-/** The same for one that nobody could be told of before, as there was no quorum without it. */
-const tellWhereItServes = async (work: EngineState, member: string, { id, to }: Moves): Promise<void> =>
-  insist(work, member, {
+/** Writes the new peer URL to the member list once the member's restart has restored the quorum. */
+const readdressAfterRestart = async (
+  work: EngineState,
+  member: string,
+  { id, to }: AddressChange,
+): Promise<void> =>
+  retryRequest(work, member, {
     phase: 'move',
     what: 'its new address could not be written to the member list',
     state: `it serves at ${to}, and the next run updates the member list`,
-    ask: async () => work.world.readdress(id, to, await throughWhom(work, member)),
+    ask: async () => work.world.readdress(id, to, await chooseCoordinator(work, member)),
   })
 
-/** Asked for until somebody serves who can do it: without another voter that is the member itself, which is just starting. */
-const tellOldAddress = async (work: EngineState, member: string, { id, from, to }: Moves): Promise<void> => {
+/**
+ * Writes the old peer URL back after a revert; only logs a failure. It retries until a member serves, because
+ * the only voter may be the one that is just starting.
+ */
+const restoreOldAddress = async (
+  work: EngineState,
+  member: string,
+  { id, from, to }: AddressChange,
+): Promise<void> => {
   const { world, policy } = work
   const until = world.now() + (work.cancelledAt === undefined ? policy.timeoutMs : policy.cancelGraceMs)
   for (;;) {
     try {
-      return await world.readdress(id, from, await throughWhom(work, member))
+      return await world.readdress(id, from, await chooseCoordinator(work, member))
     } catch (error) {
       if (world.now() + policy.pollMs > until) {
         return world.say(
@@ -127,33 +153,49 @@ const tellOldAddress = async (work: EngineState, member: string, { id, from, to 
 }
 
 /**
- * Nothing is down yet, so that a cluster which is not as healthy as it was a moment before, as after a move of leadership, is waited
- * for like at any gate, as long as the timer leaves enough for what comes.
+ * Checks the cluster between the swap and the restart. If that fails, it reverts the member and returns the
+ * failure. Nothing is down yet, so it waits out a brief disturbance, such as a change of leader, as long as
+ * the timer leaves enough time.
  */
-const lastLook = async (work: EngineState, pick: Pick, hand: InHand): Promise<RollFailure | undefined> => {
+const checkBeforeRestart = async (
+  work: EngineState,
+  turn: Turn,
+  pending: PendingChange,
+): Promise<RollFailure | undefined> => {
   const { world, policy, task } = work
   const what = 'it was not restarted'
   const started = false
-  const latest = hand.armedUntil - policy.timeoutMs - policy.soakMs - RESERVE_MS
+  const latest = pending.armedUntil - policy.timeoutMs - policy.soakMs - RESERVE_MS
   const until = Math.min(world.now() + policy.timeoutMs, latest)
-  const patience = { until, closely: [pick.member] }
-  // One that was down when its turn began may serve again by now: then nobody else may be unhealthy.
+  const wait = { until, closely: [turn.member] }
+  // A member that was down at the start of its turn may serve again. All others must then be healthy.
   const judge = (view: ClusterView, index: string | undefined): Verdict => {
-    const serves = memberOf(view, pick.member)?.status !== undefined
-    return judgeRest(work, serves ? [pick.member] : [pick.member, ...pick.sick])(view, index)
+    const serves = findMember(view, turn.member)?.status !== undefined
+    return judgeAllExcept(work, serves ? [turn.member] : [turn.member, ...turn.sick])(view, index)
   }
-  const waited = await waitFor(work, judge, patience)
+  const waited = await waitFor(work, judge, wait)
   const { verdict, view } = waited
-  const pid = view && memberOf(view, pick.member)?.mainPid
-  const startedAgain = pid !== undefined && pid !== 0 && pid !== hand.pid
+  const pid = view && findMember(view, turn.member)?.mainPid
+  const startedAgain = pid !== undefined && pid !== 0 && pid !== pending.pid
   const trouble = { what, started, startedAgain }
-  if (waited.cancelled) return reverted(work, hand, { ...trouble, what: `the run was cancelled and ${what}` })
-  if (!verdict.ok) return reverted(work, hand, { ...trouble, why: saidOf(verdict), blames: verdict.member })
-  if (votersOf(task).length > 1 && view && leaderOf(view)?.name === pick.member && pick.sick.length === 0) {
-    return reverted(work, hand, { ...trouble, why: 'it has become the leader again' })
+  if (waited.cancelled)
+    return revertAndExplain(work, pending, { ...trouble, what: `the run was cancelled and ${what}` })
+  if (!verdict.ok)
+    return revertAndExplain(work, pending, {
+      ...trouble,
+      why: describeRefusal(verdict),
+      blames: verdict.member,
+    })
+  if (
+    voterNames(task).length > 1 &&
+    view &&
+    findLeader(view)?.name === turn.member &&
+    turn.sick.length === 0
+  ) {
+    return revertAndExplain(work, pending, { ...trouble, why: 'it has become the leader again' })
   }
   if (world.now() > latest) {
-    return reverted(work, hand, {
+    return revertAndExplain(work, pending, {
       ...trouble,
       why: 'its host was too slow, so not enough time was left to restart it safely',
     })
@@ -161,52 +203,56 @@ const lastLook = async (work: EngineState, pick: Pick, hand: InHand): Promise<Ro
   return undefined
 }
 
-/** From the restart to the confirmation. */
+/**
+ * Waits until the restarted member has stayed healthy, then confirms it. Otherwise reverts it and throws
+ * RollFailure.
+ */
 const gateAndConfirm = async (
   work: EngineState,
-  pick: Pick,
-  hand: InHand,
-  want: MemberWant,
+  turn: Turn,
+  pending: PendingChange,
+  want: MemberRequirements,
 ): Promise<void> => {
   const { world, policy, task } = work
-  const { member } = pick
-  const judge = judgeSteady(work, want, pick.sick)
-  enter(work, member, 'join')
-  const onPass = (at: number) => enter(work, member, 'soak', at)
-  const until = Math.min(world.now() + policy.timeoutMs + policy.soakMs, hand.armedUntil - RESERVE_MS)
-  // Once the last member of a minor upgrade serves, the old version may be refused: it is confirmed first, and soaked then.
-  const isLast = task.minorUpgrade && leftOf(work).length === 1
+  const { member } = turn
+  const judge = judgeSteady(work, want, turn.sick)
+  enterPhase(work, member, 'join')
+  const onPass = (at: number) => enterPhase(work, member, 'soak', at)
+  const until = Math.min(world.now() + policy.timeoutMs + policy.soakMs, pending.armedUntil - RESERVE_MS)
+  // Once the last member of a minor upgrade serves, the cluster may reject the old version. That member is
+  // confirmed first and soaked afterwards.
+  const isLast = task.minorUpgrade && remainingMembers(work).length === 1
   const steady = isLast ? {} : { steadyMs: policy.soakMs }
   const common = { closely: [member], onCancel: 'finish', onPass } as const
   const waited = await waitFor(work, judge, { ...common, until, ...steady })
-  if (!waited.verdict.ok) throw await reverted(work, hand, reasonOf(waited, policy.timeoutMs))
+  if (!waited.verdict.ok) throw await revertAndExplain(work, pending, revertReason(waited, policy.timeoutMs))
 
-  enter(work, member, 'confirm')
-  const outcome = await confirm(work, hand, `rolled, serves ${versionOf(work, member)}`)
+  enterPhase(work, member, 'confirm')
+  const outcome = await confirm(work, pending, `rolled, serves ${targetVersion(work, member)}`)
   if (outcome === 'reverted') {
-    throw stopped(work, {
+    throw rollFailure(work, {
       what: 'its host reverted it before it could be confirmed',
       member,
       inHand: true,
       reverted: true,
-      state: await stateAfter(work, hand),
+      state: await stateAfterRevert(work, pending),
     })
   }
   if (outcome === 'unknown') {
-    throw stopped(work, {
+    throw rollFailure(work, {
       what: 'it became healthy but could not be confirmed',
       member,
       inHand: true,
       why: 'its host did not answer',
-      state: `unless the confirmation reached it, its host reverts it on its own ${whenOf(hand.armedUntil - world.now())}`,
+      state: `unless the confirmation reached it, its host reverts it on its own ${describeTimeLeft(pending.armedUntil - world.now())}`,
     })
   }
   if (!isLast) return
-  const patience = { until: world.now() + policy.timeoutMs, steadyMs: policy.soakMs }
-  const soaked = await waitFor(work, judge, { ...common, ...patience })
+  const wait = { until: world.now() + policy.timeoutMs, steadyMs: policy.soakMs }
+  const soaked = await waitFor(work, judge, { ...common, ...wait })
   if (!soaked.verdict.ok && !soaked.cancelled) {
     const why = await whyUnhealthy(work, member, soaked.verdict.reason, soaked.view)
-    throw stopped(work, {
+    throw rollFailure(work, {
       what: 'it did not stay healthy',
       member,
       inHand: true,
@@ -217,56 +263,68 @@ const gateAndConfirm = async (
   }
 }
 
-const reasonOf = ({ verdict, cancelled, view }: Waited, timeoutMs: number) => {
+/** Describes why the wait after a restart failed. */
+const revertReason = ({ verdict, cancelled, view }: WaitResult, timeoutMs: number) => {
   if (cancelled) return { what: 'the run was cancelled before it was confirmed', seen: view }
   const why = verdict.ok ? '' : verdict.reason
   const late = !verdict.ok && verdict.final ? '' : ` within ${Math.round(timeoutMs / 1000)} s`
   return { what: `it did not become healthy after its restart${late}`, why, seen: view }
 }
 
-const whenOf = (ms: number): string => (ms > 0 ? `within ${formatDuration(ms)}` : 'now')
+/** Returns "within 5.0 s", or "now" if no time is left. */
+const describeTimeLeft = (ms: number): string => (ms > 0 ? `within ${formatDuration(ms)}` : 'now')
 
 /**
- * Rolls members one at a time, each behind a gate, confirmed or reverted: never two down by our hand, none while another one is
- * unhealthy, the leader last. Throws RollFailure, which says what failed, what became of the member, and who was not touched;
- * a new run continues from there. A cancel stops it before the next step; the member in hand is finished or reverted.
+ * Restarts members one at a time between gates, the leader last, and confirms or reverts each. It never takes
+ * down two members, nor one while another is unhealthy.
+ *
+ * Throws RollFailure with the state of every member; a new run continues from there. After a cancel, the
+ * current member is finished or reverted and no other is touched.
  */
-export const roll = engine<RollResult>((work) => rollAll(work))
+export const roll = defineEngine<RollResult>((work) => rollAll(work))
 
 /**
- * Settles the members that an earlier run left unconfirmed, and nothing else: once that is done the world is another one, and has
- * to be looked at and planned for anew. Gives those that were reverted. Throws RollFailure.
+ * Confirms or reverts the members that an earlier run left unconfirmed, and returns the reverted ones. The
+ * caller must look at the hosts and plan again afterwards. Throws RollFailure.
  */
-export const finishEarlier = engine<readonly string[]>(async (work) => {
-  await finishLeftovers(work, 'look anew')
-  return [...work.undone]
+export const finishEarlier = defineEngine<readonly string[]>(async (work) => {
+  await finishLeftovers(work, 'replan')
+  return [...work.revertedLeftovers]
 })
 
+/**
+ * Settles leftovers of an earlier run, then rolls the remaining members, comparing their data before and
+ * after.
+ */
 const rollAll = async (work: EngineState): Promise<RollResult> => {
-  await finishLeftovers(work, 'go on')
-  if (leftOf(work).length === 0) return resultOf(work)
+  await finishLeftovers(work, 'continue')
+  if (remainingMembers(work).length === 0) return successResult(work)
   refuseDowntime(work)
   let compared = await compareData(work, 'before the rolling restart')
-  await oneByOne(work, async (pick) => {
-    if (work.task.minorUpgrade && leftOf(work).length === 1) await pointOfNoReturn(work, pick.sick)
-    if (!compared && pick.sick.length === 0) {
-      compared = await compareData(work, `before ${pick.member} was touched`, 'always')
+  await oneByOne(work, async (turn) => {
+    if (work.task.minorUpgrade && remainingMembers(work).length === 1)
+      await checkBeforeLastMember(work, turn.sick)
+    if (!compared && turn.sick.length === 0) {
+      compared = await compareData(work, `before ${turn.member} was touched`, 'always')
     }
-    await takeTurn(work, pick, rollMember)
-    // Whoever was down may come back with other data than the rest.
-    if (pick.sick.length > 0) compared = false
+    await takeTurn(work, turn, rollMember)
+    // A member that was down may come back with different data.
+    if (turn.sick.length > 0) compared = false
   })
-  await close(work)
-  return resultOf(work)
+  await verifyAfterRoll(work)
+  return successResult(work)
 }
 
-/** The last member of a minor upgrade: until it restarts, every other one can still go back. */
-const pointOfNoReturn = async (work: EngineState, sick: readonly string[]): Promise<void> => {
-  const [last] = leftOf(work)
+/**
+ * Checks health and data once more before the last member of a minor upgrade. Until that one restarts, all
+ * others can still be downgraded.
+ */
+const checkBeforeLastMember = async (work: EngineState, sick: readonly string[]): Promise<void> => {
+  const [last] = remainingMembers(work)
   work.world.say(
     `restarting ${last} completes the upgrade and cannot be undone: checking all members again first`,
   )
-  await steady(
+  await waitForCluster(
     work,
     sick,
     `${last} was not touched: its upgrade cannot be undone, and the cluster is not stable`,
@@ -274,8 +332,8 @@ const pointOfNoReturn = async (work: EngineState, sick: readonly string[]): Prom
   if (sick.length === 0) await compareData(work, `before the last member`)
 }
 
-/** All members as asked and healthy; after a minor upgrade the cluster has to have moved to it. */
-const close = async (work: EngineState): Promise<void> => {
-  await steady(work, [], 'all members were updated, but the cluster is not healthy', false)
+/** Checks that the cluster is healthy on the target version and that all members have the same data. */
+const verifyAfterRoll = async (work: EngineState): Promise<void> => {
+  await waitForCluster(work, [], 'all members were updated, but the cluster is not healthy', false)
   await compareData(work, 'after the rolling restart')
 }

@@ -1,26 +1,26 @@
 import { Failure, type FailureFacts, sentenceOf, withoutStop } from '../failure.js'
 import type { RollTask, RollResult } from './port.js'
-import { leftOf, type EngineState } from './work.js'
+import { remainingMembers, type EngineState } from './work.js'
 
-/** How sentences speak of what is done to members, and of the whole of it. */
+/** The phrases that messages use for one kind of change. */
 export interface RollWords {
-  /** "after etcd-1 was ..." */
+  /** Completes "after etcd-1 was ...". */
   readonly done: string
-  /** "...: etcd-1, etcd-2" */
+  /** Precedes the list of finished members. */
   readonly finished: string
   readonly none: string
-  /** "the run was cancelled before ..." */
+  /** Completes "the run was cancelled before ...". */
   readonly began: string
   readonly cannot: string
-  /** Nobody may go. */
+  /** The message when an unhealthy member blocks the change. */
   readonly blocked: string
-  /** "before its ..." */
+  /** Completes "before its ...". */
   readonly act: string
-  /** What stops writes where there are one or two voters: "while one ..." */
-  readonly meanwhile: string
+  /** Completes "accepts no writes while one ...". */
+  readonly during: string
 }
 
-const OF_ROLL: RollWords = {
+const ROLL_WORDS: RollWords = {
   done: 'updated',
   finished: 'updated and confirmed',
   none: 'no member was updated',
@@ -28,11 +28,11 @@ const OF_ROLL: RollWords = {
   cannot: 'the rolling restart cannot begin',
   blocked: 'no member may be restarted while another one is unhealthy',
   act: 'restart',
-  meanwhile: 'restarts',
+  during: 'restarts',
 }
 
-const OF_RENEWAL: RollWords = {
-  ...OF_ROLL,
+const RENEWAL_WORDS: RollWords = {
+  ...ROLL_WORDS,
   done: 'renewed',
   finished: 'renewed and confirmed',
   none: 'no certificate was replaced',
@@ -41,7 +41,7 @@ const OF_RENEWAL: RollWords = {
   blocked: 'no certificate may be replaced while another member is unhealthy',
 }
 
-const OF_DEFRAGMENTATION: RollWords = {
+const DEFRAGMENT_WORDS: RollWords = {
   done: 'defragmented',
   finished: 'defragmented and healthy',
   none: 'no member was defragmented',
@@ -49,10 +49,10 @@ const OF_DEFRAGMENTATION: RollWords = {
   cannot: 'no member can be defragmented',
   blocked: 'no member may be defragmented while another one is unhealthy',
   act: 'defragmentation',
-  meanwhile: 'is defragmented',
+  during: 'is defragmented',
 }
 
-const OF_JOINING: RollWords = {
+const JOIN_WORDS: RollWords = {
   done: 'added',
   finished: 'added as voters',
   none: 'no member was added',
@@ -60,10 +60,10 @@ const OF_JOINING: RollWords = {
   cannot: 'no member can be added',
   blocked: 'no member may be added while another one is unhealthy',
   act: 'addition',
-  meanwhile: 'is added',
+  during: 'is added',
 }
 
-const OF_REMOVAL: RollWords = {
+const REMOVE_WORDS: RollWords = {
   done: 'removed',
   finished: 'removed',
   none: 'no member was removed',
@@ -71,10 +71,10 @@ const OF_REMOVAL: RollWords = {
   cannot: 'no member can be removed',
   blocked: 'no member may be removed while one that stays is unhealthy',
   act: 'removal',
-  meanwhile: 'is removed',
+  during: 'is removed',
 }
 
-const OF_MOVING: RollWords = {
+const MOVE_WORDS: RollWords = {
   done: 'moved',
   finished: 'moved',
   none: 'no member was moved',
@@ -82,28 +82,29 @@ const OF_MOVING: RollWords = {
   cannot: 'no member can be moved',
   blocked: 'no member may be moved while another one is unhealthy',
   act: 'move',
-  meanwhile: 'is moved',
+  during: 'is moved',
 }
 
 const WORDS = {
-  roll: OF_ROLL,
-  renew: OF_RENEWAL,
-  defragment: OF_DEFRAGMENTATION,
-  join: OF_JOINING,
-  remove: OF_REMOVAL,
-  move: OF_MOVING,
+  roll: ROLL_WORDS,
+  renew: RENEWAL_WORDS,
+  defragment: DEFRAGMENT_WORDS,
+  join: JOIN_WORDS,
+  remove: REMOVE_WORDS,
+  move: MOVE_WORDS,
 } as const
 
-export const wordsOf = ({ act = 'roll' }: Pick<RollTask, 'act'>): RollWords => WORDS[act]
+/** Returns the phrases for the task's kind of change. */
+export const wordsForTask = ({ act = 'roll' }: Pick<RollTask, 'act'>): RollWords => WORDS[act]
 
-/** A roll that stopped before its end, with how far it came. */
+/** The failure of a roll that stopped early, with its progress. */
 export class RollFailure extends Failure {
   readonly result: RollResult
-  /** It stopped because the run was cancelled, and nothing else was wrong. */
+  /** True if a cancel was the only reason to stop. */
   readonly cancelled: boolean
 
   constructor(facts: FailureFacts, result: RollResult, cancelled: boolean) {
-    super({ ...facts, isTold: true })
+    super({ ...facts, isDiagnosed: true })
     this.name = 'RollFailure'
     this.result = result
     this.cancelled = cancelled
@@ -114,46 +115,49 @@ export class RollFailure extends Failure {
   }
 }
 
+/** The facts about why a roll stops. */
 export interface Stop {
   readonly what: string
-  /** Member concerned, in the messages and for its journal. */
+  /** The member that the message names and whose journal is shown. */
   readonly member?: string | undefined
   readonly why?: string | undefined
-  /** Another member, which that reason is about: its journal tells more than that of the one concerned. */
+  /** Another member that caused the failure. Its journal is shown instead. */
   readonly blames?: string | undefined
-  /** What became of that member, one clause. */
+  /** The state of `member` now, as one clause. */
   readonly state?: string | undefined
-  /** It was touched, and is not confirmed. */
+  /** True if `member` was touched and is not confirmed. */
   readonly inHand?: boolean
-  /** Another member that an earlier run left in hand, and this one too. */
+  /** Another member that an earlier run left unconfirmed, and that still is. */
   readonly unsettled?: string
-  /** What its process said was shown already: the log needs no more of it. */
+  /** True if the member's journal is in the log already. */
   readonly shown?: boolean
-  /** It was reverted. */
+  /** True if `member` was reverted. */
   readonly reverted?: boolean
   readonly next?: string | undefined
   readonly cancelled?: boolean
   readonly cause?: unknown
 }
 
-const RUN_AGAIN = 'fix this problem and run again: the next run continues from here'
-const GO_ON = 'run again: the next run continues from here'
+const FIX_AND_RUN_AGAIN = 'fix this problem and run again: the next run continues from here'
+const JUST_RUN_AGAIN = 'run again: the next run continues from here'
 
-/** The failure to throw, saying also which members were rolled and which were not touched. */
-export const stopped = (work: EngineState, stop: Stop): RollFailure => {
+/** Builds the failure to throw, which also lists the members that are done, reverted and not touched. */
+export const rollFailure = (work: EngineState, stop: Stop): RollFailure => {
   const { what, member, why, state, inHand = false, reverted = false, cancelled = false, cause } = stop
-  const words = wordsOf(work.task)
-  const touched = [...work.undone, stop.unsettled, ...(inHand ? [member] : [])]
-  const left = work.task.members.filter(({ name }) => leftOf(work).includes(name) && !touched.includes(name))
+  const words = wordsForTask(work.task)
+  const touched = [...work.revertedLeftovers, stop.unsettled, ...(inHand ? [member] : [])]
+  const left = work.task.members.filter(
+    ({ name }) => remainingMembers(work).includes(name) && !touched.includes(name),
+  )
   const names = (unconfirmed: boolean): readonly string[] =>
     left.filter((member) => (member.unconfirmed ?? false) === unconfirmed).map(({ name }) => name)
-  // Its host may have reverted it meanwhile: nobody can say that it was not touched.
+  // An unconfirmed member does not count as untouched: its host may have reverted it by now.
   const [unsettled, untouched] = [names(true), names(false)]
   const states = [
     state,
     work.rolled.length > 0 ? `${words.finished}: ${work.rolled.join(', ')}` : words.none,
-    work.undone.length > 0
-      ? `reverted because an earlier run left it unconfirmed: ${work.undone.join(', ')}`
+    work.revertedLeftovers.length > 0
+      ? `reverted because an earlier run left it unconfirmed: ${work.revertedLeftovers.join(', ')}`
       : undefined,
     unsettled.length > 0 ? `still unconfirmed from an earlier run: ${unsettled.join(', ')}` : undefined,
     untouched.length > 0 ? `not touched: ${untouched.join(', ')}` : undefined,
@@ -166,21 +170,22 @@ export const stopped = (work: EngineState, stop: Stop): RollFailure => {
       state: states.join(', '),
       cause,
       member: stop.blames ?? (stop.shown ? undefined : member),
-      next: stop.next ?? (cancelled ? GO_ON : RUN_AGAIN),
+      next: stop.next ?? (cancelled ? JUST_RUN_AGAIN : FIX_AND_RUN_AGAIN),
     },
     { rolled: [...work.rolled], reverted: reverted ? member : undefined, untouched },
     cancelled,
   )
 }
 
+/** Builds the failure "the run was cancelled before `what`". */
 export const cancelledBefore = (work: EngineState, what: string): RollFailure =>
-  stopped(work, { what: `the run was cancelled before ${what}`, cancelled: true })
+  rollFailure(work, { what: `the run was cancelled before ${what}`, cancelled: true })
 
-/** Advice on what stands in the way, with what to do once it is gone. */
-export const thenAgain = (next: string): string => `${next}, then ${GO_ON}`
+/** Appends "then run again" to a piece of advice. */
+export const thenAgain = (next: string): string => `${next}, then ${JUST_RUN_AGAIN}`
 
-/** Why something failed within a step, and what state that left things in, without naming step and member once more. */
-export const within = (cause: unknown): Pick<Stop, 'state' | 'next'> & { readonly why: string } => {
+/** Extracts reason, state and advice from the error of a step, without repeating the step and the member. */
+export const causeFacts = (cause: unknown): Pick<Stop, 'state' | 'next'> & { readonly why: string } => {
   const { why, next, state } = cause instanceof Failure ? cause.facts : {}
   if (why === undefined || next === undefined) return { why: sentenceOf(cause) }
   return { why, state, next: thenAgain(next) }

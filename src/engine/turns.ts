@@ -1,89 +1,100 @@
+// Members take turns in one place: restarts, defragmentation and membership changes all go through
+// `takeTurn`. Certificate renewal uses only `oneByOne`, because it needs no change of leader.
+
 import { clauseOf } from '../failure.js'
 import { count } from '../text.js'
 import { formatDuration } from '../time/format.js'
-import { withItsMembers } from './old-members.js'
-import { PASSED, type Verdict, type ClusterView, type Heir, stopOf } from './port.js'
-import { cancelledBefore, stopped, wordsOf, within } from './stop.js'
-import { leaderOf, votersOf } from './view.js'
+import { withMembershipCheck } from './old-members.js'
+import { PASSED, type Verdict, type ClusterView, type Heir, refusalFacts } from './port.js'
+import { cancelledBefore, rollFailure, wordsForTask, causeFacts } from './stop.js'
+import { findLeader, voterNames } from './view.js'
 import { waitFor } from './wait.js'
 import {
-  enter,
+  enterPhase,
   servingVoters,
-  doneOf,
+  doneMembers,
   type EngineState,
-  leftOf,
-  sickOf,
+  remainingMembers,
+  unhealthyMembers,
   type Next,
-  type Sick,
-  betweenMembers,
-  judgeRest,
+  type Unhealthy,
+  hostsToQuery,
+  judgeAllExcept,
 } from './work.js'
 
 const ATTEMPTS = 3
 
 /**
- * Moves leadership away from a member about to be stopped, where it leads: clients are not cut before the transfer, and a
- * transfer that fails is seen before anything was stopped. Resolves with the view in which another one leads. Throws
- * RollFailure; the member is not touched.
+ * Moves the leadership away from a member, if it leads, and returns the latest view. Doing this before the
+ * stop keeps clients connected during the transfer, and shows a failed transfer while nothing is down. Throws
+ * RollFailure without touching the member.
+ *
+ * A transfer can drop a write that a follower was forwarding (about one transfer in ten under load), and the
+ * client only notices by its timeout. That also happens when a stopping leader hands over by itself. So the
+ * leader is changed last, and the leadership moves only once.
  */
-export const handOver = async (
+export const transferLeadership = async (
   work: EngineState,
   member: string,
   seen: ClusterView,
 ): Promise<ClusterView> => {
   const { world, policy, task } = work
-  const voters = votersOf(task)
+  const voters = voterNames(task)
   let view = seen
   let why = ''
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-    if (voters.length === 1 || leaderOf(view)?.name !== member) return view
-    const heirs = heirsOf(work, member, view)
-    const heir = heirs[attempt % Math.max(1, heirs.length)]
-    if (heir === undefined) break
+    if (voters.length === 1 || findLeader(view)?.name !== member) return view
+    const successors = rankSuccessors(work, member, view)
+    const successor = successors[attempt % Math.max(1, successors.length)]
+    if (successor === undefined) break
     if (work.signal.aborted)
-      throw cancelledBefore(work, `leadership was moved from ${member} to ${heir.name}`)
-    enter(work, member, 'hand over')
-    world.say(`moving leadership from ${member} to ${heir.name}`)
+      throw cancelledBefore(work, `leadership was moved from ${member} to ${successor.name}`)
+    enterPhase(work, member, 'hand over')
+    world.say(`moving leadership from ${member} to ${successor.name}`)
     try {
-      await world.moveLeader(member, heir)
+      await world.moveLeader(member, successor)
     } catch (error) {
       why = clauseOf(error)
     }
-    const patience = { until: world.now() + policy.timeoutMs, closely: [] }
-    const waited = await waitFor(work, (latest) => judgeHandOver(latest, member), patience)
+    const wait = { until: world.now() + policy.timeoutMs, closely: [] }
+    const waited = await waitFor(work, (latest) => judgeNewLeader(latest, member), wait)
     if (waited.cancelled) throw cancelledBefore(work, `${member} was touched`)
     view = waited.view ?? view
     if (!waited.verdict.ok) why ||= waited.verdict.reason
-    const leader = leaderOf(view)?.name
+    const leader = findLeader(view)?.name
     if (leader !== undefined && leader !== member)
       work.listener.decided?.(`leadership moved from ${member} to ${leader}`)
   }
-  if (leaderOf(view)?.name !== member) return view
-  throw stopped(work, {
-    what: `leadership could not be moved away from it before its ${wordsOf(task).act}`,
+  if (findLeader(view)?.name !== member) return view
+  throw rollFailure(work, {
+    what: `leadership could not be moved away from it before its ${wordsForTask(task).act}`,
     member,
     why,
   })
 }
 
-const isOld = ({ task }: EngineState, member: string): boolean =>
-  task.members.some((of) => of.name === member && of.isOld === true)
+/** Checks whether the member's raft is known to have an outdated membership. */
+const hasOldMembership = ({ task }: EngineState, member: string): boolean =>
+  task.members.some((candidate) => candidate.name === member && candidate.isOld === true)
 
 /**
- * Takes the leadership from a member that works with old members, before any gate: it leaves new ones out, which are unhealthy as long as it
- * leads. Throws RollFailure.
+ * Moves the leadership away from a member with an outdated membership. This must precede every gate: new
+ * members are unhealthy as long as it leads. Throws RollFailure.
  */
 export const relieveOldLeader = async (work: EngineState, view: ClusterView): Promise<void> => {
-  const leader = leaderOf(view)?.name
-  if (leader !== undefined && isOld(work, leader)) await handOver(work, leader, view)
+  const leader = findLeader(view)?.name
+  if (leader !== undefined && hasOldMembership(work, leader)) await transferLeadership(work, leader, view)
 }
 
-/** Voters that could lead, best first: those that stay, rolled ones among them, then those that have applied most. All others are healthy here. */
-const heirsOf = (work: EngineState, member: string, view: ClusterView): Heir[] => {
-  const done = doneOf(work)
+/**
+ * Returns the voters that could lead, best first: finished members, then waiting ones, then leaving ones.
+ * Within each group, the one that has applied the most comes first.
+ */
+const rankSuccessors = (work: EngineState, member: string, view: ClusterView): Heir[] => {
+  const done = doneMembers(work)
   const leaving = work.task.members.filter(({ leaves }) => leaves !== undefined).map(({ name }) => name)
   return servingVoters(work, view)
-    .filter(({ name }) => name !== member && !isOld(work, name))
+    .filter(({ name }) => name !== member && !hasOldMembership(work, name))
     .map(({ name, status }) => ({
       heir: { name, id: status!.memberId },
       rank: leaving.includes(name) ? 2 : done.includes(name) ? 0 : 1,
@@ -93,8 +104,11 @@ const heirsOf = (work: EngineState, member: string, view: ClusterView): Heir[] =
     .map(({ heir }) => heir)
 }
 
-/** Two members have to name the same new leader. A hand-over that ended with the old one is known at once, for another try. */
-const judgeHandOver = ({ members }: ClusterView, member: string): Verdict => {
+/**
+ * Checks that at least two members agree on a new leader. Refuses for good if all still name the old one, so
+ * that the transfer is retried at once.
+ */
+const judgeNewLeader = ({ members }: ClusterView, member: string): Verdict => {
   const answered = members.flatMap(({ status }) => (status && status.leader !== '' ? [status] : []))
   const leaders = new Set(answered.map(({ leader }) => leader))
   const old = members.find(({ name }) => name === member)?.status?.memberId
@@ -108,68 +122,70 @@ const judgeHandOver = ({ members }: ClusterView, member: string): Verdict => {
 }
 
 /**
- * One or two voters are no quorum without the one in hand. Throws RollFailure unless that is allowed, or there was none when this was planned, so that
- * nothing is taken from anybody.
+ * Throws RollFailure if stopping one member would stop writes, as with one or two voters. Passes if downtime
+ * is allowed, or if there was no quorum to lose.
  */
 export const refuseDowntime = (work: EngineState): void => {
-  const voters = votersOf(work.task).length
+  const voters = voterNames(work.task).length
   if (voters > 2 || work.policy.allowDowntime || work.task.clusterId === '') return
-  throw stopped(work, {
-    what: `a cluster of ${count(voters, 'member')} accepts no writes while one ${wordsOf(work.task).meanwhile}`,
+  throw rollFailure(work, {
+    what: `a cluster of ${count(voters, 'member')} accepts no writes while one ${wordsForTask(work.task).during}`,
     next: 'set allow-downtime to accept that, or add members',
   })
 }
 
-/** The safe point between two members. */
-export const refuseToGoOn = (work: EngineState): void => {
+/** Throws RollFailure between two members if the run was cancelled or `max-write-gap` was exceeded. */
+export const checkSafePoint = (work: EngineState): void => {
   const { world, policy, signal } = work
-  if (leftOf(work).length === 0) return
+  if (remainingMembers(work).length === 0) return
   if (signal.aborted) throw cancelledBefore(work, 'the next member was touched')
   const longest = world.writeGap()?.longestMs ?? 0
   if (policy.maxWriteGapMs === undefined || longest <= policy.maxWriteGapMs) return
-  throw stopped(work, {
+  throw rollFailure(work, {
     what: `writes stopped for ${formatDuration(longest)}, longer than max-write-gap allows (${formatDuration(policy.maxWriteGapMs)})`,
     next: 'find the cause or raise max-write-gap, then run again: the next run continues from here',
   })
 }
 
-/** Who goes, and who is known to be unhealthy at that moment (itself too, where it is repaired). */
-export interface Pick {
+/**
+ * The member to change, and the members that are unhealthy at that moment (including itself, in a repair).
+ */
+export interface Turn {
   readonly member: string
   readonly sick: readonly string[]
 }
 
 /**
- * Has every member that is left go through `act`, one at a time in the order of the rules, each chosen after a fresh look. Throws
- * RollFailure at the first one that fails; those after it are not touched.
+ * Calls `act` for each remaining member, one at a time, choosing each after a fresh look. Throws RollFailure
+ * at the first failure and leaves the rest untouched.
  */
-export const oneByOne = async (work: EngineState, act: (pick: Pick) => Promise<void>): Promise<void> => {
+export const oneByOne = async (work: EngineState, act: (turn: Turn) => Promise<void>): Promise<void> => {
   for (;;) {
-    refuseToGoOn(work)
-    const pick = await chooseNext(work)
-    if (!pick) return
-    await act(pick)
+    checkSafePoint(work)
+    const turn = await chooseNext(work)
+    if (!turn) return
+    await act(turn)
   }
 }
 
-/** Who goes next, after a fresh look; waits while nobody may. undefined: all done. */
-const chooseNext = async (work: EngineState): Promise<Pick | undefined> => {
+/** Chooses the next member, waiting while an unhealthy one blocks it. Returns undefined when all are done. */
+const chooseNext = async (work: EngineState): Promise<Turn | undefined> => {
   const { world, policy, task, rules } = work
-  if (leftOf(work).length === 0) return undefined
-  enter(work, '', 'choose')
+  if (remainingMembers(work).length === 0) return undefined
+  enterPhase(work, '', 'choose')
   let next: Next = { kind: 'finished' }
-  let sick: readonly Sick[] = []
+  let sick: readonly Unhealthy[] = []
   const judge = (view: ClusterView, index: string | undefined): Verdict => {
-    sick = sickOf(work, view, index)
+    sick = unhealthyMembers(work, view, index)
     next = rules.nextMember(view, task, work.rolled, sick)
     return next.kind === 'blocked'
       ? { ok: false, reason: next.reason, member: next.member, final: false }
       : PASSED
   }
-  const patience = { until: world.now() + policy.timeoutMs, ...betweenMembers(work) }
-  const { verdict, cancelled } = await waitFor(work, judge, patience)
+  const wait = { until: world.now() + policy.timeoutMs, ...hostsToQuery(work) }
+  const { verdict, cancelled } = await waitFor(work, judge, wait)
   if (cancelled) throw cancelledBefore(work, 'the next member was touched')
-  if (!verdict.ok) throw stopped(work, { what: wordsOf(task).blocked, ...stopOf(verdict) })
+  if (!verdict.ok) throw rollFailure(work, { what: wordsForTask(task).blocked, ...refusalFacts(verdict) })
   const chosen = next as Next
   return chosen.kind === 'next'
     ? { member: chosen.member, sick: sick.map(({ member }) => member) }
@@ -177,84 +193,92 @@ const chooseNext = async (work: EngineState): Promise<Pick | undefined> => {
 }
 
 /**
- * What is done to a member that does not lead, while all others are healthy; `view` is the last look. It notes the member as done, or
- * throws RollFailure.
+ * The change of one member, made while it does not lead and all others are healthy. `view` is the last look.
+ * An act adds the member to `rolled` or throws RollFailure.
  */
-export type Act = (work: EngineState, pick: Pick, view: ClusterView) => Promise<void>
+export type Act = (work: EngineState, turn: Turn, view: ClusterView) => Promise<void>
 
 /**
- * The turn of one member: hook, gate, leadership handed over, act, gate, hook. Throws RollFailure; before the act the member was not
- * touched.
+ * Runs the turn of one member: hook, gate, leadership transfer, act, gate, hook. Throws RollFailure. Only the
+ * act touches the member.
  */
-export const takeTurn = async (work: EngineState, pick: Pick, act: Act): Promise<void> => {
-  const { member } = pick
-  await before(work, member)
-  const view = await handOver(work, member, await readyToStop(work, pick))
+export const takeTurn = async (work: EngineState, turn: Turn, act: Act): Promise<void> => {
+  const { member } = turn
+  await runBeforeHook(work, member)
+  const view = await transferLeadership(work, member, await gateBefore(work, turn))
   if (work.signal.aborted) throw cancelledBefore(work, `${member} was touched`)
-  await withItsMembers(work, member, async () => {
-    await act(work, pick, view)
-    await othersAfter(work, pick)
+  await withMembershipCheck(work, member, async () => {
+    await act(work, turn, view)
+    await gateAfter(work, turn)
   })
-  await after(work, member)
+  await runAfterHook(work, member)
 }
 
-const readyToStop = async (work: EngineState, { member, sick }: Pick): Promise<ClusterView> => {
-  enter(work, member, 'gate')
-  const patience = { until: work.world.now() + work.policy.timeoutMs, ...betweenMembers(work) }
-  const { verdict, view, cancelled } = await waitFor(work, judgeRest(work, sick), patience)
+/**
+ * Waits until the cluster is healthy enough to stop the member, and returns that view. Throws RollFailure.
+ */
+const gateBefore = async (work: EngineState, { member, sick }: Turn): Promise<ClusterView> => {
+  enterPhase(work, member, 'gate')
+  const wait = { until: work.world.now() + work.policy.timeoutMs, ...hostsToQuery(work) }
+  const { verdict, view, cancelled } = await waitFor(work, judgeAllExcept(work, sick), wait)
   if (cancelled) throw cancelledBefore(work, `${member} was touched`)
   if (verdict.ok && view) return view
-  throw stopped(work, {
+  throw rollFailure(work, {
     what: `the cluster is not healthy, so ${member} was not touched`,
-    ...stopOf(verdict),
+    ...refusalFacts(verdict),
   })
 }
 
-/** The member is healthy and confirmed; what else is wrong stops the roll, and is no reason to stop this one again. */
-const othersAfter = async (work: EngineState, { member, sick }: Pick): Promise<void> => {
+/**
+ * Waits until the cluster is healthy after a member's change. A failure stops the roll but reverts nothing:
+ * the member itself is healthy and confirmed.
+ */
+const gateAfter = async (work: EngineState, { member, sick }: Turn): Promise<void> => {
   const { world, policy } = work
-  enter(work, member, 'gate after')
+  enterPhase(work, member, 'gate after')
   const except = sick.filter((name) => name !== member)
-  const waited = await waitFor(work, judgeRest(work, except), {
+  const waited = await waitFor(work, judgeAllExcept(work, except), {
     until: world.now() + policy.timeoutMs,
-    ...betweenMembers(work),
+    ...hostsToQuery(work),
     onCancel: 'finish',
   })
   if (waited.verdict.ok) return
   if (waited.cancelled) throw cancelledBefore(work, 'the next member was touched')
-  throw stopped(work, {
-    what: `the cluster is not healthy after ${member} was ${wordsOf(work.task).done} (${member} itself is healthy)`,
-    ...stopOf(waited.verdict),
+  throw rollFailure(work, {
+    what: `the cluster is not healthy after ${member} was ${wordsForTask(work.task).done} (${member} itself is healthy)`,
+    ...refusalFacts(waited.verdict),
   })
 }
 
-const before = async (work: EngineState, member: string): Promise<void> => {
-  enter(work, member, 'before-member')
+/** Runs `before-member`. Throws RollFailure if it fails. */
+const runBeforeHook = async (work: EngineState, member: string): Promise<void> => {
+  enterPhase(work, member, 'before-member')
   try {
-    await hook(work, 'before', member)
+    await runHook(work, 'before', member)
   } catch (cause) {
     if (work.signal.aborted) throw cancelledBefore(work, `${member} was touched`)
-    throw stopped(work, { what: 'before-member failed', member, ...within(cause), cause })
+    throw rollFailure(work, { what: 'before-member failed', member, ...causeFacts(cause), cause })
   }
 }
 
-/** While one runs, anything may happen: what was seen before holds on only where there is none. */
-const hook = async (work: EngineState, when: 'before' | 'after', member: string): Promise<void> => {
-  const { fresh } = work
-  work.fresh = undefined
-  if (!(await work.world.hook(when, member))) work.fresh = fresh
+/** Runs a hook. Anything can happen during one, so the cached look survives only if no hook is set. */
+const runHook = async (work: EngineState, when: 'before' | 'after', member: string): Promise<void> => {
+  const { cachedLook } = work
+  work.cachedLook = undefined
+  if (!(await work.world.hook(when, member))) work.cachedLook = cachedLook
 }
 
-const after = async (work: EngineState, member: string): Promise<void> => {
-  enter(work, member, 'after-member')
+/** Runs `after-member`. Throws RollFailure if it fails. */
+const runAfterHook = async (work: EngineState, member: string): Promise<void> => {
+  enterPhase(work, member, 'after-member')
   try {
-    await hook(work, 'after', member)
+    await runHook(work, 'after', member)
   } catch (cause) {
     if (work.signal.aborted) throw cancelledBefore(work, 'the next member was touched')
-    throw stopped(work, {
-      what: `after-member failed; the member itself was ${wordsOf(work.task).done}`,
+    throw rollFailure(work, {
+      what: `after-member failed; the member itself was ${wordsForTask(work.task).done}`,
       member,
-      ...within(cause),
+      ...causeFacts(cause),
       cause,
     })
   }

@@ -1,34 +1,37 @@
 import { newestOf } from '../cluster/divergence.js'
 import type { ClusterView, MemberView, RollTask } from './port.js'
 
-export const memberOf = (view: ClusterView, name: string): MemberView | undefined =>
+export const findMember = (view: ClusterView, name: string): MemberView | undefined =>
   view.members.find((member) => member.name === name)
 
-/** The member that says itself that it leads; undefined where none does. */
-export const leaderOf = (view: ClusterView): MemberView | undefined =>
+/** Returns the member that reports itself as the leader, if any. */
+export const findLeader = (view: ClusterView): MemberView | undefined =>
   view.members.find(({ status }) => status !== undefined && status.leader === status.memberId)
 
-/** Names by member id, from the list and from what members say of themselves. */
-export const idOf = (view: ClusterView, name: string): string | undefined =>
-  view.listed?.find((listed) => listed.name === name)?.id ?? memberOf(view, name)?.status?.memberId
+/** Returns a member's ID from the member list, or else from its own status. */
+export const findMemberId = (view: ClusterView, name: string): string | undefined =>
+  view.listed?.find((listed) => listed.name === name)?.id ?? findMember(view, name)?.status?.memberId
 
-/** Its host did not answer. */
-export const isSilent = (view: ClusterView, member: string): boolean =>
-  memberOf(view, member)?.activeState === ''
+/** Checks whether the member's host failed to respond in this look. */
+export const isHostUnreachable = (view: ClusterView, member: string): boolean =>
+  findMember(view, member)?.activeState === ''
 
 /**
- * The newest revision that any member told; "0", for the newest there is, where none did. At an older one, a member that has lost its last
- * writes, or all of them, would seem to hold the same as the others.
+ * Returns the newest revision that any member reported, or "0" (etcd's "latest") if none did. At an older
+ * revision, a member that lost its last writes would look like the others.
  */
 export const newestRevision = ({ members }: ClusterView): string =>
   newestOf(members.flatMap(({ status }) => status?.revision ?? []))
 
-/** It has gone, or has not come yet: how it is says nothing of the cluster. Until it goes it votes as all do. `done`: names of those whose turn is over. */
-export const isMoving = (
+/**
+ * Checks whether a member has already left or has not joined yet, so that its health does not matter. A
+ * leaving member counts until it is removed. `done` names the members whose turn is over.
+ */
+export const isOutsideCluster = (
   { name, joins, leaves }: RollTask['members'][number],
   done: readonly string[],
 ): boolean => (done.includes(name) ? leaves !== undefined : joins !== undefined)
 
-/** Names of the members whose votes count for the quorum; learners are none of them. */
-export const votersOf = ({ members }: Pick<RollTask, 'members'>): readonly string[] =>
+/** Returns the names of the members that count toward the quorum, which excludes learners. */
+export const voterNames = ({ members }: Pick<RollTask, 'members'>): readonly string[] =>
   members.filter(({ votes }) => votes).map(({ name }) => name)

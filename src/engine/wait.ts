@@ -1,75 +1,78 @@
 import { MEMBER_CONDITIONS } from '../cluster/roll-phase.js'
 import { NO_WORDS, type LastWords } from '../etcd/last-words.js'
 import { clauseOf, sentenceOf } from '../failure.js'
-import { notYet, type Refusal, saidOf, type Verdict, type ClusterView } from './port.js'
-import { memberOf } from './view.js'
-import { judged, look, type EngineState } from './work.js'
+import { notYet, type Refusal, describeRefusal, type Verdict, type ClusterView } from './port.js'
+import { findMember } from './view.js'
+import { recordVerdict, look, type EngineState } from './work.js'
 
-export interface Patience {
-  /** When to give up, by the world's clock. */
+export interface WaitOptions {
+  /** The deadline, by the world's clock. */
   readonly until: number
-  /** How long it has to pass without a break; at least two looks, where this is given. */
+  /** The time for which the check must keep passing. If set, it must pass at least twice. */
   readonly steadyMs?: number
-  /** Whose hosts are asked too; absent: all. See RollWorld.look. */
+  /** The members whose hosts are queried too; default all. See `RollWorld.look`. */
   readonly closely?: readonly string[]
   /**
-   * What a cancel does. `stop` (default): no look is made any more. `finish`: goes on while there is a chance to pass within
-   * `cancelGraceMs`. `shorten`: goes on for `cancelGraceMs` at the most.
+   * The effect of a cancel.
+   * - `stop` (default): stops looking.
+   * - `finish`: continues while the check can still pass within `cancelGraceMs`.
+   * - `shorten`: continues for at most `cancelGraceMs`.
    */
   readonly onCancel?: 'stop' | 'finish' | 'shorten'
-  /** Told each time a look passes after one that did not, with the time at which that look began. */
+  /** Called whenever the check starts to pass, with the start time of that look. */
   readonly onPass?: (at: number) => void
 }
 
-export interface Waited {
+export interface WaitResult {
   readonly verdict: Verdict
-  /** The last look that came back; undefined: none did. */
+  /** The last look that succeeded, if any. */
   readonly view: ClusterView | undefined
   readonly cancelled: boolean
 }
 
-/** Met before a member has said anything of itself; or, of several members, nobody knows by which of these. */
-const WITHOUT_ANSWER: ReadonlySet<string | undefined> = new Set([
+/** Conditions that can fail without the member having returned its status. */
+const CONDITIONS_WITHOUT_STATUS: ReadonlySet<string | undefined> = new Set([
   undefined,
   'members healthy',
   ...MEMBER_CONDITIONS.slice(0, MEMBER_CONDITIONS.indexOf('answers') + 1),
 ])
-const restsOnAnswers = ({ condition }: Refusal): boolean => !WITHOUT_ANSWER.has(condition)
+/** Checks whether a refusal comes from what a member reported, rather than from a missing response. */
+const isBasedOnStatus = ({ condition }: Refusal): boolean => !CONDITIONS_WITHOUT_STATUS.has(condition)
 
-/** A busy host misses a look now and then: where that was the last one, what kept it from passing until then is said too. */
-const withEarlier = (last: Refusal, earlier: Refusal | undefined): Refusal =>
-  earlier === undefined || restsOnAnswers(last)
+/** Appends the earlier reason if the last look got no response, which happens now and then on a busy host. */
+const withEarlierReason = (last: Refusal, earlier: Refusal | undefined): Refusal =>
+  earlier === undefined || isBasedOnStatus(last)
     ? last
-    : { ...last, reason: `${last.reason}; until then: ${saidOf(earlier, last.member)}` }
+    : { ...last, reason: `${last.reason}; until then: ${describeRefusal(earlier, last.member)}` }
 
 /**
- * Looks again and again until `judge` passes and has kept passing, says that waiting will not help, or the time is over. A look
- * that fails is one that does not pass. Never throws.
+ * Polls the cluster until `judge` has passed for long enough, refuses for good, or the deadline is reached. A
+ * look that throws counts as a failed check. Never throws.
  */
 export const waitFor = async (
   work: EngineState,
   judge: (view: ClusterView, index: string | undefined) => Verdict,
-  { until, steadyMs, closely, onCancel = 'stop', onPass }: Patience,
-): Promise<Waited> => {
+  { until, steadyMs, closely, onCancel = 'stop', onPass }: WaitOptions,
+): Promise<WaitResult> => {
   const { world, policy } = work
   const samples = steadyMs === undefined ? 1 : 2
   let passes = 0
   let view: ClusterView | undefined
   let verdict: Verdict = notYet('not checked yet')
-  /** The last refusal since it last passed that rests on answers. */
+  /** The latest refusal that is based on a status, since the check last passed. */
   let answered: Refusal | undefined
-  /** When the first of the looks began that have all passed. */
+  /** The start of the current series of passing looks. */
   let since: number | undefined
   const began = world.now()
-  const end = () => {
+  const deadline = () => {
     if (work.cancelledAt === undefined || onCancel === 'stop') return until
     const from = onCancel === 'shorten' ? Math.max(began, work.cancelledAt) : work.cancelledAt
     return Math.min(until, from + policy.cancelGraceMs)
   }
-  const earliest = () => (since ?? world.now()) + (steadyMs ?? 0)
+  const earliestPass = () => (since ?? world.now()) + (steadyMs ?? 0)
   for (;;) {
     const cancelled = work.cancelledAt !== undefined && onCancel !== 'shorten'
-    if (cancelled && (onCancel === 'stop' || earliest() > end())) return { verdict, view, cancelled }
+    if (cancelled && (onCancel === 'stop' || earliestPass() > deadline())) return { verdict, view, cancelled }
     const started = world.now()
     try {
       const seen = await look(work, closely)
@@ -78,31 +81,31 @@ export const waitFor = async (
     } catch (error) {
       verdict = notYet(clauseOf(error))
     }
-    judged(work, verdict)
+    recordVerdict(work, verdict)
     if (verdict.ok) {
       answered = undefined
       if (since === undefined) onPass?.(started)
       since ??= started
       passes += 1
-      // From the start of the first look to the start of this one: what lies between was surely so.
+      // Only the time between the starts of the first look and of this one is known to be healthy.
       if (passes >= samples && started - since >= (steadyMs ?? 0)) return { verdict, view, cancelled: false }
     } else {
       since = undefined
       passes = 0
-      if (restsOnAnswers(verdict)) answered = verdict
+      if (isBasedOnStatus(verdict)) answered = verdict
       if (verdict.final) return { verdict, view, cancelled: false }
     }
-    if (world.now() + policy.pollMs > end()) {
+    if (world.now() + policy.pollMs > deadline()) {
       const unsteady = notYet('it was healthy, but not long enough before the deadline')
-      return { verdict: verdict.ok ? unsteady : withEarlier(verdict, answered), view, cancelled }
+      return { verdict: verdict.ok ? unsteady : withEarlierReason(verdict, answered), view, cancelled }
     }
     await world.sleep(policy.pollMs, work.signal.aborted ? undefined : work.signal)
   }
 }
 
 /**
- * Why a member that was just restarted is not healthy: what a look could tell, or better what etcd itself said, which is shown in full
- * in the log. Never throws.
+ * Explains why a restarted member is unhealthy. Prefers etcd's own journal, which it also logs, to `reason`.
+ * Never throws.
  */
 export const whyUnhealthy = async (
   { world }: EngineState,
@@ -117,8 +120,8 @@ export const whyUnhealthy = async (
     world.say(sentenceOf(error))
   }
   const { ended, said } = words
-  const state = seen && memberOf(seen, member)?.activeState
-  // What it complains of in passing while it serves is not why it failed here; nor is anything where no look has followed the restart.
+  const state = seen && findMember(seen, member)?.activeState
+  // The journal explains nothing if etcd is running, or if no look has followed the restart.
   if (state === undefined || state === '' || state === 'active') return reason
   if (ended !== '') return `etcd ${ended}${said === '' ? '' : ` (${said})`}`
   return said === '' ? reason : `${reason}, and etcd logged: ${said}`

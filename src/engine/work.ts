@@ -1,80 +1,85 @@
 import type { RollPhase } from '../cluster/roll-phase.js'
-import { type judgeCluster, type judgeMember, type MemberWant, judgeLinks } from './gates.js'
+import { type judgeCluster, type judgeMember, type MemberRequirements, judgeLinks } from './gates.js'
 import {
   type ClusterView,
   type RollTask,
   type RollPolicy,
   type RollResult,
   type RollWorld,
-  type PhaseNow,
+  type CurrentPhase,
   type RollListener,
-  saidOf,
+  describeRefusal,
   type Verdict,
   type MemberView,
 } from './port.js'
-import { leaderOf, memberOf, isMoving } from './view.js'
+import { findLeader, findMember, isOutsideCluster } from './view.js'
 
-/** Which member goes next. */
+/** The choice of the next member to change. */
 export type Next =
   | { readonly kind: 'next'; readonly member: string }
-  /** None may go now. `member`: the one that is in the way. */
+  /** No member may be changed now, because of `member`. */
   | { readonly kind: 'blocked'; readonly member: string; readonly reason: string }
   | { readonly kind: 'finished' }
 
 /** An unhealthy member, and why. */
-export interface Sick {
+export interface Unhealthy {
   readonly member: string
   readonly reason: string
 }
 
 /**
- * Repair first, then followers in the order of `hosts` (those first that cannot reach others until then), the leader last. None goes while another voter is unhealthy; only a
- * member that is down anyway may be repaired beside others that are, as that takes away no vote that counts now.
- * `done`: names of those rolled already; `sick`: every voter that is unhealthy in this view.
+ * Chooses the next member to restart: an unhealthy one first, then followers whose restart repairs a
+ * connection, then the other followers in the order of `hosts`, and the leader last.
+ *
+ * No member is chosen while another voter is unhealthy. The exception is a member that is down anyway,
+ * because restarting it costs no vote. `done` names the finished members, `sick` all unhealthy voters.
  */
 export const nextMember = (
   view: ClusterView,
   task: RollTask,
   done: readonly string[],
-  sick: readonly Sick[],
+  sick: readonly Unhealthy[],
 ): Next => {
   const waiting = task.members
     .filter(({ name, roll }) => roll && !done.includes(name))
     .map(({ name }) => name)
   if (waiting.length === 0) return { kind: 'finished' }
-  const mends = (of: string): boolean =>
-    task.members.some(({ name, mendsLinks }) => name === of && mendsLinks !== undefined)
+  const repairsLinks = (candidate: string): boolean =>
+    task.members.some(({ name, mendsLinks }) => name === candidate && mendsLinks !== undefined)
   if (sick.length > 0) {
     const repairable = sick.find(
-      ({ member }) => waiting.includes(member) && (sick.length === 1 ? answers : isDown)(view, member),
+      ({ member }) => waiting.includes(member) && (sick.length === 1 ? hostResponds : isDown)(view, member),
     )
     if (repairable) return { kind: 'next', member: repairable.member }
     return { kind: 'blocked', ...(sick.find(({ member }) => !waiting.includes(member)) ?? sick[0]!) }
   }
-  const leader = leaderOf(view)?.name
+  const leader = findLeader(view)?.name
   const followers = waiting.filter((name) => name !== leader)
-  const member = followers.find(mends) ?? followers[0] ?? waiting[0]!
+  const member = followers.find(repairsLinks) ?? followers[0] ?? waiting[0]!
   return { kind: 'next', member }
 }
 
-/** Its host answers: something can be done there. */
-const answers = (view: ClusterView, name: string): boolean => !['', undefined].includes(stateOf(view, name))
+/** Checks whether the member's host responded, so that it can be worked on. */
+const hostResponds = (view: ClusterView, name: string): boolean =>
+  !['', undefined].includes(activeState(view, name))
 
-/** Its host answers that etcd does not run. */
+/** Checks whether the member's host reports that etcd is not running. */
 const isDown = (view: ClusterView, name: string): boolean =>
-  ['failed', 'inactive'].includes(stateOf(view, name) ?? '') ||
-  (memberOf(view, name)?.subState ?? '').startsWith('auto-restart')
+  ['failed', 'inactive'].includes(activeState(view, name) ?? '') ||
+  (findMember(view, name)?.subState ?? '').startsWith('auto-restart')
 
-const stateOf = (view: ClusterView, name: string): string | undefined => memberOf(view, name)?.activeState
+/** Returns systemd's ActiveState of a member; empty if its host did not respond. */
+const activeState = (view: ClusterView, name: string): string | undefined =>
+  findMember(view, name)?.activeState
 
-/** The decisions that a roll is made of; the engine itself only carries them out. */
+/** The decisions of a roll. The rest of the engine only carries them out. */
 export interface RollRules {
   readonly judgeMember: typeof judgeMember
   readonly judgeCluster: typeof judgeCluster
   readonly nextMember: typeof nextMember
 }
 
-/** A roll under way. */
+/** The state of one pass of the engine over the members. */
 export interface EngineState {
   readonly task: RollTask
   readonly policy: RollPolicy
@@ -84,21 +89,22 @@ export interface EngineState {
   readonly listener: RollListener
   /** Member ids by name, as the first look showed them. */
   readonly ids: Map<string, string>
-  /** Rolled and confirmed by this run, in the order it happened. */
+  /** Members that this run has changed and confirmed, in order. */
   readonly rolled: string[]
-  /** Put back by this run, as an earlier one had left them unconfirmed. */
-  readonly undone: string[]
-  /** When the run was cancelled, by the world's clock; undefined: it was not. */
+  /** Members that this run reverted because an earlier run left them unconfirmed. */
+  readonly revertedLeftovers: string[]
+  /** The time of the cancel by the world's clock; undefined if there was none. */
   cancelledAt: number | undefined
   /** The leader's raft index at the last look. */
-  index: string | undefined
-  /** The last look, until anything is done: another one would tell the same. */
-  fresh: Look | undefined
-  /** The phase under way; see phase.ts. */
-  now: PhaseNow | undefined
+  leaderIndex: string | undefined
+  /** The last look, kept until the next action or wait. */
+  cachedLook: Look | undefined
+  /** The phase in progress, set by `enterPhase`. */
+  currentPhase: CurrentPhase | undefined
 }
 
-export const createWork = (
+/** Creates the engine's initial state, which records the time of a cancel when one arrives. */
+export const createState = (
   task: RollTask,
   policy: RollPolicy,
   world: RollWorld,
@@ -113,15 +119,15 @@ export const createWork = (
     rules,
     listener,
     world: watchActions(world, () => {
-      work.fresh = undefined
+      work.cachedLook = undefined
     }),
     ids: new Map(),
     rolled: [],
-    undone: [...(task.undone ?? [])],
+    revertedLeftovers: [...(task.undone ?? [])],
     cancelledAt: signal.aborted ? world.now() : undefined,
-    index: undefined,
-    fresh: undefined,
-    now: undefined,
+    leaderIndex: undefined,
+    cachedLook: undefined,
+    currentPhase: undefined,
   }
   signal.addEventListener('abort', () => (work.cancelledAt ??= world.now()), { once: true })
   return work
@@ -165,140 +171,158 @@ const watchActions = (world: RollWorld, onAction: () => void): RollWorld => {
   }
 }
 
-/** A look, with the leader's raft index at the look before it: what a member must have applied by now. */
+/**
+ * A view of the cluster, with the leader's raft index at the previous look: members must have applied that by
+ * now.
+ */
 export interface Look {
   readonly view: ClusterView
   readonly index: string | undefined
-  /** As RollWorld.look was given it. */
+  /** The members whose hosts were queried too; undefined means all. */
   readonly closely: readonly string[] | undefined
 }
 
 /**
- * A look at the cluster: a new one, unless nothing at all was done since the last one, not even waited. So gates between which nothing
- * lies, as the one after a member, the choice of the next and the one before that, judge one and the same. Throws what the world throws.
+ * Looks at the cluster, or reuses the last look if there was no action and no wait since. So the gate after
+ * one member, the choice of the next and the gate before it share one look. Throws what the world throws.
  */
 export const look = async (work: EngineState, closely?: readonly string[]): Promise<Look> => {
-  if (work.fresh && covers(work.fresh, closely)) return work.fresh
+  if (work.cachedLook && coversHosts(work.cachedLook, closely)) return work.cachedLook
   const view = await work.world.look(closely)
-  const index = work.index
-  work.index = leaderOf(view)?.status?.raftIndex ?? index
+  const index = work.leaderIndex
+  work.leaderIndex = findLeader(view)?.status?.raftIndex ?? index
   work.listener.looked?.(view)
-  work.fresh = { view, index, closely }
-  return work.fresh
+  work.cachedLook = { view, index, closely }
+  return work.cachedLook
 }
 
-const covers = ({ closely: seen }: Look, closely: readonly string[] | undefined): boolean =>
+/** Checks whether a look has queried all the hosts that are requested now. */
+const coversHosts = ({ closely: seen }: Look, closely: readonly string[] | undefined): boolean =>
   seen === undefined || (closely?.every((name) => seen.includes(name)) ?? false)
 
-/** Members that are as asked: rolled by this run, or found so. */
-export const doneOf = ({ task, rolled }: EngineState): readonly string[] =>
+/** Returns the members that need no more work: changed by this run, or up to date already. */
+export const doneMembers = ({ task, rolled }: EngineState): readonly string[] =>
   task.members.filter(({ name, roll }) => !roll || rolled.includes(name)).map(({ name }) => name)
 
-/** Members that still have to be rolled. */
-export const leftOf = (work: EngineState): readonly string[] => {
-  const done = doneOf(work)
+/** Returns the members that still need the change. */
+export const remainingMembers = (work: EngineState): readonly string[] => {
+  const done = doneMembers(work)
   return work.task.members.map(({ name }) => name).filter((name) => !done.includes(name))
 }
 
-/** All went well. */
-export const resultOf = ({ rolled }: EngineState): RollResult => ({
+/** Returns the result of a roll that completed. */
+export const successResult = ({ rolled }: EngineState): RollResult => ({
   rolled: [...rolled],
   reverted: undefined,
   untouched: [],
 })
 
 /**
- * Whose hosts a gate between two members asks: none. The first and the last one ask all of them, as an earlier run may have left a timer
- * there; from then on the locks keep everybody else out.
+ * Returns which hosts a gate queries. The first and the last gate query all, because an earlier run may have
+ * left a timer. Gates between two members query none, because the locks keep other runs out.
  */
-export const betweenMembers = (work: EngineState): { readonly closely?: readonly string[] } =>
-  work.rolled.length > 0 && leftOf(work).length > 0 ? { closely: [] } : {}
+export const hostsToQuery = (work: EngineState): { readonly closely?: readonly string[] } =>
+  work.rolled.length > 0 && remainingMembers(work).length > 0 ? { closely: [] } : {}
 
-export const versionOf = ({ task }: EngineState, member: string): string =>
+/** Returns the version that a member must serve afterwards; empty means any. */
+export const targetVersion = ({ task }: EngineState, member: string): string =>
   task.members.find(({ name }) => name === member)?.version ?? ''
 
-/** What a member has to be to count as rolled. */
-export const wantOf = ({ task, ids }: EngineState, member: string): MemberWant => ({
+/** Returns the cluster ID, member ID and version that a member must have after its change. */
+export const memberRequirements = ({ task, ids }: EngineState, member: string): MemberRequirements => ({
   name: member,
   clusterId: task.clusterId,
   memberId: ids.get(member),
   version: task.members.find(({ name }) => name === member)?.version,
 })
 
-/** Everything else is healthy, and so is this one, unless it is being repaired. */
-export const judgeRest =
+/** Returns a health check of the whole cluster that ignores the members in `except`. */
+export const judgeAllExcept =
   (work: EngineState, except: readonly string[]) =>
   (view: ClusterView, index: string | undefined): Verdict =>
-    work.rules.judgeCluster(view, { task: work.task, ids: work.ids, done: doneOf(work), except, index })
+    work.rules.judgeCluster(view, { task: work.task, ids: work.ids, done: doneMembers(work), except, index })
 
 /**
- * Judges one member and its links to others, and holds it to the process that it was first healthy with. Where it was `sick`
- * before it was touched nobody could know its links, and to be reverted would take away its health: they are left to the gate
- * after it, which judges all.
+ * Returns a health check of one member and its peer connections. Once it has passed, the process must stay
+ * the same.
+ *
+ * The connections of a member that was unhealthy before (`sick`) are left to the gate after it. They were
+ * unknown before, and a revert would only make it unhealthy again.
  */
-export const judgeSteady = (work: EngineState, want: MemberWant, sick: readonly string[] = []) => {
-  let process: MemberWant['process']
+export const judgeSteady = (work: EngineState, want: MemberRequirements, sick: readonly string[] = []) => {
+  let process: MemberRequirements['process']
   return (view: ClusterView, index: string | undefined): Verdict => {
     const verdict = work.rules.judgeMember(view, { ...want, process, index })
-    const seen = memberOf(view, want.name)
+    const seen = findMember(view, want.name)
     if (!verdict.ok || !seen) return verdict
     process ??= { pid: seen.mainPid, restarts: seen.restarts }
-    return sick.includes(want.name) ? verdict : linksOf(work, want.name, view)
+    return sick.includes(want.name) ? verdict : judgeMemberLinks(work, want.name, view)
   }
 }
 
-/** The member itself is the one to blame, or to revert, whichever end of a link says that it is not up. */
-const linksOf = (work: EngineState, of: string, view: ClusterView): Verdict => {
+/** Checks the connections from and to a member, and blames that member whichever end reports a failure. */
+const judgeMemberLinks = (work: EngineState, member: string, view: ClusterView): Verdict => {
   const { task, ids } = work
-  const done = [...doneOf(work), of]
-  const verdict = judgeLinks(view, { members: task.members, ids, done, except: [], of })
+  const done = [...doneMembers(work), member]
+  const verdict = judgeLinks(view, { members: task.members, ids, done, except: [], of: member })
   if (verdict.ok) return verdict
-  return { ...verdict, reason: saidOf(verdict, of), member: of, condition: 'links up' }
+  return { ...verdict, reason: describeRefusal(verdict, member), member, condition: 'links up' }
 }
 
-/** Every voter that is unhealthy in this view, whatever version it serves. */
-export const sickOf = (work: EngineState, view: ClusterView, index: string | undefined): Sick[] =>
+/** Returns every member that is unhealthy in this view, whatever version it serves. */
+export const unhealthyMembers = (
+  work: EngineState,
+  view: ClusterView,
+  index: string | undefined,
+): Unhealthy[] =>
   work.task.members.flatMap(({ name }) => {
     const want = { name, clusterId: work.task.clusterId, memberId: work.ids.get(name), index }
     const verdict = work.rules.judgeMember(view, want)
     return verdict.ok ? [] : [{ member: name, reason: verdict.reason }]
   })
 
-/** A member, or the cluster (''), comes to its next phase, or has come to it at `at`; the one before ended well. */
-export const enter = (work: EngineState, member: string, phase: RollPhase, at = work.world.now()): void => {
-  if (work.now?.member === member && work.now.phase === phase) return
-  leave(work, true, at)
-  work.now = { member, phase, from: at }
+/**
+ * Starts a phase of a member, or of the cluster if `member` is empty. Ends the previous phase as successful.
+ */
+export const enterPhase = (
+  work: EngineState,
+  member: string,
+  phase: RollPhase,
+  at = work.world.now(),
+): void => {
+  if (work.currentPhase?.member === member && work.currentPhase.phase === phase) return
+  endPhase(work, true, at)
+  work.currentPhase = { member, phase, from: at }
   work.listener.began?.(member, phase)
 }
 
-/** The phase under way is over, if there is one. */
-export const leave = (work: EngineState, ok: boolean, at = work.world.now()): void => {
-  const { now, listener } = work
-  work.now = undefined
-  if (!now) return
-  const { member, phase, from, verdict } = now
-  const said = verdict && {
+/** Ends the current phase, if any, and reports it to the listener. */
+export const endPhase = (work: EngineState, ok: boolean, at = work.world.now()): void => {
+  const { currentPhase, listener } = work
+  work.currentPhase = undefined
+  if (!currentPhase) return
+  const { member, phase, from, verdict } = currentPhase
+  const summary = verdict && {
     ok: verdict.ok,
     condition: verdict.ok ? '' : (verdict.condition ?? ''),
-    reason: verdict.ok ? '' : saidOf(verdict, member),
+    reason: verdict.ok ? '' : describeRefusal(verdict, member),
   }
-  listener.ended?.({ member, phase, from, to: at, ok, ...(said ? { verdict: said } : {}) })
+  listener.ended?.({ member, phase, from, to: at, ok, ...(summary ? { verdict: summary } : {}) })
 }
 
-/** A look was judged in the phase under way. */
-export const judged = (work: EngineState, verdict: Verdict): void => {
-  if (work.now) work.now.verdict = verdict
-  work.listener.waiting?.(verdict.ok ? '' : saidOf(verdict, work.now?.member))
+/** Stores the latest check of the current phase and reports it to the listener. */
+export const recordVerdict = (work: EngineState, verdict: Verdict): void => {
+  if (work.currentPhase) work.currentPhase.verdict = verdict
+  work.listener.waiting?.(verdict.ok ? '' : describeRefusal(verdict, work.currentPhase?.member))
 }
 
 /**
- * Voters that serve in this view. A member that was removed is none, and answers for about a second as if it were one (etcd
- * server/etcdserver/server.go, applyConfChange).
+ * Returns the voters that serve in this view. Removed members are excluded: they respond like voters for
+ * about another second (etcd server/etcdserver/server.go, applyConfChange).
  */
 export const servingVoters = (work: EngineState, { members }: ClusterView): readonly MemberView[] => {
-  const done = doneOf(work)
-  const away = work.task.members.filter((member) => isMoving(member, done)).map(({ name }) => name)
+  const done = doneMembers(work)
+  const away = work.task.members.filter((member) => isOutsideCluster(member, done)).map(({ name }) => name)
   return members.filter(
     ({ name, ready, status }) => ready && status && !status.isLearner && !away.includes(name),
   )

@@ -1,19 +1,23 @@
 import { inert } from '../text.js'
 
-/** GitHub shows so many annotations of one level and step (docs: "workflow commands", limits of annotations). */
+/** The number of annotations that GitHub shows per level and step (its docs: "workflow commands"). */
 const MAX_SHOWN = 10
 
 /** Annotations of one level, never more than are shown. */
 export interface Annotations {
-  /** Shows it at once while there is room; the same text only once. */
+  /** Shows a message now, or holds it back near the limit. Ignores duplicates. */
   add(message: string): void
-  /** Shows as one what had no room. */
+  /** Shows the messages that were held back as one annotation. */
   end(): void
-  /** All that were added. */
+  /** All messages that were added. */
   readonly all: readonly string[]
 }
 
-export const annotations = (show: (message: string) => void, most: number = MAX_SHOWN): Annotations => {
+/** Returns a collector that shows at most `limit` annotations, the last of which combines the rest. */
+export const limitedAnnotations = (
+  show: (message: string) => void,
+  limit: number = MAX_SHOWN,
+): Annotations => {
   const all: string[] = []
   let ended = 0
   return {
@@ -21,10 +25,10 @@ export const annotations = (show: (message: string) => void, most: number = MAX_
     add: (message) => {
       if (all.includes(message)) return
       all.push(message)
-      if (all.length < most) show(message)
+      if (all.length < limit) show(message)
     },
     end: () => {
-      const rest = all.slice(Math.max(most - 1, ended))
+      const rest = all.slice(Math.max(limit - 1, ended))
       ended = all.length
       if (rest.length === 1) show(rest[0]!)
       if (rest.length > 1) show(`${rest.length} more:\n- ${rest.join('\n- ')}`)
@@ -32,7 +36,7 @@ export const annotations = (show: (message: string) => void, most: number = MAX_
   }
 }
 
-/** What a host says of a service that is not as it should be. */
+/** The status and journal of a failed service. */
 export interface ServiceDetails {
   readonly member: string
   /** systemd unit without `.service`. */
@@ -47,7 +51,7 @@ const STATUS_LINES = 20
 const JOURNAL_LINES = 50
 const MAX_LINE_LENGTH = 2000
 
-/** The member's service status and the last lines of its journal, as log lines; long output is cut from the front. */
+/** Returns log lines with the start of a member's service status and the end of its journal. */
 export const failureDetails = ({
   member,
   serviceName,
@@ -55,22 +59,26 @@ export const failureDetails = ({
   journal,
 }: ServiceDetails): readonly string[] => [
   `systemctl status ${serviceName} on ${member}:`,
-  ...section(status, (lines) => lines.slice(0, STATUS_LINES)),
+  ...quoteOutput(status, (lines) => lines.slice(0, STATUS_LINES)),
   `journalctl -u ${serviceName} on ${member}, last lines:`,
-  ...section(journal, (lines) => lines.slice(-JOURNAL_LINES)),
+  ...quoteOutput(journal, (lines) => lines.slice(-JOURNAL_LINES)),
 ]
 
-const section = (text: string, cut: (lines: readonly string[]) => readonly string[]): readonly string[] => {
+/** Returns a command's output as sanitized, indented log lines. `cut` selects the lines to keep. */
+const quoteOutput = (
+  text: string,
+  cut: (lines: readonly string[]) => readonly string[],
+): readonly string[] => {
   const lines = text
     .split('\n')
-    .map((line) => inert(uncoloured(line)).trimEnd())
+    .map((line) => inert(stripColours(line)).trimEnd())
     .filter((line) => line !== '')
   return lines.length === 0
     ? ['  | (no output)']
     : cut(lines).map((line) => `  | ${line.slice(0, MAX_LINE_LENGTH)}`)
 }
 
-/** Colours, which some programs always print, say nothing here; whatever else steers a terminal or a runner is made visible. */
-const uncoloured = (line: string): string =>
+/** Removes colour codes, which some programs always print. */
+const stripColours = (line: string): string =>
   // eslint-disable-next-line no-control-regex -- the escape sequence is what is to be removed
   line.replace(/\u001b\[[0-9;]*m/g, '')

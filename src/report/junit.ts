@@ -1,5 +1,5 @@
 import { textsOf } from '../cluster/health.js'
-import { linesOf } from '../failure.js'
+import { failureLines } from '../failure.js'
 import type { Outcome } from './outcome.js'
 
 const SUITES = ['endpoints', 'cluster', 'run'] as const
@@ -7,20 +7,17 @@ const SUITES = ['endpoints', 'cluster', 'run'] as const
 interface Check {
   readonly suite: (typeof SUITES)[number]
   readonly name: string
-  /** Milliseconds; absent where nothing was measured. */
+  /** The duration; absent if nothing was measured. */
   readonly ms?: number | undefined
-  /** Why it did not hold, a line each; empty where it did. */
+  /** The reasons for a failure, one line each; empty if the check passed. */
   readonly faults: readonly string[]
 }
 
-/**
- * The outcome as a JUnit document, in the form that GitLab and Jenkins read: a test for each endpoint, one for what all of them have
- * to agree on, and one for the operation as a whole.
- */
+/** Renders the outcome as a JUnit document for GitLab and Jenkins. */
 export const renderJunit = (outcome: Outcome): string => {
   const suites = SUITES.map((suite) => ({
     suite,
-    checks: checksOf(outcome).filter((check) => check.suite === suite),
+    checks: listChecks(outcome).filter((check) => check.suite === suite),
   }))
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
@@ -28,13 +25,13 @@ export const renderJunit = (outcome: Outcome): string => {
     ...suites
       .filter(({ checks }) => checks.length > 0)
       .flatMap(({ suite, checks }) => [
-        `  <testsuite${attributes({
+        `  <testsuite${xmlAttributes({
           name: suite,
           tests: String(checks.length),
-          failures: String(checks.filter(failed).length),
+          failures: String(checks.filter(hasFailed).length),
           timestamp: outcome.startedAt,
         })}>`,
-        ...checks.flatMap(testcase),
+        ...checks.flatMap(renderTestcase),
         '  </testsuite>',
       ]),
     '</testsuites>',
@@ -42,7 +39,8 @@ export const renderJunit = (outcome: Outcome): string => {
   ].join('\n')
 }
 
-const checksOf = ({ operation, verdict, failure, timings }: Outcome): readonly Check[] => [
+/** Returns a test for each endpoint, one for the cluster, and one for the whole operation. */
+const listChecks = ({ operation, verdict, failure, timings }: Outcome): readonly Check[] => [
   ...(verdict?.endpoints ?? []).map(({ endpoint, healthy, tookMs, error }): Check => ({
     suite: 'endpoints',
     name: endpoint,
@@ -62,32 +60,32 @@ const checksOf = ({ operation, verdict, failure, timings }: Outcome): readonly C
     suite: 'run',
     name: operation,
     ms: timings.reduce((sum, { ms }) => sum + ms, 0),
-    faults: failure === undefined ? [] : linesOf(failure),
+    faults: failure === undefined ? [] : failureLines(failure),
   },
 ]
 
-const failed = ({ faults }: Check): boolean => faults.length > 0
+const hasFailed = ({ faults }: Check): boolean => faults.length > 0
 
-const testcase = (check: Check): readonly string[] => {
+const renderTestcase = (check: Check): readonly string[] => {
   const { suite, name, ms, faults } = check
   const time = ms === undefined ? {} : { time: (ms / 1000).toFixed(3) }
-  const start = `    <testcase${attributes({ classname: `etcd-deploy.${suite}`, name, ...time })}`
-  return failed(check)
+  const start = `    <testcase${xmlAttributes({ classname: `etcd-deploy.${suite}`, name, ...time })}`
+  return hasFailed(check)
     ? [
         `${start}>`,
-        `      <failure${attributes({ message: faults[0] ?? '' })}>${escaped(faults.join('\n'))}</failure>`,
+        `      <failure${xmlAttributes({ message: faults[0] ?? '' })}>${escapeXml(faults.join('\n'))}</failure>`,
         '    </testcase>',
       ]
     : [`${start}/>`]
 }
 
-const attributes = (values: Readonly<Record<string, string>>): string =>
+const xmlAttributes = (values: Readonly<Record<string, string>>): string =>
   Object.entries(values)
-    .map(([name, value]) => ` ${name}="${escaped(value).replaceAll('\n', '&#10;')}"`)
+    .map(([name, value]) => ` ${name}="${escapeXml(value).replaceAll('\n', '&#10;')}"`)
     .join('')
 
-/** XML 1.0 knows no control characters but these three, not even as references, and no halves of surrogate pairs. */
+/** XML 1.0 forbids lone surrogates and all control characters but these three, even as references. */
 const FORBIDDEN = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu
 
-const escaped = (text: string): string =>
+const escapeXml = (text: string): string =>
   text.replace(FORBIDDEN, '?').replace(/[&<>"'\r]/g, (sign) => `&#${sign.charCodeAt(0)};`)

@@ -1,30 +1,30 @@
-/** A piece of a page: it may be cut between two of its `rows`, nowhere else. */
+/** A piece of a page that can be shortened only by dropping `rows`. */
 export interface Block {
   readonly before: readonly string[]
   readonly rows: readonly string[]
   readonly after: readonly string[]
 }
 
-/** Pieces that are folded away below a line. */
+/** Pieces that are collapsed under a title. A fold without content is omitted. */
 export interface Fold {
-  /** Escaped already. */
+  /** The title as HTML, escaped already. */
   readonly title: string
   readonly pieces: readonly Piece[]
 }
 
 export type Piece = Block | Fold
 
-/** Lines that stay together. */
+/** Returns a block of lines that are never split. */
 export const block = (...lines: readonly string[]): Block => ({ before: lines, rows: [], after: [] })
 
 const LEFT_OUT = '*Some of this was left out to keep the page small; the report holds all of it.*'
 
 /**
- * The pieces one below the other, within so many bytes of UTF-8, whatever is in them: none takes more than half of the room that is
- * left, so that those after it have some too, and whatever was opened is closed. Says so where something was left out.
+ * Joins the pieces into a page of at most `maxBytes` of UTF-8, with a note if anything was left out.
+ * Everything that is opened is also closed.
  */
-export const layOut = (pieces: readonly Piece[], mostBytes: number): string => {
-  const { lines, isWhole } = within(pieces, mostBytes - sizeOf(['', LEFT_OUT]))
+export const layOut = (pieces: readonly Piece[], maxBytes: number): string => {
+  const { lines, isWhole } = fitPieces(pieces, maxBytes - byteSize(['', LEFT_OUT]))
   return `${[...lines, ...(isWhole ? [] : ['', LEFT_OUT])].join('\n').replace(/^\n+/, '')}\n`
 }
 
@@ -33,33 +33,39 @@ interface LaidOut {
   readonly isWhole: boolean
 }
 
-const within = (pieces: readonly Piece[], mostBytes: number): LaidOut => {
+/**
+ * Lays out pieces within a size. Each gets at most half of the remaining space, so that later ones get some
+ * too.
+ */
+const fitPieces = (pieces: readonly Piece[], maxBytes: number): LaidOut => {
   const all: LaidOut[] = []
-  let left = mostBytes
+  let left = maxBytes
   for (const piece of pieces) {
-    const laid = 'pieces' in piece ? fold(piece, left / 2) : cut(piece, left / 2)
+    const laid = 'pieces' in piece ? fitFold(piece, left / 2) : fitBlock(piece, left / 2)
     all.push(laid)
-    left -= sizeOf(laid.lines)
+    left -= byteSize(laid.lines)
   }
   return { lines: all.flatMap(({ lines }) => lines), isWhole: all.every(({ isWhole }) => isWhole) }
 }
 
-const fold = ({ title, pieces }: Fold, mostBytes: number): LaidOut => {
+/** Lays out a fold as a `<details>` element within a size. */
+const fitFold = ({ title, pieces }: Fold, maxBytes: number): LaidOut => {
   const head = ['', '<details>', `<summary>${title}</summary>`]
   const tail = ['', '</details>']
-  const inside = within(pieces, mostBytes - sizeOf([...head, ...tail]))
+  const inside = fitPieces(pieces, maxBytes - byteSize([...head, ...tail]))
   if (inside.lines.length === 0) return inside
   return { lines: [...head, ...inside.lines, ...tail], isWhole: inside.isWhole }
 }
 
-const cut = ({ before, rows, after }: Block, mostBytes: number): LaidOut => {
+/** Lays out a block within a size, replacing the rows that do not fit with their number. */
+const fitBlock = ({ before, rows, after }: Block, maxBytes: number): LaidOut => {
   const more = ['', `… and ${rows.length} more.`]
-  let room = mostBytes - sizeOf(['', ...before, ...after, ...more])
-  if (room < 0) return { lines: [], isWhole: false }
+  let bytesLeft = maxBytes - byteSize(['', ...before, ...after, ...more])
+  if (bytesLeft < 0) return { lines: [], isWhole: false }
   const kept: string[] = []
   for (const row of rows) {
-    room -= sizeOf([row])
-    if (room < 0) break
+    bytesLeft -= byteSize([row])
+    if (bytesLeft < 0) break
     kept.push(row)
   }
   const dropped = rows.length - kept.length
@@ -68,21 +74,21 @@ const cut = ({ before, rows, after }: Block, mostBytes: number): LaidOut => {
   return { lines: [...lines, '', `… and ${dropped} more.`], isWhole: false }
 }
 
-/** With a line end each. */
-const sizeOf = (lines: readonly string[]): number =>
+/** Returns the size of lines in UTF-8, including their line ends. */
+const byteSize = (lines: readonly string[]): number =>
   lines.reduce((bytes, line) => bytes + Buffer.byteLength(line) + 1, 0)
 
-/** Longest text of one cell or paragraph; what hosts say can be of any length. */
+/** The length limit of a cell or paragraph. Text from hosts can have any length. */
 const MAX_LENGTH = 2000
 
 /**
- * A text as it is, for a table cell or a paragraph: all that GitHub's markdown, tables or HTML would take for a sign is
- * written as a character reference, also what makes a link of an address or a mention of a name; line ends become blanks, and very
- * long text is cut.
+ * Escapes text for a table cell or paragraph. Anything that GitHub would read as markdown, HTML, a link or a
+ * mention becomes a character reference. Line ends become spaces, and very long text is truncated.
  */
 export const escaped = (text: string): string =>
-  // A table row is split at pipes before anything else is read, even inside code: references are safe everywhere.
-  cutAt(text, MAX_LENGTH)
+  // A table row is split at pipes before anything else is read, even inside code: references are safe
+  // everywhere.
+  truncate(text, MAX_LENGTH)
     .replace(/\s+/gu, ' ')
     .trim()
     // `$` begins a formula, `:` an emoji or, before `//`, the rest of an address.
@@ -90,32 +96,32 @@ export const escaped = (text: string): string =>
       [...sign].map((letter) => `&#${letter.codePointAt(0)};`).join(''),
     )
 
-/** Whole characters, as many as fit. */
-const cutAt = (text: string, most: number): string =>
-  text.length <= most ? text : `${text.slice(0, most).replace(/[\ud800-\udbff]$/, '')}…`
+/** Shortens a text with an ellipsis, without splitting a surrogate pair. */
+const truncate = (text: string, max: number): string =>
+  text.length <= max ? text : `${text.slice(0, max).replace(/[\ud800-\udbff]$/, '')}…`
 
-/** A table with a heading; every cell is escaped. It can be cut between rows. */
+/** Returns a table with escaped cells, which can be shortened between rows. */
 export const table = (head: readonly string[], body: readonly (readonly string[])[]): Block => ({
-  before: [row(head), `|${' --- |'.repeat(head.length)}`],
-  rows: body.map(row),
+  before: [tableRow(head), `|${' --- |'.repeat(head.length)}`],
+  rows: body.map(tableRow),
   after: [],
 })
 
-const row = (cells: readonly string[]): string => `| ${cells.map(escaped).join(' | ')} |`
+const tableRow = (cells: readonly string[]): string => `| ${cells.map(escaped).join(' | ')} |`
 
-/** A list; every item is escaped. */
+/** Returns a bullet list with escaped items. */
 export const list = (items: readonly string[]): Block => ({
   before: [],
   rows: items.map((item) => `- ${escaped(item)}`),
   after: [],
 })
 
-/** Lines as they are, with nothing in them taken for markdown: the fence is longer than any in the lines. */
+/** Returns a code block whose fence is longer than any run of backticks in the lines. */
 export const codeBlock = (language: string, lines: readonly string[]): Block => {
-  const rows = lines.map((line) => cutAt(line, MAX_LENGTH).replace(/[\r\n\u2028\u2029]+/g, ' '))
+  const rows = lines.map((line) => truncate(line, MAX_LENGTH).replace(/[\r\n\u2028\u2029]+/g, ' '))
   const longest = rows
     .flatMap((row) => row.match(/`+/g) ?? [])
-    .reduce((most, { length }) => Math.max(most, length), 2)
+    .reduce((max, { length }) => Math.max(max, length), 2)
   const fence = '`'.repeat(longest + 1)
   return { before: [`${fence}${language}`], rows, after: [fence] }
 }
@@ -123,7 +129,7 @@ export const codeBlock = (language: string, lines: readonly string[]): Block => 
 /** Longest name in a chart. */
 const MAX_LABEL_LENGTH = 40
 
-/** A name as mermaid takes it anywhere: what could be a sign of its languages, or of HTML, is left out. */
+/** Returns a short label that is safe anywhere in a mermaid diagram: without mermaid or HTML syntax. */
 export const plainName = (text: string): string => {
   const plain = text
     .normalize('NFC')
@@ -139,9 +145,9 @@ export const plainName = (text: string): string => {
       : `${letters.slice(0, MAX_LABEL_LENGTH - 1).join('')}…`
 }
 
-/** A diagram; GitHub draws it. `config`: YAML of mermaid's own settings, indented by two. */
+/** Returns a mermaid diagram for GitHub to draw. `config` is mermaid's YAML settings, indented by two. */
 export const diagram = (config: readonly string[], lines: readonly string[]): Block => {
   const { before, rows, after } = codeBlock('mermaid', ['---', 'config:', ...config, '---', ...lines])
-  // A diagram that is cut is none.
+  // A diagram has no `rows`, because a shortened one would be invalid.
   return { before: [...before, ...rows, ...after], rows: [], after: [] }
 }

@@ -7,16 +7,16 @@ import type { ToldFailure } from '../failure.js'
 import type { ShownPlan } from '../plan/plan.js'
 import type { Recorded } from '../plan/record.js'
 
-/** How long one part of the run took. */
+/** The duration of one part of the run. */
 export interface Timing {
   readonly label: string
-  /** Milliseconds of the clock that `PhaseSpan` has too. */
+  /** The start in milliseconds, by the same clock as `PhaseSpan`. */
   readonly from: number
   readonly ms: number
   readonly ok: boolean
 }
 
-/** What leased keys written through one endpoint took, in milliseconds. */
+/** The latency of writes through one endpoint, in milliseconds. */
 export interface CommitLatency {
   readonly endpoint: string
   readonly p50: number
@@ -24,84 +24,84 @@ export interface CommitLatency {
   readonly max: number
 }
 
-/** What the writer that runs all through a roll saw. */
+/** The measurements of the canary, which writes throughout a roll. */
 export interface WriteGap {
   /** Longest time without a successful write, milliseconds. */
   readonly longestMs: number
   /** Writes that failed. */
   readonly failed: number
-  /** What the input allows, milliseconds; absent: any. */
+  /** The value of `max-write-gap` in milliseconds; absent if there is no limit. */
   readonly limitMs?: number | undefined
-  /** The longest gap in the turn of each member, in the order they had it. */
+  /** The longest gap during each member's turn, in the order of the turns. */
   readonly turns?: readonly { readonly name: string; readonly ms: number }[]
 }
 
 /** The snapshot that was taken, before a roll or by itself. */
 export interface SnapshotTaken {
-  /** On the host of `member`. */
+  /** The path on the host of `member`. */
   readonly path: string
   readonly member: string
-  /** Lower-case hex of the file. */
+  /** The file's digest in lower-case hexadecimal. */
   readonly sha256: string
-  /** Decimal text: 64-bit. */
+  /** A 64-bit number as decimal text. */
   readonly revision: string
-  /** Path of its copy on the runner; absent: there is none. */
+  /** The path of the copy on the runner, if there is one. */
   readonly copy?: string
 }
 
 /** Service status and last journal lines of the member that a failure is about. */
 export interface ServiceShown {
   readonly member: string
-  /** As the log has them, with nothing in them that steers. */
+  /** The lines as logged, with control sequences neutralized. */
   readonly lines: readonly string[]
 }
 
-/** What a run came to: the one thing that every renderer of this room takes. Holds no secret. */
+/** The result of a run, and the only input of every renderer. Holds no secret. */
 export interface Outcome {
   readonly operation: OperationWord
   /** Every endpoint is healthy and everything asked for is done. */
   readonly healthy: boolean
   /** Something was written or restarted on a host. */
   readonly changed: boolean
-  /** It was ended by a signal, and did not fail by itself. */
+  /** True if a signal ended the run. */
   readonly cancelled?: boolean | undefined
-  /** What each member that answered said of itself before anything was changed; absent where nobody was asked. */
+  /** The status of each responding member before any change; absent if none was queried. */
   readonly before?: readonly MemberStatus[] | undefined
-  /** The last look of a roll: how members are where the run ended without a verdict. Absent where there was no roll. */
+  /** The members at the last look of a roll, for runs that end without a verdict. */
   readonly lastSeen?: readonly MemberSeen[] | undefined
-  /** How far the roll came; absent where there was none. */
+  /** The progress of the roll, if there was one. */
   readonly roll?: RollProgress | undefined
-  /** Databases that were written anew, in the order it happened; absent where none was. */
+  /** The defragmented databases in order, if any. */
   readonly defragmented?: readonly Defragmented[] | undefined
-  /** What members and cluster went through in the roll, in order; absent where there was none. */
+  /** The phases of the roll in order, if there was one. */
   readonly phases?: readonly PhaseSpan[] | undefined
-  /** Absent where the run stopped before the cluster was asked. */
+  /** The health verdict; absent if the run stopped before it. */
   readonly verdict?: HealthVerdict | undefined
-  /** Absent where the run stopped before it could plan, and for `health`. */
+  /** The plan; absent for `health`, and if the run stopped before planning. */
   readonly plan?: ShownPlan | undefined
-  /** What that plan was made from; absent where there is none. */
+  /** The data that the plan was made from. */
   readonly recorded?: Recorded | undefined
-  /** Absent where there is no plan, or it is blocked. */
+  /** The plan's digest; absent if there is no plan or it is blocked. */
   readonly planDigest?: string | undefined
-  /** Absent where no roll took place, or without its own writer. */
+  /** The canary's figures; absent if no canary ran. */
   readonly writeGap?: WriteGap | undefined
-  /** Absent where none was taken. */
+  /** The snapshot, if one was taken. */
   readonly snapshot?: SnapshotTaken | undefined
-  /** What the job failed with; absent where it passed. */
+  /** The failure; absent if the job passed. */
   readonly failure?: ToldFailure | undefined
-  /** Absent where no failure is about a member. */
+  /** The status and journal of the member that caused the failure, if any. */
   readonly service?: ServiceShown | undefined
-  /** In the order the parts ran. */
+  /** The parts of the run, in order. */
   readonly timings: readonly Timing[]
-  /** Empty unless `commit-probe` asked for them. */
+  /** The results of `commit-probe`; empty without it. */
   readonly commitLatencies: readonly CommitLatency[]
-  /** Of the member certificate that ends first, whole days; absent where none was read. */
+  /** Whole days until the first member certificate expires; absent if none was read. */
   readonly certificateDaysLeft?: number | undefined
   readonly warnings: readonly string[]
-  /** ISO 8601, UTC. */
+  /** The start time in ISO 8601, UTC. */
   readonly startedAt: string
   /** Page of this run in the CI system. */
   readonly runUrl?: string | undefined
-  /** Where the JSON report was written on the runner. */
+  /** The path of the JSON report on the runner. */
   readonly reportPath?: string | undefined
 }

@@ -6,7 +6,7 @@ import { planJson } from './json.js'
 import type { Outcome } from './outcome.js'
 import { renderSummary } from './summary.js'
 
-/** GitHub takes 65,536 characters in a comment; who posts this may want to add some. */
+/** A GitHub comment holds 65,536 characters, and the workflow may add its own text. */
 const COMMENT_BYTES = 60_000
 
 /** Every output of the action; a run sets all of them, whether it passes or fails. */
@@ -40,21 +40,21 @@ export const OUTPUT_NAMES = [
 export type OutputName = (typeof OUTPUT_NAMES)[number]
 
 /**
- * The outputs of a run as text. What is not known is empty, and `{}`, `[]` or `null` in JSON outputs, so that
- * `fromJSON` in a workflow works after a failure too. Identifiers are lower-case hexadecimal.
+ * Renders the outputs of a run. Unknown values are empty, or `{}`, `[]` or `null` in JSON outputs, so that
+ * `fromJSON` also works after a failure. IDs are lower-case hexadecimal.
  */
 export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, string>> => ({
-  // A plan or a backup does not ask the cluster how it is.
+  // Plans and backups run no health check.
   healthy: judgesHealth(outcome.operation) ? String(outcome.healthy) : '',
-  latencies: JSON.stringify(Object.fromEntries(tookPairs(outcome.verdict))),
-  'max-latency-ms': slowest(outcome.verdict),
+  latencies: JSON.stringify(Object.fromEntries(latencyEntries(outcome.verdict))),
+  'max-latency-ms': maxLatencyText(outcome.verdict),
   'commit-latencies': JSON.stringify(
     Object.fromEntries(
       outcome.commitLatencies.map(({ endpoint, p50, p99, max }) => [endpoint, { p50, p99, max }]),
     ),
   ),
   endpoints: JSON.stringify((outcome.verdict?.endpoints ?? []).map(endpointFields)),
-  'cluster-id': outcome.verdict?.clusterId ?? clusterIdOf(outcome.plan),
+  'cluster-id': outcome.verdict?.clusterId ?? plannedClusterId(outcome.plan),
   leader: outcome.verdict?.leader ?? '',
   version: outcome.verdict?.version ?? '',
   members: JSON.stringify(outcome.verdict?.members ?? []),
@@ -75,33 +75,37 @@ export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, str
   failure: outcome.failure ? textOf(outcome.failure) : '',
 })
 
-const clusterIdOf = (plan: Outcome['plan']): string => (plan?.kind === 'ready' && plan.clusterId) || ''
+const plannedClusterId = (plan: Outcome['plan']): string => (plan?.kind === 'ready' && plan.clusterId) || ''
 
-const tookPairs = (verdict: HealthVerdict | undefined): readonly (readonly [string, number])[] =>
+/** Returns each measured endpoint with its read latency in milliseconds. */
+const latencyEntries = (verdict: HealthVerdict | undefined): readonly (readonly [string, number])[] =>
   (verdict?.endpoints ?? []).flatMap(({ endpoint, tookMs }) =>
     tookMs === undefined ? [] : [[endpoint, tookMs]],
   )
 
+/** Formats a number for an output; empty if it is unknown. */
 const numberText = (value: number | undefined): string => (value === undefined ? '' : String(value))
 
-const slowest = (verdict: HealthVerdict | undefined): string => {
-  const took = tookPairs(verdict).map(([, ms]) => ms)
+/** Returns the highest read latency in milliseconds; empty if none was measured. */
+const maxLatencyText = (verdict: HealthVerdict | undefined): string => {
+  const took = latencyEntries(verdict).map(([, ms]) => ms)
   return took.length === 0 ? '' : String(Math.max(...took))
 }
 
-const endpointFields = (of: HealthVerdict['endpoints'][number]) => ({
-  endpoint: of.endpoint,
-  name: of.name,
-  memberId: of.memberId,
-  healthy: of.healthy,
+/** Returns one entry of the output `endpoints`. */
+const endpointFields = (health: HealthVerdict['endpoints'][number]) => ({
+  endpoint: health.endpoint,
+  name: health.name,
+  memberId: health.memberId,
+  healthy: health.healthy,
   // JSON drops undefined; a reader of the list should find the same keys in every row.
-  tookMs: of.tookMs ?? null,
-  isLeader: of.isLeader,
-  isLearner: of.isLearner,
-  version: of.version,
-  dbSize: of.dbSize,
-  raftTerm: of.raftTerm,
-  raftIndex: of.raftIndex,
-  alarms: of.alarms,
-  error: of.error,
+  tookMs: health.tookMs ?? null,
+  isLeader: health.isLeader,
+  isLearner: health.isLearner,
+  version: health.version,
+  dbSize: health.dbSize,
+  raftTerm: health.raftTerm,
+  raftIndex: health.raftIndex,
+  alarms: health.alarms,
+  error: health.error,
 })

@@ -1,6 +1,6 @@
 import { textsOf } from '../cluster/health.js'
 import { isPlanned } from '../cluster/operations.js'
-import { headOf, itemsOf, type ToldFailure } from '../failure.js'
+import { failureHead, failureItems, type ToldFailure } from '../failure.js'
 import { formatDuration } from '../time/format.js'
 import { codeBlock, escaped, list, block, layOut, type Piece, table } from './markdown.js'
 import type { Outcome } from './outcome.js'
@@ -51,9 +51,9 @@ const failureSection = (outcome: Outcome): readonly Piece[] => {
 
 /** Renders a failure and its list of items, without the advice. */
 const whatFailed = (failure: ToldFailure): readonly Piece[] => {
-  const items = itemsOf(failure)
+  const items = failureItems(failure)
   return [
-    block(`**Failed:** ${escaped(`${headOf(failure)}${items.length === 0 ? '.' : ':'}`)}`),
+    block(`**Failed:** ${escaped(`${failureHead(failure)}${items.length === 0 ? '.' : ':'}`)}`),
     ...(items.length === 0 ? [] : [list(items)]),
   ]
 }

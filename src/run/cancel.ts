@@ -3,21 +3,22 @@ import { Failure } from '../failure.js'
 import type { Progress } from './run.js'
 
 /**
- * From the first signal to the end of everything, milliseconds. A runner sends SIGINT, SIGTERM 7.5 s later and SIGKILL 2.5 s after
- * that (actions/runner src/Runner.Sdk/ProcessInvoker.cs); outputs and summary have to be written before.
+ * The time from the first signal until everything must have ended. A runner sends SIGINT, SIGTERM 7.5 s later
+ * and SIGKILL 2.5 s after that (actions/runner src/Runner.Sdk/ProcessInvoker.cs). Outputs and summary must be
+ * written before.
  */
 export const WIND_UP_MS = 6000
 
-/** The same where nobody waits, as the run ends itself: a member in hand may be reverted in peace. */
+/** The same limit for a run that aborts itself. It leaves time to revert the current member. */
 const WIND_UP_UNHURRIED_MS = 60_000
 
-/** 128 + SIGINT, as shells have it. */
+/** The shell's exit status for SIGINT: 128 + 2. */
 const EXIT_AT_ONCE = 130
 
-/** Every command on every host listens while it runs, and no longer: far more than run at a time are a leak, which Node then warns of. */
+/** Each running host command listens for the abort. More listeners than this are a leak, and Node warns. */
 const MAX_LISTENERS = 100
 
-/** What ends a run that was told to end by a signal. */
+/** The failure of a run that a signal cancelled. */
 export class Cancelled extends Failure {
   constructor(why?: string) {
     super({ what: 'the run was cancelled', why, next: NEXT })
@@ -25,7 +26,7 @@ export class Cancelled extends Failure {
 }
 const NEXT = 'run it again: it looks at the hosts first and continues from there'
 
-/** What can be done about signals: `process`, or a stand-in. */
+/** The part of `process` that signal handling needs. */
 export interface SignalSource {
   on(name: NodeJS.Signals, listener: (name: NodeJS.Signals) => void): unknown
   off(name: NodeJS.Signals, listener: (name: NodeJS.Signals) => void): unknown
@@ -35,18 +36,18 @@ export interface SignalSource {
 export interface Cancellation {
   /** Aborted by the first SIGINT or SIGTERM, or by `abort`; its reason is a Failure. */
   readonly signal: AbortSignal
-  /** Ends the run as a signal would, for a reason of its own. Without effect once it is aborted. */
+  /** Aborts the run as a signal would, with another reason. Has no effect after the first abort. */
   abort(reason: Failure): void
-  /** Rejects with a Failure where everything has not ended by `windUpMs` after the first signal; otherwise stays open. */
+  /** Rejects with a Failure if the run has not ended `windUpMs` after the first signal. Never resolves. */
   readonly overdue: Promise<never>
-  /** Signals have their usual effect again. */
+  /** Restores the default handling of signals. */
   stop(): void
 }
 
 export interface WatchOptions {
-  /** A line for the log. */
+  /** Writes a line to the log. */
   readonly say: (line: string) => void
-  /** What is under way, one clause; empty where that is not known. */
+  /** Returns the work in progress as one clause; empty if unknown. */
   readonly doing: () => string
   readonly windUpMs?: number
 }
@@ -60,12 +61,12 @@ export const watchSignals = (
   setMaxListeners(MAX_LISTENERS, controller.signal)
   let signalled = false
   let timer: NodeJS.Timeout | undefined
-  let isLate: (failure: Failure) => void = () => {}
-  const overdue = new Promise<never>((_, reject) => (isLate = reject))
-  // It may come when nobody waits any more.
+  let rejectOverdue: (failure: Failure) => void = () => {}
+  const overdue = new Promise<never>((_, reject) => (rejectOverdue = reject))
+  // The rejection may come when nothing awaits it any more.
   overdue.catch(() => {})
 
-  const take = (name: NodeJS.Signals): void => {
+  const onSignal = (name: NodeJS.Signals): void => {
     if (signalled) {
       say(
         `${name}: stopping now. Host locks are released with the connections, at most a minute after the network is lost; a member whose ` +
@@ -80,28 +81,32 @@ export const watchSignals = (
         'are released. A second signal stops it now.',
     )
     clearTimeout(timer)
-    timer = setTimeout(() => isLate(tooLate(windUpMs, doing())), windUpMs)
+    timer = setTimeout(() => rejectOverdue(shutdownTimeout(windUpMs, doing())), windUpMs)
     controller.abort(new Cancelled(`by ${name}`))
   }
   const names = ['SIGINT', 'SIGTERM'] as const
-  for (const name of names) source.on(name, take)
+  for (const name of names) source.on(name, onSignal)
   return {
     signal: controller.signal,
     overdue,
     abort: (reason) => {
       if (controller.signal.aborted) return
       say(`${reason.message} Work in progress is finished or reverted, and nothing new is started.`)
-      timer = setTimeout(() => isLate(tooLate(WIND_UP_UNHURRIED_MS, doing())), WIND_UP_UNHURRIED_MS)
+      timer = setTimeout(
+        () => rejectOverdue(shutdownTimeout(WIND_UP_UNHURRIED_MS, doing())),
+        WIND_UP_UNHURRIED_MS,
+      )
       controller.abort(reason)
     },
     stop: () => {
       clearTimeout(timer)
-      for (const name of names) source.off(name, take)
+      for (const name of names) source.off(name, onSignal)
     },
   }
 }
 
-const tooLate = (windUpMs: number, doing: string): Failure =>
+/** Returns the failure of a run that did not finish cleaning up in time. */
+const shutdownTimeout = (windUpMs: number, doing: string): Failure =>
   new Failure({
     what: `not everything could be stopped and released within ${windUpMs / 1000} s`,
     why: doing === '' ? undefined : `still in progress: ${doing}`,
@@ -111,20 +116,20 @@ const tooLate = (windUpMs: number, doing: string): Failure =>
   })
 
 /**
- * How a cancelled run ended, from the error its work ended with: where it stopped, what state the hosts are in as far as that is
- * known, and that another run goes on.
+ * Builds the final failure of an aborted run from the error that its work ended with: where it stopped, the
+ * known state of the hosts, and how to continue.
  */
 export const cancelledFailure = (
   signal: AbortSignal,
   error: unknown,
   progress: Pick<Progress, 'changed' | 'at'> | undefined,
 ): Failure => {
-  const { facts: ended } = reasonOf(signal)
+  const { facts: ended } = abortReason(signal)
   const why = ended.why === undefined ? '' : `${ended.why}, `
   const facts = error instanceof Failure ? error.facts : undefined
-  const about = facts?.what === ended.what || (error instanceof Error && error.name === 'AbortError')
-  const each = about ? [] : (facts?.each ?? [error instanceof Error ? error.message : String(error)])
-  const known = about || facts?.each ? facts?.state : undefined
+  const isOnlyTheAbort = facts?.what === ended.what || (error instanceof Error && error.name === 'AbortError')
+  const each = isOnlyTheAbort ? [] : (facts?.each ?? [error instanceof Error ? error.message : String(error)])
+  const known = isOnlyTheAbort || facts?.each ? facts?.state : undefined
   return new Failure({
     what: ended.what,
     where: ended.where,
@@ -136,9 +141,10 @@ export const cancelledFailure = (
   })
 }
 
-/** Was it ended by a signal, and did not end itself? */
+/** Checks whether a signal cancelled the run, as opposed to the run aborting itself. */
 export const isCancelled = (signal: AbortSignal): boolean =>
-  signal.aborted && reasonOf(signal) instanceof Cancelled
+  signal.aborted && abortReason(signal) instanceof Cancelled
 
-/** Whoever aborts without a reason of ours has cancelled it. */
-const reasonOf = ({ reason }: AbortSignal): Failure => (reason instanceof Failure ? reason : new Cancelled())
+/** Returns the reason of an abort. Anything that is not a Failure counts as a cancel. */
+const abortReason = ({ reason }: AbortSignal): Failure =>
+  reason instanceof Failure ? reason : new Cancelled()

@@ -6,13 +6,13 @@ import type { ForwardedTls } from '../ssh/forward.js'
 import type { HostSession } from '../ssh/port.js'
 import type { Run } from './run.js'
 
-/** Hours; the shortest there is, as the certificate lives for this run alone. */
+/** The shortest possible validity, because the certificate serves only this run. */
 const CERTIFICATE_HOURS = 1
 
 /**
- * A client certificate for this run that every member takes: made from the CA, else the one given; undefined where there is none. While a CA is
- * being changed, members may not trust the new one yet, or still show certificates of the old one. `memberCas`: PEM of the CA file of each
- * member; empty where it is not known.
+ * Returns TLS credentials that every member accepts: newly issued from the CA, else `client-cert`, else
+ * undefined. During a CA change, members may not trust the new CA yet, or may still serve certificates from
+ * the old one. `memberCas` has each member's CA file as PEM, empty if unknown.
  */
 export const clientTls = async (
   { inputs, startedAt, keepSecret }: Pick<Run, 'inputs' | 'startedAt' | 'keepSecret'>,
@@ -21,7 +21,7 @@ export const clientTls = async (
   const { authority, secrets, desired } = inputs
   const { caPem } = desired.certificates
   const ca = [caPem, ...heldByAll(memberCas, caPem).map(({ pem }) => pem)].join('')
-  const isTaken = (certificate: string): boolean =>
+  const isAcceptedByAll = (certificate: string): boolean =>
     memberCas.every((trusted) => trusted === '' || isTrustedBy(certificate, trusted))
   if (authority) {
     const { certificatePem, privateKeyPem } = await issueClientCertificate(authority, {
@@ -29,14 +29,14 @@ export const clientTls = async (
       now: startedAt,
     })
     keepSecret(privateKeyPem())
-    if (isTaken(certificatePem)) return { ca, cert: certificatePem, key: privateKeyPem() }
+    if (isAcceptedByAll(certificatePem)) return { ca, cert: certificatePem, key: privateKeyPem() }
   }
-  return secrets.clientKey === '' || ca === '' || !isTaken(secrets.clientCert)
+  return secrets.clientKey === '' || ca === '' || !isAcceptedByAll(secrets.clientCert)
     ? undefined
     : { ca, cert: secrets.clientCert, key: secrets.clientKey }
 }
 
-/** PEM of the CA file of each member; empty where there is none. */
+/** Reads each member's CA file as PEM; empty if it has none. */
 export const readMemberCas = (
   { inputs: { desired } }: Run,
   sessions: readonly HostSession[],

@@ -35,13 +35,16 @@ import { showLastStart } from './diagnose.js'
 import { makeMaterials } from './materials.js'
 import { type Run, runFor } from './run.js'
 
-/** etcdctl starts a process on a host for each write: less often, and with more time. */
+/** etcdctl starts a process on a host for each write, so it writes less often and gets more time. */
 const BY_ETCDCTL = { everyMs: 500, tryMs: 5000 } as const
 const ETCDCTL_TIMEOUT_MS = 2000
 
 /**
- * Starts the canary of a roll, through every host of `sessions`, and where members answer until they are restarted (`places`); sessions have to work after a cancel too, so that its key can be
- * removed. Says how it writes; undefined, with a notice, where it may not or cannot write. Never rejects for that: it only watches.
+ * Starts the canary, which writes through every member during a roll. `places` adds the old addresses of
+ * members that will move. The sessions must survive a cancel, so that the canary can remove its key.
+ *
+ * Logs the reason and returns undefined if it cannot write. That is never a failure: the canary only
+ * measures.
  */
 export const beginCanary = async (
   run: Run,
@@ -56,16 +59,17 @@ export const beginCanary = async (
   if (members.length === 0) return undefined
   const first: CanaryStart = gatewayIsOff(run.inputs.desired)
     ? { kind: 'unusable', reason: 'the inputs switch off the JSON gateway' }
-    : await throughGateway(members, tls)
-  if (first.kind !== 'unusable') return canaryOrReason(run, first)
+    : await startGatewayCanary(members, tls)
+  if (first.kind !== 'unusable') return canaryOrLogReason(run, first)
   run.ci.info(
     `The canary writes with etcdctl on the hosts, ${1000 / BY_ETCDCTL.everyMs} times a second at most, so its gaps are coarse: ${first.reason}`,
   )
-  return canaryOrReason(run, await throughEtcdctl(run, members))
+  return canaryOrLogReason(run, await startEtcdctlCanary(run, members))
 }
 
-const throughGateway = async (
-  ways: readonly MemberSession[],
+/** Starts a canary that writes through the members' JSON gateways, forwarded over SSH. */
+const startGatewayCanary = async (
+  members: readonly MemberSession[],
   tls: ForwardedTls | undefined,
 ): Promise<CanaryStart> => {
   if (!tls)
@@ -73,7 +77,7 @@ const throughGateway = async (
       kind: 'unusable',
       reason: 'the runner has no client certificate that every member accepts',
     }
-  const endpoints = ways.map(({ member, session }): CanaryEndpoint => {
+  const endpoints = members.map(({ member, session }): CanaryEndpoint => {
     const agent = memberAgent(session, member, tls)
     return {
       member: member.name,
@@ -84,8 +88,9 @@ const throughGateway = async (
   return startCanary({ endpoints })
 }
 
-const throughEtcdctl = (run: Run, ways: readonly MemberSession[]): Promise<CanaryStart> => {
-  const endpoints = ways.map(({ member, session }): CanaryEndpoint => {
+/** Starts a canary that writes with etcdctl on the hosts. */
+const startEtcdctlCanary = (run: Run, members: readonly MemberSession[]): Promise<CanaryStart> => {
+  const endpoints = members.map(({ member, session }): CanaryEndpoint => {
     const access = accessOf(run.inputs.desired, member.clientUrl, ETCDCTL_TIMEOUT_MS)
     return {
       member: member.name,
@@ -96,7 +101,8 @@ const throughEtcdctl = (run: Run, ways: readonly MemberSession[]): Promise<Canar
   return startCanary({ endpoints, ...BY_ETCDCTL })
 }
 
-const canaryOrReason = (run: Run, start: CanaryStart): Canary | undefined => {
+/** Returns the canary if it started. Otherwise logs why the write gap is not measured. */
+const canaryOrLogReason = (run: Run, start: CanaryStart): Canary | undefined => {
   if (start.kind === 'running') return start.canary
   run.ci.info(
     start.kind === 'denied'
@@ -106,8 +112,8 @@ const canaryOrReason = (run: Run, start: CanaryStart): Canary | undefined => {
   return undefined
 }
 
-/** Each phase as what is being done, after the member's name. */
-const DOING: Readonly<Record<RollPhase, string>> = {
+/** The progress text of each phase, shown after the member's name. */
+const PHASE_DESCRIPTIONS: Readonly<Record<RollPhase, string>> = {
   'earlier run': 'confirming or reverting what an earlier run left',
   gate: 'checking that all others are healthy before it is stopped',
   'before-member': 'running before-member',
@@ -140,7 +146,10 @@ interface Turn {
   readonly ms: number
 }
 
-/** Keeps what a roll goes through for the report, and tells it in the log while it goes on. */
+/**
+ * Returns a listener that shows the engine's progress in the log and records it for the report. `turns`
+ * returns the longest write gap of each member's turn.
+ */
 export const rollListener = (
   run: Run,
   canary: Canary | undefined,
@@ -148,7 +157,7 @@ export const rollListener = (
   let doing = ''
   let turn = ''
   const turns: Turn[] = []
-  const takeTurn = (member: string): void => {
+  const switchTurn = (member: string): void => {
     if (!canary || member === turn) return
     const ms = canary.turn()
     if (turn !== '') turns.push({ name: turn, ms })
@@ -156,8 +165,8 @@ export const rollListener = (
   }
   const listener: RollListener = {
     began: (member, phase) => {
-      takeTurn(member)
-      doing = `${member === '' ? '' : `${member}: `}${DOING[phase]}`
+      switchTurn(member)
+      doing = `${member === '' ? '' : `${member}: `}${PHASE_DESCRIPTIONS[phase]}`
       run.live.clear()
       run.live.set(doing)
     },
@@ -175,13 +184,13 @@ export const rollListener = (
         state: activeState === '' ? '' : `${activeState}/${subState}`,
       }))
     },
-    defragmented: (of) => void run.progress.defragmented.push(of),
+    defragmented: (sizes) => void run.progress.defragmented.push(sizes),
     decided: (what) => run.ci.notice(what),
   }
   return {
     listener,
     turns: () => {
-      takeTurn('')
+      switchTurn('')
       return turns
     },
   }
@@ -189,13 +198,16 @@ export const rollListener = (
 
 /** Time between two looks at the cluster, milliseconds. */
 const POLL_MS = 100
-/** How long the member in hand may still take after a cancel, of the 6 s there are in all; else it is reverted. Milliseconds. */
+/** The part of the 6 s after a cancel that the current member gets before it is reverted. */
 const CANCEL_GRACE_MS = 3000
-/** What stopping the canary may take after a cancel: a host that went silent must not take the time of what is to be told. */
-const LAST_MS = 1200
+/**
+ * The limit for stopping the canary after a cancel. An unresponsive host must not use up the time for
+ * reporting.
+ */
+const CANARY_STOP_MS = 1200
 const HOOK_MS = 600_000
 
-/** What hooks are told of each act. */
+/** The value of `ETCD_DEPLOY_STEP` for hooks. */
 type Step = 'roll' | 'defrag' | 'join' | 'remove' | 'move'
 const STEPS: Readonly<Record<NonNullable<RollTask['act']>, Step>> = {
   roll: 'roll',
@@ -206,27 +218,29 @@ const STEPS: Readonly<Record<NonNullable<RollTask['act']>, Step>> = {
   move: 'move',
 }
 
-export interface ConductWork {
-  /** Sessions that go on working after a cancel: what was begun has to be finished or taken back. */
+export interface EngineHosts {
+  /** Sessions that survive a cancel, because work in progress must be finished or reverted. */
   readonly steady: readonly HostSession[]
-  /** Members that this run has reverted already, as an earlier one had left them unconfirmed. */
+  /** Members that this run has already reverted because an earlier run left them unconfirmed. */
   readonly undone?: readonly string[]
   /** PEM of the CA file of each member, as it was when the plan was made. */
   readonly memberCas: readonly string[]
-  /** How long etcd works on a request before it gives up (`requestMsOf`), milliseconds. */
+  /** etcd's own request timeout, in milliseconds. */
   readonly requestMs: number
-  /** Members of the task that answer at another place until they are restarted; absent: none. */
+  /** Members at the old addresses where they respond until their restart. */
   readonly places?: readonly Member[]
-  /** Members of the task that are down, and whom nobody asks. */
+  /** Members of the task that are down and are not queried. */
   readonly gone?: readonly Member[] | undefined
 }
 
-/** Has the engine go its `way` over the hosts, with the canary writing, and what it goes through kept and told. Throws RollFailure. */
+/**
+ * Runs an engine on the real hosts, with the canary writing, and records its progress. Throws RollFailure.
+ */
 export const runEngine = async <T>(
   run: Run,
-  { steady: all, undone = [], memberCas, requestMs, places = [], gone = [] }: ConductWork,
+  { steady: all, undone = [], memberCas, requestMs, places = [], gone = [] }: EngineHosts,
   task: RollTask,
-  way: Engine<T>,
+  engine: Engine<T>,
   rules = ROLL_RULES,
 ): Promise<T> => {
   const { desired } = run.inputs
@@ -234,7 +248,7 @@ export const runEngine = async <T>(
   const tls = await clientTls(run, memberCas)
   const gateways = openGateways(desired, steady, tls)
   const loopbacks = new Map(steady.map((session) => [session.member, keptLoopback(session)]))
-  // Without a quorum nobody takes a write.
+  // Without a quorum no member accepts writes.
   const writes = desired.roll.canary && task.clusterId !== ''
   const { full = [] } = task
   if (writes && full.length > 0) {
@@ -243,9 +257,10 @@ export const runEngine = async <T>(
     )
   }
   const canary = writes && full.length === 0 ? await beginCanary(run, steady, tls, places) : undefined
-  const heard = rollListener(run, canary)
-  // A connection that was open before an exchange tells nothing of the new pair: etcdctl makes one for each call.
-  let exchanged = ''
+  const recorder = rollListener(run, canary)
+  // An open connection proves nothing about a new certificate. The renewed member is therefore queried with
+  // etcdctl, which connects for each call.
+  let renewedMember = ''
   try {
     const world = sshWorld({
       desired,
@@ -253,25 +268,25 @@ export const runEngine = async <T>(
       places,
       requestMs,
       sessions: steady,
-      gatewayOf: (name) => (name === exchanged ? undefined : gateways.of(name)),
+      gatewayOf: (name) => (name === renewedMember ? undefined : gateways.of(name)),
       loopbackOf: (name) => loopbacks.get(name),
       run: { url: run.place.runUrl, actor: run.place.actor },
-      hook: (when, member) => hook(run, when, member, STEPS[task.act ?? 'roll']),
+      hook: (when, member) => runMemberHook(run, when, member, STEPS[task.act ?? 'roll']),
       writeGap: () => canary?.gap(),
       lastWords: (session) => showLastStart(run, session),
       say: (line) => run.ci.info(line),
     })
     const swap = (member: string): Promise<void> => {
-      exchanged = task.act === 'renew' ? member : ''
+      renewedMember = task.act === 'renew' ? member : ''
       return world.swap(member)
     }
-    return await way(
+    return await engine(
       { ...task, undone },
-      policyOf(run),
+      rollPolicy(run),
       { ...world, swap },
       run.signal,
       rules,
-      heard.listener,
+      recorder.listener,
     )
   } catch (error) {
     if (error instanceof RollFailure && STEPS[task.act ?? 'roll'] === 'roll') run.progress.roll = error.result
@@ -279,10 +294,11 @@ export const runEngine = async <T>(
   } finally {
     gateways.close()
     for (const loopback of loopbacks.values()) loopback.close()
-    await stopCanary(run, canary, heard)
+    await stopCanary(run, canary, recorder)
   }
 }
 
+/** Stops the canary, logs its figures and adds them to those of the run. */
 const stopCanary = async (
   run: Run,
   canary: Canary | undefined,
@@ -290,7 +306,7 @@ const stopCanary = async (
 ): Promise<void> => {
   if (!canary) return
   const stopping = canary.stop()
-  await (run.signal.aborted ? atMost(stopping, LAST_MS) : stopping)
+  await (run.signal.aborted ? atMost(stopping, CANARY_STOP_MS) : stopping)
   const { longestMs, failed } = canary.gap()
   const limitMs = run.inputs.desired.roll.maxWriteGapMs
   const before = run.progress.writeGap
@@ -303,7 +319,8 @@ const stopCanary = async (
   run.ci.info(`longest write gap ${Math.round(longestMs)} ms, ${failed} failed writes`)
 }
 
-const policyOf = ({ inputs: { desired } }: Run): RollPolicy => ({
+/** Returns the engine's timeouts and limits from the inputs. */
+const rollPolicy = ({ inputs: { desired } }: Run): RollPolicy => ({
   timeoutMs: desired.health.timeoutMs,
   soakMs: desired.roll.soakMs,
   maxWriteGapMs: desired.roll.maxWriteGapMs,
@@ -312,7 +329,13 @@ const policyOf = ({ inputs: { desired } }: Run): RollPolicy => ({
   allowDowntime: desired.roll.allowDowntime,
 })
 
-const hook = async (run: Run, when: 'before' | 'after', member: Member, step: Step): Promise<boolean> => {
+/** Runs `before-member` or `after-member`, and returns whether that input is set. */
+const runMemberHook = async (
+  run: Run,
+  when: 'before' | 'after',
+  member: Member,
+  step: Step,
+): Promise<boolean> => {
   const { beforeMember, afterMember } = run.inputs.desired.roll
   const command = when === 'before' ? beforeMember : afterMember
   if (command === '') return false
@@ -328,19 +351,22 @@ const hook = async (run: Run, when: 'before' | 'after', member: Member, step: St
   return true
 }
 
-export interface Leg {
+export interface StepContext {
   readonly observed: Observed
   readonly sessions: readonly HostSession[]
-  /** Sessions that go on working after a cancel. */
+  /** Sessions that survive a cancel. */
   readonly steady: readonly HostSession[]
-  /** Members that this run has reverted already, as an earlier one had left them unconfirmed; more are added. */
+  /** Members that this run reverted because an earlier run left them unconfirmed. Stages append to it. */
   readonly undone: string[]
-  /** What state things are in as long as nothing of this leg is done, one clause. */
+  /** The state to report if this step fails before it changes anything, as one clause. */
   readonly untouched: string
   readonly verify: () => Promise<void>
 }
 
-/** A host, whose unit is asked for where one is written: whoever writes none plans none. Throws Error where it is asked for all the same. */
+/**
+ * A host, whose unit is asked for where one is written: whoever writes none plans none. Throws Error where it
+ * is asked for all the same.
+ */
 const hostContext = ({ units }: ReadyPlan, host: Omit<HostContext, 'unit'>): HostContext => ({
   ...host,
   get unit() {
@@ -350,11 +376,11 @@ const hostContext = ({ units }: ReadyPlan, host: Omit<HostContext, 'unit'>): Hos
   },
 })
 
-/** What the executors of a plan work with. */
+/** Builds the context that the executors of a plan's stages work with. */
 export const contextOf = (
   run: Run,
   plan: ReadyPlan,
-  { observed, sessions, steady, undone, untouched, verify }: Leg,
+  { observed, sessions, steady, undone, untouched, verify }: StepContext,
 ): ApplyContext => {
   const { ci, progress, place, inputs, live, signal, startedAt, part } = run
   const placeOf = (member: Member): Member => {
@@ -393,10 +419,10 @@ export const contextOf = (
       progress.changed = true
     },
     seal: (plain) => sealedTo(inputs.desired.snapshot.encryptTo, plain),
-    conduct: (task, way, rules, { asked: members, gone } = { asked: inputs.desired.members }) => {
-      const as = runFor(run, { ...inputs.desired, members })
+    conduct: (task, engine, rules, { asked: members, gone } = { asked: inputs.desired.members }) => {
+      const narrowed = runFor(run, { ...inputs.desired, members })
       const places = members.filter((member) => placeOf(member) !== member).map(placeOf)
-      return runEngine(as, { steady, undone, memberCas, requestMs, places, gone }, task, way, rules)
+      return runEngine(narrowed, { steady, undone, memberCas, requestMs, places, gone }, task, engine, rules)
     },
     keep: {
       snapshot: (taken) => {

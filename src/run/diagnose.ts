@@ -1,3 +1,6 @@
+// A failure says why etcd exited. The reason comes from the journal of the last start, which is found by
+// systemd's invocation ID and parsed by etcd/last-words.ts.
+
 import { raisedIn } from '../cluster/health-advice.js'
 import type { HealthVerdict } from '../cluster/health.js'
 import { quorumOf } from '../cluster/member.js'
@@ -17,27 +20,34 @@ import { failureDetails } from '../report/annotations.js'
 import type { HostSession } from '../ssh/port.js'
 import type { Run } from './run.js'
 
-/** A member whose service does not run as it should, and why, as its host tells. */
+/** A member whose service is not active, with the reason from its host. */
 export interface DownMember {
   readonly member: string
-  /** `refused`: systemd does not start it without its log. `stopped`: somebody stopped it. `other`: it ended, or is not ready. */
+  /**
+   * `refused`: systemd will not start it without its WAL. `stopped`: somebody stopped it. `other`: it exited
+   * or is not ready.
+   */
   readonly kind: 'refused' | 'stopped' | 'other'
-  /** One clause, with its name; empty where its host tells nothing that is not known. */
+  /** One clause that includes the member's name; empty if the host adds nothing. */
   readonly why: string
-  /** Of its last start; absent where that was not looked at. */
+  /** The journal of its last start, if that was read. */
   readonly journal?: string
 }
 
-/** The members whose service is not active. A host that does not answer now is left out: its failure is told elsewhere. */
+/**
+ * Returns the members whose service is not active. Unreachable hosts are skipped: they are reported
+ * elsewhere.
+ */
 export const downMembers = async (
   run: Run,
   sessions: readonly HostSession[],
 ): Promise<readonly DownMember[]> => {
-  const found = await Promise.allSettled(sessions.map((session) => lookAt(run, session)))
+  const found = await Promise.allSettled(sessions.map((session) => diagnoseService(run, session)))
   return found.flatMap((one) => (one.status === 'fulfilled' && one.value !== undefined ? [one.value] : []))
 }
 
-const lookAt = async (run: Run, session: HostSession): Promise<DownMember | undefined> => {
+/** Finds out why a member's service is not active; returns undefined if it is. */
+const diagnoseService = async (run: Run, session: HostSession): Promise<DownMember | undefined> => {
   const { layout } = run.inputs.desired
   const { serviceName } = layout
   const { member } = session
@@ -65,18 +75,24 @@ const lookAt = async (run: Run, session: HostSession): Promise<DownMember | unde
   }
 }
 
-/** By hand, or never started: what ended for a reason of its own is `failed`, or about to be started again. */
+/**
+ * Checks whether a service was stopped by hand or never started. One that crashed is `failed` or about to
+ * restart.
+ */
 const isStopped = ({ activeState, result }: ServiceState): boolean =>
   activeState === 'inactive' && (result === 'success' || result === '')
 
-/** Would a deploy start these, in a cluster that has a quorum? Not under an alarm, nor if members hold different data. */
+/**
+ * Checks whether a deploy would start these members, given a quorum. It does not under an alarm, or if the
+ * members' data differs.
+ */
 export const deployStarts = (down: readonly DownMember[], verdict: HealthVerdict): boolean =>
   down.length > 0 &&
   down.every(({ kind }) => kind === 'stopped') &&
   verdict.divergence === undefined &&
   raisedIn(verdict).length === 0
 
-/** Are enough endpoints healthy? */
+/** Checks whether a majority of the voters is healthy. */
 export const hasQuorum = ({ endpoints, members }: HealthVerdict): boolean => {
   const voters = Math.max(endpoints.length, members.filter(({ isLearner }) => !isLearner).length)
   return endpoints.filter(({ healthy }) => healthy).length >= quorumOf(voters)
@@ -85,8 +101,8 @@ export const hasQuorum = ({ endpoints, members }: HealthVerdict): boolean => {
 const JOURNAL_LINES = 50
 
 /**
- * Does `work`; where it fails because of a member, finds out why members are down, says so in the failure, and shows the service status and
- * last journal lines of the one to blame, in the log and on the page.
+ * Runs `work`. If it fails because of a member, adds to the failure why members are down. Also shows the
+ * service status and journal of the likely culprit, in the log and on the summary page.
  */
 export const withDiagnosis = async <T>(
   run: Run,
@@ -96,23 +112,26 @@ export const withDiagnosis = async <T>(
   try {
     return await work()
   } catch (error) {
-    // A cancelled run has no time for it, and nothing to find out.
+    // A cancelled run has no time for a diagnosis and needs none.
     if (run.signal.aborted || !(error instanceof Failure) || error.facts.member === undefined) throw error
     const { member } = error.facts
     const down = await downMembers(run, sessions)
-    const to = blamed(run, member, down)
-    const session = sessions.find((candidate) => candidate.member === to)
+    const culprit = memberToShow(run, member, down)
+    const session = sessions.find((candidate) => candidate.member === culprit)
     if (session)
       await run.part(`Status and journal of ${session.member}`, () =>
-        showService(run, session, down.find((one) => one.member === to)?.journal),
+        showService(run, session, down.find((one) => one.member === culprit)?.journal),
       )
-    const told = error.facts.isTold ? down.filter((one) => one.member === member) : down
-    throw error.withFacts(withCauses(run, error.facts, told))
+    const relevant = error.facts.isDiagnosed ? down.filter((one) => one.member === member) : down
+    throw error.withFacts(withCauses(run, error.facts, relevant))
   }
 }
 
-/** Of the members that are not healthy the first whose service is down: what one says that waits for it tells less. */
-const blamed = (run: Run, member: string, down: readonly DownMember[]): string => {
+/**
+ * Returns the first unhealthy member whose service is down, else `member`. The journal of a member that only
+ * waits for another one explains less.
+ */
+const memberToShow = (run: Run, member: string, down: readonly DownMember[]): string => {
   const isDown = (name: string): boolean => down.some((one) => one.member === name)
   const sick = (run.progress.verdict?.endpoints ?? [])
     .filter(({ healthy }) => !healthy)
@@ -120,7 +139,7 @@ const blamed = (run: Run, member: string, down: readonly DownMember[]): string =
   return [member, ...sick].find(isDown) ?? member
 }
 
-/** The facts of the failure with why members are down, and with what to do about it where that follows. */
+/** Returns the failure's reason and advice, extended by why members are down. */
 const withCauses = (
   run: Run,
   { why, next }: FailureFacts,
@@ -159,33 +178,41 @@ const adviceForDown = (
     : `run ${start}: deploy starts no member while an alarm is raised or the members' data differs`
 }
 
-/** The member's service status and last journal lines, for the log and the page; says so where they cannot be had. */
+/** Reads the member's service status and last journal lines, and shows them in the log and on the page. */
 const showService = async (run: Run, session: HostSession, lastStart = ''): Promise<void> => {
   const { serviceName } = run.inputs.desired.layout
   const [status, journal] = await Promise.all([
     serviceStatus(session, serviceName),
     serviceJournal(session, serviceName, JOURNAL_LINES),
   ])
-  // journald does not always learn of whose unit a process is that ends at once: then its own lines are in this one alone.
+  // journald cannot always attribute a short-lived process to its unit. Its lines are then only in
+  // `lastStart`.
   const known = journal.split('\n')
   const lines = [...known, ...lastStart.split('\n').filter((line) => !known.includes(line))]
-  show(run, session, [status, lines.join('\n')])
+  logService(run, session, [status, lines.join('\n')])
 }
 
-/** The same of the process that was started last, whether it still runs or not; gives the gist of what it said. */
+/**
+ * Shows the service status and the journal of the member's last start. Returns whether and why etcd exited.
+ */
 export const showLastStart = async (run: Run, session: HostSession): Promise<LastWords> => {
   const { serviceName } = run.inputs.desired.layout
   const [status, journal] = await Promise.all([
     serviceStatus(session, serviceName),
     lastStartJournal(session, serviceName),
   ])
-  show(run, session, [status, journal])
+  logService(run, session, [status, journal])
   return lastWords(journal)
 }
 
-const show = (run: Run, { member }: HostSession, [status, journal]: readonly [string, string]): void => {
+/** Writes a service status and journal to the log, and keeps them for the summary page. */
+const logService = (
+  run: Run,
+  { member }: HostSession,
+  [status, journal]: readonly [string, string],
+): void => {
   const { serviceName } = run.inputs.desired.layout
-  // A hand-written unit may have given its etcd a password as a flag, which the status shows, and the journal.
+  // A hand-written unit may pass a password as a flag, which both the status and the journal would show.
   const lines = failureDetails({ member, serviceName, status, journal }).map(shownWords)
   for (const line of lines) run.ci.info(line)
   run.progress.service = { member, lines }

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { reportName } from '../ci/files.js'
 import type { Ci } from '../ci/port.js'
 import { sentenceOf } from '../failure.js'
-import { annotations } from '../report/annotations.js'
+import { limitedAnnotations } from '../report/annotations.js'
 import { renderReportJson } from '../report/json.js'
 import { renderJunit } from '../report/junit.js'
 import { finalSentence } from '../report/lines.js'
@@ -13,20 +13,22 @@ import { renderSummary } from '../report/summary.js'
 import { PARTIALS, removePartials } from '../runner/archive.js'
 import type { RunPlace } from './run.js'
 
-/** Where a run leaves its results. */
+/** The destinations of a run's results. */
 export interface Results {
-  /** Gets the JSON report; undefined: there is none. */
+  /** The folder for the JSON report; undefined writes none. */
   readonly folder: string | undefined
   readonly withSummary: boolean
 }
 
 /**
- * Tells the world how the run ended: report, outputs, summary page, last log line; makes the job fail where it failed.
- * `outcome` is without secrets already: in what is made of it here, one that is a common word would be found in keys and markup too.
- * Results that cannot be written are a warning: they must not hide how the run itself ended.
+ * Publishes the outcome as report, outputs, summary page and last log line, and fails the job if the run
+ * failed. A result that cannot be written is only a warning, so that it does not hide the outcome.
+ *
+ * `outcome` must be redacted already. In rendered documents, a secret that is a common word would also match
+ * keys and markup.
  */
 export const finish = async (ci: Ci, outcome: Outcome, { folder, withSummary }: Results): Promise<void> => {
-  const reportPath = await attempt(ci, 'the JSON report', async () => {
+  const reportPath = await writeOrWarn(ci, 'the JSON report', async () => {
     if (folder === undefined) return undefined
     await mkdir(folder, { recursive: true })
     const path = join(folder, reportName(outcome.startedAt))
@@ -34,17 +36,18 @@ export const finish = async (ci: Ci, outcome: Outcome, { folder, withSummary }: 
     return path
   })
   const outputs = renderOutputs({ ...outcome, reportPath })
-  await attempt(ci, 'the outputs', () => {
+  await writeOrWarn(ci, 'the outputs', () => {
     for (const [name, value] of Object.entries(outputs)) ci.output(name, value)
   })
   if (withSummary)
-    await attempt(ci, 'the job summary', () => ci.summary(renderSummary({ ...outcome, reportPath })))
-  await attempt(ci, 'the JUnit report', () => ci.testReport(renderJunit(outcome)))
+    await writeOrWarn(ci, 'the job summary', () => ci.summary(renderSummary({ ...outcome, reportPath })))
+  await writeOrWarn(ci, 'the JUnit report', () => ci.testReport(renderJunit(outcome)))
   if (outcome.failure === undefined) ci.info(finalSentence(outcome))
   else ci.fail(finalSentence(outcome))
 }
 
-const attempt = async <T>(ci: Ci, what: string, write: () => T | Promise<T>): Promise<T | undefined> => {
+/** Returns the result of `write`, or warns and returns undefined if it throws. */
+const writeOrWarn = async <T>(ci: Ci, what: string, write: () => T | Promise<T>): Promise<T | undefined> => {
   try {
     return await write()
   } catch (error) {
@@ -53,24 +56,24 @@ const attempt = async <T>(ci: Ci, what: string, write: () => T | Promise<T>): Pr
   }
 }
 
-/** Start of the name of the folder for certificates, which are no secrets, inside the job's own temporary folder. */
+/** The name prefix of temporary folders for certificates. They hold no secrets. */
 export const PUBLIC_FOLDER = 'etcd-deploy-public-'
 
-/** What the main step has kept about itself. */
+/** The state that the main step saved for the post step. */
 export interface MainStep {
-  /** Where it was: `during "Plan"`; empty where it did not begin. */
+  /** The last position, such as `during "Plan"`; empty if the run did not begin. */
   readonly at: string
-  /** Start of the names of its unfinished files in the cache. */
+  /** The name prefix of its unfinished files in the cache. */
   readonly partial: string
-  /** It has told its outcome. */
+  /** True if it reported its outcome. */
   readonly finished: boolean
 }
 
 /**
- * Removes what a main step that was killed has left on the runner, and tells where it stopped. Hosts need nothing: locks go with
- * the connections, and what a host was to take back it takes back by itself.
+ * Removes what a killed main step left on the runner, and warns where it stopped. Hosts need no cleanup:
+ * locks end with the connections, and hosts revert unconfirmed changes by themselves.
  */
-export const leftovers = async (
+export const cleanUpAfterMainStep = async (
   ci: Pick<Ci, 'info' | 'warning'>,
   { cacheDir, tempDir }: Pick<RunPlace, 'cacheDir' | 'tempDir'>,
   { at, partial, finished }: MainStep,
@@ -82,23 +85,21 @@ export const leftovers = async (
         'own host. Run it again: it looks at the hosts first and continues from there.',
     )
   }
-  const removed = [...(await removePartials(cacheDir, partial)), ...(await removeFolders(tempDir))]
+  const removed = [...(await removePartials(cacheDir, partial)), ...(await removePublicFolders(tempDir))]
   ci.info(removed.length === 0 ? 'Nothing was left on the runner.' : `Removed ${removed.join(', ')}.`)
 }
 
-const removeFolders = async (tempDir: string): Promise<readonly string[]> => {
+/** Removes the temporary certificate folders and returns their names. */
+const removePublicFolders = async (tempDir: string): Promise<readonly string[]> => {
   const left = (await readdir(tempDir).catch(() => [])).filter((name) => name.startsWith(PUBLIC_FOLDER))
   for (const name of left) await rm(join(tempDir, name), { recursive: true, force: true })
   return left
 }
 
-/** No run takes that long: what is older belongs to none that still goes on. */
+/** No run takes this long, so older files belong to no active run. */
 const STALE_MS = 24 * 3_600_000
 
-/**
- * Where there is no post step: removes what runs that were killed long ago have left on this machine. Whatever hinders it is no
- * reason not to run.
- */
+/** Removes old temporary files of killed runs, for systems without a post step. Ignores all errors. */
 export const removeStale = async (
   { cacheDir, tempDir }: Pick<RunPlace, 'cacheDir' | 'tempDir'>,
   now: Date,
@@ -118,17 +119,18 @@ export const removeStale = async (
 }
 
 /** A CI system that is never sent more annotations of a level than it shows. */
-export interface SparingCi {
+export interface LimitedCi {
   readonly ci: Ci
-  /** All warnings, shown one by one or not. */
+  /** All warnings, whether or not they got their own annotation. */
   readonly warnings: readonly string[]
-  /** Shows in one what had no room; nothing is warned of after that. */
+  /** Shows the remaining messages as one annotation. Must be called last. */
   end(): void
 }
 
-export const limitAnnotations = (ci: Ci): SparingCi => {
-  const warnings = annotations((message) => ci.warning(message))
-  const notices = annotations((message) => ci.notice(message))
+/** Wraps a CI system so that warnings and notices beyond its limit are combined instead of lost. */
+export const limitAnnotations = (ci: Ci): LimitedCi => {
+  const warnings = limitedAnnotations((message) => ci.warning(message))
+  const notices = limitedAnnotations((message) => ci.notice(message))
   return {
     ci: { ...ci, warning: warnings.add, notice: notices.add },
     warnings: warnings.all,

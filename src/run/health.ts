@@ -16,12 +16,18 @@ import { PUBLIC_FOLDER } from './finish.js'
 import { issueClientCertificates } from './materials.js'
 import type { Run } from './run.js'
 import { withHosts } from './sessions.js'
-import { probeCommitsFromRunner, atOddsOn, probeCommits, checkLinks, peersTold } from './verdict-end.js'
+import {
+  probeCommitsFromRunner,
+  raftMembershipCheck,
+  probeCommits,
+  checkLinks,
+  readPeerLinks,
+} from './verdict-end.js'
 import {
   warnOfClientCertificate,
   gateOnHealth,
   noteCertificateDays,
-  withWaysOut,
+  withLostQuorumAdvice,
   probeFromHosts,
   lookAtRunning,
 } from './verdict.js'
@@ -58,6 +64,7 @@ export const healthFromRunner = async (run: Run): Promise<void> => {
   }
 }
 
+/** Returns the path of a usable etcdctl on the runner: from PATH, or else from a release archive. */
 const findEtcdctl = async (run: Run): Promise<string> => {
   const path = process.env['PATH']
   await insistOnTools(['timeout'], path)
@@ -68,7 +75,7 @@ const findEtcdctl = async (run: Run): Promise<string> => {
     return found
   }
   const asked = run.inputs.desired.release
-  // Any etcdctl that we know asks any member.
+  // Any supported etcdctl works with any member.
   const release = { ...asked, version: asked.version || RECOMMENDED }
   const why = found === undefined ? 'no etcdctl on PATH' : `${found} cannot be used (${unusable})`
   run.ci.info(`${why}: using the one from etcd ${release.version}`)
@@ -83,7 +90,7 @@ const findEtcdctl = async (run: Run): Promise<string> => {
   return etcdctlFromArchive(archive, run.place.cacheDir)
 }
 
-/** Node's names of architectures, as `uname -m` has them. */
+/** The `uname -m` name of each Node architecture. */
 const MACHINES: Readonly<Record<string, string>> = {
   x64: 'x86_64',
   arm64: 'aarch64',
@@ -97,14 +104,14 @@ export const health = (asked: Run): Promise<void> =>
     ? healthFromRunner(asked).then(() => issueClientCertificates(asked, []))
     : withHosts(asked, async (run, sessions) => {
         const running = lookAtRunning(run, sessions)
-        let first: ReturnType<typeof peersTold> | undefined
-        const meanwhile = ({ endpoints }: HealthVerdict): void => {
-          first = peersTold(endpoints, sessions)
+        let first: ReturnType<typeof readPeerLinks> | undefined
+        const whileComparing = ({ endpoints }: HealthVerdict): void => {
+          first = readPeerLinks(endpoints, sessions)
         }
-        await withWaysOut(run, sessions, () =>
+        await withLostQuorumAdvice(run, sessions, () =>
           gateOnHealth(run, probeFromHosts(run, sessions), {
-            meanwhile,
-            atOdds: atOddsOn(run, sessions),
+            whileComparing,
+            checkRaft: raftMembershipCheck(run, sessions),
           }).finally(async () => {
             noteCertificateDays(run, (await running).certificates)
           }),

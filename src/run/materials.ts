@@ -24,19 +24,22 @@ import { count } from '../text.js'
 import { readMemberCas } from './client-tls.js'
 import type { Run } from './run.js'
 
-/** Somebody may have to be asked there, but not for long. */
-const PATIENCE_MS = 60_000
+/** The time limit of `ca-sign-command`, which may have to ask a remote service. */
+const SIGN_TIMEOUT_MS = 60_000
 
 export interface ToSign {
-  readonly of: { readonly member: string } | { readonly client: string }
+  readonly holder: { readonly member: string } | { readonly client: string }
   readonly request: CertificateRequest
 }
 
-/** A new key, and the certificate that `ca-sign-command` signs for it. The key stays here. Throws Failure where that is not what was asked for. */
-export const signedByCommand = async (
+/**
+ * Generates a key and has `ca-sign-command` sign its certificate. The command never sees the key. Throws
+ * Failure if the certificate does not match the request.
+ */
+export const signWithCommand = async (
   run: Run,
   issuer: Issuer,
-  { of, request }: ToSign,
+  { holder, request }: ToSign,
 ): Promise<CertificatePair> => {
   const { desired, commands } = run.inputs
   const { certificates } = desired
@@ -44,9 +47,9 @@ export const signedByCommand = async (
   run.keepSecret(key.privateKeyPem())
   const printed = await printedBySigner(commands.caSign, {
     request: signingRequest(request, key),
-    of,
+    of: holder,
     days: certificates.days,
-    timeoutMs: PATIENCE_MS,
+    timeoutMs: SIGN_TIMEOUT_MS,
     signal: run.signal,
   })
   const { publicKey, privateKeyPem } = key
@@ -56,12 +59,12 @@ export const signedByCommand = async (
   const next =
     'make it sign the request unchanged, or adjust certificate-subject, certificate-sans and renew-before; ' +
     'the CA that signs must be first in ca-cert'
-  throw signerFailure('member' in of ? of.member : of.client, signed.wrong.join('; '), next)
+  throw signerFailure('member' in holder ? holder.member : holder.client, signed.wrong.join('; '), next)
 }
 
 /**
- * Has every certificate signed that these stages need, before the first of them changes a host: a signer elsewhere may fail in ways that nobody
- * can know ahead. With a key of our own that is done as each is needed. Throws Failure.
+ * Has an external signer sign all certificates for these stages before any host is changed, because it can
+ * fail unpredictably. With `ca-key`, each is signed when it is needed. Throws Failure.
  */
 export const signAhead = async (
   run: Run,
@@ -81,23 +84,27 @@ export const signAhead = async (
   })
 }
 
-/** Certificates and archives for the hosts, each made or fetched once, when the first host asks for it. */
+/**
+ * Returns the source of certificates and archives for the hosts. Each is created or fetched once, on first
+ * use.
+ */
 export const makeMaterials = (run: Run): Materials => {
   const { desired } = run.inputs
   return {
     // In shared mode every member asks for the same certificate.
-    certificateFor: once(
+    certificateFor: memoize(
       (member: Member) => (desired.certificates.mode === 'shared' ? '' : member.name),
       (member) => certificateFor(run, member),
     ),
-    archiveFor: once(
+    archiveFor: memoize(
       (machine: string, version: string) => `${machine} ${version}`,
       (machine, version) => archiveFor(run, machine, version),
     ),
   }
 }
 
-const once = <K extends readonly unknown[], T>(
+/** Caches the promises of `make` under the name that `nameOf` gives to its arguments. */
+const memoize = <K extends readonly unknown[], T>(
   nameOf: (...key: K) => string,
   make: (...key: K) => Promise<T>,
 ): ((...key: K) => Promise<T>) => {
@@ -110,20 +117,21 @@ const once = <K extends readonly unknown[], T>(
   }
 }
 
+/** Issues a member's key and certificate. */
 const certificateFor = (run: Run, member: Member): Promise<CertificatePair> => {
   const { members, certificates } = run.inputs.desired
   const request = requestFor({ member, members, certificates })
-  return signedFor(run, { of: { member: member.name }, request })
+  return issuePair(run, { holder: { member: member.name }, request })
 }
 
-/** A new key, and a certificate for it from the CA, whoever has its key. Throws Failure. */
-export const signedFor = async (run: Run, { of, request }: ToSign): Promise<CertificatePair> => {
+/** Generates a key and a certificate, signed with `ca-key` or by `ca-sign-command`. Throws Failure. */
+export const issuePair = async (run: Run, { holder, request }: ToSign): Promise<CertificatePair> => {
   const { desired, authority, issuer } = run.inputs
-  if (issuer) return signedByCommand(run, issuer, { of, request })
+  if (issuer) return signWithCommand(run, issuer, { holder, request })
   if (!authority) {
     throw new Failure({
       what: 'cannot sign a certificate without the key of the CA',
-      where: 'member' in of ? of.member : of.client,
+      where: 'member' in holder ? holder.member : holder.client,
       next: 'set ca-key or ca-sign-command',
     })
   }
@@ -135,6 +143,7 @@ export const signedFor = async (run: Run, { of, request }: ToSign): Promise<Cert
   return pair
 }
 
+/** Returns the verified release archive for a `uname -m` architecture, fetching it if needed. */
 const archiveFor = async (run: Run, machine: string, version: string): Promise<ReleaseArchive> => {
   const arch = archOfMachine(machine)
   const { path, sha256 } = await obtainArchive({
@@ -149,9 +158,8 @@ const archiveFor = async (run: Run, machine: string, version: string): Promise<R
 }
 
 /**
- * Issues the pairs that `client-certificates` asks for, each into its folder on the runner, with the CAs that members may show certificates of:
- * while the CA is being changed, those are both. To be done last, with a healthy cluster: a pair that members refuse is written
- * nowhere. Throws Failure.
+ * Issues the pairs for `client-certificates` into their folders on the runner. Each gets the CAs that members
+ * may use: both of them during a CA change. Must run last, on a healthy cluster. Throws Failure.
  */
 export const issueClientCertificates = async (run: Run, sessions: readonly HostSession[]): Promise<void> => {
   const { clients = [], caPem } = run.inputs.desired.certificates
@@ -159,24 +167,25 @@ export const issueClientCertificates = async (run: Run, sessions: readonly HostS
   await run.part('Issue client certificates', async () => {
     const memberCas = await readMemberCas(run, sessions)
     const trusted = [caPem, ...heldByAll(memberCas, caPem).map(({ pem }) => pem)].join('')
-    for (const client of clients) await issueOne(run, client, { memberCas, trusted })
+    for (const client of clients) await issueClientFiles(run, client, { memberCas, trusted })
   })
 }
 
 interface Trusted {
   readonly memberCas: readonly string[]
-  /** PEM of what the client is to trust. */
+  /** The CAs that the client must trust, as PEM. */
   readonly trusted: string
 }
 
-const issueOne = async (
+/** Issues and writes one client's files. Throws Failure and writes nothing if a member would reject them. */
+const issueClientFiles = async (
   run: Run,
   { name, folder }: ClientAsked,
   { memberCas, trusted }: Trusted,
 ): Promise<void> => {
   const { key } = run.inputs.desired.certificates
-  const { certificatePem, privateKeyPem } = await signedFor(run, {
-    of: { client: name },
+  const { certificatePem, privateKeyPem } = await issuePair(run, {
+    holder: { client: name },
     request: { subject: [['CN', name]], sans: { dns: [], ips: [] }, key, usages: ['clientAuth'] },
   })
   if (!memberCas.every((pem) => pem === '' || isTrustedBy(certificatePem, pem))) {

@@ -8,11 +8,11 @@ import { health } from './health.js'
 import { type Run, runFor } from './run.js'
 import { withHosts } from './sessions.js'
 
-/** Looks at the members that can be reached, and says which of them gives the snapshot. Throws Failure where none does. */
+/** Looks at the reachable members and plans which one provides the snapshot. Throws Failure if none can. */
 const decideBackup = async (run: Run, sessions: readonly HostSession[]) => {
   const { members, snapshot, ...desired } = run.inputs.desired
   const reached = members.filter(({ name }) => sessions.some(({ member }) => member === name))
-  // The input `snapshot` is about changes, not about whoever asks for nothing else.
+  // The input `snapshot` only applies to changes. A backup always takes one.
   const always = { ...snapshot, when: 'always' } as const
   const observed = await lookAtHosts(
     runFor(run, { ...desired, members: reached, snapshot: always }),
@@ -21,11 +21,11 @@ const decideBackup = async (run: Run, sessions: readonly HostSession[]) => {
   return run.part('Plan', () => Promise.resolve({ observed, ...decide(run, observed) }))
 }
 
-/** Says where `backup` would take its snapshot, and changes nothing. Throws Failure where it would not take one. */
+/** Shows where `backup` would take its snapshot, and changes nothing. Throws Failure if it could not. */
 export const planBackup = (asked: Run): Promise<void> =>
   withHosts(asked, async (run, sessions) => void (await decideBackup(run, sessions)))
 
-/** Takes a snapshot of a healthy member, checked, and kept on its host. No member is restarted. Throws Failure. */
+/** Takes a snapshot of a healthy member, verifies it and keeps it on that host. Throws Failure. */
 export const backup = (asked: Run): Promise<void> =>
   withHosts(asked, async (run, sessions, steady) => {
     const { observed, plan } = await decideBackup(run, sessions)
@@ -36,19 +36,19 @@ export const backup = (asked: Run): Promise<void> =>
 
 type Work = (run: Run) => Promise<void>
 
-/** How each operation is done, and planned where it can be; what it needs for that is in cluster/operations.ts. */
+/** The function for each operation and mode. Their requirements are in cluster/operations.ts. */
 const WORK: { readonly [O in Operation]: Readonly<Record<Modes[O], Work>> } = {
   deploy: { plan, do: deploy },
   health: { do: health },
   backup: { plan: planBackup, do: backup },
-  // The same loop: what differs is the plan.
+  // Defragmentation uses the loop of a deploy, with another plan.
   defrag: { plan, do: deploy },
 }
 
-/** Does what is asked for; throws Failure unless all of it came true. */
+/** Runs the requested operation. Throws Failure unless all of it succeeded. */
 export const perform = (run: Run, { operation, mode }: Asked): Promise<void> => {
-  const of: Readonly<Partial<Record<Mode, Work>>> = WORK[operation]
-  const work = of[mode]
+  const modes: Readonly<Partial<Record<Mode, Work>>> = WORK[operation]
+  const work = modes[mode]
   if (work === undefined) throw new Error(`${operation} has no mode ${mode}`)
   return work(run)
 }

@@ -18,39 +18,39 @@ import { withDiagnosis } from './diagnose.js'
 import { type Run, runFor } from './run.js'
 
 /**
- * Work on hosts with a session to each, in the order of `hosts`. `sessions` start nothing more once the run is cancelled;
- * `steady` are the same connections for what has to be finished or taken back even then.
+ * Work with a session to each host, in the order of `hosts`. `sessions` start no command after a cancel.
+ * `steady` are the same connections without that limit, for work that must be finished or reverted.
  */
 type Work<T> = (sessions: readonly HostSession[], steady: readonly HostSession[]) => Promise<T>
 
 /** Opens a session to every host, does `work` with them and closes them whatever happens. */
 export const withSessions = async <T>(run: Run, work: Work<T>): Promise<T> => {
   const members = everyoneIn(run.inputs.desired)
-  const sessions = await connecting(run, async (options) => {
+  const sessions = await connectToHosts(run, async (options) => {
     const opened = await openReachable(members, options)
     if (opened.failures.length === 0) return opened.sessions
     await closeAll(opened.sessions)
     const isDeploy = run.inputs.desired.operation === 'deploy'
     throw oneFailure(
-      isDeploy && opened.sessions.length > 0 ? opened.failures.map(orReplaced) : opened.failures,
+      isDeploy && opened.sessions.length > 0 ? opened.failures.map(withReplacementAdvice) : opened.failures,
       members.length,
     )
   })
-  return closingAfter(run, sessions, work)
+  return useAndClose(run, sessions, work)
 }
 
-/** While other hosts answer, one that does not may be gone for good: then it is nothing that can be checked there. */
-const orReplaced = (failure: unknown): unknown =>
+/** Adds to the failure of an unreachable host how to replace its member, in case it is permanently lost. */
+const withReplacementAdvice = (failure: unknown): unknown =>
   failure instanceof Failure && isAway(failure)
     ? failure.withFacts({
         next: `${failure.facts.next}; if that host is permanently lost, replace or remove its member: see docs/members.md#replace-a-member`,
       })
     : failure
 
-/** The same with the hosts that can be reached, for work that only looks; warns of the others, fails where there is none. */
+/** Runs `work` with the hosts that are reachable. Warns about the others, and fails if there is none. */
 export const withReachable = async <T>(run: Run, work: Work<T>): Promise<T> => {
   const { members, operation } = run.inputs.desired
-  const sessions = await connecting(run, async (options) => {
+  const sessions = await connectToHosts(run, async (options) => {
     const opened = await openReachable(members, options)
     if (opened.sessions.length === 0) throw oneFailure(opened.failures, members.length)
     for (const failure of opened.failures) {
@@ -59,10 +59,11 @@ export const withReachable = async <T>(run: Run, work: Work<T>): Promise<T> => {
     }
     return opened.sessions
   })
-  return closingAfter(run, sessions, work)
+  return useAndClose(run, sessions, work)
 }
 
-const connecting = (
+/** Opens the sessions as a timed part of the run. If it is cancelled, it closes them once they arrive. */
+const connectToHosts = (
   run: Run,
   open: (options: OpenOptions) => Promise<HostSession[]>,
 ): Promise<HostSession[]> =>
@@ -80,22 +81,25 @@ const connecting = (
     }
   })
 
-/** Opens the sessions. In debug mode it logs every SSH packet until the login is over and transcripts begin. */
+/**
+ * Opens the sessions. In debug mode it logs every SSH packet until the login is over and transcripts begin.
+ */
 const logIn = async (
   run: Run,
   open: (options: OpenOptions) => Promise<HostSession[]>,
 ): Promise<HostSession[]> => {
-  if (!run.ci.debugging) return open(optionsOf(run))
+  if (!run.ci.debugging) return open(sshOptions(run))
   let isLoggedIn = false
   const debug = (line: string): void => {
     if (!isLoggedIn) run.ci.debug(line)
   }
-  const sessions = await open({ ...optionsOf(run), debug })
+  const sessions = await open({ ...sshOptions(run), debug })
   isLoggedIn = true
   return sessions
 }
 
-const closingAfter = async <T>(run: Run, sessions: readonly HostSession[], work: Work<T>): Promise<T> => {
+/** Runs `work` with cancellable sessions, and closes them whatever happens. */
+const useAndClose = async <T>(run: Run, sessions: readonly HostSession[], work: Work<T>): Promise<T> => {
   try {
     return await work(
       sessions.map((session) => cancellable(session, run.signal)),
@@ -104,7 +108,8 @@ const closingAfter = async <T>(run: Run, sessions: readonly HostSession[], work:
   } finally {
     run.live.set('closing the connections')
     const closing = closeAll(sessions)
-    // Else the hosts hear of it while the run is told of: nothing depends on their farewells. A command of the user's must end with the run.
+    // Reporting need not wait for connections to close. Only the user's proxy command must end before the
+    // run.
     if (run.inputs.commands.sshProxy !== '') await closing
   }
 }
@@ -113,7 +118,8 @@ const closeAll = async (sessions: readonly HostSession[]): Promise<void> => {
   await Promise.all(sessions.map((session) => session.close()))
 }
 
-const optionsOf = ({ ci, inputs: { desired, secrets, commands }, place }: Run): OpenOptions => ({
+/** Returns the SSH credentials, host key policy, jump hosts and proxy from the inputs. */
+const sshOptions = ({ ci, inputs: { desired, secrets, commands }, place }: Run): OpenOptions => ({
   auth: {
     privateKey: secrets.sshPrivateKey,
     passphrase: secrets.sshPassphrase,
@@ -137,8 +143,8 @@ const optionsOf = ({ ci, inputs: { desired, secrets, commands }, place }: Run): 
 })
 
 /**
- * Holds the lock of the service on every host around `work`, so that two runs never work on one cluster. Where one is lost, the run ends as
- * a cancelled one does: another run may have it by then.
+ * Holds the service's lock on every host during `work`, so that two runs never change one cluster. A lost
+ * lock aborts the run like a cancel, because another run may hold it by then.
  */
 export const withLocks = async <T>(
   run: Run,
@@ -160,7 +166,7 @@ export const withLocks = async <T>(
     const session = sessions[index]
     if (outcome.status !== 'fulfilled' || !session) return
     void outcome.value.ended.then(() => {
-      if (!releasing) run.abort(lostLock(session, serviceName))
+      if (!releasing) run.abort(lostLockFailure(session, serviceName))
     })
   })
   try {
@@ -172,12 +178,14 @@ export const withLocks = async <T>(
     return await work()
   } finally {
     releasing = true
-    // Nobody waits for them: they end with the connections at the latest, and whoever comes next gives them a moment (host/sh/lock.sh).
+    // The release is not awaited. Locks end with the connections at the latest, and the next run waits a
+    // moment for them (host/sh/lock.sh).
     for (const lock of locks) void lock.release()
   }
 }
 
-const lostLock = ({ member, target }: HostSession, serviceName: string): Failure =>
+/** Returns the failure for a host lock that ended while the run still needed it. */
+const lostLockFailure = ({ member, target }: HostSession, serviceName: string): Failure =>
   new Failure({
     what: `the lock of ${serviceName} was lost`,
     where: `${member} (${target})`,
@@ -187,29 +195,29 @@ const lostLock = ({ member, target }: HostSession, serviceName: string): Failure
       'hosts first and continues from there',
   })
 
-/** An input with a directory that whoever asks members something needs. */
-interface Place {
+/** An input for a directory with files that are needed to query the members. */
+interface DirectoryInput {
   readonly input: 'bin-dir' | 'ca-dir'
   readonly key: 'binDir' | 'caDir'
-  /** What has to be there. */
+  /** Returns the file that must exist there. */
   readonly fileIn: (layout: Layout) => string
-  /** Where a member whose unit starts it so has it; undefined where that is not by our names. */
-  readonly of: (argv: readonly string[]) => string | undefined
+  /** Derives the directory from a unit's command line; undefined if its files have other names than ours. */
+  readonly fromCommand: (argv: readonly string[]) => string | undefined
 }
 
-const PLACES: readonly Place[] = [
+const DIRECTORY_INPUTS: readonly DirectoryInput[] = [
   {
     input: 'bin-dir',
     key: 'binDir',
     fileIn: (layout) => toolPath(layout, 'etcdctl'),
-    of: ([program = '']) =>
+    fromCommand: ([program = '']) =>
       program.startsWith('/') && program.endsWith('/etcd') ? folderOf(program) || undefined : undefined,
   },
   {
     input: 'ca-dir',
     key: 'caDir',
     fileIn: (layout) => filePaths(layout).serverCertificate,
-    of: (argv) => {
+    fromCommand: (argv) => {
       const valueOf = (flag: string): string => settingOf(flag, { argv, variables: [] }).value ?? ''
       const caDir = folderOf(valueOf('cert-file'))
       const paths = filePaths({ caDir })
@@ -224,8 +232,8 @@ const PLACES: readonly Place[] = [
 ]
 
 /**
- * The run with `bin-dir` and `ca-dir` as the members' units have them, where these were left at their defaults and nothing is there. Throws
- * Failure where an input names a directory in which no host has what it takes, and the units name another one. `unitDir`: where a test has its own.
+ * Returns the run with `bin-dir` and `ca-dir` taken from the members' units, if no host has the files at the
+ * defaults. Throws Failure if such a wrong directory was set explicitly. Only tests pass `unitDir`.
  */
 export const withPathsFound = async (
   run: Run,
@@ -234,13 +242,13 @@ export const withPathsFound = async (
 ): Promise<Run> => {
   const { desired } = run.inputs
   const { layout } = desired
-  const paths = PLACES.map(({ fileIn }) => fileIn(layout))
-  const told = await Promise.all(
+  const paths = DIRECTORY_INPUTS.map(({ fileIn }) => fileIn(layout))
+  const replies = await Promise.all(
     sessions.map((session) => missingFiles(session, unitPath(layout, unitDir), paths).catch(() => undefined)),
   )
   const found = pathsFound(
     layout,
-    told.flatMap((one) => one ?? []),
+    replies.flatMap((one) => one ?? []),
   )
   if (found.length === 0) return run
   const wrong = found.filter(({ input, was }) => was !== defaultOf(input))
@@ -257,34 +265,33 @@ export const withPathsFound = async (
   return runFor(run, { ...desired, layout: { ...layout, ...changed } })
 }
 
-export interface PathFound extends Pick<Place, 'input' | 'key'> {
-  /** What no host has. */
+export interface PathFound extends Pick<DirectoryInput, 'input' | 'key'> {
+  /** The file that no host has. */
   readonly file: string
   readonly was: string
   readonly is: string
 }
 
-/** The directories of a layout in which no host has what is needed, and where the first member that tells has it. */
-export const pathsFound = (layout: Layout, told: readonly MissingFiles[]): readonly PathFound[] =>
-  PLACES.flatMap(({ input, key, fileIn, of }) => {
+/**
+ * Returns the directories in which no host has the needed file, each with the one that a member's unit uses
+ * instead.
+ */
+export const pathsFound = (layout: Layout, replies: readonly MissingFiles[]): readonly PathFound[] =>
+  DIRECTORY_INPUTS.flatMap(({ input, key, fileIn, fromCommand: of }) => {
     const file = fileIn(layout)
-    if (!told.every(({ missing }) => missing.includes(file))) return []
-    const [is] = told.flatMap(({ unit }) => of(parseExecStart(unit) ?? []) ?? [])
+    if (!replies.every(({ missing }) => missing.includes(file))) return []
+    const [is] = replies.flatMap(({ unit }) => of(parseExecStart(unit) ?? []) ?? [])
     return is === undefined || is === layout[key] ? [] : [{ input, key, file, was: layout[key], is }]
   })
 
-/** `run`: with the paths that its members have. `steady`: sessions that go on working after a cancel. */
-type SteadyWork = (
-  run: Run,
-  sessions: readonly HostSession[],
-  steady: readonly HostSession[],
-) => Promise<void>
+/** Work on the hosts. `run` has the members' real paths, and the `steady` sessions survive a cancel. */
+type HostWork = (run: Run, sessions: readonly HostSession[], steady: readonly HostSession[]) => Promise<void>
 
 /**
- * Does `work` with the hosts as its operation needs them: with every one or with those that can be reached, and locked where they are
- * changed. Where it fails because of a member, the failure says how that one is; a plan is not asked for that.
+ * Connects to the hosts that the operation needs, locks them if it changes them, and runs `work`. Except in a
+ * plan, a failure that a member caused gets a diagnosis.
  */
-export const withHosts = (asked: Run, work: SteadyWork): Promise<void> => {
+export const withHosts = (asked: Run, work: HostWork): Promise<void> => {
   const { operation, mode } = asked.inputs.desired
   const { hosts, locks, shapesMembers } = OPERATIONS[operation]
   const open = hosts === 'all' ? withSessions : withReachable

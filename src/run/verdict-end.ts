@@ -22,13 +22,16 @@ import { clientTls, readMemberCas } from './client-tls.js'
 import type { Run } from './run.js'
 import { noteCertificateDays, readCertificates, gateOnHealth, probeFromHosts } from './verdict.js'
 
-/** Asks the hosts which members' raft is at odds with the member list. Never rejects: whoever does not tell is down, which is told elsewhere. */
-export const atOddsOn =
+/**
+ * Returns a check that finds the members whose raft disagrees with the member list. It never rejects: a
+ * member that does not respond is reported elsewhere.
+ */
+export const raftMembershipCheck =
   ({ inputs: { desired } }: Run, sessions: readonly HostSession[]) =>
   async ({ endpoints, members }: HealthVerdict): Promise<readonly AtOdds[]> => {
-    // Without a quorum nobody tells the member list.
+    // Without a quorum there is no member list.
     if (members.length === 0) return []
-    const told = await Promise.all(
+    const replies = await Promise.all(
       endpoints.map(async ({ name, version }) => {
         const session = sessions.find(({ member }) => member === name)
         const seen =
@@ -36,12 +39,12 @@ export const atOddsOn =
         return atOddsOf(name, seen, members)
       }),
     )
-    return told.filter((of) => of !== undefined)
+    return replies.filter((mismatch) => mismatch !== undefined)
   }
 
 /**
- * Where `commit-probe` asks for it, writes real keys through every member that can be reached, and notes how long they took. `requestMs`: how long
- * etcd works on a request before it gives up (`requestMsOf`).
+ * Measures real writes through every reachable member, if `commit-probe` is set. `requestMs` is etcd's own
+ * request timeout.
  */
 export const probeCommits = async (
   run: Run,
@@ -51,13 +54,13 @@ export const probeCommits = async (
   const { desired } = run.inputs
   if (desired.health.commitProbe === 0) return
   const tls = await clientTls(run, await readMemberCas(run, sessions))
-  const targets = memberSessions(desired, sessions).map(({ member, session }): Target => {
+  const targets = memberSessions(desired, sessions).map(({ member, session }): ProbeTarget => {
     const { name, clientUrl } = member
     const agent = tls && memberAgent(session, member, tls)
     const fallback = { run: etcdctlOn(session), access: accessOf(desired, clientUrl, agreementMs(requestMs)) }
     return { name, endpoint: clientUrl, agent, fallback, requestMs }
   })
-  await measure(run, targets)
+  await measureCommits(run, targets)
 }
 
 export interface RunnerEtcdctl {
@@ -65,7 +68,7 @@ export interface RunnerEtcdctl {
   readonly accessTo: (endpoint: string) => EtcdctlAccess
 }
 
-/** The same straight from the runner, through every one of `endpoints`, with `client-cert`. */
+/** Measures real writes from the runner through each of `endpoints`, if `commit-probe` is set. */
 export const probeCommitsFromRunner = async (run: Run, etcdctl: RunnerEtcdctl): Promise<void> => {
   const { desired, secrets } = run.inputs
   if (desired.health.commitProbe === 0) return
@@ -80,16 +83,17 @@ export const probeCommitsFromRunner = async (run: Run, etcdctl: RunnerEtcdctl): 
       : new HttpAgent({ keepAlive: true }),
     fallback: { run: etcdctl.run, access: etcdctl.accessTo(endpoint) },
   }))
-  await measure(run, targets)
+  await measureCommits(run, targets)
 }
 
-type Target = Omit<CommitProbe, 'count'>
+type ProbeTarget = Omit<CommitProbe, 'count'>
 
-const measure = (run: Run, targets: readonly Target[]): Promise<void> =>
+/** Measures the commit latency of each target, logs it and records it for the report. */
+const measureCommits = (run: Run, targets: readonly ProbeTarget[]): Promise<void> =>
   run.part('Commit latency of every endpoint', async () => {
     const count = run.inputs.desired.health.commitProbe
     const latencies = []
-    // One member after the other: side by side they would measure each other.
+    // Members are measured in turn, because parallel probes would slow each other down.
     for (const target of targets) {
       const latency = await commitProbe({ ...target, count, signal: run.signal })
       if (latency.method === 'etcdctl') {
@@ -105,14 +109,15 @@ const measure = (run: Run, targets: readonly Target[]): Promise<void> =>
 
 const METRICS_MS = 3000
 const LOOK_EVERY_MS = 250
-/** A member that was started a moment ago needs some time, and a link that is lost in silence some to be known as lost. */
-const PATIENCE_MS = 5000
+/** A member that just started needs time to connect, and a silently dropped connection takes time to show. */
+const LINK_WAIT_MS = 5000
 
 /**
- * Does every member have live connections of its own to all others? To be asked where the cluster is known to be healthy: it may be, with
- * members that reach each other through a third one only, and then loses its quorum with that one. `strict`: after a change, where it throws
- * Failure if they are not up within `health-timeout`; else they are warned of. A member that does not tell is said, and not waited for.
- * `first`: what they told already (see peersTold).
+ * Checks that every member of a healthy cluster has an outgoing connection to all others. Members that only
+ * reach each other through a third one are healthy, but lose their quorum with it.
+ *
+ * With `strict`, used after a change, it throws Failure after `health-timeout`; otherwise it warns. Members
+ * without metrics are logged and not waited for. `first` is an earlier call of `readPeerLinks`.
  */
 export const checkLinks = async (
   run: Run,
@@ -122,17 +127,17 @@ export const checkLinks = async (
   const endpoints = run.progress.verdict?.endpoints ?? []
   if (endpoints.length < 2) return
   const { timeoutMs } = run.inputs.desired.health
-  const end = performance.now() + (strict ? timeoutMs : Math.min(timeoutMs, PATIENCE_MS))
-  let peers = await (first ?? peersTold(endpoints, sessions))
+  const end = performance.now() + (strict ? timeoutMs : Math.min(timeoutMs, LINK_WAIT_MS))
+  let peers = await (first ?? readPeerLinks(endpoints, sessions))
   while (deadLinks(peers).length > 0 && performance.now() + LOOK_EVERY_MS <= end) {
     await pause(LOOK_EVERY_MS, run.signal)
-    peers = await peersTold(endpoints, sessions)
+    peers = await readPeerLinks(endpoints, sessions)
   }
-  conclude(run, peers, strict)
+  reportLinks(run, peers, strict)
 }
 
-/** What each member tells of its links; never rejects. */
-export const peersTold = (
+/** Reads each member's active peer connections from its metrics. Never rejects. */
+export const readPeerLinks = (
   endpoints: readonly EndpointHealth[],
   sessions: readonly HostSession[],
 ): Promise<readonly PeersTold[]> =>
@@ -143,14 +148,15 @@ export const peersTold = (
     }),
   )
 
-const conclude = (run: Run, told: readonly PeersTold[], strict: boolean): void => {
-  const silent = told.filter(({ peers }) => peers === undefined).map(({ name }) => name)
-  if (silent.length > 0) {
+/** Reports missing peer connections: as a Failure if `strict`, otherwise as warnings. */
+const reportLinks = (run: Run, replies: readonly PeersTold[], strict: boolean): void => {
+  const withoutMetrics = replies.filter(({ peers }) => peers === undefined).map(({ name }) => name)
+  if (withoutMetrics.length > 0) {
     run.ci.info(
-      `cannot check whether ${silent.join(', ')} can open connections to the other members: no metrics at port 2381`,
+      `cannot check whether ${withoutMetrics.join(', ')} can open connections to the other members: no metrics at port 2381`,
     )
   }
-  const dead = deadLinks(told)
+  const dead = deadLinks(replies)
   if (dead.length === 0) return
   const clauses = dead.map(({ from, to }) => `${from} has no live connection of its own to ${to.join(', ')}`)
   const next =
@@ -168,33 +174,36 @@ const conclude = (run: Run, told: readonly PeersTold[], strict: boolean): void =
   })
 }
 
-export interface Ended {
+export interface FinishedPlan {
   readonly plan: ReadyPlan
   readonly observed: Observed
   readonly sessions: readonly HostSession[]
 }
 
-/** How a deploy ends: with the verdict, which is a stage wherever something is done, and with what is only told. */
-export const endOf = (run: Run, { plan, observed, sessions: all }: Ended) => {
+/**
+ * Returns the last two steps of a deploy. `verify` checks the health, and is a stage of every plan that
+ * changes something. `close` runs it for an empty plan, then records certificate expiry and commit latency.
+ */
+export const endOf = (run: Run, { plan, observed, sessions: all }: FinishedPlan) => {
   const sessions = all.filter(({ member }) => run.inputs.desired.members.some(({ name }) => name === member))
-  // Asked beside what is still looked at: both take a while, and neither depends on it.
-  let told: ReturnType<typeof peersTold> | undefined
+  // Both are slow and independent of the verdict, so they are read while the data is compared.
+  let replies: ReturnType<typeof readPeerLinks> | undefined
   let certificates: ReturnType<typeof readCertificates> | undefined
-  /** Throws Failure where the cluster is not healthy, or its members do not reach each other. */
+  /** Throws Failure if the cluster is unhealthy or its members cannot reach each other. */
   const verify = async (): Promise<void> => {
     await gateOnHealth(run, probeFromHosts(run, sessions), {
-      atOdds: atOddsOn(run, sessions),
+      checkRaft: raftMembershipCheck(run, sessions),
       compared: plan.stages.length === 0 ? comparedIn(observed) : undefined,
-      meanwhile: ({ endpoints }) => {
+      whileComparing: ({ endpoints }) => {
         if (plan.stages.length === 0) return
-        told = peersTold(endpoints, sessions)
+        replies = readPeerLinks(endpoints, sessions)
         certificates = readCertificates(run, sessions)
-        // Whoever waits for it is told; where the verdict fails, nobody does.
+        // `close` gets the error. If the verdict fails, nothing awaits this promise.
         certificates.catch(() => undefined)
       },
     })
-    // Where no member was started or given another pair, the plan has warned of them.
-    if (touchesMembers(plan)) await checkLinks(run, sessions, { strict: true, first: told })
+    // If no member was started or got a new certificate, the plan has already warned about missing links.
+    if (touchesMembers(plan)) await checkLinks(run, sessions, { strict: true, first: replies })
   }
   const close = async (): Promise<void> => {
     if (plan.stages.length === 0) await verify()

@@ -29,12 +29,13 @@ import { untilAborted } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
 import type { Run } from './run.js'
 
-/** What a member shows and trusts, in PEM; each empty where there is none. */
+/** A member's certificate and CA file as PEM; each empty if it is missing. */
 export interface MemberPems {
   readonly certificate: string
   readonly ca: string
 }
 
+/** Reads each member's certificate and CA file from its host. */
 export const readCertificates = (
   { inputs: { desired } }: Run,
   sessions: readonly HostSession[],
@@ -50,7 +51,7 @@ export const readCertificates = (
   )
 }
 
-/** Notes how long the member certificate lasts that ends first, and warns where something is due to be renewed. */
+/** Records the days until the first member certificate expires, and warns if a renewal is due. */
 export const noteCertificateDays = (run: Run, pems: readonly MemberPems[]): void => {
   const days = pems.flatMap(({ certificate }) => daysLeft(certificate, run.startedAt) ?? [])
   if (days.length === 0) return
@@ -60,8 +61,8 @@ export const noteCertificateDays = (run: Run, pems: readonly MemberPems[]): void
 }
 
 /**
- * What is to be done about the certificate or the CA of a member that ends first; undefined: nothing yet. A new certificate ends with its CA at
- * the latest, so that one which does already is not renewed.
+ * Returns the warning for the member certificate or CA that expires first; undefined if none is due. A
+ * certificate cannot outlive its CA, so one that expires with it needs a new CA.
  */
 export const expiryWarning = (
   pems: readonly MemberPems[],
@@ -95,7 +96,7 @@ export const expiryWarning = (
   return `A certificate expires in ${days} days: ${next}.`
 }
 
-/** Warns where the client certificate of the run ends soon, measured by how long it was made for. */
+/** Warns if `client-cert` expires soon, relative to its total validity. */
 export const warnOfClientCertificate = (run: Run): void => {
   const { clientCert } = run.inputs.secrets
   if (!endsSoon(clientCert, run.startedAt, run.inputs.desired.certificates.renewBeforeMs)) return
@@ -107,12 +108,12 @@ export const warnOfClientCertificate = (run: Run): void => {
 const DAY_MS = 86_400_000
 
 /**
- * Says who is connected to the members now, for whoever has to know all clients before the CA goes that they use. More is not to be had: no
- * member tells which CA a client has its certificate from, or trusts. Never rejects.
+ * Logs the clients that are connected now, to help find all of them before their CA is removed. etcd does not
+ * report which CA a client uses or trusts. Never rejects.
  */
 export const tellConnected = async (run: Run, sessions: readonly HostSession[]): Promise<void> => {
   const { members, etcd } = run.inputs.desired
-  const describeWaysOut = await Promise.all(
+  const replies = await Promise.all(
     sessions.map((session) =>
       readClients(session, etcd.clientPort).then(
         (seen) => ({ member: session.member, seen, why: 'ss is not installed' }),
@@ -121,13 +122,13 @@ export const tellConnected = async (run: Run, sessions: readonly HostSession[]):
     ),
   )
   run.ci.info('Clients connected now (etcd does not report which CA they use):')
-  for (const { member, seen, why } of describeWaysOut) {
-    run.ci.info(`  ${member}: ${seen === undefined ? `not known: ${why}` : clientsOf(seen, members)}`)
+  for (const { member, seen, why } of replies) {
+    run.ci.info(`  ${member}: ${seen === undefined ? `not known: ${why}` : describeClients(seen, members)}`)
   }
 }
 
-/** Members and their hosts are connected to each other, and to themselves; what else runs there is known by its name. */
-const clientsOf = ({ addresses, programs }: ClientsSeen, members: readonly Member[]): string => {
+/** Lists a member's clients other than members: remote ones by address, local ones by program name. */
+const describeClients = ({ addresses, programs }: ClientsSeen, members: readonly Member[]): string => {
   const own = [...members.map(({ address }) => address), '127.0.0.1', '::1']
   const others = addresses.filter((address) => !own.includes(address))
   const here = programs.filter((name) => name !== 'etcd').map((name) => `${name} on its host`)
@@ -136,26 +137,32 @@ const clientsOf = ({ addresses, programs }: ClientsSeen, members: readonly Membe
 
 const LOOK_EVERY_MS = 250
 
-/** How long one question may take: etcdctl's own 5 s, less where `health-timeout` is shorter, but time for a busy host to answer. */
+/**
+ * Returns the timeout of one query: etcdctl's 5 s or a shorter `health-timeout`, but at least 2 s for a busy
+ * host.
+ */
 const commandTimeoutMs = (timeoutMs: number): number => Math.min(5000, Math.max(2000, timeoutMs))
 
 export interface GateOptions {
-  /** What comparing the members' data came to in this run, where nothing was changed since. */
+  /** The result of a data comparison earlier in this run, if nothing has changed since. */
   readonly compared?: DataCompared | undefined
-  /** Called once the waiting is over, to ask something else of the members while their data is compared; must not throw. */
-  readonly meanwhile?: (verdict: HealthVerdict) => void
-  /** Which members' raft is at odds with the member list; absent: nobody can tell. Must not throw. */
-  readonly atOdds?: (verdict: HealthVerdict) => Promise<readonly AtOdds[]>
+  /** Called after the wait, to start other queries while the data is compared. Must not throw. */
+  readonly whileComparing?: (verdict: HealthVerdict) => void
+  /**
+   * Finds the members whose raft disagrees with the member list; absent if that cannot be checked. Must not
+   * throw.
+   */
+  readonly checkRaft?: (verdict: HealthVerdict) => Promise<readonly AtOdds[]>
 }
 
 /**
- * Waits until the whole cluster is healthy, prints the verdict and keeps it for the report. Throws Failure with every
- * problem where it is not healthy within `health-timeout`.
+ * Waits until the whole cluster is healthy, prints the verdict and records it for the report. Throws Failure
+ * with every problem if it is not healthy within `health-timeout`.
  */
 export const gateOnHealth = (
   run: Run,
   probe: HealthProbe,
-  { compared: known, meanwhile, atOdds }: GateOptions = {},
+  { compared: known, whileComparing, checkRaft }: GateOptions = {},
 ): Promise<void> =>
   run.part('Health of every endpoint', async () => {
     const { health, members } = run.inputs.desired
@@ -183,35 +190,37 @@ export const gateOnHealth = (
         run.ci.info(`waiting up to ${formatDuration(health.timeoutMs)}: ${text}`)
       },
     })
-    meanwhile?.(waited)
-    const raft = atOdds?.(waited) ?? []
-    // Once, and not while it is waited for: no time heals members that differ, and hashing all keys has its price.
+    whileComparing?.(waited)
+    const raft = checkRaft?.(waited) ?? []
+    // Data is compared only once: waiting does not heal a difference, and hashing all keys is expensive.
     const compared =
       known ??
       (answers && (await untilAborted(compareData(dataMembersOf(answers), dataAsks(limited)), run.signal)))
     const verdict = withData(withRaft(waited, await raft), compared ?? {})
     run.progress.verdict = verdict
     for (const line of verdictLines(verdict)) run.ci.info(line)
-    warn(run, verdict)
-    if (!verdict.healthy) throw unhealthy(run, verdict)
+    logWarnings(run, verdict)
+    if (!verdict.healthy) throw unhealthyFailure(run, verdict)
   })
 
-const warn = ({ ci, inputs: { desired } }: Run, verdict: HealthVerdict): void => {
+/** Logs the warnings that follow from a verdict, such as a nearly full database or an outdated release. */
+const logWarnings = ({ ci, inputs: { desired } }: Run, verdict: HealthVerdict): void => {
   const warnings = warningsOf(verdict, {
-    // Of a cluster that is only looked at from outside nobody knows the flags.
+    // The flags of a cluster that is checked only through `endpoints` are unknown.
     quotaBytes: desired.members.length > 0 ? quotaOf(desired) : undefined,
-    // A deploy says so of the release that it is asked for.
+    // A deploy gives this advice for the requested release instead.
     adviceOnRelease: !OPERATIONS[desired.operation].shapesMembers ? adviceOnRelease : () => undefined,
   })
   for (const warning of warnings) ci.warning(warning)
 }
 
-const unhealthy = ({ inputs: { desired } }: Run, verdict: HealthVerdict): Failure => {
+/** Builds the failure for an unhealthy verdict, with its problems, the advice and the member to diagnose. */
+const unhealthyFailure = ({ inputs: { desired } }: Run, verdict: HealthVerdict): Failure => {
   const { endpoints, problems, divergence } = verdict
-  const well = `${endpoints.filter(({ healthy }) => healthy).length} of ${endpoints.length} endpoints are healthy`
+  const healthyCount = `${endpoints.filter(({ healthy }) => healthy).length} of ${endpoints.length} endpoints are healthy`
   const isOld = worksWithOldMembers(verdict)
   return new Failure({
-    // No time heals either.
+    // Waiting heals neither different data nor an outdated membership.
     what:
       divergence === undefined && !isOld
         ? `the cluster is not healthy after ${formatDuration(desired.health.timeoutMs)}`
@@ -219,20 +228,19 @@ const unhealthy = ({ inputs: { desired } }: Run, verdict: HealthVerdict): Failur
     why: textsOf(problems).join('; '),
     state:
       divergence !== undefined
-        ? `${well}, each with its own copy: what a client reads depends on the member it asks`
+        ? `${healthyCount}, each with its own copy: what a client reads depends on the member it asks`
         : isOld
-          ? `${well}; while members disagree on who votes, acknowledged writes can be lost`
-          : well,
+          ? `${healthyCount}; while members disagree on who votes, acknowledged writes can be lost`
+          : healthyCount,
     next: adviceOn(verdict, { askedFrom: desired.endpoints.length > 0 ? 'runner' : 'hosts' }),
     member: memberToBlame(verdict),
   })
 }
 
 /**
- * Does what judges the health of a cluster; if it fails because there is no quorum, the failure says whether a deploy starts the members again, or
- * what is left of them, with each way out.
+ * Runs a health check. If it fails with no healthy endpoint, adds to the failure how to recover the quorum.
  */
-export const withWaysOut = async (
+export const withLostQuorumAdvice = async (
   run: Run,
   sessions: readonly HostSession[],
   judge: () => Promise<void>,
@@ -242,11 +250,14 @@ export const withWaysOut = async (
   } catch (error) {
     const serves = run.progress.verdict?.endpoints.some(({ healthy }) => healthy) !== false
     if (run.signal.aborted || !(error instanceof Failure) || serves) throw error
-    throw error.withFacts(await told(run, sessions, error.facts).catch(() => ({})))
+    throw error.withFacts(await lostQuorumAdvice(run, sessions, error.facts).catch(() => ({})))
   }
 }
 
-const told = async (
+/**
+ * Looks at the hosts, and returns either that a deploy would start the members or the options for recovery.
+ */
+const lostQuorumAdvice = async (
   { inputs: { desired }, startedAt }: Run,
   sessions: readonly HostSession[],
   { each = [] }: FailureFacts,
@@ -257,11 +268,14 @@ const told = async (
   if (started.length > 0) {
     return { next: `operation deploy starts ${started.join(', ')} with the data that is there` }
   }
-  const ways = waysOut(desired, observed).map(describeFinding)
-  return ways.length === 0 ? {} : { each: [...each, ...ways] }
+  const options = waysOut(desired, observed).map(describeFinding)
+  return options.length === 0 ? {} : { each: [...each, ...options] }
 }
 
-/** Asks from a host of the cluster, with its own etcdctl and certificate, as the document does. */
+/**
+ * Returns a probe that queries all endpoints from the cluster's hosts, with their own etcdctl and
+ * certificate.
+ */
 export const probeFromHosts = (
   { inputs: { desired } }: Run,
   sessions: readonly HostSession[],
@@ -272,22 +286,22 @@ export const probeFromHosts = (
   accessTo: (endpoint) => accessOf(desired, endpoint),
 })
 
-/** What was seen of members that run. */
+/** Facts about the running members. */
 export interface Running {
   readonly certificates: readonly MemberPems[]
-  /** How long etcd works on a request before it gives up, milliseconds. */
+  /** etcd's own request timeout, in milliseconds. */
   readonly requestMs: number
 }
 
 /**
- * Warns of what members run with that opens them, or puts their data at risk, and gives what else was seen. A host that does not tell is said,
- * and no failure. Never rejects.
+ * Warns about settings that expose running members or risk their data, and returns their certificates and
+ * request timeout. A host that does not respond is only logged. Never rejects.
  */
 export const lookAtRunning = async (
   { ci, inputs: { desired } }: Run,
   sessions: readonly HostSession[],
 ): Promise<Running> => {
-  const told = await Promise.all(
+  const replies = await Promise.all(
     sessions.map((session) =>
       readRunning(session, desired.layout).then(
         (host) => ({ ...host, warnings: riskWarnings(desired, host), silent: '' }),
@@ -300,11 +314,11 @@ export const lookAtRunning = async (
       ),
     ),
   )
-  for (const { silent } of told)
+  for (const { silent } of replies)
     if (silent !== '') ci.info(`could not check for insecure settings: ${silent}`)
-  for (const warning of told.flatMap(({ warnings }) => warnings)) ci.warning(warning)
+  for (const warning of replies.flatMap(({ warnings }) => warnings)) ci.warning(warning)
   return {
-    certificates: told.map(({ pems }) => pems),
-    requestMs: requestMsOf(desired, told),
+    certificates: replies.map(({ pems }) => pems),
+    requestMs: requestMsOf(desired, replies),
   }
 }

@@ -13,8 +13,8 @@ export const pause = async (ms: number, signal?: AbortSignal): Promise<void> => 
 }
 
 /**
- * What `work` comes to, or a rejection with the signal's reason as soon as it is aborted; `work` itself goes on, and what
- * becomes of it then is nobody's.
+ * Returns the result of `work`, or rejects with the signal's reason as soon as it is aborted. `work` then
+ * continues, and its result is ignored.
  */
 export const untilAborted = <T>(work: Promise<T>, signal?: AbortSignal): Promise<T> =>
   new Promise((resolve, reject) => {
@@ -25,14 +25,14 @@ export const untilAborted = <T>(work: Promise<T>, signal?: AbortSignal): Promise
     work.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort))
   })
 
-/** Waits for `work`, but `ms` milliseconds at most; its failure passes through, being late is none. */
+/** Waits for `work` for at most `ms`. Rejects if `work` does, but not on a timeout. */
 export const atMost = async (work: Promise<unknown>, ms: number): Promise<void> => {
   let timer: NodeJS.Timeout | undefined
   const late = new Promise<void>((resolve) => (timer = setTimeout(resolve, ms)))
   await Promise.race([work, late]).finally(() => clearTimeout(timer))
 }
 
-/** What `work` comes to, or within `ms` milliseconds a rejection that says so; the waiting keeps nobody from ending. */
+/** Returns the result of `work`, or rejects after `ms`. The timer does not keep the process alive. */
 export const inTime = async <T>(work: Promise<T>, ms: number): Promise<T> => {
   let timer: NodeJS.Timeout | undefined
   const late = new Promise<never>((_, reject) => {
@@ -42,6 +42,6 @@ export const inTime = async <T>(work: Promise<T>, ms: number): Promise<T> => {
   return Promise.race([work, late]).finally(() => clearTimeout(timer))
 }
 
-/** What `work` gives within `ms` milliseconds, else undefined; waiting for it keeps nobody from ending. */
+/** Returns the result of `work`, or undefined after `ms`. The timer does not keep the process alive. */
 export const within = <T>(work: Promise<T>, ms: number): Promise<T | undefined> =>
   Promise.race([work, sleep(ms, undefined, { ref: false })])

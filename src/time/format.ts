@@ -1,20 +1,21 @@
-/** `12.3 of 22.5 MB (54 %)`: for people. */
+/** Formats the progress of a transfer: `12.3 of 22.5 MB (54 %)`. */
 export const bytesOf = (bytes: number, total: number | undefined): string =>
   total === undefined || total === 0
-    ? megabytes(bytes)
-    : `${(bytes / 1e6).toFixed(1)} of ${megabytes(total)} (${Math.floor((100 * bytes) / total)} %)`
+    ? formatMegabytes(bytes)
+    : `${(bytes / 1e6).toFixed(1)} of ${formatMegabytes(total)} (${Math.floor((100 * bytes) / total)} %)`
 
-const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`
+const formatMegabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`
 
-/** As part of a name: 20261219T005007Z. */
+/** Formats a time for a file name: 20261219T005007Z. */
 export const dayAndTime = (at: Date): string => at.toISOString().replace(/[-:]|\.\d+/g, '')
 
 /**
- * The sum of numbers with units behind them, `1h2.5s`, by what one of each unit is worth; undefined where the text is anything else.
+ * Adds up numbers with units, such as `1h2.5s`, using the value of each unit in `worth`. Returns undefined
+ * for any other text.
  */
 export const sumOfUnits = (text: string, worth: Readonly<Record<string, number>>): number | undefined => {
   if (text === '') return undefined
-  // Each one begins where the last one ended.
+  // The sticky flag makes each part begin where the previous one ended.
   const part = /(\d+(?:\.\d+)?)([a-z\u00b5\u03bc]{1,2})(?=\d|$)/y
   let total = 0
   while (part.lastIndex < text.length) {
@@ -27,10 +28,10 @@ export const sumOfUnits = (text: string, worth: Readonly<Record<string, number>>
 
 const UNIT_MS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 } as const
 
-/** Milliseconds of `30s`, `5m`, `1h30m`, `250ms`, `30d`; undefined where the text is no duration. */
+/** Parses `30s`, `5m`, `1h30m`, `250ms` or `30d` into milliseconds; undefined if it is not a duration. */
 export const parseDuration = (text: string): number | undefined => sumOfUnits(text, UNIT_MS)
 
-/** `1.2 s`, `340 ms`, `2 min 5 s`: for people. */
+/** Formats a duration: `340 ms`, `1.2 s`, `2 min 5 s`. */
 export const formatDuration = (ms: number): string => {
   if (Math.round(ms) < 1000) return `${Math.round(ms)} ms`
   if (Math.round(ms / 100) < 600) return `${(ms / 1000).toFixed(1)} s`
@@ -38,5 +39,5 @@ export const formatDuration = (ms: number): string => {
   return `${Math.floor(seconds / 60)} min ${seconds % 60} s`
 }
 
-/** For people: 2026-12-19T00:50:07Z. */
+/** Formats a time to the second: 2026-12-19T00:50:07Z. */
 export const toTheSecond = (date: Date): string => date.toISOString().replace(/\.\d+Z$/, 'Z')

@@ -2,15 +2,15 @@ import { bytesOf } from './format.js'
 
 const EVERY_MS = 1000
 
-/** What a part of a run is busy with, told again and again until it is done: nobody should have to guess whether it hangs. */
+/** The current activities of a run, reported repeatedly so that it never seems to hang. */
 export interface Live {
-  /** From now on this is waited for, or under way; `key` tells apart what goes on side by side. Its time begins with its first word. */
+  /** Sets the text of an activity. `key` distinguishes parallel ones. The clock starts at the first call. */
   set(text: string, key?: string): void
-  /** It is over. */
+  /** Ends an activity. */
   clear(key?: string): void
-  /** All that is under way, as it was said; empty: nothing was said. */
+  /** Returns all current activities as one text; empty if there is none. */
   doing(): string
-  /** Does `work`, and tells every second what it is busy with; `title` where it has said nothing itself. */
+  /** Runs `work` and reports its activities every second, or `title` while it has set none. */
   during<T>(title: string, work: () => Promise<T>): Promise<T>
 }
 
@@ -19,9 +19,12 @@ interface Entry {
   readonly since: number
 }
 
-/** `tell` gets what is under way and for how many milliseconds already. Keeps no process alive. */
+/**
+ * Creates a `Live` that passes the activities and their duration to `report`. It does not keep the process
+ * alive.
+ */
 export const liveLines = (
-  tell: (text: string, ms: number) => void,
+  report: (text: string, ms: number) => void,
   { now = () => performance.now(), everyMs = EVERY_MS } = {},
 ): Live => {
   const entries = new Map<string, Entry>()
@@ -38,8 +41,8 @@ export const liveLines = (
       const began = now()
       const timer = setInterval(() => {
         const since = Math.min(...[...entries.values()].map((entry) => entry.since), now())
-        if (entries.size === 0) tell(title, now() - began)
-        else tell(doing(), now() - since)
+        if (entries.size === 0) report(title, now() - began)
+        else report(doing(), now() - since)
       }, everyMs)
       timer.unref()
       try {
@@ -52,13 +55,13 @@ export const liveLines = (
   }
 }
 
-/** How long one part of a run took, in milliseconds. */
+/** The timing of one part of a run, in milliseconds. */
 export interface Phase {
   readonly label: string
-  /** When it began, by the clock of `performance.now()`. */
+  /** The start, by `performance.now()`. */
   readonly from: number
   readonly ms: number
-  /** It did not throw. */
+  /** True if it did not throw. */
   readonly ok: boolean
 }
 
@@ -66,8 +69,8 @@ export interface Phase {
 export class Phases {
   readonly #done: Phase[] = []
 
-  /** Does `work` and notes its time; `tell` hears of it at once. */
-  async time<T>(label: string, work: () => Promise<T>, tell: (ms: number) => void): Promise<T> {
+  /** Runs `work`, records its duration and passes that to `report`. */
+  async time<T>(label: string, work: () => Promise<T>, report: (ms: number) => void): Promise<T> {
     const from = Math.round(performance.now())
     let ok = false
     try {
@@ -77,11 +80,11 @@ export class Phases {
     } finally {
       const ms = Math.round(performance.now()) - from
       this.#done.push({ label, from, ms, ok })
-      tell(ms)
+      report(ms)
     }
   }
 
-  /** In the order they ended. */
+  /** The finished parts, in the order they ended. */
   get done(): readonly Phase[] {
     return this.#done
   }
@@ -89,7 +92,7 @@ export class Phases {
 
 const PROGRESS_EVERY_MS = 5000
 
-/** Turns the bytes of a download into a line every few seconds, so that a slow one is seen to go on. */
+/** Returns a callback that logs the progress of a download every few seconds. */
 export const progressLines = (
   fileName: string,
   write: (line: string) => void,
