@@ -7,7 +7,7 @@ import { promisify } from 'node:util'
 import { marked } from 'marked'
 
 const WIDTH = 1060
-/** Drawn once to learn how high it is, then as high as that. */
+/** The window height of the first pass, which only measures the page. */
 const FIRST_HEIGHT = 3000
 
 const FLAGS = [
@@ -20,44 +20,42 @@ const FLAGS = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
+  '--host-resolver-rules=MAP * ~NOTFOUND',
   '--virtual-time-budget=20000',
 ]
 
 export type Theme = 'light' | 'dark'
 
-/**
- * Draws a job summary as GitHub shows it, mermaid and all, into a PNG; gives its size in bytes. `most`: the height in pixels at which
- * a longer page is cut off. Needs no network.
- */
+/** Draws a job summary into a PNG as GitHub shows it, without network access. Returns the file's size. */
 export const drawPage = async (
   markdown: string,
   file: string,
   theme: Theme,
-  most = Infinity,
+  width = WIDTH,
 ): Promise<number> => {
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-page-'))
   try {
     const page = join(folder, 'page.html')
-    await writeFile(page, await htmlOf(markdown, theme))
+    await writeFile(page, await renderHtml(markdown, theme))
     const chromium = (...args: readonly string[]) =>
       promisify(execFile)(
         process.env['CHROMIUM'] ?? 'chromium',
         [...FLAGS, `--user-data-dir=${join(folder, 'profile')}`, ...args, `file://${page}`],
         { maxBuffer: 1 << 26, timeout: 120_000 },
       )
-    const { stdout } = await chromium(`--window-size=${WIDTH},${FIRST_HEIGHT}`, '--dump-dom')
+    const { stdout } = await chromium(`--window-size=${width},${FIRST_HEIGHT}`, '--dump-dom')
     const [, height, failed] = /data-height="(\d+)" data-failed="([^"]*)"/.exec(stdout) ?? []
     if (height === undefined) throw new Error('the page was not drawn')
     if (failed !== '') throw new Error(`mermaid: ${failed}`)
-    await chromium(`--window-size=${WIDTH},${Math.min(Number(height), most)}`, `--screenshot=${file}`)
+    await chromium(`--window-size=${width},${height}`, `--screenshot=${file}`)
     return (await stat(file)).size
   } finally {
     await rm(folder, { recursive: true, force: true })
   }
 }
 
-/** The page with everything in it. What was folded away is shown folded, as on GitHub. */
-const htmlOf = async (markdown: string, theme: Theme): Promise<string> => {
+/** Converts markdown to a self-contained HTML page. Folds stay closed, as on GitHub. */
+const renderHtml = async (markdown: string, theme: Theme): Promise<string> => {
   const mermaid = await readFile(
     createRequire(import.meta.url).resolve('mermaid/dist/mermaid.min.js'),
     'utf8',
@@ -81,7 +79,7 @@ mermaid.run().then(() => '', (error) => String(error.message ?? error)).then((fa
 </script>`
 }
 
-/** Of a difference; GitHub colours it too. */
+/** Colours an added or removed line of a diff, as GitHub does. */
 const colouredLine = (_: string, before: string, line: string): string =>
   `${before}<span class="${line.startsWith('+') ? 'added' : 'removed'}">${line}</span>`
 
@@ -92,7 +90,7 @@ const COLOURS: Readonly<Record<Theme, string>> = {
   --added: #aff5b4; --added-back: #033a16; --removed: #ffdcd7; --removed-back: #67060c }`,
 }
 
-/** What a reader of GitHub is used to. */
+/** An approximation of GitHub's style. */
 const STYLE = `
 body { margin: 0; background: var(--back); color: var(--text); font: 14px/1.5 'DejaVu Sans', sans-serif; }
 article { margin: 20px 24px; }

@@ -2,27 +2,28 @@ import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Lab, labUp } from '../lab/lab.js'
 import { run, type RunResult } from '../lab/runner.js'
+import { RECOMMENDED } from '../src/etcd/release.js'
 import { drawPage } from './draw-page.js'
 
-const FROM = '3.5.16'
-const TO = '3.5.30'
+const FROM = '3.5.33'
+const TO = RECOMMENDED
+/** The width of a README on GitHub, in pixels. */
+const README_WIDTH = 830
 const HOSTS = [1, 2, 3]
 const FOLDER = join(import.meta.dirname, '../docs/pictures')
-/** Pixels of a page down to the end of its table of three members: what README shows. */
-const TOP = 357
 
-/** Draws what the run showed on its summary page, which is to have passed or failed. */
-const draw = async (name: string, result: RunResult, exitCode: 0 | 1, most?: number): Promise<void> => {
+/** Draws the summary page of a run in both themes. Throws if the run did not end with `exitCode`. */
+const draw = async (name: string, result: RunResult, exitCode: 0 | 1, width?: number): Promise<void> => {
   if (result.exitCode !== exitCode) throw new Error(`${name}: exit status ${result.exitCode}\n${result.log}`)
   for (const theme of ['light', 'dark'] as const) {
     const file = join(FOLDER, theme === 'light' ? `${name}.png` : `${name}-${theme}.png`)
-    const bytes = await drawPage(result.summary, file, theme, most)
+    const bytes = await drawPage(result.summary, file, theme, width)
     console.log(`${file}: ${Math.round(bytes / 1024)} KiB`)
   }
 }
 
-/** A change for which the member whose turn is the second one cannot start: another program has taken its port. */
-const refusing = async (lab: Lab): Promise<Record<string, string>> => {
+/** Returns inputs with which the second member cannot start, because another program has its port. */
+const inputsWithPortTaken = async (lab: Lab): Promise<Record<string, string>> => {
   const command = `${join(import.meta.dirname, '../lab/lab')} --lab ${lab.lab}`
   const cases = HOSTS.map(
     (host) => `etcd-${lab.hosts[host - 1]?.address}) ${command} occupy ${host} 2379 127.0.0.1 ;;`,
@@ -33,6 +34,9 @@ const refusing = async (lab: Lab): Promise<Record<string, string>> => {
     'before-member': `echo >>turns; [ $(wc -l <turns) != 2 ] || case $ETCD_DEPLOY_MEMBER in ${cases.join(' ')} esac`,
   }
 }
+
+/** Returns the top of a page: its heading and its table of members. */
+const upToFirstTable = (page: string): string => page.slice(0, page.indexOf('|\n\n') + 1)
 
 const main = async (): Promise<void> => {
   await mkdir(FOLDER, { recursive: true })
@@ -45,8 +49,8 @@ const main = async (): Promise<void> => {
   await draw('plan', await run({ ...good, operation: 'plan' }), 0)
   const rolled = await run(good)
   await draw('roll', rolled, 0)
-  await draw('roll-top', rolled, 0, TOP)
-  const back = await run(await refusing(lab))
+  await draw('roll-top', { ...rolled, summary: upToFirstTable(rolled.summary) }, 0, README_WIDTH)
+  const back = await run(await inputsWithPortTaken(lab))
   await draw('roll-put-back', back, 1)
   const occupied = HOSTS.filter((host) =>
     back.outputs['failure']?.startsWith(`etcd-${lab.hosts[host - 1]?.address}:`),

@@ -1,5 +1,5 @@
 import { startCanary, type Canary, type CanaryStart, type CanaryEndpoint } from '../apply/canary.js'
-import type { ApplyContext, HostContext } from '../apply/context.js'
+import type { ApplyContext } from '../apply/context.js'
 import { sshWorld } from '../apply/world.js'
 import { everyoneIn } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
@@ -24,7 +24,7 @@ import {
   openGateways,
 } from '../observe/gateway.js'
 import { keptLoopback } from '../observe/loopback.js'
-import type { ReadyPlan } from '../plan/plan.js'
+import type { PlannedUnit, ReadyPlan } from '../plan/plan.js'
 import { sealedTo } from '../runner/files.js'
 import { runHook } from '../runner/shell.js'
 import type { ForwardedTls } from '../ssh/forward.js'
@@ -363,18 +363,12 @@ export interface StepContext {
   readonly verify: () => Promise<void>
 }
 
-/**
- * A host, whose unit is asked for where one is written: whoever writes none plans none. Throws Error where it
- * is asked for all the same.
- */
-const hostContext = ({ units }: ReadyPlan, host: Omit<HostContext, 'unit'>): HostContext => ({
-  ...host,
-  get unit() {
-    const unit = units.find(({ member }) => member === host.member.name)
-    if (unit === undefined) throw new Error(`no unit was planned for ${host.member.name}`)
-    return unit
-  },
-})
+/** Returns the unit that a plan has for a member. Throws Error for a plan that writes no units. */
+const plannedUnit = ({ units }: ReadyPlan, { name }: Member): PlannedUnit => {
+  const unit = units.find(({ member }) => member === name)
+  if (unit === undefined) throw new Error(`no unit was planned for ${name}`)
+  return unit
+}
 
 /** Builds the context that the executors of a plan's stages work with. */
 export const contextOf = (
@@ -403,9 +397,8 @@ export const contextOf = (
     hosts: everyoneIn(inputs.desired).flatMap((member) => {
       const session = sessions.find((candidate) => candidate.member === member.name)
       const host = observed.hosts.find((candidate) => candidate.member === member.name)
-      return session && host
-        ? [hostContext(plan, { member, place: placeOf(member), session, machine: host.machine })]
-        : []
+      const unit = (): PlannedUnit => plannedUnit(plan, member)
+      return session && host ? [{ member, place: placeOf(member), session, machine: host.machine, unit }] : []
     }),
     materials: makeMaterials(run),
     say: (line) => ci.info(line),
