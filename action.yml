@@ -35,7 +35,7 @@ inputs:
   prune:
     description: >-
       `true` removes members that are not listed in `hosts`, for example because their hosts no longer exist.
-      Otherwise `deploy` names them and changes nothing.
+      Otherwise `deploy` lists them and changes nothing.
     default: 'false'
   expect-cluster-id:
     description: >-
@@ -133,7 +133,7 @@ inputs:
     description: Validity of the members' certificates in days; never beyond the CA's own expiry.
     default: '3650'
   renew-before:
-    description: Renew a member's certificate when it expires within this time, for example `30d`.
+    description: Renews a member's certificate when it expires within this time, for example `30d`.
     default: 30d
 
   # Release
@@ -157,7 +157,7 @@ inputs:
     description: >-
       Expected SHA-256 of the archive, in hexadecimal. For a run that goes through several releases, one `X.Y.Z DIGEST`
       or `X.Y.Z/ARCH DIGEST` per line, or the lines that `sha256sum` prints for the archives. It takes precedence over
-      the pinned digest and over SHA256SUMS. If omitted, the pinned digest of a known release applies, otherwise the
+      the built-in digest and over SHA256SUMS. If omitted, the built-in digest of a known release applies, otherwise the
       mirror's SHA256SUMS, with a warning.
 
   # Layout on the hosts
@@ -199,7 +199,7 @@ inputs:
   cluster-token:
     description: >-
       Token that a new cluster's ID is derived from, together with its members' addresses. If omitted, each bootstrap
-      generates its own, so a cluster that is created again at the same addresses gets another ID. An existing cluster
+      generates its own, so a cluster that is created again at the same addresses gets a different ID. An existing cluster
       keeps its token.
   cluster-state:
     description: >-
@@ -226,7 +226,7 @@ inputs:
     description: >-
       Additional etcd flags, one per line, `--flag=value`. They override the default tuning (`--snapshot-count=50000`,
       `--auto-compaction-mode=periodic`, `--auto-compaction-retention=1`, `--max-request-bytes=10485760`,
-      `--quota-backend-bytes=8589934592`). A flag is rejected if another input controls it, if it opens etcd to others
+      `--quota-backend-bytes=8589934592`). A flag is rejected if another input controls it, if it exposes etcd
       or risks its data, or if the release does not know it. Members that already run with a risky flag may keep it.
 
   # Health
@@ -248,11 +248,11 @@ inputs:
   # Changing a running cluster
   allow-downtime:
     description: >-
-      `true` allows `deploy` to restart a member, and `defrag` to defragment it, even if writes stop while that
-      lasts. Required to restart, defragment or move a member of a cluster with one or two members.
+      `true` allows `deploy` to restart a member, and `defrag` to defragment it, even if that interrupts
+      writes. Required to restart, defragment or move a member of a cluster with one or two members.
     default: 'false'
   soak:
-    description: How long each member must stay healthy before the next one is touched, for example `5s`.
+    description: How long each member must stay healthy before the next one is changed, for example `5s`.
     default: 5s
   max-write-gap:
     description: >-
@@ -260,7 +260,7 @@ inputs:
       Needs `canary`. Default: no limit.
   canary:
     description: >-
-      `true` writes a leased key throughout a roll and measures the longest interval without a successful write.
+      `true` writes a leased key throughout a rolling restart and measures the longest interval without a successful write.
     default: 'true'
   before-member:
     description: >-
@@ -324,11 +324,11 @@ inputs:
   gone-members:
     description: >-
       With `force-new-cluster`, the names of members whose hosts are permanently lost and not listed in `hosts`.
-      If one came back with its data, it could revive the old cluster beside the new one.
+      If one came back with its data, it could revive the old cluster alongside the new one.
 
   # Results
   summary:
-    description: '`false` adds no page to the job summary. The log, the outputs and the JSON report stay.'
+    description: '`false` adds no page to the job summary. The log, outputs and JSON report are unaffected.'
     default: 'true'
 
 outputs:
@@ -388,7 +388,7 @@ outputs:
 
   # Roll
   max-write-gap-ms:
-    description: Longest interval without a successful write during the roll, in milliseconds; see `canary`.
+    description: Longest interval without a successful write during the restarts, in milliseconds; see `canary`.
   failed-writes:
     description: Number of the canary's writes that failed.
   snapshot:

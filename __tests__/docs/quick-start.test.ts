@@ -17,7 +17,7 @@ const OTHER_OPENSSL = (process.env['ETCD_DEPLOY_OPENSSL'] ?? '')
 /** Pages with the commands that create the secrets, and with the first workflow that uses them. */
 const PAGES = [
   ['docs/secrets.md', 'README.md'],
-  ['README.zh-CN.md', 'README.zh-CN.md'],
+  ['docs/secrets.zh-CN.md', 'README.zh-CN.md'],
 ] as const
 const shells = ['sh', 'bash', 'zsh'].filter((shell) => spawnSync(shell, ['-c', 'exit']).status === 0)
 const cases = PAGES.flatMap(([path, readme]) =>

@@ -165,3 +165,13 @@ test('shows what no input describes', async () => {
   expect(code, log).toBe(0)
   expect(log).toMatch(/would CHANGE the cluster[^]*LimitNOFILE/)
 })
+
+test('says that it cannot take over a member with a configuration file', async () => {
+  await lab.on(
+    2,
+    "systemctl stop kv; sed -i 's|--name=kv1|--config-file=/etc/kv.yml|' /etc/systemd/system/kv.service",
+  )
+  const { code, log } = await initAgain('configured.yml')
+  expect(code, log).toBe(1)
+  expect(log).toMatch(/\/etc\/kv\.yml[^]*cannot take over/)
+})

@@ -24,7 +24,10 @@ const desiredFor = (texts: InputTexts) =>
   ).desired
 
 /** Describes hosts that have the units and certificates of these inputs. `edit` changes the units. */
-const describeDeployed = async (texts: InputTexts, edit = (unit: string, _index: number) => unit) => {
+const describeDeployed = async (
+  texts: InputTexts,
+  edit: (unit: string, index: number) => string = (unit) => unit,
+) => {
   const desired = desiredFor(texts)
   const { members, certificates } = desired
   const hosts = members.map(async (member, index): Promise<HostObserved> => {

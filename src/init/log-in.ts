@@ -75,10 +75,10 @@ const confirmKeys = async (keys: readonly UnknownKey[], dialog: Dialog): Promise
   for (const { line, key } of keys) dialog.print(`  ${line.split(' ')[0]}  ${key.type}  ${key.fingerprint}`)
   dialog.print(`Compare them with what this prints on each host's own console:\n  ${SHOW_FINGERPRINTS}`)
   if (dialog.prompt === undefined) {
+    dialog.print(['Their lines for known_hosts:', ...keys.map(({ line }) => line)].join('\n'))
     throw new Failure({
       what: 'host keys cannot be confirmed without a terminal',
-      next: 'if the fingerprints match, add these lines to a file, and pass it as --ssh-known-hosts @FILE',
-      each: keys.map(({ line }) => line),
+      next: 'if the fingerprints match, add the lines above to a file, and pass it as --ssh-known-hosts @FILE',
     })
   }
   const answer = await ask(dialog, {

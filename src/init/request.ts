@@ -218,10 +218,11 @@ const checkKeyFile = (path: string): void => {
   try {
     text = readTextFile(path)
   } catch (error) {
+    const { code = sentenceOf(error) } = error as NodeJS.ErrnoException
     // The path is not repeated, because somebody may have pasted the key itself.
     throw new Failure({
       what: 'cannot read that file',
-      why: (error as NodeJS.ErrnoException).code ?? sentenceOf(error),
+      why: code === 'ENOENT' ? 'it does not exist' : code,
     })
   }
   const key = checkPrivateKey(text)

@@ -1,5 +1,6 @@
 import type { Desired } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
+import { configFileOf } from '../etcd/settings.js'
 import { Failure, withoutStop } from '../failure.js'
 import { readFacts } from '../host/facts.js'
 import type { Inputs } from '../inputs/read.js'
@@ -99,6 +100,12 @@ const findCluster = async (
   const { inputs, gaps } = await look({ ...given, hosts, 'service-name': service, 'ca-dir': caDir })
   dialog.print(`Found etcd as ${service}.service.`)
   if (gaps.length > 0) dialog.print(['No input can describe this:', ...gaps].join('\n  - '))
+  if (atService.hosts.map(serviceSettings).some((settings) => settings && configFileOf(settings))) {
+    throw new Failure({
+      what: 'this action cannot take over an etcd that has a configuration file',
+      next: 'keep managing it with the tool that set it up',
+    })
+  }
   if (inputs['ca-cert']) return inputs
   throw new Failure({
     what: 'the inputs cannot describe this cluster',
