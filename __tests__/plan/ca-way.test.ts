@@ -1,8 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { wasAnnounced } from '../../src/plan/blocked.js'
 import { planDigest } from '../../src/plan/digest.js'
-import { planKind, type ReadyPlan } from '../../src/plan/plan.js'
+import { firstStep } from '../../src/plan/make-plan.js'
+import { planKind, type ReadyPlan, type RunStep } from '../../src/plan/plan.js'
+import { compareWithShown } from '../../src/plan/steps/compare.js'
+import { planJson } from '../../src/report/json.js'
 import { actsOf, findingsOf, readyOf, shortly } from './acts.js'
 import * as r from './rotation.js'
 import { asking, begun, old, planned, young } from './rotation.js'
@@ -21,7 +23,7 @@ describe('a new CA', () => {
     const ready = readyOf(plan)
     expect(acts(ready).slice(3)).toEqual(rolled('ca'))
     expect(desired.certificates.caPem).toBe(both)
-    expect(ready.later).toBeUndefined()
+    expect(planJson(ready).later).toBeUndefined()
     expect(ready.warnings).toEqual([
       expect.stringMatching(
         /pauses once every member trusts both the old CA \(CN=plan\) and the new CA \(CN=other\); members' certificates are from the old one\. Have every client .* set ca-rotation to finish/,
@@ -58,7 +60,7 @@ describe('a new CA', () => {
   it('is finished with certificates of its own, and without the old one', () => {
     const renewal = readyOf(planned(asking('finish'), at({ ca: both })).plan)
     expect(acts(renewal)).toEqual(renewed)
-    expect(renewal.later).toMatchObject([{ caStep: 'drop' }])
+    expect(planJson(renewal).later).toMatchObject([{ caStep: 'drop' }])
     const last = readyOf(planned(asking('finish'), at({ ca: both, leaf: 'young' })).plan)
     expect(acts(last).slice(3)).toEqual(rolled('ca'))
     expect(last.notes).toEqual([
@@ -77,7 +79,7 @@ describe('a new CA', () => {
 
   it('tells the whole way where one run goes to its end, and whom each leg shuts out', () => {
     const ready = readyOf(planned(asking('finish'), begun).plan)
-    expect(ready.later?.map(({ caStep }) => caStep)).toEqual(['renew', 'drop'])
+    expect(planJson(ready).later?.map(({ caStep }) => caStep)).toEqual(['renew', 'drop'])
     expect(ready.summary).toMatch(
       /restart 3 of 3 members, one at a time; then give members certificates from the new CA \(CN=other\), without a restart; then restart all 3 members, one at a time, to trust the new CA \(CN=other\) alone$/,
     )
@@ -91,7 +93,7 @@ describe('a new CA', () => {
     const states = at({ version: '3.4.23' })
     const ready = readyOf(planned(asking('finish'), states).plan)
     expect(acts(ready).slice(-3)).toEqual(rolled('release,unit,ca'))
-    expect(ready.later?.map(({ version, caStep }) => `${version} ${caStep}`)).toEqual([
+    expect(planJson(ready).later?.map(({ version, caStep }) => `${version} ${caStep}`)).toEqual([
       '3.6.14 trust',
       '3.6.14 renew',
       '3.6.14 drop',
@@ -167,7 +169,7 @@ describe('whatever happens on the way', () => {
             newest = [newest, run.version].sort().at(-1)!
             if (run.rotation === 'finish') isPaused = false
             let left = run.killedAfter
-            let done: ReadyPlan | undefined
+            let shown: readonly RunStep[] | undefined
             for (let legs = 0; left > 0; legs++) {
               expect(legs).toBeLessThan(8)
               const { plan, desired } = planned(
@@ -178,7 +180,8 @@ describe('whatever happens on the way', () => {
               const ready = readyOf(plan)
               if (ready.stages.length === 0) break
               // Whoever approved the first leg has approved this one.
-              if (done !== undefined) expect(wasAnnounced(ready, done)).toBe(true)
+              if (shown)
+                expect(compareWithShown(firstStep(ready, desired), shown)).toMatchObject({ kind: 'as-shown' })
               for (const now of r.carriedOut(ready, desired, states)) {
                 states = now
                 expect(r.refusalsIn(states)).toEqual([])
@@ -188,8 +191,8 @@ describe('whatever happens on the way', () => {
                 if (isPaused) expect(r.serves(states, old, 'old')).toBe(true)
                 if (--left === 0) break
               }
-              if ((ready.later ?? []).length === 0) break
-              done = ready
+              if (desired.isFinal) break
+              shown ??= ready.steps ?? []
             }
           }
           expect(states.every(({ read, leaf }) => read === young && leaf === 'young')).toBe(true)

@@ -98,7 +98,7 @@ describe('members of etcd 3.6 save raft snapshots', () => {
     const plan = planOf({ ...world, hosts }, RESTARTS)
     expect(findingsOf(plan)).toEqual([])
     expect(toldBy(plan)).toContain('roll: 3')
-    expect(readyOf(plan)).toMatchObject({ anew: true })
+    expect(readyOf(plan).steps).toHaveLength(2)
   })
 })
 

@@ -5,11 +5,12 @@ import type { Observed } from '../../src/cluster/observed.js'
 import { minorOf } from '../../src/cluster/version.js'
 import { pinnedDigest } from '../../src/etcd/release.js'
 import { judgeUpgrade } from '../../src/etcd/upgrade.js'
-import { laterLegs } from '../../src/plan/change/upgrade.js'
+import { describeWaypoint } from '../../src/plan/change/upgrade.js'
 import { planDigest } from '../../src/plan/digest.js'
 import { planFor } from '../../src/plan/make-plan.js'
 import type { ReadyPlan } from '../../src/plan/plan.js'
 import { waypointsTo } from '../../src/plan/waypoints.js'
+import { planJson } from '../../src/report/json.js'
 import { running } from './change/worlds.js'
 import * as w from './world.js'
 
@@ -101,12 +102,12 @@ describe('the plan of a way', () => {
   const first = planned(to('3.6.14'), all('3.4.23'))
   const plan = first.plan as ReadyPlan
 
-  it('shows the first leg in full, and what follows by title', () => {
+  it('names every release on the path', () => {
     expect(plan.summary).toMatch(
       /from 3\.4\.23 to 3\.5\.33: restart 3 of 3 members, one at a time; then to 3\.6\.14 in the same way$/,
     )
     expect(plan.upgrade).toMatchObject({ to: '3.5.33', minor: true })
-    expect(plan.later).toEqual([
+    expect(planJson(plan).later).toEqual([
       {
         version: '3.6.14',
         summary:
@@ -118,12 +119,10 @@ describe('the plan of a way', () => {
 
   it('tells of a cluster of one without a turn', () => {
     const members = w.members.slice(0, 1)
-    expect(laterLegs(to('3.5.33', { members }), [to('3.6.14', { members })])).toEqual([
-      {
-        version: '3.6.14',
-        summary: 'bring it from 3.5.33 to 3.6.14: restart its member, then save raft snapshots',
-      },
-    ])
+    const target = { ...to('3.6.14', { members }), waypoints: [], isFinal: true }
+    expect(describeWaypoint(to('3.5.33', { members }), target)).toBe(
+      'bring it from 3.5.33 to 3.6.14: restart its member, then save raft snapshots',
+    )
   })
 
   it('fetches all releases before anything is changed', () => {

@@ -78,8 +78,9 @@ describe('plans as people read them', () => {
       'two minors',
       'change',
       [
-        '- delete older releases on all 3 hosts',
-        '~ then, in the same run: bring it from 3.5.33 to 3.6.14: restart all 3 members, one at a time',
+        '- delete older releases on all 3 hosts: only 3.4.23 and 3.5.33',
+        '- delete older releases on all 3 hosts: only 3.5.33 and 3.6.14',
+        '2. then, in the same run: bring it from 3.5.33 to 3.6.14: restart all 3 members, one at a time',
       ],
     ],
     ['renewal', 'change', ['Restarts: none', '~ renew certificate of all 3 members, one at a time']],
@@ -119,9 +120,9 @@ describe('plans as people read them', () => {
     expect(page).not.toContain('expect-plan')
   })
 
-  it('tell by title what follows in the same run', () => {
+  it('show each later step under a heading', () => {
     expect(pageOf(PLANS['two minors'])).toMatch(
-      /\*\*Then, in the same run\*\*.*:\n\n- bring it from 3\.5\.33 to 3\.6\.14: restart all 3 members/,
+      /#### Step 2: bring it from 3\.5\.33 to 3\.6\.14: restart all 3 members/,
     )
   })
 

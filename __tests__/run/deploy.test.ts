@@ -96,23 +96,27 @@ describe('decide, on a way over several minors', () => {
   const expectPlan = digestOf(all('3.4.23'))
   const first = () => {
     const { run, lines } = runOf({ expectPlan })
-    return { run, lines, done: decide(run, all('3.4.23')).plan }
+    return { run, lines, done: decide(run, all('3.4.23')) }
   }
 
   it('takes the next leg for approved with the whole, which stays the plan of the run', () => {
     const { run, lines, done } = first()
     const shown = { ...run.progress }
-    const { plan, desired } = decide(run, all('3.5.33'), done)
-    expect(desired.release.version).toBe('3.6.14')
-    expect(plan.later).toBeUndefined()
+    const { plan, target } = decide(run, all('3.5.33'), done)
+    expect(target.release.version).toBe('3.6.14')
+    expect(plan.steps).toBeUndefined()
     expect(run.progress).toEqual(shown)
     expect(lines.join('\n')).toMatch(/from 3\.5\.33 to 3\.6\.14/)
   })
 
   it('refuses what was not announced, and says how far it came', () => {
     const { run, done } = first()
-    expect(() => decide(run, all('3.6.13'), { ...done, later: [{ version: '3.7.1', summary: '' }] })).toThrow(
-      /what is left is not what that one said.*every member runs etcd 3\.5\.33; nothing was changed since/,
+    const disabled = all('3.5.33').hosts.map((host) => ({
+      ...host,
+      service: { ...host.service, unitFileState: 'disabled' },
+    }))
+    expect(() => decide(run, { ...all('3.5.33'), hosts: disabled }, done)).toThrow(
+      /not in the plan that expect-plan names.*every member runs etcd 3\.5\.33; nothing was changed since/,
     )
   })
 
@@ -145,8 +149,8 @@ describe('decide, where version and cluster-token are left out', () => {
   ])('gives each bootstrap a token of its own, and every plan of it the same digest: %s', (_, observed) => {
     const decided = [1, 2].map(() => {
       const { run } = runOf(LEFT_OUT)
-      const { desired, plan } = decide(run, observed)
-      return { token: desired.etcd.clusterToken, units: plan.units, of: run.progress, lines: planLines(plan) }
+      const { target, plan } = decide(run, observed)
+      return { token: target.etcd.clusterToken, units: plan.units, of: run.progress, lines: planLines(plan) }
     })
     for (const { token, units, of, lines } of decided) {
       expect(token).toMatch(/^[0-9a-f]{32}$/)
@@ -165,7 +169,7 @@ describe('decide, where version and cluster-token are left out', () => {
     const note = (clusterToken: string) => bootstrapMarker(withToken({ ...w.desired, release }, clusterToken))
     const noted = w.but(w.bareHost, { bootstrapMarker: note('begun') })
     const { run } = runOf(LEFT_OUT)
-    expect(decide(run, w.world(w.hostsOf(noted, noted, noted))).desired.etcd.clusterToken).toBe('begun')
+    expect(decide(run, w.world(w.hostsOf(noted, noted, noted))).target.etcd.clusterToken).toBe('begun')
     expect(run.progress.planDigest).toBe(digestOf(w.freshWorld, LEFT_OUT))
   })
 
@@ -176,9 +180,9 @@ describe('decide, where version and cluster-token are left out', () => {
 
   it('says which release it is, and what that one lacks, as the inputs do of one that is given', () => {
     const old = runOf(LEFT_OUT)
-    const { plan, desired } = decide(old.run, running('3.5.30', '3.5.30', '3.5.30'))
+    const { plan, target } = decide(old.run, running('3.5.30', '3.5.30', '3.5.30'))
     expect(planKind(plan)).toBe('none')
-    expect(desired.release).toMatchObject({ version: '3.5.30', kept: true })
+    expect(target.release).toMatchObject({ version: '3.5.30', kept: true })
     expect(old.lines[0]).toBe('version is left out: etcd 3.5.30 stays, as every member runs it')
     expect(old.warnings).toEqual([expect.stringMatching(/^etcd 3\.5\.30 lacks fixes/)])
     const given = runOf({ release: { ...w.desired.release, version: '3.5.30' } })

@@ -213,6 +213,17 @@ export interface Desired extends Asked {
   readonly expectPlan: string
 }
 
+/**
+ * The state that one step of a run is heading for. It has a value for every input that is not set, and its
+ * members, release and CA may be a stop on the way to those that were asked for. Only the planner makes one.
+ */
+export interface Target extends Desired {
+  /** The stops that follow on an upgrade path or in a change of the CA, in order. */
+  readonly waypoints: readonly Desired[]
+  /** Reaching it completes the run. Otherwise the hosts are looked at again afterwards. */
+  readonly isFinal: boolean
+}
+
 /** Everybody whose host is worked on, those that stay first. */
 export const everyoneIn = ({
   members,

@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto'
-import type { Desired } from '../cluster/desired.js'
+import type { Desired, Target } from '../cluster/desired.js'
 import type { Plan, ReadyPlan } from './plan.js'
-import type { Stage, StageKind } from './stage.js'
+import { membersIn, type Stage, type StageKind } from './stage.js'
+import { actionsIn } from './steps/compare.js'
 import { wantedUnit } from './unit-differs.js'
 
 /**
@@ -10,7 +11,7 @@ import { wantedUnit } from './unit-differs.js'
  * leads: reasons, summaries, the order inside a stage and the host of the snapshot are not in it. Nor is what an earlier run left
  * unconfirmed, which the hosts revert on their own: a plan that was approved before that run died is still approved.
  */
-export const planDigest = (plan: Plan, desired: Desired): string =>
+export const planDigest = (plan: Plan, desired: Desired & Partial<Target>): string =>
   plan.kind === 'blocked' ? '' : sha256(canonical(essenceOf(plan, desired)))
 
 /** SHA-256 of a text, lower-case hex. */
@@ -24,10 +25,14 @@ const DIGEST_SCHEMA = 2
  * by itself since the plan was made.
  */
 const PASSING: ReadonlySet<StageKind> = new Set([
-  ...(['revert-leftovers', 'cancel-downgrade', 'save-snapshots', 'late-save-snapshots', 'verify'] as const),
-])
+  'revert-leftovers',
+  'cancel-downgrade',
+  'save-snapshots',
+  'late-save-snapshots',
+  'verify',
+] as const)
 
-const essenceOf = (plan: ReadyPlan, desired: Desired): unknown => ({
+const essenceOf = (plan: ReadyPlan, desired: Desired & Partial<Target>): unknown => ({
   schema: DIGEST_SCHEMA,
   clusterId: plan.clusterId ?? '',
   clusterToken: desired.etcd.clusterToken,
@@ -35,11 +40,37 @@ const essenceOf = (plan: ReadyPlan, desired: Desired): unknown => ({
   versions: (plan.upgrade?.from ?? []).map(({ member, version }) => `${member} ${version}`).sort(),
   caCertificates: sha256(desired.certificates.caPem),
   units: desired.members.map((member) => [member.name, sha256(wantedUnit(desired, member))]),
-  files: (plan.files ?? []).map(({ member, path, before, after }) => [member, path, before, after]).sort(),
-  // Not there, and so in no digest, where it ends with this leg.
-  later: plan.later?.map(({ version, caStep }) => (caStep === undefined ? version : `${version} ${caStep}`)),
+  // A move of data is approved by its directories and by `units`.
+  files: (membersIn(plan.stages, 'relocate').length > 0 ? [] : (plan.files ?? []))
+    .map(({ member, path, before, after }) => [member, path, before, after])
+    .sort(),
+  ...laterEssence(plan, desired.waypoints ?? []),
   stages: stagesEssence(plan.stages.filter(({ kind }) => !PASSING.has(kind))),
 })
+
+/**
+ * Returns what the digest covers of the steps after the first. Steps that only go from waypoint to waypoint
+ * follow from the first one, so release and CA identify them. Any other run is covered action by action.
+ */
+const laterEssence = ({ steps = [] }: ReadyPlan, waypoints: readonly Desired[]): object => {
+  const following = steps.slice(1)
+  const isOnlyWaypoints =
+    following.length <= waypoints.length &&
+    following.every(({ stages }) => membersIn(stages, 'verify').length > 0)
+  const later = waypoints.map(({ release: { version }, certificates: { caChange } }) =>
+    caChange === undefined ? version : `${version} ${caChange.step}`,
+  )
+  return {
+    ...(later.length > 0 && { later }),
+    ...(!isOnlyWaypoints && {
+      steps: following.map((step) =>
+        actionsIn(step)
+          .map(({ key }) => key)
+          .sort(),
+      ),
+    }),
+  }
+}
 
 /** What stages do and where, without why: the same text for the same work. */
 export const stagesEssence = (stages: readonly Stage[]): string =>

@@ -169,7 +169,6 @@ export const planForce = (
     desired,
     plan: {
       kind: 'ready',
-      anew: true,
       clusterId: standing.clusterId,
       units: [],
       stages: stagesFor({

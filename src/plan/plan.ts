@@ -74,15 +74,31 @@ export interface BlockedPlan {
   readonly findings: readonly Finding[]
 }
 
-/** What is done is told by its stages; whether a cluster is founded or changed by `planKind` (plan-kind.ts). */
-export interface ReadyPlan {
+/** A run that may be carried out. Its summary is of the whole run, the other fields are of its first step. */
+export interface ReadyPlan extends StepPlan {
   readonly kind: 'ready'
+  /** The unit of every member as it will be. The text that was compared and shown is the one written. */
+  readonly units: readonly PlannedUnit[]
+  /** All steps in order, the first one included; absent if there is only one. */
+  readonly steps?: readonly RunStep[]
+  /** Why the plan cannot show what follows its last step, one clause; absent if it shows the whole run. */
+  readonly openEnd?: string
+}
+
+/** One step of a run, with the main facts of its target. */
+export interface RunStep extends StepPlan {
+  /** X.Y.Z that the step installs or keeps; empty if the step is not concerned with the release. */
+  readonly version: string
+  /** `NAME=PEER-URL` of each member of its target. */
+  readonly members: readonly string[]
+}
+
+/** The work between two looks at the hosts. */
+export interface StepPlan {
   /** In the order in which they are carried out; none where nothing is to be changed. */
   readonly stages: readonly Stage[]
   /** One line for people: "bootstrap 3 members with etcd 3.6.14". */
   readonly summary: string
-  /** The unit of every member as it will be: what was compared and shown is what is written. */
-  readonly units: readonly PlannedUnit[]
   /** The cluster that is changed; absent where it is not known, or there is none yet. */
   readonly clusterId?: string
   /** Absent where no member is restarted. */
@@ -93,14 +109,6 @@ export interface ReadyPlan {
   readonly files?: readonly FileChange[]
   /** What it comes to in a change of the CA; absent where there is none. */
   readonly caStep?: CaStep
-  /** What follows in the same run, each leg planned once those before it are done; absent: nothing does. */
-  readonly later?: readonly LaterLeg[]
-  /** What has to come first where there is no quorum: once it is done, it is looked and planned anew. Absent: it is the whole of it. */
-  readonly first?: boolean
-  /** It is only what comes first: what else there is to do is looked for and planned once that is done. Absent: it is the whole of it. */
-  readonly anew?: true
-  /** Members that were to be restarted as soon as this was done, in reports of earlier commits alone. */
-  readonly restartsNext?: readonly string[]
   /** What is worth knowing before this plan is done; absent where there is nothing. */
   readonly notes?: readonly string[]
   /** What should not stay as it is, though this plan may be done; absent where there is nothing. */
@@ -127,16 +135,6 @@ export interface UpgradePlan {
   readonly to: string
   /** It crosses a minor version upwards: after the last member there is no way back to the old one. */
   readonly minor: boolean
-}
-
-/** A leg to come. */
-export interface LaterLeg {
-  /** X.Y.Z that every member runs then. */
-  readonly version: string
-  /** What it comes to in a change of the CA; absent where there is none. */
-  readonly caStep?: CaStep
-  /** One clause: "bring it from 3.5.33 to 3.6.14: restart all 3 members, one at a time". */
-  readonly summary: string
 }
 
 export interface FileChange {
@@ -228,6 +226,18 @@ export const changesNothing = (stages: readonly Stage[]): boolean =>
 export const touchesMembers = (plan: ReadyPlan): boolean =>
   planKind(plan) === 'bootstrap' ||
   membersIn(plan.stages, 'start', 'roll', 'certificates', 'late-certificates').length > 0
+
+/** Checks whether a step only brings members back that are stopped or rejected. It may have no quorum. */
+export const bringsMembersBack = ({ stages }: Pick<StepPlan, 'stages'>): boolean =>
+  membersIn(stages, 'verify').length === 0 &&
+  membersIn(stages, 'start', 'certificates', 'tools', 'roll').length > 0
+
+/** Returns the steps of a run, also if there is only one. */
+export const stepsIn = (plan: Omit<ReadyPlan, 'units'>): readonly StepPlan[] => plan.steps ?? [plan]
+
+/** Returns the stages of all steps of a run, in order. */
+export const allStages = (plan: Omit<ReadyPlan, 'units'>): readonly Stage[] =>
+  stepsIn(plan).flatMap(({ stages }) => stages)
 
 /** A plan without the texts of units. */
 export const shownPlan = (plan: Plan): ShownPlan => {

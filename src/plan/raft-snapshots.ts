@@ -134,6 +134,10 @@ export const withoutOurDowngrade = (desired: Desired, observed: Observed): Obser
   return { ...observed, cluster: { ...cluster, statuses } }
 }
 
+/** Checks whether the members owe raft snapshots and cannot save them now. */
+export const snapshotsMustWait = (desired: Desired, observed: Observed): boolean =>
+  owedSnapshots(observed) !== undefined && snapshotsHindered(desired, observed) !== undefined
+
 export interface WhileSnapshotsWait {
   /** What may be done now. */
   readonly changes: readonly MemberChange[]
@@ -141,8 +145,6 @@ export interface WhileSnapshotsWait {
   readonly findings: readonly Finding[]
   readonly notes: readonly string[]
   readonly warnings: readonly string[]
-  /** Once this is done, members may be able to save them, and what else there is to do follows. */
-  readonly anew: boolean
 }
 
 /**
@@ -154,7 +156,7 @@ export const whileSnapshotsWait = (
   observed: Observed,
   changes: readonly MemberChange[],
 ): WhileSnapshotsWait => {
-  const nothing = { changes, findings: [], notes: [], warnings: [], anew: false }
+  const nothing = { changes, findings: [], notes: [], warnings: [] }
   const owed = owedSnapshots(observed)
   const hindrance = owed && snapshotsHindered(desired, observed)
   if (owed === undefined || hindrance === undefined) return nothing
@@ -163,7 +165,7 @@ export const whileSnapshotsWait = (
   // The others can be restarted once more without harm, and so can whoever leaves 3.6.
   const isLost = running.some(({ member }) => owed.next.includes(member.name))
   if (!isLost || !canLoseMembers(desired.release.version)) {
-    return { ...nothing, warnings: [hinderedWords(owed, hindrance)], anew: restarted.length > 0 }
+    return { ...nothing, warnings: [hinderedWords(owed, hindrance)] }
   }
   if (running.length === restarted.length) {
     const { about, problem, next } = hindrance
@@ -175,6 +177,5 @@ export const whileSnapshotsWait = (
       change.down ? change : { ...change, parts: new Map(), rewritten: false },
     ),
     notes: ['the others are restarted once all members are up and have saved a raft snapshot'],
-    anew: true,
   }
 }

@@ -177,12 +177,10 @@ export const planStart = (desired: Desired, observed: Observed, now: Date): Plan
   const stopped = members.map(({ name }) => ({ member: name, reason }))
   return {
     kind: 'ready',
-    first: true,
     clusterId,
     units: [],
     stages: stagesFor({ ...NOTHING, desired, observed, stopped, first: true }),
     summary: `start ${count(members.length, 'stopped member')} of ${clusterNamed(clusterId)}`,
-    notes: ['other changes are planned after that'],
   }
 }
 

@@ -1,9 +1,12 @@
+import type { CaStep } from '../cluster/desired.js'
 import { type HealthVerdict, textsOf } from '../cluster/health.js'
 import { type ToldFailure, textOf, clauseOf, Failure } from '../failure.js'
 import { titleOf } from '../plan/blocked.js'
 import { planDigest } from '../plan/digest.js'
 import { planFor } from '../plan/make-plan.js'
 import {
+  allStages,
+  bringsMembersBack,
   nameOfAbout,
   type Finding,
   type ReadyPlan,
@@ -13,7 +16,7 @@ import {
   shownPlan,
 } from '../plan/plan.js'
 import { desiredIn, type Recorded } from '../plan/record.js'
-import type { Stage } from '../plan/stage.js'
+import { membersIn, type Stage } from '../plan/stage.js'
 import { planLines } from './lines.js'
 import type { Outcome } from './outcome.js'
 
@@ -31,6 +34,24 @@ export interface PlanDocument extends Omit<Partial<ReadyPlan>, 'kind' | 'stages'
   /** Why it is blocked by what hosts are; empty otherwise. */
   readonly findings: readonly FindingDocument[]
   /** One line for people: "bootstrap 3 members with etcd 3.6.14". */
+  readonly summary: string
+  /** The steps after the first, in short; absent if there are none. `steps` has them in full. */
+  readonly later?: readonly LaterLeg[]
+  /** The first step only brings members back, and the rest is planned after it. */
+  readonly first?: boolean
+  /** The first step changes members, addresses or directories, or prepares for that. Another look follows. */
+  readonly anew?: true
+  /** Members that were to be restarted next. Only reports of earlier versions have it. */
+  readonly restartsNext?: readonly string[]
+}
+
+/** A later step of the run, in short. */
+export interface LaterLeg {
+  /** X.Y.Z that every member runs after it. */
+  readonly version: string
+  /** Its part in a change of the CA; absent if there is none. */
+  readonly caStep?: CaStep
+  /** One clause: "bring it from 3.5.33 to 3.6.14: restart all 3 members, one at a time". */
   readonly summary: string
 }
 
@@ -66,7 +87,25 @@ export const planJson = (plan: ShownPlan): PlanDocument =>
           detail,
         })),
       }
-    : { ...plan, kind: WORDS[planKind(plan)], differences: [], findings: [] }
+    : { ...plan, ...continuationFields(plan), kind: WORDS[planKind(plan)], differences: [], findings: [] }
+
+/** Derives the fields with which schema 3 says that a run goes on after its first step. */
+const continuationFields = (
+  plan: Omit<ReadyPlan, 'units'>,
+): Pick<PlanDocument, 'later' | 'first' | 'anew'> => {
+  if (bringsMembersBack(plan)) return { first: true }
+  const [first, ...following] = plan.steps ?? []
+  const later = following.map(({ version, caStep, summary }) => ({
+    version,
+    ...(caStep && { caStep }),
+    summary,
+  }))
+  const anew =
+    membersIn(allStages(plan), 'force', 'take-out', 'join', 'remove', 'retire', 'readdress', 'relocate')
+      .length > 0 ||
+    later.some(({ version, caStep }) => version === first?.version && caStep === first.caStep)
+  return { ...(later.length > 0 && { later }), ...(anew && { anew }) }
+}
 
 /** Version of the report's shape; goes up when a field changes its meaning or goes away. */
 export const REPORT_SCHEMA = 3

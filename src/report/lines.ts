@@ -2,10 +2,20 @@ import type { HealthVerdict } from '../cluster/health.js'
 import { askedBy, isPlanned, OPERATIONS } from '../cluster/operations.js'
 import { healthLines } from '../cluster/verdict.js'
 import { textOf } from '../failure.js'
-import type { BlockedPlan, ShownPlan } from '../plan/plan.js'
+import { allStages, type BlockedPlan, type ShownPlan, stepsIn } from '../plan/plan.js'
+import { membersIn } from '../plan/stage.js'
 import { formatDuration } from '../time/format.js'
 import type { CommitLatency, Outcome } from './outcome.js'
-import { fileChanges, obstaclesOf, answersOf, type ReadyShown, saidOnce, stepsOf, wholeOf } from './steps.js'
+import {
+  fileChanges,
+  groupBy,
+  obstaclesOf,
+  answersOf,
+  type ReadyShown,
+  saidOnce,
+  stepsOf,
+  wholeOf,
+} from './steps.js'
 
 /**
  * The plan for the log: its summary, what restarts, then what is done, in order and marked as `diff` does, with what changes in files; or
@@ -21,9 +31,41 @@ const blockedLines = (plan: BlockedPlan): readonly string[] => [
 
 const readyLines = (plan: ReadyShown): readonly string[] => [
   plan.summary,
+  ...(plan.steps === undefined
+    ? stepLines(plan)
+    : [
+        `  Restarts in all ${plan.steps.length} steps: ${describeAllRestarts(plan)}`,
+        ...stepsToShow(plan).flatMap((step, index) => [
+          `  ${index + 1}. ${index === 0 ? 'first' : 'then, in the same run'}: ${step.summary}`,
+          ...stepLines(step).map((line) => `   ${line}`),
+        ]),
+      ]),
+  ...(plan.openEnd === undefined ? [] : [`  note: ${describeOpenEnd(plan.openEnd)}`]),
+]
+
+/** Returns each step of a run as a plan of its own, without the notes that an earlier step has. */
+export const stepsToShow = (plan: ReadyShown): readonly ReadyShown[] =>
+  stepsIn(plan).map(({ notes = [], ...step }, index, steps) => {
+    const earlier = steps.slice(0, index).flatMap((other) => other.notes ?? [])
+    const own = notes.filter((note) => !earlier.includes(note))
+    // The waypoints in a summary are shown as steps.
+    const summary = step.summary.split('; then ')[0]!
+    return { ...step, kind: 'ready', summary, ...(own.length > 0 && { notes: own }) }
+  })
+
+/** Lists who is restarted in a whole run, and how often: "etcd-1 (2 times), etcd-2". */
+export const describeAllRestarts = (plan: ReadyShown): string =>
+  groupBy(membersIn(allStages(plan), 'relocate', 'roll'), (name) => name)
+    .map((turns) => (turns.length === 1 ? turns[0] : `${turns[0]} (${turns.length} times)`))
+    .join(', ') || 'none'
+
+/** Says that a plan does not show the whole run, why, and what that means for an approval. */
+export const describeOpenEnd = (reason: string): string =>
+  `other changes are planned after that, because ${reason}; with expect-plan, the run stops before them`
+
+const stepLines = (plan: ReadyShown): readonly string[] => [
   ...answersOf(plan).map(({ about, says }) => `  ${about}: ${says}`),
   ...stepsOf(plan.stages).map(({ mark, title, reason }) => `  ${mark} ${title}: ${reason}`),
-  ...(plan.later ?? []).map(({ summary }) => `  ~ then, in the same run: ${summary}`),
   ...saidOnce(plan.notes ?? []).map((note) => `  note: ${note}`),
   ...fileChanges(plan.files ?? [], wholeOf(plan.stages)).flatMap(({ title, diff }) => [
     `  ${title}`,

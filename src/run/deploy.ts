@@ -1,25 +1,35 @@
 import { randomBytes } from 'node:crypto'
 import { carryOut } from '../apply/carry-out.js'
+import { withState } from '../apply/context.js'
+import type { Target } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { type Observed, clusterNamed } from '../cluster/observed.js'
 import { Failure } from '../failure.js'
 import { adviceOn } from '../inputs/etcd.js'
 import { observe } from '../observe/observe.js'
-import { describeFinding, blockedFailure, checkExpected, stateBefore, wasAnnounced } from '../plan/blocked.js'
+import {
+  describeFinding,
+  blockedFailure,
+  checkExpected,
+  stateBefore,
+  unapprovedStepFailure,
+} from '../plan/blocked.js'
 import { staleVersion } from '../plan/change/upgrade.js'
 import { alarmFindings } from '../plan/checks.js'
 import { planDigest, stagesEssence } from '../plan/digest.js'
-import { planFor, type PlanFor } from '../plan/make-plan.js'
-import { type ReadyPlan, shownPlan } from '../plan/plan.js'
+import { hostOf } from '../plan/evidence.js'
+import { firstStep, planFor, type PlanFor } from '../plan/make-plan.js'
+import { allStages, type ReadyPlan, type RunStep, shownPlan, stepsIn } from '../plan/plan.js'
 import { recordOf } from '../plan/record.js'
 import { firstLeg, type Stage } from '../plan/stage.js'
+import { compareWithShown } from '../plan/steps/compare.js'
 import { planLines } from '../report/lines.js'
 import { saidOnce, stepsOf } from '../report/steps.js'
 import type { HostSession } from '../ssh/port.js'
 import { pause } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
 import { contextOf } from './context.js'
-import { issueClientCertificates, signAhead } from './materials.js'
+import { issueClientCertificates, makeMaterials, signAhead } from './materials.js'
 import { type Run, runFor } from './run.js'
 import { withHosts } from './sessions.js'
 import { endOf } from './verdict-end.js'
@@ -40,56 +50,118 @@ export const mustBeWithoutAlarms = ({ cluster }: Observed, { stages }: Pick<Read
   })
 }
 
-/** What is to be done, and for what: with everything that the inputs leave out. */
-export type Decision = Pick<PlanFor, 'desired'> & { readonly plan: ReadyPlan }
+/** The step that is carried out next: the first one of `plan`. */
+export interface Decision {
+  readonly plan: ReadyPlan
+  readonly target: Target
+  /** The steps that were shown and come after this one. */
+  readonly remaining: readonly RunStep[]
+}
 
 /**
- * What is to be done, printed and kept for the report with its digest. Throws Failure where the plan is blocked, and in
- * mode `do` where it is not the one that `expect-plan` names. `done`: the plan that this run has carried out before; where nothing is
- * left, or what that one said would follow, the first one stays the plan of the run.
+ * Plans the next step from the real hosts, and prints it. `done` is the step before it, if there was one.
+ * Throws Failure if the plan is blocked, or if `expect-plan` does not cover it.
  */
-export const decide = (run: Run, observed: Observed, done?: ReadyPlan): Decision => {
+export const decide = (run: Run, observed: Observed, done?: Decision): Decision => {
   const asked = run.inputs.desired
-  // Of a new cluster, so that it is never taken for one that was at these addresses before.
+  // A new cluster gets its own token, so that it is never mistaken for an earlier one at these addresses.
   const newToken = randomBytes(16).toString('hex')
-  const { plan, desired, says } = planFor(asked, observed, { now: run.startedAt, newToken })
-  if (plan.kind === 'ready') {
-    if (done !== undefined && plan.stages.length === 0) {
-      run.ci.info(plan.summary)
-      return { plan, desired }
-    }
-    const leg = firstLeg(plan.stages)
-    if (asked.mode === 'do' && leg.length < plan.stages.length) {
-      // The hosts would do that by themselves, whatever is expected: what comes after it is judged, and kept, once it is done.
-      for (const { title, reason } of stepsOf(leg)) run.ci.info(`${title}: ${reason}`)
-      run.ci.info('the rest is planned after that')
-      return { plan, desired }
-    }
-    if (done !== undefined && wasAnnounced(plan, done)) {
-      for (const line of planLines(plan)) run.ci.info(line)
-      for (const warning of saidOnce(plan.warnings ?? [])) run.ci.warning(warning)
-      run.ci.notice(`continuing as planned: ${plan.summary}`)
-      return { plan, desired }
-    }
+  const planned = planFor(asked, observed, { now: run.startedAt, newToken })
+  const { plan, desired: target } = planned
+  if (plan.kind === 'blocked') {
+    publishPlan(run, observed, planned)
+    throw blockedFailure(plan, stateBefore(done?.plan))
   }
-  run.progress.plan = shownPlan(plan)
-  run.progress.recorded = recordOf(asked, observed, run.startedAt)
-  for (const line of says) run.ci.info(line)
-  const runs = observed.cluster?.statuses?.map(({ version }) => version) ?? []
-  if (run.inputs.versionFrom !== undefined && staleVersion(asked.release.version, runs) !== undefined)
-    run.ci.info(`version ${asked.release.version} comes from ${run.inputs.versionFrom}`)
-  const advice = asked.release.version === '' ? adviceOn(desired.release.version) : undefined
-  if (advice !== undefined) run.ci.warning(advice)
-  for (const line of planLines(plan)) run.ci.info(line)
-  if (plan.kind === 'blocked') throw blockedFailure(plan, stateBefore(done))
-  for (const warning of saidOnce(plan.warnings ?? [])) run.ci.warning(warning)
-  // A token that nobody asked for is in no digest: it is made anew each time.
-  const digest = planDigest(plan, { ...desired, etcd: asked.etcd })
-  run.progress.planDigest = digest
-  run.ci.info(`plan digest: ${digest}`)
-  run.ci.notice(plan.stages.length === 0 ? 'the plan changes nothing' : `plan: ${plan.summary}`)
-  if (asked.mode === 'do') checkExpected(digest, asked.expectPlan, done)
-  return { plan, desired }
+  const decision = { plan, target, remaining: plan.steps?.slice(1) ?? [] }
+  const leftovers = firstLeg(plan.stages)
+  if (asked.mode === 'do' && leftovers.length < plan.stages.length) {
+    // The hosts would revert these by themselves, so it needs no approval. The plan after it counts.
+    for (const { title, reason } of stepsOf(leftovers)) run.ci.info(`${title}: ${reason}`)
+    run.ci.info('the rest is planned after that')
+    return decision
+  }
+  if (done === undefined) {
+    const digest = publishPlan(run, observed, planned)
+    if (asked.mode === 'do') checkExpected(digest, asked.expectPlan)
+    return decision
+  }
+  const step = firstStep(plan, target)
+  const comparison = compareWithShown(step, done.remaining)
+  if (comparison.kind === 'as-shown') {
+    printNextStep(run, step)
+    return { ...decision, remaining: comparison.remaining }
+  }
+  if (done.plan.openEnd === undefined)
+    for (const difference of comparison.differences)
+      run.ci.info(`not in the plan that was shown: ${difference}`)
+  publishPlan(run, observed, planned)
+  if (asked.expectPlan !== '') throw unapprovedStepFailure(comparison.differences, done.plan)
+  return decision
+}
+
+const printNextStep = ({ ci }: Run, step: RunStep): void => {
+  if (step.stages.length === 0) return ci.info(step.summary)
+  for (const line of planLines({ kind: 'ready', ...step })) ci.info(line)
+  for (const warning of saidOnce(step.warnings ?? [])) ci.warning(warning)
+  ci.notice(`continuing as planned: ${step.summary}`)
+}
+
+/** Prints a plan, and keeps it for the outputs and the report. Returns its digest; empty if it is blocked. */
+const publishPlan = (
+  { ci, inputs, progress, startedAt }: Run,
+  observed: Observed,
+  planned: PlanFor,
+): string => {
+  const { plan, desired: target } = planned
+  const asked = inputs.desired
+  progress.plan = shownPlan(plan)
+  progress.recorded = recordOf(asked, observed, startedAt)
+  for (const line of planned.says) ci.info(line)
+  const running = observed.cluster?.statuses?.map(({ version }) => version) ?? []
+  if (inputs.versionFrom !== undefined && staleVersion(asked.release.version, running) !== undefined)
+    ci.info(`version ${asked.release.version} comes from ${inputs.versionFrom}`)
+  const advice = asked.release.version === '' ? adviceOn(target.release.version) : undefined
+  if (advice !== undefined) ci.warning(advice)
+  for (const line of planLines(plan)) ci.info(line)
+  if (plan.kind === 'blocked') return ''
+  // A deploy gives the warnings of a later step when it gets there.
+  const steps = asked.mode === 'plan' ? [plan, ...stepsIn(plan)] : [plan]
+  for (const warning of saidOnce(steps.flatMap(({ warnings = [] }) => warnings))) ci.warning(warning)
+  // A generated token differs in each run, so the digest leaves it out.
+  const digest = planDigest(plan, { ...target, etcd: asked.etcd })
+  progress.planDigest = digest
+  ci.info(`plan digest: ${digest}`)
+  ci.notice(plan.stages.length === 0 ? 'the plan changes nothing' : `plan: ${plan.summary}`)
+  return digest
+}
+
+/**
+ * Fetches and checks, on the runner, the releases that any step of a plan needs. Leaves out those that the
+ * stages in `next` fetch anyway. Throws Failure, with `state` as the state of the hosts.
+ */
+const checkReleases = async (
+  run: Run,
+  plan: ReadyPlan,
+  { observed, next, state }: { observed: Observed; next: readonly Stage[]; state: string },
+): Promise<void> => {
+  const archivesIn = (stages: readonly Stage[]) =>
+    stages
+      .flatMap((stage) => (stage.kind === 'fetch' ? stage.items : []))
+      .map(({ member, version }) => ({ version, machine: hostOf(observed, { name: member }).machine }))
+  const fetched = archivesIn(next)
+  const archives = archivesIn(allStages(plan)).filter(
+    ({ version, machine }) =>
+      !fetched.some((other) => other.version === version && other.machine === machine),
+  )
+  if (archives.length === 0) return
+  const materials = makeMaterials(run)
+  await run.part('Check the releases', () =>
+    Promise.all(archives.map(({ machine, version }) => materials.archiveFor(machine, version))).catch(
+      (error: unknown) => {
+        throw withState(error, state)
+      },
+    ),
+  )
 }
 
 /** Looks at all hosts, and says in a line for each what was found. */
@@ -180,6 +252,7 @@ export const plan = (asked: Run): Promise<void> =>
     const observed = await lookAtHosts(run, sessions)
     const decided = await run.part('Plan', () => decideAndTell(run, sessions, observed))
     mustBeWithoutAlarms(observed, decided.plan)
+    await checkReleases(run, decided.plan, { observed, next: [], state: stateBefore() })
   })
 
 /**
@@ -190,26 +263,27 @@ export const deploy = (asked: Run): Promise<void> =>
   withHosts(asked, async (run, sessions, steady) => {
     const mustProgress = progressGuard()
     const undone: string[] = []
-    for (let done: ReadyPlan | undefined; ;) {
+    for (let done: Decision | undefined; ;) {
       const observed = await lookPatiently(run, sessions)
       const title = done === undefined ? 'Plan' : 'Plan the rest'
       const decided = await run.part(title, () => decideAndTell(run, sessions, observed, done))
-      const { stages, first, anew, later = [] } = decided.plan
-      const leg = firstLeg(stages)
-      mustProgress(leg)
-      const as = runFor(run, decided.desired)
-      const end = endOf(as, { plan: decided.plan, observed, sessions })
-      const untouched = stateBefore(done)
+      const stages = firstLeg(decided.plan.stages)
+      const onlyLeftovers = stages.length < decided.plan.stages.length
+      mustProgress(stages)
+      const untouched = stateBefore(done?.plan)
+      if (!onlyLeftovers) await checkReleases(run, decided.plan, { observed, next: stages, state: untouched })
+      const stepRun = runFor(run, decided.target)
+      const end = endOf(stepRun, { plan: decided.plan, observed, sessions })
       const hosts = { observed, sessions, steady, undone, untouched, verify: end.verify }
-      const context = contextOf(as, decided.plan, hosts)
-      await signAhead(as, leg, context)
-      await carryOut(leg, context)
-      if (leg.length < stages.length) continue
-      if (first !== true && anew !== true && later.length === 0) {
+      const context = contextOf(stepRun, decided.plan, hosts)
+      await signAhead(stepRun, stages, context)
+      await carryOut(stages, context)
+      if (onlyLeftovers) continue
+      if (decided.target.isFinal) {
         await end.close()
-        return issueClientCertificates(as, sessions)
+        return issueClientCertificates(stepRun, sessions)
       }
-      done = decided.plan
+      done = decided
     }
   })
 
@@ -218,9 +292,10 @@ const decideAndTell = async (
   run: Run,
   sessions: readonly HostSession[],
   observed: Observed,
-  done?: ReadyPlan,
+  done?: Decision,
 ): Promise<Decision> => {
   const decided = decide(run, observed, done)
-  if (done === undefined && decided.plan.caStep !== undefined) await tellConnected(run, sessions)
+  if (done === undefined && stepsIn(decided.plan).some(({ caStep }) => caStep !== undefined))
+    await tellConnected(run, sessions)
   return decided
 }

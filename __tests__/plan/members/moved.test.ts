@@ -3,6 +3,7 @@ import { rollTask } from '../../../src/apply/context.js'
 import type { Member } from '../../../src/cluster/member.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed, OfflineData } from '../../../src/cluster/observed.js'
+import { planJson } from '../../../src/report/json.js'
 import { issueForMembers } from '../../pki/issue-for-members.js'
 import { authorityOf, memberAt } from '../../pki/members.js'
 import { findingsOf, readyOf } from '../acts.js'
@@ -71,7 +72,7 @@ describe('members whose addresses have changed', () => {
     )
     const plan = planOf({ ...world, hosts }, covering)
     expect(toldBy(plan)).toEqual(['readdress: 3'])
-    expect(readyOf(plan).anew).toBe(true)
+    expect(planJson(plan).anew).toBe(true)
   })
 
   it('are not while their certificates leave out where they will go on connecting from', () => {
@@ -116,7 +117,7 @@ describe('members that are stopped where there is no quorum without them', () =>
     const plan = planOf(seen, { ...covering, members, etcd })
     expect(findingsOf(plan)).toEqual([])
     expect(toldBy(plan)).toEqual(['staging: 1', 'roll: 1'])
-    expect(readyOf(plan).first).toBe(true)
+    expect(planJson(plan).first).toBe(true)
     // The token is that of its cluster, though none is asked for.
     expect(readyOf(plan).units[0]?.settled).toContain('--initial-cluster-token=etcd-cluster-0')
     const at = { desired: { ...w.desired, members }, observed: seen, plan: readyOf(plan) }

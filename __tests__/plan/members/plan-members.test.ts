@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
+import { planJson } from '../../../src/report/json.js'
 import { memberAt } from '../../pki/members.js'
 import { findingsOf, readyOf } from '../acts.js'
 import * as w from '../world.js'
@@ -119,7 +120,7 @@ describe('members are planned to be those in hosts', () => {
     const plan = planOf(world, more)
     expect(findingsOf(plan)).toEqual([])
     expect(toldBy(plan).map((line) => line.replace(': old', ': 9'))).toEqual(stages)
-    expect(readyOf(plan).anew).toBe(true)
+    expect(planJson(plan).anew).toBe(true)
   })
 
   it.each([

@@ -2,8 +2,9 @@ import { describe, expect, it } from 'vitest'
 import type { Member } from '../../../src/cluster/member.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
+import { planJson } from '../../../src/report/json.js'
 import { memberAt } from '../../pki/members.js'
-import { findingsOf, readyOf } from '../acts.js'
+import { findingsOf } from '../acts.js'
 import * as w from '../world.js'
 import { CLUSTER, planOf, rows, stopped, toldBy } from './worlds.js'
 
@@ -56,7 +57,7 @@ describe.each(Object.entries(BETWEEN))(
       const plan = planOf(worldWith(third, w.bareHost(fourth)), { members: [...w.members, fourth] })
       expect(findingsOf(plan)).toEqual([])
       expect(toldBy(plan)).toEqual(['staging: 3', 'roll: 3', 'verify: 1 2 3'])
-      expect(readyOf(plan).anew).toBe(true)
+      expect(planJson(plan).anew).toBe(true)
     })
 
     it('is so before another member goes, who serves until then', () => {

@@ -56,6 +56,8 @@ const after = (states: Hosts, { stages }: ReadyPlan): Hosts => {
   const out = membersIn(stages, 'take-out', 'remove')
   return states.map((state, at) => {
     const { name } = members[at]!
+    // A new member begins with the oldest release that runs.
+    if (states.includes('older') && membersIn(stages, 'join').includes(name)) return 'older'
     return mended.includes(name) ? 'healthy' : out.includes(name) ? undefined : state
   })
 }

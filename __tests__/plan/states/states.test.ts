@@ -1,5 +1,7 @@
 import { existsSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { stagesEssence } from '../../../src/plan/digest.js'
+import { type StepPlan, stepsIn } from '../../../src/plan/plan.js'
 import type { StageKind } from '../../../src/plan/stage.js'
 import { answerTo } from './answers.js'
 import { members, REAL, STATE_NAMES, type StateName } from './hosts.js'
@@ -39,6 +41,17 @@ describe('every state of one host, and every pair of them', () => {
       expect(touched).toEqual([])
     },
   )
+
+  it('foresees the steps that follow, unless the plan says that it cannot', { timeout: 300_000 }, () => {
+    const workOf = (steps: readonly StepPlan[]) => steps.map(({ stages }) => stagesEssence(stages))
+    for (const states of [...pairs(1), ...pairs(3)]) {
+      const { plans, blocked } = answerTo(states)
+      const [first] = plans
+      if (first === undefined || first.openEnd !== undefined) continue
+      expect(workOf(stepsIn(first)), states.join(', ')).toEqual(workOf(plans))
+      expect(blocked, states.join(', ')).toBeUndefined()
+    }
+  })
 
   it('is tried on real hosts where the page says so', () => {
     for (const name of Object.values(REAL)) {

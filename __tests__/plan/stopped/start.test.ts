@@ -33,7 +33,7 @@ describe('a cluster whose members are stopped', () => {
     ['those that can be, where a certificate is none', [stopped, broken, stopped], 'start: 1 3'],
   ])('is started: %s', (_, builds, expected) => {
     expect(stages(world(...builds))).toEqual([expected])
-    expect(planOf(world(...builds))).toMatchObject({ first: true, clusterId })
+    expect(planOf(world(...builds))).toMatchObject({ openEnd: expect.any(String) as string, clusterId })
     expect(planKind(planOf(world(...builds)))).toBe('change')
   })
 
@@ -41,7 +41,7 @@ describe('a cluster whose members are stopped', () => {
     const plan = planOf(world(stopped, stopped, stopped))
     expect(plan).toMatchObject({
       summary: `start 3 stopped members of cluster ${clusterId}`,
-      notes: ['other changes are planned after that'],
+      openEnd: 'the state of the members is known only once they serve again',
     })
     expect(stagesOf(plan)[0]?.items[0]?.reason).toBe(
       'stopped, with its data; the cluster has no quorum: 2 of its members must run',

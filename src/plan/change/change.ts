@@ -1,10 +1,8 @@
 import { type Desired, describeCluster } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import { type Observed, clusterNamed } from '../../cluster/observed.js'
-import { unitPath } from '../../cluster/places.js'
-import { shownUnitLines } from '../../etcd/hidden.js'
+import type { UpgradeJudgement } from '../../etcd/upgrade.js'
 import { blocked } from '../blocked.js'
-import { sha256 } from '../digest.js'
 import { environmentSaid } from '../environment.js'
 import { hostOf } from '../evidence.js'
 import { isEnough, standingOf } from '../lost-quorum.js'
@@ -12,7 +10,7 @@ import type { Moved } from '../members/moved.js'
 import { surplusFinding } from '../members/seats.js'
 import { listedAt, membershipDifferences } from '../membership.js'
 import {
-  type FileChange,
+  type BlockedPlan,
   type Plan,
   type PlannedUnit,
   type ReadyPlan,
@@ -22,7 +20,7 @@ import {
   type PlanOptions,
   changesNothing,
 } from '../plan.js'
-import { whileSnapshotsWait } from '../raft-snapshots.js'
+import { whileSnapshotsWait, type WhileSnapshotsWait } from '../raft-snapshots.js'
 import { othersNotes, riskWarnings } from '../risks.js'
 import { type Stage, membersIn } from '../stage.js'
 import { beforeRoll, snapshotMember } from '../stages/change.js'
@@ -30,12 +28,12 @@ import { NOTHING } from '../stages/facts.js'
 import { stagesFor } from '../stages/planners.js'
 import { linkFindings, proxyWarnings } from './links.js'
 import { type MemberChange, memberChange } from './member.js'
-import { judgeReadiness, judgeQuorum } from './quorum.js'
+import { judgeReadiness, judgeQuorum, type QuorumJudgement, type Readiness } from './quorum.js'
 import { summaryOf, caNotes, caSummary, caWarnings } from './summary.js'
-import { judgeTrust } from './trust.js'
+import { judgeTrust, type Trust } from './trust.js'
+import { unitChange } from './unit-diff.js'
 import {
   laterFindings,
-  laterLegs,
   laterReleases,
   wayNotes,
   rowsFindings,
@@ -45,92 +43,6 @@ import {
   staleVersion,
   upgradeOf,
 } from './upgrade.js'
-
-/** Equal lines shown around each change. */
-const CONTEXT = 2
-/** Beyond this many pairs of lines, texts are shown one after the other: nobody writes units of that size. */
-const MAX_PAIRS = 1_000_000
-const MAX_LINES = 200
-
-/**
- * How two texts differ, line by line: `-` of the old one, `+` of the new one, a blank before lines of both, `...` where equal
- * ones are left out. Empty where they are the same. What a hand-written unit may keep secrets in is not shown (etcd/hidden.ts).
- */
-export const diffLines = (before: string, after: string): readonly string[] => {
-  if (before === after) return []
-  const marked = marksOf(sideOf(before), sideOf(after))
-  const near = (index: number): boolean =>
-    marked.slice(Math.max(0, index - CONTEXT), index + CONTEXT + 1).some((line) => !line.startsWith(' '))
-  const shown = marked.flatMap((line, index) => {
-    if (near(index)) return [line]
-    return index === 0 || near(index - 1) ? ['...'] : []
-  })
-  return shown.length > MAX_LINES
-    ? [...shown.slice(0, MAX_LINES), `... ${shown.length - MAX_LINES} more lines`]
-    : shown
-}
-
-const linesOf = (text: string): readonly string[] => (text === '' ? [] : text.replace(/\n$/, '').split('\n'))
-
-/** What is compared, and what is shown of it. */
-interface Side {
-  readonly lines: readonly string[]
-  readonly shown: readonly string[]
-}
-
-const sideOf = (text: string): Side => {
-  const lines = linesOf(text)
-  return { lines, shown: shownUnitLines(lines) }
-}
-
-/** Longest common subsequence, the textbook way. */
-const marksOf = (
-  { lines: old, shown: oldShown }: Side,
-  { lines: young, shown: youngShown }: Side,
-): readonly string[] => {
-  if (old.length * young.length > MAX_PAIRS) {
-    return [...oldShown.map((line) => `-${line}`), ...youngShown.map((line) => `+${line}`)]
-  }
-  const width = young.length + 1
-  const lengths = new Uint32Array((old.length + 1) * width)
-  const at = (i: number, j: number): number => lengths[i * width + j] ?? 0
-  for (let i = old.length - 1; i >= 0; i--) {
-    for (let j = young.length - 1; j >= 0; j--) {
-      lengths[i * width + j] =
-        old[i] === young[j] ? at(i + 1, j + 1) + 1 : Math.max(at(i + 1, j), at(i, j + 1))
-    }
-  }
-  const marks: string[] = []
-  let [i, j] = [0, 0]
-  while (i < old.length || j < young.length) {
-    if (i < old.length && j < young.length && old[i] === young[j]) {
-      marks.push(` ${oldShown[i]}`)
-      i++
-      j++
-    } else if (j >= young.length || (i < old.length && at(i + 1, j) >= at(i, j + 1)))
-      marks.push(`-${oldShown[i++]}`)
-    else marks.push(`+${youngShown[j++]}`)
-  }
-  return marks
-}
-
-/** How the unit of a member will be different; none where it stays. */
-export const fileChange = (
-  desired: Desired,
-  { member, host, unit: after, rewritten }: MemberChange,
-): readonly FileChange[] => {
-  if (!rewritten) return []
-  const before = host.service.unit?.text
-  return [
-    {
-      member: member.name,
-      path: unitPath(desired.layout),
-      before: before === undefined ? '' : sha256(before),
-      after: sha256(after),
-      diff: diffLines(before ?? '', after),
-    },
-  ]
-}
 
 /** What of a change is done where there is no quorum: nothing is restarted, and only what is cut off gets another pair. */
 export const onlyCutOffRenewal = (change: MemberChange): MemberChange => ({
@@ -164,11 +76,10 @@ export const planCutOffFirst = (asked: Desired, observed: Observed, now: Date): 
   const clusterId = observed.cluster?.clusterId
   return {
     kind: 'ready',
-    first: true,
     stages: stagesFor({ ...NOTHING, desired, observed, changes, first: true }),
     summary: summaryOf({ clusterId, changes, rolling: [], upgrade: undefined }),
     ...(clusterId === undefined ? {} : { clusterId }),
-    notes: [...notes, 'who has to come or go is planned once that is done'],
+    notes,
     units: [],
   }
 }
@@ -205,174 +116,257 @@ export interface ChangeOptions extends Pick<PlanOptions, 'now'> {
 }
 
 /**
- * The plan that makes an existing cluster what is asked for: nothing where it is so, else the fewest steps, with restarts one
- * member at a time; blocked where a roll cannot or may not do it, with every reason. `later`: what follows in the same run. Pure.
+ * Plans the fewest changes that bring an existing cluster to `desired`, with restarts one member at a time.
+ * The plan is blocked if a rolling restart cannot do that, or not safely. `waypoints` follow in the same run.
  */
 export const planChange = (
   desired: Desired,
   observed: Observed,
-  { now, moved = [] }: ChangeOptions,
-  later: readonly Desired[] = [],
+  options: ChangeOptions,
+  waypoints: readonly Desired[] = [],
 ): Plan => {
-  const releases = laterReleases(desired, later)
+  const change = assessChange(desired, observed, options, waypoints)
+  return (
+    refusalOfImpossible(change) ??
+    blockedIfAny('the hosts are not ready for this change', change.readiness.findings) ??
+    planQuorumRepair(change) ??
+    refusalOfRelease(change) ??
+    refusalOfUnsafe(change) ??
+    refusalOfSnapshot(change) ??
+    planAllowedChange(change)
+  )
+}
+
+/** Everything that is known about a change before it is allowed or refused. */
+interface Assessment {
+  readonly desired: Desired
+  readonly observed: Observed
+  readonly waypoints: readonly Desired[]
+  /** The waypoints that bring another release. */
+  readonly releases: readonly Desired[]
+  readonly changes: readonly MemberChange[]
+  /** The changes that need a restart. */
+  readonly rolling: readonly MemberChange[]
+  readonly trust: Trust
+  readonly raftSnapshots: Omit<WhileSnapshotsWait, 'changes'>
+  readonly voters: QuorumJudgement
+  /** There is no quorum, and new certificates or tools may bring it back. */
+  readonly repairsQuorum: boolean
+  readonly snapshotOn: MemberChange | undefined
+  readonly readiness: Readiness
+  /** Undefined if no member is restarted. */
+  readonly release: UpgradeJudgement | undefined
+  /** Advice for a `version` that is older than what all members run; undefined if it is not. */
+  readonly staleAdvice: string | undefined
+  readonly deadLinks: readonly Finding[]
+}
+
+const assessChange = (
+  desired: Desired,
+  observed: Observed,
+  { now, moved = [] }: ChangeOptions,
+  waypoints: readonly Desired[],
+): Assessment => {
+  const releases = laterReleases(desired, waypoints)
   const trust = judgeTrust(desired, observed.hosts)
-  const { changes, ...saving } = whileSnapshotsWait(
-    desired,
-    observed,
-    desired.members.map((member) => memberChange(desired, observed, member, { trust, now, moved })),
+  const wanted = desired.members.map((member) =>
+    memberChange(desired, observed, member, { trust, now, moved }),
   )
+  const { changes, ...raftSnapshots } = whileSnapshotsWait(desired, observed, wanted)
   const rolling = changes.filter(({ parts }) => parts.size > 0)
-  const findings = [
-    ...membershipFindings(desired, observed),
-    ...changes.flatMap((change) =>
-      change.findings.map((finding) => ({ about: aboutMembers(change.member.name), ...finding })),
-    ),
-    ...trust.findings,
-  ]
-  if (findings.length > 0) {
-    return blocked('the cluster differs from the inputs in ways that restarting its members cannot change', {
-      findings,
-    })
-  }
-  const { quorum, held, findings: down } = judgeQuorum(desired, observed, changes, rolling)
-  const first = !held && comesFirst(changes)
+  const voters = judgeQuorum(desired, observed, changes, rolling)
+  const repairsQuorum = !voters.held && mayRestoreQuorum(changes)
+  const restarts = !repairsQuorum && rolling.length > 0
   const versionChanges = rolling.some(({ version }) => version !== desired.release.version)
-  const snapshotOn =
-    first || rolling.length === 0 ? undefined : snapshotMember(desired, changes, versionChanges)
-  const ready = judgeReadiness(desired, observed, first ? changes.map(onlyCutOffRenewal) : changes, {
-    snapshotOn,
-    legs: 1 + releases.length,
-  })
-  if (ready.findings.length > 0) {
-    return blocked('the hosts are not ready for this change', { findings: ready.findings })
-  }
-  const facts = {
+  const snapshotOn = restarts ? snapshotMember(desired, changes, versionChanges) : undefined
+  const possible = repairsQuorum ? changes.map(onlyCutOffRenewal) : changes
+  return {
     desired,
-    later: releases,
     observed,
-    founding: [],
-    snapshotOn: beforeRoll(snapshotOn),
-    upgrade: undefined,
-    first,
+    waypoints,
+    releases,
+    changes,
+    rolling,
+    trust,
+    raftSnapshots,
+    voters,
+    repairsQuorum,
+    snapshotOn,
+    readiness: judgeReadiness(desired, observed, possible, { snapshotOn, legs: 1 + releases.length }),
+    release: restarts ? judgeRelease(desired, observed, changes, releases) : undefined,
+    staleAdvice: staleVersion(
+      desired.release.version,
+      changes.map(({ version }) => version),
+    ),
+    deadLinks: deadLinkFindings(desired, observed, changes),
   }
-  if (first) {
-    return {
-      kind: 'ready',
-      stages: stagesFor({ ...facts, changes: changes.map(onlyCutOffRenewal) }),
-      summary: summaryOf({
-        clusterId: observed.cluster?.clusterId,
-        changes: changes.map(onlyCutOffRenewal),
-        rolling: [],
-        upgrade: undefined,
-      }),
-      notes: [...trust.notes, ...changes.flatMap((change) => change.notes), ...ready.notes, LOOK_AGAIN],
-      units: unitsOf(changes),
-      first: true,
-    }
-  }
-  const judgement = rolling.length === 0 ? undefined : judgeRelease(desired, observed, changes, releases)
-  const stale = staleVersion(
-    desired.release.version,
-    changes.map(({ version }) => version),
-  )
-  const ahead = [
-    ...laterFindings(desired, releases, observed),
-    ...(rolling.length === 0 ? [] : rowsFindings(desired, observed)),
-  ]
-  if (judgement?.ok === false || ahead.length > 0) {
-    const refused = (judgement?.ok === false ? [releaseFinding(judgement)] : []).map((finding) =>
-      stale === undefined
-        ? finding
-        : { ...finding, next: `${stale}; to go back all the same: ${finding.next}` },
-    )
-    return blocked('the members cannot be restarted with these inputs', {
-      findings: [...refused, ...ahead],
-    })
-  }
-  const mending = changes.flatMap(({ member, mendsLinks, cutOff, down: isDown, parts, renew }) => {
-    const isMended = cutOff || (isDown && parts.size + renew.length > 0)
-    const links = mendsLinks ?? (isMended ? 'own' : undefined)
+}
+
+/** Finds missing connections between members that these changes will not restore. */
+const deadLinkFindings = (
+  desired: Desired,
+  observed: Observed,
+  changes: readonly MemberChange[],
+): readonly Finding[] => {
+  const restored = changes.flatMap(({ member, mendsLinks, cutOff, down, parts, renew }) => {
+    const comesBack = cutOff || (down && parts.size + renew.length > 0)
+    const links = mendsLinks ?? (comesBack ? 'own' : undefined)
     return links === undefined ? [] : [[member.name, links] as const]
   })
-  const refused = changes.flatMap(({ member, cutOff }) => (cutOff ? [member.name] : []))
-  const cut = linkFindings(desired, observed, new Map(mending), refused)
-  const unsafe = [...down, ...cut, ...saving.findings]
-  const renewing = changes.some(({ renew }) => renew.length > 0)
-  if ((rolling.length > 0 || renewing) && unsafe.length > 0) {
-    const what = rolling.length > 0 ? 'restarting members' : 'exchanging certificates'
-    return blocked(`${what} now is not safe`, { findings: unsafe })
+  const rejected = changes.flatMap(({ member, cutOff }) => (cutOff ? [member.name] : []))
+  return linkFindings(desired, observed, new Map(restored), rejected)
+}
+
+const blockedIfAny = (summary: string, findings: readonly Finding[]): BlockedPlan | undefined =>
+  findings.length === 0 ? undefined : blocked(summary, { findings })
+
+/** Refuses differences that no restart can change, such as a member's name or user. */
+const refusalOfImpossible = ({ desired, observed, changes, trust }: Assessment): BlockedPlan | undefined =>
+  blockedIfAny('the cluster differs from the inputs in ways that restarting its members cannot change', [
+    ...membershipFindings(desired, observed),
+    ...changes.flatMap(({ member, findings }) =>
+      findings.map((finding) => ({ about: aboutMembers(member.name), ...finding })),
+    ),
+    ...trust.findings,
+  ])
+
+/** Plans only the certificates and tools that may bring the quorum back; undefined if none are needed. */
+const planQuorumRepair = (change: Assessment): ReadyPlan | undefined => {
+  if (!change.repairsQuorum) return undefined
+  const { desired, observed, releases, trust, readiness } = change
+  const changes = change.changes.map(onlyCutOffRenewal)
+  return {
+    kind: 'ready',
+    stages: stagesFor({ ...NOTHING, desired, observed, later: releases, changes, first: true }),
+    summary: summaryOf({ clusterId: observed.cluster?.clusterId, changes, rolling: [], upgrade: undefined }),
+    notes: [...trust.notes, ...changes.flatMap(({ notes }) => notes), ...readiness.notes, NO_QUORUM],
+    units: unitsOf(changes),
   }
-  const upgrade = upgradeOf(desired, rolling, changes, judgement?.ok === true && judgement.minor)
-  const unread = snapshotOn === undefined ? [] : snapshotToolFindings(desired, snapshotOn)
-  if (unread.length > 0) {
-    return blocked('the snapshot could not be verified', {
-      findings: unread.map((finding) => ({ about: aboutMembers(snapshotOn?.member.name ?? ''), ...finding })),
-    })
-  }
-  const stages = stagesFor({ ...facts, changes, upgrade })
-  const said = environmentSaid(desired, observed)
-  const notes = [
-    ...(judgement?.ok === true ? judgement.notes : []),
-    ...wayNotes(desired, releases),
-    ...caNotes(desired, later),
-    ...trust.notes,
-    ...changes.flatMap((change) => change.notes),
-    ...saving.notes,
-    ...ready.notes,
-    ...said.notes,
-    ...othersNotes(desired, observed),
-  ]
-  const warnings = [
-    ...(stale === undefined
-      ? []
-      : [
-          `version asks for etcd ${desired.release.version}, which is older than what the members run: unless that is meant, ${stale}`,
-        ]),
-    ...caWarnings(desired, later, observed.hosts),
-    ...said.warnings,
-    ...observed.hosts.flatMap((host) => riskWarnings(desired, host)),
-    ...changes.flatMap((change) => change.warnings),
-    ...(membersIn(stages, 'late-save-snapshots').length > 0 ? [] : saving.warnings),
-    ...desired.members.flatMap((member) => proxyWarnings(desired, observed, member)),
-    ...(rolling.length > 0
-      ? []
-      : cut.map(({ about, problem, next }) => `${nameOfAbout(about)} ${problem}: ${next}`)),
-  ]
+}
+
+const NO_QUORUM = 'no quorum is there: what else differs is planned once the members above are back'
+
+/** Refuses a release that the members cannot be brought to, now or at a later waypoint. */
+const refusalOfRelease = (change: Assessment): BlockedPlan | undefined => {
+  const { desired, observed, releases, rolling, release, staleAdvice } = change
+  const advice = staleAdvice === undefined ? '' : `${staleAdvice}; to go back all the same: `
+  return blockedIfAny('the members cannot be restarted with these inputs', [
+    ...(release?.ok === false ? [releaseFinding({ ...release, next: advice + release.next })] : []),
+    ...laterFindings(desired, releases, observed),
+    ...(rolling.length === 0 ? [] : rowsFindings(desired, observed)),
+  ])
+}
+
+/** Refuses restarts and new certificates that would put the quorum or the member list at risk. */
+const refusalOfUnsafe = ({
+  changes,
+  rolling,
+  voters,
+  deadLinks,
+  raftSnapshots,
+}: Assessment): BlockedPlan | undefined => {
+  if (rolling.length === 0 && changes.every(({ renew }) => renew.length === 0)) return undefined
+  const what = rolling.length > 0 ? 'restarting members' : 'exchanging certificates'
+  return blockedIfAny(`${what} now is not safe`, [
+    ...voters.findings,
+    ...deadLinks,
+    ...raftSnapshots.findings,
+  ])
+}
+
+/** Refuses a change if the tool that verifies its snapshot is missing. */
+const refusalOfSnapshot = ({ desired, snapshotOn }: Assessment): BlockedPlan | undefined =>
+  snapshotOn &&
+  blockedIfAny(
+    'the snapshot could not be verified',
+    snapshotToolFindings(desired, snapshotOn).map((finding) => ({
+      about: aboutMembers(snapshotOn.member.name),
+      ...finding,
+    })),
+  )
+
+/** Builds the plan of a change that has passed all checks. */
+const planAllowedChange = (change: Assessment): ReadyPlan => {
+  const { desired, observed, waypoints, releases, changes, rolling, release } = change
+  const clusterId = observed.cluster?.clusterId
+  const upgrade = upgradeOf(desired, rolling, changes, release?.ok === true && release.minor)
+  const snapshotOn = beforeRoll(change.snapshotOn)
+  const stages = stagesFor({
+    ...NOTHING,
+    desired,
+    observed,
+    later: releases,
+    changes,
+    snapshotOn,
+    upgrade,
+    first: false,
+  })
   const units = unitsOf(changes)
-  const told = {
-    ...(observed.cluster?.clusterId ? { clusterId: observed.cluster.clusterId } : {}),
-    ...(notes.length === 0 ? {} : { notes }),
-    ...(warnings.length === 0 ? {} : { warnings }),
+  const common = {
+    ...(clusterId ? { clusterId } : {}),
+    ...notesAndWarnings(change, stages),
     ...(desired.certificates.caChange && { caStep: desired.certificates.caChange.step }),
-    ...(later.length === 0 ? {} : { later: laterLegs(desired, later) }),
   }
-  if (changesNothing(stages)) return { ...unchanged(desired, observed, { stages, units }), ...told }
-  const files = changes.flatMap((change) => fileChange(desired, change))
+  if (changesNothing(stages)) return { ...unchanged(desired, observed, { stages, units }), ...common }
+  const files = changes.flatMap(({ host, unit, rewritten }) =>
+    rewritten ? unitChange(desired, host, unit) : [],
+  )
   return {
     kind: 'ready',
     stages,
     summary: summaryOf({
-      clusterId: observed.cluster?.clusterId,
+      clusterId,
       changes,
       rolling,
       upgrade,
-      later: releases.map(({ release }) => release.version),
+      later: releases.map((waypoint) => waypoint.release.version),
       saving: membersIn(stages, 'save-snapshots').length,
-      last: later.flatMap((leg) => caSummary(leg) ?? []),
+      last: waypoints.flatMap((waypoint) => caSummary(waypoint) ?? []),
     }),
-    ...told,
+    ...common,
     units,
-    ...(saving.anew ? { anew: true as const } : {}),
-    ...(rolling.length === 0 ? {} : { quorum }),
+    ...(rolling.length === 0 ? {} : { quorum: change.voters.quorum }),
     ...(upgrade === undefined ? {} : { upgrade }),
     ...(files.length === 0 ? {} : { files }),
   }
 }
 
-const LOOK_AGAIN = 'no quorum is there: what else differs is planned once the members above are back'
+const notesAndWarnings = (
+  change: Assessment,
+  stages: readonly Stage[],
+): Pick<ReadyPlan, 'notes' | 'warnings'> => {
+  const { desired, observed, waypoints, changes, release, raftSnapshots, staleAdvice } = change
+  const environment = environmentSaid(desired, observed)
+  const notes = [
+    ...(release?.ok === true ? release.notes : []),
+    ...wayNotes(desired, change.releases),
+    ...caNotes(desired, waypoints),
+    ...change.trust.notes,
+    ...changes.flatMap((member) => member.notes),
+    ...raftSnapshots.notes,
+    ...change.readiness.notes,
+    ...environment.notes,
+    ...othersNotes(desired, observed),
+  ]
+  const warnings = [
+    ...(staleAdvice === undefined
+      ? []
+      : [
+          `version asks for etcd ${desired.release.version}, which is older than what the members run: unless that is meant, ${staleAdvice}`,
+        ]),
+    ...caWarnings(desired, waypoints, observed.hosts),
+    ...environment.warnings,
+    ...observed.hosts.flatMap((host) => riskWarnings(desired, host)),
+    ...changes.flatMap((member) => member.warnings),
+    ...(membersIn(stages, 'late-save-snapshots').length > 0 ? [] : raftSnapshots.warnings),
+    ...desired.members.flatMap((member) => proxyWarnings(desired, observed, member)),
+    ...change.deadLinks.map(({ about, problem, next }) => `${nameOfAbout(about)} ${problem}: ${next}`),
+  ]
+  return { ...(notes.length === 0 ? {} : { notes }), ...(warnings.length === 0 ? {} : { warnings }) }
+}
 
 /** Without a quorum nothing is possible before members have pairs again that others take, and tools to be asked with. */
-const comesFirst = (changes: readonly MemberChange[]): boolean =>
+const mayRestoreQuorum = (changes: readonly MemberChange[]): boolean =>
   changes.some(({ cutOff }) => cutOff) ||
   (changes.some(({ renew }) => renew.length > 0) && changes.some(({ tools }) => tools.length > 0))
 

@@ -1,4 +1,4 @@
-import type { Desired } from '../../cluster/desired.js'
+import type { Desired, Target } from '../../cluster/desired.js'
 import type { Observed, UpgradeFacts, MemberRows } from '../../cluster/observed.js'
 import { toolPath } from '../../cluster/places.js'
 import { sameMembers } from '../../cluster/raft-members.js'
@@ -7,7 +7,7 @@ import { snapshotTool } from '../../etcd/data.js'
 import { memberFlags } from '../../etcd/flags.js'
 import { whyAbsent } from '../../etcd/judge-flag.js'
 import { judgeUpgrade, type UpgradeJudgement, isInStore } from '../../etcd/upgrade.js'
-import { aboutInput, type Finding, type UpgradePlan, type LaterLeg, aboutMembers } from '../plan.js'
+import { aboutInput, type Finding, type UpgradePlan, aboutMembers } from '../plan.js'
 import { canLoseMembers } from '../raft-snapshots.js'
 import type { HostFinding } from '../space.js'
 import type { MemberChange } from './member.js'
@@ -67,19 +67,15 @@ export const upgradeOf = (
       }
     : undefined
 
-/** The legs after the one that is planned, as a plan tells them. */
-export const laterLegs = (desired: Desired, later: readonly Desired[]): readonly LaterLeg[] =>
-  later.map((leg, index) => {
-    const { version } = leg.release
-    const caStep = leg.certificates.caChange?.step
-    const from = (later[index - 1] ?? desired).release.version
-    const isLast = index === later.length - 1
-    const saves = isLast && canLoseMembers(version) && minorOf(from) !== minorOf(version)
-    const summary =
-      caSummary(leg) ??
-      `bring it from ${from} to ${version}: ${restartAll(leg)}${saves ? ', then save raft snapshots' : ''}`
-    return { version, ...(caStep === undefined ? {} : { caStep }), summary }
-  })
+/** Describes the step from one waypoint to the next, in one clause. */
+export const describeWaypoint = (previous: Desired, target: Target): string => {
+  const [from, to] = [previous.release.version, target.release.version]
+  const saves = target.waypoints.length === 0 && canLoseMembers(to) && minorOf(from) !== minorOf(to)
+  return (
+    caSummary(target) ??
+    `bring it from ${from} to ${to}: ${restartAll(target)}${saves ? ', then save raft snapshots' : ''}`
+  )
+}
 
 /** Those of the legs to come that bring another release. */
 export const laterReleases = (desired: Desired, later: readonly Desired[]): readonly Desired[] =>

@@ -2,7 +2,9 @@ import type { MemberListed } from '../../cluster/answers.js'
 import { type Desired, everyoneIn } from '../../cluster/desired.js'
 import { bareHost, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import type { Observed } from '../../cluster/observed.js'
+import type { ClusterObserved, Observed } from '../../cluster/observed.js'
+import { walFolder } from '../../cluster/places.js'
+import { listensAt, runningSettings, settingOf, unitSettings } from '../../etcd/settings.js'
 import { sortSans } from '../../pki/der.js'
 import { blocked } from '../blocked.js'
 import { hostOf } from '../evidence.js'
@@ -38,9 +40,9 @@ export const movedIn = (desired: Desired, observed: Observed): readonly Moved[] 
   const { cluster, hosts } = observed
   if (cluster === undefined) return []
   return desired.members.flatMap((member) => {
-    const dataOf = hosts.find((host) => host.member === member.name)?.dataOf
-    const row = cluster.members.find(({ id }) => id === dataOf?.memberId)
-    if (row === undefined || row.isLearner || dataOf?.clusterId !== cluster.clusterId) return []
+    const host = hosts.find((candidate) => candidate.member === member.name)
+    const row = host && rowOfHost(desired, host, cluster)
+    if (row === undefined || row.isLearner) return []
     if (listedAt(cluster, member.peerUrl)) return []
     // One without peers tells alone.
     const tells = cluster.statuses?.some((status) => status.member === member.name) === true
@@ -49,15 +51,45 @@ export const movedIn = (desired: Desired, observed: Observed): readonly Moved[] 
 }
 
 /**
+ * Finds the row of a host's member by the ids in its data. Data that is still to be moved was not read. Then
+ * the row must have the member's name, and the peer URL at which its service listens.
+ */
+const rowOfHost = (
+  { layout }: Desired,
+  host: HostObserved,
+  { clusterId, members }: ClusterObserved,
+): MemberListed | undefined => {
+  const { dataOf, unitHolds } = host
+  if (dataOf) return members.find(({ id }) => id === dataOf.memberId && clusterId === dataOf.clusterId)
+  const settings = runningSettings(host) ?? (unitHolds?.length ? unitSettings(host) : undefined)
+  if (settings === undefined) return undefined
+  const isInPlace =
+    settingOf('data-dir', settings).value === layout.dataDir &&
+    (settingOf('wal-dir', settings).value ?? '') === walFolder(layout)
+  return isInPlace
+    ? undefined
+    : members.find(
+        ({ name, peerUrls }) => name === host.member && peerUrls.some((url) => listensAt(settings, url)),
+      )
+}
+
+/** Checks whether a member could still serve at the address at which it is listed. */
+export const hasOldAddress = (observed: Observed, { member, row, up }: Moved): boolean => {
+  const { address } = memberOfRow(row)
+  return up || address === member.address || hostOf(observed, member).addresses?.includes(address) === true
+}
+
+/**
  * The refusal to move members that would be cut off, or that have another name. A host that keeps its old address goes on connecting from there, and its peers
  * hold that address against its certificate (etcd client/pkg/transport/listener_tls.go, checkCertSAN). undefined where nothing is in the way.
  */
 export const refusalOfMoving = (
-  { certificates }: Desired,
-  { cluster }: Observed,
+  desired: Desired,
+  observed: Observed,
   moved: readonly Moved[],
 ): Plan | undefined => {
-  const { ips } = sortSans(certificates.sans)
+  const { cluster } = observed
+  const { ips } = sortSans(desired.certificates.sans)
   const hasPeers = cluster !== undefined && cluster.members.length > 1
   const findings = moved.flatMap((of): readonly Finding[] => {
     const { member, row, up } = of
@@ -76,8 +108,20 @@ export const refusalOfMoving = (
           ]),
     ]
   })
+  findings.push(...leavingFindings(desired, observed))
   return findings.length === 0 ? undefined : blocked('members cannot get other addresses now', { findings })
 }
+
+/** Finds members marked to leave that a new `peer-port` hides, because rows are found by their peer URL. */
+const leavingFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
+  movedIn({ ...desired, members: desired.prune ? [] : (desired.leaving ?? []) }, observed).map(
+    ({ member, row }) => ({
+      kind: 'leaving-member-moves',
+      about: aboutMembers(member.name),
+      problem: `is marked to leave, but is listed at ${row.peerUrls.join(', ')}, not at ${member.peerUrl}`,
+      next: 'remove it first, with its old address and peer-port; change addresses and ports in a second run',
+    }),
+  )
 
 const nameFindings = ({ member, row }: Moved): readonly Finding[] =>
   row.name === member.name

@@ -40,7 +40,7 @@ export const memberFindings = (
     ...findings,
     ...quorumFindings(observed, { joining, going }),
     ...staying.flatMap((member) => stayingFindings(desired, observed, member)),
-    ...old.flatMap((member) => trustFindings(desired, observed, member)),
+    ...(joining.length > 0 ? old.flatMap((member) => trustFindings(desired, observed, member)) : []),
     ...linkFindings({ ...desired, members: old }, observed, new Map()),
     ...restartFindings(desired, observed),
     ...joining.flatMap(({ member, instead, added }) =>
@@ -217,7 +217,6 @@ export const planMembers = (
     desired,
     plan: {
       kind: 'ready',
-      anew: true,
       clusterId: cluster.clusterId,
       units,
       stages: stagesFor({
@@ -239,7 +238,6 @@ export const planMembers = (
               ]
             : [],
         ),
-        'what else differs is planned once the members are those in hosts',
       ],
     },
   }

@@ -1,4 +1,4 @@
-import type { Desired } from '../../cluster/desired.js'
+import { type Desired, everyoneIn } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../../cluster/observed.js'
@@ -6,7 +6,8 @@ import { type FolderMove, walFolder } from '../../cluster/places.js'
 import { lowestVersion } from '../../cluster/version.js'
 import { runningSettings, unitSettings, settingOf } from '../../etcd/settings.js'
 import { blocked } from '../blocked.js'
-import { anotherLifeFindings } from '../change/identity.js'
+import { anotherLifeFindings, identityFindings } from '../change/identity.js'
+import { unitChange } from '../change/unit-diff.js'
 import { hostOf } from '../evidence.js'
 import { absentFlags, servedVersion } from '../left-out.js'
 import { listedAt } from '../membership.js'
@@ -16,6 +17,7 @@ import { stagesFor } from '../stages/planners.js'
 import { unitAsMeant } from '../unit-differs.js'
 import type { Moved } from './moved.js'
 import { downtimeFindings, memberFindings } from './plan-members.js'
+import { membershipChange } from './seats.js'
 
 /** Where a member keeps its data, and its log: `--data-dir` and `--wal-dir`. */
 interface Places {
@@ -41,6 +43,30 @@ export const relocatedIn = (desired: Desired, observed: Observed): readonly Relo
     return moves.length > 0 || waits ? [{ member, moves }] : []
   })
   return found.some(({ moves }) => moves.length > 0) ? found : []
+}
+
+/**
+ * Refuses to add or remove members while running members have their data in other directories and `move-data`
+ * is not set. Only that is named: the rest cannot be judged as long as the data is not found.
+ */
+export const refusalWithoutMoveData = (desired: Desired, observed: Observed): Plan | undefined => {
+  const { cluster } = observed
+  if (cluster === undefined) return undefined
+  const { members, leaving = [], prune } = desired
+  const changesMembers =
+    prune === true || leaving.length > 0 || members.some(({ peerUrl }) => !listedAt(cluster, peerUrl))
+  if (!changesMembers || membershipChange(desired, observed)) return undefined
+  const findings = relocatedIn({ ...desired, moveData: true }, observed)
+    .filter(({ member }) => hostOf(observed, member).process !== undefined)
+    .flatMap(({ member }) =>
+      identityFindings(desired, member, hostOf(observed, member), true).map((finding) => ({
+        about: aboutMembers(member.name),
+        ...finding,
+      })),
+    )
+  return findings.length === 0
+    ? undefined
+    : blocked('members keep their data in other directories than the inputs name', { findings })
 }
 
 /** Whoever is started with less, or with anything else, is not the member that it was. */
@@ -81,7 +107,7 @@ export const planRelocated = (
 ): Plan => {
   const names = relocated.map(({ member }) => member.name)
   const moving = relocated.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []))
-  const staying = desired.members.filter(
+  const staying = everyoneIn(desired).filter(
     ({ name, peerUrl }) => !names.includes(name) && listedAt(observed.cluster!, peerUrl) !== undefined,
   )
   const hosts = relocated.map(({ member }) => hostOf(observed, member))
@@ -91,18 +117,22 @@ export const planRelocated = (
     // They are started again with the release that they had.
     ...(runs === '' ? [] : absentFlags(desired, runs, 'move the data first, and set it in a run after that')),
     ...memberFindings(desired, observed, { staying, joining: [], going: [], findings: [], asked: '' }),
+    ...unreachedFindings(desired, observed.cluster!),
     ...downtimeFindings(desired, observed, names),
   ]
   if (findings.length > 0) return blocked('the data of members cannot be moved now', { findings })
   const { clusterId } = observed.cluster!
+  const units = relocated.map(({ member }) => {
+    const host = { ...hostOf(observed, member), hasMemberData: true }
+    return { member: member.name, settled: unitAsMeant(desired, member, host, observed.cluster) }
+  })
   return {
     kind: 'ready',
     clusterId,
-    anew: true,
-    units: relocated.map(({ member }) => {
-      const host = { ...hostOf(observed, member), hasMemberData: true }
-      return { member: member.name, settled: unitAsMeant(desired, member, host, observed.cluster) }
-    }),
+    units,
+    files: units
+      .map(({ member, settled }) => unitChange(desired, hostOf(observed, { name: member }), settled))
+      .filter(({ before, after }) => before !== after),
     stages: stagesFor({
       ...NOTHING,
       desired,
@@ -116,6 +146,28 @@ export const planRelocated = (
     ],
   }
 }
+
+/** Returns the target of a move, which changes no release: the one that runs, or none if members differ. */
+export const withRunningRelease = (desired: Desired, { hosts, cluster }: Observed): Desired => {
+  if (desired.release.version === '') return desired
+  const running = new Set(
+    hosts.map((host) => servedVersion(host, cluster)).filter((version) => version !== ''),
+  )
+  const [version = ''] = running.size === 1 ? running : []
+  return { ...desired, release: { ...desired.release, version } }
+}
+
+/** Finds members that are not in `hosts`. The health checks of a move would stop at them. */
+const unreachedFindings = (desired: Desired, cluster: ClusterObserved): readonly Finding[] =>
+  cluster.members
+    .filter((row) => !everyoneIn(desired).some(({ peerUrl }) => listedAt(cluster, peerUrl) === row))
+    .map((row) => ({
+      kind: 'unreached-during-move',
+      about: { kind: 'listed', row },
+      problem:
+        'is in the member list but not in hosts, and data is moved only while every member can be checked',
+      next: 'add its host to hosts; if it is permanently lost, first deploy with prune and the old data-dir and wal-dir',
+    }))
 
 /** There is nothing to move where its disk is gone; and whoever is replaced has to be so with the directories that the others have. */
 const lostFindings = (
@@ -154,7 +206,6 @@ export const planReaddressed = (
     kind: 'ready',
     clusterId,
     units: [],
-    anew: true,
     stages: stagesFor({ ...NOTHING, desired, observed, unlisted, first: true }),
     summary: `${clusterNamed(clusterId)}: correct the address of ${unlisted.map(({ member }) => member.name).join(' and ')} in the member list`,
     notes: ['no member is restarted for that'],

@@ -69,10 +69,9 @@ export const planStartElsewhere = (asked: Desired, observed: Observed, now: Date
   const { clusterId } = standingOf(asked, observed)!
   return {
     kind: 'ready',
-    first: true,
     stages: stagesFor({ ...NOTHING, desired, observed, changes: [change], first: true }),
     summary: `start ${member.name}, which is stopped, at ${member.address}, so that ${clusterNamed(clusterId)} has its quorum again`,
-    notes: [...notes, ...change.notes, 'what else there is to do is planned once it serves'],
+    notes: [...notes, ...change.notes],
     units: [{ member: member.name, settled: change.unit }],
   }
 }

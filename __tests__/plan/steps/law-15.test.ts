@@ -1,0 +1,231 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import type { Desired } from '../../../src/cluster/desired.js'
+import type { Observed } from '../../../src/cluster/observed.js'
+import { firstStep, makePlan } from '../../../src/plan/make-plan.js'
+import { type Plan, shownPlan, stepsIn } from '../../../src/plan/plan.js'
+import { actionsIn } from '../../../src/plan/steps/compare.js'
+import { planJson } from '../../../src/report/json.js'
+import { planLines } from '../../../src/report/lines.js'
+import { decide, type Decision } from '../../../src/run/deploy.js'
+import type { Run } from '../../../src/run/run.js'
+import { blockedOf, findingsOf, readyOf } from '../acts.js'
+import { worldOf } from '../states/worlds.js'
+import * as w from '../world.js'
+import { carryOut, clusterBefore, inputsFor, look, type Wishes } from './model.js'
+
+const runWith = (desired: Desired) => {
+  const lines: string[] = []
+  const print = (line: string): void => void lines.push(line)
+  const ci = { info: print, notice: print, warning: print }
+  return { lines, run: { ci, inputs: { desired }, progress: {}, startedAt: w.now } as unknown as Run }
+}
+
+const digestOf = (asked: Desired, observed: Observed): string => {
+  const { run } = runWith({ ...asked, mode: 'plan' })
+  decide(run, observed)
+  return run.progress.planDigest!
+}
+
+const planOf = async (wishes: Wishes, asked = inputsFor(wishes)): Promise<Plan> =>
+  makePlan(asked, look(await clusterBefore(wishes), asked), { now: w.now })
+
+const MAIN_STAGES = ['start', 'relocate', 'join', 'remove', 'certificates', 'roll']
+const outline = (plan: Plan): string =>
+  stepsIn(readyOf(plan))
+    .map(({ stages }) => stages.flatMap(({ kind }) => (MAIN_STAGES.includes(kind) ? kind : [])).join('+'))
+    .join(', ')
+
+const GROWING: Wishes = { size: [1, 3], runs: '3.6.13', directory: true }
+
+describe('the plan of a whole run', () => {
+  it.each<[Wishes, string]>([
+    [{ size: [1, 3] }, 'join'],
+    [GROWING, 'relocate, join, roll'],
+    [{ size: [1, 3], port: true }, 'roll, join'],
+    [{ size: [1, 3], sharedCertificate: true }, 'join, certificates'],
+    [{ size: [3, 3], directory: true, port: true }, 'relocate, roll'],
+    [{ size: [3, 5], runs: '3.4.23' }, 'join, roll, roll'],
+    [{ size: [5, 3], ca: true }, 'remove, roll, certificates, roll'],
+  ])('for %j is: %s', async (wishes, steps) => {
+    const plan = await planOf(wishes)
+    expect(outline(plan)).toBe(steps)
+    expect(readyOf(plan).openEnd).toBeUndefined()
+  })
+
+  it('is printed step by step, and keeps the fields of schema 3', async () => {
+    const plan = shownPlan(await planOf(GROWING))
+    expect(planLines(plan).filter((line) => /^ {2}\S/.test(line))).toEqual([
+      '  Restarts in all 3 steps: etcd-10.0.0.1 (2 times), etcd-10.0.0.2, etcd-10.0.0.3',
+      `  1. first: cluster ${w.cluster.clusterId}: move the data of etcd-10.0.0.1`,
+      '  2. then, in the same run: add etcd-10.0.0.2 and etcd-10.0.0.3, one at a time',
+      '  3. then, in the same run: upgrade from 3.6.13 to 3.6.14: restart 3 of 3 members, one at a time',
+    ])
+    expect(planJson(plan)).toMatchObject({
+      anew: true,
+      later: [{ version: '3.6.13' }, { version: '3.6.14' }],
+    })
+    expect(JSON.stringify(plan)).not.toContain('"units"')
+  })
+
+  it('has another digest if only a later step differs', async () => {
+    const wishes: Wishes = { size: [1, 3], runs: '3.6.12' }
+    const asked = inputsFor(wishes)
+    const observed = look(await clusterBefore(wishes), asked)
+    const digests = ['3.6.12', '3.6.13', '3.6.14'].map((version) =>
+      digestOf({ ...asked, release: { ...asked.release, version } }, observed),
+    )
+    expect(new Set(digests).size).toBe(3)
+  })
+
+  it('is refused if a later step would be', async () => {
+    const wishes: Wishes = { size: [3, 1], flag: true }
+    const plan = await planOf(wishes, { ...inputsFor(wishes), roll: w.desired.roll })
+    expect(blockedOf(plan).summary).toMatch(/^step 2 of this run would be refused: /)
+    expect(findingsOf(plan)).toMatchObject([{ next: expect.stringContaining('allow-downtime') }])
+  })
+
+  it.each([
+    [['stopped', 'stopped', 'stopped'], 'start'],
+    [['healthy', 'healthy', 'wiped'], 'join'],
+  ] as const)('repairs %j though the rest is impossible, and says that its end is open', (states, steps) => {
+    const { desired, observed } = worldOf(states)
+    const plan = makePlan({ ...desired, release: { ...desired.release, version: '3.4.23' } }, observed, {
+      now: w.now,
+    })
+    expect(outline(plan)).toBe(steps)
+    expect(planLines(plan).at(-1)).toMatch(
+      /planned after that, because .*; with expect-plan, the run stops before them$/,
+    )
+  })
+})
+
+describe('two wishes at once', () => {
+  it.each<Wishes>([{ size: [5, 3] }, { size: [1, 3] }, { size: [3, 3], port: true }])(
+    '%j with another directory lacks only move-data',
+    async (wishes) => {
+      const { moveData, ...asked } = inputsFor({ ...wishes, directory: true })
+      const findings = findingsOf(await planOf(wishes, asked))
+      expect(findings.map(({ member }) => member)).toEqual(w.names.slice(0, wishes.size[0]))
+      for (const { next } of findings) expect(next).toContain('move-data')
+    },
+  )
+
+  it('data is moved on the release that runs, not on the one that follows', async () => {
+    expect(readyOf(await planOf(GROWING)).steps?.map(({ version }) => version)).toEqual([
+      '3.6.13',
+      '3.6.13',
+      '3.6.14',
+    ])
+  })
+
+  it('prune and another directory need two runs', async () => {
+    const wishes: Wishes = { size: [4, 3], directory: true }
+    const plan = await planOf(wishes, { ...inputsFor(wishes), leaving: [], prune: true })
+    expect(findingsOf(plan).map(({ kind }) => kind)).toEqual(['unreached-during-move'])
+  })
+
+  it('a removal and another peer port need two runs', async () => {
+    const findings = findingsOf(await planOf({ size: [5, 3], port: true }))
+    expect(findings.map(({ kind }) => kind)).toEqual(['leaving-member-moves', 'leaving-member-moves'])
+  })
+
+  it('a move of data that was killed is completed at the old port', async () => {
+    const wishes: Wishes = { size: [3, 3], directory: true, port: true }
+    const asked = inputsFor(wishes)
+    const {
+      hosts: [host, ...others],
+      cluster,
+    } = look(await clusterBefore(wishes), asked, 1)
+    const service = { ...host!.service, activeState: 'inactive' }
+    const stopped = { ...host!, service, process: undefined, unitHolds: ['/var/lib/etcd'] }
+    const observed = w.world([stopped, ...others], {
+      cluster: { ...cluster!, statuses: cluster!.statuses!.slice(1) },
+    })
+    const plan = readyOf(makePlan(asked, observed, { now: w.now }))
+    expect(outline(plan)).toBe('relocate, roll')
+    expect(plan.units.map(({ settled }) => settled.includes(':2390'))).toEqual([false, false, false])
+  })
+})
+
+describe('law 15', () => {
+  const anyWishes = fc
+    .record({
+      size: fc.tuple(fc.constantFrom(1, 3, 5), fc.constantFrom(1, 3, 5)),
+      runs: fc.constantFrom('3.4.23', '3.5.16', '3.6.13', '3.6.14'),
+      directory: fc.boolean(),
+      port: fc.boolean(),
+      flag: fc.boolean(),
+      ca: fc.boolean(),
+      sharedCertificate: fc.boolean(),
+    })
+    // These need two runs.
+    .filter(({ size: [from, to], ca, port }) => !(to > from && ca) && !(to < from && port))
+
+  it('an approved run does exactly what its plan showed, whoever leads', { timeout: 300_000 }, async () => {
+    await fc.assert(
+      fc.asyncProperty(anyWishes, fc.nat(4), async (wishes, leader) => {
+        const asked = inputsFor(wishes)
+        let model = await clusterBefore(wishes)
+        const { run } = runWith({ ...asked, expectPlan: digestOf(asked, look(model, asked)) })
+        const done: Decision[] = []
+        while (done.at(-1)?.target.isFinal !== true) {
+          expect(done.length).toBeLessThan(10)
+          done.push(decide(run, look(model, asked, leader + done.length), done.at(-1)))
+          model = await carryOut(model, done.at(-1)!)
+        }
+        const real = done.map(({ plan, target }) => firstStep(plan, target))
+        const work = (steps: typeof real) =>
+          steps
+            .map((step) =>
+              actionsIn(step)
+                .map(({ key }) => key)
+                .sort(),
+            )
+            .filter(({ length }) => length > 0)
+        expect(work(real)).toEqual(work([real[0]!, ...done[0]!.remaining]))
+        expect(makePlan(asked, look(model, asked), { now: w.now })).toMatchObject({ stages: [] })
+      }),
+      { numRuns: 20 },
+    )
+  })
+
+  /** Adds two members, lets somebody change the first host, and returns how to decide on the upgrade. */
+  const interfere = async (
+    approved: boolean,
+    change: (unit: string) => { unit?: string; version?: string },
+  ) => {
+    const wishes: Wishes = { size: [1, 3], runs: '3.6.13' }
+    const [asked, before] = [inputsFor(wishes), await clusterBefore(wishes)]
+    const { run, lines } = runWith({
+      ...asked,
+      expectPlan: approved ? digestOf(asked, look(before, asked)) : '',
+    })
+    const done = decide(run, look(before, asked))
+    const [host, ...others] = await carryOut(before, done)
+    return {
+      lines,
+      next: () => decide(run, look([{ ...host!, ...change(host!.unit) }, ...others], asked), done),
+    }
+  }
+  const editUnit = (unit: string) => ({ unit: unit.replace('snapshot-count=50000', 'snapshot-count=7') })
+
+  it('an approved run stops before a step that differs, and names the difference', async () => {
+    const { next } = await interfere(true, editUnit)
+    expect(next).toThrow(
+      /not in the plan that expect-plan names.*etcd-10.0.0.1: .*--snapshot-count: 7 -> 50000/s,
+    )
+  })
+
+  it('any other run names the difference, and goes on', async () => {
+    const { next, lines } = await interfere(false, editUnit)
+    expect(outline(next().plan)).toBe('roll')
+    expect(lines.join('\n')).toMatch(/^not in the plan that was shown: etcd-10.0.0.1: .*7 -> 50000/m)
+  })
+
+  it('work that is done already is not a difference', async () => {
+    const { next, lines } = await interfere(true, () => ({ version: '3.6.14' }))
+    next()
+    expect(lines.at(-1)).toMatch(/^continuing as planned: .*restart 2 of 3 members/)
+  })
+})

@@ -1,0 +1,216 @@
+import type { Desired, Target } from '../cluster/desired.js'
+import type { Observed } from '../cluster/observed.js'
+import type { Operation } from '../cluster/operations.js'
+import { planBackup } from './backup.js'
+import { blocked, refusalOfDivergence, refusalOf, refusalOfOtherCluster } from './blocked.js'
+import { planBootstrap } from './bootstrap.js'
+import { refusalOfThoseStuck } from './cannot-start.js'
+import { planChange, planCutOffFirst } from './change/change.js'
+import { planDefrag } from './defrag.js'
+import { evidenceOf } from './evidence.js'
+import { planForce } from './force.js'
+import {
+  absentFlags,
+  releaseMeant,
+  NEW_TOKEN,
+  withBegunToken,
+  withKeptFlags,
+  withNewToken,
+} from './left-out.js'
+import {
+  hasOldAddress,
+  refusalOfCopies,
+  inNewPlaces,
+  inOldPlaces,
+  type Moved,
+  movedIn,
+  refusalOfMoving,
+} from './members/moved.js'
+import { planRepair } from './members/old.js'
+import { planMembers } from './members/plan-members.js'
+import {
+  planReaddressed,
+  planRelocated,
+  refusalWithoutMoveData,
+  relocatedIn,
+  withRunningRelease,
+} from './members/relocated.js'
+import { refusalOfFounding, membershipChange, onlyThoseThere } from './members/seats.js'
+import { planStartElsewhere } from './members/start-elsewhere.js'
+import { bringsMembersBack, type Plan, type PlanOptions } from './plan.js'
+import { snapshotsMustWait } from './raft-snapshots.js'
+import { judgeSituation } from './situation.js'
+import { membersIn } from './stage.js'
+import { planStart, withDeployStarts } from './stopped.js'
+import { type Legs, waypointsTo } from './waypoints.js'
+
+/** A plan, and the target of its first step. */
+export interface PlanFor {
+  readonly plan: Plan
+  /** If the plan is blocked, the target is filled in only as far as it is known. */
+  readonly desired: Target
+  /** Log lines that say what was chosen for inputs that are not set. */
+  readonly says: readonly string[]
+}
+
+interface Options extends PlanOptions {
+  /** Members that `observed` already lists at the address to which their restart will bring them. */
+  readonly moved?: readonly Moved[]
+}
+
+/** The facts on which every decision is based. */
+interface Question extends Options {
+  /** The inputs as they were given. */
+  readonly asked: Desired
+  /** The inputs with the cluster token filled in. */
+  readonly desired: Desired
+  readonly observed: Observed
+}
+
+/** Plans the next step of a run. The first decision that applies is the answer. */
+export const planHosts = (asked: Desired, observed: Observed, options: Options): PlanFor => {
+  const { now } = options
+  const desired = withBegunToken(asked, observed)
+  const question = { ...options, asked, desired, observed }
+  const answer = (plan: Plan | undefined) => plan && interimStep({ plan, desired })
+  return (
+    // 1. The operation is backup or defrag: plan that, and leave the members as they are.
+    planOtherOperation(question) ??
+    // 2. A member cannot start, for a reason that only a person can fix: refuse.
+    answer(refusalOfThoseStuck(asked, observed)) ??
+    // 3. The quorum is lost and force-new-cluster is set: rebuild the cluster from one member.
+    interimStep(planForce(asked, observed)) ??
+    // 4. The cluster is not the expected one, its data has diverged, or a disk was cloned: refuse.
+    answer(refusalOfOtherCluster(desired, observed)) ??
+    answer(refusalOfDivergence(observed)) ??
+    answer(refusalOfCopies(desired, observed)) ??
+    // 5. The quorum needs a stopped member that has a new address: start it there. The old one may be gone.
+    answer(planStartElsewhere(withKeptFlags(desired, asked, observed), observed, now)) ??
+    // 6. The quorum, or a replacement, needs members that are stopped: start them as they are.
+    answer(planStart(desired, observed, now)) ??
+    // 7. The members must change while the certificates of some are rejected: renew those.
+    answer(planCutOffFirst(desired, observed, now)) ??
+    // 8. A member's raft works with old members: replace that member.
+    interimStep(planRepair(desired, observed, now)) ??
+    // 9. Members have new addresses: move their data first (10), then restart them there (12).
+    planNewAddresses(question) ??
+    // 10. Data belongs in other directories: move it if move-data is set, else refuse.
+    planNewDirectories(question) ??
+    answer(refusalWithoutMoveData(desired, observed)) ??
+    // 11. The member list differs from hosts: add, replace and remove members.
+    planNewMembers(question) ??
+    // 12. Otherwise: bootstrap a cluster, or change release, CA and settings of the one that exists.
+    planCluster(question)
+  )
+}
+
+/** Wraps the plan of a step that only prepares for the rest, so that the hosts are looked at again. */
+const interimStep = (
+  planned: { readonly plan: Plan; readonly desired: Desired } | undefined,
+): PlanFor | undefined =>
+  planned && { says: [], ...planned, desired: { waypoints: [], ...planned.desired, isFinal: false } }
+
+/** Wraps a plan with which the run ends. */
+const finalStep = (plan: Plan, desired: Desired): PlanFor => ({
+  plan,
+  desired: { ...desired, waypoints: [], isFinal: true },
+  says: [],
+})
+
+/** The planners of operations that leave the members as they are. */
+const OPERATION_PLANNERS: Readonly<
+  Record<Operation, ((desired: Desired, observed: Observed) => Plan) | undefined>
+> = {
+  deploy: undefined,
+  health: undefined,
+  backup: planBackup,
+  defrag: planDefrag,
+}
+
+const planOtherOperation = ({ asked, observed, now }: Question): PlanFor | undefined => {
+  const plan = OPERATION_PLANNERS[asked.operation]?.(asked, observed)
+  return plan && finalStep(withDeployStarts(plan, asked, observed, now), asked)
+}
+
+const planNewAddresses = ({ asked, desired, observed, ...options }: Question): PlanFor | undefined => {
+  const moved = movedIn(desired, observed)
+  if (moved.length === 0) return undefined
+  const plan = refusalOfMoving(desired, observed, moved) ?? planReaddressed(desired, observed, moved)
+  if (plan) return interimStep({ plan, desired })
+  const readdressed = inNewPlaces(observed, moved)
+  // Data is moved while its member still has the old address.
+  return relocatedIn(desired, readdressed).length > 0 && moved.every((one) => hasOldAddress(observed, one))
+    ? interimStep(planHosts(inOldPlaces(asked, moved), observed, options))
+    : planHosts(asked, readdressed, { ...options, moved })
+}
+
+const planNewDirectories = ({ asked, desired, observed }: Question): PlanFor | undefined => {
+  const relocated = relocatedIn(desired, observed)
+  if (relocated.length === 0) return undefined
+  const kept = withKeptFlags(desired, asked, observed)
+  return interimStep({
+    plan: planRelocated(kept, observed, relocated),
+    desired: withRunningRelease(kept, observed),
+  })
+}
+
+const planNewMembers = ({ asked, desired, observed, ...options }: Question): PlanFor | undefined => {
+  const change = membershipChange(desired, observed)
+  if (change === undefined) return undefined
+  const evidence = desired.members.map((member) => evidenceOf(desired, observed, member))
+  const refusal = refusalOf(desired, observed, { kind: 'existing', evidence })
+  if (refusal) return finalStep(refusal, desired)
+  // A member that stays and is down, or has a new address, is restarted before the member list changes.
+  const present = onlyThoseThere(asked, observed, change, options.moved)
+  const restart = present && planHosts(present, observed, options)
+  return restart?.plan.kind === 'ready' && restart.plan.stages.length > 0
+    ? interimStep(restart)
+    : interimStep(planMembers(desired, observed, change, options.now))
+}
+
+/** Plans a bootstrap, or a change of a cluster whose members stay the same. */
+const planCluster = ({ asked, desired, observed: allHosts, ...options }: Question): PlanFor => {
+  const { now, newToken = NEW_TOKEN } = options
+  const refuse = (plan: Plan): PlanFor => finalStep(plan, desired)
+  const observed = withoutLeavingHosts(desired, allHosts)
+  const situation = judgeSituation(desired, observed)
+  if (situation.kind === 'mixed') return refuse(blocked(situation.summary, { findings: situation.findings }))
+  const refusal = refusalOf(desired, observed, situation)
+  if (refusal) return refuse(refusal)
+  const chosen = releaseMeant(desired, observed, situation.kind)
+  if (!chosen.ok)
+    return refuse(blocked('version is left out, and it cannot be told which one is meant', chosen))
+  const { release } = chosen
+  const says = chosen.says === '' ? [] : [chosen.says]
+  // The flags were checked with the inputs if `version` is set. Otherwise the release is known only now.
+  const findings = asked.release.version === '' ? absentFlags(asked, release.version) : []
+  if (findings.length > 0)
+    return refuse(blocked(`etcd ${release.version} would not start with etcd-args`, { findings }))
+  if (situation.kind === 'existing') {
+    const waypoints = waypointsTo({ ...withKeptFlags(desired, asked, observed), release }, observed, now)
+    return { ...planNextWaypoint(waypoints, observed, options), says }
+  }
+  const notFresh = situation.kind === 'fresh' ? refusalOfFounding(desired, allHosts) : undefined
+  if (notFresh) return refuse(notFresh)
+  const named = withNewToken({ ...desired, release }, newToken)
+  const plan = planBootstrap({ ...desired, release }, observed, { now, kind: situation.kind, named })
+  return { ...finalStep(plan, named), says }
+}
+
+const withoutLeavingHosts = ({ members }: Desired, observed: Observed): Observed => ({
+  ...observed,
+  hosts: observed.hosts.filter((host) => members.some(({ name }) => name === host.member)),
+})
+
+/** Plans the change to the first waypoint that is not reached yet, or to the last one if all are. */
+const planNextWaypoint = ([desired, ...waypoints]: Legs, observed: Observed, options: Options): PlanFor => {
+  const plan = planChange(desired, observed, options, waypoints)
+  if (plan.kind === 'blocked') return finalStep(plan, desired)
+  const [next, ...others] = waypoints
+  if (plan.stages.length === 0 && next) return planNextWaypoint([next, ...others], observed, options)
+  if (bringsMembersBack(plan))
+    return { plan, desired: { ...desired, waypoints: [], isFinal: false }, says: [] }
+  // Restarts may make the raft snapshots possible that the members owe.
+  const savesNext = membersIn(plan.stages, 'roll').length > 0 && snapshotsMustWait(desired, observed)
+  return { plan, desired: { ...desired, waypoints, isFinal: next === undefined && !savesNext }, says: [] }
+}

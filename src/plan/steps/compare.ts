@@ -1,0 +1,93 @@
+import type { RunStep } from '../plan.js'
+import type { Stage, StageKind } from '../stage.js'
+
+/**
+ * Stages that need no approval in a later step. They restart nothing. Either they only serve another stage,
+ * or the need for them depends on what etcd has written to its disk by then.
+ */
+const INCIDENTAL: ReadonlySet<StageKind> = new Set([
+  'revert-leftovers',
+  'fetch',
+  'cancel-downgrade',
+  'save-snapshots',
+  'member-rows',
+  'staging',
+  'prune',
+  'late-save-snapshots',
+  'verify',
+] as const)
+
+/** One thing that a step does. */
+interface Action {
+  /** The same text for the same action, whoever leads and whatever the time is. */
+  readonly key: string
+  /** The action and its reason, for people. */
+  readonly text: string
+}
+
+/** Lists everything in a step that needs approval. */
+export const actionsIn = (step: RunStep): readonly Action[] => {
+  const { stages, files = [], clusterId = '', version, caStep, members } = step
+  const actions = stages.filter(({ kind }) => !INCIDENTAL.has(kind)).flatMap(actionsInStage)
+  if (actions.length === 0) return []
+  const target = [
+    `the cluster is ${clusterId}`,
+    `the release is ${version}`,
+    `the members are ${[...members].sort().join(', ')}`,
+    ...(caStep === undefined ? [] : [`the change of the CA is at "${caStep}"`]),
+  ]
+  return [
+    ...target.map((text) => ({ key: text, text })),
+    ...actions,
+    ...files.map(({ member, path, before, after }) => ({
+      key: JSON.stringify([member, path, before, after]),
+      text: `${member}: ${path} changes in a way that was not shown`,
+    })),
+  ]
+}
+
+const actionsInStage = (stage: Stage): readonly Action[] => {
+  // The host of a snapshot depends on who leads.
+  if (stage.kind === 'snapshot') return [{ key: 'snapshot', text: 'a snapshot is taken' }]
+  if (stage.kind === 'roll') {
+    return stage.items.flatMap(({ member, parts, reason }) =>
+      // Every restart brings a new process.
+      [...new Set(['process', ...parts])].map((part) => ({
+        key: JSON.stringify(['roll', member, part]),
+        text: `${member}: restart (${parts.join(', ')}): ${reason}`,
+      })),
+    )
+  }
+  const kind = stage.kind === 'late-certificates' ? 'certificates' : stage.kind
+  return stage.items.map(({ reason, ...item }) => ({
+    key: JSON.stringify([
+      kind,
+      Object.entries(item)
+        .filter(([name]) => name !== 'cutOff')
+        .sort(([a], [b]) => (a < b ? -1 : 1)),
+    ]),
+    text: `${item.member}: ${kind}: ${reason}`,
+  }))
+}
+
+/** The result of comparing a step with the plan that was shown. */
+export type Comparison =
+  | { readonly kind: 'as-shown'; readonly remaining: readonly RunStep[] }
+  | { readonly kind: 'different'; readonly differences: readonly string[] }
+
+/**
+ * Compares a step that was planned from the real hosts with the shown steps that are not done yet. It may do
+ * less than was shown, because work can turn out to be done already. It may never do more.
+ */
+export const compareWithShown = (step: RunStep, shown: readonly RunStep[]): Comparison => {
+  const actions = actionsIn(step)
+  if (actions.length === 0) return { kind: 'as-shown', remaining: shown }
+  const surplus = shown.map((candidate) => {
+    const approved = new Set(actionsIn(candidate).map(({ key }) => key))
+    return actions.filter(({ key }) => !approved.has(key))
+  })
+  const match = surplus.findIndex(({ length }) => length === 0)
+  if (match >= 0) return { kind: 'as-shown', remaining: shown.slice(match + 1) }
+  const [closest] = surplus.sort((a, b) => a.length - b.length)
+  return { kind: 'different', differences: [...new Set(closest?.map(({ text }) => text) ?? [step.summary])] }
+}
