@@ -4,10 +4,10 @@ import type { Lab } from '../../lab/lab.js'
 import { run } from '../../lab/runner.js'
 import { writePem } from '../../src/pki/certificate.js'
 import { longTest } from '../extent.js'
-import { craft, type Crafted, EXT } from '../pki/go-x509/craft.js'
+import { cn, craft, type Crafted, EXT } from '../pki/craft.js'
 import { makeCa, type TestCa } from '../pki/openssl.js'
 import { e2eLab, resetHosts, VERSION } from './lab.js'
-import { refused, tracesOf } from './refusal.js'
+import { failed, refused, tracesOf } from './refusal.js'
 import { passed } from './shape.js'
 
 const HOSTS = [1, 2, 3]
@@ -30,6 +30,9 @@ const given = ({ certPem, keyPem }: TestCa): Record<string, string> => ({
   'ca-cert': certPem,
   'ca-key': keyPem,
 })
+
+/** Only etcd finds this flaw: OpenSSL allows an @ in a PrintableString, and Go does not. */
+const unreadableForGo = (): TestCa => asTestCa(craft({ subject: cn('a@b', 0x13) }))
 
 let lab: Lab
 let inputs: Record<string, string>
@@ -84,6 +87,36 @@ describe('a CA from which etcd would take no certificate', () => {
   })
 })
 
+/** Returns, for each host, its etcd processes and the digests of its certificates and keys. */
+const membersAndPairs = (): Promise<readonly string[]> =>
+  Promise.all(
+    HOSTS.map((host) =>
+      lab.on(
+        host,
+        "pgrep -x etcd; find /etc -type f \\( -name ca.pem -o -name 'etcd*.pem' \\) -exec sha256sum {} + | sort",
+      ),
+    ),
+  )
+
+/** Runs a deploy that must fail with etcd's own reason, before any member or certificate has changed. */
+const expectRejectedByEtcd = async (more: Record<string, string>, reason: RegExp): Promise<void> => {
+  const before = await membersAndPairs()
+  expect(failed(await run({ ...inputs, ...more })).failure).toMatch(reason)
+  expect(await membersAndPairs()).toEqual(before)
+}
+
+describe('a flaw that only the etcd on the host finds stops a bootstrap', () => {
+  afterAll(() => resetHosts(lab))
+
+  test('a CA that Go cannot parse', () =>
+    expectRejectedByEtcd(given(unreadableForGo()), /x509: .*PrintableString/))
+
+  test('a signer that uses SHA-1', () => {
+    const command = `openssl x509 -req -sha1 -CA ${lab.ca.certFile} -CAkey ${lab.ca.keyFile} -set_serial 7 -days 90 -copy_extensions copyall`
+    return expectRejectedByEtcd({ 'ca-key': '', 'ca-sign-command': command }, /x509: .*insecure algorithm/)
+  })
+})
+
 describe('a running cluster whose CA has name constraints', () => {
   let ca: Record<string, string>
 
@@ -105,6 +138,12 @@ describe('a running cluster whose CA has name constraints', () => {
     }
     expect(await tracesOf(lab, HOSTS)).toEqual(before)
     passed(await run({ ...inputs, ...ca, operation: 'health' }))
+  })
+
+  test('is not restarted with a bundle that etcd cannot parse', async () => {
+    expect((await membersAndPairs()).join()).toContain('ca.pem')
+    const bundle = `${ca['ca-cert']}${unreadableForGo().certPem}`
+    await expectRejectedByEtcd({ ...ca, 'ca-cert': bundle }, /x509: .*PrintableString/)
   })
 
   longTest('gets one more name that the CA may sign for', async () => {

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { RunnerEnvironment } from '../../src/inputs/read.js'
 import { writePem } from '../../src/pki/certificate.js'
-import { cn, craft, type Crafted, ecKeys, EXT, NAME } from '../pki/go-x509/craft.js'
+import { cn, craft, type Crafted, ecKeys, EXT, NAME } from '../pki/craft.js'
 import { makeCa } from '../pki/openssl.js'
 import {
   ca,
@@ -28,15 +28,10 @@ const serverOnly = makeCa({
   issuer: ca,
   extensions: ['basicConstraints=CA:FALSE', 'extendedKeyUsage=serverAuth'],
 })
-const oddClient = makeCa({
-  subject: '/CN=odd',
-  issuer: ca,
-  extensions: [
-    'basicConstraints=CA:FALSE',
-    'extendedKeyUsage=clientAuth',
-    'subjectKeyIdentifier=critical,hash',
-  ],
-})
+const oddClient = {
+  certPem: writePem('CERTIFICATE', craft({ extensions: [EXT.both, EXT.both] }).der),
+  keyPem: ecKeys().privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),
+}
 const base64 = (text: string): string => Buffer.from(text).toString('base64')
 
 describe('the CA of a deploy', () => {
@@ -56,7 +51,7 @@ describe('the CA of a deploy', () => {
       'no CA',
       { 'ca-cert': noCa.certPem, 'ca-key': noCa.keyPem },
       [
-        'ca-cert (secret) is not the certificate of a CA (CN=leaf says CA:FALSE); give the certificate that signs ' +
+        'ca-cert (secret) is not the certificate of a CA (CN=leaf has CA:FALSE); give the certificate that signs ' +
           `others ${from('ca-cert')}`,
       ],
     ],
@@ -113,7 +108,7 @@ describe('the client certificate', () => {
       'a client that etcd does not read',
       { 'client-cert': oddClient.certPem, 'client-key': oddClient.keyPem },
       [
-        'client-cert (secret) would be rejected by etcd: it has a critical subjectKeyIdentifier extension, which Go does not read ' +
+        'client-cert (secret) would be rejected by etcd: it has the extension extendedKeyUsage twice, which Go does not read ' +
           from('client-cert'),
       ],
     ],

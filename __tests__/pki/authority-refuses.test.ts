@@ -126,7 +126,7 @@ describe('checkAuthority refuses', () => {
       leaf.certPem,
       leaf.keyPem,
       now,
-      ['ca-cert is not the certificate of a CA (CN=leaf says CA:FALSE)'],
+      ['ca-cert is not the certificate of a CA (CN=leaf has CA:FALSE)'],
     ],
     [
       'a certificate that does not say',

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { parseCertificate } from '../../src/pki/certificate.js'
-import { craft, utc } from './go-x509/craft.js'
+import { craft, utc } from './craft.js'
 
 it.each([
   ['200101000000Z', true],

@@ -14,20 +14,7 @@ import {
   requestFor,
 } from '../../src/pki/issue.js'
 import { intermediate, now, root } from './cas.js'
-import {
-  cn,
-  craft,
-  type Craft,
-  type Crafted,
-  ecKeys,
-  EXT,
-  ext,
-  hex,
-  NAME,
-  octets,
-  rsaKeys,
-  seq,
-} from './go-x509/craft.js'
+import { cn, craft, type Craft, type Crafted, ecKeys, EXT, ext, hex, NAME, rsaKeys, seq } from './craft.js'
 import { authorityOf, desiredCertificates, memberAt } from './members.js'
 import { makeCa, makeKey, openssl, textOfCertificate, verifyWithOpenssl } from './openssl.js'
 
@@ -268,22 +255,6 @@ describe('a CA from which etcd takes no certificate at all is refused', () => {
     ],
     ['an extension twice', { extensions: [EXT.ca(), EXT.ca()] }, 'has the extension basicConstraints twice'],
     ['a negative serial number', { serial: hex('0201ff') }, 'has a negative serial number'],
-    ['version 4', { version: hex('a003020103') }, 'has a version other than 1 to 3'],
-    [
-      'a critical key identifier',
-      { extensions: [EXT.ca(), ext('2.5.29.14', octets(hex('01')), true)] },
-      'has a critical subjectKeyIdentifier extension',
-    ],
-    [
-      'a bad text in its name',
-      { subject: cn('a@b', 0x13) },
-      'has characters in its issuer that a PrintableString must not hold',
-    ],
-    [
-      'a malformed constraint',
-      { extensions: [EXT.ca(), EXT.constraints([NAME.ip(1, 2, 3, 4)], [])] },
-      'has an IP name constraint of 4 octets',
-    ],
   ])('because Go does not read it: %s', (_, ca, rule) => {
     expect(rulesFor(ca)).toEqual([expect.stringContaining(`ca-cert cannot be read by etcd: CN=`)])
     expect(rulesFor(ca)).toEqual([expect.stringContaining(rule)])
@@ -303,12 +274,10 @@ describe('a CA from which etcd takes no certificate at all is refused', () => {
     [
       'critical policy constraints',
       { extensions: [EXT.ca(), ext('2.5.29.36', seq(hex('800100')), true)] },
-      'policyConstraints',
+      '2.5.29.36',
     ],
   ])('because its certificates are refused: %s', (_, ca, rule) => {
-    expect(rulesFor(ca)).toEqual([
-      expect.stringContaining(`ca-cert cannot sign for etcd: a certificate from it comes from CN=ca`),
-    ])
+    expect(rulesFor(ca)).toEqual([expect.stringContaining(`ca-cert cannot sign for etcd: CN=ca`)])
     expect(rulesFor(ca)).toEqual([expect.stringContaining(rule)])
   })
 
@@ -319,6 +288,15 @@ describe('a CA from which etcd takes no certificate at all is refused', () => {
     ) as string
     expect(rulesFor({}, [odd])).toEqual([expect.stringContaining('ca-cert cannot be read by etcd: CN=odd')])
     expect(checkCaBundle(pemOf(craft()) + pemOf(odd), now).problems).toEqual([{ input: 'ca-cert', rule }])
+  })
+
+  it('not for unknown extensions and constraints that are not critical', () => {
+    const extensions = [
+      EXT.ca(),
+      ext('1.2.3', hex('0500')),
+      EXT.constraints([NAME.directory('x')], [], false),
+    ]
+    expect(rulesFor({ extensions })).toEqual([])
   })
 
   it('not for another one that merely cannot sign', () => {

@@ -302,11 +302,11 @@ describe('a certificate that is signed elsewhere', () => {
       (request) => JSON.stringify({ c: sign(request) }),
       /^it printed a certificate that cannot be read$/,
     ],
-    ['its own certificate', () => ca.certPem, /^the certificate is for another key than the request$/],
+    ['its own certificate', () => ca.certPem, /^the certificate does not match the key of the request$/],
     [
       'that of another request',
       async () => sign(signingRequest(asked(), await other)),
-      /^the certificate is for another key/,
+      /^the certificate does not match the key/,
     ],
     [
       'one of another CA',

@@ -208,7 +208,7 @@ it.each([
     /refuses connections from here for now .*PerSourcePenalties/,
     /in a few minutes/,
   ],
-  ['Exceeded MaxStartups', /takes no more connections for now/, /raise MaxStartups/],
+  ['Exceeded MaxStartups', /accepts no more connections for now/, /raise MaxStartups/],
   ['HTTP/1.1 400 Bad\u001b Request', /\(it said: HTTP\/1\.1 400 Bad{U\+001B} Request\)/, /this port is sshd/],
 ])('a connection that is hung up is explained by the words that came: %s', async (said, why, next) => {
   const facts = await factsOf((socket) => socket.end(`${said}\r\n`))

@@ -180,7 +180,7 @@ describe('run', () => {
     stdin.push('half')
     await started(2)
     stdin.destroy(new Error('disk on fire'))
-    expect((await failing).facts.why).toBe('its input broke off (disk on fire)')
+    expect((await failing).facts.why).toBe('reading its input failed (disk on fire)')
   })
 
   it('queues what is more than eight sessions', async () => {

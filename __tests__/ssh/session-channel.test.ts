@@ -79,7 +79,7 @@ it('runs commands in sessions that were opened ahead', async () => {
   const results = await Promise.all([session.run(echo('1')), session.run(echo('2'))])
   expect(results.map(({ stdout }) => stdout)).toEqual(['1\n', '2\n'])
   const failure = await failureOf(session.run(echo('3', { timeoutMs: 200 })))
-  expect(failure.facts.why).toMatch(/^sshd refused one more session/)
+  expect(failure.facts.why).toMatch(/^sshd kept refusing a new session/)
 })
 
 it('opens others in the place of those that it has used', async () => {
@@ -115,7 +115,7 @@ it('does not know what became of a command whose spare session was closed as it 
   server.closeIdle()
   const failure = await failureOf(session.run(echo('1')))
   expect(failure.facts).toMatchObject({
-    why: 'the SSH connection broke while it was started (the server closed its session)',
+    why: 'the SSH connection broke while the command was starting (the server closed its session)',
     state: 'it is not known whether it took effect',
   })
   await sleep(100)

@@ -28,7 +28,7 @@ describe('sudo', () => {
   it.each([
     ['a password is required', 'echo "sudo: a password is required" >&2; exit 1', /asks for a password/],
     ['not in sudoers', 'echo "ops is not in the sudoers file." >&2; exit 1', /does not allow it/],
-    ['a terminal', 'echo "sudo: sorry, you must have a tty to run sudo" >&2; exit 1', /wants a terminal/],
+    ['a terminal', 'echo "sudo: sorry, you must have a tty to run sudo" >&2; exit 1', /requires a terminal/],
     ['other words', 'echo "sudo: Ein Fehler" >&2; exit 1', /sudo failed \(sudo: Ein Fehler\)/],
     ['another user than root', 'echo 1000', /sudo failed \(1000\)/],
   ])('refusing with %s is told at once', async (_name, script, why) => {

@@ -4,12 +4,11 @@ import type { Member } from '../cluster/member.js'
 import { type Asked, wordOf, needsOf } from '../cluster/operations.js'
 import { checkAuthority, type Authority } from '../pki/authority.js'
 import { checkCaBundle, kubernetesCaWarnings } from '../pki/ca-bundle.js'
-import { readPem } from '../pki/certificate.js'
+import { certificatesIn } from '../pki/certificate.js'
 import { checkSubject, type SubjectAltNames, sortSans } from '../pki/der.js'
-import type { GoProblem } from '../pki/go-x509/problem.js'
-import { judgeProspect } from '../pki/go-x509/verify.js'
 import { requestFor } from '../pki/issue.js'
 import { checkIssuer, type Issuer } from '../pki/issuer.js'
+import { type ChainProblem, verifyBeforeSigning } from '../pki/verify.js'
 import { checkClientPair, type ClientPair } from './client-pair.js'
 import { type Form, complete } from './form.js'
 import { isWithin, oneOf, integer, durationUpTo, parseSan, parseSubject } from './parse.js'
@@ -230,11 +229,11 @@ const problemsFor = (
   { caPem, issuerPem }: DesiredCertificates,
   sans: SubjectAltNames,
   at: Date,
-): readonly GoProblem[] => {
-  const bundle = readPem(caPem).map(({ der }) => der)
-  const issuers = issuerPem === undefined ? bundle : readPem(issuerPem).map(({ der }) => der)
+): readonly ChainProblem[] => {
+  const bundle = certificatesIn(caPem)
+  const issuers = issuerPem === undefined ? bundle : certificatesIn(issuerPem)
   const usable = issuers
-    .map((issuer) => judgeProspect({ bundle, issuer, sans, at }))
+    .map((issuer) => verifyBeforeSigning({ bundle, issuer, sans, at }))
     .filter((problems) => problems.every(({ kind }) => kind === 'names'))
   return usable.some((problems) => problems.length === 0) ? [] : (usable[0] ?? [])
 }

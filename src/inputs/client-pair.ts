@@ -1,15 +1,14 @@
 import { createPrivateKey, type KeyObject } from 'node:crypto'
 import { isPrivateKeyLabel } from '../pki/ca-bundle.js'
 import {
+  allowsUsage,
   isCertificateLabel,
   parseCertificate,
   type CertificateFacts,
   readPem,
   writePem,
 } from '../pki/certificate.js'
-import { ANY_EXTENDED_USAGE, EXTENDED_USAGE } from '../pki/der.js'
-import { verifyAsGo } from '../pki/go-x509/verify.js'
-import { isTrustedBy } from '../pki/trust.js'
+import { verifyChain, whyGoCannotParse } from '../pki/verify.js'
 import { toTheSecond } from '../time/format.js'
 
 /** A client certificate and its key, as PEM in its plain form whatever form they came in. */
@@ -43,7 +42,7 @@ export const checkClientPair = (
   if (typeof key === 'string') problems.push({ input: 'client-key', rule: key })
   if (leaf !== undefined && typeof certificates !== 'string') {
     const own = flawsOf(leaf, now)
-    const flaws = own.length > 0 ? own : refusalsOf(pemOf(certificates), caPem, now)
+    const flaws = own.length > 0 ? own : refusalsOf(certificates, caPem, now)
     problems.push(...flaws.map((rule) => ({ input: 'client-cert' as const, rule })))
     if (typeof key !== 'string' && !leaf.x509.checkPrivateKey(key)) {
       problems.push({ input: 'client-key', rule: 'does not belong to the certificate in client-cert' })
@@ -63,10 +62,13 @@ const pemOf = (certificates: readonly CertificateFacts[]): string =>
   certificates.map(({ pem }) => pem).join('')
 
 /** Members may trust other CAs for clients than the one they are known by, so a CA that is not in `ca-cert` is nothing to refuse. */
-const refusalsOf = (certificatePem: string, caPem: string, at: Date): readonly string[] =>
-  verifyAsGo({ certificatePem, caPem, at, usages: ['clientAuth'] })
-    .filter(({ kind }) => kind !== 'trust' && (kind !== 'authority' || isTrustedBy(certificatePem, caPem)))
-    .map(({ rule }) => `would be rejected by etcd: it ${rule}`)
+const refusalsOf = (chain: readonly CertificateFacts[], caPem: string, at: Date): readonly string[] =>
+  [
+    ...chain.flatMap((certificate) => whyGoCannotParse(certificate) ?? []).slice(0, 1),
+    ...verifyChain({ certificatePem: pemOf(chain), caPem, at, usages: ['clientAuth'] })
+      .filter(({ kind }) => kind !== 'authority')
+      .map(({ rule }) => rule),
+  ].map((rule) => `would be rejected by etcd: it ${rule}`)
 
 /** The certificates in a text, or what is wrong with it. */
 const certificatesOf = (text: string): readonly CertificateFacts[] | string => {
@@ -101,14 +103,12 @@ const keyOf = (text: string): KeyObject | string => {
   }
 }
 
-const flawsOf = ({ notBefore, notAfter, extendedUsages }: CertificateFacts, now: Date): readonly string[] => {
+const flawsOf = (leaf: CertificateFacts, now: Date): readonly string[] => {
+  const { notBefore, notAfter } = leaf
   const flaws: string[] = []
   if (notAfter < now) flaws.push(`expired at ${toTheSecond(notAfter)}`)
   if (notBefore > now) flaws.push(`is not valid before ${toTheSecond(notBefore)}`)
-  if (
-    extendedUsages &&
-    ![EXTENDED_USAGE.clientAuth, ANY_EXTENDED_USAGE].some((use) => extendedUsages.includes(use))
-  ) {
+  if (!allowsUsage(leaf, 'clientAuth')) {
     flaws.push('is not a client certificate: its extended key usage lacks clientAuth')
   }
   return flaws

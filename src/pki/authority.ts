@@ -50,7 +50,7 @@ export const checkAuthority = (certPem: string, keyPem: string, now: Date): Auth
   const issuer = matching ?? bundle.certificates[0]
   const problems = [...bundle.problems, ...keyProblems]
   if (issuer !== undefined) {
-    problems.push(...problemsOfIssuer(issuer, bundle.certificates, now))
+    problems.push(...problemsOfIssuer(issuer, now))
     if (key !== undefined && matching === undefined) {
       problems.push(caKeyProblem(notTheKeyOf(issuer, bundle.certificates.length)))
     }

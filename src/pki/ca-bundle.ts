@@ -1,6 +1,8 @@
 import { type KeyObject, createPrivateKey } from 'node:crypto'
 import { toTheSecond } from '../time/format.js'
 import {
+  allowsUsage,
+  certificatesIn,
   isCertificateLabel,
   kindOf,
   type PemBlock,
@@ -8,10 +10,8 @@ import {
   type CertificateFacts,
   parseCertificate,
 } from './certificate.js'
-import { formatName, ANY_EXTENDED_USAGE, EXTENDED_USAGE } from './der.js'
-import { readAsGo } from './go-x509/certificate.js'
-import type { GoProblemKind } from './go-x509/problem.js'
-import { judgeProspect } from './go-x509/verify.js'
+import { formatName } from './der.js'
+import { unknownCriticalExtensions, whyGoCannotParse } from './verify.js'
 
 /** What is wrong with the text of an input; the rule is a clause that follows the input's name. Holds no secret. */
 export interface PkiProblem {
@@ -38,6 +38,9 @@ const FORMATS: Readonly<Record<string, 'pkcs1' | 'pkcs8' | 'sec1'>> = {
 
 /** Kinds that etcd's Go code accepts as a CA's key and that `sign` in authority.ts knows. */
 const EC_KINDS = ['ecdsa-p256', 'ecdsa-p384', 'ecdsa-p521']
+
+/** Go 1.24 and newer reject smaller keys. */
+const MIN_RSA_BITS = 1024
 
 export const isPrivateKeyLabel = (label: string): boolean => label.endsWith('PRIVATE KEY')
 
@@ -78,7 +81,7 @@ const readBlock = (block: PemBlock): CaKeyRead => {
 const judged = (key: KeyObject): CaKeyRead => {
   const kind = kindOf(key)
   const bits = key.asymmetricKeyDetails?.modulusLength ?? 0
-  if (key.asymmetricKeyType === 'rsa' && bits < 1024) {
+  if (key.asymmetricKeyType === 'rsa' && bits < MIN_RSA_BITS) {
     return keyRefused(`is an RSA key of ${bits} bits, which etcd rejects; use a CA with 2048 bits or more`)
   }
   if (key.asymmetricKeyType !== 'rsa' && !EC_KINDS.includes(kind) && kind !== 'ed25519') {
@@ -108,9 +111,6 @@ const keyRefused = (rule: string): CaKeyRead => ({
 })
 
 const WARN_BEFORE_MS = 30 * 86_400_000
-
-/** Unreadable certificates are told where the bundle is read. */
-const TOLD_OTHERWISE: readonly GoProblemKind[] = ['form', 'time', 'authority', 'usage']
 
 export interface CaBundleRead {
   /** In the order of the text; empty where it could not be read. */
@@ -165,7 +165,7 @@ export const readCaBundle = (text: string): CaBundleRead => {
 
 /** etcd refuses the whole file for one certificate that Go does not read (client/pkg/tlsutil NewCertPool). */
 const unreadableForEtcd = (certificate: CertificateFacts): readonly string[] => {
-  const { refusal } = readAsGo(certificate.x509.raw)
+  const refusal = whyGoCannotParse(certificate)
   if (refusal === undefined) return []
   return [
     `cannot be read by etcd: ${formatName(certificate.subject)} ${refusal}; etcd would not start with it, ` +
@@ -181,17 +181,17 @@ export const problemsOfCa = (certificate: CertificateFacts, now: Date): readonly
   const { isCa, maySignCertificates, notBefore, notAfter } = certificate
   const problems: string[] = []
   if (notAfter < now) {
-    problems.push(`expired at ${toTheSecond(notAfter)}; give a CA certificate that is valid today`)
+    problems.push(`expired at ${toTheSecond(notAfter)}; use a CA certificate that is valid today`)
   }
   if (notBefore > now) {
     problems.push(
-      `is not valid before ${toTheSecond(notBefore)}; check the runner's clock, which says ${toTheSecond(now)}`,
+      `is not valid before ${toTheSecond(notBefore)}; check the runner's clock, which shows ${toTheSecond(now)}`,
     )
   }
   if (isCa !== true) {
     problems.push(
       `is not the certificate of a CA (${formatName(certificate.subject)} ` +
-        `${isCa === undefined ? 'has no basicConstraints' : 'says CA:FALSE'}); give the certificate that signs others`,
+        `${isCa === undefined ? 'has no basicConstraints' : 'has CA:FALSE'}); give the certificate that signs others`,
     )
   }
   if (maySignCertificates === false) {
@@ -201,14 +201,18 @@ export const problemsOfCa = (certificate: CertificateFacts, now: Date): readonly
   if (isCa === true && missing.length > 0) {
     problems.push(`may not sign etcd certificates: its extended key usage lacks ${missing.join(' and ')}`)
   }
-  return [...problems, ...refusalsOfAll(certificate, now)]
+  for (const name of unknownCriticalExtensions(certificate)) {
+    problems.push(
+      `cannot sign for etcd: ${formatName(certificate.subject)} has the critical extension ${name}, which Go rejects`,
+    )
+  }
+  // A plan has no ca-key, so the size is checked here too.
+  const bits = certificate.x509.publicKey.asymmetricKeyDetails?.modulusLength
+  if (bits !== undefined && bits < MIN_RSA_BITS) {
+    problems.push(`cannot sign for etcd: its key has ${bits} bits; use a CA with 2048 bits or more`)
+  }
+  return problems
 }
-
-/** Why Go would refuse whatever this CA signs, apart from what is said in better words above. */
-const refusalsOfAll = ({ x509 }: CertificateFacts, now: Date): readonly string[] =>
-  judgeProspect({ bundle: [x509.raw], issuer: x509.raw, sans: { dns: [], ips: [] }, at: now })
-    .filter(({ kind }) => !TOLD_OTHERWISE.includes(kind))
-    .map(({ rule }) => `cannot sign for etcd: a certificate from it ${rule}`)
 
 /** What is worth knowing of the CA that signs. */
 export const warningsOfCa = ({ notAfter }: CertificateFacts, now: Date): readonly string[] => {
@@ -230,10 +234,8 @@ export const warningsOfOther = (certificate: CertificateFacts, now: Date): reado
 }
 
 /** Extended key usages of etcd's certificates that this CA certificate does not pass on; Go checks the whole chain. */
-const missingUsages = ({ extendedUsages }: CertificateFacts): readonly string[] => {
-  if (extendedUsages === undefined || extendedUsages.includes(ANY_EXTENDED_USAGE)) return []
-  return Object.entries(EXTENDED_USAGE).flatMap(([name, oid]) => (extendedUsages.includes(oid) ? [] : [name]))
-}
+const missingUsages = (ca: CertificateFacts): readonly string[] =>
+  (['serverAuth', 'clientAuth'] as const).filter((usage) => !allowsUsage(ca, usage))
 
 const SWAPPED = 'contains a private key, not a certificate; were ca-cert and ca-key swapped?'
 
@@ -257,9 +259,7 @@ const KUBERNETES = new Set(['kubernetes', 'kubernetes-ca'])
  * Kubernetes' (each kubelet, each user) could read and write all of etcd. Only the name is known, so it is only a warning.
  */
 export const kubernetesCaWarnings = (pem: string): readonly string[] =>
-  readPem(pem)
-    .filter(({ label }) => isCertificateLabel(label))
-    .flatMap(({ der }) => parseCertificate(der) ?? [])
+  certificatesIn(pem)
     .filter(({ subject }) => subject.some(([name, value]) => name === 'CN' && KUBERNETES.has(value)))
     .map(
       ({ subject }) =>

@@ -4,11 +4,14 @@ import {
   contentOf,
   decode,
   encode,
-  isBoolean,
+  isTrue,
   isContext,
   oidOf,
   type DistinguishedName,
   decodeName,
+  ANY_EXTENDED_USAGE,
+  EXTENDED_USAGE,
+  type ExtendedUsage,
   EXTENSION,
   type SubjectAltNames,
   decodeSans,
@@ -74,6 +77,13 @@ const damaged = (label: string, damage: string): PemBlock => ({
   damage,
 })
 
+/** An X.509 extension: its dotted OID and the DER of its value. */
+export interface Extension {
+  readonly id: string
+  readonly critical: boolean
+  readonly value: Buffer
+}
+
 /** What a certificate says. */
 export interface CertificateFacts {
   /** This certificate alone, as PEM in its canonical form. */
@@ -83,6 +93,9 @@ export interface CertificateFacts {
   /** The subject's own octets: issuers are matched by them. */
   readonly subjectDer: Buffer
   readonly issuer: DistinguishedName
+  readonly issuerDer: Buffer
+  /** All extensions in their order, repeated ones included. */
+  readonly extensions: readonly Extension[]
   /** Lower-case hex. */
   readonly serial: string
   readonly sans: SubjectAltNames
@@ -107,6 +120,26 @@ export const readCertificate = (pem: string): CertificateFacts | undefined => {
   const block = readPem(pem).find(({ label }) => isCertificateLabel(label))
   return block === undefined ? undefined : parseCertificate(block.der)
 }
+
+/** Returns all readable certificates of a PEM text, in order. */
+export const certificatesIn = (pem: string): readonly CertificateFacts[] =>
+  readPem(pem)
+    .filter(({ label }) => isCertificateLabel(label))
+    .flatMap(({ der }) => parseCertificate(der) ?? [])
+
+/** Checks whether two certificates have the same name and key. Either then verifies all that the CA signs. */
+export const isSameCa = (a: CertificateFacts, b: CertificateFacts): boolean =>
+  a.subjectDer.equals(b.subjectDer) && a.x509.publicKey.equals(b.x509.publicKey)
+
+/** Checks for an extended key usage. A certificate without the extension allows every usage. */
+export const allowsUsage = (
+  { extendedUsages }: Pick<CertificateFacts, 'extendedUsages'>,
+  usage: ExtendedUsage,
+): boolean => extendedUsages?.some((id) => id === ANY_EXTENDED_USAGE || id === EXTENDED_USAGE[usage]) ?? true
+
+/** Returns the DER value of the extension with this OID, or undefined if there is none. */
+export const extensionValue = (extensions: readonly Extension[], oid: string): Buffer | undefined =>
+  extensions.findLast(({ id }) => id === oid)?.value
 
 export const isCertificateLabel = (label: string): boolean =>
   label === 'CERTIFICATE' || label === 'X509 CERTIFICATE'
@@ -159,17 +192,19 @@ const factsOf = (x509: X509Certificate): CertificateFacts => {
   // A certificate of version 1 has no version field.
   const [, , issuer, , subject] = fields[0] && isContext(fields[0], 0) ? fields.slice(1) : fields
   const extensions = extensionsOf(fields.find((field) => isContext(field, 3)))
-  const sans = extensions.get(EXTENSION.subjectAltName)
-  const usages = extensions.get(EXTENSION.extendedKeyUsage)
-  const constraints = extensions.get(EXTENSION.basicConstraints)
-  const keyUsage = extensions.get(EXTENSION.keyUsage)
-  const keyIdentifier = extensions.get(EXTENSION.subjectKeyIdentifier)
+  const sans = extensionValue(extensions, EXTENSION.subjectAltName)
+  const usages = extensionValue(extensions, EXTENSION.extendedKeyUsage)
+  const constraints = extensionValue(extensions, EXTENSION.basicConstraints)
+  const keyUsage = extensionValue(extensions, EXTENSION.keyUsage)
+  const keyIdentifier = extensionValue(extensions, EXTENSION.subjectKeyIdentifier)
   return {
     pem: writePem('CERTIFICATE', x509.raw),
     x509,
     subject: decodeName(subject),
     subjectDer: subject === undefined ? Buffer.alloc(0) : encode(subject),
     issuer: decodeName(issuer),
+    issuerDer: issuer === undefined ? Buffer.alloc(0) : encode(issuer),
+    extensions,
     serial: x509.serialNumber.toLowerCase(),
     sans: sans === undefined ? { dns: [], ips: [] } : decodeSans(decode(sans)),
     notBefore: dateOf(x509.validFrom),
@@ -191,18 +226,15 @@ const dateOf = (text: string): Date => {
   return date
 }
 
-/** OID -> DER of the extension's value. */
-const extensionsOf = (field: Parameters<typeof childrenOf>[0]): ReadonlyMap<string, Buffer> =>
-  new Map(
-    childrenOf(childrenOf(field)[0]).map((extension) => {
-      const parts = childrenOf(extension)
-      return [oidOf(parts[0]), contentOf(parts.at(-1))] as const
-    }),
-  )
+const extensionsOf = (field: Parameters<typeof childrenOf>[0]): readonly Extension[] =>
+  childrenOf(childrenOf(field)[0]).map((extension) => {
+    const parts = childrenOf(extension)
+    return { id: oidOf(parts[0]), critical: isTrue(parts[1]), value: contentOf(parts.at(-1)) }
+  })
 
 const saysCa = (basicConstraints: Buffer): boolean => {
   const [first] = childrenOf(decode(basicConstraints))
-  return isBoolean(first) && contentOf(first)[0] !== 0
+  return isTrue(first)
 }
 
 /** keyCertSign is bit 5, counted from the highest bit of the first octet. */

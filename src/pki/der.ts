@@ -76,8 +76,9 @@ export const oidOf = (node: Der | undefined): string =>
 export const isContext = (node: Der, tag: number): boolean =>
   node.tagClass === CONTEXT_SPECIFIC && (node.type as number) === tag
 
-export const isBoolean = (node: Der | undefined): boolean =>
-  node?.tagClass === UNIVERSAL && node.type === Type.BOOLEAN
+/** Checks whether a value is the BOOLEAN true. */
+export const isTrue = (node: Der | undefined): boolean =>
+  node?.tagClass === UNIVERSAL && node.type === Type.BOOLEAN && contentOf(node)[0] !== 0
 
 /** A distinguished name as its attributes in order: [["C","CN"],["CN","etcd"]]. */
 export type DistinguishedName = readonly (readonly [string, string])[]
@@ -144,7 +145,7 @@ export const checkSubject = (subject: DistinguishedName): readonly string[] =>
 export const encodeName = (subject: DistinguishedName): Der => {
   const problems = checkSubject(subject)
   if (problems.length > 0) {
-    throw new Failure({ what: 'cannot make a certificate with this subject', why: problems.join('; ') })
+    throw new Failure({ what: 'cannot create a certificate with this subject', why: problems.join('; ') })
   }
   return sequence(
     ...subject.flatMap(([name, value]) => {
@@ -180,6 +181,7 @@ export const EXTENSION = {
   keyUsage: '2.5.29.15',
   subjectAltName: '2.5.29.17',
   basicConstraints: '2.5.29.19',
+  nameConstraints: '2.5.29.30',
   authorityKeyIdentifier: '2.5.29.35',
   extendedKeyUsage: '2.5.29.37',
 } as const
@@ -209,8 +211,9 @@ export interface SubjectAltNames {
   readonly ips: readonly string[]
 }
 
-const TAG_DNS = 2
-const TAG_IP = 7
+/** Tags of the two kinds of GeneralName that the action uses. */
+export const TAG_DNS = 2
+export const TAG_IP = 7
 
 /** 4 or 16 octets of an address; undefined where the text is none (a zone such as `%eth0` is none either). */
 export const ipOctets = (text: string): Buffer | undefined => {

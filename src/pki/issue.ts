@@ -29,7 +29,7 @@ import {
   sortSans,
   set,
 } from './der.js'
-import { verifyAsGo } from './go-x509/verify.js'
+import { type ChainToVerify, verifyChain } from './verify.js'
 
 /** What a certificate is to say. */
 export interface CertificateTemplate {
@@ -130,19 +130,9 @@ const checkValidity = ({ issuer }: Authority, { notBefore, notAfter }: Certifica
 
 const outOfRange = (why: string): Failure => new Failure({ what: 'cannot issue a certificate', why })
 
-/** A certificate that was just signed, and in front of whom it has to hold. */
-export interface Acceptance {
-  /** The leaf, and the intermediate CAs behind it. */
-  readonly certificatePem: string
-  /** The bundle that goes to the hosts with it. */
-  readonly caPem: string
-  readonly at: Date
-  readonly usages: readonly ExtendedUsage[]
-}
-
 /** Lets a new certificate go on its way only if etcd, that is Go's verifier, would accept it; throws Failure with all that it would not. */
-export const insistOnAcceptance = ({ certificatePem, caPem, at, usages }: Acceptance): void => {
-  const problems = verifyAsGo({ certificatePem, caPem, at, usages })
+export const insistOnAcceptance = ({ certificatePem, caPem, at, usages }: ChainToVerify): void => {
+  const problems = verifyChain({ certificatePem, caPem, at, usages })
   if (problems.length === 0) return
   throw new Failure({
     what: 'created a certificate that etcd would reject, and discarded it',

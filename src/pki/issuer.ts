@@ -9,8 +9,6 @@ import {
 } from './ca-bundle.js'
 import type { CertificateFacts } from './certificate.js'
 import { formatName } from './der.js'
-import { readAsGo } from './go-x509/certificate.js'
-import { sizeProblems } from './go-x509/verify.js'
 
 /** The CA that members' certificates come from, whoever has its key. Public. */
 export interface Issuer {
@@ -35,7 +33,7 @@ export const checkIssuer = (certPem: string, now: Date): IssuerCheck => {
   const { certificates, problems: unreadable } = readCaBundle(certPem)
   const [issuer] = certificates
   if (issuer === undefined) return { problems: unreadable, warnings: [] }
-  const problems = [...unreadable, ...problemsOfIssuer(issuer, certificates, now)]
+  const problems = [...unreadable, ...problemsOfIssuer(issuer, now)]
   if (problems.length > 0) return { problems, warnings: [] }
   return {
     issuer: issuerOf(issuer, certificates),
@@ -51,16 +49,11 @@ export const issuerOf = (issuer: CertificateFacts, bundle: readonly CertificateF
 })
 
 /** Why it cannot be the CA that signs for members. */
-export const problemsOfIssuer = (
-  issuer: CertificateFacts,
-  bundle: readonly CertificateFacts[],
-  now: Date,
-): readonly PkiProblem[] => [
+export const problemsOfIssuer = (issuer: CertificateFacts, now: Date): readonly PkiProblem[] => [
   ...problemsOfCa(issuer, now).map(caCertProblem),
   ...(issuer.x509.raw.includes(issuer.subjectDer)
     ? []
     : [caCertProblem('is not encoded in DER as X.509 requires; reissue the CA certificate')]),
-  ...problemsOfSent(issuer, bundle),
 ]
 
 /** What is worth knowing of it, and of the others in the bundle. */
@@ -73,15 +66,6 @@ export const warningsOfIssuer = (
   ...bundle.flatMap((certificate) => (certificate === issuer ? [] : warningsOfOther(certificate, now))),
   ...warningsOfChain(issuer, bundle),
 ]
-
-/** The CAs that members send behind their certificates; what Go has against the keys of those above the issuer. */
-const problemsOfSent = (
-  issuer: CertificateFacts,
-  bundle: readonly CertificateFacts[],
-): readonly PkiProblem[] =>
-  sizeProblems(sentBehind(issuer, bundle).flatMap(({ x509 }) => readAsGo(x509.raw).certificate ?? [])).map(
-    ({ rule }) => caCertProblem(`cannot be sent with the members' certificates: a CA below the root ${rule}`),
-  )
 
 const sentBehind = (
   issuer: CertificateFacts,

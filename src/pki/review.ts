@@ -2,25 +2,18 @@ import type { KeyObject } from 'node:crypto'
 import { count } from '../text.js'
 import { toTheSecond } from '../time/format.js'
 import {
+  allowsUsage,
   type CertificateFacts,
+  certificatesIn,
   isCertificateLabel,
   parseCertificate,
   readCertificate,
   readPem,
 } from './certificate.js'
-import {
-  formatName,
-  sameName,
-  ANY_EXTENDED_USAGE,
-  EXTENDED_USAGE,
-  type ExtendedUsage,
-  type SubjectAltNames,
-  sortSans,
-} from './der.js'
-import type { GoProblemKind } from './go-x509/problem.js'
-import { verifyAsGo } from './go-x509/verify.js'
+import { formatName, sameName, type ExtendedUsage, type SubjectAltNames, sortSans } from './der.js'
 import { type CertificateRequest, MEMBER_USAGES, DAY_MS } from './issue.js'
 import type { Issuer } from './issuer.js'
+import { type ChainToVerify, verifyChain, whyGoCannotParse } from './verify.js'
 
 export interface ReviewOptions {
   /** The certificate as it is on the host. */
@@ -56,8 +49,8 @@ export const reviewCertificate = ({
     ...reviewTime(found, issuer, now, renewBeforeMs),
     ...(found.isCa === true ? ['is a CA certificate, which no member may use'] : []),
     ...reviewSans(found.sans, wanted),
-    ...reviewUsages(found.extendedUsages, usages),
-    ...reviewAsGo(pem, trustedPem, now, usages),
+    ...reviewUsages(found, usages),
+    ...otherRejections(found, { certificatePem: pem, caPem: trustedPem, at: now, usages }),
     ...(sameName(found.subject, wanted.subject)
       ? []
       : [`has the subject ${formatName(found.subject)}, expected ${formatName(wanted.subject)}`]),
@@ -65,29 +58,18 @@ export const reviewCertificate = ({
   ]
 }
 
-/** What none of the other rules says, and etcd would refuse it for. */
-const reviewAsGo = (
-  pem: string,
-  trustedPem: string,
-  at: Date,
-  usages: readonly ExtendedUsage[],
-): readonly string[] =>
-  verifyAsGo({ certificatePem: pem, caPem: trustedPem, at, usages })
-    .filter(({ kind }) => !TOLD_OTHERWISE.includes(kind))
-    .map(({ rule }) => `would be rejected by etcd: it ${rule}`)
+/** Returns the reasons for etcd to reject a certificate that no other rule covers: encoding, constraints. */
+const otherRejections = (leaf: CertificateFacts, chain: ChainToVerify): readonly string[] => {
+  const unreadable = whyGoCannotParse(leaf)
+  const rules =
+    unreadable === undefined
+      ? verifyChain(chain).flatMap(({ kind, rule }) => (kind === 'names' ? [rule] : []))
+      : [unreadable]
+  return rules.map((rule) => `would be rejected by etcd: it ${rule}`)
+}
 
-const TOLD_OTHERWISE: readonly GoProblemKind[] = ['trust', 'time', 'authority', 'usage']
-
-const issuerOf = (certificate: CertificateFacts, caPem: string): CertificateFacts | undefined =>
-  readPem(caPem)
-    .filter(({ label }) => isCertificateLabel(label))
-    .map(({ der }) => parseCertificate(der))
-    .find(
-      (ca) =>
-        ca !== undefined &&
-        certificate.x509.checkIssued(ca.x509) &&
-        certificate.x509.verify(ca.x509.publicKey),
-    )
+const issuerOf = ({ x509 }: CertificateFacts, caPem: string): CertificateFacts | undefined =>
+  certificatesIn(caPem).find((ca) => x509.checkIssued(ca.x509) && x509.verify(ca.x509.publicKey))
 
 const reviewTime = (
   { notBefore, notAfter }: CertificateFacts,
@@ -123,16 +105,9 @@ const namesOf = ({ dns, ips }: SubjectAltNames): readonly string[] => {
   return [...sorted.dns, ...sorted.ips]
 }
 
-/** A certificate without the extension may be used for everything. */
-const reviewUsages = (
-  found: readonly string[] | undefined,
-  wanted: readonly ExtendedUsage[],
-): readonly string[] =>
-  found === undefined || found.includes(ANY_EXTENDED_USAGE)
-    ? []
-    : wanted.flatMap((usage) =>
-        found.includes(EXTENDED_USAGE[usage]) ? [] : [`lacks the extended key usage ${usage}`],
-      )
+/** Returns a clause for each wanted extended key usage that the certificate lacks. */
+const reviewUsages = (found: CertificateFacts, wanted: readonly ExtendedUsage[]): readonly string[] =>
+  wanted.filter((usage) => !allowsUsage(found, usage)).map((usage) => `lacks the extended key usage ${usage}`)
 
 export interface SignedFor {
   readonly issuer: Issuer
@@ -156,7 +131,7 @@ export const readSigned = (
   const found = blocks.map(({ der }) => parseCertificate(der))
   if (found.includes(undefined)) return { wrong: ['it printed a certificate that cannot be read'] }
   const leaf = found.find((certificate) => certificate?.x509.publicKey.equals(publicKey))
-  if (leaf === undefined) return { wrong: ['the certificate is for another key than the request'] }
+  if (leaf === undefined) return { wrong: ['the certificate does not match the key of the request'] }
   const wrong = reviewCertificate({
     pem: leaf.pem,
     caPem: issuer.issuer.pem,

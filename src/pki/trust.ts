@@ -1,6 +1,8 @@
 import {
   type CertificateFacts,
+  certificatesIn,
   isCertificateLabel,
+  isSameCa,
   parseCertificate,
   readPem,
   readCertificate,
@@ -62,16 +64,8 @@ export const heldByAll = (bundles: readonly string[], pem: string): readonly Cer
   return casBeside(first, pem).filter((ca) => others.every((other) => bundleHolds(other, ca.pem)))
 }
 
-const isSameCa = (a: CertificateFacts, b: CertificateFacts): boolean =>
-  a.subjectDer.equals(b.subjectDer) && a.x509.publicKey.equals(b.x509.publicKey)
-
 const issued = (ca: CertificateFacts, { x509 }: CertificateFacts): boolean =>
   x509.checkIssued(ca.x509) && x509.verify(ca.x509.publicKey)
-
-const certificatesIn = (pem: string): readonly CertificateFacts[] =>
-  readPem(pem)
-    .filter(({ label }) => isCertificateLabel(label))
-    .flatMap(({ der }) => parseCertificate(der) ?? [])
 
 /** Whole days until the first certificate of a PEM text ends, negative when it has ended; undefined where there is none. */
 export const daysLeft = (pem: string, now: Date): number | undefined => {

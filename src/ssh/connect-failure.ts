@@ -80,7 +80,7 @@ const socketWords = (code: string, message: string, { host, port }: SshTarget) =
     case 'EAI_NONAME':
       return {
         why: `the name ${host} cannot be resolved on the runner (${code})`,
-        next: 'check the spelling, or give the address, or a name that the DNS servers of the runner know',
+        next: 'check the spelling, or use the IP address, or a name that the DNS servers of the runner know',
       }
     case 'ECONNREFUSED':
       return {
@@ -174,13 +174,13 @@ const closedWords = (trouble: Extract<ConnectTrouble, { kind: 'closed' }>, addre
 const refusedForNow = (said: string, address: string) =>
   said.startsWith('Exceeded')
     ? {
-        why: `sshd at ${address} takes no more connections for now: too many wait for their login (it said: ${said})`,
-        next: 'run again in a minute; where it comes back, raise MaxStartups in the sshd_config of that host',
+        why: `sshd at ${address} accepts no more connections for now: too many logins are pending (it said: ${said})`,
+        next: 'run again in a minute; if it happens again, raise MaxStartups in the sshd_config of that host',
       }
     : {
-        why: `sshd at ${address} refuses connections from here for now (it said: ${said}), as it does after failed logins (PerSourcePenalties) and where too many wait for theirs (MaxStartups)`,
+        why: `sshd at ${address} refuses connections from here for now (it said: ${said}), as it does after failed logins (PerSourcePenalties) and when too many logins are pending (MaxStartups)`,
         next:
-          'if logins were refused before, correct the key or the user first; then run again in a few minutes, or name the address of the runner in ' +
+          'if logins were refused before, correct the key or the user first; then run again in a few minutes, or add the address of the runner to ' +
           'PerSourcePenaltyExemptList in the sshd_config of that host, whose log has the reason',
       }
 

@@ -89,7 +89,7 @@ export const guard = (client: Client, sock: Duplex): Connection => {
     listeners.clear()
   }
   client.on('error', (error: Error) => {
-    reason = error.message === 'Keepalive timeout' ? 'no sign of life for 20 s' : error.message
+    reason = error.message === 'Keepalive timeout' ? 'no response for 20 s' : error.message
     end()
   })
   client.once('end', end)
@@ -107,7 +107,7 @@ export const guard = (client: Client, sock: Duplex): Connection => {
     exec: commandStarter(client, () => over),
     close: async () => {
       if (over !== undefined) return
-      reason = 'the connection was closed by us'
+      reason = 'the connection was closed by this run'
       const closed = new Promise<void>((resolve) => client.once('close', () => resolve()))
       const timer = setTimeout(() => sock.destroy(), GOODBYE_MS)
       client.end()

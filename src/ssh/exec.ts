@@ -74,7 +74,7 @@ export const start = async (context: ExecContext, command: Command, kind: FrameK
     })
   const giveBack = await connection.sessions.take(command.timeoutMs)
   if (!giveBack) {
-    throw notStarted(`no session on the connection came free within ${formatDuration(command.timeoutMs)}`)
+    throw notStarted(`no session on the connection became free within ${formatDuration(command.timeoutMs)}`)
   }
   const lost = connection.lost()
   if (lost !== undefined) {
@@ -94,7 +94,7 @@ export const start = async (context: ExecContext, command: Command, kind: FrameK
     }
     if (refusedSession(error)) {
       throw notStarted(
-        `sshd refused one more session for ${formatDuration(command.timeoutMs)} (${error.message})`,
+        `sshd kept refusing a new session for ${formatDuration(command.timeoutMs)} (${error.message})`,
         'set MaxSessions 10 or more in its sshd_config',
       )
     }
@@ -102,7 +102,7 @@ export const start = async (context: ExecContext, command: Command, kind: FrameK
     throw unknownOutcome(
       context,
       command.label,
-      `the SSH connection broke while it was started (${why})`,
+      `the SSH connection broke while the command was starting (${why})`,
       error,
     )
   }
@@ -166,7 +166,7 @@ const executionOf = (
     if (stdin instanceof Readable) {
       stdin.once('error', (error) => {
         abandon()
-        reject(unknownOutcome(context, label, `its input broke off (${error.message})`, error))
+        reject(unknownOutcome(context, label, `reading its input failed (${error.message})`, error))
       })
       channel.once('close', () => stdin.unpipe(channel))
     }
@@ -381,7 +381,7 @@ const readiness = (context: ExecContext, command: Command, execution: Execution)
     // Both are read to the end, ready or not: a full pipe would block the command.
     execution.channel.on('data', (chunk: Buffer) => {
       lines.take(chunk)
-      if (lines.state() === 'mangled') refuse('what it said was mixed up with other output')
+      if (lines.state() === 'mangled') refuse('its answer was mixed up with other output')
       if (lines.state() === 'too-much') refuse(`it printed more than ${MAX_KEPT_BYTES} bytes`)
     })
     execution.channel.stderr.on('data', (chunk: Buffer) => {
@@ -395,7 +395,7 @@ const readiness = (context: ExecContext, command: Command, execution: Execution)
             status === undefined && code === undefined
               ? `by ${signal ?? 'a lost session'}`
               : `with exit code ${status ?? code}`
-          const why = said.length > 0 ? said.join('; ') : `it ended ${how} and said nothing${noise()}`
+          const why = said.length > 0 ? said.join('; ') : `it ended ${how} and printed nothing${noise()}`
           reject(new Failure({ what: `could not ${label}`, where: context.where, why }))
         }),
       (error: unknown) => settle(() => reject(error as Error)),

@@ -136,7 +136,7 @@ export const loginWords = (
       why: refused(`the server accepted the key (${list}), and the server also requires ${rest}`),
       next:
         `let ${user} log in with only a key ("AuthenticationMethods publickey" below "Match User ${user}" in its sshd_config), ` +
-        'because nobody is there to answer a second question',
+        'because the job cannot answer a second prompt',
     }
   }
   if (ending === 'too-many' && source === 'agent') {

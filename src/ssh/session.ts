@@ -76,7 +76,7 @@ export const sudoWords = (output: string, user: string): { why: string; next: st
   }
   if (/must have a tty|askpass|terminal is required/i.test(said) && !/password/i.test(said)) {
     return {
-      why: `sudo wants a terminal (${quoted})`,
+      why: `sudo requires a terminal (${quoted})`,
       next: `add "Defaults:${user} !requiretty" to sudoers there`,
     }
   }

@@ -201,7 +201,7 @@ export const whyUseless = (
 /** `"deploy" for root, ops, by the CA SHA256:..., until 2025-11-23T10:00:00Z` */
 export const describeCertificate = ({ id, principals, authority, validBefore, sources }: SshCertificate) =>
   [
-    `"${id}" for ${principals.length > 0 ? principals.join(', ') : 'nobody by name'}`,
+    `"${id}" for ${principals.length > 0 ? principals.join(', ') : 'no principal'}`,
     `by the CA ${authority.fingerprint}`,
     ...(sources === undefined ? [] : [`from ${sources} only`]),
     ...(validBefore === undefined ? [] : [`until ${toTheSecond(validBefore)}`]),

@@ -42,7 +42,7 @@ const givenUp = ({ member, target }: HostSession, label: string): Failure =>
   new Failure({
     what: `could not ${label}`,
     where: `${member} (${target})`,
-    why: 'the run was cancelled while it was under way',
+    why: 'the run was cancelled while the command was running',
     state: 'it is not known whether it took effect',
   })
 

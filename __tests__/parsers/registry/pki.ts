@@ -7,10 +7,9 @@ import { checkAuthority } from '../../../src/pki/authority.js'
 import { checkCaBundle, readCaBundle, readCaKey } from '../../../src/pki/ca-bundle.js'
 import { parseCertificate, readCertificate, readPem, writePem } from '../../../src/pki/certificate.js'
 import { checkSubject, ipOctets, sortSans } from '../../../src/pki/der.js'
-import { readAsGo } from '../../../src/pki/go-x509/certificate.js'
-import { constrainedHost, hostOfUri, isDomain, mailboxOf } from '../../../src/pki/go-x509/names.js'
-import { verifyAsGo } from '../../../src/pki/go-x509/verify.js'
-import { craft, EXT, ext, hex, NAME, octets, oid, seq, utc } from '../../pki/go-x509/craft.js'
+import { forbiddenNames } from '../../../src/pki/name-constraints.js'
+import { unknownCriticalExtensions, verifyChain, whyGoCannotParse } from '../../../src/pki/verify.js'
+import { craft, EXT, ext, hex, NAME, octets, oid, seq, utc } from '../../pki/craft.js'
 import { differs, type Parser } from '../parser.js'
 
 const { der } = craft({
@@ -64,23 +63,14 @@ export const PKI: readonly Parser[] = [
     share: 0.04,
   },
   {
-    name: 'parseCertificate, readAsGo',
-    files: [
-      'pki/certificate.ts',
-      ...[
-        'certificate',
-        'der',
-        'extensions',
-        'extension-values',
-        'name',
-        'values',
-        'public-key',
-        'signature',
-        'name-constraints',
-        'policies',
-      ].map((name) => `pki/go-x509/${name}.ts`),
-    ],
-    read: (text) => [parseCertificate(octetsOf(text)), readAsGo(octetsOf(text))],
+    name: 'parseCertificate, whyGoCannotParse, unknownCriticalExtensions, forbiddenNames',
+    files: ['pki/certificate.ts', 'pki/verify.ts', 'pki/name-constraints.ts'],
+    read: (text) => {
+      const ca = parseCertificate(octetsOf(text))
+      return ca
+        ? [ca, whyGoCannotParse(ca), unknownCriticalExtensions(ca), forbiddenNames(ca.sans, ca)]
+        : [ca]
+    },
     samples: [der.toString('latin1')],
     attacks: [
       ['', '0\x80', ''],
@@ -91,11 +81,11 @@ export const PKI: readonly Parser[] = [
     share: 0.2,
   },
   {
-    name: 'verifyAsGo',
-    files: ['pki/go-x509/verify.ts', 'pki/go-x509/chain.ts'],
+    name: 'verifyChain',
+    files: ['pki/verify.ts'],
     read: (text) => [
-      verifyAsGo({ certificatePem: text, caPem: CERT, at: NOW, usages: ['serverAuth', 'clientAuth'] }),
-      verifyAsGo({ certificatePem: CERT, caPem: text, at: NOW, usages: ['serverAuth'] }),
+      verifyChain({ certificatePem: text, caPem: CERT, at: NOW, usages: ['serverAuth', 'clientAuth'] }),
+      verifyChain({ certificatePem: CERT, caPem: text, at: NOW, usages: ['serverAuth'] }),
     ],
     samples: PEM,
     attacks: [['', CERT, '']],
@@ -110,18 +100,6 @@ export const PKI: readonly Parser[] = [
     attacks: [['', KEY, '']],
     most: 128 * 1024,
     share: 0.04,
-  },
-  {
-    name: 'hostOfUri, constrainedHost, mailboxOf, isDomain',
-    files: ['pki/go-x509/names.ts'],
-    read: (text) => [hostOfUri(text), constrainedHost(text), mailboxOf(text), isDomain(text)],
-    samples: ['spiffe://user@a.b:80/c?d#e', 'http://[fe80::1%25eth0]:1/', '"a\\"b"@c.d', 'a.b.c'],
-    attacks: [
-      ['http://[', '%25\0', ''],
-      ['http://', ':', 'x'],
-      ['"', '\\a', ''],
-      ['', 'a.', ''],
-    ],
   },
   {
     name: 'checkSubject, ipOctets, sortSans',

@@ -1,7 +1,6 @@
 import {
   type KeyObject,
   constants,
-  createHash,
   createPublicKey,
   generateKeyPairSync,
   sign as signBytes,
@@ -41,7 +40,6 @@ const base128 = (value: number): Buffer => {
 }
 
 export const utc = (value: string): Buffer => text(0x17, value)
-export const generalized = (value: string): Buffer => text(0x18, value)
 export const cn = (value: string, tag = 0x0c): Buffer => seq(tlv(0x31, seq(oid('2.5.4.3'), text(tag, value))))
 
 export const ext = (id: string, value: Buffer, critical = false): Buffer =>
@@ -68,7 +66,6 @@ export const EXT = {
 }
 
 export const SERVER = '1.3.6.1.5.5.7.3.1'
-export const CLIENT = '1.3.6.1.5.5.7.3.2'
 
 export const NAME = {
   dns: (value: string): Buffer => text(0x82, value),
@@ -78,7 +75,6 @@ export const NAME = {
   ip: (...octetsOfIt: readonly number[]): Buffer => tlv(0x87, Buffer.from(octetsOfIt)),
   ipHex: (value: string): Buffer => tlv(0x87, hex(value)),
   directory: (value: string): Buffer => tlv(0xa4, cn(value)),
-  registered: tlv(0x88, hex('2a03')),
 }
 
 export interface Keys {
@@ -130,16 +126,9 @@ const pss = (hashId: string, hash: string, saltLength: number): Signing => {
 
 export const SIGN = {
   ecSha256: withHash('1.2.840.10045.4.3.2', 'sha256'),
-  ecSha384: withHash('1.2.840.10045.4.3.3', 'sha384'),
   ecSha1: withHash('1.2.840.10045.4.1', 'sha1'),
-  ecSha224: withHash('1.2.840.10045.4.3.1', 'sha224'),
   rsaSha256: withHash('1.2.840.113549.1.1.11', 'sha256', [NULL]),
-  rsaWithoutNull: withHash('1.2.840.113549.1.1.11', 'sha256'),
-  rsaSha1: withHash('1.2.840.113549.1.1.5', 'sha1', [NULL]),
-  rsaMd5: withHash('1.2.840.113549.1.1.4', 'md5', [NULL]),
-  rsaSha224: withHash('1.2.840.113549.1.1.14', 'sha224', [NULL]),
   pss256: pss('2.16.840.1.101.3.4.2.1', 'sha256', 32),
-  pssOddSalt: pss('2.16.840.1.101.3.4.2.1', 'sha256', 20),
   ed25519: withHash('1.3.101.112', null),
 }
 
@@ -164,17 +153,11 @@ export interface Craft {
   readonly issuer?: Crafted
   readonly issuerName?: Buffer
   readonly signing?: Signing
-  /** The algorithm that the signed part names, where it is another one. */
-  readonly innerAlgorithm?: Buffer
-  readonly spki?: Buffer
   readonly version?: Buffer
   readonly serial?: Buffer
   readonly notBefore?: Buffer
   readonly notAfter?: Buffer
   readonly extensions?: readonly Buffer[]
-  /** Behind the extensions. */
-  readonly tail?: Buffer
-  readonly signature?: (right: Buffer) => Buffer
 }
 
 /** Any certificate at all; without options a usual self-signed CA. */
@@ -184,31 +167,23 @@ export const craft = ({
   issuer,
   issuerName = issuer?.subject ?? subject,
   signing = usual(issuer?.keys ?? keys),
-  innerAlgorithm = signing.algorithm,
-  spki = keys.spki,
   version = hex('a003020102'),
   serial = hex('0201 07'),
   notBefore = utc('200101000000Z'),
   notAfter = utc('400101000000Z'),
   extensions = [EXT.ca(), EXT.certSign],
-  tail = Buffer.alloc(0),
-  signature = bits,
 }: Craft = {}): Crafted => {
   const listed = extensions.length === 0 ? Buffer.alloc(0) : tlv(0xa3, seq(...extensions))
   const signed = seq(
     version,
     serial,
-    innerAlgorithm,
+    signing.algorithm,
     issuerName,
     seq(notBefore, notAfter),
     subject,
-    spki,
+    keys.spki,
     listed,
-    tail,
   )
   const value = signing.sign(signed, (issuer?.keys ?? keys).privateKey)
-  return { der: seq(signed, signing.algorithm, signature(value)), subject, keys }
+  return { der: seq(signed, signing.algorithm, bits(value)), subject, keys }
 }
-
-/** Key identifier as most tools make it. */
-export const keyIdentifier = ({ spki }: Keys): Buffer => createHash('sha1').update(spki).digest()

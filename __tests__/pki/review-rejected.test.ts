@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { writePem } from '../../src/pki/certificate.js'
 import { reviewCertificate } from '../../src/pki/review.js'
 import { now, root } from './cas.js'
-import { cn, craft, hex } from './go-x509/craft.js'
+import { cn, craft, hex } from './craft.js'
 import { makeCa, type TestCa } from './openssl.js'
 
 const wanted = {
@@ -39,21 +39,14 @@ describe('reviewCertificate tells what etcd would refuse a certificate for', () 
         'would be rejected by etcd: it is for fd00::1, but CN=limited permits only 10.0.0.1/32 (name constraints)',
       ],
     ],
-    [
-      'an unknown critical extension',
-      under(root, [names, '1.2.3.4=critical,ASN1:NULL']),
-      root.certPem,
-      ['would be rejected by etcd: it has the critical extension 1.2.3.4, which Go rejects'],
-    ],
-    [
-      'a form that Go does not read',
-      under(root, [names, 'subjectKeyIdentifier=critical,hash']),
-      root.certPem,
-      ['would be rejected by etcd: it has a critical subjectKeyIdentifier extension, which Go does not read'],
-    ],
     ['nothing where all is well', under(root, [names]), root.certPem, []],
   ])('%s', (_, pem, caPem, reasons) => {
     expect(review(pem, caPem)).toEqual(reasons)
+  })
+
+  it('an encoding that Go does not read', () => {
+    const odd = writePem('CERTIFICATE', craft({ serial: hex('0201ff') }).der)
+    expect(review(odd, root.certPem)).toContainEqual(expect.stringContaining('negative serial number'))
   })
 
   it('as a renewal heals nothing of a CA file, that is not a reason', () => {

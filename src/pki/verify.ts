@@ -1,0 +1,225 @@
+/**
+ * The reasons for which etcd would reject a certificate that a plan can report without a host: chain,
+ * validity, key usages, name constraints, a CA's critical extensions, and a few common encoding mistakes.
+ *
+ * This is deliberately not all of Go's crypto/x509. The etcd on the host checks certificate and CA before
+ * they are put in place (host/scratch.ts), and finds the rest: weak signatures, path lengths, policies,
+ * malformed DER. So a doubtful case passes here.
+ */
+import { toTheSecond } from '../time/format.js'
+import {
+  allowsUsage,
+  type CertificateFacts,
+  certificatesIn,
+  extensionValue,
+  isSameCa,
+} from './certificate.js'
+import {
+  childrenOf,
+  contentOf,
+  decode,
+  type ExtendedUsage,
+  EXTENSION,
+  formatName,
+  type SubjectAltNames,
+} from './der.js'
+import { constrainsUnknownNames, type ForbiddenNames, forbiddenNames } from './name-constraints.js'
+
+/** One reason for which etcd would reject a certificate. */
+export interface ChainProblem {
+  /** `authority` means that no chain leads to a trusted CA. */
+  readonly kind: 'authority' | 'time' | 'usage' | 'names'
+  /** A clause that follows "the certificate". It names the CA if that is the cause. */
+  readonly rule: string
+  /** Set for the kind `names`. `by` is the CA that has the constraint. */
+  readonly forbidden?: ForbiddenNames & { readonly by: string }
+}
+
+export interface ChainToVerify {
+  /** The leaf, followed by the intermediate CAs that are sent with it. */
+  readonly certificatePem: string
+  /** The content of `--trusted-ca-file`. */
+  readonly caPem: string
+  readonly at: Date
+  readonly usages: readonly ExtendedUsage[]
+}
+
+/** The facts that are checked of a leaf, which need not be signed yet. */
+type Leaf = Pick<CertificateFacts, 'sans' | 'extendedUsages'>
+
+/** The CAs above a leaf, from its issuer to a trusted one. */
+type Chain = readonly CertificateFacts[]
+
+/** Returns the reasons for which etcd would reject a certificate, as far as they are known. Never throws. */
+export const verifyChain = ({
+  certificatePem,
+  caPem,
+  at,
+  usages,
+}: ChainToVerify): readonly ChainProblem[] => {
+  const [leaf, ...intermediates] = certificatesIn(certificatePem)
+  if (leaf === undefined) return [{ kind: 'authority', rule: 'cannot be read' }]
+  const outOfDate = timeProblems(leaf, at, '')
+  if (outOfDate.length > 0) return outOfDate
+  const chains = buildChains(leaf, intermediates, certificatesIn(caPem))
+  return chains.length > 0 ? problemsOfBestChain(leaf, chains, at, usages) : [untrusted(leaf.issuer)]
+}
+
+export interface UnsignedCertificate {
+  /** The certificates in `ca-cert`. */
+  readonly bundle: readonly CertificateFacts[]
+  readonly issuer: CertificateFacts
+  readonly sans: SubjectAltNames
+  readonly at: Date
+}
+
+/** Returns the problems that a member's certificate would have if `issuer` signed it. Needs no CA key. */
+export const verifyBeforeSigning = ({
+  bundle,
+  issuer,
+  sans,
+  at,
+}: UnsignedCertificate): readonly ChainProblem[] => {
+  const chains = bundle.filter((ca) => isSameCa(ca, issuer) && maySign(ca)).map((ca) => [ca])
+  if (chains.length === 0) return [untrusted(issuer.subject)]
+  return problemsOfBestChain({ sans, extendedUsages: undefined }, chains, at, ['serverAuth', 'clientAuth'])
+}
+
+/** Returns the problem of a certificate that has no chain to a trusted CA. */
+const untrusted = (issuer: CertificateFacts['issuer']): ChainProblem => ({
+  kind: 'authority',
+  rule: `was issued by ${formatName(issuer)}, which is not among the trusted CA certificates`,
+})
+
+/** Go gives up after this many candidates (verify.go, maxChainSignatureChecks). */
+const MAX_CHAIN_STEPS = 100
+
+/** Returns every chain from a leaf to a trusted CA. A leaf that is itself trusted has one empty chain. */
+const buildChains = (
+  leaf: CertificateFacts,
+  intermediates: readonly CertificateFacts[],
+  trusted: readonly CertificateFacts[],
+): readonly Chain[] => {
+  if (trusted.some(({ pem }) => pem === leaf.pem)) return [[]]
+  let steps = 0
+  const extend = (chain: Chain): readonly Chain[] => {
+    const child = chain.at(-1) ?? leaf
+    // Go matches names by their octets. OpenSSL's checkIssued also requires equal key identifiers.
+    const isIssuer = (ca: CertificateFacts): boolean =>
+      ca.subjectDer.equals(child.issuerDer) &&
+      !chain.some((below) => isSameCa(below, ca)) &&
+      ++steps <= MAX_CHAIN_STEPS &&
+      maySign(ca) &&
+      child.x509.verify(ca.x509.publicKey)
+    return [
+      ...trusted.filter(isIssuer).map((ca) => [...chain, ca]),
+      ...intermediates.flatMap((ca) => (isIssuer(ca) ? extend([...chain, ca]) : [])),
+    ]
+  }
+  return extend([])
+}
+
+/** Checks that no extension forbids signing certificates. Go treats a keyUsage without any bit as missing. */
+const maySign = ({ isCa, maySignCertificates, extensions }: CertificateFacts): boolean => {
+  const keyUsage = extensionValue(extensions, EXTENSION.keyUsage)
+  const isRestricted = keyUsage !== undefined && contentOf(decode(keyUsage)).subarray(1).some(Boolean)
+  return isCa !== false && (maySignCertificates === true || !isRestricted)
+}
+
+/** Returns, for each usage, the problems of the chain that has the fewest: one good chain is enough. */
+const problemsOfBestChain = (
+  leaf: Leaf,
+  chains: readonly Chain[],
+  at: Date,
+  usages: readonly ExtendedUsage[],
+): readonly ChainProblem[] => {
+  const outOfDate = (chain: Chain): readonly ChainProblem[] =>
+    chain.flatMap((ca) => timeProblems(ca, at, `comes from ${formatName(ca.subject)}, which `))
+  const valid = chains.filter((chain) => outOfDate(chain).length === 0)
+  const fewest = (usage: ExtendedUsage): readonly ChainProblem[] =>
+    valid
+      .map((chain) => [...usageProblems(leaf, chain, usage), ...nameProblems(leaf, chain)])
+      .reduce((best, other) => (other.length < best.length ? other : best))
+  const problems = valid.length > 0 ? usages.flatMap(fewest) : chains.flatMap(outOfDate)
+  return [...new Map(problems.map((problem) => [problem.rule, problem])).values()]
+}
+
+/** Returns a problem if a certificate has expired or is not valid yet. Its clause begins with `prefix`. */
+const timeProblems = (
+  { notBefore, notAfter }: CertificateFacts,
+  at: Date,
+  prefix: string,
+): readonly ChainProblem[] => {
+  if (at < notBefore)
+    return [{ kind: 'time', rule: `${prefix}is not valid before ${toTheSecond(notBefore)}` }]
+  return at > notAfter ? [{ kind: 'time', rule: `${prefix}expired at ${toTheSecond(notAfter)}` }] : []
+}
+
+/**
+ * Returns a problem for each certificate that lacks an extended key usage. Go requires the usage of every CA
+ * in the chain too, and treats an empty list as missing (verify.go, checkChainForKeyUsage).
+ */
+const usageProblems = (leaf: Leaf, chain: Chain, usage: ExtendedUsage): readonly ChainProblem[] => {
+  const lacksIt = (certificate: Leaf): boolean =>
+    certificate.extendedUsages?.length !== 0 && !allowsUsage(certificate, usage)
+  return [
+    ...(lacksIt(leaf) ? [`lacks the extended key usage ${usage}`] : []),
+    ...chain
+      .filter(lacksIt)
+      .map(({ subject }) => `comes from ${formatName(subject)}, whose extended key usage lacks ${usage}`),
+  ].map((rule) => ({ kind: 'usage', rule }))
+}
+
+/** Returns a problem for each name constraint in the chain that a name of the leaf violates. */
+const nameProblems = ({ sans }: Leaf, chain: Chain): readonly ChainProblem[] =>
+  chain.flatMap((ca) => {
+    const by = formatName(ca.subject)
+    return forbiddenNames(sans, ca).map(({ names, limit }) => ({
+      kind: 'names' as const,
+      rule: `is for ${names.join(', ')}, but ${by} ${limit} (name constraints)`,
+      forbidden: { names, by, limit },
+    }))
+  })
+
+/** The curves that Go has, by OpenSSL's names. */
+const GO_CURVES = ['secp224r1', 'prime256v1', 'secp384r1', 'secp521r1']
+
+/**
+ * Returns why Go cannot parse a certificate that OpenSSL can, as a clause that follows "the certificate".
+ * Knows only the cases that an ordinary `openssl req` can produce (crypto/x509 parser.go).
+ */
+export const whyGoCannotParse = ({ serial, extensions, x509 }: CertificateFacts): string | undefined => {
+  if (serial.startsWith('-')) return 'has a negative serial number, which Go 1.23 and newer do not read'
+  const ids = extensions.map(({ id }) => id).sort()
+  const repeated = ids.find((id, index) => id === ids[index + 1])
+  if (repeated !== undefined) {
+    const [name = repeated] = Object.entries(EXTENSION).find(([, id]) => id === repeated) ?? []
+    return `has the extension ${name} twice, which Go does not read`
+  }
+  const { publicKey } = x509
+  if (publicKey.asymmetricKeyType !== 'ec') return undefined
+  const [algorithm] = childrenOf(decode(publicKey.export({ type: 'spki', format: 'der' })))
+  const [, parameters] = childrenOf(algorithm)
+  if (childrenOf(parameters).length > 0) {
+    return 'has an EC key that spells out its curve instead of naming it (explicit EC parameters), which Go does not read'
+  }
+  const curve = publicKey.asymmetricKeyDetails?.namedCurve ?? ''
+  return GO_CURVES.includes(curve) ? undefined : `has a key on the curve ${curve}, which Go does not know`
+}
+
+/** Extensions that may be critical in every supported Go: ours, cRLDistributionPoints, certificatePolicies. */
+const GO_EXTENSIONS: readonly string[] = [...Object.values(EXTENSION), '2.5.29.31', '2.5.29.32']
+
+/**
+ * Returns the critical extensions of a CA for which Go rejects all that it signs. A host would find them too
+ * late: a change of the CA restarts every member before the new CA signs anything.
+ */
+export const unknownCriticalExtensions = (ca: CertificateFacts): readonly string[] =>
+  ca.extensions
+    .filter(({ critical }) => critical)
+    .flatMap(({ id }) => {
+      if (id === EXTENSION.nameConstraints && constrainsUnknownNames(ca)) {
+        return ['nameConstraints (on directory names or other kinds of names that Go does not know)']
+      }
+      return GO_EXTENSIONS.includes(id) ? [] : [id]
+    })
