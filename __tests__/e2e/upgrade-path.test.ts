@@ -119,7 +119,7 @@ describe('a cluster of three, from 3.4 on', () => {
     if (newest === VERSION) return context.skip()
     const planned = await go(newest, { operation: 'plan' })
     expect(planned.log).toContain(
-      'no data of the v2 API in the store, but whether the log holds a request of it',
+      'no data of the v2 API in the store, but only etcdutl of 3.5.32 or later can check the log',
     )
     passed(await go(newest))
     expect((await statuses()).map(({ version }) => version)).toEqual(HOSTS.map(() => newest))
@@ -144,11 +144,11 @@ describe('a cluster of three, from 3.4 on', () => {
       (await statuses()).filter(({ storageVersion }) => storageVersion === '3.5.0').length
     await expect.poll(ready, { timeout: 30_000 }).toBe(3)
     expect(await refuses(newest, { 'etcd-args': '--max-wals=4' })).toMatch(
-      /told to go back to 3\.5, .* \(run etcdctl downgrade cancel, or set version to a release of 3\.5/,
+      /a downgrade to 3\.5 is enabled in etcd, .* \(run etcdctl downgrade cancel, or set version to a release of 3\.5/,
     )
     const result = await go(VERSION)
     passed(result)
-    expect(result.log).toContain('the cluster was told to go back to 3.5, and its data is ready for it')
+    expect(result.log).toContain('a downgrade to 3.5 is enabled, and the data is ready for it')
     expect((await statuses()).map(({ version }) => version)).toEqual(HOSTS.map(() => VERSION))
     await servesOn(lab, HOSTS)
   })
