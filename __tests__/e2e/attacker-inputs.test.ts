@@ -131,7 +131,7 @@ describe('what an attacker, or a mistake, gives', () => {
     expect(failure).toContain(
       `${named(other)} (root@${lab.hosts[other - 1]!.address}:22): the lock of etcd was lost`,
     )
-    expect(failure).toContain('another run may work there by now')
+    expect(failure).toContain('make sure that no other run is active')
     expect(log.match(/turn of /g)).toHaveLength(1)
     // Those whose turn had not come are as they were; the one in hand is finished or reverted.
     const after = await pids()

@@ -87,7 +87,7 @@ test('members come to trust both, in two runs as the first is killed, and no cli
   const { result } = watched
   expect(result.warnings.join('\n')).toMatch(/the change of the CA pauses once .* set ca-rotation to finish/)
   // The writers of this test.
-  expect(result.log).toMatch(/^Connected at the moment.*\n {2}etcd-\S+: 10\.231\.\d+\.1$/m)
+  expect(result.log).toMatch(/^Clients connected now.*\n {2}etcd-\S+: 10\.231\.\d+\.1$/m)
   expect(await authorities()).toEqual(cluster.hosts.map(() => expect.stringMatching(/^2 lab \S+$/)))
 
   const [ca, cert, key] = await Promise.all(
@@ -119,7 +119,7 @@ test('while it pauses, nothing is changed, and health and defragmentation work w
 test('it is finished under load, though killed in both legs, and a client that trusts both is always served', async () => {
   const [ofOld, ofNew] = [writes('old', cluster.client), writes('new', { ...issued, ca: young })]
   const work = async (): Promise<RunResult> => {
-    await killedAt('its new certificate is served and taken, confirmed', FINISH)
+    await killedAt('its new certificate is served, accepted and confirmed', FINISH)
     const planned = await go({ ...FINISH, operation: 'plan' })
     expect(planned.log).toMatch(
       /then, in the same run: restart all 3 members, .* to trust the new CA .* alone/,

@@ -75,7 +75,7 @@ test('straight from the runner, with etcdctl out of the release and real commits
   const result = await health(HOSTS, { 'commit-probe': '20' })
   await sampler.stop()
   passed(result)
-  expect(result.log).toContain(`no etcdctl on PATH: taking the one of etcd ${VERSION}`)
+  expect(result.log).toContain(`no etcdctl on PATH: using the one from etcd ${VERSION}`)
   for (const host of HOSTS) expect(result.log).toContain(`${urlOf(host)} is healthy: successfully committed`)
   expect(result.log).not.toContain('SSH')
   expect(result.outputs['cluster-id']).toBe(big.outputs['cluster-id'])
@@ -140,7 +140,7 @@ test('an etcdctl on PATH that cannot run here is passed over', async () => {
     const result = await health([1], {}, `${folder}${delimiter}${path}`)
     passed(result)
     expect(result.log).toMatch(/etcdctl cannot be used \("etcdctl version" ended with exit status [1-9]/)
-    expect(result.log).toContain(`taking the one of etcd ${VERSION}`)
+    expect(result.log).toContain(`using the one from etcd ${VERSION}`)
   } finally {
     await rm(folder, { recursive: true, force: true })
   }

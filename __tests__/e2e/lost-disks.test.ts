@@ -90,7 +90,7 @@ describe.each(casesOf(CLUSTERS, 2))('a cluster %s', (_, make, states) => {
     expect(ill.failure).toContain(
       `systemd refuses to start etcd.service on ${cluster.name(2)}, ${cluster.name(3)} without /var/lib/etcd/member/wal`,
     )
-    expect(ill.failure).toContain('operation plan says for each host how to go on')
+    expect(ill.failure).toContain('operation plan shows what to do for each host')
     for (const host of [2, 3]) expect(await refusedStart(cluster, host)).toBe('inactive no 0 ')
   })
 

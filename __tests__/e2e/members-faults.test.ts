@@ -57,7 +57,7 @@ describe('a member that is to come, or to go', () => {
   test('has no vote where it is cut off once it was added, and gets it in the next run', async () => {
     const failed = await go(WITH(), meanwhile(4, `${blackhole()}; ip route replace blackhole ${address(3)}`))
     await cluster.lab.on(4, 'ip route flush type blackhole')
-    expect(failed.outputs['failure'], shownLog(failed)).toContain('as a learner, which has no vote')
+    expect(failed.outputs['failure'], shownLog(failed)).toContain('still a learner without a vote')
     expect(await memberNames()).toHaveLength(3)
     await converges(WITH(), 4)
   })
@@ -75,7 +75,7 @@ describe('a member that is to come, or to go', () => {
     })
     const failed = await go(WITH()).finally(() => gates.close())
     for (const host of [2, 3]) await cluster.lab.on(host, 'systemctl start --no-block etcd')
-    expect(failed.outputs['failure'], shownLog(failed)).toContain('it got no vote')
+    expect(failed.outputs['failure'], shownLog(failed)).toContain('it could not be promoted to a voter')
     await converges(WITH(), 4)
   })
 

@@ -114,8 +114,8 @@ describe('certificates of three members', () => {
   test.each(
     casesOf([
       ['new certificate staged', 0],
-      ['its new certificate is served and taken, confirmed', 0],
-      ['its new certificate is served and taken, confirmed', 900],
+      ['its new certificate is served, accepted and confirmed', 0],
+      ['its new certificate is served, accepted and confirmed', 900],
     ] as const),
   )(
     'are left half-way where the run is killed (%s, and %d ms), and the next run continues from there',
@@ -154,14 +154,14 @@ describe('certificates of three members', () => {
     const { failure, log } = failed(await cluster.go(VERSION, key))
     const [first, ...others] = [1, 2].filter((host) =>
       failure.includes(
-        `${cluster.name(host)}: its new certificate is refused: a new connection for it as a peer of ${cluster.name(3)} failed`,
+        `${cluster.name(host)}: its new certificate is rejected: a new connection for it as a peer of ${cluster.name(3)} failed`,
       ),
     )
     expect(others).toEqual([])
     // Nobody keeps another one from leading by the time that the run looks.
     expect((await cluster.leaderNow()) === leader ? [leader === 1 ? 2 : 1] : [1, 2]).toContain(first)
     expect(failure).toContain('it was reverted and is healthy')
-    expect(failure).toMatch(/no certificate was exchanged, not touched: /)
+    expect(failure).toMatch(/no certificate was replaced, not touched: /)
     expect(log).not.toContain('confirmed\n')
     expect(await cluster.onAll(SERIAL)).toEqual(before)
     await expectBack(processes)

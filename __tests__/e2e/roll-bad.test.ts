@@ -95,7 +95,7 @@ describe('a member that cannot start as asked is reverted, and those after it ar
     expect(rolled).toHaveLength(1)
     const untouched = HOSTS.filter((host) => !rolled.includes(host)).map(cluster.name)
     expect(failure).toContain(
-      `; rolled and confirmed: ${rolled.map(cluster.name).join()}, not touched: ${untouched.join(', ')}; `,
+      `; updated and confirmed: ${rolled.map(cluster.name).join()}, not touched: ${untouched.join(', ')}; `,
     )
     await lab.on(
       1,

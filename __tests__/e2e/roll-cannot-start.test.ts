@@ -107,7 +107,7 @@ const failsOnce = async (cause: Cause, place: Place): Promise<void> => {
   // Of the start that failed, and of the one after it only where that failed too.
   expect(result.log.match(/^journalctl -u etcd on /gm)).toHaveLength(cause.stays ? 2 : 1)
   if (cause.stays) {
-    expect(state).toMatch(/^it was reverted, but that did not heal it: .*no space left on device/)
+    expect(state).toMatch(/^it was reverted, but is still not healthy: .*no space left on device/)
     await servesOn(
       lab,
       HOSTS.filter((host) => host !== member),
@@ -139,7 +139,7 @@ const diesPastReturn = async (cause: Cause): Promise<void> => {
   const { member, what, state } = saidOf(cluster, result.failure)
   expect(what).toBe('it did not stay healthy: etcd was killed by SIGKILL')
   expect(state).toBe(
-    `it was not reverted and stays on ${VERSION}: the cluster moves to 3.5 once its last member serves, and refuses the version before`,
+    `it was not reverted and stays on ${VERSION}: the cluster moves to 3.5 once its last member serves, and rejects the previous version`,
   )
   await lab.on(member, 'timeout 60 sh -c "until systemctl is-active -q etcd; do sleep 0.3; done"')
   const next = await run(inputs)

@@ -106,7 +106,7 @@ describe('a cluster that others work on too', () => {
     expect(failure).toMatch(
       new RegExp(
         `^${cluster.name(second)}: it did not become healthy after its restart: ${died}; it was reverted, but ` +
-          `that did not heal it: ${died}, no member was rolled, not touched: ${others.join(', ')}; fix what is named`,
+          `is still not healthy: ${died}, no member was updated, not touched: ${others.join(', ')}; fix this problem`,
       ),
     )
     expect(outputs['changed']).toBe('true')
@@ -127,10 +127,10 @@ describe('a cluster that others work on too', () => {
       )
       expect(failure).toBe(
         `${cluster.name(first)}: the cluster is not healthy, so ${cluster.name(second)} was not touched: it serves version ${FROM}, ` +
-          `expected ${VERSION}; rolled and confirmed: ${cluster.name(first)}, not touched: ${[second, leader]
+          `expected ${VERSION}; updated and confirmed: ${cluster.name(first)}, not touched: ${[second, leader]
             .sort()
             .map((host) => cluster.name(host))
-            .join(', ')}; fix what is named here and run again: the next run continues from here.`,
+            .join(', ')}; fix this problem and run again: the next run continues from here.`,
       )
       expect(outputs['changed']).toBe('true')
       expect(await restartedSince(before)).toEqual([first])

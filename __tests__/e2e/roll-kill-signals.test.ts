@@ -101,7 +101,7 @@ describe('a roll that is cancelled inside the step of its second member', () => 
           return
         }
         expect(tookMs, shownLog(result)).toBeLessThan(CANCEL.sigtermAfterMs)
-        expect(failure, shownLog(result)).toMatch(/it was reverted|rolled and confirmed: \S+, \S+/)
+        expect(failure, shownLog(result)).toMatch(/it was reverted|updated and confirmed: \S+, \S+/)
         expect(result.post).toMatchObject({
           exitCode: 0,
           log: expect.not.stringContaining('::warning') as unknown,

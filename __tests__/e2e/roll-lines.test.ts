@@ -33,7 +33,7 @@ describe.skipIf(missing.length > 0)(`three members on the lines of today${why}`,
     const { failure, log } = failed(await cluster.go(V37))
     expect(log).toContain('does not start on 3.7 before it has taken a raft snapshot on 3.6')
     expect(failure).toMatch(/unmarshal should never fail/)
-    expect(failure).toContain(`it was reverted and is healthy with ${V36}, no member was rolled`)
+    expect(failure).toContain(`it was reverted and is healthy with ${V36}, no member was updated`)
     const touched = (await cluster.starts()).filter((at, place) => at !== before[place])
     expect(touched).toHaveLength(1)
     expect(await cluster.versions()).toEqual([V36, V36, V36])

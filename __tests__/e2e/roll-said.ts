@@ -14,7 +14,7 @@ export interface Said {
 }
 
 const SENTENCE =
-  /^(etcd-[0-9.]+): (.*?); (it was (?:not )?reverted.*?), (rolled and confirmed: .*|no member was rolled.*); fix what is named here and run again: the next run continues from here\.$/
+  /^(etcd-[0-9.]+): (.*?); (it was (?:not )?reverted.*?), (updated and confirmed: .*|no member was updated.*); fix this problem and run again: the next run continues from here\.$/
 
 export const saidOf = ({ name }: Rollable, failure: string): Said => {
   const said = SENTENCE.exec(failure)
@@ -28,7 +28,7 @@ export const saidOf = ({ name }: Rollable, failure: string): Said => {
     member: hostsIn(member)[0] ?? 0,
     what,
     state,
-    rolled: after('rolled and confirmed'),
+    rolled: after('updated and confirmed'),
     untouched: after('not touched'),
   }
 }

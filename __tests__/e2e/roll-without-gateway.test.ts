@@ -34,7 +34,7 @@ describe('a cluster whose JSON gateway is switched off', () => {
       return seen.join('')
     }
     const off = await rolls(FROM, OFF)
-    expect(off.log).toMatch(/^The canary writes with etcdctl .*: the JSON gateway is to be switched off$/m)
+    expect(off.log).toMatch(/^The canary writes with etcdctl .*: the inputs switch off the JSON gateway$/m)
     const on = await rolls(VERSION, ON)
     expect(on.log).toMatch(/^The canary writes with etcdctl .*: its JSON gateway is switched off/m)
     const again = await run({ ...(await inputs(VERSION)), 'etcd-args': ON })
