@@ -25,7 +25,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   'report/json.ts': 'a file that somebody names at a terminal of their own: it hangs nobody else',
   'plan/differences.ts': 'a serial number that node:crypto has read',
   'plan/change/links.ts': 'the port of a peer URL: what stands between two colons is gone over once',
-  'plan/other-etcds.ts': 'a path, anchored, one run',
+  'plan/other-etcds-advice.ts': 'a path, anchored, one run',
   'plan/environment.ts': 'words of an argv, anchored, one run up to the first =',
   'runner/shell.ts': 'names of variables of the runner, each anchored',
   'runner/archive.ts': 'the first 64 bytes of a file',
