@@ -41,7 +41,7 @@ export const hostsThat = (
       place: member,
       machine: 'x86_64',
       session: sessions[index]!,
-      unit: { member: member.name, settled: wantedUnit(desired, member) },
+      unit: () => ({ member: member.name, settled: wantedUnit(desired, member) }),
     })),
     materials: {
       certificateFor: () => Promise.reject(new Error('not here')),

@@ -53,7 +53,8 @@ export interface HostContext {
   readonly session: HostSession
   /** `uname -m`. */
   readonly machine: string
-  readonly unit: PlannedUnit
+  /** Returns the member's planned unit. Throws Error for a plan that writes no units, such as a backup. */
+  readonly unit: () => PlannedUnit
 }
 
 /** What the executors of stages work with: one leg of a run. */

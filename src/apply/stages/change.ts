@@ -186,7 +186,7 @@ export const correct = async (
     const { session, unit } = host
     const work = async (): Promise<void> => {
       await ensureDirectories(session, layout)
-      if (item.unit === true) await putUnit(session, layout, unit.settled)
+      if (item.unit === true) await putUnit(session, layout, unit().settled)
       await correctHost(session, layout)
     }
     await logDuration(context, host, 'correct host: done', () => stillServing(context, host, work))
@@ -331,13 +331,13 @@ const stageFiles = async (
   await tryFlags(session, {
     binary: etcdBinary(desired.layout, release),
     version: desired.release.version,
-    flags: (parseExecStart(host.unit.settled) ?? []).slice(1),
+    flags: (parseExecStart(host.unit().settled) ?? []).slice(1),
   })
   const pair = parts.includes('certificate') ? await materials.certificateFor(member) : undefined
   if (pair) await judgeNewPair(context, host, pair, { release, caPem: desired.certificates.caPem })
   const next: NextFiles = {
     ...(release ? { release } : {}),
-    ...(parts.includes('unit') ? { unit: host.unit.settled } : {}),
+    ...(parts.includes('unit') ? { unit: host.unit().settled } : {}),
     ...(parts.includes('ca') ? { ca: desired.certificates.caPem } : {}),
     ...(pair ? { pair } : {}),
   }

@@ -90,7 +90,7 @@ export const guard = async (items: readonly StageItems['guard'][], context: Appl
   const { desired, say, signal } = context
   const guarding: Promise<void>[] = []
   const guardOne = ({ member, session, unit }: HostContext): void => {
-    const guarded = putUnit(session, desired.layout, unit.settled)
+    const guarded = putUnit(session, desired.layout, unit().settled)
     // Said at once: where another member never comes, that is what the run fails with.
     guarded.catch((error: unknown) =>
       say(`${member.name}: its unit does not yet check that the data exists: ${sentenceOf(error)}`),
@@ -200,7 +200,7 @@ const ACTS: Readonly<Record<Preparation, Act>> = {
 
   'write-unit': withLog('write unit', async ({ desired }, { session, unit }) => {
     const path = unitPath(desired.layout)
-    const content = unit.founding ?? unit.settled
+    const content = unit().founding ?? unit().settled
     await putFiles(session, [{ path, mode: '644', owner: 'root', group: 'root', content }])
   }),
 }

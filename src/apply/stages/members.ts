@@ -79,7 +79,7 @@ export const join = async (items: readonly StageItems['join'][], context: ApplyC
     const { session, unit } = coming.find(({ member }) => member.name === name)!
     say(`${name} is a member, and votes`)
     // From now on it is never started without its log.
-    await putUnit(session, desired.layout, unit.settled)
+    await putUnit(session, desired.layout, unit().settled)
   }
   await conduct(memberTask(context, 'join', { staying, moving }), joinWith(settle), MEMBER_RULES, {
     asked: [...staying, ...coming.map(({ member }) => member)],
@@ -234,7 +234,7 @@ export const relocate = async (
     const { item, host } = there.find(({ host }) => host.member.name === name)!
     // What was begun is finished, or put back, after a cancel too.
     const session = steady.find(({ member }) => member === name) ?? host.session
-    return relocateOne(context, { ...host, session, unit: host.unit }, item.moves)
+    return relocateOne(context, { ...host, session }, item.moves)
   }
   await conduct(memberTask(context, 'move', { staying, moving }), moveWith(move), MEMBER_RULES, {
     asked: [...staying, ...moving.map(({ member }) => member)],
@@ -249,13 +249,13 @@ const relocateOne = async (
   const { desired, observed } = context
   const { member, session, unit } = host
   const before =
-    observed.hosts.find((seen) => seen.member === member.name)?.service.unit?.text ?? unit.settled
+    observed.hosts.find((seen) => seen.member === member.name)?.service.unit?.text ?? unit().settled
   await ensureDirectories(session, desired.layout)
   if (moves.some(([, to]) => `${logDirectory(desired.layout)}/`.startsWith(`${to}/`))) {
     await askDisk(context, host)()
   }
   try {
-    await startIn(context, host, { moves, way: 'there', unit: unit.settled })
+    await startIn(context, host, { moves, way: 'there', unit: unit().settled })
   } catch (error) {
     const back = moves.map(([from, to]) => [to, from] as const).reverse()
     try {
