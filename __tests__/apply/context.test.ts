@@ -32,9 +32,11 @@ describe('the task of a roll', () => {
   })
 
   it('expects no quorum where new certificates are to bring it', () => {
-    const of = (isFirst: boolean) =>
-      settlingTask({ desired: w.desired, observed, plan: { stages, first: isFirst } })
-    expect([of(true).act, of(false).act]).toEqual(['renew', undefined])
+    const items = [{ member: first, reason: '' }]
+    const actWith = (...kinds: readonly ('certificates' | 'verify')[]) =>
+      settlingTask({ desired: w.desired, observed, plan: { stages: kinds.map((kind) => ({ kind, items })) } })
+        .act
+    expect([actWith('certificates'), actWith('certificates', 'verify')]).toEqual(['renew', undefined])
   })
 })
 

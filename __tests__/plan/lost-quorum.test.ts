@@ -128,7 +128,7 @@ describe('force-new-cluster', () => {
       ['disband', two, three],
       ['force', one],
     ])
-    expect(plan).toMatchObject({ anew: true, clusterId })
+    expect(plan).toMatchObject({ openEnd: expect.any(String) as string, clusterId })
     expect(planKind(plan)).toBe('change')
   })
 

@@ -163,7 +163,7 @@ describe('the plan', () => {
     const done = outcome({ plan: bootstrapPlan, changed: true })
     expect(pageOf(done)).toContain(
       '<details>\n<summary><b>What changed</b>: bootstrap 1 member with etcd 3.6.14 (3 steps)</summary>\n\n' +
-        '|  | Step | Why |\n',
+        '| Change | What | Why |\n',
     )
     expect(pageOf(done)).toContain('| + | start etcd-192.168.1.1 | all at once |')
     expect(pageOf({ ...done, failure: { what: 'x' } })).toContain('<summary><b>Plan</b>: ')

@@ -12,7 +12,7 @@ import { movedIn } from '../plan/members/moved.js'
 import { oldMembersIn } from '../plan/members/old.js'
 import { waitingElsewhere } from '../plan/members/start-elsewhere.js'
 import { listedAt } from '../plan/membership.js'
-import type { PlannedUnit, ReadyPlan } from '../plan/plan.js'
+import { bringsMembersBack, type PlannedUnit, type ReadyPlan } from '../plan/plan.js'
 import { fullDatabases } from '../plan/risks.js'
 import { type Item, membersIn, type Renewal } from '../plan/stage.js'
 import type { HostSession } from '../ssh/port.js'
@@ -62,7 +62,7 @@ export interface ApplyContext {
   readonly desired: Desired
   /** As it was when the plan was made. */
   readonly observed: Observed
-  readonly plan: Pick<ReadyPlan, 'stages' | 'upgrade' | 'first'>
+  readonly plan: Pick<ReadyPlan, 'stages' | 'upgrade'>
   /** What state things are in as long as nothing of this leg is done, one clause. */
   readonly untouched: string
   /** In the order of `hosts`. */
@@ -162,7 +162,7 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
 /** The same where nothing but leftovers is settled: without a quorum, which new certificates are to bring, nobody tells who is who. */
 export const settlingTask = (of: TaskInput): RollTask => ({
   ...rollTask(of),
-  ...(of.plan.first === true ? { act: 'renew' as const } : {}),
+  ...(bringsMembersBack(of.plan) ? { act: 'renew' as const } : {}),
 })
 
 /** What the engine is to do for members that get another pair; what was observed may be from before a roll. */

@@ -12,6 +12,7 @@ import { requestFor } from '../pki/issue.js'
 import { reviewCertificate } from '../pki/review.js'
 import { sameCaBundle, droppedFrom } from '../pki/trust.js'
 import type { Aspect, Difference, Takes } from './plan.js'
+import { reviewForeseen } from './steps/foreseen-certificate.js'
 import { type Differing, type Life, flagChanges, unitDiffers } from './unit-differs.js'
 
 /** Compares the CA, certificate and key of a member with the inputs. */
@@ -63,6 +64,8 @@ const leafDifferences = (
 ): readonly Differing[] => {
   const path = filePaths(layout).serverCertificate
   if (certificate === undefined) return [{ aspect: 'certificate', detail: `there is no ${path}` }]
+  const foreseen = reviewForeseen(certificate, { members, certificates }, member)
+  if (foreseen) return foreseen.map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }))
   const trustedPem = certificates.caPem || (ca?.text ?? '')
   return reviewCertificate({
     pem: certificate.text,

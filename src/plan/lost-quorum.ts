@@ -4,7 +4,7 @@ import { quorumOf } from '../cluster/member.js'
 import type { Observed, OfflineData } from '../cluster/observed.js'
 import { count } from '../text.js'
 import { blocked } from './blocked.js'
-import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan } from './plan.js'
+import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan, bringsMembersBack } from './plan.js'
 
 /** The remains of a cluster that has lost its quorum. */
 export interface Standing {
@@ -216,7 +216,7 @@ export const lostWith = (missing: Standing['missing']): string =>
 export const withWaysOut = (plan: Plan, desired: Desired, observed: Observed): Plan => {
   const options =
     desired.operation === 'deploy' && desired.force === undefined ? waysOut(desired, observed) : []
-  if (options.length === 0 || (plan.kind === 'ready' && plan.first === true)) return plan
+  if (options.length === 0 || (plan.kind === 'ready' && bringsMembersBack(plan))) return plan
   return plan.kind === 'blocked'
     ? { ...plan, findings: [...plan.findings, ...options] }
     : blocked('the cluster has lost its quorum', { findings: options })

@@ -8,7 +8,7 @@ import { refusalOf } from '../../../src/host/refusal.js'
 import { serviceOf } from '../../../src/host/service.js'
 import { jsonFields } from '../../../src/observe/gateway.js'
 import { parseActivePeers, parseClusterVersion } from '../../../src/observe/loopback.js'
-import { diffLines } from '../../../src/plan/change/change.js'
+import { diffLines } from '../../../src/plan/change/unit-diff.js'
 import {
   begunToken,
   begunVersion,

@@ -4,6 +4,7 @@ import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { isCutOff } from '../../../src/plan/change/links.js'
 import { planDigest } from '../../../src/plan/digest.js'
 import { planKind } from '../../../src/plan/plan.js'
+import { planJson } from '../../../src/report/json.js'
 import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
 import { finding } from '../findings.js'
 import * as w from '../world.js'
@@ -47,7 +48,7 @@ describe('members that are cut off by their certificates', () => {
     expect(planKind(plan)).toBe('change')
     expect(actsOf(plan).map(shortly)).toEqual(renewals(one, two, three))
     expect(actsOf(plan).every((step) => step.kind === 'certificates' && step.cutOff === true)).toBe(true)
-    expect(plan).toMatchObject({ first: true, notes: [expect.stringContaining('planned once')] })
+    expect(planJson(plan)).toMatchObject({ first: true, notes: [expect.stringContaining('planned once')] })
     expect(planDigest(plan, w.desired)).toMatch(/^[0-9a-f]{64}$/)
   })
 
@@ -136,7 +137,7 @@ describe('a certificate that somebody takes', () => {
   it('goes to followers first, and to the leader last', () => {
     const seen = (leader: number) => ({ cluster: { ...cluster, statuses: statuses(leader) } })
     expect(stepsOf(changed({}, seen(1)), moreNames)).toEqual(renewals(one, three, two))
-    expect(readyOf(planOf(changed({}, seen(1)), moreNames)).first).toBeUndefined()
+    expect(planJson(readyOf(planOf(changed({}, seen(1)), moreNames))).first).toBeUndefined()
   })
 
   it('is not made where a clock is off, which is named', () => {

@@ -119,7 +119,7 @@ export const othersThere = (
   { desired, observed: { cluster } }: ApplyContext,
   items: readonly Item[],
 ): readonly Member[] =>
-  desired.members.filter(
+  everyoneIn(desired).filter(
     ({ name, peerUrl }) =>
       !items.some(({ member }) => member === name) && cluster !== undefined && listedAt(cluster, peerUrl),
   )

@@ -1,6 +1,7 @@
 import { isPlanned, judgesHealth } from '../../cluster/operations.js'
 import { isDowngrade } from '../../cluster/version.js'
-import { planKind } from '../../plan/plan.js'
+import { allStages, planKind } from '../../plan/plan.js'
+import { membersIn } from '../../plan/stage.js'
 import { count } from '../../text.js'
 import { formatDuration } from '../../time/format.js'
 import { headline, healthLine } from '../lines.js'
@@ -73,6 +74,10 @@ const describeSuccess = (outcome: Outcome): string => {
   const health = healthLine(outcome)
   if (plan !== undefined && planKind(plan) === 'bootstrap') return `${health}, ${plan.summary}`
   if (defragmented.length > 0) return `${health}, ${count(defragmented.length, 'member')} defragmented`
-  const restarted = roll?.rolled.length ?? 0
+  const planned =
+    plan?.kind === 'ready'
+      ? membersIn(allStages(plan), 'relocate', ...(plan.steps ? (['roll'] as const) : []))
+      : []
+  const restarted = new Set([...planned, ...(roll?.rolled ?? [])]).size
   return `${health}, ${restarted === 0 ? 'changed without a restart' : `${count(restarted, 'member')} restarted`}`
 }

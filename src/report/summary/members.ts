@@ -1,7 +1,7 @@
 import type { EndpointHealth } from '../../cluster/health.js'
 import type { MemberSeen } from '../../cluster/roll-phase.js'
 import { inMebibytes } from '../../cluster/sizes.js'
-import { planKind } from '../../plan/plan.js'
+import { allStages, planKind } from '../../plan/plan.js'
 import { touchedBy } from '../../plan/stage.js'
 import { formatDuration } from '../../time/format.js'
 import { type Piece, table } from '../markdown.js'
@@ -119,11 +119,11 @@ const describeChange = (
 ): string => {
   const size = defragmented.find(({ member }) => member === name)
   if (size) return `defragmented: ${inMebibytes(size.before)} → ${inMebibytes(size.after)}`
-  const stages = plan?.kind === 'ready' ? plan.stages : []
+  const stages = plan?.kind === 'ready' ? allStages(plan) : []
   const rolling = stages
     .flatMap((stage) => (stage.kind === 'roll' ? stage.items : []))
-    .find(({ member }) => member === name)
-  const parts = rolling?.parts.join(', ') ?? ''
+    .filter(({ member }) => member === name)
+  const parts = [...new Set(rolling.flatMap((item) => item.parts))].join(', ')
   // Unused releases are pruned on all hosts, which changes no member.
   const isTouched = stages.some((stage) => stage.kind !== 'prune' && touchedBy(stage).includes(name))
   if (roll?.rolled.includes(name)) return `updated: ${parts}`
@@ -132,7 +132,11 @@ const describeChange = (
   if (!isTouched) return ''
   const isComplete = changed && failure === undefined
   if (!changed) return parts === '' ? '' : `planned: ${parts}`
-  if (rolling !== undefined) return `${isComplete ? 'updated' : 'may be incomplete'}: ${parts}`
+  if (rolling.length > 0) return `${isComplete ? 'updated' : 'may be incomplete'}: ${parts}`
+  const isIn = (kind: string): boolean =>
+    stages.some((stage) => stage.kind === kind && stage.items.some(({ member }) => member === name))
+  if (isComplete && isIn('join')) return 'added'
+  if (isComplete && isIn('relocate')) return 'data moved'
   const other =
     plan !== undefined && planKind(plan) === 'bootstrap' ? 'created' : 'corrected without a restart'
   return isComplete ? other : 'may be incomplete'
