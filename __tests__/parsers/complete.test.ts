@@ -33,11 +33,10 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   'ssh/wrappers.ts': 'arguments of our own commands, each anchored',
 }
 
-/** Exported readers that the registry does not name, and those of it that go through them; all of a folder where it ends in a slash. */
+/** Exported readers that the registry does not name, and those of it that go through them. */
 const INSIDE: Readonly<Record<string, string>> = {
   'etcd/flags.ts readMetricsUrl': 'readEtcd',
   'inputs/source.ts readTextFile': 'textIn',
-  'pki/go-x509/': 'readAsGo',
   'pki/review.ts readSigned': 'readCertificate',
 }
 /** One that runs a command on a host, and gives its answer as it is. */
