@@ -82,9 +82,9 @@ test('a bootstrap does not give a directory of the system to etcd by way of a li
   await as('mallory', 'ln -s /etc/ssh /srv/log/wal', 2)
   const failure = await bothRefused(2, {})
   expect(failure).toContain(
-    '/srv/etcd, on the way to data-dir /srv/etcd/data, is drwxr-xr-x, owner etcd: others than root could put a link there',
+    '/srv/etcd, on the path to data-dir /srv/etcd/data, is drwxr-xr-x, owner etcd: users other than root can write there',
   )
-  expect(failure).toContain('/srv/log, on the way to wal-dir /srv/log/wal, is drwxrwxr-x, owner root')
+  expect(failure).toContain('/srv/log, on the path to wal-dir /srv/log/wal, is drwxrwxr-x, owner root')
 })
 
 test('a running member is not rolled by ways that others can change, and what is advised does it no harm', async () => {
@@ -99,11 +99,11 @@ test('a running member is not rolled by ways that others can change, and what is
   const more = { ...change(), snapshot: 'always' }
   const failure = await bothRefused(1, more)
   for (const said of [
-    '/srv/etcd, on the way to data-dir /srv/etcd/data, is drwxr-xr-x, owner etcd',
-    '/srv/log, on the way to wal-dir /srv/log/wal, is drwxrwxrwt, owner root',
-    '/opt/kube, on the way to bin-dir /opt/kube/bin, is drwxrwsr-x, owner root',
+    '/srv/etcd, on the path to data-dir /srv/etcd/data, is drwxr-xr-x, owner etcd',
+    '/srv/log, on the path to wal-dir /srv/log/wal, is drwxrwxrwt, owner root',
+    '/opt/kube, on the path to bin-dir /opt/kube/bin, is drwxrwsr-x, owner root',
     'ca-dir /etc/kubernetes/ssl is drwxr-xr-x, owner mallory',
-    '/var/lib/etcd-deploy, on the way to the directory of our own notes, is',
+    "/var/lib/etcd-deploy, on the path to the action's state directory, is",
     'snapshot-dir /var/backups/etcd is drwxr-xr-x, owner mallory',
   ])
     expect(failure).toContain(said)

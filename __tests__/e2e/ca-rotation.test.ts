@@ -68,7 +68,7 @@ test('a change in one step, as where one host has the new CA alone, is refused w
   await place(young)
   const { failure } = failed(await go(FINISH))
   expect(failure).toMatch(
-    /its certificate comes from a CA that is not in ca-cert: members .* would refuse it/,
+    /its certificate comes from a CA that is not in ca-cert: members .* would reject it/,
   )
   await place(old)
 })

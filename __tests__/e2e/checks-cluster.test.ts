@@ -102,7 +102,7 @@ describe('what etcd itself has to allow', () => {
       )
       const none = await bothRefused({ ...WIDER, version: VERSION })
       expect(none).toMatch(
-        /etcd's authentication is switched on and refuses the certificate of the name \(CN\) (\S+): user not found/,
+        /etcd's authentication is switched on and rejects the certificate with the name \(CN\) (\S+): user not found/,
       )
       const [, user = ''] = /\(CN\) (\S+):/.exec(none) ?? []
       const [, add = ''] = /(etcdctl user add [^;]*);/.exec(none) ?? []

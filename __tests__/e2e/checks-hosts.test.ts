@@ -68,7 +68,7 @@ describe('a running cluster', () => {
     passed(result)
     expect(result.log).toContain('the plan changes nothing')
     expect(result.log).toContain(`${member(2)}: /var/lib/etcd has`)
-    expect(result.log).toMatch(/which would stop a restart of its member/)
+    expect(result.log).toMatch(/which would block a restart of its member/)
   })
 
   test('gets no certificate that a host would judge by a clock that is off', async () => {
@@ -96,7 +96,7 @@ describe('fresh hosts', () => {
     const failure = await bothRefused({})
     expect(failure).toContain(`${member(1)}: /opt/kube/bin is on a file system that is mounted noexec`)
     expect(failure).toContain(`${member(2)}: there is a user etcd, but no group etcd`)
-    expect(failure).toContain(`${member(3)}: the users etcd and owner have one id`)
+    expect(failure).toContain(`${member(3)}: the users etcd and owner have the same UID`)
     await blankHosts(lab)
   })
 })

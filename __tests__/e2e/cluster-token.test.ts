@@ -114,7 +114,7 @@ describe('a bootstrap whose version nobody gives', () => {
     if (missingIn(lab, [RECOMMENDED]).length > 0) skip()
     await resetHosts(lab, HOSTS)
     const inputs = withoutVersion(await lab.inputs(HOSTS, RECOMMENDED))
-    const says = `version is left out: etcd ${RECOMMENDED}, which this version of the action recommends`
+    const says = `version is not set: using etcd ${RECOMMENDED}, which this version of the action recommends`
     const plan = await run({ ...inputs, operation: 'plan' })
     expect(plan.log, shownLog(plan)).toContain(says)
     expect(plan.outputs['plan-summary']).toBe(`bootstrap 3 members with etcd ${RECOMMENDED}`)

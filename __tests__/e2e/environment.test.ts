@@ -121,7 +121,7 @@ describe('what a drop-in sets', () => {
           'another command',
           'ExecStart=\\nExecStart=/opt/kube/bin/etcd --data-dir=/elsewhere',
           DROP_IN,
-          /a drop-in starts another command than its unit says \(\S+50-test.conf, line 3\)/,
+          /a drop-in overrides the command in its unit \(\S+50-test.conf, line 3\)/,
         ],
       ],
       5,

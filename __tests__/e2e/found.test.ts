@@ -110,7 +110,7 @@ describe('etcds that others have on the hosts', () => {
     for (const host of HOSTS) {
       expect(failure).toMatch(
         new RegExp(
-          `- ${nameOf(host)}: runs an etcd at its own address \\(pid \\d+ in kv-main.service\\) with data in /srv/kv/main, by its file /etc/etcd/main.yml \\(leave it running: `,
+          `- ${nameOf(host)}: runs an etcd at this member's address \\(pid \\d+ in kv-main.service\\) with data in /srv/kv/main, according to its config file /etc/etcd/main.yml \\(leave it running: `,
         ),
       )
     }
@@ -123,7 +123,7 @@ describe('etcds that others have on the hosts', () => {
     const failure = await refuse(inputs)
     for (const host of HOSTS) {
       expect(failure).toContain(
-        `- ${nameOf(host)}: holds no data in /var/lib/etcd; and has the unit of an etcd at its own address (kv-main.service, inactive) with data in /srv/kv/main, which holds a member's data, by its file /etc/etcd/main.yml (keep its data`,
+        `- ${nameOf(host)}: holds no data in /var/lib/etcd; and has the unit of an etcd at this member's address (kv-main.service, inactive) with data in /srv/kv/main, which holds a member's data, according to its config file /etc/etcd/main.yml (keep its data`,
       )
     }
     expect(failure).toContain('start it there (systemctl start kv-main.service)')
@@ -138,7 +138,7 @@ describe('etcds that others have on the hosts', () => {
     expect(failure).toContain(
       `- ${nameOf(2)}: holds no data in /var/lib/etcd; and holds the data of an etcd member in /data/etcd (keep its data`,
     )
-    expect(failure).toContain(`- ${nameOf(1)}: holds no data in /var/lib/etcd (nothing is to be done there)`)
+    expect(failure).toContain(`- ${nameOf(1)}: holds no data in /var/lib/etcd (no action is needed there)`)
     await lab.on(2, 'rm -r /data/etcd')
   })
 
@@ -188,7 +188,7 @@ describe('etcds that others have on the hosts', () => {
     const failure = await refuse({ ...inputs, 'data-dir': '/data/etcd' })
     for (const host of HOSTS) {
       expect(failure).toContain(
-        `- ${nameOf(host)}: runs with --data-dir=/var/lib/etcd, expected /data/etcd (data-dir) (nothing has to be moved there: set data-dir to /var/lib/etcd, as it runs now; or set move-data to true to have it moved)`,
+        `- ${nameOf(host)}: runs with --data-dir=/var/lib/etcd, expected /data/etcd (data-dir) (its data can stay where it is: set data-dir to /var/lib/etcd, as it runs now; or set move-data to true to have it moved)`,
       )
     }
     await all('systemctl stop etcd')

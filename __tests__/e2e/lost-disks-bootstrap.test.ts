@@ -84,7 +84,7 @@ describe('a runner that dies at the end of a bootstrap', () => {
     await onAll('systemctl stop etcd')
     await onEach([1, 2], 'mv /var/lib/etcd/member /root/')
     const { failure } = await refused(lab, inputs, HOSTS)
-    expect(failure).toContain('no new cluster is founded in its place')
+    expect(failure).toContain('no new cluster is bootstrapped in its place')
     await onEach([1, 2], 'mv /root/member /var/lib/etcd/')
     passed(await run(inputs, cache.options))
     expect(await onAll(STATE)).toEqual([DONE, DONE, DONE])
@@ -115,7 +115,7 @@ describe('a runner that dies at the end of a bootstrap', () => {
     await onAll('systemctl stop etcd; mv /var/lib/etcd/member /root/')
     const { failure } = await refused(lab, inputs, HOSTS)
     expect(failure).toContain(
-      'the cluster was founded once, and no host holds data of it; no new one is founded in its place',
+      'the cluster existed before, but no host has its data; no new cluster is bootstrapped in its place',
     )
     await onAll('mv /root/member /var/lib/etcd/; systemctl start --no-block etcd')
     await onAll('timeout 60 sh -c "until systemctl is-active -q etcd; do sleep 0.2; done"')

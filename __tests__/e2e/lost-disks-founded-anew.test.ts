@@ -49,9 +49,9 @@ describe('a majority that lost its disks and founded an empty cluster with the i
     const failure = await refusedAlike(cluster, VERSION)
     expect(failure).toMatch(
       new RegExp(
-        `- ${name(1)}: holds data in /var/lib/etcd, but its place there, member [0-9a-f]+ of cluster [0-9a-f]+, has never started: ` +
-          'the members that answer founded that cluster anew, without this data \\(keep /var/lib/etcd as it is: it may be the only copy ' +
-          'of what was written, and no run starts it; decide first which of the two has what is needed',
+        `- ${name(1)}: holds data in /var/lib/etcd, but its entry in the member list, member [0-9a-f]+ of cluster [0-9a-f]+, has never started: ` +
+          'the members that answer bootstrapped that cluster again, without this data \\(keep /var/lib/etcd as it is: it may be the only copy ' +
+          'of what was written, and this action will not start etcd on it; decide first whether you need this data',
       ),
     )
     const ill = failed(await health(cluster, VERSION))

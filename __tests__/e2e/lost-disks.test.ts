@@ -50,7 +50,7 @@ describe.each(casesOf(CLUSTERS, 2))('a cluster %s', (_, make, states) => {
     const plan = await cluster.go(VERSION, { operation: 'plan' })
     expect(
       plan.log.includes(
-        'correct all 3 hosts: its unit: [Unit] AssertPathExists: (none) -> /var/lib/etcd/member/wal, so that a member which has lost its disk does not found an empty cluster',
+        'correct all 3 hosts: its unit: [Unit] AssertPathExists: (none) -> /var/lib/etcd/member/wal, so that a member which has lost its disk does not bootstrap an empty cluster',
       ),
     ).toBe(!guarded)
     expect(plan.outputs['plan-summary']).toContain(guarded ? 'nothing to change' : 'without a restart')
@@ -76,14 +76,14 @@ describe.each(casesOf(CLUSTERS, 2))('a cluster %s', (_, make, states) => {
     for (const host of [2, 3]) expect(await refusedStart(cluster, host)).toBe('inactive no 0 ')
     const failure = await refusedAlike(cluster, VERSION)
     expect(failure).toContain(
-      '2 of 3 hosts hold no data of their members, and the 1 that does is fewer than the quorum of 2; no new cluster is founded in its place',
+      '2 of 3 hosts hold no data of their members, and the 1 that does is fewer than the quorum of 2; no new cluster is bootstrapped in its place',
     )
     expect(failure).toContain(
       `- ${cluster.name(1)}: holds the data of an etcd member in /var/lib/etcd (keep /var/lib/etcd as it is`,
     )
     for (const host of [2, 3]) {
       expect(failure).toContain(
-        `- ${cluster.name(host)}: has lost the log of its member, which was in /var/lib/etcd/member/wal, and systemd refuses to start it without (bring its disk back`,
+        `- ${cluster.name(host)}: has lost the log of its member, which was in /var/lib/etcd/member/wal, so systemd refuses to start it (bring its disk back`,
       )
     }
     const ill = failed(await health(cluster, VERSION))

@@ -32,16 +32,14 @@ describe('a cluster whose quorum is lost for good', () => {
   test('is told what is left, and each way out with what it takes', async () => {
     const [one, two, three] = [1, 2, 3].map(cluster.name)
     const says = [
-      'the cluster: has lost its quorum of 2; no write is lost where 1 more member comes back with its data',
-      `first way out: bring back the disk or host of ${two} or ${three}`,
+      'the cluster: has lost its quorum of 2; no write is lost if 1 more member comes back with its data',
+      `first option: bring back the disk or host of ${two} or ${three}`,
       `deploy with force-new-cluster: ${one} and confirm: ${id}; see docs/lost-quorum.md`,
     ]
     const failure = await refusedAlike(cluster, VERSION)
     for (const text of says) expect(failure).toContain(text)
     expect(failure).toMatch(
-      new RegExp(
-        `${one}: holds the most of what is left \\(log up to term \\d+, index \\d+; revision 6\\d\\)`,
-      ),
+      new RegExp(`${one}: holds the most recent data \\(log up to term \\d+, index \\d+; revision 6\\d\\)`),
     )
     const ill = failed(await health(cluster, VERSION))
     for (const text of says) expect(ill.failure).toContain(text)

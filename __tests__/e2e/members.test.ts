@@ -102,7 +102,7 @@ describe('members', () => {
     await cluster.lab.on(4, 'systemctl stop etcd; rm -rf /var/lib/etcd/member')
     await cluster.lab.on(4, 'echo /dev/gone /var/lib/etcd ext4 defaults 0 0 >>/etc/fstab')
     const refused = await go(lines([3, 4, 5]))
-    expect(refused.outputs['failure']).toContain('/var/lib/etcd is a disk of its own by /etc/fstab')
+    expect(refused.outputs['failure']).toContain('/var/lib/etcd is listed in /etc/fstab')
     await cluster.lab.on(4, "sed -i '$d' /etc/fstab")
     await changes('an empty disk', [3, 5], lines([3, 4, 5]))
     expect(await votersBy(4)).toEqual([3, 4, 5].map(addressOf).sort())
@@ -111,7 +111,7 @@ describe('members', () => {
   longTest('are replaced where their log is damaged, and what it holds is kept', async () => {
     await cluster.lab.on(4, DAMAGE)
     const planned = await go(lines([3, 4, 5]), { operation: 'plan' })
-    expect(planned.log).toContain('its data are damaged (walpb: crc mismatch)')
+    expect(planned.log).toContain('its data is damaged (walpb: crc mismatch)')
     await changes('a damaged log', [3, 5], lines([3, 4, 5]))
     expect(await votersBy(5)).toEqual([3, 4, 5].map(addressOf).sort())
     expect(await cluster.lab.on(4, 'ls /var/lib/etcd')).toMatch(/^member\nmember\.removed-\S+\n/)

@@ -71,7 +71,7 @@ describe('no cluster is founded over', () => {
     )
     const { failure, log } = await refused(lab, inputs, [1])
     expect(failure).toContain(
-      `holds no data in /var/lib/etcd; and has the container of an etcd (etcd1), which does not run now, with data in ${source}${below}, which holds a member's data (keep its data`,
+      `holds no data in /var/lib/etcd; and has the container of an etcd (etcd1), which is not running, with data in ${source}${below}, which holds a member's data (keep its data`,
     )
     expect(failure).toContain('start its container again (etcd1)')
     expect(log).not.toContain('secret')
@@ -83,7 +83,7 @@ describe('no cluster is founded over', () => {
 echo '{"process":{"args":["/usr/local/bin/etcd","--data-dir=/data"]},"mounts":[{"destination":"/data","type":"bind","source":"/home/pod-data"}]}' >${config}/config.json`)
     const { failure } = await refused(lab, inputs, [1])
     expect(failure).toContain(
-      'has the container of an etcd (77ab), which does not run now, with data in /home/pod-data, which',
+      'has the container of an etcd (77ab), which is not running, with data in /home/pod-data, which',
     )
   })
 
@@ -91,12 +91,12 @@ echo '{"process":{"args":["/usr/local/bin/etcd","--data-dir=/data"]},"mounts":[{
     await on(byFile(address))
     const runs = await refused(lab, inputs, [1])
     expect(runs.failure).toMatch(
-      /runs an etcd at its own address \(pid \d+ in etcd-prod\.service\) with data in \/srv\/kv, by its file \/etc\/kv\.yml \(leave it running: /,
+      /runs an etcd at this member's address \(pid \d+ in etcd-prod\.service\) with data in \/srv\/kv, according to its config file \/etc\/kv\.yml \(leave it running: /,
     )
     await on('systemctl stop etcd-prod')
     const stopped = await refused(lab, inputs, [1])
     expect(stopped.failure).toContain(
-      "has the unit of an etcd at its own address (etcd-prod.service, inactive) with data in /srv/kv, which holds a member's data, by its file /etc/kv.yml",
+      "has the unit of an etcd at this member\'s address (etcd-prod.service, inactive) with data in /srv/kv, which holds a member's data, according to its config file /etc/kv.yml",
     )
     // Whoever wants another one beside it says so.
     const beside = { 'service-name': 'etcd-two', 'client-port': '22379', 'peer-port': '22380' }
@@ -118,7 +118,7 @@ spec:
 END`)
     const { failure } = await refused(lab, inputs, [1])
     expect(failure).toContain(
-      'has the static pod of an etcd (/etc/kubernetes/manifests/etcd.yaml), which does not run now, with data in /home/pod-etcd',
+      'has the static pod of an etcd (/etc/kubernetes/manifests/etcd.yaml), which is not running, with data in /home/pod-etcd',
     )
   })
 

@@ -59,7 +59,7 @@ describe('a stopped cluster that has grown on an old 3.5', () => {
     await loseDisks(cluster, [2, 3])
     await settledDown(cluster, [1], [2, 3])
     const failure = await refusal(cluster, OLD_ROWS, {})
-    expect(failure).toContain('has lost its quorum of 2; no write is lost where 1 more member comes back')
+    expect(failure).toContain('has lost its quorum of 2; no write is lost if 1 more member comes back')
     expect(failure).toContain(`deploy with force-new-cluster: ${cluster.name(1)}`)
   })
 

@@ -165,7 +165,7 @@ longDescribe('a member alone', () => {
     passed(await go(OLD, {}, ALONE))
     await pollHealth(4, 3)
     expect(await refuses(BEST_OF_35, {}, ALONE)).toMatch(
-      /has to be restarted, and with 1 voter that stops writes/,
+      /must be restarted, and with 1 voter that stops writes/,
     )
     passed(await go(BEST_OF_35, alone, ALONE))
 

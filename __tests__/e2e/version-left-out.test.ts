@@ -13,7 +13,7 @@ const HOSTS = [1, 2, 3]
 const FOUNDED = '3.5.16'
 /** Where nothing answers: what is fetched from there fails the run. */
 const NOWHERE = 'http://127.0.0.1:9'
-const STAYS = `version is left out: etcd ${FOUNDED} stays, as every member runs it`
+const STAYS = `version is not set: keeping etcd ${FOUNDED}, which every member runs`
 
 /** Tables of a later release: another release recommended, other digests, and another default of a flag. */
 const LATER = [
@@ -120,7 +120,7 @@ describe('a cluster whose version nobody asks for', () => {
     expect(failure).toContain('version is left out, and it cannot be told which one is meant')
     for (const [index, version] of ran.entries())
       expect(failure).toContain(
-        `etcd-${lab.hosts[index]!.address}: runs ${version} (set version to the release that every member is to run)`,
+        `etcd-${lab.hosts[index]!.address}: runs ${version} (set version to the release that every member should run)`,
       )
     const planned = await run({ ...leftOut, operation: 'plan' })
     expect(planned).toMatchObject({ exitCode: 1, outputs: { failure } })
@@ -135,7 +135,7 @@ describe('a cluster whose version nobody asks for', () => {
     await lab.on(3, `ln -sfn '${older}' /opt/kube/bin/etcd`)
     const { failure } = await refused(lab, leftOut, HOSTS)
     expect(failure).toContain(
-      `etcd-${lab.hosts[2]!.address}: /opt/kube/bin/etcd is ${FOUNDED}, which its next start would bring`,
+      `etcd-${lab.hosts[2]!.address}: /opt/kube/bin/etcd is ${FOUNDED}, which it would run after a restart`,
     )
     expect(failure).not.toContain(`etcd-${lab.hosts[0]!.address}`)
     await lab.on(3, `ln -sfn '${before.trim()}' /opt/kube/bin/etcd`)
@@ -145,7 +145,7 @@ describe('a cluster whose version nobody asks for', () => {
     await lab.on(1, 'systemctl stop etcd')
     const result = await run(leftOut)
     passed(result)
-    expect(result.log).toContain(`version is left out: etcd ${VERSION} stays`)
+    expect(result.log).toContain(`version is not set: keeping etcd ${VERSION}`)
     expect(result.outputs).toMatchObject({ changed: 'true', version: VERSION, 'cluster-id': clusterId })
   })
 })

@@ -17,7 +17,7 @@ describe('blockedFailure', () => {
     const observed = w.world(w.hostsOf(marked, broken, w.waitingHost))
     const failure = blockedFailure(blockedOf(makePlan(w.desired, observed, { now: w.now })))
     expect(failure.message).toBe(
-      'the members of an unfinished bootstrap run already, but differ from what is asked for; ' +
+      'the members of an unfinished bootstrap are already running, but do not match the inputs; ' +
         'nothing was changed on any host; ' +
         'finish the bootstrap with the inputs it was begun with, then deploy what is to be different:\n' +
         '- etcd-10.0.0.2: certificate: there is no /etc/kubernetes/ssl/etcd-key.pem',
@@ -37,7 +37,7 @@ describe('blockedFailure', () => {
     expect(blockedFailure(blockedOf(makePlan(w.desired, observed, { now: w.now }))).message).toBe(
       'the hosts are not ready for a bootstrap; nothing was changed on any host; ' +
         'fix the problems listed here, then run again:\n' +
-        '- etcd-10.0.0.1: its init is init, not systemd (use a host that is run by systemd)',
+        '- etcd-10.0.0.1: its init is init, not systemd (use a host that runs systemd)',
     )
   })
 })

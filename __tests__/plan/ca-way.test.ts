@@ -64,7 +64,7 @@ describe('a new CA', () => {
     const last = readyOf(planned(asking('finish'), at({ ca: both, leaf: 'young' })).plan)
     expect(acts(last).slice(3)).toEqual(rolled('ca'))
     expect(last.notes).toEqual([
-      expect.stringMatching(/^clients with a certificate from CN=plan are refused/),
+      expect.stringMatching(/^clients with a certificate from CN=plan are rejected/),
     ])
     expect(planKind(planned(asking('finish'), at({ ca: young, leaf: 'young' })).plan)).toBe('none')
   })
@@ -117,8 +117,9 @@ describe('in one step', () => {
     const plan = planned(asking('finish'), [{ ...first!, ca: young, read: young }, ...others]).plan
     expect(findingsOf(plan)).toContainEqual(
       expect.objectContaining({
-        problem: expect.stringMatching(/comes from a CA that is not in ca-cert: members .* would refuse it/),
-        next: expect.stringContaining('put the old CA beside the new one in ca-cert'),
+        kind: 'ca-still-in-use',
+        problem: expect.stringContaining('not in ca-cert'),
+        next: expect.stringContaining('both the old and the new CA in ca-cert'),
       }),
     )
   })

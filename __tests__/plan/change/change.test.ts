@@ -20,10 +20,11 @@ describe('one fact of one member changed', () => {
     expect(planKind(plan)).toBe(steps.length === 0 ? 'none' : 'change')
   })
 
-  it.each(REFUSED)('is refused: %s', (_, change, problem, next) => {
+  it.each(REFUSED)('is refused: %s', (_, change, kind, problem, next) => {
     const plan = planOf(changed({ 1: change }))
     expect(plan).toMatchObject({ kind: 'blocked' })
     expect(findingsOf(plan)).toContainEqual({
+      kind,
       member: two,
       problem: expect.stringContaining(problem),
       next: expect.stringContaining(next),
@@ -174,22 +175,20 @@ describe('an upgrade', () => {
 
 describe('membership', () => {
   it.each([
-    ['a member less', w.cluster.members.slice(1), one, 'is not a member of cluster'],
+    ['a member less', w.cluster.members.slice(1), one, 'not-a-member'],
     [
       'a member more',
       [...w.cluster.members, { ...w.cluster.members[0]!, id: 'ff', name: 'x', peerUrls: ['https://x:1'] }],
       'x (ff)',
-      'not in hosts',
+      'not-in-hosts',
     ],
-    ['a learner', w.cluster.members.map((row) => ({ ...row, isLearner: true })), one, 'is a learner'],
-  ])('is not changed by a roll: %s', (_, members, member, problem) => {
+    ['a learner', w.cluster.members.map((row) => ({ ...row, isLearner: true })), one, 'learner'],
+  ])('is not changed by a roll: %s', (_, members, member, kind) => {
     const plan = planOf(changed({}, { cluster: { ...cluster, members } }))
     expect(plan).toMatchObject({ kind: 'blocked' })
-    expect(findingsOf(plan)).toContainEqual({
-      member,
-      problem: expect.stringContaining(problem),
-      next: expect.stringMatching(/member list|leave/) as string,
-    })
+    expect(findingsOf(plan)).toContainEqual(
+      expect.objectContaining({ kind, member, next: expect.stringMatching(/member list|leave/) as string }),
+    )
   })
 })
 

@@ -107,6 +107,7 @@ describe('the member list of a cluster between two minors', () => {
     )
     expect(findingsOf(planOf(stopped))).toContainEqual({
       member: two,
+      kind: 'data-of-incompletely-listed-member',
       problem: expect.stringContaining('taken that list from a database that 3.5 had left incomplete'),
       next: expect.stringContaining('if the cluster was only being upgraded, start the member'),
     })

@@ -211,9 +211,7 @@ describe('no member comes or goes', () => {
 
   it('whose disk is only not mounted', () => {
     const said = blockedBy(worldOf(rows, stopped(undefined, { unmounted: ['/var/lib/etcd'] })))
-    expect(said).toEqual([
-      `${three.name}: /var/lib/etcd is a disk of its own by /etc/fstab, and is not mounted`,
-    ])
+    expect(said).toEqual([`${three.name}: /var/lib/etcd is listed in /etc/fstab, but is not mounted`])
   })
 
   it('with the name of one that serves and goes', () => {

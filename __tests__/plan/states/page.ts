@@ -12,12 +12,12 @@ const STOPS: readonly (readonly [said: RegExp, means: string])[] = [
     'An alarm is raised. The message says how to clear it.',
   ],
   [
-    /has (?:lost its|no) quorum|was founded once/,
+    /has (?:lost its|no) quorum|existed before/,
     'More than half of the members have lost their data. See [the quorum is lost](../lost-quorum.md).',
   ],
   [/allow-downtime/, 'A restart stops writes with one or two members. Set `allow-downtime: true`.'],
   [
-    /holds data in .* but no member|data of another one|do not belong to the same/,
+    /holds data in .* but no member|data of (?:another one|a different cluster)|do not belong to the same/,
     'A host has data of another cluster. It is left alone. Remove the host from `hosts`.',
   ],
   [
@@ -25,7 +25,7 @@ const STOPS: readonly (readonly [said: RegExp, means: string])[] = [
     'A host has a copy of the data of another member, and would vote in its place. Move that copy elsewhere, and deploy again.',
   ],
   [
-    /has files of another CA/,
+    /uses a different CA/,
     'A member has files of another CA, so that the others reject it, and too many others are missing for a restart by the deploy. Give it the CA file of another member, restart it, and deploy again.',
   ],
   [/ca-cert/, 'More than one host has files of another CA. See [changing the CA](../changing-the-ca.md).'],

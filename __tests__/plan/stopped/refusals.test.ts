@@ -94,7 +94,7 @@ describe('members that are stopped are not started', () => {
       world(data({ unmounted: ['/var/lib/etcd'] }), lost, stopped),
       {},
       one,
-      '/var/lib/etcd is a disk of its own by /etc/fstab, and is not mounted',
+      '/var/lib/etcd is listed in /etc/fstab, but is not mounted',
     ],
   ])('%s', (_, observed, more, member, problem) => {
     const plan = planOf(observed, more)
@@ -123,7 +123,7 @@ describe('members that are stopped are not started', () => {
       w.names.slice(0, 3).map((member) =>
         expect.objectContaining({
           member,
-          problem: expect.stringMatching(/^runs an etcd at its own address/),
+          problem: expect.stringMatching(/^runs an etcd at this member\'s address/),
           next: expect.stringMatching(
             /^leave it running: it is the member itself; set service-name to etcd, /,
           ),

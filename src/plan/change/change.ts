@@ -376,8 +376,8 @@ const unitsOf = (changes: readonly MemberChange[]): readonly PlannedUnit[] =>
 const membershipFindings = (desired: Desired, { cluster }: Observed): readonly Finding[] =>
   cluster === undefined
     ? []
-    : membershipDifferences(desired, cluster).map(({ about, detail }) =>
+    : membershipDifferences(desired, cluster).map(({ kind, about, detail }) =>
         about.kind === 'listed'
           ? surplusFinding(about.row)
-          : { about, problem: detail, next: 'make hosts match the member list (etcdctl member list)' },
+          : { kind, about, problem: detail, next: 'make hosts match the member list (etcdctl member list)' },
       )
