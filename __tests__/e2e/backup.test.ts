@@ -68,7 +68,7 @@ test('under a running writer, it holds every key up to its revision, proven by a
   const { snapshot: path = '', ...told } = result.outputs
   const revision = BigInt(told['snapshot-revision'] ?? '')
   expect(path).toMatch(new RegExp(`^${DIR}/etcd-${told['cluster-id']}-\\d{8}T\\d{6}Z-rev${revision}\\.db$`))
-  expect(shownLog(result)).toContain(`held the same as ${at.name(source)} at revision ${revision}`)
+  expect(shownLog(result)).toContain(`had the same data as ${at.name(source)} at revision ${revision}`)
   expect([told['healthy'], told['changed'], told['plan-kind']]).toEqual(['', 'true', 'change'])
 
   const held = await restored(path)
@@ -143,7 +143,7 @@ test.each([
   [
     'not written, as the disk has filled up',
     'head -c 1G /dev/zero >/var/small/filler; real "$@"',
-    /no space left on device.*nothing of it is left there; free some space/,
+    /no space left on device.*no partial file was left behind; free some space/,
   ],
 ])('one that is %s is refused, and leaves nothing behind', async (_, line, words) => {
   await at.lab.command('tmpfs', String(source), '/var/small', '128M')
@@ -177,14 +177,17 @@ test('one of another time is refused; one whose newest change was deleted and co
     `${ctl} put later 1; cd /root; /opt/kube/bin/etcdutl snapshot restore older.db --data-dir=ahead --bump-revision=1000000 --mark-compacted
     cd ahead/member/snap; { cat db; env printf "$(sha256sum db | cut -c1-64 | sed 's/../\\\\x&/g')"; } >/root/newer.db`,
   )
-  await refused('older', /it ends at revision \d+, and its member was at \d+ before/)
-  await refused('newer', /it holds revision 1\d{6}, which its member has not come to/)
+  await refused('older', /it ends at revision \d+, but its member was already at \d+/)
+  await refused('newer', /the snapshot has revision 1\d{6}, but its member is only at/)
   // Here a good one may end earlier too: what is in it decides.
   await at.lab.on(
     source,
     `${ctl} compact --physical $(${ctl} put later 2 -w json | grep -o '"revision":[0-9]*' | cut -d: -f2)`,
   )
-  await refused('older', /not proven: restored, it ends at revision \d+, and its member is at \d+/)
+  await refused(
+    'older',
+    /test restore of the snapshot failed: the restored data ends at revision \d+, but its member is at \d+/,
+  )
 })
 
 test('room is looked for before anything is written, as the plan says too', async () => {

@@ -111,7 +111,7 @@ describe('databases with unused room', () => {
 
     const watched = await watch(cluster, () => defrag(recover), PATIENT)
     passed(watched.result)
-    expect(watched.result.log).toContain('a key was written: the cluster takes writes again')
+    expect(watched.result.log).toContain('a key was written: the cluster accepts writes again')
     expect(brokenSafety(watched)).toEqual([])
     expect(watched.free.failed).toEqual([])
     expect(watched.free.acknowledged.length).toBeGreaterThan(0)

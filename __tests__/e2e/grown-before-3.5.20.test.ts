@@ -55,7 +55,7 @@ describe('a cluster that was grown on an old 3.5', () => {
       const result = await go(NEWEST)
       passed(result)
       expect(result.outputs['failed-writes'], shownLog(result)).toBe('0')
-      expect(result.log).toContain('its database lists all members as they are')
+      expect(result.log).toContain('its database now lists all members correctly')
       expect(await lists(cluster)).toEqual(complete(cluster))
       expect(await keysOn(cluster, 'kept/')).toEqual([20, 20, 20])
       expect((await go(NEWEST)).outputs).toMatchObject({ changed: 'false', 'plan-kind': 'none' })

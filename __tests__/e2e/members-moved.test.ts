@@ -101,7 +101,7 @@ describe('logs that get a disk of their own', () => {
     // What etcd takes for a log, and is none, is in the way of the third one alone.
     await lab.on(3, 'mkdir -p /srv/log/wal && chown -R etcd: /srv/log && chmod 700 /srv/log')
     const result = await cluster.go(VERSION, { 'move-data': 'true', 'wal-dir': '/srv/log' })
-    expect(result.outputs['failure']).toContain('its data are where they were, and it serves with them')
+    expect(result.outputs['failure']).toContain('its data is in the old directory, and it serves from there')
     expect(await lab.on(3, 'systemctl is-active etcd; ls /var/lib/etcd/member')).toBe('active\nsnap\nwal\n')
     await lab.on(3, 'rmdir /srv/log/wal')
     await moved({ 'wal-dir': '/srv/log' })

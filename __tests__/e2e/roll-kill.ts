@@ -81,9 +81,11 @@ export const makeVictims = async (
   await deploy()
 
   const isAsAsked = async (): Promise<boolean> =>
-    (await onAll(`readlink /proc/$(pidof etcd)/exe; tr '\\0' '\\n' </proc/$(pidof etcd)/cmdline`)).every(
-      (seen) => seen.includes(`/v${target.version}-`) && seen.includes(target.flag),
-    )
+    (
+      await onAll(
+        `readlink /proc/$(systemctl show -P MainPID etcd)/exe; tr '\\0' '\\n' </proc/$(systemctl show -P MainPID etcd)/cmdline`,
+      )
+    ).every((seen) => seen.includes(`/v${target.version}-`) && seen.includes(target.flag))
   /** From now on the other one is asked for, whose release has to be sent again. */
   const turnAround = async (): Promise<void> => {
     // Where the roll before was not finished, the other release may still run: its files must stay.
@@ -184,9 +186,9 @@ for lock in /run/etcd-deploy-etcd.lock /run/etcd-deploy/etcd.lock; do
   [ ! -e $lock ] || flock -n $lock true || echo it is locked
 done
 [ "$(systemctl is-active etcd)" = active ] || echo etcd is "$(systemctl is-active etcd)"
-[ "$(readlink /proc/$(pidof etcd)/exe)" = "$(readlink -f /opt/kube/bin/etcd)" ] || echo another binary runs
+[ "$(readlink /proc/$(systemctl show -P MainPID etcd)/exe)" = "$(readlink -f /opt/kube/bin/etcd)" ] || echo another binary runs
 flag=$(grep -o -e '--heartbeat-interval=[0-9]*' /etc/systemd/system/etcd.service)
-tr '\\0' ' ' </proc/$(pidof etcd)/cmdline | grep -q -e "$flag" || echo another unit runs`
+tr '\\0' ' ' </proc/$(systemctl show -P MainPID etcd)/cmdline | grep -q -e "$flag" || echo another unit runs`
 
 /** Prints what a roll may not leave on a host. */
 export const LEFT = `

@@ -88,7 +88,7 @@ describe('data that are to be elsewhere', () => {
     const plan = planWith(first)
     expect(findingsOf(plan)).toEqual([])
     expect(stagesOf(plan).flatMap(({ items }) => items)).toMatchObject([
-      { member: w.names[0], moves: [], reason: 'they are there already, and it is started' },
+      { member: w.names[0], moves: [], reason: 'its data is already moved, so it is only started' },
       { member: w.names[1], moves: [[WAL, '/fast/wal']] },
       { member: w.names[2], moves: [[WAL, '/fast/wal']] },
     ])
