@@ -96,7 +96,7 @@ describe('stages that are carried out', () => {
     const staging: Stage = { kind: 'staging', items: [{ member: w.names[0]!, parts: ['unit'], reason: '' }] }
     const reason = new Error('the run was cancelled')
     await expect(carryOut([staging], { ...context, part: () => Promise.reject(reason) })).rejects.toBe(reason)
-    expect(ran).toEqual(w.names.map((name) => `${name}: remove what was prepared for the member`))
+    expect(ran).toEqual(w.names.map((name) => `${name}: remove the files staged for the member`))
   })
 
   it('are parts of the run with the titles of the table of contents', async () => {

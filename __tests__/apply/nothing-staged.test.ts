@@ -36,7 +36,7 @@ describe('what is staged', () => {
     const { ran, steady } = sessions()
     const failing = orNothingStaged({ desired, steady, signal }, () => Promise.reject(reason))
     await expect(failing).rejects.toBe(reason)
-    expect(ran).toEqual(names.map((name) => `${name}: remove what was prepared for the member`))
+    expect(ran).toEqual(names.map((name) => `${name}: remove the files staged for the member`))
   })
 
   it('holds a cancel up for a moment only, where a host does not answer any more', async () => {

@@ -133,12 +133,12 @@ test.each([
   [
     'cut off',
     'real "$@" && truncate -s -4096 "$last"',
-    /the digest that etcd sent with it is not that of the file/,
+    /the file does not match the digest that etcd sent with it/,
   ],
   [
     'altered',
     'real "$@" && printf x | dd of="$last" bs=1 seek=9000 conv=notrunc 2>/dev/null',
-    /the digest that etcd sent with it is not that of the file/,
+    /the file does not match the digest that etcd sent with it/,
   ],
   [
     'not written, as the disk has filled up',

@@ -56,7 +56,7 @@ describe('what etcd itself has to allow', () => {
     await fill()
     const roll = await bothRefused({ version: VERSION })
     expect(roll).toMatch(
-      /has raised the alarm NOSPACE: its database has reached the quota and the cluster takes no writes/,
+      /has raised the alarm NOSPACE: its database has reached the quota and the cluster accepts no writes/,
     )
     expect(roll).toMatch(/compact to the revision .*defrag every member.*then alarm disarm/)
     // Nothing is restarted, so a deploy goes on; neither it nor a plan calls that healthy.

@@ -139,7 +139,7 @@ describe('releases that cannot be had or are not what they should be', () => {
     expect(alien.outputs['failure']).toMatch(/its etcd is built for riscv64, and this host is \w+; /)
     expect(broken.outputs['failure']).toContain('its etcd does not run on this host')
     expect(other.outputs['failure']).toContain(
-      `the archive holds another version: it prints 'etcd Version: ${VERSION}', expected ${NO_RELEASE}`,
+      `the archive contains another version: it prints 'etcd Version: ${VERSION}', expected ${NO_RELEASE}`,
     )
     for (const host of [3, 4, 5]) {
       const left = await lab.on(

@@ -21,7 +21,7 @@ const FOUNDED = 2
 /** Of making two lives that have had no other. */
 const MAX_TRIES = 5
 const SAYS = /the members hold different data[:;][^]*etcd-\d/
-const HOW_TO_GO_ON = /restart, remove and replace no member: take a snapshot of each of them first/
+const HOW_TO_GO_ON = /do not restart, remove or replace any member: take a snapshot of each of them first/
 
 let lab: Lab
 let cache: Awaited<ReturnType<typeof makeToolCache>>

@@ -217,7 +217,7 @@ test('authentication switched on: health needs a user for the certificate, with 
     expect(refused.failure).toContain('etcdserver: user name not found')
     expect(refused.failure).toContain('authentication is switched on in this cluster')
     await lab.on(4, `${at} --user=root:pw user add monitor --no-password`)
-    expect(failed(await health([4])).failure).toContain('needs the role root')
+    expect(failed(await health([4])).failure).toContain('must exist and have the role root')
     await lab.on(4, `${at} --user=root:pw user grant-role monitor root`)
     passed(await health([4], { 'commit-probe': '3' }))
   } finally {

@@ -11,9 +11,9 @@ const LOOKS =
 
 /** The stages that each command may belong to. What is in neither list is a write that nobody has thought of. */
 const WRITES: Readonly<Record<string, readonly StageKind[]>> = {
-  'make user etcd': ['prepare'],
-  'make etcd': ['prepare'],
-  'make directories': ['prepare', 'correct', 'snapshot', 'staging'],
+  'create user etcd': ['prepare'],
+  'create etcd': ['prepare'],
+  'create directories': ['prepare', 'correct', 'snapshot', 'staging'],
   'write bootstrap': ['prepare'],
   'remove bootstrap': ['confirm'],
   'write etcd.service': ['prepare'],
@@ -29,7 +29,7 @@ const WRITES: Readonly<Record<string, readonly StageKind[]>> = {
   'prepare the change of the member': ['certificates', 'staging'],
   'write etcd-key.pem, etcd.pem': ['certificates', 'staging'],
   'write unit, release': ['staging'],
-  'set the timer that takes the change back': ['certificates', 'roll'],
+  'set the timer that reverts a failed change': ['certificates', 'roll'],
   'put the new files of the member in place': ['certificates', 'roll'],
   'restart etcd': ['roll'],
   'confirm the change': ['certificates', 'roll'],

@@ -50,7 +50,7 @@ describe('a cluster of five of which two are left', () => {
   test('is whole again though the run is killed in the middle, and whoever comes back late is no member', async () => {
     const started = await start(inputs, { ...cluster.options, post: false })
     gates.decide(async ({ name }) => {
-      if (!name.startsWith('make its member the cluster again')) return 'run'
+      if (!name.startsWith('rebuild the cluster from this member')) return 'run'
       gates.decide(() => 'run')
       started.signal('SIGKILL')
       await started.done

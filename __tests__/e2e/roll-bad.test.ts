@@ -62,7 +62,7 @@ describe('a member that cannot start as asked is reverted, and those after it ar
     const result = failed(await run(inputs))
     const { member, what, state, rolled, untouched } = saidOf(cluster, result.failure)
     expect(what).toMatch(
-      /^its new files could not be put in place: the release \S+ is not there, or not as it was checked$/,
+      /^its new files could not be put in place: the release \S+ is missing, or has changed since it was verified$/,
     )
     expect(state).toBe(`it was reverted and is healthy with ${FROM}`)
     expect([rolled.length, untouched]).toEqual([2, []])

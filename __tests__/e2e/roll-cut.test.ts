@@ -8,7 +8,7 @@ import { failed } from './refusal.js'
 import { makeVictims, type Victims } from './roll-kill.js'
 
 const HOSTS = [1, 2, 3]
-const ARM = 'set the timer that takes the change back'
+const ARM = 'set the timer that reverts a failed change'
 const SWAP = 'put the new files of the member in place'
 const RESTART = 'restart etcd'
 const CONFIRM = 'confirm the change'

@@ -152,7 +152,7 @@ describe('a member in the middle of a change', () => {
     await untilServing([VERSION, OLD, OLD], 4000)
     expect(await world.disarm(name(1))).toBe('confirmed')
     expect(await world.disarm(name(1))).toBe('confirmed')
-    await expect(world.revert(name(1))).rejects.toThrow(/it was confirmed before/)
+    await expect(world.revert(name(1))).rejects.toThrow(/it was already confirmed/)
     await expect.poll(() => traces(1), { timeout: 5000 }).toBe('outcome\n')
     expect(await lab.on(1, 'journalctl -q -t etcd-deploy -o cat')).toContain(
       `${name(1)}: ${OLD} -> ${VERSION}: restarting run=https://ci.test/run/7 actor=octocat`,

@@ -72,7 +72,7 @@ describe('a roll that is cancelled inside the step of its second member', () => 
   test.each(
     casesOf<[string, string, number]>(
       [
-        ['when its timer is to be set', 'set the timer that takes the change back', 0],
+        ['when its timer is to be set', 'set the timer that reverts a failed change', 0],
         ['when its files are replaced', 'put the new files of the member in place', 0],
         ['when it restarts', 'restart etcd', 0],
         ['while it becomes healthy', 'restart etcd', 400],

@@ -70,7 +70,7 @@ describe('a stopped cluster that has grown on an old 3.5', () => {
       `mkdir ${folder}; printf '[Service]\\nEnvironment=ETCD_MAX_WALS=many\\n' >${folder}/wrong.conf; systemctl daemon-reload`,
     )
     const { failure } = failed(await cluster.go(OLD_ROWS, force))
-    expect(failure).toContain('its etcd did not start as one')
+    expect(failure).toContain('etcd did not start as a single-member cluster')
     expect(failure).toContain('many')
     await cluster.lab.on(1, `rm -r ${folder}; systemctl daemon-reload`)
     passed(await cluster.go(OLD_ROWS, force))

@@ -90,7 +90,7 @@ describe('a cluster of three, from 3.4 on', () => {
     )
     const failure = await goWith('--max-wals=many')
     expect(failure).toContain(
-      `etcd ${VERSION} does not take the flags that it is to be started with: invalid value "many" for flag --max-wals: parse error`,
+      `etcd ${VERSION} rejects the flags that it would be started with: invalid value "many" for flag --max-wals: parse error`,
     )
     expect(failure).toContain('no member was restarted')
     expect(await mainPids(lab)).toEqual(before)

@@ -67,7 +67,7 @@ describe('a cluster whose members hold different data', () => {
     expect(planKind(plan)).toBe('blocked')
     expect(actsOf(plan)).toEqual([])
     expect(blockedFailure(blockedOf(plan)).message).toMatch(
-      /^the members hold different data; nothing was changed on any host; .*\n- the cluster: etcd-10\.0\.0\.1 hashes to 7 at revision 61, etcd-10\.0\.0\.2 and etcd-10\.0\.0\.3 hash to 8 at revision 61 \(restart, remove and replace no member: take a snapshot of each of them first/,
+      /^the members hold different data; nothing was changed on any host; .*\n- the cluster: etcd-10\.0\.0\.1 hashes to 7 at revision 61, etcd-10\.0\.0\.2 and etcd-10\.0\.0\.3 hash to 8 at revision 61 \(do not restart, remove or replace any member: take a snapshot of each of them first/,
     )
   })
 

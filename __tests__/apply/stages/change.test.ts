@@ -184,7 +184,7 @@ describe('a change that is prepared', () => {
         : {},
     )
     await expect(staging(items, context)).rejects.toThrow(
-      /does not take the flags .*: flag provided but not defined: --x; no member was restarted/,
+      /rejects the flags .*: flag provided but not defined: --x; no member was restarted/,
     )
     expect(ran).not.toContain(`${names[1]}: prepare the change of the member`)
     for (const name of [names[0], names[2]])
