@@ -12,6 +12,8 @@ export interface Start {
   readonly words?: readonly string[]
   /** Files that are there before, below its working directory, which is its home too. */
   readonly before?: Readonly<Record<string, string>>
+  /** The program of another release, in place of today's. */
+  readonly bundle?: string
   /** On a terminal of its own. */
   readonly terminal?: boolean
   /** Called with all that was written so far. */
@@ -33,14 +35,15 @@ export const startElsewhere = async ({
   env = {},
   words = [],
   before = {},
+  bundle = BUNDLE,
   terminal = false,
   onText,
 }: Start): Promise<ElsewhereResult> => {
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-elsewhere-'))
   const program = process.env['E2E_NODE'] ?? process.execPath
   const [command = '', ...rest] = terminal
-    ? ['script', '-qec', `stty cols 60; ${program} ${BUNDLE} ${words.join(' ')}`, '/dev/null']
-    : [program, BUNDLE, ...words]
+    ? ['script', '-qec', `stty cols 60; ${program} ${bundle} ${words.join(' ')}`, '/dev/null']
+    : [program, bundle, ...words]
   try {
     for (const [path, text] of Object.entries(before)) {
       await mkdir(dirname(join(folder, path)), { recursive: true })

@@ -13,17 +13,21 @@ const git = (...args: readonly string[]): readonly string[] => ['-C', ROOT, '-c'
 export const hasCommit = (revision: string): boolean =>
   spawnSync('git', git('cat-file', '-e', `${revision}^{commit}`)).status === 0
 
-/** The action as it was released with a commit: its `action.yml` and its own committed bundle. */
+/** The action as it was released with a commit: its `action.yml`, GitLab component and committed bundle. */
 export const olderAction = async (
   revision: string,
 ): Promise<{
+  readonly folder: string
   readonly options: Required<Pick<StartOptions, 'action' | 'dist'>>
   readonly remove: () => Promise<void>
 }> => {
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-older-'))
-  const archive = execFileSync('git', git('archive', revision, 'action.yml', 'dist'), { maxBuffer: 64 << 20 })
+  const archive = execFileSync('git', git('archive', revision, 'action.yml', 'dist', 'templates'), {
+    maxBuffer: 64 << 20,
+  })
   execFileSync('tar', ['-x', '-C', folder], { input: archive })
   return {
+    folder,
     options: { action: join(folder, 'action.yml'), dist: join(folder, 'dist') },
     remove: () => rm(folder, { recursive: true, force: true }),
   }
