@@ -154,7 +154,7 @@ describe('roll', () => {
       )
     const failure = await failureOf(go({ hashKv }))
     expect(failure.message).toMatch(
-      /same data before etcd-2 was touched: etcd-3: its data .*updated and confirmed: etcd-3, not touched: etcd-1, etcd-2; restart, remove and replace no member/,
+      /same data before etcd-2 was touched: etcd-3: its data .*updated and confirmed: etcd-3, not touched: etcd-1, etcd-2; do not restart, remove or replace any member/,
     )
     expect(calls().filter((call) => call.startsWith('restart'))).toEqual(['restart etcd-3'])
   })

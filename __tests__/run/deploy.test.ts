@@ -183,7 +183,7 @@ describe('decide, where version and cluster-token are left out', () => {
     const { plan, target } = decide(old.run, running('3.5.30', '3.5.30', '3.5.30'))
     expect(planKind(plan)).toBe('none')
     expect(target.release).toMatchObject({ version: '3.5.30', kept: true })
-    expect(old.lines[0]).toBe('version is left out: etcd 3.5.30 stays, as every member runs it')
+    expect(old.lines[0]).toBe('version is not set: keeping etcd 3.5.30, which every member runs')
     expect(old.warnings).toEqual([expect.stringMatching(/^etcd 3\.5\.30 lacks fixes/)])
     const given = runOf({ release: { ...w.desired.release, version: '3.5.30' } })
     decide(given.run, running('3.5.30', '3.5.30', '3.5.30'))
