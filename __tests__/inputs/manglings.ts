@@ -29,6 +29,7 @@ export const MANGLINGS: readonly Mangling[] = [
   ['JSON of PHP, with \\/', (text) => JSON.stringify(text).replaceAll('/', '\\/')],
   ['JSON of Gson, with \\u003d', (text) => JSON.stringify(text).replaceAll('=', '\\u003d')],
   ['a list of quoted lines', (text) => eachLine(text, (line) => `  "${line}",`)],
+  ['quoted lines of a mail', (text) => eachLine(text, (line) => `> ${line}`)],
   ['percent-encoding', (text) => encodeURIComponent(text)],
   ["%0A for line ends, as GitHub's commands have it", (text) => text.replaceAll('\n', '%0A')],
   ['blanks that do not break', (text) => text.replaceAll(' ', '\u00a0')],
@@ -37,13 +38,6 @@ export const MANGLINGS: readonly Mangling[] = [
   ['base64 in lines of 76', (text) => base64(text).replace(/.{1,76}/g, '$&\n')],
   ['base64 without padding', (text) => base64(text).replace(/=+$/, '')],
   ['base64 for addresses', (text) => Buffer.from(text).toString('base64url')],
-]
-
-/** These are not repaired: the message names them, and the key is masked all the same. */
-export const BAD_PASTES: readonly Mangling[] = [
-  ['quoted lines of a mail', (text) => eachLine(text, (line) => `> ${line}`)],
-  ['rows of a table', (text) => eachLine(text, (line) => `| ${line} |`)],
-  ['lines in curly quotes', (text) => eachLine(text, (line) => `\u201c${line}\u201d`)],
 ]
 
 /** With the line ends gone it is not what it was. */

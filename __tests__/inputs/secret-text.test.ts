@@ -7,8 +7,8 @@ import { checkAuthority } from '../../src/pki/authority.js'
 import { makeRedactor } from '../../src/report/redact.js'
 import { checkPrivateKey } from '../../src/ssh/private-key.js'
 import { fingerprint, oldPem, openSshKey, parsed, pkcs8Key, puttyKey } from '../ssh/keys.js'
-import { anyManglings, BAD_PASTES, CONTINUED, mangled, MANGLINGS, MANGLINGS_OF_PEM } from './manglings.js'
-import { ca, deploy, problemsIn } from './setting.js'
+import { anyManglings, CONTINUED, mangled, MANGLINGS, MANGLINGS_OF_PEM } from './manglings.js'
+import { ca } from './setting.js'
 
 const locked = oldPem('pw')
 const KEYS: readonly (readonly [kind: string, pem: string, passphrase: string])[] = [
@@ -23,36 +23,6 @@ const print = (text: string, passphrase: string): string => {
   const check = checkPrivateKey(cleanPem(text), passphrase)
   return check.ok ? check.key.fingerprint : check.problem
 }
-
-describe.each(BAD_PASTES)('PEM that was pasted as %s', (_, paste) => {
-  const CAUSE =
-    'contains ">", "|" or curly quotes, as if copied from a mail or a document; set it from the original file'
-
-  it.each([
-    ['ca-key', paste(ca.keyPem)],
-    ['ca-cert', paste(ca.certPem)],
-    ['ca-cert', `${ca.certPem}${paste(ca.certPem)}`],
-    ['ssh-private-key', paste(pkcs8Key('ec'))],
-  ])('is rejected in %s with the cause', (input, text) => {
-    expect(problemsIn({ ...deploy, [input]: text })).toEqual([
-      expect.stringContaining(`${input} (secret) ${CAUSE}`),
-    ])
-  })
-
-  it('is still the same key in the format of OpenSSH, whose reader skips such marks', () => {
-    const key = openSshKey('ed25519')
-    expect(print(paste(key), '')).toBe(fingerprint(key))
-  })
-
-  it('is masked as given and in its plain form, however it was encoded afterwards', () => {
-    for (const [name, mangle] of MANGLINGS) {
-      const given = mangle(paste(ca.keyPem))
-      expect(secretTexts(fromRecord({ 'ca-key': given })), name).toEqual(
-        expect.arrayContaining([given.trim(), ca.keyPem.trim()]),
-      )
-    }
-  })
-})
 
 describe('cleanPem', () => {
   it.each([...MANGLINGS, CONTINUED, ...MANGLINGS_OF_PEM])('undoes %s', (_, mangle) => {

@@ -3,14 +3,8 @@ import { withoutHead, withoutTail } from '../text.js'
 /** A limit on nested encodings that no real secret reaches. */
 const MAX_LAYERS = 12
 
-/** Characters that shells, JSON and YAML put around lines of base64: blanks, quotes, commas and the like. */
-const WRAPPING = /[\s\u200b-\u200d\u2060\ufeff"'`,{}\\]/g
-
-/** Marks of a quoted mail, a table or a word processor. No secret store adds them to the lines of a key. */
-const PASTE_MARKS = /[>|\u2018-\u201d]/g
-
-/** Removes the marks of a mail, a table or a word processor, so that a key can be recognized and masked. */
-export const withoutPasteMarks = (text: string): string => text.replace(PASTE_MARKS, '')
+/** Characters that shells, JSON, YAML, mails and tables put around lines of base64. */
+const WRAPPING = /[\s\u200b-\u200d\u2060\ufeff"'`\u2018-\u201d>|,{}\\]/g
 
 /** The name before an assigned value, once blanks and quotes are gone: `export KEY=`, `"key":`. */
 const ASSIGNMENT = /^(?:[\w+-]{1,80}[:=]){1,4}(?=\w)/
@@ -27,7 +21,7 @@ export const layersOf = (given: string, matches: (text: string) => boolean): rea
     const plain = withoutEscapes(text)
     if (plain !== text) layers.push(plain)
     if (matches(plain)) return layers
-    const base64 = compactBase64(withoutPasteMarks(plain)).replace(ASSIGNMENT, '')
+    const base64 = compactBase64(plain).replace(ASSIGNMENT, '')
     if (!/^[A-Za-z0-9+/_-]{8,}={0,2}$/.test(base64)) break
     text = Buffer.from(base64, 'base64').toString('utf8')
     layers.push(text)
@@ -75,17 +69,9 @@ export const withoutPercent = (text: string): string => {
  * that follows the input's name, or undefined. The clause never quotes the text.
  */
 export const whyNoPem = (text: string): string | undefined =>
-  COMMON_MISTAKES.find(([matches]) => matches(text))?.[1] ?? whyBadlyPasted(text)
+  COMMON_MISTAKES.find(([matches]) => matches(text))?.[1]
 
-/**
- * Returns a clause for the user if the result of `cleanPem` has marks of a mail or a table inside a block.
- */
-export const whyBadlyPasted = (pem: string): string | undefined =>
-  pem.startsWith(`${DASHES}BEGIN `) && withoutPasteMarks(pem) !== pem
-    ? 'contains ">", "|" or curly quotes, as if copied from a mail or a document; set it from the original file'
-    : undefined
-
-const COMMON_MISTAKES: readonly (readonly [isIt: (text: string) => boolean, clause: string])[] = [
+const COMMON_MISTAKES: readonly (readonly [matches: (text: string) => boolean, clause: string])[] = [
   [
     (text) => /^PuTTY-User-Key-File-\d/.test(text),
     'is a PuTTY key (.ppk); export it in PuTTYgen with "Conversions", "Export OpenSSH key"',
@@ -104,8 +90,7 @@ const COMMON_MISTAKES: readonly (readonly [isIt: (text: string) => boolean, clau
     'is the path of a file; set the contents of that file instead',
   ],
   [
-    (text) =>
-      /^(?:MII|b3BlbnNzaC1rZXktdjE)[A-Za-z0-9+/]{40,}={0,2}$/.test(compactBase64(withoutPasteMarks(text))),
+    (text) => /^(?:MII|b3BlbnNzaC1rZXktdjE)[A-Za-z0-9+/]{40,}={0,2}$/.test(compactBase64(text)),
     'is PEM without its BEGIN and END lines; set the whole file, including them',
   ],
 ]
@@ -154,9 +139,7 @@ const findBlocks = (given: string): readonly Block[] => {
   const pieces = text.replace(/[-\u2010-\u2015\u2212]{2,}|[\u2013-\u2015]/g, DASHES).split(DASHES)
   for (const piece of pieces.slice(1)) {
     const [, word, label = ''] =
-      /^(BEGIN|END) ([A-Z0-9 ]{1,64})$/.exec(
-        withoutPasteMarks(piece).split(WRAPPING).filter(Boolean).join(' '),
-      ) ?? []
+      /^(BEGIN|END) ([A-Z0-9 ]{1,64})$/.exec(piece.split(WRAPPING).filter(Boolean).join(' ')) ?? []
     if (word === 'BEGIN') {
       close(false)
       open = { label: label.trim(), body: '' }

@@ -1,7 +1,7 @@
 import { inspect } from 'node:util'
 import type { ClientPair } from './client-pair.js'
 import { holdsPrivateKey } from './form.js'
-import { cleanPem, pemLayers, whyBadlyPasted, withoutPasteMarks } from './secret-text.js'
+import { cleanPem, pemLayers } from './secret-text.js'
 import type { ReadInput } from './source.js'
 import { cleanCertificate } from './ssh.js'
 import { HIDDEN_INPUTS, INPUT_NAMES, type InputName } from './table.js'
@@ -39,11 +39,7 @@ export const gatherSecrets = (read: (input: InputName) => string, client: Client
  * plain PEM. The inputs need not be valid, because secrets are masked before anything else happens.
  */
 export const secretTexts = (read: ReadInput): readonly string[] => {
-  const forms = [...HIDDEN_INPUTS].map(read).flatMap((given) => {
-    const pem = cleanPem(given)
-    // A key that is rejected for the marks of a mail is masked without them too.
-    return [...pemLayers(given), pem, ...(whyBadlyPasted(pem) ? [cleanPem(withoutPasteMarks(pem))] : [])]
-  })
+  const forms = [...HIDDEN_INPUTS].map(read).flatMap((given) => [...pemLayers(given), cleanPem(given)])
   // A key in the wrong input is still a secret.
   const strays = INPUT_NAMES.filter((input) => !HIDDEN_INPUTS.has(input))
     .map(read)

@@ -10,7 +10,7 @@ import { linesIn } from './list.js'
 import { resolveTarget, type SshDefaults } from './members.js'
 import { parseLogin, parseTarget } from './parse-host.js'
 import { oneOf, portLike } from './parse.js'
-import { layersOf, whyBadlyPasted, whyNoPem, cleanPem } from './secret-text.js'
+import { layersOf, whyNoPem, cleanPem } from './secret-text.js'
 import { emptySecret } from './table.js'
 
 /**
@@ -115,7 +115,7 @@ const checkLoginKey = (form: Form, { needed, agent }: SshNeeds): void => {
   const key = cleanPem(text)
   const check = checkPrivateKey(key, form.text('ssh-passphrase'))
   if (check.ok) return
-  const mistake = check.kind === 'no-key' ? whyNoPem(key) : whyBadlyPasted(key)
+  const mistake = check.kind === 'no-key' ? whyNoPem(key) : undefined
   const rule = mistake ?? `cannot be used: ${check.problem}; ${check.next}`
   form.fault('ssh-private-key', { value: text, rule, example })
 }
