@@ -6,18 +6,18 @@ export type CertificateMode = 'per-member' | 'shared'
 export type CertificateKey = 'rsa-2048' | 'rsa-3072' | 'rsa-4096' | 'ecdsa-p256' | 'ecdsa-p384'
 
 /**
- * What one leg of a change of the CA comes to. `trust`: members trust the old CA and the new one, and keep their certificates. `renew`: they get
- * certificates of the new one. `drop`: they trust the new one alone.
+ * A step in a change of the CA. `trust`: members trust both CAs, and keep their certificates. `renew`: they
+ * get certificates from the new CA. `drop`: they trust only the new CA.
  */
 export type CaStep = 'trust' | 'renew' | 'drop'
 
 export interface CaChange {
   readonly step: CaStep
-  /** PEM of the CAs that are to go. */
+  /** PEM of the CAs that are dropped. */
   readonly oldPem: string
 }
 
-/** A client that is to have a pair of its own. */
+/** A client that gets its own key and certificate. */
 export interface ClientAsked {
   /** CN of its certificate. */
   readonly name: string
@@ -30,11 +30,11 @@ export interface DesiredCertificates {
   readonly caPem: string
   /** How far a change of the CA goes; absent: `pause`. */
   readonly rotation?: 'pause' | 'finish'
-  /** Absent where the CA is not being changed. */
+  /** The step of a change of the CA. Only a `Target` has it. */
   readonly caChange?: CaChange
   /** Absent: none. */
   readonly clients?: readonly ClientAsked[]
-  /** The one in `caPem` that `ca-key` belongs to, which members' certificates must come from; absent without `ca-key`. */
+  /** The CA in `caPem` that signs members' certificates; absent without `ca-key`. */
   readonly issuerPem?: string
   readonly mode: CertificateMode
   /** Relative distinguished names in order, e.g. [["C","CN"],["CN","etcd"]]. */
@@ -54,13 +54,13 @@ export interface EtcdFlag {
   readonly value: string
 }
 
-/** What one member keeps, whatever this action would give a new one. */
+/** The flags that one member keeps, whatever a new member would get. */
 export interface KeptFlags {
   readonly member: string
   readonly flags: readonly EtcdFlag[]
 }
 
-/** Where things are on a host; absolute paths without trailing slash. */
+/** The places and names on a host. Paths are absolute, without trailing slash. */
 export interface Layout {
   readonly binDir: string
   readonly caDir: string
@@ -82,7 +82,7 @@ export interface DesiredSsh {
 
 /** The SHA-256 that an archive must have. */
 export interface ArchiveDigest {
-  /** X.Y.Z that it is of; empty: of whichever release is meant. */
+  /** The release, X.Y.Z; empty: whichever is installed. */
   readonly version: string
   /** As release names have it: amd64, arm64, ...; empty: any. */
   readonly arch: string
@@ -91,30 +91,30 @@ export interface ArchiveDigest {
 }
 
 export interface DesiredRelease {
-  /** X.Y.Z without `v`. Empty where the inputs leave it out, until a look at the hosts has told what that means there. */
+  /** X.Y.Z without `v`; empty if `version` is not set. A `Target` has the release that was chosen. */
   readonly version: string
-  /** `version` was left out and is what every member runs: nothing of it is fetched or installed. Absent: no. */
+  /** `version` is not set, so the running release stays and nothing is installed. Only a `Target` has it. */
   readonly kept?: true
   /** Without trailing slash. */
   readonly downloadBaseUrl: string
   /** Path on the runner, may hold `{version}` and `{arch}`; empty: download. */
   readonly archive: string
-  /** Where none fits: pinned digest or SHA256SUMS. */
+  /** The expected digests. If none fits, the pinned digest or SHA256SUMS is used. */
   readonly archiveSha256: readonly ArchiveDigest[]
 }
 
 export interface DesiredEtcd {
   readonly clientPort: number
   readonly peerPort: number
-  /** Empty where the inputs leave it out, until a look at the hosts has told which one there is. */
+  /** Empty if `cluster-token` is not set. A `Target` has the token that was found or generated. */
   readonly clusterToken: string
-  /** Flags of members that stay as their units have them, as the inputs leave them out; absent: none. */
+  /** Flags that the inputs leave out, and that stay as the units have them. Only a `Target` has it. */
   readonly kept?: readonly KeptFlags[]
   readonly clusterState: ClusterState
   readonly localHttpListener: boolean
-  /** Where metrics are served beside loopback, `{address}` for each member's own; absent: nowhere. */
+  /** Further URLs for metrics besides loopback. `{address}` stands for each member's own. */
   readonly metricsUrls?: readonly string[]
-  /** etcd is left the proxy variables that systemd or a drop-in gives it. */
+  /** etcd keeps the proxy variables that systemd or a drop-in gives it. */
   readonly keepProxy: boolean
   readonly hardening: boolean
   /** The user's own flags; they override the document's tuning values. */
@@ -157,13 +157,13 @@ export interface SnapshotPolicy {
   readonly download: string
   /** age recipients that the copy is encrypted to; none: it is as it is on the host. */
   readonly encryptTo: readonly string[]
-  /** What has to be right before it counts: its digest, or all that a member restored from it holds as well. */
+  /** The check of a snapshot: its digest, or also the contents of a member restored from it. */
   readonly verify: 'digest' | 'restore'
 }
 
-/** From when on a database is worth a defragmentation: both have to be unused. */
+/** The unused space from which a database is defragmented. Both limits must be reached. */
 export interface DefragThreshold {
-  /** Of the file, 0 to 1. */
+  /** The share of the file, 0 to 1. */
   readonly unusedShare: number
   readonly unusedBytes: number
 }
@@ -174,25 +174,25 @@ export interface DefragPolicy {
   readonly recoverSpace: boolean
 }
 
-/** A quorum is lost for good, and one member is to be the cluster again. */
+/** The request to rebuild a cluster from one member, after its quorum is permanently lost. */
 export interface ForceNewCluster {
-  /** Its name in `hosts`. */
+  /** The member's name in `hosts`. */
   readonly member: string
   /** The cluster that is meant; lower-case hex without leading zeros. */
   readonly clusterId: string
-  /** Names of members that cannot come back, as their hosts are gone for good. */
+  /** Names of members whose hosts are permanently lost. */
   readonly gone: readonly string[]
 }
 
 /** Everything the inputs ask for, frozen, without a single secret: it may be printed. */
 export interface Desired extends Asked {
-  /** Those that there are to be. */
+  /** The members that the cluster must have. */
   readonly members: readonly Member[]
-  /** Members that are to go, and whose hosts are reached; absent: none. */
+  /** The members marked to leave. Their hosts are logged in to. */
   readonly leaving?: readonly Member[]
-  /** Members that are in no line of `hosts` go as well; absent: they are named, and stay. */
+  /** Members that are not in `hosts` are removed; absent: they are reported, and stay. */
   readonly prune?: true
-  /** No member is put on a disk that takes longer (p99) for a write of its log, milliseconds; absent: on any. */
+  /** The slowest log write (p99, milliseconds) that the disk of a new member may have; absent: any. */
   readonly maxFsyncMs?: number
   /** Absent: no cluster is forced. */
   readonly force?: ForceNewCluster
@@ -224,12 +224,12 @@ export interface Target extends Desired {
   readonly isFinal: boolean
 }
 
-/** Everybody whose host is worked on, those that stay first. */
+/** Returns all members whose hosts are worked on, those that stay first. */
 export const everyoneIn = ({
   members,
   leaving = [],
 }: Pick<Desired, 'members' | 'leaving'>): readonly Member[] => [...members, ...leaving]
 
-/** "3 members with etcd 3.6.14" */
+/** Describes a cluster: "3 members with etcd 3.6.14". */
 export const describeCluster = ({ members, release }: Desired): string =>
   `${count(members.length, 'member')} with etcd ${release.version}`

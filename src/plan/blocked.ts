@@ -16,18 +16,18 @@ import {
   aboutMembers,
 } from './plan.js'
 
-/** What state things are in before a plan is begun. `done`: the plan that the same run has carried out before it; absent: none. */
+/** Describes the state of the hosts before a step begins. `done` is the step before it, if any. */
 export const stateBefore = (done?: ReadyPlan): string => {
   if (done === undefined) return 'nothing was changed on any host'
   const { upgrade, caStep } = done
   const now = [
     ...(upgrade === undefined ? [] : [`every member runs etcd ${upgrade.to}`]),
-    ...(caStep === undefined ? [] : [MEMBERS_NOW[caStep]]),
+    ...(caStep === undefined ? [] : [STATE_AFTER_CA_STEP[caStep]]),
   ]
   return `${['what was planned before is done', ...now].join(', and ')}; nothing was changed since`
 }
 
-const MEMBERS_NOW: Readonly<Record<CaStep, string>> = {
+const STATE_AFTER_CA_STEP: Readonly<Record<CaStep, string>> = {
   trust: 'every member trusts the old CA and the new one',
   renew: 'every member has a certificate of the new CA, and trusts the old one as well',
   drop: 'every member trusts the new CA alone',
@@ -57,30 +57,30 @@ export const unapprovedStepFailure = (differences: readonly string[], done: Read
     each: differences,
   })
 
-/** A plan that stops the run, for these reasons. */
+/** Returns a plan that refuses the run for these reasons. */
 export const blocked = (
   summary: string,
   { differences = [], findings = [] }: Partial<Pick<BlockedPlan, 'differences' | 'findings'>>,
 ): BlockedPlan => ({ kind: 'blocked', differences, findings, summary })
 
-/** Members that found each other take writes: they are not changed all at once, as a bootstrap would. */
+/** Members that have formed a cluster accept writes, so they are not changed all at once any more. */
 const FINISH_FIRST =
   'finish the bootstrap with the inputs it was begun with, then deploy what is to be different'
 
-/** The failure of a run whose plan is blocked: one sentence that names everything that blocks it. `state`: what things are in. */
+/** Returns the failure for a blocked plan, which lists every obstacle. `state` describes the hosts. */
 export const blockedFailure = (plan: BlockedPlan, state = stateBefore()): Failure =>
   new Failure({
     what: plan.summary,
     state,
     next: plan.differences.length > 0 ? FINISH_FIRST : 'fix the problems listed here, then run again',
     each: [...plan.differences.map(describeDifference), ...plan.findings.map(describeFinding)],
-    member: memberOf(plan.findings.find(({ down }) => down === true)?.about),
+    member: firstMemberName(plan.findings.find(({ down }) => down === true)?.about),
   })
 
-const memberOf = (about: About | undefined): string | undefined =>
+const firstMemberName = (about: About | undefined): string | undefined =>
   about?.kind === 'members' ? about.names[0] : undefined
 
-/** What people call an aspect, where it is not its name. */
+/** The word for an aspect in messages, if it is not the aspect's name. */
 const TITLES: Partial<Record<Aspect, string>> = {
   release: 'version',
   tools: 'version',
@@ -91,27 +91,32 @@ const TITLES: Partial<Record<Aspect, string>> = {
 
 export const titleOf = (aspect: Aspect): string => TITLES[aspect] ?? aspect
 
-/** `etcd-1: version: ...` */
+/** Formats a difference: `etcd-1: version: ...`. */
 export const describeDifference = ({ member, aspect, detail }: Difference): string =>
   `${member}: ${titleOf(aspect)}: ${detail}`
 
-/** `etcd-1 cannot ...: do this`: problem and remedy of one host belong together. */
+/** Formats a finding: `etcd-1: problem (remedy)`. */
 export const describeFinding = ({ about, problem, next }: Finding): string =>
   `${nameOfAbout(about)}: ${problem} (${next})`
 
 /**
- * The refusal of any change where the members of the cluster hold different data: whatever is restarted, renewed or replaced there
- * may be the copy that is right. undefined where they are not known to.
+ * Refuses every change if the members are known to hold different data. Any member that would be restarted or
+ * replaced may hold the correct copy.
  */
 export const refusalOfDivergence = ({ cluster }: Observed): Plan | undefined =>
   cluster?.divergence &&
   blocked(DIVERGED, {
     findings: [
-      { about: ABOUT_CLUSTER, problem: describeDivergence(cluster.divergence), next: DIVERGED_NEXT },
+      {
+        kind: 'data-diverged',
+        about: ABOUT_CLUSTER,
+        problem: describeDivergence(cluster.divergence),
+        next: DIVERGED_NEXT,
+      },
     ],
   })
 
-/** The refusal of any other cluster than the one that `expect-cluster-id` names; undefined where it is that one, or none answers. */
+/** Refuses the run if a cluster answers that is not the one in `expect-cluster-id`. */
 export const refusalOfOtherCluster = (
   { health }: Pick<Desired, 'health'>,
   { cluster }: Pick<Observed, 'cluster'>,
@@ -122,14 +127,14 @@ export const refusalOfOtherCluster = (
   const problem = `${found || 'unknown'}, expected ${health.expectClusterId}`
   const next = 'check hosts, or correct expect-cluster-id'
   return blocked('the hosts belong to another cluster than the expected one', {
-    findings: [{ about: { kind: 'cluster-id' }, problem, next }],
+    findings: [{ kind: 'unexpected-cluster', about: { kind: 'cluster-id' }, problem, next }],
   })
 }
 
 /**
- * The refusal of what the inputs rule out: `cluster-state` new refuses where anything exists but its own unfinished
- * bootstrap; existing refuses to bootstrap; so does `expect-cluster-id`, for who names a
- * cluster means one that is there, and no other than this one.
+ * Refuses a situation that the inputs rule out. `cluster-state: new` rules out an existing cluster.
+ * `cluster-state: existing` rules out a bootstrap. So does `expect-cluster-id`, which names an existing
+ * cluster.
  */
 export const refusalOf = (
   { etcd, health }: Desired,
@@ -139,6 +144,7 @@ export const refusalOf = (
   const refuse = (summary: string, next: string): Plan =>
     blocked(summary, {
       findings: situation.evidence.map(({ member, says }) => ({
+        kind: 'ruled-out-by-inputs',
         about: aboutMembers(member),
         problem: says,
         next,

@@ -1,38 +1,28 @@
 import { createHash } from 'node:crypto'
 import type { Desired, Target } from '../cluster/desired.js'
 import type { Plan, ReadyPlan } from './plan.js'
-import { membersIn, type Stage, type StageKind } from './stage.js'
+import { membersIn, type Stage } from './stage.js'
+import { STAGES } from './stages/planners.js'
 import { actionsIn } from './steps/compare.js'
 import { wantedUnit } from './unit-differs.js'
 
 /**
- * SHA-256 (lower-case hex) over what matters of a plan: its stages, the cluster, versions and units before and after. Empty
- * for a plan that may not be done. Two runs against a world that did not change give the same, whatever the time is and whoever
- * leads: reasons, summaries, the order inside a stage and the host of the snapshot are not in it. Nor is what an earlier run left
- * unconfirmed, which the hosts revert on their own: a plan that was approved before that run died is still approved.
+ * Returns the SHA-256 by which a whole run is approved; empty for a blocked plan. It covers the stages, the
+ * cluster, and versions and units before and after. It leaves out what does not last: reasons, the time, the
+ * leader, and the host of the snapshot. It also leaves out an unconfirmed change of an earlier run. The hosts
+ * revert that by themselves, so a plan that was approved before that run died stays approved.
  */
 export const planDigest = (plan: Plan, desired: Desired & Partial<Target>): string =>
-  plan.kind === 'blocked' ? '' : sha256(canonical(essenceOf(plan, desired)))
+  plan.kind === 'blocked' ? '' : sha256(canonicalJson(digestedFacts(plan, desired)))
 
-/** SHA-256 of a text, lower-case hex. */
+/** Returns the SHA-256 of a text, in lower-case hex. */
 export const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')
 
 /** Goes up when the same plan gets another digest. */
 const DIGEST_SCHEMA = 2
 
-/**
- * No matter of an approval: what earlier runs have left, what every change ends with, and raft snapshots, which restart nothing and which etcd may have saved
- * by itself since the plan was made.
- */
-const PASSING: ReadonlySet<StageKind> = new Set([
-  'revert-leftovers',
-  'cancel-downgrade',
-  'save-snapshots',
-  'late-save-snapshots',
-  'verify',
-] as const)
-
-const essenceOf = (plan: ReadyPlan, desired: Desired & Partial<Target>): unknown => ({
+/** Collects everything that the digest covers. */
+const digestedFacts = (plan: ReadyPlan, desired: Desired & Partial<Target>): unknown => ({
   schema: DIGEST_SCHEMA,
   clusterId: plan.clusterId ?? '',
   clusterToken: desired.etcd.clusterToken,
@@ -44,15 +34,15 @@ const essenceOf = (plan: ReadyPlan, desired: Desired & Partial<Target>): unknown
   files: (membersIn(plan.stages, 'relocate').length > 0 ? [] : (plan.files ?? []))
     .map(({ member, path, before, after }) => [member, path, before, after])
     .sort(),
-  ...laterEssence(plan, desired.waypoints ?? []),
-  stages: stagesEssence(plan.stages.filter(({ kind }) => !PASSING.has(kind))),
+  ...digestedLaterSteps(plan, desired.waypoints ?? []),
+  stages: stagesEssence(plan.stages.filter(({ kind }) => STAGES[kind].digest !== 'nothing')),
 })
 
 /**
  * Returns what the digest covers of the steps after the first. Steps that only go from waypoint to waypoint
  * follow from the first one, so release and CA identify them. Any other run is covered action by action.
  */
-const laterEssence = ({ steps = [] }: ReadyPlan, waypoints: readonly Desired[]): object => {
+const digestedLaterSteps = ({ steps = [] }: ReadyPlan, waypoints: readonly Desired[]): object => {
   const following = steps.slice(1)
   const isOnlyWaypoints =
     following.length <= waypoints.length &&
@@ -72,20 +62,20 @@ const laterEssence = ({ steps = [] }: ReadyPlan, waypoints: readonly Desired[]):
   }
 }
 
-/** What stages do and where, without why: the same text for the same work. */
+/** Returns what stages do and where, without reasons. The same work gives the same text. */
 export const stagesEssence = (stages: readonly Stage[]): string =>
-  canonical(stages.map((stage) => [stage.kind, ...itemEssences(stage)]))
+  canonicalJson(stages.map((stage) => [stage.kind, ...digestedItems(stage)]))
 
-/** What a stage does and where, in no order; the snapshot is of the cluster, wherever it is taken. */
-const itemEssences = ({ kind, items }: Stage): readonly string[] =>
-  kind === 'snapshot'
+/** Returns the sorted items of a stage without reasons; none if the digest covers only its kind. */
+const digestedItems = ({ kind, items }: Stage): readonly string[] =>
+  STAGES[kind].digest === 'kind'
     ? []
     : items
-        .map((item) => canonical({ ...item, reason: undefined, turn: undefined, cutOff: undefined }))
+        .map((item) => canonicalJson({ ...item, reason: undefined, turn: undefined, cutOff: undefined }))
         .sort()
 
-/** JSON with the keys of every object in order. */
-const canonical = (value: unknown): string =>
+/** Returns JSON with the keys of every object sorted. */
+const canonicalJson = (value: unknown): string =>
   JSON.stringify(value, (_, inner: unknown) =>
     typeof inner === 'object' && inner !== null && !Array.isArray(inner)
       ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))

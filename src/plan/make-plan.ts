@@ -55,7 +55,9 @@ interface PlannedStep {
 
 type Steps = readonly [PlannedStep, ...PlannedStep[]]
 
-/** Adds steps to those planned so far until nothing is left, a step is refused, or no forecast is possible. */
+/**
+ * Adds steps to those planned so far until nothing is left, a step is refused, or no forecast is possible.
+ */
 const planToTheEnd = (asked: Desired, steps: Steps, options: PlanOptions): Plan => {
   const { plan, target, observed } = steps.at(-1)!
   const { cluster } = observed
@@ -146,7 +148,9 @@ export const firstStep = ({ kind, units, steps, openEnd, ...step }: ReadyPlan, t
     members: target.members.map(({ name, peerUrl }) => `${name}=${peerUrl}`),
   }
 
-/** Sorts what was observed, so that the order of answers does not matter: members as in `hosts`, else by id. */
+/**
+ * Sorts what was observed, so that the order of answers does not matter: members as in `hosts`, else by id.
+ */
 export const inOrder = (desired: Pick<Desired, 'members' | 'leaving'>, observed: Observed): Observed => {
   const members = everyoneIn(desired)
   const places = new Map(members.map(({ name }, place) => [name, place]))

@@ -3,35 +3,35 @@ import type { CaStep } from '../cluster/desired.js'
 import { type Member, nameOf } from '../cluster/member.js'
 import { type Stage, membersIn, type StageKind } from './stage.js'
 
-/** Whom, or what, a finding is about. */
+/** The subject of a finding. */
 export type About =
-  /** By their names; by its id where a member has none that is known. */
+  /** Members by name, or by id if the name is not known. */
   | { readonly kind: 'members'; readonly names: readonly string[] }
   /** A member as `hosts` asks for it, which the cluster may not know. */
   | { readonly kind: 'asked'; readonly member: Member }
-  /** A row of the member list that may be of nobody in `hosts`. */
+  /** A row of the member list, which may match no line of `hosts`. */
   | { readonly kind: 'listed'; readonly row: Pick<MemberListed, 'id' | 'name' | 'peerUrls'> }
   | { readonly kind: 'cluster' }
   | { readonly kind: 'cluster-id' }
   /** An input of the action, by its name. */
   | { readonly kind: 'input'; readonly name: string }
 
-/** Something that is not as it has to be before the first change; all of them are reported together. */
+/** A problem that must be fixed before the first change. All findings are reported together. */
 export interface Finding {
   /** The stable kebab-case name of the rule that found it. Tests use it; the report does not have it. */
   readonly kind?: string
   readonly about: About
-  /** What is wrong, one clause. */
+  /** The problem, one clause. */
   readonly problem: string
-  /** What to do about it, one clause. */
+  /** The remedy, one clause. */
   readonly next: string
-  /** The service of that member is down: its journal tells why. */
+  /** The member's service is down, so its journal is shown with the failure. */
   readonly down?: boolean
 }
 
 /**
- * What of a member is not as asked. `flags`: what runs has others than its unit; `process`: what runs is not what
- * the files on the host say, or nothing runs.
+ * The part of a member that differs from the inputs. `flags`: the process has other flags than its unit.
+ * `process`: the process does not match the files on the host, or there is none.
  */
 export type Aspect =
   | 'user'
@@ -47,10 +47,10 @@ export type Aspect =
   | 'flags'
   | 'process'
 
-/** What it takes to make it so. `start`: of a member that is founded; `impossible`: no change of this kind does it. */
+/** The action that removes a difference. `start` is the first start in a bootstrap. */
 export type Takes = 'nothing' | 'start' | 'restart' | 'impossible'
 
-/** One way in which a member is not as asked. */
+/** One difference between a member and the inputs. */
 export interface Difference {
   /** Member name. */
   readonly member: string
@@ -60,7 +60,7 @@ export interface Difference {
   readonly detail: string
 }
 
-/** What is to be done in a world, or why nothing may be. */
+/** The work of a run, or the reasons why it is refused. */
 export type Plan = BlockedPlan | ReadyPlan
 
 /** Nothing may be done: at least one difference or finding says why. */
@@ -68,9 +68,9 @@ export interface BlockedPlan {
   readonly kind: 'blocked'
   /** One line for people: "the hosts are not ready for a bootstrap". */
   readonly summary: string
-  /** Why it is blocked by what an existing cluster is. */
+  /** Differences that cannot be removed while a bootstrap is unfinished. */
   readonly differences: readonly Difference[]
-  /** Why it is blocked by what hosts are. */
+  /** Problems of the hosts, the cluster or the inputs. */
   readonly findings: readonly Finding[]
 }
 
@@ -95,30 +95,30 @@ export interface RunStep extends StepPlan {
 
 /** The work between two looks at the hosts. */
 export interface StepPlan {
-  /** In the order in which they are carried out; none where nothing is to be changed. */
+  /** The stages in the order in which they are carried out; empty if nothing changes. */
   readonly stages: readonly Stage[]
   /** One line for people: "bootstrap 3 members with etcd 3.6.14". */
   readonly summary: string
-  /** The cluster that is changed; absent where it is not known, or there is none yet. */
+  /** The cluster that is changed; absent if it is not known, or there is none yet. */
   readonly clusterId?: string
-  /** Absent where no member is restarted. */
+  /** Absent if no member is restarted. */
   readonly quorum?: QuorumPlan
-  /** Absent where no version changes. */
+  /** Absent if no version changes. */
   readonly upgrade?: UpgradePlan
-  /** Text files that will be written differently; absent where there are none. */
+  /** Text files that will be written differently; absent if there are none. */
   readonly files?: readonly FileChange[]
-  /** What it comes to in a change of the CA; absent where there is none. */
+  /** The part of this step in a change of the CA; absent if there is none. */
   readonly caStep?: CaStep
-  /** What is worth knowing before this plan is done; absent where there is nothing. */
+  /** Facts worth knowing before the step is carried out. */
   readonly notes?: readonly string[]
-  /** What should not stay as it is, though this plan may be done; absent where there is nothing. */
+  /** Problems that should be fixed, but do not stop the step. */
   readonly warnings?: readonly string[]
 }
 
-/** A plan as people see it: of a unit its difference is told, not the whole text, which holds the token of its cluster. */
+/** A plan as it may be printed. It lacks the full texts of units, which contain the cluster token. */
 export type ShownPlan = BlockedPlan | Omit<ReadyPlan, 'units'>
 
-/** What a roll does to the quorum. */
+/** The effect of a step on the quorum. */
 export interface QuorumPlan {
   readonly voters: number
   /** Voters that have to be up for a write. */
@@ -130,17 +130,17 @@ export interface QuorumPlan {
 }
 
 export interface UpgradePlan {
-  /** X.Y.Z that each member has now; empty where it could not be told. */
+  /** X.Y.Z that each member has now; empty if it could not be told. */
   readonly from: readonly { readonly member: string; readonly version: string }[]
   readonly to: string
-  /** It crosses a minor version upwards: after the last member there is no way back to the old one. */
+  /** The upgrade reaches a newer minor version. After the last member, there is no going back. */
   readonly minor: boolean
 }
 
 export interface FileChange {
   readonly member: string
   readonly path: string
-  /** SHA-256 of the text, lower-case hex; empty where there is no file. */
+  /** SHA-256 of the text, lower-case hex; empty if there is no file. */
   readonly before: string
   readonly after: string
   /** Lines that begin with `-`, `+` or a blank; `...` where equal lines are left out. */
@@ -150,16 +150,16 @@ export interface FileChange {
 /** A unit, rendered once. */
 export interface PlannedUnit {
   readonly member: string
-  /** The text that it is founded with; absent in a cluster that exists. */
+  /** The text for the member's first start; absent for a member that exists. */
   readonly founding?: string
-  /** The text that it has from when it was first active. */
+  /** The text once the member has been active. */
   readonly settled: string
 }
 
 export interface PlanOptions {
   /** The runner's clock, for certificates near their end. */
   readonly now: Date
-  /** The token of a cluster that is founded, where nobody asks for one and none was begun with; absent: a word in its place. */
+  /** The token for a new cluster, if neither the inputs nor the hosts have one; absent: a placeholder. */
   readonly newToken?: string
 }
 
@@ -169,7 +169,7 @@ export const ABOUT_CLUSTER: About = { kind: 'cluster' }
 
 export const aboutInput = (name: string): About => ({ kind: 'input', name })
 
-/** How sentences and documents name whom it is about. */
+/** Returns the name of a finding's subject, for messages and the report. */
 export const nameOfAbout = (about: About): string => {
   switch (about.kind) {
     case 'members':
@@ -191,8 +191,8 @@ const nameOfRow = ({ id, name, peerUrls }: Extract<About, { kind: 'listed' }>['r
   name === '' ? `${id} (${peerUrls.join(', ')}, never started)` : `${name} (${id})`
 
 /**
- * What a plan comes to. `none`: all is as asked. `bootstrap`: a cluster is founded, or the bootstrap of one is finished. `change`: a
- * cluster that exists is changed. `blocked`: nothing may be done.
+ * The kinds of plan. `none`: everything is as asked. `bootstrap`: a cluster is created, or its creation is
+ * finished. `change`: an existing cluster is changed. `blocked`: the run is refused.
  */
 export const PLAN_KINDS = ['none', 'bootstrap', 'change', 'blocked'] as const
 export type PlanKind = (typeof PLAN_KINDS)[number]
@@ -200,11 +200,11 @@ export type PlanKind = (typeof PLAN_KINDS)[number]
 export const planKind = (plan: ShownPlan): PlanKind => {
   if (plan.kind === 'blocked') return 'blocked'
   if (plan.stages.length === 0) return 'none'
-  return founds(plan.stages) || finishes(plan.stages) ? 'bootstrap' : 'change'
+  return startsBootstrap(plan.stages) || finishesBootstrap(plan.stages) ? 'bootstrap' : 'change'
 }
 
-/** Whoever founds a member waits for it. */
-const founds = (stages: readonly Stage[]): boolean => stages.some(({ kind }) => kind === 'guard')
+/** Checks whether the stages bootstrap members. Every bootstrap has the stage that waits for them. */
+const startsBootstrap = (stages: readonly Stage[]): boolean => stages.some(({ kind }) => kind === 'guard')
 
 /** Stages that leave members as they are. */
 const CLOSING: ReadonlySet<StageKind> = new Set([
@@ -214,15 +214,15 @@ const CLOSING: ReadonlySet<StageKind> = new Set([
   'confirm',
 ] as const)
 
-/** All members are started, and the notes of their bootstrap are all that is left of it. */
-const finishes = (stages: readonly Stage[]): boolean =>
+/** Checks whether the stages only remove the markers of a bootstrap whose members all run. */
+const finishesBootstrap = (stages: readonly Stage[]): boolean =>
   changesNothing(stages) && stages.some(({ kind }) => kind === 'confirm')
 
-/** Is nothing done but to finish what earlier runs have left behind? */
+/** Checks whether the stages only finish what earlier runs have left behind. */
 export const changesNothing = (stages: readonly Stage[]): boolean =>
   stages.every(({ kind }) => CLOSING.has(kind))
 
-/** Is a member started, restarted or given another pair? */
+/** Checks whether a member is started, restarted or given a new certificate. */
 export const touchesMembers = (plan: ReadyPlan): boolean =>
   planKind(plan) === 'bootstrap' ||
   membersIn(plan.stages, 'start', 'roll', 'certificates', 'late-certificates').length > 0
@@ -239,7 +239,7 @@ export const stepsIn = (plan: Omit<ReadyPlan, 'units'>): readonly StepPlan[] => 
 export const allStages = (plan: Omit<ReadyPlan, 'units'>): readonly Stage[] =>
   stepsIn(plan).flatMap(({ stages }) => stages)
 
-/** A plan without the texts of units. */
+/** Returns the plan without the texts of units. */
 export const shownPlan = (plan: Plan): ShownPlan => {
   if (plan.kind === 'blocked') return plan
   const { units, ...shown } = plan

@@ -9,10 +9,11 @@ import { rowsFindings, servedLowest } from './change/upgrade.js'
 import { servedVersion } from './left-out.js'
 
 /**
- * How members come to the CA in `ca-cert`, one leg after the other: they trust it beside the old one, get certificates of it, and trust it
- * alone. In one step, members that were restarted and members that were not would refuse each other, as a CA file is read once, at the
- * start (etcd client/pkg/transport/listener.go). Before the second leg clients have to trust the new CA, which nobody but their owner can
- * know: so the way ends there, unless it is to be finished. undefined where no CA has to go for it. Pure.
+ * Returns the steps that bring members to the CA in `ca-cert`; undefined if no old CA has to be dropped.
+ * Members first trust both CAs, then get new certificates, then trust only the new CA. A single step would
+ * not work, because etcd reads its CA file only at the start (client/pkg/transport/listener.go). Clients must
+ * trust the new CA before the second step, and only their owner knows when they do. So the change pauses
+ * there unless `ca-rotation` is `finish`.
  */
 export const caWay = (
   { certificates }: Desired,
@@ -26,16 +27,16 @@ export const caWay = (
   if (certificates.rotation !== 'finish') return [trust]
   return [
     trust,
-    // Without `ca-key` it is not known which CA of ca-cert signs, but that the old one does not.
+    // Without `ca-key`, all that is known of the issuer is that it is in `ca-cert`.
     { ...both, issuerPem: certificates.issuerPem ?? certificates.caPem, caChange: { step: 'renew', oldPem } },
     { ...certificates, caChange: { step: 'drop', oldPem } },
   ]
 }
 
 /**
- * PEM of the CAs that members trust and `ca-cert` does not name; empty where there are none. Only what every CA file holds counts: what somebody has put
- * on one host is spread to no other, and once one member was restarted without the old CA, the others follow. One that has expired vouches for
- * nobody any more, and stays only as long as a member shows a certificate of it.
+ * Returns the PEM of the CAs that members trust and `ca-cert` lacks. Only a CA in every member's file counts.
+ * So a CA on one host is not spread, and once one member has dropped it the others follow. An expired CA
+ * counts only while a member still has a certificate from it.
  */
 const oldCas = (caPem: string, hosts: readonly HostObserved[], now: Date): string => {
   if (caPem === '') return ''
@@ -48,67 +49,69 @@ const oldCas = (caPem: string, hosts: readonly HostObserved[], now: Date): strin
     .join('')
 }
 
-/** A list of legs: at least one. */
+/** The stops on the way to what was asked for, which is the last one. */
 export type Legs = readonly [Desired, ...Desired[]]
 
 /**
- * What every member is to be, one leg after the other, until it is what was asked for: that alone where one roll gets there. Where the CA changes
- * too, members trust both CAs from the first roll on, and what takes the old one away comes last, on the release that was asked for. A leg may
- * be done already. Pure.
+ * Returns the states that the cluster passes through, in order. Some may be reached already. If the CA
+ * changes too, members trust both CAs from the first rolling restart on. The old CA is dropped last, on the
+ * final release.
  */
 export const waypointsTo = (asked: Desired, observed: Observed, now: Date): Legs => {
-  const releases = releasesTo(asked, observed)
-  const way = caWay(asked, observed.hosts, now)
-  if (way === undefined) return releases
-  const [certificates, ...others] = way
+  const releases = upgradePath(asked, observed)
+  const caSteps = caWay(asked, observed.hosts, now)
+  if (caSteps === undefined) return releases
+  const [certificates, ...others] = caSteps
   const [first, ...between] = releases
   return [
     { ...first, certificates },
-    ...between.map((leg) => ({ ...leg, certificates })),
+    ...between.map((waypoint) => ({ ...waypoint, certificates })),
     ...others.map((step) => ({ ...asked, certificates: step })),
   ]
 }
 
 /**
- * The way to a release: `asked` alone also where none leads there, which the plan then says. Between lie the releases over which etcd's rules
- * lead: BEST_PATCH of each minor, with the reason in etcd/upgrade-rules.ts.
+ * Returns the upgrade path that etcd's rules require (etcd/upgrade-rules.ts). If there is no such path it
+ * returns only `asked`, and the plan then explains the refusal.
  */
-const releasesTo = (asked: Desired, observed: Observed): Legs => {
+const upgradePath = (asked: Desired, observed: Observed): Legs => {
   const { version } = asked.release
   const from = observed.hosts.map((host) => ({
     member: host.member,
     version: servedVersion(host, observed.cluster),
   }))
-  // One that is down and would not start on 3.6 as its database is comes back on the release that others serve.
+  // A member that is down and cannot start on 3.6 is first started on the release of the others.
   const back = rowsFindings(asked, observed).length > 0 ? servedLowest(observed) : ''
   if (back !== '') return [{ ...asked, release: { ...asked.release, version: back } }, asked]
-  const atOnce = judgeUpgrade({ from, to: version, flags: [] })
-  const [, next = version] = atOnce.ok ? [] : atOnce.path
-  // A member that is ahead of that already would have to go back first: that is for people to decide.
+  const direct = judgeUpgrade({ from, to: version, flags: [] })
+  const [, next = version] = direct.ok ? [] : direct.path
+  // A member that is past the next stop would need a downgrade, which a person must decide on.
   const isAhead = from.some((member) => compareMinors(member.version, next) > 0)
-  if (atOnce.ok || isAhead || atOnce.path.at(-1) !== version) return [asked]
-  const [first, ...others] = atOnce.path.slice(1, -1).map((release, index, between) => ({
+  if (direct.ok || isAhead || direct.path.at(-1) !== version) return [asked]
+  const [first, ...others] = direct.path.slice(1, -1).map((release, index, between) => ({
     ...asked,
     release: { ...asked.release, version: release },
-    ...(leavesItsLog(release, between[index + 1] ?? version) ? { etcd: withNewSnapshot(asked.etcd) } : {}),
+    ...(needsFreshLog(release, between[index + 1] ?? version)
+      ? { etcd: withFrequentRaftSnapshots(asked.etcd) }
+      : {}),
   }))
   return first === undefined ? [asked] : [first, ...others, asked]
 }
 
-/** Does the next release not start on what older ones may have left in the log? */
-const leavesItsLog = (release: string, next: string): boolean =>
+/** Checks whether `next` fails to start on entries that older releases may have left in the log. */
+const needsFreshLog = (release: string, next: string): boolean =>
   HOPS.some(
     (hop) =>
       hop.from === minorOf(release) && hop.to === minorOf(next) && oldLogBefore(hop, next) !== undefined,
   )
 
 /**
- * A member starts on its log from its latest raft snapshot on, and writes one after so many entries: the writes of the canary are
- * enough for that while the others are rolled, and the next leg gives back the number that was asked for.
+ * A member replays its log from its latest raft snapshot, and saves one after this many entries. The canary
+ * writes enough of them during a rolling restart. The next step restores the number that was asked for.
  */
 const SNAPSHOT_COUNT = { name: 'snapshot-count', value: '10' }
 
-const withNewSnapshot = (etcd: Desired['etcd']): Desired['etcd'] => ({
+const withFrequentRaftSnapshots = (etcd: Desired['etcd']): Desired['etcd'] => ({
   ...etcd,
   args: [...etcd.args.filter(({ name }) => name !== SNAPSHOT_COUNT.name), SNAPSHOT_COUNT],
 })

@@ -20,18 +20,20 @@ import { membersIn, type Stage } from '../plan/stage.js'
 import { planLines } from './lines.js'
 import type { Outcome } from './outcome.js'
 
-/** A plan as documents for machines have it: in one form, whatever it came to. */
+/**
+ * A plan in the report and the output `plan`. `summary` and `steps` cover the run, the rest its first step.
+ */
 export interface PlanDocument extends Omit<Partial<ReadyPlan>, 'kind' | 'stages' | 'summary' | 'units'> {
   /**
-   * `bootstrap`: no cluster yet, or one of ours that was not finished. `roll`: a cluster that is changed, one member at a time where one has to be
-   * restarted. `none`: all is as asked. `blocked`: must stop.
+   * `bootstrap`: a cluster is created, or its creation is finished. `roll`: an existing cluster is changed.
+   * `none`: everything is as asked. `blocked`: the run is refused.
    */
   readonly kind: 'bootstrap' | 'roll' | 'none' | 'blocked'
-  /** In the order in which they are carried out; none where nothing is to be changed, or may be. */
+  /** The stages of the first step, in order; empty if nothing changes or the plan is blocked. */
   readonly stages: readonly Stage[]
-  /** Why it is blocked by what an existing cluster is; empty otherwise. */
+  /** Differences that block the plan because a bootstrap is unfinished. */
   readonly differences: readonly { readonly member: string; readonly what: string; readonly detail: string }[]
-  /** Why it is blocked by what hosts are; empty otherwise. */
+  /** Problems of the hosts, the cluster or the inputs that block the plan. */
   readonly findings: readonly FindingDocument[]
   /** One line for people: "bootstrap 3 members with etcd 3.6.14". */
   readonly summary: string
@@ -55,7 +57,7 @@ export interface LaterLeg {
   readonly summary: string
 }
 
-/** Something that is not as it has to be before the first change; all of them are reported together. */
+/** A problem that must be fixed before the first change. */
 export type FindingDocument = Omit<Finding, 'about' | 'kind'> & {
   /** Member name, or what else it is about: several names, `the cluster`, an input. */
   readonly member: string
@@ -66,8 +68,8 @@ const findingJson = ({ about, kind, ...finding }: Finding): FindingDocument => (
   ...finding,
 })
 
-/** The word of documents for each kind of plan. */
-const WORDS: Readonly<Record<PlanKind, PlanDocument['kind']>> = {
+/** The report's word for each kind of plan. */
+const KIND_IN_REPORT: Readonly<Record<PlanKind, PlanDocument['kind']>> = {
   none: 'none',
   bootstrap: 'bootstrap',
   change: 'roll',
@@ -87,7 +89,13 @@ export const planJson = (plan: ShownPlan): PlanDocument =>
           detail,
         })),
       }
-    : { ...plan, ...continuationFields(plan), kind: WORDS[planKind(plan)], differences: [], findings: [] }
+    : {
+        ...plan,
+        ...continuationFields(plan),
+        kind: KIND_IN_REPORT[planKind(plan)],
+        differences: [],
+        findings: [],
+      }
 
 /** Derives the fields with which schema 3 says that a run goes on after its first step. */
 const continuationFields = (
@@ -110,7 +118,7 @@ const continuationFields = (
 /** Version of the report's shape; goes up when a field changes its meaning or goes away. */
 export const REPORT_SCHEMA = 3
 
-/** The report, as `docs/report.schema.json` has it for whoever reads it. What is not known is null. */
+/** The report, from which `docs/report.schema.json` is generated. Unknown values are null. */
 export interface ReportDocument {
   readonly schema: typeof REPORT_SCHEMA
   readonly operation: Outcome['operation']
@@ -122,16 +130,16 @@ export interface ReportDocument {
   readonly healthy: boolean
   /** Something was written or restarted on a host. */
   readonly changed: boolean
-  /** What it failed with, in a sentence or several lines. */
+  /** The failure, in a sentence or several lines. */
   readonly failure: string | null
-  /** What to do about that. */
+  /** The remedy for the failure. */
   readonly next: string | null
-  /** The same as facts. */
+  /** The failure in its parts. */
   readonly failed: ToldFailure | null
-  /** It was ended by a signal. */
+  /** The run was ended by a signal. */
   readonly cancelled: boolean
   readonly warnings: readonly string[]
-  /** What members said of themselves before anything was changed. */
+  /** The members' status before anything was changed. */
   readonly before: Outcome['before'] | null
   /** The last look of a roll. */
   readonly lastSeen: Outcome['lastSeen'] | null
@@ -146,7 +154,7 @@ export interface ReportDocument {
   readonly commitLatencies: Outcome['commitLatencies']
   readonly certificateDaysLeft: number | null
   readonly timings: Outcome['timings']
-  /** What the plan was made from: `etcd-deploy replay` makes it once more. */
+  /** The facts from which the plan was made, for `etcd-deploy replay`. */
   readonly recorded: Outcome['recorded'] | null
 }
 
@@ -180,11 +188,11 @@ export const reportDocument = (outcome: Outcome): ReportDocument => ({
   recorded: outcome.recorded ?? null,
 })
 
-/** The whole outcome as an indented JSON document, for machines and for the archive. */
+/** Renders the whole outcome as indented JSON. */
 export const renderReportJson = (outcome: Outcome): string =>
   `${JSON.stringify(reportDocument(outcome), undefined, 2)}\n`
 
-/** What making the plan of a report once more came to. */
+/** The result of making the plan of a report again. */
 export interface Replayed {
   /** The plan, and where it differs from that of the report, for people. */
   readonly lines: readonly string[]
@@ -193,24 +201,24 @@ export interface Replayed {
 }
 
 /**
- * Makes the plan of a report once more, from what the report says was asked for and seen: offline, nothing is connected to. Throws
- * Failure where the text is no report of a run that made a plan.
+ * Makes the plan of a report again from its recorded facts, without any connection. Throws Failure if the
+ * text is not the report of a run that made a plan.
  */
 export const replay = (text: string): Replayed => {
-  const report = read(text)
+  const report = parseReport(text)
   try {
-    return madeAgain(report)
+    return replanAndCompare(report)
   } catch (cause) {
     const what = 'no plan can be made from this report'
     throw new Failure({ what, why: clauseOf(cause), cause })
   }
 }
 
-const madeAgain = ({ recorded, plan, planDigest: digest }: Report): Replayed => {
+const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Replayed => {
   const { observed, now, hides } = recorded
   const asked = desiredIn(recorded)
   const made = planFor(asked, observed, { now: new Date(now) })
-  const [was, is] = [plan, planJson(shownPlan(made.plan))].map(plain)
+  const [was, is] = [plan, planJson(shownPlan(made.plan))].map(throughJson)
   const again = planDigest(made.plan, { ...made.desired, etcd: asked.etcd })
   const differences = differencesOf(was, is, 'plan')
   const same = differences.length === 0
@@ -229,42 +237,42 @@ const madeAgain = ({ recorded, plan, planDigest: digest }: Report): Replayed => 
 
 type Report = ReportDocument & { readonly recorded: Recorded }
 
-const read = (text: string): Report => {
+const parseReport = (text: string): Report => {
   let report: Partial<Report>
   try {
     report = (JSON.parse(text.trim()) ?? {}) as Partial<Report>
   } catch (cause) {
-    throw new Failure({ what: 'this is not a report', why: 'it is not JSON', next: NEXT, cause })
+    throw new Failure({ what: 'this is not a report', why: 'it is not JSON', next: GIVE_A_REPORT, cause })
   }
   if (report.schema !== REPORT_SCHEMA) {
     const why = report.schema === undefined ? 'it names no schema' : `its schema is ${String(report.schema)}`
-    throw new Failure({ what: 'this report cannot be replayed', why, next: NEXT })
+    throw new Failure({ what: 'this report cannot be replayed', why, next: GIVE_A_REPORT })
   }
   if (!report.recorded || !report.plan) {
     throw new Failure({
       what: 'there is nothing to replay',
       why: 'the run of this report made no plan, or an older release wrote it',
-      next: NEXT,
+      next: GIVE_A_REPORT,
     })
   }
   return report as Report
 }
 
-const NEXT = 'give the JSON report of a deploy or plan (output report)'
+const GIVE_A_REPORT = 'give the JSON report of a deploy or plan (output report)'
 
-/** As it is once it was a document. */
-const plain = (value: unknown): unknown => JSON.parse(JSON.stringify(value))
+/** Returns a value as it is after being written as JSON and read again. */
+const throughJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value))
 
-/** A line for each place where two documents differ. */
+/** Returns a line for each place where two documents differ. */
 const differencesOf = (was: unknown, is: unknown, path: string): readonly string[] => {
   if (JSON.stringify(was) === JSON.stringify(is)) return []
-  if (!isGroup(was) || !isGroup(is) || Array.isArray(was) !== Array.isArray(is))
+  if (!isObjectOrArray(was) || !isObjectOrArray(is) || Array.isArray(was) !== Array.isArray(is))
     return [`  ${path}: was ${shownOrMissing(was)}, is ${shownOrMissing(is)}`]
   const names = [...new Set([...Object.keys(was), ...Object.keys(is)])]
   return names.flatMap((name) => differencesOf(was[name], is[name], `${path}.${name}`))
 }
 
-const isGroup = (value: unknown): value is Record<string, unknown> =>
+const isObjectOrArray = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null
 
 const shownOrMissing = (value: unknown): string => (value === undefined ? 'missing' : JSON.stringify(value))

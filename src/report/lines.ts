@@ -18,8 +18,8 @@ import {
 } from './steps.js'
 
 /**
- * The plan for the log: its summary, what restarts, then what is done, in order and marked as `diff` does, with what changes in files; or
- * all that blocks it. What is the same for several members is said once.
+ * Renders a plan for the log: each step with its restarts, its work and its changes to files, or else every
+ * obstacle. A line that is the same for several members is printed once.
  */
 export const planLines = (plan: ShownPlan): readonly string[] =>
   plan.kind === 'blocked' ? blockedLines(plan) : readyLines(plan)
@@ -73,30 +73,27 @@ const stepLines = (plan: ReadyShown): readonly string[] => [
   ]),
 ]
 
-/**
- * The verdict in the words of the document's `etcdctl endpoint health`, in the order of `hosts`, then every problem
- * that those lines do not show.
- */
+/** Renders the verdict as `etcdctl endpoint health` does, followed by problems that those lines lack. */
 export const verdictLines = (verdict: HealthVerdict): readonly string[] => [
   ...healthLines(verdict),
   ...verdict.problems.map(({ text }) => `problem: ${text}`),
   ...(verdict.notes ?? []).map((note) => `note: ${note}`),
 ]
 
-/** The last line of the log: the failure sentence, or what the run came to. */
+/** Returns the last line of the log: the failure, or the result. */
 export const finalSentence = (outcome: Outcome): string => {
   if (outcome.failure !== undefined) return textOf(outcome.failure)
   const total = outcome.timings.reduce((sum, { ms }) => sum + ms, 0)
-  return `${headline(outcome)} (${formatDuration(total)}).${toDo(outcome)}`
+  return `${headline(outcome)} (${formatDuration(total)}).${howToApply(outcome)}`
 }
 
-/** What is left to whoever asked for a plan alone. */
-const toDo = ({ operation, plan }: Outcome): string =>
+/** Returns the sentence that says how to carry out a plan; empty if there is nothing to do. */
+const howToApply = ({ operation, plan }: Outcome): string =>
   isPlanned(operation) && plan?.kind === 'ready' && plan.stages.length > 0
     ? ` Nothing was changed. Run ${askedBy(operation).operation} to do this.`
     : ''
 
-/** The outcome in a few words, without full stop: "3 of 3 endpoints healthy, nothing changed". */
+/** Returns the result in a few words: "3 of 3 endpoints healthy, nothing was changed". */
 export const headline = (outcome: Outcome): string => {
   const { operation, mode } = askedBy(outcome.operation)
   if (mode === 'plan') return outcome.plan?.summary ?? 'there is no plan'
@@ -105,13 +102,13 @@ export const headline = (outcome: Outcome): string => {
   return `${healthLine(outcome)}${OPERATIONS[operation].tellsChange ? change : ''}`
 }
 
-/** "a snapshot of revision 42 is on etcd-1: /var/backups/etcd/..." */
+/** Describes a backup: "a snapshot of revision 42 is on etcd-1: /var/backups/etcd/...". */
 const snapshotLine = ({ snapshot }: Outcome): string =>
   snapshot === undefined
     ? 'no snapshot was taken'
     : `a snapshot of revision ${snapshot.revision} is on ${snapshot.member}: ${snapshot.path}`
 
-/** "3 of 3 endpoints healthy" */
+/** Counts the healthy endpoints: "3 of 3 endpoints healthy". */
 export const healthLine = ({ healthy, verdict }: Pick<Outcome, 'healthy' | 'verdict'>): string => {
   if (verdict === undefined) return 'the health of the cluster is unknown'
   const well = verdict.endpoints.filter((endpoint) => endpoint.healthy).length
@@ -119,7 +116,7 @@ export const healthLine = ({ healthy, verdict }: Pick<Outcome, 'healthy' | 'verd
   return `${well} of ${verdict.endpoints.length} endpoints healthy${agreed}`
 }
 
-/** One line an endpoint: what leased writes through it took. */
+/** Renders the commit latencies, one line for each endpoint. */
 export const commitLines = (latencies: readonly CommitLatency[]): readonly string[] =>
   latencies.map(
     ({ endpoint, p50, p99, max }) =>

@@ -36,7 +36,8 @@ import { endOf } from './verdict-end.js'
 import { tellConnected } from './verdict.js'
 
 /**
- * A deploy that restarts nothing goes on under an alarm, and ends with a cluster that is not healthy: so the plan says so. Throws Failure.
+ * Throws Failure if an alarm is raised that the plan does not disarm. A deploy without restarts would go
+ * ahead and end with an unhealthy cluster, so `plan` must fail too.
  */
 export const mustBeWithoutAlarms = ({ cluster }: Observed, { stages }: Pick<ReadyPlan, 'stages'>): void => {
   if (stages.some(({ kind }) => kind === 'disarm')) return
@@ -168,7 +169,7 @@ const checkReleases = async (
 export const lookAtHosts = (run: Run, sessions: readonly HostSession[]): Promise<Observed> =>
   run.part('Look at the hosts', async () => {
     const observed = await observe(run.inputs.desired, sessions)
-    for (const host of observed.hosts) run.ci.info(`${host.member}: ${describe(host)}`)
+    for (const host of observed.hosts) run.ci.info(`${host.member}: ${describeHost(host)}`)
     const { cluster, silent = [] } = observed
     for (const { member, reason } of silent) run.ci.info(`${member}: its etcd does not answer: ${reason}`)
     run.progress.before ??= cluster?.statuses
@@ -176,7 +177,7 @@ export const lookAtHosts = (run: Run, sessions: readonly HostSession[]): Promise
     return observed
   })
 
-const describe = ({ machine, service, binaries, hasMemberData, clockSkewMs }: HostObserved): string => {
+const describeHost = ({ machine, service, binaries, hasMemberData, clockSkewMs }: HostObserved): string => {
   const offset = Math.round(clockSkewMs)
   return [
     machine,
@@ -187,10 +188,10 @@ const describe = ({ machine, service, binaries, hasMemberData, clockSkewMs }: Ho
   ].join(', ')
 }
 
-const LOOKS = 4
+const MAX_LOOKS = 4
 const LOOK_AGAIN_MS = 2000
 
-/** Looks at all hosts, a few times where nothing can be done and that may be of the moment (see patientLook). */
+/** Looks at all hosts, and again if an obstacle may be temporary (see patientLook). */
 export const lookPatiently = async (run: Run, sessions: readonly HostSession[]): Promise<Observed> =>
   patientLook(
     await lookAtHosts(run, sessions),
@@ -205,9 +206,8 @@ export const lookPatiently = async (run: Run, sessions: readonly HostSession[]):
   )
 
 /**
- * The world while a change of an earlier run may still be going on: a member that restarts, or that its host reverts, looks for
- * moments like one that nothing can be done with. Where `isBlocked` says so of it, and only then, `again` looks anew a few times;
- * the last look counts.
+ * Repeats a look a few times while it is blocked and an earlier run's change is unconfirmed. A member that is
+ * restarting, or being reverted, looks broken for a moment. Returns the last look.
  */
 export const patientLook = async (
   seen: Observed,
@@ -215,25 +215,25 @@ export const patientLook = async (
   again: () => Promise<Observed>,
 ): Promise<Observed> => {
   let observed = seen
-  for (let looks = 1; looks < LOOKS && isUnconfirmed(observed) && isBlocked(observed); looks++) {
+  for (let looks = 1; looks < MAX_LOOKS && isUnconfirmed(observed) && isBlocked(observed); looks++) {
     observed = await again()
   }
   return observed
 }
 
-/** Has an earlier run left a change neither confirmed nor reverted? */
+/** Checks whether an earlier run has left a change neither confirmed nor reverted. */
 const isUnconfirmed = ({ hosts }: Observed): boolean => hosts.some(({ unconfirmed }) => unconfirmed)
 
-/** How often the same may be done: a cluster without a quorum can take a while to show what it came to. */
-const MAX = 3
+/** The same work may be tried this often. A cluster without a quorum can be slow to show its effect. */
+const MAX_ATTEMPTS = 3
 
-/** Throws Failure where stages are to be carried out that this run has carried out again and again: they make no difference. */
+/** Returns a check that throws Failure once the same stages keep coming back in one run. */
 export const progressGuard = (): ((stages: readonly Stage[]) => void) => {
   const done = new Map<string, number>()
   return (stages) => {
     const essence = stagesEssence(stages)
     const times = done.get(essence) ?? 0
-    if (times === MAX) {
+    if (times === MAX_ATTEMPTS) {
       throw new Failure({
         what: 'the planned changes were made, but the same changes are still needed',
         next: 'check the journals of all members, then run again',
@@ -244,20 +244,21 @@ export const progressGuard = (): ((stages: readonly Stage[]) => void) => {
 }
 
 /**
- * Says what `deploy` would do, and gives the digest that a later `deploy` can insist on. Changes nothing and holds no lock: what
- * another run does meanwhile shows in the digest. Throws Failure where `deploy` would refuse, or end with an unhealthy cluster.
+ * Shows what `deploy` would do, with the digest for `expect-plan`. Changes no host and holds no lock: changes
+ * of another run show in the digest. Throws Failure if `deploy` would refuse, or end with an unhealthy
+ * cluster.
  */
 export const plan = (asked: Run): Promise<void> =>
   withHosts(asked, async (run, sessions) => {
     const observed = await lookAtHosts(run, sessions)
-    const decided = await run.part('Plan', () => decideAndTell(run, sessions, observed))
+    const decided = await run.part('Plan', () => decideAndLogClients(run, sessions, observed))
     mustBeWithoutAlarms(observed, decided.plan)
     await checkReleases(run, decided.plan, { observed, next: [], state: stateBefore() })
   })
 
 /**
- * Makes the hosts what the inputs say and ends with the health verdict: looks, decides, carries out, and looks again until what was
- * decided was all there is to do. Throws Failure unless all of it came true.
+ * Brings the hosts to what the inputs say, and ends with the health verdict. Each round looks at the hosts,
+ * plans the next step, compares it with the plan that was shown, and carries it out. Throws Failure.
  */
 export const deploy = (asked: Run): Promise<void> =>
   withHosts(asked, async (run, sessions, steady) => {
@@ -266,7 +267,7 @@ export const deploy = (asked: Run): Promise<void> =>
     for (let done: Decision | undefined; ;) {
       const observed = await lookPatiently(run, sessions)
       const title = done === undefined ? 'Plan' : 'Plan the rest'
-      const decided = await run.part(title, () => decideAndTell(run, sessions, observed, done))
+      const decided = await run.part(title, () => decideAndLogClients(run, sessions, observed, done))
       const stages = firstLeg(decided.plan.stages)
       const onlyLeftovers = stages.length < decided.plan.stages.length
       mustProgress(stages)
@@ -287,8 +288,8 @@ export const deploy = (asked: Run): Promise<void> =>
     }
   })
 
-/** What is to be done; and where clients have to be ready for it, who they are, as far as that can be told. */
-const decideAndTell = async (
+/** Decides on the next step. Before a change of the CA it also logs the connected clients. */
+const decideAndLogClients = async (
   run: Run,
   sessions: readonly HostSession[],
   observed: Observed,

@@ -11,9 +11,9 @@ import type { CommitLatency, Outcome, ServiceShown, SnapshotTaken, WriteGap } fr
 import { formatDuration } from '../time/format.js'
 import { type Live, liveLines, Phases } from '../time/live.js'
 
-/** Where and for whom a run happens, from the CI system's environment. */
+/** The surroundings of a run, from the CI system's environment. */
 export interface RunPlace {
-  /** Page of this run; empty where it is not known. */
+  /** Page of this run; empty if it is not known. */
   readonly runUrl: string
   readonly actor: string
   readonly agentSocket: string | undefined
@@ -23,31 +23,31 @@ export interface RunPlace {
   readonly tempDir: string
 }
 
-/** What a run has found out and done so far; kept so that a failure can still report it. */
+/** The results of a run so far. They are kept so that a failure can still report them. */
 export interface Progress {
   changed: boolean
   plan: Outcome['plan']
   recorded: Outcome['recorded']
-  /** Of a plan that may be done. */
+  /** Undefined until there is a plan that may be carried out. */
   planDigest: string | undefined
-  /** What the writer that runs all through a roll saw. */
+  /** The gaps that the canary has measured. */
   writeGap: WriteGap | undefined
   snapshot: SnapshotTaken | undefined
-  /** What members said of themselves before anything was changed. */
+  /** The members' status before anything was changed. */
   before: readonly MemberStatus[] | undefined
-  /** As the last look of a roll showed them. */
+  /** The members at the last look of a rolling restart. */
   lastSeen: readonly MemberSeen[] | undefined
   roll: RollProgress | undefined
   /** In the order it happened. */
   readonly defragmented: Defragmented[]
-  /** Of a roll, in order. */
+  /** The phases of rolling restarts, in order. */
   readonly spans: PhaseSpan[]
   verdict: HealthVerdict | undefined
-  /** What was shown last of a member's service, for a failure. */
+  /** The service status and journal that were last shown for a failure. */
   service: ServiceShown | undefined
   commitLatencies: readonly CommitLatency[]
   certificateDaysLeft: number | undefined
-  /** Where it is, for the one who asks where it stopped: `during "Plan"`. */
+  /** The position of the run, for the message of a cancel: `during "Plan"`. */
   at: string
 }
 
@@ -57,20 +57,17 @@ export interface Run {
   readonly inputs: Inputs
   readonly place: RunPlace
   readonly phases: Phases
-  /** What the part under way is busy with, for the log. */
+  /** The progress lines of the current part. */
   readonly live: Live
   readonly progress: Progress
   readonly startedAt: Date
   /** Aborted when the run is cancelled; its reason is a Failure. */
   readonly signal: AbortSignal
-  /** Ends the run as a cancel would: the member in hand is finished or reverted, and nothing new is begun. */
+  /** Ends the run like a cancel. The current member is finished or reverted, and no other is begun. */
   abort(reason: Failure): void
   /** Keeps a secret that the run itself made (a member's key) out of everything it prints from now on. */
   keepSecret(secret: string): void
-  /**
-   * Runs one part of the work as a group of the log, and times it. Rejects with the signal's reason where the run is cancelled
-   * already.
-   */
+  /** Runs and times one part of the work as a group of the log. Rejects if the run is cancelled. */
   part<T>(title: string, work: () => Promise<T>): Promise<T>
 }
 
@@ -84,7 +81,7 @@ export interface NewRun {
   readonly keepSecret: (secret: string) => void
 }
 
-/** A run that has not done anything yet. */
+/** Creates a run that has not done anything yet. */
 export const newRun = ({ ci, inputs, place, startedAt, signal, abort, keepSecret }: NewRun): Run => {
   const phases = new Phases()
   const progress: Progress = {
@@ -137,24 +134,24 @@ export const newRun = ({ ci, inputs, place, startedAt, signal, abort, keepSecret
   }
 }
 
-/** The same run with what its inputs leave out filled in, once it is known. */
+/** Returns the same run with the target of a step in place of its inputs. */
 export const runFor = (run: Run, desired: Desired): Run => ({ ...run, inputs: { ...run.inputs, desired } })
 
 export interface RunEnd {
-  /** Absent where not even the inputs could be read. */
+  /** Absent if not even the inputs could be read. */
   readonly run: Run | undefined
   readonly startedAt: Date
   readonly place: RunPlace
-  /** What the run failed with; absent where it did all it was asked. */
+  /** The error that ended the run; undefined if it succeeded. */
   readonly failure: unknown
   readonly cancelled: boolean
-  /** All that the run warned of. */
+  /** All warnings of the run. */
   readonly warnings: readonly string[]
-  /** As the input says it. */
+  /** The input `operation` as it was given. */
   readonly operation: string
 }
 
-/** What a run came to, as data for the renderers. */
+/** Collects the results of a run for the renderers. */
 export const outcomeOf = ({
   run,
   startedAt,

@@ -44,7 +44,7 @@ import {
   upgradeOf,
 } from './upgrade.js'
 
-/** What of a change is done where there is no quorum: nothing is restarted, and only what is cut off gets another pair. */
+/** Reduces a change to what is possible without a quorum: no restart, and only rejected certificates. */
 export const onlyCutOffRenewal = (change: MemberChange): MemberChange => ({
   ...change,
   parts: new Map(),
@@ -53,14 +53,14 @@ export const onlyCutOffRenewal = (change: MemberChange): MemberChange => ({
 })
 
 /**
- * The plan that gives members another pair whose own nobody takes, where members have to come or go as well: that can be judged, and done, only
- * once these answer again. undefined where none has to, or none is cut off. The rest is planned once that is done. Pure.
+ * Plans the step that renews rejected certificates before members are added or removed. That change can be
+ * checked and made only once these members answer again. Returns undefined if this step is not needed.
  */
 export const planCutOffFirst = (asked: Desired, observed: Observed, now: Date): Plan | undefined => {
-  const members = asked.members.filter((member) => isThere(observed, member))
+  const members = asked.members.filter((member) => isVoterWithData(observed, member))
   const listed = observed.cluster?.members ?? members
   if (members.length === asked.members.length && members.length === listed.length) return undefined
-  // Only a quorum that new certificates can bring back is worth them.
+  // New certificates help only if enough members have data for a quorum.
   const standing = observed.cluster === undefined ? standingOf(asked, observed) : undefined
   if (observed.cluster === undefined && (standing === undefined || !isEnough(standing))) return undefined
   const desired = { ...asked, members }
@@ -84,22 +84,22 @@ export const planCutOffFirst = (asked: Desired, observed: Observed, now: Date): 
   }
 }
 
-const isThere = (observed: Observed, member: Member): boolean => {
+const isVoterWithData = (observed: Observed, member: Member): boolean => {
   const { hasMemberData, damaged } = hostOf(observed, member)
   const { cluster } = observed
   const votes = cluster === undefined || listedAt(cluster, member.peerUrl)?.isLearner === false
   return hasMemberData && damaged === undefined && votes
 }
 
-/** The plan where nothing is to be different; what earlier runs have left behind is finished. */
-export const unchanged = (
+/** Returns the plan for a cluster that is as asked. It may still finish what earlier runs have left. */
+const planWithoutChanges = (
   desired: Desired,
   { hosts, cluster }: Observed,
   { stages, units }: { readonly stages: readonly Stage[]; readonly units: readonly PlannedUnit[] },
 ): ReadyPlan => {
   const what = describeCluster(desired)
   const asAsked = `${cluster ? `${clusterNamed(cluster.clusterId)} already has` : 'the hosts already have'} ${what}`
-  // A run died while it took the markers away: the rest of them would pass for an unfinished bootstrap one day.
+  // Markers that an interrupted run has left would be mistaken for an unfinished bootstrap one day.
   const summary = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined)
     ? `finish the bootstrap of ${what}: all of them are started`
     : stages.length === 0
@@ -240,7 +240,7 @@ const planQuorumRepair = (change: Assessment): ReadyPlan | undefined => {
     stages: stagesFor({ ...NOTHING, desired, observed, later: releases, changes, first: true }),
     summary: summaryOf({ clusterId: observed.cluster?.clusterId, changes, rolling: [], upgrade: undefined }),
     notes: [...trust.notes, ...changes.flatMap(({ notes }) => notes), ...readiness.notes, NO_QUORUM],
-    units: unitsOf(changes),
+    units: plannedUnits(changes),
   }
 }
 
@@ -301,13 +301,14 @@ const planAllowedChange = (change: Assessment): ReadyPlan => {
     upgrade,
     first: false,
   })
-  const units = unitsOf(changes)
+  const units = plannedUnits(changes)
   const common = {
     ...(clusterId ? { clusterId } : {}),
     ...notesAndWarnings(change, stages),
     ...(desired.certificates.caChange && { caStep: desired.certificates.caChange.step }),
   }
-  if (changesNothing(stages)) return { ...unchanged(desired, observed, { stages, units }), ...common }
+  if (changesNothing(stages))
+    return { ...planWithoutChanges(desired, observed, { stages, units }), ...common }
   const files = changes.flatMap(({ host, unit, rewritten }) =>
     rewritten ? unitChange(desired, host, unit) : [],
   )
@@ -365,14 +366,15 @@ const notesAndWarnings = (
   return { ...(notes.length === 0 ? {} : { notes }), ...(warnings.length === 0 ? {} : { warnings }) }
 }
 
-/** Without a quorum nothing is possible before members have pairs again that others take, and tools to be asked with. */
+/** Checks whether members lack accepted certificates, or the tools with which they are asked. */
 const mayRestoreQuorum = (changes: readonly MemberChange[]): boolean =>
   changes.some(({ cutOff }) => cutOff) ||
   (changes.some(({ renew }) => renew.length > 0) && changes.some(({ tools }) => tools.length > 0))
 
-const unitsOf = (changes: readonly MemberChange[]): readonly PlannedUnit[] =>
+const plannedUnits = (changes: readonly MemberChange[]): readonly PlannedUnit[] =>
   changes.map(({ member, unit }) => ({ member: member.name, settled: unit }))
 
+/** Finds the differences between the member list and `hosts`. */
 const membershipFindings = (desired: Desired, { cluster }: Observed): readonly Finding[] =>
   cluster === undefined
     ? []

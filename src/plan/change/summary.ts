@@ -15,11 +15,11 @@ export interface SummaryFacts {
   readonly saving?: number
   /** X.Y.Z that follow in the same run. */
   readonly later?: readonly string[]
-  /** What follows them, one clause each. */
+  /** The steps of a change of the CA that follow those releases, one clause each. */
   readonly last?: readonly string[]
 }
 
-/** A change in one line: "upgrade cluster abc from 3.5.16 to 3.5.30: restart 3 of 3 members, one at a time". */
+/** Summarises a change: "upgrade cluster abc from 3.5.16 to 3.5.30: restart 3 of 3 members, ...". */
 export const summaryOf = ({
   clusterId,
   changes,
@@ -36,25 +36,25 @@ export const summaryOf = ({
     upgrade === undefined
       ? `change ${cluster}`
       : `${isDowngrade(old, upgrade.to) ? 'downgrade' : 'upgrade'} ${cluster} from ${from} to ${upgrade.to}`
-  const number = (of: (change: MemberChange) => readonly string[]): number =>
-    changes.filter((change) => of(change).length > 0).length
-  const hot = [
-    ...counted(
-      number(({ renew }) => renew),
+  const membersWith = (reasons: (change: MemberChange) => readonly string[]): number =>
+    changes.filter((change) => reasons(change).length > 0).length
+  const withoutRestart = [
+    ...clauseIfAny(
+      membersWith(({ renew }) => renew),
       'renew the certificate of',
       'member',
     ),
-    ...counted(
-      number(({ correct }) => correct),
+    ...clauseIfAny(
+      membersWith(({ correct }) => correct),
       'correct',
       'host',
     ),
-    ...counted(
-      number(({ tools }) => tools),
+    ...clauseIfAny(
+      membersWith(({ tools }) => tools),
       'install the tools on',
       'host',
     ),
-    ...counted(saving, 'save a raft snapshot of', 'member'),
+    ...clauseIfAny(saving, 'save a raft snapshot of', 'member'),
   ]
   const restarts =
     rolling.length === 0
@@ -62,7 +62,7 @@ export const summaryOf = ({
       : [
           `restart ${rolling.length} of ${count(changes.length, 'member')}${rolling.length === 1 ? '' : ', one at a time'}`,
         ]
-  const parts = [...restarts, ...hot]
+  const parts = [...restarts, ...withoutRestart]
   const then = [...(later.length === 0 ? [] : [`to ${later.join(' and ')} in the same way`]), ...last]
   return (
     `${verb}: ${parts.join(', ')}${restarts.length === 0 ? ', without a restart' : ''}` +
@@ -70,38 +70,40 @@ export const summaryOf = ({
   )
 }
 
-/** What it takes to give every member something that it reads at its start. */
+/** Describes a restart of all members, in one clause. */
 export const restartAll = ({ members }: Pick<Desired, 'members'>): string =>
   members.length === 1 ? 'restart its member' : `restart all ${members.length} members, one at a time`
 
-const counted = (number: number, verb: string, noun: string): readonly string[] =>
+const clauseIfAny = (number: number, verb: string, noun: string): readonly string[] =>
   number === 0 ? [] : [`${verb} ${count(number, noun)}`]
 
-/** What a leg comes to that changes nothing but CA and certificates, one clause; undefined for any other. */
+/** Describes a step that changes only the CA or the certificates; undefined for any other step. */
 export const caSummary = (desired: Desired): string | undefined => {
   const step = desired.certificates.caChange?.step
-  if (step === 'renew') return `give members certificates from ${newCa(desired)}, without a restart`
-  return step === 'drop' ? `${restartAll(desired)}, to trust ${newCa(desired)} alone` : undefined
+  if (step === 'renew') return `give members certificates from ${describeNewCa(desired)}, without a restart`
+  return step === 'drop' ? `${restartAll(desired)}, to trust ${describeNewCa(desired)} alone` : undefined
 }
 
-/** What to know before a change of the CA that goes to its end. */
+/** Returns notes on which clients a change of the CA will lock out. */
 export const caNotes = (desired: Desired, later: readonly Desired[]): readonly string[] => {
   const has = (step: string): boolean =>
     [desired, ...later].some(({ certificates }) => certificates.caChange?.step === step)
   return [
     ...(has('renew')
-      ? [`clients that do not trust ${newCa(desired)} refuse each member once it has a certificate from it`]
+      ? [
+          `clients that do not trust ${describeNewCa(desired)} refuse each member once it has a certificate from it`,
+        ]
       : []),
-    // Of the leg itself that is said with what it drops.
+    // The step that drops the CA has its own note.
     ...(later.length > 0 && has('drop')
-      ? [`clients with a certificate from ${oldCa(desired)} are refused in the last leg`]
+      ? [`clients with a certificate from ${describeOldCa(desired)} are refused in the last leg`]
       : []),
   ]
 }
 
 /**
- * Where a change of the CA waits for the clients, and what they need before it goes on. What clients show and trust, no member tells: their
- * owner has to know.
+ * Warns that a change of the CA pauses, and says what clients need before it goes on. Members cannot report
+ * what their clients trust.
  */
 export const caWarnings = (
   desired: Desired,
@@ -112,14 +114,14 @@ export const caWarnings = (
   if (caChange?.step !== 'trust' || later.some(({ certificates }) => certificates.caChange?.step === 'renew'))
     return []
   return [
-    `the change of the CA pauses once every member trusts both ${oldCa(desired)} and ${newCa(desired)}; ` +
-      `members' certificates are from ${issuersOf(hosts, caChange.oldPem)}. Have every client trust the new CA too, and give it a certificate ` +
+    `the change of the CA pauses once every member trusts both ${describeOldCa(desired)} and ${describeNewCa(desired)}; ` +
+      `members' certificates are from ${describeIssuers(hosts, caChange.oldPem)}. Have every client trust the new CA too, and give it a certificate ` +
       'from it: then set ca-rotation to finish, which shuts out all others',
   ]
 }
 
-/** Told apart by their keys, as the new CA may have the name of the old one. */
-const issuersOf = (hosts: readonly HostObserved[], oldPem: string): string => {
+/** Says which CA issued the members' certificates. It goes by keys, because both CAs may have one name. */
+const describeIssuers = (hosts: readonly HostObserved[], oldPem: string): string => {
   const ahead = hosts.filter(({ files }) => !isTrustedBy(files.serverCertificate?.text ?? '', oldPem))
   if (ahead.length === 0) return 'the old one'
   return ahead.length === hosts.length
@@ -127,8 +129,8 @@ const issuersOf = (hosts: readonly HostObserved[], oldPem: string): string => {
     : `the old one, but for ${ahead.map(({ member }) => member).join(' and ')}`
 }
 
-const oldCa = ({ certificates: { caChange } }: Desired): string =>
+const describeOldCa = ({ certificates: { caChange } }: Desired): string =>
   `the old CA (${caNames(caChange?.oldPem ?? '').join(' and ')})`
 
-const newCa = ({ certificates: { caPem, caChange } }: Desired): string =>
+const describeNewCa = ({ certificates: { caPem, caChange } }: Desired): string =>
   `the new CA (${[...new Set(droppedFrom(caPem, caChange?.oldPem ?? ''))].join(' and ')})`

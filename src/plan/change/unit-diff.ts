@@ -20,17 +20,17 @@ export const unitChange = (
 
 /** Equal lines shown around each change. */
 const CONTEXT = 2
-/** Beyond this many pairs of lines, texts are shown one after the other: nobody writes units of that size. */
+/** Beyond this many pairs of lines, the texts are shown one after the other. No real unit is that long. */
 const MAX_PAIRS = 1_000_000
 const MAX_LINES = 200
 
 /**
- * How two texts differ, line by line: `-` of the old one, `+` of the new one, a blank before lines of both, `...` where equal
- * ones are left out. Empty where they are the same. What a hand-written unit may keep secrets in is not shown (etcd/hidden.ts).
+ * Compares two units line by line. `-` marks the old text, `+` the new one, and `...` omitted equal lines.
+ * Possible secrets in a hand-written unit are hidden (etcd/hidden.ts).
  */
 export const diffLines = (before: string, after: string): readonly string[] => {
   if (before === after) return []
-  const marked = marksOf(sideOf(before), sideOf(after))
+  const marked = markLines(prepareSide(before), prepareSide(after))
   const near = (index: number): boolean =>
     marked.slice(Math.max(0, index - CONTEXT), index + CONTEXT + 1).some((line) => !line.startsWith(' '))
   const shown = marked.flatMap((line, index) => {
@@ -42,21 +42,22 @@ export const diffLines = (before: string, after: string): readonly string[] => {
     : shown
 }
 
-const linesOf = (text: string): readonly string[] => (text === '' ? [] : text.replace(/\n$/, '').split('\n'))
+const splitLines = (text: string): readonly string[] =>
+  text === '' ? [] : text.replace(/\n$/, '').split('\n')
 
-/** What is compared, and what is shown of it. */
+/** One text of a comparison: its real lines, and the same with secrets hidden. */
 interface Side {
   readonly lines: readonly string[]
   readonly shown: readonly string[]
 }
 
-const sideOf = (text: string): Side => {
-  const lines = linesOf(text)
+const prepareSide = (text: string): Side => {
+  const lines = splitLines(text)
   return { lines, shown: shownUnitLines(lines) }
 }
 
-/** Longest common subsequence, the textbook way. */
-const marksOf = (
+/** Marks each line as removed, added or equal, by the longest common subsequence. */
+const markLines = (
   { lines: old, shown: oldShown }: Side,
   { lines: young, shown: youngShown }: Side,
 ): readonly string[] => {

@@ -11,7 +11,7 @@ import { hostOf } from '../evidence.js'
 import { listedAt } from '../membership.js'
 import { type Finding, type Plan, aboutMembers } from '../plan.js'
 
-/** A member of which nothing is known but its row in the member list; its host is never logged in to. */
+/** Makes a member from its row in the member list. Its host is never logged in to. */
 export const memberOfRow = ({ id, name, peerUrls, clientUrls }: MemberListed): Member => {
   const [peerUrl = ''] = peerUrls
   const host = URL.canParse(peerUrl) ? bareHost(new URL(peerUrl).hostname) : ''
@@ -28,13 +28,14 @@ export const memberOfRow = ({ id, name, peerUrls, clientUrls }: MemberListed): M
 export interface Moved {
   readonly member: Member
   readonly row: MemberListed
-  /** It serves all the same, at the old one. */
+  /** The member still serves, at the old address. */
   readonly up: boolean
 }
 
 /**
- * Members that are to move. Learners are none of them: before 3.5.31 and 3.6.12, and in all of 3.4, `etcdctl member update` also makes a learner a voter in
- * the member list (etcd server/etcdserver/api/membership/cluster.go, UpdateRaftAttributes). They are removed and added again.
+ * Finds the voters whose address or peer port in `hosts` differs from the member list. Learners are removed
+ * and added again instead. Before 3.5.31 and 3.6.12, and in all of 3.4, `etcdctl member update` would list a
+ * learner as a voter (etcd server/etcdserver/api/membership/cluster.go, UpdateRaftAttributes).
  */
 export const movedIn = (desired: Desired, observed: Observed): readonly Moved[] => {
   const { cluster, hosts } = observed
@@ -44,9 +45,9 @@ export const movedIn = (desired: Desired, observed: Observed): readonly Moved[] 
     const row = host && rowOfHost(desired, host, cluster)
     if (row === undefined || row.isLearner) return []
     if (listedAt(cluster, member.peerUrl)) return []
-    // One without peers tells alone.
-    const tells = cluster.statuses?.some((status) => status.member === member.name) === true
-    return [{ member, row, up: tells || hosts.some(({ peers }) => peers?.includes(row.id) === true) }]
+    // The only member of a cluster has no peers that could show it to be up.
+    const answers = cluster.statuses?.some((status) => status.member === member.name) === true
+    return [{ member, row, up: answers || hosts.some(({ peers }) => peers?.includes(row.id) === true) }]
   })
 }
 
@@ -80,8 +81,9 @@ export const hasOldAddress = (observed: Observed, { member, row, up }: Moved): b
 }
 
 /**
- * The refusal to move members that would be cut off, or that have another name. A host that keeps its old address goes on connecting from there, and its peers
- * hold that address against its certificate (etcd client/pkg/transport/listener_tls.go, checkCertSAN). undefined where nothing is in the way.
+ * Refuses new addresses for members that would be cut off, have another name, or are marked to leave. A host
+ * that keeps its old address still connects from it. Its peers check that address against its certificate
+ * (etcd client/pkg/transport/listener_tls.go, checkCertSAN).
  */
 export const refusalOfMoving = (
   desired: Desired,
@@ -91,16 +93,17 @@ export const refusalOfMoving = (
   const { cluster } = observed
   const { ips } = sortSans(desired.certificates.sans)
   const hasPeers = cluster !== undefined && cluster.members.length > 1
-  const findings = moved.flatMap((of): readonly Finding[] => {
-    const { member, row, up } = of
+  const findings = moved.flatMap((one): readonly Finding[] => {
+    const { member, row, up } = one
     const [old] = sortSans([memberOfRow(row).address]).ips
     const isCovered = old === undefined || old === member.address || ips.includes(old)
     return [
-      ...nameFindings(of),
+      ...nameFindings(one),
       ...(!up || !hasPeers || isCovered
         ? []
         : [
             {
+              kind: 'old-address-not-in-certificate',
               about: { kind: 'asked', member } as const,
               problem: `its host still has ${old}, and will connect to the others from there, who would refuse a certificate without it`,
               next: `add ${old} to certificate-sans, and take it out once the host has that address no more`,
@@ -123,27 +126,31 @@ const leavingFindings = (desired: Desired, observed: Observed): readonly Finding
     }),
   )
 
+/** Finds a moved member whose name in `hosts` differs from its name in the member list. */
 const nameFindings = ({ member, row }: Moved): readonly Finding[] =>
   row.name === member.name
     ? []
     : [
         {
+          kind: 'moved-under-other-name',
           about: { kind: 'asked', member },
           problem: `holds the data of ${row.name}, member ${row.id}, which is listed at ${row.peerUrls.join(', ')}`,
           next: `to move that member there, write name=${row.name} behind its new address`,
         },
       ]
 
-/** The same members, with those that have moved where they have been. */
+/** Returns the inputs with the moved members at their old addresses. */
 export const inOldPlaces = (desired: Desired, moved: readonly Moved[]): Desired => ({
   ...desired,
   members: desired.members.map((member) => {
-    const was = moved.find((of) => of.member.name === member.name)
+    const was = moved.find((one) => one.member.name === member.name)
     return was ? { ...memberOfRow(was.row), name: member.name, ssh: member.ssh } : member
   }),
 })
 
-/** The same world, with those that have moved in the member list where they are to be: their restart brings them there, and changes the list along with it. */
+/**
+ * Returns the world with the moved members listed at their new addresses, as their restart will list them.
+ */
 export const inNewPlaces = (observed: Observed, moved: readonly Moved[]): Observed =>
   observed.cluster === undefined || moved.length === 0
     ? observed
@@ -152,16 +159,16 @@ export const inNewPlaces = (observed: Observed, moved: readonly Moved[]): Observ
         cluster: {
           ...observed.cluster,
           members: observed.cluster.members.map((row) => {
-            const to = moved.find((of) => of.row.id === row.id)
+            const to = moved.find((one) => one.row.id === row.id)
             return to ? { ...row, peerUrls: [to.member.peerUrl] } : row
           }),
         },
       }
 
 /**
- * The refusal to go on where a host whose etcd does not run holds the data of a member which is elsewhere: a disk was cloned, or a directory copied from
- * another host. etcd takes its id from its data, and a member in two places votes twice: two could lead at once, and acknowledged writes be lost. undefined
- * where none does.
+ * Refuses the run if a stopped host has a copy of another member's data, for example from a cloned disk. etcd
+ * takes its id from its data, so that member would vote twice. Two could lead at once, and acknowledged
+ * writes could be lost.
  */
 export const refusalOfCopies = (desired: Desired, observed: Observed): Plan | undefined => {
   const findings = copyFindings(desired, observed)
@@ -177,6 +184,7 @@ const copyFindings = (desired: Desired, observed: Observed): readonly Finding[] 
       ? []
       : [
           {
+            kind: 'data-copied',
             about: aboutMembers(member.name),
             problem: `${copied}; started with them, it would vote a second time for that member`,
             next: `do not start etcd there; move what is in ${dataDir}${walDir && ` and ${walDir}`} elsewhere, and run again`,
@@ -184,7 +192,7 @@ const copyFindings = (desired: Desired, observed: Observed): readonly Finding[] 
         ]
   })
 
-/** A clause that follows its name; undefined where its data are its own, for all that anybody can tell. */
+/** Explains whose data a host has a copy of, as a clause after its name; undefined if the data is its own. */
 const whyCopied = (
   { cluster, hosts }: Observed,
   member: Member,
@@ -199,10 +207,10 @@ const whyCopied = (
   )
   if (cluster === undefined) return twin && `holds the data of the same member as ${twin.member}`
   const owner = cluster.members.find(({ id }) => id === dataOf.memberId)
-  const seat = listedAt(cluster, member.peerUrl)
-  if (owner === undefined || owner === seat || dataOf.clusterId !== cluster.clusterId) return undefined
-  // Without a seat of its own here it may have moved, but not while it serves where it was.
-  const isElsewhere = seat ?? twin ?? hosts.find(({ peers }) => peers?.includes(owner.id))
+  const ownRow = listedAt(cluster, member.peerUrl)
+  if (owner === undefined || owner === ownRow || dataOf.clusterId !== cluster.clusterId) return undefined
+  // A member may have moved to an unlisted host, but not while it serves at its old one.
+  const isElsewhere = ownRow ?? twin ?? hosts.find(({ peers }) => peers?.includes(owner.id))
   return (
     isElsewhere &&
     `holds a copy of the data of ${owner.name || owner.id}, which is at ${owner.peerUrls.join(', ')}`

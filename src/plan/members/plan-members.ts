@@ -21,18 +21,18 @@ import { stagesFor } from '../stages/planners.js'
 import { caWay } from '../waypoints.js'
 import { firstToGo, type MembershipChange, onTheWay, joiningUnits } from './seats.js'
 
-interface Changing extends MembershipChange {
-  /** Members that go once the others are there, and serve until then; absent: none. */
+interface ChangeToCheck extends MembershipChange {
+  /** Members that serve until the new ones are added, and are removed then. */
   readonly serving?: readonly Member[]
   /** X.Y.Z that is asked for; empty: none. */
   readonly asked: string
 }
 
-/** Why no member may come or go now: all of it at once. */
+/** Finds every reason why members cannot be added, removed or moved now. */
 export const memberFindings = (
   desired: Desired,
   observed: Observed,
-  { staying, joining, going, findings, serving = [], asked }: Changing,
+  { staying, joining, going, findings, serving = [], asked }: ChangeToCheck,
 ): readonly Finding[] => {
   const coming = joining.map(({ member }) => member)
   const old = [...staying, ...serving]
@@ -52,12 +52,12 @@ export const memberFindings = (
   ]
 }
 
-/** Members are taken in and out by a quorum: those that are down cannot be replaced by fewer than that, whatever else answers. */
+/** Finds that too few voters are up to remove those that are down, which needs a quorum. */
 const quorumFindings = (
   { cluster }: Observed,
-  seats: Pick<MembershipChange, 'joining' | 'going'>,
+  change: Pick<MembershipChange, 'joining' | 'going'>,
 ): readonly Finding[] => {
-  const down = firstToGo(seats).flatMap(({ member, votes, serves }) =>
+  const down = firstToGo(change).flatMap(({ member, votes, serves }) =>
     votes && serves !== true ? [member.name] : [],
   )
   const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? 0
@@ -66,6 +66,7 @@ const quorumFindings = (
     ? []
     : [
         {
+          kind: 'too-few-voters-to-replace',
           about: aboutMembers(...down),
           problem: `${down.length === 1 ? 'is' : 'are'} down or without data, which leaves ${left} of ${voters} voters: fewer than the quorum of ${quorum}, without which no member can be replaced`,
           next: 'bring back the disks or hosts that can be had, and start etcd there; see docs/lost-quorum.md',
@@ -73,7 +74,7 @@ const quorumFindings = (
       ]
 }
 
-/** One or two voters are no quorum without the one that is stopped. */
+/** Finds that stopping a member would stop writes (one or two voters) and `allow-downtime` is not set. */
 export const downtimeFindings = (
   { roll }: Desired,
   { cluster }: Observed,
@@ -84,6 +85,7 @@ export const downtimeFindings = (
     ? []
     : [
         {
+          kind: 'downtime-not-allowed',
           about: aboutMembers(...names),
           problem: `has to be stopped, and with ${count(voters, 'voter')} that stops writes`,
           next: 'set allow-downtime to true if that is acceptable',
@@ -91,18 +93,19 @@ export const downtimeFindings = (
       ]
 }
 
-/** etcd itself takes no new member while one is down, and a cluster that has lost one more might have no quorum. */
+/** Finds that a member which stays is unhealthy. etcd itself adds no member while one is down. */
 const stayingFindings = (desired: Desired, observed: Observed, member: Member): readonly Finding[] => {
   const about = aboutMembers(member.name)
   const { service } = hostOf(observed, member)
   const answers = observed.cluster?.statuses?.some((status) => status.member === member.name) ?? true
-  const lives = anotherLifeFindings(desired, member, hostOf(observed, member), observed.cluster)
+  const foreignData = anotherLifeFindings(desired, member, hostOf(observed, member), observed.cluster)
   return [
-    ...lives.map((finding) => ({ about, ...finding })),
+    ...foreignData.map((finding) => ({ about, ...finding })),
     ...(service.activeState === 'active' && answers
       ? []
       : [
           {
+            kind: 'member-down',
             about,
             problem: `${service.activeState === 'active' ? 'does not answer at its client URL' : `its service is ${service.activeState}`}, and members are changed only while all that stay are healthy`,
             next: `look at its journal and start it (systemctl start ${desired.layout.serviceName}); where its disk is gone, empty its data directory, and it is replaced`,
@@ -113,6 +116,7 @@ const stayingFindings = (desired: Desired, observed: Observed, member: Member): 
   ]
 }
 
+/** Finds a member that does not trust the CA from which new members get their certificates. */
 const trustFindings = (desired: Desired, observed: Observed, member: Member): readonly Finding[] => {
   const { files } = hostOf(observed, member)
   const distrusted = droppedFrom(desired.certificates.issuerPem ?? '', files.ca?.text ?? '')
@@ -120,6 +124,7 @@ const trustFindings = (desired: Desired, observed: Observed, member: Member): re
     ? []
     : [
         {
+          kind: 'new-ca-not-trusted',
           about: aboutMembers(member.name),
           problem: `does not trust ${distrusted.join(', ')}, from which new members would get their certificates`,
           next: 'deploy that CA first, with hosts as the member list is now',
@@ -127,17 +132,18 @@ const trustFindings = (desired: Desired, observed: Observed, member: Member): re
       ]
 }
 
-/** Two members of one name cannot be told apart in `--initial-cluster`. One that is down is gone by then. */
+/** Finds new members named like one that still serves. `--initial-cluster` could not tell them apart. */
 const nameFindings = (coming: readonly Member[], going: MembershipChange['going']): readonly Finding[] =>
   coming
     .filter(({ name }) => going.some(({ member, up }) => up && member.name === name))
     .map((member) => ({
+      kind: 'name-in-use',
       about: { kind: 'asked', member },
       problem: 'has the name of a member that serves and is to go',
       next: 'give it another one: write name=NAME behind its address',
     }))
 
-/** New members run what the others run, and only then all are brought to another release. */
+/** Finds flags and archives that do not fit the running release, with which new members begin. */
 const releaseFindings = (desired: Desired, asked: string): readonly Finding[] => {
   const { archive, version } = desired.release
   if (['', version].includes(asked)) return []
@@ -148,6 +154,7 @@ const releaseFindings = (desired: Desired, asked: string): readonly Finding[] =>
       ? []
       : [
           {
+            kind: 'archive-of-other-release',
             about: aboutInput('archive'),
             problem: `is of etcd ${asked}, and ${begin}`,
             next: 'write {version} in its name, or change the release in a run of its own',
@@ -163,26 +170,26 @@ interface Planned {
 }
 
 /**
- * The plan that makes the members those in `hosts`, and changes nothing else of them: members that are down go first, as that weakens nothing; then
- * new ones come, each as a learner that votes once it has caught up; then those go that serve. What else differs is planned once that is
- * done. Pure.
+ * Plans the step that makes the member list match `hosts`, and changes nothing else. Members that are down
+ * are removed first, which weakens nothing. Then new members are added, each as a learner until it has caught
+ * up. Members that serve are removed last.
  */
 export const planMembers = (
   asked: Desired,
   observed: Observed,
-  seats: MembershipChange,
+  change: MembershipChange,
   now: Date,
 ): Planned => {
-  const { staying, joining, going } = seats
+  const { staying, joining, going } = change
   const stop = (plan: Plan): Planned => ({ plan, desired: asked })
-  // All of them may go, once others have taken their places.
+  // Every old member may be removed, once new ones have taken their places.
   const serving = going.flatMap(({ member, up, reached }) => (up && reached ? [member] : []))
   const old = [...staying, ...serving].map(({ name }) => name)
-  const there = observed.hosts.filter(({ member }) => old.includes(member))
-  const runs = releaseThere(asked, { ...observed, hosts: there })
+  const oldHosts = observed.hosts.filter(({ member }) => old.includes(member))
+  const runs = runningRelease(asked, { ...observed, hosts: oldHosts })
   if (!runs.ok) return stop(blocked('version is left out, and the members run different releases', runs))
-  const desired = legOf(asked, runs.release.version, there, now)
-  const findings = memberFindings(desired, observed, { ...seats, serving, asked: asked.release.version })
+  const desired = targetForNewMembers(asked, runs.release.version, oldHosts, now)
+  const findings = memberFindings(desired, observed, { ...change, serving, asked: asked.release.version })
   if (findings.length > 0) return stop(blocked('the members cannot be changed now', { findings }))
 
   const cluster = observed.cluster!
@@ -198,7 +205,7 @@ export const planMembers = (
   )
   const founding = joining.map(({ member, instead }, index) => {
     const seen = hostOf(observed, member)
-    // What was there is stopped by then.
+    // The replaced member is stopped by then.
     const host = instead ? { ...seen, process: undefined } : seen
     const unit = units[index]!.founding!
     return {
@@ -212,7 +219,7 @@ export const planMembers = (
     leads: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
   }))
   const from = asked.snapshot.when === 'never' ? undefined : followerFirst(leaders)
-  const way = onTheWay(cluster.members, seats)
+  const description = onTheWay(cluster.members, change)
   return {
     desired,
     plan: {
@@ -225,10 +232,10 @@ export const planMembers = (
         observed,
         first: true,
         snapshotOn: from && { member: from.member, reason: 'before the first member comes or goes' },
-        seats: { ...seats, founding },
+        seats: { ...change, founding },
       }),
-      summary: `${clusterNamed(cluster.clusterId)}: ${way.summary}`,
-      quorum: way.quorum,
+      summary: `${clusterNamed(cluster.clusterId)}: ${description.summary}`,
+      quorum: description.quorum,
       notes: [
         ...joining.flatMap(({ member }) => storageNotes(hostOf(observed, member), desired.layout)),
         ...going.flatMap(({ member, up, reached }) =>
@@ -243,8 +250,10 @@ export const planMembers = (
   }
 }
 
-/** What the members run. While they are on their way to another release, the oldest: a newer one could not go back to what the cluster is yet. */
-const releaseThere = (asked: Desired, observed: Observed): ReleaseMeant => {
+/**
+ * Returns the release that members run. During an upgrade it is the oldest, which the cluster is still at.
+ */
+const runningRelease = (asked: Desired, observed: Observed): ReleaseMeant => {
   const { release } = asked
   const version = lowestVersion(observed.hosts.map((host) => servedVersion(host, observed.cluster)))
   return release.version === '' || version === ''
@@ -252,9 +261,14 @@ const releaseThere = (asked: Desired, observed: Observed): ReleaseMeant => {
     : { ok: true, release: { ...release, version }, says: '' }
 }
 
-/** What new members get: the release that the others run, and, while the CA is being changed, what those trust. */
-const legOf = (asked: Desired, version: string, there: Observed['hosts'], now: Date): Desired => {
+/** Returns the target for new members: the release that the others run, and the CAs that they trust. */
+const targetForNewMembers = (
+  asked: Desired,
+  version: string,
+  oldHosts: Observed['hosts'],
+  now: Date,
+): Desired => {
   const { kept, ...release } = asked.release
-  const [certificates = asked.certificates] = caWay(asked, there, now) ?? []
+  const [certificates = asked.certificates] = caWay(asked, oldHosts, now) ?? []
   return { ...asked, certificates, release: { ...release, version } }
 }

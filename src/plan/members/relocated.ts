@@ -19,27 +19,27 @@ import type { Moved } from './moved.js'
 import { downtimeFindings, memberFindings } from './plan-members.js'
 import { membershipChange } from './seats.js'
 
-/** Where a member keeps its data, and its log: `--data-dir` and `--wal-dir`. */
-interface Places {
+/** A member's `--data-dir` and `--wal-dir`. */
+interface Directories {
   readonly data: string
-  /** Empty: inside of the data. */
+  /** Empty if the log is inside the data directory. */
   readonly log: string
 }
 
 /**
- * Members whose data are to be elsewhere. As long as there are any, also those that are stopped and have theirs where they are to be, without a move: a run that
- * did not finish has left them so, and no other one is stopped before they serve.
+ * Finds the members whose data must move. If there are any, it adds members that an interrupted run has moved
+ * and left stopped. Those must serve before another member is stopped.
  */
 export const relocatedIn = (desired: Desired, observed: Observed): readonly Relocated[] => {
   const { cluster } = observed
   if (cluster === undefined || desired.moveData !== true) return []
-  const to: Places = { data: desired.layout.dataDir, log: walFolder(desired.layout) }
+  const to: Directories = { data: desired.layout.dataDir, log: walFolder(desired.layout) }
   const found = desired.members.flatMap((member) => {
     const host = hostOf(observed, member)
-    const from = placesOf(host)
+    const from = currentDirectories(host)
     if (from === undefined || listedAt(cluster, member.peerUrl) === undefined) return []
     const moves = movesBetween(from, to)
-    const waits = host.service.activeState === 'inactive' && holdsItsOwn(desired, cluster, member, host)
+    const waits = host.service.activeState === 'inactive' && hasOwnData(desired, cluster, member, host)
     return moves.length > 0 || waits ? [{ member, moves }] : []
   })
   return found.some(({ moves }) => moves.length > 0) ? found : []
@@ -69,8 +69,8 @@ export const refusalWithoutMoveData = (desired: Desired, observed: Observed): Pl
     : blocked('members keep their data in other directories than the inputs name', { findings })
 }
 
-/** Whoever is started with less, or with anything else, is not the member that it was. */
-const holdsItsOwn = (
+/** Checks that a host has the complete data of its own member, so that it may be started. */
+const hasOwnData = (
   desired: Desired,
   cluster: ClusterObserved,
   member: Member,
@@ -82,15 +82,15 @@ const holdsItsOwn = (
   host.dataOf.memberId === listedAt(cluster, member.peerUrl)?.id &&
   anotherLifeFindings(desired, member, host, cluster).length === 0
 
-/** By the flags that it runs with, or would be started with; undefined where there are none. */
-const placesOf = (host: HostObserved): Places | undefined => {
+/** Returns the directories in a member's flags, of its process or else its unit; undefined without flags. */
+const currentDirectories = (host: HostObserved): Directories | undefined => {
   const settings = runningSettings(host) ?? unitSettings(host)
   const [data, log] = ['data-dir', 'wal-dir'].map((flag) => settings && settingOf(flag, settings))
   return data?.from === 'flag' ? { data: data.value ?? '', log: log?.value ?? '' } : undefined
 }
 
-/** A log inside of the data goes along with them. */
-const movesBetween = (from: Places, to: Places): readonly FolderMove[] => {
+/** Lists the moves from one pair of directories to another. A log inside the data moves with it. */
+const movesBetween = (from: Directories, to: Directories): readonly FolderMove[] => {
   const inside = `${to.data}/member/wal`
   const [now, then] = [from.log || inside, to.log || inside]
   return [
@@ -99,7 +99,7 @@ const movesBetween = (from: Places, to: Places): readonly FolderMove[] => {
   ]
 }
 
-/** The plan that gives members' data other directories, one member at a time. What else differs of their units is changed along with that. */
+/** Plans the step that moves data, one member at a time. Other changes of their units are made with it. */
 export const planRelocated = (
   desired: Desired,
   observed: Observed,
@@ -113,8 +113,8 @@ export const planRelocated = (
   const hosts = relocated.map(({ member }) => hostOf(observed, member))
   const runs = lowestVersion(hosts.map((host) => servedVersion(host, observed.cluster)))
   const findings = [
-    ...hosts.flatMap((host) => lostFindings(desired, host)),
-    // They are started again with the release that they had.
+    ...hosts.flatMap((host) => missingDataFindings(desired, host)),
+    // The members are started again on the release that they had.
     ...(runs === '' ? [] : absentFlags(desired, runs, 'move the data first, and set it in a run after that')),
     ...memberFindings(desired, observed, { staying, joining: [], going: [], findings: [], asked: '' }),
     ...unreachedFindings(desired, observed.cluster!),
@@ -169,8 +169,8 @@ const unreachedFindings = (desired: Desired, cluster: ClusterObserved): readonly
       next: 'add its host to hosts; if it is permanently lost, first deploy with prune and the old data-dir and wal-dir',
     }))
 
-/** There is nothing to move where its disk is gone; and whoever is replaced has to be so with the directories that the others have. */
-const lostFindings = (
+/** Finds a member that has no data to move. It must first be replaced, with the old directories. */
+const missingDataFindings = (
   { layout }: Desired,
   { member, hasMemberData, unitHolds }: HostObserved,
 ): readonly Finding[] =>
@@ -178,6 +178,7 @@ const lostFindings = (
     ? []
     : [
         {
+          kind: 'no-data-to-move',
           about: aboutMembers(member),
           problem: `holds data neither where it had them nor in ${layout.dataDir}`,
           next: 'bring its disk back (is it mounted?); where that is gone, deploy with data-dir and wal-dir as they were, which replaces it, and move the data after that',
@@ -185,8 +186,8 @@ const lostFindings = (
       ]
 
 /**
- * The plan that corrects the member list where members were started at their new addresses and nobody told the others: a run died in between, or somebody did it by hand.
- * Nothing is restarted for that. undefined where there is no such member. Pure.
+ * Plans the step that corrects the member list for members that already serve at a new address; undefined if
+ * there are none. An interrupted run or a manual change leaves them so. Nothing is restarted.
  */
 export const planReaddressed = (
   desired: Desired,
@@ -195,7 +196,7 @@ export const planReaddressed = (
 ): Plan | undefined => {
   const unlisted = moved.filter(({ member, up }) => {
     const settings = runningSettings(hostOf(observed, member))
-    // One that listens on every address of its host may not have a certificate for this one yet.
+    // A member that listens on all addresses may not have a certificate for the new one yet.
     return (
       up && settings && settingOf('listen-peer-urls', settings).value?.split(',').includes(member.peerUrl)
     )

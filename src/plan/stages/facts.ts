@@ -9,49 +9,49 @@ import type { MembershipChange } from '../members/seats.js'
 import type { Difference, UpgradePlan } from '../plan.js'
 import type { Item } from '../stage.js'
 
-/** A member whose data, or log, are to be in other directories. */
+/** A member whose data or log must move to other directories. */
 export interface Relocated {
   readonly member: Member
-  /** None: they are there, and it is only to be started. */
+  /** Empty if the data was moved already, and the member only has to be started. */
   readonly moves: readonly FolderMove[]
 }
 
-/** A member that is founded, and what is missing to it. */
+/** A member that is started for the first time, and what its host lacks. */
 export interface FoundingHost {
   readonly member: Member
   readonly host: HostObserved
   readonly differences: readonly Difference[]
 }
 
-/** What all planners of stages are told: what is asked for, what was seen, and how the two differ. */
+/** The facts from which every stage is planned: the target, the observed world, and their differences. */
 export interface Facts {
   readonly desired: Desired
-  /** What follows in the same run. */
+  /** The releases that follow on the upgrade path. */
   readonly later: readonly Desired[]
   readonly observed: Observed
-  /** In the order of `hosts`; empty where a cluster exists. */
+  /** In the order of `hosts`; empty if a cluster exists. */
   readonly founding: readonly FoundingHost[]
-  /** In the order of `hosts`; empty where there is no cluster yet. */
+  /** In the order of `hosts`; empty if there is no cluster yet. */
   readonly changes: readonly MemberChange[]
-  /** Who comes and goes, and what is missing to those that come; absent: nobody does. */
+  /** The members to add and remove, and what the hosts of new ones lack. */
   readonly seats?: MembershipChange & { readonly founding: readonly FoundingHost[] }
-  /** Who is made the cluster again, and why that one; absent: nobody is. */
+  /** The member from which the cluster is rebuilt, and why it is that one. */
   readonly force?: { readonly survivor: string; readonly reason: string }
   /** Members that are stopped, and why each is started before anything else; absent: none is. */
   readonly stopped?: readonly Item[]
-  /** Members that serve where the others do not look for them; absent: none. */
+  /** Members that serve at another address than the member list has. */
   readonly unlisted?: readonly Moved[]
-  /** Members whose data are to be elsewhere; absent: none are. */
+  /** Members whose data must move. */
   readonly relocated?: readonly Relocated[]
-  /** Where a snapshot is taken, and why; undefined: none is. */
+  /** The member that takes a snapshot, and why; undefined if none is taken. */
   readonly snapshotOn: Item | undefined
-  /** Undefined where no version changes. */
+  /** Undefined if no version changes. */
   readonly upgrade: UpgradePlan | undefined
-  /** It is what comes first, and the rest is planned once that is done. */
+  /** The step ends without the health verdict, because another look at the hosts follows. */
   readonly first: boolean
 }
 
-/** Where none of it is to be done: the facts of a plan are these, and what it is about. */
+/** The facts of a step without work. Each planner adds its own to them. */
 export const NOTHING: Pick<Facts, 'later' | 'founding' | 'changes' | 'snapshotOn' | 'upgrade'> = {
   later: [],
   founding: [],
@@ -60,6 +60,6 @@ export const NOTHING: Pick<Facts, 'later' | 'founding' | 'changes' | 'snapshotOn
   upgrade: undefined,
 }
 
-/** Changes that take a restart. */
+/** Returns the changes that need a restart. */
 export const rollingOf = ({ changes }: Pick<Facts, 'changes'>): readonly MemberChange[] =>
   changes.filter(({ parts }) => parts.size > 0)

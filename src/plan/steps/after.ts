@@ -58,6 +58,7 @@ const STARTS: readonly StageKind[] = ['join', 'relocate', 'roll']
 const servingAfter = ({ stages }: StepWork): readonly string[] =>
   membersIn(stages, ...STARTS, 'readdress', 'certificates', 'late-certificates')
 
+/** Returns the member list without removed members, and with new members and new addresses. */
 const memberListAfter = (
   { cluster, hosts }: Answering,
   { stages, target }: StepWork,
@@ -79,6 +80,7 @@ const memberListAfter = (
   return [...rows.values()]
 }
 
+/** Returns what the members will report of themselves. The leader is assumed to stay. */
 const statusesAfter = (
   before: readonly MemberStatus[],
   hosts: readonly HostObserved[],
@@ -113,6 +115,7 @@ const withLivePeers = (
   )
 }
 
+/** Returns the obstacles to a minor upgrade that will outlast the step. */
 const upgradeFactsAfter = (
   facts: UpgradeFacts,
   cluster: ClusterObserved,

@@ -1,21 +1,14 @@
 import type { RunStep } from '../plan.js'
 import type { Stage, StageKind } from '../stage.js'
+import { STAGES } from '../stages/planners.js'
 
 /**
- * Stages that need no approval in a later step. They restart nothing. Either they only serve another stage,
- * or the need for them depends on what etcd has written to its disk by then.
+ * Stages that need no approval in a later step, besides those that no digest covers. Either they only serve
+ * another stage, or the need for them depends on what etcd has written to its disk by then.
  */
-const INCIDENTAL: ReadonlySet<StageKind> = new Set([
-  'revert-leftovers',
-  'fetch',
-  'cancel-downgrade',
-  'save-snapshots',
-  'member-rows',
-  'staging',
-  'prune',
-  'late-save-snapshots',
-  'verify',
-] as const)
+const INCIDENTAL: ReadonlySet<StageKind> = new Set(['fetch', 'member-rows', 'staging', 'prune'] as const)
+
+const needsApproval = ({ kind }: Stage): boolean => STAGES[kind].digest !== 'nothing' && !INCIDENTAL.has(kind)
 
 /** One thing that a step does. */
 interface Action {
@@ -28,7 +21,7 @@ interface Action {
 /** Lists everything in a step that needs approval. */
 export const actionsIn = (step: RunStep): readonly Action[] => {
   const { stages, files = [], clusterId = '', version, caStep, members } = step
-  const actions = stages.filter(({ kind }) => !INCIDENTAL.has(kind)).flatMap(actionsInStage)
+  const actions = stages.filter(needsApproval).flatMap(actionsInStage)
   if (actions.length === 0) return []
   const target = [
     `the cluster is ${clusterId}`,
@@ -46,6 +39,7 @@ export const actionsIn = (step: RunStep): readonly Action[] => {
   ]
 }
 
+/** Lists the actions of a stage: one for each item, and for each part that a restart changes. */
 const actionsInStage = (stage: Stage): readonly Action[] => {
   // The host of a snapshot depends on who leads.
   if (stage.kind === 'snapshot') return [{ key: 'snapshot', text: 'a snapshot is taken' }]

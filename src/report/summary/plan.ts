@@ -15,38 +15,38 @@ import {
   wholeOf,
 } from '../steps.js'
 
-/** More than that are not shown. */
+/** The most files whose changes are shown. */
 const MAX_FILES = 40
-/** One difference that is no longer than this is shown without being asked for. Lines. */
+/** A single diff of at most this many lines is shown unfolded. */
 const SHORT_DIFF = 30
 
-/** The plan: in the open where nothing else was asked for, else folded away. What blocks it is told with the failure. */
+/** Renders the plan: unfolded for a run that only plans, else folded. A refusal is shown with the failure. */
 export const planned = (outcome: Outcome): readonly Piece[] => {
   const { plan, operation, changed, failure } = outcome
   if (plan === undefined || refusing(outcome) !== undefined) return []
   if (plan.kind === 'blocked') return [block('### Plan'), block(escaped(plan.summary)), ...obstacles(plan)]
   const isOpen = isPlanned(operation)
-  if (isOpen && failure === undefined) return [...detailsOf(plan), ...next(outcome)]
+  if (isOpen && failure === undefined) return [...runDetails(plan), ...howToApply(outcome)]
   // After a failure it is not known here how far the steps came, so they are not called changes.
   const title = changed && failure === undefined ? 'What changed' : 'Plan'
   if (plan.stages.length === 0) return [block(`**Plan:** ${escaped(plan.summary)}`)]
   const summary = `<b>${title}</b>: ${escaped(plan.summary)} (${count(plan.steps?.length ?? stepsOf(plan.stages).length, 'step')})`
-  return [{ title: summary, pieces: detailsOf(plan) }]
+  return [{ title: summary, pieces: runDetails(plan) }]
 }
 
-/** The plan, where the run failed because that is blocked: nothing else is done with such a one, but that the run may be cancelled. */
+/** Returns the blocked plan if it is the reason why the run failed. */
 export const refusing = ({ plan, failure, cancelled }: Outcome): BlockedPlan | undefined =>
   plan?.kind === 'blocked' && failure !== undefined && cancelled !== true ? plan : undefined
 
-/** A row for each thing that stands in the way, with what to do about it. */
+/** Renders a table of the obstacles and their remedies. */
 export const obstacles = (plan: BlockedPlan): readonly Piece[] =>
-  rows(
+  tableIfAny(
     ['Where', 'Problem', 'What to do'],
     obstaclesOf(plan).map(({ who, problem, next }) => [who, problem, next]),
   )
 
 /** Renders every step of a run, under a heading each if there are several. */
-const detailsOf = (plan: ReadyShown): readonly Piece[] => [
+const runDetails = (plan: ReadyShown): readonly Piece[] => [
   ...(plan.steps === undefined
     ? stepDetails(plan)
     : [
@@ -62,21 +62,21 @@ const detailsOf = (plan: ReadyShown): readonly Piece[] => [
 ]
 
 const stepDetails = (plan: ReadyShown): readonly Piece[] => [
-  ...answers(plan),
-  ...rows(
+  ...restartsAndQuorum(plan),
+  ...tableIfAny(
     ['Change', 'What', 'Why'],
     stepsOf(plan.stages).map(({ mark, title, reason }) => [mark, title, reason]),
   ),
   ...(plan.notes === undefined ? [] : [block('**Good to know:**'), list(saidOnce(plan.notes))]),
-  ...filesOf(fileChanges(plan.files ?? [], wholeOf(plan.stages))),
+  ...fileDiffs(fileChanges(plan.files ?? [], wholeOf(plan.stages))),
 ]
 
-const answers = (plan: ReadyShown): readonly Piece[] => {
+const restartsAndQuorum = (plan: ReadyShown): readonly Piece[] => {
   const lines = answersOf(plan).map(({ about, says }) => `- **${about}:** ${escaped(says)}`)
   return lines.length === 0 ? [] : [block(...lines)]
 }
 
-const filesOf = (files: readonly ShownFile[]): readonly Piece[] => {
+const fileDiffs = (files: readonly ShownFile[]): readonly Piece[] => {
   const [first] = files
   if (files.length === 1 && first !== undefined && first.diff.length <= SHORT_DIFF)
     return [block(escaped(first.title)), codeBlock('diff', first.diff)]
@@ -89,8 +89,8 @@ const filesOf = (files: readonly ShownFile[]): readonly Piece[] => {
   ]
 }
 
-/** What the reader has to do for it, with the digest to copy. */
-const next = ({ operation, plan, planDigest }: Outcome): readonly Piece[] =>
+/** Renders how to carry out the plan, with the digest to copy. */
+const howToApply = ({ operation, plan, planDigest }: Outcome): readonly Piece[] =>
   planDigest === undefined || plan?.kind !== 'ready' || plan.stages.length === 0
     ? []
     : [
@@ -100,5 +100,5 @@ const next = ({ operation, plan, planDigest }: Outcome): readonly Piece[] =>
         codeBlock('text', [planDigest]),
       ]
 
-const rows = (head: readonly string[], body: readonly (readonly string[])[]): readonly Piece[] =>
+const tableIfAny = (head: readonly string[], body: readonly (readonly string[])[]): readonly Piece[] =>
   body.length === 0 ? [] : [table(head, body)]
