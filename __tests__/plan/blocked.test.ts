@@ -19,7 +19,7 @@ describe('blockedFailure', () => {
     expect(failure.message).toBe(
       'the members of an unfinished bootstrap are already running, but do not match the inputs; ' +
         'nothing was changed on any host; ' +
-        'finish the bootstrap with the inputs it was begun with, then deploy what is to be different:\n' +
+        'finish the bootstrap with its original inputs, then deploy the changes:\n' +
         '- etcd-10.0.0.2: certificate: there is no /etc/kubernetes/ssl/etcd-key.pem',
     )
   })

@@ -54,7 +54,7 @@ describe('a new CA', () => {
     }
     const mended = readyOf(r.plannedFrom(asking('pause'), without).plan)
     expect(acts(mended)).toEqual([`certificates ${w.names[0]}`])
-    expect(mended.warnings?.[0]).toContain('from the old one, but for etcd-10.0.0.1')
+    expect(mended.warnings?.[0]).toContain('from the old one, except for etcd-10.0.0.1')
   })
 
   it('is finished with certificates of its own, and without the old one', () => {
@@ -81,11 +81,11 @@ describe('a new CA', () => {
     const ready = readyOf(planned(asking('finish'), begun).plan)
     expect(planJson(ready).later?.map(({ caStep }) => caStep)).toEqual(['renew', 'drop'])
     expect(ready.summary).toMatch(
-      /restart 3 of 3 members, one at a time; then give members certificates from the new CA \(CN=other\), without a restart; then restart all 3 members, one at a time, to trust the new CA \(CN=other\) alone$/,
+      /restart 3 of 3 members, one at a time; then give members certificates from the new CA \(CN=other\), without a restart; then restart all 3 members, one at a time, to trust only the new CA \(CN=other\)$/,
     )
     expect(ready.notes).toEqual([
-      'clients that do not trust the new CA (CN=other) refuse each member once it has a certificate from it',
-      'clients with a certificate from the old CA (CN=plan) are refused in the last leg',
+      'clients that do not trust the new CA (CN=other) reject each member once it has a certificate from it',
+      'clients with a certificate from the old CA (CN=plan) are rejected in the last step',
     ])
   })
 

@@ -124,7 +124,7 @@ describe('decide, on a way over several minors', () => {
     const { run, done } = first()
     const v2 = [{ member: 'etcd-1', kind: 'found', reason: 'detected custom content in v2store' }] as const
     expect(() => decide(run, { ...all('3.5.33'), upgrade: { v2 } }, done)).toThrow(
-      /what was planned before is done, and every member runs etcd 3\.5\.33; nothing was changed since/,
+      /the earlier steps are done, and every member runs etcd 3\.5\.33; nothing was changed since/,
     )
     // What the plan was made from is what a replay needs.
     expect(run.progress.plan?.kind).toBe('blocked')

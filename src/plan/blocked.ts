@@ -24,13 +24,13 @@ export const stateBefore = (done?: ReadyPlan): string => {
     ...(upgrade === undefined ? [] : [`every member runs etcd ${upgrade.to}`]),
     ...(caStep === undefined ? [] : [STATE_AFTER_CA_STEP[caStep]]),
   ]
-  return `${['what was planned before is done', ...now].join(', and ')}; nothing was changed since`
+  return `${['the earlier steps are done', ...now].join(', and ')}; nothing was changed since`
 }
 
 const STATE_AFTER_CA_STEP: Readonly<Record<CaStep, string>> = {
   trust: 'every member trusts the old CA and the new one',
-  renew: 'every member has a certificate of the new CA, and trusts the old one as well',
-  drop: 'every member trusts the new CA alone',
+  renew: 'every member has a certificate from the new CA, and trusts the old one as well',
+  drop: 'every member trusts only the new CA',
 }
 
 const PLAN_AGAIN = 'run operation plan again, review it, and give its plan-digest'
@@ -64,8 +64,7 @@ export const blocked = (
 ): BlockedPlan => ({ kind: 'blocked', differences, findings, summary })
 
 /** Members that have formed a cluster accept writes, so they are not changed all at once any more. */
-const FINISH_FIRST =
-  'finish the bootstrap with the inputs it was begun with, then deploy what is to be different'
+const FINISH_FIRST = 'finish the bootstrap with its original inputs, then deploy the changes'
 
 /** Returns the failure for a blocked plan, which lists every obstacle. `state` describes the hosts. */
 export const blockedFailure = (plan: BlockedPlan, state = stateBefore()): Failure =>

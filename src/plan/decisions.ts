@@ -179,7 +179,7 @@ const planCluster = ({ asked, desired, observed: allHosts, ...options }: Questio
   if (refusal) return refuse(refusal)
   const chosen = releaseMeant(desired, observed, situation.kind)
   if (!chosen.ok)
-    return refuse(blocked('version is left out, and it cannot be told which one is meant', chosen))
+    return refuse(blocked('version is not set, and the hosts do not show which release to keep', chosen))
   const { release } = chosen
   const says = chosen.says === '' ? [] : [chosen.says]
   // The flags were checked with the inputs if `version` is set. Otherwise the release is known only now.

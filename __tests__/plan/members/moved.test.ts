@@ -87,7 +87,7 @@ describe('members whose addresses have changed', () => {
       row.name === three ? { ...row, name: 'infra3' } : row,
     )
     expect(findingsOf(planOf({ ...world, cluster: { ...world.cluster!, members } }))).toMatchObject([
-      { member: three, next: expect.stringContaining('write name=infra3 behind its new address') as string },
+      { member: three, next: expect.stringContaining('write name=infra3 after its new address') as string },
     ])
   })
 })

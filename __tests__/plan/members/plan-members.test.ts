@@ -158,7 +158,7 @@ describe('members are planned to be those in hosts', () => {
     const mixed = { ...world, cluster: { ...world.cluster!, statuses } }
     expect(readyOf(planOf(mixed)).stages[0]).toMatchObject({ kind: 'fetch', items: [{ version: '3.6.13' }] })
     const meant = { release: { ...w.desired.release, version: '' } }
-    expect(planOf(mixed, meant).summary).toBe('version is left out, and the members run different releases')
+    expect(planOf(mixed, meant).summary).toBe('version is not set, and the members run different releases')
   })
 
   it('starts each new member with those that are there in its turn', () => {
@@ -219,6 +219,6 @@ describe('no member comes or goes', () => {
     const linked = w.but(w.runningHost, { peers: rows.map(({ id }) => id) })
     const world = w.world([linked(one), linked(two), w.bareHost(again)], { cluster: w.cluster })
     const said = blockedBy(world, { members: [one, two, again], prune: true })
-    expect(said.join()).toContain('has the name of a member that serves and is to go')
+    expect(said.join()).toContain('has the name of a running member that will be removed')
   })
 })

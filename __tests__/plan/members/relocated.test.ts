@@ -108,7 +108,7 @@ describe('data that are to be elsewhere', () => {
       host.member === w.names[2] ? { ...host, process: undefined, unitHolds: [] } : host,
     )
     expect(findingsOf(planOf({ ...world, hosts: lost }, toFast))).toMatchObject([
-      { member: w.names[2], problem: `holds data neither where it had them nor in ${DATA}` },
+      { member: w.names[2], problem: `has no data in its old directory or in ${DATA}` },
     ])
   })
 

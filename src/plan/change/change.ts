@@ -244,12 +244,12 @@ const planQuorumRepair = (change: Assessment): ReadyPlan | undefined => {
   }
 }
 
-const NO_QUORUM = 'no quorum is there: what else differs is planned once the members above are back'
+const NO_QUORUM = 'the cluster has no quorum until these members are back'
 
 /** Refuses a release that the members cannot be brought to, now or at a later waypoint. */
 const refusalOfRelease = (change: Assessment): BlockedPlan | undefined => {
   const { desired, observed, releases, rolling, release, staleAdvice } = change
-  const advice = staleAdvice === undefined ? '' : `${staleAdvice}; to go back all the same: `
+  const advice = staleAdvice === undefined ? '' : `${staleAdvice}; to downgrade anyway: `
   return blockedIfAny('the members cannot be restarted with these inputs', [
     ...(release?.ok === false ? [releaseFinding({ ...release, next: advice + release.next })] : []),
     ...laterFindings(desired, releases, observed),
@@ -353,7 +353,7 @@ const notesAndWarnings = (
     ...(staleAdvice === undefined
       ? []
       : [
-          `version asks for etcd ${desired.release.version}, which is older than what the members run: unless that is meant, ${staleAdvice}`,
+          `version asks for etcd ${desired.release.version}, which is older than what the members run: unless that is intended, ${staleAdvice}`,
         ]),
     ...caWarnings(desired, waypoints, observed.hosts),
     ...environment.warnings,

@@ -81,7 +81,7 @@ const clauseIfAny = (number: number, verb: string, noun: string): readonly strin
 export const caSummary = (desired: Desired): string | undefined => {
   const step = desired.certificates.caChange?.step
   if (step === 'renew') return `give members certificates from ${describeNewCa(desired)}, without a restart`
-  return step === 'drop' ? `${restartAll(desired)}, to trust ${describeNewCa(desired)} alone` : undefined
+  return step === 'drop' ? `${restartAll(desired)}, to trust only ${describeNewCa(desired)}` : undefined
 }
 
 /** Returns notes on which clients a change of the CA will lock out. */
@@ -91,12 +91,12 @@ export const caNotes = (desired: Desired, later: readonly Desired[]): readonly s
   return [
     ...(has('renew')
       ? [
-          `clients that do not trust ${describeNewCa(desired)} refuse each member once it has a certificate from it`,
+          `clients that do not trust ${describeNewCa(desired)} reject each member once it has a certificate from it`,
         ]
       : []),
     // The step that drops the CA has its own note.
     ...(later.length > 0 && has('drop')
-      ? [`clients with a certificate from ${describeOldCa(desired)} are refused in the last leg`]
+      ? [`clients with a certificate from ${describeOldCa(desired)} are rejected in the last step`]
       : []),
   ]
 }
@@ -116,7 +116,7 @@ export const caWarnings = (
   return [
     `the change of the CA pauses once every member trusts both ${describeOldCa(desired)} and ${describeNewCa(desired)}; ` +
       `members' certificates are from ${describeIssuers(hosts, caChange.oldPem)}. Have every client trust the new CA too, and give it a certificate ` +
-      'from it: then set ca-rotation to finish, which shuts out all others',
+      'from it: then set ca-rotation to finish, which locks out all other clients',
   ]
 }
 
@@ -126,7 +126,7 @@ const describeIssuers = (hosts: readonly HostObserved[], oldPem: string): string
   if (ahead.length === 0) return 'the old one'
   return ahead.length === hosts.length
     ? 'the new one'
-    : `the old one, but for ${ahead.map(({ member }) => member).join(' and ')}`
+    : `the old one, except for ${ahead.map(({ member }) => member).join(' and ')}`
 }
 
 const describeOldCa = ({ certificates: { caChange } }: Desired): string =>

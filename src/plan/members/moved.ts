@@ -105,8 +105,8 @@ export const refusalOfMoving = (
             {
               kind: 'old-address-not-in-certificate',
               about: { kind: 'asked', member } as const,
-              problem: `its host still has ${old}, and will connect to the others from there, who would refuse a certificate without it`,
-              next: `add ${old} to certificate-sans, and take it out once the host has that address no more`,
+              problem: `its host still has ${old}, and will connect to the others from there; they would reject a certificate without that address`,
+              next: `add ${old} to certificate-sans, and remove it once the host no longer has that address`,
             },
           ]),
     ]
@@ -135,7 +135,7 @@ const nameFindings = ({ member, row }: Moved): readonly Finding[] =>
           kind: 'moved-under-other-name',
           about: { kind: 'asked', member },
           problem: `holds the data of ${row.name}, member ${row.id}, which is listed at ${row.peerUrls.join(', ')}`,
-          next: `to move that member there, write name=${row.name} behind its new address`,
+          next: `to move that member there, write name=${row.name} after its new address`,
         },
       ]
 
@@ -186,7 +186,7 @@ const copyFindings = (desired: Desired, observed: Observed): readonly Finding[] 
           {
             kind: 'data-copied',
             about: aboutMembers(member.name),
-            problem: `${copied}; started with them, it would vote a second time for that member`,
+            problem: `${copied}; if started, it would vote a second time for that member`,
             next: `do not start etcd there; move what is in ${dataDir}${walDir && ` and ${walDir}`} elsewhere, and run again`,
           },
         ]

@@ -69,7 +69,7 @@ const quorumFindings = (
           kind: 'too-few-voters-to-replace',
           about: aboutMembers(...down),
           problem: `${down.length === 1 ? 'is' : 'are'} down or without data, which leaves ${left} of ${voters} voters: fewer than the quorum of ${quorum}, without which no member can be replaced`,
-          next: 'bring back the disks or hosts that can be had, and start etcd there; see docs/lost-quorum.md',
+          next: 'bring back any disks or hosts that you can, and start etcd there; see docs/lost-quorum.md',
         },
       ]
 }
@@ -87,7 +87,7 @@ export const downtimeFindings = (
         {
           kind: 'downtime-not-allowed',
           about: aboutMembers(...names),
-          problem: `has to be stopped, and with ${count(voters, 'voter')} that stops writes`,
+          problem: `must be stopped, and with ${count(voters, 'voter')} that stops writes`,
           next: 'set allow-downtime to true if that is acceptable',
         },
       ]
@@ -108,7 +108,7 @@ const stayingFindings = (desired: Desired, observed: Observed, member: Member): 
             kind: 'member-down',
             about,
             problem: `${service.activeState === 'active' ? 'does not answer at its client URL' : `its service is ${service.activeState}`}, and members are changed only while all that stay are healthy`,
-            next: `look at its journal and start it (systemctl start ${desired.layout.serviceName}); where its disk is gone, empty its data directory, and it is replaced`,
+            next: `look at its journal and start it (systemctl start ${desired.layout.serviceName}); if its disk is permanently lost, empty its data directory to have the member replaced`,
             ...otherCaWords(desired, hostOf(observed, member), observed.hosts),
             down: true,
           },
@@ -139,8 +139,8 @@ const nameFindings = (coming: readonly Member[], going: MembershipChange['going'
     .map((member) => ({
       kind: 'name-in-use',
       about: { kind: 'asked', member },
-      problem: 'has the name of a member that serves and is to go',
-      next: 'give it another one: write name=NAME behind its address',
+      problem: 'has the name of a running member that will be removed',
+      next: 'give it another name: write name=NAME after its address',
     }))
 
 /** Finds flags and archives that do not fit the running release, with which new members begin. */
@@ -149,14 +149,14 @@ const releaseFindings = (desired: Desired, asked: string): readonly Finding[] =>
   if (['', version].includes(asked)) return []
   const begin = `new members begin with ${version}, which the others run`
   return [
-    ...absentFlags(desired, version, `${begin}: write it once all run ${asked}`),
+    ...absentFlags(desired, version, `${begin}: set it once all members run ${asked}`),
     ...(archive === '' || archive.includes('{version}')
       ? []
       : [
           {
             kind: 'archive-of-other-release',
             about: aboutInput('archive'),
-            problem: `is of etcd ${asked}, and ${begin}`,
+            problem: `contains etcd ${asked}, but ${begin}`,
             next: 'write {version} in its name, or change the release in a run of its own',
           },
         ]),
@@ -187,7 +187,7 @@ export const planMembers = (
   const old = [...staying, ...serving].map(({ name }) => name)
   const oldHosts = observed.hosts.filter(({ member }) => old.includes(member))
   const runs = runningRelease(asked, { ...observed, hosts: oldHosts })
-  if (!runs.ok) return stop(blocked('version is left out, and the members run different releases', runs))
+  if (!runs.ok) return stop(blocked('version is not set, and the members run different releases', runs))
   const desired = targetForNewMembers(asked, runs.release.version, oldHosts, now)
   const findings = memberFindings(desired, observed, { ...change, serving, asked: asked.release.version })
   if (findings.length > 0) return stop(blocked('the members cannot be changed now', { findings }))
@@ -231,7 +231,7 @@ export const planMembers = (
         desired,
         observed,
         first: true,
-        snapshotOn: from && { member: from.member, reason: 'before the first member comes or goes' },
+        snapshotOn: from && { member: from.member, reason: 'before the first member is added or removed' },
         seats: { ...change, founding },
       }),
       summary: `${clusterNamed(cluster.clusterId)}: ${description.summary}`,
@@ -241,7 +241,7 @@ export const planMembers = (
         ...going.flatMap(({ member, up, reached }) =>
           up && !reached
             ? [
-                `${member.name} is up, and its host is in no line of hosts: etcd ends there, and its service and data stay (to clear them, write its host with leave, or run systemctl disable --now ${desired.layout.serviceName} there)`,
+                `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run systemctl disable --now ${desired.layout.serviceName} there)`,
               ]
             : [],
         ),

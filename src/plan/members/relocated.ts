@@ -142,7 +142,7 @@ export const planRelocated = (
     }),
     summary: `${clusterNamed(clusterId)}: move the data of ${moving.join(' and ')}${moving.length > 1 ? ', one at a time' : ''}`,
     notes: [
-      'each member is stopped while its data are moved, and put back where it does not start with them',
+      'each member is stopped while its data is moved; if it then fails to start, the data is moved back',
     ],
   }
 }
@@ -180,8 +180,8 @@ const missingDataFindings = (
         {
           kind: 'no-data-to-move',
           about: aboutMembers(member),
-          problem: `holds data neither where it had them nor in ${layout.dataDir}`,
-          next: 'bring its disk back (is it mounted?); where that is gone, deploy with data-dir and wal-dir as they were, which replaces it, and move the data after that',
+          problem: `has no data in its old directory or in ${layout.dataDir}`,
+          next: 'bring its disk back (is it mounted?); if it is permanently lost, deploy with the old data-dir and wal-dir, which replaces the member, and move the data after that',
         },
       ]
 
