@@ -121,9 +121,7 @@ test('it is finished under load, though killed in both legs, and a client that t
   const work = async (): Promise<RunResult> => {
     await killedAt('its new certificate is served, accepted and confirmed', FINISH)
     const planned = await go({ ...FINISH, operation: 'plan' })
-    expect(planned.log).toMatch(
-      /then, in the same run: restart all 3 members, .* to trust the new CA .* alone/,
-    )
+    expect(planned.log).toMatch(/then, in the same run: restart all 3 members, .* to trust only the new CA/)
     await killedAt(ONE_ROLLED, { ...FINISH, 'expect-plan': planned.outputs['plan-digest'] ?? '' })
     return go(FINISH)
   }

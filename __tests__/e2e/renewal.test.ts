@@ -85,9 +85,7 @@ describe('certificates of three members', () => {
     const processes = await cluster.onAll(PROCESS)
     const planned = await cluster.go(VERSION, { operation: 'plan' })
     expect(planned.errors).toEqual([])
-    expect(planned.log).toContain(
-      'no quorum is there: what else differs is planned once the members above are back',
-    )
+    expect(planned.log).toContain('the cluster has no quorum until these members are back')
     passed(await cluster.go(VERSION))
     await expectBack(processes)
   })

@@ -117,7 +117,7 @@ describe('a cluster whose version nobody asks for', () => {
     const ran = versions.map((text) => /etcd Version: (\S+)/.exec(text)?.[1])
     expect(new Set(ran)).toEqual(new Set([FOUNDED, VERSION]))
     const { failure } = await refused(lab, leftOut, HOSTS)
-    expect(failure).toContain('version is left out, and it cannot be told which one is meant')
+    expect(failure).toContain('version is not set, and the hosts do not show which release to keep')
     for (const [index, version] of ran.entries())
       expect(failure).toContain(
         `etcd-${lab.hosts[index]!.address}: runs ${version} (set version to the release that every member should run)`,

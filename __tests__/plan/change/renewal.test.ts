@@ -48,7 +48,7 @@ describe('members that are cut off by their certificates', () => {
     expect(planKind(plan)).toBe('change')
     expect(actsOf(plan).map(shortly)).toEqual(renewals(one, two, three))
     expect(actsOf(plan).every((step) => step.kind === 'certificates' && step.cutOff === true)).toBe(true)
-    expect(planJson(plan)).toMatchObject({ first: true, notes: [expect.stringContaining('planned once')] })
+    expect(planJson(plan)).toMatchObject({ first: true, notes: [expect.stringContaining('no quorum')] })
     expect(planDigest(plan, w.desired)).toMatch(/^[0-9a-f]{64}$/)
   })
 

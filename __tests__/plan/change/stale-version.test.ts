@@ -11,7 +11,7 @@ const warned = (observed: ReturnType<typeof running>, version: string): readonly
 describe('a version that was left behind by an upgrade', () => {
   it('is warned of where the members can go back to it', () => {
     expect(warned(running('3.6.14', '3.6.14', '3.6.14'), '3.6.11')).toEqual([
-      'version asks for etcd 3.6.11, which is older than what the members run: unless that is meant, ' +
+      'version asks for etcd 3.6.11, which is older than what the members run: unless that is intended, ' +
         'set version, or the variable that it comes from, to 3.6.14, or leave it out',
     ])
   })
@@ -20,7 +20,7 @@ describe('a version that was left behind by an upgrade', () => {
     const plan = planOf(running('3.6.14', '3.6.14', '3.6.14'), to('3.5.33'))
     expect(planKind(plan)).toBe('blocked')
     expect(findingsOf(plan)[0]?.next).toMatch(
-      /^set version, or the variable that it comes from, to 3\.6\.14, or leave it out; to go back all the same: run etcdctl downgrade/,
+      /^set version, or the variable that it comes from, to 3\.6\.14, or leave it out; to downgrade anyway: run etcdctl downgrade/,
     )
   })
 

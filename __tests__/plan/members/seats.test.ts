@@ -65,7 +65,7 @@ describe('a new member', () => {
     const statuses = cluster!.statuses!.map((status) => ({ ...status, version: '3.5.30' }))
     const [first] = findingsOf(planOf({ ...world, cluster: { ...cluster!, statuses } }, { etcd }))
     expect(first).toEqual(finding('flag-unknown-to-release', 'etcd-args', '--feature-gates', '3.5.30'))
-    expect(first?.next).toContain('write it once all run 3.6.14')
+    expect(first?.next).toContain('set it once all members run 3.6.14')
   })
 })
 
