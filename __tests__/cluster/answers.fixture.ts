@@ -8,7 +8,7 @@ import type {
   MemberListed,
 } from '../../src/cluster/answers.js'
 
-/** What three healthy members answer, and ways to spoil it. */
+/** The answers of three healthy members, and functions that spoil them. */
 export const CLUSTER = 'cdf818194e3a8c32'
 export const IDS = ['8e9e05c52164694d', '18e1b1602639adb', 'fd422379fda50e48']
 export const urlOf = (i: number, port = 2379) => `https://10.0.0.${i + 1}:${port}`

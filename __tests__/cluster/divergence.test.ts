@@ -8,7 +8,7 @@ import {
   judgeHashes,
   type MemberHash,
   newestOf,
-  oldestOf,
+  lowestRevision,
   type Round,
 } from '../../src/cluster/divergence.js'
 
@@ -119,7 +119,8 @@ describe('what statuses prove', () => {
         let [a, b, c] = [0, 0, 0]
         const rounds = asked.map(([moreB, moreC, moreA, gapB, gapC]) => {
           a = Math.min(a + moreA, revisions.length - 1)
-          // etcd reads the revision first, and the index when more may have been applied since the round before.
+          // etcd reads the revision first, and the index when more may have been applied since the round
+          // before.
           const say = (before: number, applied: number, gap: number): Said => ({
             revision: revisionAt(Math.max(before, applied - gap)),
             applied,
@@ -186,6 +187,6 @@ describe('hashes of one revision', () => {
 
 it('revisions are compared as numbers, also beyond those that a double holds', () => {
   const revisions = ['9007199254740993', '10', '9', '9007199254740992']
-  expect([newestOf(revisions), oldestOf(revisions)]).toEqual(['9007199254740993', '9'])
-  expect([newestOf([]), oldestOf([])]).toEqual(['0', undefined])
+  expect([newestOf(revisions), lowestRevision(revisions)]).toEqual(['9007199254740993', '9'])
+  expect([newestOf([]), lowestRevision([])]).toEqual(['0', undefined])
 })

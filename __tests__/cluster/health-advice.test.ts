@@ -3,7 +3,7 @@ import { adviceOn, downMember } from '../../src/cluster/health-advice.js'
 import {
   type EndpointHealth,
   type HealthVerdict,
-  kindOfAnswer,
+  classifyError,
   type ProblemKind,
 } from '../../src/cluster/health.js'
 
@@ -95,5 +95,5 @@ describe('what an answer complains of', () => {
     ['etcdserver: permission denied', 'authentication'],
     ['open /etc/kubernetes/ssl/etcd-key.pem: permission denied', 'down'],
     ['context deadline exceeded', 'down'],
-  ] as const)('%s', (said, kind) => expect(kindOfAnswer(said, 'down')).toBe(kind))
+  ] as const)('%s', (said, kind) => expect(classifyError(said, 'down')).toBe(kind))
 })

@@ -19,12 +19,12 @@ describe('how the members that a member works with differ from the list', () => 
     ],
     [{ voters: [A, B], learners: [C] }, `it gives ${nameOf(2)} no vote`],
   ])('%o', (now, says) => {
-    const told = atOddsOf(nameOf(0), { now: { learners: [], ...now } }, LISTED)
-    expect(told).toMatchObject({ member: nameOf(0), works: 'no' })
-    expect(told?.says.replace('works with old members: ', '')).toMatch(says)
+    const mismatch = atOddsOf(nameOf(0), { now: { learners: [], ...now } }, LISTED)
+    expect(mismatch).toMatchObject({ member: nameOf(0), works: 'no' })
+    expect(mismatch?.says.replace('works with old members: ', '')).toMatch(says)
   })
 
-  it('is told of a member that is right until its next restart, and of no other', () => {
+  it('is mismatch of a member that is right until its next restart, and of no other', () => {
     const snapshot = { raft: OLD, listed: RIGHT }
     expect(atOddsOf('a', { now: RIGHT, snapshot }, LISTED)).toMatchObject({ works: 'until-restart' })
     expect(atOddsOf('a', { now: RIGHT }, LISTED)).toBeUndefined()

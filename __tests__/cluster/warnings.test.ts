@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { type WarnedOf, warningsOf } from '../../src/cluster/health-advice.js'
+import { type WarningContext, warningsOf } from '../../src/cluster/health-advice.js'
 import type { EndpointHealth } from '../../src/cluster/health.js'
 import { endpoint, verdict } from '../report/samples.js'
 
 const MIB = 2 ** 20
-const OF: WarnedOf = {
+const OF: WarningContext = {
   quotaBytes: 100 * MIB,
   adviceOnRelease: (version) => (version.startsWith('3.4.') ? `etcd ${version} is old` : undefined),
 }
@@ -12,7 +12,7 @@ const OF: WarnedOf = {
 interface Case {
   readonly name: string
   readonly more: Partial<EndpointHealth>
-  readonly of?: Partial<WarnedOf>
+  readonly of?: Partial<WarningContext>
   readonly warning?: RegExp
 }
 

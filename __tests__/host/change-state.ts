@@ -1,6 +1,6 @@
 import { shellScript } from '../../script/shell-json.js'
 import type { Layout } from '../../src/cluster/desired.js'
-import { rollState, ROOTS } from '../../src/host/roll.js'
+import { rollStateDir, ROOTS } from '../../src/host/roll.js'
 import type { HostSession } from '../../src/ssh/port.js'
 
 const SCRIPT = shellScript(`state=$1
@@ -8,7 +8,10 @@ const SCRIPT = shellScript(`state=$1
 if unconfirmed && [ "$(outcome)" != reverting ]; then echo unconfirmed; else outcome; fi
 `)
 
-/** Where the last change of the member stands: `unconfirmed`, `reverting`, `reverted`, `confirmed` or `none`. */
+/**
+ * Returns the state of the member's last change: `unconfirmed`, `reverting`, `reverted`, `confirmed` or
+ * `none`.
+ */
 export const changeState = async (
   session: HostSession,
   layout: Pick<Layout, 'serviceName'>,
@@ -17,7 +20,7 @@ export const changeState = async (
   const { code, stdout, stderr } = await session.run({
     label: 'ask for unconfirmed changes',
     script: SCRIPT,
-    args: [rollState(layout, roots)],
+    args: [rollStateDir(layout, roots)],
     timeoutMs: 15_000,
   })
   if (code !== 0) throw new Error(stderr)

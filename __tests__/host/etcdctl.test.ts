@@ -4,7 +4,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { cannotRun, etcdctlAhead, etcdctlAtRest, etcdctlOn, v2Keys } from '../../src/host/etcdctl.js'
+import { cannotRun, etcdctlAhead, etcdctlAtRest, etcdctlOn, checkV2Keys } from '../../src/host/etcdctl.js'
 import { refusalOf } from '../../src/host/refusal.js'
 import type { Command, HostSession } from '../../src/ssh/port.js'
 import { localSession, SHELLS } from './local-session.js'
@@ -196,12 +196,12 @@ describe.each(SHELLS)('keys of the v2 API, told by $name', ({ argv }) => {
       'clean',
     ],
     ['of its authentication', { [LATEST]: snapshotOf('/2/users', '/2/users/root') }, 'keys'],
-  ])('%s', async (_, files, told) => {
+  ])('%s', async (_, files, expected) => {
     const dataDir = mkdtempSync(join(folder, 'data-'))
     mkdirSync(join(dataDir, 'member/snap'), { recursive: true })
     writeFileSync(join(dataDir, 'member/snap/db'), '"Path":"/1/in-a-value"')
     for (const [name, content] of Object.entries(files))
       writeFileSync(join(dataDir, 'member/snap', name), content)
-    expect(await v2Keys(localSession(argv), dataDir)).toBe(told)
+    expect(await checkV2Keys(localSession(argv), dataDir)).toBe(expected)
   })
 })

@@ -9,8 +9,8 @@ let folder: string
 beforeEach(() => (folder = ownFolder('asks-')))
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-/** What commands come to on a host whose service is in that state. */
-const told = async (
+/** Returns the results of commands on a host whose service is in that state. */
+const runCommands = async (
   shell: readonly string[],
   commands: readonly (readonly string[])[],
   { state = 'active', timeoutMs = 20_000 } = {},
@@ -32,10 +32,10 @@ const told = async (
   const found = await readFacts(localSession(shell, env), {
     layout: { ...places, serviceName: 'etcd', serviceUser: 'root' },
     ports: [],
-    asks: commands.map((argv) => ({ argv, timeoutMs })),
+    commands: commands.map((argv) => ({ argv, timeoutMs })),
   })
   expect(found.host.service.activeState).toBe(state)
-  return found.told
+  return found.results
 }
 
 describe.each(SHELLS)('what is asked beside the facts of a host, under $name', ({ argv: shell }) => {
@@ -50,7 +50,7 @@ describe.each(SHELLS)('what is asked beside the facts of a host, under $name', (
       '\\',
       ...Array.from({ length: 9 }, (_, n) => `w${n}`),
     ]
-    const [first, second, ...more] = await told(shell, [
+    const [first, second, ...more] = await runCommands(shell, [
       ['/bin/sh', '-c', 'printf "%s|" "$@"', 'x', ...words],
       ['/bin/sh', '-c', 'env'],
     ])
@@ -62,14 +62,14 @@ describe.each(SHELLS)('what is asked beside the facts of a host, under $name', (
 
   it('is asked to its end where something fails, with the words of that', async () => {
     const failing = ['/bin/sh', '-c', 'echo out; echo err >&2; exit 5']
-    expect(await told(shell, [failing, ['/bin/echo', 'b']])).toEqual([
+    expect(await runCommands(shell, [failing, ['/bin/echo', 'b']])).toEqual([
       { code: 5, stdout: 'out', stderr: 'err' },
       { code: 0, stdout: 'b', stderr: '' },
     ])
   })
 
   it('says so where it took too long', async () => {
-    const [late] = await told(shell, [['/bin/sleep', '30']], { timeoutMs: 300 })
+    const [late] = await runCommands(shell, [['/bin/sleep', '30']], { timeoutMs: 300 })
     expect(late).toMatchObject({
       code: 124,
       stderr: expect.stringMatching(/no answer within 300 ms/) as string,
@@ -77,6 +77,6 @@ describe.each(SHELLS)('what is asked beside the facts of a host, under $name', (
   })
 
   it('is not asked where the service is not active', async () => {
-    expect(await told(shell, [['/bin/echo', 'a']], { state: 'activating' })).toEqual([])
+    expect(await runCommands(shell, [['/bin/echo', 'a']], { state: 'activating' })).toEqual([])
   })
 })

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { accountOf, storageOf, type StorageRows } from '../../src/host/parse-facts.js'
+import { parseAccount, storageOf, type StorageRows } from '../../src/host/parse-facts.js'
 
 const rows = (more: Partial<StorageRows>): StorageRows => ({
   mounts: [['data', '36']],
@@ -61,12 +61,12 @@ describe('storageOf', () => {
   })
 })
 
-describe('accountOf', () => {
+describe('parseAccount', () => {
   it.each([
     ['as it should be', ['998', 'etcd', 'yes'], { uid: '998', nameOfUid: 'etcd', groupExists: true }],
     ['without a group', ['998', 'etcd', 'no'], { uid: '998', nameOfUid: 'etcd', groupExists: false }],
     ['that is not in /etc/passwd', ['70001', '', 'yes'], { uid: '70001', nameOfUid: '', groupExists: true }],
     ['of which nothing more is told', ['yes'], undefined],
     ['that is not there', undefined, undefined],
-  ])('%s', (_, row, expected) => expect(accountOf(row)).toEqual(expected))
+  ])('%s', (_, row, expected) => expect(parseAccount(row)).toEqual(expected))
 })

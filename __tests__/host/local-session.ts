@@ -28,14 +28,17 @@ export interface LocalSession extends HostSession {
   readonly running: ReadonlySet<LocalCommand>
 }
 
-/** The pipes of a process as the channel of an SSH session. Closed from here, the process goes on without them, as under sshd. */
+/**
+ * The pipes of a process as the channel of an SSH session. Closed from here, the process goes on without
+ * them, as under sshd.
+ */
 class LocalChannel extends Duplex {
   readonly stderr
   constructor(private readonly child: ChildProcess) {
     super({ autoDestroy: false, emitClose: false })
     const { stdin, stdout, stderr } = child
     this.stderr = stderr
-    // It may end before it has read all of its input.
+    // The process may exit before it has read all of its input.
     stdin?.on('error', () => {})
     stdout?.on('data', (chunk) => this.push(chunk) || stdout.pause())
     stdout?.once('close', () => this.push(null))
@@ -59,8 +62,9 @@ class LocalChannel extends Duplex {
 }
 
 /**
- * The port, on this machine: every script goes through the same code, and the same command line, as over SSH, to real processes and files, as
- * this user. Only the shell that runs it and its PATH are those given; `env` is what a login would set.
+ * The port, on this machine: every script goes through the same code, and the same command line, as over SSH,
+ * to real processes and files, as this user. Only the shell that runs it and its PATH are those given; `env`
+ * is what a login would set.
  */
 export const localSession = (
   shell: readonly string[] = ['sh'],
@@ -73,7 +77,8 @@ export const localSession = (
     const line = asked
       .replace(`PATH=${ENVIRONMENT.PATH}`, () => `PATH=${quote(env['PATH'] ?? '')}`)
       .replace(' sh -c ', () => ` ${shell.map(quote).join(' ')} -c `)
-    // `exec`, as bash does for the last command. A group of their own, so that a signal reaches all of its processes.
+    // `exec`, as bash does for the last command. A group of their own, so that a signal reaches all of its
+    // processes.
     const child = spawn('/bin/sh', ['-c', `exec ${line}`], {
       env: { ...env, PATH: process.env['PATH'] },
       detached: true,

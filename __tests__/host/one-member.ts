@@ -27,7 +27,7 @@ export const OLD = 'v3.5.16-aaaaaaaaaaaa'
 export const NEW = 'v3.5.30-bbbbbbbbbbbb'
 const LONG = 300
 
-/** What a test stages where it does not say otherwise. */
+/** The files that a test stages by default. */
 export const NEXT = {
   release: { version: '3.5.30', sha256: 'b'.repeat(64) },
   unit: 'new unit\n',
@@ -129,7 +129,7 @@ export const oneMember = (shell: readonly string[]) => {
       }),
     }),
     restarts: (): number => readFileSync(systemd.log, 'utf8').split(/^restart /m).length - 1,
-    /** What a change should not leave in other people's folders. */
+    /** Files that a change must not leave in other people's folders. */
     leftovers: (): readonly string[] =>
       [layout.caDir, roots.unitDir, layout.binDir].flatMap((path) =>
         readdirSync(path).filter((name) => /etcd-deploy|\.link-/.test(name)),
@@ -139,7 +139,7 @@ export const oneMember = (shell: readonly string[]) => {
         try {
           process.kill(Number(readFileSync(join(systemd.units, name), 'utf8')))
         } catch {
-          // It is over.
+          // The process has already exited.
         }
       }
       rmSync(folder, { recursive: true, force: true })

@@ -259,7 +259,7 @@ describe.each(SHELLS)('the facts script under $name finds', ({ argv }) => {
     const path = join(folder, program)
     copyFileSync('/bin/sleep', path)
     chmodSync(path, 0o755)
-    // Whoever runs these tests: what has no member's data open, and listens nowhere, counts only as root's.
+    // A process that has no member's data open and does not listen counts only if root runs it.
     const db = openSync(join(member('held'), 'member/snap/db'), 'r')
     const child = spawn(path, ['60'], {
       argv0: word,

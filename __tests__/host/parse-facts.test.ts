@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { shellScript } from '../../script/shell-json.js'
 import type { EnvironmentFact } from '../../src/cluster/observed-host.js'
-import { clockOf, parseEnvironment, parseFacts } from '../../src/host/parse-facts.js'
+import { estimateClockSkew, parseEnvironment, parseFacts } from '../../src/host/parse-facts.js'
 import { localSession, SHELLS } from './local-session.js'
 
 let folder: string
@@ -351,7 +351,7 @@ describe('parseFacts', () => {
   })
 })
 
-describe('clockOf', () => {
+describe('estimateClockSkew', () => {
   const ns = (ms: number): string => `${String(ms).padStart(13, '0')}000000`
   const base = 1_700_000_000_000
 
@@ -365,11 +365,14 @@ describe('clockOf', () => {
     ['a host behind', [base - 960, base - 940], { clockSkewMs: -1000, clockErrorMs: 40 }],
     ['all of the time spent there', [base, base + 100], { clockSkewMs: 0, clockErrorMs: 0 }],
   ])('%s', (_name, [began, done], expected) => {
-    expect(clockOf([ns(began!), ns(done!)], { sentMs: base, gotMs: base + 100 })).toEqual(expected)
+    expect(estimateClockSkew([ns(began!), ns(done!)], { sentMs: base, gotMs: base + 100 })).toEqual(expected)
   })
 
   it('makes do with seconds where date knows no more', () => {
-    const { clockSkewMs } = clockOf(['1700000000N', '1700000000N'], { sentMs: base, gotMs: base + 100 })
+    const { clockSkewMs } = estimateClockSkew(['1700000000N', '1700000000N'], {
+      sentMs: base,
+      gotMs: base + 100,
+    })
     expect(Math.abs(clockSkewMs)).toBeLessThan(1000)
   })
 })

@@ -9,7 +9,10 @@ import { type Host, hostFor, saved, snapshots, WORKS } from './works.js'
 /** A user that every system has and that is not root. */
 const SOMEBODY = 1
 
-/** All that is in a directory of root's, itself included: names, kinds, modes, owners, contents' times and sizes. */
+/**
+ * All that is in a directory of root's, itself included: names, kinds, modes, owners, contents' times and
+ * sizes.
+ */
 const look = (path: string): string =>
   execFileSync('find', [path, '-printf', '%P %y %m %u %g %s %T@ %l\n'], { encoding: 'utf8' })
     .split('\n')
@@ -29,7 +32,7 @@ describe.skipIf(process.getuid?.() !== 0)('a directory that somebody else may ex
     '%s: a link in its place is not followed',
     async (_name, { where, go }) => {
       const path = where(host)
-      // What was there is root's own, and is now behind a link that somebody else has put there.
+      // The directory is still root's, but now behind a link that another user has planted.
       const real = join(host.folder, 'of-root')
       renameSync(path, real)
       const trap = join(host.folder, 'trap')
@@ -40,7 +43,7 @@ describe.skipIf(process.getuid?.() !== 0)('a directory that somebody else may ex
       symlinkSync(join(host.folder, 'way'), path)
       const before = look(real)
       await expect(go(host)).rejects.toThrow(
-        /trap is drwxr-xr-x, owner daemon: users other than root can write there/,
+        /trap is drwxr-xr-x, owner daemon: others than root could exchange/,
       )
       expect(look(real)).toBe(before)
     },

@@ -142,7 +142,7 @@ private && echo private || echo exposed $exposed`),
     expect(await go('enter', at('a/b/c'))).toMatch(/^29 ~\/a ~\/a d[rwxsStT-]{9}, owner \S+$/)
     expect(await go('approach', at('a/b'))).toMatch(/^29 ~\/a ~\/a /)
     expect(await go('enter', at('a'))).toMatch(/^29 ~\/a ~\/a /)
-    // Its own mode says nothing of who may exchange it.
+    // A directory's own mode does not show who can replace it.
     expect(await go('approach', at('a'))).toBe('0 ~ a')
   })
 

@@ -129,7 +129,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
     symlinkSync('/usr/bin/true', join(binDir, 'etcdutl'))
     const wanted = archiveOf('old', '3.4.23', { etcd: prints('3.4.23'), etcdctl: tool })
     await uploadArchive(session, wanted)
-    // What the login lets others do is not what the store lets them do.
+    // The modes in the store do not depend on the login's umask.
     const open = localSession(['sh', '-c', 'umask 0; exec "$@"', 'sh', ...argv])
     await activateRelease(open, wanted)
     expect(statSync(join(binDir, '.etcd', 'replaced')).mode & 0o777).toBe(0o755)

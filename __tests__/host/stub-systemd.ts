@@ -2,8 +2,9 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 /**
- * `systemctl`, `systemd-run` and `journalctl` as small real scripts, for what the scripts of a roll ask of them: units are files
- * in `units`, a timer is a process that sleeps, and `log` has a line for each call that changes something.
+ * `systemctl`, `systemd-run` and `journalctl` as small real scripts, for what the scripts of a roll ask of
+ * them: units are files in `units`, a timer is a process that sleeps, and `log` has a line for each call that
+ * changes something.
  */
 export const stubSystemd = (folder: string): { path: string; units: string; log: string } => {
   const bin = join(folder, 'stub')

@@ -33,12 +33,12 @@ describe.each(SHELLS)('tryFlags under $name', ({ argv }) => {
     const lines = 'exec 2>&1; [ "$(id -u) $(id -g) $(id -G)" = "65534 65534 65534" ] || { id >&2; exit 2; }'
     await chmod(folder, 0o755)
     await expect(tried(lines)).resolves.toBeUndefined()
-    // Where nobody can come to it, it is started as before: it was tried without rights when it was sent.
+    // A binary that the user nobody cannot reach keeps our rights: the upload has tested it unprivileged.
     await chmod(folder, 0o700)
     await expect(tried('[ "$(id -u)" = 0 ]')).resolves.toBeUndefined()
   })
 
-  // What etcd 3.4 to 3.7 write.
+  // The errors of etcd 3.4 to 3.7.
   it.each([
     ['flag provided but not defined: -no-such', 'flag provided but not defined: --no-such'],
     [

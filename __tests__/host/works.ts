@@ -14,7 +14,9 @@ export type Host = ReturnType<typeof oneMember>
 
 /** Something of ours that changes a host. */
 export interface Work {
-  /** The directory of ours that is exchanged, of a member as a deploy leaves it and with a change under way. */
+  /**
+   * The directory of ours that is exchanged, of a member as a deploy leaves it and with a change under way.
+   */
   readonly where: (host: Host) => string
   readonly go: (host: Host) => Promise<unknown>
 }
@@ -29,7 +31,10 @@ export const saved = (host: Host): string => join(snapshots(host), '.etcd-deploy
 const file = (path: string) => ({ path, mode: '600', owner: 'root', group: 'root', content: 'new' })
 const release = ({ layout }: Host) => ({ binDir: layout.binDir, version: '3.5.30', sha256: 'b'.repeat(64) })
 
-/** Everything that scripts of ours change on the host of a member, each thing with the directory that it is done in. */
+/**
+ * Everything that scripts of ours change on the host of a member, each thing with the directory that it is
+ * done in.
+ */
 export const WORKS: Readonly<Record<string, Work>> = {
   ...Object.fromEntries(
     LAYOUT_DIRECTORIES.map((name): [string, Work] => [
@@ -169,7 +174,10 @@ export const WORKS: Readonly<Record<string, Work>> = {
   },
 }
 
-/** A member as a deploy leaves it, with the folders that the work of that name needs and, where it is about one, a change under way. */
+/**
+ * A member as a deploy leaves it, with the folders that the work of that name needs and, where it is about
+ * one, a change under way.
+ */
 export const hostFor = async (shell: readonly string[], work: string): Promise<Host> => {
   const host = oneMember(shell)
   chmodSync(host.folder, 0o755)

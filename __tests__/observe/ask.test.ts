@@ -13,7 +13,10 @@ const accessTo = (endpoint: string) => ({
 const A = 'https://10.0.0.1:2379'
 const B = 'https://10.0.0.2:2379'
 
-/** Each endpoint says its own URL, but those that are silent; asked with others, one that is silent spoils all where `whole`. */
+/**
+ * Each endpoint says its own URL, but those that are silent; asked with others, one that is silent spoils all
+ * where `whole`.
+ */
 const asking = async (
   endpoints: readonly string[],
   { silent = [], whole = true }: { silent?: readonly string[]; whole?: boolean } = {},

@@ -6,8 +6,8 @@ import {
   observeAccess,
   observeCluster,
   observeData,
-  questionsTo,
-  type ToldHost,
+  memberCommands,
+  type HostWithResults,
 } from '../../src/observe/cluster.js'
 import type { SeenHost } from '../../src/observe/links.js'
 import type { CommandResult, HostSession } from '../../src/ssh/port.js'
@@ -29,11 +29,13 @@ const list = (clusterId: string): CommandResult => ({
 })
 const down: CommandResult = { code: 1, stdout: '', stderr: 'Error: context deadline exceeded\n' }
 
-/** Hosts 1, 2, ... by what etcdctl says of each one's list, and of how it is; undefined: no etcd runs there. */
+/**
+ * Hosts 1, 2, ... by what etcdctl says of each one's list, and of how it is; undefined: no etcd runs there.
+ */
 const hosts = (
   lists: readonly (CommandResult | undefined)[],
   statusOf: (member: number) => CommandResult = () => down,
-): readonly ToldHost[] =>
+): readonly HostWithResults[] =>
   lists.map((answer, index) => {
     const name = `etcd-${index + 1}`
     return {
@@ -46,7 +48,7 @@ const hosts = (
       },
       session: { member: name } as HostSession,
       host: { service: { activeState: answer === undefined ? 'inactive' : 'active' } } as HostObserved,
-      told: answer === undefined ? [] : [answer, statusOf(index + 1)],
+      results: answer === undefined ? [] : [answer, statusOf(index + 1)],
     }
   })
 
@@ -122,9 +124,9 @@ describe('observeCluster', () => {
   })
 
   it('asks each member for itself', () => {
-    const [{ member }] = hosts([undefined]) as [ToldHost]
+    const [{ member }] = hosts([undefined]) as [HostWithResults]
     expect(
-      questionsTo({ layout }, member).map(({ argv }) => `${argv.slice(-2).join(' ')} of ${argv[1]}`),
+      memberCommands({ layout }, member).map(({ argv }) => `${argv.slice(-2).join(' ')} of ${argv[1]}`),
     ).toEqual([
       'member list of --endpoints=https://10.0.0.1:2379',
       'endpoint status of --endpoints=https://10.0.0.1:2379',

@@ -6,7 +6,7 @@ import type { EtcdctlResult } from '../../src/etcd/etcdctl.js'
 import {
   compareData,
   comparedIn,
-  type DataAsks,
+  type DataQueries,
   type DataMember,
   hashKvOf,
   type HashSource,
@@ -17,8 +17,10 @@ import { bareHost, cluster, convergedWorld, names } from '../plan/world.js'
 
 type Turn<T> = readonly T[]
 
-interface Told {
-  /** Statuses in the order they are asked for, the last for good; the first is the one that is known already. */
+interface ScriptedAnswers {
+  /**
+   * Statuses in the order they are asked for, the last for good; the first is the one that is known already.
+   */
   readonly statuses?: Turn<Partial<StatusEntry>>
   /** Hashes likewise; text: why there is none. */
   readonly hashes?: Turn<
@@ -26,7 +28,7 @@ interface Told {
   >
 }
 
-const member = (name: string, asked: string[], { statuses = [{}], hashes = ['7'] }: Told) => {
+const member = (name: string, asked: string[], { statuses = [{}], hashes = ['7'] }: ScriptedAnswers) => {
   const turn = { status: 0, hash: 0 }
   const now = (): StatusEntry => statusOf(name, statuses[Math.min(turn.status, statuses.length - 1)])
   return {
@@ -38,23 +40,27 @@ const member = (name: string, asked: string[], { statuses = [{}], hashes = ['7']
       return { ok: true, value: now() }
     },
     askHash: (revision: string): Answer<HashKvEntry> => {
-      const told = hashes[Math.min(turn.hash++, hashes.length - 1)]!
+      const scripted = hashes[Math.min(turn.hash++, hashes.length - 1)]!
       asked.push(`${name} hash ${revision}`)
-      if (typeof told === 'string' && /\D/.test(told)) return { ok: false, reason: told }
-      const { hash, compact = '1', memberId = `${name}1` } = typeof told === 'string' ? { hash: told } : told
+      if (typeof scripted === 'string' && /\D/.test(scripted)) return { ok: false, reason: scripted }
+      const {
+        hash,
+        compact = '1',
+        memberId = `${name}1`,
+      } = typeof scripted === 'string' ? { hash: scripted } : scripted
       const value = { endpoint: '', memberId, revision: now().revision, hash, compactRevision: compact }
       return { ok: true, value: { ...value, hashRevision: '0' } }
     },
   }
 }
 
-const compare = async (...told: readonly Told[]) => {
+const compare = async (...scripted: readonly ScriptedAnswers[]) => {
   const asked: string[] = []
   let hashedAtOnce = 0
-  const members = told.map((of, index) => member('abc'[index]!, asked, of))
+  const members = scripted.map((of, index) => member('abc'[index]!, asked, of))
   const each = <T>(of: readonly DataMember[], ask: (one: (typeof members)[number]) => T): Promise<T[]> =>
     Promise.resolve(of.map(({ name }) => ask(members.find((one) => one.name === name)!)))
-  const asks: DataAsks = {
+  const asks: DataQueries = {
     statuses: (of) => each(of, (one) => one.askStatus()),
     hashes: (of, revision) => {
       hashedAtOnce = Math.max(hashedAtOnce, of.length)
@@ -88,7 +94,7 @@ describe('compareData', () => {
     expect(asked).toContain('a hash 100')
   })
 
-  it.each<[string, Told[], string | undefined]>([
+  it.each<[string, ScriptedAnswers[], string | undefined]>([
     [
       'hashes that differ whenever they are taken, though revisions and entries agree',
       [{ hashes: ['9'] }, {}, {}],
@@ -155,7 +161,7 @@ describe('compareData', () => {
     ],
     ['releases that differ', [{ statuses: [{ version: '3.6.14' }], hashes: ['9'] }, {}, {}], undefined],
     ['one member', [{ hashes: ['9'] }], undefined],
-  ])('judges %s', async (_name, told, says) => expect((await compare(...told)).says).toBe(says))
+  ])('judges %s', async (_name, scripted, says) => expect((await compare(...scripted)).says).toBe(says))
 
   it('compares a cluster at rest that is compacted to its newest revision, and of which one member was restarted since', async () => {
     const now = { hash: '6', compact: '100' }
@@ -170,7 +176,8 @@ describe('compareData', () => {
   })
 
   it('hashes a big one, member by member, where doubts remain that statuses cannot prove', async () => {
-    // At another revision each time, as under writes: an older one with more entries, and never the same twice.
+    // At another revision each time, as under writes: an older one with more entries, and never the same
+    // twice.
     const busy = (start: number, ahead: number) =>
       [0, 1, 2, 3, 4].map((at) => ({
         ...BIG,

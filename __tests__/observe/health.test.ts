@@ -14,10 +14,16 @@ const accessTo = (endpoint: string): EtcdctlAccess => ({
   keyFile: 'key',
 })
 
-/** What an endpoint does when asked from a place: answers, fails at once, or fails once three questions hang there at once, or after 10 s. */
+/**
+ * The behaviour of an endpoint towards one runner: answers, fails at once, or fails once three questions hang
+ * there at once, or after 10 s.
+ */
 type Manner = 'healthy' | 'down' | 'hangs'
 
-/** etcdctl at a place from which the endpoints behave in these manners; remembers what was asked, and how many questions hung at once. */
+/**
+ * etcdctl at a place from which the endpoints behave in these manners; remembers what was asked, and how many
+ * questions hung at once.
+ */
 const place = (...manners: readonly Manner[]) => {
   const asked: string[] = []
   const hanging = { now: 0, most: 0 }
@@ -116,7 +122,7 @@ describe('probeHealth', () => {
     const second = place('healthy', 'healthy', 'healthy')
     const answers = await probeHealth({ endpoints, from: [first.run, second.run], accessTo })
     expect(healthOf(answers)).toEqual([true, false, true])
-    // Its health asked with the others' and then alone, and its status meanwhile.
+    // Three questions: the joint health check, the separate one, and the status.
     expect(first.most()).toBe(3)
     expect(second.asked).toEqual([])
   })

@@ -98,7 +98,10 @@ it('askLoopback tells a connection that breaks from one that is refused', async 
 const opened: KeptLoopback[] = []
 afterEach(() => opened.splice(0).forEach((kept) => kept.close()))
 
-/** A member whose metrics port is this listener, and the connections that were made to it. `answered` counts those on one connection. */
+/**
+ * A member whose metrics port is this listener, and the connections that were made to it. `answered` counts
+ * those on one connection.
+ */
 const member = async (listener: (answered: number, ...of: Parameters<RequestListener>) => void) => {
   const sockets = new Map<Socket, number>()
   const server = createServer((request, response) => {
@@ -118,7 +121,7 @@ const member = async (listener: (answered: number, ...of: Parameters<RequestList
   return {
     kept,
     connections: () => sockets.size,
-    /** Its process ends, as far as connections show it. */
+    /** Ends the connections, as an exit of the process would. */
     end: (...[then]: ['stays down'?]) => {
       isDown = then !== undefined
       for (const socket of sockets.keys()) socket.destroy()
@@ -233,8 +236,8 @@ describe('parseActivePeers', () => {
 
   it('tells nothing, or all, wherever what came so far ends', () => {
     const text = metrics(row('6dc5c47294b9ea8e', 1), row('ee694ece1284fa16', 1))
-    const told = Array.from({ length: text.length + 1 }, (_, end) => parseActivePeers(text.slice(0, end)))
-    expect([...new Set(told.map((peers) => peers?.join()))]).toEqual([
+    const parsed = Array.from({ length: text.length + 1 }, (_, end) => parseActivePeers(text.slice(0, end)))
+    expect([...new Set(parsed.map((peers) => peers?.join()))]).toEqual([
       undefined,
       '6dc5c47294b9ea8e,ee694ece1284fa16',
     ])

@@ -4,7 +4,12 @@ import { createServer } from 'node:tls'
 import { describe, expect, it } from 'vitest'
 import type { ClusterObserved } from '../../src/cluster/observed.js'
 import type { SeenHost } from '../../src/observe/links.js'
-import { observeUpgrade, observeWhyEnded, observeWire } from '../../src/observe/observe.js'
+import {
+  observeUpgrade,
+  retryAtCurrentAddress,
+  observeExitReason,
+  observeServedCertificate,
+} from '../../src/observe/observe.js'
 import { type CommandResult, type HostSession, OpenFailure } from '../../src/ssh/port.js'
 import { memberAt } from '../pki/members.js'
 import { makeCa } from '../pki/openssl.js'
@@ -18,9 +23,9 @@ const CLEAN = ok('No custom content found in both v2store and WAL records.\n')
 const DIRTY = failing('Error: detected custom v2 content in WAL records\n')
 
 /** Members by the version they serve, each with what its tool answers. */
-const world = (...told: readonly (readonly [version: string, answer: CommandResult | Error])[]) => {
+const world = (...answers: readonly (readonly [version: string, answer: CommandResult | Error])[]) => {
   const ran: string[] = []
-  const hosts = told.map(([, answer], index): SeenHost => {
+  const hosts = answers.map(([, answer], index): SeenHost => {
     const member = members[index]!
     const run: HostSession['run'] = ({ args = [] }) => {
       ran.push(`${member.name}: ${args.slice(1).join(' ')}`)
@@ -28,7 +33,7 @@ const world = (...told: readonly (readonly [version: string, answer: CommandResu
     }
     return { member, host: runningHost(member), session: { run } as HostSession }
   })
-  const statuses = told.map(([version], index) => ({
+  const statuses = answers.map(([version], index) => ({
     member: members[index]!.name,
     version,
     storageVersion: '',
@@ -113,7 +118,7 @@ const seen = (activeState: string, subState: string, line: string, runs = false)
     run: () => Promise.resolve({ code: 0, stdout: journal(line), stderr: '' }),
   } as unknown as HostSession
   const { service, process } = host
-  return observeWhyEnded(
+  return observeExitReason(
     session,
     { service: { ...service, activeState, subState }, process: runs ? process : undefined },
     'etcd',
@@ -159,7 +164,10 @@ describe('data that etcd ended for', () => {
 const member = memberAt('127.0.0.1')
 const ca = makeCa({ key: 'P-256', subject: '/CN=wire' })
 
-/** A TLS alert of this number, as a record of its own: what Go sends where it has no pair of key and certificate. */
+/**
+ * A TLS alert of this number, as a record of its own: what Go sends where it has no pair of key and
+ * certificate.
+ */
 const alert = (number: number): Server =>
   createTcpServer((socket) =>
     socket.once('data', () => socket.end(Buffer.from([0x15, 3, 3, 0, 2, 2, number]))),
@@ -169,7 +177,7 @@ describe('what a member serves', () => {
   it('is known by its serial number', async () => {
     const host = await hostWith(createServer({ cert: ca.certPem, key: ca.keyPem }))
     const serial = new X509Certificate(ca.certPem).serialNumber.toLowerCase().replace(/^0+/, '')
-    expect(await observeWire(host, member)).toEqual({ kind: 'served', serial })
+    expect(await observeServedCertificate(host, member)).toEqual({ kind: 'served', serial })
   })
 
   it.each([
@@ -177,11 +185,40 @@ describe('what a member serves', () => {
     ['for what the client is, tells nothing', 42, undefined],
     ['for want of a certificate of the client, tells nothing', 116, undefined],
   ])('where it breaks handshakes off %s', async (_name, number, fact) => {
-    expect(await observeWire(await hostWith(alert(number)), member)).toEqual(fact)
+    expect(await observeServedCertificate(await hostWith(alert(number)), member)).toEqual(fact)
   })
 
   it.each(['refused', 'prohibited', 'timeout'] as const)('is unknown where the way is %s', async (kind) => {
     const host = { openTcp: () => Promise.reject(new OpenFailure(kind, 'open failed')) }
-    expect(await observeWire(host, member)).toBeUndefined()
+    expect(await observeServedCertificate(host, member)).toBeUndefined()
+  })
+})
+
+describe('retryAtCurrentAddress', () => {
+  const member = members[0]!
+  const moving = { ...member, clientUrl: 'https://10.0.0.99:2379', peerUrl: 'https://10.0.0.99:2380' }
+  const run: HostSession['run'] = ({ args = [] }) => Promise.resolve(ok(args.join(' ')))
+  const retry = (wanted: typeof member, results: readonly CommandResult[]) =>
+    retryAtCurrentAddress(desired, wanted, { run } as HostSession, {
+      host: runningHost(member),
+      results,
+      logHead: Buffer.alloc(0),
+      raftSnapshot: undefined,
+    })
+
+  it('replaces failed results by those from the address that the member still serves at', async () => {
+    const fromThere = { code: 0, stdout: expect.stringContaining(member.clientUrl) }
+    expect(await retry(moving, [failing('refused'), failing('refused')])).toMatchObject({
+      member: { clientUrl: member.clientUrl },
+      results: [fromThere, fromThere],
+    })
+  })
+
+  it.each([
+    ['has answered', moving, [ok(''), ok('')]],
+    ['does not run', moving, []],
+    ['keeps its address', member, [failing('refused'), failing('refused')]],
+  ])('replaces nothing if the member %s', async (_, wanted, results) => {
+    expect(await retry(wanted, results)).toEqual({})
   })
 })

@@ -21,7 +21,9 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 interface Host {
   /** Lines of the present start, the oldest first. */
   readonly journal?: readonly string[]
-  /** Seconds since its newest snapshot was written; its process began 1100 s ago, and was active 100 s later. */
+  /**
+   * Seconds since its newest snapshot was written; its process began 1100 s ago, and was active 100 s later.
+   */
   readonly writtenBefore?: number
 }
 

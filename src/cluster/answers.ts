@@ -1,4 +1,4 @@
-/** What a question to etcd brought: its answer, or why there is none. */
+/** The result of a question to etcd: its answer, or the reason why there is none. */
 export type Answer<T> =
   { readonly ok: true; readonly value: T } | { readonly ok: false; readonly reason: string }
 
@@ -6,17 +6,23 @@ export type Answer<T> =
 export interface HealthEntry {
   readonly endpoint: string
   readonly healthy: boolean
-  /** Go duration text as etcdctl wrote it; empty where it gave none. */
+  /** Go duration text as etcdctl wrote it; empty if it gave none. */
   readonly took: string
-  /** The same in milliseconds; undefined where it gave none. */
+  /** `took` in milliseconds; undefined if etcdctl gave none. */
   readonly tookMs: number | undefined
-  /** Empty where healthy. */
+  /** Empty if healthy. */
   readonly error: string
-  /** What lies behind `error`, from the client's own log: "dial tcp 10.0.0.1:2379: connect: connection refused". Often empty. */
+  /**
+   * The cause of `error`, from the client's log: "dial tcp 10.0.0.1:2379: connect: connection refused". Often
+   * empty.
+   */
   readonly cause: string
 }
 
-/** A row of `endpoint status`. Ids are lower-case hex without leading zeros, raft numbers decimal text (both 64-bit). */
+/**
+ * A row of `endpoint status`. IDs are lower-case hex without leading zeros, raft numbers decimal text (both
+ * 64-bit).
+ */
 export interface StatusEntry {
   readonly endpoint: string
   readonly clusterId: string
@@ -26,11 +32,11 @@ export interface StatusEntry {
   readonly version: string
   /** Bytes. */
   readonly dbSize: number
-  /** Bytes; 0 where the server does not say. */
+  /** Bytes; 0 if the server does not report it. */
   readonly dbSizeInUse: number
   /** Bytes; undefined before 3.6. */
   readonly dbSizeQuota: number | undefined
-  /** Member id; empty: it sees no leader. */
+  /** The leader's member ID; empty if this member sees no leader. */
   readonly leader: string
   /** The commit index of the member that answered. */
   readonly raftIndex: string
@@ -39,7 +45,7 @@ export interface StatusEntry {
   readonly isLearner: boolean
   /** X.Y.Z; empty before 3.6. */
   readonly storageVersion: string
-  /** X.Y.Z that the cluster was told to go back to; absent where it was not, and before 3.6. */
+  /** The target (X.Y.Z) of an enabled downgrade; absent if there is none, and before 3.6. */
   readonly downgradeTo?: string
   /** etcd's own complaints: no leader, alarms. */
   readonly errors: readonly string[]
@@ -49,14 +55,14 @@ export interface StatusEntry {
 export interface MemberListed {
   /** Lower-case hex without leading zeros. */
   readonly id: string
-  /** Empty: added, never started. */
+  /** Empty if the member was added but never started. */
   readonly name: string
   readonly peerUrls: readonly string[]
   readonly clientUrls: readonly string[]
   readonly isLearner: boolean
 }
 
-/** `member list`, with the ids of the cluster and of the member that answered. */
+/** `member list`, with the IDs of the cluster and of the member that answered. */
 export interface MemberListReply {
   readonly clusterId: string
   readonly memberId: string
@@ -65,13 +71,13 @@ export interface MemberListReply {
 
 /** An alarm that is raised. */
 export interface AlarmEntry {
-  /** Hexadecimal; empty where it names no member: etcd knows that data differs, and not whose is wrong. */
+  /** The member's ID in hex; empty if etcd knows that data differs, but not whose is wrong. */
   readonly memberId: string
   /** `NOSPACE`, `CORRUPT`, or `alarm N` for a kind that is not known. */
   readonly alarm: string
 }
 
-/** A row of `endpoint hashkv`; decimal text, but for the id. */
+/** A row of `endpoint hashkv`. Numbers are decimal text, except the ID. */
 export interface HashKvEntry {
   readonly endpoint: string
   readonly memberId: string
@@ -83,17 +89,17 @@ export interface HashKvEntry {
   readonly hashRevision: string
 }
 
-/** What one endpoint answered. */
+/** The answers of one endpoint. */
 export interface EndpointAnswers {
   /** Client URL, as asked for. */
   readonly endpoint: string
-  /** Name of the member that is expected there; empty where any member may be. */
+  /** Name of the member that is expected there; empty for any member. */
   readonly name: string
   readonly health: Answer<HealthEntry>
   readonly status: Answer<StatusEntry>
 }
 
-/** Everything a cluster was asked for one verdict. */
+/** All answers that one verdict is based on. */
 export interface ClusterAnswers {
   /** In the order of `hosts` (or `endpoints`). */
   readonly endpoints: readonly EndpointAnswers[]
@@ -101,9 +107,9 @@ export interface ClusterAnswers {
   readonly alarms: Answer<readonly AlarmEntry[]>
 }
 
-/** What has to hold besides every endpoint being healthy. */
+/** Conditions of a healthy cluster, in addition to healthy endpoints. */
 export interface Expectations {
-  /** The members there have to be, no more and no less; undefined: whoever is listed (`endpoints` mode). */
+  /** The exact set of members; undefined accepts any (`endpoints` mode). */
   readonly members: readonly { readonly name: string; readonly peerUrl: string }[] | undefined
   /** Milliseconds; undefined: no limit. */
   readonly maxLatencyMs: number | undefined
@@ -111,20 +117,24 @@ export interface Expectations {
   readonly clusterId: string
 }
 
-/** How etcd's own authentication refused a call. */
+/** A call that etcd's own authentication refused. */
 export interface AuthenticationRefusal {
   /** etcd's words: "permission denied". */
   readonly said: string
   /**
-   * `no-user`: there is no user of the certificate's name. `no-role`: it may not do this. `no-name`: the member takes no names from
-   * certificates (`--client-cert-auth` is off). `login`: a login or its token is not valid.
+   * The cause:
+   * - `no-user`: no user has the certificate's name.
+   * - `no-role`: the user lacks the permission.
+   * - `no-name`: the member does not read names from certificates (`--client-cert-auth` is off).
+   * - `login`: a login or its token is invalid.
    */
   readonly cause: 'no-user' | 'no-role' | 'no-name' | 'login'
 }
 
 /**
- * etcd says `etcdserver: ...` (api/v3rpc/rpctypes/error.go), and to calls of its maintenance service before 3.6 `auth: ...`
- * (server/auth/store.go). The kernel says "Permission denied" with nothing of that kind before it.
+ * Patterns of authentication errors. They begin with `etcdserver:` (api/v3rpc/rpctypes/error.go), or with
+ * `auth:` in the maintenance service before 3.6 (server/auth/store.go). The kernel's "Permission denied" has
+ * no such prefix.
  */
 const REFUSALS: readonly (readonly [RegExp, AuthenticationRefusal['cause']])[] = [
   [/\b(?:etcdserver|auth): (permission denied)/, 'no-role'],
@@ -136,19 +146,22 @@ const REFUSALS: readonly (readonly [RegExp, AuthenticationRefusal['cause']])[] =
   ],
 ]
 
-/** What a text that etcd or etcdctl wrote says of authentication; undefined: nothing. */
+/** Finds an authentication error in the output of etcd or etcdctl. Returns undefined if there is none. */
 export const authenticationRefusal = (text: string): AuthenticationRefusal | undefined => {
   for (const [pattern, cause] of REFUSALS) {
-    const said = pattern.exec(text)?.[1]
-    if (said !== undefined) return { said, cause }
+    const message = pattern.exec(text)?.[1]
+    if (message !== undefined) return { said: message, cause }
   }
   return undefined
 }
 
-/** What to do about it, a clause. `user`: the common name (CN) of the certificate that was refused; empty where that is not known. */
+/**
+ * Returns advice on an authentication error, as a clause. `user` is the common name (CN) of the refused
+ * certificate, or empty if it is unknown.
+ */
 export const authenticationAdvice = ({ cause }: AuthenticationRefusal, user: string): string => {
   const name = user === '' ? 'named after the common name (CN) of that certificate' : user
-  const arg = user === '' ? 'NAME' : shown(user)
+  const arg = user === '' ? 'NAME' : quoteForDisplay(user)
   switch (cause) {
     case 'no-user':
       return `as etcd's root user, add the user ${name} and give it the role root: etcdctl user add ${arg} --no-password; etcdctl user grant-role ${arg} root`
@@ -161,11 +174,12 @@ export const authenticationAdvice = ({ cause }: AuthenticationRefusal, user: str
   }
 }
 
-/** What to do about a text that says that authentication refused something; undefined where it does not. */
+/** Returns advice if a text contains an authentication error, or else undefined. */
 export const adviceOnRefusal = (text: string): string | undefined => {
   const refusal = authenticationRefusal(text)
   return refusal && authenticationAdvice(refusal, '')
 }
 
-const shown = (user: string): string =>
+/** Quotes a user name, if needed, for a shell command that is shown as advice. */
+const quoteForDisplay = (user: string): string =>
   /^[\w.:@-]+$/.test(user) ? user : `'${user.replaceAll("'", `'\\''`)}'`

@@ -1,24 +1,29 @@
+/**
+ * Equal IDs do not prove equal data: a cluster that was bootstrapped twice can share all of them. Statuses
+ * that contradict each other are a proof of divergence that costs nothing. HashKV shows the rest.
+ */
 import type { StatusEntry } from './answers.js'
 
-/** Members that hold different data, shown beyond doubt. Which of them is right cannot be told from here. */
+/** Proof that members hold different data. It does not show which of them is right. */
 export interface Divergence {
   /**
-   * `hashes`: HashKV of all keys at one revision. `revisions`: a member that has applied all that another one has is at an older
-   * revision. `log`: a member has applied entries of the log that the leader does not have.
+   * The kind of proof. `hashes`: HashKV differs at one revision. `revisions`: a member has applied as much as
+   * another one, but is at an older revision. `log`: a member has applied log entries that the leader does
+   * not have.
    */
   readonly shownBy: 'hashes' | 'revisions' | 'log'
-  /** Members of one side agree; two sides or more. */
+  /** Two or more groups of members. The members of a group agree. */
   readonly sides: readonly DivergentSide[]
 }
 
 export interface DivergentSide {
-  /** Names, or endpoints where nobody knows the name. */
+  /** Member names, or endpoints if the name is unknown. */
   readonly members: readonly string[]
-  /** What they hold, as the end of "etcd-1 ...": "hashes to 77 at revision 61". */
+  /** The state of their data, as a clause that follows the names: "hashes to 77 at revision 61". */
   readonly holds: string
 }
 
-/** A member's word on its own data at one moment. */
+/** A member's status at one moment, as far as it concerns its data. */
 export interface DataSample {
   readonly name: string
   readonly status: Pick<
@@ -27,40 +32,50 @@ export interface DataSample {
   >
 }
 
-/** The samples of all members, taken at about one time; every sample of a round is older than those of the next. */
+/**
+ * The samples of all members, taken at about one time; every sample of a round is older than those of the
+ * next.
+ */
 export type Round = readonly DataSample[]
 
-/** How sentences say so. */
+/** The clause with which messages report a divergence. */
 export const DIVERGED = 'the members hold different data'
 
-/** What to do about it. Nothing that ends a copy: which one is right is for people to decide, and may not be the one of most members. */
+/**
+ * Advice on a divergence. It destroys no copy: people must decide which is right, and the majority may be
+ * wrong.
+ */
 export const DIVERGED_NEXT =
   'do not restart, remove or replace any member: take a snapshot of each of them first (etcdctl snapshot save), then decide which copy is right; ' +
   'docs/troubleshooting.md, "The members hold different data", shows how'
 
-/** Which member holds what, one clause: "etcd-1 hashes to 77 at revision 61, etcd-2 and etcd-3 hash to ...". */
+/** Describes all sides in one clause: "etcd-1 hashes to 77 at revision 61, etcd-2 and etcd-3 hash to ...". */
 export const describeDivergence = ({ sides }: Divergence): string =>
-  sides.map(({ members, holds }) => `${listed(members)} ${holds}`).join(', ')
+  sides.map(({ members, holds }) => `${joinNames(members)} ${holds}`).join(', ')
 
 /**
- * Does one round alone give a reason to doubt? It is none to be sure: etcd reads revision and index one after the other while writes
- * go on (server/etcdserver/api/v3rpc/maintenance.go, Status), and members are asked at slightly different times.
+ * Checks whether a single round suggests a divergence. That is not a proof: etcd reads revision and index one
+ * after the other while writes continue (server/etcdserver/api/v3rpc/maintenance.go, Status), and members are
+ * asked at slightly different times.
  */
 export const isDoubtful = (round: Round): boolean => divergenceIn([round, round]) !== undefined
 
 /**
- * What rounds of samples prove, whatever was written meanwhile; undefined where they prove nothing. Only of members that have served
- * a linearizable read before the first round: one that was just started applies its log anew, and tells an index that is behind its data.
+ * Returns the divergence that rounds of samples prove despite concurrent writes, or undefined. Every member
+ * must have served a linearizable read before the first round: one that has just started replays its log, and
+ * reports an index that is behind its data.
  *
- * In one life of a cluster the revision is a function of the applied index that never falls. So a member that had applied all that
- * another one had, and was asked again later, cannot be at an older revision than that other one was; and no member can have
- * applied what the leader, asked later in the same term, has not committed (raft, leader completeness).
+ * Within one cluster, the revision is a non-decreasing function of the applied index. So once a member has
+ * applied as much as another one had, it cannot later be at an older revision than that one was. And no
+ * member can have applied an entry that the leader, asked later in the same term, has not committed (raft,
+ * leader completeness).
  */
 export const divergenceIn = (rounds: readonly Round[]): Divergence | undefined =>
-  byRevision(rounds) ?? byLog(rounds)
+  divergenceByRevision(rounds) ?? divergenceByLog(rounds)
 
-const byRevision = (rounds: readonly Round[]): Divergence | undefined => {
-  const names = namesIn(rounds)
+/** Groups the members whose revisions are consistent with each other. Several groups are a divergence. */
+const divergenceByRevision = (rounds: readonly Round[]): Divergence | undefined => {
+  const names = sampledNames(rounds)
   const differ = (a: string, b: string): boolean => fallsBehind(rounds, a, b) || fallsBehind(rounds, b, a)
   const sides = names.reduce<readonly (readonly string[])[]>((found, name) => {
     const own = found.find((side) => !side.some((other) => differ(name, other)))
@@ -82,9 +97,12 @@ const byRevision = (rounds: readonly Round[]): Divergence | undefined => {
 
 const NO_STATUS = { revision: '?', raftAppliedIndex: '?' }
 
-/** `behind` had applied at some time all that `ahead` had, and was later still at an older revision. */
+/**
+ * Checks whether `behind` had applied as much as `ahead`, and was still at an older revision in a later
+ * round.
+ */
 const fallsBehind = (rounds: readonly Round[], behind: string, ahead: string): boolean => {
-  const [own, others] = [samplesOf(rounds, behind), samplesOf(rounds, ahead)]
+  const [own, others] = [progressByRound(rounds, behind), progressByRound(rounds, ahead)]
   return own.some((early, at) =>
     own
       .slice(at + 1)
@@ -94,30 +112,35 @@ const fallsBehind = (rounds: readonly Round[], behind: string, ahead: string): b
   )
 }
 
-const samplesOf = (rounds: readonly Round[], name: string) =>
+/** Returns one member's applied index and revision in each round. */
+const progressByRound = (rounds: readonly Round[], name: string) =>
   rounds.flatMap((round) =>
     round
       .filter((sample) => sample.name === name)
       .map(({ status }) => ({ applied: BigInt(status.raftAppliedIndex), revision: BigInt(status.revision) })),
   )
 
-const namesIn = (rounds: readonly Round[]): readonly string[] => [
+/** Returns the name of every member that appears in any round. */
+const sampledNames = (rounds: readonly Round[]): readonly string[] => [
   ...new Set(rounds.flatMap((round) => round.map(({ name }) => name))),
 ]
 
-const byLog = (rounds: readonly Round[]): Divergence | undefined => {
+/**
+ * Finds members that had applied more entries in the first round than the leader has committed in the last.
+ */
+const divergenceByLog = (rounds: readonly Round[]): Divergence | undefined => {
   const [first, last] = [rounds[0], rounds.at(-1)]
   const leader = last?.find(({ status }) => status.leader !== '' && status.leader === status.memberId)
   if (!first || !leader) return undefined
-  // A leader of another term may not know yet what the one before has committed.
-  const same = rounds.every((round) =>
+  // A new leader may not know yet what its predecessor has committed.
+  const sameLeader = rounds.every((round) =>
     round.every(
       ({ status }) => status.leader === leader.status.memberId && status.raftTerm === leader.status.raftTerm,
     ),
   )
   const committed = BigInt(leader.status.raftIndex)
   const beyond = first.filter(({ status }) => BigInt(status.raftAppliedIndex) > committed)
-  if (!same || beyond.length === 0) return undefined
+  if (!sameLeader || beyond.length === 0) return undefined
   return {
     shownBy: 'log',
     sides: [
@@ -130,26 +153,29 @@ const byLog = (rounds: readonly Round[]): Divergence | undefined => {
   }
 }
 
-const listed = (names: readonly string[]): string =>
+/** Joins names as "a, b and c". */
+const joinNames = (names: readonly string[]): string =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
 
 /**
- * Up to this size of the database, in bytes, all keys are hashed well under a second. For that long the member applies nothing: HashKV holds the
- * read lock of the backend, for which each write waits (server/storage/mvcc/kvstore.go hashByRev, server/storage/backend/batch_tx.go Unlock).
+ * The largest database that is hashed in well under a second. A member applies nothing while it hashes:
+ * HashKV holds the backend's read lock, for which each write waits (server/storage/mvcc/kvstore.go hashByRev,
+ * server/storage/backend/batch_tx.go Unlock).
  */
 export const HASHED_BYTES = 128 * 1024 * 1024
 
 type Sizes = Pick<StatusEntry, 'dbSize' | 'dbSizeInUse'>
 
-/** `one by one`: the others serve meanwhile, and writes go on. */
+/** The order of hashing. With `one by one`, the other members keep serving and writes continue. */
 export type HashPace = 'together' | 'one by one'
 
+/** Chooses to hash all members at once if every database is small, and otherwise one by one. */
 export const hashPaceFor = (statuses: readonly Sizes[]): HashPace =>
   statuses.every(({ dbSize, dbSizeInUse }) => (dbSizeInUse || dbSize) <= HASHED_BYTES)
     ? 'together'
     : 'one by one'
 
-/** Answers in the order of `members`. */
+/** Calls `ask` for all members at once or one by one, and returns the answers in the order of `members`. */
 export const hashPaced = async <M, A>(
   members: readonly M[],
   pace: HashPace,
@@ -161,14 +187,14 @@ export const hashPaced = async <M, A>(
   return answers
 }
 
-/** What the keys of one member hash to, at the revision that all were asked for; decimal text. */
+/** The hash of one member's keys at the revision that all were asked for, as decimal text. */
 export interface KeysHash {
   readonly member: string
   readonly hash: string
   readonly compactRevision: string
 }
 
-/** The same with its release. */
+/** A member's hash together with its release. */
 export interface MemberHash extends Omit<KeysHash, 'member'> {
   readonly name: string
   /** X.Y.Z: what goes into the hash differs between releases. */
@@ -176,16 +202,19 @@ export interface MemberHash extends Omit<KeysHash, 'member'> {
 }
 
 /**
- * Judges hashes of one revision. Only members of one version are compared, and only at one compact revision: elsewhere a compaction
- * is under way and one has to ask again (etcd tests/robustness/client/kvhash.go). `unclear`: nothing differs as far as that goes.
+ * Compares hashes of one revision, only among members with the same version and compact revision. Returns
+ * `unclear` if those agree but a compaction is in progress; the caller must then ask again (etcd
+ * tests/robustness/client/kvhash.go).
  */
 export const judgeHashes = (
   hashes: readonly MemberHash[],
   revision: string,
 ): { readonly kind: 'same' | 'unclear' } | { readonly kind: 'differ'; readonly divergence: Divergence } => {
-  const versions = groups(hashes, ({ version }) => version)
-  const comparable = versions.flatMap((group) => groups(group, ({ compactRevision }) => compactRevision))
-  const split = comparable.map((group) => groups(group, ({ hash }) => hash)).find((sides) => sides.length > 1)
+  const versions = groupBy(hashes, ({ version }) => version)
+  const comparable = versions.flatMap((group) => groupBy(group, ({ compactRevision }) => compactRevision))
+  const split = comparable
+    .map((group) => groupBy(group, ({ hash }) => hash))
+    .find((sides) => sides.length > 1)
   if (split === undefined) return { kind: comparable.length > versions.length ? 'unclear' : 'same' }
   const sides = split.map((side) => ({
     members: side.map(({ name }) => name),
@@ -194,8 +223,8 @@ export const judgeHashes = (
   return { kind: 'differ', divergence: { shownBy: 'hashes', sides } }
 }
 
-/** In the order in which each group's first one comes. */
-const groups = <T>(items: readonly T[], keyOf: (item: T) => string): readonly (readonly T[])[] => [
+/** Groups items by key, in the order in which the keys first appear. */
+const groupBy = <T>(items: readonly T[], keyOf: (item: T) => string): readonly (readonly T[])[] => [
   ...items
     .reduce((found, item) => {
       const key = keyOf(item)
@@ -204,10 +233,10 @@ const groups = <T>(items: readonly T[], keyOf: (item: T) => string): readonly (r
     .values(),
 ]
 
-/** The newest of revisions in decimal text; "0" where there is none. */
+/** Returns the highest of some decimal revisions, or "0" if there is none. */
 export const newestOf = (revisions: readonly string[]): string =>
   revisions.reduce((newest, next) => (BigInt(next) > BigInt(newest) ? next : newest), '0')
 
-/** The oldest of revisions in decimal text; undefined where there is none. */
-export const oldestOf = ([first, ...others]: readonly string[]): string | undefined =>
+/** Returns the lowest of some decimal revisions, or undefined if there is none. */
+export const lowestRevision = ([first, ...others]: readonly string[]): string | undefined =>
   first && others.reduce((oldest, next) => (BigInt(next) < BigInt(oldest) ? next : oldest), first)

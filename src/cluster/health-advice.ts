@@ -10,54 +10,58 @@ import {
 import { OLD_NEXT } from './raft-members.js'
 import { isNearQuota } from './sizes.js'
 
-/** An alarm with the name of who raised it. */
-export interface Raised extends AlarmEntry {
+/** An alarm with the name of the member that raised it. */
+export interface RaisedAlarm extends AlarmEntry {
   readonly by: string
 }
 
-/** Every alarm of a verdict, also one of no member, and one of a member that is none of its endpoints. */
-export const raisedIn = ({ endpoints, members, alarms = [] }: HealthVerdict): readonly Raised[] => {
+/**
+ * Lists all alarms of a verdict, including those without a member and those of members that were not checked.
+ */
+export const raisedIn = ({ endpoints, members, alarms = [] }: HealthVerdict): readonly RaisedAlarm[] => {
   const own = endpoints.flatMap(({ name, endpoint, memberId, alarms: raised }) =>
     raised.map((alarm) => ({ by: name || endpoint, memberId, alarm })),
   )
   const others = alarms.filter(
-    ({ memberId }) => memberId === '' || !endpoints.some((of) => of.memberId === memberId),
+    ({ memberId }) => memberId === '' || !endpoints.some((checked) => checked.memberId === memberId),
   )
-  const nameOf = ({ memberId }: AlarmEntry): string =>
+  const raiserName = ({ memberId }: AlarmEntry): string =>
     memberId === '' ? 'the cluster' : members.find(({ id }) => id === memberId)?.name || memberId
-  return [...own, ...others.map((entry) => ({ by: nameOf(entry), ...entry }))]
+  return [...own, ...others.map((entry) => ({ by: raiserName(entry), ...entry }))]
 }
 
-/** Where a person looks for what a verdict complains of. */
+/** The circumstances of a health check that affect the advice. */
 export interface AdviceContext {
   /** `hosts`: asked on a node, with its own certificate; `runner`: asked with `client-cert`. */
   readonly askedFrom: 'hosts' | 'runner'
 }
 
-/** The member whose service and journal may tell why it is down; undefined where no member is. */
+/** Returns the first endpoint that is down, whose service and journal may show why; undefined if none is. */
 export const downMember = ({ endpoints }: HealthVerdict): EndpointHealth | undefined =>
   endpoints.find(({ down }) => down)
 
-const oldMember = ({ atOdds }: HealthVerdict): string | undefined =>
+/** Returns the name of the first member whose raft works with old members, if any. */
+const memberWithOldRaft = ({ atOdds }: HealthVerdict): string | undefined =>
   atOdds?.find(({ works }) => works === 'no')?.member
 
-/** Does a member work with others than those in the member list? */
-export const worksWithOldMembers = (verdict: HealthVerdict): boolean => oldMember(verdict) !== undefined
+/** Checks whether any member's raft works with other members than those in the member list. */
+export const worksWithOldMembers = (verdict: HealthVerdict): boolean =>
+  memberWithOldRaft(verdict) !== undefined
 
-/** The name of the member that is to blame first: one with old members may be why another one is down. */
+/** Names the member to investigate first. One that works with old members may be why another one is down. */
 export const memberToBlame = (verdict: HealthVerdict): string | undefined =>
-  oldMember(verdict) ?? downMember(verdict)?.name
+  memberWithOldRaft(verdict) ?? downMember(verdict)?.name
 
-/** What to do about an unhealthy verdict, as a clause. */
+/** Returns advice on the most serious problem of an unhealthy verdict, as a clause. */
 export const adviceOn = (verdict: HealthVerdict, { askedFrom }: AdviceContext): string => {
   if (verdict.divergence !== undefined) return DIVERGED_NEXT
   if (worksWithOldMembers(verdict)) return OLD_NEXT
-  const isSickOf = (kind: ProblemKind): boolean => verdict.problems.some((problem) => problem.kind === kind)
+  const hasProblem = (kind: ProblemKind): boolean => verdict.problems.some((problem) => problem.kind === kind)
   const alarms = raisedIn(verdict).map(({ alarm }) => alarm)
-  if (isSickOf('authentication')) {
+  if (hasProblem('authentication')) {
     return 'authentication is switched on in this cluster: a user named after the common name (CN) of the client certificate must exist and have the role root'
   }
-  if (isSickOf('tls')) {
+  if (hasProblem('tls')) {
     return askedFrom === 'runner'
       ? 'check that ca-cert, client-cert and client-key belong to this cluster'
       : 'check the certificates in ca-dir of the members named here'
@@ -68,29 +72,34 @@ export const adviceOn = (verdict: HealthVerdict, { askedFrom }: AdviceContext): 
   return 'every endpoint answers: fix the problems named here, or change the inputs to match the cluster'
 }
 
-/** What a cluster is held against. */
-export interface WarnedOf {
-  /** `--quota-backend-bytes`, for members that do not tell it (before 3.6); undefined: unknown. */
+/** The facts that warnings need in addition to the verdict. */
+export interface WarningContext {
+  /** `--quota-backend-bytes`, for members that do not report it (before 3.6); undefined if unknown. */
   readonly quotaBytes: number | undefined
-  /** What is to be known of a release; undefined where there is nothing. */
+  /** Returns a warning about a release, or undefined if there is none. */
   readonly adviceOnRelease: (version: string) => string | undefined
 }
 
-/** What does not make a cluster unhealthy, or says what to do where it does: one sentence each, without full stop. */
-export const warningsOf = (verdict: HealthVerdict, of: WarnedOf): readonly string[] => [
-  ...alarms(verdict),
-  ...space(verdict, of),
-  ...releases(verdict, of),
-  ...plaintext(verdict),
-  ...raft(verdict),
+/**
+ * Returns the warnings about a cluster: risks that do not make it unhealthy, and advice on alarms. Each is a
+ * sentence without a full stop.
+ */
+export const warningsOf = (verdict: HealthVerdict, context: WarningContext): readonly string[] => [
+  ...alarmWarnings(verdict),
+  ...quotaWarnings(verdict, context),
+  ...releaseWarnings(verdict, context),
+  ...plaintextWarnings(verdict),
+  ...raftWarnings(verdict),
 ]
 
-const alarms = (verdict: HealthVerdict): readonly string[] =>
+/** Warns of each alarm, with advice on how to clear it. */
+const alarmWarnings = (verdict: HealthVerdict): readonly string[] =>
   raisedIn(verdict).map(
     (raised) => `${raised.by} has raised ${describeAlarm(raised)}; ${alarmAdvice(raised.alarm)}`,
   )
 
-const space = ({ endpoints }: HealthVerdict, { quotaBytes }: WarnedOf): readonly string[] =>
+/** Warns of each database that is near its quota, unless it has already raised NOSPACE. */
+const quotaWarnings = ({ endpoints }: HealthVerdict, { quotaBytes }: WarningContext): readonly string[] =>
   endpoints.flatMap(({ name, endpoint, dbSize, dbSizeQuota, alarms: raised }) => {
     const quota = dbSizeQuota ?? quotaBytes
     if (quota === undefined || !isNearQuota(dbSize, quota) || raised.includes('NOSPACE')) return []
@@ -101,13 +110,19 @@ const space = ({ endpoints }: HealthVerdict, { quotaBytes }: WarnedOf): readonly
     ]
   })
 
-const releases = ({ endpoints }: HealthVerdict, { adviceOnRelease }: WarnedOf): readonly string[] => {
+/** Warns once of each running release that has known problems. */
+const releaseWarnings = (
+  { endpoints }: HealthVerdict,
+  { adviceOnRelease }: WarningContext,
+): readonly string[] => {
   const versions = new Set(endpoints.map(({ version }) => version).filter((version) => version !== ''))
   return [...versions].flatMap((version) => adviceOnRelease(version) ?? [])
 }
 
-/** What a member advertises; a listener that it does not advertise cannot be seen from there. */
-const plaintext = ({ members }: HealthVerdict): readonly string[] =>
+/**
+ * Warns of members that advertise a client URL without TLS. Listeners that are not advertised go unnoticed.
+ */
+const plaintextWarnings = ({ members }: HealthVerdict): readonly string[] =>
   members.flatMap(({ name, clientUrls }) => {
     const urls = clientUrls.filter((url) => url.startsWith('http://'))
     return urls.length === 0
@@ -117,7 +132,8 @@ const plaintext = ({ members }: HealthVerdict): readonly string[] =>
         ]
   })
 
-const raft = ({ atOdds = [], downgradeTo }: HealthVerdict): readonly string[] => [
+/** Warns of members that a restart would give old members, and of an enabled downgrade. */
+const raftWarnings = ({ atOdds = [], downgradeTo }: HealthVerdict): readonly string[] => [
   ...atOdds.flatMap(({ member, works, says }) =>
     works === 'until-restart' ? [`${member} ${says}: to prevent that, run deploy before you restart it`] : [],
   ),

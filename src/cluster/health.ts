@@ -9,16 +9,16 @@ import {
 import { type Divergence, DIVERGED_NEXT } from './divergence.js'
 import type { AtOdds } from './raft-members.js'
 
-/** One endpoint as it answered, in etcd's words. */
+/** The health and status of one endpoint, as etcd reported them. */
 export interface EndpointHealth {
   readonly endpoint: string
   readonly name: string
-  /** Lower-case hex without leading zeros; empty where it did not answer. */
+  /** Lower-case hex without leading zeros; empty if it did not answer. */
   readonly memberId: string
   readonly healthy: boolean
-  /** etcdctl's own duration text, e.g. "2.210885ms"; empty where it gave none. */
+  /** etcdctl's own duration text, e.g. "2.210885ms"; empty if it gave none. */
   readonly took: string
-  /** The same in milliseconds; undefined where it gave none. */
+  /** `took` in milliseconds; undefined if etcdctl gave none. */
   readonly tookMs: number | undefined
   readonly isLeader: boolean
   readonly isLearner: boolean
@@ -29,15 +29,16 @@ export interface EndpointHealth {
   readonly raftTerm: string
   readonly raftIndex: string
   readonly alarms: readonly string[]
-  /** Why it is unhealthy; empty where healthy. */
+  /** The reason why it is unhealthy; empty if healthy. */
   readonly error: string
-  /** It is unhealthy for another reason than an alarm: whoever raised one, or suffers from it, runs well itself. */
+  /** True if it is unhealthy for another reason than an alarm. A member under an alarm still runs. */
   readonly down: boolean
 }
 
 /**
- * What a cluster is sick of, by which advice is chosen. `down`: an endpoint does not answer, or not well; `authentication` and `tls`: etcd
- * refuses who asks, or its connection; `status` and `unread`: something is not told; `raft`: a member works with old members.
+ * The kind of a health problem, which selects the advice. `down`: an endpoint does not answer, or is
+ * unhealthy. `authentication` and `tls`: etcd rejects the client or its connection. `status` and `unread`: an
+ * answer is missing. `raft`: a member works with old members.
  */
 export type ProblemKind =
   | 'endpoints'
@@ -61,11 +62,11 @@ export interface HealthProblem {
   readonly text: string
 }
 
-/** The same kind for each. */
+/** Turns sentences into problems of one kind. */
 export const problemsOf = (kind: ProblemKind, texts: readonly string[]): readonly HealthProblem[] =>
   texts.map((text) => ({ kind, text }))
 
-/** What people read of them. */
+/** Returns the sentences of some problems. */
 export const textsOf = (problems: readonly HealthProblem[]): readonly string[] =>
   problems.map(({ text }) => text)
 
@@ -76,35 +77,41 @@ export interface HealthVerdict {
   readonly endpoints: readonly EndpointHealth[]
   /** Every reason why the cluster is not healthy; empty when healthy. */
   readonly problems: readonly HealthProblem[]
-  /** What is worth a word but makes nothing unhealthy; absent where there is nothing. */
+  /** Remarks that do not make the cluster unhealthy; absent if there are none. */
   readonly notes?: readonly string[]
   readonly clusterId: string
-  /** Member id of the agreed leader; empty where there is none. */
+  /** Member ID of the agreed leader; empty if there is none. */
   readonly leader: string
-  /** Lowest version any endpoint serves; empty where none answered. */
+  /** Lowest version any endpoint serves; empty if none answered. */
   readonly version: string
   readonly members: readonly MemberListed[]
-  /** Absent where none is raised, or none can be told. */
+  /** Raised alarms; absent if there are none, or they could not be read. */
   readonly alarms?: readonly AlarmEntry[]
-  /** Its members hold different data; absent where that is not known. */
+  /** Proof that members hold different data; absent if none was found. */
   readonly divergence?: Divergence
-  /** Members whose raft is at odds with the member list, now or after their next restart; absent: none is known to be. */
+  /**
+   * Members whose raft is at odds with the member list, now or after their next restart; absent: none is
+   * known to be.
+   */
   readonly atOdds?: readonly AtOdds[]
-  /** X.Y.Z that the cluster was told to go back to (`etcdctl downgrade enable`); absent: it was not. */
+  /** The target (X.Y.Z) of `etcdctl downgrade enable`; absent if no downgrade is enabled. */
   readonly downgradeTo?: string
 }
 
-interface AlarmWords {
-  /** What it means, a clause. */
+interface AlarmTexts {
+  /** The meaning of the alarm, as a clause. */
   readonly meaning: string
-  /** The same where it names no member. */
-  readonly ofNobody?: string
-  /** What to do, a clause, in the order that works. */
+  /** The meaning if the alarm names no member. */
+  readonly meaningWithoutMember?: string
+  /** The advice, as a clause. */
   readonly next: string
 }
 
-/** As tried on real clusters; any other order is refused, or raises the alarm anew with the next write. */
-const WORDS: Readonly<Record<string, AlarmWords>> = {
+/**
+ * Texts by alarm. The steps were tried on real clusters: any other order is refused, or the next write raises
+ * the alarm again.
+ */
+const ALARM_TEXTS: Readonly<Record<string, AlarmTexts>> = {
   NOSPACE: {
     meaning: 'its database has reached the quota and the cluster accepts no writes',
     next:
@@ -115,42 +122,47 @@ const WORDS: Readonly<Record<string, AlarmWords>> = {
   },
   CORRUPT: {
     meaning: 'its data differs from that of the other members',
-    ofNobody: 'the data of its members differs, and etcd does not know which copy is right',
+    meaningWithoutMember: 'the data of its members differs, and etcd does not know which copy is right',
     next: DIVERGED_NEXT,
   },
 }
 
-/** What an alarm means; empty for one that is not known. */
+/** Returns the meaning of an alarm as a clause, or an empty string for an unknown alarm. */
 export const alarmMeaning = ({ alarm, memberId }: AlarmEntry): string => {
-  const { meaning = '', ofNobody = meaning } = WORDS[alarm] ?? {}
-  return memberId === '' ? ofNobody : meaning
+  const { meaning = '', meaningWithoutMember = meaning } = ALARM_TEXTS[alarm] ?? {}
+  return memberId === '' ? meaningWithoutMember : meaning
 }
 
-/** "the alarm CORRUPT: its data differs from ...". */
+/** Describes an alarm: "the alarm CORRUPT: its data differs from ...". */
 export const describeAlarm = (entry: AlarmEntry): string =>
   [`the alarm ${entry.alarm}`, alarmMeaning(entry)].filter(Boolean).join(': ')
 
-/** What to do about an alarm. */
+/** Returns advice on how to clear an alarm, as a clause. */
 export const alarmAdvice = (alarm: string): string =>
-  WORDS[alarm]?.next ??
+  ALARM_TEXTS[alarm]?.next ??
   'look at the journal of that member, and run etcdctl alarm disarm once the cause is gone'
 
 /**
- * Alarms in what members complain of in their status: `memberID:11417610130673999598 alarm:NOSPACE`; protobuf's text form, whose blanks
- * are not fixed (server/etcdserver/api/v3rpc/maintenance.go Status). Every member tells those of all: each of them once, ordered. A check for
- * corruption that knows of no culprit names member 0 (server/etcdserver/corrupt.go, 3.4.23, 3.5.7), which that form leaves out: `alarm:CORRUPT`.
+ * Parses the alarms in the errors of members' statuses. Every member reports the alarms of all, so the result
+ * is deduplicated and sorted.
+ *
+ * An alarm reads `memberID:11417610130673999598 alarm:NOSPACE`, in protobuf's text form, whose spacing varies
+ * (server/etcdserver/api/v3rpc/maintenance.go Status). A corruption check without a culprit names member 0
+ * (server/etcdserver/corrupt.go, 3.4.23, 3.5.7), which that form leaves out: `alarm:CORRUPT`.
  */
 export const alarmsOf = (errors: readonly string[]): readonly AlarmEntry[] => [
   ...new Map(
     errors
-      .flatMap(alarmIn)
+      .flatMap(parseAlarm)
       .map((entry) => [`${entry.memberId} ${entry.alarm}`, entry] as const)
       .sort(([a], [b]) => (a < b ? -1 : 1)),
   ).values(),
 ]
 
-/** One whose kind protobuf does not know has its number. */
-const alarmIn = (text: string): readonly AlarmEntry[] => {
+/**
+ * Parses the alarm in one error of a status, if any. A kind that protobuf does not know appears as a number.
+ */
+const parseAlarm = (text: string): readonly AlarmEntry[] => {
   const alarm = /\balarm:\s{0,4}([A-Za-z]\w{0,63}|\d{1,9})/.exec(text)?.[1]
   const id = /\bmemberID:\s{0,4}(\d{1,20})/.exec(text)?.[1]
   if (alarm === undefined || alarm === 'NONE') return []
@@ -159,36 +171,39 @@ const alarmIn = (text: string): readonly AlarmEntry[] => {
 }
 
 export interface Agreement {
-  /** The one id that all agree on; empty where they do not, or none answered. */
+  /** The one ID that all agree on; empty if they do not, or none answered. */
   readonly clusterId: string
   readonly leader: string
   readonly problems: readonly HealthProblem[]
 }
 
-/** How sentences name an endpoint: its URL, with the member's name where the URL does not tell it. */
+/** Names an endpoint for messages: its URL, after the member's name if that is known. */
 export const describeEndpoint = ({ endpoint, name }: { endpoint: string; name: string }): string =>
   name === '' ? endpoint : `${name} (${endpoint})`
 
-/** Do all endpoints that answered see one leader, one cluster and one raft term, and the expected cluster at that? */
-export const agreementOf = (answers: ClusterAnswers, expectedClusterId: string): Agreement => {
+/**
+ * Checks that all answering endpoints agree on leader, cluster and raft term, and that the cluster is the
+ * expected one. Returns the agreed IDs and the problems.
+ */
+export const checkAgreement = (answers: ClusterAnswers, expectedClusterId: string): Agreement => {
   const seen = answers.endpoints.flatMap((from) =>
     from.status.ok ? [{ from, status: from.status.value }] : [],
   )
-  const without = seen.filter(({ status }) => status.leader === '')
-  const led = seen.filter(({ status }) => status.leader !== '')
-  const leaders = valuesOf(led, ({ leader }) => leader)
-  const clusters = valuesOf(seen, ({ clusterId }) => clusterId)
-  const terms = valuesOf(seen, ({ raftTerm }) => raftTerm)
+  const leaderless = seen.filter(({ status }) => status.leader === '')
+  const withLeader = seen.filter(({ status }) => status.leader !== '')
+  const leaders = endpointsByValue(withLeader, ({ leader }) => leader)
+  const clusters = endpointsByValue(seen, ({ clusterId }) => clusterId)
+  const terms = endpointsByValue(seen, ({ raftTerm }) => raftTerm)
   const clusterId =
-    single(clusters) ?? (seen.length === 0 && answers.members.ok ? answers.members.value.clusterId : '')
-  const leader = without.length === 0 ? (single(leaders) ?? '') : ''
+    agreedValue(clusters) ?? (seen.length === 0 && answers.members.ok ? answers.members.value.clusterId : '')
+  const leader = leaderless.length === 0 ? (agreedValue(leaders) ?? '') : ''
   return {
     clusterId,
     leader,
     problems: [
       ...problemsOf(
         'leader',
-        without.map(({ from }) => `${describeEndpoint(from)} sees no leader`),
+        leaderless.map(({ from }) => `${describeEndpoint(from)} sees no leader`),
       ),
       ...problemsOf('cluster', disagreement('do not belong to one cluster', clusters)),
       // Each cluster has a leader and a term of its own.
@@ -200,12 +215,13 @@ export const agreementOf = (answers: ClusterAnswers, expectedClusterId: string):
   }
 }
 
-/** Alarms by the member that raised them. */
+/** Returns a sentence for each alarm, which names the member that raised it. */
 export const alarmProblems = ({ alarms }: ClusterAnswers, listed: readonly MemberListed[]): string[] =>
   alarms.ok
-    ? alarms.value.map((entry) => `${raiserOf(entry, listed)} has raised ${describeAlarm(entry)}`)
+    ? alarms.value.map((entry) => `${describeRaiser(entry, listed)} has raised ${describeAlarm(entry)}`)
     : []
 
+/** Returns a sentence for each endpoint whose health check took longer than the limit. */
 export const latencyProblems = (
   endpoints: readonly EndpointHealth[],
   limitMs: number | undefined,
@@ -216,10 +232,13 @@ export const latencyProblems = (
       : [],
   )
 
-type Seen = { readonly from: EndpointAnswers; readonly status: StatusEntry }
+type EndpointStatus = { readonly from: EndpointAnswers; readonly status: StatusEntry }
 
-/** Each value with the endpoints that gave it. */
-const valuesOf = (seen: readonly Seen[], pick: (status: StatusEntry) => string): Map<string, string[]> => {
+/** Groups the endpoints by one value of their status. */
+const endpointsByValue = (
+  seen: readonly EndpointStatus[],
+  pick: (status: StatusEntry) => string,
+): Map<string, string[]> => {
   const values = new Map<string, string[]>()
   for (const { from, status } of seen) {
     const value = pick(status)
@@ -228,34 +247,41 @@ const valuesOf = (seen: readonly Seen[], pick: (status: StatusEntry) => string):
   return values
 }
 
-const single = (values: Map<string, string[]>): string | undefined =>
+/** Returns the value that all endpoints reported, or undefined unless there is exactly one. */
+const agreedValue = (values: Map<string, string[]>): string | undefined =>
   values.size === 1 ? [...values.keys()][0] : undefined
 
+/** Returns a sentence on which endpoint reported which value, or none if they agree. */
 const disagreement = (what: string, values: Map<string, string[]>): string[] => {
   if (values.size < 2) return []
   const sides = [...values].map(([value, endpoints]) => `${endpoints.join(', ')}: ${value || 'none'}`)
   return [`the endpoints ${what} (${sides.join('; ')})`]
 }
 
+/** Returns a sentence if the agreed leader is missing from the member list. */
 const unlistedLeader = (leader: string, { members }: ClusterAnswers): string[] =>
   leader !== '' && members.ok && !members.value.members.some(({ id }) => id === leader)
     ? [`the leader ${leader} is not in the member list`]
     : []
 
-/** Silent where nothing answered: that is said already, and says nothing about which cluster it is. */
-const wrongCluster = (clusterId: string, differing: number, expected: string): string[] =>
-  expected === '' || (clusterId === '' && differing === 0) || clusterId === expected
+/**
+ * Returns a sentence if the cluster ID is not the expected one. Returns none if no endpoint answered, which
+ * is reported elsewhere.
+ */
+const wrongCluster = (clusterId: string, clusterCount: number, expected: string): string[] =>
+  expected === '' || (clusterId === '' && clusterCount === 0) || clusterId === expected
     ? []
     : [`this is cluster ${clusterId || 'unclear'}, expected cluster ${expected}`]
 
-const raiserOf = ({ memberId }: AlarmEntry, listed: readonly MemberListed[]): string =>
+/** Names the member that raised an alarm, or "the cluster" if the alarm has none. */
+const describeRaiser = ({ memberId }: AlarmEntry, listed: readonly MemberListed[]): string =>
   memberId === '' ? 'the cluster' : `member ${listed.find(({ id }) => id === memberId)?.name || memberId}`
 
-/** As Go says it, and etcdctl after it (crypto/tls, crypto/x509); the kernel, where etcd ends a handshake at once. */
-const OF_TLS = /(?:tls|x509): |connection reset by peer/
+/** TLS errors of Go (crypto/tls, crypto/x509), and the kernel's error when etcd aborts a handshake. */
+const TLS_ERROR = /(?:tls|x509): |connection reset by peer/
 
-/** What an answer of etcd or etcdctl that is no good complains of; `otherwise` where its words tell nothing more. */
-export const kindOfAnswer = (said: string, otherwise: ProblemKind): ProblemKind => {
-  if (authenticationRefusal(said) !== undefined) return 'authentication'
-  return OF_TLS.test(said) ? 'tls' : otherwise
+/** Classifies an error of etcd or etcdctl as `authentication` or `tls`, or else returns `otherwise`. */
+export const classifyError = (message: string, otherwise: ProblemKind): ProblemKind => {
+  if (authenticationRefusal(message) !== undefined) return 'authentication'
+  return TLS_ERROR.test(message) ? 'tls' : otherwise
 }

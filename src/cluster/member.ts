@@ -1,4 +1,4 @@
-/** Where a host is reached over SSH. */
+/** The SSH login, address and port of a host. */
 export interface SshTarget {
   readonly user: string
   readonly host: string
@@ -9,7 +9,7 @@ export interface SshTarget {
 export interface Member {
   /** etcd's `--name`, unique in the cluster. */
   readonly name: string
-  /** What etcd listens on and advertises: IPv4, IPv6 (no brackets) or DNS name. */
+  /** The address that etcd listens on and advertises: IPv4, IPv6 (no brackets) or a DNS name. */
   readonly address: string
   /** `https://ADDRESS:CLIENT_PORT`, IPv6 in brackets. */
   readonly clientUrl: string
@@ -18,18 +18,18 @@ export interface Member {
   readonly ssh: SshTarget
 }
 
-/** How messages name a host: member name and the address it is reached at. */
+/** Names a member for messages, with its address unless the name contains it. */
 export const nameOf = (member: Member): string =>
   member.name.includes(member.address) ? member.name : `${member.name} (${member.address})`
 
-/** The host of a URL as connections take it: an IPv6 address without its brackets. */
+/** Removes the brackets of an IPv6 address from the hostname of a URL. */
 export const bareHost = (hostname: string): string => hostname.replace(/^\[|\]$/g, '')
 
-/** Is it an address, and no name? IPv6 without brackets. */
+/** Checks whether a host is an IP address (IPv6 without brackets) rather than a DNS name. */
 export const isAddress = (host: string): boolean => /^\d+(?:\.\d+){3}$/.test(host) || host.includes(':')
 
-/** Voters that have to be up for `voters` of them to take a write. */
+/** Returns how many of `voters` must be up for the cluster to accept writes. */
 export const quorumOf = (voters: number): number => Math.floor(voters / 2) + 1
 
-/** Voters that may be down while writes go on: 0 of 1 and 2, 1 of 3 and 4, 2 of 5. */
+/** Returns how many voters may be down while writes continue: 0 of 1 or 2, 1 of 3 or 4, 2 of 5. */
 export const toleranceOf = (voters: number): number => Math.max(0, voters - quorumOf(voters))

@@ -1,78 +1,81 @@
 import type { FileRole } from './places.js'
 import type { RaftMembersSeen } from './raft-members.js'
 
-/** What an etcd was started with, or would be, as far as it tells where its data is and where it listens. */
+/** The settings that an etcd was or would be started with, as far as they name its directories and URLs. */
 export interface EtcdStart {
-  /** From the program on; empty where a unit tells it. */
+  /** The command line, including the program; empty if `unitText` has it. */
   readonly argv: readonly string[]
-  /** Of a unit that does not run, with its drop-ins behind it. */
+  /** The text of a stopped unit, followed by its drop-ins. */
   readonly unitText?: string
-  /** Variables of places and URLs alone, by name: of the process, or of the environment files of the unit; absent: none. */
+  /** Variables for paths and URLs, from the process or the unit's environment files; absent if none. */
   readonly variables?: Readonly<Record<string, string>>
-  /** The file that it reads its settings from, in place of flags and variables: its lines of places and URLs alone, as written. */
+  /** The config file that replaces flags and variables, with only its lines for paths and URLs. */
   readonly config?: { readonly path: string; readonly lines: string }
-  /** What its relative paths begin at; absent where that is not known. */
+  /** The working directory, which relative paths start from; absent if unknown. */
   readonly folder?: string
 }
 
 /** An etcd process other than the main process that systemd named for our service a moment before. */
 export interface ForeignEtcdFact extends EtcdStart {
   readonly pid: number
-  /** systemd unit that it runs in, empty where none does. */
+  /** The systemd unit that it runs in; empty if none. */
   readonly unit: string
-  /** The container that it runs in, as its cgroup is called; absent where it runs in none. */
+  /** The cgroup name of its container; absent outside of containers. */
   readonly container?: string
-  /** It is not what that unit started: somebody did by hand. Absent: it is, or nobody knows. */
+  /** True if somebody started it manually, and not that unit. Absent if the unit did, or it is unknown. */
   readonly byHand?: boolean
 }
 
-/** What does not run, and is an etcd by its static pod or the data that its container mounts, or may be one by its unit, which then names a path that ends in /etcd. */
+/**
+ * An etcd that does not run: a static pod, a container that mounts etcd data, or a unit that names a path
+ * ending in /etcd. Such a unit may turn out to be something else.
+ */
 export interface DormantEtcdFact extends EtcdStart {
   readonly kind: 'unit' | 'manifest' | 'container'
   /** `etcd-main.service`, the path of the manifest, or the name of the container. */
   readonly name: string
-  /** `inactive`, `failed`, ...; empty for the others. */
+  /** A unit's state (`inactive`, `failed`, ...); empty for the other kinds. */
   readonly state: string
   /** systemd, or the kubelet, starts it at the next boot. */
   readonly enabled: boolean
-  /** Directories among its own that hold a member's data. */
+  /** The directories that it names and that hold a member's data. */
   readonly dataIn: readonly string[]
 }
 
 /** A directory with the data of a member that none of the etcds of its host explains. */
 export interface FoundDataFact {
   readonly dir: string
-  /** Who has the database in it open for itself; absent where nobody does. */
+  /** The process that has locked the database in it; absent if none has. */
   readonly holder?: { readonly pid: number; readonly command: string }
 }
 
 /** The mount that a directory is on. */
 export interface MountFact {
-  /** `MAJOR:MINOR` of the file system: two directories with the same share its room. */
+  /** `MAJOR:MINOR` of the file system. Directories on the same device share its space. */
   readonly device: string
   readonly point: string
-  /** As the kernel calls it: "ext4", "tmpfs", "nfs4", "fuse.sshfs". */
+  /** The kernel's name of the file system: "ext4", "tmpfs", "nfs4", "fuse.sshfs". */
   readonly type: string
   readonly noexec: boolean
 }
 
-/** A directory that somebody else than root could exchange names in, on the way to one of ours. */
+/** A directory on the path to one of ours that a user other than root can write to. */
 export interface ExposedFact {
-  /** Which one of ours. */
+  /** The directory of ours that it leads to. */
   readonly of: 'bin' | 'ca' | 'data' | 'wal' | 'unit' | 'state' | 'snapshot'
   readonly path: string
-  /** "drwxrwxr-x, owner etcd". */
+  /** Mode and owner: "drwxrwxr-x, owner etcd". */
   readonly how: string
-  /** It is `data-dir` or `wal-dir`, which have to be etcd's. */
+  /** True if it is `data-dir` or `wal-dir`, which the service user must own. */
   readonly isEtcds: boolean
 }
 
-/** The account of the service user, beyond that it exists. */
+/** Details of the service user's account. */
 export interface AccountFact {
   readonly uid: string
-  /** The first user with that id, by which files are shown; empty where it is not in /etc/passwd. */
+  /** The first user with that ID, who is shown as the owner of files; empty if it is not in /etc/passwd. */
   readonly nameOfUid: string
-  /** There is a group of the user's name. */
+  /** True if a group has the user's name. */
   readonly groupExists: boolean
 }
 
@@ -81,28 +84,31 @@ export interface FileFact {
   /** Octal without leading zero: "600". */
   readonly mode: string
   readonly owner: string
-  /** Text of public files; private keys are never read: empty there. */
+  /** The text of a public file. Empty for private keys, which are never read. */
   readonly text: string
 }
 
-/** A file, and where it is. */
+/** A file with its path. */
 export interface PlacedFile extends FileFact {
   readonly path: string
 }
 
 export interface DirectoryFact {
   readonly exists: boolean
-  /** Holds nothing but `lost+found` and our own bootstrap marker; true where it does not exist. */
+  /** True if it is missing, or holds only `lost+found` and files that this action left or set aside. */
   readonly empty: boolean
   readonly mode: string
   readonly owner: string
-  /** Writable for root: false on a read-only file system. Where it does not exist: of its nearest parent that does. */
+  /**
+   * True if root can write there, so false on a read-only file system. The nearest parent counts if it is
+   * missing.
+   */
   readonly writable: boolean
-  /** Free space in bytes, of the nearest parent where it does not exist. */
+  /** Free space in bytes. The nearest parent counts if the directory is missing. */
   readonly availableBytes: number
-  /** The same in inodes; absent where the file system does not count them. */
+  /** Free inodes; absent if the file system does not count them. */
   readonly availableInodes?: number
-  /** What it is on; absent where that is not known. */
+  /** The mount that it is on; absent if unknown. */
   readonly mount?: MountFact
 }
 
@@ -115,18 +121,21 @@ export interface ServiceFact {
   readonly result: string
   readonly mainPid: number
   readonly restarts: number
-  /** `enabled`, `disabled`, empty where there is no unit. */
+  /** `enabled`, `disabled`, empty if there is no unit. */
   readonly unitFileState: string
   /** The file on disk is newer than what systemd has loaded. */
   readonly needsReload: boolean
   /**
-   * What systemd refused the last start for, before any process of it was there: an `Assert...=` of the unit that did not hold, or a
-   * `Condition...=`. Absent: it did not.
+   * The kind of check, `Assert...=` or `Condition...=`, that made systemd refuse the last start before any
+   * process ran. Absent if it did not refuse.
    */
   readonly startRefused?: 'assert' | 'condition'
-  /** Since when it does not run, as systemd writes it: "Thu 2026-11-26 06:02:30 UTC". Absent: it runs, or never did since the host booted. */
+  /**
+   * The time when it stopped, as systemd writes it: "Thu 2026-11-26 06:02:30 UTC". Absent if it runs, or has
+   * not run since the host booted.
+   */
   readonly downSince?: string
-  /** Files in `NAME.service.d` that change what the unit says; absent where there are none. */
+  /** Files in `NAME.service.d` that override the unit; absent if there are none. */
   readonly dropIns?: readonly string[]
   /** `/etc/systemd/system/NAME.service` as it is on disk. */
   readonly unit: FileFact | undefined
@@ -138,61 +147,71 @@ export interface ProcessFact {
   /** SHA-256 of `/proc/PID/exe`. */
   readonly exeSha256: string
   readonly argv: readonly string[]
-  /** The CA file was changed after this process had read it, which it does once, at its start; absent where it is not known. */
+  /**
+   * True if the CA file changed after the process started, the only time that it reads it. Absent if unknown.
+   */
   readonly caChangedSince?: boolean
 }
 
 export interface BinaryFact {
-  /** Of etcd alone, as what runs is compared with it; `-` for its tools. */
+  /** The digest of etcd, to compare the running process with; `-` for etcdctl and etcdutl. */
   readonly sha256: string
-  /** X.Y.Z as the binary itself prints it; empty where it does not run. */
+  /** X.Y.Z as the binary itself prints it; empty if it does not run. */
   readonly version: string
 }
 
-/** A listening TCP socket on one of the ports we care for. */
+/** A listening TCP socket on one of the member's ports. */
 export interface ListenerFact {
   readonly port: number
   readonly pid: number
-  /** Command name of the process, empty where unknown. */
+  /** Command name of the process, empty if unknown. */
   readonly command: string
 }
 
 /**
- * One place that has a say in the environment of etcd. `manager`: systemd's own, for all services. `passed`: of systemd's first
- * process, named in PassEnvironment=. `unit`: Environment= of a unit or drop-in. `file`: in an EnvironmentFile=. `process`: what the
- * running process was given. `reset`: an empty setting. `unset`: UnsetEnvironment=. `start`: ExecStart= of a drop-in.
- * `missing`: an EnvironmentFile= that has to be there and is not.
+ * One setting that affects etcd's environment. The kinds are:
+ * - `manager`: systemd's environment for all services.
+ * - `passed`: a variable of PID 1 that PassEnvironment= names.
+ * - `unit`: Environment= of a unit or drop-in.
+ * - `file`: a line of an EnvironmentFile=.
+ * - `process`: a variable of the running process.
+ * - `reset`: an empty setting.
+ * - `unset`: UnsetEnvironment=.
+ * - `start`: ExecStart= of a drop-in.
+ * - `missing`: a required EnvironmentFile= that does not exist.
  */
 export interface EnvironmentRow {
   readonly kind: 'manager' | 'passed' | 'unit' | 'file' | 'process' | 'reset' | 'unset' | 'start' | 'missing'
   /** Absent for `manager` and `process`. */
   readonly file?: string
-  /** From 1. */
+  /** The line number, from 1. */
   readonly line?: number
-  /** The unit or drop-in that names this file; absent where it is that itself. */
+  /** The unit or drop-in that sets the variable or names the file; may be absent if that is `file` itself. */
   readonly by?: string
-  /** As it is written there: one `NAME=VALUE`, quoted as that kind of file quotes. */
+  /** One `NAME=VALUE` as written, with the quoting of that kind of file. */
   readonly text: string
   /** The value may be secret and was not read: empty in `text`. */
   readonly hidden: boolean
 }
 
-/** Variables that etcd, or Go in it, takes notice of; no other one is read. Proxies come without user and password. */
+/**
+ * The variables that affect etcd or its Go runtime. No others are read. Proxy URLs have no user and password.
+ */
 export interface EnvironmentFact {
-  /** In the order in which systemd reads them. */
+  /** The configured settings, in the order in which systemd reads them. */
   readonly given: readonly EnvironmentRow[]
-  /** Absent where no process runs, or it could not be looked at. */
+  /** The variables of the running process; absent if none runs, or it could not be read. */
   readonly process?: readonly EnvironmentRow[]
 }
 
-/** What a TLS client sees at a member's client URL, or at its peer URL where it serves no clients yet. */
+/** The result of a TLS handshake at a member's client URL, or at its peer URL if it serves no clients yet. */
 export type WireFact =
   /** A certificate with this serial number, lower-case hex without leading zeros. */
   | { readonly kind: 'served'; readonly serial: string }
-  /** The member itself breaks every handshake off: its key and certificate are no pair, or cannot be read. */
+  /** The member aborts every handshake: its key and certificate do not match, or cannot be read. */
   | { readonly kind: 'broken' }
 
-/** Which member of which cluster a log is of; ids in lower-case hex without leading zeros. */
+/** The cluster and the member that a WAL belongs to. IDs are lower-case hex without leading zeros. */
 export interface DataIdentity {
   readonly clusterId: string
   readonly memberId: string
@@ -206,7 +225,9 @@ export interface HostObserved {
   readonly init: string
   /** `uname -m`. */
   readonly machine: string
-  /** Host clock minus runner clock, milliseconds, and how far off that estimate may be (half the round trip). */
+  /**
+   * Host clock minus runner clock, milliseconds, and how far off that estimate may be (half the round trip).
+   */
   readonly clockSkewMs: number
   readonly clockErrorMs: number
   readonly service: ServiceFact
@@ -216,69 +237,81 @@ export interface HostObserved {
     readonly etcdctl?: BinaryFact
     readonly etcdutl?: BinaryFact
   }
-  /** The files that etcd is to find, by role. */
+  /** etcd's TLS files, by role. */
   readonly files: Readonly<Record<FileRole, PlacedFile | undefined>>
   readonly dataDir: DirectoryFact
   /** The data directory holds an etcd member (a WAL), wherever `wal-dir` puts it. */
   readonly hasMemberData: boolean
-  /** Directories that its unit names, and that hold data; absent where its service runs, or has no unit. */
+  /** Directories that its unit names, and that hold data; absent if its service runs, or has no unit. */
   readonly unitHolds?: readonly string[]
-  /** Whose data it is, as its log tells; absent where there is none, or it cannot be read. */
+  /** The cluster and member that the data belongs to; absent if the WAL is missing or unreadable. */
   readonly dataOf?: DataIdentity
-  /** etcd ended for its log or its database, and said so in these words; absent: it did not. */
+  /** etcd's error if it exited because its WAL or database is damaged. */
   readonly damaged?: string
   /**
-   * Of the newest raft snapshot that the member has made: the term and the index of the last entry in it, decimal text. Both were
-   * committed then. Absent: it has made none, or there is no member.
+   * Term and index of the last entry in the member's newest raft snapshot, as decimal text. That entry was
+   * committed. Absent if there is no snapshot or no member.
    */
   readonly raftSnapshot?: { readonly term: string; readonly index: string }
-  /** A path of its data that the user of its service cannot read or write, so that etcd cannot start; absent: none is, or it serves. */
+  /**
+   * A data path that the service user cannot read or write, so that etcd cannot start. Absent if there is
+   * none, or the member serves.
+   */
   readonly locked?: { readonly path: string; readonly user: string; readonly owner: string }
-  /** Addresses of the host; absent where its member serves, or has no data, or nobody can tell. */
+  /** The host's IP addresses; absent if its member serves or has no data, or they could not be read. */
   readonly addresses?: readonly string[]
-  /** Which members its raft works with, to be judged by `worksWithListed`. Absent: it is not of 3.6, holds no data, or nothing tells it. */
+  /**
+   * The members that its raft works with, for `worksWithListed`. Absent if it is not on 3.6, has no data, or
+   * they are unknown.
+   */
   readonly raftMembers?: RaftMembersSeen
-  /** undefined where `wal-dir` is not set. */
+  /** undefined if `wal-dir` is not set. */
   readonly walDir: DirectoryFact | undefined
   readonly binDir: DirectoryFact
   readonly caDir: DirectoryFact
   readonly unitDir: DirectoryFact
   readonly tempDir: DirectoryFact
-  /** Our own notes; absent where it was not looked at. */
+  /** The action's state folder; absent if it was not read. */
   readonly stateDir?: DirectoryFact
-  /** Absent where no snapshot is ever taken. */
+  /** Absent if no snapshot is ever taken. */
   readonly snapshotDir?: DirectoryFact
-  /** Mount points at `data-dir` or `wal-dir`, or above them, that /etc/fstab has, and where nothing is mounted; absent: none. */
+  /**
+   * Mount points in /etc/fstab, at or above `data-dir` or `wal-dir`, that are not mounted; absent if none.
+   */
   readonly unmounted?: readonly string[]
-  /** Ways to our directories that are not root's alone; absent where all are. */
+  /** Directories on our paths that users other than root can write to; absent if none. */
   readonly exposed?: readonly ExposedFact[]
   /** The service user exists. */
   readonly userExists: boolean
-  /** Absent where it does not, or nothing more is known of it. */
+  /** The service user's account; absent if it does not exist, or no details are known. */
   readonly account?: AccountFact
   readonly listeners: readonly ListenerFact[]
   readonly foreignEtcd: readonly ForeignEtcdFact[]
   /** Etcds that do not run; absent: none. */
   readonly dormantEtcd?: readonly DormantEtcdFact[]
-  /** Absent: none. */
+  /** Data of other etcds in the usual places; absent if none. */
   readonly foundData?: readonly FoundDataFact[]
-  /** Text of the marker that a bootstrap of ours left and did not yet confirm; undefined: none. */
+  /** The text of the marker of an unfinished bootstrap; undefined if there is none. */
   readonly bootstrapMarker: string | undefined
   /**
-   * A run of ours has enabled a downgrade of the cluster, so that members save raft snapshots, and its end was not noted: it may be enabled still.
-   * Absent: no.
+   * True if an earlier run enabled a downgrade to make members save raft snapshots, and did not record that
+   * it cancelled it. The downgrade may still be enabled.
    */
   readonly downgradeNote?: true
-  /** A change of this member is neither confirmed nor taken back: a run died, or works on it. Absent: no. */
+  /**
+   * True if a change of this member is neither confirmed nor reverted: a run died, or is still working on it.
+   */
   readonly unconfirmed?: boolean
-  /** Absent where its member does not run, or nothing can be told of it. */
+  /** The certificate that the member serves; absent if it does not run, or could not be checked. */
   readonly wire?: WireFact
-  /** Addresses of its connections that other members reject, as its certificate lacks them; absent: none, or nobody looked. */
+  /**
+   * Source addresses that other members reject because its certificate lacks them; absent if none is known.
+   */
   readonly rejectedFrom?: readonly string[]
-  /** What etcd said of its key and certificate when it ended for them, one clause; absent where it runs, or ended otherwise. */
+  /** etcd's error, as a clause, if it exited because of its key or certificate. */
   readonly pairRefused?: string
-  /** Absent where it was not asked for. */
+  /** etcd's environment; absent if it was not read. */
   readonly environment?: EnvironmentFact
-  /** Ids of members to which its member has a live connection of its own; absent where it does not tell. */
+  /** IDs of the members that this one has a live connection to; absent if it does not report them. */
   readonly peers?: readonly string[]
 }

@@ -2,42 +2,46 @@ import type { MemberListed } from './answers.js'
 import type { Divergence } from './divergence.js'
 import type { DataIdentity, HostObserved } from './observed-host.js'
 
-/** Can `from` open a TCP connection to the peer address of `to`? */
+/** The result of a TCP connection from the host `from` to the peer address of `to`. */
 export interface PeerLink {
   readonly from: string
   readonly to: string
   /**
-   * `probed`: our own short-lived listener on that host answered, so the way is open and the port was free.
-   * `reached`: somebody else answered. `refused`: the host answered that nobody listens, so the way is open.
+   * `probed`: our temporary listener answered, so the route is open and the port was free. `reached`: another
+   * process answered. `refused`: nothing listens, but the route is open.
    */
   readonly outcome: 'probed' | 'reached' | 'refused' | 'failed' | 'not-checked'
-  /** Why, for `failed` and `not-checked`. */
+  /** The cause, for `failed` and `not-checked`. */
   readonly reason: string
 }
 
-/** What a running cluster says of itself; undefined in Observed where none answered. */
+/** A running cluster as its members report it. */
 export interface ClusterObserved {
   readonly clusterId: string
   readonly members: readonly MemberListed[]
-  /** Hosts whose etcd is in a cluster with another id than this one, which most of them name. */
+  /** Hosts whose etcd reports another cluster ID than most do. */
   readonly elsewhere?: readonly { readonly member: string; readonly clusterId: string }[]
-  /** What each member that answers says of itself; absent where none was asked. */
+  /** The status of each member that returned one; absent if none did. */
   readonly statuses?: readonly MemberStatus[]
-  /** Ids of members on no host that was looked at, which answer another one at their client URL; absent: none. */
+  /**
+   * IDs of members that are on none of the observed hosts, but answer at their client URL; absent if none.
+   */
   readonly answering?: readonly string[]
-  /** Its members hold different data; absent where that is not known. */
+  /** Proof that members hold different data; absent if none was found. */
   readonly divergence?: Divergence
-  /** Why it is not known whether they do, one clause; absent where it is, or where nothing made it doubtful. */
+  /**
+   * The reason why the data could not be compared, as a clause; absent if it could, or there was no doubt.
+   */
   readonly dataUnknown?: string
-  /** As the members that answer tell; absent: none is raised. */
+  /** The alarms that members report; absent if none is raised. */
   readonly alarms?: readonly { readonly memberId: string; readonly alarm: string }[]
 }
 
-/** Members whose certificate etcd's authentication does not let do what a roll needs. */
+/** Members whose certificate lacks the permissions in etcd that a roll needs. */
 export interface AccessRefused {
-  /** Names; they have certificates of one name. */
+  /** Names of members whose certificates share one common name. */
   readonly members: readonly string[]
-  /** Common name (CN) of those certificates; empty where it is not known. */
+  /** Common name (CN) of those certificates; empty if it is not known. */
   readonly user: string
   /** etcd's own words. */
   readonly reason: string
@@ -50,7 +54,7 @@ export interface SilentMember {
   readonly reason: string
 }
 
-/** A member as it answers for itself. */
+/** The status that a member reports. */
 export interface MemberStatus {
   /** Name in `hosts`. */
   readonly member: string
@@ -59,81 +63,83 @@ export interface MemberStatus {
   /** X.Y.Z of its data; empty before 3.6. */
   readonly storageVersion: string
   readonly isLeader: boolean
-  /** Bytes of its database; absent where it was not told. */
+  /** The size of its database in bytes; absent if not reported. */
   readonly dbSize?: number
-  /** Bytes of it that hold something; absent where it was not told. */
+  /** The bytes of its database that are in use; absent if not reported. */
   readonly dbSizeInUse?: number
-  /** The newest revision that it has, decimal text; absent where it was not told. */
+  /** The member's newest revision, as decimal text; absent if not reported. */
   readonly revision?: string
-  /** X.Y.Z that the cluster was told to go back to (`etcdctl downgrade enable`); absent where it was not, and before 3.6. */
+  /** The target (X.Y.Z) of `etcdctl downgrade enable`; absent if no downgrade is enabled, and before 3.6. */
   readonly downgradeTo?: string
-  /** How far the log is committed as it knows, decimal text; absent where it sees no leader, and may know less than the cluster has. */
+  /**
+   * Term and commit index, as decimal text. Absent if the member sees no leader, and so may be out of date.
+   */
   readonly raft?: { readonly term: string; readonly index: string }
 }
 
-/** What etcd's own tool finds of the v2 API's data on the disks of a member; 3.6 does not start on any. */
+/** The result of the check for v2 API data on a member's disks. etcd 3.6 does not start if there is any. */
 export interface V2Fact {
   readonly member: string
   /**
-   * `none`: neither in the store nor in the log. `unread-log`: none in the store, and the tool of this release does not read the
-   * log. `found`: there is some. `unknown`: the tool could not tell.
+   * `none`: no v2 data in the store or the log. `unread-log`: none in the store, but this release's tool does
+   * not read the log. `found`: there is some. `unknown`: the check failed.
    */
   readonly kind: 'none' | 'unread-log' | 'found' | 'unknown'
-  /** What the tool said, one clause; empty for `none`. */
+  /** The tool's message, as a clause; empty for `none`. */
   readonly reason: string
 }
 
-/** The members that the database of one of them lists: etcd 3.6 starts with these. */
+/** The member list in one member's database, which etcd 3.6 starts with. */
 export interface MemberRows {
   readonly member: string
-  /** None: they could not be read. */
+  /** Empty if the database could not be read. */
   readonly rows: readonly MemberListed[]
 }
 
-/** What matters for some upgrades alone, and is only looked at where those are on the way. */
+/** Facts that are read only if an upgrade that needs them lies ahead. */
 export interface UpgradeFacts {
-  /** From 3.4 to 3.5: authentication is switched on. Absent: nobody can tell. */
+  /** Whether authentication is on, for an upgrade from 3.4 to 3.5; absent if unknown. */
   readonly authentication?: boolean
-  /** From 3.5 to 3.6: of every member that runs 3.5, and of those of 3.4 that have any. */
+  /** The v2 check of each 3.5 member, and of 3.4 members that have v2 data, for an upgrade to 3.6. */
   readonly v2?: readonly V2Fact[]
-  /** From 3.5 to 3.6: of every member that runs 3.5. */
+  /** The stored member list of each 3.5 member, for an upgrade to 3.6. */
   readonly rows?: readonly MemberRows[]
 }
 
-/** What a member holds of a cluster that has no quorum, as its disk tells, whether it runs or not. */
+/** The state of one member of a cluster without a quorum, read from its disk whether it runs or not. */
 export interface OfflineData {
   readonly member: string
-  /** Whose data they are. */
+  /** The cluster and the member that the data belongs to. */
   readonly of: DataIdentity
-  /** The last entry of its log, decimal text; absent where it could not be found. */
+  /** The last entry of its log, decimal text; absent if it could not be found. */
   readonly last?: { readonly term: string; readonly index: string }
-  /** The newest revision of its keys, decimal text; absent where it was not told. */
+  /** The newest revision of its keys, as decimal text; absent if it could not be read. */
   readonly revision?: string
-  /** Of its cluster, as far as it knew; none where that could not be found. */
+  /** The member list that it last knew; empty if that could not be read. */
   readonly members: readonly MemberListed[]
-  /** Ids of members that have been up, by its log; absent: it tells of none. */
+  /** IDs of members that have been up, according to its log; absent if it names none. */
   readonly published?: readonly string[]
-  /** Who may be a member besides, as its data contradict themselves; absent: nobody. */
+  /** Further possible members, if its data is contradictory; absent if none. */
   readonly perhaps?: readonly MemberListed[]
-  /** Ids of those that are on no host that was looked at, and whose peer address answers all the same; absent: none. */
+  /** IDs of members that are on none of the observed hosts, but answer at their peer URL; absent if none. */
   readonly answering?: readonly string[]
 }
 
-/** The world as it was a moment ago. */
+/** The hosts and the cluster as they were a moment ago. */
 export interface Observed {
   readonly hosts: readonly HostObserved[]
   readonly links: readonly PeerLink[]
   readonly cluster: ClusterObserved | undefined
-  /** Members whose service is up and whose etcd told nothing when it was asked, with why; absent: none. */
+  /** Members whose service is active but whose etcd did not answer, with the reason; absent if none. */
   readonly silent?: readonly SilentMember[]
-  /** Absent: authentication is switched off, or lets every certificate do all. */
+  /** Certificates that lack the role root; absent if none does, or authentication is off. */
   readonly refused?: readonly AccessRefused[]
-  /** Absent where no such upgrade is asked for. */
+  /** Facts for a minor upgrade; absent unless one that needs them is requested. */
   readonly upgrade?: UpgradeFacts
-  /** Absent where there is a quorum, or no cluster yet. */
+  /** The members' data after a loss of quorum; absent if there is a quorum, or no cluster yet. */
   readonly remains?: readonly OfflineData[]
 }
 
-/** A cluster in a sentence: "cluster 8149bcdbc6aad324", and in words where its id is not known. */
+/** Names a cluster for messages: "cluster 8149bcdbc6aad324", or "a cluster of unknown id". */
 export const clusterNamed = (id: string | undefined): string =>
   id === undefined || id === '' ? 'a cluster of unknown id' : `cluster ${id}`

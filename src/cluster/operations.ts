@@ -1,4 +1,6 @@
-/** What a user may have done, and how far each may go. `plan`: it is only said what would be done, so it is of what changes hosts. */
+/**
+ * The operations and their modes. Those that change hosts have `plan`, which only shows what would be done.
+ */
 export interface Modes {
   readonly deploy: 'plan' | 'do'
   readonly health: 'do'
@@ -9,21 +11,21 @@ export interface Modes {
 export type Operation = keyof Modes
 export type Mode = Modes[Operation]
 
-/** What an operation needs of its inputs and of the hosts, and what its end tells. */
+/** An operation's requirements of inputs and hosts, and the contents of its result. */
 export interface OperationNeeds {
-  /** Which hosts have to be reached: every one, or whichever can be. */
+  /** The hosts that must be reached: all, or as many as possible. */
   readonly hosts: 'all' | 'reachable'
-  /** It may be given endpoints, to be asked from the runner, in place of hosts. */
+  /** True if it accepts `endpoints`, which are asked from the runner, instead of `hosts`. */
   readonly endpoints: boolean
-  /** A lock on every host while it is done; none while it is only planned. */
+  /** True if it locks every host. Its plan takes no locks. */
   readonly locks: boolean
-  /** `ca-cert`, and `ca-key` where it is done: it signs. */
+  /** True if it signs certificates, and so needs `ca-cert` and, except for a plan, `ca-key`. */
   readonly ca: boolean
-  /** It makes members what the inputs say, so what is asked for them is judged before any connection. */
+  /** True if it configures members, so that their settings are validated before any connection. */
   readonly shapesMembers: boolean
-  /** Its end says whether hosts were changed. */
+  /** True if its result reports whether hosts were changed. */
   readonly tellsChange: boolean
-  /** It ends with the verdict on the health of every endpoint. */
+  /** True if it ends with a health verdict on every endpoint. */
   readonly judgesHealth: boolean
 }
 
@@ -46,7 +48,7 @@ export const OPERATIONS: Readonly<Record<Operation, OperationNeeds>> = {
     tellsChange: false,
     judgesHealth: true,
   },
-  // Where a member is down, a backup is wanted all the more.
+  // A backup matters even more when a member is down.
   backup: {
     hosts: 'reachable',
     endpoints: false,
@@ -67,13 +69,13 @@ export const OPERATIONS: Readonly<Record<Operation, OperationNeeds>> = {
   },
 }
 
-/** An operation, and how far it goes. */
+/** An operation and its mode. */
 export interface Asked {
   readonly operation: Operation
   readonly mode: Mode
 }
 
-/** The words of the input `operation`: an operation and its mode in one, as reports and sentences have it too. */
+/** The values of the input `operation`. Each names an operation and a mode, also in reports and messages. */
 export const OPERATION_WORDS = [
   'deploy',
   'plan',
@@ -95,25 +97,29 @@ const WORDS: Readonly<Record<OperationWord, Asked>> = {
   'plan-defrag': { operation: 'defrag', mode: 'plan' },
 }
 
+/** Checks whether a text is a valid value of the input `operation`. */
 export const isOperationWord = (text: string): text is OperationWord =>
   OPERATION_WORDS.some((word) => word === text)
 
+/** Returns the operation and the mode that a value of the input `operation` stands for. */
 export const askedBy = (word: OperationWord): Asked => WORDS[word]
 
-/** Is it only said what would be done? */
+/** Checks whether an operation only shows a plan. */
 export const isPlanned = (word: OperationWord): boolean => WORDS[word].mode === 'plan'
 
-/** Does it ask the cluster how it is, and fail unless that is healthy? */
+/** Checks whether an operation ends with a health check, and fails if the cluster is unhealthy. */
 export const judgesHealth = (word: OperationWord): boolean =>
   !isPlanned(word) && OPERATIONS[WORDS[word].operation].judgesHealth
 
-/** Throws Error for what no word asks for. */
+/** Returns the value of the input `operation` for an operation and a mode. Throws Error if there is none. */
 export const wordOf = ({ operation, mode }: Asked): OperationWord => {
-  const word = OPERATION_WORDS.find((of) => WORDS[of].operation === operation && WORDS[of].mode === mode)
+  const word = OPERATION_WORDS.find(
+    (candidate) => WORDS[candidate].operation === operation && WORDS[candidate].mode === mode,
+  )
   if (word === undefined) throw new Error(`no word asks for ${operation}, to ${mode} it`)
   return word
 }
 
-/** What it needs; nothing is known of one that is no operation. */
+/** Returns the requirements of an operation, or undefined if the operation is unknown. */
 export const needsOf = (asked: Asked | undefined): OperationNeeds | undefined =>
   asked && OPERATIONS[asked.operation]

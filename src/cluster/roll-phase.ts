@@ -1,85 +1,85 @@
-/** What a member goes through while it is rolled, in this order where all goes well; or the cluster as a whole. */
+/** A phase of one member's change, listed in the usual order, or a phase of the whole cluster. */
 export type RollPhase =
-  /** An earlier run left it unconfirmed: it is confirmed or reverted. */
+  /** A change that an earlier run left unconfirmed is confirmed or reverted. */
   | 'earlier run'
-  /** Everything else is healthy, so that it may be stopped. */
+  /** The rest of the cluster must be healthy before the member may be stopped. */
   | 'gate'
   | 'before-member'
   | 'hand over'
   | 'arm'
   | 'swap'
   | 'restart'
-  /** It writes its database anew, and serves nobody meanwhile. */
+  /** The member rewrites its database, and does not respond during that. */
   | 'defragment'
-  /** It comes into the member list as a learner, is started, gets all data, and its vote. */
+  /** The member is added as a learner, is started, receives all data, and gets its vote. */
   | 'add'
   | 'start'
   | 'catch up'
   | 'promote'
-  /** It goes from the member list. */
+  /** The member is removed from the member list. */
   | 'remove'
-  /** It goes to another address, or its data to another directory. */
+  /** The member moves to another address, or its data to another directory. */
   | 'move'
-  /** New connections to it and from it show that its new certificate is taken. */
+  /** New connections to and from the member show that its new certificate is accepted. */
   | 'prove'
-  /** It becomes healthy after its restart. */
+  /** The member becomes healthy after its restart. */
   | 'join'
-  /** It stays healthy. */
+  /** The member must stay healthy for a while. */
   | 'soak'
   | 'confirm'
   | 'gate after'
   | 'after-member'
   | 'revert'
-  /** The cluster: the first look, a wait for whoever is unhealthy, the comparison of data, the last gate. */
+  /** Phases of the cluster: first check, wait for unhealthy members, data comparison, final health check. */
   | 'look'
   | 'choose'
   | 'compare data'
   | 'whole cluster'
 
-/** One phase that is over. Times by one clock, milliseconds. */
+/** A finished phase. Times are milliseconds on one clock. */
 export interface PhaseSpan {
-  /** Name; empty: the cluster as a whole. */
+  /** The member's name; empty for the whole cluster. */
   readonly member: string
   readonly phase: RollPhase
   readonly from: number
   readonly to: number
-  /** It ended as it should. */
+  /** True if the phase succeeded. */
   readonly ok: boolean
-  /** What was looked at last in it, where it waited for something. */
+  /** The last check of a phase that waited for something. */
   readonly verdict?: PhaseVerdict
 }
 
-/** The last word of a gate. */
+/** The final result of a health check. */
 export interface PhaseVerdict {
   readonly ok: boolean
-  /** The condition that did not hold; empty where all did, or it has no name. */
+  /** The condition that did not hold; empty if all did, or it has no name. */
   readonly condition: string
-  /** One clause; empty where all held. */
+  /** One clause; empty if all held. */
   readonly reason: string
 }
 
-/** How far a roll came. */
+/** The progress of a roll. */
 export interface RollProgress {
-  /** Rolled and confirmed, in the order it happened. */
+  /** Members that were changed and confirmed, in order. */
   readonly rolled: readonly string[]
   readonly reverted: string | undefined
-  /** They had to be rolled, and were not touched. */
+  /** Members that needed the change but were not touched. */
   readonly untouched: readonly string[]
 }
 
 /** A member as the last look of a roll showed it. */
 export interface MemberSeen {
   readonly member: string
-  /** X.Y.Z that it serves; empty where it did not answer. */
+  /** X.Y.Z that it serves; empty if it did not answer. */
   readonly version: string
   readonly isLeader: boolean
-  /** It serves linearizable reads. */
+  /** True if it serves linearizable reads. */
   readonly ready: boolean
-  /** systemd's words: "active/running"; empty where its host did not answer. */
+  /** systemd's words: "active/running"; empty if its host did not answer. */
   readonly state: string
 }
 
-/** What a member has to be, in the order it is looked at. */
+/** The conditions of a healthy member, in the order in which they are checked. */
 export const MEMBER_CONDITIONS = [
   'host answers',
   'restarted',
@@ -97,7 +97,7 @@ export const MEMBER_CONDITIONS = [
 ] as const
 export type MemberCondition = (typeof MEMBER_CONDITIONS)[number]
 
-/** What the cluster has to be, in the order it is looked at. */
+/** The conditions of a healthy cluster, in the order in which they are checked. */
 export const CLUSTER_CONDITIONS = [
   'member list',
   'members healthy',

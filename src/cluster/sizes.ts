@@ -1,27 +1,30 @@
 const MIN_MS = 60_000
 
-/** How long what goes through so many bytes may take, milliseconds, where less than `slowest` bytes a second counts as stalled. */
+/** Returns a time limit in milliseconds for processing `bytes` at `slowest` bytes a second, plus a minute. */
 export const timeForBytes = (bytes: number, slowest: number): number =>
   MIN_MS + Math.ceil((bytes / slowest) * 1000)
 
-/** A disk that does less than this in a second stalls etcd anyway; bytes. */
+/** The slowest disk allowed for, in bytes a second. A slower one stalls etcd anyway. */
 const SLOWEST_DISK = 4 * 1024 * 1024
 
-/** How long etcd may take to go through the whole of a database of `dbSize` bytes, milliseconds. */
+/** Returns a time limit in milliseconds for etcd to process a whole database of `dbSize` bytes. */
 export const timeBySize = (dbSize: number): number => timeForBytes(dbSize, SLOWEST_DISK)
 
-/** Of its quota a database may hold less than this before its members are restarted: a roll writes, and etcd stops all writes at 100 %. */
-const SHARE = 0.8
+/**
+ * Share of the quota from which no member is restarted: a roll writes, and etcd stops all writes at 100 %.
+ */
+const MAX_QUOTA_SHARE = 0.8
 
-/** Is a database of `dbSize` bytes too near to its quota, in bytes? */
-export const isNearQuota = (dbSize: number, quota: number): boolean => quota > 0 && dbSize >= SHARE * quota
+/** Checks whether a database has reached 80 % of its quota. Both are in bytes. */
+export const isNearQuota = (dbSize: number, quota: number): boolean =>
+  quota > 0 && dbSize >= MAX_QUOTA_SHARE * quota
 
 const MIB = 1024 * 1024
 
-/** Bytes for people: "512.0 MiB". */
+/** Formats bytes for display: "512.0 MiB". */
 export const inMebibytes = (bytes: number): string => `${(bytes / MIB).toFixed(1)} MiB`
 
-/** What a defragmentation made of the database of a member. Bytes. */
+/** The size of a member's database before and after defragmentation, in bytes. */
 export interface Defragmented {
   readonly member: string
   readonly before: number
@@ -29,20 +32,20 @@ export interface Defragmented {
 }
 
 /**
- * Bytes that have to be free beside a database of which `inUse` bytes are in use, so that etcd can write it anew: pages are filled to nine
- * tenths (etcd server/storage/backend/backend.go defragdb), and the log on the same disk goes on.
+ * Returns the free bytes needed to defragment a database with `inUse` bytes in use. etcd fills the new pages
+ * to nine tenths (server/storage/backend/backend.go defragdb), and the WAL on the same disk keeps growing.
  */
 export const defragmentRoom = (inUse: number): number => Math.ceil(inUse * 1.2) + 64 * MIB
 
-/** More than the database itself: etcd goes on writing, and a disk that is full to the brim stops it. */
+/** Space to leave free after a snapshot: etcd keeps writing, and a full disk stops it. */
 const RESERVE_BYTES = 64 * 1024 * 1024
 
-/** What a scratch member takes beside its database: two segments of a log, 64 MB each, and what the database grows by. */
+/** Space that a scratch member needs on top of its database: two WAL segments of 64 MB, and some growth. */
 const SCRATCH_BYTES = 160 * 1024 * 1024
 
-/** Bytes that have to be free beside a snapshot of `size` bytes, so that a scratch member can be restored from it. */
+/** Returns the free bytes needed to restore a snapshot of `size` bytes into a scratch member. */
 export const scratchRoom = (size: number): number => size + SCRATCH_BYTES
 
-/** Bytes that have to be free where a snapshot of a database of `dbSize` bytes is saved and, for `restore`, restored beside it. */
+/** Returns the free bytes needed to save a snapshot of a database and, for `restore`, to test-restore it. */
 export const snapshotRoom = (dbSize: number, verify: 'digest' | 'restore'): number =>
   dbSize + RESERVE_BYTES + (verify === 'restore' ? scratchRoom(dbSize) : 0)

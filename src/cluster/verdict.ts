@@ -12,10 +12,10 @@ import type {
 import { describeDivergence, DIVERGED, type Divergence } from './divergence.js'
 import {
   describeEndpoint,
-  agreementOf,
+  checkAgreement,
   alarmProblems,
   latencyProblems,
-  kindOfAnswer,
+  classifyError,
   type EndpointHealth,
   type HealthProblem,
   type HealthVerdict,
@@ -27,8 +27,9 @@ import { lowestVersion } from './version.js'
 type ExpectedMembers = NonNullable<Expectations['members']>
 
 /**
- * Are the members what they have to be? Each one started and a voter; where it is known who is expected: exactly those,
- * under their names and peer URLs, each behind its own endpoint.
+ * Returns a sentence for each problem of the member list. Every member must be a started voter. With
+ * `expected`, the list must have exactly those names and peer URLs, and each member must answer at its own
+ * endpoint.
  */
 export const membershipProblems = (
   answers: ClusterAnswers,
@@ -44,17 +45,18 @@ export const membershipProblems = (
 }
 
 /**
- * Where only endpoints are given, a voter behind none of them is worth a word but no failure: whoever lists endpoints
- * decides which ones are checked, and a cluster may well be watched through a load balancer.
+ * Returns a note for each voter that answered at none of the endpoints. That is not a failure: the user
+ * chooses the endpoints, and may check a cluster through a load balancer.
  */
 export const membershipNotes = (answers: ClusterAnswers): string[] => {
   if (!answers.members.ok) return []
-  const checked = new Set(statusesOf(answers).map(({ status }) => status.memberId))
+  const checked = new Set(endpointStatuses(answers).map(({ status }) => status.memberId))
   return answers.members.value.members
     .filter((member) => isStarted(member) && !member.isLearner && !checked.has(member.id))
     .map((member) => `${describeMember(member)} is not covered by any of the checked endpoints`)
 }
 
+/** Returns a sentence for each member that is missing, unexpected, or has another name or peer URL. */
 const expectedProblems = (listed: readonly MemberListed[], expected: ExpectedMembers): string[] => {
   const found = expected.map((wanted) => ({ wanted, member: findExpected(listed, wanted) }))
   const known = new Set(found.map(({ member }) => member?.id))
@@ -62,7 +64,7 @@ const expectedProblems = (listed: readonly MemberListed[], expected: ExpectedMem
   return [
     ...found.flatMap(({ wanted: { name, peerUrl }, member }) => {
       if (!member) return [`member ${name} (${peerUrl}) is not in the member list`]
-      if (!servesAt(member, peerUrl)) {
+      if (!hasPeerUrl(member, peerUrl)) {
         return [`member ${name} has the peer URL ${member.peerUrls.join(', ')}, expected ${peerUrl}`]
       }
       const renamed = isStarted(member) && member.name !== name
@@ -72,19 +74,24 @@ const expectedProblems = (listed: readonly MemberListed[], expected: ExpectedMem
   ]
 }
 
-/** By peer URL first: an unstarted member has no name, and a restart can change a name. */
+/**
+ * Finds an expected member in the list, by peer URL and then by name. An unstarted member has no name, and a
+ * restart can change a name.
+ */
 const findExpected = (
   listed: readonly MemberListed[],
   { name, peerUrl }: ExpectedMembers[number],
 ): MemberListed | undefined =>
-  listed.find((member) => servesAt(member, peerUrl)) ?? listed.find((member) => member.name === name)
+  listed.find((member) => hasPeerUrl(member, peerUrl)) ?? listed.find((member) => member.name === name)
 
-const servesAt = ({ peerUrls }: MemberListed, url: string): boolean =>
+/** Checks whether a member has this peer URL, in any spelling. */
+const hasPeerUrl = ({ peerUrls }: MemberListed, url: string): boolean =>
   peerUrls.some((peer) => sameUrl(peer, url))
 
+/** Returns a sentence if a listed member has no name, is a learner, or advertises no client URL. */
 const stateProblems = (member: MemberListed, answers: ClusterAnswers): string[] => {
   if (!isStarted(member)) {
-    const serves = statusesOf(answers).some(({ status }) => status.memberId === member.id)
+    const serves = endpointStatuses(answers).some(({ status }) => status.memberId === member.id)
     return [
       serves
         ? `${describeMember(member)} serves, but etcd 3.6 does not know its name, because 3.5 left the member list in its database incomplete: run operation deploy, which completes it`
@@ -95,13 +102,15 @@ const stateProblems = (member: MemberListed, answers: ClusterAnswers): string[] 
   return member.clientUrls.length === 0 ? [`${describeMember(member)} advertises no client URL`] : []
 }
 
-/** An address that was given to another machine answers, and answers well, for the wrong member. */
+/**
+ * Returns a sentence for each endpoint at which the wrong member answers, as after an address was reassigned.
+ */
 const misplacedProblems = (
   answers: ClusterAnswers,
   listed: readonly MemberListed[],
   expected: ExpectedMembers,
 ): string[] =>
-  statusesOf(answers).flatMap(({ from, status }) => {
+  endpointStatuses(answers).flatMap(({ from, status }) => {
     const wanted = expected.find(({ name }) => name === from.name)
     const right = wanted && findExpected(listed, wanted)
     if (!right || right.id === status.memberId) return []
@@ -110,30 +119,35 @@ const misplacedProblems = (
     return [`${describeEndpoint(from)} is answered by ${who}`]
   })
 
-const statusesOf = (answers: ClusterAnswers): { from: EndpointAnswers; status: StatusEntry }[] =>
+/** Returns the endpoints that returned a status, each with that status. */
+const endpointStatuses = (answers: ClusterAnswers): { from: EndpointAnswers; status: StatusEntry }[] =>
   answers.endpoints.flatMap((from) => (from.status.ok ? [{ from, status: from.status.value }] : []))
 
+/** Checks whether a member has ever started. Until then it has no name in the list. */
 const isStarted = ({ name }: MemberListed): boolean => name !== ''
 
+/** Names a listed member for messages, by its peer URLs if it has no name. */
 const describeMember = ({ name, id, peerUrls }: MemberListed): string =>
   name === '' ? `the member ${id} at ${peerUrls.join(', ')}` : `member ${name} (${id})`
 
-/** IPv6 addresses have several spellings, and host names do not care for case. */
-const sameUrl = (a: string, b: string): boolean => canonical(a) === canonical(b)
+/** Compares two URLs, regardless of the spelling of IPv6 addresses and the case of host names. */
+const sameUrl = (a: string, b: string): boolean => canonicalUrl(a) === canonicalUrl(b)
 
-const canonical = (url: string): string => (URL.canParse(url) ? new URL(url).href : url)
+const canonicalUrl = (url: string): string => (URL.canParse(url) ? new URL(url).href : url)
 
 /**
- * The verdict over a cluster, from raw answers. Healthy only when every endpoint is healthy, all agree on one leader,
- * one cluster id and one raft term, the members are the expected ones (each started, none a learner), there is no alarm
- * and every limit holds. Alarms are judged here for all versions alike: `endpoint health` looks at them since 3.5.0 only
+ * Judges a cluster's health from raw answers. Every endpoint must be healthy, and all must agree on leader,
+ * cluster ID and raft term. The members must be the expected ones, and started voters. There must be no
+ * alarm, and every limit must hold.
+ *
+ * Alarms are judged here for all versions, because `endpoint health` checks them only since 3.5.0
  * (etcdctl/ctlv3/command/ep_command.go).
  */
 export const judge = (answers: ClusterAnswers, expected: Expectations): HealthVerdict => {
   const listed = answers.members.ok ? answers.members.value.members : []
   const alarms = answers.alarms.ok ? answers.alarms.value : []
   const endpoints = answers.endpoints.map((endpoint) => endpointHealth(endpoint, listed, alarms))
-  const agreement = agreementOf(answers, expected.clusterId)
+  const agreement = checkAgreement(answers, expected.clusterId)
   const problems = [
     ...answers.endpoints.flatMap((endpoint) => answerProblems(endpoint, alarms)),
     ...agreement.problems,
@@ -160,7 +174,7 @@ export const judge = (answers: ClusterAnswers, expected: Expectations): HealthVe
   }
 }
 
-/** The verdict with what comparing the members' data came to: where they differ, nothing else matters as much. */
+/** Adds the result of the data comparison to a verdict. A divergence becomes its first problem. */
 export const withData = (
   verdict: HealthVerdict,
   { divergence, unknown }: { readonly divergence?: Divergence; readonly unknown?: string },
@@ -174,7 +188,10 @@ export const withData = (
   return { ...verdict, notes: [...(verdict.notes ?? []), note] }
 }
 
-/** The verdict with what the members' hosts tell of their raft: one that works with old members may be why another one is unhealthy, and comes first. */
+/**
+ * Adds raft mismatches to a verdict. A member that works with old members is listed first, because it may be
+ * why another one is unhealthy.
+ */
 export const withRaft = (verdict: HealthVerdict, atOdds: readonly AtOdds[]): HealthVerdict => {
   if (atOdds.length === 0) return verdict
   const old = atOdds.filter(({ works }) => works === 'no')
@@ -190,7 +207,7 @@ export const withRaft = (verdict: HealthVerdict, atOdds: readonly AtOdds[]): Hea
   }
 }
 
-/** The document's own lines, one an endpoint (docs/setup/02-install_etcd.md of kubeasz). */
+/** Returns a line for each endpoint, worded as in docs/setup/02-install_etcd.md of kubeasz. */
 export const healthLines = (verdict: HealthVerdict): string[] =>
   verdict.endpoints.map(({ endpoint, healthy, took, error }) =>
     healthy
@@ -198,6 +215,7 @@ export const healthLines = (verdict: HealthVerdict): string[] =>
       : `${endpoint} is unhealthy: failed to commit proposal: ${error}`,
   )
 
+/** Combines the health, status and alarms of one endpoint into its row of the verdict. */
 const endpointHealth = (
   { endpoint, name, health, status }: EndpointAnswers,
   listed: MemberListReply['members'],
@@ -206,7 +224,7 @@ const endpointHealth = (
   const entry = health.ok ? health.value : undefined
   const facts = status.ok ? status.value : undefined
   const memberId = facts?.memberId ?? ''
-  const error = errorOf(health, alarms)
+  const error = healthError(health, alarms)
   return {
     endpoint,
     name: name || (listed.find(({ id }) => id === memberId)?.name ?? ''),
@@ -225,51 +243,57 @@ const endpointHealth = (
       .filter((alarm) => memberId !== '' && alarm.memberId === memberId)
       .map(({ alarm }) => alarm),
     error,
-    down: error !== '' && !error.startsWith(ALARMED),
+    down: error !== '' && !error.startsWith(ALARM_PREFIX),
   }
 }
 
-/** Empty where healthy. An alarm anywhere makes every endpoint unhealthy, as etcdctl has done since 3.5.0. */
-const errorOf = (health: Answer<HealthEntry>, alarms: readonly AlarmEntry[]): string => {
+/**
+ * Returns why an endpoint is unhealthy, or an empty string. Any alarm makes every endpoint unhealthy, as in
+ * etcdctl since 3.5.0.
+ */
+const healthError = (health: Answer<HealthEntry>, alarms: readonly AlarmEntry[]): string => {
   if (!health.ok) return health.reason || 'it did not answer'
   if (!health.value.healthy) return health.value.error || 'etcdctl gave no reason'
   if (alarms.length === 0) return ''
-  return `${ALARMED}(s): ${[...new Set(alarms.map(({ alarm }) => alarm))].join(' ')}`
+  return `${ALARM_PREFIX}(s): ${[...new Set(alarms.map(({ alarm }) => alarm))].join(' ')}`
 }
 
-/** One sentence an endpoint: a status that could not be read is no news where the endpoint is unhealthy anyway. */
+/**
+ * Returns at most one problem for an endpoint: it is unhealthy, or else its status is missing. Alarms are
+ * reported separately.
+ */
 const answerProblems = (
   answers: EndpointAnswers,
   alarms: readonly AlarmEntry[],
 ): readonly HealthProblem[] => {
   const { health, status } = answers
   const name = describeEndpoint(answers)
-  const own = errorOf(health, [])
-  if (own !== '') {
+  const ownError = healthError(health, [])
+  if (ownError !== '') {
     const cause = health.ok && health.value.cause !== '' ? ` (${health.value.cause})` : ''
-    const said = `${own}${cause}`
-    return alarms.length > 0 && own.startsWith(ALARMED)
+    const message = `${ownError}${cause}`
+    return alarms.length > 0 && ownError.startsWith(ALARM_PREFIX)
       ? []
-      : [{ kind: kindOfAnswer(said, 'down'), text: `${name} is unhealthy: ${said}` }]
+      : [{ kind: classifyError(message, 'down'), text: `${name} is unhealthy: ${message}` }]
   }
   return status.ok
     ? []
     : [
         {
-          kind: kindOfAnswer(status.reason, 'status'),
+          kind: classifyError(status.reason, 'status'),
           text: `${name} did not return its status: ${status.reason}`,
         },
       ]
 }
 
-/** In etcdctl's words, where it looks at alarms itself (etcdctl/ctlv3/command/ep_command.go), and in ours. */
-const ALARMED = 'Active Alarm'
+/** The start of etcdctl's error for an alarm (etcdctl/ctlv3/command/ep_command.go), which ours shares. */
+const ALARM_PREFIX = 'Active Alarm'
 
-/** Lists that could not be read, unless that only repeats that no endpoint works. */
+/** Reports a member list or alarms that could not be read, unless no endpoint is healthy anyway. */
 const unreadProblems = ({ endpoints, members, alarms }: ClusterAnswers): readonly HealthProblem[] => {
   if (!endpoints.some(({ health }) => health.ok && health.value.healthy)) return []
   const unread = (what: string, reason: string): HealthProblem => ({
-    kind: kindOfAnswer(reason, 'unread'),
+    kind: classifyError(reason, 'unread'),
     text: `${what} could not be read: ${reason}`,
   })
   return [
@@ -278,24 +302,29 @@ const unreadProblems = ({ endpoints, members, alarms }: ClusterAnswers): readonl
   ]
 }
 
-/** Which missing links the restart of a member is to mend: those that it opens itself, or those to it as well, as it listens somewhere else until then. */
+/**
+ * The missing links that a member's restart will repair: those it opens itself (`own`), or also those to it
+ * (`all`), because it listens at another address until then.
+ */
 export type MendsLinks = 'own' | 'all'
 
-/** What a member tells of its connections to others. */
+/** A member's report of its connections to other members. */
 export interface PeersTold {
   readonly name: string
-  /** Lower-case hex; empty where it is not known. */
+  /** Lower-case hex; empty if it is not known. */
   readonly memberId: string
-  /** Ids of members to which it has a live connection of its own; undefined where it does not tell. */
+  /** IDs of the members that it has a live connection to; undefined if it does not report them. */
   readonly peers: readonly string[] | undefined
 }
 
-/** Members that have no live connection of their own to others, by those that tell. */
+/**
+ * Lists each member that lacks a live connection to others, with their names. Skips members without a report.
+ */
 export const deadLinks = (
-  told: readonly PeersTold[],
+  reports: readonly PeersTold[],
 ): readonly { readonly from: string; readonly to: readonly string[] }[] =>
-  told.flatMap(({ name, peers }) => {
-    const to = told
+  reports.flatMap(({ name, peers }) => {
+    const to = reports
       .filter(
         (other) => other.name !== name && other.memberId !== '' && peers?.includes(other.memberId) === false,
       )

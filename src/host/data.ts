@@ -6,27 +6,31 @@ import { linesIn } from './etcdctl.js'
 import { mustSucceed } from './refusal.js'
 import sh from './sh.json'
 
-export interface Forced {
-  /** Of the member, hexadecimal. */
+export interface ForceRequest {
+  /** The member's ID, in hex. */
   readonly id: string
   readonly at: Date
-  /** How long it may take to start. */
+  /** Time limit for each start of the member. */
   readonly timeoutMs: number
-  /** Of etcd 3.6: the members in its newest raft snapshot. It goes on as it was started then: only another one lets it be restarted. */
+  /**
+   * Only for etcd 3.6: whether its newest raft snapshot has the right members or old ones. If set, the member
+   * keeps running as the forced start left it: it must save a new raft snapshot before any restart.
+   */
   readonly members?: 'right' | 'old' | undefined
 }
 
-/** To copy a large database takes a slow disk its time. */
+/** Time limit for copying a large database on a slow disk. */
 const COPY_MS = 900_000
 
 /**
- * Stops a member, copies its data beside themselves, and starts it once with `--force-new-cluster`, which leaves it alone in its cluster, with the same ids and
- * all that it holds; then as ever. No other member of that cluster may come back meanwhile. Gives the paths of the copies. Throws Failure.
+ * Rebuilds a cluster from one member, which keeps its IDs and all its data. Stops the member, copies its data
+ * within the same directory, and starts it once with `--force-new-cluster`. No other member of the cluster
+ * may come back during this. Returns the paths of the copies. Throws Failure.
  */
 export const forceNewCluster = async (
   session: HostSession,
   { serviceName, serviceUser, dataDir, walDir }: Layout,
-  { id, at, timeoutMs, members }: Forced,
+  { id, at, timeoutMs, members }: ForceRequest,
 ): Promise<readonly string[]> => {
   const result = await session.run({
     label: 'rebuild the cluster from this member',
@@ -42,10 +46,10 @@ export const forceNewCluster = async (
     ],
     timeoutMs: COPY_MS + 2 * timeoutMs,
   })
-  const began = {
+  const afterStart = {
     state: 'its data is still there, with a copy from before this attempt next to it',
     next: 'fix the error that etcd reports, then run again with the same inputs',
-    // Whoever shows this failure adds what etcd said.
+    // The member's name lets the diagnosis add etcd's own error from the journal.
     member: session.member,
   }
   mustSucceed(session, 'cannot rebuild the cluster from this member', result, {
@@ -54,10 +58,10 @@ export const forceNewCluster = async (
       state: 'the member is unchanged',
       next: 'free some space on that disk, then run again',
     },
-    22: { why: 'etcd did not start as a single-member cluster', ...began },
+    22: { why: 'etcd did not start as a single-member cluster', ...afterStart },
     23: {
       why: `the single-member cluster was not ready within ${formatDuration(timeoutMs)} (health-timeout)`,
-      ...began,
+      ...afterStart,
     },
   })
   return linesIn(result.stdout)
@@ -65,43 +69,49 @@ export const forceNewCluster = async (
 
 export interface DataMove {
   readonly moves: readonly FolderMove[]
-  /** `back`: what did not leave its place stays there. */
+  /** The direction. `back` undoes a move, and skips folders that were never moved. */
   readonly way: 'there' | 'back'
   readonly at: Date
   readonly timeoutMs: number
 }
 
 /**
- * Gives folders of a member that does not run other places, each where it has not got there yet. Gives the paths of what was copied to another disk and stays
- * where it was, under another name. Throws Failure; what has been done then is done.
+ * Moves the folders of a stopped member, and skips those that were moved before. A folder that moves to
+ * another disk is copied, and its original is kept under a new name. Returns the paths of those originals.
+ * Throws Failure without undoing finished moves.
  */
 export const moveData = async (
   session: HostSession,
   { serviceUser }: Pick<Layout, 'serviceUser'>,
-  { moves, way, at, timeoutMs }: DataMove,
+  { moves, way: direction, at, timeoutMs }: DataMove,
 ): Promise<readonly string[]> => {
   const result = await session.run({
     label: 'move the data of the member',
     script: sh['move-data'],
-    args: [serviceUser, dayAndTime(at), way, ...moves.flat()],
+    args: [serviceUser, dayAndTime(at), direction, ...moves.flat()],
     timeoutMs,
   })
   mustSucceed(session, 'cannot move the data of the member', result)
   return linesIn(result.stdout)
 }
 
-/** What the files of a member hold of it. */
-export interface RemainsTold {
-  /** What the newest file of its log begins with, and what it ends with but for zeros; empty where there is none. */
+/** Raw excerpts of a member's WAL and database. */
+export interface DataExcerpts {
+  /**
+   * The first bytes of the newest WAL file; `end` has the last ones that were written. Empty without a WAL.
+   */
   readonly head: Buffer
   readonly end: Buffer
-  /** Ids of members that have been up, by its log; none where etcd 3.6 wrote it. */
+  /** IDs of members that have been up, according to the WAL. Empty if etcd 3.6 wrote it. */
   readonly published: readonly string[]
-  /** What leads to the rows of its database: for readDatabase. */
+  /** Database pages, in the form that readDatabase parses. */
   readonly database: readonly string[]
 }
 
-/** Gives what leads to the rows of a member's database, for readDatabase; none where they do not stay the same for a moment. Throws Failure. */
+/**
+ * Reads the database pages that hold the member list, in the form that readDatabase parses. Returns none if
+ * the database keeps changing while it is read. Throws Failure.
+ */
 export const readMemberRows = async (session: HostSession, layout: Layout): Promise<readonly string[]> => {
   const result = await session.run({
     label: 'read the members in its database',
@@ -114,11 +124,13 @@ export const readMemberRows = async (session: HostSession, layout: Layout): Prom
   return result.stdout.split('\n').filter((line) => line !== '')
 }
 
-/** Where a member has its keys. */
+/** Returns the path of a member's database file. */
 export const databasePath = ({ dataDir }: Pick<Layout, 'dataDir'>): string => `${dataDir}/member/snap/db`
 
-/** Reads what tells how far a member is, whether it runs or not. Throws Failure. */
-export const readRemains = async (session: HostSession, layout: Layout): Promise<RemainsTold> => {
+/**
+ * Reads the parts of WAL and database that show how far a member got, whether it runs or not. Throws Failure.
+ */
+export const readDataExcerpts = async (session: HostSession, layout: Layout): Promise<DataExcerpts> => {
   const result = await session.run({
     label: 'read the log position of its member',
     script: sh.remains,
@@ -137,14 +149,14 @@ export const readRemains = async (session: HostSession, layout: Layout): Promise
 }
 
 export interface RemovedMember {
-  /** Of a member that is in no member list any more: others lose nothing by it. */
+  /** The member's ID. It must be out of the member list, so that stopping it does not weaken the cluster. */
   readonly id: string
   readonly at: Date
 }
 
 /**
- * Stops and disables the service of a member that was removed, and gives its data another name in their place: `member.removed-ID-TIME`. Nothing is
- * deleted. Gives the paths that they have now; none where there were no data. Throws Failure.
+ * Stops and disables the service of a removed member, and renames its data to `member.removed-ID-TIME`.
+ * Deletes nothing. Returns the new paths, or none if there was no data. Throws Failure.
  */
 export const setAside = async (
   session: HostSession,
@@ -161,14 +173,16 @@ export const setAside = async (
   return linesIn(result.stdout)
 }
 
-/** p99 bears one that something else has held up; and a disk on which so many take longer than the time that there is, is a slow one. */
+/** Enough samples for p99 to ignore one outlier. A disk that needs more than MAX_SECONDS for them is slow. */
 const ENOUGH_WRITES = 100
 const MAX_SECONDS = 2
 
 /**
- * How long the disk that is to have the log of a member takes for each of some writes, milliseconds: as etcd writes them, and after everything else
- * that wants the processor. For two seconds while etcd is being sent there, no longer than a hundred writes take where it is there. Its directory and
- * the service user have to be there. Nothing is left of it. Throws Failure.
+ * Measures synchronous writes, like etcd's, on the disk that will hold a member's WAL. Returns the
+ * milliseconds of each write.
+ *
+ * The test runs at the lowest CPU priority, for at most two seconds. It ends after a hundred writes once etcd
+ * is installed. The directory and the service user must exist. Leaves no file behind. Throws Failure.
  */
 export const syncTimes = async (
   session: HostSession,
@@ -192,7 +206,10 @@ export const syncTimes = async (
   return times
 }
 
-/** dd's last line for each write: `8192 bytes (8.2 kB, 8.0 KiB) copied, 6.9815e-05 s, 117 MB/s`. Gives milliseconds. */
+/**
+ * Parses the duration of each write, in milliseconds, from dd's summary lines:
+ * `8192 bytes (8.2 kB, 8.0 KiB) copied, 6.9815e-05 s, 117 MB/s`.
+ */
 export const parseSyncTimes = (text: string): readonly number[] =>
   text.split('\n').flatMap((line) => {
     const [, seconds] = /^8192 bytes .{0,40}copied, ([\d.e-]{1,20}) s/.exec(line) ?? []

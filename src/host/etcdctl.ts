@@ -3,131 +3,137 @@ import { formatDuration } from '../time/format.js'
 import { mustSucceed } from './refusal.js'
 import sh from './sh.json'
 
-/** A text that a script printed in base64; empty where it printed none. */
-export const decoded = (coded: string | undefined): string =>
+/** Decodes text that a script printed in base64. Returns an empty string for a missing field. */
+export const fromBase64 = (coded: string | undefined): string =>
   Buffer.from(coded ?? '', 'base64').toString('utf8')
 
-/** Of `/proc/PID/cmdline`, in base64. */
-export const argvOf = (coded: string | undefined): readonly string[] =>
-  decoded(coded).replace(/\0$/, '').split('\0')
+/** Decodes a base64 copy of `/proc/PID/cmdline` into its arguments. */
+export const decodeArgv = (coded: string | undefined): readonly string[] =>
+  fromBase64(coded).replace(/\0$/, '').split('\0')
 
-/** What `timeout` ends with where the time was over, and where the program had to be killed. */
-const KILLED_IN_TIME = 124
-const KILLED_HARD = 137
+/** Exit codes of timeout(1): the program ended on SIGTERM, or it needed SIGKILL. */
+const EXIT_TIMED_OUT = 124
+const EXIT_KILLED = 137
 
-/** Room for the answer to travel, on top of the deadline that the host itself keeps. */
+/** Time for the answer to travel, on top of the deadline that the host enforces. */
 const GRACE_MS = 5_000
 
 /**
- * An executor of etcdctl (or etcdutl) on a host: runs an argv whose first word is the program's path, within `timeoutMs`
- * (exit 124 or 137 where it took longer), stdout and stderr apart. Throws Failure only where the session is lost.
+ * Returns a function that runs etcdctl or etcdutl on a host. The first word of `argv` is the program's path.
+ * A timeout gives exit code 124 or 137. The function throws Failure only if the session is lost.
  */
 export const etcdctlOn =
   (session: HostSession) =>
   (argv: readonly string[], timeoutMs: number): Promise<CommandResult> =>
-    timed(session, sh.etcdctl, argv, timeoutMs, [])
+    runWithTimeout(session, sh.etcdctl, argv, timeoutMs, [])
 
-/** The same for what reads the database of a member that does not run: nothing is run, and exit 21, where some process has it after all. */
+/**
+ * Returns a function that runs a tool on the database of a stopped member. If a process has the database
+ * locked after all, nothing runs and the exit code is 21.
+ */
 export const etcdctlAtRest =
   (session: HostSession, database: string) =>
   (argv: readonly string[], timeoutMs: number): Promise<CommandResult> =>
-    timed(session, sh['etcdctl-at-rest'], argv, timeoutMs, [database])
+    runWithTimeout(session, sh['etcdctl-at-rest'], argv, timeoutMs, [database])
 
-const timed = async (
+/** Runs `argv` through a wrapper script that enforces the timeout on the host. */
+const runWithTimeout = async (
   session: HostSession,
   script: string,
   argv: readonly string[],
   timeoutMs: number,
-  before: readonly string[],
+  scriptArgs: readonly string[],
 ): Promise<CommandResult> => {
   const result = await session.run({
-    label: labelOf(argv),
+    label: commandLabel(argv),
     script,
-    args: [...before, secondsOf(timeoutMs), ...argv],
+    args: [...scriptArgs, formatSeconds(timeoutMs), ...argv],
     timeoutMs: timeoutMs + GRACE_MS,
   })
-  return { ...result, stderr: result.stderr + lateWords(result, timeoutMs) }
+  return { ...result, stderr: result.stderr + timeoutMessage(result, timeoutMs) }
 }
 
 /**
- * The same for who knows what will be asked: where the first of `commands` succeeds, the others are run behind it, side by side and all in one
- * trip to the host, and their answers wait for whoever asks for them next.
+ * Returns an etcdctl runner that saves round trips when the commands are known in advance. If the first of
+ * `commands` succeeds, the others run in parallel in the same trip. Their results are kept until they are
+ * asked for.
  */
 export const etcdctlAhead = (session: HostSession, commands: readonly TimedCommand[]) => {
   const run = etcdctlOn(session)
   const [first] = commands
-  const waiting = new Map<string, CommandResult>()
-  const inTurn = async (): Promise<CommandResult | undefined> => {
+  const prefetched = new Map<string, CommandResult>()
+  const runBatch = async (): Promise<CommandResult | undefined> => {
     const { stdout } = await session.run({
       label: 'run etcdctl',
       script: sh['etcdctl-in-turn'],
-      args: wordsInTurn(commands),
+      args: batchArguments(commands),
       timeoutMs: commands.reduce((sum, { timeoutMs }) => sum + timeoutMs, GRACE_MS),
     })
-    const [answer, ...others] = toldInTurn(commands, rowsIn(stdout))
-    others.forEach((other, index) => waiting.set(nameOf(commands[index + 1]!.argv), other))
+    const [answer, ...others] = batchResults(commands, batchRows(stdout))
+    others.forEach((other, index) => prefetched.set(commandKey(commands[index + 1]!.argv), other))
     return answer
   }
   return async (argv: readonly string[], timeoutMs: number): Promise<CommandResult> => {
-    const name = nameOf(argv)
-    const told = first && name === nameOf(first.argv) ? await inTurn() : waiting.get(name)
-    // An answer is one to the question that is asked next, and no later one.
-    waiting.delete(name)
-    return told ?? run(argv, timeoutMs)
+    const name = commandKey(argv)
+    const output = first && name === commandKey(first.argv) ? await runBatch() : prefetched.get(name)
+    // A prefetched result is used only once: for a later call it would be stale.
+    prefetched.delete(name)
+    return output ?? run(argv, timeoutMs)
   }
 }
 
-const nameOf = (argv: readonly string[]): string => argv.join('\0')
+const commandKey = (argv: readonly string[]): string => argv.join('\0')
 
-/** Program and its words, and how long it may take. */
+/** A command line with its time limit. */
 export interface TimedCommand {
   readonly argv: readonly string[]
   readonly timeoutMs: number
 }
 
-/** Arguments of a script that runs several in one trip (sh/lib/ask-etcdctl.sh). */
-export const wordsInTurn = (commands: readonly TimedCommand[]): readonly string[] =>
-  commands.flatMap(({ argv, timeoutMs }) => [secondsOf(timeoutMs), String(argv.length), ...argv])
+/** Encodes a batch of commands as arguments for sh/lib/ask-etcdctl.sh. */
+export const batchArguments = (commands: readonly TimedCommand[]): readonly string[] =>
+  commands.flatMap(({ argv, timeoutMs }) => [formatSeconds(timeoutMs), String(argv.length), ...argv])
 
-/** The rows of such a script among the lines of its answer. */
-export const rowsIn = (stdout: string): readonly (readonly string[])[] =>
+/** Picks the rows that sh/lib/ask-etcdctl.sh printed out of a script's output. */
+export const batchRows = (stdout: string): readonly (readonly string[])[] =>
   stdout
     .split('\n')
     .filter((line) => line.startsWith('etcdctl\t'))
     .map((line) => line.split('\t').slice(1))
 
-/** What they tell, one for each command in their order, as `etcdctlOn` gives it. */
-export const toldInTurn = (
+/** Decodes the rows of a batch into one result for each command that ran, in order. */
+export const batchResults = (
   commands: readonly TimedCommand[],
   rows: readonly (readonly string[])[],
 ): readonly CommandResult[] =>
   rows.map(([code, stdout, stderr], index) => {
-    const result = { code: Number(code), stdout: decoded(stdout), stderr: decoded(stderr) }
-    return { ...result, stderr: result.stderr + lateWords(result, commands[index]?.timeoutMs ?? 0) }
+    const result = { code: Number(code), stdout: fromBase64(stdout), stderr: fromBase64(stderr) }
+    return { ...result, stderr: result.stderr + timeoutMessage(result, commands[index]?.timeoutMs ?? 0) }
   })
 
-const labelOf = ([program = 'etcdctl']: readonly string[]): string => `run ${program.split('/').at(-1)}`
+const commandLabel = ([program = 'etcdctl']: readonly string[]): string => `run ${program.split('/').at(-1)}`
 
-const secondsOf = (timeoutMs: number): string => (timeoutMs / 1000).toFixed(3)
+const formatSeconds = (timeoutMs: number): string => (timeoutMs / 1000).toFixed(3)
 
-const lateWords = ({ code }: Pick<CommandResult, 'code'>, timeoutMs: number): string =>
-  code === KILLED_IN_TIME || code === KILLED_HARD
+/** Returns an error line in etcdctl's style if the command timed out, or else an empty string. */
+const timeoutMessage = ({ code }: Pick<CommandResult, 'code'>, timeoutMs: number): string =>
+  code === EXIT_TIMED_OUT || code === EXIT_KILLED
     ? `\nError: no answer within ${formatDuration(timeoutMs)}\n`
     : ''
 
-/** Why a program that is there could not be started, and what to do; clauses. */
+/** The reason why an installed program could not be started, and the advice. Each is a clause. */
 export interface CannotRun {
   readonly why: string
   readonly next: string
 }
 
 /**
- * What a host's words on a program that it could not start come from: the kernel's by way of timeout(1) or a shell, or those of the
- * program loader. undefined where they tell nothing of that.
+ * Explains why a program could not be started, from the error of timeout(1), a shell or the program loader.
+ * Returns undefined for an unknown error.
  */
-export const cannotRun = (said: string, binDir: string): CannotRun | undefined => {
-  const found = REASONS.find(({ pattern }) => pattern.test(said))
-  return found && { why: `${found.why} (${said})`, next: found.next(binDir) }
+export const cannotRun = (message: string, binDir: string): CannotRun | undefined => {
+  const found = REASONS.find(({ pattern }) => pattern.test(message))
+  return found && { why: `${found.why} (${message})`, next: found.next(binDir) }
 }
 
 const REASONS: readonly {
@@ -142,13 +148,13 @@ const REASONS: readonly {
       `check that ${binDir} is not on a file system that is mounted noexec (look at /proc/mounts), and that no security policy of the host forbids it (SELinux, AppArmor, fapolicyd)`,
   },
   {
-    // Its loader says more than that of a file that is damaged.
+    // This must precede the next pattern, which the same error of the loader also matches.
     pattern: /cannot open shared object file/i,
     why: 'its etcd needs libraries that this host does not have',
     next: () => 'install them, or use an official etcd release archive, whose binaries need none',
   },
   {
-    // Of a file that is there: its loader is not.
+    // The binary itself exists, so the missing file is its loader.
     pattern: /no such file or directory|required file not found/i,
     why: 'its etcd needs a program loader (ld.so) that this host does not have',
     next: () => 'use an official etcd release archive, whose binaries need none',
@@ -165,14 +171,17 @@ const REASONS: readonly {
   },
 ]
 
-/** What a script has printed, line by line; none where it has printed nothing. */
+/** Returns the non-empty lines of a script's output. */
 export const linesIn = (stdout: string): readonly string[] => stdout.split('\n').filter((line) => line !== '')
 
 /**
- * Has the v2 API of a member of etcd 3.4 any keys, as its latest raft snapshot tells? `none`: there is no snapshot yet. 3.4 has no tool that
- * could be asked. Only reads; throws Failure.
+ * Checks the latest raft snapshot of an etcd 3.4 member for keys of the v2 API; 3.4 has no tool for that.
+ * Returns `none` if there is no snapshot yet. Only reads. Throws Failure.
  */
-export const v2Keys = async (session: HostSession, dataDir: string): Promise<'keys' | 'clean' | 'none'> => {
+export const checkV2Keys = async (
+  session: HostSession,
+  dataDir: string,
+): Promise<'keys' | 'clean' | 'none'> => {
   const result = await session.run({
     label: 'look for keys of the v2 API',
     script: sh['v2-keys'],
@@ -180,6 +189,6 @@ export const v2Keys = async (session: HostSession, dataDir: string): Promise<'ke
     timeoutMs: 15_000,
   })
   mustSucceed(session, `cannot look for keys of the v2 API in ${dataDir}`, result)
-  const told = result.stdout.trim()
-  return told === 'keys' || told === 'clean' ? told : 'none'
+  const output = result.stdout.trim()
+  return output === 'keys' || output === 'clean' ? output : 'none'
 }

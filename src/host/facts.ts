@@ -3,44 +3,47 @@ import type { HostObserved } from '../cluster/observed-host.js'
 import { markerPath, UNIT_DIR } from '../cluster/places.js'
 import { Failure } from '../failure.js'
 import type { CommandResult, HostSession } from '../ssh/port.js'
-import { rowsIn, type TimedCommand, toldInTurn, wordsInTurn } from './etcdctl.js'
-import { logHeadIn, parseFacts } from './parse-facts.js'
+import { batchRows, type TimedCommand, batchResults, batchArguments } from './etcdctl.js'
+import { extractWalHead, parseFacts } from './parse-facts.js'
 import { raftSnapshotIn } from './raft-members.js'
 import sh from './sh.json'
 
 const TEMP_DIR = '/tmp'
 const TIMEOUT_MS = 30_000
 
-/** A few files of 256 KiB at most, coded, and short lines. */
+/** Limit of the output, which is a few files of at most 256 KiB in base64, and short lines. */
 const MAX_BYTES = 4 * 1024 * 1024
 
 export interface FactsRequest {
   readonly layout: Layout
   /** TCP ports whose listeners matter. */
   readonly ports: readonly number[]
-  /** Where snapshots go; absent where none is ever taken. */
+  /** The directory for snapshots; absent if none is ever taken. */
   readonly snapshotDir?: string | undefined
-  /** Commands of etcdctl that are run there where the service is active. */
-  readonly asks?: readonly TimedCommand[]
+  /** etcdctl commands to run in the same round trip, if the service is active. */
+  readonly commands?: readonly TimedCommand[]
   /** The runner's clock, milliseconds since the epoch; for tests. */
   readonly now?: () => number
 }
 
-export interface HostTold {
+export interface FactsReply {
   readonly host: HostObserved
-  /** What came of `asks`, in their order; empty where the service is not active. */
-  readonly told: readonly CommandResult[]
-  /** The first octets of the member's log; none where there is no log. */
+  /** Results of `commands`, in order; empty if the service is not active. */
+  readonly results: readonly CommandResult[]
+  /** The first bytes of the member's WAL; empty if there is none. */
   readonly logHead: Buffer
-  /** The member's newest raft snapshot; empty: it has none yet, undefined: there is no member. */
+  /** The member's newest raft snapshot; empty if it has none yet, undefined if there is no member. */
   readonly raftSnapshot: Buffer | undefined
 }
 
-/** Everything known of a host, in one round trip that changes nothing there. Throws Failure where it cannot be had. */
+/**
+ * Reads all facts of a host, and changes nothing. One round trip, with about 50 ms of work on the host, also
+ * brings etcdctl's view of the member and of the member list. Throws Failure.
+ */
 export const readFacts = async (
   session: HostSession,
-  { layout, ports, snapshotDir, asks = [], now = Date.now }: FactsRequest,
-): Promise<HostTold> => {
+  { layout, ports, snapshotDir, commands = [], now = Date.now }: FactsRequest,
+): Promise<FactsReply> => {
   const sentMs = now()
   const { code, stdout, stderr } = await session.run({
     label: 'read host facts',
@@ -57,11 +60,11 @@ export const readFacts = async (
       UNIT_DIR,
       TEMP_DIR,
       snapshotDir ?? '',
-      ...wordsInTurn(asks),
+      ...batchArguments(commands),
     ],
-    timeoutMs: asks.reduce((sum, { timeoutMs }) => sum + timeoutMs, TIMEOUT_MS),
+    timeoutMs: commands.reduce((sum, { timeoutMs }) => sum + timeoutMs, TIMEOUT_MS),
     mostBytes: MAX_BYTES,
-    // Whole units are in it, and what somebody keeps in them.
+    // The output contains whole units, in which users may keep secrets.
     userData: true,
   })
   const trip = { sentMs, gotMs: now() }
@@ -75,8 +78,8 @@ export const readFacts = async (
   }
   return {
     host: parseFacts({ member: session.member, layout, tempDir: TEMP_DIR, snapshotDir, trip, text: stdout }),
-    told: toldInTurn(asks, rowsIn(stdout)),
-    logHead: logHeadIn(stdout),
+    results: batchResults(commands, batchRows(stdout)),
+    logHead: extractWalHead(stdout),
     raftSnapshot: raftSnapshotIn(stdout),
   }
 }

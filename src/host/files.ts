@@ -2,13 +2,13 @@ import type { Layout } from '../cluster/desired.js'
 import { folderOf, filePaths, downgradeNotePath, markerPath, unitPath } from '../cluster/places.js'
 import { Failure } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
-import { linesIn, decoded } from './etcdctl.js'
+import { linesIn, fromBase64 } from './etcdctl.js'
 import { mustSucceed, whereOf } from './refusal.js'
 import sh from './sh.json'
 
-/** A file as it has to be on a host. */
+/** A file to be written on a host. */
 export interface FileToPut {
-  /** Absolute; its folder exists. */
+  /** An absolute path in an existing folder. */
   readonly path: string
   /** Octal: "600". */
   readonly mode: string
@@ -21,17 +21,17 @@ export interface FileToPut {
 const OLD_KEPT = 'the old files are untouched'
 
 /**
- * Puts files on a host, all or none: each is written beside its place with its owner and mode from the first byte,
- * brought to the disk, and only when all are there they are renamed into place one right after the other.
- * Throws Failure naming path and reason; contents never appear in it.
+ * Writes files on a host, all or none. Each is written to a private temporary file next to its target, gets
+ * its owner and mode, and is synced. Only then are all renamed into place, back to back. Throws a Failure
+ * that names the path and the reason, but never the content.
  */
 export const putFiles = async (session: HostSession, files: readonly FileToPut[]): Promise<void> => {
   if (files.length === 0) return
   const contents = files.map(({ content }) => Buffer.from(content))
-  const odd = files.find(({ path }) => !/^\/[^\n\0]*[^/\n\0]$/.test(path))
-  if (odd) {
+  const invalid = files.find(({ path }) => !/^\/[^\n\0]*[^/\n\0]$/.test(path))
+  if (invalid) {
     throw new Failure({
-      what: `cannot write ${JSON.stringify(odd.path)}`,
+      what: `cannot write ${JSON.stringify(invalid.path)}`,
       where: whereOf(session),
       why: 'not an absolute path of a file',
       state: OLD_KEPT,
@@ -50,13 +50,13 @@ export const putFiles = async (session: HostSession, files: readonly FileToPut[]
     timeoutMs: 60_000,
   })
   if (result.code === 0) return
-  const temporary = (path: string): string => {
+  const temporaryPrefix = (path: string): string => {
     const name = path.lastIndexOf('/') + 1
     return `${path.slice(0, name)}.${path.slice(name)}.etcd-deploy-`
   }
-  const named = ({ path }: FileToPut): boolean =>
-    result.stderr.split('\n').includes(path) || result.stderr.includes(temporary(path))
-  const { path } = files.find(named) ?? files[0]!
+  const isNamedInError = ({ path }: FileToPut): boolean =>
+    result.stderr.split('\n').includes(path) || result.stderr.includes(temporaryPrefix(path))
+  const { path } = files.find(isNamedInError) ?? files[0]!
   mustSucceed(session, `cannot write ${path}`, result, {
     21: { why: 'a directory is in its place', next: 'move that directory away', state: OLD_KEPT },
     22: { why: `its folder ${folderOf(path)} does not exist`, state: OLD_KEPT },
@@ -66,7 +66,9 @@ export const putFiles = async (session: HostSession, files: readonly FileToPut[]
   })
 }
 
-/** Puts right what needs no restart: mode and owner of the key, and that the service starts at boot. Throws Failure. */
+/**
+ * Sets mode and owner of the private key, and enables the service at boot. Restarts nothing. Throws Failure.
+ */
 export const correctHost = async (session: HostSession, layout: Layout): Promise<void> => {
   const result = await session.run({
     label: 'correct modes, owners and the start at boot',
@@ -78,9 +80,9 @@ export const correctHost = async (session: HostSession, layout: Layout): Promise
 }
 
 /**
- * Makes the directories of the layout: `bin-dir` and `ca-dir` 0755 of root where they are missing (existing ones are
- * never changed), `data-dir` and `wal-dir` 0700 of the service user. The user has to exist.
- * Gives one line for each change, none when all was right. Throws Failure, also where the service user could not reach one.
+ * Creates the directories of the layout. `bin-dir` and `ca-dir` get mode 0755 and owner root if they are
+ * missing; existing ones are never changed. `data-dir` and `wal-dir` get 0700 and the service user, who must
+ * exist. Returns a line for each change. Throws Failure, also if the service user cannot reach one of them.
  */
 export const ensureDirectories = async (
   session: HostSession,
@@ -108,8 +110,8 @@ export const ensureDirectories = async (
 }
 
 /**
- * Leaves a note on the host that a bootstrap was begun, to be written before the first start: a later run that finds
- * data there knows by it that the data is of this same, unfinished bootstrap.
+ * Records on the host that a bootstrap has begun. Call it before the first start: the marker shows a later
+ * run that the data there belongs to this unfinished bootstrap.
  */
 export const writeBootstrapMarker = (
   session: HostSession,
@@ -117,30 +119,35 @@ export const writeBootstrapMarker = (
   text: string,
 ): Promise<void> => writeNote(session, markerPath(serviceName), text)
 
-/** Takes the note away, once the cluster was seen healthy; no error where there is none. */
+/** Removes the bootstrap marker, if any. Call it once the cluster was seen healthy. */
 export const removeBootstrapMarker = (session: HostSession, serviceName: string): Promise<void> =>
   removeNote(session, markerPath(serviceName))
 
-/** Leaves a note on the host that we are about to enable a downgrade of the cluster: if this run dies, a later one knows whose it is. */
+/**
+ * Records on the host that this run is about to enable a downgrade of the cluster. If the run dies, the next
+ * one knows that it may cancel the downgrade.
+ */
 export const writeDowngradeNote = (session: HostSession, serviceName: string): Promise<void> =>
   writeNote(session, downgradeNotePath(serviceName), 'to be cancelled\n')
 
-/** Removes that note, once the downgrade is cancelled; no error if there is none. */
+/** Removes the downgrade note, if any. Call it once the downgrade is cancelled. */
 export const removeDowngradeNote = (session: HostSession, serviceName: string): Promise<void> =>
   removeNote(session, downgradeNotePath(serviceName))
 
+/** Writes a file into the action's state folder, which is created if needed. Only root can read either. */
 const writeNote = async (session: HostSession, path: string, text: string): Promise<void> => {
   const folder = folderOf(path)
-  const made = await session.run({
+  const result = await session.run({
     label: `create ${folder}`,
     script: sh['own-folder'],
     args: [folder],
     timeoutMs: 15_000,
   })
-  mustSucceed(session, `cannot create ${folder}`, made)
+  mustSucceed(session, `cannot create ${folder}`, result)
   await putFiles(session, [{ path, mode: '600', owner: 'root', group: 'root', content: text }])
 }
 
+/** Removes a file from the action's state folder, if it exists. */
 const removeNote = async (session: HostSession, path: string): Promise<void> => {
   const result = await session.run({
     label: `remove ${path}`,
@@ -152,13 +159,16 @@ const removeNote = async (session: HostSession, path: string): Promise<void> => 
 }
 
 export interface MissingFiles {
-  /** Those of the paths asked for that are no files on the host. */
+  /** The requested paths that are not files on the host. */
   readonly missing: readonly string[]
-  /** Text of the unit; empty where there is none, or nothing is missing. */
+  /** Text of the unit; empty if there is no unit, or nothing is missing. */
   readonly unit: string
 }
 
-/** Which of some files are not on a host, and where one is not, the unit of the service; changes nothing. Rejects where the host cannot be asked. */
+/**
+ * Finds out which of `paths` are missing on a host. If any is, also reads the unit file `unit`. Changes
+ * nothing. Rejects if the host cannot be reached.
+ */
 export const missingFiles = async (
   session: HostSession,
   unit: string,
@@ -174,11 +184,11 @@ export const missingFiles = async (
   const rows = stdout.split('\n').map((line) => line.split('\t'))
   return {
     missing: rows.flatMap(([key, path]) => (key === 'missing' && path ? [path] : [])),
-    unit: decoded(rows.find(([key]) => key === 'unit')?.[1]),
+    unit: fromBase64(rows.find(([key]) => key === 'unit')?.[1]),
   }
 }
 
-/** Text of a file that is no secret, at most 1 MiB; empty where it is missing or cannot be read. */
+/** Reads up to 1 MiB of a file that is not secret. Returns an empty string if it is missing or unreadable. */
 export const readPublicFile = async (session: HostSession, path: string): Promise<string> => {
   const { code, stdout } = await session.run({
     label: `read ${path}`,
@@ -191,7 +201,7 @@ export const readPublicFile = async (session: HostSession, path: string): Promis
 
 const OLD_UNIT_KEPT = 'the old unit is untouched'
 
-/** Replaces the text of the service's unit, and lets systemd read it. Nothing is restarted. Throws Failure. */
+/** Replaces the service's unit file and reloads systemd. Restarts nothing. Throws Failure. */
 export const putUnit = async (
   session: HostSession,
   layout: Pick<Layout, 'serviceName'>,
@@ -219,7 +229,9 @@ export const putUnit = async (
   })
 }
 
-/** Makes the system user (and its group) that runs the service, without home and login; true where it was missing. */
+/**
+ * Creates the service's system user and group, without home or login. Returns true if the user was missing.
+ */
 export const ensureUser = async (session: HostSession, user: string): Promise<boolean> => {
   const result = await session.run({
     label: `create user ${user}`,

@@ -1,12 +1,17 @@
+/**
+ * Locks are `flock`s held by an open SSH channel with a heartbeat, so that they end with the runner. Their
+ * files are in a folder that only root can read. The lock files of earlier versions are held too
+ * (sh/lock.sh). A lost lock ends the run like a cancellation.
+ */
 import { Readable } from 'node:stream'
 import { Failure } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { whereOf } from './refusal.js'
 import sh from './sh.json'
 
-/** Who holds a lock, for the one who is refused. */
+/** The holder of a lock, as shown to a run that is refused. */
 export interface LockInfo {
-  /** URL of the run, or what else names it. */
+  /** URL of the run, or another name for it. */
   readonly run: string
   readonly actor: string
   /** ISO 8601. */
@@ -14,45 +19,46 @@ export interface LockInfo {
 }
 
 export interface HeldLock {
-  /** Resolves when the lock is gone, released or lost: nothing may be changed on the host from then on. */
+  /** Resolves when the lock is released or lost. Nothing may be changed on the host after that. */
   readonly ended: Promise<void>
   release(): Promise<void>
 }
 
-/** How often the holder is told that the run lives. It gives up after four silent ones. */
+/** Interval of the heartbeat. The host releases the lock after four missed beats. */
 const HEARTBEAT_MS = 15_000
 
 export interface LockRequest {
   readonly serviceName: string
   readonly info: LockInfo
-  /** Milliseconds between two heartbeats; 15 s where not given. */
+  /** Milliseconds between two heartbeats; 15 s by default. */
   readonly heartbeatMs?: number
-  /** Gone after a reboot and writable for root alone; `/run` where not given. */
+  /** A folder that a reboot empties and only root can write to; `/run` by default. */
   readonly folder?: string
 }
 
 /**
- * Takes the lock of a service on a host and keeps it until released: it vanishes with the runner, with the connection,
- * and within a minute with the network. Nothing of it is on a disk. Throws Failure naming the run that holds it.
+ * Takes the lock of a service on a host, and holds it until it is released. The lock also ends with the
+ * runner or the connection, and within a minute of a network loss. Nothing is written to disk. Throws a
+ * Failure that names the run which holds the lock.
  */
 export const holdLock = async (
   session: HostSession,
   { serviceName, info, heartbeatMs = HEARTBEAT_MS, folder = '/run' }: LockRequest,
 ): Promise<HeldLock> => {
-  const heart = new Readable({ read: () => {} })
-  const timer = setInterval(() => heart.push('.'), heartbeatMs)
-  // A run that is done otherwise must not be kept alive by its locks.
+  const heartbeats = new Readable({ read: () => {} })
+  const timer = setInterval(() => heartbeats.push('.'), heartbeatMs)
+  // The heartbeat must not keep a finished run alive.
   timer.unref()
   const stop = (): void => {
     clearInterval(timer)
-    if (!heart.readableEnded) heart.push(null)
+    if (!heartbeats.readableEnded) heartbeats.push(null)
   }
   try {
     const held = await session.hold({
       label: `lock ${serviceName}`,
       script: sh.lock,
-      args: [folder, serviceName, encode(info), String(Math.ceil((4 * heartbeatMs) / 1000))],
-      stdin: heart,
+      args: [folder, serviceName, encodeHolder(info), String(Math.ceil((4 * heartbeatMs) / 1000))],
+      stdin: heartbeats,
       timeoutMs: 15_000,
     })
     const ended = held.ended.finally(stop)
@@ -65,13 +71,14 @@ export const holdLock = async (
     }
   } catch (error) {
     stop()
-    throw refused(session, serviceName, error)
+    throw explainLockError(session, serviceName, error)
   }
 }
 
-const encode = (info: LockInfo): string => Buffer.from(JSON.stringify(info)).toString('base64')
+const encodeHolder = (info: LockInfo): string => Buffer.from(JSON.stringify(info)).toString('base64')
 
-const refused = (session: HostSession, serviceName: string, error: unknown): unknown => {
+/** Turns a known error of the lock script into a Failure with advice. Returns other errors unchanged. */
+const explainLockError = (session: HostSession, serviceName: string, error: unknown): unknown => {
   const why = error instanceof Failure ? (error.facts.why ?? '') : ''
   const what = `cannot lock the service ${serviceName}`
   const where = whereOf(session)
@@ -83,12 +90,13 @@ const refused = (session: HostSession, serviceName: string, error: unknown): unk
   return new Failure({
     what: 'another run is working on this host',
     where,
-    why: describe(holder[1] ?? ''),
+    why: describeHolder(holder[1] ?? ''),
     next: 'wait for it to finish, then run again; its lock is released when it ends, at most a minute after it loses its network',
   })
 }
 
-const describe = (coded: string): string => {
+/** Describes the run that holds a lock, from the base64 text in the lock file. */
+const describeHolder = (coded: string): string => {
   try {
     const { run, actor, since } = JSON.parse(Buffer.from(coded, 'base64').toString('utf8')) as LockInfo
     return `${run}, started by ${actor}, since ${since}`

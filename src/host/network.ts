@@ -2,19 +2,22 @@ import type { Layout } from '../cluster/desired.js'
 import type { HostObserved, ProcessFact } from '../cluster/observed-host.js'
 import { filePaths } from '../cluster/places.js'
 import type { HostSession, HeldCommand } from '../ssh/port.js'
-import { argvOf, decoded } from './etcdctl.js'
+import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { parseEnvironment } from './parse-facts.js'
 import sh from './sh.json'
 
-/** Who has connections open, as a host tells. */
+/** The open connections to etcd's client port that one host can see. */
 export interface ClientsSeen {
-  /** Of whoever is connected to its own member. */
+  /** Addresses of clients connected to the member on this host. */
   readonly addresses: readonly string[]
-  /** On that host, connected to any member. */
+  /** Programs on this host that are connected to any member. */
   readonly programs: readonly string[]
 }
 
-/** Who is connected to the client port of etcd; undefined where the host cannot tell. Rejects with Failure where it cannot be asked. */
+/**
+ * Lists the clients connected to etcd's client port. Returns undefined if the host cannot list connections.
+ * Throws Failure if it cannot be reached.
+ */
 export const readClients = async (session: HostSession, port: number): Promise<ClientsSeen | undefined> => {
   const { code, stdout } = await session.run({
     label: 'see who is connected',
@@ -31,9 +34,9 @@ export const readClients = async (session: HostSession, port: number): Promise<C
 }
 
 /**
- * Listens on `address:port` of the host and says `word` to everyone who connects, until released or 20 s have passed; the
- * port is free again when `release` resolves. `address`: an IP address, or empty for all of them.
- * Throws Failure where the host cannot (no systemd-socket-activate, no such address).
+ * Listens on `address:port` of the host and sends `word` to every client, until released or for at most 20 s.
+ * The port is free again when `release` resolves. `address` is an IP address, or empty for all.
+ * Throws Failure if the host lacks systemd-socket-activate or that address.
  */
 export const holdProbeListener = (
   session: HostSession,
@@ -52,14 +55,14 @@ export const holdProbeListener = (
     timeoutMs: 10_000,
   })
 
-/** How a connection attempt from a host ended; `word`: the line the other side said first, empty for none. */
+/** The result of a connection attempt from a host. `word` is the first line received, if any. */
 export type Reach =
   | { readonly kind: 'connected'; readonly word: string }
   | { readonly kind: 'refused' }
   | { readonly kind: 'failed'; readonly reason: string }
   | { readonly kind: 'no-tool'; readonly reason: string }
 
-/** Connects from the host to `address:port` with the host's own means, for where its SSH server forwards nothing. */
+/** Connects from a host to `address:port` with bash. This is the fallback if SSH port forwarding is off. */
 export const reachFromHost = async (session: HostSession, address: string, port: number): Promise<Reach> => {
   const { code, stdout, stderr } = await session.run({
     label: `connect to ${address} port ${port}`,
@@ -78,15 +81,15 @@ export const reachFromHost = async (session: HostSession, address: string, port:
   }
 }
 
-/** What a member runs with, its certificate and the CA that it trusts. */
+/** The flags and environment of a running member, its certificate, and the CA that it trusts. */
 export type RunningFacts = Pick<HostObserved, 'member' | 'environment'> & {
-  /** Absent where none runs. */
+  /** Absent if the member does not run. */
   readonly process?: Pick<ProcessFact, 'argv'>
-  /** PEM; each empty where there is none. */
+  /** PEM texts; empty for a missing file. */
   readonly pems: { readonly certificate: string; readonly ca: string }
 }
 
-/** The few facts of a host that a health check needs; changes nothing. Rejects with Failure where the host cannot be asked. */
+/** Reads the few facts of a host that a health check needs. Throws Failure if the host cannot be reached. */
 export const readRunning = async (
   session: HostSession,
   layout: Pick<Layout, 'serviceName' | 'caDir'>,
@@ -103,8 +106,8 @@ export const readRunning = async (
   const argv = first('process')
   return {
     member: session.member,
-    ...(argv ? { process: { argv: argvOf(argv) } } : {}),
+    ...(argv ? { process: { argv: decodeArgv(argv) } } : {}),
     environment: parseEnvironment(rows.filter(([word]) => word === 'env').map((row) => row.slice(1))),
-    pems: { certificate: decoded(first('certificate')), ca: decoded(first('ca')) },
+    pems: { certificate: fromBase64(first('certificate')), ca: fromBase64(first('ca')) },
   }
 }

@@ -1,45 +1,49 @@
 import type { DormantEtcdFact, EtcdStart, ForeignEtcdFact, FoundDataFact } from '../cluster/observed-host.js'
 import { SCRATCH } from '../cluster/places.js'
 import { withoutEnds } from '../text.js'
-import { argvOf, decoded } from './etcdctl.js'
+import { decodeArgv, fromBase64 } from './etcdctl.js'
 
-/** What a process belongs to. */
+/** The unit or container that a process belongs to. */
 export interface CgroupOwner {
-  /** The innermost systemd service or scope of this host; empty where there is none. */
+  /** The innermost systemd service or scope of this host; empty if there is none. */
   readonly unit: string
-  /** The container that it runs in, as its cgroup is called; absent where it runs in none. */
+  /** The cgroup name of the container; absent outside of containers. */
   readonly container?: string
 }
 
-/** Folders that container engines, the kubelet, lxc and systemd-nspawn make for what they run. */
+/** Names of the cgroups that container engines, the kubelet, lxc and systemd-nspawn create. */
 const CONTAINER =
   /^(?:(?:docker|crio|cri-containerd|libpod|nerdctl)-.+\.scope|docker|containerd|lxc(?:\.payload)?(?:\..+)?|kubepods.*|libpod_parent|machine\.slice|machine-.+\.scope|systemd-nspawn@.+\.service)$/
 const ENGINE = /^(?:docker|containerd|crio|lxc$|libpod_parent|machine\.slice|kubepods)/
 
 /**
- * The owner of a process by its `/proc/PID/cgroup`, in the unified and in the older hierarchy. `root`: the same of the host's first
- * process, as a host may be a container itself: what lies outside of it is not of this host.
+ * Finds the unit or container of a process from its `/proc/PID/cgroup` (cgroup v1 or v2). `root` is that file
+ * for PID 1. The host may itself be a container, so cgroups above `root` are ignored.
  */
 export const cgroupOwner = (cgroup: string, root = ''): CgroupOwner => {
-  const base = pathOf(root).replace(/\/(?:init\.scope)?$/, '')
-  const path = pathOf(cgroup)
+  const base = cgroupPath(root).replace(/\/(?:init\.scope)?$/, '')
+  const path = cgroupPath(cgroup)
   const parts = (path.startsWith(`${base}/`) ? path.slice(base.length) : path)
     .split('/')
     .filter((part) => part !== '')
   const at = parts.findIndex((part) => CONTAINER.test(part))
-  if (at >= 0) return { unit: '', container: containerIn(parts.slice(at)) }
+  if (at >= 0) return { unit: '', container: containerName(parts.slice(at)) }
   return { unit: parts.findLast((part) => /\.(?:service|scope)$/.test(part)) ?? '' }
 }
 
-/** Of `kubepods-burstable.slice/kubepods-...slice/cri-containerd-ID.scope` the last; of `lxc/101/system.slice/x.service` `lxc/101`. */
-const containerIn = (parts: readonly string[]): string => {
+/**
+ * Names a container after the parts of its cgroup path. A pod gives `kubepods/` and the last part, and
+ * `lxc/101/system.slice/x.service` gives `lxc/101`.
+ */
+const containerName = (parts: readonly string[]): string => {
   if (parts[0]?.startsWith('kubepods')) return `kubepods/${parts.at(-1)}`
   const named = parts.find((part) => CONTAINER.test(part) && !ENGINE.test(part))
   const scope = parts.find((part) => /\.(?:scope|service)$/.test(part) && CONTAINER.test(part))
   return scope ?? named ?? parts.slice(0, 2).join('/')
 }
 
-const pathOf = (cgroup: string): string => {
+/** Extracts the path in systemd's hierarchy from the text of `/proc/PID/cgroup`. */
+const cgroupPath = (cgroup: string): string => {
   const lines = cgroup.split('\n')
   const line =
     lines.find((candidate) => candidate.includes(':name=systemd:')) ??
@@ -50,18 +54,18 @@ const pathOf = (cgroup: string): string => {
 
 type Rows = readonly (readonly string[])[]
 
-/** The rows of one key that the script printed, each without it. */
-type All = (key: string) => Rows
+/** Returns the rows that the script printed with this key, without the key. */
+type RowsByKey = (key: string) => Rows
 
-/** What a host tells of the etcds on it but its service's main process. */
+/** All etcds on a host, except the main process of our service. */
 export interface EtcdsFound {
   readonly foreignEtcd: readonly ForeignEtcdFact[]
   readonly dormantEtcd: readonly DormantEtcdFact[]
   readonly foundData: readonly FoundDataFact[]
 }
 
-/** Reads the rows of every etcd of a host (sh/facts/etcds.sh). */
-export const parseEtcds = (all: All): EtcdsFound => {
+/** Parses the output of sh/facts/etcds.sh: running etcds, stopped ones, and data in the usual places. */
+export const parseEtcds = (all: RowsByKey): EtcdsFound => {
   const foreignEtcd = parseRunningEtcds(all)
   return {
     foreignEtcd,
@@ -74,24 +78,24 @@ export const parseEtcds = (all: All): EtcdsFound => {
 }
 
 /** Returns the other etcd processes of the host, each with the unit or container that it runs in. */
-const parseRunningEtcds = (all: All): readonly ForeignEtcdFact[] => {
-  const states = statesOf(all('unit-show'))
-  const startOf = startsFrom(all)
-  const root = decoded(all('first')[0]?.[0])
+const parseRunningEtcds = (all: RowsByKey): readonly ForeignEtcdFact[] => {
+  const states = parseUnitStates(all('unit-show'))
+  const startSettings = indexStartSettings(all)
+  const root = fromBase64(all('first')[0]?.[0])
   const etcdUnits = new Set(all('dormant').map(([name = '']) => name))
   // An exiting process no longer has a command line.
   const rows = all('foreign').filter(([, , line]) => line)
   return rows
     .map(([pid = '', cgroup, line]): ForeignEtcdFact => {
-      const owner = cgroupOwner(decoded(cgroup), root)
+      const owner = cgroupOwner(fromBase64(cgroup), root)
       const state = states.get(owner.unit)
       const startedByUnit = etcdUnits.has(owner.unit) || state?.mainPid === pid
       const byHand = owner.container === undefined && state !== undefined && !startedByUnit
       return {
         pid: Number(pid),
         ...owner,
-        argv: argvOf(line),
-        ...startOf(pid),
+        argv: decodeArgv(line),
+        ...startSettings(pid),
         ...(byHand ? { byHand } : {}),
       }
     })
@@ -106,10 +110,10 @@ const isOurTemporaryEtcd = (argv: readonly string[]): boolean =>
   argv.some((word) => word.startsWith(`--data-dir=${SCRATCH}-`) || word === '--version')
 
 /** Returns the stopped units, static pod manifests and stopped containers that could start an etcd. */
-const parseDormantEtcds = (all: All, runningUnits: ReadonlySet<string>): readonly DormantEtcdFact[] => {
-  const states = statesOf(all('unit-show'))
-  const startOf = startsFrom(all)
-  const units = all('dormant').map(([name = '', , text]) => ({ name, unitText: decoded(text) }))
+const parseDormantEtcds = (all: RowsByKey, runningUnits: ReadonlySet<string>): readonly DormantEtcdFact[] => {
+  const states = parseUnitStates(all('unit-show'))
+  const startSettings = indexStartSettings(all)
+  const units = all('dormant').map(([name = '', , text]) => ({ name, unitText: fromBase64(text) }))
   const holds = all('holds')
   const dataIn = (key: string) => holds.filter(([owner]) => owner === key).map(([, dir = '']) => dir)
   const stopped = units
@@ -124,7 +128,7 @@ const parseDormantEtcds = (all: All, runningUnits: ReadonlySet<string>): readonl
         dataIn: dataIn(name),
         argv: [],
         unitText,
-        ...startOf(name),
+        ...startSettings(name),
       }
     })
   const manifests = all('manifest').map(([path = '', flags]): DormantEtcdFact => ({
@@ -133,25 +137,26 @@ const parseDormantEtcds = (all: All, runningUnits: ReadonlySet<string>): readonl
     state: '',
     enabled: true,
     dataIn: dataIn(path),
-    argv: ['etcd', ...linesOf(flags)],
+    argv: ['etcd', ...decodeLines(flags)],
   }))
   const containers = all('container').map(([id = '', name = '', flags]): DormantEtcdFact => {
-    const held = dataIn(id)
+    const dataDirs = dataIn(id)
     return {
       kind: 'container',
       name,
       state: '',
       enabled: false,
-      dataIn: held,
-      argv: ['etcd', ...linesOf(flags), ...held.slice(0, 1).map((dir) => `--data-dir=${dir}`)],
-      ...startOf(id),
+      dataIn: dataDirs,
+      argv: ['etcd', ...decodeLines(flags), ...dataDirs.slice(0, 1).map((dir) => `--data-dir=${dir}`)],
+      ...startSettings(id),
     }
   })
   return [...stopped, ...manifests, ...containers]
 }
 
-const linesOf = (text: string | undefined): readonly string[] =>
-  decoded(text)
+/** Decodes base64 text into its non-empty lines. */
+const decodeLines = (text: string | undefined): readonly string[] =>
+  fromBase64(text)
     .split('\n')
     .filter((line) => line !== '')
 
@@ -161,8 +166,8 @@ interface UnitState {
   readonly enabled: string
 }
 
-/** `systemctl show` of several units: a blank line between two of them. */
-const statesOf = (rows: Rows): ReadonlyMap<string, UnitState> =>
+/** Parses `systemctl show` of several units, which are separated by blank lines, into states by unit name. */
+const parseUnitStates = (rows: Rows): ReadonlyMap<string, UnitState> =>
   new Map(
     rows
       .map(([line = '']) => line)
@@ -180,32 +185,37 @@ const statesOf = (rows: Rows): ReadonlyMap<string, UnitState> =>
       ]),
   )
 
-const startsFrom = (all: All) => {
+/**
+ * Returns a look-up of an etcd's variables, config file and working directory by PID, unit or container ID.
+ */
+const indexStartSettings = (all: RowsByKey) => {
   const starts = new Map(all('start').map(([key = '', text, folder = '']) => [key, { text, folder }]))
   const configs = new Map(all('config').map(([key = '', path = '', lines]) => [key, { path, lines }]))
   return (key: string): Omit<EtcdStart, 'argv'> => {
     const { text, folder = '' } = starts.get(key) ?? {}
-    const variables = variablesIn(decoded(text))
+    const variables = parseEtcdVariables(fromBase64(text))
     const config = configs.get(key)
     return {
       ...(Object.keys(variables).length === 0 ? {} : { variables }),
-      ...(config === undefined ? {} : { config: { path: config.path, lines: decoded(config.lines) } }),
+      ...(config === undefined ? {} : { config: { path: config.path, lines: fromBase64(config.lines) } }),
       ...(folder === '' ? {} : { folder }),
     }
   }
 }
 
-const variablesIn = (text: string): Readonly<Record<string, string>> =>
+/** Parses the `ETCD_*=VALUE` lines of a text, and strips quotes from the values. */
+const parseEtcdVariables = (text: string): Readonly<Record<string, string>> =>
   Object.fromEntries(
     text
       .split('\n')
       .map((line) => splitAt(line, '='))
       .filter(([name]) => name.startsWith('ETCD_'))
-      .map(([name, value]) => [name, bare(value)]),
+      .map(([name, value]) => [name, unquote(value)]),
   )
 
-const bare = (word: string): string => withoutEnds(word, /["']/)
+const unquote = (word: string): string => withoutEnds(word, /["']/)
 
+/** Splits a line at the first `separator`. The second part is empty if there is none. */
 const splitAt = (line: string, separator: string): readonly [string, string] => {
   const at = line.indexOf(separator)
   return at < 0 ? [line, ''] : [line.slice(0, at), line.slice(at + 1)]

@@ -14,12 +14,12 @@ import type {
 } from '../cluster/observed-host.js'
 import { filePaths, type FileRole, STATE_DIR, unitName, unitPath, UNIT_DIR } from '../cluster/places.js'
 import { Failure } from '../failure.js'
-import { argvOf, decoded } from './etcdctl.js'
+import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { parseEtcds } from './parse-etcds.js'
 import { serviceOf } from './service.js'
 
-/** Reads the `user` row; undefined where there was none, as there is no such user, or it tells no id. */
-export const accountOf = (row: readonly string[] | undefined): AccountFact | undefined => {
+/** Parses the `user` row. Returns undefined if the user does not exist, or the row has no numeric ID. */
+export const parseAccount = (row: readonly string[] | undefined): AccountFact | undefined => {
   const [uid = '', nameOfUid = '', group = ''] = row ?? []
   return /^\d+$/.test(uid) ? { uid, nameOfUid, groupExists: group !== 'no' } : undefined
 }
@@ -28,8 +28,9 @@ const KINDS = ['manager', 'passed', 'unit', 'file', 'process'] as const
 const NOTES = ['reset', 'unset', 'start', 'missing'] as const
 
 /**
- * Reads the rows of environment.sh in sh/facts, each without its key: kind, file, line, named by, text (which may hold tabs). Rows of
- * no known kind are left out. `process` is absent where no process could be looked at.
+ * Parses the rows of sh/facts/environment.sh. Their fields are kind, file, line, the unit that names the
+ * file, and text, which may contain tabs. Skips rows of an unknown kind. `process` is absent if no process
+ * could be read.
  */
 export const parseEnvironment = (rows: readonly (readonly string[])[]): EnvironmentFact => {
   const known = rows.flatMap(([word = '', file = '', line = '', by = '', ...text]): EnvironmentRow[] => {
@@ -42,7 +43,7 @@ export const parseEnvironment = (rows: readonly (readonly string[])[]): Environm
   const process = known.filter(({ kind }) => kind === 'process')
   return {
     given: known.filter(({ kind }) => kind !== 'process'),
-    // The first one says that the process could be asked.
+    // The first row only marks that the process could be read.
     ...(process.length === 0 ? {} : { process: process.slice(1) }),
   }
 }
@@ -51,16 +52,19 @@ const LABELS: readonly ExposedFact['of'][] = ['bin', 'ca', 'data', 'wal', 'unit'
 
 type Rows = readonly (readonly string[])[]
 
-/** Reads the `exposed` and the `nested` rows: label, mode and owner, directory. */
-export const exposedOf = (exposed: Rows, nested: Rows): { readonly exposed?: readonly ExposedFact[] } => {
+/**
+ * Parses the `exposed` and `nested` rows: directories on our paths that users other than root can write to.
+ */
+export const parseExposed = (exposed: Rows, nested: Rows): { readonly exposed?: readonly ExposedFact[] } => {
   const facts = [
-    ...exposed.flatMap((row) => factOf(row, false)),
-    ...nested.flatMap((row) => factOf(row, true)),
+    ...exposed.flatMap((row) => parseExposedRow(row, false)),
+    ...nested.flatMap((row) => parseExposedRow(row, true)),
   ]
   return facts.length === 0 ? {} : { exposed: facts }
 }
 
-const factOf = (
+/** Parses one row of label, "mode, owner" and directory. Returns nothing for an unknown label. */
+const parseExposedRow = (
   [label, how = '', path = '']: readonly string[],
   isEtcds: boolean,
 ): readonly ExposedFact[] => {
@@ -68,7 +72,7 @@ const factOf = (
   return of === undefined ? [] : [{ of, path, how, isEtcds }]
 }
 
-/** What the facts script calls the texts that it read; those of keys stay where they are. */
+/** Labels of the TLS files in the facts script. The text of a key never leaves the host. */
 export type FileLabel = 'ca' | 'certificate' | 'key'
 
 const FILE_LABELS: Readonly<Record<FileRole, FileLabel>> = {
@@ -79,7 +83,9 @@ const FILE_LABELS: Readonly<Record<FileRole, FileLabel>> = {
   peerKey: 'key',
 }
 
-/** The files of a layout by role. `fileAt`: the file of that label and path, undefined where it is absent. */
+/**
+ * Maps each role to its file in a layout. `fileAt` looks a file up, and returns undefined if it is missing.
+ */
 export const filesByRole = (
   layout: Pick<Layout, 'caDir'>,
   fileAt: (label: FileLabel, path: string) => FileFact | undefined,
@@ -99,42 +105,50 @@ export const filesByRole = (
 }
 
 export interface StorageRows {
-  /** `mount`: label of a directory, mount id. */
+  /** `mount`: label of a directory, mount ID. */
   readonly mounts: Rows
   /** `mountinfo`: a line of /proc/self/mountinfo. */
   readonly lines: Rows
-  /** `storage`: "INODES FREE-INODES FREE-BLOCKS BLOCK-BYTES", as many as there are labels; free for everybody, as df tells it. */
+  /**
+   * `storage`: "INODES FREE-INODES FREE-BLOCKS BLOCK-BYTES" for each label. As in df, reserved blocks are not
+   * free.
+   */
   readonly storage: Rows
   /** Labels in the order of the script. */
   readonly labels: readonly string[]
 }
 
-/** What is known of the storage below each label. */
+/** Free space and mount, by the label of a directory. */
 export type Storage = ReadonlyMap<string, Space & Pick<DirectoryFact, 'mount'>>
 
 type Space = Partial<Pick<DirectoryFact, 'availableInodes' | 'availableBytes'>>
 
-/** Reads the rows of mount-of.sh and storage.sh in sh/facts. What the host did not tell, or told otherwise than Linux does, is left out. */
+/**
+ * Parses the rows of sh/facts/mount-of.sh and storage.sh. Leaves out values that are missing or malformed.
+ */
 export const storageOf = ({ mounts, lines, storage, labels }: StorageRows): Storage => {
   const known = new Map(
     lines.flatMap(([line = '']) => {
-      const mount = mountIn(line)
+      const mount = parseMountLine(line)
       return mount === undefined ? [] : [mount]
     }),
   )
-  const idOf = new Map(mounts.map(([label, id]) => [label, id]))
+  const mountIds = new Map(mounts.map(([label, id]) => [label, id]))
   const counted = storage.length === labels.length
   return new Map(
     labels.map((label, index) => {
-      const mount = known.get(idOf.get(label) ?? '')
-      const free = counted ? freeOf(storage[index]?.[0] ?? '') : {}
+      const mount = known.get(mountIds.get(label) ?? '')
+      const free = counted ? parseFreeSpace(storage[index]?.[0] ?? '') : {}
       return [label, { ...free, ...(mount === undefined ? {} : { mount }) }]
     }),
   )
 }
 
-/** File systems that make inodes as they are needed (btrfs, some network ones) tell a total of 0. */
-const freeOf = (text: string): Space => {
+/**
+ * Parses a `storage` row into free bytes and inodes. File systems that create inodes on demand (btrfs, some
+ * network ones) report a total of 0, and get no inode count.
+ */
+const parseFreeSpace = (text: string): Space => {
   const [, inodes, freeInodes, blocks, bytes] =
     /^(\d{1,20}) (\d{1,20}) (\d{1,20}) (\d{1,20})$/.exec(text) ?? []
   if (inodes === undefined) return {}
@@ -144,18 +158,21 @@ const freeOf = (text: string): Space => {
   }
 }
 
-/** `36 35 98:0 /root /point rw,noatime master:1 - ext3 /dev/root rw,errors=continue` (proc(5)). */
-const mountIn = (line: string): readonly [id: string, mount: MountFact] | undefined => {
+/**
+ * Parses a line of /proc/self/mountinfo (proc(5)), or returns undefined if it is malformed:
+ * `36 35 98:0 /root /point rw,noatime master:1 - ext3 /dev/root rw,errors=continue`.
+ */
+const parseMountLine = (line: string): readonly [id: string, mount: MountFact] | undefined => {
   const fields = line.split(' ')
   const [id = '', , device = '', , point = '', options = ''] = fields
   const dash = fields.indexOf('-', 6)
   const type = fields[dash + 1] ?? ''
   if (!/^\d+$/.test(id) || !/^\d+:\d+$/.test(device) || dash < 0 || type === '') return undefined
-  return [id, { device, point: unescaped(point), type, noexec: options.split(',').includes('noexec') }]
+  return [id, { device, point: unescapeOctal(point), type, noexec: options.split(',').includes('noexec') }]
 }
 
-/** The kernel writes blanks, tabs, line ends and backslashes as three octal digits. */
-const unescaped = (text: string): string =>
+/** Decodes the octal escapes that the kernel writes for spaces, tabs, newlines and backslashes. */
+const unescapeOctal = (text: string): string =>
   text.replace(/\\([0-7]{3})/g, (_, digits: string) => String.fromCharCode(parseInt(digits, 8)))
 
 /** The runner's clock before a command was sent and after it was answered, milliseconds since the epoch. */
@@ -168,10 +185,10 @@ export interface FactsText {
   readonly member: string
   readonly layout: Layout
   readonly tempDir: string
-  /** Absent where no snapshot is ever taken. */
+  /** Absent if no snapshot is ever taken. */
   readonly snapshotDir?: string | undefined
   readonly trip: RoundTrip
-  /** What the facts script printed. */
+  /** The output of the facts script. */
   readonly text: string
 }
 
@@ -190,26 +207,26 @@ export const parseFacts = (input: FactsText): HostObserved => {
 
   const binaries = parseBinaries(all('binary'))
   const process = parseProcess(output, layout, binaries.etcd)
-  const account = accountOf(first('user'))
+  const account = parseAccount(first('user'))
   const hasStoppedUnit = process === undefined && output.texts.has('unit')
   const unitHolds = all('holds').flatMap(([unit, dir = '']) => (unit === unitName(layout) ? [dir] : []))
   return {
     member,
     init: first('init')?.[0] ?? '',
     machine: first('machine')?.[0] ?? '',
-    ...clockOf(values('clock'), trip),
+    ...estimateClockSkew(values('clock'), trip),
     service: { ...serviceOf(values('show')), unit: parseFile(output, 'unit', unitPath(layout)) },
     process,
     binaries,
     files: filesByRole(layout, (label, path) => parseFile(output, label, path)),
     hasMemberData: first('data') !== undefined,
-    ...raftSnapshotOf(first('snap')?.[0]),
-    ...lockedOf(first('locked')),
+    ...parseRaftSnapshotName(first('snap')?.[0]),
+    ...parseInaccessiblePath(first('locked')),
     ...(first('address') === undefined ? {} : { addresses: values('address') }),
     ...(hasStoppedUnit ? { unitHolds } : {}),
     ...parseDirectories(output, input),
     ...(first('unmounted') === undefined ? {} : { unmounted: values('unmounted') }),
-    ...exposedOf(all('exposed'), all('nested')),
+    ...parseExposed(all('exposed'), all('nested')),
     userExists: first('user') !== undefined,
     ...(account === undefined ? {} : { account }),
     listeners: parseListeners(all('listener')),
@@ -243,7 +260,7 @@ const indexOutput = (text: string): FactsOutput => {
     all,
     first: (key) => all(key)[0],
     values: (key) => all(key).map(([value = '']) => value),
-    texts: new Map(all('text').map(([label, coded]) => [label, decoded(coded)])),
+    texts: new Map(all('text').map(([label, coded]) => [label, fromBase64(coded)])),
     stats: new Map(
       all('stat').map(([mode = '', owner = '', type = '', path, changed = '']) => [
         path,
@@ -303,7 +320,7 @@ const parseBinaries = (rows: Rows): HostObserved['binaries'] =>
   Object.fromEntries(
     ['etcd', 'etcdctl', 'etcdutl'].flatMap((tool) => {
       const [found, sha256 = '', version = ''] = rows.findLast(([name]) => name === tool) ?? []
-      return found ? [[tool, { sha256, version: versionOnly(version) }]] : []
+      return found ? [[tool, { sha256, version: normalizeVersion(version) }]] : []
     }),
   )
 
@@ -320,60 +337,73 @@ const parseProcess = (
   return {
     pid: Number(pid),
     exeSha256: (exe === 'same' ? installed?.sha256 : exe) ?? '',
-    argv: argvOf(argv),
-    ...caAge(stats.get(filePaths(layout).ca)?.changed, first('born')?.[0]),
+    argv: decodeArgv(argv),
+    ...caChangedSinceStart(stats.get(filePaths(layout).ca)?.changed, first('born')?.[0]),
   }
 }
 
-/** The first octets of the member's log, which tell whose it is; none where there is no log. */
-export const logHeadIn = (text: string): Buffer => Buffer.from(/^log\t(.*)$/m.exec(text)?.[1] ?? '', 'base64')
+/**
+ * Extracts the first bytes of the WAL, which hold member and cluster ID, from the facts. Empty without a WAL.
+ */
+export const extractWalHead = (text: string): Buffer =>
+  Buffer.from(/^log\t(.*)$/m.exec(text)?.[1] ?? '', 'base64')
 
-const lockedOf = (row: readonly string[] | undefined): Pick<HostObserved, 'locked'> => {
+/** Parses the `locked` row: a path of the member's data that the service user cannot access. */
+const parseInaccessiblePath = (row: readonly string[] | undefined): Pick<HostObserved, 'locked'> => {
   const [path = '', user = '', owner = ''] = row ?? []
   return path === '' ? {} : { locked: { path, user, owner } }
 }
 
-/** From the name of its file, hexadecimal (etcd server/etcdserver/api/snap/snapshotter.go, save). */
-const raftSnapshotOf = (file = ''): Pick<HostObserved, 'raftSnapshot'> => {
+/**
+ * Parses term and index from the file name of a raft snapshot, which has them in hex (etcd
+ * server/etcdserver/api/snap/snapshotter.go, save).
+ */
+const parseRaftSnapshotName = (file = ''): Pick<HostObserved, 'raftSnapshot'> => {
   const [, term, index] = /^([0-9a-f]{16})-([0-9a-f]{16})\.snap$/.exec(file) ?? []
   return term === undefined || index === undefined
     ? {}
     : { raftSnapshot: { term: BigInt(`0x${term}`).toString(), index: BigInt(`0x${index}`).toString() } }
 }
 
-/** Both times are whole seconds, and the kernel's idea of when it booted moves by one. */
+/**
+ * Tolerance between file and process times. Both are whole seconds, and the kernel's boot time varies by one.
+ */
 const CLOCK_GRAIN_S = 2
 
 /**
- * Was the CA file put there after the process had begun? By its change time, as a file that was written earlier and moved into
- * place keeps the time of its text.
+ * Determines whether the CA file changed after the process started; returns nothing if a time is unknown.
+ * Uses the ctime, because a file that is moved into place keeps its older mtime.
  */
-const caAge = (
+const caChangedSinceStart = (
   changed: string | undefined,
-  born: string | undefined,
+  started: string | undefined,
 ): { readonly caChangedSince?: boolean } => {
-  if (!/^\d+$/.test(changed ?? '') || !/^\d+$/.test(born ?? '')) return {}
-  return { caChangedSince: Number(changed) - Number(born) > CLOCK_GRAIN_S }
+  if (!/^\d+$/.test(changed ?? '') || !/^\d+$/.test(started ?? '')) return {}
+  return { caChangedSince: Number(changed) - Number(started) > CLOCK_GRAIN_S }
 }
 
-/** How far the host's clock is ahead, and the most that estimate can be off: half of the time spent on the way. */
-export const clockOf = (
+/**
+ * Estimates how far the host's clock is ahead of the runner's, from its readings at the start and the end of
+ * the script. The error is at most half of the time spent on the network.
+ */
+export const estimateClockSkew = (
   nanoseconds: readonly string[],
   { sentMs, gotMs }: RoundTrip,
 ): Pick<HostObserved, 'clockSkewMs' | 'clockErrorMs'> => {
-  const [began = Number.NaN, done = Number.NaN] = nanoseconds.map(millisecondsOf)
-  const onTheWay = Math.max(0, gotMs - sentMs - (done - began))
+  const [began = Number.NaN, done = Number.NaN] = nanoseconds.map(parseEpochMs)
+  const networkMs = Math.max(0, gotMs - sentMs - (done - began))
   return {
     clockSkewMs: Math.round((began - sentMs + (done - gotMs)) / 2),
-    clockErrorMs: Math.ceil(onTheWay / 2),
+    clockErrorMs: Math.ceil(networkMs / 2),
   }
 }
 
-/** `date +%s%N`; where `%N` is not known to it, whole seconds. */
-const millisecondsOf = (text: string): number =>
+/** Parses the output of `date +%s%N` into milliseconds. Uses whole seconds if `date` does not know `%N`. */
+const parseEpochMs = (text: string): number =>
   /^\d{19}$/.test(text) ? Number(text.slice(0, 13)) : Number(/^\d+/.exec(text)?.[0] ?? Number.NaN) * 1000
 
-const versionOnly = (text: string): string => /^v?(\d+\.\d+\.\d+(?:[^\d\s]\S*)?)$/.exec(text)?.[1] ?? ''
+/** Returns a version without its leading `v`, or an empty string if the text is not a version. */
+const normalizeVersion = (text: string): string => /^v?(\d+\.\d+\.\d+(?:[^\d\s]\S*)?)$/.exec(text)?.[1] ?? ''
 
 /** Parses the `listener` rows. A process that listens on one port at several addresses counts once. */
 const parseListeners = (rows: Rows): readonly ListenerFact[] => {

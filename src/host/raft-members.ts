@@ -2,16 +2,19 @@ import type { Layout } from '../cluster/desired.js'
 import type { HostSession } from '../ssh/port.js'
 import sh from './sh.json'
 
-/** What tells which members the running etcd of a host works with. */
+/** Evidence of which members the raft of a running etcd works with. */
 export type RaftNow =
-  /** The line in which raft has said so. */
+  /** The journal line in which raft last logged its configuration. */
   | { readonly line: string }
-  /** Its newest raft snapshot was written while it served, so what is in there still holds. */
+  /** The newest raft snapshot still applies: the process started from it, or wrote it while it served. */
   | 'snapshot'
-  /** Nothing does. */
+  /** No evidence was found. */
   | 'unknown'
 
-/** Looks through the journal of the service's present start, which may take seconds; changes nothing. Rejects with Failure if the host cannot be asked. */
+/**
+ * Searches the journal of the running etcd for raft's current members, which may take seconds. Changes
+ * nothing. Throws Failure if the host cannot be reached.
+ */
 export const readRaftNow = async (
   session: HostSession,
   { serviceName, dataDir }: Pick<Layout, 'serviceName' | 'dataDir'>,
@@ -27,7 +30,10 @@ export const readRaftNow = async (
   return line === 'snapshot' ? line : { line }
 }
 
-/** The newest raft snapshot of the member with these data; empty: it has none yet, undefined: there is no member. Rejects with Failure if the host cannot be asked. */
+/**
+ * Reads a member's newest raft snapshot. The result is empty if it has none yet, and undefined if there is no
+ * member. Throws Failure if the host cannot be reached.
+ */
 export const readRaftSnapshot = async (
   session: HostSession,
   { dataDir }: Pick<Layout, 'dataDir'>,
@@ -41,7 +47,9 @@ export const readRaftSnapshot = async (
   return raftSnapshotIn(stdout)
 }
 
-/** The same in what a script printed of a host; of a big one the first 256 KiB. */
+/**
+ * Extracts the raft snapshot, at most its first 256 KiB, from a script's output; undefined without a member.
+ */
 export const raftSnapshotIn = (text: string): Buffer | undefined => {
   const coded = /^raft\t(.*)$/m.exec(text)?.[1]
   return coded === undefined ? undefined : Buffer.from(coded, 'base64')

@@ -2,18 +2,19 @@ import { adviceOnRefusal } from '../cluster/answers.js'
 import { Failure, type FailureFacts } from '../failure.js'
 import type { CommandResult, HostSession } from '../ssh/port.js'
 
-/** How messages name the host a command ran on. */
+/** Names the host of a session for messages: "member (user@host:port)". */
 export const whereOf = (session: HostSession): string => `${session.member} (${session.target})`
 
-/** What a script means by one of its exit codes; `why` and `next` as in FailureFacts. */
-export type Refusals = Readonly<Record<number, Partial<FailureFacts>>>
+/** The facts of a failure, by the exit code of a script. */
+export type FailuresByExitCode = Readonly<Record<number, Partial<FailureFacts>>>
 
-/** What a script ends with where somebody else than root could change a path that it was to work on (sh/lib/private-way.sh). */
+/** Exit code of a script if a user other than root could change one of its paths (sh/lib/private-way.sh). */
 const EXPOSED = 29
 
-/** A script looks at all ways before it changes anything. */
+/** The state after EXPOSED: a script checks all its paths before it changes anything. */
 const NOTHING_DONE = 'nothing was changed by this step'
-const CLOSE = 'find out who changed the owner or mode of that directory; operation: plan shows how to fix it'
+const EXPOSED_ADVICE =
+  'find out who changed the owner or mode of that directory; operation: plan shows how to fix it'
 
 const DISK_REASONS: readonly (readonly [RegExp, string, string])[] = [
   [
@@ -37,45 +38,48 @@ const DISK_REASONS: readonly (readonly [RegExp, string, string])[] = [
 ]
 
 /**
- * The failure for a command that ended with another status than 0: the script's own meaning of its exit code first,
- * else what the operating system said on stderr.
+ * Builds the Failure for a command with a non-zero exit code. An entry for that code in `known` overrides
+ * what is derived from stderr.
  */
 export const refusalOf = (
   session: HostSession,
   what: string,
   { code, stderr }: CommandResult,
-  known: Refusals = {},
+  known: FailuresByExitCode = {},
   state?: string,
 ): Failure => {
-  const said = stderr.trim().split('\n').slice(-3).join(' / ').slice(0, 500)
+  const lastLines = stderr.trim().split('\n').slice(-3).join(' / ').slice(0, 500)
   if (code === EXPOSED) {
     return new Failure({
       what,
       where: whereOf(session),
-      why: said,
+      why: lastLines,
       state: state ?? NOTHING_DONE,
-      next: CLOSE,
+      next: EXPOSED_ADVICE,
     })
   }
   const reason = reasonIn(stderr)
-  const why = reason ? `${reason.why} (${said})` : said || `exit status ${code}`
+  const why = reason ? `${reason.why} (${lastLines})` : lastLines || `exit status ${code}`
   return new Failure({ what, where: whereOf(session), why, state, next: reason?.next, ...known[code] })
 }
 
-/** What a text on stderr comes from. etcd's authentication first, as its "permission denied" is none of the kernel's. */
+/**
+ * Returns cause and advice for a known error on stderr, or undefined. Checks etcd's authentication first,
+ * because its "permission denied" is not the kernel's.
+ */
 export const reasonIn = (stderr: string): { readonly why: string; readonly next: string } | undefined => {
-  const refused = adviceOnRefusal(stderr)
-  if (refused !== undefined) return { why: "etcd's authentication refuses it", next: refused }
+  const advice = adviceOnRefusal(stderr)
+  if (advice !== undefined) return { why: "etcd's authentication refuses it", next: advice }
   const [, why, next] = DISK_REASONS.find(([pattern]) => pattern.test(stderr)) ?? []
   return why === undefined || next === undefined ? undefined : { why, next }
 }
 
-/** Throws the failure of `refusalOf` unless the command ended with status 0. */
+/** Returns the result if the exit code is 0, and otherwise throws the Failure of `commandFailure`. */
 export const mustSucceed = (
   session: HostSession,
   what: string,
   result: CommandResult,
-  known: Refusals = {},
+  known: FailuresByExitCode = {},
   state?: string,
 ): CommandResult => {
   if (result.code !== 0) throw refusalOf(session, what, result, known, state)

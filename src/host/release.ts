@@ -1,3 +1,9 @@
+/**
+ * The release store of a host. An archive is hashed while it arrives, and checked before it is unpacked. Its
+ * etcd must print the right version before the folder gets the name `<bin-dir>/.etcd/vX.Y.Z-DIGEST`. `etcd`,
+ * `etcdctl` and `etcdutl` are links, switched by rename. A manifest of sizes and times saves hashing 60 MB in
+ * every run.
+ */
 import { createReadStream } from 'node:fs'
 import { releaseName, STORE, STATE_DIR, folderOf } from '../cluster/places.js'
 import { Failure } from '../failure.js'
@@ -6,7 +12,7 @@ import { cannotRun, linesIn } from './etcdctl.js'
 import { mustSucceed, whereOf } from './refusal.js'
 import sh from './sh.json'
 
-/** A release as it is to be on a host. */
+/** The values that determine the folder of a release on a host. */
 export interface ReleasePlace {
   readonly binDir: string
   /** X.Y.Z without `v`. */
@@ -18,17 +24,17 @@ export interface ReleasePlace {
 export interface ReleaseArchive extends ReleasePlace {
   /** Path of the archive on the runner. */
   readonly archive: string
-  /** Its size in bytes. */
+  /** The archive's size in bytes. */
   readonly size: number
-  /** etcd's word for the architecture of the host: "amd64". */
+  /** etcd's name for the architecture of the host: "amd64". */
   readonly arch: string
-  /** At least the time for sending `size` bytes; milliseconds. */
+  /** Time limit, which must be enough to send `size` bytes. */
   readonly timeoutMs: number
-  /** Told every second how many bytes are on their way. */
+  /** Called every second with the number of bytes sent so far. */
   readonly onBytes?: (bytes: number) => void
 }
 
-/** e_machine of an ELF header, as its bytes lie there. */
+/** Architectures by the e_machine field of an ELF header, with its bytes in file order. */
 const ELF_MACHINES: Readonly<Record<string, string>> = {
   '3e00': 'amd64',
   b700: 'arm64',
@@ -37,11 +43,11 @@ const ELF_MACHINES: Readonly<Record<string, string>> = {
   f300: 'riscv64',
 }
 
-/** Folder of an unpacked release on its host. */
+/** Returns the folder of an unpacked release on its host. */
 export const releasePath = ({ binDir, version, sha256 }: ReleasePlace): string =>
   `${binDir}/${STORE}/${releaseName(version, sha256)}`
 
-/** The release is unpacked on the host, and its binaries are as they were when they were checked. Cheap: nothing is hashed. */
+/** Checks that a release is unpacked on the host and unchanged since it was verified. Hashes nothing. */
 export const releaseInstalled = async (session: HostSession, place: ReleasePlace): Promise<boolean> => {
   const result = await session.run({
     label: `look for etcd ${place.version}`,
@@ -53,9 +59,9 @@ export const releaseInstalled = async (session: HostSession, place: ReleasePlace
 }
 
 /**
- * Sends the archive, checks its digest there, unpacks it beside the other releases, checks that its etcd runs and is the
- * version asked for, and only then gives it its final name. What runs now is not touched. Leftovers of broken tries go.
- * Throws Failure; the host then has what it had before.
+ * Uploads an archive into the release store. The release gets its final name only after the host has checked
+ * the digest, and that etcd runs and has the right version. Removes leftovers of failed uploads, and does not
+ * touch the running release. Throws Failure; the host then has what it had before.
  */
 export const uploadArchive = async (session: HostSession, release: ReleaseArchive): Promise<void> => {
   const { version, sha256, size, arch } = release
@@ -70,36 +76,36 @@ export const uploadArchive = async (session: HostSession, release: ReleaseArchiv
       timeoutMs: release.timeoutMs,
     })
     .finally(() => clearInterval(timer))
-  const said = result.stderr.trim().split('\n').at(-1) ?? ''
+  const errorLine = result.stderr.trim().split('\n').at(-1) ?? ''
   mustSucceed(
     session,
     `cannot install etcd ${version}`,
     result,
     {
       21: {
-        why: `the archive that arrived is not the one asked for: ${said}`,
+        why: `the archive that arrived is not the one asked for: ${errorLine}`,
         next: 'check the archive, download-base-url and archive-sha256',
       },
-      22: { why: `the upload of the archive was cut off: ${said}`, next: 'run again' },
-      24: { why: `the archive does not contain ${said}`, next: 'use an official etcd release archive' },
-      25: cannotRun(said, release.binDir) ?? {
-        why: `its etcd does not run on this host: ${said}`,
+      22: { why: `the upload of the archive was cut off: ${errorLine}`, next: 'run again' },
+      24: { why: `the archive does not contain ${errorLine}`, next: 'use an official etcd release archive' },
+      25: cannotRun(errorLine, release.binDir) ?? {
+        why: `its etcd does not run on this host: ${errorLine}`,
         next: `check that the archive is the one for this host's architecture (${arch}) and that its libraries are there`,
       },
       27: {
-        why: `its etcd is built for ${ELF_MACHINES[said] ?? `another architecture (ELF machine ${said})`}, and this host is ${arch}`,
+        why: `its etcd is built for ${ELF_MACHINES[errorLine] ?? `another architecture (ELF machine ${errorLine})`}, and this host is ${arch}`,
         next: `use the archive for ${arch}; in the name of archive, {arch} stands for the architecture of each host`,
       },
-      26: { why: `the archive contains another version: ${said}`, next: 'check archive and version' },
+      26: { why: `the archive contains another version: ${errorLine}`, next: 'check archive and version' },
     },
     'the release that was there is untouched',
   )
 }
 
 /**
- * Makes `bin-dir/{etcd,etcdctl,etcdutl}` links into the unpacked release, each by one rename; a link to an etcdutl that
- * this release does not have goes. A plain file in such a place is kept as `.etcd/replaced/NAME`.
- * True where anything changed. Running processes keep the binary they have.
+ * Points the links `bin-dir/{etcd,etcdctl,etcdutl}` at an unpacked release, each with one rename. Removes the
+ * link to etcdutl if the release has none. A regular file in a link's place is kept as `.etcd/replaced/NAME`.
+ * Running processes keep their binary. Returns true if anything changed.
  */
 export const activateRelease = async (session: HostSession, place: ReleasePlace): Promise<boolean> => {
   const result = await session.run({
@@ -119,8 +125,9 @@ export const activateRelease = async (session: HostSession, place: ReleasePlace)
 }
 
 /**
- * Deletes releases in the store of a host but those of the versions to keep (X.Y.Z), of what is linked and of what runs; none at all
- * where a change of any member there is prepared or not confirmed. Gives the names of those that went. Throws Failure.
+ * Deletes the releases in a host's store, except the versions in `keep` (X.Y.Z) and those that are linked or
+ * running. Deletes none while any member on the host has a staged or unconfirmed change. Returns the names of
+ * the deleted releases. Throws Failure.
  */
 export const pruneReleases = async (
   session: HostSession,
@@ -143,14 +150,14 @@ export interface FlagsToTry {
   readonly binary: string
   /** X.Y.Z, for the message. */
   readonly version: string
-  /** As they are to stand behind the program. */
+  /** The arguments of etcd, as in the unit. */
   readonly flags: readonly string[]
 }
 
 /**
- * Has etcd itself read the flags it is to be started with, without starting it: it ends with status 2 and names the first one that
- * it does not know, or whose value it cannot read (etcd server/etcdmain/config.go parse, in 3.4 to 3.7). What only a start
- * checks, such as a file that is not there, stays open. Throws Failure, before which nothing was changed.
+ * Has etcd parse its future flags without starting a server. etcd exits with status 2 and names the first
+ * unknown flag or invalid value (server/etcdmain/config.go parse, in 3.4 to 3.7). Errors that only a start
+ * reveals, such as a missing file, are not found. Changes nothing. Throws Failure.
  */
 export const tryFlags = async (
   session: HostSession,
@@ -163,22 +170,22 @@ export const tryFlags = async (
     timeoutMs: 30_000,
   })
   if (code === 0) return
-  const said = stderr.trim().split('\n')[0] || `exit status ${code}`
-  // timeout(1) ends so where it could not start the program: etcd has not seen its flags then.
-  const unseen = code === 126 || code === 127 ? cannotRun(said, folderOf(binary)) : undefined
-  if (unseen) {
+  const errorLine = stderr.trim().split('\n')[0] || `exit status ${code}`
+  // These codes mean that timeout(1) could not start the program, so etcd never saw the flags.
+  const execError = code === 126 || code === 127 ? cannotRun(errorLine, folderOf(binary)) : undefined
+  if (execError) {
     throw new Failure({
       what: `etcd ${version} cannot be started on the host`,
       where: whereOf(session),
-      ...unseen,
+      ...execError,
       state: 'no member was restarted',
     })
   }
   throw new Failure({
     what: `etcd ${version} rejects the flags that it would be started with`,
     where: whereOf(session),
-    // Go writes one dash.
-    why: said.replace(/(not defined: |for flag )-(?=\w)/, '$1--'),
+    // Go prints flags with one dash.
+    why: errorLine.replace(/(not defined: |for flag )-(?=\w)/, '$1--'),
     state: 'no member was restarted',
     next: 'correct the flag in etcd-args, or remove it',
   })

@@ -3,16 +3,18 @@ import { STORE } from '../cluster/places.js'
 import { Failure } from '../failure.js'
 import type { Command, HostSession } from '../ssh/port.js'
 import { mustSucceed, whereOf } from './refusal.js'
-import { revertUnit, rolledFiles, rollState, ROOTS, lockRefusals } from './roll.js'
+import { revertUnit, rolledFiles, rollStateDir, ROOTS, lockFailures } from './roll.js'
 import sh from './sh.json'
 
-const NEXT_LOOK = 'see the journal of that host (journalctl -t etcd-deploy)'
+const SEE_JOURNAL = 'see the journal of that host (journalctl -t etcd-deploy)'
 
 /**
- * Keeps what is in place now in `previous/`, readable for root alone, and starts a timer of systemd on the host: unless confirmed
- * within `seconds` (from now), it puts everything back and restarts the service, without us; a reboot before that does so too,
- * before etcd starts. Where an unconfirmed change is there already, what was kept before that one stays, and the time begins anew.
- * Gives the pid of the main process, 0 where none runs. Throws Failure; the member is then as it was.
+ * Saves the member's current files in `previous/`, readable only by root, and starts the revert timer on its
+ * host. Unless the change is confirmed within `seconds`, the host restores the files and restarts the service
+ * by itself. A reboot also restores them, before etcd starts.
+ *
+ * If an earlier change is still unconfirmed, its saved files are kept and the timer starts again. Returns the
+ * PID of the main process, or 0 if none runs. Throws Failure; the member is then unchanged.
  */
 export const armRevert = async (
   session: HostSession,
@@ -20,7 +22,7 @@ export const armRevert = async (
   seconds: number,
   roots = ROOTS,
 ): Promise<number> => {
-  const state = rollState(layout, roots)
+  const state = rollStateDir(layout, roots)
   const result = await session.run(
     command('set the timer that reverts a failed change', sh['arm-revert'], [
       state,
@@ -39,8 +41,8 @@ export const armRevert = async (
     'cannot set the timer that reverts a failed change',
     result,
     {
-      ...lockRefusals(state),
-      21: { why: 'an earlier change is still being reverted', next: NEXT_LOOK },
+      ...lockFailures(state),
+      21: { why: 'an earlier change is still being reverted', next: SEE_JOURNAL },
       23: { why: 'the host has no systemd-run', next: 'install the full systemd package there' },
     },
     'the member was not touched',
@@ -49,9 +51,11 @@ export const armRevert = async (
 }
 
 /**
- * Confirms the change: timer, kept files and staged files go. `reverted`: too late, the host has taken it back since it was
- * armed. Where nothing is armed and nothing was taken back: `confirmed`, as when asked once more. `line`: for the host's own journal, once
- * that is done; empty: none. Throws Failure, also where a revert was begun and has not ended.
+ * Confirms a change: removes the revert timer, the saved files and the staged files. Then writes `line`,
+ * unless it is empty, to the host's journal.
+ *
+ * Returns `reverted` if the host has already reverted the change. Otherwise returns `confirmed`, even if no
+ * timer was set, so the call can be repeated. Throws Failure, also while a revert is in progress.
  */
 export const disarm = async (
   session: HostSession,
@@ -59,30 +63,33 @@ export const disarm = async (
   line = '',
   roots = ROOTS,
 ): Promise<'confirmed' | 'reverted'> => {
-  const args = [...argumentsOf(layout, roots), line]
+  const args = [...revertArguments(layout, roots), line]
   const result = await session.run(command('confirm the change', sh.disarm, args))
   mustSucceed(session, 'cannot confirm the change', result, {
-    ...lockRefusals(rollState(layout, roots)),
+    ...lockFailures(rollStateDir(layout, roots)),
     21: {
       why: 'it was not confirmed in time, and the host is already reverting it',
-      next: NEXT_LOOK,
+      next: SEE_JOURNAL,
     },
   })
   return result.stdout.trim() === 'reverted' ? 'reverted' : 'confirmed'
 }
 
 /**
- * Takes the change back at once, by the very unit the timer would start; also where the timer did so before. Waits until what
- * is seen of the service is of after that, not until it is ready. A process that runs since before `armRevert` is left alone.
- * `none`: there was nothing to take back. Throws Failure where it was confirmed before, or could not be taken back.
+ * Reverts a change now, with the same unit that the timer would start. Also succeeds if the timer was first.
+ * Waits until systemd reports on the new process, but not until it is ready. A process from before
+ * `armRevert` is not restarted.
+ *
+ * Returns `none` if there was nothing to revert. Throws Failure if the change was already confirmed, or the
+ * revert fails.
  */
 export const revertNow = async (
   session: HostSession,
   layout: Layout,
   roots = ROOTS,
 ): Promise<'reverted' | 'none'> => {
-  const state = rollState(layout, roots)
-  const args = [...argumentsOf(layout, roots), layout.serviceName]
+  const state = rollStateDir(layout, roots)
+  const args = [...revertArguments(layout, roots), layout.serviceName]
   const result = await session.run({
     ...command('revert the change', sh['revert-now'], args),
     timeoutMs: 180_000,
@@ -92,7 +99,7 @@ export const revertNow = async (
     'cannot revert the change',
     result,
     {
-      ...lockRefusals(state),
+      ...lockFailures(state),
       21: {
         why: result.stderr.trim().split('\n').slice(-3).join(' / ') || 'its script ended with an error',
         next: `fix that error: the host keeps retrying by itself (systemctl status ${revertUnit(layout.serviceName)}-again)`,
@@ -112,13 +119,14 @@ export const revertNow = async (
   return outcome === 'reverted' ? 'reverted' : 'none'
 }
 
-const argumentsOf = (layout: Layout, roots: typeof ROOTS): readonly string[] => [
-  rollState(layout, roots),
+/** Returns the first arguments of disarm.sh and revert-now.sh. */
+const revertArguments = (layout: Layout, roots: typeof ROOTS): readonly string[] => [
+  rollStateDir(layout, roots),
   revertUnit(layout.serviceName),
   roots.unitDir,
 ]
 
-/** Long enough for the lock, which others hold for moments, and for a slow disk. */
+/** Builds a command whose time limit allows for a slow disk and for waiting for the state folder's lock. */
 const command = (label: string, script: string, args: readonly string[]): Command => ({
   label,
   script,

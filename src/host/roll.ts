@@ -6,7 +6,7 @@ import { mustSucceed } from './refusal.js'
 import { serviceOf, type ServiceState } from './service.js'
 import sh from './sh.json'
 
-/** Folders that are the same on every host, so that a test can have its own. */
+/** Folders that are the same on every host. They are parameters so that tests can use their own. */
 export interface Roots {
   readonly stateDir: string
   readonly unitDir: string
@@ -16,7 +16,7 @@ export const ROOTS: Roots = { stateDir: STATE_DIR, unitDir: UNIT_DIR }
 
 /** A file that a roll may replace. */
 export interface RolledFile {
-  /** What its copies are called in `next/` and `previous/`. */
+  /** The name of its copies in `next/` and `previous/`. */
   readonly name: 'unit' | 'ca.pem' | 'etcd-key.pem' | 'etcd.pem'
   readonly path: string
   /** Octal: "644". */
@@ -24,11 +24,14 @@ export interface RolledFile {
   readonly owner: string
 }
 
-/** Where the change of a member is prepared, kept and confirmed: `next/`, `previous/` and `outcome` are in it. */
-export const rollState = ({ serviceName }: Pick<Layout, 'serviceName'>, { stateDir } = ROOTS): string =>
+/** Returns the folder that tracks a member's change. It contains `next/`, `previous/` and `outcome`. */
+export const rollStateDir = ({ serviceName }: Pick<Layout, 'serviceName'>, { stateDir } = ROOTS): string =>
   `${stateDir}/${serviceName}`
 
-/** The files of a member, in the order they are put in place: key and certificate back to back, as etcd reads both at each handshake. */
+/**
+ * Lists the files that a roll may replace, in the order of replacement. Key and certificate are adjacent,
+ * because etcd reads both at each handshake.
+ */
 export const rolledFiles = (layout: Layout, { unitDir } = ROOTS): readonly RolledFile[] => {
   const { ca, serverCertificate, serverKey } = filePaths(layout)
   return [
@@ -39,13 +42,15 @@ export const rolledFiles = (layout: Layout, { unitDir } = ROOTS): readonly Rolle
   ]
 }
 
-/** The systemd unit (and timer) that takes an unconfirmed change back; a service cannot have this name, being ours. */
+/** Returns the name of the systemd unit and timer that revert an unconfirmed change. */
 export const revertUnit = (serviceName: string): string => `etcd-deploy-revert-${serviceName}`
 
 /**
- * What a change that was left unconfirmed means to the process: `same-process`: nothing was swapped yet, or what runs is from before
- * it, so that taking it back restarts nothing; `started`: none ran, and it was started with a new key and certificate, and with
- * nothing else that is new. undefined: anything else, and where no change is unconfirmed. Changes nothing. Throws Failure.
+ * Finds out how an unconfirmed change has affected the member's process. Changes nothing. Throws Failure.
+ *
+ * - `same-process`: nothing was swapped, or the process is older than the change. A revert restarts nothing.
+ * - `started`: the member was down, and got only a new key and certificate to start with.
+ * - undefined: any other case, or no change is unconfirmed.
  */
 export const leftChange = async (
   session: HostSession,
@@ -55,20 +60,20 @@ export const leftChange = async (
   const result = await session.run({
     label: 'read the state of an unconfirmed change',
     script: sh['left-change'],
-    args: [rollState(layout, roots), layout.serviceName],
+    args: [rollStateDir(layout, roots), layout.serviceName],
     timeoutMs: 15_000,
   })
   mustSucceed(session, 'cannot read the state of an unconfirmed change', result)
-  const said = result.stdout.trim()
-  return said === 'same-process' || said === 'started' ? said : undefined
+  const output = result.stdout.trim()
+  return output === 'same-process' || output === 'started' ? output : undefined
 }
 
 export interface MemberState extends ServiceState {
-  /** A change of this member is not confirmed: the host is about to take it back. */
+  /** True while a change of this member is unconfirmed, so that the host will revert it. */
   readonly unconfirmed: boolean
 }
 
-/** What systemd says of the service now, and whether a change waits to be confirmed, in one round trip. Throws Failure. */
+/** Reads the state of the service and whether a change is unconfirmed, in one round trip. Throws Failure. */
 export const memberState = async (
   session: HostSession,
   layout: Pick<Layout, 'serviceName'>,
@@ -78,7 +83,7 @@ export const memberState = async (
   const result = await session.run({
     label: `look at ${layout.serviceName}`,
     script: sh['member-state'],
-    args: [layout.serviceName, rollState(layout, roots)],
+    args: [layout.serviceName, rollStateDir(layout, roots)],
     timeoutMs,
   })
   mustSucceed(session, `cannot read the state of the service ${layout.serviceName}`, result)
@@ -86,7 +91,7 @@ export const memberState = async (
   return { ...serviceOf(lines), unconfirmed: lines.includes('Unconfirmed=yes') }
 }
 
-/** What is to be swapped in; what is absent stays as it is. */
+/** The parts of a member to replace. Absent parts stay as they are. */
 export interface NextFiles {
   /** A release that is in the store already; `sha256` of its archive. */
   readonly release?: { readonly version: string; readonly sha256: string }
@@ -99,8 +104,9 @@ export interface NextFiles {
 }
 
 /**
- * Writes what `swapStaged` is to put in place into `next/`, readable for root alone; what an earlier run staged goes. Nothing
- * that runs is touched. The release has to be in the store (`uploadArchive`) by the time of the swap. Throws Failure.
+ * Writes the files that `swapStaged` will install into `next/`, readable only by root. Removes what an
+ * earlier run staged, and does not touch the running member. The release must be in the store
+ * (`uploadArchive`) by the time of the swap. Throws Failure.
  */
 export const stageNext = async (
   session: HostSession,
@@ -108,7 +114,7 @@ export const stageNext = async (
   { release, unit, ca, pair }: NextFiles,
   roots = ROOTS,
 ): Promise<void> => {
-  const state = rollState(layout, roots)
+  const state = rollStateDir(layout, roots)
   const file = (name: string, content: string | undefined): readonly FileToPut[] =>
     content === undefined
       ? []
@@ -123,10 +129,16 @@ export const stageNext = async (
   ])
 }
 
-/** Takes away what was staged and never swapped in; no error where there is nothing, or a change of it is unconfirmed. */
+/** Removes staged files that were never installed. Does nothing while a change is unconfirmed. */
 export const clearStaged = (session: HostSession, layout: Layout, roots = ROOTS): Promise<void> =>
-  runOnState(session, rollState(layout, roots), 'remove the files staged for the member', sh['clear-staging'])
+  runOnState(
+    session,
+    rollStateDir(layout, roots),
+    'remove the files staged for the member',
+    sh['clear-staging'],
+  )
 
+/** Runs a script whose only argument is the member's state folder. Throws Failure. */
 const runOnState = async (
   session: HostSession,
   state: string,
@@ -134,31 +146,32 @@ const runOnState = async (
   script: string,
 ): Promise<void> => {
   const result = await session.run({ label, script, args: [state], timeoutMs: 90_000 })
-  mustSucceed(session, `cannot ${label}`, result, lockRefusals(state), 'the running member is untouched')
+  mustSucceed(session, `cannot ${label}`, result, lockFailures(state), 'the running member is untouched')
 }
 
-const lockBeside = (folder: string): string => {
+/** Returns the lock file of a state folder: `.NAME.lock` next to it. */
+const lockFilePath = (folder: string): string => {
   const name = folder.lastIndexOf('/') + 1
   return `${folder.slice(0, name)}.${folder.slice(name)}.lock`
 }
 
-/** What the scripts of a roll mean where they cannot take their lock. */
-export const lockRefusals = (state: string) => ({
+/** Explains the exit codes with which the scripts of a roll report that they could not take their lock. */
+export const lockFailures = (state: string) => ({
   31: { why: 'the host has no flock', next: 'install util-linux there' },
   32: {
     why: `another process has been using ${state} for a minute`,
-    next: `find that process on the host: fuser -v ${lockBeside(state)}`,
+    next: `find that process on the host: fuser -v ${lockFilePath(state)}`,
   },
 })
 
-const NEXT_STATE = 'the host reverts any replaced files by itself'
+const HOST_REVERTS = 'the host reverts any replaced files by itself'
 
 /**
- * Puts what was staged in place, each thing by one rename, key and certificate back to back, and lets systemd read a new unit.
- * Nothing is restarted. Only under a revert timer that still runs (`armRevert`). Throws Failure; run again it does the same again.
+ * Installs the staged files, each with one rename, and reloads systemd if the unit is new. Restarts nothing.
+ * The revert timer must be running (`armRevert`). Safe to repeat. Throws Failure.
  */
 export const swapStaged = async (session: HostSession, layout: Layout, roots = ROOTS): Promise<void> => {
-  const state = rollState(layout, roots)
+  const state = rollStateDir(layout, roots)
   const files = rolledFiles(layout, roots)
   const result = await session.run({
     label: 'put the new files of the member in place',
@@ -177,7 +190,7 @@ export const swapStaged = async (session: HostSession, layout: Layout, roots = R
     'cannot put the new files of the member in place',
     result,
     {
-      ...lockRefusals(state),
+      ...lockFailures(state),
       21: {
         why: 'the timer that reverts a failed change is not running',
         state: 'the member was not touched',
@@ -194,6 +207,6 @@ export const swapStaged = async (session: HostSession, layout: Layout, roots = R
         next: 'move it away: the binary of that name belongs there',
       },
     },
-    NEXT_STATE,
+    HOST_REVERTS,
   )
 }

@@ -3,20 +3,23 @@ import type { HostSession } from '../ssh/port.js'
 import { mustSucceed } from './refusal.js'
 import sh from './sh.json'
 
-/** What `systemctl show` says of a service, without the unit file. */
+/** The properties of a service from `systemctl show`, without the unit file. */
 export type ServiceState = Omit<ServiceFact, 'unit'>
 
-/** Reads the lines `Property=value` of `systemctl show` (sh/lib/show-service.sh names them); a property that is missing reads as absent, never as good. */
+/**
+ * Parses the `Property=value` lines of `systemctl show` (sh/lib/show-service.sh lists the properties). A
+ * missing property never counts as healthy.
+ */
 export const serviceOf = (lines: readonly string[]): ServiceState => {
   const values = new Map(lines.map((line) => splitOnce(line, '=')))
   const number = (name: string): number => Number(values.get(name) ?? 0) || 0
-  // Not those that a distribution has for all services.
+  // Drop-ins that a distribution installs for all services are left out.
   const dropIns = (values.get('DropInPaths') ?? '').split(' ').filter((path) => path.includes('.service.d/'))
-  // Both read `no` as well where they were never asked. Conditions come first: where one fails, no assertion is asked.
+  // Both results are also `no` if they were never checked. systemd skips the assertions if a condition fails.
   const failed = (name: string): boolean =>
     values.get(`${name}Result`) === 'no' && number(`${name}TimestampMonotonic`) > 0
   const activeState = values.get('ActiveState') || 'inactive'
-  // That of an earlier stop stays while it runs.
+  // systemd keeps the time of the last stop while the service runs again.
   const downSince = /^(?:inactive|failed)$/.test(activeState) ? values.get('InactiveEnterTimestamp') : ''
   const startRefused = failed('Condition') ? 'condition' : failed('Assert') ? 'assert' : undefined
   return {
@@ -34,12 +37,13 @@ export const serviceOf = (lines: readonly string[]): ServiceState => {
   }
 }
 
+/** Splits a line at the first `separator`. The second part is empty if there is none. */
 const splitOnce = (line: string, separator: string): readonly [string, string] => {
   const at = line.indexOf(separator)
   return at < 0 ? [line, ''] : [line.slice(0, at), line.slice(at + separator.length)]
 }
 
-/** What systemd says of the service now. */
+/** Reads the current state of the service from systemd. Throws Failure. */
 export const serviceState = async (session: HostSession, serviceName: string): Promise<ServiceState> => {
   const result = await session.run({
     label: `look at ${serviceName}`,
@@ -51,28 +55,31 @@ export const serviceState = async (session: HostSession, serviceName: string): P
   return serviceOf(result.stdout.split('\n'))
 }
 
-/** `systemctl status` without log lines, for people; at most 8 KiB. */
+/** Returns `systemctl status` without log lines, for display; at most 8 KiB. */
 export const serviceStatus = async (session: HostSession, serviceName: string): Promise<string> =>
-  textOf(session, `status of ${serviceName}`, sh['service-status'], [serviceName])
+  readDiagnostic(session, `status of ${serviceName}`, sh['service-status'], [serviceName])
 
-/** The last lines of the service's journal, oldest first, for people; at most 32 KiB. */
+/** Returns the last lines of the service's journal, oldest first, for display; at most 32 KiB. */
 export const serviceJournal = async (
   session: HostSession,
   serviceName: string,
   lines: number,
 ): Promise<string> =>
-  textOf(session, `journal of ${serviceName}`, sh['service-journal'], [serviceName, String(lines)])
+  readDiagnostic(session, `journal of ${serviceName}`, sh['service-journal'], [serviceName, String(lines)])
 
-/** All that the journal has of the service's last start, its end included, oldest line first; at most 500 lines and 128 KiB. */
+/** Returns the journal of the service's last start, including its exit; at most 500 lines and 128 KiB. */
 export const lastStartJournal = async (session: HostSession, serviceName: string): Promise<string> =>
-  textOf(session, `journal of ${serviceName}`, sh['last-start'], [serviceName])
+  readDiagnostic(session, `journal of ${serviceName}`, sh['last-start'], [serviceName])
 
-/** What its etcd has written of connections that it has rejected in the last minute for the address they came from. */
+/** Returns etcd's log lines of the last minute about connections rejected for their source address. */
 export const rejectedConnections = async (session: HostSession, serviceName: string): Promise<string> =>
-  textOf(session, `journal of ${serviceName}`, sh.rejected, [serviceName])
+  readDiagnostic(session, `journal of ${serviceName}`, sh.rejected, [serviceName])
 
-/** Text that helps to understand a failure must never replace it by another one: what went wrong is said in its place. */
-const textOf = async (
+/**
+ * Runs a script that prints diagnostic text. Returns an error as text instead of throwing it, so that it
+ * cannot replace the failure that is being diagnosed.
+ */
+const readDiagnostic = async (
   session: HostSession,
   label: string,
   script: string,
@@ -87,14 +94,14 @@ const textOf = async (
 }
 
 export interface AuditEntry {
-  /** What is done: "3.5.16 -> 3.5.30, restarting". Never a secret. */
+  /** The action taken: "3.5.16 -> 3.5.30, restarting". Never a secret. */
   readonly what: string
-  /** URL of the run; empty where there is none. */
+  /** URL of the run; empty if there is none. */
   readonly run: string
   readonly actor: string
 }
 
-/** The same as one line. */
+/** Formats an audit entry as one line without control characters. */
 export const auditLine = (
   { member }: Pick<HostSession, 'member'>,
   { what, run, actor }: AuditEntry,
@@ -106,7 +113,9 @@ export const auditLine = (
     .replace(/\p{Cc}+/gu, ' ')
 }
 
-/** Writes one line into the host's own journal (`journalctl -t etcd-deploy`), for who debugs the host later. Throws Failure. */
+/**
+ * Writes an entry to the host's journal (`journalctl -t etcd-deploy`), for later debugging. Throws Failure.
+ */
 export const audit = async (session: HostSession, entry: AuditEntry): Promise<void> => {
   const result = await session.run({
     label: 'write a line into the journal',
@@ -117,7 +126,7 @@ export const audit = async (session: HostSession, entry: AuditEntry): Promise<vo
   mustSucceed(session, 'cannot write into the journal', result)
 }
 
-/** Is the log of the member there, as systemd sees it before it starts the service? Throws Failure. */
+/** Checks that the member's WAL directory exists, as systemd does before a start. Throws Failure. */
 export const logThere = async (session: HostSession, directory: string): Promise<boolean> => {
   const result = await session.run({
     label: 'look for the log of the member',
@@ -129,7 +138,7 @@ export const logThere = async (session: HostSession, directory: string): Promise
   return result.stdout.trim() === 'there'
 }
 
-/** Stops the service and waits until its process is over; it stays enabled. Throws Failure. */
+/** Stops the service and waits until its process has exited. The service stays enabled. Throws Failure. */
 export const stopService = async (session: HostSession, serviceName: string): Promise<void> => {
   const result = await session.run({
     label: `stop ${serviceName}`,
@@ -141,8 +150,9 @@ export const stopService = async (session: HostSession, serviceName: string): Pr
 }
 
 /**
- * Starts the service now (anew where it runs) by the unit file that is there, and at each boot. Does not wait until it is ready, as a member
- * of a new cluster is that only when others are there; `until` it listens on a port, for a second at most. Throws Failure.
+ * Enables the service and starts it, or restarts it if it runs. Does not wait until it is ready, because a
+ * member of a new cluster needs the others for that. With `until`, waits up to a second for that port to
+ * open. Throws Failure.
  */
 export const enableAndStart = async (
   session: HostSession,
@@ -159,8 +169,8 @@ export const enableAndStart = async (
 }
 
 /**
- * Starts a service that is stopped, now and at each boot, by the files that are there, and leaves one alone that runs. Does not wait until it is ready, but
- * until its process is there or systemd has given up. Throws Failure.
+ * Enables and starts a stopped service with its existing files; a running one is left alone. Waits until the
+ * process exists or systemd has given up, but not until it is ready. Throws Failure.
  */
 export const startStopped = async (session: HostSession, serviceName: string): Promise<void> => {
   const result = await session.run({
@@ -173,8 +183,8 @@ export const startStopped = async (session: HostSession, serviceName: string): P
 }
 
 /**
- * Restarts the service and waits until the old process is over and whatever is seen of the service is new; etcd may take some seconds to
- * stop. Where it is ready within 2 s that is waited for too, but nothing more. Throws Failure.
+ * Restarts the service and waits until systemd reports on the new process; etcd may take seconds to stop.
+ * Waits for readiness only during the first 2 s. Throws Failure.
  */
 export const restartService = async (session: HostSession, serviceName: string): Promise<void> => {
   const result = await session.run({

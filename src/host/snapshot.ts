@@ -12,12 +12,13 @@ import { linesIn } from './etcdctl.js'
 import { mustSucceed, reasonIn, whereOf } from './refusal.js'
 import sh from './sh.json'
 
-/** To read a large file through, or have it written, takes a slow disk its time. */
+/** Time limit for reading or syncing a large file on a slow disk. */
 const LONG_MS = 900_000
 
 /**
- * Makes `dir` (0700 of root where it is missing) and a private folder in it for a snapshot that takes `need` bytes; gives
- * the path to save it at. What broken tries left goes. Throws Failure, also where there is no room.
+ * Creates a private folder in `dir` for a snapshot of `need` bytes, and returns the path to save it at. A
+ * missing `dir` is created with mode 0700 and owner root. Removes leftovers of failed attempts.
+ * Throws Failure, also if there is not enough space.
  */
 export const prepareSnapshot = async (session: HostSession, dir: string, need: number): Promise<string> => {
   const result = await session.run({
@@ -41,17 +42,18 @@ export const prepareSnapshot = async (session: HostSession, dir: string, need: n
   return `${result.stdout.trim()}/snapshot.db`
 }
 
-/** A snapshot that is whole. */
+/** A snapshot whose digest was verified. */
 export interface CheckedSnapshot {
-  /** Lower-case hex of the file. */
+  /** The file's digest, in lower-case hex. */
   readonly sha256: string
   /** Bytes. */
   readonly size: number
 }
 
 /**
- * Checks the digest that etcd sent behind a snapshot, and that it ends where a page does. Reads it once. Throws Failure for one that was cut off or
- * altered, which etcd's own `snapshot status` does not notice.
+ * Verifies the digest that etcd appends to a snapshot, and that the data ends on a page boundary. Reads the
+ * file once. Throws Failure if it is truncated or altered, which etcd's own `snapshot status` does not
+ * notice.
  */
 export const checkSnapshot = async (session: HostSession, saved: string): Promise<CheckedSnapshot> => {
   const result = await session.run({
@@ -71,19 +73,20 @@ export const checkSnapshot = async (session: HostSession, saved: string): Promis
 
 export interface SnapshotToKeep {
   readonly dir: string
-  /** Where `prepareSnapshot` said it should be saved. */
+  /** The path that `prepareSnapshot` returned. */
   readonly saved: string
-  /** Its name from now on. */
+  /** The final file name. */
   readonly name: string
-  /** How the names of this cluster's snapshots begin; then comes the time. */
+  /** The part before the time in the names of this cluster's snapshots. */
   readonly prefix: string
-  /** How many there are to be, this one included; at least 1. */
+  /** The number of snapshots to keep, including this one; at least 1. */
   readonly keep: number
 }
 
 /**
- * Gives a checked snapshot its name, 0600 of root, and once it is on the disk deletes the oldest others of this cluster so that `keep` are left, whose
- * paths it gives; other files are never touched. Throws Failure.
+ * Gives a verified snapshot its final name, with mode 0600 and owner root. Once it is synced, deletes this
+ * cluster's oldest snapshots until `keep` are left. Never touches other files. Returns the deleted paths.
+ * Throws Failure.
  */
 export const keepSnapshot = async (
   session: HostSession,
@@ -99,55 +102,58 @@ export const keepSnapshot = async (
   return linesIn(result.stdout)
 }
 
-/** Deletes what `prepareSnapshot` made and whatever is in it. Never rejects, as something else has failed already: false where it is not sure. */
+/**
+ * Deletes the folder that `prepareSnapshot` created. Returns false if it may still exist. Never rejects,
+ * because it runs after another failure.
+ */
 export const discardSnapshot = async (session: HostSession, saved: string): Promise<boolean> => {
   const command = { script: sh['discard-snapshot'], args: [folderOf(saved)], timeoutMs: 15_000 }
-  const gone = session.run({ label: 'remove an unfinished snapshot', ...command })
-  return gone.then(
+  const removal = session.run({ label: 'remove an unfinished snapshot', ...command })
+  return removal.then(
     ({ code }) => code === 0,
     () => false,
   )
 }
 
 const MIB = 1024 * 1024
-/** After so many bytes the progress is told again. */
-const STEP = 4 * MIB
+/** Bytes between two progress reports. */
+const PROGRESS_STEP = 4 * MIB
 
-/** What is slower counts as stalled, in bytes a millisecond. */
-const SLOWEST = 20
+/** The slowest transfer that does not count as stalled. */
+const MIN_BYTES_PER_MS = 20
 const MIN_MS = 300_000
 
-/** Makes of the bytes of a file what goes to the runner's disk, as they come. */
+/** Encrypts a file's bytes as they stream to the runner's disk. */
 export type Seal = (plain: ReadableStream<Uint8Array>) => Promise<ReadableStream<Uint8Array>>
 
 export interface FileToFetch {
-  /** On the host. */
+  /** The source, on the host. */
   readonly path: string
-  /** On the runner; its folder exists. */
+  /** The target on the runner, in an existing folder. */
   readonly to: string
-  /** Lower-case hex of the whole file. */
+  /** The digest of the whole file, in lower-case hex. */
   readonly sha256: string
   /** Bytes. */
   readonly size: number
-  /** Absent: the file arrives as it is. */
+  /** Absent if the file is stored unencrypted. */
   readonly seal?: Seal | undefined
-  /** Bytes that have come so far. */
+  /** Called with the number of bytes received so far. */
   readonly onProgress?: (bytes: number) => void
 }
 
 /**
- * Copies a file from a host to the runner, readable for its owner alone, as it comes, so that neither side holds it in memory.
- * It gets its name only once all of it is on the disk and its digest is right. Throws Failure; nothing is left at `to` then.
+ * Streams a file from a host to the runner, where only its owner can read it. The file gets its name only
+ * when it is synced and its digest is right. Throws Failure; nothing is left at `to` then.
  */
 export const fetchFile = async (session: HostSession, file: FileToFetch): Promise<void> => {
   const { path, to, sha256, size, seal, onProgress } = file
   const partial = `${to}.part`
   const hash = createHash('sha256')
-  const content = passing((chunk) => hash.update(chunk), onProgress)
+  const content = tapStream((chunk) => hash.update(chunk), onProgress)
   try {
     await mustFit(dirname(to), size)
-    void send(session, file, content)
-    await write(partial, seal ? Readable.fromWeb(await seal(Readable.toWeb(content))) : content)
+    void streamFromHost(session, file, content)
+    await writePrivateFile(partial, seal ? Readable.fromWeb(await seal(Readable.toWeb(content))) : content)
     const found = hash.digest('hex')
     if (found !== sha256) throw new Error(`SHA-256 of what arrived is ${found}, expected ${sha256}`)
     await rename(partial, to)
@@ -170,7 +176,9 @@ export const fetchFile = async (session: HostSession, file: FileToFetch): Promis
 
 const RUNNER_ERROR = /^(?:E[A-Z]{1,20}: |the runner has )/
 
-/** Encrypted, a file grows by less than a thousandth. */
+/**
+ * Throws unless a folder on the runner has space for `size` bytes. Encryption adds less than a thousandth.
+ */
 const mustFit = async (folder: string, size: number): Promise<void> => {
   const { bavail, bsize } = await statfs(folder)
   const need = Math.ceil(size * 1.001) + MIB
@@ -180,11 +188,12 @@ const mustFit = async (folder: string, size: number): Promise<void> => {
   )
 }
 
-const write = async (path: string, source: Readable): Promise<void> => {
+/** Writes a stream to a new file with mode 0600, and syncs it. */
+const writePrivateFile = async (path: string, source: Readable): Promise<void> => {
   await rm(path, { force: true })
   const file = await open(path, 'wx', 0o600)
   try {
-    // It gives all that it holds at once. Where a disk is nearly full, a single write may take less than it was given.
+    // appendFile writes the whole chunk. A single write may be short on a nearly full disk.
     for await (const chunk of source) await file.appendFile(chunk as Buffer)
     await file.sync()
   } finally {
@@ -192,34 +201,43 @@ const write = async (path: string, source: Readable): Promise<void> => {
   }
 }
 
-/** Lets everything through, shown to `take`, and tells how many bytes that were: now and then, and at the end. */
-const passing = (take: (chunk: Buffer) => void, tell?: (bytes: number) => void): Transform => {
-  let [bytes, told] = [0, 0]
+/**
+ * Returns a stream that passes data through unchanged and shows each chunk to `onChunk`. It reports the total
+ * of bytes at intervals and at the end.
+ */
+const tapStream = (onChunk: (chunk: Buffer) => void, onProgress?: (bytes: number) => void): Transform => {
+  let [bytes, reported] = [0, 0]
   const content = new Transform({
     highWaterMark: MIB,
     transform: (chunk: Buffer, _encoding, done) => {
-      take(chunk)
+      onChunk(chunk)
       bytes += chunk.length
-      if (bytes - told >= STEP) tell?.((told = bytes))
+      if (bytes - reported >= PROGRESS_STEP) onProgress?.((reported = bytes))
       done(null, chunk)
     },
     flush: (done) => {
-      tell?.(bytes)
+      onProgress?.(bytes)
       done()
     },
   })
-  // Whoever reads it hears of it too, but may not have begun to.
+  // An error may come before the reader listens. The reader still gets it.
   return content.on('error', () => undefined)
 }
 
-/** Prints the file on its host into `content`, and ends that. Never rejects: what goes wrong is the error of `content`. */
-const send = async (session: HostSession, { path, size }: FileToFetch, content: Transform): Promise<void> => {
+/**
+ * Pipes a file of the host into `content`, and ends that stream. Never rejects: an error destroys the stream.
+ */
+const streamFromHost = async (
+  session: HostSession,
+  { path, size }: FileToFetch,
+  content: Transform,
+): Promise<void> => {
   try {
     const result = await session.run({
       label: `read ${path}`,
       script: sh['print-file'],
       args: [path],
-      timeoutMs: MIN_MS + size / SLOWEST,
+      timeoutMs: MIN_MS + size / MIN_BYTES_PER_MS,
       stdout: content,
     })
     mustSucceed(session, `cannot read ${path}`, result)
@@ -229,7 +247,7 @@ const send = async (session: HostSession, { path, size }: FileToFetch, content: 
   }
 }
 
-/** Bytes that are free on the file system of a directory. Throws Failure. */
+/** Returns the free bytes on the file system of a directory. Throws Failure. */
 export const freeRoom = async (session: HostSession, directory: string): Promise<number> => {
   const result = await session.run({
     label: 'read the free space',

@@ -12,20 +12,26 @@ import { hashKvAnswer, healthAnswer, statusAnswer } from '../etcd/replies.js'
 import { sentenceOf, withoutStop } from '../failure.js'
 import { within } from '../time/abort.js'
 
-/** A command of etcdctl that goes to each endpoint, and what it says of one of them. */
+/** An etcdctl command that is sent to each endpoint, with the parser of one endpoint's answer. */
 export interface Question<T> {
   readonly command: (access: EtcdctlAccess) => EtcdctlCommand
   readonly read: (result: EtcdctlResult, endpoint: string) => Answer<T>
-  /** Does an answer that was given beside those of others tell all that one alone would? Absent: always. */
+  /** Checks that an answer from a joint command is as complete as a separate one. Absent: it always is. */
   readonly isWhole?: (value: T) => boolean
-  /** How long several that are asked with one command may take, milliseconds, before each is asked alone; its own time: until that command has ended. */
+  /**
+   * Milliseconds to wait for a joint command before each endpoint is asked separately. `its own time` waits
+   * until the command has ended.
+   */
   readonly patienceMs: number | 'its own time'
 }
 
-/** The databases that are hashed as a matter of course take less than a second; a busy or slow host may need more. */
+/** Time limit for HashKV. Routinely hashed databases take under a second, but a busy host may need more. */
 const HASH_TIMEOUT_MS = 30_000
 
-/** The cause of an endpoint's failure is in etcdctl's log, which does not say of whom it speaks. */
+/**
+ * `endpoint health`. An unhealthy endpoint is asked again separately, because etcdctl logs the cause without
+ * naming the endpoint.
+ */
 export const HEALTH: Question<HealthEntry> = {
   command: endpointHealth,
   read: healthAnswer,
@@ -39,53 +45,53 @@ export const STATUS: Question<StatusEntry> = {
   patienceMs: 1000,
 }
 
-/** To etcd, instead of a revision: the newest that the member has. */
+/** The revision argument that means "the member's newest revision" to etcd. */
 export const NEWEST = '0'
 
-/** HashKV at a revision (decimal). */
+/** Returns the question for the hash of all keys (HashKV) at a decimal revision. */
 export const hashAt = (revision: string): Question<HashKvEntry> => ({
   command: (access) => endpointHashKv({ ...access, commandTimeoutMs: HASH_TIMEOUT_MS }, revision),
   read: hashKvAnswer,
-  // To hash all keys has its price: nobody is asked twice at once.
+  // Hashing all keys is expensive, so no member is asked twice at the same time.
   patienceMs: 'its own time',
 })
 
-/** An endpoint, and where from to ask it. */
-export interface Place {
+/** An endpoint, with the etcdctl runner that reaches it. */
+export interface EndpointRoute {
   readonly run: RunEtcdctl
   readonly access: EtcdctlAccess
 }
 
 /**
- * Asks all endpoints with one etcdctl, from the first one's place, as each start of it takes a host longer than the answer. Who
- * gives none that way, or none in time, is asked alone from its own place, for one failure may hide the other answers, or their reasons. Answers in
- * the order of `places`; they never reject.
+ * Asks all endpoints with one etcdctl, on the first route, because starting etcdctl takes longer than an
+ * answer. An endpoint without a timely answer is asked again on its own route: one failure can hide other
+ * answers or their reasons. Returns the answers in the order of `routes`. They never reject.
  */
 export const askTogether = <T>(
-  places: readonly Place[],
+  routes: readonly EndpointRoute[],
   question: Question<T>,
 ): readonly Promise<Answer<T>>[] => {
   const { command, read, isWhole = () => true, patienceMs } = question
-  const alone = (place: Place): Promise<Answer<T>> => ask(place, question)
-  const [first] = places
-  // What etcdctl is given beside depends on it.
-  const schemes = new Set(places.map(({ access }) => access.endpoint.startsWith('http:')))
-  if (!first || places.length === 1 || schemes.size > 1) return places.map(alone)
+  const askSeparately = (route: EndpointRoute): Promise<Answer<T>> => ask(route, question)
+  const [first] = routes
+  // http and https endpoints need different flags, so they cannot share a command.
+  const schemes = new Set(routes.map(({ access }) => access.endpoint.startsWith('http:')))
+  if (!first || routes.length === 1 || schemes.size > 1) return routes.map(askSeparately)
 
   const { argv, timeoutMs } = joinEndpoints(
-    places.map(({ access }) => access),
+    routes.map(({ access }) => access),
     command,
   )
   const asked = first.run(argv, timeoutMs).catch(() => undefined)
-  const told = patienceMs === 'its own time' ? asked : within(asked, patienceMs)
-  return places.map(async (place) => {
-    const result = await told
-    const answer = result && read(result, place.access.endpoint)
-    return answer?.ok && isWhole(answer.value) ? answer : alone(place)
+  const jointResult = patienceMs === 'its own time' ? asked : within(asked, patienceMs)
+  return routes.map(async (route) => {
+    const result = await jointResult
+    const answer = result && read(result, route.access.endpoint)
+    return answer?.ok && isWhole(answer.value) ? answer : askSeparately(route)
   })
 }
 
-/** A command that goes to several endpoints at once, by the way to the first one. */
+/** Builds one command for several endpoints, with the etcdctl and the certificates of the first. */
 export const joinEndpoints = (
   [first, ...others]: readonly EtcdctlAccess[],
   command: (access: EtcdctlAccess) => EtcdctlCommand,
@@ -98,12 +104,12 @@ export const joinEndpoints = (
   return { argv, timeoutMs: timeoutMs * (1 + others.length) }
 }
 
-/** What one endpoint says; never rejects. */
-export const ask = <T>({ run, access }: Place, { command, read }: Question<T>): Promise<Answer<T>> =>
-  call(run, command(access), (result) => read(result, access.endpoint))
+/** Asks one endpoint. Never rejects. */
+export const ask = <T>({ run, access }: EndpointRoute, { command, read }: Question<T>): Promise<Answer<T>> =>
+  runAndParse(run, command(access), (result) => read(result, access.endpoint))
 
-/** What a command says; never rejects. */
-export const call = async <T>(
+/** Runs an etcdctl command and parses its result. Never rejects: an error becomes a failed answer. */
+export const runAndParse = async <T>(
   run: RunEtcdctl,
   { argv, timeoutMs }: EtcdctlCommand,
   read: (result: EtcdctlResult) => Answer<T>,

@@ -15,14 +15,14 @@ import { memberList, type EtcdctlAccess, type EtcdctlCommand, endpointHashKv } f
 import { answerOf, parseMemberList } from '../etcd/replies.js'
 import { etcdctlOn } from '../host/etcdctl.js'
 import type { CommandResult } from '../ssh/port.js'
-import { askTogether, type Place, hashAt, type Question, STATUS } from './ask.js'
+import { askTogether, type EndpointRoute, hashAt, type Question, STATUS } from './ask.js'
 import { compareData, type DataMember } from './data.js'
 import type { SeenHost } from './links.js'
 
-/** A member that lives answers in milliseconds; one that does not must not hold up the others for long. */
+/** A short limit: a live member answers in milliseconds, and a dead one must not hold up the others. */
 const COMMAND_TIMEOUT_MS = 3000
 
-/** How etcdctl on a host of this layout reaches `endpoint`: with the node's own certificate. */
+/** Returns the settings with which etcdctl on a host reaches `endpoint`, using the host's own certificate. */
 export const accessOf = (
   { layout }: Pick<Desired, 'layout'>,
   endpoint: string,
@@ -39,13 +39,16 @@ export const accessOf = (
   }
 }
 
-/** A host with what its etcdctl said to `questionsTo` its member. */
-export interface ToldHost extends SeenHost {
-  readonly told: readonly CommandResult[]
+/** A host with the results of the commands of `memberCommands`. */
+export interface HostWithResults extends SeenHost {
+  readonly results: readonly CommandResult[]
 }
 
-/** What is asked of each member that runs: its list, and how it is. A member without a quorum tells no list, but how it is. */
-export const questionsTo = (
+/**
+ * Returns the commands that each running member is asked: member list and status. A member without a quorum
+ * returns only its status.
+ */
+export const memberCommands = (
   desired: Pick<Desired, 'layout'>,
   { clientUrl }: Pick<Member, 'clientUrl'>,
 ): readonly EtcdctlCommand[] => {
@@ -54,10 +57,10 @@ export const questionsTo = (
 }
 
 export interface ClusterSeen {
-  /** Undefined where no member runs or none answers. */
+  /** Undefined if no member runs or none answers. */
   readonly cluster: ClusterObserved | undefined
   readonly silent: readonly SilentMember[]
-  /** Who told the members of a cluster, and what it says of itself. */
+  /** The members that returned a member list, each with its status. */
   readonly serving: readonly Serving[]
 }
 
@@ -67,16 +70,22 @@ export interface Serving {
 }
 
 export interface DataSeen {
-  /** What belongs to a cluster that was observed. */
+  /** The result of the comparison, as fields of the observed cluster. */
   readonly data: Pick<ClusterObserved, 'divergence' | 'dataUnknown'>
-  /** Members whose certificate etcd has let ask for a hash, which takes its role root where authentication is on. */
+  /**
+   * Members whose certificate was allowed to request a hash. With authentication on, that proves the role
+   * root.
+   */
   readonly granted: readonly string[]
 }
 
-/** What the running members said of their cluster. Every running one was asked, for one of them may be in another cluster. */
-export const observeCluster = (hosts: readonly ToldHost[]): ClusterSeen => {
+/**
+ * Combines the answers of all running members into one view of the cluster. The cluster ID that most of them
+ * report wins; members of other clusters are listed in `elsewhere`.
+ */
+export const observeCluster = (hosts: readonly HostWithResults[]): ClusterSeen => {
   const replies = hosts.flatMap((seen) => {
-    const [list, status] = seen.told
+    const [list, status] = seen.results
     if (!list || !status) return []
     const { name: member, clientUrl } = seen.member
     return [{ seen, member, answer: answerOf(list, parseMemberList), status: STATUS.read(status, clientUrl) }]
@@ -98,68 +107,73 @@ export const observeCluster = (hosts: readonly ToldHost[]): ClusterSeen => {
   const elsewhere = answered
     .filter((candidate) => candidate.clusterId !== clusterId)
     .map(({ member, clusterId: other }) => ({ member, clusterId: other }))
-  const told = replies.flatMap(({ seen, answer, status }) =>
+  const withStatus = replies.flatMap(({ seen, answer, status }) =>
     status.ok ? [{ seen, answer, status: status.value }] : [],
   )
-  const statuses = told.map(({ seen, status }) => statusOf(seen.member.name, status))
-  const alarms = alarmsOf(told.flatMap(({ status }) => status.errors))
+  const statuses = withStatus.map(({ seen, status }) => toMemberStatus(seen.member.name, status))
+  const alarms = alarmsOf(withStatus.flatMap(({ status }) => status.errors))
   const cluster = {
     clusterId: reply.clusterId,
     members: reply.members,
     ...(elsewhere.length > 0 ? { elsewhere } : {}),
-    // None at all says nothing of the members: etcd may just not tell (authentication).
+    // An empty list would suggest that all members are down, but authentication may just have refused the
+    // call.
     ...(statuses.length > 0 ? { statuses } : {}),
     ...(alarms.length > 0 ? { alarms } : {}),
   }
-  return { cluster, silent, serving: told.filter(({ answer }) => answer.ok) }
+  return { cluster, silent, serving: withStatus.filter(({ answer }) => answer.ok) }
 }
 
-/** Ids of members that are on none of these hosts, and answer one of those that serve. */
-export const observeOthers = async (
+/**
+ * Returns the IDs of listed members that are on none of `hosts`, but answer when a serving host asks them.
+ */
+export const observeMembersOutsideHosts = async (
   desired: Pick<Desired, 'layout'>,
   hosts: readonly SeenHost[],
   { cluster, serving }: Pick<ClusterSeen, 'cluster' | 'serving'>,
 ): Promise<readonly string[]> => {
-  const isHere = ({ id, peerUrls }: MemberListed): boolean =>
+  const isOnKnownHost = ({ id, peerUrls }: MemberListed): boolean =>
     hosts.some(({ host, member }) => host.dataOf?.memberId === id || peerUrls.includes(member.peerUrl))
-  const answers = async ({ clientUrls: [clientUrl = ''] }: MemberListed): Promise<boolean> => {
+  const responds = async ({ clientUrls: [clientUrl = ''] }: MemberListed): Promise<boolean> => {
     const { argv, timeoutMs } = STATUS.command(accessOf(desired, clientUrl, COMMAND_TIMEOUT_MS))
-    // All at once, as one that is dead takes each of them the whole time.
+    // All hosts ask in parallel, because a dead member costs each of them the full timeout.
     const results = await Promise.all(
       serving.map(({ seen }) => etcdctlOn(seen.session)(argv, timeoutMs).catch(() => undefined)),
     )
     return results.some((result) => result !== undefined && STATUS.read(result, clientUrl).ok)
   }
-  const others = (cluster?.members ?? []).filter((row) => row.clientUrls.length > 0 && !isHere(row))
-  const found = await Promise.all(others.map(async (row) => ((await answers(row)) ? [row.id] : [])))
+  const others = (cluster?.members ?? []).filter((row) => row.clientUrls.length > 0 && !isOnKnownHost(row))
+  const found = await Promise.all(others.map(async (row) => ((await responds(row)) ? [row.id] : [])))
   return found.flat()
 }
 
 /**
- * Do the members that serve hold the same data? They told their list, which is a linearizable read since 3.5 (before, etcd serves
- * nobody until it has its log applied: server/embed/serve.go). See divergenceIn.
+ * Compares the data of the serving members.
+ *
+ * divergenceIn requires that they have applied their log. They have returned the member list, which is a
+ * linearizable read since 3.5. Older releases serve nobody until the log is applied (server/embed/serve.go).
  */
 export const observeData = async (
   desired: Pick<Desired, 'layout'>,
   members: readonly Serving[],
 ): Promise<DataSeen> => {
-  const seenOf = new Map(members.map(({ seen }) => [seen.member.name, seen]))
+  const hostsByName = new Map(members.map(({ seen }) => [seen.member.name, seen]))
   const granted = new Set<string>()
-  const each = <T>(of: readonly DataMember[], question: Question<T>): Promise<readonly Answer<T>[]> =>
+  const askAll = <T>(group: readonly DataMember[], question: Question<T>): Promise<readonly Answer<T>[]> =>
     Promise.all(
       askTogether(
-        of.map(({ name }) => placeOf(desired, seenOf.get(name)!)),
+        group.map(({ name }) => routeFromOwnHost(desired, hostsByName.get(name)!)),
         question,
       ),
     )
   const { divergence, unknown } = await compareData(
     members.map(({ seen, status }) => ({ name: seen.member.name, status })),
     {
-      statuses: (of) => each(of, STATUS),
-      hashes: async (of, revision) => {
-        const answers = await each(of, hashAt(revision))
-        // Together or alone, the first one is asked from its own host.
-        if (of[0] && answers[0]?.ok) granted.add(of[0].name)
+      statuses: (group) => askAll(group, STATUS),
+      hashes: async (group, revision) => {
+        const answers = await askAll(group, hashAt(revision))
+        // Only the first member is certain to have been asked from its own host.
+        if (group[0] && answers[0]?.ok) granted.add(group[0].name)
         return answers
       },
     },
@@ -173,7 +187,8 @@ export const observeData = async (
   }
 }
 
-const statusOf = (member: string, entry: StatusEntry): MemberStatus => ({
+/** Converts a row of `endpoint status` to a MemberStatus, without the values that etcd did not report. */
+const toMemberStatus = (member: string, entry: StatusEntry): MemberStatus => ({
   member,
   version: entry.version,
   storageVersion: entry.storageVersion,
@@ -185,20 +200,25 @@ const statusOf = (member: string, entry: StatusEntry): MemberStatus => ({
   ...(entry.leader === '' ? {} : { raft: { term: entry.raftTerm, index: entry.raftIndex } }),
 })
 
-const placeOf = (desired: Pick<Desired, 'layout'>, { member, session }: SeenHost): Place => ({
+/** Returns the route that asks a member from its own host. */
+const routeFromOwnHost = (
+  desired: Pick<Desired, 'layout'>,
+  { member, session }: SeenHost,
+): EndpointRoute => ({
   run: etcdctlOn(session),
   access: accessOf(desired, member.clientUrl, COMMAND_TIMEOUT_MS),
 })
 
 /**
- * A revision that no cluster ever reaches. etcd asks who it is before anything else, and then says that the revision is of the future,
- * before it reads a single key (server/storage/mvcc/kvstore.go hashByRev): nothing is written, nothing is scanned.
+ * A revision that no cluster reaches. etcd first checks the user, and then rejects the revision before it
+ * reads any key (server/storage/mvcc/kvstore.go hashByRev). So a hash request at this revision is a harmless
+ * test of authentication.
  */
-const NEVER = '9223372036854775807'
+const UNREACHABLE_REVISION = '9223372036854775807'
 
 /**
- * Which of the hosts' certificates etcd's authentication does not let do what only its role root may. One host is asked for each common
- * name that none of the members in `granted` has; who does not answer tells nothing.
+ * Finds the hosts whose certificates etcd's authentication denies the role root. Asks one host for each
+ * common name, and skips the names of the members in `granted`. A host that does not answer is not reported.
  */
 export const observeAccess = async (
   desired: Pick<Desired, 'layout'>,
@@ -211,20 +231,24 @@ export const observeAccess = async (
     byName.set(user, [...(byName.get(user) ?? []), seen])
   }
   const asked = await Promise.all(
-    [...byName].map(async ([user, of]): Promise<readonly AccessRefused[]> => {
-      if (of.some(({ member }) => granted.includes(member.name))) return []
-      const reason = await refusalAt(desired, of[0]!)
-      return reason === undefined ? [] : [{ members: of.map(({ member }) => member.name), user, reason }]
+    [...byName].map(async ([user, group]): Promise<readonly AccessRefused[]> => {
+      if (group.some(({ member }) => granted.includes(member.name))) return []
+      const reason = await probeRootAccess(desired, group[0]!)
+      return reason === undefined ? [] : [{ members: group.map(({ member }) => member.name), user, reason }]
     }),
   )
   return asked.flat()
 }
 
-const refusalAt = async (
+/** Returns etcd's error if authentication denies this host's certificate a call that needs the role root. */
+const probeRootAccess = async (
   desired: Pick<Desired, 'layout'>,
   { member, session }: SeenHost,
 ): Promise<string | undefined> => {
-  const { argv, timeoutMs } = endpointHashKv(accessOf(desired, member.clientUrl, COMMAND_TIMEOUT_MS), NEVER)
+  const { argv, timeoutMs } = endpointHashKv(
+    accessOf(desired, member.clientUrl, COMMAND_TIMEOUT_MS),
+    UNREACHABLE_REVISION,
+  )
   const stderr = await etcdctlOn(session)(argv, timeoutMs).then(
     (result) => result.stderr,
     () => '',
@@ -233,7 +257,9 @@ const refusalAt = async (
   return refusal && `etcdserver: ${refusal.said}`
 }
 
-/** The common name, by which etcd knows a user; empty where there is none, or the text is no certificate. */
+/**
+ * Returns a certificate's common name, which is its user name in etcd. Empty if it has none or is invalid.
+ */
 export const commonNameOf = (pem: string): string => {
   try {
     return /^CN=(.*)$/m.exec(new X509Certificate(pem).subject)?.[1] ?? ''

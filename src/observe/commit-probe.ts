@@ -13,14 +13,16 @@ import { answerOf, parseLeaseGrant } from '../etcd/replies.js'
 import { Failure, sentenceOf, withoutStop } from '../failure.js'
 import { gatewayWriter, type LeasedWriter } from './gateway.js'
 
-/** Latencies in milliseconds, each one that was really measured (nearest rank, no interpolation). */
+/** Latencies in milliseconds. Each is a measured sample (nearest rank, no interpolation). */
 export interface Percentiles {
   readonly p50: number
   readonly p99: number
   readonly max: number
 }
 
-/** p50, p99 and maximum of at least one sample, by nearest rank: the smallest that p percent are not above. */
+/**
+ * Returns p50, p99 and the maximum of the samples, by nearest rank. Throws RangeError if there is no sample.
+ */
 export const percentilesOf = (samples: readonly number[]): Percentiles => {
   const sorted = [...samples].sort((a, b) => a - b)
   const max = sorted.at(-1)
@@ -32,18 +34,18 @@ export const percentilesOf = (samples: readonly number[]): Percentiles => {
 export interface CommitProbe {
   /** Client URL of the member to write through. */
   readonly endpoint: string
-  /** Name of that member; empty where it is not known. */
+  /** Name of that member; empty if it is not known. */
   readonly name: string
-  /** How many keys; at least 1. */
+  /** The number of keys to write; at least 1. */
   readonly count: number
   /**
-   * Makes the connections to the endpoint, with a client certificate, from the runner or through a host; the probe destroys it.
-   * undefined: there is no client certificate on the runner.
+   * The agent that connects to the endpoint with a client certificate, directly or through a host. The probe
+   * destroys it. Undefined if the runner has no client certificate.
    */
   readonly agent: Agent | undefined
-  /** etcdctl with a client certificate of its own, for where there is no agent, no forwarding or no gateway. */
+  /** etcdctl with its own client certificate, used if there is no agent, no forwarding or no gateway. */
   readonly fallback: { readonly run: RunEtcdctl; readonly access: EtcdctlAccess }
-  /** How long etcd works on a request before it gives up (`requestMsOf`), milliseconds; absent: as long as usual. */
+  /** etcd's own request timeout in milliseconds; absent for the default. */
   readonly requestMs?: number
   readonly signal?: AbortSignal | undefined
 }
@@ -51,15 +53,19 @@ export interface CommitProbe {
 /** Latencies of real commits, milliseconds. */
 export interface CommitLatencies extends Percentiles {
   readonly endpoint: string
-  /** `gateway`: the write alone, over a kept connection. `etcdctl`: each with the start of a process and a new connection. */
+  /**
+   * `gateway` times only the write, on an open connection. `etcdctl` includes a process start and a
+   * handshake.
+   */
   readonly method: 'gateway' | 'etcdctl'
-  /** Why not the gateway, as a clause; empty where it was used. */
+  /** The reason why the gateway was not used, as a clause; empty if it was. */
   readonly reason: string
 }
 
 /**
- * Writes `count` leased keys through one member, one after the other, and measures each as a client would see it. The keys go
- * with their lease at the end. Throws Failure where no lease is granted or a write fails; an abort rejects with the signal's reason.
+ * Writes `count` leased keys through one member, one at a time, and measures the latency that a client sees.
+ * Revoking the lease deletes the keys at the end. Throws Failure if the lease or a write fails. An abort
+ * rejects with the signal's reason.
  */
 export const commitProbe = async (probe: CommitProbe): Promise<CommitLatencies> => {
   const { endpoint, agent, fallback } = probe
@@ -68,7 +74,7 @@ export const commitProbe = async (probe: CommitProbe): Promise<CommitLatencies> 
     const lease = await writer.grant(leaseSeconds(probe)).catch((error: unknown) => {
       throw writeFailure(probe, error)
     })
-    return { endpoint, method: 'etcdctl', reason, ...(await write(probe, writer, lease)) }
+    return { endpoint, method: 'etcdctl', reason, ...(await timeWrites(probe, writer, lease)) }
   }
   if (!agent) return viaEtcdctl('the runner has no client certificate that every member accepts')
 
@@ -78,16 +84,17 @@ export const commitProbe = async (probe: CommitProbe): Promise<CommitLatencies> 
       return { unusable: sentenceOf(error) }
     })
     if (typeof lease !== 'string') return await viaEtcdctl(lease.unusable)
-    return { endpoint, method: 'gateway', reason: '', ...(await write(probe, writer, lease)) }
+    return { endpoint, method: 'gateway', reason: '', ...(await timeWrites(probe, writer, lease)) }
   } finally {
     agent.destroy()
   }
 }
 
-/** The keys vanish by themselves should the run die; a slow disk must not see the lease end before the last write. */
+/** Returns a lease time that outlasts all writes on a slow disk. The keys expire with it if the run dies. */
 const leaseSeconds = ({ count }: CommitProbe): number => 60 + Math.ceil(count / 2)
 
-const write = async (probe: CommitProbe, writer: LeasedWriter, lease: string): Promise<Percentiles> => {
+/** Writes the probe's keys, revokes their lease, and returns the percentiles of the write times. */
+const timeWrites = async (probe: CommitProbe, writer: LeasedWriter, lease: string): Promise<Percentiles> => {
   const key = `etcd-deploy/probe/${randomBytes(8).toString('hex')}`
   const samples: number[] = []
   try {
@@ -99,14 +106,14 @@ const write = async (probe: CommitProbe, writer: LeasedWriter, lease: string): P
   } catch (error) {
     throw writeFailure(probe, error)
   } finally {
-    // Without it they go a minute later.
+    // The lease expires by itself if this fails.
     await writer.revoke(lease).catch(() => undefined)
   }
   probe.signal?.throwIfAborted()
   return percentilesOf(samples)
 }
 
-/** Leased writes by etcdctl, a process and a connection each. */
+/** Returns a writer that starts etcdctl, and so a new connection, for each call. */
 export const etcdctlWriter = ({ run, access }: CommitProbe['fallback']): LeasedWriter => {
   const call = async <T>({ argv, timeoutMs }: EtcdctlCommand, read: (stdout: string) => T): Promise<T> => {
     const answer = answerOf(await run(argv, timeoutMs), read)
@@ -120,6 +127,7 @@ export const etcdctlWriter = ({ run, access }: CommitProbe['fallback']): LeasedW
   }
 }
 
+/** Builds the Failure for a lease or a write of the probe that did not succeed. */
 const writeFailure = (probe: CommitProbe, cause: unknown): Failure =>
   new Failure({
     what: 'cannot write a key',

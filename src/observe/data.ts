@@ -11,7 +11,7 @@ import {
   type HashPace,
   judgeHashes,
   type MemberHash,
-  oldestOf,
+  lowestRevision,
   type KeysHash,
 } from '../cluster/divergence.js'
 import type { Observed } from '../cluster/observed.js'
@@ -22,89 +22,97 @@ import { NEWEST } from './ask.js'
 
 /** A member that serves. */
 export interface DataMember {
-  /** Its name, or its endpoint where nobody knows that. */
+  /** The member's name, or its endpoint if the name is unknown. */
   readonly name: string
-  /** What it said a moment ago. */
+  /** The status that it returned a moment ago. */
   readonly status: StatusEntry
 }
 
-/** Ways to ask such members; the answers come in the order of the members. */
-export interface DataAsks {
+/** The queries that a comparison needs. Answers come in the order of the members. */
+export interface DataQueries {
   statuses(members: readonly DataMember[]): Promise<readonly Answer<StatusEntry>[]>
-  /** HashKV at a revision (decimal), or at each one's NEWEST. */
+  /** Requests HashKV at a decimal revision, or at each member's NEWEST. */
   hashes(members: readonly DataMember[], revision: string): Promise<readonly Answer<HashKvEntry>[]>
 }
 
 export interface DataCompared {
   /** Absent: none is known. */
   readonly divergence?: Divergence
-  /** Why nobody can tell whether the members hold the same data, one clause; absent where that is known, or was not asked. */
+  /** The reason why the comparison had no result, as a clause; absent if it had one, or was skipped. */
   readonly unknown?: string
 }
 
 const ROUNDS = 4
-/** Pause before each further round, milliseconds: long enough in all for a new leader to commit something of its own term. */
+/** Pause between rounds. Together the pauses let a new leader commit an entry of its own term. */
 const PAUSE_MS = 500
 const HASH_TRIES = 5
-/** Hashes have to differ as often as that in a row: one that was taken in the middle of a compaction may. */
+/** The number of times in a row that hashes must differ. A hash taken during a compaction may differ once. */
 const HASH_PROOFS = 3
 
 /**
- * Do the voters among `members` hold the same data? Cheap where they do: their statuses are known, and small databases are hashed
- * once, at the newest revision that all have; big ones only where the statuses give a reason, as seconds in which a member applies nothing are a
- * high price for a question that is asked every few minutes. A doubt is looked into until it is proven or gone. Asks and changes nothing
- * else; never rejects where `asks` do not.
+ * Checks whether the voters among `members` hold the same data. Changes nothing, and rejects only if
+ * `queries` do.
+ *
+ * Small databases are hashed at the newest revision that all members have. Large ones are hashed only if the
+ * statuses raise a doubt: a member applies nothing while it hashes, which is too costly for a routine check.
+ * A doubt is followed up until it is proven or gone.
  */
 export const compareData = async (
   members: readonly DataMember[],
-  asks: DataAsks,
+  queries: DataQueries,
   pauseMs = PAUSE_MS,
 ): Promise<DataCompared> => {
-  const voters = distinct(members.filter(({ status }) => !status.isLearner))
+  const voters = distinctMembers(members.filter(({ status }) => !status.isLearner))
   if (voters.length < 2 || new Set(voters.map(({ status }) => status.clusterId)).size > 1) return {}
-  const doubtful = isDoubtful(voters.map(sampleOf))
-  const looked = doubtful ? await lookAgain(voters, asks, pauseMs) : NOTHING
+  const doubtful = isDoubtful(voters.map(toSample))
+  const recheck = doubtful ? await recheckStatuses(voters, queries, pauseMs) : NO_DOUBT
   const pace = hashPaceFor(voters.map(({ status }) => status))
   const isSmall = pace === 'together'
-  if (!isSmall && !looked.doubtful) return {}
-  const hashed = isSmall || looked.divergence === undefined ? await hashAll(voters, pace, asks, pauseMs) : {}
+  if (!isSmall && !recheck.doubtful) return {}
+  const hashed =
+    isSmall || recheck.divergence === undefined ? await compareHashes(voters, pace, queries, pauseMs) : {}
   if (hashed.divergence !== undefined) return hashed
-  return looked.divergence === undefined ? hashed : { divergence: looked.divergence }
+  return recheck.divergence === undefined ? hashed : { divergence: recheck.divergence }
 }
 
-interface Looked {
+interface Recheck {
   readonly divergence: Divergence | undefined
-  /** No further round was free of doubt. */
+  /** True if every further round raised the doubt again. */
   readonly doubtful: boolean
 }
 
-const NOTHING: Looked = { divergence: undefined, doubtful: false }
+const NO_DOUBT: Recheck = { divergence: undefined, doubtful: false }
 
 /**
- * Further rounds, until one is free of doubt. The round that raised the doubt is no proof, as members may not have served a read by
- * then (see divergenceIn). The leader is asked after the others, so that it cannot seem to lag behind them.
+ * Collects further rounds of statuses until one raises no doubt, and otherwise returns what they prove. The
+ * round that raised the doubt does not count: members may not have served a read by then (see divergenceIn).
  */
-const lookAgain = async (voters: readonly DataMember[], asks: DataAsks, pauseMs: number): Promise<Looked> => {
+const recheckStatuses = async (
+  voters: readonly DataMember[],
+  queries: DataQueries,
+  pauseMs: number,
+): Promise<Recheck> => {
   const rounds: Round[] = []
   for (let count = 0; count < ROUNDS; count++) {
-    // While others write, the first question alone raises most doubts: members were not asked in the order that proves something.
+    // The first round needs no pause: under write load, most doubts come only from the order of the answers.
     if (count > 0) await sleep(pauseMs)
-    const round = await askRound(voters, asks)
-    if (round.length < 2 || !isDoubtful(round)) return NOTHING
+    const round = await askRound(voters, queries)
+    if (round.length < 2 || !isDoubtful(round)) return NO_DOUBT
     rounds.push(round)
   }
   return { divergence: divergenceIn(rounds), doubtful: true }
 }
 
-const askRound = async (voters: readonly DataMember[], asks: DataAsks): Promise<Round> => {
+/** Asks all voters for their status. The leader is asked last, so that it cannot seem to lag behind. */
+const askRound = async (voters: readonly DataMember[], queries: DataQueries): Promise<Round> => {
   const isLeader = ({ status }: DataMember): boolean => status.leader === status.memberId
   const ask = async (asked: readonly DataMember[]): Promise<readonly DataSample[]> => {
-    const answers = asked.length === 0 ? [] : await asks.statuses(asked)
+    const answers = asked.length === 0 ? [] : await queries.statuses(asked)
     return answers.flatMap((answer, index) => {
       const member = asked[index]!
-      // Behind one address may be several members.
-      const isIt = answer.ok && answer.value.memberId === member.status.memberId
-      return isIt ? [{ name: member.name, status: answer.value }] : []
+      // One address may lead to several members.
+      const isSameMember = answer.ok && answer.value.memberId === member.status.memberId
+      return isSameMember ? [{ name: member.name, status: answer.value }] : []
     })
   }
   const followers = await ask(voters.filter((member) => !isLeader(member)))
@@ -112,25 +120,26 @@ const askRound = async (voters: readonly DataMember[], asks: DataAsks): Promise<
 }
 
 /**
- * Hashes that differ in each of a few tries; an answer that fails is asked for again at what is then the newest revision of all. Where compactions
- * differ, each is asked for its own newest one, which a cluster at rest has in common: see hashKvOf.
+ * Compares the voters' hashes, and reports a divergence only if they differ several times in a row. Each
+ * retry uses the newest revision that all have by then. If their compactions differ, each member hashes its
+ * own newest revision, which is the same for all in an idle cluster (see readKeyHashes).
  */
-const hashAll = async (
+const compareHashes = async (
   voters: readonly DataMember[],
   pace: HashPace,
-  asks: DataAsks,
+  queries: DataQueries,
   pauseMs: number,
 ): Promise<DataCompared> => {
-  let revision = oldestOf(voters.map(({ status }) => status.revision)) ?? NEWEST
+  let revision = lowestRevision(voters.map(({ status }) => status.revision)) ?? NEWEST
   let unknown = ''
   let proofs = 0
-  for (let left = HASH_TRIES; left > 0; left--) {
+  for (let triesLeft = HASH_TRIES; triesLeft > 0; triesLeft--) {
     const at = revision
-    const answers = await hashPaced(voters, pace, (some) => asks.hashes(some, at))
+    const answers = await hashPaced(voters, pace, (some) => queries.hashes(some, at))
     const failed = answers.findIndex((answer) => !answer.ok)
     const newest = answers.flatMap((answer) => (answer.ok ? [answer.value.revision] : []))
-    const common = at === NEWEST ? shared(newest) : at
-    const verdict = common === undefined ? UNCLEAR : judgeHashes(hashesOf(voters, answers), common)
+    const common = at === NEWEST ? commonValue(newest) : at
+    const verdict = common === undefined ? UNCLEAR : judgeHashes(memberHashes(voters, answers), common)
     if (verdict.kind === 'differ' && ++proofs === HASH_PROOFS) return { divergence: verdict.divergence }
     if (verdict.kind !== 'differ') {
       const answer = answers[failed]
@@ -140,27 +149,34 @@ const hashAll = async (
         answer?.ok === false
           ? `${voters[failed]?.name}: ${answer.reason}`
           : 'a compaction has not reached all members yet'
-      if (isHopeless(unknown)) break
+      if (isAuthenticationError(unknown)) break
     }
     await sleep(pauseMs)
-    const all = newest.length === voters.length
-    const known = all ? newest : (await askRound(voters, asks)).map(({ status }) => status.revision)
-    const isUnclear = all && verdict.kind === 'unclear' && revision !== NEWEST
-    revision = isUnclear ? NEWEST : (oldestOf(known) ?? revision)
+    const allAnswered = newest.length === voters.length
+    const known = allAnswered
+      ? newest
+      : (await askRound(voters, queries)).map(({ status }) => status.revision)
+    const isUnclear = allAnswered && verdict.kind === 'unclear' && revision !== NEWEST
+    revision = isUnclear ? NEWEST : (lowestRevision(known) ?? revision)
   }
   return unknown === '' ? {} : { unknown }
 }
 
 const UNCLEAR = { kind: 'unclear' } as const
 
-const shared = ([first, ...others]: readonly string[]): string | undefined =>
+/** Returns the value that all entries share, or undefined if they differ. */
+const commonValue = ([first, ...others]: readonly string[]): string | undefined =>
   others.every((other) => other === first) ? first : undefined
 
-/** Asking again does not help: HashKV takes the role root (server/etcdserver/api/v3rpc/maintenance.go, authMaintenanceServer). */
-const isHopeless = (reason: string): boolean =>
+/**
+ * Checks for an authentication error, which no retry fixes: HashKV needs the role root
+ * (server/etcdserver/api/v3rpc/maintenance.go, authMaintenanceServer).
+ */
+const isAuthenticationError = (reason: string): boolean =>
   /permission denied|user name is empty|invalid auth token/.test(reason)
 
-const hashesOf = (
+/** Pairs each voter with its hash. Drops failed answers, and those that came from another member. */
+const memberHashes = (
   voters: readonly DataMember[],
   answers: readonly Answer<HashKvEntry>[],
 ): readonly MemberHash[] =>
@@ -171,17 +187,17 @@ const hashesOf = (
     return [{ name, version: status.version, hash, compactRevision }]
   })
 
-const sampleOf = ({ name, status }: DataMember): DataSample => ({ name, status })
+const toSample = ({ name, status }: DataMember): DataSample => ({ name, status })
 
-/** A member that is behind two endpoints counts once. */
-const distinct = (members: readonly DataMember[]): readonly DataMember[] =>
+/** Removes duplicates of a member that answers at several endpoints. */
+const distinctMembers = (members: readonly DataMember[]): readonly DataMember[] =>
   members.filter(
     ({ status }, index) => members.findIndex((other) => other.status.memberId === status.memberId) === index,
   )
 
 /**
- * What a look at the hosts has shown of the members' data; undefined where not all members of the cluster were asked. A host without a member, such as
- * one whose member has just left, has none to ask for.
+ * Returns the data comparison that an observation already contains, or undefined if it did not cover every
+ * member of the cluster. Hosts without a member, such as one that just left, do not matter.
  */
 export const comparedIn = ({ cluster, silent = [] }: Observed): DataCompared | undefined => {
   if (!cluster || silent.length > 0 || cluster.elsewhere !== undefined) return undefined
@@ -193,7 +209,7 @@ export const comparedIn = ({ cluster, silent = [] }: Observed): DataCompared | u
   }
 }
 
-/** A member with a place to ask it from. */
+/** A member, with the etcdctl runner that reaches it. */
 export interface HashSource {
   readonly name: string
   readonly run: RunEtcdctl
@@ -206,12 +222,14 @@ const TRIES = 5
 const COMMAND_TIMEOUT_MS = 60_000
 
 /**
- * Hashes of the keys of all members at one and the same revision: `revision`, and where that fails the newest that all have (after etcd
- * tests/robustness/client/kvhash.go). A member that has not applied it yet, and a compaction that has not reached all of them, are waited for
- * a little: hashes of different compactions say nothing. Throws Failure where a member does not answer.
+ * Returns the hash of each member's keys at one common revision: `revision`, or if that fails the newest that
+ * all have (after etcd tests/robustness/client/kvhash.go). Briefly waits for members that lag behind or are
+ * still compacting, because hashes of different compactions cannot be compared. Throws Failure if a member
+ * does not answer.
  *
- * For the revision that it has compacted to, a member tells the hash that it kept of the compaction before, and a new one if it was restarted
- * since (server/storage/mvcc/hash.go, HashByRev). Asked for its newest, it never does: that is how a cluster at rest is compared.
+ * At its compact revision, a member returns the hash that it cached at the compaction, or a fresh one if it
+ * was restarted since (server/storage/mvcc/hash.go, HashByRev). A request for NEWEST never uses that cache,
+ * so an idle cluster is compared that way.
  */
 export const hashKvOf = async (
   members: readonly HashSource[],
@@ -219,35 +237,40 @@ export const hashKvOf = async (
   pace: HashPace,
   pauseMs = PAUSE_MS,
 ): Promise<readonly KeysHash[]> => {
-  for (let left = TRIES, at = revision; ; left--) {
+  for (let triesLeft = TRIES, at = revision; ; triesLeft--) {
     const now = at
-    const answers = await hashPaced(members, pace, (some) => Promise.all(some.map((one) => ask(one, now))))
+    const answers = await hashPaced(members, pace, (some) =>
+      Promise.all(some.map((one) => askHash(one, now))),
+    )
     const found = answers.flatMap((answer) => (answer.ok ? [answer.value] : []))
-    const all = found.length === members.length
-    const isAtOne = all && (at !== NEWEST || differing(found, 'revision') <= 1)
-    if (isAtOne && (left <= 1 || differing(found, 'compactRevision') <= 1)) {
+    const allAnswered = found.length === members.length
+    const atSameRevision = allAnswered && (at !== NEWEST || countDistinct(found, 'revision') <= 1)
+    if (atSameRevision && (triesLeft <= 1 || countDistinct(found, 'compactRevision') <= 1)) {
       return found.map(({ hash, compactRevision }, index) => ({
         member: members[index]!.name,
         hash,
         compactRevision,
       }))
     }
-    // Where they only have to be asked for one revision, that is one more question.
-    if (left <= 0 || (left === 1 && !all)) throw unanswered(members, answers)
-    at = (all && !isAtOne && oldestOf(found.map((row) => row.revision))) || NEWEST
+    // One extra try is allowed if all answered and only their revisions differ.
+    if (triesLeft <= 0 || (triesLeft === 1 && !allAnswered)) throw noHashFailure(members, answers)
+    at = (allAnswered && !atSameRevision && lowestRevision(found.map((row) => row.revision))) || NEWEST
     await sleep(pauseMs)
   }
 }
 
-const differing = (found: readonly HashKvEntry[], what: 'revision' | 'compactRevision'): number =>
-  new Set(found.map((row) => row[what])).size
+/** Counts the distinct values of one field among the answers. */
+const countDistinct = (found: readonly HashKvEntry[], field: 'revision' | 'compactRevision'): number =>
+  new Set(found.map((row) => row[field])).size
 
-const ask = async ({ run, access }: HashSource, revision: string): Promise<Answer<HashKvEntry>> => {
+/** Requests one member's hash at a revision. */
+const askHash = async ({ run, access }: HashSource, revision: string): Promise<Answer<HashKvEntry>> => {
   const { argv, timeoutMs } = endpointHashKv({ commandTimeoutMs: COMMAND_TIMEOUT_MS, ...access }, revision)
   return hashKvAnswer(await run(argv, timeoutMs), access.endpoint)
 }
 
-const unanswered = (members: readonly HashSource[], answers: readonly Answer<HashKvEntry>[]): Failure => {
+/** Builds the Failure that names the first member that returned no hash. */
+const noHashFailure = (members: readonly HashSource[], answers: readonly Answer<HashKvEntry>[]): Failure => {
   const failed = answers.findIndex((answer) => !answer.ok)
   const answer = answers[failed]
   const reason = answer && !answer.ok ? answer.reason : undefined

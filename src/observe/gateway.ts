@@ -8,18 +8,18 @@ import { sentenceOf, withoutStop } from '../failure.js'
 import { forwardedAgent, type ForwardedTls } from '../ssh/forward.js'
 import type { HostSession } from '../ssh/port.js'
 
-/** How much longer than etcd itself takes a request may take, so that its reason arrives. */
+/** Time on top of etcd's own request timeout, so that etcd's error arrives before ours. */
 const SLACK_MS = 3000
 
-/** No answer of etcd's to what we ask is longer, characters. */
+/** Size limit of an answer. etcd's answers to these requests are far smaller. */
 const MAX_CHARACTERS = 4 * 1024 * 1024
 
-/** Posts `body` to a path within `timeoutMs` and gives the answer's text; rejects with an Error of one sentence. */
+/** Posts `body` to a path and returns the answer's text. Rejects with an Error of one sentence. */
 export type GatewayPost = (path: string, body: object, timeoutMs?: number) => Promise<string>
 
 /**
- * etcd's JSON gateway of the member at the client URL `endpoint`, through connections of `agent`. `requestMs`: how long etcd itself works on a
- * request (`requestMsOf`).
+ * Returns a function that posts to etcd's JSON gateway at the client URL `endpoint`, through `agent`.
+ * `requestMs` is etcd's own request timeout.
  */
 export const gatewayPost =
   (agent: Agent, endpoint: string, requestMs = USUAL_REQUEST_MS): GatewayPost =>
@@ -49,14 +49,14 @@ export const gatewayPost =
         response.once('end', () => {
           const { statusCode = 0 } = response
           if (statusCode === 404) reject(new Error('its JSON gateway is switched off'))
-          else if (statusCode !== 200) reject(new Error(messageOf(answer) || `HTTP status ${statusCode}`))
+          else if (statusCode !== 200) reject(new Error(errorMessage(answer) || `HTTP status ${statusCode}`))
           else resolve(answer)
         })
       })
       call.end(text)
     })
 
-/** The fields of a JSON object; none where the text is not one. */
+/** Parses a JSON object. Returns an empty object for any other text. */
 export const jsonFields = (text: string): Record<string, unknown> => {
   try {
     const value: unknown = JSON.parse(text)
@@ -66,23 +66,23 @@ export const jsonFields = (text: string): Record<string, unknown> => {
   }
 }
 
-/** 3.4 and 3.5 say `error`, 3.6 and later `message` only. */
-const messageOf = (text: string): string => {
+/** Extracts the message from an error answer: `error` in 3.4 and 3.5, only `message` from 3.6 on. */
+const errorMessage = (text: string): string => {
   const { error, message } = jsonFields(text)
   if (typeof error === 'string') return error
   return typeof message === 'string' ? message : ''
 }
 
-/** What one member says over a kept connection: a few milliseconds, where etcdctl is a process each time. None of them rejects. */
+/** Queries to one member over an open connection, which saves starting etcdctl each time. None rejects. */
 export interface GatewayReader {
-  /** Answered by the member alone (etcd server/etcdserver/api/v3rpc/maintenance.go). */
+  /** Reads the status, which needs no quorum (etcd server/etcdserver/api/v3rpc/maintenance.go). */
   status(timeoutMs: number): Promise<Answer<StatusEntry>>
   members(timeoutMs: number): Promise<Answer<MemberListReply>>
 }
 
 /**
- * Reads from the JSON gateway of the member at the client URL `endpoint`. Where it is switched off, or authentication keeps it from
- * answering, etcdctl has to be asked.
+ * Returns a reader for the JSON gateway at the client URL `endpoint`. The caller must fall back to etcdctl if
+ * the gateway is off, or authentication refuses it.
  */
 export const gatewayReader = (agent: Agent, endpoint: string): GatewayReader => {
   const post = gatewayPost(agent, endpoint)
@@ -107,20 +107,22 @@ export const gatewayReader = (agent: Agent, endpoint: string): GatewayReader => 
 
 /** Leased writes through one member; every call rejects with an Error of one sentence. */
 export interface LeasedWriter {
-  /** Gives the lease's id, in the writer's own notation. */
+  /** Grants a lease, and returns its ID in the writer's own notation. */
   grant(seconds: number): Promise<string>
   put(key: string, value: string, lease: string): Promise<void>
-  /** Deletes the lease's keys too. */
+  /** Revokes a lease, which deletes its keys. */
   revoke(lease: string): Promise<void>
 }
 
-/** Is it etcd's word (api/v3rpc/rpctypes ErrLeaseNotFound) for a lease that ended while no member could be reached? */
+/**
+ * Checks for etcd's ErrLeaseNotFound (api/v3rpc/rpctypes). A lease can expire while no member is reachable.
+ */
 export const isLeaseGone = (error: unknown): boolean =>
   error instanceof Error && error.message.includes('requested lease not found')
 
 /**
- * etcd's JSON gateway of the member at the client URL `endpoint`, through connections of `agent` (api/etcdserverpb/rpc.proto,
- * google.api.http: bytes in base64, 64-bit numbers as text).
+ * Returns a writer for the JSON gateway at the client URL `endpoint`. The gateway expects bytes in base64 and
+ * 64-bit numbers as text (api/etcdserverpb/rpc.proto, google.api.http).
  */
 export const gatewayWriter = (agent: Agent, endpoint: string, requestMs?: number): LeasedWriter => {
   const post = gatewayPost(agent, endpoint, requestMs)
@@ -141,7 +143,9 @@ export const gatewayWriter = (agent: Agent, endpoint: string, requestMs?: number
 
 const base64 = (text: string): string => Buffer.from(text, 'utf8').toString('base64')
 
-/** Connections to the client port of a member, made by its own host; to be destroyed. */
+/**
+ * Returns an HTTP agent that reaches a member's client port through its own host. The caller must destroy it.
+ */
 export const memberAgent = (session: HostSession, member: Member, tls: ForwardedTls): Agent =>
   forwardedAgent(session, member.address, Number(new URL(member.clientUrl).port), tls)
 
@@ -151,6 +155,7 @@ export interface MemberSession {
   readonly session: HostSession
 }
 
+/** Pairs each session with its member. Drops sessions of hosts that are not among the desired members. */
 export const memberSessions = (
   { members }: Pick<Desired, 'members'>,
   sessions: readonly HostSession[],
@@ -161,12 +166,12 @@ export const memberSessions = (
   })
 
 export interface Gateways {
-  /** undefined where there is none. */
+  /** Returns the reader for a member, or undefined if there is none. */
   readonly of: (member: string) => GatewayReader | undefined
   close(): void
 }
 
-/** The JSON gateways of all members whose hosts can be reached, to ask them how they are; none without a client certificate. */
+/** Opens a gateway reader for each member that has a session. Opens none without a client certificate. */
 export const openGateways = (
   desired: Pick<Desired, 'members'>,
   sessions: readonly HostSession[],

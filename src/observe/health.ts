@@ -13,58 +13,64 @@ import { within, pause, untilAborted } from '../time/abort.js'
 import {
   ask,
   askTogether,
-  call,
-  type Place,
+  runAndParse,
+  type EndpointRoute,
   joinEndpoints,
   hashAt,
   HEALTH,
   type Question,
   STATUS,
 } from './ask.js'
-import type { DataAsks, DataMember } from './data.js'
+import type { DataQueries, DataMember } from './data.js'
 
 export interface HealthProbe {
-  /** Client URLs in the order of the verdict; `name` of the member expected there, empty where any may be. */
+  /** Client URLs in the order of the verdict, each with the name of the expected member (empty: any). */
   readonly endpoints: readonly { readonly endpoint: string; readonly name: string }[]
-  /** Places to ask from, the best first: executors on nodes of the cluster, or the one on the runner. */
+  /** etcdctl runners, the preferred one first: on hosts of the cluster, or the one on the CI runner. */
   readonly from: readonly RunEtcdctl[]
-  /** The first of them, knowing what it will be asked in turn, so that it needs one trip for all of that; absent: one a question. */
+  /**
+   * Returns a variant of the first runner that fetches all `commands` in one trip. Absent: a trip for each.
+   */
   readonly ahead?: (commands: readonly EtcdctlCommand[]) => RunEtcdctl
-  /** How etcdctl there reaches an endpoint; its `commandTimeoutMs` bounds how long a dead one takes. */
+  /** Returns etcdctl's settings for an endpoint. Their `commandTimeoutMs` limits the wait for a dead one. */
   readonly accessTo: (endpoint: string) => EtcdctlAccess
 }
 
 /**
- * Asks every endpoint for itself, alarms included, and the cluster for its members, from the first place. Where no endpoint turns out
- * healthy as seen from there in time (etcdctl does not run, the node is cut off), the other places are asked too and
- * the one that sees most decides. Never throws for what an endpoint or a place does: that is in the answers.
+ * Collects health, status and alarms of every endpoint, and the member list, with the first runner. If that
+ * finds no healthy endpoint in time (etcdctl is broken, or its host is cut off), the other runners ask too,
+ * and the best view wins. Errors of endpoints and runners are part of the answers, and never thrown.
  */
 export const probeHealth = async ({
   endpoints,
   from: [first, ...further],
-  ahead,
+  ahead: prefetch,
   accessTo,
 }: HealthProbe): Promise<ClusterAnswers> => {
   if (!first) throw new Error('there is no place to ask from')
-  const asked = askFrom(ahead?.(whereAllIsWell(endpoints, accessTo)) ?? first, endpoints, accessTo)
+  const asked = askFrom(prefetch?.(commandsIfHealthy(endpoints, accessTo)) ?? first, endpoints, accessTo)
   const others = further.map((run) => () => askFrom(run, endpoints, accessTo))
   if (others.length === 0 || (await within(asked.healthy, SLOW_MS)) !== undefined) return asked.answers
   const views = await Promise.all([asked, ...others.map((ask) => ask())].map(({ answers }) => answers))
-  return views.reduce((best, view) => (scoreOf(view) > scoreOf(best) ? view : best))
+  return views.reduce((best, view) => (scoreView(view) > scoreView(best) ? view : best))
 }
 
-/** What askFrom comes to ask in turn where every endpoint is healthy. */
-const whereAllIsWell = (
+/** Returns the commands that askFrom runs, in order, if every endpoint is healthy. */
+const commandsIfHealthy = (
   endpoints: HealthProbe['endpoints'],
   accessTo: HealthProbe['accessTo'],
 ): readonly EtcdctlCommand[] => {
-  const ways = endpoints.map(({ endpoint }) => accessTo(endpoint))
-  return [joinEndpoints(ways, HEALTH.command), joinEndpoints(ways, STATUS.command), memberList(ways[0]!)]
+  const accesses = endpoints.map(({ endpoint }) => accessTo(endpoint))
+  return [
+    joinEndpoints(accesses, HEALTH.command),
+    joinEndpoints(accesses, STATUS.command),
+    memberList(accesses[0]!),
+  ]
 }
 
 /**
- * The members that serve, for the comparison of their data: only whoever has just served a linearizable read tells an applied index
- * that goes with its data.
+ * Returns the healthy members, whose data can be compared. A member's applied index is only known to match
+ * its data after it has served a linearizable read.
  */
 export const dataMembersOf = ({ endpoints, members }: ClusterAnswers): readonly DataMember[] =>
   endpoints.flatMap(({ endpoint, name, health, status }) => {
@@ -74,19 +80,21 @@ export const dataMembersOf = ({ endpoints, members }: ClusterAnswers): readonly 
     return [{ name: known || endpoint, status: status.value }]
   })
 
-/** Asks them from the first place that gives an answer. */
-export const dataAsks = ({ from, accessTo }: HealthProbe): DataAsks => {
+/**
+ * Returns the queries for a data comparison. A member that does not answer one runner is asked by the next.
+ */
+export const dataAsks = ({ from, accessTo }: HealthProbe): DataQueries => {
   const askAll = async <T>(
     members: readonly DataMember[],
-    asking: Question<T>,
+    question: Question<T>,
     [run, ...others] = from,
   ): Promise<readonly Answer<T>[]> => {
     if (!run) return members.map(() => ({ ok: false, reason: 'there is no place to ask from' }))
-    const places = members.map(({ status }) => ({ run, access: accessTo(status.endpoint) }))
-    const answers = await Promise.all(askTogether(places, asking))
+    const routes = members.map(({ status }) => ({ run, access: accessTo(status.endpoint) }))
+    const answers = await Promise.all(askTogether(routes, question))
     const silent = members.filter((_, index) => !answers[index]!.ok)
     if (silent.length === 0 || others.length === 0) return answers
-    const elsewhere = await askAll(silent, asking, others)
+    const elsewhere = await askAll(silent, question, others)
     return members.map((member, index) => elsewhere[silent.indexOf(member)] ?? answers[index]!)
   }
   return {
@@ -98,33 +106,36 @@ export const dataAsks = ({ from, accessTo }: HealthProbe): DataAsks => {
 const isHealthy = (health: Answer<HealthEntry> | undefined): boolean =>
   health?.ok === true && health.value.healthy
 
-/** A healthy endpoint counts most, then every answer at all. */
-const scoreOf = ({ endpoints }: ClusterAnswers): number =>
+/** Rates one runner's view of the cluster. Healthy endpoints count most, then any answers. */
+const scoreView = ({ endpoints }: ClusterAnswers): number =>
   endpoints.reduce((sum, { health, status }) => {
     const healthy = isHealthy(health) ? 1000 : 0
     return sum + healthy + (health.ok ? 1 : 0) + (status.ok ? 1 : 0)
   }, 0)
 
 /**
- * Nobody waits longer for the first word of an endpoint's health: it is asked for the rest all the same, and the other places are asked. A healthy
- * one has told it by then, even where it was asked with a silent one and then alone.
+ * The wait for an endpoint's health, before the other questions and runners go ahead without it. A healthy
+ * endpoint has answered by then, even if it shared a command with a dead one and was asked again.
  */
 const SLOW_MS = 1600
 
-interface Asked {
+interface PendingView {
   /** The first endpoint that turned out healthy; undefined once it is known that none is. */
   readonly healthy: Promise<string | undefined>
   readonly answers: Promise<ClusterAnswers>
 }
 
-/** Health first and alone: its latency would otherwise hold the starts of all the other processes. Then the rest. */
+/**
+ * Asks all questions of a health check with one runner. Health comes first and by itself, so that the starts
+ * of other etcdctl processes do not inflate its latency.
+ */
 const askFrom = (
   run: RunEtcdctl,
   endpoints: HealthProbe['endpoints'],
   accessTo: HealthProbe['accessTo'],
-): Asked => {
-  const places = endpoints.map(({ endpoint }): Place => ({ run, access: accessTo(endpoint) }))
-  const healths = askTogether(places, HEALTH)
+): PendingView => {
+  const routes = endpoints.map(({ endpoint }): EndpointRoute => ({ run, access: accessTo(endpoint) }))
+  const healths = askTogether(routes, HEALTH)
   const healthy = Promise.any(
     healths.map(async (asked, index) => {
       if (!isHealthy(await asked)) throw new Error('not healthy')
@@ -132,37 +143,40 @@ const askFrom = (
     }),
   ).catch(() => undefined)
 
-  const listed = (endpoint: string): Promise<Answer<MemberListReply>> =>
-    call(run, memberList(accessTo(endpoint)), (result) => answerOf(result, parseMemberList))
+  const listMembersAt = (endpoint: string): Promise<Answer<MemberListReply>> =>
+    runAndParse(run, memberList(accessTo(endpoint)), (result) => answerOf(result, parseMemberList))
   const members = async (): Promise<Answer<MemberListReply>> => {
     const best = await within(healthy, SLOW_MS)
-    const found = await listed(best ?? endpoints[0]?.endpoint ?? '')
+    const found = await listMembersAt(best ?? endpoints[0]?.endpoint ?? '')
     const later = best === undefined && !found.ok ? await healthy : undefined
-    return later === undefined ? found : listed(later)
+    return later === undefined ? found : listMembersAt(later)
   }
-  const all = async (): Promise<ClusterAnswers> => {
-    const told = await Promise.all(healths.map((health) => within(health, SLOW_MS)))
-    // Who has served a read does not hold up the others.
-    const serving = places.filter((_, index) => isHealthy(told[index]))
+  const collectAnswers = async (): Promise<ClusterAnswers> => {
+    const earlyHealths = await Promise.all(healths.map((health) => within(health, SLOW_MS)))
+    // Healthy endpoints can share a command, because none of them will hold up the others.
+    const serving = routes.filter((_, index) => isHealthy(earlyHealths[index]))
     const statuses = askTogether(serving, STATUS)
     const row = async (
       { endpoint, name }: HealthProbe['endpoints'][number],
       index: number,
     ): Promise<EndpointAnswers> => {
-      const place = places[index]!
-      const status = await (statuses[serving.indexOf(place)] ?? ask(place, STATUS))
+      const route = routes[index]!
+      const status = await (statuses[serving.indexOf(route)] ?? ask(route, STATUS))
       return { endpoint, name, health: await healths[index]!, status }
     }
     const [found, ...rows] = await Promise.all([members(), ...endpoints.map(row)])
-    return { endpoints: rows, members: found, alarms: alarmsTold(rows) }
+    return { endpoints: rows, members: found, alarms: alarmsFromStatuses(rows) }
   }
-  return { healthy, answers: all() }
+  return { healthy, answers: collectAnswers() }
 }
 
-/** Every status tells the alarms of all members; to list them takes a proposal to all of them. */
-const alarmsTold = (rows: readonly EndpointAnswers[]): Answer<readonly AlarmEntry[]> => {
-  const told = rows.flatMap(({ status }) => (status.ok ? [status.value] : []))
-  if (told.length > 0) return { ok: true, value: alarmsOf(told.flatMap(({ errors }) => errors)) }
+/**
+ * Collects the alarms from the statuses, each of which has those of all members. `alarm list` would need a
+ * raft proposal.
+ */
+const alarmsFromStatuses = (rows: readonly EndpointAnswers[]): Answer<readonly AlarmEntry[]> => {
+  const statuses = rows.flatMap(({ status }) => (status.ok ? [status.value] : []))
+  if (statuses.length > 0) return { ok: true, value: alarmsOf(statuses.flatMap(({ errors }) => errors)) }
   const [reason = 'there is no endpoint to ask'] = rows.flatMap(({ status }) =>
     status.ok ? [] : [status.reason],
   )
@@ -172,18 +186,18 @@ const alarmsTold = (rows: readonly EndpointAnswers[]): Answer<readonly AlarmEntr
 export interface WaitHealthy {
   /** Asks and judges once. */
   readonly look: () => Promise<HealthVerdict>
-  /** How long it may take to become healthy, milliseconds; the last look may go beyond it. */
+  /** Time limit for becoming healthy. The last check may end after it. */
   readonly timeoutMs: number
-  /** Pause between two looks, milliseconds. */
+  /** Pause between two checks. */
   readonly everyMs: number
-  /** Told what is waited for, at the first unhealthy look and whenever that changes. */
+  /** Called with the problems at the first unhealthy verdict, and whenever they change. */
   readonly onWaiting: (text: string) => void
   readonly signal?: AbortSignal | undefined
 }
 
 /**
- * Looks until the verdict is healthy or the time is over, at least once; gives the last verdict, healthy or not. An abort
- * rejects with the signal's reason.
+ * Repeats the health check until it passes or the time is up, and returns the last verdict. Checks at least
+ * once. An abort rejects with the signal's reason.
  */
 export const waitHealthy = async ({
   look,
@@ -193,14 +207,14 @@ export const waitHealthy = async ({
   signal,
 }: WaitHealthy): Promise<HealthVerdict> => {
   const end = performance.now() + timeoutMs
-  let said = ''
+  let reported = ''
   for (;;) {
     signal?.throwIfAborted()
     const verdict = await untilAborted(look(), signal)
     if (verdict.healthy || performance.now() + everyMs > end) return verdict
     const text = textsOf(verdict.problems).join('; ')
-    if (text !== said) onWaiting(text)
-    said = text
+    if (text !== reported) onWaiting(text)
+    reported = text
     await pause(everyMs, signal)
   }
 }

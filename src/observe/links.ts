@@ -15,30 +15,30 @@ import { activePeersOf } from './loopback.js'
 const OPEN_MS = 3000
 const WORD_MS = 1000
 
-type Found = Pick<PeerLink, 'outcome' | 'reason'>
+type LinkResult = Pick<PeerLink, 'outcome' | 'reason'>
 
 /**
- * A real connection from a host to `address:port`, made by its SSH server, else by its bash. `word` is what our own listener
- * says there; undefined where there is none.
+ * Tries a TCP connection from a host to `address:port`, through its SSH server or else with its bash. `word`
+ * is the greeting of our probe listener at that address, or undefined if there is none.
  */
 export const tryConnection = async (
   session: HostSession,
   address: string,
   port: number,
   word: string | undefined,
-): Promise<Found> => {
+): Promise<LinkResult> => {
   try {
     const stream = await session.openTcp(address, port, OPEN_MS)
-    const said = word === undefined ? '' : await firstLine(stream)
+    const greeting = word === undefined ? '' : await firstLine(stream)
     stream.destroy()
-    return connected(said, word)
+    return classifyConnection(greeting, word)
   } catch (error) {
     if (!(error instanceof OpenFailure)) throw error
     switch (error.kind) {
       case 'refused':
         return { outcome: 'refused', reason: '' }
       case 'prohibited':
-        return await withoutForwarding(session, address, port, word)
+        return await tryWithBash(session, address, port, word)
       case 'timeout':
       case 'failed':
         return { outcome: 'failed', reason: error.message }
@@ -46,16 +46,17 @@ export const tryConnection = async (
   }
 }
 
-const withoutForwarding = async (
+/** Tries the connection with bash on the host, for an SSH server that does not allow port forwarding. */
+const tryWithBash = async (
   session: HostSession,
   address: string,
   port: number,
   word: string | undefined,
-): Promise<Found> => {
+): Promise<LinkResult> => {
   const reach = await reachFromHost(session, address, port)
   switch (reach.kind) {
     case 'connected':
-      return connected(reach.word, word)
+      return classifyConnection(reach.word, word)
     case 'refused':
       return { outcome: 'refused', reason: '' }
     case 'failed':
@@ -65,12 +66,13 @@ const withoutForwarding = async (
   }
 }
 
-const connected = (said: string, word: string | undefined): Found => ({
-  outcome: word !== undefined && said === word ? 'probed' : 'reached',
+/** Classifies an open connection: `probed` if our own listener greeted, otherwise `reached`. */
+const classifyConnection = (greeting: string, word: string | undefined): LinkResult => ({
+  outcome: word !== undefined && greeting === word ? 'probed' : 'reached',
   reason: '',
 })
 
-/** What the other side says first, up to the end of the line; empty where it says nothing within a second. */
+/** Reads the first line from a stream, for at most a second. Returns an empty string if nothing arrives. */
 const firstLine = (stream: Duplex): Promise<string> =>
   new Promise((resolve) => {
     let text = ''
@@ -88,23 +90,23 @@ const firstLine = (stream: Duplex): Promise<string> =>
     stream.once('error', done)
   })
 
-/** One host with what was seen of it. */
+/** A member with its session and the facts of its host. */
 export interface SeenHost {
   readonly member: Member
   readonly session: HostSession
   readonly host: HostObserved
 }
 
-/** A listener of ours, and the word it is known by. */
+/** A probe listener, and the random greeting that identifies it. */
 interface Listener {
   readonly word: string
   readonly held: HeldCommand
 }
 
 /**
- * Can every host reach the peer address of every other one? Real connections, all at once. Where nothing listens yet, a
- * listener of ours does for that moment, and is gone when this resolves; where it cannot, "connection refused" tells as much
- * of the way. A link that cannot be checked says so and is no error.
+ * Tests whether every host can connect to the peer address of every other one, all in parallel. A free port
+ * gets a temporary listener, which is gone when this resolves. Without one, "connection refused" also shows
+ * that the route is open. A link that cannot be checked is reported as such, and is not an error.
  */
 export const observeLinks = async (
   { etcd }: Pick<Desired, 'etcd'>,
@@ -132,9 +134,10 @@ export const observeLinks = async (
   }
 }
 
+/** Starts a probe listener on a host's peer port. Returns undefined if the port is in use or that fails. */
 const listenOn = async ({ member, session, host }: SeenHost, port: number): Promise<Listener | undefined> => {
   const taken = host.listeners.some((listener) => listener.port === port)
-  // A member of ours that keeps restarting needs its port between two looks.
+  // A member in a restart loop may need its port at any moment.
   const ours = host.process !== undefined || host.service.activeState === 'activating'
   if (taken || ours || host.init !== 'systemd') return undefined
   const word = randomBytes(16).toString('hex')
@@ -142,28 +145,30 @@ const listenOn = async ({ member, session, host }: SeenHost, port: number): Prom
     const address = isIP(member.address) === 0 ? '' : member.address
     return { word, held: await holdProbeListener(session, address, port, word) }
   } catch (error) {
-    // Without a listener the connection attempt still tells whether the way is open.
+    // A connection attempt shows whether the route is open even without a listener.
     if (error instanceof Failure) return undefined
     throw error
   }
 }
 
-/** A member that lives tells its metrics in milliseconds. */
+/** Time limit for metrics. A live member returns them in milliseconds. */
 const METRICS_MS = 3000
 const LOOK_EVERY_MS = 250
-/** A link between two members that were just started, or that was lost in silence, is up or known as lost within that time. */
+/** The time within which a link of newly started members comes up, or a silently lost one is noticed. */
 const PATIENCE_MS = 5000
 
 type Peers = readonly string[] | undefined
 
-/** What the member on a host tells of its links; undefined where it does not run or does not tell. */
-export const peersOf = (session: SeenHost['session']): Promise<Peers> => activePeersOf(session, METRICS_MS)
+/**
+ * Reads the IDs of the peers that a host's member is connected to; undefined if its metrics are unavailable.
+ */
+export const readPeers = (session: SeenHost['session']): Promise<Peers> => activePeersOf(session, METRICS_MS)
 
 /**
- * The same, where a link between two members that run is missing, once more until it is there: a member that started a moment ago has
- * not opened all of them yet, and that stops no run. `peers`: what was told first. A link that stays away costs 5 s.
+ * Polls the members' peer connections until no link is missing, for 5 s by default. `peers` is the first
+ * reading. A member that has just started has not opened all its links yet, which must not stop a run.
  */
-export const settledPeers = async (
+export const waitForPeerLinks = async (
   hosts: readonly SeenHost[],
   cluster: ClusterObserved | undefined,
   peers: readonly Peers[],
@@ -171,27 +176,34 @@ export const settledPeers = async (
 ): Promise<readonly Peers[]> => {
   const end = performance.now() + patienceMs
   let seen = peers
-  while (deadLinks(toldBy(hosts, cluster, seen)).length > 0 && performance.now() < end) {
+  while (deadLinks(peerReports(hosts, cluster, seen)).length > 0 && performance.now() < end) {
     await sleep(LOOK_EVERY_MS)
     seen = await Promise.all(
       hosts.map(({ session, host }) =>
-        host.service.activeState === 'active' ? peersOf(session) : undefined,
+        host.service.activeState === 'active' ? readPeers(session) : undefined,
       ),
     )
   }
   return seen
 }
 
-/** Do members that run not reach each other, as far as they tell? Without a cluster that answers nobody knows who is who. */
-export const isCut = (
+/**
+ * Checks whether running members may be cut off from each other: one reports a missing link, or several run
+ * but no cluster answers.
+ */
+export const mayBePartitioned = (
   hosts: readonly SeenHost[],
   cluster: ClusterObserved | undefined,
   peers: readonly Peers[],
 ): boolean =>
   hosts.filter(({ host }) => host.process !== undefined).length > 1 &&
-  (cluster === undefined || deadLinks(toldBy(hosts, cluster, peers)).length > 0)
+  (cluster === undefined || deadLinks(peerReports(hosts, cluster, peers)).length > 0)
 
-const toldBy = (
+/**
+ * Pairs each host's peers with its member ID, for deadLinks. An inactive member gets no ID, and so is not
+ * missed.
+ */
+const peerReports = (
   hosts: readonly SeenHost[],
   cluster: ClusterObserved | undefined,
   peers: readonly Peers[],

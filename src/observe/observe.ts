@@ -14,50 +14,62 @@ import { authenticationOf } from '../etcd/replies.js'
 import { presentPlace } from '../etcd/settings.js'
 import { lastEntry, walIdentity } from '../etcd/wal.js'
 import { sentenceOf, withoutStop } from '../failure.js'
-import { databasePath, readRemains } from '../host/data.js'
-import { etcdctlOn, v2Keys, etcdctlAtRest } from '../host/etcdctl.js'
-import { type HostTold, readFacts } from '../host/facts.js'
+import { databasePath, readDataExcerpts } from '../host/data.js'
+import { etcdctlOn, checkV2Keys, etcdctlAtRest } from '../host/etcdctl.js'
+import { type FactsReply, readFacts } from '../host/facts.js'
 import { lastStartJournal } from '../host/service.js'
 import type { HostSession } from '../ssh/port.js'
 import { isServersFault, servedSerial } from '../ssh/tls.js'
 import {
   accessOf,
-  questionsTo,
+  memberCommands,
+  type HostWithResults,
   observeAccess,
   observeCluster,
   observeData,
-  observeOthers,
+  observeMembersOutsideHosts,
 } from './cluster.js'
-import { type SeenHost, tryConnection, observeLinks, isCut, peersOf, settledPeers } from './links.js'
+import {
+  type SeenHost,
+  tryConnection,
+  observeLinks,
+  mayBePartitioned,
+  readPeers,
+  waitForPeerLinks,
+} from './links.js'
 import { askLoopback } from './loopback.js'
 import { memberRowsOn, observeRejected, observeRaftMembers } from './raft-members.js'
 
 /**
- * What decides whether minor upgrades may be done and shows nowhere else: authentication on the way from 3.4 to 3.5, data of the v2 API
- * and what databases list of members on that from 3.5 to 3.6. undefined where neither is on the way. Only reads.
+ * Reads the facts that only minor upgrades need. From 3.4 to 3.5, that is whether authentication is on. From
+ * 3.5 to 3.6, it is v2 data and the member list in each database. Returns undefined if neither upgrade lies
+ * ahead. Changes nothing.
  */
 export const observeUpgrade = async (
   desired: Pick<Desired, 'layout' | 'release'>,
   hosts: readonly SeenHost[],
   cluster: ClusterObserved | undefined,
 ): Promise<UpgradeFacts | undefined> => {
-  const isOver = (minor: string): boolean => compareMinors(desired.release.version, `${minor}.0`) > 0
-  const from = (minor: string): readonly SeenHost[] =>
-    hosts.filter((seen) => seen.host.hasMemberData && minorOf(versionOf(seen, cluster)) === minor)
-  const [old, middle] = [isOver('3.4') ? from('3.4') : [], isOver('3.5') ? from('3.5') : []]
+  const targetIsAbove = (minor: string): boolean => compareMinors(desired.release.version, `${minor}.0`) > 0
+  const hostsOn = (minor: string): readonly SeenHost[] =>
+    hosts.filter((seen) => seen.host.hasMemberData && minorOf(memberVersion(seen, cluster)) === minor)
+  const [on34, on35] = [
+    targetIsAbove('3.4') ? hostsOn('3.4') : [],
+    targetIsAbove('3.5') ? hostsOn('3.5') : [],
+  ]
   const isDown = ({ member }: SeenHost): boolean =>
     cluster?.statuses?.some((status) => status.member === member.name) === false
-  // One that did not start on 3.6 has that binary, and the database that 3.5 has left.
-  const left = hosts.filter(
-    (seen) => seen.host.hasMemberData && middle.length > 0 && (middle.includes(seen) || isDown(seen)),
+  // A member that failed to start on 3.6 has the new binary, but still the database of 3.5.
+  const withDatabaseOf35 = hosts.filter(
+    (seen) => seen.host.hasMemberData && on35.length > 0 && (on35.includes(seen) || isDown(seen)),
   )
-  const [told, stores, checked, rows] = await Promise.all([
-    Promise.all(old.map((seen) => authenticationAt(desired, seen))),
-    Promise.all(isOver('3.5') ? old.map((seen) => keysAt(desired, seen)) : []),
-    Promise.all(middle.map((seen) => v2At(desired, seen))),
-    Promise.all(left.map((seen) => memberRowsOn(desired, seen))),
+  const [authentications, stores, checked, rows] = await Promise.all([
+    Promise.all(on34.map((seen) => isAuthenticationOn(desired, seen))),
+    Promise.all(targetIsAbove('3.5') ? on34.map((seen) => findV2Keys(desired, seen)) : []),
+    Promise.all(on35.map((seen) => runV2Check(desired, seen))),
+    Promise.all(withDatabaseOf35.map((seen) => memberRowsOn(desired, seen))),
   ])
-  const authentication = told.find((answer) => answer !== undefined)
+  const authentication = authentications.find((answer) => answer !== undefined)
   const v2 = [...stores.flat(), ...checked]
   if (authentication === undefined && v2.length === 0) return undefined
   return {
@@ -67,33 +79,41 @@ export const observeUpgrade = async (
   }
 }
 
-/** What it serves; where it does not answer, what it would start. */
-const versionOf = ({ member, host }: SeenHost, cluster: ClusterObserved | undefined): string =>
+/** Returns the version that a member serves, or that of its installed binary if it does not answer. */
+const memberVersion = ({ member, host }: SeenHost, cluster: ClusterObserved | undefined): string =>
   cluster?.statuses?.find((status) => status.member === member.name)?.version ??
   host.binaries.etcd?.version ??
   ''
 
-const authenticationAt = async (
+/** Checks whether a member has authentication switched on. Returns undefined if it cannot be asked. */
+const isAuthenticationOn = async (
   desired: Pick<Desired, 'layout'>,
   { member, session, host }: SeenHost,
 ): Promise<boolean | undefined> => {
   if (host.service.activeState !== 'active') return undefined
   const { argv, timeoutMs } = statusAsStranger(accessOf(desired, member.clientUrl))
-  // Whoever cannot be asked tells nothing; that is said with the plan.
+  // The plan mentions it if this stays unknown.
   return etcdctlOn(session)(argv, timeoutMs).then(authenticationOf, () => undefined)
 }
 
-/** Of 3.4 only what was found is told: its log may hold more, which 3.5 can tell. */
-const keysAt = async (
+/**
+ * Looks for v2 keys in the raft snapshot of a 3.4 member. Reports only a find, never their absence: the WAL
+ * may have more, which only the tool of 3.5 can check.
+ */
+const findV2Keys = async (
   { layout }: Pick<Desired, 'layout'>,
   { member, session }: SeenHost,
 ): Promise<readonly V2Fact[]> => {
-  const told = await v2Keys(session, layout.dataDir).catch(() => 'none')
+  const found = await checkV2Keys(session, layout.dataDir).catch(() => 'none')
   const reason = 'there are keys in the v2store of its latest raft snapshot'
-  return told === 'keys' ? [{ member: member.name, kind: 'found', reason }] : []
+  return found === 'keys' ? [{ member: member.name, kind: 'found', reason }] : []
 }
 
-const v2At = async ({ layout }: Pick<Desired, 'layout'>, { member, session }: SeenHost): Promise<V2Fact> => {
+/** Runs etcd's own check for v2 data on a 3.5 member. Never throws: an error gives `unknown`. */
+const runV2Check = async (
+  { layout }: Pick<Desired, 'layout'>,
+  { member, session }: SeenHost,
+): Promise<V2Fact> => {
   const { argv, timeoutMs } = checkV2Store({ ...layout, walDir: walFolder(layout) })
   try {
     return { member: member.name, ...parseV2Check(await etcdctlOn(session)(argv, timeoutMs)) }
@@ -105,10 +125,10 @@ const v2At = async ({ layout }: Pick<Desired, 'layout'>, { member, session }: Se
 type Layout = Desired['layout']
 
 /**
- * What each member still holds of a cluster that has no quorum, by its own disk. undefined where there is one, or none yet: a bootstrap that is not
- * finished, or no data at all. Only reads.
+ * Reads from disk what each member still holds of a cluster without a quorum. Returns undefined if there is a
+ * quorum, an unfinished bootstrap, or no data at all. Changes nothing.
  */
-export const observeRemains = async (
+export const observeOfflineData = async (
   { layout }: Pick<Desired, 'layout'>,
   hosts: readonly SeenHost[],
   cluster: ClusterObserved | undefined,
@@ -116,39 +136,43 @@ export const observeRemains = async (
   const holding = hosts.filter(({ host }) => host.hasMemberData)
   const begun = hosts.some(({ host }) => host.bootstrapMarker !== undefined)
   if (begun || holding.length === 0 || !hasNoLeader(cluster)) return undefined
-  return (await Promise.all(holding.map((seen) => remainsOn(layout, seen, hosts)))).flat()
+  return (await Promise.all(holding.map((seen) => readOfflineData(layout, seen, hosts)))).flat()
 }
 
-/** Whoever tells its members has a quorum, but for 3.4, which tells them without. */
+/** Checks that no member sees a leader. A member list does not prove a quorum: 3.4 returns it without one. */
 const hasNoLeader = (cluster: ClusterObserved | undefined): boolean =>
   cluster === undefined || cluster.statuses?.every(({ raft }) => raft === undefined) === true
 
-const remainsOn = async (
+/**
+ * Reads identity, log position and known members from one host's data. Returns nothing if its WAL is
+ * unreadable.
+ */
+const readOfflineData = async (
   layout: Layout,
   seen: SeenHost,
   hosts: readonly SeenHost[],
 ): Promise<readonly OfflineData[]> => {
   const { session, host } = seen
-  const [told, revision] = await Promise.all([
-    readRemains(session, layout).catch(() => undefined),
-    revisionOf(layout, seen).catch(() => undefined),
+  const [excerpts, revision] = await Promise.all([
+    readDataExcerpts(session, layout).catch(() => undefined),
+    readRevision(layout, seen).catch(() => undefined),
   ])
-  const of = told && walIdentity(told.head)
-  if (of === undefined) return []
-  const last = lastEntry(told!.end) ?? host.raftSnapshot
-  const { members, perhaps } = knownMembers(told!.database, of.memberId)
-  // One that is to have another address, or port, is on its host all the same.
+  const identity = excerpts && walIdentity(excerpts.head)
+  if (identity === undefined) return []
+  const last = lastEntry(excerpts!.end) ?? host.raftSnapshot
+  const { members, perhaps } = knownMembers(excerpts!.database, identity.memberId)
+  // The ID identifies a member on one of our hosts even if its address or port is about to change.
   const elsewhere = [...members, ...perhaps].filter(
     ({ id, peerUrls }) =>
       !hosts.some(({ host, member }) => host.dataOf?.memberId === id || peerUrls.includes(member.peerUrl)),
   )
-  const answering = (await Promise.all(elsewhere.map((of) => answers(seen, of)))).flat()
+  const answering = (await Promise.all(elsewhere.map((row) => idIfReachable(seen, row)))).flat()
   return [
     {
       member: host.member,
-      of,
+      of: identity,
       members,
-      ...(told!.published.length === 0 ? {} : { published: told!.published }),
+      ...(excerpts!.published.length === 0 ? {} : { published: excerpts!.published }),
       ...(perhaps.length === 0 ? {} : { perhaps }),
       ...(last === undefined ? {} : { last }),
       ...(revision === undefined ? {} : { revision }),
@@ -157,8 +181,14 @@ const remainsOn = async (
   ]
 }
 
-/** The id of a member whose host is not looked at, where its peer address answers: it may serve with others, without this one. */
-const answers = async ({ session }: SeenHost, { id, peerUrls }: MemberListed): Promise<readonly string[]> => {
+/**
+ * Returns a member's ID if one of its peer URLs accepts a connection from this host, or else nothing. Such a
+ * member may still be serving together with others.
+ */
+const idIfReachable = async (
+  { session }: SeenHost,
+  { id, peerUrls }: MemberListed,
+): Promise<readonly string[]> => {
   const found = await Promise.all(
     peerUrls
       .filter((text) => URL.canParse(text))
@@ -170,12 +200,19 @@ const answers = async ({ session }: SeenHost, { id, peerUrls }: MemberListed): P
   return found.some(({ outcome }) => outcome === 'reached') ? [id] : []
 }
 
-/** An etcd of another service may have the data of one that does not run. */
-const revisionOf = async (layout: Layout, seen: SeenHost): Promise<string | undefined> =>
-  (seen.host.process === undefined ? await revisionAtRest(layout, seen) : undefined) ?? revisionNow(seen)
+/**
+ * Reads a member's newest revision from its database file, or else from the metrics. The fallback also covers
+ * a stopped member whose database the etcd of another service has open.
+ */
+const readRevision = async (layout: Layout, seen: SeenHost): Promise<string | undefined> =>
+  (seen.host.process === undefined ? await revisionFromDatabase(layout, seen) : undefined) ??
+  revisionFromMetrics(seen)
 
-/** Of the database, which may be behind the log by what was committed in the last moment. */
-const revisionAtRest = async (layout: Layout, { session, host }: SeenHost): Promise<string | undefined> => {
+/** Reads the revision in a stopped member's database, which may lack the last commits of the WAL. */
+const revisionFromDatabase = async (
+  layout: Layout,
+  { session, host }: SeenHost,
+): Promise<string | undefined> => {
   const version = host.binaries.etcd?.version ?? ''
   const database = databasePath(layout)
   const { argv, timeoutMs } = snapshotStatus(layout.binDir, version, database)
@@ -186,36 +223,40 @@ const revisionAtRest = async (layout: Layout, { session, host }: SeenHost): Prom
 const METRICS_MS = 3000
 const REVISION = /^etcd_debugging_mvcc_current_revision (\d{1,19})$/m
 
-/** A member that waits for a quorum answers no client, and has its database locked; its metrics tell. */
-const revisionNow = async ({ session }: SeenHost): Promise<string | undefined> => {
+/**
+ * Reads the revision from the metrics. A member without a quorum answers no client, and locks its database.
+ */
+const revisionFromMetrics = async ({ session }: SeenHost): Promise<string | undefined> => {
   const reply = await askLoopback(session)({ path: '/metrics', timeoutMs: METRICS_MS, enough: REVISION })
   return reply.kind === 'answered' ? REVISION.exec(reply.body)?.[1] : undefined
 }
 
 /**
- * What a member that is to have another address, or port, says at the one it was started with; nothing where it has told already, or has none. It is the
- * one way to hear of a cluster whose members all move.
+ * Repeats failed questions at the client URL that the member was started with, if the inputs ask for another
+ * one. Returns the fields to override, or none if there is nothing to retry. Without this, a cluster whose
+ * members all change address would not be seen.
  */
-export const askedWhereItServes = async (
+export const retryAtCurrentAddress = async (
   desired: Pick<Desired, 'layout'>,
   member: Member,
   session: HostSession,
-  { host, told }: HostTold,
-): Promise<{ readonly member?: Member; readonly told?: HostTold['told'] }> => {
-  if (told.length === 0 || told.every(({ code }) => code === 0)) return {}
+  { host, results }: FactsReply,
+): Promise<Partial<Pick<HostWithResults, 'member' | 'results'>>> => {
+  if (results.length === 0 || results.every(({ code }) => code === 0)) return {}
   const { clientUrl } = presentPlace(member, host)
   if (clientUrl === member.clientUrl) return {}
   const again = await Promise.all(
-    questionsTo(desired, { clientUrl }).map(({ argv, timeoutMs }) => etcdctlOn(session)(argv, timeoutMs)),
+    memberCommands(desired, { clientUrl }).map(({ argv, timeoutMs }) => etcdctlOn(session)(argv, timeoutMs)),
   )
-  return { member: { ...member, clientUrl }, told: again }
+  return { member: { ...member, clientUrl }, results: again }
 }
 
 /**
- * What etcd said where it ended for its key and certificate, which it reads before anything else, or for its data, and is not there now. Neither
- * where it runs, was stopped, or ended for another reason. Never throws.
+ * Reads from the journal whether a failed etcd rejected its key and certificate, which it reads first, or
+ * found its data damaged. Returns nothing if it runs, was stopped, or exited for another reason. Never
+ * throws.
  */
-export const observeWhyEnded = async (
+export const observeExitReason = async (
   session: HostSession,
   { service, process }: Pick<HostObserved, 'service' | 'process'>,
   serviceName: string,
@@ -229,10 +270,10 @@ export const observeWhyEnded = async (
 }
 
 /**
- * What a member serves to a TLS client at its client URL, asked from its own host; undefined where nothing can be told of it, as
- * nobody listens, or its SSH server forwards nothing. Never throws.
+ * Reads which certificate a member serves at its client URL, connecting from its own host. Returns undefined
+ * if nothing listens or SSH forwarding is off. Never throws.
  */
-export const observeWire = async (
+export const observeServedCertificate = async (
   session: Pick<HostSession, 'openTcp'>,
   { address, clientUrl }: Pick<Member, 'address' | 'clientUrl'>,
 ): Promise<WireFact | undefined> => {
@@ -245,44 +286,48 @@ export const observeWire = async (
 }
 
 /**
- * The world as it is: all hosts at once in one round trip each, then what their etcd says of the cluster. Whether the hosts
- * reach each other is tried only where one holds no data yet, as a bootstrap may follow; what only one upgrade needs to know, only
- * where that is asked for. Changes nothing.
- * Sessions in any order, one for each member of `desired`. Throws Failure where a host cannot be read.
+ * Observes the hosts and the cluster, and changes nothing. Reads all hosts in parallel, in one round trip
+ * each, and then asks their etcd. Links between hosts are tested only if one has no data yet, because a
+ * bootstrap may follow. Facts for an upgrade are read only if it is requested.
+ *
+ * `sessions` has one for each member of `desired`, in any order. Throws Failure if a host cannot be read.
  */
 export const observe = async (desired: Desired, sessions: readonly HostSession[]): Promise<Observed> => {
   const { layout } = desired
   const hosts = await Promise.all(everyoneIn(desired).map((member) => observeHost(desired, member, sessions)))
-  const { cluster: told, silent, serving } = observeCluster(hosts)
+  const { cluster: reported, silent, serving } = observeCluster(hosts)
   const comparing = observeData(desired, serving)
-  const [{ data }, answering, refused, upgrade, links, wire, ends, peers, raftMembers] = await Promise.all([
-    comparing,
-    observeOthers(desired, hosts, { cluster: told, serving }),
-    comparing.then(({ granted }) => observeAccess(desired, hosts, granted)),
-    observeUpgrade(desired, hosts, told),
-    hosts.every(({ host }) => host.hasMemberData) ? [] : observeLinks(desired, hosts),
-    Promise.all(hosts.map(wireOf)),
-    Promise.all(hosts.map(({ session, host }) => observeWhyEnded(session, host, layout.serviceName))),
-    Promise.all(hosts.map((seen) => (isActive(seen) ? seen.peers : undefined))).then((first) =>
-      settledPeers(hosts, told, first),
-    ),
-    Promise.all(
-      hosts.map(({ session, host, raftSnapshot }) => {
-        const { version = host.binaries.etcd?.version ?? '' } =
-          told?.statuses?.find(({ member }) => member === host.member) ?? {}
-        const source = { version, runs: host.process !== undefined, snapshotFile: raftSnapshot }
-        return observeRaftMembers(session, layout, source)
-      }),
-    ),
-  ])
-  const cluster = told && { ...told, ...data, ...(answering.length > 0 ? { answering } : {}) }
-  const remains = await observeRemains(desired, hosts, told)
-  const rejected = isCut(hosts, told, peers) ? await observeRejected(hosts, layout.serviceName) : []
+  const [{ data }, answering, refused, upgrade, links, wire, exitReasons, peers, raftMembers] =
+    await Promise.all([
+      comparing,
+      observeMembersOutsideHosts(desired, hosts, { cluster: reported, serving }),
+      comparing.then(({ granted }) => observeAccess(desired, hosts, granted)),
+      observeUpgrade(desired, hosts, reported),
+      hosts.every(({ host }) => host.hasMemberData) ? [] : observeLinks(desired, hosts),
+      Promise.all(hosts.map(servedCertificate)),
+      Promise.all(hosts.map(({ session, host }) => observeExitReason(session, host, layout.serviceName))),
+      Promise.all(hosts.map((seen) => (isActive(seen) ? seen.peers : undefined))).then((first) =>
+        waitForPeerLinks(hosts, reported, first),
+      ),
+      Promise.all(
+        hosts.map(({ session, host, raftSnapshot }) => {
+          const { version = host.binaries.etcd?.version ?? '' } =
+            reported?.statuses?.find(({ member }) => member === host.member) ?? {}
+          const source = { version, runs: host.process !== undefined, snapshotFile: raftSnapshot }
+          return observeRaftMembers(session, layout, source)
+        }),
+      ),
+    ])
+  const cluster = reported && { ...reported, ...data, ...(answering.length > 0 ? { answering } : {}) }
+  const remains = await observeOfflineData(desired, hosts, reported)
+  const rejected = mayBePartitioned(hosts, reported, peers)
+    ? await observeRejected(hosts, layout.serviceName)
+    : []
   return {
     hosts: hosts.map(({ host }, index) => ({
       ...host,
       ...(wire[index] ? { wire: wire[index] } : {}),
-      ...ends[index],
+      ...exitReasons[index],
       ...(peers[index] ? { peers: peers[index] } : {}),
       ...(raftMembers[index] ? { raftMembers: raftMembers[index] } : {}),
       ...(rejected[index]?.length ? { rejectedFrom: rejected[index] } : {}),
@@ -305,38 +350,40 @@ const observeHost = async (desired: Desired, member: Member, sessions: readonly 
   const ports = [etcd.clientPort, etcd.peerPort, ...metricsPorts(etcd)]
   // These two are not awaited here: a member that does not serve may never answer, and only the facts show
   // which members serve.
-  const [wire, peers] = [observeWire(session, member), peersOf(session)]
-  const asks = questionsTo(desired, member)
-  const facts = withIdentity(await readFacts(session, { layout, ports, snapshotDir, asks }))
+  const [wire, peers] = [observeServedCertificate(session, member), readPeers(session)]
+  const commands = memberCommands(desired, member)
+  const facts = withIdentity(await readFacts(session, { layout, ports, snapshotDir, commands }))
   return {
     member,
     session,
     wire,
     peers,
     ...facts,
-    ...(await askedWhereItServes(desired, member, session, facts)),
+    ...(await retryAtCurrentAddress(desired, member, session, facts)),
   }
 }
 
-interface Asked extends SeenHost {
-  /** What its client port serves. */
+interface HostWithTlsCheck extends SeenHost {
+  /** The pending check of the certificate on its client port. */
   readonly wire: Promise<WireFact | undefined>
 }
 
 const isActive = ({ host }: Pick<SeenHost, 'host'>): boolean => host.service.activeState === 'active'
 
 /**
- * A member serves its peers from its start, and clients once it has joined (etcd server/embed/etcd.go); it may have done so since it was
- * asked.
+ * Returns the certificate that a running member serves. The peer port is open from the start, and the client
+ * port only once the member has joined (etcd server/embed/etcd.go). An active member is asked again if
+ * needed, because it may have joined since the first try.
  */
-const wireOf = async (seen: Asked): Promise<WireFact | undefined> => {
+const servedCertificate = async (seen: HostWithTlsCheck): Promise<WireFact | undefined> => {
   const { host, member, session } = seen
   if (host.process === undefined) return undefined
-  if (isActive(seen)) return (await seen.wire) ?? observeWire(session, member)
-  return observeWire(session, { address: member.address, clientUrl: member.peerUrl })
+  if (isActive(seen)) return (await seen.wire) ?? observeServedCertificate(session, member)
+  return observeServedCertificate(session, { address: member.address, clientUrl: member.peerUrl })
 }
 
-const withIdentity = (seen: HostTold): HostTold => {
+/** Adds the cluster ID and member ID from the head of the WAL to a host's facts, if they can be read. */
+const withIdentity = (seen: FactsReply): FactsReply => {
   const dataOf = walIdentity(seen.logHead)
   return dataOf === undefined ? seen : { ...seen, host: { ...seen.host, dataOf } }
 }

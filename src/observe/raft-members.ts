@@ -11,23 +11,24 @@ import { rejectedConnections } from '../host/service.js'
 import type { HostSession } from '../ssh/port.js'
 import type { SeenHost } from './links.js'
 
-/** What has to be known of a member before its raft is asked for its members. */
+/** The facts about a member that observeRaftMembers starts from. */
 export interface RaftSource {
   /** X.Y.Z that it runs, or would start with. */
   readonly version: string
   readonly runs: boolean
-  /** Its newest raft snapshot; empty: it has none yet, undefined: there is no member. */
+  /** The newest raft snapshot; empty if it has none yet, undefined if there is no member. */
   readonly snapshotFile: Buffer | undefined
 }
 
 /**
- * The members that the raft of one member works with; undefined if that cannot be told, and for all minors but 3.6: 3.5 writes no snapshot that
- * contradicts itself, and 3.7 begins with the members in its database (etcd pull request 21138).
+ * Finds out which members one member's raft works with. Returns undefined if that is unknown, and for every
+ * minor but 3.6: 3.5 writes no inconsistent snapshot, and 3.7 starts with the members in its database (etcd
+ * pull request 21138).
  *
- * The journal is read only if the newest snapshot contradicts itself, or cannot be read. A member gets old members from such a snapshot only, and each
- * one that it writes from then on has the old members beside the right list. So a snapshot that agrees with itself proves the member
- * right, however long ago it was written, and so does a log without any snapshot, which is gone through from its first entry. It costs
- * a look nothing more, while the journal of a member that has run for months may take seconds.
+ * The journal may take seconds to search, so it is read only if the newest snapshot is inconsistent or
+ * unreadable. A member gets old members only from such a snapshot, and each one that it writes afterwards is
+ * inconsistent too. So a consistent snapshot of any age proves the member right. So does a log without a
+ * snapshot, which is replayed from its first entry.
  */
 export const observeRaftMembers = async (
   session: HostSession,
@@ -38,14 +39,15 @@ export const observeRaftMembers = async (
   if (snapshotFile.length === 0) return {}
   const snapshot = membersInSnapshot(snapshotFile)
   if (snapshot !== undefined && (!runs || areSame(snapshot.raft, snapshot.listed))) return { snapshot }
-  const told = runs ? await readRaftNow(session, layout).catch(() => 'unknown' as const) : 'unknown'
-  const now = membersNow(told, snapshot)
+  const evidence = runs ? await readRaftNow(session, layout).catch(() => 'unknown' as const) : 'unknown'
+  const now = currentRaftMembers(evidence, snapshot)
   if (snapshot === undefined) return now && { now }
   return now === undefined ? { snapshot } : { snapshot, now }
 }
 
 /**
- * The same for a member that runs, of which nothing was read yet. undefined too if its host does not answer: whoever needs it, tells of that.
+ * Fetches a running member's raft snapshot, and finds out which members its raft works with. Returns
+ * undefined like observeRaftMembers, and also if the host does not answer.
  */
 export const askRaftMembers = async (
   session: HostSession,
@@ -57,12 +59,20 @@ export const askRaftMembers = async (
   return observeRaftMembers(session, layout, { version, runs: true, snapshotFile })
 }
 
-const membersNow = (told: RaftNow, snapshot: SnapshotMembers | undefined): RaftMembers | undefined => {
-  if (told === 'snapshot') return snapshot?.raft
-  return told === 'unknown' ? undefined : membersSwitchedTo(told.line)
+/**
+ * Returns the members that raft works with now, from its journal line or from a snapshot that still applies.
+ */
+const currentRaftMembers = (
+  evidence: RaftNow,
+  snapshot: SnapshotMembers | undefined,
+): RaftMembers | undefined => {
+  if (evidence === 'snapshot') return snapshot?.raft
+  return evidence === 'unknown' ? undefined : membersSwitchedTo(evidence.line)
 }
 
-/** What the database of a member, which may be at work, has of all members. Never throws: where it cannot be read, there are none. */
+/**
+ * Reads the member list from a member's database, even while it runs. Never throws: an error gives no rows.
+ */
 export const memberRowsOn = async (
   { layout }: Pick<Desired, 'layout'>,
   { member, session }: { readonly member: Pick<Member, 'name'>; readonly session: HostSession },
@@ -72,21 +82,24 @@ export const memberRowsOn = async (
 }
 
 /**
- * Addresses from which each member makes connections that others have rejected within the last minute, as its certificate lacks them; in the order of `hosts`. The
- * member itself sees no more than the end of a connection. Whose certificate it was is told by the address of a member in it.
+ * Returns, for each of `hosts`, the source addresses that other members rejected in the last minute because
+ * its certificate lacks them. The rejected member only sees a closed connection, so the others' journals are
+ * read. A certificate is attributed to the member whose address it contains.
  */
 export const observeRejected = async (
   hosts: readonly SeenHost[],
   serviceName: string,
 ): Promise<readonly (readonly string[])[]> => {
-  const told = await Promise.all(
+  const rejectionsByHost = await Promise.all(
     hosts.map(async ({ session, host }) =>
       host.process === undefined ? [] : rejectedPeers(await rejectedConnections(session, serviceName)),
     ),
   )
   return hosts.map(({ member }) => {
-    const rejected = told.flatMap((by, index) =>
-      hosts[index]?.member === member ? [] : by.filter(({ holder }) => holder.includes(member.address)),
+    const rejected = rejectionsByHost.flatMap((rejections, index) =>
+      hosts[index]?.member === member
+        ? []
+        : rejections.filter(({ holder }) => holder.includes(member.address)),
     )
     return [...new Set(rejected.map(({ from }) => from))]
   })

@@ -1,4 +1,5 @@
-# Arguments: bin-dir, name of the store in it, name of the release in that. Prints `changed` where anything changed.
+# Points the links in bin-dir at a release. Prints `changed` if anything changed.
+# Arguments: bin-dir, name of the store in it, name of the release in the store.
 
 set -e
 . lib/private-way.sh

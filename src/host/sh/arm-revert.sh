@@ -1,6 +1,9 @@
-# Arguments: state folder, service, revert unit, seconds, bin-dir, store in it, unit folder, revert script, then NAME PATH for each
-# file. The script is no input: input ends early where the client dies, and half a script would take nothing back. Prints the pid of
-# the service before all that.
+# Saves a member's files and starts the timer that reverts its change. Prints the PID that the service had
+# before.
+# Arguments: state folder, service, revert unit, seconds, bin-dir, store in it, unit folder, revert script,
+# then NAME PATH for each file.
+# The revert script is not sent on stdin: stdin ends early if the client dies, and half a script would revert
+# nothing.
 
 state=$1 service=$2 revert=$3 seconds=$4 bin=$5 store=$6 units=$7 script=$8
 shift 8
@@ -19,6 +22,7 @@ undo() {
   exit "$1"
 }
 
+# Saves the links, the files and the revert script, and renames the finished copy to `previous/`.
 keep() {
   rm -rf -- "$state/.previous" "$state/.done" && rm -f -- "$state/outcome" && mkdir -m 0700 -- "$copy" || return 1
   for tool in etcd etcdctl etcdutl; do
@@ -38,7 +42,7 @@ keep() {
 }
 copy=$state/.previous
 if unconfirmed; then
-  # What was there before the first unconfirmed change is what has to come back, not what that change has put there.
+  # The saved files stay: a revert must restore the state before the first unconfirmed change.
   [ "$(outcome)" != reverting ] || stop 21 ''
   rm -f -- "$state/outcome"
 else
@@ -46,10 +50,10 @@ else
 fi
 
 end_timer "$revert" "$units"
-# What is ordered after the unit, the service at boot, waits for the first tries alone; it is tried until it is done.
+# A second unit retries until the revert succeeds, so that etcd waits only for the first tries at boot.
 again="systemd-run --quiet --unit=$revert-again --property=SyslogIdentifier=etcd-deploy"
 again="$again /bin/sh -c \"while [ -e $state/previous/revert ]; do sleep 5; /bin/sh $state/previous/revert; done\""
-# Not only a timer: that would be gone after a reboot, and the change with it neither confirmed nor taken back.
+# The unit also runs at boot. A reboot drops the timer, and would leave the change unconfirmed for good.
 umask 022
 cat >"$units/$revert.service" <<UNIT || undo 24
 [Unit]

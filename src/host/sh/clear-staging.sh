@@ -1,4 +1,5 @@
-# Argument: state folder. While a change is unconfirmed, what was staged for it is its own, and goes with its revert.
+# Removes the staged files, unless they belong to an unconfirmed change, whose revert removes them.
+# Argument: state folder.
 
 state=$1
 . lib/roll.sh

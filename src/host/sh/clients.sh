@@ -1,5 +1,6 @@
-# Argument: port. Prints who has a connection to it open: `address ADDRESS` of whoever is connected to this host, and `program NAME` for what runs here
-# and is connected to any host, each once. Ends with 3 where that cannot be told.
+# Lists the clients of a port, each once: `address ADDRESS` for those connected to this host, and
+# `program NAME` for local programs connected to any host. Exits with 3 without ss.
+# Argument: port.
 
 command -v ss >/dev/null || exit 3
 {

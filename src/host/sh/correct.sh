@@ -1,3 +1,4 @@
+# Sets owner and mode of the private key, and enables the service at boot.
 # Arguments: service, its user, the key's path.
 
 set -e
@@ -8,7 +9,7 @@ found=0
 approach "$key" || found=$?
 [ $found -ne 29 ] || not_private
 if [ $found -eq 0 ] && [ -f "./$last" ]; then
-  # In this order: etcd reads it at each handshake, and may until now by what its group or others are allowed alone.
+  # The owner comes first: etcd reads the key at each handshake, so far perhaps only as group or other.
   [ "$(stat -c '%U' -- "./$last")" = "$user" ] || chown -h -- "$user:" "./$last"
   [ "$(stat -c '%a' -- "./$last")" = 600 ] || chmod 0600 -- "./$last"
 fi

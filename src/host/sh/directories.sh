@@ -1,5 +1,6 @@
-# Arguments: the service user, then CLAIM MODE OWNER PATH for each directory, parents first. CLAIM is `own` (brought to its mode and
-# owner) or `shared` (made where it is missing, else left as it is: others use it too). Prints a line for each change.
+# Creates directories, and prints a line for each change.
+# Arguments: the service user, then CLAIM MODE OWNER PATH for each directory, parents first. CLAIM is `own`
+# (mode and owner are enforced) or `shared` (others use it too, so an existing one is left as it is).
 
 set -e
 user=$1
@@ -14,7 +15,7 @@ if [ "$user" != root ] && command -v setpriv >/dev/null; then
   id=$(id -u -- "$user") group=$(id -g -- "$user") can_check=yes
 fi
 
-# Words that are no paths are on no way.
+# `ahead` ignores the arguments that are not paths.
 ahead "$@"
 while [ $# -ge 4 ]; do
   claim=$1 mode=$2 owner=$3 path=$4
@@ -23,12 +24,12 @@ while [ $# -ge 4 ]; do
   approach "$path" || stop $?
   making=no
   if [ ! -e "./$last" ]; then
-    # Closed until it has its owner.
+    # The directory stays closed until it has its owner.
     mkdir -m 0700 -- "./$last"
     made=yes
     echo "made $path"
   fi
-  # From here on this directory is worked on, whatever has its name.
+  # The script works inside the directory from here on, so renaming it cannot redirect the changes.
   { [ "$last" != . ] && [ -d "./$last" ] && cd -P "./$last"; } || stop 28
   [ "$claim" = own ] || private || stop $?
   if [ "$claim" = own ] || [ $made = yes ]; then
@@ -37,7 +38,7 @@ while [ $# -ge 4 ]; do
     [ "${now#* }" = "$mode" ] || { chmod -- "$mode" .; say "mode of $path"; }
   fi
 
-  # What was there before keeps its mode, and the service has to get through it all the same.
+  # Existing parents keep their mode, but the service user must be able to traverse them.
   if [ $can_check = yes ] && ! reaches "$path"; then
     near='' rest=${path#/}/
     while [ -n "$rest" ]; do

@@ -1,4 +1,6 @@
-# Arguments: state folder, revert unit, unit folder, line for the journal or ''. Prints `confirmed` or `reverted`, or nothing where nothing was armed.
+# Confirms a change and removes its revert timer. Prints `confirmed`, `reverted`, or nothing if no timer was
+# set.
+# Arguments: state folder, revert unit, unit folder, line for the journal or ''.
 
 state=$1 revert=$2 units=$3 line=$4
 . lib/roll.sh
@@ -8,9 +10,9 @@ state=$1 revert=$2 units=$3 line=$4
 take_lock
 if unconfirmed; then
   [ "$(outcome)" != reverting ] || exit 21
-  # From the rename on it is confirmed: a timer that fires then finds nothing to take back.
+  # The rename confirms the change: a timer that fires after it finds nothing to revert.
   set_outcome confirmed && mv -T -- "$state/previous" "$state/.done" && sync -- "$state" || exit 23
-  # What is done is not undone for it.
+  # A failure of the journal does not undo the confirmation.
   [ -z "$line" ] || journal "$line" || :
 fi
 outcome

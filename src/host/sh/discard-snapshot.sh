@@ -1,4 +1,4 @@
-# Argument: the folder that prepare-snapshot.sh made.
+# Deletes an unfinished snapshot. Argument: the folder that prepare-snapshot.sh created.
 
 . lib/private-way.sh
 

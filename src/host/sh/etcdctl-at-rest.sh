@@ -1,10 +1,11 @@
-# Arguments: a member's database, seconds, then a program that reads it and its words. Ends at once where an etcd has that database: the program would wait
-# until that one ends.
+# Runs a tool on a stopped member's database. Exits with 21 if an etcd has it locked, because the tool would
+# wait for that etcd to exit.
+# Arguments: the database, seconds, then the program and its arguments.
 
 . lib/etcdctl-environment.sh
 database=$1 seconds=$2
 shift 2
 exec 8<"$database"
 flock -s -n 8 || { echo "a process has $database open" >&2; exit 21; }
-# shellcheck disable=SC2086 # words of their own
+# shellcheck disable=SC2086 # word splitting is intended
 exec $with_environment timeout -k 1 "$seconds" "$@"

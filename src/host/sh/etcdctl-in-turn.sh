@@ -1,4 +1,5 @@
-# Arguments: commands of etcdctl (lib/ask-etcdctl.sh). Prints the row of the first one, and where that went well those of the others.
+# Runs the first command and, if it succeeds, the others in parallel. Prints a row for each.
+# Arguments: etcdctl commands (lib/ask-etcdctl.sh).
 
 . lib/ask-etcdctl.sh
 ask_first "$@" || exit 0

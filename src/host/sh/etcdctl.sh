@@ -1,7 +1,7 @@
-# Arguments: seconds, then the program and its words.
+# Runs etcdctl or etcdutl with a time limit. Arguments: seconds, then the program and its arguments.
 
 . lib/etcdctl-environment.sh
 seconds=$1
 shift
-# shellcheck disable=SC2086 # words of their own
+# shellcheck disable=SC2086 # word splitting is intended
 exec $with_environment timeout -k 1 "$seconds" "$@"

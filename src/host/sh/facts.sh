@@ -1,7 +1,7 @@
-# Reads everything of a host at once and writes nothing.
-# Arguments: service, bin-dir, ca-dir, data-dir, wal-dir or '', service user, ports ('2379 2380'), marker, unit folder,
-# temporary folder, snapshot-dir or '', then commands of etcdctl (lib/ask-etcdctl.sh). Prints lines `KEY<TAB>VALUE...`, file contents in
-# base64, `end` last.
+# Reads all facts of a host, and writes nothing. Prints lines `KEY<TAB>VALUE...`, with file contents in
+# base64, and `end` last.
+# Arguments: service, bin-dir, ca-dir, data-dir, wal-dir or '', service user, ports ('2379 2380'), marker,
+# unit folder, temporary folder, snapshot-dir or '', then etcdctl commands (lib/ask-etcdctl.sh).
 
 service=$1 bin=$2 ca=$3 data=$4 wal=$5 user=$6 ports=$7 marker=$8 units=$9 temp=${10} snapshot=${11-}
 state=${marker%/*} mounts=
@@ -10,12 +10,12 @@ tab='	' end='
 '
 say() { printf '%s\t%s\t%s\t%s\n' "$1" "${2-}" "${3-}" "${4-}"; }
 . lib/raft-snapshot.sh
-# No more than a file of its kind can have: whoever reads this takes it line by line.
+# `text LABEL PATH` prints a file in base64, at most 256 KiB: no valid file of these kinds is larger.
 text() {
   [ -f "$2" ] || return 0
   size=${stats#*"$tab$2$tab"} size=${size#*"$tab"} size=${size%%"$end"*}
   printf 'text\t%s\t' "$1"
-  # Mostly one process does.
+  # The usual case needs only one process.
   if [ "$size" -le 262144 ] 2>/dev/null; then base64 -w0 -- "$2"; echo; else coded 262144 "$2"; fi
 }
 
@@ -23,8 +23,9 @@ say clock "$(date +%s%N)"
 . lib/private-way.sh
 . lib/show-service.sh
 
-# etcd's own directories are not root's, the way to them is.
-way() {
+# `report_exposed LABEL PATH` prints a row if a user other than root can write on the path. etcd owns its data
+# directories, so only their parents are checked.
+report_exposed() {
   case $2 in '') return 0 ;; esac
   case $1 in data | wal) approach "$2" ;; *) enter "$2" ;; esac
   [ $? -eq 29 ] || return 0
@@ -33,13 +34,13 @@ way() {
   say $key "$1" "$openness" "$exposed"
 }
 ahead "$bin" "$ca" "$data" "$wal" "$units" "$state" "$snapshot"
-way bin "$bin"
-way ca "$ca"
-way data "$data"
-way wal "$wal"
-way unit "$units"
-way state "$state"
-way snapshot "$snapshot"
+report_exposed bin "$bin"
+report_exposed ca "$ca"
+report_exposed data "$data"
+report_exposed wal "$wal"
+report_exposed unit "$units"
+report_exposed state "$state"
+report_exposed snapshot "$snapshot"
 cd /
 
 . facts/binaries.sh
@@ -48,7 +49,7 @@ say machine "$(uname -m)"
 . facts/account.sh
 . facts/mount-of.sh
 
-# The slow ones side by side, and apart from all other output: only short lines never mix.
+# Slow commands run in parallel. Their output is collected separately, because only short lines never mix.
 slow=$(
   for of in $unknown; do binary "$of" & done
   show_service "$service" 2>/dev/null
@@ -62,7 +63,7 @@ done <<EOF
 $slow
 EOF
 
-# A round trip of its own is saved by asking here.
+# etcdctl runs here to save a round trip.
 [ $# -le 11 ] || case $slow$end in *"ActiveState=active$end"*)
 shift 11
 . lib/ask-etcdctl.sh
@@ -71,7 +72,7 @@ ask_all "$@"
 
 name=
 [ "$pid" -eq 0 ] || read -r name 2>/dev/null <"/proc/$pid/comm" || :
-# Until it executes etcd it is systemd still, and is called (etcd).
+# The process is still systemd, named (etcd), until it executes etcd.
 case $name in '('*) name= ;; esac
 if [ -n "$name" ] && [ -e "/proc/$pid/exe" ]; then
   printf 'process\t%s\t' "$pid"
@@ -80,7 +81,8 @@ if [ -n "$name" ] && [ -e "/proc/$pid/exe" ]; then
     sum=$(sha256sum <"/proc/$pid/exe")
     say exe "${sum%% *}"
   fi
-  # Seconds since the epoch: the kernel counts a process's start in hundredths of a second since it booted (proc(5)).
+  # The start time is printed in epoch seconds. The kernel has it in hundredths of a second since boot
+  # (proc(5)).
   boot=$(grep '^btime ' /proc/stat 2>/dev/null) || boot=
   if [ -n "$boot" ] && read -r line 2>/dev/null <"/proc/$pid/stat"; then
     # shellcheck disable=SC2086 # its fields
@@ -114,7 +116,7 @@ for label in data wal bin ca unit temp state snapshot; do
   [ ! -w "$near" ] || writable=yes
   for entry in "$path"/* "$path"/.[!.]* "$path"/..?*; do
     { [ -e "$entry" ] || [ -L "$entry" ]; } || continue
-    # What belongs to nobody, and what a removed member of ours has left.
+    # These entries do not count: the file system's own, and those that this action left or set aside.
     case ${entry##*/} in lost+found | *.removed-* | *.moved-* | *.kept-* | .etcd-deploy-sync) continue ;; esac
     empty=no
     break
@@ -126,18 +128,18 @@ done
 . facts/storage.sh
 . facts/unmounted.sh
 
-# etcd is given a folder inside wal-dir; one that we did not set up may have its log in wal-dir itself.
+# Our members use a folder inside wal-dir. One set up by others may have its WAL in wal-dir itself.
 set -- "$data"/member/wal/*.wal
 [ -z "$wal" ] || set -- "$wal"/wal/*.wal "$wal"/*.wal "$@"
 for file; do
   [ -e "$file" ] || continue
   say data yes
-  # Whose log it is stands at its begin.
+  # The head of the WAL has the member ID and the cluster ID.
   printf 'log\t'
   coded 160 "$file"
   break
 done
-# TERM-INDEX.snap, both of one width: the newest comes last.
+# The names are TERM-INDEX.snap with fixed widths, so the newest sorts last.
 for file in "$data"/member/snap/*-*.snap; do newest=${file##*/}; done
 say snap "$newest"
 raft_snapshot "$data"

@@ -1,4 +1,4 @@
-# Argument: state folder. Leaves an empty, closed `next/`.
+# Creates an empty `next/` that only root can read. Argument: state folder.
 
 state=$1
 . lib/roll.sh

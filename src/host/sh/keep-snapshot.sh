@@ -1,5 +1,6 @@
-# Arguments: directory, folder with the checked snapshot, its name, how names of this cluster's begin, how many to keep. Prints a line for
-# each older one that it deleted.
+# Gives a verified snapshot its name, deletes the oldest ones, and prints their paths.
+# Arguments: directory, folder with the snapshot, its name, prefix of this cluster's snapshots, how many to
+# keep.
 
 . lib/private-way.sh
 
@@ -9,7 +10,8 @@ guard "$dir"
 chown root:root -- "$folder/snapshot.db" && chmod 0600 -- "$folder/snapshot.db" && sync -- "$folder/snapshot.db" || exit 23
 mv -T -- "$folder/snapshot.db" "$dir/$name" && sync -- "$dir" || exit 23
 rm -rf -- "$folder"
-# Only names that nobody but us would give. The new one stays, whatever the clocks of other runners have made of the names of others.
+# The pattern matches only our own names. The new snapshot always stays, even if another runner's clock was
+# ahead.
 pattern="^${prefix}[0-9]\{8\}T[0-9]\{6\}Z-rev[0-9]\{1,\}\.db\$"
 # shellcheck disable=SC2010 # only such names get through
 ls -1 -- "$dir" | grep -e "$pattern" | grep -v -x -F -e "$name" | sort -r | tail -n +"$keep" | while IFS= read -r old; do

@@ -1,4 +1,6 @@
-# Arguments: state folder, service. Prints `same-process`, `started` or nothing; arm-revert.sh writes the fourth line of `places`.
+# Prints how an unconfirmed change has affected the process: `same-process`, `started` or nothing.
+# arm-revert.sh has written the start time of the old process to the fourth line of `places`.
+# Arguments: state folder, service.
 
 state=$1 service=$2
 . lib/roll.sh

@@ -1,4 +1,5 @@
-# Arguments: address to listen on, its port, the word it says to who connects.
+# Listens on a port until stdin ends, for at most 20 s.
+# Arguments: address to listen on, its port, the word to send to each client.
 
 command -v systemd-socket-activate >/dev/null || { echo 'no systemd-socket-activate'; exit 21; }
 timeout 20 systemd-socket-activate --inetd --accept --listen="$1" echo "$3" >/dev/null 2>&1 &

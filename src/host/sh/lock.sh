@@ -1,9 +1,12 @@
-# Arguments: folder, service, who takes it (base64), seconds without a heartbeat until it is given up.
-# The folder is not /run/lock: everyone may write there, so that any user could take the lock or plant a link in its place. A lock needs
-# only a file that can be opened to read, so the one that counts is in a folder of root's alone.
-# Earlier versions of the action lock `etcd-deploy-SERVICE.lock`, which they made open to read, so that one is held as well, and they find
-# it locked. Who may only read it does not count: a run has it open to write. A new file takes the place of one that such a reader
-# holds, and where that old one is open to write all the same, a run of an earlier version is at work.
+# Holds the lock of a service while heartbeats arrive on stdin.
+# Arguments: folder, service, the holder (base64), seconds without a heartbeat until the lock is released.
+#
+# The folder is not /run/lock, where any user could take the lock or plant a link. Read access is enough to
+# lock a file, so the real lock is in a folder that only root can enter.
+#
+# Earlier versions lock the world-readable `etcd-deploy-SERVICE.lock`, so that file is held too, to keep them
+# out. A holder that has it open for writing is a run of an earlier version. A holder that only reads it does
+# not count, and the file is replaced.
 
 file=$1/etcd-deploy-$2.lock own=$1/etcd-deploy
 lock=$own/$2.lock
@@ -12,8 +15,8 @@ command -v flock >/dev/null || { echo no-flock; exit 22; }
 
 guard "$1"
 locked_by() { echo "locked-by $(head -c 4096 <"$1")"; exit 21; }
-# Is the file of descriptor 7 open to write anywhere? Its path is told by the kernel, and the file behind the path decides.
-# `self`, as `$$` is the shell around the one that runs this script, and has no such descriptor.
+# Prints `yes` if any process has the file of descriptor 7 open for writing. Candidates are found by path, and
+# confirmed by inode. `self` is used because `$$` is the outer shell, which lacks that descriptor.
 written() {
   # shellcheck disable=SC2012 # one process for all links, and the name of each is a number
   ls -l /proc/[0-9]*/fd 2>/dev/null | while IFS= read -r line; do
@@ -22,10 +25,10 @@ written() {
       *" -> $file" | *" -> $file (deleted)")
         line=${line%% -> *}
         number=${line##* }
-        # A name may have a line end in it.
+        # A file name may contain a newline.
         case ${of#/proc/}$number in *[!0-9]*) continue ;; esac
         [ "$of/fd/$number" -ef /proc/self/fd/7 ] || continue
-        # The last two bits: to read, to write, both (proc(5), /proc/PID/fdinfo).
+        # The last two bits are the access mode: read, write or both (proc(5), /proc/PID/fdinfo).
         case $(grep '^flags:' "$of/fdinfo/$number" 2>/dev/null) in *[1256]) echo yes; break ;; esac
         ;;
     esac
@@ -40,7 +43,7 @@ if ! flock -n 8; then
   exec 8>&-
   [ -z "$(written)" ] || locked_by "$file"
   exec 8<>"$lock.new" && flock -n 8 && mv -f -T -- "$lock.new" "$file" || exit 23
-  # It may have been opened a moment before.
+  # A run of an earlier version may have opened the old file just before the rename.
   [ -z "$(written)" ] || locked_by "$file"
 fi
 exec 7<&-
@@ -48,5 +51,5 @@ chmod 0600 -- "$file" || exit 23
 trap ': >"$lock"; : >"$file"; exit 0' EXIT HUP INT TERM
 printf '%s\n' "$3" >"$lock" && printf '%s\n' "$3" >"$file" || exit 23
 echo ready
-# One byte a heartbeat; the end of stdin is the release, silence a cut network. Children must not keep the lock.
+# Each byte is a heartbeat. The end of stdin or silence releases the lock. Children must not inherit it.
 while beat=$(exec 8>&- 9>&-; exec timeout "$4" head -c 1) && [ -n "$beat" ]; do :; done

@@ -1,3 +1,3 @@
-# Argument: the directory of a member's log.
+# Prints `there` or `gone`. Argument: a member's WAL directory.
 
 if [ -e "$1" ]; then echo there; else echo gone; fi

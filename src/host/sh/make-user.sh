@@ -1,4 +1,4 @@
-# Argument: the name. Prints `made` where it was missing.
+# Creates a system user and its group. Prints `made` if the user was missing. Argument: the name.
 
 set -e
 user=$1

@@ -1,4 +1,4 @@
-# Argument: the database of a member, which may be at work. Prints the pages of it that hold members.
+# Prints the database pages that hold the member list. Argument: the database, which may be in use.
 
 . lib/database-pages.sh
 database_pages "$1"

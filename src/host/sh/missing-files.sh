@@ -1,5 +1,6 @@
-# Arguments: unit, files. Prints those that are not there, and then the unit, which root alone can write: what a process says of itself may
-# be a lie of whoever runs it.
+# Prints the files that are missing and, if any is, the unit. Only root can write the unit, whereas any user
+# can fake the command line of a process.
+# Arguments: unit, files.
 
 unit=$1 missing=
 shift

@@ -1,25 +1,25 @@
-# Arguments: service user, when, `there` or `back`, then FROM TO for each folder that gets another place, in their order. What has its place already is left
-# there; on the way back that is also what never left it, whatever was in its way. All of it is
-# done as the service user, whose folders they are, so that no link in them leads to what is not his. On another disk a copy counts once it was compared, and what it
-# was made from stays under another name, which is printed.
+# Moves a member's folders, and skips those that are already in place. With `back`, that includes those that
+# never left. It runs as the service user, so that a link in them cannot lead to other users' files. A copy to
+# another disk is compared with its original, which is kept under a new name; that name is printed.
+# Arguments: service user, timestamp, `there` or `back`, then FROM TO for each folder, in order.
 
 . lib/scratch-etcd.sh
 . lib/sha256.sh
 gentle "$1" || { echo 'the host has neither setpriv nor runuser' >&2; exit 24; }
 shift
-# shellcheck disable=SC2016,SC2086 # expanded by that shell; words of their own
+# shellcheck disable=SC2016,SC2086 # expanded by that shell; word splitting is intended
 $as sh -euc '
-hasher=$1 when=$2 way=$3
+hasher=$1 when=$2 direction=$3
 shift 3
 sums() { ( cd -- "$1" && for each in * */*; do [ ! -f "$each" ] || { echo "$each" && $hasher <"$each"; }; done ); }
 while [ $# -ge 2 ]; do
   from=$1 to=$2
   shift 2
-  # Half of a copy is of no use there.
-  [ "$way" = there ] || [ ! -e "$to" ] || { rm -rf -- "$from.moving"; continue; }
+  # A partial copy is of no use when moving back.
+  [ "$direction" = there ] || [ ! -e "$to" ] || { rm -rf -- "$from.moving"; continue; }
   if [ ! -e "$from" ]; then
     [ -e "$to" ] && continue
-    # A whole copy, as what it was made from has its other name.
+    # The copy is complete, because its original was already renamed.
     [ -e "$to.moving" ] && mv -T -n -- "$to.moving" "$to" && continue
     echo "neither $from nor $to exists" >&2
     exit 25

@@ -1,4 +1,4 @@
-# Argument: a folder of our own notes.
+# Creates a state folder that only root can read. Argument: its path.
 
 set -e
 . lib/private-way.sh

@@ -1,4 +1,5 @@
-# Arguments: directory, bytes that are needed. Prints the folder that a snapshot may be saved into.
+# Checks the free space, creates a private folder for a snapshot, and prints its path.
+# Arguments: directory, bytes needed.
 
 . lib/private-way.sh
 

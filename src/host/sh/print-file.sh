@@ -1,4 +1,4 @@
-# Argument: path. Prints the file, byte for byte.
+# Prints a file, byte for byte. Argument: its path.
 
 . lib/private-way.sh
 

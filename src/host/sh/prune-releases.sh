@@ -1,24 +1,25 @@
-# Arguments: bin-dir, store in it, folder of all services' notes, then the releases to keep, as their names begin.
+# Deletes unused releases, and prints their names.
+# Arguments: bin-dir, store in it, parent of all state folders, then the versions to keep (vX.Y.Z).
 
 bin=$1 store=$2 states=$3
 shift 3
 . lib/private-way.sh
 
 guard "$bin/$store" "$states"
-# A member that is not confirmed may be put back to any of them, and one that is prepared may be brought to any.
+# An unconfirmed or staged change may need any of the releases.
 for pending in "$states"/*/previous "$states"/*/next; do [ ! -d "$pending" ] || exit 0; done
 cd -- "$bin/$store" 2>/dev/null || exit 0
 running=$(ls -l /proc/[0-9]*/exe 2>/dev/null)
 here=$(pwd -P)
 for release in v*-*; do
-  # Nothing but what was unpacked and checked by us.
+  # Only releases that this action unpacked and verified are deleted.
   [ -f "$release/.manifest" ] && [ ! -L "$release" ] || continue
   for keep; do case $release in "$keep"-*) continue 2 ;; esac; done
   for tool in etcd etcdctl etcdutl; do
     case $(readlink -- "$bin/$tool") in "$store/$release"/*) continue 2 ;; esac
   done
   case $running in *"$here/$release"/*) continue ;; esac
-  # Without its list it is no release any more, should this end half-way.
+  # The manifest goes first, so that a half-deleted folder does not count as a release.
   rm -f -- "$release/.manifest" && rm -rf -- "$release" && echo "$release"
 done
 exit 0

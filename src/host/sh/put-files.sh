@@ -1,14 +1,15 @@
-# Arguments: PATH MODE OWNER:GROUP SIZE for each file; their contents one after the other on stdin.
-# Every file is complete, owned, private and on the disk beside its place before the first one is renamed into it.
+# Writes files, all or none. Each is complete, has its owner and mode, and is synced next to its target before
+# the first one is renamed.
+# Arguments: PATH MODE OWNER:GROUP SIZE for each file. The contents follow each other on stdin.
 
 newline='
 '
 temps='' folders=''
 temp_of() { stem=${1%/*}/.${1##*/}.etcd-deploy- temp=$stem$$; }
-# shellcheck disable=SC2086 # one a line
+# shellcheck disable=SC2086 # one path a line
 sweep() { set -f; IFS=$newline; rm -f -- $temps; }
 trap 'sweep; exit 143' HUP INT TERM
-# Where the connection is gone, a message has nowhere to go; the cleaning up must not die of that.
+# A message to a lost connection must not kill the cleanup.
 trap '' PIPE
 stop() { echo "$2" >&2; sweep; exit "$1"; }
 . lib/private-way.sh
@@ -21,7 +22,7 @@ stage() {
     [ ! -d "$1" ] || stop 21 "$1"
     [ -d "${1%/*}/" ] || stop 22 "${1%/*}"
     temps=$temps$newline$temp
-    # Left by tries that were killed.
+    # Killed attempts may have left temporary files.
     { rm -f -- "$stem"* && head -c "$4" >"$temp"; } || stop 23 "$1"
     [ "$(wc -c <"$temp")" -eq "$4" ] || stop 24 "$1"
     { chown -- "$3" "$temp" && chmod -- "$2" "$temp"; } || stop 23 "$1"
@@ -38,10 +39,10 @@ commit() {
 }
 guard_all "$@"
 stage "$@"
-# shellcheck disable=SC2086 # one a line
+# shellcheck disable=SC2086 # one path a line
 ( set -f; IFS=$newline; sync -- $temps ) || stop 23 'sync'
 # From here on an interruption must not leave one half of a pair behind.
 trap '' HUP INT TERM
 commit "$@"
-# shellcheck disable=SC2086 # one a line
+# shellcheck disable=SC2086 # one path a line
 ( set -f; IFS=$newline; sync -- $folders )

@@ -1,5 +1,6 @@
-# Arguments: PATH SIZE; the text on stdin. Writes it and lets systemd read it in one go: a run that died between the two would leave
-# a file that the next one cannot tell from a change that waits for a restart.
+# Writes a unit and reloads systemd in one command. A run that died between the two would leave a file that
+# looks like a change waiting for a restart.
+# Arguments: PATH SIZE. The text comes on stdin.
 
 . lib/private-way.sh
 

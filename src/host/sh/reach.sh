@@ -1,4 +1,4 @@
-# Arguments: address, port.
+# Opens a TCP connection with bash, and prints the first line received. Arguments: address, port.
 
 command -v bash >/dev/null || exit 21
 # shellcheck disable=SC2016 # bash is to expand it

@@ -1,4 +1,4 @@
-# Argument: the path.
+# Prints up to 1 MiB of a file, if it exists. Argument: its path.
 
 set -e
 [ -f "$1" ] || exit 0

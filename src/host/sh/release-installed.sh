@@ -1,4 +1,4 @@
-# Argument: folder of the release. Ends with 0 where it is complete and unchanged.
+# Exits with 0 if a release is complete and unchanged. Argument: its folder.
 
 . lib/private-way.sh
 . lib/intact.sh

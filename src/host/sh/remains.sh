@@ -1,6 +1,8 @@
-# Arguments: the directory of a member's log, its database. Prints the first octets of the log's newest file in hexadecimal; in base64 the last 256 KiB of
-# what is written in it, as etcd sets 64 MiB aside for a file and fills them from the beginning (both begin at a multiple of eight); on one
-# line where its log, and the newest raft snapshots before it, say that a member was up; then the pages of the database that hold its members.
+# Prints excerpts of a member's data. Arguments: its WAL directory, its database.
+# 1. The first bytes of the newest WAL file, in hex.
+# 2. The last 256 KiB written to it, in base64, from a multiple of eight. etcd preallocates 64 MiB.
+# 3. The entries of the WAL and the raft snapshots which show that a member was up, on one line.
+# 4. The database pages that hold the member list.
 
 . lib/database-pages.sh
 last=
@@ -21,7 +23,8 @@ done
 from=$((to > 262144 ? (to - 262144) / 8 * 8 : 0))
 tail -c +$((from + 1)) -- "$last" | head -c $((to - from)) | base64 -w0
 echo
-# Once it is up a member publishes its client URLs through the log (server/etcdserver/server.go, publish), up to 3.5 under this path.
+# A member publishes its client URLs through the log once it is up (server/etcdserver/server.go, publish).
+# Releases up to 3.5 use this path.
 cat -- "$1"/*.wal "${2%/*}"/*.snap 2>/dev/null | tr -d '\0' | LC_ALL=C timeout 60 grep -aoE '/0/members/[0-9a-f]{1,16}/attributes' | sort -u | tr '\n' ' '
 echo
 database_pages "$2"

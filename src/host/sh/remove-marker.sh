@@ -1,4 +1,4 @@
-# Argument: the marker.
+# Removes a marker, if it exists. Argument: its path.
 
 set -e
 [ -e "$1" ] || exit 0

@@ -1,12 +1,12 @@
-# Argument: service.
+# Restarts a service, and waits until systemd reports on the new process. Argument: service.
 
 state=
 . lib/roll.sh
 
 seen=$(property "$1" ExecMainStartTimestampMonotonic)
 systemctl reset-failed -- "$1.service" 2>/dev/null
-# Mostly etcd says within a second or two that it serves, which ends the job: whoever looks sooner looks in vain.
+# etcd is usually ready within two seconds, which ends the job. An earlier health check would be wasted.
 said=$(timeout 2 systemctl restart -- "$1.service" 2>&1) && exit
-# Words on a job that failed are no matter: what became of it is seen. This one was never begun.
+# A job that failed shows in the next health check. "Failed to" means that the job never began.
 case $said in *'Failed to '*) stop 1 "$said" ;; esac
 await_restart "$1" "$seen"

@@ -1,7 +1,9 @@
-# Arguments: folder that holds snapshot.db, the tool that restores it, etcd, etcdctl, service user, CA, certificate and key on the host, revision to
-# hash (0: the newest), revision to compact to before (0: none), seconds for each step.
-# Restores the snapshot beside itself, starts etcd on it, and prints what `endpoint hashkv` says of it. 21: it could not be tried; 22: etcd does
-# not take it. Nothing is left of it, wherever it ends: it goes on by itself where its run dies.
+# Restores a snapshot in its folder, starts etcd on it, and prints the result of `endpoint hashkv`. Always
+# cleans up, even if the run dies.
+# Arguments: folder with snapshot.db, the tool that restores it, etcd, etcdctl, service user, CA, certificate
+# and key on the host, revision to hash (0: the newest), revision to compact to first (0: none), seconds for
+# each step.
+# Exit codes: 21 the test could not run, 22 etcd rejects the snapshot.
 
 . lib/private-way.sh
 
@@ -12,7 +14,7 @@ guard "$folder"
 scratch=$folder/scratch
 scratch_etcd=
 sweep() {
-  # The folder goes last: what still runs would write into it.
+  # The folder is removed last, because a running process would write into it.
   [ -z "$scratch_etcd" ] || { kill "$scratch_etcd" 2>/dev/null; wait "$scratch_etcd" 2>/dev/null; }
   cd / && rm -rf -- "$scratch"
 }
@@ -24,15 +26,16 @@ stop() { echo "$2" >&2; sweep; exit "$1"; }
 { rm -rf -- "$scratch" && mkdir -m 0700 -- "$scratch" && cd -- "$scratch"; } || stop 21 "cannot create $scratch"
 gentle "$user" || stop 21 'the host has neither setpriv nor runuser'
 said=$scratch/said
-# What root writes is given away only once it is whole, and nobody else gets into its folder.
-# shellcheck disable=SC2086 # words of their own
+# The service user gets the files only when root has finished writing them.
+# shellcheck disable=SC2086 # word splitting is intended
 env -i PATH="$PATH" ETCDCTL_API=3 timeout -k 1 "$seconds" $gently "$tool" snapshot restore "$folder/snapshot.db" --data-dir="$scratch/data" \
   </dev/null >"$said" 2>&1 &
 scratch_etcd=$!
 wait $scratch_etcd || stop 22 "$(tail -c 2000 -- "$said")"
 scratch_etcd=
 chown -R -- "$user:" "$scratch" || stop 21 "cannot make $user the owner of $scratch"
-# The service user cannot come here by the whole way, and etcd makes a relative one whole.
+# /proc/self/cwd is needed because the service user cannot traverse the parents, and etcd makes paths
+# absolute.
 start_scratch "$((3 * seconds))" "$said" "$etcd" --data-dir=/proc/self/cwd/data --quota-backend-bytes=-1 \
   --cert-file="$cert" --key-file="$key" --trusted-ca-file="$ca" --listen-peer-urls=https://127.0.0.1:0 \
   --peer-cert-file="$cert" --peer-key-file="$key" --peer-trusted-ca-file="$ca" --peer-client-cert-auth
@@ -40,14 +43,14 @@ start_scratch "$((3 * seconds))" "$said" "$etcd" --data-dir=/proc/self/cwd/data 
 ask() {
   _most=$1
   shift
-  # shellcheck disable=SC2086 # words of their own
+  # shellcheck disable=SC2086 # word splitting is intended
   env -i PATH="$PATH" HOME=/ ETCDCTL_API=3 timeout -k 1 "$_most" $gently $as "$etcdctl" --endpoints="$url" --cacert="$ca" --cert="$cert" \
     --key="$key" --dial-timeout=5s --command-timeout="${_most}s" --write-out=json "$@" </dev/null
 }
-# It reads all keys before it answers, and ends by itself when its time is over.
+# etcd reads all keys before it answers. Its time limit ends this loop.
 while kill -0 $scratch_etcd 2>/dev/null && ! ask 5 endpoint status >/dev/null 2>&1; do sleep 0.1; done
 kill -0 $scratch_etcd 2>/dev/null || stop 22 "$(tail -c 2000 -- "$said")"
-# Hashes are of what a compaction leaves. It may have been compacted to there already.
+# A hash covers what the last compaction left. The command fails harmlessly if that was already done.
 [ "$compact" = 0 ] || ask "$seconds" compact "$compact" >/dev/null 2>&1
 ask "$seconds" endpoint hashkv --rev="$revision" 2>"$scratch/refused" || stop 21 "$(tail -c 2000 -- "$scratch/refused")"
 sweep

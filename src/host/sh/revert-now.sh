@@ -1,5 +1,6 @@
-# Arguments: state folder, revert unit, unit folder, service. systemd runs it, as it does for the timer: it goes on when the
-# connection is lost, and never runs twice at once. Prints the outcome, empty where nothing was armed.
+# Reverts a change now, and prints the outcome, or nothing if no timer was set. systemd runs the revert, as
+# for the timer, so it survives a lost connection and never runs twice at once.
+# Arguments: state folder, revert unit, unit folder, service.
 
 state=$1 revert=$2 units=$3 service=$4
 . lib/roll.sh

@@ -2,16 +2,16 @@
 # Left by etcd-deploy while it changes this member: puts the binaries, unit and certificates that were here before
 # back and restarts the service. The data directory is not touched.
 
-# What takes an unconfirmed change back, as it is kept on the host in `previous/revert`; the host runs it without us. It may be
-# killed at any point and run again: `previous/` goes last. A process that runs since before the change is not restarted.
+# This script is stored on the host as `previous/revert`, and runs without the action. It may be killed at any
+# point and run again, because `previous/` is removed last. A process from before the change is not restarted.
 
-# systemd starts it, not we: see the environment in src/ssh/shell.ts.
+# systemd starts this script, so it sets the environment of src/ssh/shell.ts itself.
 LC_ALL=C SYSTEMD_COLORS=0 SYSTEMD_PAGER='' PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 export LC_ALL SYSTEMD_COLORS SYSTEMD_PAGER PATH
 state=$(cd -- "$(dirname -- "$0")/.." && pwd) || exit 1
 . lib/roll.sh
 
-# It waits for nobody but a run of ours or itself.
+# Only a run of the action or another revert can hold this lock.
 take_lock revert
 previous=$state/previous
 unconfirmed || exit 0
@@ -20,11 +20,11 @@ tab=$(printf '\t')
 guard "$bin" "$units"
 while IFS=$tab read -r name path; do guard "${path%/*}/"; done <"$previous/files"
 
-# A file that the change did not touch is left alone: a CA that is put there anew passes for one that the process has not read yet.
+# Unchanged files are left alone: a rewritten CA would look like one that the process has not read yet.
 identity() { sha256sum <"$1" && stat -c '%a %u %g' -- "$1"; }
 same() { [ -f "$1" ] && [ -f "$2" ] && [ "$(identity "$1")" = "$(identity "$2")" ]; }
 put_back() {
-  # Room for what follows, should the disk be full.
+  # This frees space in case the disk is full.
   rm -rf -- "$state/next"
   while IFS=$tab read -r name path; do
     beside "$path"
@@ -48,7 +48,7 @@ put_back() {
   sync -- "$bin"
   systemctl daemon-reload
   said="the change of $service was not confirmed: what was here before is back"
-  # The process from before the change never saw it.
+  # A process from before the change never saw the new files.
   [ "$running" = 0 ] || [ "$(started "$service")" != "$running" ] || return 0
   seen=$(property "$service" ExecMainStartTimestampMonotonic)
   systemctl reset-failed -- "$service.service" 2>/dev/null

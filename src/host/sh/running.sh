@@ -1,10 +1,12 @@
-# Arguments: service, certificate, CA. Starts few processes: it is run at every health check.
+# Prints a member's certificate, CA, command line and environment. Starts few processes, because every health
+# check runs it.
+# Arguments: service, certificate, CA.
 
 pid=''
 for cgroup in /sys/fs/cgroup /sys/fs/cgroup/systemd; do
   if read -r pid && ! read -r _; then break; else pid=; fi 2>/dev/null <"$cgroup/system.slice/$1.service/cgroup.procs"
 done
-# One that stands alone there is the main one; else systemd knows.
+# The only process in the cgroup is the main one. Otherwise systemd is asked.
 [ -n "$pid" ] || pid=$(systemctl show -p MainPID -- "$1.service" 2>/dev/null) || pid=
 pid=${pid#MainPID=} pid=${pid:-0}
 . lib/coded.sh

@@ -1,4 +1,4 @@
-# Arguments: service, how many lines.
+# Prints the end of a service's journal. Arguments: service, number of lines.
 
 set -e
 

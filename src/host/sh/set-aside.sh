@@ -1,5 +1,6 @@
-# Arguments: service, data-dir, wal-dir or '', id of the removed member, when. Ends its service for good and gives its data another name in the same place,
-# so that nothing is copied and a directory that is a mount point stays. Prints where they are.
+# Stops and disables a removed member, renames its data, and prints the new paths. The data stays in its
+# directory, so nothing is copied and a mount point stays in place.
+# Arguments: service, data-dir, wal-dir or '', ID of the removed member, timestamp.
 
 set -e
 service=$1 data=$2 wal=$3 tail=removed-$4-$5
@@ -11,7 +12,8 @@ case $(property "$service" LoadState) in
   *) systemctl disable --quiet -- "$service.service"; systemctl stop -- "$service.service" ;;
 esac
 
-# DIRECTORY NAME. The directory is the service user's, so that it is entered first: a name in it may be anything, and is given another one at most.
+# `aside DIRECTORY NAME` enters the directory and only renames NAME, because the service user could have made
+# that a link to anything.
 aside() {
   found=0
   approach "$1" || found=$?

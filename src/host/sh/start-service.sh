@@ -1,6 +1,7 @@
-# Arguments: service, and a port if need be. systemd reads the unit of a service that it has not met yet by itself; to have it read all units anew takes some
-# hundred milliseconds, so it is asked for only where what it knows is older than the files. A service that failed too often is
-# not started again until that is forgotten. Waits a second at most until something listens on the port.
+# Enables and starts a service, and waits up to a second for the port to open, if one is given. systemd loads
+# a new unit by itself. A reload takes some hundred milliseconds, so it is done only if the loaded unit is
+# stale. reset-failed lifts the limit on failed starts.
+# Arguments: service, optional port.
 
 set -e
 
@@ -13,7 +14,7 @@ systemctl reset-failed -- "$1.service" 2>/dev/null || :
 systemctl restart --no-block -- "$1.service"
 [ -n "${2-}" ] || exit 0
 
-# Its port is open before it asks its peers whether it was started before.
+# etcd opens its port before it asks its peers whether it was started before.
 . lib/listens.sh
 waited=0
 until listens "$2" || [ $waited -ge 50 ]; do waited=$((waited + 1)); sleep 0.02; done

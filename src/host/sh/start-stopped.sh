@@ -1,16 +1,17 @@
-# Argument: service. Starts a service that is stopped, now and at each boot, by the files that are there; one that runs is left alone. Where it is ready
-# within two seconds, that is waited for, else until its process is there or systemd has given up.
+# Enables and starts a stopped service; a running one is left alone. Waits up to two seconds until it is
+# ready, and then only until its process exists or systemd has given up.
+# Argument: service.
 
 state=
 . lib/roll.sh
 
-# What keeps it from being enabled is no reason to leave it stopped; the next look tells.
+# A failure to enable the service must not keep it stopped. The next observation reports it.
 systemctl enable --quiet --no-reload -- "$1.service" 2>/dev/null
 [ "$(property "$1" NeedDaemonReload)" != yes ] || systemctl daemon-reload
 seen=$(property "$1" ExecMainStartTimestampMonotonic)
-# systemd does not start a service that failed too often until that is forgotten.
+# systemd does not start a service that failed too often until its counter is reset.
 systemctl reset-failed -- "$1.service" 2>/dev/null
 said=$(timeout 2 systemctl start -- "$1.service" 2>&1) && exit
-# Words on a job that failed do not matter: what became of it is seen. This one was never begun.
+# A job that failed shows in the next health check. "Failed to" means that the job never began.
 case $said in *'Failed to '*) stop 1 "$said" ;; esac
 await_restart "$1" "$seen"

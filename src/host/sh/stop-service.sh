@@ -1,4 +1,5 @@
-# Arguments: service. Waits until its process is over; it stays enabled, so that it is back after a boot.
+# Stops a service and waits for its exit. The service stays enabled, so it is back after a reboot.
+# Argument: service.
 
 set -e
 systemctl stop -- "$1.service"

@@ -1,3 +1,4 @@
+# Installs the staged files and release of a member. The revert timer must be running.
 # Arguments: state folder, revert unit, bin-dir, store in it, then NAME PATH MODE OWNER for each file.
 
 state=$1 revert=$2 bin=$3 store=$4
@@ -54,5 +55,5 @@ if [ -f "$next/release" ]; then
 fi
 commit "$@" || exit 24
 settle "$@"
-# systemd read all units when the timer was armed.
+# Only a new unit needs a reload: arm-revert.sh has just done one.
 [ ! -f "$next/unit" ] || systemctl daemon-reload || exit 26

@@ -1,4 +1,4 @@
-# Arguments: the binary, its flags. etcd reads all of them before it prints its version and ends.
+# Has etcd parse flags: it reads all of them before it prints its version. Arguments: the binary, its flags.
 
 . lib/unprivileged.sh
 binary=$1

@@ -1,4 +1,5 @@
-# Arguments: store, folder of the release, digest, size, version. The archive comes on stdin.
+# Verifies the archive on stdin, and unpacks it into the release store.
+# Arguments: store, folder of the release, digest, size, version.
 
 . lib/private-way.sh
 . lib/intact.sh
@@ -11,10 +12,10 @@ stop() { echo "$2" >&2; exit "$1"; }
 guard "$store" "$release"
 trap 'rm -rf -- "$work" ${aside:+"$aside"}' EXIT
 trap 'exit 143' HUP INT TERM
-# Where the connection is gone, a message has nowhere to go; the cleaning up must not die of that.
+# A message to a lost connection must not kill the cleanup.
 trap '' PIPE
 
-# Last of all, as whatever is done to a file later changes what is recorded of it.
+# Writes the manifest of a folder. This must come last, because any later change to a file alters its ctime.
 record() {
   for name in etcd etcdctl etcdutl; do
     [ -f "$1/$name" ] || continue
@@ -28,7 +29,7 @@ umask 022
 mkdir -p -- "$store" && rm -rf -- "$store"/.upload-* || exit 23
 mkdir -m 0700 -- "$work" && mkdir -- "$work/release" || exit 23
 
-# Hashed while it arrives.
+# The archive is hashed while it arrives.
 arrived=$(tee -- "$work/archive" | sha256) || exit 23
 [ "$(stat -c %s -- "$work/archive")" -eq "$size" ] && written=yes || written=no
 if [ "${arrived%% *}" != "$digest" ]; then
@@ -37,7 +38,7 @@ if [ "${arrived%% *}" != "$digest" ]; then
 fi
 [ "$written" = yes ] || exit 23
 
-# The names inside differ from builder to builder in their first part only; the documentation is not wanted.
+# Archives of different builders differ only in their top folder. The documentation is not needed.
 tar -xzf "$work/archive" -C "$work/release" --strip-components=1 --no-same-owner --exclude='*.md' || exit 23
 rm -f -- "$work/archive"
 for name in etcd etcdctl; do
@@ -50,11 +51,12 @@ for name in etcd etcdctl etcdutl; do
   mv -- "$work/release/$name" "$work/new/$name" &&
     chown root:root -- "$work/new/$name" && chmod 0755 -- "$work/new/$name" || exit 23
 done
-# On its way to the disk while it is tried and hashed.
+# The files are synced in the background while etcd is tested and hashed.
 sync -- "$work/new"/* </dev/null >/dev/null 2>&1 &
-# A kernel that cannot run a binary leaves it to the shell, which complains of its syntax: its header says more.
+# Prints the architecture in an ELF header. For a foreign binary, the shell would only report a syntax error.
 machine() { od -An -tx1 -j18 -N2 "$1" 2>/dev/null | tr -d ' \n'; }
-# Whoever made the archive is not root here: its digest may come from the same mirror. Nobody has to be able to come to it.
+# The binary is tested as the user nobody, who must be able to reach it: its digest may come from the same
+# mirror as the archive.
 chmod 0711 -- "$work"
 tried=$work/new/etcd
 if ! nobody_reads "$tried"; then
@@ -65,7 +67,7 @@ if ! printed=$(unprivileged timeout 20 "$tried" --version </dev/null 2>&1); then
   built=$(machine "$work/new/etcd")
   [ "$(head -c 4 <"$work/new/etcd" | tr -d '\177')" != ELF ] || [ -z "$built" ] ||
     [ "$built" = "$(machine /proc/self/exe)" ] || stop 27 "$built"
-  # The shell takes it for a script, and what it says of that depends on PATH.
+  # The shell has run the binary as a script, and its error then depends on PATH.
   case $printed in "$tried: "[0-9]*": "* | "$tried: line "*) printed='Exec format error' ;; esac
   stop 25 "$(echo "$printed" | head -n 1)"
 fi
@@ -76,7 +78,7 @@ record "$work/new" || exit 23
 if [ ! -e "$release" ]; then
   mv -T -- "$work/new" "$release" || exit 23
 elif ! intact "$release"; then
-  # Links point into it: its files are replaced one by one, so that none is missing for a moment.
+  # Links point into this folder, so its files are replaced one by one, and none is ever missing.
   rm -f -- "$release/.manifest"
   for file in "$work/new"/*; do mv -f -T -- "$file" "$release/${file##*/}" || exit 23; done
   record "$release" || exit 23

@@ -1,5 +1,6 @@
-# Argument: the data directory of a member of etcd 3.4. Its latest raft snapshot holds the store of the v2 API as JSON: keys of users are
-# below /1, and those who may read them below /2 (etcd server/etcdserver/api/membership/storev2.go, IsMetaStoreOnly).
+# Looks for v2 data in the latest raft snapshot, which holds the v2 store as JSON. Keys are below /1, users
+# and roles below /2 (etcd server/etcdserver/api/membership/storev2.go, IsMetaStoreOnly).
+# Argument: the data directory of an etcd 3.4 member.
 
 last=
 for file in "$1"/member/snap/*.snap; do last=$file; done

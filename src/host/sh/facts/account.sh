@@ -1,5 +1,5 @@
-# What there is of the account `$user`. Where there is no getent, only what is in the files counts. The first user with an id is the
-# one that files are shown to belong to.
+# Prints the account `$user`: its ID, the first user with that ID (who is shown as the owner of files), and
+# whether its group exists. Without getent, only /etc/group counts.
 
 if number=$(id -u -- "$user" 2>/dev/null); then
   named=$(grep -m 1 "^[^:]*:[^:]*:$number:" /etc/passwd) || named=

@@ -1,5 +1,5 @@
-# Of a member that does not serve, though systemd may start it again and again: the first of its paths that the user of its service cannot use, as
-# `locked PATH USER OWNER`, and the addresses of the host.
+# Looks for reasons why a member does not serve, also in a restart loop. Prints the host's addresses, and
+# `locked PATH USER OWNER` for the first data path that the service user cannot access.
 
 case $slow$end in *"ActiveState=active$end"*) served=yes ;; *) served=no ;; esac
 if [ $served = no ] && [ -f "$unit" ] && [ -d "$data/member" ]; then
@@ -13,7 +13,7 @@ EOF
   set -- "$data" "$data/member" "$data/member/snap" "$data/member/snap/db"
   for file in "$data"/member/wal "$data"/member/wal/*.wal ${wal:+"$wal" "$wal"/wal "$wal"/wal/*.wal}; do [ ! -e "$file" ] || set -- "$@" "$file"; done
   if [ -n "$owner" ] && as_user "$owner"; then
-    # shellcheck disable=SC2016,SC2086 # the shell of that user expands it; words of their own
+    # shellcheck disable=SC2016,SC2086 # the shell of that user expands it; word splitting is intended
     locked=$(cd / && $as sh -c 'for path; do { [ -r "$path" ] && [ -w "$path" ] && { [ ! -d "$path" ] || [ -x "$path" ]; }; } || { echo "$path"; break; }; done' sh "$@" 2>/dev/null)
     [ -z "$locked" ] || [ ! -e "$locked" ] || say locked "$locked" "$owner" "$(stat -c %U -- "$locked" 2>/dev/null)"
   fi

@@ -1,8 +1,8 @@
-# The digests and versions of the binaries in `$bin`. Those that the manifest of their release knows are said at once; of the
-# others, whose names are left in `$unknown`, `binary NAME` finds it out.
+# Prints digest and version of the binaries in `$bin` that match their release's manifest. Leaves the names of
+# the others in `$unknown`; `binary NAME` examines one of those.
 
 . lib/unprivileged.sh
-# Nobody has checked it: it gets root only where nobody else can come to it.
+# Prints the version of an unverified binary. It runs as root only if the user nobody cannot read it.
 own_version() {
   as=unprivileged
   nobody_reads "$1" || as=''

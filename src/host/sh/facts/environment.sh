@@ -1,5 +1,5 @@
-# What a process of `$service` is given by systemd, by file and line in the order in which systemd applies it, and what the process
-# `$pid` was given. Lines `env<TAB>KIND<TAB>FILE<TAB>LINE<TAB>NAMED BY<TAB>TEXT`, the text as it is written there.
+# Prints the variables that systemd gives `$service`, in the order in which it applies them, and those of the
+# process `$pid`. Lines are `env<TAB>KIND<TAB>FILE<TAB>LINE<TAB>NAMED BY<TAB>TEXT`, with the text as written.
 
 . lib/environment-rows.sh
 

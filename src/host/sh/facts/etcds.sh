@@ -1,15 +1,22 @@
-# Every etcd of the host but the process `$pid` and the unit `$unit`, running or not. Rows, texts in base64: `first` CGROUP of the
-# host's first process; `foreign` PID CGROUP ARGV; `dormant` NAME FILE TEXT of a unit with its drop-ins, `manifest` PATH FLAGS of a static
-# pod; `container` ID NAME FLAGS of one that does not run and has data; of all kinds, by PID, NAME, PATH or ID: `start` KEY VARIABLES
-# FOLDER, `config` KEY PATH LINES, `holds` KEY DIRECTORY; `unit-show` PROPERTY; `found-data` DIRECTORY PID COMMAND. Reads files of
-# settings for their lines on places and URLs alone, so that a path which another user names shows nothing of its file; of
-# directories it asks only what is there.
+# Finds every etcd on the host, running or not, except the process `$pid` and the unit `$unit`. Only lines
+# about paths and URLs are read from settings files, so a path that another user names reveals nothing else of
+# its file. Directories are only checked for what exists.
+#
+# Rows, with texts in base64; KEY is a PID, NAME, PATH or ID:
+# - `first` CGROUP: PID 1
+# - `foreign` PID CGROUP ARGV: a process
+# - `dormant` NAME FILE TEXT: a unit with its drop-ins
+# - `manifest` PATH FLAGS: a static pod
+# - `container` ID NAME FLAGS: a stopped container with data
+# - `start` KEY VARIABLES FOLDER, `config` KEY PATH LINES, `holds` KEY DIRECTORY: details of any of these
+# - `unit-show` PROPERTY
+# - `found-data` DIRECTORY PID COMMAND
 
-# Settings that tell where an etcd is; no other ones leave the host.
+# Settings that locate an etcd. No others leave the host.
 found_flags='name|data-dir|wal-dir|config-file|listen-peer-urls|listen-client-urls|initial-advertise-peer-urls|advertise-client-urls'
-# Where systemd has units from, first come first served (systemd.unit(5)).
+# systemd's unit directories; the first match wins (systemd.unit(5)).
 found_roots="$units /run/systemd/system /run/systemd/transient /run/systemd/generator /usr/local/lib/systemd/system /usr/lib/systemd/system"
-# Mostly the same folder.
+# These two are usually the same folder.
 [ /lib/systemd/system -ef /usr/lib/systemd/system ] || found_roots="$found_roots /lib/systemd/system"
 found_coded() { head -c 16384 | base64 -w0; }
 found_vars() { grep -E '^ETCD_(NAME|DATA_DIR|WAL_DIR|CONFIG_FILE|LISTEN_PEER_URLS|LISTEN_CLIENT_URLS|INITIAL_ADVERTISE_PEER_URLS|ADVERTISE_CLIENT_URLS)=' | head -n 64; }
@@ -18,13 +25,13 @@ found_config() { # KEY PATH
   found_lines=$(head -c 65536 -- "$2" | grep -E "^[[:space:]{]*[\"']?($found_flags)[\"']?[[:space:]]*:" | head -n 64)
   say config "$1" "$2" "$(printf '%s\n' "$found_lines" | found_coded)"
 }
-found_member() { # DIRECTORY: it has a member's data
+found_member() { # DIRECTORY: succeeds if it has the data of a member
   for found_each in "$1"/member/snap/db "$1"/member/wal/*.wal "$1"/*.wal "$1"/wal/*.wal; do
     [ ! -e "$found_each" ] || return 0
   done
   return 1
 }
-found_mounted() { # Directories of this host on stdin, which containers are given: where they hold data, at their top or one folder below.
+found_mounted() { # Mounts of containers on stdin: prints those, or their subfolders, that hold data.
   while IFS= read -r found_mount; do
     for found_place in "$found_mount" "$found_mount"/*/member; do
       found_place=${found_place%/member}
@@ -44,8 +51,9 @@ found_dirs() { # KEY WORKING-DIRECTORY, texts on stdin: the directories that the
     ! found_member "$found_dir" || say holds "$1" "$found_dir"
   done
 }
-# A process that any user could have given this name: not root's, nor in a container, and it neither listens nor has a member's data open.
-found_idle() { # PID
+# Succeeds for a process that is only named etcd, which any user can arrange: it is not root's, is not in a
+# container, does not listen, and has no member's data open.
+found_namesake() { # PID
   [ "$(stat -c %u -- "/proc/$1")" != 0 ] && [ "/proc/$1/root" -ef / ] && found_open=$(ls -l "/proc/$1/fd") || return 1
   case $found_open in *' -> '*/member/*) return 1 ;; esac
   found_open=$(printf '%s\n' "$found_open" | sed -nE 's/.* -> socket:\[([0-9]+)\]$/\1/p' | tr '\n' '|')
@@ -53,7 +61,7 @@ found_idle() { # PID
 }
 found_last() { sed -nE '/^--?config-file$/{n;p;}; s/^--?config-file=//p' | tail -n 1; }
 
-# Processes: by their program, by the name they go by, and by the word that they were started with.
+# Processes, found by executable, by name, and by the first word of their command line.
 found_named=$(
   # shellcheck disable=SC2012 # one process for all links, and the name of each is a number
   ls -l /proc/[0-9]*/exe | sed -nE 's,^.* /proc/([0-9]+)/exe -> (.*/)?etcd( \(deleted\))?$,\1,p'
@@ -68,7 +76,7 @@ for found in $found_named $found_worded; do
   if [ "$found_by" = cmdline ]; then
     case $(head -c 4096 -- "/proc/$found/cmdline" | tr '\0' '\n' | head -n 1) in etcd | */etcd) ;; *) continue ;; esac
   fi
-  ! found_idle "$found" || continue
+  ! found_namesake "$found" || continue
   found_count=$((found_count + 1)) found_pids="$found_pids$found "
   [ $found_count -le 24 ] || break
   found_cgroup=$(cat "/proc/$found/cgroup") found_cgroups="$found_cgroups$found_cgroup"
@@ -88,7 +96,7 @@ for found in $found_named $found_worded; do
 done
 [ $found_count -eq 0 ] || say first "$(base64 -w0 </proc/1/cgroup)"
 
-# Units of any name and state that start it, themselves or by a shell or a container engine.
+# Units of any name and state that start etcd, directly or through a shell or a container engine.
 found_globs=
 for found_root in $found_roots; do
   [ ! -d "$found_root" ] || found_globs="$found_globs $found_root/*.service $found_root/*.service.d/*.conf"
@@ -118,7 +126,7 @@ for found_name in $found_names; do
   { [ "$found_file" != "$unit" ] && { [ -n "$found_file" ] || [ "$found_name" != "$service.service" ]; }; } || continue
   if [ -L "$found_file" ]; then
     found_file=$(readlink -f -- "$found_file")
-    # An alias, as Debian's etcd2 is: the service goes by the name of its file.
+    # An alias, like Debian's etcd2, is reported under the name of its file.
     case ${found_file##*/} in *@.service) ;; *.service) found_name=${found_file##*/} found_stem=${found_name%.service} ;; esac
     [ "$found_file" != "$unit" ] || continue
   fi
@@ -155,7 +163,7 @@ done
 [ -z "$found_units" ] ||
   timeout 10 systemctl show -p Id,ActiveState,MainPID,UnitFileState -- $found_units | while IFS= read -r line; do say unit-show "$line"; done
 
-# What the member's own unit names, where it does not run: its data may be in other places than those that are asked for.
+# The directories in our own unit, if it is stopped: its data may not be where the inputs say.
 [ "$pid" -ne 0 ] || [ ! -f "$unit" ] || found_dirs "$service.service" / <"$unit"
 
 # Static pods: those of kubeadm and OpenShift, and of RKE2.
@@ -169,7 +177,7 @@ for found in /etc/kubernetes/manifests/*.yaml /etc/kubernetes/manifests/*.yml /e
   printf '%s\n' "$found_lines" | found_dirs "$found" ''
 done
 
-# Containers that do not run. Docker and Podman keep how each was made; what it mounts holds its data, wherever that is on the host.
+# Stopped containers. Docker and Podman keep their configuration, whose mounts lead to the data on the host.
 found_docker=$(sed -nE 's/.*"data-root"[[:space:]]*:[[:space:]]*"(\/[^"]+)".*/\1/p' /etc/docker/daemon.json)
 found_files=$(grep -ls etcd /var/lib/docker/containers/*/config.v2.json /var/snap/docker/common/var-lib-docker/containers/*/config.v2.json \
   "${found_docker:-/var/lib/docker}"/containers/*/config.v2.json /var/lib/containers/storage/*-containers/*/userdata/config.json | sort -u | head -n 64)
@@ -183,7 +191,7 @@ while IFS= read -r found_file; do
   )
   [ -n "$found_held" ] || continue
   found_name=$(printf '%s\n' "$found_text" | grep -oE '"Name":"/[^"]+"' | head -n 1 | sed -E 's/.*"\/(.*)"/\1/')
-  # Its own paths are not those of the host.
+  # Paths inside the container mean nothing on the host.
   found_lines=$(printf '%s\n' "$found_text" | grep -oE -e "--($found_flags)=[^[:space:]\"']+" | grep -vE '^--(data|wal)-dir=' | head -n 64)
   say container "$found_id" "${found_name:-$found_id}" "$(printf '%s\n' "$found_lines" | found_coded)"
   say start "$found_id" "$(printf '%s\n' "$found_text" | grep -oE '"ETCD_[A-Z_]+=[^"]*"' | tr -d '"' | found_vars | grep -vE '^ETCD_(DATA|WAL)_DIR=' | found_coded)"
@@ -192,7 +200,7 @@ done <<EOF
 $found_files
 EOF
 
-# Where distributions, installers and people put the data of an etcd.
+# Usual data directories of distributions, installers and people.
 for found in /var/lib/etcd /var/lib/etcd/* /var/lib/etcd-events /var/lib/etcd2 \
   /var/lib/rancher/*/server/db/etcd /var/lib/minikube/etcd /var/snap/etcd/current /var/snap/etcd/common \
   /var/snap/microk8s/common/etcd /var/snap/microk8s/current/etcd /var/lib/k0s/etcd /var/lib/origin/etcd \
@@ -200,7 +208,7 @@ for found in /var/lib/etcd /var/lib/etcd/* /var/lib/etcd-events /var/lib/etcd2 \
   /var/lib/containers/storage/volumes/*/_data /var/lib/containers/storage/volumes/*/_data/data \
   /var/lib/nerdctl/*/volumes/*/*/_data /var/lib/nerdctl/*/volumes/*/*/_data/data /opt/etcd/data /data/etcd /srv/etcd /etcd-data \
   /default.etcd /root/default.etcd; do
-  # Ours, and what a removed member of ours has left.
+  # Our own data is skipped, including what was set aside.
   case $found in "$data" | */member | "$wal" | "$wal"/wal | *.removed-* | *.moved-* | *.kept-*) continue ;; esac
   { [ -d "$found" ] && found_member "$found"; } || continue
   found_pid=0 found_who=

@@ -1,6 +1,6 @@
-# A row `listener PORT PID COMMAND` for each socket that listens on one of `$ports`; the process `$pid` is called etcd. The kernel
-# tells ss of those that listen alone (`-l` would ask for closed ones too); to find them in /proc/net/tcp takes a walk over the table of all
-# connections, which is the dearest of all facts on a large machine.
+# Prints `listener PORT PID COMMAND` for each socket that listens on one of `$ports`; the process `$pid` is
+# reported as etcd. ss asks the kernel only for listening sockets (`-l` would include closed ones). The
+# fallback, /proc/net/tcp, walks all connections, which is the slowest of all facts on a large machine.
 
 rows=
 socket() { # PORT INODE
@@ -35,7 +35,7 @@ if [ -n "$rows" ]; then
   done <<EOF
 ${rows%"$end"}
 EOF
-  # shellcheck disable=SC2010 # of links in /proc what ls shows of each is what counts
+  # shellcheck disable=SC2010 # the link targets that ls shows are needed
   [ -z "$inodes" ] || owners=$(ls -l /proc/[0-9]*/fd 2>/dev/null | grep -E "^/proc/|socket:\[($inodes)\]")
   for other in $others; do
     owner=0 command='' folder=0

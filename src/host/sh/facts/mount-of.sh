@@ -1,5 +1,5 @@
-# `mount_of LABEL` on descriptor 9, a directory, says which mount it is on, by the kernel's own word, as neither paths nor device
-# numbers tell a bind mount (proc(5), /proc/PID/fdinfo: mnt_id).
+# `mount_of LABEL` prints the mount of the directory on descriptor 9. It asks the kernel, because neither
+# paths nor device numbers reveal a bind mount (proc(5), /proc/PID/fdinfo: mnt_id).
 
 mount_of() {
   while read -r key id; do

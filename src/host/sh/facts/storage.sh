@@ -1,4 +1,5 @@
-# The mounts that were met, and the inodes and the space of all directories in `"$@"`, in the order of their `dir` lines.
+# Prints inodes and space of the directories in `"$@"`, in the order of their `dir` lines, and then their
+# mounts.
 
 while IFS= read -r line; do [ -z "$line" ] || say storage "$line"; done <<EOF
 $(stat -f -c '%c %d %a %S' -- "$@" 2>/dev/null)

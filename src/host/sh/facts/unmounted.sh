@@ -1,4 +1,5 @@
-# Mount points that /etc/fstab has at `data` or `wal`, or above them, and where nothing is mounted: what is found there is not on the disk that is meant.
+# Prints the mount points in /etc/fstab, at or above `$data` or `$wal`, that are not mounted. Files found
+# there are not on the intended disk.
 
 while read -r _ point _ options _; do
   point=${point%/}

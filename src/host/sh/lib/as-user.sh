@@ -1,4 +1,5 @@
-# `as_user NAME` sets $as, the words before a command that is run as that user; it fails where there is no way to become it.
+# `as_user NAME` sets $as to the prefix that runs a command as that user. Fails if the host has no tool for
+# that.
 
 as_user() {
   if [ "$1" = root ]; then as=

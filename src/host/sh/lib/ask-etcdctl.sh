@@ -1,8 +1,9 @@
-# Commands of etcdctl: for each its seconds, the number of its words, its words. A row for each: `etcdctl STATUS STDOUT STDERR`, texts in base64.
+# Runs batches of etcdctl commands. Each command is passed as its seconds, its number of words, and its words.
+# Each prints the row `etcdctl STATUS STDOUT STDERR`, with texts in base64.
 
 . lib/etcdctl-environment.sh
 
-# Of the first command; ends as that does.
+# Runs the first command, and returns its status.
 ask_first() {
   seconds=$1 count=$2 words='' at=0
   shift 2
@@ -14,9 +15,9 @@ ask_first() {
   {
     complaint=$(
       {
-        told=$(eval "$with_environment timeout -k 1 $seconds $words" 2>&3)
+        ctl_output=$(eval "$with_environment timeout -k 1 $seconds $words" 2>&3)
         status=$?
-        printf 'etcdctl\t%s\t%s\t' "$status" "$(printf '%s' "$told" | base64 -w0)" >&4
+        printf 'etcdctl\t%s\t%s\t' "$status" "$(printf '%s' "$ctl_output" | base64 -w0)" >&4
         exit "$status"
       } 3>&1
     )
@@ -27,7 +28,7 @@ ask_first() {
   return "$status"
 }
 
-# Of all, side by side, as each start of etcdctl takes a host longer than the answer; the rows come in the order of the commands.
+# Runs all commands in parallel, because starting etcdctl takes longer than its answer. Rows stay in order.
 ask_all() {
   [ $# -gt 0 ] || return 0
   ask_first "$@" | {

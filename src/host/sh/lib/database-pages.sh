@@ -1,22 +1,25 @@
-# `database_pages FILE` prints what leads to the rows of an etcd database, as they are at one moment though an etcd goes on writing there: a line with the
-# size of a page and the newer of the two headers in base64, then for each page its number and its octets in base64. Pages are those that lead to the
-# buckets, and the first one of each bucket: small buckets have no other one. Prints nothing where that cannot be had. Free pages are never read: they hold
-# rows of earlier times. The format is that of go.etcd.io/bbolt (page.go, bucket.go, db.go), whose numbers are those of the machine.
+# `database_pages FILE` prints a consistent excerpt of an etcd database, even while etcd writes to it, or
+# nothing if that fails. The first line has the page size and the newer of the two headers in base64. Each
+# further line has a page number and the page in base64.
+#
+# The excerpt has the pages that lead to the buckets, and the first page of each bucket, which is all of a
+# small one. Free pages hold stale rows, and are never read. The format is that of go.etcd.io/bbolt (page.go,
+# bucket.go, db.go), in the machine's byte order.
 
-# SIZE OFFSET OCTETS: numbers of so many octets each.
+# `db_numbers SIZE OFFSET LENGTH` prints a range of the file as numbers of SIZE bytes each.
 db_numbers() { od -An -v -w16 -t "u$1" -j "$2" -N "$3" -- "$db_file" 2>/dev/null; }
 db_page() {
   db_count=$((db_count + 1))
-  # A damaged database may lead around in circles.
+  # The pages of a damaged database may form a cycle.
   [ "$db_count" -le 100 ] || return 1
-  # Rows that are too long for one page go on in those after it.
+  # Rows that are too long for one page overflow into the next ones.
   db_more=$(db_numbers 2 $(($1 * db_size + 12)) 2)
   [ "$((db_more))" -le 3 ] || db_more=3
   printf '%s\t' "$1"
   dd if="$db_file" bs="$db_size" skip="$1" count=$((db_more + 1)) 2>/dev/null | base64 -w0
   echo
 }
-# What is below a page of the list of buckets.
+# Prints a page of the bucket tree, and the pages below it.
 db_walk() {
   db_page "$1" || return
   db_at=$(($1 * db_size))
@@ -37,7 +40,7 @@ db_walk() {
       while [ $# -ge 4 ]; do
         if [ "$1" -eq 1 ]; then
           db_root=$(db_numbers 8 $((db_at + $2 + $3)) 8)
-          # The rows of the smallest ones are in the list itself.
+          # The smallest buckets are inline, and have no page of their own.
           [ "$((db_root))" -eq 0 ] || db_page "$((db_root))" || return
         fi
         db_at=$((db_at + 16))
@@ -46,7 +49,7 @@ db_walk() {
     *) return 1 ;;
   esac
 }
-# Where the newer header is, and of which change.
+# Sets $db_header and $db_change to the offset and the transaction ID of the newer header.
 db_newest() {
   db_first=$(db_numbers 8 64 8) db_second=$(db_numbers 8 $((db_size + 64)) 8)
   if [ "$((db_first))" -gt "$((db_second))" ]; then db_header=0 db_change=$((db_first)); else db_header=$db_size db_change=$((db_second)); fi
@@ -67,7 +70,8 @@ database_pages() {
       db_root=$(db_numbers 8 $((db_header + 32)) 8)
       db_walk $((db_root))
     ) || return 0
-    # What a change leaves free is written to by the change after the next one at the earliest.
+    # An unchanged header proves the excerpt consistent: only a later transaction reuses the pages that one
+    # frees.
     db_newest
     [ "$db_change" -ne "$db_seen" ] || { printf '%s\n' "$db_found"; return 0; }
   done

@@ -1,4 +1,5 @@
-# The row `process`, and one for each variable that the process `$pid` was given; none where it cannot be looked at.
+# Prints the row `process`, and a row for each variable of the process `$pid`. Prints none if it is
+# unreadable.
 
 [ "$pid" -eq 0 ] || ! [ -r "/proc/$pid/environ" ] || {
   env_row process '' '' '' ''

@@ -1,10 +1,10 @@
-# Rows of variables: of those that are nobody's business neither name nor value leaves the host, of those that may hold a secret the
-# name alone, of a proxy what is not its user and password.
+# Filters variables on the host. Unrelated ones never leave it, not even by name. Those that may hold a secret
+# are printed without their value, and proxies without user and password.
 
-# Names that etcd, or Go in it, takes notice of, beside ETCD_ and capitals, digits and underscores.
+# Variables that affect etcd or its Go runtime, in addition to ETCD_*.
 env_words='HTTP_PROXY|HTTPS_PROXY|ALL_PROXY|NO_PROXY|http_proxy|https_proxy|all_proxy|no_proxy|GODEBUG|GOGC|GOMAXPROCS|GOMEMLIMIT'
 env_row() { printf 'env\t%s\t%s\t%s\t%s\t%s\n' "$1" "$2" "$3" "$4" "$5"; }
-env_vary() { # KIND FILE LINE NAMED-BY WORD
+env_redacted_row() { # KIND FILE LINE NAMED-BY WORD
   env_kind=$1 env_word=$5 env_name=${5#[\"\']}
   env_name=${env_name%%=*} env_value=${5#*=}
   case $env_name in
@@ -31,6 +31,6 @@ env_all() { # KIND FILE LINE NAMED-BY, one word a line on stdin
       ETCD_*) ;;
       *) case "|$env_words|" in *"|$env_name|"*) ;; *) continue ;; esac ;;
     esac
-    env_vary "$1" "$2" "$3" "$4" "$env_found"
+    env_redacted_row "$1" "$2" "$3" "$4" "$env_found"
   done
 }

@@ -1,4 +1,8 @@
-# Stands at the start of every script. The environment is made by whoever starts it (src/ssh/shell.ts), and its answer is framed there
-# (src/ssh/shell.ts); the umask of a login is what gets through.
+# The start of every script. src/ssh/shell.ts sets the environment and frames the answer, but the login's
+# umask would be inherited.
+#
+# `npm run docs` turns the scripts into sh.json, each with this head and its includes. Comment lines are
+# dropped, because every byte is sent. ShellCheck reads the scripts, and the tests run them under dash and
+# bash.
 set -u
 umask 077

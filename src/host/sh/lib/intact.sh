@@ -1,7 +1,8 @@
-# `intact FOLDER`: whether an unpacked release is as it was checked. Lines of its manifest: NAME SHA256 VERSION SIZE CTIME, with - as the digest of the
-# tools: only etcd is compared with what runs.
+# `intact FOLDER` succeeds if an unpacked release is unchanged since it was verified. Lines of its manifest
+# are NAME SHA256 VERSION SIZE CTIME. The tools have - as their digest: only etcd is compared with a running
+# process.
 
-# Size and change time: the change time cannot be set by hand, and reading 60 MB to hash them is slow.
+# Size and ctime are enough: the ctime cannot be set by hand, and hashing 60 MB is slow.
 intact() {
   [ -f "$1/.manifest" ] || return 1
   found=0

@@ -1,5 +1,5 @@
-# `listens PORT` holds where something listens for TCP on that port of any address here. ss asks for the one socket, as the
-# kernel's table of all connections is long on a large machine; that table is read where there is no ss, or it does not work.
+# `listens PORT` succeeds if something listens on that TCP port, at any address. ss asks the kernel for just
+# that socket. The table of all connections is long on a large machine, and is read only if ss fails.
 
 listens() {
   if heard=$(ss -Htn state listening "sport = :$1" 2>/dev/null); then [ -n "$heard" ]; return; fi

@@ -1,5 +1,5 @@
-# `own_state FOLDER` makes a folder of our own notes, for root alone, and closes it and the one above it, which earlier versions
-# left open to read. Behind private-way.sh.
+# `own_state FOLDER` creates a state folder that only root can read. It also closes an existing one and its
+# parent, which earlier versions left readable. Needs private-way.sh.
 
 own_state() {
   guard "$1"

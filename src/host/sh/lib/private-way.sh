@@ -1,14 +1,20 @@
-# For every script that changes something by its path. A way is private where each directory on it, from / down, is root's own and
-# nobody else may write there, the sticky bit or not: then no name in it can be exchanged by anybody else, neither before a look nor after it, and
-# links are root's own too. Each directory is looked at once it is entered, and only then a name is looked up in it, so that no
-# exchange on the way helps. (Who runs this counts as root: tests are not always run by it.)
+# Path checks for every script that changes files as root.
 #
-# `approach PATH`: enters the folder of PATH, through links; `$last` is its name there, which is no link, or is `.`. `making=yes`: folders
-# that are missing are made. `enter PATH`: enters PATH, which is private itself. Both end with 28 where there is no such folder,
-# and with 29 where the way is not private: `$exposed` is the directory, `$openness` its mode and owner.
-# `guard PATH...`: the script ends with 29 unless each is private as far as it exists.
-# `ahead PATH...`: looks at all directories on these ways with one process, in place of one at each once it is entered. Which is as good: one
-# that is found private then stays so, as does the way to it, or else the way is left at the first one that is not.
+# A path is private if root owns each directory on it, from / down, and nobody else can write there, with or
+# without the sticky bit. Then nobody else can replace a name or a link on it, so no script has to win a race.
+# Each directory is checked after it is entered, and before a name is looked up in it. Directories that belong
+# to etcd are handed over from the inside, and root goes no deeper. (The current user counts as root, because
+# tests do not always run as root.)
+#
+# `approach PATH` enters the parent of PATH, following links. `$last` is then its name there, which is not a
+# link, or `.`. With `making=yes`, missing folders are created.
+# `enter PATH` enters PATH, which must be private too.
+# Both return 28 if a folder is missing, and 29 if the path is not private. `$exposed` is then the directory,
+# and `$openness` its mode and owner.
+#
+# `guard PATH...` exits with 29 unless the existing part of each path is private.
+# `ahead PATH...` checks all directories on these paths in advance, with one process. That is just as safe: a
+# private directory below private ones stays private, and a walk stops at the first one that is not.
 
 making=no private_ways= exposed= openness=
 private() {
@@ -31,7 +37,7 @@ ahead() {
     done
   done
   shift $_given
-  # The slash keeps a blank at the end of a name.
+  # The slash preserves a space at the end of a name.
   _seen=$(stat -c '%u %A %a %n/' -- / "$@" 2>/dev/null) || :
   while read -r _owner _kind _mode _way; do
     _way=${_way%/}
@@ -71,7 +77,7 @@ enter() {
   private
 }
 not_private() {
-  echo "$exposed is $openness: users other than root can write there, and could redirect root's changes" >&2
+  echo "$exposed is $openness: others than root could exchange what root works on in it" >&2
   exit 29
 }
 guard() {

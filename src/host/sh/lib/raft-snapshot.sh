@@ -1,10 +1,10 @@
-# `raft_snapshot DATA` prints `raft`, a tab and the newest raft snapshot of the member with these data, in base64; no octets if it has none yet, and
-# no line if there is no member.
+# `raft_snapshot DATA` prints `raft`, a tab and the newest raft snapshot in that data directory, in base64.
+# The value is empty if there is no snapshot yet. Prints nothing if there is no member.
 
 . lib/coded.sh
 raft_snapshot() {
   [ -d "$1/member/snap" ] || return 0
-  # TERM-INDEX.snap, both of one width: the newest comes last.
+  # The names are TERM-INDEX.snap with fixed widths, so the newest sorts last.
   for _file in "$1"/member/snap/*-*.snap; do :; done
   printf 'raft\t'
   if [ -f "$_file" ]; then coded 262144 "$_file"; else echo; fi

@@ -1,9 +1,11 @@
-# For scripts that start an etcd of their own beside the one that serves: as the service user, after everything else that wants the processor or
-# the disk, and the first to go where memory runs out.
-# `gentle USER` sets the words before such a command, $gently and $as; it fails where there is no way to become that user.
-# What it writes is thrown away, so it does not wait for the disk: by its environment, as a flag that a release does not know ends it (before 3.4.14).
-# `start_scratch SECONDS SAID ETCD FLAG...` starts it for so long at most on a free port of 127.0.0.1, with a file for what it says. Its process is
-# $scratch_etcd, its client URL $url; whether it lives is for its caller to see.
+# Functions that start a temporary etcd next to the real one. It runs as the service user with the lowest CPU
+# and disk priority, and is killed first if memory runs out. Its data is thrown away, so fsync is off. That is
+# set by variable, because releases before 3.4.14 would exit on the unknown flag.
+#
+# `gentle USER` sets the command prefixes $gently and $as. Fails if the host cannot switch to that user.
+# `start_scratch SECONDS LOG ETCD FLAG...` starts etcd for at most SECONDS on a free port of 127.0.0.1, with
+# its output in LOG. Sets $scratch_etcd to its PID and $url to its client URL. The caller must check that it
+# runs.
 
 . lib/listens.sh
 . lib/as-user.sh
@@ -20,7 +22,7 @@ start_scratch() {
     port=$(($(od -An -N2 -tu2 /dev/urandom) % 28000 + 33000))
     ! listens $port || continue
     url=https://127.0.0.1:$port
-    # shellcheck disable=SC2086 # words of their own
+    # shellcheck disable=SC2086 # word splitting is intended
     {
       echo 1000 2>/dev/null >/proc/self/oom_score_adj
       exec env -i PATH="$PATH" ETCD_UNSAFE_NO_FSYNC=true timeout -k 1 "$_seconds" $gently $as "$@" --listen-client-urls="$url" --advertise-client-urls="$url" \
@@ -31,7 +33,7 @@ start_scratch() {
     while ! listens $port && kill -0 $scratch_etcd 2>/dev/null && [ $_waited -lt 500 ]; do _waited=$((_waited + 1)); sleep 0.02; done
     kill -0 $scratch_etcd 2>/dev/null && listens $port && return
     _tries=$((_tries + 1))
-    # Somebody was quicker: another port. It listens before it looks at its data.
+    # Another process may have taken the port. A retry is safe: etcd listens before it touches its data.
     [ $_tries -lt 3 ] && grep -q 'address already in use' "$_said" || return
     wait $scratch_etcd
   done

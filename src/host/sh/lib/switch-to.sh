@@ -1,4 +1,4 @@
-# `switch_to BIN-DIR STORE RELEASE` turns the links in bin-dir into a release of the store; under set -e.
+# `switch_to BIN-DIR STORE RELEASE` points the links in bin-dir at a release in the store. Needs set -e.
 
 switch_to() {
   cd -- "$1"

@@ -1,5 +1,6 @@
-# For scripts that start a program which nobody has vouched for. `unprivileged COMMAND...` runs it as nobody, without a way back to more (as
-# ourselves where we are no root); `nobody_reads PATH` tells whether it can be started so where it lies. util-linux before 2.24 has no setpriv.
+# Functions that run an unverified program. `unprivileged COMMAND...` runs it as the user nobody, who cannot
+# regain privileges, or as the current user if that is not root. `nobody_reads PATH` succeeds if that user can
+# read the file. util-linux before 2.24 has no setpriv.
 
 unprivileged() {
   if [ "$(id -u)" -ne 0 ]; then "$@"
