@@ -116,6 +116,7 @@ describe('planBackup', () => {
       'the tool is missing that reads it back',
       world({}, { hosts: seen.hosts.map((host) => ({ ...host, binaries: {} })) }),
       expect.objectContaining({
+        kind: 'snapshot-tool-missing',
         problem: mentioning('/opt/kube/bin/etcdutl'),
         next: mentioning('deploy', '3.5.30'),
       }),

@@ -3,6 +3,7 @@ import type { HostObserved } from '../../src/cluster/observed-host.js'
 import type { Observed, OfflineData } from '../../src/cluster/observed.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { findingsOf } from './acts.js'
+import { finding, mentioning } from './findings.js'
 import * as w from './world.js'
 
 const [one, two, three] = w.names as [string, string, string]
@@ -37,7 +38,7 @@ describe('force-new-cluster, where data contradict each other,', () => {
     const alone = remains(0, '4', '200', { members: members.slice(0, 1) })
     const others = [remains(1, '3', '120'), remains(2, '3', '120')]
     expect(findingsOf(forced(left(w.hostsOf(stopped, stopped, stopped), alone, ...others)))).toContainEqual(
-      expect.objectContaining({ problem: expect.stringContaining('and 2 of them are a quorum') }),
+      expect.objectContaining({ kind: 'force-not-needed', problem: mentioning('2 of them') }),
     )
     // What an earlier run has begun is gone on with.
     expect(forced(left(w.hostsOf(stopped, lost, lost), alone)).kind).toBe('ready')
@@ -47,7 +48,7 @@ describe('force-new-cluster, where data contradict each other,', () => {
     const unclear = { members: members.slice(0, 1), perhaps: members.slice(1) }
     const all = [0, 1].map((index) => remains(index, '3', '120', unclear))
     expect(findingsOf(forced(left(w.hostsOf(stopped, stopped, lost), ...all)))).toContainEqual(
-      expect.objectContaining({ problem: expect.stringContaining('and 2 of them are a quorum') }),
+      expect.objectContaining({ kind: 'force-not-needed', problem: mentioning('2 of them') }),
     )
   })
 
@@ -56,6 +57,6 @@ describe('force-new-cluster, where data contradict each other,', () => {
     const alone = { members: members.slice(0, 1), perhaps: members.slice(1) }
     const seen = left(w.hostsOf(stopped).slice(0, 1), remains(0, '3', '120', alone))
     const plan = makePlan({ ...desired, force }, seen, { now: w.now })
-    expect(findingsOf(plan).map(({ member }) => member)).toEqual([two, three])
+    expect(findingsOf(plan)).toEqual([two, three].map((name) => finding('member-may-return', name)))
   })
 })

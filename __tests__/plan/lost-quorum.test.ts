@@ -149,9 +149,20 @@ describe('force-new-cluster', () => {
   const foreign = w.but(w.bareHost, {
     foreignEtcd: [{ pid: 9, unit: '', argv: ['etcd', '--listen-peer-urls=https://10.0.0.3:2380'] }],
   })
-  it.each<[string, Observed, Partial<ForceNewCluster>, string, string]>([
-    ['of another cluster', oneIsLeft, { clusterId: 'c0ffee' }, 'confirm', 'names cluster c0ffee'],
-    ['for a member without data', oneIsLeft, { member: two }, two, 'holds no data of that cluster'],
+  const refusals: readonly [string, Observed, Partial<ForceNewCluster>, unknown][] = [
+    [
+      'beside data that cannot be read',
+      left(w.hostsOf(stopped, stopped, lost), remains(0, '3', '9')),
+      {},
+      finding('data-unreadable', two),
+    ],
+    [
+      'of another cluster',
+      oneIsLeft,
+      { clusterId: 'c0ffee' },
+      finding('confirm-mismatch', 'confirm', 'c0ffee'),
+    ],
+    ['for a member without data', oneIsLeft, { member: two }, finding('data-missing', two)],
     [
       'for the one that holds less',
       left(
@@ -162,15 +173,13 @@ describe('force-new-cluster', () => {
         },
       ),
       {},
-      one,
-      `holds less (log up to term 3, index 1; revision 61) than ${two}`,
+      finding('survivor-not-newest', one, 'index 1', two, 'index 2'),
     ],
     [
       'where enough members have their data',
       left(w.hostsOf(stopped, stopped, lost), remains(0, '3', '1'), remains(1, '3', '1')),
       {},
-      `${one}, ${two}`,
-      'still hold their data, and 2 of them are a quorum',
+      finding('force-not-needed', `${one}, ${two}`),
     ],
     [
       'for damaged data',
@@ -180,15 +189,13 @@ describe('force-new-cluster', () => {
         remains(1, '3', '1'),
       ),
       {},
-      one,
-      'damaged (walpb: crc mismatch)',
+      finding('data-damaged', one, 'walpb: crc mismatch'),
     ],
     [
       'where nobody knows who else could come back',
       left(w.hostsOf(stopped, lost, lost), remains(0, '3', '9', { members: [] })),
       {},
-      one,
-      'does not tell who the other members are',
+      finding('member-list-unknown', one),
     ],
     [
       'for a member that takes no flags',
@@ -203,28 +210,32 @@ describe('force-new-cluster', () => {
         remains(0, '3', '9'),
       ),
       {},
-      one,
-      'takes its settings from /etc/etcd.yml alone',
+      finding('config-file', one, '/etc/etcd.yml'),
     ],
     [
       'beside data of another cluster',
       left(w.hostsOf(stopped, stopped, lost), remains(0, '3', '9'), elsewhere),
       {},
-      two,
-      'cluster c0ffee',
+      finding('data-of-other-cluster', two, 'c0ffee'),
     ],
     [
       'beside an etcd of others',
       left(w.hostsOf(waits, lost, foreign), remains(0, '3', '1')),
       {},
-      three,
-      'runs',
+      finding('other-etcd', three, 'pid 9'),
     ],
-  ])('is refused %s', (_, observed, force, member, problem) => {
-    expect(findingsOf(planFor(observed, force))).toContainEqual(
-      expect.objectContaining({ member, problem: expect.stringContaining(problem) }),
-    )
+  ]
+  it.each(refusals)('is refused %s', (_, observed, force, expected) => {
+    expect(findingsOf(planFor(observed, force))).toContainEqual(expected)
   })
+
+  it('words its refusals', () =>
+    expectWording(
+      'force',
+      refusals
+        .flatMap(([, observed, force]) => findingsOf(planFor(observed, force)))
+        .filter(({ kind }) => kind !== 'other-etcd'),
+    ))
 
   it('needs the word of a person that a member is gone whose host nobody can stop', () => {
     const desired = { ...w.desired, members: w.members.slice(0, 2) }
@@ -234,9 +245,10 @@ describe('force-new-cluster', () => {
       makePlan({ ...desired, force: { ...force, gone } }, seen, { now: w.now })
     expect(findingsOf(plan([]))).toEqual([
       {
+        kind: 'member-may-return',
         member: three,
-        problem: 'is a member, and its host is in no line of hosts: it could come back with its data',
-        next: 'add its host to hosts; where it is gone for good, name it in gone-members',
+        problem: 'is a member, and its host is not listed in hosts: it could come back with its data',
+        next: 'add its host to hosts; if it is permanently lost, name it in gone-members',
       },
     ])
     expect(plan([three]).kind).toBe('ready')

@@ -4,8 +4,11 @@ import type { HostObserved } from '../../src/cluster/observed-host.js'
 import type { MemberStatus, Observed } from '../../src/cluster/observed.js'
 import { raftMembersOf } from '../../src/cluster/raft-members.js'
 import { clusterIdOf } from '../../src/etcd/data.js'
+import { memberChange } from '../../src/plan/change/member.js'
+import { judgeTrust } from '../../src/plan/change/trust.js'
 import { planFor } from '../../src/plan/make-plan.js'
 import type { Plan } from '../../src/plan/plan.js'
+import { snapshotsHindered, whileSnapshotsWait } from '../../src/plan/raft-snapshots.js'
 import { findingsOf, readyOf } from './acts.js'
 import { planOf, rows, stopped, toldBy, worldOf } from './members/worlds.js'
 import * as w from './world.js'
@@ -92,6 +95,25 @@ describe('members of etcd 3.6 save raft snapshots', () => {
     expect(toldBy(to('3.7.1')).filter((line) => line.includes('save'))).toEqual([])
   })
 
+  it.each<[string, Observed]>([
+    ['old-members', three([OLD_ALREADY, RIGHT])],
+    ['mixed-minors', three([RIGHT], { version: '3.5.33' })],
+    ['downgrade-enabled', three([RIGHT], { downgradeTo: '3.5.0' })],
+  ])('not with the obstacle %s', (kind, world) => {
+    expect(snapshotsHindered(w.desired, world)?.kind).toBe(kind)
+  })
+
+  it('or are not restarted, if they cannot', () => {
+    const refused = [{ members: w.names, user: 'etcd', reason: 'etcdserver: permission denied' }]
+    const world = { ...three([UNTIL_RESTART]), refused }
+    const desired = { ...w.desired, ...RESTARTS }
+    const context = { trust: judgeTrust(desired, world.hosts), now: w.now }
+    const changes = w.members.map((member) => memberChange(desired, world, member, context))
+    expect(whileSnapshotsWait(desired, world, changes).findings).toMatchObject([
+      { kind: 'raft-snapshots-needed' },
+    ])
+  })
+
   it('later, which is said, while a member is down: that one is started first', () => {
     const world = worldOf(rows, stopped({ clusterId: w.cluster.clusterId, memberId: rows[2]!.id }))
     const hosts = world.hosts.map((host) => ({ ...host, ...UNTIL_RESTART }))
@@ -116,13 +138,13 @@ describe('a downgrade of the cluster', () => {
   it('of somebody else stays, and members save none meanwhile, which is said', () => {
     const plan = planOf(three([BEFORE_CHANGE], TOLD))
     expect(toldBy(plan)).toEqual([])
-    expect(warningsOf(plan)).toContain('the cluster was told to go back to 3.5')
+    expect(warningsOf(plan)).toContain('the cluster has a downgrade to 3.5 enabled')
   })
 
   it('to the version that is asked for is nobody else’s to cancel, whatever we noted', () => {
     const world = three([{ downgradeNote: true }], TOLD)
     const asked = { ...w.desired, release: { ...w.desired.release, version: '3.5.30' } }
     const { plan } = planFor(asked, world, { now: w.now })
-    expect(findingsOf(plan).join()).not.toContain('downgrade cancel')
+    expect(JSON.stringify(findingsOf(plan))).not.toContain('downgrade cancel')
   })
 })

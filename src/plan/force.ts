@@ -2,52 +2,57 @@ import { type Desired, everyoneIn, type ForceNewCluster } from '../cluster/desir
 import { clusterNamed, type Observed } from '../cluster/observed.js'
 import { unitSettings, configFileOf } from '../etcd/settings.js'
 import { blocked } from './blocked.js'
-import { atRest, type Evidence, evidenceOf, hostOf } from './evidence.js'
+import { atRest, type Evidence, evidenceOf, FINDING_KINDS, hostOf } from './evidence.js'
 import { hasMore, isEnough, type Standing, extentOf, standingOf, lostWith } from './lost-quorum.js'
 import { aboutInput, aboutMembers, type Finding, type Plan } from './plan.js'
 import { NOTHING } from './stages/facts.js'
 import { stagesFor } from './stages/planners.js'
 
-/** Why this member may not be the cluster again: another one would be better, or nothing has to be lost. */
+/**
+ * Reports why the cluster must not be rebuilt from the chosen member: it is the wrong cluster, a quorum can
+ * still return, the member cannot be used, or another has newer data.
+ */
 export const survivorFindings = (
   { member, clusterId }: ForceNewCluster,
   standing: Standing,
   { hosts }: Observed,
 ): readonly Finding[] => {
   const { holders, quorum, majorities } = standing
-  const survivor = holders.find((of) => of.member === member)
+  const survivor = holders.find((entry) => entry.member === member)
   const [best] = holders
   if (clusterId !== standing.clusterId) {
     return [
       {
+        kind: 'confirm-mismatch',
         about: aboutInput('confirm'),
-        problem: `names cluster ${clusterId}, and what is left here is of ${clusterNamed(standing.clusterId)}`,
+        problem: `names cluster ${clusterId}, but the data on these hosts belongs to ${clusterNamed(standing.clusterId)}`,
         next: 'check hosts and confirm',
       },
     ]
   }
-  // An earlier run has made it the only one, and did not see it serve: that is gone on with.
+  // An interrupted run may have made it the only member already. This run completes that.
   const isAlone = quorum === 1 && survivor !== undefined
   const others = majorities.find(({ members }) => members.some((name) => name !== member))
   if (others !== undefined || (isEnough(standing) && !isAlone)) {
-    const enough = others ?? { members: holders.map((of) => of.member), quorum }
+    const enough = others ?? { members: holders.map((entry) => entry.member), quorum }
     return [
       {
+        kind: 'force-not-needed',
         about: aboutMembers(...enough.members),
-        problem: `still hold their data, and ${enough.quorum} of them are a quorum: nothing has to be lost`,
-        next: 'take force-new-cluster out and run again; where data are damaged, move them aside on that host first',
+        problem: `still hold their data, and ${enough.quorum} of them are a quorum: the cluster can recover without losing data`,
+        next: 'remove force-new-cluster and run again; if a member has damaged data, move it aside on that host first',
       },
     ]
   }
   if (best === undefined || survivor === undefined) {
-    const damaged = hosts.find((of) => of.member === member)?.damaged
+    const damaged = hosts.find((entry) => entry.member === member)?.damaged
     return [
       {
+        kind: damaged === undefined ? 'data-missing' : 'data-damaged',
         about: aboutMembers(member),
-        problem:
-          damaged === undefined ? 'holds no data of that cluster' : `its data are damaged (${damaged})`,
+        problem: damaged === undefined ? 'holds no data of that cluster' : `its data is damaged (${damaged})`,
         next: best
-          ? `set force-new-cluster to ${best.member}, which holds the most`
+          ? `set force-new-cluster to ${best.member}, which has the most recent data`
           : 'restore a snapshot: see docs/lost-quorum.md',
       },
     ]
@@ -55,19 +60,21 @@ export const survivorFindings = (
   if (survivor.members.length === 0) {
     return [
       {
+        kind: 'member-list-unknown',
         about: aboutMembers(member),
-        problem: 'its database does not tell who the other members are, so nobody knows who could come back',
+        problem: 'its database does not list the other members, so it is unknown which could come back',
         next: 'restore a snapshot: see docs/lost-quorum.md',
       },
     ]
   }
-  const settings = unitSettings(hosts.find((of) => of.member === member)!)
+  const settings = unitSettings(hosts.find((entry) => entry.member === member)!)
   const file = settings && configFileOf(settings)
   if (file !== undefined) {
     return [
       {
+        kind: 'config-file',
         about: aboutMembers(member),
-        problem: `takes its settings from ${file.source} alone, so that it cannot be told to be the only member`,
+        problem: `reads its settings only from ${file.source}, so it would ignore --force-new-cluster`,
         next: 'write them as flags into its unit, or restore a snapshot: see docs/lost-quorum.md',
       },
     ]
@@ -75,20 +82,24 @@ export const survivorFindings = (
   return hasMore(best, survivor)
     ? [
         {
+          kind: 'survivor-not-newest',
           about: aboutMembers(member),
-          problem: `holds less (${extentOf(survivor)}) than ${best.member} (${extentOf(best)})`,
-          next: `set force-new-cluster to ${best.member}; where its data are damaged, move them aside there first`,
+          problem: `holds older data (${extentOf(survivor)}) than ${best.member} (${extentOf(best)})`,
+          next: `set force-new-cluster to ${best.member}; if that member's data is damaged, move it aside there first`,
         },
       ]
     : []
 }
 
-const NEXT: Partial<Record<Evidence['kind'], string>> = {
+const ADVICE: Partial<Record<Evidence['kind'], string>> = {
   unlinked:
-    'take a snapshot of it now (etcdctl snapshot save), as all that it holds ends with its process, and restore that: see docs/lost-quorum.md',
+    'take a snapshot of it now (etcdctl snapshot save), because its data is lost when the process exits, and restore that: see docs/lost-quorum.md',
 }
 
-/** Whoever could come back as a member of the old cluster has to be stopped here, or known to be gone; and nobody else is touched. */
+/**
+ * Reports other members and etcds that make a rebuild unsafe. Every old member must be on a host where it can
+ * be stopped, or be named in `gone-members`. Data of other clusters is never touched.
+ */
 export const otherFindings = (
   desired: Desired,
   observed: Observed,
@@ -96,17 +107,19 @@ export const otherFindings = (
   { missing, unstarted, perhaps, others, unread, answering }: Standing,
 ): readonly Finding[] => [
   ...answering.map((name) => ({
+    kind: 'unlisted-member-answers',
     about: aboutMembers(name),
     problem:
-      'is in no line of hosts, and something answers at its peer address: it is not gone, and may have a quorum with others',
-    next: 'add its host to hosts; where that is something else, stop it there',
+      'is not listed in hosts, and something answers at its peer address: it is not gone, and may have a quorum with others',
+    next: 'add its host to hosts; if something else answers there, stop that',
   })),
   ...unread.map((name) => ({
+    kind: 'data-unreadable',
     about: aboutMembers(name),
-    problem: 'holds data of a member, and nobody can tell how far they go: they may be the newest',
-    next: 'run again; where they are damaged, move them aside on that host first',
+    problem: 'holds data of a member that could not be read, and may be the most recent',
+    next: 'run again; if the data is damaged, move it aside on that host first',
   })),
-  // Nobody can be sure that a member never started: whoever says that it is gone knows.
+  // A member that seems never to have started may have, so the user must confirm that it is gone.
   ...[...missing, ...unstarted, ...perhaps]
     .filter(
       (name) =>
@@ -115,34 +128,39 @@ export const otherFindings = (
         !observed.hosts.some(({ member }) => member === name),
     )
     .map((name) => ({
+      kind: 'member-may-return',
       about: aboutMembers(name),
-      problem: 'is a member, and its host is in no line of hosts: it could come back with its data',
-      next: 'add its host to hosts; where it is gone for good, name it in gone-members',
+      problem: 'is a member, and its host is not listed in hosts: it could come back with its data',
+      next: 'add its host to hosts; if it is permanently lost, name it in gone-members',
     })),
   ...others.map(({ member, of }) => ({
+    kind: 'data-of-other-cluster',
     about: aboutMembers(member),
-    problem: `holds data of another one, ${clusterNamed(of.clusterId)}`,
-    next: 'take its host out of hosts',
+    problem: `holds data of a different cluster, ${clusterNamed(of.clusterId)}`,
+    next: 'leave its host out of hosts',
   })),
   ...everyoneIn(desired).flatMap((member) => {
     const {
       kind,
       says,
-      next = NEXT[kind] ?? 'take its host out of hosts',
+      next = ADVICE[kind] ?? 'leave its host out of hosts',
     } = evidenceOf(desired, observed, member)
     if (hostOf(observed, member).hasMemberData) return []
     const about = aboutMembers(member.name)
-    if (kind === 'foreign' || kind === 'unlinked') return [{ about, problem: says, next }]
+    if (kind === 'foreign' || kind === 'unlinked')
+      return [{ kind: FINDING_KINDS[kind], about, problem: says, next }]
     // Data of the old cluster in another place would come back with the next boot.
     const rest = atRest(desired, observed, member)
-    return rest === undefined ? [] : [{ about, problem: rest.says, next: rest.next ?? next }]
+    return rest === undefined
+      ? []
+      : [{ kind: 'other-etcd', about, problem: rest.says, next: rest.next ?? next }]
   }),
 ]
 
 /**
- * The plan that makes one member the cluster again, where that is asked for and there is no quorum; else undefined. All other hosts are disarmed first:
- * members that come back with their data while that one is off are a quorum of the old cluster, and acknowledge writes that are lost later. What
- * else there is to do, the others' way back among it, is planned once that is done. Pure.
+ * Plans `force-new-cluster`; returns undefined if it is not set, or there is a quorum.
+ * The other hosts are disabled first. Their members could otherwise form a quorum of the old cluster, and
+ * acknowledge writes that are lost later. They rejoin in a later plan of the same run.
  */
 export const planForce = (
   asked: Desired,
@@ -158,7 +176,7 @@ export const planForce = (
   if (findings.length > 0) {
     return {
       desired: asked,
-      plan: blocked(`${force.member} cannot be made the cluster again now`, { findings }),
+      plan: blocked(`the cluster cannot be rebuilt from ${force.member} now`, { findings }),
     }
   }
   const survivor = observed.hosts.find(({ member }) => member === force.member)
@@ -176,10 +194,10 @@ export const planForce = (
         desired,
         observed,
         first: true,
-        force: { survivor: force.member, reason: `it holds the most of what is left (${extent})` },
+        force: { survivor: force.member, reason: `it holds the most recent data (${extent})` },
       }),
-      summary: `${clusterNamed(standing.clusterId)}: make ${force.member} the cluster again, and set aside what the others hold of the old one`,
-      notes: [lostWith(standing.missing), 'the other hosts join it anew, which is planned once that is done'],
+      summary: `${clusterNamed(standing.clusterId)}: rebuild it from ${force.member}, and set aside the data of the other members`,
+      notes: [lostWith(standing.missing), 'the other hosts then rejoin with empty data'],
     },
   }
 }

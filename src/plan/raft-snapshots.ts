@@ -12,21 +12,24 @@ import { aboutMembers, nameOfAbout, type Finding } from './plan.js'
 export { canLoseMembers }
 
 /*
- * After restarts, a member of etcd 3.6 can work with the members from before a change, and acknowledged writes can be lost then. It replays its
- * log from its newest raft snapshot on. If that log holds an older version of the cluster, it saves a snapshot half-way
- * (server/etcdserver/apply/apply.go, ClusterVersionSet), with the members of that point and the member list of now. The next start begins with
- * that one, and rejects the later changes as already done. A raft snapshot of each member from after the last change prevents it.
+ * After restarts, a member of etcd 3.6 can work with the members from before a change, and acknowledged
+ * writes can be lost then. It replays its log from its newest raft snapshot on. If that log holds an older
+ * version of the cluster, it saves a snapshot half-way (server/etcdserver/apply/apply.go, ClusterVersionSet),
+ * with the members of that point and the member list of now. The next start begins with that one, and rejects
+ * the later changes as already done. A raft snapshot of each member from after the last change prevents it.
  */
 
-/** Members that run have to save raft snapshots, before any of them is restarted. */
+/** The need for running members to save raft snapshots before any is restarted. */
 export interface OwedSnapshots {
   /** One clause. */
   readonly reason: string
-  /** Members that would work with old members after their very next restart; empty: it would take two restarts. */
+  /** Members that would work with old members after one restart; empty if it would take two. */
   readonly next: readonly string[]
 }
 
-/** undefined: a restart would lose no change, as far as anybody knows. */
+/**
+ * Returns why members must save raft snapshots; undefined if no restart is known to bring back old members.
+ */
 export const owedSnapshots = ({ hosts, cluster }: Observed): OwedSnapshots | undefined => {
   if (cluster === undefined) return undefined
   const { members, statuses = [] } = cluster
@@ -50,7 +53,9 @@ export const owedSnapshots = ({ hosts, cluster }: Observed): OwedSnapshots | und
     : undefined
 }
 
-/** Would the log of a member that works with the right members be replayed from a point on at which the cluster had others? */
+/**
+ * Checks whether a member that is correct now would replay its log from before the last change of members.
+ */
 const beginsBeforeChange = ({ raftMembers }: HostObserved, cluster: ClusterObserved): boolean => {
   if (worksWithListed(raftMembers, cluster.members) !== 'yes') return false
   const now = raftMembersOf(cluster.members)
@@ -60,10 +65,10 @@ const beginsBeforeChange = ({ raftMembers }: HostObserved, cluster: ClusterObser
     : !areSame(raftMembers.snapshot.raft, now)
 }
 
-/** Why members cannot save raft snapshots now; undefined: they can. */
+/** Returns the first reason why members cannot save raft snapshots now, if any. */
 export const snapshotsHindered = (desired: Desired, observed: Observed): Finding | undefined => {
   const { hosts, cluster } = observed
-  const [refused] = authenticationFindings(observed, 'have members save raft snapshots')
+  const [refused] = authenticationFindings(observed, 'make members save raft snapshots')
   if (refused) return refused
   const { statuses = [], members = [] } = cluster ?? {}
   const silent = members.flatMap((row) => {
@@ -73,49 +78,53 @@ export const snapshotsHindered = (desired: Desired, observed: Observed): Finding
   })
   if (silent.length > 0) {
     return {
+      kind: 'member-down',
       about: aboutMembers(...silent),
-      problem: 'does not answer, and etcd has members save raft snapshots only while all of them are up',
+      problem: 'does not answer, and members can save raft snapshots only while all of them are up',
       next: 'bring it back, then run deploy again',
     }
   }
   const old = hosts.filter(({ raftMembers }) => worksWithListed(raftMembers, members) === 'no')
   if (old.length > 0) {
     return {
+      kind: 'old-members',
       about: aboutMembers(...old.map(({ member }) => member)),
-      problem: 'works with old members already, and would save those',
+      problem: 'works with old members already, and would save them in its raft snapshot',
       next: 'repair that first',
     }
   }
   const others = statuses.filter(({ version }) => !canLoseMembers(version))
   if (others.length > 0) {
     return {
+      kind: 'mixed-minors',
       about: aboutMembers(...others.map(({ member }) => member)),
       problem:
         'does not run etcd 3.6 yet, and members save raft snapshots only if all run the same minor version',
       next: 'finish the upgrade first, without any other change',
     }
   }
-  const to = downgradeIn(cluster)
+  const to = downgradeTarget(cluster)
   return to === undefined
     ? undefined
     : {
+        kind: 'downgrade-enabled',
         about: { kind: 'cluster' },
-        problem: `was told to go back to ${minorOf(to)}, and members save no other raft snapshots until that has ended`,
+        problem: `has a downgrade to ${minorOf(to)} enabled, which must end first`,
         next: 'finish the downgrade, or run etcdctl downgrade cancel',
       }
 }
 
-/** The same with what is owed, as a sentence for people. */
+/** Returns the warning that raft snapshots are needed and cannot be saved. */
 export const hinderedWords = ({ reason }: OwedSnapshots, { about, problem, next }: Finding): string =>
   `${reason}. Members cannot save new raft snapshots now, which would prevent it: ${nameOfAbout(about)} ${problem}; ${next}`
 
-/** X.Y.Z that the cluster was told to go back to; undefined: it was not. */
-const downgradeIn = (cluster: ClusterObserved | undefined): string | undefined =>
+/** Returns the target of an enabled downgrade, X.Y.Z, if there is one. */
+const downgradeTarget = (cluster: ClusterObserved | undefined): string | undefined =>
   cluster?.statuses?.find(({ downgradeTo }) => downgradeTo !== undefined)?.downgradeTo
 
 /**
- * Is a downgrade to X.Y.Z one that an earlier run of ours has left enabled? One without our note was enabled by somebody who means it, and so was
- * one to the very minor version that is asked for now.
+ * Checks whether an earlier run left this downgrade enabled. It counts as the user's if no host has our note,
+ * or if it leads to the requested minor.
  */
 export const isLeftByUs = (
   downgradeTo: string | undefined,
@@ -126,10 +135,13 @@ export const isLeftByUs = (
   minorOf(downgradeTo) !== minorOf(release.version) &&
   hosts.some(({ downgradeNote }) => downgradeNote)
 
-/** What is seen, without a downgrade that an earlier run of ours has left enabled: it is cancelled before anything else is done. */
+/**
+ * Returns the observations without a downgrade that an earlier run left enabled, which is cancelled first.
+ */
 export const withoutOurDowngrade = (desired: Desired, observed: Observed): Observed => {
   const { hosts, cluster } = observed
-  if (cluster?.statuses === undefined || !isLeftByUs(downgradeIn(cluster), desired, hosts)) return observed
+  if (cluster?.statuses === undefined || !isLeftByUs(downgradeTarget(cluster), desired, hosts))
+    return observed
   const statuses = cluster.statuses.map(({ downgradeTo, ...status }) => status)
   return { ...observed, cluster: { ...cluster, statuses } }
 }
@@ -139,17 +151,17 @@ export const snapshotsMustWait = (desired: Desired, observed: Observed): boolean
   owedSnapshots(observed) !== undefined && snapshotsHindered(desired, observed) !== undefined
 
 export interface WhileSnapshotsWait {
-  /** What may be done now. */
+  /** The changes that may be made now. */
   readonly changes: readonly MemberChange[]
-  /** Why no member may be restarted. */
+  /** Reasons why no member may be restarted. */
   readonly findings: readonly Finding[]
   readonly notes: readonly string[]
   readonly warnings: readonly string[]
 }
 
 /**
- * What of these changes may be done if members have to save raft snapshots first and cannot. Those that are down may be started, because that may be
- * what the others wait for.
+ * Limits the changes to those that are safe while raft snapshots are needed and cannot be saved. Members that
+ * are down may be started, because the others may be waiting for them.
  */
 export const whileSnapshotsWait = (
   desired: Desired,
@@ -162,14 +174,17 @@ export const whileSnapshotsWait = (
   if (owed === undefined || hindrance === undefined) return nothing
   const restarted = changes.filter(({ parts }) => parts.size > 0)
   const running = restarted.filter(({ down }) => !down)
-  // The others can be restarted once more without harm, and so can whoever leaves 3.6.
+  // One more restart is harmless for members outside `owed.next`, and for those that leave 3.6.
   const isLost = running.some(({ member }) => owed.next.includes(member.name))
   if (!isLost || !canLoseMembers(desired.release.version)) {
     return { ...nothing, warnings: [hinderedWords(owed, hindrance)] }
   }
   if (running.length === restarted.length) {
     const { about, problem, next } = hindrance
-    return { ...nothing, findings: [{ about, problem: `${problem}; and ${owed.reason}`, next }] }
+    return {
+      ...nothing,
+      findings: [{ kind: 'raft-snapshots-needed', about, problem: `${problem}; and ${owed.reason}`, next }],
+    }
   }
   return {
     ...nothing,

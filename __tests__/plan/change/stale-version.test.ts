@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { planKind } from '../../../src/plan/plan.js'
 import { findingsOf, readyOf } from '../acts.js'
+import { mentioning } from '../findings.js'
 import * as w from '../world.js'
 import { planOf, running } from './worlds.js'
 
@@ -19,9 +20,10 @@ describe('a version that was left behind by an upgrade', () => {
   it('is what a refusal names first where they cannot', () => {
     const plan = planOf(running('3.6.14', '3.6.14', '3.6.14'), to('3.5.33'))
     expect(planKind(plan)).toBe('blocked')
-    expect(findingsOf(plan)[0]?.next).toMatch(
-      /^set version, or the variable that it comes from, to 3\.6\.14, or leave it out; to downgrade anyway: run etcdctl downgrade/,
-    )
+    expect(findingsOf(plan)[0]).toMatchObject({
+      kind: 'release-unreachable',
+      next: mentioning('set version', '3.6.14', 'etcdctl downgrade'),
+    })
   })
 
   it('is none where an upgrade is under way, or taken back', () => {

@@ -55,10 +55,11 @@ describe('members in the databases of 3.5, before the first restart on 3.6', () 
     )
     expect(findingsOf(planOf(withRows(seen, rowsOf(members, incomplete))))).toEqual([
       {
+        kind: 'member-rows-incomplete',
         member: two,
         problem:
-          'is down, and its database does not list all members as they are, so that it would not start on 3.6.14',
-        next: 'deploy 3.5.33 first, which starts it and lets the others complete it, then this version',
+          'is down, and the member list in its database is incomplete, so it would not start on 3.6.14',
+        next: 'deploy 3.5.33 first, which starts it so that the list can be completed; then deploy this version',
       },
     ])
   })
@@ -132,8 +133,9 @@ describe('a snapshot that nothing on its host could read back', () => {
     expect(planKind(plan)).toBe('blocked')
     expect(findingsOf(plan)).toEqual([
       {
+        kind: 'snapshot-tool-missing',
         member: w.names[1],
-        problem: 'there is no /opt/kube/bin/etcdutl, with which a snapshot is read back',
+        problem: 'there is no /opt/kube/bin/etcdutl, which is needed to verify a snapshot',
         next: 'set version to 3.6.14, which installs it, or snapshot to never',
       },
     ])

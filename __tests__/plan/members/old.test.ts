@@ -4,6 +4,7 @@ import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { raftMembersOf } from '../../../src/cluster/raft-members.js'
 import { findingsOf, readyOf } from '../acts.js'
+import { finding, mentioning } from '../findings.js'
 import * as w from '../world.js'
 import { CLUSTER, planOf, rowOf, rows, stopped, toldBy, unstarted, worldOf } from './worlds.js'
 
@@ -65,8 +66,8 @@ describe('a member that works with old members is replaced on its host, and noth
 
   it('where no member is right, as nobody could repair them', () => {
     const plan = planOf(withOld(THREE, 1, 2, 3))
-    expect(plan.summary).toContain('no member works with those in the member list')
-    expect(findingsOf(plan)).toHaveLength(3)
+    expect(plan.summary).toContain('no member works with the current member list')
+    expect(findingsOf(plan)).toEqual(w.names.map((name) => finding('only-old-members', name)))
     expect(findingsOf(plan)[0]?.next).toContain('/var/lib/etcd/member/snap')
   })
 
@@ -77,9 +78,9 @@ describe('a member that works with old members is replaced on its host, and noth
       kind: 'blocked',
       summary: expect.stringContaining('cannot be repaired now'),
     })
-    expect(findingsOf(plan).map(({ problem }) => problem)).toEqual([
-      expect.stringContaining('its service is inactive'),
-      expect.stringContaining('works with old members'),
+    expect(findingsOf(plan)).toMatchObject([
+      { member: three.name, problem: mentioning('inactive') },
+      finding('old-members', two.name),
     ])
   })
 

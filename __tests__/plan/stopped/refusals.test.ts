@@ -4,6 +4,7 @@ import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { planKind } from '../../../src/plan/plan.js'
 import { findingsOf } from '../acts.js'
+import { expectWording, finding, mentioning } from '../findings.js'
 import * as w from '../world.js'
 import { type Build, lost, masked, planOf, remainsOf, stopped, world } from './worlds.js'
 
@@ -13,7 +14,7 @@ const rows = w.cluster.members
 describe('members that are stopped are not started', () => {
   const foreign = { clusterId: 'c0ffee', memberId: 'ab' }
   const data = (more: Partial<HostObserved>): Build => w.but(stopped, more)
-  it.each<[string, Observed, Partial<Desired>, string, string]>([
+  const refusals: readonly [string, Observed, Partial<Desired>, unknown][] = [
     [
       'with data of two clusters',
       {
@@ -21,8 +22,7 @@ describe('members that are stopped are not started', () => {
         remains: [remainsOf(0), remainsOf(1), remainsOf(2, { of: foreign })],
       },
       {},
-      three,
-      'has data of another one, cluster c0ffee',
+      finding('data-of-other-cluster', three, 'c0ffee'),
     ],
     [
       'where others may serve in their place',
@@ -31,8 +31,7 @@ describe('members that are stopped are not started', () => {
         remains: [remainsOf(0, { answering: [rows[2]!.id] }), remainsOf(1)],
       },
       { members: w.members.slice(0, 2) },
-      three,
-      'is not in hosts, and its peer address answers',
+      finding('unlisted-member-answers', three),
     ],
     [
       'where one was made a cluster of its own, and the others are a quorum without it',
@@ -45,8 +44,7 @@ describe('members that are stopped are not started', () => {
         ],
       },
       {},
-      `${two}, ${three}`,
-      `could serve without ${one}, whose newer data does not have them as members`,
+      finding('split-cluster', `${two}, ${three}`, one),
     ],
     [
       'where the others bootstrapped their cluster again without the data of one',
@@ -62,18 +60,21 @@ describe('members that are stopped are not started', () => {
         ],
       },
       {},
-      one,
-      'for most other members it has never started',
+      finding('data-of-unstarted-member', one),
     ],
-    ['by a unit that is masked', world(masked, masked, stopped), {}, one, 'etcd.service is masked'],
+    ['by a unit that is masked', world(masked, masked, stopped), {}, finding('unit-masked', one)],
     [
       'without a unit',
       world(w.butService(stopped, { loadState: 'not-found', unit: undefined }), lost, stopped),
       {},
-      one,
-      'has no etcd.service, so nothing there can start its member',
+      finding('unit-missing', one, 'etcd.service'),
     ],
-    ['without etcd', world(data({ binaries: {} }), lost, stopped), {}, one, 'has no /opt/kube/bin/etcd'],
+    [
+      'without etcd',
+      world(data({ binaries: {} }), lost, stopped),
+      {},
+      finding('binary-missing', one, '/opt/kube/bin/etcd'),
+    ],
     [
       'with a flag that throws the others out',
       world(
@@ -86,23 +87,28 @@ describe('members that are stopped are not started', () => {
         stopped,
       ),
       {},
-      one,
-      'is started with force-new-cluster (--force-new-cluster)',
+      finding('force-flag-left', one, '--force-new-cluster'),
     ],
     [
       'before their disk is mounted',
       world(data({ unmounted: ['/var/lib/etcd'] }), lost, stopped),
       {},
-      one,
-      '/var/lib/etcd is listed in /etc/fstab, but is not mounted',
+      finding('disk-not-mounted', one, '/var/lib/etcd'),
     ],
-  ])('%s', (_, observed, more, member, problem) => {
+  ]
+  it.each(refusals)('%s', (_, observed, more, expected) => {
     const plan = planOf(observed, more)
     expect(plan.summary).toBe('the cluster is stopped, and its members cannot be started now')
-    expect(findingsOf(plan)).toContainEqual(
-      expect.objectContaining({ member, problem: expect.stringContaining(problem) }),
-    )
+    expect(findingsOf(plan)).toContainEqual(expected)
   })
+
+  it('and the reasons are worded', () =>
+    expectWording(
+      'stopped',
+      refusals
+        .flatMap(([, observed, more]) => findingsOf(planOf(observed, more)))
+        .filter(({ kind }) => kind !== 'unit-masked' && kind !== 'disk-not-mounted'),
+    ))
 
   it('where they run as another service: that one is named, and no unit is asked for', () => {
     const runsAsEtcd: Build = (member) =>
@@ -123,10 +129,8 @@ describe('members that are stopped are not started', () => {
       w.names.slice(0, 3).map((member) =>
         expect.objectContaining({
           member,
-          problem: expect.stringMatching(/^runs an etcd at this member\'s address/),
-          next: expect.stringMatching(
-            /^leave it running: it is the member itself; set service-name to etcd, /,
-          ),
+          kind: 'other-etcd',
+          next: mentioning('leave it running', 'service-name to etcd,'),
         }),
       ),
     )
@@ -134,16 +138,14 @@ describe('members that are stopped are not started', () => {
 
   it('by a masked unit once the others serve, and nothing else is said of that', () => {
     const observed = w.world(w.hostsOf(w.runningHost, w.runningHost, masked), { cluster: w.cluster })
-    expect(findingsOf(planOf(observed))).toEqual([
-      expect.objectContaining({ member: three, problem: 'etcd.service is masked' }),
-    ])
+    expect(findingsOf(planOf(observed))).toEqual([finding('unit-masked', three)])
   })
 
   it('where a majority has lost its data: each way out is told', () => {
     const plan = planOf(world(stopped, lost, lost))
     expect(planKind(plan)).toBe('blocked')
-    expect(findingsOf(plan).map(({ problem }) => problem)).toContainEqual(
-      expect.stringContaining('has lost its quorum of 2'),
+    expect(findingsOf(plan)).toContainEqual(
+      finding('option-bring-members-back', 'the cluster', 'quorum of 2'),
     )
   })
 

@@ -13,7 +13,10 @@ import type { HostFinding } from '../space.js'
 import type { MemberChange } from './member.js'
 import { caSummary, restartAll } from './summary.js'
 
-/** May the members go from what they run to the release that is asked for? Where others follow, later.ts judges the flags of all of them. */
+/**
+ * Checks that the members may go from their releases to the requested one. If more releases follow,
+ * `laterFindings` checks the flags instead.
+ */
 export const judgeRelease = (
   desired: Desired,
   { cluster, upgrade }: Observed,
@@ -34,25 +37,28 @@ export const judgeRelease = (
 }
 
 /**
- * What to do where `version` is older than what every member runs, unless that is meant, one clause: another workflow may have upgraded them, and
- * this one still have the release of before. undefined where it is not older.
+ * Returns advice if `version` is older than what every member runs. Another workflow may have upgraded them.
  */
 export const staleVersion = (to: string, runs: readonly string[]): string | undefined =>
   runs.length > 0 && runs.every((version) => isDowngrade([version], to))
     ? `set version, or the variable that it comes from, to ${[...new Set(runs)].join(' or ')}, or leave it out`
     : undefined
 
-/** Why a release cannot be gone to. */
+/** Turns a rejected change of release into a finding about `version`. */
 export const releaseFinding = ({
   reason,
   next,
 }: Extract<UpgradeJudgement, { readonly ok: false }>): Finding => ({
+  kind: 'release-unreachable',
   about: aboutInput('version'),
   problem: reason,
   next,
 })
 
-/** undefined where no member that is restarted runs another version. `minor`: it crosses a minor version upwards. */
+/**
+ * Describes the change of version for the plan; undefined if no restarted member changes its version. `minor`
+ * is true for an upgrade to a later minor.
+ */
 export const upgradeOf = (
   { release }: Desired,
   rolling: readonly MemberChange[],
@@ -77,11 +83,13 @@ export const describeWaypoint = (previous: Desired, target: Target): string => {
   )
 }
 
-/** Those of the legs to come that bring another release. */
+/** Returns the later waypoints that change the release. */
 export const laterReleases = (desired: Desired, later: readonly Desired[]): readonly Desired[] =>
   later.filter(({ release }, index) => release.version !== (later[index - 1] ?? desired).release.version)
 
-/** What the legs to other releases would be refused for, as far as it can be known before anything is changed. */
+/**
+ * Reports what would block the later releases of an upgrade, as far as that is known before the first change.
+ */
 export const laterFindings = (
   desired: Desired,
   later: readonly Desired[],
@@ -91,24 +99,28 @@ export const laterFindings = (
   const between = [desired, ...later.slice(0, -1)]
   return [
     ...archiveFindings(desired, later),
-    ...between.flatMap((leg) => flagFindings(leg, later.at(-1) ?? leg)),
-    ...later.flatMap((leg, index) => hopFindings(between[index] ?? desired, leg, upgrade)),
+    ...between.flatMap((waypoint) => flagFindings(waypoint, later.at(-1) ?? waypoint)),
+    ...later.flatMap((waypoint, index) => hopFindings(between[index] ?? desired, waypoint, upgrade)),
   ]
 }
 
+/** Reports an `archive` without `{version}`, which cannot provide several releases. */
 const archiveFindings = ({ release }: Desired, later: readonly Desired[]): readonly Finding[] => {
   if (release.archive === '' || release.archive.includes('{version}')) return []
-  const versions = [release, ...later.map((leg) => leg.release)].map(({ version }) => version)
+  const versions = [release, ...later.map((waypoint) => waypoint.release)].map(({ version }) => version)
   return [
     {
+      kind: 'archive-has-one-release',
       about: aboutInput('archive'),
-      problem: `holds one release, and the way goes over ${versions.join(', ')}`,
+      problem: `holds one release, but the upgrade needs ${versions.join(', ')}`,
       next: 'put the archives of all of them on the runner, and write {version} where their names differ',
     },
   ]
 }
 
-/** The inputs were held against the last release alone, and these are the others. */
+/**
+ * Reports `etcd-args` that an intermediate release does not know. The inputs were checked only for the last.
+ */
 const flagFindings = ({ etcd, release }: Desired, last: Desired): readonly Finding[] =>
   etcd.args.flatMap((flag) => {
     const why = whyAbsent(release.version, flag)
@@ -116,6 +128,7 @@ const flagFindings = ({ etcd, release }: Desired, last: Desired): readonly Findi
       ? []
       : [
           {
+            kind: 'flag-unknown-to-release',
             about: aboutInput('etcd-args'),
             problem: `on the way to ${last.release.version}, --${flag.name} ${why}`,
             next: `leave it out, and set it once all members run ${last.release.version}`,
@@ -123,36 +136,38 @@ const flagFindings = ({ etcd, release }: Desired, last: Desired): readonly Findi
         ]
   })
 
+/** Checks the upgrade rules between two consecutive waypoints. */
 const hopFindings = (
   before: Desired,
-  leg: Desired,
+  waypoint: Desired,
   { authentication, v2 = [] }: UpgradeFacts = {},
 ): readonly Finding[] => {
   const judgement = judgeUpgrade({
-    from: leg.members.map(({ name }) => ({ member: name, version: before.release.version })),
-    to: leg.release.version,
+    from: waypoint.members.map(({ name }) => ({ member: name, version: before.release.version })),
+    to: waypoint.release.version,
     flags: [],
-    // What is in the log alone is gone from it by then: each leg has its members write a new raft snapshot.
+    // v2 data that is only in the log is gone by then, because each step writes a new raft snapshot.
     facts: { ...(authentication === undefined ? {} : { authentication }), v2: v2.filter(isInStore) },
   })
   return judgement.ok ? [] : [releaseFinding(judgement)]
 }
 
-/** What to know of a leg that others follow. */
+/** Returns a note if `--snapshot-count` is lowered until the next release. */
 export const wayNotes = (desired: Desired, later: readonly Desired[]): readonly string[] => {
   const countOf = ({ etcd }: Desired) => etcd.args.find(({ name }) => name === 'snapshot-count')?.value
   const [next] = later
   return next === undefined || countOf(desired) === countOf(next)
     ? []
     : [
-        `until the next leg members write a raft snapshot every ${countOf(desired)} entries (--snapshot-count), as ${next.release.version} ` +
-          'does not start on what older releases may have left in the log',
+        `until the next step, members write a raft snapshot every ${countOf(desired)} entries (--snapshot-count), because ${next.release.version} ` +
+          'does not start with entries that older releases may have left in the log',
       ]
 }
 
 /**
- * Members of 3.5 whose database lists others than the member list does, or could not be read, where 3.6 or later is asked for. Such a one does not start
- * there ("too many learner members in cluster"), or takes others for members that were never up (etcd issue 19557).
+ * Returns the 3.5 members whose stored member list is wrong or unreadable, if 3.6 or later is requested. They
+ * would not start there ("too many learner members in cluster"), or would treat others as never started (etcd
+ * issue 19557).
  */
 export const incompleteRows = (
   { release }: Pick<Desired, 'release'>,
@@ -162,26 +177,26 @@ export const incompleteRows = (
     ? []
     : (upgrade?.rows ?? []).filter(({ rows }) => !sameMembers(rows, cluster.members))
 
-/** The oldest release that a member serves, X.Y.Z; empty where none tells. */
+/** Returns the oldest version that a member reports, X.Y.Z; empty if none answers. */
 export const servedLowest = ({ cluster }: Pick<Observed, 'cluster'>): string =>
   lowestVersion((cluster?.statuses ?? []).map(({ version }) => version))
 
-/** Why such a member may not be started on 3.6: it is down, so that nothing can be written to its database. It may have failed at just that. */
+/** Reports members of `incompleteRows` that are down, so that their database cannot be completed. */
 export const rowsFindings = (
   desired: Pick<Desired, 'release'>,
   observed: Pick<Observed, 'cluster' | 'upgrade'>,
 ): readonly Finding[] =>
   incompleteRows(desired, observed)
-    .filter(({ member }) => observed.cluster?.statuses?.some((of) => of.member === member) === false)
+    .filter(({ member }) => observed.cluster?.statuses?.some((status) => status.member === member) === false)
     .map(({ member }) => ({
+      kind: 'member-rows-incomplete',
       about: aboutMembers(member),
-      problem: `is down, and its database does not list all members as they are, so that it would not start on ${desired.release.version}`,
-      next: `deploy ${servedLowest(observed)} first, which starts it and lets the others complete it, then this version`,
+      problem: `is down, and the member list in its database is incomplete, so it would not start on ${desired.release.version}`,
+      next: `deploy ${servedLowest(observed)} first, which starts it so that the list can be completed; then deploy this version`,
     }))
 
 /**
- * A snapshot counts only once it was read back. The tool for that comes with the release; where none is asked for, nothing is
- * installed, and it has to be there already.
+ * Reports a host without the tool that verifies snapshots, if no release is installed that would bring it.
  */
 export const snapshotToolFindings = (
   { release, layout }: Pick<Desired, 'release' | 'layout'>,
@@ -193,7 +208,8 @@ export const snapshotToolFindings = (
     ? []
     : [
         {
-          problem: `there is no ${toolPath(layout, tool)}, with which a snapshot is read back`,
+          kind: 'snapshot-tool-missing',
+          problem: `there is no ${toolPath(layout, tool)}, which is needed to verify a snapshot`,
           next,
         },
       ]

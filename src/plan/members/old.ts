@@ -12,8 +12,8 @@ import { planMembers } from './plan-members.js'
 import { type Joining, seatOf, type MembershipChange } from './seats.js'
 
 /**
- * Members that work with others than those in the member list, which a fault of etcd 3.6 brings about. Two majorities are possible as long as there
- * is one, each of which takes writes that the other one never gets.
+ * Returns the members whose raft works with other members than the member list has, a fault of etcd 3.6.
+ * While there is one, two majorities are possible, and each accepts writes that the other never gets.
  */
 export const oldMembersIn = ({ cluster, hosts }: Observed): readonly AtOdds[] =>
   cluster === undefined
@@ -23,14 +23,15 @@ export const oldMembersIn = ({ cluster, hosts }: Observed): readonly AtOdds[] =>
         return found && found.works === 'no' ? [found] : []
       })
 
-/** One that was removed has others than the list, and ends by itself. */
+/**
+ * Checks that the host's member was not removed. A removed one differs from the list, and exits by itself.
+ */
 const isListed = ({ dataOf }: HostObserved, { members }: ClusterObserved): boolean =>
   dataOf === undefined || members.some(({ id }) => id === dataOf.memberId)
 
 /**
- * The plan that repairs a member which works with old members, and does nothing else: it is replaced on its host by one that begins with the log of a
- * right leader. No restart of it would help. More of them follow one by one, as what else there is to do follows once there is none. undefined where
- * there is none. Pure.
+ * Plans to replace one member that works with old members, and nothing else; undefined if there is none. A
+ * restart would not help: the new member on that host gets its log from a correct leader.
  */
 export const planRepair = (
   asked: Desired,
@@ -44,85 +45,96 @@ export const planRepair = (
     return undefined
   const { leaving, prune, ...desired } = inOldPlaces(asked, movedIn(asked, observed))
   const everyone = everyoneIn({ ...desired, ...(leaving && { leaving }) })
-  const there = everyone.filter(({ peerUrl }) => listedAt(cluster, peerUrl) !== undefined)
+  const listed = everyone.filter(({ peerUrl }) => listedAt(cluster, peerUrl) !== undefined)
   const isOld = ({ name }: Member): boolean => old.some(({ member }) => member === name)
-  const right = there.filter((member) => !isOld(member) && canLead(cluster, member))
-  if (right.length === 0) {
-    return { plan: blocked(NONE_RIGHT, { findings: noneRight(desired, old) }), desired: asked }
+  const correct = listed.filter((member) => !isOld(member) && hasStatus(cluster, member))
+  if (correct.length === 0) {
+    return { plan: blocked(ALL_AFFECTED, { findings: manualRepairFindings(desired, old) }), desired: asked }
   }
-  const begun = begunIn(desired, observed, everyone)
-  const joining = begun ?? repairOf(cluster, there.find(isOld)!, old)
-  const staying = there
+  const begun = unfinishedRepair(desired, observed, everyone)
+  const joining = begun ?? replacementFor(cluster, listed.find(isOld)!, old)
+  const staying = listed
     .filter(({ name }) => name !== joining.member.name)
     // The first of them gives the snapshot.
-    .sort((one, other) => Number(right.includes(other)) - Number(right.includes(one)))
+    .sort((one, other) => Number(correct.includes(other)) - Number(correct.includes(one)))
   const members = everyone.filter((member) => staying.includes(member) || member.name === joining.member.name)
   const known = everyone.map(({ peerUrl }) => listedAt(cluster, peerUrl)?.id)
-  const seats: MembershipChange = {
+  const change: MembershipChange = {
     staying,
     joining: [joining],
     going: [],
-    findings: cluster.members.filter(({ id }) => !known.includes(id)).map(strangerFinding),
+    findings: cluster.members.filter(({ id }) => !known.includes(id)).map(notInHostsFinding),
   }
-  const planned = planMembers({ ...desired, members }, observed, seats, now)
+  const planned = planMembers({ ...desired, members }, observed, change, now)
   if (planned.plan.kind === 'blocked') {
     const others = old.map(({ member, says }) => ({
+      kind: 'old-members',
       about: aboutMembers(member),
       problem: says,
-      next: WAITS,
+      next: WAIT_ADVICE,
     }))
     const findings = [...(planned.plan.findings ?? []), ...others]
-    return { plan: { ...planned.plan, summary: CANNOT, findings }, desired: asked }
+    return { plan: { ...planned.plan, summary: CANNOT_REPAIR, findings }, desired: asked }
   }
-  const rest = old.length > 1 || begun ? 'other members that need it follow, and what' : 'what'
+  const rest = old.length > 1 || begun ? '; other affected members are repaired next' : ''
   return {
     ...planned,
     plan: {
       ...planned.plan,
       summary: `${clusterNamed(cluster.clusterId)}: replace ${joining.member.name}, which ${begun ? 'an earlier run began to repair' : 'works with old members'}`,
       notes: [
-        `no restart would repair it; nothing else is changed until all members work with those in the member list: ${rest} else differs is planned after that`,
+        `a restart would not repair it; nothing else is changed until all members work with the current member list${rest}`,
       ],
     },
   }
 }
 
-const CANNOT = 'a member works with old members, and cannot be repaired now'
-const NONE_RIGHT = 'no member works with those in the member list, so none can repair the others'
-const WAITS =
-  'deploy repairs it once nothing else is named here; until then restart, add and remove no member'
+const CANNOT_REPAIR = 'a member works with old members, and cannot be repaired now'
+const ALL_AFFECTED = 'no member works with the current member list, so none can repair the others'
+const WAIT_ADVICE =
+  'deploy repairs it once the other problems are fixed; until then do not restart, add or remove any member'
 
-const canLead = ({ statuses = [] }: ClusterObserved, { name }: Member): boolean =>
+/** Checks whether the member answers. */
+const hasStatus = ({ statuses = [] }: ClusterObserved, { name }: Member): boolean =>
   statuses.some(({ member }) => member === name)
 
-/** A host whose member an earlier run has taken out of the list, and not brought back yet. */
-const begunIn = (desired: Desired, observed: Observed, everyone: readonly Member[]): Joining | undefined => {
-  const seats = everyone.map((member) => seatOf(desired, observed, observed.cluster!, member))
-  return seats.find(
-    (seat) => typeof seat === 'object' && (seat.added !== undefined || seat.instead?.listed === false),
+/** Finds a member that an earlier run removed from the list, and has not brought back as a voter yet. */
+const unfinishedRepair = (
+  desired: Desired,
+  observed: Observed,
+  everyone: readonly Member[],
+): Joining | undefined => {
+  const roles = everyone.map((member) => seatOf(desired, observed, observed.cluster!, member))
+  return roles.find(
+    (role) => typeof role === 'object' && (role.added !== undefined || role.instead?.listed === false),
   ) as Joining | undefined
 }
 
-const repairOf = (cluster: ClusterObserved, member: Member, old: readonly AtOdds[]): Joining => {
+/** Describes the replacement of an affected member on its own host. */
+const replacementFor = (cluster: ClusterObserved, member: Member, old: readonly AtOdds[]): Joining => {
   const { id, isLearner } = listedAt(cluster, member.peerUrl)!
   return {
     member,
-    reason: `it ${old.find((of) => of.member === member.name)!.says}`,
+    reason: `it ${old.find((entry) => entry.member === member.name)!.says}`,
     instead: { id, listed: true, votes: !isLearner, serves: true },
   }
 }
 
-const strangerFinding = (row: MemberListed): Finding => ({
+/** Returns the finding for a listed member that cannot be checked, because it is not in `hosts`. */
+const notInHostsFinding = (row: MemberListed): Finding => ({
+  kind: 'not-in-hosts',
   about: { kind: 'listed', row },
-  problem: 'is in the member list but not in hosts, and all members are looked at while one is repaired',
-  next: `add its host to hosts; where that is gone for good, run etcdctl member remove ${row.id}`,
+  problem: 'is in the member list but not in hosts, and a repair must check all members',
+  next: `add its host to hosts; if that host is permanently lost, run etcdctl member remove ${row.id}`,
 })
 
-const noneRight = (
+/** Explains how to repair one member by hand, if no correct member answers. */
+const manualRepairFindings = (
   { layout: { dataDir, serviceName } }: Desired,
   old: readonly AtOdds[],
 ): readonly Finding[] =>
   old.map(({ member, says }) => ({
+    kind: 'only-old-members',
     about: aboutMembers(member),
     problem: says,
     next:

@@ -16,41 +16,42 @@ import { unsafeFindings } from '../stopped.js'
 import type { Moved } from './moved.js'
 
 /**
- * Members that are stopped, are to have another address or port than their units say, and of whom one is enough for the quorum to come back. Their hosts may have
- * lost the old address, so that they cannot be started there; or a run has stopped them to move them, and did not finish. None where there is a quorum.
+ * Returns stopped members that must get another address or port, if starting one restores a lost quorum.
+ * Their hosts may have lost the old address, or a move was interrupted.
  */
 export const waitingElsewhere = (desired: Desired, observed: Observed): readonly Moved[] => {
   const standing = observed.cluster === undefined ? standingOf(desired, observed) : undefined
   if (standing === undefined || !isEnough(standing)) return []
-  // Whoever is not to be started where it was is not to be started anywhere else.
+  // A member that must not start at its old address must not start at a new one either.
   const isOther = refusalOfOtherCluster(desired, { cluster: { clusterId: standing.clusterId, members: [] } })
   if (isOther !== undefined || unsafeFindings(standing, observed).length > 0) return []
   if (desired.etcd.clusterState === 'new') return []
   const { holders, quorum } = standing
-  const runs = holders.filter((of) => hostOf(observed, { name: of.member }).process !== undefined)
+  const runs = holders.filter((entry) => hostOf(observed, { name: entry.member }).process !== undefined)
   if (runs.length + 1 < quorum) return []
   return desired.members.flatMap((member) => {
-    const remains = holders.find((of) => of.member === member.name)
+    const remains = holders.find((entry) => entry.member === member.name)
     const host = hostOf(observed, member)
     const settings = host.process === undefined ? unitSettings(host) : undefined
-    if (remains === undefined || settings === undefined || listensWhere(settings, member)) return []
+    if (remains === undefined || settings === undefined || listensAtRequestedUrls(settings, member)) return []
     const { memberId: id } = remains.of
-    // Whoever has the newest data knows best where it is listed.
-    const row = holders.flatMap(({ members }) => members).find((of) => of.id === id)
+    // The newest data has the best member list.
+    const row = holders.flatMap(({ members }) => members).find((entry) => entry.id === id)
     return [{ member, row: row ?? { ...UNLISTED, id, name: member.name }, up: false }]
   })
 }
 
 const UNLISTED = { peerUrls: [], clientUrls: [], isLearner: false } as const
 
-const listensWhere = (
+/** Checks whether the settings have the member's requested peer and client URL. */
+const listensAtRequestedUrls = (
   settings: NonNullable<ReturnType<typeof unitSettings>>,
   { peerUrl, clientUrl }: Member,
 ): boolean => listensAt(settings, peerUrl) && listensAt(settings, clientUrl, 'client')
 
 /**
- * The plan that starts a member where it is to be, on new files, so that there is a quorum again. Its release and all other members stay as they are: what else there
- * is to do is planned once the cluster serves. undefined where there is no such member, or more than that is in the way. Pure.
+ * Plans to start one member at its new address, to restore the quorum. Its release and all other members are
+ * unchanged. Returns undefined if there is no such member, or it has other problems.
  */
 export const planStartElsewhere = (asked: Desired, observed: Observed, now: Date): Plan | undefined => {
   const [first] = waitingElsewhere(asked, observed)
