@@ -64,7 +64,7 @@ describe('a majority that lost its disks and founded an empty cluster with the i
     await cluster.onAll('systemctl stop etcd')
     const failure = await refusedAlike(cluster, VERSION)
     expect(failure).toContain(
-      `- ${cluster.name(1)}: has data, and for most other members it has never started`,
+      `- ${cluster.name(1)}: has data, but according to most other members it has never started`,
     )
   })
 

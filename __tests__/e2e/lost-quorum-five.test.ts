@@ -43,7 +43,7 @@ describe('a cluster of five of which two are left', () => {
       new RegExp(`${cluster.name(2)}: holds less \\(log up to .* than ${cluster.name(1)} \\(log up to`),
     )
     const unnamed = await refused({ 'gone-members': cluster.name(4) })
-    expect(unnamed).toContain(`${cluster.name(5)}: is a member, and its host is in no line of hosts`)
+    expect(unnamed).toContain(`${cluster.name(5)}: is a member, and its host is not listed in hosts`)
     expect(unnamed).not.toContain(`${cluster.name(4)}: is a member`)
   })
 

@@ -50,7 +50,9 @@ describe('a cluster whose quorum is lost for good', () => {
       (await cluster.go(VERSION, { 'force-new-cluster': cluster.name(member), confirm })).outputs[
         'failure'
       ] ?? ''
-    expect(await force(2, id)).toContain(`set force-new-cluster to ${cluster.name(1)}, which holds the most`)
+    expect(await force(2, id)).toContain(
+      `set force-new-cluster to ${cluster.name(1)}, which has the most recent data`,
+    )
     expect(await force(1, 'c0ffee')).toContain('confirm: names cluster c0ffee')
   })
 

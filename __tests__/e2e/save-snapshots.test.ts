@@ -119,9 +119,7 @@ describe.skipIf(missing.length > 0)('raft snapshots of etcd 3.6, with authentica
     await removeByHand(2)
     const waits = await cluster.go(VERSION, hosts(1))
     passed(waits)
-    expect(waits.log).toContain(
-      'was told to go back to 3.5, and members save no other raft snapshots until that has ended',
-    )
+    expect(waits.log).toContain('has a downgrade to 3.5 enabled, which must end first')
     expect(await downgrade()).toBe('3.5.0')
 
     await on('downgrade cancel')

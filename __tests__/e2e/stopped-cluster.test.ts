@@ -106,7 +106,9 @@ describe('three members that are stopped', () => {
         'timeout 60 sh -c "until ls /var/lib/etcd/member/wal/*.wal; do sleep 0.2; done" 2>/dev/null; kill $!; wait',
     )
     const { failure } = await refused(cluster.lab, await cluster.inputs(VERSION), cluster.hosts)
-    expect(failure).toMatch(new RegExp(`${cluster.name(3)}: has data of another one, cluster [0-9a-f]+, and`))
+    expect(failure).toMatch(
+      new RegExp(`${cluster.name(3)}: has data of a different cluster, cluster [0-9a-f]+, and`),
+    )
     await cluster.lab.on(3, 'rm -r /var/lib/etcd/member; mv /root/own /var/lib/etcd/member')
     passed(await cluster.go(VERSION))
     await expectBack(id)

@@ -48,7 +48,7 @@ describe('a stopped cluster that has grown on an old 3.5', () => {
     const failure = await refusal(cluster, OLD_ROWS, { ...force, hosts: cluster.addresses[0]! })
     for (const address of cluster.addresses.slice(1)) {
       expect(failure).toContain(
-        `${address}: is a member, and its host is in no line of hosts: it could come back with its data`,
+        `${address}: is a member, and its host is not listed in hosts: it could come back with its data`,
       )
     }
   })

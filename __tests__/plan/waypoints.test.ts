@@ -165,7 +165,7 @@ describe('the plan of a way', () => {
       'an archive of one release',
       to('3.6.14', { release: { ...w.desired.release, archive: 'etcd-{arch}.tar.gz' } }),
       {},
-      /holds one release, and the way goes over 3\.5\.33, 3\.6\.14.*write \{version\}/,
+      /holds one release, but the upgrade needs 3\.5\.33, 3\.6\.14.*write \{version\}/,
     ],
   ])('is refused before anything is changed for %s', (_, desired, more, said) => {
     expect(findingsOf(desired, { ...all('3.4.23'), ...more })).toMatch(said)
