@@ -55,7 +55,7 @@ const READS = [
   'readPublicFile',
   'readRaftNow',
   'readRaftSnapshot',
-  'readRemains',
+  'readDataExcerpts',
   'readRunning',
   'rejectedConnections',
   'restoreScratch',
@@ -64,7 +64,7 @@ const READS = [
   'serviceStatus',
   'syncTimes',
   'tryFlags',
-  'v2Keys',
+  'checkV2Keys',
 ]
 /** The lock, which goes with the connection, and a line in the journal for what was done. */
 const MARKS = ['audit', 'holdLock']
