@@ -28,7 +28,7 @@ const anyBinary: fc.Arbitrary<BinaryFact | undefined> = fc.option(
   { nil: undefined, freq: 8 },
 )
 
-/** A member whose release is what it is: files exchanged, tools missing or other ones, units changed, down or not. */
+/** A member in any state: binaries replaced, tools missing or different, unit changed, up or down. */
 const anyMember = (index: number): fc.Arbitrary<HostObserved> => {
   const host = w.runningHost(w.members[index]!)
   return fc

@@ -25,7 +25,7 @@ const OLD_ALREADY = { raftMembers: { snapshot: { raft: OLD, listed: NOW }, now: 
 const ALL = 'save-snapshots: 1 2 3'
 const RESTARTS: Partial<Desired> = { etcd: { ...w.desired.etcd, args: [{ name: 'max-wals', value: '9' }] } }
 
-/** Three members that serve, with more known of their hosts, one after the other, and of the status of each. */
+/** Three serving members, with extra facts for each host and for all statuses. */
 const three = (
   [first = {}, second = first, third = second]: readonly Partial<HostObserved>[],
   status: Partial<MemberStatus> = {},

@@ -32,7 +32,7 @@ const shared = await issueForMembers({
   now: w.now,
 })
 
-/** A host as the document's playbook leaves it: root's, one certificate for all, a key that others may read. */
+/** A host as the document's playbook leaves it: run by root, one shared certificate, a readable key. */
 const made =
   (index: number) =>
   (host: HostObserved): Partial<HostObserved> => {

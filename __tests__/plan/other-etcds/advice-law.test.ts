@@ -7,7 +7,7 @@ import { findingsOf } from '../acts.js'
 import * as w from '../world.js'
 import { FOUND } from './cases.js'
 
-/** What ends an etcd, or takes its data or its place in the cluster away; what is only forbidden is no advice. */
+/** Words that stop an etcd, or remove its data or membership. `advises` drops prohibitions first. */
 const DESTROYS =
   /\b(?:stop(?!ped)|kill|remove|delete|rm|wipe|erase|purge|empty (?:it|the)|move (?:it|the|them|aside)|rename|set aside|mask|disable|member (?:remove|add)|start anew)\b/i
 const advises = (next: string): string => next.replace(/\bdo not (?:stop|remove|delete)\b/g, '')

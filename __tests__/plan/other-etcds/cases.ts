@@ -51,7 +51,7 @@ const STATIC_POD: DormantEtcdFact = {
 export interface FoundCase {
   readonly name: string
   readonly found: Found
-  /** Facts that the finding names on an otherwise bare host of 10.0.0.1; undefined if it does not conflict. */
+  /** Facts that the finding names on the bare host 10.0.0.1; undefined if it does not conflict. */
   readonly facts: readonly string[] | undefined
   /** Something of it runs, or has its data open. */
   readonly lives: boolean
