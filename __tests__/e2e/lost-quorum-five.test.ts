@@ -40,7 +40,7 @@ describe('a cluster of five of which two are left', () => {
     const refused = async (more: Readonly<Record<string, string>>): Promise<string> =>
       (await run({ ...inputs, ...more }, cluster.options)).outputs['failure'] ?? ''
     expect(await refused({ 'force-new-cluster': cluster.name(2) })).toMatch(
-      new RegExp(`${cluster.name(2)}: holds less \\(log up to .* than ${cluster.name(1)} \\(log up to`),
+      new RegExp(`${cluster.name(2)}: holds older data \\(log up to .* than ${cluster.name(1)} \\(log up to`),
     )
     const unnamed = await refused({ 'gone-members': cluster.name(4) })
     expect(unnamed).toContain(`${cluster.name(5)}: is a member, and its host is not listed in hosts`)
