@@ -5,11 +5,11 @@ import { afterEach, describe, expect, it, vi } from 'vitest'
 import {
   type Canary,
   type CanaryOptions,
-  gapNow,
+  currentFigures,
   newGaps,
   newTurn,
   startCanary,
-  turnNow,
+  longestGapInTurn,
   writeAcknowledged,
   writeFailed,
   type WriteGaps,
@@ -218,7 +218,7 @@ describe('write gaps', () => {
     fc.assert(
       fc.property(events, fc.integer({ min: 0, max: 5000 }), (list, openMs) => {
         const { gaps, now, times } = played(list)
-        expect(gapNow(gaps, now + openMs).longestMs).toBe(widest([...times, now + openMs]))
+        expect(currentFigures(gaps, now + openMs).longestMs).toBe(widest([...times, now + openMs]))
       }),
     )
   })
@@ -228,7 +228,7 @@ describe('write gaps', () => {
       fc.property(events, (list) => {
         const { gaps, now } = played(list)
         const count = (kind: Event['kind']): number => list.filter((event) => event.kind === kind).length
-        expect(gapNow(gaps, now).failed).toBe(count('failed'))
+        expect(currentFigures(gaps, now).failed).toBe(count('failed'))
       }),
     )
   })
@@ -238,8 +238,8 @@ describe('write gaps', () => {
       fc.property(events, events, (before, after) => {
         const early = played(before)
         const late = played([...before, ...after])
-        expect(gapNow(late.gaps, late.now).longestMs).toBeGreaterThanOrEqual(
-          gapNow(early.gaps, early.now).longestMs,
+        expect(currentFigures(late.gaps, late.now).longestMs).toBeGreaterThanOrEqual(
+          currentFigures(early.gaps, early.now).longestMs,
         )
       }),
     )
@@ -247,15 +247,15 @@ describe('write gaps', () => {
 
   it('failed writes do not end a gap', () => {
     const gaps = writeFailed(writeAcknowledged(newGaps(0), 10))
-    expect(gapNow(gaps, 510)).toEqual({ longestMs: 500, failed: 1 })
+    expect(currentFigures(gaps, 510)).toEqual({ longestMs: 500, failed: 1 })
   })
 
   it('counts the longest gap of a turn apart, with one that is open when the turn begins or ends', () => {
     let gaps = writeAcknowledged(writeAcknowledged(newGaps(0), 500), 600)
-    expect(turnNow(gaps, 650)).toBe(500)
+    expect(longestGapInTurn(gaps, 650)).toBe(500)
     gaps = writeAcknowledged(newTurn(gaps), 900)
-    expect(turnNow(gaps, 950)).toBe(300)
-    expect(turnNow(gaps, 1400)).toBe(500)
-    expect(gapNow(gaps, 950).longestMs).toBe(500)
+    expect(longestGapInTurn(gaps, 950)).toBe(300)
+    expect(longestGapInTurn(gaps, 1400)).toBe(500)
+    expect(currentFigures(gaps, 950).longestMs).toBe(500)
   })
 })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { renewalTask, rollTask, settlingTask } from '../../src/apply/context.js'
+import { renewalTask, rollTask, leftoversTask } from '../../src/apply/context.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import type { Stage } from '../../src/plan/stage.js'
 import { changed } from '../plan/change/worlds.js'
@@ -34,8 +34,11 @@ describe('the task of a roll', () => {
   it('expects no quorum where new certificates are to bring it', () => {
     const items = [{ member: first, reason: '' }]
     const actWith = (...kinds: readonly ('certificates' | 'verify')[]) =>
-      settlingTask({ desired: w.desired, observed, plan: { stages: kinds.map((kind) => ({ kind, items })) } })
-        .act
+      leftoversTask({
+        desired: w.desired,
+        observed,
+        plan: { stages: kinds.map((kind) => ({ kind, items })) },
+      }).act
     expect([actWith('certificates'), actWith('certificates', 'verify')]).toEqual(['renew', undefined])
   })
 })

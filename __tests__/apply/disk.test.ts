@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { askDisk } from '../../src/apply/disk.js'
+import { startDiskCheck } from '../../src/apply/disk.js'
 import { hostsThat } from './context.fixture.js'
 
 /** What dd says of a hundred writes; `slow` of them take 30 ms. */
@@ -14,7 +14,7 @@ const ask = async (maxFsyncMs: number | undefined, ...answers: readonly string[]
   const left = [...answers]
   const { context, said, ran } = hostsThat(() => ({ stdout: left.shift() ?? '' }))
   const desired = { ...context.desired, ...(maxFsyncMs === undefined ? {} : { maxFsyncMs }) }
-  const told = askDisk({ ...context, desired }, context.hosts[0]!)
+  const told = startDiskCheck({ ...context, desired }, context.hosts[0]!)
   const failure = await told().then(
     () => '',
     (error: Error) => error.message,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { orNothingStaged } from '../../src/apply/carry-out.js'
+import { clearStagedOnFailure } from '../../src/apply/carry-out.js'
 import type { HostSession } from '../../src/ssh/port.js'
 import { desired, names } from '../plan/world.js'
 
@@ -28,13 +28,13 @@ const reason = new Error('the run was cancelled')
 describe('what is staged', () => {
   it('stays where all of it came to its end', async () => {
     const { ran, steady } = sessions()
-    await orNothingStaged({ desired, steady, signal }, () => Promise.resolve())
+    await clearStagedOnFailure({ desired, steady, signal }, () => Promise.resolve())
     expect(ran).toEqual([])
   })
 
   it('goes from every host where it failed or was cancelled, and that is what is told', async () => {
     const { ran, steady } = sessions()
-    const failing = orNothingStaged({ desired, steady, signal }, () => Promise.reject(reason))
+    const failing = clearStagedOnFailure({ desired, steady, signal }, () => Promise.reject(reason))
     await expect(failing).rejects.toBe(reason)
     expect(ran).toEqual(names.map((name) => `${name}: remove the files staged for the member`))
   })
@@ -46,6 +46,6 @@ describe('what is staged', () => {
       run: () => new Promise(() => undefined),
     } as unknown as HostSession
     const cancelled = { desired, steady: [silent], signal: AbortSignal.abort(reason) }
-    await expect(orNothingStaged(cancelled, () => Promise.reject(reason))).rejects.toBe(reason)
+    await expect(clearStagedOnFailure(cancelled, () => Promise.reject(reason))).rejects.toBe(reason)
   })
 })

@@ -1,6 +1,6 @@
 import { createServer } from 'node:tls'
 import { describe, expect, it } from 'vitest'
-import { stillServing } from '../../src/apply/serving.js'
+import { correctAndCheckServing } from '../../src/apply/serving.js'
 import { type HostSession, OpenFailure } from '../../src/ssh/port.js'
 import { hostWith } from '../observe/host.fixture.js'
 import { makeCa } from '../pki/openssl.js'
@@ -14,7 +14,7 @@ const serving = () => hostWith(createServer({ cert: ca.certPem, key: ca.keyPem }
 const corrected = async (before: HostSession['openTcp'], after: HostSession['openTcp']): Promise<boolean> => {
   let done = false
   const openTcp: HostSession['openTcp'] = (...at) => (done ? after : before)(...at)
-  await stillServing({ desired }, { member, session: { openTcp } as HostSession }, () =>
+  await correctAndCheckServing({ desired }, { member, session: { openTcp } as HostSession }, () =>
     Promise.resolve(void (done = true)),
   )
   return done

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { ageOf, difference } from '../../src/apply/snapshot.js'
+import { judgeAge, restoreDifference } from '../../src/apply/snapshot.js'
 
 const member = { hash: '7', compactRevision: '30', revision: '50' }
 
@@ -21,7 +21,7 @@ describe('a scratch member beside the one whose snapshot it holds', () => {
       /ends at revision 49/,
     ],
   ])('%s', (_, scratch, at, words) => {
-    const found = difference(member, scratch, at)
+    const found = restoreDifference(member, scratch, at)
     if (words === undefined) expect(found).toBeUndefined()
     else expect(found).toMatch(words)
   })
@@ -36,6 +36,6 @@ it.each([
   ['more than its member has now', '61', '50', '60', '1', /has revision 61, .* is only at 60/],
   ['less, by number and not by text', '9', '10', '10', '1', /ends at revision 9/],
 ])('a snapshot holds %s', async (_, revision, before, after, compacted, expected) => {
-  const age = await ageOf(revision, { before, after, compacted: () => Promise.resolve(compacted) })
+  const age = await judgeAge(revision, { before, after, compacted: () => Promise.resolve(compacted) })
   expect(age).toEqual(typeof expected === 'string' ? expected : { wrong: expect.stringMatching(expected) })
 })

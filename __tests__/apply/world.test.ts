@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { handOver, membershipOver } from '../../src/apply/world.js'
+import { moveLeadership, memberListEditor } from '../../src/apply/world.js'
 import type { CommandResult, HostSession } from '../../src/ssh/port.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
 import { host, ok } from './shut-host.fixture.js'
@@ -22,7 +22,7 @@ it.each([
         return Promise.resolve(ok('{}'))
       },
     })
-    await handOver({ desired, requestMs }, session, from, { name: to.name, id: 'ab' })
+    await moveLeadership({ desired, requestMs }, session, from, { name: to.name, id: 'ab' })
     expect(asked.map(({ words }) => words)).toEqual([expect.stringMatching(`${limit} .*move-leader ab$`)])
     // The process on the host outlives the limit that it was given, so that it can say why.
     expect(asked[0]!.timeoutMs).toBeGreaterThanOrEqual(least)
@@ -68,7 +68,7 @@ describe('the member list is changed', () => {
         return Promise.resolve(left.shift()!)
       },
     }
-    const through = membershipOver({
+    const through = memberListEditor({
       desired,
       requestMs,
       session: session as HostSession,

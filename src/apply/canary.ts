@@ -5,147 +5,161 @@ import { sentenceOf, withoutStop } from '../failure.js'
 import { isLeaseGone, type LeasedWriter } from '../observe/gateway.js'
 import { atMost, inTime } from '../time/abort.js'
 
-/** One way into the cluster. */
+/** A member that the canary can write through. */
 export interface CanaryEndpoint {
   readonly member: string
   readonly writer: LeasedWriter
-  /** Lets go of its connections. */
+  /** Closes the endpoint's connections. */
   close(): void
 }
 
-export interface LeasedKeyOptions {
-  /** In the order they are tried; at least one. All speak of leases in the same notation. */
+interface LeasedKeyOptions {
+  /**
+   * The endpoints in the order they are tried, at least one. All must use the same notation for lease IDs.
+   */
   readonly endpoints: readonly CanaryEndpoint[]
-  /** How long one endpoint may take before the next one is tried, milliseconds. */
+  /** Time that one endpoint may take before the next one is tried. */
   readonly tryMs: number
-  /** The key goes after so long without the writer; it takes a new lease in a third of that. */
+  /** Lifetime of the key's lease. The lease is replaced after a third of that, never extended. */
   readonly leaseSeconds: number
-  /** Nothing more is tried from then on. */
+  /** Returns true once the canary has stopped, which ends all retries. */
   readonly isOver: () => boolean
 }
 
-/** A key of the canary's own that goes with its lease, written through one endpoint until that fails, and then through the next. */
-export interface LeasedKey {
-  /** The first lease and the first write; why each endpoint took none, where none did. */
-  begin(): Promise<readonly string[] | undefined>
-  /** Takes a new lease in good time. Never waits, never fails. */
-  renewWhenDue(): void
-  /** Was it acknowledged by any endpoint? */
-  write(): Promise<boolean>
-  /** A lease that is just being granted has to be known to be ended. */
-  settled(): Promise<unknown>
-  /** Takes key and leases away and lets go of all connections. Never rejects, takes few seconds at most. */
-  remove(): Promise<void>
-}
+/** The canary's key, which expires with its lease. Writes use one endpoint until it fails, then the next. */
+class LeasedKey {
+  readonly #options: LeasedKeyOptions
+  readonly #key = `etcd-deploy/canary/${randomBytes(8).toString('hex')}`
+  readonly #leases: string[] = []
+  #failovers = 0
+  #writes = 0
+  #renewedAt = 0
+  #renewing: Promise<void> | undefined
 
-export const leasedKey = ({ endpoints, tryMs, leaseSeconds, isOver }: LeasedKeyOptions): LeasedKey => {
-  const key = `etcd-deploy/canary/${randomBytes(8).toString('hex')}`
-  const leases: string[] = []
-  let current = 0
-  let count = 0
-  let renewedAt = 0
-  let renewing: Promise<void> | undefined
+  constructor(options: LeasedKeyOptions) {
+    this.#options = options
+  }
 
-  const at = (turn: number): CanaryEndpoint => endpoints[turn % endpoints.length]!
+  /** Gets the first lease and makes the first write. Returns each endpoint's error if all of them fail. */
+  async begin(): Promise<readonly string[] | undefined> {
+    const { endpoints, tryMs } = this.#options
+    const reasons: string[] = []
+    for (const { member } of endpoints) {
+      try {
+        await inTime(this.#renew(), tryMs)
+        await inTime(this.#put(), tryMs)
+        return undefined
+      } catch (error) {
+        reasons.push(`${member}: ${withoutStop(sentenceOf(error))}`)
+        this.#failOver()
+      }
+    }
+    return reasons
+  }
 
-  /** A new lease for the next write; the one before goes with its next acknowledgement. */
-  const renew = (): Promise<void> => {
-    if (renewing) return renewing
-    const granting = at(current)
-      .writer.grant(leaseSeconds)
+  /** Requests a new lease in the background once a third of the current one has passed. Never fails. */
+  renewWhenDue(): void {
+    const dueMs = (this.#options.leaseSeconds * 1000) / 3
+    if (performance.now() - this.#renewedAt > dueMs) this.#renew().catch(() => {})
+  }
+
+  /** Writes the key, and returns whether any endpoint acknowledged the write. */
+  async write(): Promise<boolean> {
+    const { endpoints, tryMs, isOver } = this.#options
+    for (let tried = 0; tried < endpoints.length && !isOver(); tried++) {
+      try {
+        await this.#put().catch(async (error: unknown) => {
+          if (!isLeaseGone(error)) throw error
+          await inTime(this.#renew(), tryMs)
+          await this.#put()
+        })
+        return true
+      } catch {
+        if (isOver()) return false
+        this.#failOver()
+      }
+    }
+    return false
+  }
+
+  /** Waits for a lease that is being granted, so that `remove` can revoke it. */
+  settled(): Promise<unknown> {
+    return Promise.allSettled([this.#renewing])
+  }
+
+  /** Removes the key and closes all connections. Never rejects, and takes a few seconds at most. */
+  async remove(): Promise<void> {
+    const { endpoints, tryMs } = this.#options
+    await atMost(this.#revokeLeases(), endpoints.length * tryMs)
+    for (const endpoint of endpoints) endpoint.close()
+  }
+
+  /** Returns the writer of the endpoint in use. */
+  #writer(): LeasedWriter {
+    const { endpoints } = this.#options
+    return endpoints[this.#failovers % endpoints.length]!.writer
+  }
+
+  /** Switches to the next endpoint, and stops waiting for a lease from the current one. */
+  #failOver(): void {
+    this.#failovers++
+    this.#renewing = undefined
+  }
+
+  /** Gets a new lease for the next write, unless one is already being granted. */
+  #renew(): Promise<void> {
+    if (this.#renewing) return this.#renewing
+    const granting = this.#writer()
+      .grant(this.#options.leaseSeconds)
       .then((lease) => {
-        leases.push(lease)
-        renewedAt = performance.now()
+        this.#leases.push(lease)
+        this.#renewedAt = performance.now()
       })
       .finally(() => {
-        if (renewing === granting) renewing = undefined
+        if (this.#renewing === granting) this.#renewing = undefined
       })
-    renewing = granting
+    this.#renewing = granting
     return granting
   }
-  /** The next endpoint is asked for everything anew, also for a lease that this one still owes. */
-  const failOver = (): void => {
-    current++
-    renewing = undefined
-  }
-  const put = async (): Promise<void> => {
-    const lease = leases.at(-1) ?? ''
-    await inTime(at(current).writer.put(key, String(++count), lease), tryMs)
-    // The key is bound to the newest lease now, so that it survives the end of the others.
-    for (const old of leases.splice(0, leases.indexOf(lease))) {
-      at(current)
-        .writer.revoke(old)
+
+  /** Writes the key with the newest lease, then revokes the older leases, which no longer hold it. */
+  async #put(): Promise<void> {
+    const lease = this.#leases.at(-1) ?? ''
+    await inTime(this.#writer().put(this.#key, String(++this.#writes), lease), this.#options.tryMs)
+    for (const old of this.#leases.splice(0, this.#leases.indexOf(lease))) {
+      this.#writer()
+        .revoke(old)
         .catch(() => {})
     }
   }
-  const removeKey = async (): Promise<void> => {
-    for (const lease of leases.splice(0)) {
-      for (let tried = 0; tried < endpoints.length; tried++, current++) {
-        const gone = await inTime(at(current).writer.revoke(lease), tryMs).then(
-          () => true,
-          (error: unknown) => isLeaseGone(error),
-        )
-        if (gone) break
+
+  /** Revokes every lease through any endpoint that works, which deletes the key. */
+  async #revokeLeases(): Promise<void> {
+    const { endpoints, tryMs } = this.#options
+    for (const lease of this.#leases.splice(0)) {
+      for (let tried = 0; tried < endpoints.length; tried++) {
+        if (await inTime(this.#writer().revoke(lease), tryMs).then(() => true, isLeaseGone)) break
+        this.#failOver()
       }
     }
-  }
-
-  return {
-    begin: async () => {
-      const reasons: string[] = []
-      for (; current < endpoints.length; failOver()) {
-        try {
-          await inTime(renew(), tryMs)
-          await inTime(put(), tryMs)
-          return undefined
-        } catch (error) {
-          reasons.push(`${at(current).member}: ${withoutStop(sentenceOf(error))}`)
-        }
-      }
-      return reasons
-    },
-    renewWhenDue: () => {
-      if (performance.now() - renewedAt > (leaseSeconds * 1000) / 3) renew().catch(() => {})
-    },
-    write: async () => {
-      for (let tried = 0; tried < endpoints.length && !isOver(); tried++) {
-        try {
-          await put().catch(async (error: unknown) => {
-            if (!isLeaseGone(error)) throw error
-            await inTime(renew(), tryMs)
-            await put()
-          })
-          return true
-        } catch {
-          if (isOver()) return false
-          failOver()
-        }
-      }
-      return false
-    },
-    settled: () => Promise.allSettled([renewing]),
-    remove: async () => {
-      await atMost(removeKey(), endpoints.length * tryMs)
-      for (const endpoint of endpoints) endpoint.close()
-    },
   }
 }
 
 /**
- * What a writer that fails over has seen so far. Times are milliseconds of a clock that never goes back.
- * A write has failed when every endpoint was tried for it and none acknowledged it: that is what such a client's user sees.
+ * The pauses between acknowledged writes, in milliseconds of a monotonic clock. A write counts as failed only
+ * if every endpoint was tried, which is what the user of a client with failover sees.
  */
 export interface WriteGaps {
-  /** The last acknowledgement; the beginning where there was none yet. */
+  /** Time of the last acknowledgement, or of the start if there was none yet. */
   readonly lastAt: number
-  /** Between two acknowledgements, milliseconds; the one that is still open is not in it. */
+  /** The longest time between two acknowledgements, not counting the gap that is still open. */
   readonly longestMs: number
-  /** The same since the turn of a member began. */
+  /** The longest such time since the current member's turn began. */
   readonly turnMs: number
   readonly failed: number
 }
 
-/** A writer that begins now. */
+/** Returns the figures of a writer that starts now. */
 export const newGaps = (now: number): WriteGaps => ({
   lastAt: now,
   longestMs: 0,
@@ -153,7 +167,7 @@ export const newGaps = (now: number): WriteGaps => ({
   failed: 0,
 })
 
-/** A write was acknowledged. */
+/** Returns the figures after an acknowledged write. */
 export const writeAcknowledged = (gaps: WriteGaps, now: number): WriteGaps => ({
   ...gaps,
   lastAt: Math.max(gaps.lastAt, now),
@@ -161,53 +175,58 @@ export const writeAcknowledged = (gaps: WriteGaps, now: number): WriteGaps => ({
   turnMs: Math.max(gaps.turnMs, now - gaps.lastAt),
 })
 
-/** A write failed through every endpoint. */
+/** Returns the figures after a write that failed at every endpoint. */
 export const writeFailed = (gaps: WriteGaps): WriteGaps => ({ ...gaps, failed: gaps.failed + 1 })
 
-/** The turn of another member begins; a gap that is still open counts for both. */
+/** Starts the figures for the next member's turn. A gap that is still open counts for both members. */
 export const newTurn = (gaps: WriteGaps): WriteGaps => ({ ...gaps, turnMs: 0 })
 
-/** The longest gap since the turn began, at this moment. */
-export const turnNow = ({ lastAt, turnMs }: WriteGaps, now: number): number => Math.max(turnMs, now - lastAt)
+/** Returns the longest gap in the current member's turn, including the one that is still open. */
+export const longestGapInTurn = ({ lastAt, turnMs }: WriteGaps, now: number): number =>
+  Math.max(turnMs, now - lastAt)
 
-/** The figures at this moment: the gap that is still open counts as far as it goes. */
-export const gapNow = ({ lastAt, longestMs, failed }: WriteGaps, now: number): WriteGap => ({
+/** Returns the failed writes and the longest gap, including the one that is still open. */
+export const currentFigures = ({ lastAt, longestMs, failed }: WriteGaps, now: number): WriteGap => ({
   longestMs: Math.max(longestMs, now - lastAt),
   failed,
 })
 
 export interface CanaryOptions {
-  /** In the order they are tried; at least one. All speak of leases in the same notation. */
+  /**
+   * The endpoints in the order they are tried, at least one. All must use the same notation for lease IDs.
+   */
   readonly endpoints: readonly CanaryEndpoint[]
-  /** From the start of one write to that of the next, milliseconds; 25 where not given. No gap can be found shorter than that. */
+  /** Time from the start of one write to the next, 25 by default. Shorter gaps cannot be measured. */
   readonly everyMs?: number
-  /** How long one endpoint may take before the next one is tried, milliseconds; 1000 where not given. */
+  /** Time that one endpoint may take before the next one is tried, 1000 by default. */
   readonly tryMs?: number
-  /** The key goes after so long without the writer; it takes a new lease in a third of that. 60 where not given. */
+  /** Lifetime of the key's lease, 60 by default. */
   readonly leaseSeconds?: number
 }
 
 export interface Canary {
-  /** Figures at this moment, or as they were when it was stopped. */
+  /** Returns the current figures, or the final ones after `stop`. */
   gap(): WriteGap
-  /** The longest gap since this was asked the last time, milliseconds. */
+  /** Returns the longest gap since the previous call, in milliseconds. */
   turn(): number
-  /** Ends the writing, removes the key with its lease and lets go of all connections. Never rejects, takes few seconds at most. */
+  /**
+   * Stops writing, removes the key and closes all connections. Never rejects; takes a few seconds at most.
+   */
   stop(): Promise<void>
 }
 
-/** How a start went; with a reason it wrote nothing that lasts, and has let go of its connections. */
+/** The result of starting the canary. One that is not running has left no key and no open connection. */
 export type CanaryStart =
   | { readonly kind: 'running'; readonly canary: Canary }
-  /** Authentication is on and does not let it write. */
+  /** Authentication is enabled, and the canary may not write. */
   | { readonly kind: 'denied'; readonly reason: string }
-  /** No endpoint took a write. */
+  /** No endpoint accepted a write. */
   | { readonly kind: 'unusable'; readonly reason: string }
 
 /**
- * Starts to write one leased key again and again, as a client does that fails over: it stays on one endpoint until a write
- * fails there or takes too long, and tries it at once through the next. Keeps no process alive; when this one dies, the key
- * goes with its lease.
+ * Starts writing one leased key in a loop, like a client with failover. The canary stays on one endpoint
+ * until a write fails or takes too long, then tries the next at once. Its timer does not keep the process
+ * alive. If the process dies, the key expires with its lease.
  */
 export const startCanary = async ({
   endpoints,
@@ -216,7 +235,7 @@ export const startCanary = async ({
   leaseSeconds = 60,
 }: CanaryOptions): Promise<CanaryStart> => {
   let stoppedAt: number | undefined
-  const key = leasedKey({ endpoints, tryMs, leaseSeconds, isOver: () => stoppedAt !== undefined })
+  const key = new LeasedKey({ endpoints, tryMs, leaseSeconds, isOver: () => stoppedAt !== undefined })
   const reasons = await key.begin()
   if (reasons) {
     await key.remove()
@@ -245,9 +264,9 @@ export const startCanary = async ({
   return {
     kind: 'running',
     canary: {
-      gap: () => gapNow(gaps, clock()),
+      gap: () => currentFigures(gaps, clock()),
       turn: () => {
-        const ms = turnNow(gaps, clock())
+        const ms = longestGapInTurn(gaps, clock())
         gaps = newTurn(gaps)
         return ms
       },

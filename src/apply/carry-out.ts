@@ -11,14 +11,14 @@ import * as members from './stages/members.js'
 import * as raft from './stages/save-snapshots.js'
 import { start } from './stages/start.js'
 
-/** What it may take after a cancel: a host that went silent must not take the time of what is to be told. */
-const LAST_MS = 1200
+/** Time limit for cleaning up after a cancel. A silent host must not use up the time for the report. */
+const CLEANUP_AFTER_CANCEL_MS = 1200
 
 /**
- * Does work that stages something on hosts and then uses it. Where it fails, a cancel included, nothing of that stays, a new key perhaps: it
- * is cleared away by `steady`, as the other sessions take no more commands then. Rejects as `work` does.
+ * Runs work that stages files on hosts. If the work fails or is cancelled, removes the staged files, which
+ * may include a new key, and rethrows the error.
  */
-export const orNothingStaged = async <T>(
+export const clearStagedOnFailure = async <T>(
   { desired: { layout }, steady, signal }: Pick<ApplyContext, 'desired' | 'steady' | 'signal'>,
   work: () => Promise<T>,
 ): Promise<T> => {
@@ -26,14 +26,14 @@ export const orNothingStaged = async <T>(
     return await work()
   } catch (error) {
     const clearing = Promise.allSettled(steady.map((session) => clearStaged(session, layout)))
-    await (signal.aborted ? atMost(clearing, LAST_MS) : clearing)
+    await (signal.aborted ? atMost(clearing, CLEANUP_AFTER_CANCEL_MS) : clearing)
     throw error
   }
 }
 
 type Executor<K extends StageKind> = (items: readonly StageItems[K][], context: ApplyContext) => Promise<void>
 
-/** How each stage is carried out; all throw Failure, which says what state the hosts are in. */
+/** The executor of each stage. All throw a Failure that names the state of the hosts. */
 const EXECUTORS: { readonly [K in StageKind]: Executor<K> } = {
   'revert-leftovers': change.revertLeftovers,
   disband: members.disband,
@@ -70,8 +70,8 @@ const EXECUTORS: { readonly [K in StageKind]: Executor<K> } = {
 }
 
 /**
- * Carries out stages in the order of the table of contents, and nothing else. Throws the Failure of the first that fails; a later run goes on
- * from there.
+ * Carries out the planned stages, in the order of their operation. Throws the Failure of the first one that
+ * fails; a later run continues from there.
  */
 export const carryOut = async (stages: readonly Stage[], context: ApplyContext): Promise<void> => {
   for (const chapter of chaptersOf(context.desired.operation)) {
@@ -80,6 +80,7 @@ export const carryOut = async (stages: readonly Stage[], context: ApplyContext):
   }
 }
 
+/** Carries out the planned stages of one chapter, in its log group. */
 const carryOutChapter = (
   { title, parallel }: Chapter,
   stages: readonly Stage[],
@@ -90,15 +91,17 @@ const carryOutChapter = (
     for (const stage of stages) await execute(stage, context)
   }
   const part = (): Promise<void> => (title ? context.part(title(stages[0]?.items.length ?? 0), work) : work())
-  // Around the whole part: a cancelled run does not begin another one.
-  return stages.some(({ kind }) => STAGES[kind].stagesFiles) ? orNothingStaged(context, part) : part()
+  // The cleanup wraps the whole part, because a cancelled run fails before the part's work begins.
+  return stages.some(({ kind }) => STAGES[kind].stagesFiles) ? clearStagedOnFailure(context, part) : part()
 }
 
+/** Carries out one stage. If the stage writes, first marks the run as having changed hosts. */
 const execute = (stage: Stage, context: ApplyContext): Promise<void> => {
   if (touchedBy(stage).length > 0) context.touches()
   return callExecutor(stage, context)
 }
 
+/** Calls the executor of a stage. The type parameter ties the items to their kind. */
 const callExecutor = <K extends StageKind>(
   { kind, items }: StageOf<K>,
   context: ApplyContext,

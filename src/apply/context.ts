@@ -23,32 +23,32 @@ import type { Snapshot } from './snapshot.js'
 /** A certificate and its key, as PEM. */
 export interface CertificatePair {
   readonly certificatePem: string
-  /** Secret; behind a function, so that printing the object never shows it. */
+  /** The key is behind a function, so that printing the object never shows it. */
   readonly privateKeyPem: () => string
 }
 
 /** A release archive on the runner. */
 export interface ReleaseArchive {
   readonly path: string
-  /** Lower-case hex of the whole file. */
+  /** SHA-256 of the file, in lower-case hex. */
   readonly sha256: string
   /** Bytes. */
   readonly size: number
-  /** As release names have it: amd64, arm64, ... */
+  /** The architecture as in release names: amd64, arm64, ... */
   readonly arch: string
 }
 
-/** What steps need from the runner; each made when first asked for, once, whoever asks. */
+/** Certificates and archives from the runner. Each is created once, when it is first needed. */
 export interface Materials {
   certificateFor(member: Member): Promise<CertificatePair>
-  /** The archive of a release, X.Y.Z, for a host whose `uname -m` says `machine`. */
+  /** Returns the archive of a release (X.Y.Z) for a host whose `uname -m` prints `machine`. */
   archiveFor(machine: string, version: string): Promise<ReleaseArchive>
 }
 
-/** One host with what is known of it. */
+/** A host, with its member and its session. */
 export interface HostContext {
   readonly member: Member
-  /** The member where it answers when this leg begins, which its restart may change. */
+  /** The member with the address that it has when this step begins. A restart may change the address. */
   readonly place: Member
   readonly session: HostSession
   /** `uname -m`. */
@@ -57,41 +57,41 @@ export interface HostContext {
   readonly unit: () => PlannedUnit
 }
 
-/** What the executors of stages work with: one leg of a run. */
+/** Everything that executors need for one step of a run. */
 export interface ApplyContext {
   readonly desired: Desired
-  /** As it was when the plan was made. */
+  /** The hosts and the cluster as they were when the plan was made. */
   readonly observed: Observed
   readonly plan: Pick<ReadyPlan, 'stages' | 'upgrade'>
-  /** What state things are in as long as nothing of this leg is done, one clause. */
+  /** A clause for failures that describes the state before this step has changed anything. */
   readonly untouched: string
   /** In the order of `hosts`. */
   readonly hosts: readonly HostContext[]
-  /** Sessions that go on working after a cancel: what was begun has to be finished or taken back. */
+  /** Sessions that keep working after a cancel, to finish or revert what was begun. */
   readonly steady: readonly HostSession[]
   readonly materials: Materials
   readonly startedAt: Date
-  /** A line for the log. */
+  /** Writes a line to the log. */
   readonly say: (line: string) => void
-  /** What is worth an annotation. */
+  /** Adds a notice to the job's annotations. */
   readonly notice: (text: string) => void
-  /** What should not stay as it is. */
+  /** Adds a warning to the job's annotations. */
   readonly warn: (text: string) => void
-  /** A line for the host's own journal: what was changed there. Never rejects: a change that is done is not undone for it. */
+  /** Records a change in the host's journal. Never rejects, because the change is already done. */
   readonly audit: (host: HostContext, what: string) => Promise<void>
-  /** What is waited for, or under way. */
+  /** The progress line. */
   readonly live: Pick<Live, 'set' | 'clear'>
-  /** Does work as a part of the run with this title. */
+  /** Runs work in a log group with this title. */
   readonly part: <T>(title: string, work: () => Promise<T>) => Promise<T>
-  /** Called before anything writes more to a host than our own notes. */
+  /** Marks the run as having changed hosts. Called before a stage writes. */
   readonly touches: () => void
-  /** Has the roll engine go its way over the hosts, with all that watches it. Throws RollFailure. */
+  /** Runs an engine on the hosts, with the canary and the listeners. Throws RollFailure. */
   readonly conduct: Conduct
-  /** Ends with the verdict on the whole cluster. Throws Failure where it is not healthy. */
+  /** Gives the verdict on the whole cluster. Throws Failure if it is not healthy. */
   readonly verify: () => Promise<void>
-  /** Encrypts what goes to the runner as a copy of a snapshot, to `snapshot-encrypt-to`. */
+  /** Encrypts the runner's copy of a snapshot for the recipients in `snapshot-encrypt-to`. */
   readonly seal: Seal
-  /** Keeps for the report what was done. */
+  /** Records results for the report. */
   readonly keep: {
     snapshot(taken: Snapshot): void
     rolled(result: RollResult): void
@@ -101,23 +101,23 @@ export interface ApplyContext {
   readonly signal: AbortSignal
 }
 
-/** Whom the engine has to do with, where these are not the members of the plan. */
+/** The members that the engine watches, if they are not those of the plan. */
 export interface Bystanders {
-  /** They are asked how they are. */
+  /** Members whose health is checked. */
   readonly asked: readonly Member[]
-  /** They are down, and nobody waits for their answers. */
+  /** Members that are down. The engine does not wait for their answers. */
   readonly gone?: readonly Member[]
 }
 
 export type Conduct = <T>(
   task: RollTask,
-  way: Engine<T>,
+  engine: Engine<T>,
   rules?: RollRules,
-  around?: Bystanders,
+  bystanders?: Bystanders,
 ) => Promise<T>
 
-/** Each item with the host that it is for, in the order of the items. */
-export const hostsOf = <I extends Item>(
+/** Pairs each item with the host of its member, in the order of the items. */
+export const withHosts = <I extends Item>(
   { hosts }: Pick<ApplyContext, 'hosts'>,
   items: readonly I[],
 ): readonly { readonly item: I; readonly host: HostContext }[] =>
@@ -129,13 +129,13 @@ export const hostsOf = <I extends Item>(
 
 type TaskInput = Pick<ApplyContext, 'desired' | 'observed' | 'plan'>
 
-/** What the engine is to do for the members that the plan restarts. */
+/** Builds the engine's task for the members that the plan restarts. */
 export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
   const rolling = membersIn(plan.stages, 'roll')
   const { cluster } = observed
-  // Without a quorum nobody knows for sure where it is listed, so that the list is corrected in any case.
+  // Without a quorum a member's listed address is uncertain, so the list is corrected in any case.
   const moved = cluster === undefined ? waitingElsewhere(desired, observed) : movedIn(desired, observed)
-  const movesOf = ({ name, peerUrl: to }: Member): Pick<RollTask['members'][number], 'moves'> => {
+  const addressChange = ({ name, peerUrl: to }: Member): Pick<RollTask['members'][number], 'moves'> => {
     const row = moved.find(({ member }) => member.name === name)?.row
     return row === undefined || !rolling.includes(name)
       ? {}
@@ -143,14 +143,14 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
   }
   return {
     members: desired.members.map((member) => ({
-      ...movesOf(member),
+      ...addressChange(member),
       name: member.name,
       votes: isVoter(observed, member),
       mendsLinks: linksMendedBy(desired, observed, member),
       version: desired.release.version,
       roll: rolling.includes(member.name),
       unconfirmed: isUnconfirmed(observed, member.name),
-      ...oldness(observed, member.name),
+      ...outdatedFlag(observed, member.name),
     })),
     clusterId: cluster?.clusterId ?? '',
     quotaBytes: quotaOf(desired),
@@ -159,13 +159,16 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
   }
 }
 
-/** The same where nothing but leftovers is settled: without a quorum, which new certificates are to bring, nobody tells who is who. */
-export const settlingTask = (of: TaskInput): RollTask => ({
-  ...rollTask(of),
-  ...(bringsMembersBack(of.plan) ? { act: 'renew' as const } : {}),
+/**
+ * Builds the engine's task for confirming or reverting the changes of an earlier run. If the plan is to bring
+ * members back, the task is a renewal: there may be no quorum to return the member list.
+ */
+export const leftoversTask = (input: TaskInput): RollTask => ({
+  ...rollTask(input),
+  ...(bringsMembersBack(input.plan) ? { act: 'renew' as const } : {}),
 })
 
-/** What the engine is to do for members that get another pair; what was observed may be from before a roll. */
+/** Builds the engine's task for renewing certificates. `observed` may be from before a roll. */
 export const renewalTask = (
   {
     desired: { members },
@@ -173,18 +176,18 @@ export const renewalTask = (
   }: Pick<ApplyContext, 'observed'> & { desired: Pick<ApplyContext['desired'], 'members'> },
   renewals: readonly Renewal[],
 ): RollTask => ({
-  members: members.map((of) => {
-    const { name } = of
-    const renewal = renewals.find(({ member }) => member === name)
+  members: members.map((member) => {
+    const { name } = member
+    const renewal = renewals.find((item) => item.member === name)
     return {
       name,
-      votes: isVoter(observed, of),
-      // Any: its process has to stay the same, whatever it is, and a roll may have changed what was seen.
+      votes: isVoter(observed, member),
+      // Any version will do: the process must only stay the same, and a roll may have upgraded it.
       version: '',
       roll: renewal !== undefined,
       cutOff: renewal?.cutOff ?? false,
       unconfirmed: isUnconfirmed(observed, name),
-      ...oldness(observed, name),
+      ...outdatedFlag(observed, name),
     }
   }),
   act: 'renew',
@@ -194,17 +197,17 @@ export const renewalTask = (
   minorUpgrade: false,
 })
 
-/** What the engine is to do for members whose databases are written anew. */
+/** Builds the engine's task for defragmenting the members of these items. */
 export const defragmentTask = (
   { desired: { members }, observed }: Pick<TaskInput, 'desired' | 'observed'>,
   items: readonly Item[],
 ): RollTask => ({
-  members: members.map((of) => ({
-    name: of.name,
-    votes: isVoter(observed, of),
+  members: members.map((member) => ({
+    name: member.name,
+    votes: isVoter(observed, member),
     version: '',
-    roll: items.some(({ member }) => member === of.name),
-    ...oldness(observed, of.name),
+    roll: items.some((item) => item.member === member.name),
+    ...outdatedFlag(observed, member.name),
   })),
   act: 'defragment',
   clusterId: observed.cluster?.clusterId ?? '',
@@ -213,26 +216,26 @@ export const defragmentTask = (
   minorUpgrade: false,
 })
 
-/** Members that come, each with its peer URL, or go, each with its id. */
-export type Moving = readonly (Pick<RollTask['members'][number], 'joins' | 'leaves'> & {
+/** Members that join (with their peer URL), leave (with their ID), or have their data moved. */
+export type ChangingMembers = readonly (Pick<RollTask['members'][number], 'joins' | 'leaves'> & {
   readonly member: Member
 })[]
 
-/** What the engine is to do where members come, or go. `staying`: all others that are in the cluster meanwhile. */
+/** Builds the engine's task for adding, removing or moving members. `staying` are all other members. */
 export const memberTask = (
   { desired, observed }: Pick<TaskInput, 'desired' | 'observed'>,
   act: 'join' | 'remove' | 'move',
-  { staying, moving }: { readonly staying: readonly Member[]; readonly moving: Moving },
+  { staying, moving }: { readonly staying: readonly Member[]; readonly moving: ChangingMembers },
 ): RollTask => {
   const { version } = desired.release
   return {
     members: [
-      ...staying.map((of) => ({
-        name: of.name,
-        votes: isVoter(observed, of),
+      ...staying.map((member) => ({
+        name: member.name,
+        votes: isVoter(observed, member),
         version,
         roll: false,
-        ...oldness(observed, of.name),
+        ...outdatedFlag(observed, member.name),
       })),
       ...moving.map(({ member, ...how }) => ({
         name: member.name,
@@ -240,8 +243,8 @@ export const memberTask = (
         votes: act !== 'join' && isVoter(observed, member),
         version,
         roll: true,
-        // Who joins began anew.
-        ...(act === 'join' ? {} : oldness(observed, member.name)),
+        // A joining member starts with empty data, so its member list cannot be outdated.
+        ...(act === 'join' ? {} : outdatedFlag(observed, member.name)),
       })),
     ],
     act,
@@ -252,23 +255,24 @@ export const memberTask = (
   }
 }
 
-/** Whoever works with old members must not lead. */
-const oldness = (observed: Observed, name: string): Pick<RollTask['members'][number], 'isOld'> =>
+/** Returns `isOld` for a member whose raft uses an outdated member list. Such a member must not lead. */
+const outdatedFlag = (observed: Observed, name: string): Pick<RollTask['members'][number], 'isOld'> =>
   oldMembersIn(observed).some(({ member }) => member === name) ? { isOld: true } : {}
 
-/** Where no cluster tells, all that were asked for are. */
+/** Checks whether a member votes. Every member does, unless the member list shows it as a learner. */
 const isVoter = ({ cluster }: ApplyContext['observed'], { peerUrl }: Member): boolean =>
   (cluster && listedAt(cluster, peerUrl))?.isLearner !== true
 
+/** Checks whether an earlier run left an unconfirmed change on a member's host. */
 const isUnconfirmed = ({ hosts }: ApplyContext['observed'], name: string): boolean =>
   hosts.some(({ member, unconfirmed }) => member === name && unconfirmed === true)
 
-/** The same failure with the state that things are in; anything else as it is. */
+/** Adds a clause about the state of the hosts to a Failure. Returns any other error unchanged. */
 export const withState = (error: unknown, state: string): unknown =>
   error instanceof Failure ? error.withState(state) : error
 
-/** Does something on all hosts at once, waits for all of them, and fails with every failure named. `state`: what things are in then. */
-export const onAll = async (
+/** Runs work on all hosts at once and waits for all. Throws every failure together, with `state` added. */
+export const onAllHosts = async (
   hosts: readonly HostContext[],
   state: string,
   work: (host: HostContext) => Promise<void>,
@@ -281,7 +285,7 @@ export const onAll = async (
   }
 }
 
-/** Waits for all of these, also where one fails, and fails with every failure named. */
+/** Waits for all promises, even if one fails, then throws one error that names every failure. */
 export const awaitAll = async (
   works: readonly Promise<void>[],
   { where, signal }: { readonly where?: string; readonly signal: AbortSignal },
@@ -290,7 +294,7 @@ export const awaitAll = async (
   const reasons = outcomes.flatMap((outcome) =>
     outcome.status === 'rejected' ? [outcome.reason as unknown] : [],
   )
-  // What was only not begun, since the run was cancelled, is worth no line beside what went wrong.
+  // Work that a cancel prevented is not listed next to real failures.
   const stopped = reasons.filter((reason) => signal.aborted && reason === signal.reason)
   const failed =
     stopped.length < reasons.length
@@ -308,13 +312,13 @@ export const awaitAll = async (
   })
 }
 
-/** Waits for all of these, also where one fails; rejects with the first failure. */
+/** Waits for all promises, even if one fails, then throws the first failure. */
 export const awaitAllThenThrowFirst = async (works: readonly Promise<void>[]): Promise<void> => {
   const failed = (await Promise.allSettled(works)).find((outcome) => outcome.status === 'rejected')
   if (failed) throw failed.reason
 }
 
-/** Does work on a host and says that it is done, and how long it took. `what`: "stage: done". */
+/** Runs work on a host, then logs `what` ("stage: done") with the time that it took. */
 export const logDuration = async (
   { say }: Pick<ApplyContext, 'say'>,
   { member }: Pick<HostContext, 'member'>,

@@ -1,7 +1,7 @@
 /*
  * Go's TLS rejects certificates that OpenSSL accepts, and its rules differ between releases. So the etcd that
- * will use a certificate judges it, in a scratch member on the host (host/scratch.ts). If that cannot be tried,
- * the run continues: a restart or renewal that fails is still reverted.
+ * will use a certificate judges it, in a scratch member on the host (host/scratch.ts). If that cannot be
+ * tried, the run continues: a restart or renewal that fails is still reverted.
  */
 import { pairRefusal } from '../etcd/last-words.js'
 import { Failure } from '../failure.js'
@@ -52,8 +52,9 @@ const adviceOnNewPair = (why: string): string => {
 const CLOCK_ADVICE = 'synchronise the clocks of that host and the runner (NTP)'
 
 /**
- * Has etcd on the host try the pair that a member keeps, with the release and CA file that its restart brings.
- * The key stays on the host. Throws Failure if the pair works now and would not work after the restart.
+ * Has etcd on the host try the pair that a member keeps, with the release and CA file that its restart
+ * brings. The key stays on the host. Throws Failure if the pair works now and would not work after the
+ * restart.
  */
 export const judgeKeptPair = async (
   context: ApplyContext,
@@ -75,8 +76,8 @@ export const judgeKeptPair = async (
   if (after.kind === 'accepted')
     return say(`${member.name}: ${etcd} accepts the member's current certificate, checked in ${after.took}`)
   if (after.kind === 'rejected') {
-    // The scratch member also rejects pairs that a real one can use, such as one without 127.0.0.1. The change
-    // is to blame only if the same test passes without it.
+    // The scratch member also rejects pairs that a real one can use, such as one without 127.0.0.1. The
+    // change is to blame only if the same test passes without it.
     const before = await tryPair(context, host, { certificatePem }, { caPem: files?.ca?.text ?? caPem })
     if (before.kind === 'accepted') {
       throw new Failure({

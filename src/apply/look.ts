@@ -31,149 +31,175 @@ import {
 import { OpenFailure, type HostSession } from '../ssh/port.js'
 import { within } from '../time/abort.js'
 
-/** Hosts and what is on them. */
-export interface LookAt {
+/** The members to look at, and the connections to them. */
+export interface LookTargets {
   readonly desired: Pick<Desired, 'layout' | 'members'>
-  /** The session to the host of a member; undefined where there is none. */
+  /** Returns the session to a member's host, if there is one. */
   readonly sessionOf: (name: string) => HostSession | undefined
-  /** A quicker way to ask a member than etcdctl on its host; undefined where there is none. */
+  /** Returns a member's HTTP gateway, if it can be used. The gateway is faster than etcdctl. */
   readonly gatewayOf?: (name: string) => GatewayReader | undefined
-  /** Its metrics port over connections that are open already; undefined where there are none. */
+  /** Returns open connections to a member's metrics port, if there are any. */
   readonly loopbackOf?: (name: string) => AskLoopback | undefined
 }
 
 const NO_SESSION = 'there is no SSH connection to its host'
 
 /** A timer that does not keep the process alive. */
-const UNHELD = { ref: false } as const
+const UNREF = { ref: false } as const
 
-/** etcdctl's own limit, the host's limit for its process, and how long a look waits for anything at all; milliseconds. */
+/** Time limits: for etcdctl's request, for its process, and for any answer in a look. */
 const COMMAND_MS = 2000
 const PROCESS_MS = 3000
 const LOOK_MS = 3500
-/** A member that has not told its status to its own host by then is asked from another one too. */
+/** After this time without a status from its own host, a member is also asked from another host. */
 export const SLOW_MS = 1500
-/** What has not answered by then may still do so, but is asked in another way as well. */
+/** After this time without an answer, a second method is tried alongside the first. */
 export const QUICK_MS = 500
 
-/** What systemd says of it, and whether its change is confirmed. */
-export const stateOf = ({ desired, sessionOf }: LookAt, { name }: Member): Promise<Answer<MemberState>> => {
+/** Reads a member's systemd state, and whether its last change is confirmed. */
+export const readServiceState = (
+  { desired, sessionOf }: LookTargets,
+  { name }: Member,
+): Promise<Answer<MemberState>> => {
   const session = sessionOf(name)
-  return answered(
+  return answerInTime(
     session && memberState(session, desired.layout, LOOK_MS).then((value) => ({ ok: true as const, value })),
   )
 }
 
-/** What its metrics tell; undefined where they do not. */
-export const metricsOf = async (at: LookAt, member: Member): Promise<MetricsTold | undefined> => {
-  const ask = loopbackTo(at, member)
+/** Reads a member's metrics. Returns undefined if they are not available. */
+export const readMetrics = async (hosts: LookTargets, member: Member): Promise<MetricsTold | undefined> => {
+  const ask = loopbackTo(hosts, member)
   return ask && toldByMetrics(ask, COMMAND_MS)
 }
 
-const loopbackTo = ({ sessionOf, loopbackOf }: LookAt, { name }: Member): AskLoopback | undefined => {
+/** Returns a client for a member's metrics port, or undefined without a session to its host. */
+const loopbackTo = ({ sessionOf, loopbackOf }: LookTargets, { name }: Member): AskLoopback | undefined => {
   const session = sessionOf(name)
   return session && (loopbackOf?.(name) ?? askLoopback(session))
 }
 
 /**
- * Does it serve? A learner serves no linearizable reads (etcd server/etcdserver/api/v3rpc/interceptor.go): whoever asks it for one may
- * wait for as long as they do at all, so that its status answers that as well, and no etcdctl is started for one that says what it is.
+ * Checks whether a member serves linearizable reads. A learner never does, and a request to it may hang until
+ * its timeout (etcd server/etcdserver/api/v3rpc/interceptor.go). So a status that shows a learner ends the
+ * check at once.
  */
-export const readyOf = (
-  at: LookAt,
+export const checkReady = (
+  hosts: LookTargets,
   member: Member,
   status: Promise<Answer<StatusEntry>>,
 ): Promise<boolean> => {
-  const isLearner = status.then((told) => told.ok && told.value.isLearner)
-  const ready = servesReads(at, member, isLearner)
+  const isLearner = status.then((reported) => reported.ok && reported.value.isLearner)
+  const ready = servesReads(hosts, member, isLearner)
   return Promise.race([ready, isLearner.then((is) => (is ? false : ready))])
 }
 
-const servesReads = async (at: LookAt, member: Member, isLearner: Promise<boolean>): Promise<boolean> => {
-  const session = at.sessionOf(member.name)
-  const ask = loopbackTo(at, member)
+/** Checks for linearizable reads at the member's metrics port, or with etcdctl if that gives no verdict. */
+const servesReads = async (
+  hosts: LookTargets,
+  member: Member,
+  isLearner: Promise<boolean>,
+): Promise<boolean> => {
+  const session = hosts.sessionOf(member.name)
+  const ask = loopbackTo(hosts, member)
   if (!session || !ask) {
-    const health = await fromOthers(at, member, endpointHealth, (result) =>
+    const health = await askFromOtherHosts(hosts, member, endpointHealth, (result) =>
       healthAnswer(result, member.clientUrl),
     )
-    return health.ok && isRead(health.value)
+    return health.ok && readSucceeded(health.value)
   }
   const ready = await isReady(ask, COMMAND_MS)
   if (ready !== undefined) return ready
-  if (await Promise.race([nobodyListens(session, member), sleep(COMMAND_MS, false, UNHELD)])) return false
-  if (await Promise.race([isLearner, sleep(QUICK_MS, false, UNHELD)])) return false
-  const health = await answered(
-    askFrom(at, member, member, endpointHealth, (result) => healthAnswer(result, member.clientUrl)),
+  if (await Promise.race([nobodyListens(session, member), sleep(COMMAND_MS, false, UNREF)])) return false
+  if (await Promise.race([isLearner, sleep(QUICK_MS, false, UNREF)])) return false
+  const health = await answerInTime(
+    askFrom(hosts, member, member, endpointHealth, (result) => healthAnswer(result, member.clientUrl)),
   )
-  return health.ok && isRead(health.value)
+  return health.ok && readSucceeded(health.value)
 }
 
-/** It reads first, and fails for an alarm after that (etcdctl/ctlv3/command/ep_command.go): alarms have a gate of their own. */
-const isRead = ({ healthy, error }: HealthEntry): boolean => healthy || error.startsWith('Active Alarm')
+/**
+ * Checks whether the read of `endpoint health` succeeded. The command checks alarms only after its read
+ * (etcdctl/ctlv3/command/ep_command.go), and the engine checks alarms separately.
+ */
+const readSucceeded = ({ healthy, error }: HealthEntry): boolean =>
+  healthy || error.startsWith('Active Alarm')
 
-/** What a member says to which no session leads: the hosts of the others are asked to ask it, one after the other. */
-const fromOthers = async <T>(
-  at: LookAt,
+/** Runs etcdctl against a member that has no session, from one other host after another until it answers. */
+const askFromOtherHosts = async <T>(
+  hosts: LookTargets,
   member: Member,
   command: (access: ReturnType<typeof accessOf>) => EtcdctlCommand,
   read: (result: { code: number; stdout: string; stderr: string }) => Answer<T>,
 ): Promise<Answer<T>> => {
-  const others = at.desired.members.filter(({ name }) => name !== member.name && at.sessionOf(name))
+  const others = hosts.desired.members.filter(({ name }) => name !== member.name && hosts.sessionOf(name))
   let answer: Answer<T> = { ok: false, reason: NO_SESSION }
   for (const other of others) {
-    answer = await answered(askFrom(at, other, member, command, read))
+    answer = await answerInTime(askFrom(hosts, other, member, command, read))
     if (answer.ok) return answer
   }
   return answer
 }
 
-/** Its status, by the quickest way that gives it. */
-export const statusOf = (at: LookAt, member: Member): Promise<Answer<StatusEntry>> =>
-  gatewayOrEtcdctl(at.gatewayOf?.(member.name)?.status(COMMAND_MS), () => statusByEtcdctl(at, member))
+/** Reads a member's status, through the gateway or with etcdctl. */
+export const readStatus = (hosts: LookTargets, member: Member): Promise<Answer<StatusEntry>> =>
+  gatewayOrEtcdctl(hosts.gatewayOf?.(member.name)?.status(COMMAND_MS), () => statusByEtcdctl(hosts, member))
 
-/** What the gateway answers; where it fails or is slow, what etcdctl does, if that is sooner. A reason is always that of etcdctl. */
+/**
+ * Returns the gateway's answer. If the gateway fails or is slow, also runs etcdctl and returns the first good
+ * answer. If both fail, the reason is etcdctl's.
+ */
 const gatewayOrEtcdctl = async <T>(
   quick: Promise<Answer<T>> | undefined,
   byEtcdctl: () => Promise<Answer<T>>,
 ): Promise<Answer<T>> => {
   if (!quick) return byEtcdctl()
-  const early = await Promise.race([quick, sleep(QUICK_MS, undefined, UNHELD)])
+  const early = await Promise.race([quick, sleep(QUICK_MS, undefined, UNREF)])
   if (early?.ok) return early
   return firstGood(byEtcdctl(), quick)
 }
 
-/** Waiting for an answer from a port where nobody listens would cost etcdctl's whole timeout. */
-const statusByEtcdctl = async (at: LookAt, member: Member): Promise<Answer<StatusEntry>> => {
-  const session = at.sessionOf(member.name)
+/**
+ * Reads a member's status with etcdctl on its host, and on a second host if that fails or is slow. Checks the
+ * port first, because etcdctl waits for its whole timeout if nothing listens.
+ */
+const statusByEtcdctl = async (hosts: LookTargets, member: Member): Promise<Answer<StatusEntry>> => {
+  const session = hosts.sessionOf(member.name)
   if (!session) {
-    return fromOthers(at, member, endpointStatus, (result) => statusAnswer(result, member.clientUrl))
+    return askFromOtherHosts(hosts, member, endpointStatus, (result) =>
+      statusAnswer(result, member.clientUrl),
+    )
   }
-  if (await Promise.race([nobodyListens(session, member), sleep(COMMAND_MS, false, UNHELD)])) {
+  if (await Promise.race([nobodyListens(session, member), sleep(COMMAND_MS, false, UNREF)])) {
     return { ok: false, reason: `nothing listens on ${member.clientUrl}` }
   }
   const ask = (from: Member): Promise<Answer<StatusEntry>> =>
-    answered(askFrom(at, from, member, endpointStatus, (result) => statusAnswer(result, member.clientUrl)))
+    answerInTime(
+      askFrom(hosts, from, member, endpointStatus, (result) => statusAnswer(result, member.clientUrl)),
+    )
   const own = ask(member)
-  const { members } = at.desired
+  const { members } = hosts.desired
   const index = members.indexOf(member)
   const other = [...members.slice(index + 1), ...members.slice(0, index)].find(({ name }) =>
-    at.sessionOf(name),
+    hosts.sessionOf(name),
   )
-  const early = await Promise.race([own, sleep(SLOW_MS, undefined, UNHELD)])
+  const early = await Promise.race([own, sleep(SLOW_MS, undefined, UNREF)])
   if (early?.ok || !other) return own
   return firstGood(own, ask(other))
 }
 
-/** Whichever of them has an answer first; where neither has, the reason that the preferred one gives. */
+/** Returns the first good answer of the two. If both fail, returns the preferred one's reason. */
 const firstGood = <T>(preferred: Promise<Answer<T>>, other: Promise<Answer<T>>): Promise<Answer<T>> =>
   Promise.any([preferred, other].map(orThrow)).catch(() => preferred)
 
+/** Rejects if the answer is a failure, so that `Promise.any` skips it. */
 const orThrow = async <T>(asked: Promise<Answer<T>>): Promise<Answer<T>> => {
   const answer = await asked
   if (!answer.ok) throw new Error(answer.reason)
   return answer
 }
 
+/** Checks whether a member's client port refuses connections. Returns false if that is unknown. */
 const nobodyListens = async (session: HostSession, { address, clientUrl }: Member): Promise<boolean> => {
   // sshd would resolve a name while everything else on the connection waits.
   if (isIP(address) === 0) return false
@@ -186,34 +212,35 @@ const nobodyListens = async (session: HostSession, { address, clientUrl }: Membe
   }
 }
 
-/** From the first member that turns out ready; where that one fails after all, from the next. */
-export const listOf = async (
-  at: LookAt,
+/** Reads the member list from the first member that is ready, or from the next one if that fails. */
+export const readMemberList = async (
+  hosts: LookTargets,
   readiness: readonly Promise<boolean>[],
 ): Promise<MemberListReply | undefined> => {
   const asked = new Set<Member>()
   const lists: MemberListReply[] = []
   for (;;) {
     const found = await Promise.any(
-      at.desired.members.map(async (member, index) => {
+      hosts.desired.members.map(async (member, index) => {
         if (asked.has(member) || !(await readiness[index]!)) throw new Error('not that one')
         return member
       }),
     ).catch(() => undefined)
     if (!found) return fullestOf(lists)
     asked.add(found)
-    const listed = await gatewayOrEtcdctl(at.gatewayOf?.(found.name)?.members(COMMAND_MS), () =>
-      answered(askFrom(at, found, found, memberList, (result) => answerOf(result, parseMemberList))),
+    const listed = await gatewayOrEtcdctl(hosts.gatewayOf?.(found.name)?.members(COMMAND_MS), () =>
+      answerInTime(askFrom(hosts, found, found, memberList, (result) => answerOf(result, parseMemberList))),
     )
-    // Where a member seems never to have been up, others may know better.
+    // If a member seems never to have started, another member's list may be more complete.
     if (listed.ok && listed.value.members.every(({ clientUrls }) => clientUrls.length > 0))
       return listed.value
     if (listed.ok) lists.push(listed.value)
   }
 }
 
+/** Runs etcdctl on the host of `from` against `to`. Returns undefined without a session to that host. */
 const askFrom = <T>(
-  { desired, sessionOf }: LookAt,
+  { desired, sessionOf }: LookTargets,
   from: Member,
   to: Member,
   command: (access: ReturnType<typeof accessOf>) => EtcdctlCommand,
@@ -224,10 +251,10 @@ const askFrom = <T>(
   return session && etcdctlOn(session)(argv, PROCESS_MS).then(read)
 }
 
-/** An answer within the time a look has, whatever happens to the connection; undefined: there is no session. */
-const answered = async <T>(work: Promise<Answer<T>> | undefined): Promise<Answer<T>> => {
+/** Waits for an answer, and turns a timeout, an error or a missing session (undefined) into a reason. */
+const answerInTime = async <T>(work: Promise<Answer<T>> | undefined): Promise<Answer<T>> => {
   if (!work) return { ok: false, reason: NO_SESSION }
-  const late = sleep(LOOK_MS, { ok: false as const, reason: 'its host does not answer' }, UNHELD)
+  const late = sleep(LOOK_MS, { ok: false as const, reason: 'its host does not answer' }, UNREF)
   try {
     return await Promise.race([work, late])
   } catch (error) {
@@ -236,20 +263,20 @@ const answered = async <T>(work: Promise<Answer<T>> | undefined): Promise<Answer
 }
 
 /**
- * The cluster now: every member asked for itself on its own host, all at once; its members from the first one that turns
- * out ready. `closely`: as RollWorld.look has it. Bounded in time whatever hangs. Throws Failure where no host can be asked for anything.
+ * Returns the current state of the cluster, within a time limit. All members are asked at once, each on its
+ * own host. See RollWorld.look for `closely`. Throws Failure if no host answers at all.
  */
-export const lookOverSsh = async (at: LookAt, closely?: readonly string[]): Promise<ClusterView> => {
-  const { members } = at.desired
-  const asked = members.map((member) => askFor(at, member))
+export const lookOverSsh = async (hosts: LookTargets, closely?: readonly string[]): Promise<ClusterView> => {
+  const { members } = hosts.desired
+  const asked = members.map((member) => startAsking(hosts, member))
   const asking = Promise.all(
     members.map((member, index) => {
       const close = closely?.includes(member.name) ?? true
-      return freshViewOf(at, member, asked[index]!, close)
+      return lookAtMember(hosts, member, asked[index]!, close)
     }),
   )
   const readiness = asked.map(({ ready }) => ready)
-  const [seen, list] = await Promise.all([asking, listOf(at, readiness)])
+  const [seen, list] = await Promise.all([asking, readMemberList(hosts, readiness)])
   if (seen.every(({ view }) => view.activeState === '' && view.status === undefined)) {
     throw new Failure({
       what: 'no host reports the state of its member',
@@ -257,104 +284,123 @@ export const lookOverSsh = async (at: LookAt, closely?: readonly string[]): Prom
       next: 'check the network between the runner and the hosts, then run again',
     })
   }
-  const clusterVersion = highest(seen.map((each) => each.clusterVersion))
+  const clusterVersion = highestVersion(seen.map((each) => each.clusterVersion))
   const views = seen.map(({ view }) => view)
   const shown = views.map((view) =>
-    at.sessionOf(view.name) || view.status ? view : vouched(view, views, list?.members),
+    hosts.sessionOf(view.name) || view.status ? view : inferFromPeers(view, views, list?.members),
   )
-  return { members: shown, listed: list?.members, alarms: alarmsTold(shown), clusterVersion }
+  return { members: shown, listed: list?.members, alarms: reportedAlarms(shown), clusterVersion }
 }
 
-/** How a member is that nobody can ask, by the connections that the others have to it. */
-const vouched = (
+/** Marks a member that cannot be asked as serving, if all members that report peers are connected to it. */
+const inferFromPeers = (
   view: MemberView,
   views: readonly MemberView[],
   listed: readonly MemberListed[] = [],
 ): MemberView => {
   const id = listed.find((row) => [row.name, row.id].includes(view.name))?.id
-  const told = views.flatMap(({ status, peers }) => (status && peers ? [peers] : []))
-  return id !== undefined && told.length > 0 && told.every((peers) => peers.includes(id))
+  const reported = views.flatMap(({ status, peers }) => (status && peers ? [peers] : []))
+  return id !== undefined && reported.length > 0 && reported.every((peers) => peers.includes(id))
     ? { ...view, ...SERVING_STATE, ready: true, vouchedFor: true }
     : view
 }
 
 /**
- * A member tells the alarms of all with its status. One that is not ready may not have heard yet that an alarm was disarmed, so that it is
- * listened to only where no other one tells. undefined: none that is ready tells, and no other one knows of an alarm.
+ * Returns the cluster's alarms, which every member reports with its status. A member that is not ready may
+ * still report a disarmed alarm, so it counts only if no member is ready. Returns undefined (unknown) if no
+ * member is ready and none reports an alarm.
  */
-const alarmsTold = (members: readonly MemberView[]): readonly AlarmEntry[] | undefined => {
-  const told = members.filter(({ status }) => status !== undefined)
-  const ready = told.filter((member) => member.ready)
-  const alarms = alarmsOf((ready.length > 0 ? ready : told).flatMap(({ status }) => status?.errors ?? []))
+const reportedAlarms = (members: readonly MemberView[]): readonly AlarmEntry[] | undefined => {
+  const reported = members.filter(({ status }) => status !== undefined)
+  const ready = reported.filter((member) => member.ready)
+  const alarms = alarmsOf((ready.length > 0 ? ready : reported).flatMap(({ status }) => status?.errors ?? []))
   return ready.length === 0 && alarms.length === 0 ? undefined : alarms
 }
 
-const highest = (versions: readonly (string | undefined)[]): string | undefined => {
+/** Returns the highest valid version, if there is one. */
+const highestVersion = (versions: readonly (string | undefined)[]): string | undefined => {
   const known = versions.map((text) => parseVersion(text ?? '')).filter((version) => version !== undefined)
   const last = known.sort(compareVersions).at(-1)
   return last && formatVersion(last)
 }
 
-/** What a member has been asked for itself. */
-interface Asked {
+/** The pending answers of one member. */
+interface PendingAnswers {
   readonly status: Promise<Answer<StatusEntry>>
   readonly ready: Promise<boolean>
 }
 
-const askFor = (at: LookAt, member: Member): Asked => {
-  const status = statusOf(at, member)
-  return { status, ready: readyOf(at, member, status) }
+/** Starts asking a member for its status and readiness, without waiting for the answers. */
+const startAsking = (hosts: LookTargets, member: Member): PendingAnswers => {
+  const status = readStatus(hosts, member)
+  return { status, ready: checkReady(hosts, member, status) }
 }
 
-interface Seen {
+interface MemberLook {
   readonly view: MemberView
-  /** Why its host did not answer; empty where it did. */
+  /** The reason why the host did not answer; empty if it did. */
   readonly why: string
-  /** `etcd_cluster_version`, X.Y.0; undefined where it does not tell. */
+  /** The metric `etcd_cluster_version` as X.Y.0, if the member reports it. */
   readonly clusterVersion: string | undefined
 }
 
 /**
- * etcd listens before it serves, and answers for its status when it does: what the host said of a member that was just starting, a
- * moment before that answer, is of the past then, so the member is looked at once more.
+ * Returns the view of a member, and looks again if the member was just starting. etcd listens before it
+ * serves, and returns its status only once it serves. The other answers may be outdated by then.
  */
-const freshViewOf = async (at: LookAt, member: Member, asked: Asked, close: boolean): Promise<Seen> => {
+const lookAtMember = async (
+  hosts: LookTargets,
+  member: Member,
+  asked: PendingAnswers,
+  close: boolean,
+): Promise<MemberLook> => {
   const began = performance.now()
-  const seen = await viewOf(at, member, asked, close)
+  const seen = await lookAtMemberOnce(hosts, member, asked, close)
   const { status, activeState, ready } = seen.view
-  const isPast = status !== undefined && (activeState === 'activating' || !(ready || status.isLearner))
-  return isPast && performance.now() - began < SLOW_MS ? viewOf(at, member, askFor(at, member), close) : seen
+  const isOutdated = status !== undefined && (activeState === 'activating' || !(ready || status.isLearner))
+  return isOutdated && performance.now() - began < SLOW_MS
+    ? lookAtMemberOnce(hosts, member, startAsking(hosts, member), close)
+    : seen
 }
 
 /**
- * What systemd says of a member that serves is known: its service is active, as a member that is being stopped closes its ports first of
- * all (server/embed/etcd.go Close). Nor is a change of it unconfirmed: those that an earlier run had left were settled when this one
- * began, those of this one are confirmed before the next member's turn, and the locks keep everybody else out. To ask for it would cost
- * every host some processes for each member that is rolled.
+ * The state assumed for a member that serves, which saves every host several processes for each restart. The
+ * service is active, because a stopping member closes its ports first (server/embed/etcd.go, Close). No
+ * change is unconfirmed: those of earlier runs were settled at the start, those of this run are confirmed
+ * before the next member's turn, and the locks keep other runs out.
  */
 const SERVING_STATE = { activeState: 'active', subState: 'running', restarts: 0, mainPid: 0 } as const
 const SERVING = { ...SERVING_STATE, unconfirmed: false } as const
 
+/** Returns the assumed state for a member that serves, and asks systemd about any other. */
 const stateUnlessServing = async (
-  at: LookAt,
+  hosts: LookTargets,
   member: Member,
-  { ready, status }: Asked,
+  { ready, status }: PendingAnswers,
 ): Promise<Answer<Pick<MemberState, keyof typeof SERVING>>> => {
-  const serving = Promise.all([ready, status]).then(([isReady, told]) => isReady && told.ok)
-  const isServing = at.sessionOf(member.name) ? within(serving, QUICK_MS) : serving
-  return (await isServing) === true ? { ok: true, value: SERVING } : stateOf(at, member)
+  const serving = Promise.all([ready, status]).then(([isReady, reported]) => isReady && reported.ok)
+  const isServing = hosts.sessionOf(member.name) ? within(serving, QUICK_MS) : serving
+  return (await isServing) === true ? { ok: true, value: SERVING } : readServiceState(hosts, member)
 }
 
-const viewOf = async (at: LookAt, member: Member, asked: Asked, close: boolean): Promise<Seen> => {
-  const [state, isUp, status, told] = await Promise.all([
-    // Without a session to its host, that it serves is all there is to know.
-    close && at.sessionOf(member.name) ? stateOf(at, member) : stateUnlessServing(at, member, asked),
+/** Combines a member's service state, readiness, status and metrics. `close` forces asking systemd. */
+const lookAtMemberOnce = async (
+  hosts: LookTargets,
+  member: Member,
+  asked: PendingAnswers,
+  close: boolean,
+): Promise<MemberLook> => {
+  const [state, isUp, status, reported] = await Promise.all([
+    // Without a session to the host, a look can only find out whether the member serves.
+    close && hosts.sessionOf(member.name)
+      ? readServiceState(hosts, member)
+      : stateUnlessServing(hosts, member, asked),
     asked.ready,
     asked.status,
-    metricsOf(at, member),
+    readMetrics(hosts, member),
   ])
   const service = state.ok ? state.value : undefined
-  const { peers, clusterVersion } = told ?? {}
+  const { peers, clusterVersion } = reported ?? {}
   return {
     why: state.ok ? '' : state.reason,
     clusterVersion,

@@ -15,10 +15,10 @@ export interface StoredRelease {
 export const etcdBinary = ({ binDir }: Pick<Layout, 'binDir'>, release?: StoredRelease): string =>
   release ? `${releasePath({ binDir, ...release })}/etcd` : toolPath({ binDir }, 'etcd')
 
-/** Slower than this a link counts as stalled, in bytes a second. */
-const SLOWEST_UPLOAD = 50_000
+/** An upload slower than this many bytes a second counts as stalled. */
+const MIN_UPLOAD_RATE = 50_000
 
-/** Has the release in the store of the host, unpacked and checked, without switching to it. Throws Failure. */
+/** Uploads, checks and unpacks the release into a host's store, without activating it. Throws Failure. */
 export const sendRelease = async (
   { desired, materials, say, live }: ApplyContext,
   { member, machine, session }: HostContext,
@@ -28,7 +28,7 @@ export const sendRelease = async (
   const place = { binDir: layout.binDir, version: release.version, sha256 }
   if (await releaseInstalled(session, place)) say(`${member.name}: etcd ${release.version} is already there`)
   else {
-    const timeoutMs = timeForBytes(size, SLOWEST_UPLOAD)
+    const timeoutMs = timeForBytes(size, MIN_UPLOAD_RATE)
     const onBytes = (bytes: number): void =>
       live.set(`sending etcd ${release.version} to ${member.name}: ${bytesOf(bytes, size)}`, member.name)
     onBytes(0)

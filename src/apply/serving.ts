@@ -7,10 +7,10 @@ import { formatDuration } from '../time/format.js'
 import type { ApplyContext, HostContext } from './context.js'
 
 /**
- * Corrects a host: modes and owners of what etcd reads at each handshake are in it. A member that took new connections at its peer
- * port before has to take them afterwards; where it does not, no other host is corrected. Throws Failure.
+ * Runs a correction on a host, and throws Failure if the member accepted peer connections before but no
+ * longer does. etcd reads its key at each handshake, so a wrong mode or owner breaks new connections.
  */
-export const stillServing = async (
+export const correctAndCheckServing = async (
   { desired }: Pick<ApplyContext, 'desired'>,
   { member, session }: Pick<HostContext, 'member' | 'session'>,
   correct: () => Promise<void>,
@@ -35,9 +35,9 @@ export const stillServing = async (
 const LOOK_EVERY_MS = 100
 
 /**
- * Waits until systemd says of every member that it is active: it has joined the cluster; `onActive` is told of each at once. Stops
- * at once when a member's process ended, as waiting would only repeat that. Throws Failure naming the member; nothing is stopped or undone.
- * An abort rejects with the signal's reason.
+ * Waits until systemd reports every member as active, which means that it has joined the cluster. Calls
+ * `onActive` for each as soon as it is. Throws Failure when a process exits or the time is up, and stops or
+ * undoes nothing. A cancel rejects with the signal's reason.
  */
 export const waitUntilActive = async (
   { desired, hosts, live, signal }: ApplyContext,
@@ -55,15 +55,17 @@ export const waitUntilActive = async (
     waiting = states.filter(({ state }) => state.activeState !== 'active').map(({ host }) => host)
     if (waiting.length === 0) return
     const names = waiting.map(({ member }) => member.name).join(', ')
-    if (Date.now() >= end) throw tooLong(waiting[0]!, names, desired.health.timeoutMs, serviceName)
+    if (Date.now() >= end) throw timeoutFailure(waiting[0]!, names, desired.health.timeoutMs, serviceName)
     live.set(`waiting for ${names} to join the cluster`)
     await pause(LOOK_EVERY_MS, signal)
   }
 }
 
+/** Checks whether a service has failed, or has exited and waits for its automatic restart. */
 const hasFailed = ({ activeState, subState }: ServiceState): boolean =>
   activeState === 'failed' || subState.startsWith('auto-restart')
 
+/** Returns the Failure for a member whose process exited after its start. */
 const startFailure = ({ member, session }: HostContext, state: ServiceState, serviceName: string): Failure =>
   new Failure({
     what: `etcd did not start`,
@@ -73,7 +75,13 @@ const startFailure = ({ member, session }: HostContext, state: ServiceState, ser
     member: member.name,
   })
 
-const tooLong = ({ member }: HostContext, names: string, timeoutMs: number, serviceName: string): Failure =>
+/** Returns the Failure for members that did not become active in time. */
+const timeoutFailure = (
+  { member }: HostContext,
+  names: string,
+  timeoutMs: number,
+  serviceName: string,
+): Failure =>
   new Failure({
     what: `etcd was started but did not join the cluster within ${formatDuration(timeoutMs)}`,
     where: names,

@@ -1,3 +1,8 @@
+/*
+ * Snapshots for `backup` and for the stage before a roll. A snapshot counts only once it is verified, and
+ * older ones are deleted last. etcd appends a digest to the file, which is checked separately because
+ * `snapshot status` ignores it (tried with 3.5.16 to 3.6.14).
+ */
 import type { Answer, HashKvEntry, StatusEntry } from '../cluster/answers.js'
 import type { Layout, SnapshotPolicy } from '../cluster/desired.js'
 import { folderOf } from '../cluster/places.js'
@@ -28,41 +33,45 @@ import { freeRoom, checkSnapshot, discardSnapshot, keepSnapshot, prepareSnapshot
 import { NEWEST } from '../observe/ask.js'
 import type { HostSession } from '../ssh/port.js'
 
-/** What the member that a snapshot came from said around its saving, decimal. */
+/** The revisions of a member around the saving of its snapshot, in decimal. */
 export interface RevisionsAround {
-  /** Its revision before. */
+  /** The revision before the snapshot was saved. */
   readonly before: string
-  /** Its revision afterwards. */
+  /** The revision after the snapshot was saved. */
   readonly after: string
-  /** Asked for only where needed: the revision that it has compacted to. */
+  /** Reads the revision that the member has compacted to. Called only if needed. */
   readonly compacted: () => Promise<string>
 }
 
 /**
- * Whether a file is what its member held then. `unsure`: an older one would look the same, and only what is in it tells them apart.
- * `wrong`: why it is not, one clause.
+ * The verdict on a snapshot's revision. `unsure` means that an older snapshot would look the same, so the
+ * data must be compared. `wrong` holds the reason as one clause.
  */
 export type Age = 'right' | 'unsure' | { readonly wrong: string }
 
-/** Of a member that nothing was ever written to; its snapshots hold revision 0 (server/storage/mvcc/kvstore.go, NewStore). */
+/**
+ * The revision of a member without any write. Its snapshots have revision 0 (server/storage/mvcc/kvstore.go,
+ * NewStore).
+ */
 const UNWRITTEN = 1n
 
 /**
- * Judges a file by the revision of its newest change. It holds all up to some revision between both. Only a compaction takes the newest change out,
- * and only where that was a deletion (server/storage/mvcc/index.go, Compact): the member has compacted to that revision then.
+ * Checks that a snapshot's newest revision lies between its member's revisions before and after saving. A
+ * lower one is possible only if the newest change was a deletion that has been compacted
+ * (server/storage/mvcc/index.go, Compact).
  */
-export const ageOf = async (
+export const judgeAge = async (
   revision: string,
   { before, after, compacted }: RevisionsAround,
 ): Promise<Age> => {
-  const [held, least] = [BigInt(revision), BigInt(before)]
+  const [held, minimum] = [BigInt(revision), BigInt(before)]
   if (held > BigInt(after)) {
     return {
       wrong: `the snapshot has revision ${revision}, but its member is only at ${after}`,
     }
   }
-  if (held >= least || least <= UNWRITTEN) return 'right'
-  if (BigInt(await compacted()) >= least) return 'unsure'
+  if (held >= minimum || minimum <= UNWRITTEN) return 'right'
+  if (BigInt(await compacted()) >= minimum) return 'unsure'
   return {
     wrong: `the snapshot is too old: it ends at revision ${revision}, but its member was already at ${before}`,
   }
@@ -70,34 +79,34 @@ export const ageOf = async (
 
 export interface SnapshotToProve {
   readonly session: HostSession
-  /** To the member that it came from. */
+  /** Access to the member that the snapshot came from. */
   readonly access: EtcdctlAccess
   readonly layout: Layout
   /** X.Y.Z that the member runs. */
   readonly version: string
-  /** Where it lies for now. */
+  /** The temporary path of the snapshot. */
   readonly saved: string
   /** Bytes. */
   readonly size: number
-  /** The newest that the snapshot holds, decimal. */
+  /** The newest revision in the snapshot, in decimal. */
   readonly revision: string
-  /** `unsure`: only what its member holds by now tells whether it lacks something. */
+  /** With `unsure`, only the member's current data can show whether the snapshot lacks something. */
   readonly age: Exclude<Age, object>
-  /** What was asked for; with `digest`, nothing else can tell whether it is whole. */
+  /** The input `snapshot-verify`. With `digest`, the restore runs only because the age is unsure. */
   readonly verify: SnapshotPolicy['verify']
-  /** Milliseconds for each reading of all that is in it. */
+  /** Time limit for each step that reads the whole snapshot. */
   readonly stepMs: number
 }
 
-/** Of a member, or of a scratch member: what all keys at one revision hash to. */
+/** The hash of all keys at one revision, from a member or a scratch member. */
 type Hashed = Pick<HashKvEntry, 'hash' | 'compactRevision' | 'revision'>
 
 /**
- * Restores a snapshot into a scratch member beside the one that it came from, and compares what both hold at its revision. Gives that
- * revision. Throws Failure where etcd does not take it, where it holds something else, or where that could not be told.
+ * Restores a snapshot into a scratch member on the same host, and compares its hash with the real member's.
+ * Returns the revision compared. Throws Failure if the restore fails, cannot be tried, or has other data.
  */
-export const proveSnapshot = async (of: SnapshotToProve): Promise<string> => {
-  const { session, access, layout, version, saved, size, revision, age, verify, stepMs } = of
+export const proveSnapshot = async (snapshot: SnapshotToProve): Promise<string> => {
+  const { session, access, layout, version, saved, size, revision, age, verify, stepMs } = snapshot
   const fail = (why: string, next: string): Failure =>
     new Failure({
       what: 'the test restore of the snapshot failed',
@@ -118,8 +127,8 @@ export const proveSnapshot = async (of: SnapshotToProve): Promise<string> => {
       'free some space there, or choose another snapshot-dir',
     )
   }
-  // Now, and not once it is restored: the member goes on compacting. What it has compacted to it does not hash anew (observe/data.ts),
-  // while it does what is newest.
+  // The member is asked before the restore, because it keeps compacting. It cannot hash the revision that it
+  // has compacted to (observe/data.ts), but it can always hash its newest one.
   const known = age === 'right' ? await hashAt(revision) : undefined
   const newest = known?.ok && known.value.revision !== revision ? known : await hashAt(NEWEST)
   const isNewest = !known?.ok || (newest.ok && newest.value.revision === revision)
@@ -142,13 +151,16 @@ export const proveSnapshot = async (of: SnapshotToProve): Promise<string> => {
         : `fix that${verify === 'restore' ? ', or set snapshot-verify to digest' : ', then run again'}`,
     )
   }
-  const differs = difference(member.value, scratch, at)
+  const differs = restoreDifference(member.value, scratch, at)
   if (differs !== undefined) throw fail(differs, 'run again, and run health, which compares all members')
   return at === NEWEST ? scratch.revision : revision
 }
 
-/** How a scratch member differs from the one whose snapshot it holds, one clause; undefined where it does not. `at` "0": each at its newest revision. */
-export const difference = (member: Hashed, scratch: Hashed, at: string): string | undefined => {
+/**
+ * Returns how the restored data differs from the member's as one clause, or undefined if it is the same. If
+ * `at` is "0", each was hashed at its newest revision.
+ */
+export const restoreDifference = (member: Hashed, scratch: Hashed, at: string): string | undefined => {
   if (at === NEWEST && member.revision !== scratch.revision) {
     return `the restored data ends at revision ${scratch.revision}, but its member is at ${member.revision} and has compacted the revisions in between`
   }
@@ -160,33 +172,34 @@ export const difference = (member: Hashed, scratch: Hashed, at: string): string 
     : `the restored keys hash to ${scratch.hash}, and those of its member to ${member.hash}, at the same revision`
 }
 
-/** What its member said before it was saved, and afterwards. */
-export interface SaidAround {
-  /** Its revision, decimal. */
+/** The member's answers before and after its snapshot was saved. */
+export interface AnswersAround {
+  /** The revision before the snapshot was saved. */
   readonly before: string
   readonly after: Answer<Pick<StatusEntry, 'revision'>>
 }
 
 /**
- * Makes sure that a snapshot is what its member held when it was saved, by its newest revision and, where that is asked for or nothing else can tell,
- * by a restore, whose revision it gives. Throws Failure.
+ * Checks that a snapshot holds its member's data: by its revision, and by a test restore if that is requested
+ * or the revision leaves doubt. Returns the revision of the test restore, if any. Throws Failure.
  */
 export const judgeSnapshot = async (
   snapshot: Omit<SnapshotToProve, 'age'>,
-  { before, after }: SaidAround,
+  { before, after }: AnswersAround,
 ): Promise<string | undefined> => {
   const { session, access, saved, revision, verify, stepMs } = snapshot
   const fail = (what: string, why: string, next: string): Failure =>
     new Failure({ what, where: session.member, why, state: 'no member was touched', next })
-  const told = <T>(answer: Answer<T>): T => {
+  const valueOrThrow = <T>(answer: Answer<T>): T => {
     if (answer.ok) return answer.value
     throw fail('cannot check the snapshot against the data of its member', answer.reason, 'run again')
   }
   const compacted = async (): Promise<string> => {
     const { argv, timeoutMs } = endpointHashKv({ ...access, commandTimeoutMs: stepMs }, NEWEST)
-    return told(hashKvAnswer(await etcdctlOn(session)(argv, timeoutMs), access.endpoint)).compactRevision
+    return valueOrThrow(hashKvAnswer(await etcdctlOn(session)(argv, timeoutMs), access.endpoint))
+      .compactRevision
   }
-  const age = await ageOf(revision, { before, after: told(after).revision, compacted })
+  const age = await judgeAge(revision, { before, after: valueOrThrow(after).revision, compacted })
   if (typeof age !== 'object') {
     return verify === 'restore' || age === 'unsure' ? proveSnapshot({ ...snapshot, age }) : undefined
   }
@@ -197,8 +210,8 @@ export const judgeSnapshot = async (
   )
 }
 
-/** What a member says of itself, asked on a host. Throws Failure where the session is lost, and what a cancel throws. */
-export const statusFrom = async (
+/** Reads a member's status with etcdctl on a host. Throws only if the session is lost or cancelled. */
+export const readStatusOn = async (
   session: HostSession,
   access: EtcdctlAccess,
 ): Promise<Answer<StatusEntry>> => {
@@ -209,50 +222,51 @@ export const statusFrom = async (
 export interface SnapshotSource {
   /** The member's own host; the snapshot stays there. */
   readonly session: HostSession
-  /** The same, which goes on working after a cancel: what is unfinished has to go. */
+  /** A session to the same host that keeps working after a cancel, to remove a partial file. */
   readonly steady: HostSession
-  /** To that member's endpoint, with the tools of the release that runs. */
+  /** Access to the member's endpoint, with the tools of the running release. */
   readonly access: EtcdctlAccess
   readonly layout: Layout
-  /** What the member has just said of itself. */
+  /** The status that the member has just reported. */
   readonly status: Pick<StatusEntry, 'clusterId' | 'dbSize' | 'revision' | 'version'>
 }
 
 /** A snapshot whose digest was checked, and that etcd's own tool has read through. */
 export interface Snapshot {
   readonly member: string
-  /** On the member's host. */
+  /** The path on the member's host. */
   readonly path: string
-  /** Lower-case hex of the file. */
+  /** SHA-256 of the file, in lower-case hex. */
   readonly sha256: string
   /** Decimal text. */
   readonly revision: string
   /** Bytes. */
   readonly size: number
-  /** Of the keys in it, hex. */
+  /** The hash of its keys, in hex. */
   readonly hash: string
   readonly totalKeys: number
-  /** Paths of older ones that went for it. */
+  /** Paths of the older snapshots that were deleted. */
   readonly deleted: readonly string[]
-  /** Revision at which a member restored from it held the same as the one that it came from; absent: none was. */
+  /** The revision at which a test restore matched the member; undefined if there was no test restore. */
   readonly proven: string | undefined
-  /** On the runner; absent: there is none. */
+  /** The path of the copy on the runner, if there is one. */
   readonly copy?: string
 }
 
-/** Slower than this a disk counts as stalled, in bytes a second. */
-const SLOWEST_SAVE = 1_000_000
+/** A disk slower than this many bytes a second counts as stalled. */
+const MIN_SAVE_RATE = 1_000_000
 
 const UNTOUCHED = 'no member was touched'
 
 /**
- * A linearizable read through the member: it has applied all that was committed before, so that its snapshot holds it. The alarm
- * NOSPACE is no reason to have none: it is wanted before anything is deleted.
+ * Throws Failure unless the member serves a linearizable read. The read proves that it has applied all
+ * committed writes, so its snapshot will hold them. The alarm NOSPACE is tolerated, because a snapshot is
+ * wanted before anything is deleted.
  */
 const mustBeHealthy = async (session: HostSession, access: EtcdctlAccess): Promise<void> => {
   const { argv, timeoutMs } = endpointHealth(access)
   const answer = healthAnswer(await etcdctlOn(session)(argv, timeoutMs), access.endpoint)
-  if (answer.ok && (answer.value.healthy || FULL.test(answer.value.error))) return
+  if (answer.ok && (answer.value.healthy || ONLY_NOSPACE.test(answer.value.error))) return
   const why = answer.ok ? [answer.value.error, answer.value.cause].filter(Boolean).join(': ') : answer.reason
   throw new Failure({
     what: 'cannot take a snapshot: its member is not healthy',
@@ -264,12 +278,12 @@ const mustBeHealthy = async (session: HostSession, access: EtcdctlAccess): Promi
   })
 }
 
-/** What `endpoint health` says after its read where that alarm alone is raised (etcdctl/ctlv3/command/ep_command.go). */
-const FULL = /^Active Alarm\(s\): (?:NOSPACE ?){1,9}$/
+/** The error of `endpoint health` if NOSPACE is the only alarm (etcdctl/ctlv3/command/ep_command.go). */
+const ONLY_NOSPACE = /^Active Alarm\(s\): (?:NOSPACE ?){1,9}$/
 
 /**
- * Saves a snapshot of a healthy member on its own host, checks it there and keeps the newest `keep` of this cluster.
- * Throws Failure, also where there is no room; nothing unfinished is left then.
+ * Saves a snapshot of a healthy member on its own host, checks it there, and keeps the newest `keep` of this
+ * cluster. Throws Failure, after removing the partial file.
  */
 export const takeSnapshot = async (
   { session, steady, access, layout, status }: SnapshotSource,
@@ -280,7 +294,7 @@ export const takeSnapshot = async (
   const saved = await prepareSnapshot(session, dir, snapshotRoom(status.dbSize, verify))
   const run = ({ argv, timeoutMs }: EtcdctlCommand): Promise<EtcdctlResult> =>
     etcdctlOn(session)(argv, timeoutMs)
-  const told = <T>(what: string, answer: Answer<T>): T => {
+  const valueOrThrow = <T>(what: string, answer: Answer<T>): T => {
     if (answer.ok) return answer.value
     throw new Failure({
       what,
@@ -291,11 +305,11 @@ export const takeSnapshot = async (
     })
   }
   try {
-    const stepMs = timeForBytes(status.dbSize, SLOWEST_SAVE)
-    const patient = { ...access, commandTimeoutMs: stepMs }
-    told('cannot save a snapshot', answerOf(await run(snapshotSave(patient, saved)), String))
-    const [checked, later] = await Promise.all([checkSnapshot(session, saved), statusFrom(session, access)])
-    const { revision, hash, totalKeys } = told(
+    const stepMs = timeForBytes(status.dbSize, MIN_SAVE_RATE)
+    const slowAccess = { ...access, commandTimeoutMs: stepMs }
+    valueOrThrow('cannot save a snapshot', answerOf(await run(snapshotSave(slowAccess, saved)), String))
+    const [checked, later] = await Promise.all([checkSnapshot(session, saved), readStatusOn(session, access)])
+    const { revision, hash, totalKeys } = valueOrThrow(
       'the snapshot cannot be read back',
       answerOf(await run(snapshotStatus(layout.binDir, status.version, saved)), parseSnapshotStatus),
     )

@@ -33,12 +33,12 @@ import type { KeptLoopback } from '../observe/loopback.js'
 import { askRaftMembers } from '../observe/raft-members.js'
 import type { HostSession } from '../ssh/port.js'
 import { untilAborted } from '../time/abort.js'
-import { type LookAt, lookOverSsh } from './look.js'
-import { statusFrom } from './snapshot.js'
+import { type LookTargets, lookOverSsh } from './look.js'
+import { readStatusOn } from './snapshot.js'
 
 /**
- * Has a member write its database anew, with etcdctl on its own host, once there is room for the new file beside the old one: a disk that
- * fills up would end etcd. Resolves when etcd says that it is done. Throws Failure.
+ * Defragments a member with etcdctl on its host, and resolves when etcd is done. Checks first that the new
+ * file fits next to the old one, because etcd exits on a full disk. Throws Failure.
  */
 export const defragmentOn = async (
   desired: Pick<Desired, 'layout'>,
@@ -48,7 +48,7 @@ export const defragmentOn = async (
 ): Promise<void> => {
   const failure = (why: string, next?: string): Failure =>
     new Failure({ what: 'cannot defragment it', where: name, why, next })
-  const status = await statusFrom(session, accessOf(desired, clientUrl))
+  const status = await readStatusOn(session, accessOf(desired, clientUrl))
   if (!status.ok) throw failure(status.reason)
   const { dataDir } = desired.layout
   const need = defragmentRoom(status.value.dbSizeInUse)
@@ -68,10 +68,10 @@ export const defragmentOn = async (
 }
 
 /**
- * Hands leadership from one member to another with etcd's own move-leader, on the host and the endpoint of the one that leads;
- * etcd answers when it is done, or once the time for it is over. Nothing is wrong where the other one leads already. Throws Failure with etcd's reason.
+ * Moves the leadership with `etcdctl move-leader` at the leader's endpoint. An error is ignored if the target
+ * leads afterwards. Throws Failure with etcd's reason.
  */
-export const handOver = async (
+export const moveLeadership = async (
   { desired, requestMs }: { readonly desired: Pick<Desired, 'layout'>; readonly requestMs: number },
   session: HostSession,
   from: Member,
@@ -98,23 +98,24 @@ export const handOver = async (
 }
 
 /** A member that answers, and the session to its host. */
-export interface Through {
+export interface MemberAccess {
   readonly desired: Pick<Desired, 'layout'>
   readonly session: HostSession
   readonly member: Member
-  /** How long etcd works on a request before it gives up (`requestMsOf`), milliseconds. */
+  /** Time that etcd works on a request before it gives up. */
   readonly requestMs: number
 }
 
 /**
- * Changes the member list with etcdctl, on the host of a member that serves. Whether it is done is read off the list: an answer may have been
- * lost, and etcd refuses what is so already, in several words. All throw Failure with etcd's reason.
+ * Returns the operations on the member list, which run etcdctl against one serving member. Each checks the
+ * list afterwards, because an answer can be lost, and etcd has several errors for a change that is already
+ * made. All throw Failure with etcd's reason.
  */
-export const membershipOver = (through: Through) => ({
-  /** Gives the id of the learner at the peer URL of `member`. */
+export const memberListEditor = (through: MemberAccess) => ({
+  /** Adds a member as a learner, and returns its ID. */
   add: async ({ name, peerUrl }: Pick<Member, 'name' | 'peerUrl'>): Promise<string> => {
     const row = (rows: readonly MemberListed[]) => rows.find(({ peerUrls }) => peerUrls.includes(peerUrl))
-    const rows = await change(
+    const rows = await changeMemberList(
       through,
       memberAdd(accessTo(through), name, peerUrl),
       (all) => row(all) !== undefined,
@@ -122,31 +123,37 @@ export const membershipOver = (through: Through) => ({
     return row(rows)!.id
   },
   promote: async (id: string): Promise<void> => {
-    await change(through, memberPromote(accessTo(through), id), (rows) =>
+    await changeMemberList(through, memberPromote(accessTo(through), id), (rows) =>
       rows.some((row) => row.id === id && !row.isLearner),
     )
   },
   readdress: async (id: string, peerUrl: string): Promise<void> => {
-    await change(through, memberUpdate(accessTo(through), id, peerUrl), (rows) =>
+    await changeMemberList(through, memberUpdate(accessTo(through), id, peerUrl), (rows) =>
       rows.some((row) => row.id === id && row.peerUrls.includes(peerUrl)),
     )
   },
-  /** Has every member write to its database what it knows of this one; nothing else changes. */
+  /** Makes every member write this member's entry to its database again. Nothing else changes. */
   rewrite: async ({ id, peerUrls }: Pick<MemberListed, 'id' | 'peerUrls'>): Promise<void> => {
-    await change(through, memberUpdate(accessTo(through), id, peerUrls.join(',')), (rows) =>
+    await changeMemberList(through, memberUpdate(accessTo(through), id, peerUrls.join(',')), (rows) =>
       rows.some((row) => row.id === id),
     )
   },
   remove: async (id: string): Promise<void> => {
-    await change(through, memberRemove(accessTo(through), id), (rows) => !rows.some((row) => row.id === id))
+    await changeMemberList(
+      through,
+      memberRemove(accessTo(through), id),
+      (rows) => !rows.some((row) => row.id === id),
+    )
   },
 })
 
-const accessTo = ({ desired, member, requestMs }: Through) =>
+/** Returns etcdctl's access to a member, with enough time for the cluster to agree on a change. */
+const accessTo = ({ desired, member, requestMs }: MemberAccess) =>
   accessOf(desired, member.clientUrl, agreementMs(requestMs))
 
-const change = async (
-  through: Through,
+/** Runs a command that changes the member list, and returns the new list. Throws Failure unless `isDone`. */
+const changeMemberList = async (
+  through: MemberAccess,
   command: EtcdctlCommand,
   isDone: (rows: readonly MemberListed[]) => boolean,
 ): Promise<readonly MemberListed[]> => {
@@ -166,10 +173,11 @@ const change = async (
   return rows
 }
 
-/** What etcd refuses for a reason that passes: nothing has changed, and the list need not be asked. */
+/** Temporary rejections by etcd. Nothing has changed after one, so the list need not be read. */
 const NOT_YET = /unhealthy cluster|not enough started members|in sync with leader/
 
-const failure = ({ member }: Through, why: string): Failure =>
+/** Returns the Failure for a change of the member list that was not made. */
+const failure = ({ member }: MemberAccess, why: string): Failure =>
   new Failure({
     what: 'cannot change the member list',
     where: member.name,
@@ -179,32 +187,32 @@ const failure = ({ member }: Through, why: string): Failure =>
 
 export interface SshWorld {
   readonly desired: Pick<Desired, 'layout' | 'members'>
-  /** Members that are down and go: hooks are told of them, and nobody is asked how they are. Absent: none. */
+  /** Members that are down and being removed. Hooks run for them, but their health is not checked. */
   readonly gone?: readonly Member[]
-  /** Members that answer at another place than `desired` has for them, until they are restarted; absent: none. */
+  /** Members with the address that they answer at until their restart, if it is not the desired one. */
   readonly places?: readonly Member[]
-  /** In any order; a member without one cannot be touched, and is seen as its neighbours see it. */
+  /** The sessions, in any order. A member without one cannot be changed, and is observed from other hosts. */
   readonly sessions: readonly HostSession[]
-  /** How long etcd works on a request before it gives up (`requestMsOf`), milliseconds. */
+  /** Time that etcd works on a request before it gives up. */
   readonly requestMs: number
-  /** A quicker way to ask a member how it is than etcdctl; undefined where there is none. */
+  /** Returns a member's HTTP gateway, if it can be used. The gateway is faster than etcdctl. */
   readonly gatewayOf?: (name: string) => GatewayReader | undefined
-  /** The metrics port of a member over connections that stay open; undefined where there are none. */
+  /** Returns open connections to a member's metrics port, if there are any. */
   readonly loopbackOf?: (name: string) => KeptLoopback | undefined
-  /** For the hosts' journals; empty where unknown. */
+  /** The job and the user who started it, for the hosts' journals; empty if unknown. */
   readonly run: { readonly url: string; readonly actor: string }
-  /** Runs the user's command on the runner, and gives whether there is one; throws where it fails. */
+  /** Runs the user's hook on the runner, and returns whether there is one. Throws if the hook fails. */
   readonly hook: (when: 'before' | 'after', member: Member) => Promise<boolean>
-  /** The canary's figures; undefined where none runs. */
+  /** Returns the canary's figures, or undefined if no canary runs. */
   readonly writeGap: () => WriteGap | undefined
-  /** Shows what the member's process said since it was started last, and gives the gist of it; without it nothing is known. */
+  /** Logs the member's journal since its last start, and returns the main error in it. */
   readonly lastWords?: (session: HostSession) => Promise<LastWords>
   readonly say: (line: string) => void
 }
 
 /**
- * The real world of a roll: hosts over SSH. What is to be swapped in has to be staged on each host (`stageNext`). See RollWorld
- * for what each call means; all throw Failure.
+ * Implements the engine's RollWorld on real hosts over SSH. Files to swap in must already be staged on each
+ * host. All calls throw Failure.
  */
 export const sshWorld = ({
   desired,
@@ -227,40 +235,46 @@ export const sshWorld = ({
     if (!session) throw new Error(`there is no session for ${name}`)
     return session
   }
-  /** Where members answer that were not restarted yet. */
-  const still = new Map(places.map((member) => [member.name, member]))
-  const restarted = (name: string): void => {
-    still.delete(name)
+  /** The old addresses of members that have not been restarted yet. */
+  const oldAddresses = new Map(places.map((member) => [member.name, member]))
+  const onRestarted = (name: string): void => {
+    oldAddresses.delete(name)
     loopbackOf(name)?.renew()
   }
-  const takenBack = (name: string): void => {
+  const onReverted = (name: string): void => {
     const place = places.find((member) => member.name === name)
-    if (place) still.set(name, place)
+    if (place) oldAddresses.set(name, place)
     loopbackOf(name)?.renew()
   }
-  const there = (): readonly Member[] => members.map((member) => still.get(member.name) ?? member)
+  const currentMembers = (): readonly Member[] =>
+    members.map((member) => oldAddresses.get(member.name) ?? member)
   const memberOf = (name: string): Member => {
-    const member = [...there(), ...gone].find((candidate) => candidate.name === name)
+    const member = [...currentMembers(), ...gone].find((candidate) => candidate.name === name)
     if (!member) throw new Error(`there is no member ${name}`)
     return member
   }
-  // A member whose host is not logged in to is asked from another one.
+  // A member without a session is asked from another host.
   const through = (name: string) =>
-    membershipOver({ desired, requestMs, session: byName.get(name) ?? sessions[0]!, member: memberOf(name) })
-  const noted = (what: string): AuditEntry => ({ what, run: run.url, actor: run.actor })
-  const lookAt: Omit<LookAt, 'desired'> = {
-    // Gateways are open to where members are to be.
-    gatewayOf: (name) => (still.has(name) ? undefined : gatewayOf(name)),
+    memberListEditor({
+      desired,
+      requestMs,
+      session: byName.get(name) ?? sessions[0]!,
+      member: memberOf(name),
+    })
+  const auditEntry = (what: string): AuditEntry => ({ what, run: run.url, actor: run.actor })
+  const lookAt: Omit<LookTargets, 'desired'> = {
+    // Gateways connect to the desired addresses, so they cannot reach a member at its old one.
+    gatewayOf: (name) => (oldAddresses.has(name) ? undefined : gatewayOf(name)),
     sessionOf: (name) => byName.get(name),
     loopbackOf: (name) => loopbackOf(name)?.ask,
   }
   return {
     now: () => performance.now(),
     sleep: (ms, wake) => pause(ms, undefined, wake ? { signal: wake } : {}).catch(() => undefined),
-    look: (closely) => lookOverSsh({ ...lookAt, desired: { layout, members: there() } }, closely),
+    look: (closely) => lookOverSsh({ ...lookAt, desired: { layout, members: currentMembers() } }, closely),
     hashKv: (revision, pace) =>
       hashKvOf(
-        there().map(({ name, clientUrl }) => ({
+        currentMembers().map(({ name, clientUrl }) => ({
           name,
           run: etcdctlOn(sessionOf(name)),
           access: accessOf(desired, clientUrl),
@@ -269,19 +283,19 @@ export const sshWorld = ({
         pace,
       ),
     moveLeader: (from, to) =>
-      handOver({ desired, requestMs }, byName.get(from) ?? sessionOf(to.name), memberOf(from), to),
+      moveLeadership({ desired, requestMs }, byName.get(from) ?? sessionOf(to.name), memberOf(from), to),
     arm: (name, seconds) => armRevert(sessionOf(name), layout, Math.ceil(seconds)),
     swap: (name) => swapStaged(sessionOf(name), layout),
-    restart: (name) => restartService(sessionOf(name), layout.serviceName).finally(() => restarted(name)),
+    restart: (name) => restartService(sessionOf(name), layout.serviceName).finally(() => onRestarted(name)),
     disarm: async (name, done) => {
       const session = sessionOf(name)
-      const line = done === undefined ? '' : auditLine(session, noted(done))
+      const line = done === undefined ? '' : auditLine(session, auditEntry(done))
       const outcome = await disarm(session, layout, line)
-      if (outcome === 'reverted') takenBack(name)
+      if (outcome === 'reverted') onReverted(name)
       return outcome
     },
     revert: async (name) => {
-      await revertNow(sessionOf(name), layout).finally(() => takenBack(name))
+      await revertNow(sessionOf(name), layout).finally(() => onReverted(name))
     },
     leftChange: (name) => leftChange(sessionOf(name), layout),
     defragment: (name, timeoutMs, wake) =>
@@ -298,7 +312,7 @@ export const sshWorld = ({
     },
     lastWords: (name) => lastWords?.(sessionOf(name)) ?? Promise.resolve(NO_WORDS),
     hook: (when, name) => hook(when, memberOf(name)),
-    audit: (name, what) => audit(sessionOf(name), noted(what)),
+    audit: (name, what) => audit(sessionOf(name), auditEntry(what)),
     writeGap,
     say,
   }

@@ -7,24 +7,24 @@ export interface PairToJudge {
   /** Path of etcd on the host, with its etcdctl beside it. */
   readonly etcd: string
   readonly layout: Pick<Layout, 'serviceName' | 'serviceUser' | 'caDir'>
-  /** PEM: the CA that will be in force beside the pair. */
+  /** The CA file that the pair must work with, as PEM. */
   readonly caPem: string
   readonly certificatePem: string
-  /** Absent: the key that is on the host. */
+  /** Without this, the member's key on the host is used. */
   readonly privateKeyPem?: () => string
 }
 
-/** `refused` holds all that etcd and etcdctl said; `untried`: one clause on why it could not be tried. */
+/** The result of trying a pair. `said` is the output of etcd and etcdctl, and `why` is one clause. */
 export type Judged =
   | { readonly kind: 'accepted' }
   | { readonly kind: 'refused'; readonly said: string }
   | { readonly kind: 'untried'; readonly why: string }
 
 /**
- * Has etcd itself judge a pair of key and certificate: a scratch etcd of that release, as the service user, on a free port of 127.0.0.1,
- * and the etcdctl of the same release as its client with the same pair. Go looks at all names of a certificate against all name
- * constraints, whichever is asked for (crypto/x509 verify.go), and by the clock of that host. Nothing is left of it; what runs
- * is not touched. Throws Failure where the session is lost.
+ * Tries a key and certificate in a scratch etcd, which runs as the service user on a free port of 127.0.0.1.
+ * The etcdctl of the same release connects with the same pair. Go checks every name in the certificate
+ * against the name constraints, not only the one dialled (crypto/x509/verify.go), and uses the host's clock.
+ * Leaves nothing behind, and does not touch the running member. Throws Failure if the session is lost.
  */
 export const judgePair = async (
   session: HostSession,
@@ -56,23 +56,24 @@ export const judgePair = async (
 }
 
 export interface ScratchToRestore {
-  /** A snapshot where `prepareSnapshot` said it should be saved. */
+  /** The snapshot's path, as `prepareSnapshot` returned it. */
   readonly saved: string
   readonly layout: Layout
   /** The tool that restores snapshots of this release. */
   readonly tool: 'etcdctl' | 'etcdutl'
-  /** To be hashed, decimal; "0": the newest that is in it. */
+  /** The revision to hash, in decimal. "0" means the newest. */
   readonly revision: string
-  /** Up to which the member has compacted, decimal. */
+  /** The revision that the member has compacted to, in decimal. */
   readonly compactRevision: string
-  /** Milliseconds for each step: to restore it, to start on it, to hash it. */
+  /** Time limit for each of the three steps: restore, start and hash. */
   readonly stepMs: number
 }
 
 /**
- * Restores a snapshot on its host and has an etcd there, which only the certificates of its cluster open, hash what is in it. Exit 0 with what
- * `endpoint hashkv` says; 21: it could not be tried; 22: etcd does not take the snapshot. Nothing is left of it, also where this run
- * is gone by then. Throws Failure where the session is lost.
+ * Restores a snapshot on its host into a scratch etcd, which accepts only the cluster's certificates, and
+ * hashes its keys. The exit code is 0 with the output of `endpoint hashkv`, 21 if it could not be tried, and
+ * 22 if etcd rejects the snapshot. The script cleans up even if the run has died. Throws Failure if the
+ * session is lost.
  */
 export const restoreScratch = (
   session: HostSession,

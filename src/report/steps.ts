@@ -4,40 +4,40 @@ import { membersIn, type Stage, type StageKind, type StageOf, type InTurn } from
 import { STAGES } from '../plan/stages/planners.js'
 import type { Mark } from '../plan/stages/record.js'
 
-/** Things of which the same is to be said, together, in the order in which the first of each comes. */
+/** Groups things that have the same key, in the order in which each key first appears. */
 export const groupBy = <T>(
   things: readonly T[],
-  said: (thing: T) => string,
+  keyOf: (thing: T) => string,
 ): readonly (readonly [T, ...T[]])[] => {
   const groups = new Map<string, [T, ...T[]]>()
   for (const thing of things) {
-    const group = groups.get(said(thing))
-    if (group === undefined) groups.set(said(thing), [thing])
+    const group = groups.get(keyOf(thing))
+    if (group === undefined) groups.set(keyOf(thing), [thing])
     else group.push(thing)
   }
   return [...groups.values()]
 }
 
-/** Sentences of the form `NAME: TEXT`, each text once, with the names of all it is about. */
+/** Merges sentences of the form `NAME: TEXT` that share their text into one, `NAME, NAME: TEXT`. */
 export const saidOnce = (sentences: readonly string[]): readonly string[] =>
-  groupBy(sentences.map(partsOf), ({ text }) => text).map((group) =>
+  groupBy(sentences.map(splitName), ({ text }) => text).map((group) =>
     [...new Set(group.flatMap(({ name }) => name ?? []))].join(', ').concat(group[0].text),
   )
 
-/** A name holds no blank; what begins with none is about nobody. */
-const partsOf = (sentence: string): { readonly name?: string; readonly text: string } => {
+/** Splits `NAME: TEXT` before the colon. A prefix with a blank in it is not a name. */
+const splitName = (sentence: string): { readonly name?: string; readonly text: string } => {
   const end = sentence.indexOf(': ')
   const name = sentence.slice(0, Math.max(end, 0))
   return /^\S+$/.test(name) ? { name, text: sentence.slice(end) } : { text: sentence }
 }
 
-/** Whom it is about: `all 3 members` where these are the whole of them, else their names. */
-export const whoOf = (members: readonly string[], whole: readonly string[], noun: string): string =>
-  members.length > 1 && members.length === whole.length
+/** Returns "all 3 members" if these are all of the members, and otherwise their names. */
+export const whoOf = (members: readonly string[], allMembers: readonly string[], noun: string): string =>
+  members.length > 1 && members.length === allMembers.length
     ? `all ${members.length} ${noun}s`
     : members.join(', ')
 
-/** What is done and where, on one line, and why: once for all members of which the same is to be said. */
+/** One line of a plan: an action and its reason, for all members that share both. */
 export interface ShownStep {
   readonly mark: Mark
   /** "restart all 3 members, one at a time (unit)" */
@@ -45,13 +45,15 @@ export interface ShownStep {
   readonly reason: string
 }
 
-/** The stages of a plan as lines for people, in order. */
+/** Returns the stages of a plan as lines for people, in order. */
 export const stepsOf = (stages: readonly Stage[]): readonly ShownStep[] => {
-  const whole = wholeOf(stages)
-  return stages.flatMap((stage) => linesOfStage(stage, whole))
+  const allMembers = wholeOf(stages)
+  return stages.flatMap((stage) => linesOfStage(stage, allMembers))
 }
 
-/** The names of all members, as each of them is looked at in the end; none where the plan does not go that far. */
+/**
+ * Returns the names of all members, from the stages that check each one. Returns none without such a stage.
+ */
 export const wholeOf = (stages: readonly Stage[]): readonly string[] => [
   ...new Set(membersIn(stages, 'guard', 'verify')),
 ]
@@ -59,7 +61,7 @@ export const wholeOf = (stages: readonly Stage[]): readonly string[] => [
 /** Returns the lines of one stage. Members with the same words and reason share a line. */
 const linesOfStage = <K extends StageKind>(
   { kind, items }: StageOf<K>,
-  whole: readonly string[],
+  allMembers: readonly string[],
 ): readonly ShownStep[] => {
   const { mark, action, noun, oneAtATime, detail, reason } = STAGES[kind].words
   const worded = items.map((item) => ({
@@ -71,47 +73,50 @@ const linesOfStage = <K extends StageKind>(
   return groupBy(worded, ({ member, ...words }) => JSON.stringify(words)).map((group) => {
     const [{ action, detail, reason }] = group
     const members = group.map(({ member }) => member)
-    const who = noun === undefined ? '' : ` ${whoOf(members, whole, noun)}`
+    const who = noun === undefined ? '' : ` ${whoOf(members, allMembers, noun)}`
     const pace = oneAtATime && members.length > 1 ? ', one at a time' : ''
     return { mark, title: `${action}${who}${pace}${detail}`, reason }
   })
 }
 
-/** How a file will be different, once for all members on which that is the same. */
+/** The change of a file, for all members on which it is the same. */
 export interface ShownFile {
   /** "/etc/systemd/system/etcd.service of all 3 members" */
   readonly title: string
-  /** As in `FileChange`; of the lines around a change, those are left out that differ from host to host. */
+  /** The lines as in `FileChange`, without the context lines that differ between hosts. */
   readonly diff: readonly string[]
 }
 
-/** `whole`: the names of all members. */
-export const fileChanges = (files: readonly FileChange[], whole: readonly string[]): readonly ShownFile[] =>
-  groupBy(files, ({ path, diff }) => JSON.stringify([path, diff.map(changedLine)])).map((group) => {
+/** Merges file changes that are the same on several members. `allMembers` are the names in the cluster. */
+export const fileChanges = (
+  files: readonly FileChange[],
+  allMembers: readonly string[],
+): readonly ShownFile[] =>
+  groupBy(files, ({ path, diff }) => JSON.stringify([path, diff.map(withoutContext)])).map((group) => {
     const [{ path, diff }] = group
     const members = group.map(({ member }) => member)
     const lines = diff.map((line, at) => (group.every((one) => one.diff[at] === line) ? line : LEFT_OUT))
     return {
-      title: `${path} of ${whoOf(members, whole, 'member')}`,
+      title: `${path} of ${whoOf(members, allMembers, 'member')}`,
       diff: lines.filter((line, at) => line !== LEFT_OUT || lines[at - 1] !== LEFT_OUT),
     }
   })
 
 const LEFT_OUT = '...'
 
-/** What a line around a change holds, such as a name, is no difference. */
-const changedLine = (line: string): string => (line.startsWith(' ') ? ' ' : line)
+/** Blanks a context line of a diff, so that diffs that differ only in context compare as equal. */
+const withoutContext = (line: string): string => (line.startsWith(' ') ? ' ' : line)
 
-/** Something that stands in the way of a plan, once for all that it is the same for. */
+/** A problem that blocks a plan, for all members that share it. */
 export interface Obstacle {
-  /** Names of members, or what else it is about. */
+  /** The names of the members, or of whatever else has the problem. */
   readonly who: string
   readonly problem: string
-  /** What to do about it; empty where that is the same for all that is listed. */
+  /** The advice; empty if one piece of advice covers the whole list. */
   readonly next: string
 }
 
-/** Why nothing may be done. */
+/** Returns the problems that block a plan, with equal ones merged. */
 export const obstaclesOf = ({ differences, findings }: BlockedPlan): readonly Obstacle[] => {
   const all = [
     ...differences.map(({ member, aspect, detail }) => ({
@@ -130,24 +135,28 @@ export const obstaclesOf = ({ differences, findings }: BlockedPlan): readonly Ob
 /** A plan that may be done, as people see it. */
 export type ReadyShown = Extract<ShownPlan, { kind: 'ready' }>
 
-/** A question that everybody has who reads a plan, and its answer. */
+/** A question that every reader of a plan has, and its answer. */
 export interface Answer {
   readonly about: string
   readonly says: string
 }
 
-/** Does anything restart, in which order, and do writes go on? None where there is no cluster yet, or nothing to do. */
+/**
+ * Returns which members are restarted or defragmented in which order, and whether the quorum holds. Returns
+ * nothing for a bootstrap or an empty plan.
+ */
 export const answersOf = (plan: ReadyShown): readonly Answer[] => {
   if (planKind(plan) !== 'change') return []
   const restarted = [...itemsOf(plan, 'relocate'), ...itemsOf(plan, 'roll')]
   const defragmented = itemsOf(plan, 'defragment')
   return [
-    { about: 'Restarts', says: restarted.length === 0 ? 'none' : inTurn(restarted) },
-    ...(defragmented.length === 0 ? [] : [{ about: 'Defragmented', says: inTurn(defragmented) }]),
+    { about: 'Restarts', says: restarted.length === 0 ? 'none' : describeOrder(restarted) },
+    ...(defragmented.length === 0 ? [] : [{ about: 'Defragmented', says: describeOrder(defragmented) }]),
     ...(plan.quorum === undefined ? [] : [{ about: 'Quorum', says: plan.quorum.note }]),
   ]
 }
 
+/** Returns the items of the plan's stage of this kind. */
 const itemsOf = ({ stages }: ReadyShown, kind: StageKind): readonly InTurn[] =>
   stages.filter((stage) => stage.kind === kind).flatMap(({ items }) => items)
 
@@ -156,8 +165,8 @@ const TURNS: Readonly<Record<NonNullable<InTurn['turn']>, string>> = {
   last: ' (last, because it is the leader)',
 }
 
-/** "etcd-2, then etcd-3, then etcd-1 (last, because it is the leader)" */
-const inTurn = (items: readonly InTurn[]): string =>
+/** Formats the order of members: "etcd-2, then etcd-3, then etcd-1 (last, because it is the leader)". */
+const describeOrder = (items: readonly InTurn[]): string =>
   items
     .map(({ member, turn }) => `${member}${turn === undefined || items.length === 1 ? '' : TURNS[turn]}`)
     .join(', then ')

@@ -21,130 +21,140 @@ import {
   type CertificatePair,
   type ApplyContext,
   type HostContext,
-  hostsOf,
+  withHosts,
   renewalTask,
   awaitAllThenThrowFirst,
   logDuration,
-  settlingTask,
+  leftoversTask,
   rollTask,
 } from '../context.js'
 import { judgeKeptPair, judgeNewPair } from '../judge-pair.js'
 import { etcdBinary, sendRelease, installRelease, type StoredRelease } from '../release.js'
-import { stillServing } from '../serving.js'
-import { statusFrom, type Snapshot, takeSnapshot } from '../snapshot.js'
+import { correctAndCheckServing } from '../serving.js'
+import { readStatusOn, type Snapshot, takeSnapshot } from '../snapshot.js'
 
 export interface ProofOverSsh {
   readonly desired: Pick<Desired, 'members' | 'etcd'>
   readonly sessions: readonly HostSession[]
-  /** The pair that a member is given by this run; undefined where it keeps its own. */
+  /** Returns the pair that this run gives a member, or undefined if the member keeps its own. */
   readonly pairOf: (member: string) => Promise<CertificatePair> | undefined
-  /** PEM of the CA file on the host of a member. */
+  /** Returns the CA file on a member's host, as PEM. */
   readonly caOf: (member: string) => string
   readonly say: (line: string) => void
 }
 
-/** Peers answer it on their own port, in 3.4 to 3.7 (etcd server/etcdserver/api/etcdhttp/peer.go). */
+/** A path that the peer port serves in 3.4 to 3.7 (etcd server/etcdserver/api/etcdhttp/peer.go). */
 const PATH = '/version'
 
 /**
- * Proves the new pair of a member with new connections, which its host and those of the others make: what etcd has open already goes
- * on with the old one. It serves the new serial at both ports; it takes others as its peers, and trusts itself; and the others
- * take it as theirs, from its own address, which etcd looks for in the certificate of a peer (client/pkg/transport/listener_tls.go).
- * Whom it takes, peers alone can show, as a cluster may name those it takes (`peer-cert-allowed-cn`): the key of one that keeps its pair
- * stays on its host, so that from there it is only seen whether the new certificate is trusted.
+ * Returns the check of a member's new pair. The check opens new connections from the hosts, because open ones
+ * keep the old pair. The member must serve the new serial, and accept itself and the others as peers. The
+ * others must accept it from its own address, which etcd looks for in a peer's certificate
+ * (client/pkg/transport/listener_tls.go).
+ *
+ * Only members' pairs can act as peers, because of `peer-cert-allowed-cn`. A member that keeps its pair also
+ * keeps its key on its host, so for that member the check only shows that it trusts the new certificate.
  */
 export const provePair =
-  (over: ProofOverSsh): Prove =>
+  (proof: ProofOverSsh): Prove =>
   async (name, { beside, serves }) => {
-    const { desired, sessions, pairOf } = over
+    const { desired, sessions, pairOf } = proof
     const { peerPort, clientPort } = desired.etcd
-    const member = memberOf(over, name)
+    const member = memberNamed(proof, name)
     const pair = await pairOf(name)
     const session = sessions.find((candidate) => candidate.member === name)
     if (!pair || !session) throw new Error(`${name} has no new certificate, or no session`)
     const own = { cert: pair.certificatePem, key: pair.privateKeyPem() }
-    const at = (of: Member) => ({ address: of.address, port: peerPort, path: PATH })
+    const at = (peer: Member) => ({ address: peer.address, port: peerPort, path: PATH })
     try {
       const wanted = serialOf(pair.certificatePem)
       for (const port of serves ? [peerPort, clientPort] : [peerPort]) {
         const served = await servedSerial(session, member.address, port)
         if (served !== wanted) throw new Error(`port ${port} serves the certificate with serial ${served}`)
       }
-      await answers(session, at(member), { ...own, ca: over.caOf(name) }, `${name} itself`)
+      await expectHttpOk(session, at(member), { ...own, ca: proof.caOf(name) }, `${name} itself`)
       for (const other of beside) {
         const from = sessions.find((candidate) => candidate.member === other)
         const given = await pairOf(other)
         if (!from) continue
-        const ca = over.caOf(other)
+        const ca = proof.caOf(other)
         if (given) {
           const theirs = { cert: given.certificatePem, key: given.privateKeyPem(), ca }
-          await answers(from, at(member), theirs, `${other} as its peer`)
-        } else await nameTheFailing(trustServer(from, at(member), ca), `${other}, which must trust it,`)
-        await answers(session, at(memberOf(over, other)), own, `it as a peer of ${other}`)
+          await expectHttpOk(from, at(member), theirs, `${other} as its peer`)
+        } else await explainFailure(trustServer(from, at(member), ca), `${other}, which must trust it,`)
+        await expectHttpOk(session, at(memberNamed(proof, other)), own, `it as a peer of ${other}`)
       }
     } catch (error) {
       if (!(error instanceof OpenFailure) || error.kind !== 'prohibited') throw error
-      over.say(
+      proof.say(
         `${name}: its SSH server does not allow forwarding, so its new certificate is checked only with etcdctl on its host, not from its peers`,
       )
     }
   }
 
-const memberOf = ({ desired }: ProofOverSsh, name: string): Member => {
+/** Returns the desired member with this name. Throws if there is none. */
+const memberNamed = ({ desired }: ProofOverSsh, name: string): Member => {
   const member = desired.members.find((candidate) => candidate.name === name)
   if (!member) throw new Error(`there is no member ${name}`)
   return member
 }
 
+/** Returns a certificate's serial number in lower-case hex, without leading zeros. */
 const serialOf = (pem: string): string =>
   new X509Certificate(pem).serialNumber.toLowerCase().replace(/^0+/, '')
 
-const answers = async (
+/** Sends an HTTPS request from a host with a client certificate. Throws Failure unless the status is 200. */
+const expectHttpOk = async (
   from: HostSession,
   at: Parameters<typeof httpsStatus>[1],
   as: AsWhom,
   who: string,
 ): Promise<void> => {
-  const status = await nameTheFailing(httpsStatus(from, at, as), who)
-  if (status !== 200) throw refused(who, `GET ${at.path} at port ${at.port} answers ${status}`)
+  const status = await explainFailure(httpsStatus(from, at, as), who)
+  if (status !== 200) throw connectionFailure(who, `GET ${at.path} at port ${at.port} answers ${status}`)
 }
 
-const refused = (who: string, why: string): Failure =>
+/** Returns the Failure for a test connection that was made for `who`. */
+const connectionFailure = (who: string, why: string): Failure =>
   new Failure({ what: `a new connection for ${who} failed`, why })
 
-/** Says for whom a connection was made that failed. */
-const nameTheFailing = <T>(made: Promise<T>, who: string): Promise<T> =>
+/**
+ * Turns a failed connection into a Failure that names `who`. Rethrows unchanged if SSH forbids forwarding.
+ */
+const explainFailure = <T>(made: Promise<T>, who: string): Promise<T> =>
   made.catch((error: unknown) => {
-    throw error instanceof OpenFailure && error.kind === 'prohibited' ? error : refused(who, clauseOf(error))
+    throw error instanceof OpenFailure && error.kind === 'prohibited'
+      ? error
+      : connectionFailure(who, clauseOf(error))
   })
 
-/** Exchanges pairs before anything is restarted. Throws Failure. */
+/** Renews certificates before any member is restarted. Throws Failure. */
 export const certificates = (items: readonly Renewal[], context: ApplyContext): Promise<void> =>
-  exchange(items, context, [])
+  renewPairs(items, context, [])
 
-/** Exchanges pairs once the members that the plan restarts are. Throws Failure. */
+/** Renews certificates after the roll. Throws Failure. */
 export const lateCertificates = (items: readonly Renewal[], context: ApplyContext): Promise<void> =>
-  exchange(items, context, membersIn(context.plan.stages, 'roll'))
+  renewPairs(items, context, membersIn(context.plan.stages, 'roll'))
 
 /**
- * Stages the new pairs of all members at once, judged by the etcd there beside the CA that is in force: where one is refused, none is
- * exchanged. Then exchanges them one after the other behind gates. `rolled`: who was restarted by then.
+ * Stages the new pairs on all hosts at once, then swaps them in one at a time between health checks. If etcd
+ * on any host rejects its pair, none is swapped. `rolled` names the members that were already restarted.
  */
-const exchange = async (
+const renewPairs = async (
   items: readonly Renewal[],
   context: ApplyContext,
   rolled: readonly string[],
 ): Promise<void> => {
   const { desired, materials, steady, say } = context
   const caOf = caInForce(context, rolled)
-  const giving = hostsOf(context, items).map(({ host }) => host)
+  const renewing = withHosts(context, items).map(({ host }) => host)
   const stageOne = async (host: HostContext): Promise<void> => {
     const pair = await materials.certificateFor(host.member)
     await judgeNewPair(context, host, pair, { caPem: caOf(host.member.name) })
     await stageNext(host.session, desired.layout, { pair })
   }
   await awaitAllThenThrowFirst(
-    giving.map((host) => logDuration(context, host, 'new certificate staged', () => stageOne(host))),
+    renewing.map((host) => logDuration(context, host, 'new certificate staged', () => stageOne(host))),
   )
   const prove = provePair({
     desired,
@@ -152,7 +162,7 @@ const exchange = async (
     caOf,
     say,
     pairOf: (name) => {
-      const host = giving.find(({ member }) => member.name === name)
+      const host = renewing.find(({ member }) => member.name === name)
       return host && materials.certificateFor(host.member)
     },
   })
@@ -160,7 +170,7 @@ const exchange = async (
   say(`renewed: ${result.rolled.join(', ')}`)
 }
 
-/** PEM of the CA in force on a member's host: what was found there, unless it was rolled since, which brings the one that is asked. */
+/** Returns a lookup of each member's CA file: the desired one if it was rolled, else the observed one. */
 export const caInForce =
   (
     {
@@ -176,25 +186,25 @@ export const caInForce =
     (rolled.includes(name) ? undefined : hosts.find(({ member }) => member === name)?.files.ca?.text) ??
     certificates.caPem
 
-/** Puts right what takes no restart, one host after the other, each of which has to serve as before. Throws Failure. */
+/** Makes the corrections that need no restart, host by host. Throws Failure if a member stops serving. */
 export const correct = async (
   items: readonly StageItems['correct'][],
   context: ApplyContext,
 ): Promise<void> => {
   const { layout } = context.desired
-  for (const { item, host } of hostsOf(context, items)) {
+  for (const { item, host } of withHosts(context, items)) {
     const { session, unit } = host
     const work = async (): Promise<void> => {
       await ensureDirectories(session, layout)
       if (item.unit === true) await putUnit(session, layout, unit().settled)
       await correctHost(session, layout)
     }
-    await logDuration(context, host, 'correct host: done', () => stillServing(context, host, work))
+    await logDuration(context, host, 'correct host: done', () => correctAndCheckServing(context, host, work))
     await context.audit(host, `correct host: ${item.reason}`)
   }
 }
 
-/** Deletes releases from the stores of all hosts at once. That this cannot be done is no reason for a run to fail. */
+/** Deletes old releases on all hosts at once. A failure is logged and does not fail the run. */
 export const prune = async (
   items: readonly StageItems['prune'][],
   { desired, steady, say, signal }: ApplyContext,
@@ -216,11 +226,11 @@ export const prune = async (
   for (const line of outcomes) if (line !== undefined) say(line)
 }
 
-/** Confirms or reverts what an earlier run left unconfirmed, behind the gates of a roll. Throws Failure. */
+/** Confirms or reverts the unconfirmed changes of an earlier run, with health checks. Throws Failure. */
 export const revertLeftovers = async (_: unknown, context: ApplyContext): Promise<void> =>
-  context.keep.putBack(await context.conduct(settlingTask(context), finishEarlier))
+  context.keep.putBack(await context.conduct(leftoversTask(context), finishEarlier))
 
-/** Restarts members on what was staged, one at a time behind gates. Throws Failure. */
+/** Restarts members with their staged files, one at a time between health checks. Throws Failure. */
 export const roll = async (_: unknown, context: ApplyContext): Promise<void> => {
   const result = await context.conduct(rollTask(context), rollEngine)
   context.keep.rolled(result)
@@ -228,23 +238,27 @@ export const roll = async (_: unknown, context: ApplyContext): Promise<void> => 
   context.say(rolled.length > 0 ? `rolled: ${rolled.join(', ')}` : 'no member needed a restart')
 }
 
-/** Takes a snapshot on the host of a member, and copies it to the runner where that is wished. Throws Failure. */
+/** Takes a snapshot on a member's host, and copies it to the runner if requested. Throws Failure. */
 export const snapshot = async (
   items: readonly StageItems['snapshot'][],
   context: ApplyContext,
 ): Promise<void> => {
-  for (const { host } of hostsOf(context, items)) {
-    const taken = await take(context, host)
+  for (const { host } of withHosts(context, items)) {
+    const taken = await takeAndLogSnapshot(context, host)
     context.keep.snapshot(taken)
-    const copy = await copyOf(context, host, taken)
+    const copy = await downloadSnapshot(context, host, taken)
     if (copy !== undefined) context.keep.snapshot({ ...taken, copy })
   }
 }
 
-const take = async (context: ApplyContext, { member, place, session }: HostContext): Promise<Snapshot> => {
+/** Takes and checks a snapshot of one member, and logs the result. Throws Failure. */
+const takeAndLogSnapshot = async (
+  context: ApplyContext,
+  { member, place, session }: HostContext,
+): Promise<Snapshot> => {
   const { desired, say, live } = context
   const access = accessOf(desired, place.clientUrl)
-  const answer = await statusFrom(session, access)
+  const answer = await readStatusOn(session, access)
   if (!answer.ok) {
     throw new Failure({
       what: 'cannot take a snapshot',
@@ -259,10 +273,10 @@ const take = async (context: ApplyContext, { member, place, session }: HostConte
   const source = { session, steady, access, layout: desired.layout, status: answer.value }
   live.set(
     `taking a snapshot of ${member.name}, whose database has ${bytesOf(answer.value.dbSize, undefined)}`,
-    KEY,
+    PROGRESS_KEY,
   )
   const taken = await takeSnapshot(source, desired.snapshot, context.startedAt)
-  live.clear(KEY)
+  live.clear(PROGRESS_KEY)
   context.notice(
     `snapshot of ${taken.member}: ${taken.path}, revision ${taken.revision}, ${taken.size} bytes`,
   )
@@ -274,10 +288,10 @@ const take = async (context: ApplyContext, { member, place, session }: HostConte
   return taken
 }
 
-const KEY = 'snapshot'
+const PROGRESS_KEY = 'snapshot'
 
-/** Path of the copy on the runner; undefined where none is wished. */
-const copyOf = async (
+/** Copies a snapshot to the runner and returns the path there. Returns undefined if no copy is requested. */
+const downloadSnapshot = async (
   { desired: { snapshot: policy }, say, live, seal }: ApplyContext,
   { session }: HostContext,
   { path, sha256, size }: Snapshot,
@@ -288,21 +302,21 @@ const copyOf = async (
   const to = join(policy.download, `${basename(path)}${sealed ? '.age' : ''}`)
   const line = progressLines(basename(to), say)
   const onProgress = (bytes: number): void => {
-    live.set(`copying ${basename(to)}: ${bytesOf(bytes, size)}`, KEY)
+    live.set(`copying ${basename(to)}: ${bytesOf(bytes, size)}`, PROGRESS_KEY)
     line(bytes, size)
   }
   await fetchFile(session, { path, to, sha256, size, onProgress, seal: sealed ? seal : undefined })
-  live.clear(KEY)
+  live.clear(PROGRESS_KEY)
   say(`copied to ${to}${sealed ? ', encrypted' : ''}`)
   return to
 }
 
 type Staged = StageItems['staging']
 
-/** Stages all members at once that are to be restarted, and waits for all of them also where one fails. Throws Failure. */
+/** Prepares all restarts at once, and waits for every host even if one fails. Throws Failure. */
 export const staging = (items: readonly Staged[], context: ApplyContext): Promise<void> =>
   awaitAllThenThrowFirst(
-    hostsOf(context, items).map(({ item, host }) =>
+    withHosts(context, items).map(({ item, host }) =>
       logDuration(context, host, 'stage: done', () => stageMember(item, context, host)),
     ),
   )
@@ -344,9 +358,9 @@ const stageFiles = async (
   await stageNext(session, desired.layout, next)
 }
 
-/** Puts the release in place for its tools, one host after the other; what runs goes on. Throws Failure. */
+/** Installs the release for its tools, host by host, without a restart. Throws Failure. */
 export const tools = async (items: readonly StageItems['tools'][], context: ApplyContext): Promise<void> => {
-  for (const { item, host } of hostsOf(context, items)) {
+  for (const { item, host } of withHosts(context, items)) {
     await logDuration(context, host, 'install release: done', () => installRelease(context, host))
     await context.audit(host, `install release: ${item.reason}`)
   }

@@ -11,15 +11,16 @@ import { commitProbe } from '../../observe/commit-probe.js'
 import { quotaOfMember } from '../../plan/risks.js'
 import type { StageItems } from '../../plan/stage.js'
 import { newestKnown } from '../../plan/stages/defrag.js'
-import { type ApplyContext, type HostContext, hostsOf, defragmentTask } from '../context.js'
-import { statusFrom } from '../snapshot.js'
+import { type ApplyContext, type HostContext, withHosts, defragmentTask } from '../context.js'
+import { readStatusOn } from '../snapshot.js'
 
-/** An earlier run has done it (etcd api/v3rpc/rpctypes/error.go ErrCompacted). */
-const DONE = /required revision has been compacted/
+/** etcd's error if an earlier run has already compacted (api/v3rpc/rpctypes/error.go, ErrCompacted). */
+const ALREADY_COMPACTED = /required revision has been compacted/
 
 /**
- * Ends the history at the revision that the plan told. etcd answers once the member that was asked has deleted it, while others may still
- * be busy with that. So each one is asked, at a revision of its own as none is compacted twice: it does what came before first
+ * Compacts the history up to the planned revision, and waits until every member has finished. etcd answers as
+ * soon as the member that was asked is done, so each member is asked in turn. Each gets its own revision,
+ * because none can be compacted twice. A member finishes earlier compactions first
  * (server/storage/mvcc/kvstore.go, a FIFO). Throws Failure.
  */
 export const compact = async (
@@ -27,7 +28,7 @@ export const compact = async (
   context: ApplyContext,
 ): Promise<void> => {
   const newest = newestKnown(context.observed)
-  for (const [index, { host }] of hostsOf(context, items).entries()) {
+  for (const [index, { host }] of withHosts(context, items).entries()) {
     context.signal.throwIfAborted()
     const revision = newest - BigInt(items.length - 1 - index)
     if (revision > 0n) await compactThrough(context, host, String(revision))
@@ -35,6 +36,7 @@ export const compact = async (
   context.say(`the history before revision ${newest} is gone`)
 }
 
+/** Compacts to a revision through one member, and waits until that member is done. Throws Failure. */
 const compactThrough = async (context: ApplyContext, host: HostContext, revision: string): Promise<void> => {
   const { member, session } = host
   const { desired, observed } = context
@@ -42,7 +44,7 @@ const compactThrough = async (context: ApplyContext, host: HostContext, revision
   const access = { ...accessOf(desired, member.clientUrl), commandTimeoutMs: timeBySize(dbSize) }
   const { argv, timeoutMs } = compactTo(access, revision)
   const answer = answerOf(await etcdctlOn(session)(argv, timeoutMs), () => undefined)
-  if (!answer.ok && !DONE.test(answer.reason)) {
+  if (!answer.ok && !ALREADY_COMPACTED.test(answer.reason)) {
     throw new Failure({
       what: 'could not confirm that the history was compacted',
       where: member.name,
@@ -56,7 +58,7 @@ const compactThrough = async (context: ApplyContext, host: HostContext, revision
   await context.audit(host, `compacted to revision ${revision}`)
 }
 
-/** Has members write their databases anew, one at a time behind gates. Throws Failure. */
+/** Defragments members one at a time, between health checks. Throws Failure. */
 export const defragment = async (
   items: readonly StageItems['defragment'][],
   context: ApplyContext,
@@ -65,32 +67,33 @@ export const defragment = async (
 }
 
 /**
- * Disarms the alarm NOSPACE once every database is below its quota, and proves with a key that writes are taken. etcdctl disarms all
- * alarms there are, so it is asked for them a moment before: any other one is left alone. Throws Failure.
+ * Disarms the alarm NOSPACE if every database is below its quota, then writes a key as proof. etcdctl disarms
+ * all alarms at once, so nothing is disarmed if another one is raised. Throws Failure.
  */
 export const disarm = async (
   items: readonly StageItems['disarm'][],
   context: ApplyContext,
 ): Promise<void> => {
   const { desired, say, signal } = context
-  const hosts = hostsOf(context, items).map(({ host }) => host)
+  const hosts = withHosts(context, items).map(({ host }) => host)
   const [host] = hosts
   if (host === undefined) return
-  const statuses = await Promise.all(context.hosts.map((of) => statusOf(context, of)))
+  const statuses = await Promise.all(context.hosts.map((each) => requireStatus(context, each)))
   for (const [index, { dbSize, dbSizeInUse, dbSizeQuota }] of statuses.entries()) {
     const { name } = context.hosts[index]!.member
     const quota = dbSizeQuota ?? quotaOfMember(context.observed, name)
-    if (dbSize >= quota) throw stillFull(name, { dbSize, dbSizeInUse, quota })
+    if (dbSize >= quota) throw stillFullFailure(name, { dbSize, dbSizeInUse, quota })
   }
   const other = alarmsOf(statuses.flatMap(({ errors }) => errors)).find(({ alarm }) => alarm !== 'NOSPACE')
-  if (other) throw notDisarmed({ why: `the alarm ${other.alarm} has been raised as well`, next: LOOK })
+  if (other)
+    throw disarmFailure({ why: `the alarm ${other.alarm} has been raised as well`, next: RUN_HEALTH })
   const requestMs = requestMsOf(desired, context.observed.hosts)
   const access = accessOf(desired, host.member.clientUrl, agreementMs(requestMs))
   const run = etcdctlOn(host.session)
   const { argv, timeoutMs } = alarmDisarm(access)
   const answer = answerOf(await run(argv, timeoutMs), () => undefined)
-  if (!answer.ok) throw notDisarmed({ where: host.member.name, why: answer.reason, next: AGAIN })
-  await Promise.all(hosts.map((of) => context.audit(of, 'alarm NOSPACE disarmed')))
+  if (!answer.ok) throw disarmFailure({ where: host.member.name, why: answer.reason, next: RUN_AGAIN })
+  await Promise.all(hosts.map((each) => context.audit(each, 'alarm NOSPACE disarmed')))
   await commitProbe({
     endpoint: host.member.clientUrl,
     name: host.member.name,
@@ -102,10 +105,11 @@ export const disarm = async (
   say('the alarm NOSPACE is disarmed, and a key was written: the cluster accepts writes again')
 }
 
-const LOOK = 'run operation: health, which explains that alarm'
-const AGAIN = 'run again: the next run continues from here'
+const RUN_HEALTH = 'run operation: health, which explains that alarm'
+const RUN_AGAIN = 'run again: the next run continues from here'
 
-const notDisarmed = (facts: Omit<FailureFacts, 'what' | 'state'>): Failure =>
+/** Returns the Failure for an alarm NOSPACE that stays raised after the defragmentation. */
+const disarmFailure = (facts: Omit<FailureFacts, 'what' | 'state'>): Failure =>
   new Failure({
     what: 'the alarm NOSPACE was not disarmed',
     state: 'the history is compacted and every member defragmented, but the cluster accepts no writes yet',
@@ -118,23 +122,26 @@ interface Fullness {
   readonly quota: number
 }
 
-/** Where room came free only after it was defragmented, it is worth another time. */
-const stillFull = (name: string, { dbSize, dbSizeInUse, quota }: Fullness): Failure =>
-  notDisarmed({
+/**
+ * Returns the Failure for a database that is still at its quota. If most of it is unused, another run helps.
+ */
+const stillFullFailure = (name: string, { dbSize, dbSizeInUse, quota }: Fullness): Failure =>
+  disarmFailure({
     where: name,
     why: `its database still holds ${inMebibytes(dbSize)} of a quota of ${inMebibytes(quota)}, of which ${inMebibytes(dbSizeInUse)} are in use`,
     next:
       dbSizeInUse < quota / 2
-        ? AGAIN
+        ? RUN_AGAIN
         : 'delete keys that are not needed (deletes still work) and run again; if all are needed, stop the clients that write, run etcdctl alarm disarm and ' +
           'deploy with a larger --quota-backend-bytes in etcd-args',
   })
 
-const statusOf = async (
+/** Reads a member's status before the alarm is disarmed. Throws Failure if the member does not answer. */
+const requireStatus = async (
   { desired }: ApplyContext,
   { member, session }: HostContext,
 ): Promise<StatusEntry> => {
-  const answer = await statusFrom(session, accessOf(desired, member.clientUrl))
-  if (!answer.ok) throw notDisarmed({ where: member.name, why: answer.reason, next: AGAIN })
+  const answer = await readStatusOn(session, accessOf(desired, member.clientUrl))
+  if (!answer.ok) throw disarmFailure({ where: member.name, why: answer.reason, next: RUN_AGAIN })
   return answer.value
 }

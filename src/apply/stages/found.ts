@@ -15,63 +15,63 @@ import type { StageItems, Preparation } from '../../plan/stage.js'
 import {
   type ApplyContext,
   type HostContext,
-  hostsOf,
-  onAll,
+  withHosts,
+  onAllHosts,
   withState,
   awaitAll,
   logDuration,
 } from '../context.js'
-import { askDisk } from '../disk.js'
+import { startDiskCheck } from '../disk.js'
 import { judgeNewPair } from '../judge-pair.js'
 import { installRelease } from '../release.js'
 import { waitUntilActive } from '../serving.js'
 
 /**
- * Starts members without waiting for any to be ready, as none is alone (etcd server/etcdmain/etcd.go): the one that the others ask first until
- * it listens, then all others together. Throws Failure.
+ * Starts the members of a new cluster without waiting for readiness, which needs a quorum (etcd
+ * server/etcdmain/etcd.go). One member starts first, and the others together once it listens. Throws Failure.
  *
- * A new member asks its peers, in the order of their URLs, whether it was started before (etcd server/etcdserver/cluster_util.go,
- * isMemberBootstrapped). It listens by then, but answers nobody until it is through: members that are started in the same instant
- * ask each other in vain, a second for each of their peers.
+ * A new member asks its peers, in the order of their URLs, whether it was started before (etcd
+ * server/etcdserver/cluster_util.go, isMemberBootstrapped). While it asks, it listens but does not answer. So
+ * members that start at the same instant wait for each other, a second for each peer.
  */
 export const found = async (items: readonly StageItems['found'][], context: ApplyContext): Promise<void> => {
   const { desired, say, signal } = context
-  const starting = hostsOf(context, items).map(({ host }) => host)
+  const starting = withHosts(context, items).map(({ host }) => host)
   say(`starting ${starting.map(({ member }) => member.name).join(', ')}`)
   const start = async (host: HostContext, waits = false): Promise<void> => {
     const until = waits ? { listensOn: desired.etcd.peerPort } : undefined
     await enableAndStart(host.session, desired.layout.serviceName, until)
-    // Nobody has to wait for that: members may be active by now.
+    // The journal line is not awaited, because members may already be active.
     void context.audit(host, `started as a member of a new cluster, etcd ${desired.release.version}`)
   }
-  const [first] = [...starting].sort(asAsked)
-  const ahead = first && start(first, starting.length > 1)
+  const [first] = [...starting].sort(byPeerUrl)
+  const firstStart = first && start(first, starting.length > 1)
   const work = async (host: HostContext): Promise<void> => {
-    if (host === first) return ahead
-    // Where it cannot be started, the others are all the same: the next run then finds one host to put right.
-    await ahead?.catch(() => undefined)
+    if (host === first) return firstStart
+    // The others start even if the first one fails. The next run then has only one host to repair.
+    await firstStart?.catch(() => undefined)
     await start(host)
   }
-  await onAll(starting, 'members that were started are left as they are', work, signal)
+  await onAllHosts(starting, 'members that were started are left as they are', work, signal)
 }
 
-/** The order in which members are asked, as Go sorts their URLs: by bytes. */
-const asAsked = (a: HostContext, b: HostContext): number => (a.member.peerUrl < b.member.peerUrl ? -1 : 1)
+/** Orders hosts as etcd orders the peers that it asks: by the bytes of their URLs. */
+const byPeerUrl = (a: HostContext, b: HostContext): number => (a.member.peerUrl < b.member.peerUrl ? -1 : 1)
 
-/** Ends a bootstrap, once the whole cluster was seen healthy: the notes are taken away. Throws Failure. */
+/** Finishes a bootstrap by removing its markers from the hosts. Throws Failure. */
 export const confirm = (items: readonly StageItems['confirm'][], context: ApplyContext): Promise<void> =>
-  onAll(
-    hostsOf(context, items).map(({ host }) => host),
+  onAllHosts(
+    withHosts(context, items).map(({ host }) => host),
     'the cluster is healthy; the next run removes the bootstrap markers',
     ({ session }) => removeBootstrapMarker(session, context.desired.layout.serviceName),
     context.signal,
   )
 
-/** Fetches and checks every archive that the plan needs, on the runner: what fails here has changed nothing on any host. Throws Failure. */
+/** Downloads and checks every archive of the plan on the runner, and changes no host. Throws Failure. */
 export const fetch = async (items: readonly StageItems['fetch'][], context: ApplyContext): Promise<void> => {
   try {
     await Promise.all(
-      hostsOf(context, items).map(({ item, host }) =>
+      withHosts(context, items).map(({ item, host }) =>
         context.materials.archiveFor(host.machine, item.version),
       ),
     )
@@ -83,22 +83,23 @@ export const fetch = async (items: readonly StageItems['fetch'][], context: Appl
 const STARTED = 'members were started and are left as they are'
 
 /**
- * Waits until each member is active, and has its unit ask for its log from then on, whatever becomes of the others: it has had a quorum
- * (Type=notify, etcd server/etcdmain/etcd.go), so somebody may have written to it. One that never had can be founded anew. Throws Failure.
+ * Waits for the members, and makes each unit require the WAL directory as soon as its member is active. An
+ * active member has had a quorum (Type=notify, etcd server/etcdmain/etcd.go), so clients may have written to
+ * it. A member that was never active can be bootstrapped again. Throws Failure.
  */
 export const guard = async (items: readonly StageItems['guard'][], context: ApplyContext): Promise<void> => {
   const { desired, say, signal } = context
   const guarding: Promise<void>[] = []
   const guardOne = ({ member, session, unit }: HostContext): void => {
     const guarded = putUnit(session, desired.layout, unit().settled)
-    // Said at once: where another member never comes, that is what the run fails with.
+    // The error is logged at once, because the run may go on to fail with another member's error.
     guarded.catch((error: unknown) =>
       say(`${member.name}: its unit does not yet check that the data exists: ${sentenceOf(error)}`),
     )
     guarding.push(guarded)
   }
   try {
-    const hosts = hostsOf(context, items).map(({ host }) => host)
+    const hosts = withHosts(context, items).map(({ host }) => host)
     await waitUntilActive({ ...context, hosts }, guardOne)
   } catch (error) {
     await Promise.allSettled(guarding)
@@ -116,8 +117,8 @@ export const guard = async (items: readonly StageItems['guard'][], context: Appl
 const NOTHING_STARTED = 'no member was started by this run'
 
 /**
- * Makes all hosts ready at once: a user and directories first, the rest side by side. Certificates go last, once the etcd of every host has
- * said that it takes its own: where one refuses, none is sent. Throws Failure.
+ * Prepares all hosts at once: first the user and directories, then the rest in parallel. Certificates are
+ * installed last, and only if no host's etcd rejects its own. Throws Failure.
  */
 export const prepare = async (
   items: readonly Pick<StageItems['prepare'], 'member' | 'act'>[],
@@ -127,14 +128,14 @@ export const prepare = async (
   const has = ({ member }: HostContext, act: Preparation): boolean =>
     items.some((item) => item.member === member.name && item.act === act)
   const perform = async (host: HostContext, act: Preparation): Promise<void> => {
-    if (has(host, act)) await ACTS[act](context, host)
+    if (has(host, act)) await PREPARATIONS[act](context, host)
   }
   const work = async (host: HostContext): Promise<void> => {
     await perform(host, 'create-user')
     await perform(host, 'make-directories')
     const places = has(host, 'place-certificates')
-    const diskIsFast = has(host, 'make-directories') ? askDisk(context, host) : undefined
-    // The upload takes long and the key takes the processor: side by side.
+    const diskIsFast = has(host, 'make-directories') ? startDiskCheck(context, host) : undefined
+    // The upload needs the network and the key needs the processor, so they run in parallel.
     await awaitAll(
       [
         perform(host, 'note-bootstrap'),
@@ -143,21 +144,22 @@ export const prepare = async (
       ],
       { where: host.member.name, signal },
     )
-    // A unit that is there says that its disk was asked: only then, so that the next run does not pass a slow one over.
+    // The unit is written after the disk check: the next run skips the check on a host that has its files.
     const unit = async (): Promise<void> => {
       await diskIsFast?.()
       await perform(host, 'write-unit')
     }
-    await awaitAll([unit(), ...(places ? [judgeNew(context, host)] : [])], {
+    await awaitAll([unit(), ...(places ? [judgeFirstPair(context, host)] : [])], {
       where: host.member.name,
       signal,
     })
   }
-  await onAll(hosts, NOTHING_STARTED, work, signal)
-  await onAll(hosts, NOTHING_STARTED, (host) => perform(host, 'place-certificates'), signal)
+  await onAllHosts(hosts, NOTHING_STARTED, work, signal)
+  await onAllHosts(hosts, NOTHING_STARTED, (host) => perform(host, 'place-certificates'), signal)
 }
 
-const judgeNew = async (context: ApplyContext, host: HostContext): Promise<void> =>
+/** Has etcd on the host try the certificate of a new member. Throws Failure if etcd rejects it. */
+const judgeFirstPair = async (context: ApplyContext, host: HostContext): Promise<void> =>
   judgeNewPair(context, host, await context.materials.certificateFor(host.member), {
     caPem: context.desired.certificates.caPem,
   }).catch((error: unknown) => {
@@ -166,13 +168,14 @@ const judgeNew = async (context: ApplyContext, host: HostContext): Promise<void>
 
 type Act = (context: ApplyContext, host: HostContext) => Promise<void>
 
-/** Says that it is done; what is as quick as a note says nothing. */
+/** Wraps a preparation so that it logs how long it took. */
 const withLog =
   (what: string, act: Act): Act =>
   (context, host) =>
     logDuration(context, host, `${what}: done`, () => act(context, host))
 
-const ACTS: Readonly<Record<Preparation, Act>> = {
+/** The work of each preparation on one host. */
+const PREPARATIONS: Readonly<Record<Preparation, Act>> = {
   'create-user': withLog('create user', async ({ desired }, { session }) => {
     await ensureUser(session, desired.layout.serviceUser)
   }),
@@ -190,7 +193,7 @@ const ACTS: Readonly<Record<Preparation, Act>> = {
     const { serviceUser } = desired.layout
     const paths = filePaths(desired.layout)
     const { certificatePem, privateKeyPem } = await materials.certificateFor(member)
-    // Key and certificate go in one call: etcd reads both anew at each handshake, and must find a pair.
+    // Key and certificate go in one call: etcd reads both at each handshake, and they must match.
     await putFiles(session, [
       { path: paths.ca, mode: '644', owner: 'root', group: 'root', content: desired.certificates.caPem },
       { path: paths.serverKey, mode: '600', owner: serviceUser, group: '', content: privateKeyPem() },

@@ -13,80 +13,85 @@ import { listedAt } from '../../plan/membership.js'
 import { type Item, membersIn, type StageItems } from '../../plan/stage.js'
 import {
   type ApplyContext,
+  type Bystanders,
   type HostContext,
-  hostsOf,
+  withHosts,
   memberTask,
-  onAll,
+  onAllHosts,
   logDuration,
   withState,
 } from '../context.js'
-import { askDisk } from '../disk.js'
+import { startDiskCheck } from '../disk.js'
 import { waitUntilActive } from '../serving.js'
-import { membershipOver } from '../world.js'
+import { memberListEditor } from '../world.js'
 import { prepare } from './found.js'
 import { saveSnapshots } from './save-snapshots.js'
 
 type Removal = StageItems['remove']
 
-/** Removes members from the member list that are down, or are to be repaired, one at a time. Throws Failure. */
+/** Removes members that are down or need repair from the member list, one at a time. Throws Failure. */
 export const takeOut = async (items: readonly Removal[], context: ApplyContext): Promise<void> => {
-  const staying = beforeOthersCome(context)
+  const staying = membersBeforeJoin(context)
   const statuses = context.observed.cluster?.statuses ?? []
   const answers = ({ name }: Member): boolean => statuses.some(({ member }) => member === name)
-  const going = leaving(context, items)
+  const leaving = leavingMembers(context, items)
   await removeAll(items, context, {
     staying,
-    around: { asked: [...staying, ...going.filter(answers)], gone: going.filter((of) => !answers(of)) },
+    bystanders: {
+      asked: [...staying, ...leaving.filter(answers)],
+      gone: leaving.filter((each) => !answers(each)),
+    },
   })
 }
 
-/** Removes members that serve, one at a time, once all new ones are there. Throws Failure. */
+/** Removes running members one at a time, after all new ones have joined. Throws Failure. */
 export const remove = async (items: readonly Removal[], context: ApplyContext): Promise<void> => {
   const { members } = context.desired
   await removeAll(items, context, {
     staying: members,
-    around: { asked: [...members, ...leaving(context, items)] },
+    bystanders: { asked: [...members, ...leavingMembers(context, items)] },
   })
 }
 
 interface RemovalScope {
   readonly staying: readonly Member[]
-  readonly around: Parameters<ApplyContext['conduct']>[3]
+  readonly bystanders: Bystanders
 }
 
+/** Has the engine remove the members of these items from the member list, and logs each. */
 const removeAll = async (
   items: readonly Removal[],
   context: ApplyContext,
-  { staying, around }: RemovalScope,
+  { staying, bystanders }: RemovalScope,
 ): Promise<void> => {
-  const moving = leaving(context, items).map((member, index) => ({ member, leaves: items[index]!.id }))
+  const moving = leavingMembers(context, items).map((member, index) => ({ member, leaves: items[index]!.id }))
   await context.conduct(
     memberTask(context, 'remove', { staying, moving }),
     removeEngine,
     MEMBER_RULES,
-    around,
+    bystanders,
   )
   for (const { member, id } of items) context.say(`${member} (${id}) is not a member any more`)
 }
 
-/** Brings new members in, one at a time. Throws Failure. */
+/** Adds new members one at a time. Throws Failure. */
 export const join = async (items: readonly StageItems['join'][], context: ApplyContext): Promise<void> => {
   const { desired, conduct, say } = context
-  const coming = hostsOf(context, items).map(({ host }) => host)
-  const staying = beforeOthersCome(context)
-  const moving = coming.map(({ member }) => ({ member, joins: member.peerUrl }))
+  const joining = withHosts(context, items).map(({ host }) => host)
+  const staying = membersBeforeJoin(context)
+  const moving = joining.map(({ member }) => ({ member, joins: member.peerUrl }))
   const settle = async (name: string): Promise<void> => {
-    const { session, unit } = coming.find(({ member }) => member.name === name)!
+    const { session, unit } = joining.find(({ member }) => member.name === name)!
     say(`${name} is a member, and votes`)
-    // From now on it is never started without its log.
+    // From now on the unit does not start the member without its WAL.
     await putUnit(session, desired.layout, unit().settled)
   }
   await conduct(memberTask(context, 'join', { staying, moving }), joinWith(settle), MEMBER_RULES, {
-    asked: [...staying, ...coming.map(({ member }) => member)],
+    asked: [...staying, ...joining.map(({ member }) => member)],
   })
 }
 
-/** Ends the services of members that are out of the list, on hosts that are reached; what those have left is kept, under another name. Throws Failure. */
+/** Stops and disables the services of removed members, and sets their data aside. Throws Failure. */
 export const retire = async (
   items: readonly StageItems['retire'][],
   context: ApplyContext,
@@ -95,10 +100,11 @@ export const retire = async (
     const { id } = items.find(({ member }) => member === host.member.name)!
     return logDuration(context, host, 'stopped and disabled', () => clearHost(context, host, id))
   }
-  const hosts = hostsOf(context, items).map(({ host }) => host)
-  await onAll(hosts, 'the removed members are no longer in the member list', clear, context.signal)
+  const hosts = withHosts(context, items).map(({ host }) => host)
+  await onAllHosts(hosts, 'the removed members are no longer in the member list', clear, context.signal)
 }
 
+/** Stops and disables the service of a removed member, sets its data aside, and logs where the data is. */
 const clearHost = async (context: ApplyContext, host: HostContext, id: string): Promise<void> => {
   const { desired, startedAt, say } = context
   const paths = await setAside(host.session, desired.layout, { id, at: startedAt })
@@ -106,16 +112,16 @@ const clearHost = async (context: ApplyContext, host: HostContext, id: string): 
   await context.audit(host, `member ${id}, which was removed: service stopped and disabled, data set aside`)
 }
 
-/** Members that stay, and those that serve until new ones are there. */
-const beforeOthersCome = (context: ApplyContext): readonly Member[] => {
+/** Returns the members before any new one joins: those that stay, and those that are removed afterwards. */
+const membersBeforeJoin = (context: ApplyContext): readonly Member[] => {
   const { desired, plan } = context
-  const coming = membersIn(plan.stages, 'join')
+  const joining = membersIn(plan.stages, 'join')
   const later = plan.stages.flatMap((stage) => (stage.kind === 'remove' ? stage.items : []))
-  return [...desired.members.filter(({ name }) => !coming.includes(name)), ...leaving(context, later)]
+  return [...desired.members.filter(({ name }) => !joining.includes(name)), ...leavingMembers(context, later)]
 }
 
-/** Members that stay as they are; whoever is only to become one is none of them. */
-export const othersThere = (
+/** Returns the desired members that are already in the member list and have none of these items. */
+export const otherListedMembers = (
   { desired, observed: { cluster } }: ApplyContext,
   items: readonly Item[],
 ): readonly Member[] =>
@@ -124,28 +130,34 @@ export const othersThere = (
       !items.some(({ member }) => member === name) && cluster !== undefined && listedAt(cluster, peerUrl),
   )
 
-/** Those that go, in the order of `items`: as `hosts` has them, else as the member list does. */
-export const leaving = ({ desired, observed }: ApplyContext, items: readonly Removal[]): readonly Member[] =>
+/** Returns the members that these items remove, as `hosts` describes them or else as the member list does. */
+export const leavingMembers = (
+  { desired, observed }: ApplyContext,
+  items: readonly Removal[],
+): readonly Member[] =>
   items.map(({ member, id }) => {
-    const row = observed.cluster?.members.find((of) => of.id === id)
+    const row = observed.cluster?.members.find((each) => each.id === id)
     if (!row) throw new Error(`${member} (${id}) is in no member list`)
     return everyoneIn(desired).find(({ peerUrl }) => row.peerUrls.includes(peerUrl)) ?? memberOfRow(row)
   })
 
-/** Sees to it that no other host comes back as a member of the old cluster. Throws Failure; what was set aside by then stays so. */
+/**
+ * Stops and disables the other members of a cluster that is being rebuilt, and sets their data aside, so that
+ * they cannot come back. Throws Failure, and undoes nothing.
+ */
 export const disband = async (
   items: readonly StageItems['disband'][],
   context: ApplyContext,
 ): Promise<void> => {
   const { desired, startedAt, say, signal } = context
-  const disbanding = hostsOf(context, items)
+  const disbanding = withHosts(context, items)
   const state = 'the cluster was not rebuilt yet; the other hosts still have their data, possibly set aside'
-  await onAll(
+  await onAllHosts(
     disbanding.map(({ host }) => host),
     state,
     (host) =>
       logDuration(context, host, 'stopped and disabled', async () => {
-        const { id } = disbanding.find((of) => of.host === host)!.item
+        const { id } = disbanding.find((each) => each.host === host)!.item
         const paths = await setAside(host.session, desired.layout, { id, at: startedAt })
         for (const path of paths) say(`${host.member.name}: its data is kept in ${path}`)
         await context.audit(
@@ -157,11 +169,11 @@ export const disband = async (
   )
 }
 
-/** Makes a member the cluster again. Throws Failure. */
+/** Rebuilds the cluster from one member with `--force-new-cluster`. Throws Failure. */
 export const force = async (items: readonly StageItems['force'][], context: ApplyContext): Promise<void> => {
   const { desired, startedAt, say, notice } = context
-  for (const { item, host } of hostsOf(context, items)) {
-    const members = snapshotMembers(context, item)
+  for (const { item, host } of withHosts(context, items)) {
+    const members = judgeSnapshotMembers(context, item)
     const kept = await forceNewCluster(host.session, desired.layout, {
       id: item.id,
       at: startedAt,
@@ -170,7 +182,7 @@ export const force = async (items: readonly StageItems['force'][], context: Appl
     })
     for (const path of kept) say(`${host.member.name}: a copy of its original data is in ${path}`)
     if (members !== undefined) {
-      // Its next start would bring the others back, and wait for them.
+      // Without a new raft snapshot, the next start would bring back the old members and wait for them.
       await saveSnapshots([item], context)
       await restartService(host.session, desired.layout.serviceName)
       await waitUntilActive({ ...context, hosts: [host] }, () => undefined)
@@ -183,15 +195,18 @@ export const force = async (items: readonly StageItems['force'][], context: Appl
   }
 }
 
-/** undefined: its etcd is not of 3.6, and loses no change of members when it starts. */
-const snapshotMembers = ({ observed }: ApplyContext, { member }: Item): 'right' | 'old' | undefined => {
+/**
+ * Checks whether a member's raft snapshot has the right members or old ones. Returns undefined for releases
+ * other than 3.6, which lose no change of members when they start.
+ */
+const judgeSnapshotMembers = ({ observed }: ApplyContext, { member }: Item): 'right' | 'old' | undefined => {
   const { binaries, raftMembers } = observed.hosts.find((host) => host.member === member)!
   if (!canLoseMembers(binaries.etcd?.version ?? '')) return undefined
   const { snapshot } = raftMembers ?? {}
   return snapshot === undefined || areSame(snapshot.raft, snapshot.listed) ? 'right' : 'old'
 }
 
-/** Makes the hosts of new members ready, all at once; what a removed member has left there goes aside first. Throws Failure. */
+/** Prepares the hosts of new members, after setting aside any data of removed ones. Throws Failure. */
 export const makeReady = async (
   items: readonly StageItems['make-ready'][],
   context: ApplyContext,
@@ -206,33 +221,33 @@ export const makeReady = async (
   )
 }
 
-/** Has the others look for members where these serve. Throws Failure. */
+/** Updates the member list with the peer URLs that these members already serve at. Throws Failure. */
 export const readdress = async (
   items: readonly StageItems['readdress'][],
   context: ApplyContext,
 ): Promise<void> => {
   const { desired, observed, say } = context
   const requestMs = requestMsOf(desired, observed.hosts)
-  for (const { item, host } of hostsOf(context, items)) {
+  for (const { item, host } of withHosts(context, items)) {
     const { member, session } = host
-    await membershipOver({ desired, requestMs, session, member }).readdress(item.id, member.peerUrl)
+    await memberListEditor({ desired, requestMs, session, member }).readdress(item.id, member.peerUrl)
     say(`${member.name} is listed at ${member.peerUrl}`)
     await context.audit(host, `listed at ${member.peerUrl}`)
   }
 }
 
-/** Gives members' data other directories, one member at a time. Throws Failure. */
+/** Moves data to other directories, one member at a time. Throws Failure. */
 export const relocate = async (
   items: readonly StageItems['relocate'][],
   context: ApplyContext,
 ): Promise<void> => {
   const { steady, conduct } = context
-  const there = hostsOf(context, items)
-  const staying = othersThere(context, items)
-  const moving = there.map(({ host: { member } }) => ({ member }))
+  const relocating = withHosts(context, items)
+  const staying = otherListedMembers(context, items)
+  const moving = relocating.map(({ host: { member } }) => ({ member }))
   const move = (name: string): Promise<void> => {
-    const { item, host } = there.find(({ host }) => host.member.name === name)!
-    // What was begun is finished, or put back, after a cancel too.
+    const { item, host } = relocating.find(({ host }) => host.member.name === name)!
+    // A move that has begun is finished or reverted even after a cancel.
     const session = steady.find(({ member }) => member === name) ?? host.session
     return relocateOne(context, { ...host, session }, item.moves)
   }
@@ -241,6 +256,7 @@ export const relocate = async (
   })
 }
 
+/** Moves one member's data and starts it. If that fails, moves the data back and throws Failure. */
 const relocateOne = async (
   context: ApplyContext,
   host: HostContext,
@@ -252,14 +268,14 @@ const relocateOne = async (
     observed.hosts.find((seen) => seen.member === member.name)?.service.unit?.text ?? unit().settled
   await ensureDirectories(session, desired.layout)
   if (moves.some(([, to]) => `${logDirectory(desired.layout)}/`.startsWith(`${to}/`))) {
-    await askDisk(context, host)()
+    await startDiskCheck(context, host)()
   }
   try {
-    await startIn(context, host, { moves, way: 'there', unit: unit().settled })
+    await moveAndRestart(context, host, { moves, way: 'there', unit: unit().settled })
   } catch (error) {
     const back = moves.map(([from, to]) => [to, from] as const).reverse()
     try {
-      await startIn(context, host, { moves: back, way: 'back', unit: before })
+      await moveAndRestart(context, host, { moves: back, way: 'back', unit: before })
     } catch (second) {
       const state =
         moves.length === 0 ? 'its data was not moved' : 'its data was being moved back, and is complete'
@@ -272,11 +288,12 @@ const relocateOne = async (
 }
 
 interface MoveStep extends Pick<DataMove, 'moves' | 'way'> {
-  /** Text of the unit that goes with them. */
+  /** The text of the unit that matches the directories after the move. */
   readonly unit: string
 }
 
-const startIn = async (
+/** Stops a member, moves its data, writes the unit, starts it, and waits until it is active. */
+const moveAndRestart = async (
   context: ApplyContext,
   host: HostContext,
   { moves, way, unit }: MoveStep,

@@ -22,42 +22,51 @@ import type { Item } from '../../plan/stage.js'
 import type { HostSession } from '../../ssh/port.js'
 import { pause, atMost } from '../../time/abort.js'
 import { formatDuration } from '../../time/format.js'
-import { type ApplyContext, type HostContext, hostsOf, withState } from '../context.js'
-import { statusFrom } from '../snapshot.js'
+import { type ApplyContext, type HostContext, withHosts, withState } from '../context.js'
+import { readStatusOn } from '../snapshot.js'
 
 /*
- * etcd 3.6 has members save raft snapshots when the version of the cluster goes down (server/etcdserver/apply/apply.go, ClusterVersionSet). So it is told to go
- * back a minor version, which starts no older etcd, and that is cancelled a moment later. Meanwhile the cluster serves, but accepts no new members.
+ * Members of etcd 3.6 save raft snapshots when the cluster version goes down
+ * (server/etcdserver/apply/apply.go, ClusterVersionSet). So this file enables a downgrade by one minor
+ * version, and cancels it a moment later. No older etcd is started. In between, the cluster serves but
+ * accepts no new members.
  */
 
 /** Time between two looks, milliseconds. */
 const LOOK_EVERY_MS = 250
-/** etcd changes the version of a cluster every 4 s (server/etcdserver/server.go, monitorVersionInterval); milliseconds. */
-const MIN_PATIENCE_MS = 30_000
-/** How long a cancel of the downgrade is tried after a cancel of the run, of the 6 s there are in all; milliseconds. */
+/**
+ * The shortest time limit for a wait. etcd updates the cluster version only every 4 s
+ * (server/etcdserver/server.go, monitorVersionInterval).
+ */
+const MIN_TIMEOUT_MS = 30_000
+/** Time for cancelling the downgrade after the run was cancelled, out of 6 s in all. */
 const AFTER_CANCEL_MS = 2500
 
-/** A member, and how it is asked, also after a cancel of the run: a downgrade that was enabled has to be cancelled. */
-export interface Saver {
+/** A member, with sessions that outlive a cancel of the run: an enabled downgrade must still be cancelled. */
+export interface SavingMember {
   readonly name: string
   readonly session: HostSession
-  /** Of the other members, whose etcdctl can ask this one too. */
+  /** Sessions to the other members' hosts, whose etcdctl can reach this member too. */
   readonly others: readonly HostSession[]
   readonly access: EtcdctlAccess
   readonly dataDir: string
 }
 
-/** X.Y.0 of the minor version before the one that members run. */
+/** Returns the minor version before the one that the members run, as X.Y.0. */
 export const minorBefore = (statuses: readonly StatusEntry[]): string => {
   const { major, minor } = parseVersion(statuses[0]?.version ?? '') ?? { major: 3, minor: 6 }
   return formatVersion({ major, minor: minor - 1, patch: 0 })
 }
 
-export const notSaved = (facts: Omit<FailureFacts, 'what'>): Failure =>
+/** Returns the Failure for raft snapshots that were not saved. */
+export const saveFailure = (facts: Omit<FailureFacts, 'what'>): Failure =>
   new Failure({ what: 'not every member has saved a raft snapshot', ...facts })
 
-/** Whoever exchanged etcd by hand may have left an older etcdctl beside it, which does not know the command. */
-const run = async ({ session, others }: Saver, { argv, timeoutMs }: EtcdctlCommand) => {
+/**
+ * Runs etcdctl against a member, and tries the other hosts if the command is unknown. An upgrade by hand may
+ * have left an older etcdctl.
+ */
+const runEtcdctl = async ({ session, others }: SavingMember, { argv, timeoutMs }: EtcdctlCommand) => {
   const ask = async (through: HostSession) =>
     answerOf(await etcdctlOn(through)(argv, timeoutMs), () => undefined)
   let answer = await ask(session)
@@ -68,84 +77,91 @@ const run = async ({ session, others }: Saver, { argv, timeoutMs }: EtcdctlComma
   return answer
 }
 
-export const statusesOf = (savers: readonly Saver[]): Promise<readonly Answer<StatusEntry>[]> =>
-  Promise.all(savers.map(({ session, access }) => statusFrom(session, access)))
+/** Reads the status of all these members at once. */
+export const readStatuses = (savers: readonly SavingMember[]): Promise<readonly Answer<StatusEntry>[]> =>
+  Promise.all(savers.map(({ session, access }) => readStatusOn(session, access)))
 
-/** Throws Failure if etcd rejects it. */
-export const enableDowngrade = async (saver: Saver, before: string): Promise<void> => {
-  const answer = await run(saver, downgradeEnable(saver.access, before))
+/** Enables a downgrade of the cluster to the version `before`. Throws Failure if etcd rejects it. */
+export const enableDowngrade = async (saver: SavingMember, before: string): Promise<void> => {
+  const answer = await runEtcdctl(saver, downgradeEnable(saver.access, before))
   if (answer.ok) return
-  throw notSaved({
+  throw saveFailure({
     where: saver.name,
     why: `the temporary downgrade to ${minorOf(before)} that triggers them could not be enabled: ${answer.reason}`,
     next: adviceOnRefusal(answer.reason) ?? 'run again',
   })
 }
 
-/** Waits until every member knows the cluster at the minor version that they all run, without a downgrade. */
-export const untilAtOneVersion = (
+/** Waits until the cluster version on every member matches the running release, with no downgrade enabled. */
+export const waitForClusterVersion = (
   context: ApplyContext,
-  savers: readonly Saver[],
+  savers: readonly SavingMember[],
   before: string,
 ): Promise<void> =>
-  untilAll(context, savers, {
+  waitForAll(context, savers, {
     doing: 'waiting for the cluster version to be updated on',
     check: async (saver) => {
-      const answer = await run(saver, downgradeValidate(saver.access, before))
+      const answer = await runEtcdctl(saver, downgradeValidate(saver.access, before))
       return answer.ok ? undefined : `its cluster version does not match its release yet: ${answer.reason}`
     },
   })
 
-interface Awaited {
+interface WaitCondition {
   readonly doing: string
-  /** Why a member is still waited for, one clause; undefined: it is not. */
-  readonly check: (saver: Saver) => Promise<string | undefined>
+  /** Returns why a member must still be waited for as one clause, or undefined once it is done. */
+  readonly check: (saver: SavingMember) => Promise<string | undefined>
 }
 
-/** Throws Failure when the time is over, and what a cancel of the run throws. */
-export const untilAll = async (
+/** Polls the members until each passes the check. Throws Failure on timeout, or the reason of a cancel. */
+export const waitForAll = async (
   { desired: { health }, live, signal }: ApplyContext,
-  savers: readonly Saver[],
-  { doing, check }: Awaited,
+  savers: readonly SavingMember[],
+  { doing, check }: WaitCondition,
 ): Promise<void> => {
-  const patience = Math.max(health.timeoutMs, MIN_PATIENCE_MS)
-  const end = performance.now() + patience
-  for (let waiting = savers; ; await pause(LOOK_EVERY_MS, signal)) {
+  const timeoutMs = Math.max(health.timeoutMs, MIN_TIMEOUT_MS)
+  const end = performance.now() + timeoutMs
+  let waiting = savers
+  for (;;) {
     signal.throwIfAborted()
     const why = await Promise.all(waiting.map(check))
     const first = why.find((reason) => reason !== undefined)
     waiting = waiting.filter((_, index) => why[index] !== undefined)
-    if (first === undefined) return live.clear(KEY)
+    if (first === undefined) return live.clear(PROGRESS_KEY)
     const names = waiting.map(({ name }) => name).join(', ')
-    live.set(`${doing} ${names}`, KEY)
-    if (performance.now() < end) continue
-    live.clear(KEY)
-    throw notSaved({
-      where: names,
-      why: `${first}, after ${formatDuration(patience)}`,
-      next: adviceOnRefusal(first) ?? 'look at the journals of all members, then run again',
-      member: waiting[0]!.name,
-    })
+    live.set(`${doing} ${names}`, PROGRESS_KEY)
+    if (performance.now() >= end) {
+      live.clear(PROGRESS_KEY)
+      throw saveFailure({
+        where: names,
+        why: `${first}, after ${formatDuration(timeoutMs)}`,
+        next: adviceOnRefusal(first) ?? 'look at the journals of all members, then run again',
+        member: waiting[0]!.name,
+      })
+    }
+    await pause(LOOK_EVERY_MS, signal)
   }
 }
 
-const KEY = 'raft snapshots'
+const PROGRESS_KEY = 'raft snapshots'
 
-/** Cancels the downgrade through whichever member does it, also after a cancel of the run. Throws Failure if it is still enabled. */
+/**
+ * Cancels the downgrade through any member, even after the run was cancelled. Throws Failure if the downgrade
+ * stays enabled.
+ */
 export const cancelDowngrade = async (
   { desired: { health }, signal }: ApplyContext,
-  savers: readonly Saver[],
+  savers: readonly SavingMember[],
 ): Promise<void> => {
   const end = performance.now() + (signal.aborted ? AFTER_CANCEL_MS : health.timeoutMs)
   let why = ''
   for (let turn = 0; turn === 0 || performance.now() < end; turn++) {
     const saver = savers[turn % savers.length]!
     try {
-      await run(saver, downgradeCancel(saver.access))
-      const answers = await statusesOf(savers)
-      const told = answers.flatMap((answer) => (answer.ok ? [answer.value] : []))
-      const isQuorum = told.length > savers.length / 2
-      if (isQuorum && told.every(({ downgradeTo }) => downgradeTo === undefined)) return
+      await runEtcdctl(saver, downgradeCancel(saver.access))
+      const answers = await readStatuses(savers)
+      const statuses = answers.flatMap((answer) => (answer.ok ? [answer.value] : []))
+      const isQuorum = statuses.length > savers.length / 2
+      if (isQuorum && statuses.every(({ downgradeTo }) => downgradeTo === undefined)) return
       why = answers.flatMap((answer) => (answer.ok ? [] : [answer.reason]))[0] ?? 'it is still enabled'
     } catch (error) {
       why = clauseOf(error)
@@ -162,109 +178,116 @@ export const cancelDowngrade = async (
 
 const NOTES_AFTER_CANCEL_MS = 1200
 
-/** What etcd says if somebody else was quicker (api/v3rpc/rpctypes/error.go, ErrGRPCDowngradeInProcess). */
-const BY_OTHERS = /downgrade job in progress/
+/**
+ * etcd's error if a downgrade is already enabled (api/v3rpc/rpctypes/error.go, ErrGRPCDowngradeInProcess).
+ */
+const ALREADY_ENABLED = /downgrade job in progress/
 
 /**
- * Has every member save a raft snapshot, without a restart. etcd does so when the version of the cluster goes down (server/etcdserver/apply/apply.go,
- * ClusterVersionSet): it is told to go back a minor version, and that is cancelled as soon as all have saved one. A snapshot counts if it reaches
- * further than all that was committed before, and has the members that are in the member list. Throws Failure; no downgrade stays enabled then,
- * unless it says so.
+ * Makes every member save a raft snapshot, without a restart. A snapshot counts if it is newer than all that
+ * was committed before, and has the members of the member list. Throws Failure. No downgrade stays enabled,
+ * unless the Failure says so.
  */
 export const saveSnapshots = async (items: readonly Item[], context: ApplyContext): Promise<void> => {
   const { serviceName } = context.desired.layout
-  const savers = saversOf(context, items)
+  const savers = savingMembers(context, items)
   const began = performance.now()
-  const statuses = await Promise.all(savers.map(askStatus))
+  const statuses = await Promise.all(savers.map(requireStatus))
   const committed = statuses.map(({ raftIndex }) => BigInt(raftIndex)).reduce((a, b) => (a > b ? a : b), 0n)
   const before = minorBefore(statuses)
   // After an upgrade it takes some seconds until the cluster has the new version.
-  await untilAtOneVersion(context, savers, before)
+  await waitForClusterVersion(context, savers, before)
   let enabling = false
   try {
     await Promise.all(savers.map(({ session }) => writeDowngradeNote(session, serviceName)))
     enabling = true
     await enableDowngrade(savers[0]!, before)
-    await untilAll(context, savers, {
+    await waitForAll(context, savers, {
       doing: 'waiting for the raft snapshot of',
       check: (saver) => whyNotSaved(saver, committed),
     })
   } catch (error) {
-    const isOthers = error instanceof Failure && BY_OTHERS.test(error.facts.why ?? '')
-    if (enabling && !isOthers) await cancelDowngrade(context, savers)
-    // On a host that is not reached it stays, and the next run removes it.
-    await forget(context, savers).catch(() => undefined)
+    const enabledByOthers = error instanceof Failure && ALREADY_ENABLED.test(error.facts.why ?? '')
+    if (enabling && !enabledByOthers) await cancelDowngrade(context, savers)
+    // The note stays on a host that cannot be reached, and the next run removes it.
+    await removeNotes(context, savers).catch(() => undefined)
     throw withState(error, 'no member was restarted, and this run left no downgrade enabled')
   }
   await cancelDowngrade(context, savers)
-  await forget(context, savers)
+  await removeNotes(context, savers)
   // New members are rejected until then.
-  await untilAtOneVersion(context, savers, before)
-  for (const { host } of hostsOf(context, items)) void context.audit(host, 'raft snapshot saved')
+  await waitForClusterVersion(context, savers, before)
+  for (const { host } of withHosts(context, items)) void context.audit(host, 'raft snapshot saved')
   context.say(`every member has saved a raft snapshot, in ${formatDuration(performance.now() - began)}`)
 }
 
 /** Cancels a downgrade that an earlier run has left enabled, if it is still there. Throws Failure. */
 export const cancelLeftDowngrade = async (_: readonly Item[], context: ApplyContext): Promise<void> => {
   const { desired, observed, hosts } = context
-  const savers = saversOf(
+  const savers = savingMembers(
     context,
     (observed.cluster?.statuses ?? []).filter((status) =>
       hosts.some(({ member }) => member.name === status.member),
     ),
   )
-  const statuses = (await statusesOf(savers)).flatMap((answer) => (answer.ok ? [answer.value] : []))
+  const statuses = (await readStatuses(savers)).flatMap((answer) => (answer.ok ? [answer.value] : []))
   const to = statuses.find(({ downgradeTo }) => downgradeTo !== undefined)?.downgradeTo
   if (isLeftByUs(to, desired, observed.hosts)) {
     await cancelDowngrade(context, savers)
     context.say('the downgrade that an earlier run had left enabled is cancelled')
     // New members are rejected until then. While a member is down, the version stays.
     if (observed.cluster?.members.length === statuses.length) {
-      await untilAtOneVersion(context, savers, minorBefore(statuses))
+      await waitForClusterVersion(context, savers, minorBefore(statuses))
     }
   }
-  await forget(context, hosts)
+  await removeNotes(context, hosts)
 }
 
-const saversOf = (context: ApplyContext, items: readonly Pick<Item, 'member'>[]): readonly Saver[] =>
+/** Returns the sessions, endpoint and data directory of each item's member. */
+const savingMembers = (
+  context: ApplyContext,
+  items: readonly Pick<Item, 'member'>[],
+): readonly SavingMember[] =>
   items.map(({ member: name }) => {
-    const { member } = hostAt(context, name)
+    const { member } = hostNamed(context, name)
     return {
       name,
-      session: steadyOn(context, name),
-      others: items.flatMap((other) => (other.member === name ? [] : [steadyOn(context, other.member)])),
+      session: steadySession(context, name),
+      others: items.flatMap((other) => (other.member === name ? [] : [steadySession(context, other.member)])),
       access: accessOf(context.desired, member.clientUrl),
-      dataDir: dataDirOf(context, name),
+      dataDir: runningDataDir(context, name),
     }
   })
 
-const hostAt = ({ hosts }: ApplyContext, name: string): HostContext =>
+/** Returns the host of the member with this name. */
+const hostNamed = ({ hosts }: ApplyContext, name: string): HostContext =>
   hosts.find(({ member }) => member.name === name)!
 
-/** The session that outlives a cancel of the run. */
-const steadyOn = (context: ApplyContext, name: string): HostSession =>
-  context.steady.find(({ member }) => member === name) ?? hostAt(context, name).session
+/** Returns the session to a member's host that keeps working after a cancel of the run. */
+const steadySession = (context: ApplyContext, name: string): HostSession =>
+  context.steady.find(({ member }) => member === name) ?? hostNamed(context, name).session
 
-/** Where the member that runs there has its data: they may be about to be moved. */
-const dataDirOf = ({ desired, observed }: ApplyContext, name: string): string => {
+/** Returns the data directory that a member runs with. The desired one differs if a move is planned. */
+const runningDataDir = ({ desired, observed }: ApplyContext, name: string): string => {
   const host = observed.hosts.find(({ member }) => member === name)
   const settings = host && runningSettings(host)
   return (settings && settingOf('data-dir', settings)?.value) ?? desired.layout.dataDir
 }
 
-/** Removes our notes of the downgrade. After a cancel of the run one may stay, which the next run takes away. */
-const forget = async (
+/** Removes the notes of the downgrade from the hosts. After a cancel, one may stay until the next run. */
+const removeNotes = async (
   { desired: { layout }, signal }: ApplyContext,
-  on: readonly Pick<Saver, 'session'>[],
+  on: readonly Pick<SavingMember, 'session'>[],
 ): Promise<void> => {
   const done = Promise.all(on.map(({ session }) => removeDowngradeNote(session, layout.serviceName)))
   await (signal.aborted ? atMost(done, NOTES_AFTER_CANCEL_MS) : done)
 }
 
-const askStatus = async (saver: Saver): Promise<StatusEntry> => {
-  const answer = await statusFrom(saver.session, saver.access)
+/** Reads a member's status. Throws Failure if the member does not answer. */
+const requireStatus = async (saver: SavingMember): Promise<StatusEntry> => {
+  const answer = await readStatusOn(saver.session, saver.access)
   if (answer.ok) return answer.value
-  throw notSaved({
+  throw saveFailure({
     where: saver.name,
     why: `it does not return its status (${answer.reason}), and members can save one only while all of them are up`,
     next: adviceOnRefusal(answer.reason) ?? 'bring it back, then run again',
@@ -272,7 +295,11 @@ const askStatus = async (saver: Saver): Promise<StatusEntry> => {
   })
 }
 
-const whyNotSaved = async ({ session, dataDir }: Saver, committed: bigint): Promise<string | undefined> => {
+/** Returns why a member's newest raft snapshot does not count yet, or undefined if it does. */
+const whyNotSaved = async (
+  { session, dataDir }: SavingMember,
+  committed: bigint,
+): Promise<string | undefined> => {
   const file = await readRaftSnapshot(session, { dataDir })
   const last = (file && lastEntryIn(file)) ?? 0n
   if (last <= committed)

@@ -1,7 +1,8 @@
-# Arguments: scratch folder (its parent is root's), etcd, etcdctl, service user, path of a key that is there already or '', then the
-# sizes of CA, certificate and (without such a path) key, which come on stdin in this order.
-# Prints `accepted`, or nothing and on stderr what etcd and etcdctl said. Ends with 0 in both cases; 21: it could not be tried.
-# The key is in a folder of root's, readable for the service user alone from its first byte.
+# Tries a key and certificate in a scratch etcd, with etcdctl as its client.
+# Arguments: scratch folder (in a directory of root's), etcd, etcdctl, service user, path of an existing key
+# or '', then the sizes of CA, certificate and (without that path) key, which follow on stdin in this order.
+# Prints `accepted`, or else the output of etcd and etcdctl on stderr. Exits with 0 in both cases, and with 21
+# if the pair could not be tried. Only root and the service user can ever read the copy of the key.
 
 scratch=$1 etcd=$2 etcdctl=$3 user=$4 known=$5
 shift 5
@@ -10,7 +11,7 @@ shift 5
 guard "${scratch%/*}" "${known%/*}/"
 scratch_etcd=
 sweep() {
-  # The folder goes last: what still runs would write into it.
+  # The folder is removed last, because a running etcd would write into it.
   [ -z "$scratch_etcd" ] || { kill "$scratch_etcd" 2>/dev/null; wait "$scratch_etcd" 2>/dev/null; }
   rm -rf -- "$scratch"
 }
@@ -18,7 +19,7 @@ trap 'sweep; exit 143' HUP INT TERM
 trap '' PIPE
 stop() { echo "$1" >&2; sweep; exit 21; }
 
-# etcd sets aside 128 MiB for its log, and members that run have to keep room for theirs.
+# etcd reserves 128 MiB for its WAL, and running members need space for theirs.
 df -P -B1 -- "${scratch%/*}" | {
   read -r _ && read -r _ _ _ free _ && [ "$free" -ge 536870912 ]
 } || stop "there is less than 512 MiB of free space in ${scratch%/*}"
@@ -41,7 +42,7 @@ start_scratch 30 "$scratch/said" "$etcd" --data-dir="$scratch/data" --listen-pee
 tries=0 verdict=
 while kill -0 $scratch_etcd 2>/dev/null && [ $tries -lt 4 ]; do
   tries=$((tries + 1))
-  # shellcheck disable=SC2086 # words of their own
+  # shellcheck disable=SC2086 # split into words on purpose
   env -i PATH="$PATH" HOME=/ ETCDCTL_API=3 timeout -k 1 10 $gently $as "$etcdctl" --endpoints="$url" --cacert="$scratch/ca.pem" \
     --cert="$scratch/etcd.pem" --key="$scratch/etcd-key.pem" --dial-timeout=2s --command-timeout=2s get etcd-deploy \
     </dev/null >"$scratch/answer" 2>&1 && { verdict=accepted; break; }

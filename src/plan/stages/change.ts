@@ -164,6 +164,7 @@ export const staging: StageRecord<'staging'> = {
   writes: true,
   certifies: ({ parts }) => parts.includes('certificate'),
   stagesFiles: true,
+  incidental: true,
   plan: (facts) =>
     rollingOf(facts).map(({ member, parts }) => ({
       member: member.name,
@@ -202,13 +203,13 @@ export const roll: StageRecord<'roll'> = {
       member: change.member.name,
       parts: [...change.parts.keys()],
       reason: [...change.parts.values()].flat().join('; '),
-      ...turnOf(change),
+      ...specialTurn(change),
     }))
   },
 }
 
 /** Returns the field `turn` for a member that goes first (it is down) or last (it is the leader). */
-const turnOf = ({ down, leads }: MemberChange): Pick<InTurn, 'turn'> =>
+const specialTurn = ({ down, leads }: MemberChange): Pick<InTurn, 'turn'> =>
   down ? { turn: 'first' } : leads ? { turn: 'last' } : {}
 
 /** A release takes 60 MB. The new one and the previous one are kept. */
@@ -217,6 +218,7 @@ export const prune: StageRecord<'prune'> = {
   description: 'Deletes old releases from the hosts, except those in `keep` (X.Y.Z) and those in use.',
   words: { mark: '-', action: 'delete older releases on', noun: 'host' },
   writes: true,
+  incidental: true,
   plan: ({ desired, upgrade }) => {
     const versions = upgrade?.from.map(({ version }) => version) ?? []
     // If a member's version is unknown, any release may be needed again.

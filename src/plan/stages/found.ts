@@ -21,9 +21,10 @@ export const fetch: StageRecord<'fetch'> = {
   description: 'Downloads the release to the runner and checks it.',
   words: { mark: ' ', action: ({ version }) => `fetch etcd ${version}` },
   writes: false,
+  incidental: true,
   plan: ({ desired, later, founding, seats, changes }) => {
     const getting = [
-      ...[...founding, ...(seats?.founding ?? [])].filter(makesReleaseReady),
+      ...[...founding, ...(seats?.founding ?? [])].filter(needsRelease),
       ...changes.filter(({ parts, tools }) => parts.has('release') || tools.length > 0),
     ]
     // Every member needs the later releases, even if it has the first one already.
@@ -50,7 +51,7 @@ export const PREPARATION_WORDS: { readonly [K in Preparation]: string } = {
 }
 
 /** The differences that each preparation resolves, on a host whose member is about to be started. */
-const ACTS = {
+const RESOLVED_ASPECTS = {
   'create-user': ['user'],
   'install-release': ['release', 'tools'],
   'place-certificates': ['ca', 'certificate', 'modes'],
@@ -83,25 +84,34 @@ export const preparations = (
   notes: readonly Prepared[] = [],
 ): readonly Prepared[] => {
   const files = (['install-release', 'place-certificates', 'write-unit'] as const).flatMap((act) =>
-    actOn(host, act),
+    preparationItem(host, act),
   )
   const member = host.member.name
-  const directories: Prepared = { member, act: 'make-directories', reason: directoriesOf(layout) }
-  return [...actOn(host, 'create-user'), ...(files.length === 0 ? [] : [directories]), ...notes, ...files]
+  const directories: Prepared = { member, act: 'make-directories', reason: directoriesReason(layout) }
+  return [
+    ...preparationItem(host, 'create-user'),
+    ...(files.length === 0 ? [] : [directories]),
+    ...notes,
+    ...files,
+  ]
 }
 
 /** Checks whether a release must be installed on this host. */
-export const makesReleaseReady = (host: FoundingHost): boolean => actOn(host, 'install-release').length > 0
+export const needsRelease = (host: FoundingHost): boolean =>
+  preparationItem(host, 'install-release').length > 0
 
 /** Returns the item for one preparation, or none if the host does not need it. */
-const actOn = ({ member, differences }: FoundingHost, act: keyof typeof ACTS): readonly Prepared[] => {
-  const aspects: readonly Aspect[] = ACTS[act]
+const preparationItem = (
+  { member, differences }: FoundingHost,
+  act: keyof typeof RESOLVED_ASPECTS,
+): readonly Prepared[] => {
+  const aspects: readonly Aspect[] = RESOLVED_ASPECTS[act]
   const reasons = differences.filter(({ aspect }) => aspects.includes(aspect)).map(({ detail }) => detail)
   return reasons.length === 0 ? [] : [{ member: member.name, act, reason: reasons.join('; ') }]
 }
 
 /** Returns the reason that the plan shows for creating directories. */
-const directoriesOf = ({ binDir, caDir, dataDir, walDir }: Layout): string =>
+const directoriesReason = ({ binDir, caDir, dataDir, walDir }: Layout): string =>
   `if missing: ${[binDir, caDir, dataDir, walDir].filter((path) => path !== '').join(', ')}`
 
 /** A member that already runs on the right files is left alone. */

@@ -33,7 +33,7 @@ export const disband: StageRecord<'disband'> = {
               member !== force.survivor && (hasMemberData || service.loadState !== 'not-found'),
           )
           .map(({ member }) => {
-            const id = observed.remains?.find((of) => of.member === member)?.of.memberId
+            const id = observed.remains?.find((data) => data.member === member)?.of.memberId
             return {
               member,
               id: id ?? UNKNOWN,
@@ -62,6 +62,7 @@ export const memberRows: StageRecord<'member-rows'> = {
     'Completes the member list that an older release left in the database, before etcd 3.6 starts from it.',
   words: { mark: '~', action: 'complete the member list in the database on', noun: 'host' },
   writes: true,
+  incidental: true,
   plan: ({ desired, observed, upgrade }) =>
     upgrade === undefined
       ? []

@@ -71,9 +71,9 @@ export const lateSaveSnapshots: StageRecord<'late-save-snapshots'> = {
     }
     const { cluster } = observed
     if (seats === undefined || cluster === undefined || !changesList(seats)) return []
-    const coming = seats.joining.map(({ member }) => member.name)
+    const joining = seats.joining.map(({ member }) => member.name)
     return desired.members
-      .filter(({ name, peerUrl }) => coming.includes(name) || listedAt(cluster, peerUrl))
+      .filter(({ name, peerUrl }) => joining.includes(name) || listedAt(cluster, peerUrl))
       .map(({ name }) => ({ member: name, reason: AFTER_CHANGE }))
   },
 }
