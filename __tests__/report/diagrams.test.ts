@@ -42,7 +42,7 @@ describe('diagrams of the summary, read by mermaid', () => {
   it('show a failure in red, and the revert', async () => {
     const [gantt = ''] = diagramsIn(renderSummary(reverted()))
     expect(gantt).toContain('become healthy (failed) · 3.0 s :crit, ')
-    expect(gantt).toContain('revert · 2.5 s :active, ')
+    expect(gantt).toContain('revert · 2.5 s :done, ')
     expect((await parseDiagram(gantt)).tasks.at(-1)?.name).toBe('revert · 2.5 s')
   })
 

@@ -40,6 +40,9 @@ describe('the first line', () => {
     expect(first(pageOf({ ...rolled(3), before }))).toBe(`## ✅ etcd ${line}`)
   })
 
+  it('does not deny restarts outside a roll, such as those that move data', () =>
+    expect(first(pageOf(outcome({ changed: true })))).toMatch(/healthy, hosts were changed$/))
+
   it('claims no version change for a cluster that still has several versions', () => {
     const mixed = verdict({ version: '3.5.16', endpoints: [endpoint(1, { version: '3.5.16' }), endpoint(2)] })
     const before = mixed.endpoints.map(({ name, version }) => ({

@@ -79,5 +79,5 @@ const describeSuccess = (outcome: Outcome): string => {
       ? membersIn(allStages(plan), 'relocate', ...(plan.steps ? (['roll'] as const) : []))
       : []
   const restarted = new Set([...planned, ...(roll?.rolled ?? [])]).size
-  return `${health}, ${restarted === 0 ? 'changed without a restart' : `${count(restarted, 'member')} restarted`}`
+  return restarted === 0 ? headline(outcome) : `${health}, ${count(restarted, 'member')} restarted`
 }

@@ -26,7 +26,7 @@ const PHASE_LABELS: Readonly<Partial<Record<RollPhase, string>>> = {
 }
 
 /** mermaid's tag for each colour of a bar. */
-const TAGS = { grey: 'done, ', blue: '', red: 'crit, ', outlined: 'active, ' } as const
+const TAGS = { grey: 'done, ', blue: '', red: 'crit, ' } as const
 
 /** Settings of the chart. The bands behind the sections mean nothing, so they are transparent. */
 const CONFIG = [
@@ -106,7 +106,7 @@ const turnBars = (turn: Turn): readonly Bar[] => {
 const problemBar = ({ phase, ok, from, to }: PhaseSpan): Bar => ({
   section: 'Members',
   label: `${PHASE_LABELS[phase] ?? phase}${ok ? '' : ' (failed)'}`,
-  colour: ok ? 'outlined' : 'red',
+  colour: ok ? 'grey' : 'red',
   from,
   to,
 })
