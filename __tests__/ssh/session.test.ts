@@ -87,7 +87,9 @@ describe('jump hosts', () => {
     )
     while (a.commands.length === 0) await sleep(10)
     jump.reset()
-    expect((await running).facts.why).toMatch(/connection (was lost|broke) while it/)
+    expect((await running).facts.why).toMatch(
+      /connection (was lost while it ran|broke while the command was starting)/,
+    )
     await session?.close()
   })
 })

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { certificateWords } from '../../src/ssh/login.js'
+import { explainCertificateLogin } from '../../src/ssh/login.js'
 import {
   describeCertificate,
   fingerprintOf,
@@ -72,7 +72,7 @@ describe('an SSH certificate', () => {
 describe('what is said of a certificate that was refused', () => {
   const words = (more: readonly string[], user = 'root') => {
     const read = readCertificate(ca.sign('ed25519', more).certificate)
-    return certificateWords({ user, certificates: read ? [read] : [] })
+    return explainCertificateLogin({ user, certificates: read ? [read] : [] })
   }
   it.each<[string, readonly string[], RegExp]>([
     [

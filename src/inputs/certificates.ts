@@ -15,7 +15,7 @@ import { isWithin, oneOf, integer, durationUpTo, parseSan, parseSubject } from '
 import { whyNoPem, cleanPem } from './secret-text.js'
 import { bad, good, type Parsed, emptySecret } from './table.js'
 
-/** Where CI systems name the folder that they show, keep or upload files of a job from. */
+/** The variables that name a job's workspace, from which CI systems show, keep or upload files. */
 export interface WorkspaceEnvironment {
   readonly GITHUB_WORKSPACE?: string | undefined
   readonly CI_PROJECT_DIR?: string | undefined
@@ -25,7 +25,7 @@ export interface WorkspaceEnvironment {
 
 const EXAMPLE = 'backup=/run/etcd-backup'
 
-/** Reads for whom certificates are issued, and where to: never to a place that others get to see without being asked. */
+/** Reads `client-certificates`. Rejects folders whose files a CI system could publish. */
 export const readClients = (
   form: Form,
   { asked, env }: { readonly asked: Asked | undefined; readonly env: WorkspaceEnvironment },
@@ -34,14 +34,14 @@ export const readClients = (
   const fault = (value: string, rule: string, example = ''): void =>
     form.fault('client-certificates', { value, rule, example })
   if (clients.length === 0) return []
-  const isFor = asked === undefined || asked.operation === 'deploy' || asked.operation === 'health'
-  if (!isFor) fault('', `is for deploy and health; ${wordOf(asked)} issues none`)
+  const canIssue = asked === undefined || asked.operation === 'deploy' || asked.operation === 'health'
+  if (!canIssue) fault('', `is for deploy and health; ${wordOf(asked)} issues none`)
   if (asked?.mode === 'do' && form.text('ca-key').trim() === '' && form.text('ca-sign-command').trim() === '')
     fault('', 'needs ca-key or ca-sign-command to sign with')
   if (form.text('ca-cert').trim() === '') fault('', 'needs ca-cert, the CA that signs')
-  const shown = [env.GITHUB_WORKSPACE, env.CI_PROJECT_DIR, env.CI_WORKSPACE, env.WORKSPACE]
+  const workspaces = [env.GITHUB_WORKSPACE, env.CI_PROJECT_DIR, env.CI_WORKSPACE, env.WORKSPACE]
   const places = [
-    ...shown.map((folder) => ({ folder: folder ?? '', is: "the job's workspace" })),
+    ...workspaces.map((folder) => ({ folder: folder ?? '', is: "the job's workspace" })),
     { folder: form.text('snapshot-download'), is: 'snapshot-download' },
   ].filter(({ folder }) => folder !== '')
   clients.forEach(({ name, folder }, index) => {
@@ -57,6 +57,7 @@ export const readClients = (
   return clients
 }
 
+/** Parses one NAME=FOLDER line of `client-certificates`. */
 const parseClient = (text: string): Parsed<ClientAsked> => {
   const equals = text.indexOf('=')
   const [name, folder] = [text.slice(0, Math.max(0, equals)).trim(), text.slice(equals + 1).trim()]
@@ -74,7 +75,7 @@ const MAX_DAYS = 36_500
 
 export interface CertificateNeeds {
   readonly asked: Asked | undefined
-  /** Does the runner itself speak TLS to endpoints? */
+  /** True if the runner itself connects to endpoints with TLS. */
   readonly tlsEndpoints: boolean
   readonly env: WorkspaceEnvironment
   readonly now: Date
@@ -82,15 +83,15 @@ export interface CertificateNeeds {
 
 export interface CertificateInputs {
   readonly certificates: DesiredCertificates | undefined
-  /** undefined where no CA key was given or something is wrong with it. */
+  /** The CA with its key; undefined if `ca-key` is missing or invalid. */
   readonly authority: Authority | undefined
-  /** The CA that `ca-sign-command` signs for; undefined without it, or where something is wrong. */
+  /** The CA that `ca-sign-command` signs for; undefined without that input, or if the CA is invalid. */
   readonly issuer: Issuer | undefined
-  /** undefined where none was given or something is wrong with it. */
+  /** The runner's client certificate and key; undefined if they are missing or invalid. */
   readonly client: ClientPair | undefined
 }
 
-/** Reads what certificates are to be like, the CA that signs them and the client certificate of the runner. */
+/** Reads the settings for certificates, the CA that signs them, and the runner's client certificate. */
 export const readCertificates = (form: Form, needs: CertificateNeeds): CertificateInputs => {
   const { caPem, authority, issuer } = readCa(form, needs)
   const client = readClientPair(form, needs, caPem ?? '')
@@ -111,14 +112,15 @@ export const readCertificates = (form: Form, needs: CertificateNeeds): Certifica
     days,
     renewBeforeMs,
   })
-  const signs = authority ?? issuer
+  const signer = authority ?? issuer
   const more = {
-    ...(signs === undefined ? {} : { issuerPem: signs.issuer.pem }),
+    ...(signer === undefined ? {} : { issuerPem: signer.issuer.pem }),
     ...(clients.length === 0 ? {} : { clients }),
   }
   return { certificates: certificates && { ...certificates, ...more }, authority, issuer, client }
 }
 
+/** Removes repeated items and keeps the order. */
 const distinct = (items: readonly string[] | undefined): readonly string[] | undefined =>
   items && [...new Set(items)]
 
@@ -128,24 +130,25 @@ interface Ca {
   readonly issuer?: Issuer
 }
 
+/** Reads `ca-cert`, `ca-key` and `ca-sign-command`, and reports their problems to the form. */
 const readCa = (form: Form, { asked, tlsEndpoints, now }: CertificateNeeds): Ca => {
   const cert = cleanPem(form.text('ca-cert'))
   const key = cleanPem(form.text('ca-key'))
-  // `plan` compares what the CA signs, which takes no key: a job that only looks need not have it.
+  // `plan` signs nothing, so a job that only plans does not need the key.
   const needed = needsOf(asked)?.ca === true
   const certNeeded = needed || tlsEndpoints || key !== ''
   if (cert === '' && certNeeded) form.fault('ca-cert', emptySecret(form.secrets, 'ca-cert'))
-  const elsewhere = form.text('ca-sign-command').trim()
-  if (key !== '' && elsewhere !== '') {
+  const signCommand = form.text('ca-sign-command').trim()
+  if (key !== '' && signCommand !== '') {
     const rule = 'is set together with ca-key; set only the one that signs'
-    form.fault('ca-sign-command', { value: elsewhere, rule, example: '' })
+    form.fault('ca-sign-command', { value: signCommand, rule, example: '' })
   }
-  if (key === '' && elsewhere === '' && needed && asked?.mode === 'do')
+  if (key === '' && signCommand === '' && needed && asked?.mode === 'do')
     form.fault('ca-key', emptySecret(form.secrets, 'ca-key'))
   if (cert === '') return { caPem: certNeeded ? undefined : '' }
-  const withoutKey = elsewhere === '' ? checkCaBundle : checkIssuer
+  const withoutKey = signCommand === '' ? checkCaBundle : checkIssuer
   const check = key === '' ? withoutKey(cert, now) : checkAuthority(cert, key, now)
-  tellProblems(form, check.problems)
+  reportPemProblems(form, check.problems)
   check.warnings.forEach(form.warn)
   if (check.problems.length === 0) kubernetesCaWarnings(cert).forEach(form.warn)
   if ('caPem' in check) return { caPem: check.problems.length === 0 ? check.caPem : undefined }
@@ -157,6 +160,7 @@ const readCa = (form: Form, { asked, tlsEndpoints, now }: CertificateNeeds): Ca 
     : { caPem: undefined }
 }
 
+/** Reads `client-cert` and `client-key`. Returns undefined if they are not set or are invalid. */
 const readClientPair = (
   form: Form,
   { tlsEndpoints, now }: CertificateNeeds,
@@ -169,11 +173,12 @@ const readClientPair = (
   if (key === '') form.fault('client-key', emptySecret(form.secrets, 'client-key'))
   if (cert === '' || key === '') return undefined
   const { pair, problems } = checkClientPair(cert, key, now, caPem)
-  tellProblems(form, problems)
+  reportPemProblems(form, problems)
   return pair
 }
 
-const tellProblems = (
+/** Reports problems of PEM inputs. If a text is not PEM at all, that reason is shown instead. */
+const reportPemProblems = (
   form: Form,
   problems: readonly {
     readonly input: 'ca-cert' | 'ca-key' | 'client-cert' | 'client-key'
@@ -198,8 +203,8 @@ export interface CaNames {
 }
 
 /**
- * Notes the names that members' certificates need and the CA may not sign for. etcd's verifier compares every name of a certificate with the
- * name constraints of the CA, whichever name is dialled, so one name too many in `certificate-sans` makes all members refuse each other.
+ * Reports the names that members' certificates need and the CA may not sign for. etcd checks every name of a
+ * certificate, so one forbidden name in `certificate-sans` makes all members reject each other.
  */
 export const checkCaNames = (form: Form, { asked, members, certificates, now }: CaNames): void => {
   if (needsOf(asked)?.shapesMembers === false || members === undefined || certificates === undefined) return
@@ -208,10 +213,10 @@ export const checkCaNames = (form: Form, { asked, members, certificates, now }: 
   const sans = sortSans(requests.flatMap(({ dns, ips }) => [...dns, ...ips]))
   const extra = sortSans(certificates.sans)
   const needed = sortSans(members.map(({ address }) => address).concat('127.0.0.1', 'localhost'))
-  for (const { forbidden } of problemsFor(certificates, sans, now)) {
+  for (const { forbidden } of violatedConstraints(certificates, sans, now)) {
     if (forbidden === undefined) continue
     const { names, by, limit } = forbidden
-    const avoidable = names.filter((name) => holds(extra, name) && !holds(needed, name))
+    const avoidable = names.filter((name) => hasName(extra, name) && !hasName(needed, name))
     form.fault('ca-cert', {
       value: form.text('ca-cert'),
       rule:
@@ -224,8 +229,11 @@ export const checkCaNames = (form: Form, { asked, members, certificates, now }: 
   }
 }
 
-/** Without `ca-key` it is not known which CA of a bundle is to sign: then one that may is enough. */
-const problemsFor = (
+/**
+ * Returns the name constraints that `sans` violate. Without `ca-key` the signing CA of a bundle is unknown,
+ * so one CA that allows all names is enough.
+ */
+const violatedConstraints = (
   { caPem, issuerPem }: DesiredCertificates,
   sans: SubjectAltNames,
   at: Date,
@@ -238,5 +246,6 @@ const problemsFor = (
   return usable.some((problems) => problems.length === 0) ? [] : (usable[0] ?? [])
 }
 
-const holds = ({ dns, ips }: SubjectAltNames, name: string): boolean =>
+/** Checks whether a name is among the DNS names or addresses. */
+const hasName = ({ dns, ips }: SubjectAltNames, name: string): boolean =>
   dns.includes(name) || ips.includes(name)

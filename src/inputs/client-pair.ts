@@ -11,9 +11,9 @@ import {
 import { verifyChain, whyGoCannotParse } from '../pki/verify.js'
 import { toTheSecond } from '../time/format.js'
 
-/** A client certificate and its key, as PEM in its plain form whatever form they came in. */
+/** A client certificate and its key, as canonical PEM. */
 export interface ClientPair {
-  /** The certificate, and the intermediate ones behind it if there are any. Public. */
+  /** The certificate, followed by its intermediate CAs. Public. */
   readonly certificatePem: string
   /** Secret. */
   readonly keyPem: string
@@ -25,8 +25,8 @@ export interface ClientPairProblem {
 }
 
 /**
- * Can the two be used together, today, as a client of etcd? `caPem` is what the members' certificates come from; where the client's comes from
- * it too, the whole chain is judged. No rule holds any of the texts.
+ * Checks that a certificate and a key can be used together as a client of etcd today. If the certificate
+ * comes from a CA in `caPem`, its chain is checked too. No problem quotes either text.
  */
 export const checkClientPair = (
   certText: string,
@@ -34,15 +34,15 @@ export const checkClientPair = (
   now: Date,
   caPem = '',
 ): { readonly pair?: ClientPair; readonly problems: readonly ClientPairProblem[] } => {
-  const certificates = certificatesOf(certText)
-  const key = keyOf(keyText)
+  const certificates = certificatesOrProblem(certText)
+  const key = keyOrProblem(keyText)
   const problems: ClientPairProblem[] = []
   const [leaf] = typeof certificates === 'string' ? [] : certificates
   if (typeof certificates === 'string') problems.push({ input: 'client-cert', rule: certificates })
   if (typeof key === 'string') problems.push({ input: 'client-key', rule: key })
   if (leaf !== undefined && typeof certificates !== 'string') {
-    const own = flawsOf(leaf, now)
-    const flaws = own.length > 0 ? own : refusalsOf(certificates, caPem, now)
+    const own = leafProblems(leaf, now)
+    const flaws = own.length > 0 ? own : chainRejections(certificates, caPem, now)
     problems.push(...flaws.map((rule) => ({ input: 'client-cert' as const, rule })))
     if (typeof key !== 'string' && !leaf.x509.checkPrivateKey(key)) {
       problems.push({ input: 'client-key', rule: 'does not belong to the certificate in client-cert' })
@@ -51,27 +51,31 @@ export const checkClientPair = (
   if (problems.length > 0 || typeof certificates === 'string' || typeof key === 'string') return { problems }
   return {
     pair: {
-      certificatePem: pemOf(certificates),
+      certificatePem: joinPem(certificates),
       keyPem: key.export({ type: 'pkcs8', format: 'pem' }).toString(),
     },
     problems,
   }
 }
 
-const pemOf = (certificates: readonly CertificateFacts[]): string =>
+/** Joins certificates into one PEM text. */
+const joinPem = (certificates: readonly CertificateFacts[]): string =>
   certificates.map(({ pem }) => pem).join('')
 
-/** Members may trust other CAs for clients than the one they are known by, so a CA that is not in `ca-cert` is nothing to refuse. */
-const refusalsOf = (chain: readonly CertificateFacts[], caPem: string, at: Date): readonly string[] =>
+/**
+ * Returns why etcd would reject a client's chain. An unknown CA is no reason: members may trust more CAs for
+ * clients than `ca-cert` has.
+ */
+const chainRejections = (chain: readonly CertificateFacts[], caPem: string, at: Date): readonly string[] =>
   [
     ...chain.flatMap((certificate) => whyGoCannotParse(certificate) ?? []).slice(0, 1),
-    ...verifyChain({ certificatePem: pemOf(chain), caPem, at, usages: ['clientAuth'] })
+    ...verifyChain({ certificatePem: joinPem(chain), caPem, at, usages: ['clientAuth'] })
       .filter(({ kind }) => kind !== 'authority')
       .map(({ rule }) => rule),
   ].map((rule) => `would be rejected by etcd: it ${rule}`)
 
-/** The certificates in a text, or what is wrong with it. */
-const certificatesOf = (text: string): readonly CertificateFacts[] | string => {
+/** Returns the certificates in `client-cert`, or a clause that explains why they cannot be read. */
+const certificatesOrProblem = (text: string): readonly CertificateFacts[] | string => {
   const blocks = readPem(text)
   const found = blocks.filter(({ label }) => isCertificateLabel(label))
   if (found.length === 0) {
@@ -84,7 +88,8 @@ const certificatesOf = (text: string): readonly CertificateFacts[] | string => {
   return whole.length === parsed.length ? whole : 'is damaged; copy all of it again'
 }
 
-const keyOf = (text: string): KeyObject | string => {
+/** Returns the key in `client-key`, or a clause that explains why it cannot be read. */
+const keyOrProblem = (text: string): KeyObject | string => {
   const blocks = readPem(text)
   const block = blocks.find(({ label }) => isPrivateKeyLabel(label))
   if (block === undefined) {
@@ -103,7 +108,8 @@ const keyOf = (text: string): KeyObject | string => {
   }
 }
 
-const flawsOf = (leaf: CertificateFacts, now: Date): readonly string[] => {
+/** Returns a clause for each problem with a client certificate's validity or usage. */
+const leafProblems = (leaf: CertificateFacts, now: Date): readonly string[] => {
   const { notBefore, notAfter } = leaf
   const flaws: string[] = []
   if (notAfter < now) flaws.push(`expired at ${toTheSecond(notAfter)}`)

@@ -1,12 +1,15 @@
 import { type KeyObject, sign } from 'node:crypto'
 import { readCaBundle, readCaKey, type PkiProblem, caKeyProblem } from './ca-bundle.js'
-import { kindOf, type CertificateFacts } from './certificate.js'
-import { type Der, nothing, oid, sequence, SIGNATURE, formatName } from './der.js'
-import { type Issuer, issuerOf, problemsOfIssuer, warningsOfIssuer } from './issuer.js'
+import { keyTypeName, type CertificateFacts } from './certificate.js'
+import { type Der, nullValue, oid, sequence, SIGNATURE, formatName } from './der.js'
+import { type Issuer, createIssuer, problemsOfIssuer, warningsOfIssuer } from './issuer.js'
 
-/** How a key signs: the digest for node:crypto, and its AlgorithmIdentifier. RFC 4055 asks for NULL parameters with RSA, RFC 5758 and 8410 for none. */
-export const signatureOf = (key: KeyObject): { digest: string | null; algorithm: () => Der } => {
-  switch (kindOf(key)) {
+/**
+ * Returns the digest and the AlgorithmIdentifier that a key signs with. RFC 4055 requires NULL parameters for
+ * RSA. RFC 5758 and RFC 8410 require none for ECDSA and Ed25519.
+ */
+export const signatureScheme = (key: KeyObject): { digest: string | null; algorithm: () => Der } => {
+  switch (keyTypeName(key)) {
     case 'ecdsa-p256':
       return { digest: 'sha256', algorithm: () => sequence(oid(SIGNATURE.ecdsaWithSha256)) }
     case 'ecdsa-p384':
@@ -16,13 +19,12 @@ export const signatureOf = (key: KeyObject): { digest: string | null; algorithm:
     case 'ed25519':
       return { digest: null, algorithm: () => sequence(oid(SIGNATURE.ed25519)) }
     default:
-      return { digest: 'sha256', algorithm: () => sequence(oid(SIGNATURE.sha256WithRsa), nothing()) }
+      return { digest: 'sha256', algorithm: () => sequence(oid(SIGNATURE.sha256WithRsa), nullValue()) }
   }
 }
 
 /**
- * A CA that can sign. Its key is reachable through `sign` alone, so that printing, copying or serialising the object
- * never shows it.
+ * A CA that can sign. Only `sign` can reach its key, so printing or serialising the object never shows it.
  */
 export interface Authority extends Issuer {
   /** AlgorithmIdentifier of `sign`. */
@@ -31,17 +33,16 @@ export interface Authority extends Issuer {
 }
 
 export interface AuthorityCheck {
-  /** undefined exactly where there are problems. */
+  /** The CA; undefined if there are problems. */
   readonly authority?: Authority
   readonly problems: readonly PkiProblem[]
-  /** Not reasons to stop. */
+  /** Warnings do not stop the run. */
   readonly warnings: readonly string[]
 }
 
 /**
- * Makes an authority of the texts of `ca-cert` (one certificate or a bundle) and `ca-key`. Reports everything that is
- * wrong at once and never throws; no message holds any of the texts. Of a bundle, the first certificate that the key
- * belongs to is the issuer; the bundle keeps its order.
+ * Builds an authority from `ca-cert` and `ca-key`. In a bundle, the first certificate that matches the key is
+ * the issuer, and the order is kept. Reports all problems at once, quotes neither text, and never throws.
  */
 export const checkAuthority = (certPem: string, keyPem: string, now: Date): AuthorityCheck => {
   const bundle = readCaBundle(certPem)
@@ -52,31 +53,33 @@ export const checkAuthority = (certPem: string, keyPem: string, now: Date): Auth
   if (issuer !== undefined) {
     problems.push(...problemsOfIssuer(issuer, now))
     if (key !== undefined && matching === undefined) {
-      problems.push(caKeyProblem(notTheKeyOf(issuer, bundle.certificates.length)))
+      problems.push(caKeyProblem(describeKeyMismatch(issuer, bundle.certificates.length)))
     }
   }
   if (problems.length > 0 || key === undefined || issuer === undefined) return { problems, warnings }
   return {
-    authority: authorityOf(key, issuer, bundle.certificates),
+    authority: createAuthority(key, issuer, bundle.certificates),
     problems,
     warnings: [...warnings, ...warningsOfIssuer(issuer, bundle.certificates, now)],
   }
 }
 
-const authorityOf = (
+/** Creates a frozen authority that keeps `key` in a closure. */
+const createAuthority = (
   key: KeyObject,
   issuer: CertificateFacts,
   bundle: readonly CertificateFacts[],
 ): Authority => {
-  const { digest, algorithm } = signatureOf(key)
+  const { digest, algorithm } = signatureScheme(key)
   return Object.freeze({
-    ...issuerOf(issuer, bundle),
+    ...createIssuer(issuer, bundle),
     signatureAlgorithm: algorithm,
     sign: (bytes: Uint8Array): Buffer => sign(digest, bytes, key),
   })
 }
 
-const notTheKeyOf = (issuer: CertificateFacts, count: number): string =>
+/** Describes a `ca-key` that matches none of the `count` certificates in `ca-cert`. */
+const describeKeyMismatch = (issuer: CertificateFacts, count: number): string =>
   count === 1
     ? `does not belong to the certificate in ca-cert (${formatName(issuer.subject)}); give the key that it was made with`
     : `does not belong to any of the ${count} certificates in ca-cert; give the key of the one that signs`

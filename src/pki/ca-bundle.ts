@@ -4,7 +4,7 @@ import {
   allowsUsage,
   certificatesIn,
   isCertificateLabel,
-  kindOf,
+  keyTypeName,
   type PemBlock,
   readPem,
   type CertificateFacts,
@@ -13,20 +13,22 @@ import {
 import { formatName } from './der.js'
 import { unknownCriticalExtensions, whyGoCannotParse } from './verify.js'
 
-/** What is wrong with the text of an input; the rule is a clause that follows the input's name. Holds no secret. */
+/** A problem with a CA input. `rule` is a clause that follows the input's name, and contains no secret. */
 export interface PkiProblem {
   readonly input: 'ca-cert' | 'ca-key'
   readonly rule: string
 }
 
+/** Turns a clause into a problem of `ca-cert`. */
 export const caCertProblem = (rule: string): PkiProblem => ({ input: 'ca-cert', rule })
+/** Turns a clause into a problem of `ca-key`. */
 export const caKeyProblem = (rule: string): PkiProblem => ({ input: 'ca-key', rule })
 
 export interface CaKeyRead {
-  /** undefined exactly where there are problems. */
+  /** The key; undefined if there are problems. */
   readonly key: KeyObject | undefined
   readonly problems: readonly PkiProblem[]
-  /** Not reasons to stop. */
+  /** Warnings do not stop the run. */
   readonly warnings: readonly string[]
 }
 
@@ -36,56 +38,57 @@ const FORMATS: Readonly<Record<string, 'pkcs1' | 'pkcs8' | 'sec1'>> = {
   'EC PRIVATE KEY': 'sec1',
 }
 
-/** Kinds that etcd's Go code accepts as a CA's key and that `sign` in authority.ts knows. */
+/** The EC keys that etcd accepts for a CA and that authority.ts can sign with. */
 const EC_KINDS = ['ecdsa-p256', 'ecdsa-p384', 'ecdsa-p521']
 
 /** Go 1.24 and newer reject smaller keys. */
 const MIN_RSA_BITS = 1024
 
+/** Checks whether a PEM label is that of a private key, in any format. */
 export const isPrivateKeyLabel = (label: string): boolean => label.endsWith('PRIVATE KEY')
 
-/** The key in `ca-key`: PKCS#8, PKCS#1 or SEC1, not encrypted; RSA, ECDSA on a NIST curve, or Ed25519. */
+/** Reads `ca-key`: unencrypted PKCS#8, PKCS#1 or SEC1, with RSA, ECDSA on a NIST curve, or Ed25519. */
 export const readCaKey = (text: string): CaKeyRead => {
-  if (text.trim() === '') return keyRefused('is empty; the secret it comes from is probably not set')
+  if (text.trim() === '') return rejectKey('is empty; the secret it comes from is probably not set')
   const blocks = readPem(text)
   const keys = blocks.filter(({ label }) => isPrivateKeyLabel(label))
   const [block] = keys
-  if (block === undefined) return keyRefused(withoutKey(blocks))
-  if (keys.length > 1) return keyRefused(`contains ${keys.length} private keys; keep only the CA's key`)
-  return readBlock(block)
+  if (block === undefined) return rejectKey(describeMissingKey(blocks))
+  if (keys.length > 1) return rejectKey(`contains ${keys.length} private keys; keep only the CA's key`)
+  return readKeyBlock(block)
 }
 
-const readBlock = (block: PemBlock): CaKeyRead => {
+/** Decodes the PEM block of the CA's key, and checks its type and size. */
+const readKeyBlock = (block: PemBlock): CaKeyRead => {
   if (block.encrypted || block.label === 'ENCRYPTED PRIVATE KEY') {
-    return keyRefused(
+    return rejectKey(
       'is encrypted with a passphrase, which is not supported; decrypt it with ' +
         '"openssl pkey -in ca-key.pem -out ca-key-plain.pem" and store the result as the secret',
     )
   }
-  if (block.damage !== undefined) return keyRefused(`is damaged: the ${block.label} block ${block.damage}`)
+  if (block.damage !== undefined) return rejectKey(`is damaged: the ${block.label} block ${block.damage}`)
   if (block.label === 'OPENSSH PRIVATE KEY') {
-    return keyRefused('is an SSH key in OpenSSH format; expected the private key of the CA certificate')
+    return rejectKey('is an SSH key in OpenSSH format; expected the private key of the CA certificate')
   }
   const type = FORMATS[block.label]
   if (type === undefined)
-    return keyRefused(`is a "${block.label}"; expected an RSA, ECDSA or Ed25519 key in PEM`)
+    return rejectKey(`is a "${block.label}"; expected an RSA, ECDSA or Ed25519 key in PEM`)
   try {
-    return judged(createPrivateKey({ key: block.der, format: 'der', type }))
+    return checkKeyType(createPrivateKey({ key: block.der, format: 'der', type }))
   } catch {
-    return keyRefused(
-      `is damaged: the ${block.label} block does not contain such a key; copy all of it again`,
-    )
+    return rejectKey(`is damaged: the ${block.label} block does not contain such a key; copy all of it again`)
   }
 }
 
-const judged = (key: KeyObject): CaKeyRead => {
-  const kind = kindOf(key)
+/** Rejects a CA key whose type or size etcd cannot use, and warns of RSA below 2048 bits. */
+const checkKeyType = (key: KeyObject): CaKeyRead => {
+  const kind = keyTypeName(key)
   const bits = key.asymmetricKeyDetails?.modulusLength ?? 0
   if (key.asymmetricKeyType === 'rsa' && bits < MIN_RSA_BITS) {
-    return keyRefused(`is an RSA key of ${bits} bits, which etcd rejects; use a CA with 2048 bits or more`)
+    return rejectKey(`is an RSA key of ${bits} bits, which etcd rejects; use a CA with 2048 bits or more`)
   }
   if (key.asymmetricKeyType !== 'rsa' && !EC_KINDS.includes(kind) && kind !== 'ed25519') {
-    return keyRefused(`is a key of type ${kind}; expected RSA, ECDSA (P-256, P-384, P-521) or Ed25519`)
+    return rejectKey(`is a key of type ${kind}; expected RSA, ECDSA (P-256, P-384, P-521) or Ed25519`)
   }
   const weak = key.asymmetricKeyType === 'rsa' && bits < 2048
   return {
@@ -95,7 +98,8 @@ const judged = (key: KeyObject): CaKeyRead => {
   }
 }
 
-const withoutKey = (blocks: readonly PemBlock[]): string => {
+/** Describes what `ca-key` contains instead of a private key. */
+const describeMissingKey = (blocks: readonly PemBlock[]): string => {
   if (blocks.some(({ label }) => isCertificateLabel(label))) {
     return 'contains a certificate, not a private key; were ca-cert and ca-key swapped?'
   }
@@ -104,7 +108,8 @@ const withoutKey = (blocks: readonly PemBlock[]): string => {
   return 'is not PEM; expected text that begins with "-----BEGIN PRIVATE KEY-----" (or base64 of that text)'
 }
 
-const keyRefused = (rule: string): CaKeyRead => ({
+/** Returns the result for a `ca-key` that has this one problem. */
+const rejectKey = (rule: string): CaKeyRead => ({
   key: undefined,
   problems: [caKeyProblem(rule)],
   warnings: [],
@@ -113,41 +118,42 @@ const keyRefused = (rule: string): CaKeyRead => ({
 const WARN_BEFORE_MS = 30 * 86_400_000
 
 export interface CaBundleRead {
-  /** In the order of the text; empty where it could not be read. */
+  /** The certificates in their order; empty if the text cannot be read. */
   readonly certificates: readonly CertificateFacts[]
   readonly problems: readonly PkiProblem[]
 }
 
 export interface CaBundleCheck {
-  /** The bundle as it goes to the hosts: its certificates in their order and nothing else; empty where there are problems. */
+  /** The bundle for the hosts: only the certificates, in their order. Empty if there are problems. */
   readonly caPem: string
   readonly problems: readonly PkiProblem[]
-  /** Not reasons to stop. */
+  /** Warnings do not stop the run. */
   readonly warnings: readonly string[]
 }
 
-/** For runs without `ca-key`: the CA certificates alone. At least one of them must be usable today. */
+/** Checks `ca-cert` for a run without `ca-key`. At least one of its certificates must be usable today. */
 export const checkCaBundle = (certPem: string, now: Date): CaBundleCheck => {
   const { certificates, problems } = readCaBundle(certPem)
-  const judged = certificates.map((certificate) => problemsOfCa(certificate, now))
-  const someUsable = judged.some((found) => found.length === 0)
-  const found = someUsable ? problems : [...problems, ...judged.flat().map(caCertProblem)]
+  const problemsByCa = certificates.map((certificate) => problemsOfCa(certificate, now))
+  const someUsable = problemsByCa.some((found) => found.length === 0)
+  const found = someUsable ? problems : [...problems, ...problemsByCa.flat().map(caCertProblem)]
   return {
     caPem: found.length > 0 ? '' : writeBundle(certificates),
     problems: found,
-    warnings: someUsable ? certificates.flatMap((certificate) => warningsOfOther(certificate, now)) : [],
+    warnings: someUsable ? certificates.flatMap((certificate) => trustedCaWarnings(certificate, now)) : [],
   }
 }
 
-/** All certificates of `ca-cert`. */
+/** Reads all certificates of `ca-cert`, and reports those that are damaged or that etcd cannot parse. */
 export const readCaBundle = (text: string): CaBundleRead => {
-  if (text.trim() === '') return refused('is empty; the secret it comes from is probably not set')
+  if (text.trim() === '') return rejectBundle('is empty; the secret it comes from is probably not set')
   const blocks = readPem(text)
   const candidates = blocks.filter(({ label }) => isCertificateLabel(label))
   const hasKey = blocks.some(({ label }) => isPrivateKeyLabel(label))
-  if (candidates.length === 0) return refused(hasKey ? SWAPPED : withoutCertificate(blocks))
-  // It is written to every host and may be printed.
-  if (hasKey) return refused('also contains a private key; ca-cert is public, so keep the key only in ca-key')
+  if (candidates.length === 0) return rejectBundle(hasKey ? SWAPPED : describeMissingCertificate(blocks))
+  // ca-cert is written to every host and may be printed.
+  if (hasKey)
+    return rejectBundle('also contains a private key; ca-cert is public, so keep the key only in ca-key')
   const damaged = candidates.flatMap(({ damage }, index) =>
     damage === undefined ? [] : [`is damaged: certificate ${index + 1} ${damage}`],
   )
@@ -163,7 +169,10 @@ export const readCaBundle = (text: string): CaBundleRead => {
   }
 }
 
-/** etcd refuses the whole file for one certificate that Go does not read (client/pkg/tlsutil NewCertPool). */
+/**
+ * Returns a clause if Go cannot parse the certificate. etcd then rejects the whole CA file
+ * (client/pkg/tlsutil NewCertPool).
+ */
 const unreadableForEtcd = (certificate: CertificateFacts): readonly string[] => {
   const refusal = whyGoCannotParse(certificate)
   if (refusal === undefined) return []
@@ -173,10 +182,11 @@ const unreadableForEtcd = (certificate: CertificateFacts): readonly string[] => 
   ]
 }
 
+/** Joins certificates into one PEM text. */
 export const writeBundle = (certificates: readonly CertificateFacts[]): string =>
   certificates.map(({ pem }) => pem).join('')
 
-/** Why a certificate cannot be the CA of an etcd cluster, one clause each; the same rules as Go's x509 verifier. */
+/** Returns a clause for each reason why a certificate cannot be the CA of an etcd cluster. */
 export const problemsOfCa = (certificate: CertificateFacts, now: Date): readonly string[] => {
   const { isCa, maySignCertificates, notBefore, notAfter } = certificate
   const problems: string[] = []
@@ -214,8 +224,8 @@ export const problemsOfCa = (certificate: CertificateFacts, now: Date): readonly
   return problems
 }
 
-/** What is worth knowing of the CA that signs. */
-export const warningsOfCa = ({ notAfter }: CertificateFacts, now: Date): readonly string[] => {
+/** Returns a warning if a CA expires within 30 days. */
+export const expiryWarnings = ({ notAfter }: CertificateFacts, now: Date): readonly string[] => {
   const left = notAfter.getTime() - now.getTime()
   if (left < 0 || left >= WARN_BEFORE_MS) return []
   const days = Math.floor(left / 86_400_000)
@@ -224,22 +234,23 @@ export const warningsOfCa = ({ notAfter }: CertificateFacts, now: Date): readonl
   ]
 }
 
-/** What is worth knowing of the other certificates in a bundle. */
-export const warningsOfOther = (certificate: CertificateFacts, now: Date): readonly string[] => {
+/** Returns the problems and the near expiry of a CA as warnings, for a CA that does not have to sign. */
+export const trustedCaWarnings = (certificate: CertificateFacts, now: Date): readonly string[] => {
   const name = formatName(certificate.subject)
   return [
     ...problemsOfCa(certificate, now).map((problem) => `in ca-cert, ${name} ${problem}`),
-    ...warningsOfCa(certificate, now),
+    ...expiryWarnings(certificate, now),
   ]
 }
 
-/** Extended key usages of etcd's certificates that this CA certificate does not pass on; Go checks the whole chain. */
+/** Returns the extended key usages that etcd needs and this CA lacks. Go checks the whole chain. */
 const missingUsages = (ca: CertificateFacts): readonly string[] =>
   (['serverAuth', 'clientAuth'] as const).filter((usage) => !allowsUsage(ca, usage))
 
 const SWAPPED = 'contains a private key, not a certificate; were ca-cert and ca-key swapped?'
 
-const withoutCertificate = (blocks: readonly PemBlock[]): string => {
+/** Describes what `ca-cert` contains instead of a certificate. */
+const describeMissingCertificate = (blocks: readonly PemBlock[]): string => {
   const [first] = blocks
   if (first === undefined) {
     return 'is not PEM; expected text that begins with "-----BEGIN CERTIFICATE-----" (or base64 of that text)'
@@ -249,14 +260,15 @@ const withoutCertificate = (blocks: readonly PemBlock[]): string => {
     : `contains "${first.label}" but no certificate`
 }
 
-const refused = (rule: string): CaBundleRead => ({ certificates: [], problems: [caCertProblem(rule)] })
+/** Returns the result for a `ca-cert` that has this one problem. */
+const rejectBundle = (rule: string): CaBundleRead => ({ certificates: [], problems: [caCertProblem(rule)] })
 
-/** What the CA of a Kubernetes cluster is called by kubeadm and kubeasz; kubeadm's own CA for etcd is `etcd-ca`. */
+/** The common names that kubeadm and kubeasz give the Kubernetes CA. kubeadm's CA for etcd is `etcd-ca`. */
 const KUBERNETES = new Set(['kubernetes', 'kubernetes-ca'])
 
 /**
- * Warnings for CA certificates named as Kubernetes' own: etcd lets in every client certificate of its CA, so whoever has one of
- * Kubernetes' (each kubelet, each user) could read and write all of etcd. Only the name is known, so it is only a warning.
+ * Warns of each CA that is named like the Kubernetes CA. etcd admits every client certificate of its CA, so
+ * each kubelet and user could read and write all data. A name proves nothing, so this is only a warning.
  */
 export const kubernetesCaWarnings = (pem: string): readonly string[] =>
   certificatesIn(pem)

@@ -21,11 +21,11 @@ import {
 export interface PemBlock {
   /** "CERTIFICATE", "RSA PRIVATE KEY", ... */
   readonly label: string
-  /** What the base64 stands for; empty where the block is encrypted or damaged. */
+  /** The decoded content; empty if the block is encrypted or damaged. */
   readonly der: Buffer
-  /** Encrypted in the old way, with `Proc-Type: 4,ENCRYPTED` (PKCS#8 says it in the label instead). */
+  /** True for legacy encryption with `Proc-Type: 4,ENCRYPTED`. PKCS#8 has its own label instead. */
   readonly encrypted: boolean
-  /** What is wrong with the block, as a clause; undefined where nothing is. */
+  /** A clause that describes the damage, if there is any. */
   readonly damage: string | undefined
 }
 
@@ -33,24 +33,24 @@ const BEGIN = '-----BEGIN '
 const DASHES = '-----'
 
 /**
- * All blocks of a PEM text, in order; empty where there is none. Text around and between blocks is passed over, and so are blanks
- * within them; what else became of an input on its way is undone where it is read (src/inputs/secret-text.ts). Never throws; never puts
- * any of the text into a message.
+ * Returns all blocks of a PEM text, in order. Ignores text between blocks and whitespace inside them. Other
+ * damage from pasting is repaired only for inputs (inputs/secret-text.ts), not for files of hosts. Never
+ * throws, and never quotes the text.
  */
 export const readPem = (text: string): readonly PemBlock[] => {
   const blocks: PemBlock[] = []
-  // Each piece after the first starts right behind a BEGIN, so a block without END cannot swallow the next one.
+  // Each piece starts right after a BEGIN, so a block without END cannot swallow the next one.
   for (const piece of text.split(BEGIN).slice(1)) {
     const labelEnd = piece.indexOf(DASHES)
     const label = labelEnd < 0 ? '' : piece.slice(0, labelEnd)
     const end = labelEnd < 0 ? -1 : piece.indexOf(`${DASHES}END ${label}${DASHES}`, labelEnd)
-    if (end < 0) blocks.push(damaged(label, 'has no END line, so it was probably cut off'))
+    if (end < 0) blocks.push(damagedBlock(label, 'has no END line, so it was probably cut off'))
     else blocks.push(readBody(label, piece.slice(labelEnd + DASHES.length, end)))
   }
   return blocks
 }
 
-/** One block as PEM text: 64 columns, `\n`, a newline at the end. */
+/** Writes one PEM block with lines of 64 columns and a final newline. */
 export const writePem = (label: string, der: Uint8Array): string => {
   const lines =
     Buffer.from(der)
@@ -59,18 +59,20 @@ export const writePem = (label: string, der: Uint8Array): string => {
   return [`${BEGIN}${label}${DASHES}`, ...lines, `${DASHES}END ${label}${DASHES}`, ''].join('\n')
 }
 
+/** Decodes the text between a BEGIN line and its END line. */
 const readBody = (label: string, body: string): PemBlock => {
   if (/Proc-Type:\s*4,\s*ENCRYPTED/.test(body)) {
     return { label, der: Buffer.alloc(0), encrypted: true, damage: undefined }
   }
   const packed = body.replace(/\s+/g, '')
   if (!/^[A-Za-z0-9+/]+={0,2}$/.test(packed) || packed.length % 4 !== 0) {
-    return damaged(label, 'is not valid base64, so part of it is missing or was changed')
+    return damagedBlock(label, 'is not valid base64, so part of it is missing or was changed')
   }
   return { label, der: Buffer.from(packed, 'base64'), encrypted: false, damage: undefined }
 }
 
-const damaged = (label: string, damage: string): PemBlock => ({
+/** Returns a block without content that carries the description of its damage. */
+const damagedBlock = (label: string, damage: string): PemBlock => ({
   label,
   der: Buffer.alloc(0),
   encrypted: false,
@@ -84,13 +86,13 @@ export interface Extension {
   readonly value: Buffer
 }
 
-/** What a certificate says. */
+/** A parsed X.509 certificate. */
 export interface CertificateFacts {
-  /** This certificate alone, as PEM in its canonical form. */
+  /** Only this certificate, as canonical PEM. */
   readonly pem: string
   readonly x509: X509Certificate
   readonly subject: DistinguishedName
-  /** The subject's own octets: issuers are matched by them. */
+  /** The subject's DER, by which Go matches issuers. */
   readonly subjectDer: Buffer
   readonly issuer: DistinguishedName
   readonly issuerDer: Buffer
@@ -109,13 +111,13 @@ export interface CertificateFacts {
   readonly maySignCertificates: boolean | undefined
   /** `rsa-2048`, `ecdsa-p256`, `ed25519`, ... */
   readonly key: string
-  /** From the extension, else computed from the public key. */
+  /** The subject key identifier, computed from the public key if the extension is missing. */
   readonly keyIdentifier: Buffer
-  /** Signed with its own key. */
+  /** True if the certificate is signed with its own key. */
   readonly selfSigned: boolean
 }
 
-/** Facts of the first certificate in a PEM text; undefined where there is none that can be read. */
+/** Parses the first certificate of a PEM text. Returns undefined if it is missing or unreadable. */
 export const readCertificate = (pem: string): CertificateFacts | undefined => {
   const block = readPem(pem).find(({ label }) => isCertificateLabel(label))
   return block === undefined ? undefined : parseCertificate(block.der)
@@ -141,32 +143,34 @@ export const allowsUsage = (
 export const extensionValue = (extensions: readonly Extension[], oid: string): Buffer | undefined =>
   extensions.findLast(({ id }) => id === oid)?.value
 
+/** Checks whether a PEM label is that of a certificate, in the current or the legacy form. */
 export const isCertificateLabel = (label: string): boolean =>
   label === 'CERTIFICATE' || label === 'X509 CERTIFICATE'
 
-/** Facts of one certificate; undefined where the bytes are none. Never throws: the bytes may come from anywhere. */
+/** Parses one certificate, with a cache. Returns undefined for other bytes, and never throws. */
 export const parseCertificate = (der: Buffer): CertificateFacts | undefined => {
   const key = der.toString('latin1')
-  if (!READ.has(key)) {
-    if (READ.size >= MAX_READ) READ.clear()
-    READ.set(key, factsOrNone(der))
+  if (!CACHE.has(key)) {
+    if (CACHE.size >= MAX_CACHED) CACHE.clear()
+    CACHE.set(key, tryParse(der))
   }
-  return READ.get(key)
+  return CACHE.get(key)
 }
 
 /** A plan asks for the same few certificates over and over, and reading one takes a millisecond. */
-const READ = new Map<string, CertificateFacts | undefined>()
-const MAX_READ = 128
+const CACHE = new Map<string, CertificateFacts | undefined>()
+const MAX_CACHED = 128
 
-const factsOrNone = (der: Buffer): CertificateFacts | undefined => {
+/** Parses a certificate without the cache. Returns undefined if it is malformed. */
+const tryParse = (der: Buffer): CertificateFacts | undefined => {
   try {
-    return factsOf(new X509Certificate(der))
+    return extractFacts(new X509Certificate(der))
   } catch {
     return undefined
   }
 }
 
-/** RFC 5280 4.2.1.2 (1): SHA-1 of the public key's bits. */
+/** Computes a key identifier: the SHA-1 of the public key's bits (RFC 5280 4.2.1.2, method 1). */
 export const keyIdentifierOf = (publicKey: KeyObject): Buffer => {
   const [, subjectPublicKey] = childrenOf(decode(publicKey.export({ type: 'spki', format: 'der' })))
   return createHash('sha1').update(contentOf(subjectPublicKey).subarray(1)).digest()
@@ -178,20 +182,21 @@ const CURVES: Readonly<Record<string, string>> = {
   secp521r1: 'ecdsa-p521',
 }
 
-/** `rsa-2048`, `ecdsa-p256`, `ed25519`; other EC curves by their own name. */
-export const kindOf = (key: KeyObject): string => {
+/** Names the type of a key: `rsa-2048`, `ecdsa-p256`, `ed25519`. Other EC curves keep OpenSSL's name. */
+export const keyTypeName = (key: KeyObject): string => {
   const details = key.asymmetricKeyDetails
   if (key.asymmetricKeyType === 'rsa') return `rsa-${details?.modulusLength ?? 0}`
   if (key.asymmetricKeyType === 'ec') return CURVES[details?.namedCurve ?? ''] ?? details?.namedCurve ?? 'ec'
   return key.asymmetricKeyType ?? 'unknown'
 }
 
-const factsOf = (x509: X509Certificate): CertificateFacts => {
+/** Extracts the facts of a certificate. Throws if a date or an extension that it reads is malformed. */
+const extractFacts = (x509: X509Certificate): CertificateFacts => {
   const [tbs] = childrenOf(decode(x509.raw))
   const fields = childrenOf(tbs)
   // A certificate of version 1 has no version field.
   const [, , issuer, , subject] = fields[0] && isContext(fields[0], 0) ? fields.slice(1) : fields
-  const extensions = extensionsOf(fields.find((field) => isContext(field, 3)))
+  const extensions = listExtensions(fields.find((field) => isContext(field, 3)))
   const sans = extensionValue(extensions, EXTENSION.subjectAltName)
   const usages = extensionValue(extensions, EXTENSION.extendedKeyUsage)
   const constraints = extensionValue(extensions, EXTENSION.basicConstraints)
@@ -207,36 +212,38 @@ const factsOf = (x509: X509Certificate): CertificateFacts => {
     extensions,
     serial: x509.serialNumber.toLowerCase(),
     sans: sans === undefined ? { dns: [], ips: [] } : decodeSans(decode(sans)),
-    notBefore: dateOf(x509.validFrom),
-    notAfter: dateOf(x509.validTo),
+    notBefore: parseDate(x509.validFrom),
+    notAfter: parseDate(x509.validTo),
     extendedUsages: usages === undefined ? undefined : childrenOf(decode(usages)).map(oidOf),
-    isCa: constraints === undefined ? undefined : saysCa(constraints),
-    maySignCertificates: keyUsage === undefined ? undefined : saysKeyCertSign(keyUsage),
-    key: kindOf(x509.publicKey),
+    isCa: constraints === undefined ? undefined : hasCaFlag(constraints),
+    maySignCertificates: keyUsage === undefined ? undefined : hasKeyCertSign(keyUsage),
+    key: keyTypeName(x509.publicKey),
     keyIdentifier:
       keyIdentifier === undefined ? keyIdentifierOf(x509.publicKey) : contentOf(decode(keyIdentifier)),
     selfSigned: x509.checkIssued(x509) && x509.verify(x509.publicKey),
   }
 }
 
-/** Throws where it is no date: Go reads no such certificate either (crypto/x509 parseTime). */
-const dateOf = (text: string): Date => {
+/** Parses a validity date, and throws if it is invalid. Go rejects those too (crypto/x509 parseTime). */
+const parseDate = (text: string): Date => {
   const date = new Date(text)
   if (Number.isNaN(date.getTime())) throw new Error('no date')
   return date
 }
 
-const extensionsOf = (field: Parameters<typeof childrenOf>[0]): readonly Extension[] =>
+/** Lists the extensions in the `[3]` field of a certificate. */
+const listExtensions = (field: Parameters<typeof childrenOf>[0]): readonly Extension[] =>
   childrenOf(childrenOf(field)[0]).map((extension) => {
     const parts = childrenOf(extension)
     return { id: oidOf(parts[0]), critical: isTrue(parts[1]), value: contentOf(parts.at(-1)) }
   })
 
-const saysCa = (basicConstraints: Buffer): boolean => {
+/** Checks a basicConstraints value for CA:TRUE. */
+const hasCaFlag = (basicConstraints: Buffer): boolean => {
   const [first] = childrenOf(decode(basicConstraints))
   return isTrue(first)
 }
 
-/** keyCertSign is bit 5, counted from the highest bit of the first octet. */
-const saysKeyCertSign = (keyUsage: Buffer): boolean =>
+/** Checks a keyUsage value for keyCertSign: bit 5, counted from the highest bit of the first octet. */
+const hasKeyCertSign = (keyUsage: Buffer): boolean =>
   ((contentOf(decode(keyUsage))[1] ?? 0) & 0b0000_0100) !== 0

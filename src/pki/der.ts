@@ -3,76 +3,89 @@ import asn1 from 'node-forge/lib/asn1.js'
 import { isIPv4, isIPv6 } from 'node:net'
 import { Failure } from '../failure.js'
 
-// Of all that node-forge has nothing else is needed, and a start has to load it.
+// Only the ASN.1 part of node-forge is imported, because the rest would slow down every start.
 
 const { UNIVERSAL, CONTEXT_SPECIFIC } = asn1.Class
 const { Type } = asn1
 
-/** A DER value as node-forge models it; made and read only through this file. */
+/** A DER value as node-forge models it. Only this file creates and reads one. */
 export type Der = forge.asn1.Asn1
 
-/** node-forge keeps octets as "binary strings", one character an octet. */
+/** Converts bytes to node-forge's "binary string", which has one character for each octet. */
 const binary = (bytes: Uint8Array): string => Buffer.from(bytes).toString('latin1')
+/** Creates a primitive value of a universal ASN.1 type. */
 const universal = (type: forge.asn1.Type, value: string): Der => asn1.create(UNIVERSAL, type, false, value)
 
+/** Creates a SEQUENCE. */
 export const sequence = (...items: readonly Der[]): Der =>
   asn1.create(UNIVERSAL, Type.SEQUENCE, true, [...items])
+/** Creates a SET, in the given order. */
 export const set = (...items: readonly Der[]): Der => asn1.create(UNIVERSAL, Type.SET, true, [...items])
+/** Creates an OBJECT IDENTIFIER from its dotted form. */
 export const oid = (dotted: string): Der => universal(Type.OID, asn1.oidToDer(dotted).getBytes())
-/** Big-endian two's complement: a leading octet of 0x80 or more makes it negative. */
+/** Creates an INTEGER from big-endian two's complement: a first octet from 0x80 makes it negative. */
 export const integer = (bytes: Uint8Array): Der => universal(Type.INTEGER, binary(bytes))
+/** Creates a BOOLEAN. */
 export const boolean = (value: boolean): Der => universal(Type.BOOLEAN, value ? '\xff' : '\x00')
-export const nothing = (): Der => universal(Type.NULL, '')
+/** Creates a NULL. */
+export const nullValue = (): Der => universal(Type.NULL, '')
+/** Creates an OCTET STRING. */
 export const octets = (bytes: Uint8Array): Der => universal(Type.OCTETSTRING, binary(bytes))
-/** `unused`: how many of the last octet's low bits do not count, 0 to 7. */
+/** Creates a BIT STRING. `unused` is the number of padding bits in the last octet, 0 to 7. */
 export const bits = (bytes: Uint8Array, unused = 0): Der =>
   universal(Type.BITSTRING, String.fromCharCode(unused) + binary(bytes))
+/** Creates a UTF8String. */
 export const utf8 = (text: string): Der => universal(Type.UTF8, binary(Buffer.from(text, 'utf8')))
+/** Creates a PrintableString. The caller checks its characters. */
 export const printable = (text: string): Der => universal(Type.PRINTABLESTRING, text)
+/** Creates an IA5String from ASCII text. */
 export const ia5 = (text: string): Der => universal(Type.IA5STRING, text)
-/** `[tag] EXPLICIT inner`. */
+/** Creates `[tag] EXPLICIT inner`. */
 export const explicit = (tag: number, inner: Der): Der => asn1.create(CONTEXT_SPECIFIC, tag, true, [inner])
-/** `[tag] IMPLICIT` over a primitive type. */
+/** Creates `[tag] IMPLICIT` over a primitive type. */
 export const implicit = (tag: number, bytes: Uint8Array): Der =>
   asn1.create(CONTEXT_SPECIFIC, tag, false, binary(bytes))
 
-/** RFC 5280 4.1.2.5: UTCTime through 2049, GeneralizedTime from 2050 on. Whole seconds. */
+/** Creates a time in whole seconds: UTCTime through 2049, then GeneralizedTime (RFC 5280 4.1.2.5). */
 export const time = (date: Date): Der =>
   date.getUTCFullYear() < 2050
     ? universal(Type.UTCTIME, asn1.dateToUtcTime(date))
     : universal(Type.GENERALIZEDTIME, asn1.dateToGeneralizedTime(date))
 
+/** Serialises a value as DER. */
 export const encode = (node: Der): Buffer => Buffer.from(asn1.toDer(node).getBytes(), 'latin1')
 
-// The published types know only `strict`; without the other two, forge guesses that some BIT STRINGs hold more ASN.1.
+// The published types know only `strict`; without the other two, forge guesses that some BIT STRINGs hold
+// more ASN.1.
 const fromDer = asn1.fromDer as unknown as (
   bytes: string,
   options: { strict: boolean; parseAllBytes: boolean; decodeBitStrings: boolean },
 ) => Der
 
-/** Throws Error where the bytes are not one DER value. */
+/** Decodes exactly one DER value. Throws Error for anything else. */
 export const decode = (bytes: Uint8Array): Der =>
   fromDer(binary(bytes), { strict: true, parseAllBytes: true, decodeBitStrings: false })
 
-/** What a constructed value holds; empty for a primitive one. */
+/** Returns the items of a constructed value, or none for a primitive one. */
 export const childrenOf = (node: Der | undefined): readonly Der[] =>
   node !== undefined && typeof node.value !== 'string' ? node.value : []
 
-/** Octets of a primitive value; empty for a constructed one. */
+/** Returns the octets of a primitive value, or none for a constructed one. */
 export const contentOf = (node: Der | undefined): Buffer =>
   node !== undefined && typeof node.value === 'string' ? Buffer.from(node.value, 'latin1') : Buffer.alloc(0)
 
-/** Text of a string value of any of the types that names use. */
+/** Returns the text of a value of any string type that names use. */
 export const textOf = (node: Der | undefined): string => {
   if (node === undefined || typeof node.value !== 'string') return ''
   if (node.type === Type.BMPSTRING) return node.value
   return contentOf(node).toString(node.type === Type.UTF8 ? 'utf8' : 'latin1')
 }
 
-/** Dotted form of an OID value. */
+/** Returns the dotted form of an OID value. */
 export const oidOf = (node: Der | undefined): string =>
   node !== undefined && typeof node.value === 'string' ? asn1.derToOid(node.value) : ''
 
+/** Checks whether a value has the context-specific tag `[tag]`. */
 export const isContext = (node: Der, tag: number): boolean =>
   node.tagClass === CONTEXT_SPECIFIC && (node.type as number) === tag
 
@@ -92,6 +105,7 @@ interface Attribute {
   readonly rule: string
 }
 
+/** Defines a subject attribute. The default is UTF-8 text without control characters. */
 const attribute = (
   dotted: string,
   max: number,
@@ -125,10 +139,11 @@ const ATTRIBUTES: Readonly<Record<string, Attribute>> = {
 export const SUBJECT_ATTRIBUTES: readonly string[] = Object.keys(ATTRIBUTES)
 
 const NAME_OF_OID = new Map(Object.entries(ATTRIBUTES).map(([name, { oid }]) => [oid, name]))
+/** Looks up a subject attribute by its short name, such as "CN". */
 const attributeNamed = (name: string): Attribute | undefined =>
   Object.hasOwn(ATTRIBUTES, name) ? ATTRIBUTES[name] : undefined
 
-/** Everything that keeps a name from being put into a certificate, one clause each; empty where it can be. */
+/** Returns a clause for each attribute of a subject that cannot be put into a certificate. */
 export const checkSubject = (subject: DistinguishedName): readonly string[] =>
   subject.flatMap(([name, value]) => {
     const known = attributeNamed(name)
@@ -141,7 +156,7 @@ export const checkSubject = (subject: DistinguishedName): readonly string[] =>
     return []
   })
 
-/** RDNSequence with one attribute in each RDN. Throws Failure with all that `checkSubject` finds. */
+/** Encodes a subject with one attribute in each RDN. Throws Failure with all that `checkSubject` finds. */
 export const encodeName = (subject: DistinguishedName): Der => {
   const problems = checkSubject(subject)
   if (problems.length > 0) {
@@ -155,7 +170,10 @@ export const encodeName = (subject: DistinguishedName): Der => {
   )
 }
 
-/** Attributes in order; those of one multi-valued RDN follow each other, unknown ones go by their dotted OID. */
+/**
+ * Returns the attributes of a name in order. Multi-valued RDNs are flattened, and unknown attributes are
+ * named by their dotted OID.
+ */
 export const decodeName = (node: Der | undefined): DistinguishedName =>
   childrenOf(node).flatMap((rdn) =>
     childrenOf(rdn).map((pair) => {
@@ -165,14 +183,18 @@ export const decodeName = (node: Der | undefined): DistinguishedName =>
     }),
   )
 
-/** "C=CN,O=k8s,CN=etcd", for people. */
+/** Formats a name for messages: "C=CN,O=k8s,CN=etcd". */
 export const formatName = (name: DistinguishedName): string =>
   name.map(([key, value]) => `${key}=${value}`).join(',')
 
-/** The same attributes, in whatever order: etcd reads CN alone, and other tools order the rest in their own way. */
+/**
+ * Checks whether two names have the same attributes in any order. etcd reads only CN, and tools differ in how
+ * they order the rest.
+ */
 export const sameName = (a: DistinguishedName, b: DistinguishedName): boolean =>
   JSON.stringify(a.map(formatPair).sort()) === JSON.stringify(b.map(formatPair).sort())
 
+/** Formats one attribute: "CN=etcd". */
 const formatPair = ([key, value]: readonly [string, string]): string => `${key}=${value}`
 
 /** Extensions, RFC 5280 4.2. */
@@ -215,7 +237,7 @@ export interface SubjectAltNames {
 export const TAG_DNS = 2
 export const TAG_IP = 7
 
-/** 4 or 16 octets of an address; undefined where the text is none (a zone such as `%eth0` is none either). */
+/** Returns the 4 or 16 octets of an IP address. Returns undefined for other text, or a zone like `%eth0`. */
 export const ipOctets = (text: string): Buffer | undefined => {
   if (isIPv4(text)) return Buffer.from(text.split('.').map(Number))
   if (!isIPv6(text) || text.includes('%')) return undefined
@@ -229,7 +251,7 @@ export const ipOctets = (text: string): Buffer | undefined => {
   return octets
 }
 
-/** Shortest text form of 4 or 16 octets; other lengths as hexadecimal. */
+/** Returns the shortest text form of an IP address, or hexadecimal if it has neither 4 nor 16 octets. */
 export const ipText = (octets: Uint8Array): string => {
   if (octets.length === 4) return octets.join('.')
   const hex = Buffer.from(octets).toString('hex')
@@ -237,7 +259,7 @@ export const ipText = (octets: Uint8Array): string => {
   return new URL(`http://[${(hex.match(/.{4}/g) ?? []).join(':')}]`).hostname.slice(1, -1)
 }
 
-/** Sorts names into DNS names (lower case, no final dot) and IP addresses (compared by value), each only once. */
+/** Splits names into DNS names (lower case, no final dot) and IP addresses, and removes duplicates. */
 export const sortSans = (names: readonly string[]): SubjectAltNames => {
   const dns = new Set<string>()
   const ips = new Set<string>()
@@ -249,21 +271,22 @@ export const sortSans = (names: readonly string[]): SubjectAltNames => {
   return { dns: [...dns], ips: [...ips] }
 }
 
-/** GeneralNames. Throws Failure for an address that is none and for a name that is not ASCII. */
+/** Encodes GeneralNames. Throws Failure for an invalid address and for a name that is not ASCII. */
 export const encodeSans = ({ dns, ips }: SubjectAltNames): Der =>
   sequence(
     ...dns.map((name) => {
-      if (!/^[\x21-\x7e]+$/.test(name)) throw impossible(name, 'a DNS name is ASCII; write it as xn--...')
+      if (!/^[\x21-\x7e]+$/.test(name))
+        throw invalidNameFailure(name, 'a DNS name is ASCII; write it as xn--...')
       return implicit(TAG_DNS, Buffer.from(name, 'latin1'))
     }),
     ...ips.map((ip) => {
       const octets = ipOctets(ip)
-      if (octets === undefined) throw impossible(ip, 'it is not an IP address')
+      if (octets === undefined) throw invalidNameFailure(ip, 'it is not an IP address')
       return implicit(TAG_IP, octets)
     }),
   )
 
-/** DNS names and addresses of GeneralNames; other kinds (mail, URI) are passed over. */
+/** Returns the DNS names and addresses in GeneralNames. Ignores other kinds, such as mail and URI. */
 export const decodeSans = (node: Der): SubjectAltNames => {
   const names = childrenOf(node)
   return {
@@ -272,5 +295,6 @@ export const decodeSans = (node: Der): SubjectAltNames => {
   }
 }
 
-const impossible = (name: string, why: string): Failure =>
+/** Returns the failure for a name that cannot be put into a certificate. */
+const invalidNameFailure = (name: string, why: string): Failure =>
   new Failure({ what: `cannot put "${name}" into a certificate`, why })

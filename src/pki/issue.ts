@@ -4,7 +4,7 @@ import type { CertificateKey, DesiredCertificates } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import { Failure } from '../failure.js'
 import { toTheSecond } from '../time/format.js'
-import { type Authority, signatureOf } from './authority.js'
+import { type Authority, signatureScheme } from './authority.js'
 import { keyIdentifierOf, writePem } from './certificate.js'
 import {
   type Der,
@@ -31,11 +31,11 @@ import {
 } from './der.js'
 import { type ChainToVerify, verifyChain } from './verify.js'
 
-/** What a certificate is to say. */
+/** The content of a certificate that is about to be signed. */
 export interface CertificateTemplate {
   readonly subject: DistinguishedName
   readonly sans: SubjectAltNames
-  /** Whole seconds count; must lie within the CA's own validity. */
+  /** The validity, in whole seconds. Must be within that of the CA. */
   readonly notBefore: Date
   readonly notAfter: Date
   readonly publicKey: KeyObject
@@ -44,9 +44,9 @@ export interface CertificateTemplate {
 }
 
 /**
- * Signs an X.509 v3 end-entity certificate (RFC 5280) and gives its PEM. The to-be-signed part is made with
- * node-forge, the signature with node:crypto, because node-forge cannot sign with EC keys.
- * Throws Failure where the template cannot be signed: bad names, or a validity that goes past the CA's own.
+ * Signs an X.509 v3 end-entity certificate (RFC 5280) and returns its PEM. node-forge builds the ASN.1, and
+ * node:crypto signs it, because node-forge cannot sign with EC keys. Throws Failure for invalid names, or for
+ * a validity beyond the CA's.
  */
 export const issueCertificate = (authority: Authority, template: CertificateTemplate): string => {
   checkValidity(authority, template)
@@ -59,7 +59,7 @@ export const issueCertificate = (authority: Authority, template: CertificateTemp
     sequence(time(template.notBefore), time(template.notAfter)),
     encodeName(template.subject),
     decode(template.publicKey.export({ type: 'spki', format: 'der' })),
-    explicit(3, sequence(...extensionsOf(authority, template))),
+    explicit(3, sequence(...allExtensions(authority, template))),
   )
   const signature = authority.sign(encode(toBeSigned))
   return writePem(
@@ -68,14 +68,15 @@ export const issueCertificate = (authority: Authority, template: CertificateTemp
   )
 }
 
-const extensionsOf = (authority: Authority, template: CertificateTemplate): readonly Der[] => [
-  ...extensionsAsked(template),
+/** Returns all extensions of a new certificate: the requested ones and both key identifiers. */
+const allExtensions = (authority: Authority, template: CertificateTemplate): readonly Der[] => [
+  ...requestedExtensions(template),
   extension(EXTENSION.subjectKeyIdentifier, false, octets(keyIdentifierOf(template.publicKey))),
   extension(EXTENSION.authorityKeyIdentifier, false, sequence(implicit(0, authority.issuer.keyIdentifier))),
 ]
 
-/** What a certificate is to say beside subject, key and validity, whoever signs it. */
-export const extensionsAsked = ({
+/** Returns the extensions that do not depend on the signer, for certificates and signing requests. */
+export const requestedExtensions = ({
   subject,
   sans,
   publicKey,
@@ -93,45 +94,47 @@ export const extensionsAsked = ({
     : []),
 ]
 
-/** DER leaves out values that equal their default, so `critical` is written only where it is true. */
+/** Encodes one extension. DER omits default values, so `critical` is written only if it is true. */
 const extension = (id: string, critical: boolean, value: Der): Der =>
   sequence(oid(id), ...(critical ? [boolean(true)] : []), octets(encode(value)))
 
-/** digitalSignature is bit 0; keyEncipherment, bit 2, makes sense for RSA only. */
+/** Encodes keyUsage: digitalSignature (bit 0), and for RSA keys also keyEncipherment (bit 2). */
 const keyUsageFor = (publicKey: KeyObject): Der =>
   publicKey.asymmetricKeyType === 'rsa'
     ? bits(Buffer.from([0b1010_0000]), 5)
     : bits(Buffer.from([0b1000_0000]), 7)
 
-/** 16 octets whose first two bits are 0 and 1: always positive, never shorter, 126 bits of chance. */
+/** Returns a serial number with 126 random bits. The leading bits 01 keep it positive and 16 octets long. */
 const randomSerial = (): Buffer => {
   const serial = randomBytes(16)
   serial[0] = ((serial[0] ?? 0) & 0b0011_1111) | 0b0100_0000
   return serial
 }
 
+/** Throws Failure if a template's validity is empty or reaches beyond that of the CA. */
 const checkValidity = ({ issuer }: Authority, { notBefore, notAfter }: CertificateTemplate): void => {
   if (notAfter > issuer.notAfter) {
-    throw outOfRange(
+    throw validityFailure(
       `it would expire at ${toTheSecond(notAfter)}, after the CA itself (${toTheSecond(issuer.notAfter)})`,
     )
   }
   if (notBefore < issuer.notBefore) {
-    throw outOfRange(
+    throw validityFailure(
       `it would begin at ${toTheSecond(notBefore)}, before the CA itself (${toTheSecond(issuer.notBefore)})`,
     )
   }
   if (notBefore >= notAfter) {
-    throw outOfRange(
+    throw validityFailure(
       `it would expire at ${toTheSecond(notAfter)}, before it begins (${toTheSecond(notBefore)})`,
     )
   }
 }
 
-const outOfRange = (why: string): Failure => new Failure({ what: 'cannot issue a certificate', why })
+/** Returns the failure for a validity that cannot be signed. */
+const validityFailure = (why: string): Failure => new Failure({ what: 'cannot issue a certificate', why })
 
-/** Lets a new certificate go on its way only if etcd, that is Go's verifier, would accept it; throws Failure with all that it would not. */
-export const insistOnAcceptance = ({ certificatePem, caPem, at, usages }: ChainToVerify): void => {
+/** Throws Failure if `verifyChain` finds a problem with a certificate that was just signed. */
+export const requireValidChain = ({ certificatePem, caPem, at, usages }: ChainToVerify): void => {
   const problems = verifyChain({ certificatePem, caPem, at, usages })
   if (problems.length === 0) return
   throw new Failure({
@@ -142,7 +145,7 @@ export const insistOnAcceptance = ({ certificatePem, caPem, at, usages }: ChainT
   })
 }
 
-/** A new key pair; the private half is behind a function, so that printing the object never shows it. */
+/** A new key pair. A function returns the private key, so that printing the object never shows it. */
 export interface GeneratedKey {
   readonly publicKey: KeyObject
   /** PKCS#8, not encrypted. Secret. */
@@ -151,14 +154,15 @@ export interface GeneratedKey {
 
 const generate = promisify(generateKeyPair)
 
-/** Makes a key off the main thread (an RSA key takes 0.1 to 1 s of one core). */
+/** Generates a key off the main thread. An RSA key takes 0.1 to 1 s of one core. */
 export const generateKey = async (kind: CertificateKey): Promise<GeneratedKey> => {
-  const { publicKey, privateKey } = await pairOf(kind)
+  const { publicKey, privateKey } = await generatePair(kind)
   const pem = privateKey.export({ type: 'pkcs8', format: 'pem' }).toString()
   return { publicKey, privateKeyPem: () => pem }
 }
 
-const pairOf = (kind: CertificateKey): Promise<{ publicKey: KeyObject; privateKey: KeyObject }> => {
+/** Generates a key pair of the type that `certificate-key` names. */
+const generatePair = (kind: CertificateKey): Promise<{ publicKey: KeyObject; privateKey: KeyObject }> => {
   switch (kind) {
     case 'rsa-2048':
       return generate('rsa', { modulusLength: 2048 })
@@ -183,7 +187,10 @@ export interface Validity {
   readonly notAfter: Date
 }
 
-/** From five minutes ago until `lifetimeMs` from now, cut to the CA's own validity. Throws Failure where the CA is not valid now. */
+/**
+ * Returns a validity from five minutes ago until `lifetimeMs` from now, limited to that of the CA. Throws
+ * Failure if the CA is not valid now.
+ */
 export const validityWithin = ({ issuer }: Authority, lifetimeMs: number, now: Date): Validity => {
   if (issuer.notAfter <= now || issuer.notBefore > now) {
     throw new Failure({
@@ -198,12 +205,12 @@ export const validityWithin = ({ issuer }: Authority, lifetimeMs: number, now: D
   }
 }
 
-/** What a certificate must say; that of a member is compared with the one on its host by `reviewCertificate`. */
+/** The required content of a certificate. `reviewCertificate` compares it with the one on a host. */
 export interface CertificateRequest {
   readonly subject: DistinguishedName
   readonly sans: SubjectAltNames
   readonly key: CertificateKey
-  /** Absent: those of a member, which is server and client at once. */
+  /** The default is both usages, because a member is both server and client. */
   readonly usages?: readonly ExtendedUsage[]
 }
 
@@ -213,7 +220,7 @@ export const MEMBER_USAGES: readonly ExtendedUsage[] = ['serverAuth', 'clientAut
 export interface IssuedCertificate {
   /** The certificate, followed by intermediate CAs where the issuer is one. */
   readonly certificatePem: string
-  /** PKCS#8. Secret; behind a function, so that printing the object never shows it. */
+  /** Returns the secret key as PKCS#8. As a function, it is not shown when the object is printed. */
   readonly privateKeyPem: () => string
 }
 
@@ -225,9 +232,9 @@ export interface MemberRequestOptions {
 }
 
 /**
- * What the certificate of a member must say. Its own address is needed twice: clients and peers dial it, and a peer's
- * listener compares it with the address the connection comes from (etcd client/pkg/transport/listener_tls.go
- * checkCertSAN). 127.0.0.1 and localhost are for tools on the host.
+ * Returns the required content of a member's certificate. Clients and peers dial the member's address. A peer
+ * also compares it with the source of a connection (etcd client/pkg/transport/listener_tls.go checkCertSAN).
+ * 127.0.0.1 and localhost are for tools on the host.
  */
 export const requestFor = ({ member, members, certificates }: MemberRequestOptions): CertificateRequest => {
   const holders = certificates.mode === 'shared' ? members : [member]
@@ -240,8 +247,8 @@ export const requestFor = ({ member, members, certificates }: MemberRequestOptio
 }
 
 /**
- * Makes a key and signs a certificate for it. Throws Failure where the authority cannot sign the request, or where etcd would refuse what
- * it signed.
+ * Generates a key and signs a certificate for it. Throws Failure if the authority cannot sign the request, or
+ * if etcd would reject the result.
  */
 export const issueForRequest = async (
   authority: Authority,
@@ -259,7 +266,7 @@ export const issueForRequest = async (
     ...validity,
   })
   const certificatePem = certificate + authority.intermediatesPem
-  insistOnAcceptance({ certificatePem, caPem: authority.caPem, at: now, usages })
+  requireValidChain({ certificatePem, caPem: authority.caPem, at: now, usages })
   return { certificatePem, privateKeyPem }
 }
 
@@ -269,9 +276,9 @@ const HOUR_MS = 3_600_000
 export const CLIENT_COMMON_NAME = 'etcd-deploy'
 
 /**
- * A certificate with which the runner itself may talk to etcd as a client, for a few hours, kept in memory only.
- * ECDSA P-256, because that key is made in a millisecond. Throws Failure where the CA is not valid now, or where
- * etcd would refuse what it signed.
+ * Issues the runner's own client certificate, which is valid for a few hours and kept only in memory. The key
+ * is ECDSA P-256, which takes a millisecond to generate. Throws Failure if the CA is not valid now, or if
+ * etcd would reject the result.
  */
 export const issueClientCertificate = async (
   authority: Authority,
@@ -286,21 +293,21 @@ export const issueClientCertificate = async (
     ...validityWithin(authority, hours * HOUR_MS, now),
   })
   const certificatePem = certificate + authority.intermediatesPem
-  insistOnAcceptance({ certificatePem, caPem: authority.caPem, at: now, usages: ['clientAuth'] })
+  requireValidChain({ certificatePem, caPem: authority.caPem, at: now, usages: ['clientAuth'] })
   return { certificatePem, privateKeyPem }
 }
 
 /** PKCS#9 extensionRequest. */
 const EXTENSION_REQUEST = '1.2.840.113549.1.9.14'
 
-/** A request for a certificate (PKCS#10, RFC 2986) in PEM, signed with the key that it is for. Public. */
+/** Returns a certificate signing request (PKCS#10, RFC 2986) as PEM. The request is public. */
 export const signingRequest = (
   { subject, sans, usages = MEMBER_USAGES }: CertificateRequest,
   { publicKey, privateKeyPem }: GeneratedKey,
 ): string => {
   const key = createPrivateKey(privateKeyPem())
-  const { digest, algorithm } = signatureOf(key)
-  const asked = sequence(...extensionsAsked({ subject, sans, publicKey, usages }))
+  const { digest, algorithm } = signatureScheme(key)
+  const asked = sequence(...requestedExtensions({ subject, sans, publicKey, usages }))
   const info = sequence(
     integer(Buffer.from([0])),
     encodeName(subject),

@@ -1,8 +1,8 @@
 import {
   problemsOfCa,
   readCaBundle,
-  warningsOfCa,
-  warningsOfOther,
+  expiryWarnings,
+  trustedCaWarnings,
   writeBundle,
   type PkiProblem,
   caCertProblem,
@@ -10,25 +10,28 @@ import {
 import type { CertificateFacts } from './certificate.js'
 import { formatName } from './der.js'
 
-/** The CA that members' certificates come from, whoever has its key. Public. */
+/** The public side of the CA that signs members' certificates. */
 export interface Issuer {
   /** The whole bundle as it goes to the hosts. */
   readonly caPem: string
-  /** The certificate in it whose key signs. */
+  /** The certificate in the bundle whose key signs. */
   readonly issuer: CertificateFacts
-  /** PEM of the issuer and the CAs above it, without the root, as servers present them; empty where the issuer is the root. */
+  /** PEM of the issuer and the CAs above it, without the root. Empty if the issuer is the root. */
   readonly intermediatesPem: string
 }
 
 export interface IssuerCheck {
-  /** undefined exactly where there are problems. */
+  /** The CA; undefined if there are problems. */
   readonly issuer?: Issuer
   readonly problems: readonly PkiProblem[]
-  /** Not reasons to stop. */
+  /** Warnings do not stop the run. */
   readonly warnings: readonly string[]
 }
 
-/** For runs in which somebody else signs: the first certificate of `ca-cert` is the one that does. */
+/**
+ * Checks `ca-cert` for a run with `ca-sign-command`. The signing CA must come first: without its key nothing
+ * else identifies it, and a change of the CA depends on that.
+ */
 export const checkIssuer = (certPem: string, now: Date): IssuerCheck => {
   const { certificates, problems: unreadable } = readCaBundle(certPem)
   const [issuer] = certificates
@@ -36,19 +39,20 @@ export const checkIssuer = (certPem: string, now: Date): IssuerCheck => {
   const problems = [...unreadable, ...problemsOfIssuer(issuer, now)]
   if (problems.length > 0) return { problems, warnings: [] }
   return {
-    issuer: issuerOf(issuer, certificates),
+    issuer: createIssuer(issuer, certificates),
     problems,
     warnings: warningsOfIssuer(issuer, certificates, now),
   }
 }
 
-export const issuerOf = (issuer: CertificateFacts, bundle: readonly CertificateFacts[]): Issuer => ({
+/** Combines the signing CA with the bundle for the hosts and the chain that members send. */
+export const createIssuer = (issuer: CertificateFacts, bundle: readonly CertificateFacts[]): Issuer => ({
   caPem: writeBundle(bundle),
   issuer,
-  intermediatesPem: writeBundle(sentBehind(issuer, bundle)),
+  intermediatesPem: writeBundle(intermediatesToSend(issuer, bundle)),
 })
 
-/** Why it cannot be the CA that signs for members. */
+/** Returns the reasons why a certificate cannot be the CA that signs for members. */
 export const problemsOfIssuer = (issuer: CertificateFacts, now: Date): readonly PkiProblem[] => [
   ...problemsOfCa(issuer, now).map(caCertProblem),
   ...(issuer.x509.raw.includes(issuer.subjectDer)
@@ -56,23 +60,24 @@ export const problemsOfIssuer = (issuer: CertificateFacts, now: Date): readonly 
     : [caCertProblem('is not encoded in DER as X.509 requires; reissue the CA certificate')]),
 ]
 
-/** What is worth knowing of it, and of the others in the bundle. */
+/** Returns the warnings about the signing CA, its chain, and the other certificates in the bundle. */
 export const warningsOfIssuer = (
   issuer: CertificateFacts,
   bundle: readonly CertificateFacts[],
   now: Date,
 ): readonly string[] => [
-  ...warningsOfCa(issuer, now),
-  ...bundle.flatMap((certificate) => (certificate === issuer ? [] : warningsOfOther(certificate, now))),
-  ...warningsOfChain(issuer, bundle),
+  ...expiryWarnings(issuer, now),
+  ...bundle.flatMap((certificate) => (certificate === issuer ? [] : trustedCaWarnings(certificate, now))),
+  ...missingRootWarnings(issuer, bundle),
 ]
 
-const sentBehind = (
+/** Returns the CAs that a member sends after its certificate: the issuer's chain without the root. */
+const intermediatesToSend = (
   issuer: CertificateFacts,
   bundle: readonly CertificateFacts[],
 ): readonly CertificateFacts[] => chainFrom(issuer, bundle).filter(({ selfSigned }) => !selfSigned)
 
-/** A certificate and those above it, as far as the bundle goes. */
+/** Returns a certificate and the CAs above it, as far as the bundle has them. */
 const chainFrom = (start: CertificateFacts, bundle: readonly CertificateFacts[]): CertificateFacts[] => {
   const chain = [start]
   for (let top = start; !top.selfSigned;) {
@@ -84,7 +89,8 @@ const chainFrom = (start: CertificateFacts, bundle: readonly CertificateFacts[])
   return chain
 }
 
-const warningsOfChain = (
+/** Returns a warning if the bundle lacks the root above the signing CA. */
+const missingRootWarnings = (
   issuer: CertificateFacts,
   bundle: readonly CertificateFacts[],
 ): readonly string[] => {

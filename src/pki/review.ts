@@ -18,19 +18,19 @@ import { type ChainToVerify, verifyChain, whyGoCannotParse } from './verify.js'
 export interface ReviewOptions {
   /** The certificate as it is on the host. */
   readonly pem: string
-  /** The CA certificates any of which may have issued it; give the issuer alone to insist on it. */
+  /** The CA certificates that may have issued it. Pass only the issuer to require that one. */
   readonly caPem: string
-  /** The CA certificates that etcd trusts; `caPem` where it is left out. */
+  /** The CA certificates that etcd trusts. The default is `caPem`. */
   readonly trustedPem?: string
   readonly wanted: CertificateRequest
   readonly now: Date
-  /** Milliseconds; a certificate with less time left is to be renewed. */
+  /** A certificate with fewer milliseconds left is renewed. */
   readonly renewBeforeMs: number
 }
 
 /**
- * Why the certificate on a host must be replaced, one clause each that follows "the certificate"; empty where it is as
- * wanted. A certificate that ends together with its CA is not reported as near its end: a new one would end there too.
+ * Returns the reasons to replace the certificate on a host, as clauses that follow "the certificate". Near
+ * expiry is no reason if the CA expires no later, because a new certificate would not last longer.
  */
 export const reviewCertificate = ({
   pem,
@@ -42,7 +42,7 @@ export const reviewCertificate = ({
 }: ReviewOptions): readonly string[] => {
   const found = readCertificate(pem)
   if (found === undefined) return ['cannot be read']
-  const issuer = issuerOf(found, caPem)
+  const issuer = findIssuer(found, caPem)
   const { usages = MEMBER_USAGES } = wanted
   return [
     ...(issuer === undefined ? [`was issued by another CA (${formatName(found.issuer)})`] : []),
@@ -68,9 +68,11 @@ const otherRejections = (leaf: CertificateFacts, chain: ChainToVerify): readonly
   return rules.map((rule) => `would be rejected by etcd: it ${rule}`)
 }
 
-const issuerOf = ({ x509 }: CertificateFacts, caPem: string): CertificateFacts | undefined =>
+/** Returns the first CA in `caPem` that signed the certificate. */
+const findIssuer = ({ x509 }: CertificateFacts, caPem: string): CertificateFacts | undefined =>
   certificatesIn(caPem).find((ca) => x509.checkIssued(ca.x509) && x509.verify(ca.x509.publicKey))
 
+/** Returns a clause if a certificate is not valid now, or if it is due for renewal. */
 const reviewTime = (
   { notBefore, notAfter }: CertificateFacts,
   issuer: CertificateFacts | undefined,
@@ -86,12 +88,13 @@ const reviewTime = (
   return [`expires in ${count(days, 'day')}, at ${toTheSecond(notAfter)}`]
 }
 
+/** Returns clauses for alternative names that are missing or were not requested. */
 const reviewSans = (found: SubjectAltNames, { sans, subject }: CertificateRequest): readonly string[] => {
-  // Compared by value, whichever way each side writes its addresses.
-  const [have, want] = [namesOf(found), namesOf(sans)]
-  // A client is asked for with no such name, and signers (step-ca) then give it the one that it has anyway.
+  // Addresses are compared by value, however each side writes them.
+  const [have, want] = [canonicalNames(found), canonicalNames(sans)]
+  // A client's request has no alternative names. Some signers (step-ca) then add its common name as one.
   const commonNames = subject.flatMap(([attribute, name]) => (attribute === 'CN' ? [name] : []))
-  const allowed = want.length > 0 ? want : namesOf({ dns: commonNames, ips: [] })
+  const allowed = want.length > 0 ? want : canonicalNames({ dns: commonNames, ips: [] })
   const missing = want.filter((name) => !have.includes(name))
   const surplus = have.filter((name) => !allowed.includes(name))
   return [
@@ -100,7 +103,8 @@ const reviewSans = (found: SubjectAltNames, { sans, subject }: CertificateReques
   ]
 }
 
-const namesOf = ({ dns, ips }: SubjectAltNames): readonly string[] => {
+/** Returns DNS names and addresses as one list, in canonical form. */
+const canonicalNames = ({ dns, ips }: SubjectAltNames): readonly string[] => {
   const sorted = sortSans([...dns, ...ips])
   return [...sorted.dns, ...sorted.ips]
 }
@@ -119,8 +123,9 @@ export interface SignedFor {
 }
 
 /**
- * The certificate for this request in what somebody else has signed and printed, with the CAs behind it as `ca-cert` has them; else all that is
- * wrong, as clauses. Judged as one on a host is: what is taken here, the next run leaves alone.
+ * Finds the certificate for a request in the output of `ca-sign-command`, and appends its CAs from `ca-cert`.
+ * Returns clauses instead if anything is wrong. The rules are those for a certificate on a host, so the next
+ * run leaves an accepted one alone.
  */
 export const readSigned = (
   printed: string,

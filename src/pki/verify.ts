@@ -207,7 +207,9 @@ export const whyGoCannotParse = ({ serial, extensions, x509 }: CertificateFacts)
   return GO_CURVES.includes(curve) ? undefined : `has a key on the curve ${curve}, which Go does not know`
 }
 
-/** Extensions that may be critical in every supported Go: ours, cRLDistributionPoints, certificatePolicies. */
+/**
+ * Extensions that may be critical in every supported Go: ours, cRLDistributionPoints, certificatePolicies.
+ */
 const GO_EXTENSIONS: readonly string[] = [...Object.values(EXTENSION), '2.5.29.31', '2.5.29.32']
 
 /**

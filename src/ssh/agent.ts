@@ -3,21 +3,24 @@ import ssh2 from 'ssh2'
 import type { ParsedKey, BaseAgent, Client } from 'ssh2'
 import utils from 'ssh2/lib/protocol/utils.js'
 import type { UsableKey } from './private-key.js'
-import { fieldsOf, keyTypeOf, type SshCertificate, parseCertificate, whyUseless, field } from './wire.js'
+import { fieldReader, keyTypeOf, type SshCertificate, parseCertificate, whyUseless, field } from './wire.js'
 
-/** An agent may ask somebody before it answers, but not to tell what it holds. Milliseconds. */
-const PATIENCE_MS = 5000
+/** The time limit for listing keys. An agent may prompt its user before it signs, but not for this. */
+const LIST_TIMEOUT_MS = 5000
 
 /** draft-ietf-sshm-ssh-agent: SSH_AGENTC_REQUEST_IDENTITIES and its answer. */
 const REQUEST = Buffer.from([0, 0, 0, 1, 11])
 const ANSWER = 12
 
-/** All public keys and certificates that an ssh-agent holds, in SSH's wire form; ssh2 passes certificates over. Rejects with an Error. */
+/**
+ * Lists the public keys and certificates of an ssh-agent in wire form. ssh2's own client skips certificates.
+ * Rejects with an Error.
+ */
 export const agentIdentities = (socketPath: string): Promise<readonly Buffer[]> =>
   new Promise((resolve, reject) => {
     let answer = Buffer.alloc(0)
     const socket = connect(socketPath, () => socket.write(REQUEST))
-    socket.setTimeout(PATIENCE_MS, () => socket.destroy(new Error('no answer')))
+    socket.setTimeout(LIST_TIMEOUT_MS, () => socket.destroy(new Error('no answer')))
     socket.on('error', reject)
     socket.on('close', () => reject(new Error('it closed the connection')))
     socket.on('data', (piece) => {
@@ -28,58 +31,60 @@ export const agentIdentities = (socketPath: string): Promise<readonly Buffer[]> 
       if (kind !== ANSWER) return reject(new Error('it refuses to list its keys'))
       // Each is followed by its comment.
       resolve(
-        fieldsOf(all)
+        fieldReader(all)
           .rest()
           .filter((_, index) => index % 2 === 0),
       )
     })
   })
 
-/** ssh2's form of a public key, which says that it is of another type, or has other bytes on the wire. */
-export const shownAs = (key: Buffer, { type = keyTypeOf(key), blob = key }): ParsedKey => {
+/** Parses a public key for ssh2, and overrides the type or the wire bytes that it reports. */
+export const keyWithOverrides = (key: Buffer, { type = keyTypeOf(key), blob = key }): ParsedKey => {
   const parsed = ssh2.utils.parseKey(`${keyTypeOf(key)} ${key.toString('base64')}`)
   if (parsed instanceof Error) throw parsed
   return Object.create(parsed, { type: { value: type }, getPublicSSH: { value: () => blob } }) as ParsedKey
 }
 
-/** Has the agent sign with the private half of `key`, which it holds as `blob`: that key, or a certificate for it. */
+/**
+ * Asks the agent to sign with `key`. `blob` is its identity there: the key itself, or a certificate for it.
+ */
 export const signByAgent = (socketPath: string, key: Buffer, blob: Buffer, data: Buffer): Promise<Buffer> =>
   new Promise((resolve, reject) => {
     const done = (error?: Error | null, signature?: Buffer | string): void =>
       signature === undefined
         ? reject(error ?? new Error('it did not sign'))
         : resolve(Buffer.from(signature))
-    ssh2.createAgent(socketPath).sign(shownAs(key, { blob }), data, { hash: 'sha512' }, done)
+    ssh2.createAgent(socketPath).sign(keyWithOverrides(key, { blob }), data, { hash: 'sha512' }, done)
   })
 
 /**
- * What to log in with: the key if there is one, else the agent, else nothing (and the server decides). Certificates go first, as with
- * OpenSSH.
+ * The means to log in: the key if there is one, otherwise the agent, otherwise nothing. Certificates are
+ * offered first, as OpenSSH does.
  */
 export interface Credentials {
   readonly key?: UsableKey | undefined
-  /** For that key, or one in the agent. */
+  /** A certificate for that key, or for one in the agent. */
   readonly certificate?: SshCertificate | undefined
   /** Path of an ssh-agent's socket. */
   readonly agentSocket?: string | undefined
 }
 
-/** A certificate, and who signs with its key. */
+/** A certificate, and the function that signs with its key. */
 export interface CertifiedKey {
   readonly certificate: SshCertificate
   readonly sign: (data: Buffer) => Promise<Buffer>
 }
 
 /**
- * What there is to log in with by certificate: the one that was given, with its key here or in the agent, else all that the agent holds and
- * that are good now. Rejects with an Error where the agent does not answer.
+ * Returns the certificates to log in with: the given one if its key is available, or else all valid ones in
+ * the agent. Rejects with an Error if the agent does not answer.
  */
 export const certifiedKeys = async ({
   key,
   certificate,
   agentSocket,
 }: Credentials): Promise<readonly CertifiedKey[]> => {
-  if (key) return certificate ? [{ certificate, sign: (data) => signHere(key.key, data) }] : []
+  if (key) return certificate ? [{ certificate, sign: (data) => signWithKey(key.key, data) }] : []
   if (agentSocket === undefined) return []
   const identities = await agentIdentities(agentSocket)
   const now = new Date()
@@ -91,21 +96,26 @@ export const certifiedKeys = async ({
   })
 }
 
-const signHere = (key: ParsedKey, data: Buffer): Promise<Buffer> => {
+/** Signs with a key in memory, with SHA-512 if it is an RSA key. */
+const signWithKey = (key: ParsedKey, data: Buffer): Promise<Buffer> => {
   const signature = key.sign(data, key.type === 'ssh-rsa' ? 'sha512' : undefined) as Buffer | Error
   return signature instanceof Error ? Promise.reject(signature) : Promise.resolve(signature)
 }
 
-/** What a server knows a certificate by, and its signatures: two names, where for a plain key there is one (RFC 8332; PROTOCOL.certkeys). */
-const namesOf = (key: Buffer): { readonly algorithm: string; readonly signature: string } => {
+/**
+ * Returns the algorithm names of a certificate and of its signatures. For a plain key both would be the same
+ * (RFC 8332; PROTOCOL.certkeys).
+ */
+const algorithmNames = (key: Buffer): { readonly algorithm: string; readonly signature: string } => {
   const type = keyTypeOf(key)
   const signature = type === 'ssh-rsa' ? 'rsa-sha2-512' : type
   return { algorithm: `${signature}-cert-v01@openssh.com`, signature }
 }
 
 /**
- * An agent for ssh2 that logs in by certificate. ssh2 asks the server whether it takes one, as for any key of an agent, but would name the
- * signature as it names the key, which no server takes. So what is signed is sent from here.
+ * Creates an agent through which ssh2 logs in with certificates, which its public API cannot do. ssh2 offers
+ * each one like any key of an agent. But it would give the signature the certificate's algorithm name, which
+ * no server accepts. So this agent sends the signed request itself.
  */
 export const certificateAgent = (
   find: () => Promise<readonly CertifiedKey[]>,
@@ -118,7 +128,9 @@ export const certificateAgent = (
         keys = found
         done(
           null,
-          found.map(({ certificate: { key, blob } }) => shownAs(key, { type: namesOf(key).algorithm, blob })),
+          found.map(({ certificate: { key, blob } }) =>
+            keyWithOverrides(key, { type: algorithmNames(key).algorithm, blob }),
+          ),
         )
       },
       (error: Error) => done(error),
@@ -126,15 +138,15 @@ export const certificateAgent = (
   }
   const sign = (shown: ParsedKey, data: Buffer, _: unknown, done: (error: Error) => void): void => {
     const used = keys.find(({ certificate }) => certificate.blob.equals(shown.getPublicSSH()))
-    const over = client()
-    if (!used || !over) return done(new Error('there is no such certificate'))
-    used.sign(data).then((signature) => sendSigned(over, used.certificate.key, data, signature), done)
+    const connected = client()
+    if (!used || !connected) return done(new Error('there is no such certificate'))
+    used.sign(data).then((signature) => sendSigned(connected, used.certificate.key, data, signature), done)
   }
   return Object.assign(new (ssh2.BaseAgent as unknown as new () => BaseAgent)(), { getIdentities, sign })
 }
 
-/** What ssh2's `authPK` does with a signature (lib/protocol/Protocol.js). */
-interface Inside {
+/** The private fields through which ssh2's `authPK` sends a signature (lib/protocol/Protocol.js). */
+interface Ssh2Internals {
   readonly _protocol: {
     readonly _packetRW: {
       readonly write: {
@@ -147,14 +159,14 @@ interface Inside {
   }
 }
 
-/** The request that was signed, behind the id of the session, with its signature (RFC 4252, section 7). */
+/** Sends the login request: the signed data without the session ID, then the signature (RFC 4252, 7). */
 const sendSigned = (client: Client, key: Buffer, data: Buffer, signature: Buffer): void => {
-  const { _protocol: protocol } = client as unknown as Inside
+  const { _protocol: protocol } = client as unknown as Ssh2Internals
   const { write } = protocol._packetRW
   const converted = utils.convertSignature(signature, keyTypeOf(key)) || signature
   const request = Buffer.concat([
-    data.subarray(4 + fieldsOf(data).string().length),
-    field(Buffer.concat([field(namesOf(key).signature), field(converted)])),
+    data.subarray(4 + fieldReader(data).string().length),
+    field(Buffer.concat([field(algorithmNames(key).signature), field(converted)])),
   ])
   const packet = write.alloc(request.length)
   packet.set(request, write.allocStart)

@@ -3,13 +3,13 @@ import type { SshTarget } from '../cluster/member.js'
 import { Failure } from '../failure.js'
 import { visibleLine } from '../text.js'
 import { formatDuration } from '../time/format.js'
-import { proxyWords } from './dial.js'
-import { hostKeyWords } from './host-key.js'
+import { describeProxyFailure } from './dial.js'
+import { explainHostKey } from './host-key.js'
 import { formatAddress } from './known-hosts.js'
-import { loginWords } from './login.js'
+import { explainLogin } from './login.js'
 import { TroubleError, type ConnectTrouble } from './trouble.js'
 
-/** Where a connection was to go, for the sentence. */
+/** The destination of a connection, as its failure names it. */
 export interface ConnectPlace {
   /** "cannot connect over SSH", "cannot connect to jump host 1 of 2". */
   readonly what: string
@@ -18,12 +18,12 @@ export interface ConnectPlace {
   readonly target: SshTarget
 }
 
-/** The sentence for anything that `connect` throws; `state` is left for the caller to add. */
+/** Turns any error of `connect` into a Failure. The caller adds `state`. */
 export const connectFailure = (error: unknown, place: ConnectPlace): Failure => {
   if (error instanceof Failure) return error
   const words =
     error instanceof TroubleError
-      ? wordsOf(error.trouble, place.target)
+      ? explainTrouble(error.trouble, place.target)
       : {
           why: error instanceof Error ? error.message : String(error),
           next: 'see the debug log of this step',
@@ -31,7 +31,7 @@ export const connectFailure = (error: unknown, place: ConnectPlace): Failure => 
   return new Failure({ what: place.what, where: place.where, ...words, cause: error })
 }
 
-/** Does a host look as if it were switched off, or gone: nothing of it answers, or nothing at its SSH port? */
+/** Checks whether a connection failed because the host, or its SSH port, does not answer at all. */
 export const isAway = (error: unknown): boolean => {
   const trouble =
     error instanceof Failure && error.facts.cause instanceof TroubleError
@@ -42,37 +42,39 @@ export const isAway = (error: unknown): boolean => {
   return trouble?.kind === 'forward' && trouble.failure.kind !== 'prohibited'
 }
 
-const wordsOf = (trouble: ConnectTrouble, target: SshTarget): { why: string; next: string } => {
+/** Returns the reason and the advice for any kind of failed connection. */
+const explainTrouble = (trouble: ConnectTrouble, target: SshTarget): { why: string; next: string } => {
   const address = formatAddress(target.host, target.port)
   switch (trouble.kind) {
     case 'socket':
-      return socketWords(trouble.code, trouble.message, target)
+      return explainSocketError(trouble.code, trouble.message, target)
     case 'forward':
-      return forwardWords(trouble, address)
+      return explainForwardFailure(trouble, address)
     case 'proxy':
       return {
-        why: proxyWords(trouble),
+        why: describeProxyFailure(trouble),
         next: `run it on the runner by itself, with its credentials: it must connect its stdin and stdout to the SSH server at ${address}`,
       }
     case 'timeout':
-      return timeoutWords(trouble, address)
+      return explainTimeout(trouble, address)
     case 'host-key':
-      return hostKeyWords(trouble, target)
+      return explainHostKey(trouble, target)
     case 'login':
-      return loginWords(trouble.attempt, trouble.ending, trouble.said)
+      return explainLogin(trouble.attempt, trouble.ending, trouble.said)
     case 'agent':
       return {
         why: `the ssh-agent did not answer (${trouble.message})`,
         next: 'check that SSH_AUTH_SOCK names the socket of a running ssh-agent, or set ssh-private-key',
       }
     case 'algorithms':
-      return algorithmWords(trouble)
+      return explainAlgorithms(trouble)
     case 'closed':
-      return closedWords(trouble, address)
+      return explainClosed(trouble, address)
   }
 }
 
-const socketWords = (code: string, message: string, { host, port }: SshTarget) => {
+/** Returns the reason and the advice for a socket error, such as ECONNREFUSED. */
+const explainSocketError = (code: string, message: string, { host, port }: SshTarget) => {
   const address = formatAddress(host, port)
   switch (code) {
     case 'ENOTFOUND':
@@ -95,13 +97,17 @@ const socketWords = (code: string, message: string, { host, port }: SshTarget) =
         next: 'check that the host is up and that the runner is in a network that reaches it, or set ssh-jump',
       }
     case 'ETIMEDOUT':
-      return noAnswer(address, '')
+      return explainNoAnswer(address, '')
     default:
       return { why: `${message}`, next: `check that ${address} can be reached from the runner` }
   }
 }
 
-const forwardWords = ({ failure, hop }: Extract<ConnectTrouble, { kind: 'forward' }>, address: string) => {
+/** Returns the reason and the advice for a jump host that could not reach the next host. */
+const explainForwardFailure = (
+  { failure, hop }: Extract<ConnectTrouble, { kind: 'forward' }>,
+  address: string,
+) => {
   switch (failure.kind) {
     case 'prohibited':
       return {
@@ -126,16 +132,21 @@ const forwardWords = ({ failure, hop }: Extract<ConnectTrouble, { kind: 'forward
   }
 }
 
-const noAnswer = (address: string, after: string) => ({
+/** Returns the reason and the advice for a TCP connection that got no answer. */
+const explainNoAnswer = (address: string, after: string) => ({
   why: `${address} did not answer${after}`,
   next: 'check that the host is up, that the address is right, and that its SSH port is open for the runner (firewall, security group), or set ssh-jump',
 })
 
-const timeoutWords = ({ stage, afterMs }: Extract<ConnectTrouble, { kind: 'timeout' }>, address: string) => {
+/** Returns the reason and the advice for a timeout, by the stage that was reached. */
+const explainTimeout = (
+  { stage, afterMs }: Extract<ConnectTrouble, { kind: 'timeout' }>,
+  address: string,
+) => {
   const after = ` within ${formatDuration(afterMs)}`
   switch (stage) {
     case 'tcp':
-      return noAnswer(address, after)
+      return explainNoAnswer(address, after)
     case 'handshake':
       return {
         why: `${address} accepted the connection but sent no SSH handshake${after}`,
@@ -149,10 +160,11 @@ const timeoutWords = ({ stage, afterMs }: Extract<ConnectTrouble, { kind: 'timeo
   }
 }
 
-/** What exchanges that are safe from quantum computers are made of; ssh2 knows none of them. */
+/** Parts of the names of post-quantum key exchanges. ssh2 supports none of them. */
 const POST_QUANTUM = /mlkem|sntrup|kyber/
 
-const algorithmWords = ({ message, exchanges }: Extract<ConnectTrouble, { kind: 'algorithms' }>) => {
+/** Returns the reason and the advice for a server that shares no algorithm with ssh2. */
+const explainAlgorithms = ({ message, exchanges }: Extract<ConnectTrouble, { kind: 'algorithms' }>) => {
   const found = exchanges.filter((name) => POST_QUANTUM.test(name))
   return /key exchange/.test(message) && found.length > 0
     ? {
@@ -165,13 +177,18 @@ const algorithmWords = ({ message, exchanges }: Extract<ConnectTrouble, { kind: 
       }
 }
 
-/** sshd says so from 9.8 on, whether it is for failed logins or for too many connections at once, and older ones for the latter (sshd.c, drop_connection). */
-const NOT_NOW = /^(?:Not allowed at this time|Exceeded MaxStartups)/
+/**
+ * The lines with which sshd drops a connection (sshd.c, drop_connection). Since 9.8 it sends the first, after
+ * failed logins or for too many connections. Older releases send the second, for too many connections.
+ */
+const THROTTLED = /^(?:Not allowed at this time|Exceeded MaxStartups)/
 
-const closedWords = (trouble: Extract<ConnectTrouble, { kind: 'closed' }>, address: string) =>
-  NOT_NOW.test(trouble.said) ? refusedForNow(trouble.said, address) : cutWords(trouble, address)
+/** Returns the reason and the advice for a connection that the server closed. */
+const explainClosed = (trouble: Extract<ConnectTrouble, { kind: 'closed' }>, address: string) =>
+  THROTTLED.test(trouble.said) ? explainThrottling(trouble.said, address) : explainHangUp(trouble, address)
 
-const refusedForNow = (said: string, address: string) =>
+/** Returns the reason and the advice for sshd's MaxStartups and PerSourcePenalties. */
+const explainThrottling = (said: string, address: string) =>
   said.startsWith('Exceeded')
     ? {
         why: `sshd at ${address} accepts no more connections for now: too many logins are pending (it said: ${said})`,
@@ -184,7 +201,8 @@ const refusedForNow = (said: string, address: string) =>
           'PerSourcePenaltyExemptList in the sshd_config of that host, whose log has the reason',
       }
 
-const cutWords = (
+/** Returns the reason and the advice for a connection that was closed for no known reason. */
+const explainHangUp = (
   { stage, message, said }: Extract<ConnectTrouble, { kind: 'closed' }>,
   address: string,
 ) => ({
@@ -198,46 +216,50 @@ const cutWords = (
       : 'check that this port is sshd, and that MaxStartups, PerSourcePenalties, fail2ban or a proxy did not cut the connection',
 })
 
-/** What a server says before anything is encrypted. */
-export interface FirstWords {
-  /** The first line, where it is not the version of an SSH server (RFC 4253, 4.2); empty: there is none. */
+/** The data that a server sends before encryption begins. */
+export interface Greeting {
+  /** The first line if it is not an SSH version (RFC 4253, 4.2), otherwise empty. */
   readonly said: string
-  /** Names of the key exchanges that it allows; empty where it has not come that far. */
+  /** The key exchanges that the server allows; empty if it has not sent them. */
   readonly exchanges: readonly string[]
 }
 
-/** Room for the lines before a version, and for the first list behind it, bytes. */
-const MAX = 16 * 1024
+/** Enough bytes for the lines before the version and for the first list after it. */
+const MAX_GREETING_BYTES = 16 * 1024
 const MAX_LINE_LENGTH = 200
 
-/** Keeps what comes first of a connection that somebody else reads, until it is told to stop. */
-export const hearFirstWords = (
+/** Records the first bytes of a connection, alongside ssh2, until `stop` is called. */
+export const recordGreeting = (
   sock: Duplex,
-): { readonly words: () => FirstWords; readonly stop: () => void } => {
-  let heard = Buffer.alloc(0)
-  const stop = (): void => void sock.off('data', hear)
-  const hear = (piece: Buffer): void => {
-    heard = Buffer.concat([heard, piece])
-    if (heard.length > MAX) stop()
+): { readonly words: () => Greeting; readonly stop: () => void } => {
+  let received = Buffer.alloc(0)
+  const stop = (): void => void sock.off('data', record)
+  const record = (piece: Buffer): void => {
+    received = Buffer.concat([received, piece])
+    if (received.length > MAX_GREETING_BYTES) stop()
   }
-  sock.on('data', hear)
-  return { words: () => firstWordsIn(heard), stop }
+  sock.on('data', record)
+  return { words: () => firstWordsIn(received), stop }
 }
 
-export const firstWordsIn = (heard: Buffer): FirstWords => {
-  const text = heard.toString('latin1')
+/** Extracts the first line and the key exchanges from the first bytes of a server. */
+export const firstWordsIn = (received: Buffer): Greeting => {
+  const text = received.toString('latin1')
   const version = /^SSH-[^\n]*\n/m.exec(text)
   const [line = ''] = text.slice(0, version?.index).trim().split('\n')
   return {
     said: visibleLine(line, MAX_LINE_LENGTH),
-    exchanges: version ? exchangesIn(heard.subarray(version.index + version[0].length)) : [],
+    exchanges: version ? exchangesIn(received.subarray(version.index + version[0].length)) : [],
   }
 }
 
 /** A name of an algorithm (RFC 4251, 6). */
 const NAME = /^[!-~]{1,64}$/
 
-/** SSH_MSG_KEXINIT (RFC 4253, 7.1): behind the head of the packet, 6 bytes with the type in the last, and a cookie of 16 comes the list. */
+/**
+ * Returns the key exchanges in SSH_MSG_KEXINIT (RFC 4253, 7.1). The list follows a header of 6 bytes, which
+ * ends with the type, and a cookie of 16.
+ */
 const exchangesIn = (packet: Buffer): readonly string[] => {
   const [type, list] = [5, 22]
   if (packet.length < list + 4 || packet[type] !== 20) return []

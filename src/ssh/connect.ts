@@ -4,32 +4,33 @@ import type { Client } from 'ssh2'
 import type { SshTarget } from '../cluster/member.js'
 import { visibleLine } from '../text.js'
 import type { Credentials } from './agent.js'
-import { type FirstWords, hearFirstWords } from './connect-failure.js'
+import { type Greeting, recordGreeting } from './connect-failure.js'
 import type { Dial } from './dial.js'
 import type { HostKeyPolicy } from './host-key.js'
 import { knownHostsLine } from './known-hosts.js'
 import { recordLogin } from './login.js'
 import type { UsableKey } from './private-key.js'
-import { commandStarter, type StartedCommand, keyAlone, signAtOnce } from './session-channel.js'
+import { commandStarter, type StartedCommand, offerOnlyKey, signAtOnce } from './session-channel.js'
 import { TroubleError, type ConnectTrouble, type LoginEnding, type Stage } from './trouble.js'
 import { nameOfKey } from './wire.js'
 
-/** A fixed number of places; whoever finds none waits in line. */
+/** A semaphore: a fixed number of slots, and a queue for callers that find none free. */
 export interface Slots {
-  /** Resolves with the function that gives the place back, or with undefined when none came free in time. */
+  /** Resolves with a function that releases the slot, or with undefined if none became free in time. */
   take(timeoutMs: number): Promise<(() => void) | undefined>
 }
 
+/** Creates a semaphore with `count` slots, which serves callers in order. */
 export const slots = (count: number): Slots => {
   let free = count
-  const line: (() => void)[] = []
+  const queue: (() => void)[] = []
 
-  const place = (): (() => void) => {
-    let given = true
+  const releaseOnce = (): (() => void) => {
+    let isHeld = true
     return () => {
-      if (!given) return
-      given = false
-      const next = line.shift()
+      if (!isHeld) return
+      isHeld = false
+      const next = queue.shift()
       if (next) next()
       else free += 1
     }
@@ -38,54 +39,54 @@ export const slots = (count: number): Slots => {
     take: (timeoutMs) => {
       if (free > 0) {
         free -= 1
-        return Promise.resolve(place())
+        return Promise.resolve(releaseOnce())
       }
       return new Promise((resolve) => {
         const turn = (): void => {
           clearTimeout(timer)
-          resolve(place())
+          resolve(releaseOnce())
         }
         const timer = setTimeout(() => {
-          line.splice(line.indexOf(turn), 1)
+          queue.splice(queue.indexOf(turn), 1)
           resolve(undefined)
         }, timeoutMs)
-        line.push(turn)
+        queue.push(turn)
       })
     },
   }
 }
 
-/** sshd takes 10 sessions on one connection (MaxSessions); a dying one may still count, so some are left free. */
+/** sshd allows 10 sessions on a connection (MaxSessions). A closing one may still count, so two stay free. */
 const MAX_SESSIONS = 8
 
-/** How long a farewell may take before the socket is cut. */
-const GOODBYE_MS = 2000
+/** The time for an orderly disconnect, after which the socket is destroyed. */
+const DISCONNECT_MS = 2000
 
-/** A logged-in SSH connection that tells everyone who uses it when it is lost. */
+/** A logged-in SSH connection that notifies its users when it is lost. */
 export interface Connection {
   readonly client: Client
-  /** Sessions (commands) at once; forwarded TCP connections do not count for sshd. */
+  /** The limit on concurrent commands. sshd does not count forwarded TCP connections. */
   readonly sessions: Slots
-  /** Why it is over, one clause; undefined while it is up. */
+  /** Returns why the connection ended, as a clause, or undefined while it is up. */
   lost(): string | undefined
-  /** Calls back once when it is over (at once if it is); the answer takes the listener away again. */
+  /** Calls the listener once when the connection has ended. Returns a function that removes it. */
   onLost(listener: (reason: string) => void): () => void
-  /** Runs `line` in a session of its own; rejects with ssh2's error, or one that says the connection is lost. */
+  /** Runs `line` in its own session. Rejects with ssh2's error, or with the reason for a lost connection. */
   exec(line: string): Promise<StartedCommand>
   close(): Promise<void>
 }
 
-/** Watches over a client from its first event on: no error event of it goes unheard. */
-export const guard = (client: Client, sock: Duplex): Connection => {
+/** Wraps an ssh2 client as a Connection, and handles its error events from the start. */
+export const watchClient = (client: Client, sock: Duplex): Connection => {
   const listeners = new Set<(reason: string) => void>()
-  let over: string | undefined
+  let endReason: string | undefined
   let reason = 'the other side closed the connection'
   const end = (): void => {
-    if (over !== undefined) return
-    over = reason
-    // Nothing more comes of it, and a half-closed socket would keep the process alive.
+    if (endReason !== undefined) return
+    endReason = reason
+    // A half-closed socket would keep the process alive.
     sock.destroy()
-    for (const listener of [...listeners]) listener(over)
+    for (const listener of [...listeners]) listener(endReason)
     listeners.clear()
   }
   client.on('error', (error: Error) => {
@@ -98,18 +99,18 @@ export const guard = (client: Client, sock: Duplex): Connection => {
   return {
     client,
     sessions: slots(MAX_SESSIONS),
-    lost: () => over,
+    lost: () => endReason,
     onLost: (listener) => {
-      if (over !== undefined) listener(over)
+      if (endReason !== undefined) listener(endReason)
       else listeners.add(listener)
       return () => listeners.delete(listener)
     },
-    exec: commandStarter(client, () => over),
+    exec: commandStarter(client, () => endReason),
     close: async () => {
-      if (over !== undefined) return
+      if (endReason !== undefined) return
       reason = 'the connection was closed by this run'
       const closed = new Promise<void>((resolve) => client.once('close', () => resolve()))
-      const timer = setTimeout(() => sock.destroy(), GOODBYE_MS)
+      const timer = setTimeout(() => sock.destroy(), DISCONNECT_MS)
       client.end()
       await closed
       clearTimeout(timer)
@@ -122,7 +123,7 @@ export interface ConnectRequest {
   readonly dial: Dial
   readonly credentials: Credentials
   readonly hostKeys: HostKeyPolicy
-  /** For all of it: TCP, handshake, login. */
+  /** The limit for TCP, handshake and login together. */
   readonly timeoutMs: number
   readonly debug?: ((line: string) => void) | undefined
 }
@@ -131,49 +132,55 @@ export interface ConnectRequest {
 const KEEPALIVE = { keepaliveInterval: 5000, keepaliveCountMax: 3 }
 
 /**
- * Reaches a host, proves that it is the right one, and logs in; rejects with TroubleError. A key is shown at once, with nothing asked before,
- * which saves two round trips wherever it is taken. Where it is not, a second connection asks first, so as to know why.
+ * Connects to a host, verifies its key, and logs in. Rejects with TroubleError. A private key is first
+ * offered without asking for the server's methods and with its signature, which saves two round trips. If it
+ * is rejected, a second connection logs in step by step to learn why.
  */
 export const connect = async (request: ConnectRequest): Promise<Connection> => {
   const until = Date.now() + request.timeoutMs
   const { key, certificate } = request.credentials
   if (key && !certificate) {
     try {
-      return await attempt(request, until, key)
+      return await connectOnce(request, until, key)
     } catch (error) {
-      if (!isAboutLogin(error)) throw error
+      if (!isLoginFailure(error)) throw error
     }
   }
-  return attempt(request, until)
+  return connectOnce(request, until)
 }
 
-/** The server has proved who it is, and did not let us in. */
-const isAboutLogin = (error: unknown): boolean =>
+/** Checks whether a connection failed at the login, after the host key was verified. */
+const isLoginFailure = (error: unknown): boolean =>
   error instanceof TroubleError &&
   (error.trouble.kind === 'login' || (error.trouble.kind === 'closed' && error.trouble.stage === 'login'))
 
-/** `atOnce`: the only thing to log in with. */
-const attempt = async (request: ConnectRequest, until: number, atOnce?: UsableKey): Promise<Connection> => {
+/** Dials and logs in once, before the time `until`. If `onlyKey` is set, nothing else is offered. */
+const connectOnce = async (
+  request: ConnectRequest,
+  until: number,
+  onlyKey?: UsableKey,
+): Promise<Connection> => {
   const leftMs = (): number => Math.max(1000, until - Date.now())
   const sock = await request.dial(request.target, leftMs())
   try {
-    return await handshake(request, sock, leftMs(), atOnce)
+    return await handshake(request, sock, leftMs(), onlyKey)
   } catch (error) {
     sock.destroy()
     throw error
   }
 }
 
+/** Runs the SSH handshake and the login on an open socket. Rejects with TroubleError. */
 const handshake = async (
   request: ConnectRequest,
   sock: Duplex,
   readyTimeout: number,
-  atOnce: UsableKey | undefined,
+  onlyKey: UsableKey | undefined,
 ): Promise<Connection> => {
   const { host, port, user } = request.target
   let stage: Stage = 'handshake'
   let refusedKey: ConnectTrouble | undefined
-  let said = ''
+  let banner = ''
   let reportAccepted = (): void => {}
 
   const verifyHostKey = (blob: Buffer): boolean => {
@@ -191,24 +198,24 @@ const handshake = async (
     username: user,
     hostVerifier: verifyHostKey,
     algorithms: { serverHostKey: request.hostKeys.algorithms(host, port) },
-    authHandler: atOnce ? keyAlone(user, atOnce) : login.handler,
+    authHandler: onlyKey ? offerOnlyKey(user, onlyKey) : login.handler,
     readyTimeout,
     ...KEEPALIVE,
     ...(request.debug ? { debug: request.debug } : {}),
   })
   const client = ssh.connection
-  if (client && atOnce) signAtOnce(client, atOnce)
-  // At once: node-ssh takes its own listener away on success, and an error event that nobody hears ends the process.
-  const connection = client ? guard(client, sock) : undefined
-  const first = hearFirstWords(sock)
-  // What comes before is a legal text for everybody.
+  if (client && onlyKey) signAtOnce(client, onlyKey)
+  // node-ssh removes its error listener on success, and an unhandled error event ends the process.
+  const connection = client ? watchClient(client, sock) : undefined
+  const greeting = recordGreeting(sock)
+  // A banner before the key is offered is a general notice, and explains no rejection.
   client?.on('banner', (text: string) => {
-    if (login.keyShown()) said = `${said}${text}\n`.slice(0, MAX_SAID)
+    if (login.keyShown()) banner = `${banner}${text}\n`.slice(0, MAX_BANNER_LENGTH)
   })
   client?.once('handshake', () => {
     stage = 'login'
-    first.stop()
-    // Not earlier: only now has the host proved that it holds the key it showed.
+    greeting.stop()
+    // Only now has the host proved that it has the key that it showed.
     reportAccepted()
   })
   try {
@@ -216,14 +223,14 @@ const handshake = async (
   } catch (error) {
     if (refusedKey) throw new TroubleError(refusedKey)
     const refused = (ending: LoginEnding): Promise<ConnectTrouble> =>
-      login.attempt().then((attempt) => ({ kind: 'login', attempt, ending, said: visibleLine(said) }))
+      login.attempt().then((attempt) => ({ kind: 'login', attempt, ending, said: visibleLine(banner) }))
     throw new TroubleError(
-      await troubleOf(
+      await classifyError(
         error,
-        { stage, first: first.words() },
+        { stage, first: greeting.words() },
         request.timeoutMs,
         refused,
-        login.keyShown() && said.trim() !== '',
+        login.keyShown() && banner.trim() !== '',
       ),
     )
   }
@@ -234,13 +241,16 @@ const handshake = async (
   return connection
 }
 
-/** What is kept of a server's words, in characters. */
-const MAX_SAID = 4096
+/** The number of characters that are kept of a server's banners. */
+const MAX_BANNER_LENGTH = 4096
 
-/** ssh2 marks its errors with a `level`, and with the SSH disconnect reason as `code`. `answered`: the server had words for our key. */
-const troubleOf = async (
+/**
+ * Classifies an error of ssh2 by its `level`, its `code` and its message. `answered` is true if the server
+ * sent a banner in response to our key.
+ */
+const classifyError = async (
   error: unknown,
-  { stage, first }: { readonly stage: Stage; readonly first: FirstWords },
+  { stage, first }: { readonly stage: Stage; readonly first: Greeting },
   timeoutMs: number,
   refused: (ending: LoginEnding) => Promise<ConnectTrouble>,
   answered: boolean,
@@ -257,7 +267,7 @@ const troubleOf = async (
       exchanges: first.exchanges,
     }
   if (stage === 'login' && /too many authentication failures/i.test(message)) return refused('too-many')
-  // PAM lets sshd say why an account may not log in, and close the connection at once.
+  // With PAM, sshd sends the reason why an account may not log in, and closes the connection.
   if (stage === 'login' && answered) return refused('closed')
   return {
     kind: 'closed',

@@ -5,12 +5,15 @@ import { visibleLine } from '../text.js'
 import { formatDuration } from '../time/format.js'
 import { TroubleError } from './trouble.js'
 
-/** Opens a byte stream to the SSH server of a target, straight, by a command or through jump hosts; rejects with TroubleError. */
+/**
+ * Opens a byte stream to an SSH server: directly, by a command or through jump hosts. Rejects with
+ * TroubleError.
+ */
 export type Dial = (target: SshTarget, timeoutMs: number) => Promise<Duplex>
 
 /**
- * Straight from the runner. Nagle's algorithm is off before the first byte: ssh2 leaves it on, and each command
- * would cost some 90 ms instead of 4.
+ * Connects directly from the runner, with Nagle's algorithm off. ssh2 leaves it on, and each command would
+ * then take about 90 ms instead of 4.
  */
 export const dialDirect: Dial = ({ host, port }, timeoutMs) =>
   new Promise((resolve, reject) => {
@@ -25,10 +28,10 @@ export const dialDirect: Dial = ({ host, port }, timeoutMs) =>
       socket.destroy()
       reject(new TroubleError({ kind: 'timeout', stage: 'tcp', afterMs: timeoutMs }))
     }, timeoutMs)
-    // Stays for good: a socket that breaks between two owners must not end the process.
+    // This listener stays: an error before the next owner listens must not end the process.
     socket.on('error', (error) => {
       clearTimeout(timer)
-      reject(new TroubleError({ kind: 'socket', ...causeOf(error) }))
+      reject(new TroubleError({ kind: 'socket', ...socketErrorDetails(error) }))
     })
     socket.once('connect', () => {
       clearTimeout(timer)
@@ -36,8 +39,10 @@ export const dialDirect: Dial = ({ host, port }, timeoutMs) =>
     })
   })
 
-/** A name with several addresses fails with one error for each; the first one stands for all. */
-const causeOf = (error: NodeJS.ErrnoException): { code: string; message: string } => {
+/**
+ * Returns the code and message of a socket error. For a name with several addresses, the first one counts.
+ */
+const socketErrorDetails = (error: NodeJS.ErrnoException): { code: string; message: string } => {
   const first: unknown = error instanceof AggregateError ? error.errors[0] : error
   const cause = (first ?? error) as NodeJS.ErrnoException
   return {
@@ -46,7 +51,10 @@ const causeOf = (error: NodeJS.ErrnoException): { code: string; message: string 
   }
 }
 
-/** What a proxy command may hold for each host, as OpenSSH's ProxyCommand has it: `%h` and `%n` host, `%p` port, `%r` login, `%%` a percent sign. */
+/**
+ * The tokens of OpenSSH's ProxyCommand. Their values are inserted without quotes, because users add their
+ * own. So values must match `PLAIN`.
+ */
 const TOKENS: Readonly<Record<string, (target: SshTarget) => string>> = {
   '%h': ({ host }) => host,
   '%n': ({ host }) => host,
@@ -55,22 +63,25 @@ const TOKENS: Readonly<Record<string, (target: SshTarget) => string>> = {
   '%%': () => '%',
 }
 
-/** A word that no shell reads as anything but itself, quoted or not; it is no option either. */
+/** A word that every shell takes literally, quoted or not, and that is not an option. */
 const PLAIN = /^[\w.:@][\w.:@+-]*$/
 
-/** What stands behind a percent sign and means nothing; each once. */
+/** Returns the distinct `%` tokens in a proxy command that have no meaning. */
 export const unknownTokens = (command: string): readonly string[] => [
   ...new Set((command.match(/%[^]?/g) ?? []).filter((token) => !Object.hasOwn(TOKENS, token))),
 ]
 
-/** The words for this host that a shell might read as more than a word. */
+/** Returns the token values for this host that a shell might not take literally. */
 export const unsafeWords = (command: string, target: SshTarget): readonly string[] =>
   (command.match(/%[^]?/g) ?? []).flatMap((token) => {
     const word = TOKENS[token]?.(target)
     return word === undefined || word === '%' || PLAIN.test(word) ? [] : [word]
   })
 
-/** The command line that reaches `target`. Throws Error where a word is not safe to stand in it: inputs are refused before that. */
+/**
+ * Expands the tokens of a proxy command for `target`. Throws Error for an unsafe value, which the inputs have
+ * rejected earlier.
+ */
 export const proxyCommandFor = (command: string, target: SshTarget): string => {
   const [unsafe] = unsafeWords(command, target)
   if (unsafe !== undefined) throw new Error(`not a word for a command line: ${unsafe}`)
@@ -82,24 +93,24 @@ export interface ProxyProcess {
   readonly stdin: Writable
   readonly stdout: Readable
   readonly stderr: Readable
-  /** How it ended, as a clause; empty where it ended well. */
+  /** Resolves with a clause on how the command ended, which is empty for success. */
   readonly ended: Promise<string>
   stop(): Promise<void>
 }
 
 export interface Proxy {
-  /** With `%h` and the like in it. */
+  /** The command, with tokens such as `%h`. */
   readonly command: string
-  /** Starts a command line; rejects with an Error where that cannot be. */
+  /** Starts a command line. Rejects with an Error if that fails. */
   readonly start: (commandLine: string) => Promise<ProxyProcess>
 }
 
-/** What is kept of its words on stderr, the last ones, in characters. */
-const MAX_SAID = 600
+/** The number of characters that are kept from the end of a proxy command's stderr. */
+const MAX_STDERR_LENGTH = 600
 
 /**
- * Opens connections by a command whose stdin and stdout they are. One is open once the other side has said something, as an SSH server does
- * first of all; the command ends with it at the latest.
+ * Returns a Dial that uses the stdin and stdout of a proxy command. The connection is open once the first
+ * bytes arrive, because an SSH server speaks first. Closing it stops the command.
  */
 export const dialByCommand =
   ({ command, start }: Proxy): Dial =>
@@ -108,13 +119,15 @@ export const dialByCommand =
     const proxy = await start(line).catch((error: Error) => {
       throw new TroubleError({ kind: 'proxy', how: error.message, said: '' })
     })
-    let said = ''
-    proxy.stderr.setEncoding('utf8').on('data', (text: string) => (said = (said + text).slice(-MAX_SAID)))
+    let stderr = ''
+    proxy.stderr
+      .setEncoding('utf8')
+      .on('data', (text: string) => (stderr = (stderr + text).slice(-MAX_STDERR_LENGTH)))
     const trouble = (how: string): TroubleError => {
-      const found = { kind: 'proxy', how, said: visibleLine(said.trim()) } as const
-      return new TroubleError(found, proxyWords(found))
+      const found = { kind: 'proxy', how, said: visibleLine(stderr.trim()) } as const
+      return new TroubleError(found, describeProxyFailure(found))
     }
-    const stream = streamOver(proxy, trouble)
+    const stream = proxyStream(proxy, trouble)
     return new Promise((resolve, reject) => {
       const timer = setTimeout(
         () =>
@@ -126,7 +139,7 @@ export const dialByCommand =
         settle()
         resolve(stream)
       })
-      // Stays for good: a stream that breaks between two owners must not end the process.
+      // This listener stays: an error before the next owner listens must not end the process.
       stream.on('error', (error) => {
         settle()
         reject(error)
@@ -138,17 +151,23 @@ export const dialByCommand =
     })
   }
 
-/** Why it is no connection, or none any more. */
-export const proxyWords = ({ how, said }: { readonly how: string; readonly said: string }): string =>
-  `ssh-proxy-command failed: ${how}${said === '' ? '' : `; it said: ${said}`}`
+/** Describes a failed proxy command, with its stderr. */
+export const describeProxyFailure = ({
+  how,
+  said,
+}: {
+  readonly how: string
+  readonly said: string
+}): string => `ssh-proxy-command failed: ${how}${said === '' ? '' : `; it said: ${said}`}`
 
-const streamOver = (
+/** Joins a proxy command's stdin and stdout into one stream, which fails if the command fails. */
+const proxyStream = (
   { stdin, stdout, ended, stop }: ProxyProcess,
   trouble: (how: string) => TroubleError,
 ): Duplex => {
   const stream = new Duplex({
     read: () => void stdout.resume(),
-    // What cannot be written any more is told by how the command ends.
+    // A write error is ignored, because the command's exit explains it better.
     write: (chunk, _encoding, done) => void stdin.write(chunk, () => done()),
     final: (done) => void stdin.end(done),
     destroy: (error, done) => {

@@ -19,18 +19,18 @@ import type { Command, CommandResult, HeldCommand } from './port.js'
 import { REFUSED_COMMAND, type Ending, type StartedCommand } from './session-channel.js'
 import { type FrameKind, commandLine } from './shell.js'
 
-/** A command on its way on a host. */
+/** A command that is running on a host. */
 export interface Execution {
   readonly channel: ClientChannel
-  /** What its answer is framed with. */
+  /** The mark that frames its answer. */
   readonly mark: Mark
-  /** Resolves at its end; rejects with Failure at once when the connection is lost or its input breaks off. */
+  /** Resolves when the command ends. Rejects with Failure if the connection is lost or its input fails. */
   readonly ended: Promise<Ending>
-  /** Lets go of it: its pipes close; what goes on all the same, the host ends at its limit (see `commandLine`). */
+  /** Closes the command's pipes. If it keeps running, the host ends it at its limit (see `commandLine`). */
   abandon(): void
 }
 
-/** What commands need to know of their session. */
+/** The parts of a session that commands need. */
 export interface ExecContext {
   readonly connection: Pick<Connection, 'sessions' | 'lost' | 'onLost' | 'exec'>
   /** "etcd-1 (root@10.0.0.1:22)". */
@@ -43,7 +43,7 @@ const UNKNOWN_STATE = 'it is not known whether it took effect'
 const NOT_STARTED_STATE = 'it was not started'
 const NEXT = 'check the host and its network, then run the job again: it looks at the host first'
 
-/** The failure of a command that was started and whose outcome nobody knows. */
+/** Returns the failure of a command that was started and whose outcome is unknown. */
 export const unknownOutcome = (context: ExecContext, label: string, why: string, cause?: unknown): Failure =>
   new Failure({
     what: `could not ${label}`,
@@ -55,13 +55,18 @@ export const unknownOutcome = (context: ExecContext, label: string, why: string,
   })
 
 /**
- * Starts a command, waiting for a free session if need be; one that does not go on until it is released (`lines`) is ended by
- * the host itself soon after its `timeoutMs`. Rejects with Failure, saying that it was not started where that is sure.
+ * Starts a command, after waiting for a free session if necessary. The host ends it soon after `timeoutMs`,
+ * unless it is a held command (`lines`). Rejects with Failure, whose state is "not started" only if that is
+ * certain.
  */
-export const start = async (context: ExecContext, command: Command, kind: FrameKind): Promise<Execution> => {
+export const startCommand = async (
+  context: ExecContext,
+  command: Command,
+  kind: FrameKind,
+): Promise<Execution> => {
   const { connection, sudo } = context
   const mark = newMark()
-  // What goes on until it is released has no limit.
+  // A held command has no limit.
   const limit = kind === 'lines' ? {} : { limitMs: command.timeoutMs }
   const line = commandLine(command, { sudo, mark, kind, ...limit })
   const notStarted = (why: string, next = NEXT): Failure =>
@@ -72,27 +77,27 @@ export const start = async (context: ExecContext, command: Command, kind: FrameK
       state: NOT_STARTED_STATE,
       next,
     })
-  const giveBack = await connection.sessions.take(command.timeoutMs)
-  if (!giveBack) {
+  const releaseSlot = await connection.sessions.take(command.timeoutMs)
+  if (!releaseSlot) {
     throw notStarted(`no session on the connection became free within ${formatDuration(command.timeoutMs)}`)
   }
   const lost = connection.lost()
   if (lost !== undefined) {
-    giveBack()
+    releaseSlot()
     throw notStarted(`the SSH connection is lost (${lost})`)
   }
   try {
     const started = await openChannel(connection, line, command.timeoutMs)
-    return executionOf(context, command, mark, started, giveBack)
+    return trackExecution(context, command, mark, started, releaseSlot)
   } catch (error) {
-    giveBack()
-    if (refusedCommand(error)) {
+    releaseSlot()
+    if (isRefusedCommand(error)) {
       throw notStarted(
         'its SSH server refuses to run commands',
         'let this login run commands there: it may be for file transfers or forwarding only',
       )
     }
-    if (refusedSession(error)) {
+    if (isRefusedSession(error)) {
       throw notStarted(
         `sshd kept refusing a new session for ${formatDuration(command.timeoutMs)} (${error.message})`,
         'set MaxSessions 10 or more in its sshd_config',
@@ -109,8 +114,8 @@ export const start = async (context: ExecContext, command: Command, kind: FrameK
 }
 
 /**
- * A channel that runs `line`. An sshd with a lower MaxSessions than usual refuses sessions while others of ours are open:
- * they are asked for again until one has ended.
+ * Opens a channel that runs `line`. Retries while the server refuses the session: an sshd with a low
+ * MaxSessions does that until another of ours has ended.
  */
 const openChannel = async (
   connection: ExecContext['connection'],
@@ -124,26 +129,27 @@ const openChannel = async (
       return await inTime(opening, timeoutMs)
     } catch (error) {
       void opening.then((late) => late.channel.close()).catch(() => {})
-      if (!refusedSession(error) || Date.now() + REFUSED_WAIT_MS >= end) throw error
+      if (!isRefusedSession(error) || Date.now() + REFUSED_WAIT_MS >= end) throw error
       await sleep(REFUSED_WAIT_MS)
     }
   }
 }
 
-/** ssh2 gives the reason code of a channel that the server refused (RFC 4254 5.1). */
-const refusedSession = (error: unknown): error is Error =>
+/** Checks whether the server refused a channel. ssh2 then sets a numeric reason (RFC 4254 5.1). */
+const isRefusedSession = (error: unknown): error is Error =>
   typeof (error as { reason?: unknown }).reason === 'number'
 
-/** The server gave a session and refused the request to run a command in it. */
-const refusedCommand = (error: unknown): boolean =>
+/** Checks whether the server opened a session but refused to run a command in it. */
+const isRefusedCommand = (error: unknown): boolean =>
   error instanceof Error && error.message === REFUSED_COMMAND
 
-const executionOf = (
+/** Tracks a started command, and releases its slot when it ends or the connection is lost. */
+const trackExecution = (
   context: ExecContext,
   { label, stdin }: Command,
   mark: Mark,
   { channel, ending }: StartedCommand,
-  giveBack: () => void,
+  releaseSlot: () => void,
 ): Execution => {
   const abandon = (): void => {
     // A channel is closed only once all of it has been read.
@@ -152,16 +158,16 @@ const executionOf = (
   }
   const ended = new Promise<Ending>((resolve, reject) => {
     const stopListening = context.connection.onLost((reason) => {
-      giveBack()
+      releaseSlot()
       reject(unknownOutcome(context, label, `the SSH connection was lost while it ran (${reason})`))
     })
     channel.on('close', () => {
       stopListening()
-      giveBack()
+      releaseSlot()
       if (stdin instanceof Readable) stdin.destroy()
       resolve(ending())
     })
-    // A command may end before it has read all its input; what is written after that is nobody's error.
+    // A command may end before it has read all its input. Later writes then fail harmlessly.
     channel.on('error', () => {})
     if (stdin instanceof Readable) {
       stdin.once('error', (error) => {
@@ -171,13 +177,13 @@ const executionOf = (
       channel.once('close', () => stdin.unpipe(channel))
     }
   })
-  // Heard by whoever awaits it; not awaited yet, it must not end the process.
+  // A rejection before the caller awaits this promise must not end the process.
   ended.catch(() => {})
   return { channel, mark, ended, abandon }
 }
 
-/** Hands a command its input; `keepOpen` leaves the input open for more. */
-export const feed = ({ channel }: Execution, stdin: Command['stdin'], keepOpen: boolean): void => {
+/** Sends a command its input, and closes stdin unless `keepOpen` is set. */
+export const sendInput = ({ channel }: Execution, stdin: Command['stdin'], keepOpen: boolean): void => {
   if (stdin instanceof Readable) stdin.pipe(channel, { end: !keepOpen })
   else {
     if (stdin !== undefined)
@@ -186,64 +192,67 @@ export const feed = ({ channel }: Execution, stdin: Command['stdin'], keepOpen: 
   }
 }
 
-/** What a command may print on stdout where it says nothing else, and on stderr, in bytes. */
+/** The limit for a command's stderr, and the default limit for its stdout. */
 export const MAX_BYTES = 1024 * 1024
 
-/** How long a session may stay open once its answer is here: something that the login has started may hold it. */
+/** The time a session may stay open after its answer. A process that the login started may keep it open. */
 const LINGER_MS = 250
 
-/** What came of a command: its answer, or why there is none, as a clause, and what was said outside of any frame. */
+/** A command's answer, or else a clause on why there is none and the output outside the frames. */
 export type Exchange =
   | { readonly kind: 'answer'; readonly result: CommandResult }
   | { readonly kind: 'none'; readonly why: string; readonly said: string; readonly began: boolean }
 
-/** Runs a command and takes its answer out of its frame. Rejects with Failure where it could not be started or the connection is lost. */
+/**
+ * Runs a command and extracts its answer from the frames. Rejects with Failure if it could not be started or
+ * the connection is lost.
+ */
 export const exchange = async (context: ExecContext, command: Command): Promise<Exchange> => {
   const { mostBytes = MAX_BYTES, stdout: sink, timeoutMs } = command
-  const execution = await start(context, command, sink ? 'stream' : 'answer')
+  const execution = await startCommand(context, command, sink ? 'stream' : 'answer')
   const { channel } = execution
   const texts: Partial<Record<'stdout' | 'stderr', Buffer>> = {}
-  // The status, or the dot, stands behind the text (see boot.ts).
+  // The text of stdout ends with the status, and that of stderr with a dot (see shell.ts).
   const answered = (text: Buffer): void => void (texts.stdout ??= text)
   const stdout = sink
-    ? streamReader(execution.mark, passOn(execution, sink), answered)
+    ? streamReader(execution.mark, writerTo(execution, sink), answered)
     : frameReader(execution.mark, mostBytes + STATUS_BYTES, answered)
   const stderr = frameReader(execution.mark, MAX_BYTES + STATUS_BYTES, (text) => (texts.stderr ??= text))
   let deadline: NodeJS.Timeout | undefined
-  const over = await new Promise<Over>((resolve, reject) => {
+  const waited = await new Promise<WaitOutcome>((resolve, reject) => {
     deadline = setTimeout(() => resolve({ kind: 'late' }), timeoutMs)
-    const heard = (): void => {
+    const checkFrames = (): void => {
       if (texts.stdout && texts.stderr) resolve({ kind: 'whole' })
-      else if (broken(stdout) || broken(stderr)) resolve({ kind: 'broken' })
+      else if (isBroken(stdout) || isBroken(stderr)) resolve({ kind: 'broken' })
     }
     channel.on('data', (chunk: Buffer) => {
       stdout.take(chunk)
-      heard()
+      checkFrames()
     })
     channel.stderr.on('data', (chunk: Buffer) => {
       stderr.take(chunk)
-      heard()
+      checkFrames()
     })
-    feed(execution, command.stdin, false)
+    sendInput(execution, command.stdin, false)
     execution.ended.then((ending) => resolve({ kind: 'ended', ending }), reject)
   }).finally(() => clearTimeout(deadline))
-  if (over.kind !== 'ended') letGo(execution, over)
-  const result = texts.stdout && texts.stderr ? resultOf(texts.stdout, texts.stderr) : undefined
+  if (waited.kind !== 'ended') closeSession(execution, waited)
+  const result = texts.stdout && texts.stderr ? parseResult(texts.stdout, texts.stderr) : undefined
   const killed = result && KILLED[result.code]
   if (result && killed === undefined) return { kind: 'answer', result }
   return {
     kind: 'none',
     why:
       killed === undefined
-        ? whyNone(over, [stdout, stderr], mostBytes, timeoutMs)
+        ? explainMissingAnswer(waited, [stdout, stderr], mostBytes, timeoutMs)
         : `it was killed by ${killed}`,
     said: result ? result.stderr : `${stderr.noise()}\n${stdout.noise()}`,
     began: stdout.state() !== 'before',
   }
 }
 
-/** Writes what comes to `sink`, and has the host wait where that is full. */
-const passOn = ({ channel, abandon }: Execution, sink: Writable): ((bytes: Buffer) => void) => {
+/** Returns a function that writes output to `sink`, and pauses the channel while the sink is full. */
+const writerTo = ({ channel, abandon }: Execution, sink: Writable): ((bytes: Buffer) => void) => {
   if (sink.destroyed) abandon()
   else sink.once('close', abandon)
   sink.on('drain', () => channel.resume())
@@ -252,14 +261,14 @@ const passOn = ({ channel, abandon }: Execution, sink: Writable): ((bytes: Buffe
   }
 }
 
-/** How the waiting was over. */
-type Over =
+/** The reason why the wait for an answer ended. */
+type WaitOutcome =
   | { readonly kind: 'whole' }
   | { readonly kind: 'late' }
   | { readonly kind: 'broken' }
   | { readonly kind: 'ended'; readonly ending: Ending }
 
-/** A shell's statuses for a script that a signal ended which no script of ours ends itself with. */
+/** A shell's exit statuses for the signals that none of our scripts sends to itself. */
 const KILLED: Readonly<Record<number, string>> = {
   134: 'SIGABRT',
   135: 'SIGBUS',
@@ -267,14 +276,15 @@ const KILLED: Readonly<Record<number, string>> = {
   139: 'SIGSEGV',
 }
 
-const broken = (reader: FrameReader): boolean => BROKEN.includes(reader.state())
+/** Checks whether a frame reader has given up. */
+const isBroken = (reader: FrameReader): boolean => BROKEN.includes(reader.state())
 const BROKEN: readonly FrameState[] = ['mangled', 'too-much']
 
 /**
- * The host closes a session when it is over, which nobody has to wait for; we do where nothing more is to come. Until then it counts as one of
- * the sessions that a connection may have.
+ * Closes a command's session in the background: at once if the answer is incomplete, otherwise only if the
+ * host does not close it soon. The session occupies its slot until then.
  */
-const letGo = (execution: Execution, { kind }: Over): void => {
+const closeSession = (execution: Execution, { kind }: WaitOutcome): void => {
   if (kind !== 'whole') {
     execution.abandon()
     return
@@ -283,19 +293,21 @@ const letGo = (execution: Execution, { kind }: Over): void => {
   void execution.ended.catch(() => {}).finally(() => clearTimeout(lingered))
 }
 
-const resultOf = (answer: Buffer, said: Buffer): CommandResult | undefined => {
+/** Builds a result from the framed stdout and stderr. Returns undefined if the exit status is missing. */
+const parseResult = (answer: Buffer, stderr: Buffer): CommandResult | undefined => {
   const colon = answer.lastIndexOf(':')
   const status = answer.toString('latin1', colon + 1)
   if (colon < 0 || !/^\d{1,3}$/.test(status)) return undefined
   return {
     code: Number(status),
     stdout: answer.toString('utf8', 0, colon),
-    stderr: said.toString('utf8', 0, said.length - 1),
+    stderr: stderr.toString('utf8', 0, stderr.length - 1),
   }
 }
 
-const whyNone = (
-  over: Over,
+/** Returns a clause that explains why a command gave no complete answer. */
+const explainMissingAnswer = (
+  waited: WaitOutcome,
   [out, err]: readonly [FrameReader, FrameReader],
   mostBytes: number,
   timeoutMs: number,
@@ -304,11 +316,11 @@ const whyNone = (
   if (stdout === 'too-much') return `it printed more than ${formatBytes(mostBytes)}`
   if (stderr === 'too-much') return `it printed more than ${formatBytes(MAX_BYTES)} of errors`
   if (stdout === 'mangled' || stderr === 'mangled') return 'its answer was mixed up with other output'
-  if (over.kind === 'late') return `it did not end within ${formatDuration(timeoutMs)}`
-  if (over.kind !== 'ended') return 'its answer came without its status'
-  const { code, signal } = over.ending
+  if (waited.kind === 'late') return `it did not end within ${formatDuration(timeoutMs)}`
+  if (waited.kind !== 'ended') return 'its answer came without its status'
+  const { code, signal } = waited.ending
   if (stdout !== stderr && (signal === undefined || OUT_OF_MEMORY.includes(signal))) {
-    // One of the two shells that collect there has come to its own limit (see boot.ts), and was ended by that.
+    // One of the two shells that collect the output has reached its memory limit (see shell.ts).
     return `it printed more than ${formatBytes(stdout === 'whole' ? MAX_BYTES : mostBytes)}`
   }
   if (signal !== undefined) return `it was killed by ${signal}`
@@ -316,27 +328,28 @@ const whyNone = (
   return `its session ended with exit status ${code} and no answer`
 }
 
-/** How shells end that get no more memory: dash and busybox by a fault, bash by itself. */
+/** The signals that end a shell without memory: dash and busybox crash, and bash aborts. */
 const OUT_OF_MEMORY: readonly string[] = ['SIGSEGV', 'SIGABRT', 'SEGV', 'ABRT']
 
+/** Formats an output limit, in MiB if that is exact. */
 const formatBytes = (bytes: number): string =>
   bytes % MAX_BYTES === 0 ? `${bytes / MAX_BYTES} MiB` : `${bytes} bytes`
 
-/** How long a held command may take to end after its stdin was closed; then its channel is closed. */
+/** The time a held command has to end after its stdin was closed. Then its channel is closed. */
 const RELEASE_MS = 5000
 
-/** What one of its lines may have, and what is kept of all of them before it is ready, in bytes. */
+/** The limit for one line of a held command, and for all output that is kept before it is ready. */
 const MAX_KEPT_BYTES = 64 * 1024
 
-/** See `HostSession.hold`. */
+/** Starts a command that runs until it is released, and waits until it is ready (`HostSession.hold`). */
 export const holdCommand = async (context: ExecContext, command: Command): Promise<HeldCommand> => {
-  const execution = await start(context, command, 'lines')
+  const execution = await startCommand(context, command, 'lines')
   const ended = execution.ended.then(
     () => {},
     () => {},
   )
   try {
-    await readiness(context, command, execution)
+    await waitUntilReady(context, command, execution)
   } catch (error) {
     execution.abandon()
     throw error
@@ -352,14 +365,17 @@ export const holdCommand = async (context: ExecContext, command: Command): Promi
   }
 }
 
-/** Resolves at the line `ready`; its lines come framed one by one, stdout and stderr together (see boot.ts). */
-const readiness = (context: ExecContext, command: Command, execution: Execution): Promise<void> =>
+/**
+ * Waits until a held command prints the line `ready`, and rejects with Failure if it ends or times out first.
+ * Each line of stdout and stderr has its own frame (see shell.ts).
+ */
+const waitUntilReady = (context: ExecContext, command: Command, execution: Execution): Promise<void> =>
   new Promise((resolve, reject) => {
     const { label, timeoutMs } = command
-    const said: string[] = []
+    const printed: string[] = []
     let kept = 0
     let status: string | undefined
-    let strange = ''
+    let unframedStderr = ''
     const settle = (action: () => void): void => {
       clearTimeout(timer)
       action()
@@ -372,10 +388,10 @@ const readiness = (context: ExecContext, command: Command, execution: Execution)
       status ??= ending
       if (line === 'ready') return settle(resolve)
       kept += bytes.length
-      if (line.trim() !== '' && kept < MAX_KEPT_BYTES) said.push(line.trim())
+      if (line.trim() !== '' && kept < MAX_KEPT_BYTES) printed.push(line.trim())
     })
     const noise = (): string => {
-      const text = visibleLine(`${strange}\n${lines.noise()}`)
+      const text = visibleLine(`${unframedStderr}\n${lines.noise()}`)
       return text === '' ? '' : `; the host said: ${text}`
     }
     // Both are read to the end, ready or not: a full pipe would block the command.
@@ -385,9 +401,9 @@ const readiness = (context: ExecContext, command: Command, execution: Execution)
       if (lines.state() === 'too-much') refuse(`it printed more than ${MAX_KEPT_BYTES} bytes`)
     })
     execution.channel.stderr.on('data', (chunk: Buffer) => {
-      if (strange.length < MAX_KEPT_BYTES) strange += chunk.toString('utf8')
+      if (unframedStderr.length < MAX_KEPT_BYTES) unframedStderr += chunk.toString('utf8')
     })
-    feed(execution, command.stdin, true)
+    sendInput(execution, command.stdin, true)
     execution.ended.then(
       ({ code, signal }) =>
         settle(() => {
@@ -395,21 +411,22 @@ const readiness = (context: ExecContext, command: Command, execution: Execution)
             status === undefined && code === undefined
               ? `by ${signal ?? 'a lost session'}`
               : `with exit code ${status ?? code}`
-          const why = said.length > 0 ? said.join('; ') : `it ended ${how} and printed nothing${noise()}`
+          const why =
+            printed.length > 0 ? printed.join('; ') : `it ended ${how} and printed nothing${noise()}`
           reject(new Failure({ what: `could not ${label}`, where: context.where, why }))
         }),
       (error: unknown) => settle(() => reject(error as Error)),
     )
   })
 
-/** See `HostSession.run`. */
+/** Runs a command to its end, and throws Failure if it gives no answer (`HostSession.run`). */
 export const runCommand = async (context: ExecContext, command: Command): Promise<CommandResult> => {
   const outcome = await exchange(context, command)
   if (outcome.kind === 'answer') return outcome.result
-  const said = visibleLine(outcome.said)
+  const printed = visibleLine(outcome.said)
   throw unknownOutcome(
     context,
     command.label,
-    said === '' ? outcome.why : `${outcome.why}; the host said: ${said}`,
+    printed === '' ? outcome.why : `${outcome.why}; the host said: ${printed}`,
   )
 }

@@ -6,7 +6,7 @@ import { checkServerIdentity, connect as tlsConnect } from 'node:tls'
 import type { ClientChannel } from 'ssh2'
 import type { Connection } from './connect.js'
 import { type HostSession, OpenFailure } from './port.js'
-import { tlsContextOf } from './tls.js'
+import { cachedTlsContext } from './tls.js'
 
 /** PEM texts. */
 export interface ForwardedTls {
@@ -14,16 +14,16 @@ export interface ForwardedTls {
   readonly ca: string
   readonly cert?: string
   readonly key?: string
-  /** Name or IP address the server's certificate must have; the address connected to where not given. */
+  /** The name or IP address that the server's certificate must have. The default is the address dialled. */
   readonly serverName?: string
 }
 
 const OPEN_MS = 10_000
 
 /**
- * An agent for node:http (without `tls`) or node:https (with it) whose connections are made by the host of `session` to
- * `address:port`, kept open between requests. Requests fail with OpenFailure where that port cannot be reached, and with
- * node:tls's errors where the certificate is not trusted. Call `destroy()` when done.
+ * Creates a keep-alive agent for node:http, or with `tls` for node:https. The host of `session` makes its
+ * connections to `address:port`. Requests fail with OpenFailure if that port is unreachable, and with
+ * node:tls's errors if the certificate is not trusted. Call `destroy()` when done.
  */
 export const forwardedAgent = (
   session: Pick<HostSession, 'openTcp'>,
@@ -34,12 +34,12 @@ export const forwardedAgent = (
   const agent = tls ? new HttpsAgent({ keepAlive: true }) : new HttpAgent({ keepAlive: true })
   const open = async (): Promise<Duplex> => {
     const stream = await session.openTcp(address, port, OPEN_MS)
-    return tls ? secure(stream, address, tls) : withSocketMethods(stream)
+    return tls ? startTls(stream, address, tls) : withSocketMethods(stream)
   }
   agent.createConnection = (_options, callback) => {
     open().then(
       (stream) => callback?.(null, stream),
-      // Node's typings want a stream beside the error; Node itself looks at the error alone.
+      // Node's typings require a stream with the error, but Node reads only the error.
       (error: Error) => (callback as ((error: Error) => void) | undefined)?.(error),
     )
     return undefined
@@ -47,11 +47,12 @@ export const forwardedAgent = (
   return agent
 }
 
-const secure = (socket: Duplex, address: string, tls: ForwardedTls): Duplex => {
+/** Starts TLS as a client on a forwarded stream, and verifies the server's certificate. */
+const startTls = (socket: Duplex, address: string, tls: ForwardedTls): Duplex => {
   const { serverName = address } = tls
   return tlsConnect({
     socket,
-    secureContext: tlsContextOf(tls),
+    secureContext: cachedTlsContext(tls),
     // An IP address is not allowed in SNI (RFC 6066); it is checked against the certificate all the same.
     ...(isIP(serverName) === 0 ? { servername: serverName } : {}),
     checkServerIdentity: (_host, certificate) => checkServerIdentity(serverName, certificate),
@@ -59,7 +60,7 @@ const secure = (socket: Duplex, address: string, tls: ForwardedTls): Duplex => {
   })
 }
 
-/** What node:http asks of a socket beyond a stream: keep-alive and the like mean nothing inside a channel. */
+/** Adds the socket methods that node:http calls. Those that mean nothing for a channel do nothing. */
 const withSocketMethods = (stream: Duplex): Duplex => {
   let idle: NodeJS.Timeout | undefined
   const itself = () => stream
@@ -68,7 +69,7 @@ const withSocketMethods = (stream: Duplex): Duplex => {
     idle?.refresh()
     return push(chunk, encoding)
   }
-  const setTimeoutOf = (ms: number, listener?: () => void): Duplex => {
+  const setIdleTimeout = (ms: number, listener?: () => void): Duplex => {
     clearTimeout(idle)
     if (listener) stream.once('timeout', listener)
     if (ms > 0) {
@@ -82,7 +83,7 @@ const withSocketMethods = (stream: Duplex): Duplex => {
     setNoDelay: itself,
     ref: itself,
     unref: itself,
-    setTimeout: setTimeoutOf,
+    setTimeout: setIdleTimeout,
     destroySoon: () => stream.end(() => stream.destroy()),
   })
 }
@@ -90,7 +91,7 @@ const withSocketMethods = (stream: Duplex): Duplex => {
 /** SSH_OPEN_ADMINISTRATIVELY_PROHIBITED (RFC 4254 5.1). */
 const PROHIBITED = 1
 
-/** A TCP connection made by the far end of `connection`; rejects with OpenFailure. */
+/** Opens a TCP connection from the far end of `connection`. Rejects with OpenFailure. */
 export const openTcpOver = (
   connection: Connection,
   address: string,
@@ -107,26 +108,27 @@ export const openTcpOver = (
     }, timeoutMs)
     connection.client.forwardOut('127.0.0.1', 0, address, port, (error, channel) => {
       clearTimeout(timer)
-      if (error) reject(openFailureOf(error))
+      if (error) reject(toOpenFailure(error))
       else if (late) channel.close()
       else resolve(channelStream(channel, connection))
     })
   })
 
-const openFailureOf = (error: Error & { reason?: unknown }): OpenFailure => {
-  const words = error.message.replace(/^\(SSH\) Channel open failure: /, '')
-  if (error.reason === PROHIBITED) return new OpenFailure('prohibited', words)
-  return new OpenFailure(/connection refused/i.test(words) ? 'refused' : 'failed', words)
+/** Classifies ssh2's error for a forwarded connection that could not be opened. */
+const toOpenFailure = (error: Error & { reason?: unknown }): OpenFailure => {
+  const reason = error.message.replace(/^\(SSH\) Channel open failure: /, '')
+  if (error.reason === PROHIBITED) return new OpenFailure('prohibited', reason)
+  return new OpenFailure(/connection refused/i.test(reason) ? 'refused' : 'failed', reason)
 }
 
 /**
- * A channel as a stream that keeps Node's rules. ssh2's own one never calls back writes after its end, emits no close
- * when it is destroyed, and ends without an error when the connection is lost, as if all data had come.
+ * Wraps a channel in a stream that follows Node's rules. ssh2's own stream never calls back writes after its
+ * end, and emits no close when it is destroyed. On a lost connection it ends without an error.
  */
 const channelStream = (channel: ClientChannel, connection: Connection): Duplex => {
   let stopListening = (): void => {}
   const stream = new Duplex({
-    // As net.Socket: when the other side is done, so are we.
+    // Like net.Socket, the stream ends its own side when the other side ends.
     allowHalfOpen: false,
     read: () => void channel.resume(),
     write: (chunk: Buffer, _encoding, done) => void channel.write(chunk, done),
@@ -149,7 +151,7 @@ const channelStream = (channel: ClientChannel, connection: Connection): Duplex =
   })
   channel.on('end', () => !stream.destroyed && connection.lost() === undefined && stream.push(null))
   channel.on('close', () => {
-    // Not before its owner has read what came.
+    // The owner must be able to read the remaining data first.
     if (stream.readableEnded) stream.destroy()
     else stream.once('end', () => stream.destroy())
   })

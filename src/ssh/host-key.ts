@@ -14,16 +14,17 @@ import { fingerprintOf, hostKeyAlgorithms, keyTypeOf, type KeyName } from './wir
 
 export type HostKeyChecking = 'strict' | 'accept-new'
 
-/** Called for each key that `accept-new` took: the known_hosts line to keep, the fingerprint, and the host. */
+/** Receives each key that `accept-new` accepted: its known_hosts line, its fingerprint, and the host. */
 export type OnAcceptedKey = (line: string, fingerprint: string, host: string) => void
 
-/** Decides over host keys for one whole run, so that a key taken once is the only one taken for that host. */
+/** The host key checks of a whole run. Once a new key is accepted, no other is accepted for that host. */
 export interface HostKeyPolicy {
   algorithms(host: string, port: number): ServerHostKeyAlgorithm[]
-  /** `accepted` is set where the key was not known and is taken from now on. */
+  /** Checks a host's key. For a newly accepted key, call `accepted` once the handshake has succeeded. */
   check(host: string, port: number, blob: Buffer): { verdict: HostKeyVerdict; accepted?: () => void }
 }
 
+/** Creates the host key checks of a run from the text of known_hosts. */
 export const hostKeyPolicy = (
   knownHosts: string,
   checking: HostKeyChecking,
@@ -39,7 +40,7 @@ export const hostKeyPolicy = (
         const authority = authorityOf(authorities, host, port)
         return { verdict: authority === undefined ? verdict : { ...verdict, authority } }
       }
-      // Kept as an exact name, never as a pattern: the host text could hold a `*`.
+      // The host is kept as an exact name and not as a pattern, because it could contain a `*`.
       const ours = lookupName(host, port)
       const key = Buffer.from(blob)
       entries.push({ revoked: false, matches: (name) => name === ours, type: keyTypeOf(key), blob: key })
@@ -53,15 +54,15 @@ export const hostKeyPolicy = (
 
 type HostKeyTrouble = Extract<ConnectTrouble, { kind: 'host-key' }>
 
-/** Why a host key was refused, and what to do, each one clause. */
-export const hostKeyWords = (trouble: HostKeyTrouble, target: SshTarget): { why: string; next: string } => {
+/** Returns the reason and the advice for a rejected host key. */
+export const explainHostKey = (trouble: HostKeyTrouble, target: SshTarget): { why: string; next: string } => {
   const { verdict, key, line } = trouble
   switch (verdict.kind) {
     case 'mismatch':
-      return mismatchWords(verdict.expected, key, target)
+      return explainMismatch(verdict.expected, key, target)
     case 'revoked':
       return {
-        why: `it showed the ${named(key)}, which ssh-known-hosts marks as @revoked`,
+        why: `it showed the ${formatKey(key)}, which ssh-known-hosts marks as @revoked`,
         next: 'do not connect to it before you know who runs this host; give it a new host key',
       }
     case 'known':
@@ -70,27 +71,28 @@ export const hostKeyWords = (trouble: HostKeyTrouble, target: SshTarget): { why:
         why:
           verdict.kind === 'unknown' && verdict.authority !== undefined
             ? `ssh-known-hosts has only a certificate authority for it (line ${verdict.authority}), and certificates of hosts are not ` +
-              `supported; it showed the ${named(key)}`
-            : `the host is not in ssh-known-hosts; it showed the ${named(key)}`,
+              `supported; it showed the ${formatKey(key)}`
+            : `the host is not in ssh-known-hosts; it showed the ${formatKey(key)}`,
         next:
-          `compare that fingerprint with "ssh-keygen -lf /etc/ssh/ssh_host_${fileOf(key.type)}_key.pub" on the ` +
+          `compare that fingerprint with "ssh-keygen -lf /etc/ssh/ssh_host_${keyFileType(key.type)}_key.pub" on the ` +
           `host's own console and, if it is the same, add this line to ssh-known-hosts: ${line}`,
       }
   }
 }
 
-const mismatchWords = (expected: readonly KeyName[], key: KeyName, target: SshTarget) => {
-  const listed = expected.map(named).join(' and the ')
+/** Returns the reason and the advice for a host that showed none of its listed keys. */
+const explainMismatch = (expected: readonly KeyName[], key: KeyName, target: SshTarget) => {
+  const listed = expected.map(formatKey).join(' and the ')
   const name = lookupName(target.host, target.port)
   if (!expected.some(({ type }) => type === key.type)) {
     return {
-      why: `it showed the ${named(key)}, while ssh-known-hosts lists only the ${listed} for it`,
+      why: `it showed the ${formatKey(key)}, while ssh-known-hosts lists only the ${listed} for it`,
       next: `find out why the host no longer shows the listed key before you trust the other one, then update the lines of ${name}`,
     }
   }
   return {
     why:
-      `DANGER: its host key has changed: it showed the ${named(key)}, while ssh-known-hosts lists the ${listed}; ` +
+      `DANGER: its host key has changed: it showed the ${formatKey(key)}, while ssh-known-hosts lists the ${listed}; ` +
       `the host was reinstalled, or someone is intercepting the connection`,
     next:
       `find out which, on the host's own console; only if it was reinstalled replace the lines of ${name} ` +
@@ -98,7 +100,9 @@ const mismatchWords = (expected: readonly KeyName[], key: KeyName, target: SshTa
   }
 }
 
-const named = ({ type, fingerprint }: KeyName): string => `${type} key ${fingerprint}`
+/** Formats a key for messages: "ssh-ed25519 key SHA256:...". */
+const formatKey = ({ type, fingerprint }: KeyName): string => `${type} key ${fingerprint}`
 
-const fileOf = (type: string): string =>
+/** Returns the key type as it appears in the file name /etc/ssh/ssh_host_TYPE_key.pub. */
+const keyFileType = (type: string): string =>
   type === 'ssh-rsa' ? 'rsa' : type.startsWith('ecdsa-') ? 'ecdsa' : 'ed25519'

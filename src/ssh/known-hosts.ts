@@ -1,15 +1,15 @@
 import { createHmac } from 'node:crypto'
 import type { SshTarget } from '../cluster/member.js'
-import { isWhole, keyTypeOf, nameOfKey, type KeyName } from './wire.js'
+import { isCompleteKey, keyTypeOf, nameOfKey, type KeyName } from './wire.js'
 
 /**
- * Does a pattern of OpenSSH's match the whole of a name: `*` any characters, `?` one, all else itself in either case? Only the last star
- * is ever given more, as the first match of what stands before it is as good as any other (match.c match_pattern tries them all).
+ * Checks whether an OpenSSH pattern with `*` and `?` matches a whole name, ignoring case. Backtracks only to
+ * the last star, which gives the same result as OpenSSH's full search (match.c match_pattern).
  */
 export const globMatches = (pattern: string, name: string): boolean => {
   const [signs, letters] = [pattern.toLowerCase(), name.toLowerCase()]
   let [sign, letter] = [0, 0]
-  /** Behind the last star, and the first letter that it has not taken. */
+  /** The position after the last star, and the first letter that this star has not consumed. */
   let star: { readonly sign: number; letter: number } | undefined
   while (letter < letters.length) {
     if (signs[sign] === '*') star = { sign: ++sign, letter }
@@ -28,7 +28,7 @@ export const globMatches = (pattern: string, name: string): boolean => {
 /** One usable line of known_hosts. */
 export interface KnownHost {
   readonly revoked: boolean
-  /** Does the line speak of this name (see `lookupName`)? */
+  /** Checks whether the line applies to a name (see `lookupName`). */
   readonly matches: (name: string) => boolean
   readonly type: string
   /** The public key in SSH's wire form. */
@@ -57,11 +57,11 @@ export type HostKeyVerdict =
   /** The host is listed, with other keys than the one it showed. */
   | { readonly kind: 'mismatch'; readonly expected: readonly KeyName[] }
 
-/** The name known_hosts has for a host: plain for port 22, else `[host]:port`; lower case, as OpenSSH looks it up. */
+/** Returns a host's name in known_hosts, in lower case: plain for port 22, otherwise `[host]:port`. */
 export const lookupName = (host: string, port: number): string =>
   (port === 22 ? host : `[${host}]:${port}`).toLowerCase()
 
-/** The known_hosts line that makes a key known. */
+/** Returns the known_hosts line for a host's key. */
 export const knownHostsLine = (host: string, port: number, blob: Buffer): string =>
   `${lookupName(host, port)} ${keyTypeOf(blob)} ${blob.toString('base64')}`
 
@@ -82,14 +82,14 @@ export const parseKnownHosts = (
   return { entries, authorities, problems }
 }
 
-/** Is this the key that the host may show? A revoked key is refused even where another line lists it. */
+/** Checks a host's key against known_hosts. A revoked key is rejected even if another line lists it. */
 export const checkHostKey = (
   entries: readonly KnownHost[],
   host: string,
   port: number,
   blob: Buffer,
 ): HostKeyVerdict => {
-  const ours = entriesOf(entries, host, port)
+  const ours = entriesForHost(entries, host, port)
   const same = ours.filter((entry) => entry.blob.equals(blob))
   if (same.some(({ revoked }) => revoked)) return { kind: 'revoked' }
   if (same.length > 0) return { kind: 'known' }
@@ -98,26 +98,30 @@ export const checkHostKey = (
   return isListed ? { kind: 'mismatch', expected } : { kind: 'unknown' }
 }
 
-/** The line of a certificate authority for this host; undefined where there is none. */
+/** Returns the number of the first `@cert-authority` line that applies to a host. */
 export const authorityOf = (
   authorities: readonly HostAuthority[],
   host: string,
   port: number,
 ): number | undefined => authorities.find(({ matches }) => matches(lookupName(host, port)))?.line
 
-/** Types of the keys listed for a host, to be asked for first in the handshake. */
+/** Returns the types of the keys listed for a host. The handshake asks for these first. */
 export const knownKeyTypes = (entries: readonly KnownHost[], host: string, port: number): string[] =>
-  entriesOf(entries, host, port)
+  entriesForHost(entries, host, port)
     .filter(({ revoked }) => !revoked)
     .map(({ type }) => type)
 
-/** Those for the host at its port, else those for the host: OpenSSH goes by these too where there are no others (sshconnect.c, check_host_key). */
-const entriesOf = (entries: readonly KnownHost[], host: string, port: number): KnownHost[] => {
+/**
+ * Returns the entries for a host and port, or else those for the host without a port. OpenSSH does the same
+ * (sshconnect.c, check_host_key).
+ */
+const entriesForHost = (entries: readonly KnownHost[], host: string, port: number): KnownHost[] => {
   const listed = (name: string): KnownHost[] => entries.filter((entry) => entry.matches(name))
   const ours = listed(lookupName(host, port))
   return ours.length > 0 ? ours : listed(lookupName(host, 22))
 }
 
+/** Parses one line of known_hosts. Returns a clause if it is invalid, and undefined if it has no content. */
 const parseLine = (
   line: string,
 ): { readonly host: KnownHost; readonly marker?: string | undefined } | string | undefined => {
@@ -130,15 +134,15 @@ const parseLine = (
   if (/^(ssh-|ecdsa-|sk-)/.test(names)) return 'there is no host name before the key'
   if (type === '' || base64 === '') return 'a line has the form "HOST KEY-TYPE BASE64-KEY"'
   const blob = /^[A-Za-z0-9+/]+={0,2}$/.test(base64) ? Buffer.from(base64, 'base64') : Buffer.alloc(0)
-  if (keyTypeOf(blob) !== type || !isWhole(blob))
+  if (keyTypeOf(blob) !== type || !isCompleteKey(blob))
     return `the key is not a ${type} key in base64 (cut off, or a line was broken?)`
-  const matches = names.startsWith('|') ? hashedName(names) : patternList(names)
+  const matches = names.startsWith('|') ? hashedNameMatcher(names) : patternMatcher(names)
   if (!matches) return 'the hashed host name is damaged'
   return { host: { revoked: marker === '@revoked', matches, type, blob }, marker }
 }
 
-/** `|1|SALT|HASH`: HMAC-SHA1 of the name keyed with the salt. */
-const hashedName = (field: string): KnownHost['matches'] | undefined => {
+/** Returns a matcher for `|1|SALT|HASH`, the HMAC-SHA1 of a name, or undefined if the field is damaged. */
+const hashedNameMatcher = (field: string): KnownHost['matches'] | undefined => {
   const [, version, salt = '', hash = ''] = field.split('|')
   const expected = Buffer.from(hash, 'base64')
   if (version !== '1' || expected.length !== 20) return undefined
@@ -146,8 +150,8 @@ const hashedName = (field: string): KnownHost['matches'] | undefined => {
   return (name) => createHmac('sha1', key).update(name).digest().equals(expected)
 }
 
-/** Comma list of names with `*` and `?`; a matching `!name` makes the whole line not match. */
-const patternList = (field: string): KnownHost['matches'] => {
+/** Returns a matcher for a comma-separated list of patterns. A matching `!pattern` overrides all others. */
+const patternMatcher = (field: string): KnownHost['matches'] => {
   const patterns = field.split(',').map((text) => ({
     negated: text.startsWith('!'),
     pattern: text.startsWith('!') ? text.slice(1) : text,
@@ -158,10 +162,10 @@ const patternList = (field: string): KnownHost['matches'] => {
   }
 }
 
-/** `HOST:PORT`, IPv6 in brackets. */
+/** Formats `HOST:PORT`, with IPv6 in brackets. */
 export const formatAddress = (host: string, port: number): string =>
   host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
 
-/** `USER@HOST:PORT`, IPv6 in brackets: how messages name where we log in. */
+/** Formats `USER@HOST:PORT` for messages, with IPv6 in brackets. */
 export const formatTarget = ({ user, host, port }: SshTarget): string =>
   `${user}@${formatAddress(host, port)}`

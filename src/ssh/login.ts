@@ -4,8 +4,8 @@ import { certificateAgent, certifiedKeys, type CertifiedKey, type Credentials } 
 import type { LoginAttempt, LoginEnding } from './trouble.js'
 import { describeCertificate, type SshCertificate, nameOfKey, type KeyName } from './wire.js'
 
-/** What certificates had to do with a refused login, and what to do; undefined where there were none. */
-export const certificateWords = ({
+/** Returns the reason and the advice for a rejected login with certificates, or undefined if it had none. */
+export const explainCertificateLogin = ({
   user,
   certificates,
   keyless,
@@ -22,11 +22,15 @@ export const certificateWords = ({
   const which = certificates.map(describeCertificate).join('; ')
   return {
     tried: `${certificates.length === 1 ? 'the certificate was' : 'the certificates were'} not accepted (${which})`,
-    next: nextFor(first, user),
+    next: certificateAdvice(first, user),
   }
 }
 
-const nextFor = ({ principals, authority }: SshCertificate, user: string): string => {
+/**
+ * Returns the advice for a rejected certificate. Only the host knows which principals fit a login
+ * (AuthorizedPrincipalsFile), so they are not checked earlier.
+ */
+const certificateAdvice = ({ principals, authority }: SshCertificate, user: string): string => {
   const trusted = `check that TrustedUserCAKeys in the sshd_config there names a file with the CA ${authority.fingerprint}`
   if (principals.includes(user)) return trusted
   const mapped = `have the certificate signed for ${user}`
@@ -35,15 +39,18 @@ const nextFor = ({ principals, authority }: SshCertificate, user: string): strin
     : `${mapped}, or let AuthorizedPrincipalsFile there name one of its principals for ${user}; then ${trusted}`
 }
 
-/** ssh2's callback that picks the next method, and a record of what the server said. */
+/** ssh2's callback that picks the next login method, and a record of the server's responses. */
 export interface LoginRecorder {
   readonly handler: AuthHandlerMiddleware
-  /** The key, or one of the agent's, has been shown: what the server says from now on is its answer to it. */
+  /** Returns true once a key has been offered. Later banners are the server's response to it. */
   keyShown(): boolean
   attempt(): Promise<LoginAttempt>
 }
 
-/** `client`: the one that logs in, once there is one. */
+/**
+ * Creates a handler that tries "none", certificates and keys in turn, and records the attempt for a failure
+ * message. `client` returns the client that logs in, once it exists.
+ */
 export const recordLogin = (
   user: string,
   credentials: Credentials,
@@ -52,7 +59,7 @@ export const recordLogin = (
   const { key, certificate, agentSocket } = credentials
   let certificates: readonly SshCertificate[] = []
   let offered: readonly string[] = []
-  let tookKeys = false
+  let acceptedKeys = false
   let partial = false
   let shown = false
   // "none" first: it makes the server list its methods, and some (Tailscale's) log in by it.
@@ -70,10 +77,11 @@ export const recordLogin = (
 
   const handler = (left: readonly string[] | null, partialSuccess?: boolean | null): object | false => {
     if (left) {
-      // ssh2 forgets the word for an RSA key, which it shows once more; but keys are then no longer asked for.
-      if (shown && (partialSuccess || (tookKeys && left.length > 0 && !left.includes('publickey'))))
+      // ssh2 loses the partial success of an RSA key, which it offers again. The server then no longer lists
+      // publickey, which shows it too.
+      if (shown && (partialSuccess || (acceptedKeys && left.length > 0 && !left.includes('publickey'))))
         partial = true
-      tookKeys ||= left.includes('publickey')
+      acceptedKeys ||= left.includes('publickey')
       offered = left
     }
     const method = methods.shift()
@@ -81,7 +89,8 @@ export const recordLogin = (
     return method ?? false
   }
   return {
-    // The typings know only the callback form; ssh2 takes the next method as return value too, `false` for "no more".
+    // The typings know only the callback form; ssh2 takes the next method as return value too, `false` for
+    // "no more".
     handler: handler as unknown as AuthHandlerMiddleware,
     keyShown: () => shown,
     attempt: async () => ({
@@ -96,10 +105,10 @@ export const recordLogin = (
   }
 }
 
-/** This ends up in an error, where the key itself must not be. */
+/** Returns only the type and fingerprint of a key, because the key itself must not reach an error. */
 const nameOnly = ({ type, fingerprint }: KeyName): KeyName => ({ type, fingerprint })
 
-/** Names of the keys an agent holds, for the message only: none where it does not answer. */
+/** Lists the keys of an agent for a message. Returns none if the agent does not answer. */
 const agentKeys = (socket: string): Promise<KeyName[]> =>
   new Promise((resolve) => {
     ssh2.createAgent(socket).getIdentities((error, keys) => {
@@ -107,6 +116,7 @@ const agentKeys = (socket: string): Promise<KeyName[]> =>
     })
   })
 
+/** Returns the type and fingerprint of an agent's identity, in any form that ssh2 delivers. */
 const nameOfIdentity = (identity: unknown): KeyName[] => {
   const blob = (identity as { pubKey?: unknown }).pubKey ?? identity
   if (Buffer.isBuffer(blob)) return [nameOfKey(blob)]
@@ -114,21 +124,21 @@ const nameOfIdentity = (identity: unknown): KeyName[] => {
   return typeof parsed.getPublicSSH === 'function' ? [nameOfKey(parsed.getPublicSSH())] : []
 }
 
-/** So many keys are named in a sentence. */
+/** The number of keys that a message names. */
 const MAX_NAMED = 4
 
-/** Why nobody let us in, sorted by what the server said of it, and what to do, each one clause. */
-export const loginWords = (
+/** Returns the reason and the advice for a rejected login. `banner` is the server's response to the key. */
+export const explainLogin = (
   attempt: LoginAttempt,
   ending: LoginEnding,
-  said: string,
+  banner: string,
 ): { readonly why: string; readonly next: string } => {
   const { user, offered, source, keys, partial } = attempt
-  const list = listOf(keys)
-  const takes = offered.length > 0 ? `the server accepts ${offered.join(', ')}` : ''
-  const words = said === '' ? '' : `the host said: ${said}`
+  const list = formatKeys(keys)
+  const acceptedMethods = offered.length > 0 ? `the server accepts ${offered.join(', ')}` : ''
+  const quotedBanner = banner === '' ? '' : `the host said: ${banner}`
   const refused = (tried: string, ...more: readonly string[]): string =>
-    [`login as ${user} was refused: ${tried}`, ...more, words].filter((part) => part !== '').join('; ')
+    [`login as ${user} was refused: ${tried}`, ...more, quotedBanner].filter((part) => part !== '').join('; ')
 
   if (partial) {
     const rest = offered.length > 0 ? offered.join(' or ') : 'more'
@@ -147,30 +157,30 @@ export const loginWords = (
       next: 'set ssh-private-key to the one key for these hosts (the agent is then not asked), or keep only that key in the agent',
     }
   }
-  // The account is looked at once a key was taken.
-  if (said !== '' && ending === 'closed') {
-    return { why: refused('the account may not log in now'), next: accountNext(said, user) }
+  // sshd checks the account only after it has accepted a key.
+  if (banner !== '' && ending === 'closed') {
+    return { why: refused('the account may not log in now'), next: accountAdvice(banner, user) }
   }
   if (source === 'nothing') {
     return {
-      why: refused('there is neither a private key nor an agent to log in with', takes),
+      why: refused('there is neither a private key nor an agent to log in with', acceptedMethods),
       next: 'set ssh-private-key (is the secret it comes from set?), or start an ssh-agent and set SSH_AUTH_SOCK',
     }
   }
-  const certified = certificateWords(attempt)
+  const certified = explainCertificateLogin(attempt)
   if (certified && (offered.length === 0 || offered.includes('publickey'))) {
     const plain = keys.length > 0 ? `nor was the key without it (${list})` : ''
-    return { why: refused(certified.tried, plain, takes), next: certified.next }
+    return { why: refused(certified.tried, plain, acceptedMethods), next: certified.next }
   }
   if (source === 'agent' && keys.length === 0) {
     return {
-      why: refused('the ssh-agent has no key', takes),
+      why: refused('the ssh-agent has no key', acceptedMethods),
       next: 'add the key to the agent with ssh-add, or set ssh-private-key',
     }
   }
   if (offered.length > 0 && !offered.includes('publickey')) {
     return {
-      why: refused(`the server does not accept public keys (tried ${list})`, takes),
+      why: refused(`the server does not accept public keys (tried ${list})`, acceptedMethods),
       next: 'set "PubkeyAuthentication yes" in the sshd_config of that host',
     }
   }
@@ -179,18 +189,19 @@ export const loginWords = (
       source === 'agent'
         ? `the server accepted none of the agent's keys (${list})`
         : `the server did not accept the key (${list})`,
-      takes,
+      acceptedMethods,
       ending === 'too-many' ? 'the server closed the connection after too many failures' : '',
     ),
     next:
-      said === '' || !ACCOUNT.test(said)
+      banner === '' || !ACCOUNT.test(banner)
         ? `check that this key is in ~${user}/.ssh/authorized_keys there, that the file and its folders are writable for ${user} only, and that ssh-user is right` +
           (user === 'root' ? ' (sshd refuses root unless PermitRootLogin allows keys)' : '')
-        : accountNext(said, user),
+        : accountAdvice(banner, user),
   }
 }
 
-const listOf = (keys: readonly KeyName[]): string => {
+/** Lists the first few keys for a message, and counts the rest. */
+const formatKeys = (keys: readonly KeyName[]): string => {
   const named = keys.slice(0, MAX_NAMED).map(({ type, fingerprint }) => `${type} ${fingerprint}`)
   const left = keys.length - named.length
   return [...named, ...(left > 0 ? [`${left} more`] : [])].join(', ')
@@ -202,14 +213,14 @@ const PASSWORD = /password/i
 const LOCKED = /locked|disabled/i
 const ACCOUNT = /not permitted to log in|booting up|going down|expired|locked|disabled/i
 
-/** What to do about an account, by the words of PAM's modules: pam_nologin, pam_unix, pam_faillock, pam_access. */
-const accountNext = (said: string, user: string): string => {
-  if (PASSWORD.test(said) && EXPIRED.test(said))
+/** Returns the advice for an account that PAM rejects (pam_nologin, pam_unix, pam_faillock, pam_access). */
+const accountAdvice = (banner: string, user: string): string => {
+  if (PASSWORD.test(banner) && EXPIRED.test(banner))
     return `set a new password for ${user} there, or remove its expiry date: chage -M -1 -d 1 ${user}`
-  if (EXPIRED.test(said)) return `remove the expiry date of the account ${user} there: chage -E -1 ${user}`
-  if (LOCKED.test(said))
+  if (EXPIRED.test(banner)) return `remove the expiry date of the account ${user} there: chage -E -1 ${user}`
+  if (LOCKED.test(banner))
     return `unlock the account of ${user} there (passwd -S ${user}, faillock --user ${user})`
-  if (BOOTING.test(said))
+  if (BOOTING.test(banner))
     return 'wait until that host has booted or its maintenance is over; a /run/nologin or /etc/nologin that was left there keeps everyone but root out'
   return `check the log of sshd there (journalctl -u ssh -u sshd) for why PAM rejects ${user}`
 }

@@ -4,8 +4,8 @@ import type { ParsedKey } from 'ssh2'
 import { field, nameOfKey, type KeyName } from './wire.js'
 
 /**
- * A private key in PKCS#8 PEM, as OpenSSL 3 and many tools write it, in a form ssh2 reads (it knows no PKCS#8).
- * Throws node:crypto's errors for a wrong or missing passphrase; undefined for key types SSH does not have.
+ * Converts a PKCS#8 key, as OpenSSL 3 writes it, to a format that ssh2 reads. Returns undefined for key types
+ * that SSH lacks. Throws node:crypto's errors for a wrong or missing passphrase.
  */
 export const fromPkcs8 = (pem: string, passphrase: string): string | undefined => {
   const key = createPrivateKey({ key: pem, format: 'pem', ...(passphrase === '' ? {} : { passphrase }) })
@@ -15,7 +15,7 @@ export const fromPkcs8 = (pem: string, passphrase: string): string | undefined =
   return type === 'ed25519' ? openSshEd25519(key) : undefined
 }
 
-/** OpenSSH's own container (PROTOCOL.key), unencrypted. */
+/** Writes an Ed25519 key in OpenSSH's own format (PROTOCOL.key), unencrypted. */
 const openSshEd25519 = (key: KeyObject): string => {
   const { d = '', x = '' } = key.export({ format: 'jwk' })
   const publicKey = Buffer.from(x, 'base64url')
@@ -49,15 +49,15 @@ export interface UsableKey extends KeyName {
 
 export type PrivateKeyCheck =
   | { readonly ok: true; readonly key: UsableKey }
-  /** `problem`: one clause on what is wrong; `next`: one clause on what to do. Neither holds any of the key. */
+  /** `problem` and `next` are one clause each: the reason and the advice. Neither quotes the key. */
   | { readonly ok: false; readonly kind: PrivateKeyProblem; readonly problem: string; readonly next: string }
 
 export type PrivateKeyProblem =
   'empty' | 'no-key' | 'several' | 'public' | 'needs-passphrase' | 'wrong-passphrase' | 'unsupported'
 
 /**
- * Reads a private key (OpenSSH, PEM, PKCS#8 or PuTTY 2) in its plain form and says what is wrong with it where it cannot be used. What
- * else is in the text, a public key or a certificate, is passed over; two private keys are not.
+ * Reads a private key (OpenSSH, PEM, PKCS#8 or PuTTY 2), or returns why it cannot be used. Ignores public
+ * keys and certificates next to it, but rejects a second private key.
  */
 export const checkPrivateKey = (given: string, passphrase = ''): PrivateKeyCheck => {
   const text = given.trim()
@@ -71,29 +71,30 @@ export const checkPrivateKey = (given: string, passphrase = ''): PrivateKeyCheck
     )
   }
   const key = keys[0] ?? text
-  return whyNoKey(key) ?? opened(key, passphrase)
+  return rejectOtherFormats(key) ?? decryptKey(key, passphrase)
 }
 
-const opened = (key: string, passphrase: string): PrivateKeyCheck => {
+/** Parses and decrypts one private key, or returns why that failed. */
+const decryptKey = (key: string, passphrase: string): PrivateKeyCheck => {
   try {
     const parsed = parse(`${key}\n`, passphrase)
-    if (parsed instanceof Error) return refusalOf(parsed.message, key, passphrase)
+    if (parsed instanceof Error) return classifyKeyError(parsed.message, key, passphrase)
     if (!parsed.isPrivateKey()) return refuse('public', 'it is a public key', 'give the private half')
     return { ok: true, key: { key: parsed, ...nameOfKey(parsed.getPublicSSH()) } }
   } catch (error) {
-    return refusalOf(error instanceof Error ? error.message : '', key, passphrase)
+    return classifyKeyError(error instanceof Error ? error.message : '', key, passphrase)
   }
 }
 
-/** Each from its BEGIN on: a key that was cut off is one too. */
+/** Returns the private keys in a text. Each starts at its BEGIN line, so a truncated key counts too. */
 const privateKeysIn = (text: string): readonly string[] =>
   text
     .split(/(?=-----BEGIN )/)
     .filter((part) => /^-----BEGIN [A-Z0-9 ]{0,40}PRIVATE KEY-----/.test(part))
     .map((part) => part.trim())
 
-/** What is known not to be a key that can be used, before it is opened. */
-const whyNoKey = (text: string): PrivateKeyCheck | undefined => {
+/** Rejects a certificate, a public key or an unsupported PuTTY file. Returns undefined for other text. */
+const rejectOtherFormats = (text: string): PrivateKeyCheck | undefined => {
   if (/^\S+-cert-v01@openssh\.com AAAA/.test(text)) {
     return refuse(
       'unsupported',
@@ -116,10 +117,12 @@ const whyNoKey = (text: string): PrivateKeyCheck | undefined => {
   )
 }
 
+/** Checks whether a text is a public key in OpenSSH, PEM or RFC 4716 format. */
 const isPublic = (text: string): boolean =>
   /^(ssh-|ecdsa-sha2-|sk-)\S+ AAAA/.test(text) ||
   /-----BEGIN (RSA |EC )?PUBLIC KEY-----|---- ?BEGIN SSH2 PUBLIC KEY/.test(text)
 
+/** Parses a key with ssh2, after converting it if it is PKCS#8. */
 const parse = (text: string, passphrase: string): ParsedKey | Error => {
   const pkcs8 = /-----BEGIN (ENCRYPTED )?PRIVATE KEY-----/.test(text)
   if (!pkcs8) return ssh2.utils.parseKey(text, passphrase === '' ? undefined : passphrase)
@@ -127,6 +130,7 @@ const parse = (text: string, passphrase: string): ParsedKey | Error => {
   return converted === undefined ? new Error('Unsupported key type') : ssh2.utils.parseKey(converted)
 }
 
+/** Returns the result for a key that cannot be used. */
 const refuse = (kind: PrivateKeyProblem, problem: string, next: string): PrivateKeyCheck => ({
   ok: false,
   kind,
@@ -134,8 +138,8 @@ const refuse = (kind: PrivateKeyProblem, problem: string, next: string): Private
   next,
 })
 
-/** Sorts by the words of ssh2 and of node:crypto; neither quotes the key, but their text is not passed on anyway. */
-const refusalOf = (message: string, text: string, passphrase: string): PrivateKeyCheck => {
+/** Classifies a parse error of ssh2 or node:crypto. Its message is never passed on. */
+const classifyKeyError = (message: string, text: string, passphrase: string): PrivateKeyCheck => {
   if (/passphrase given|passphrase required|interrupted or cancelled/i.test(message)) {
     return refuse('needs-passphrase', 'it is encrypted and no passphrase is given', 'set ssh-passphrase')
   }
@@ -149,10 +153,11 @@ const refusalOf = (message: string, text: string, passphrase: string): PrivateKe
       'use an Ed25519, ECDSA or RSA key in OpenSSH or PEM format',
     )
   }
-  return refuse('no-key', shapeOf(text), 'give the whole file, from the BEGIN line to the END line')
+  return refuse('no-key', describeDamage(text), 'give the whole file, from the BEGIN line to the END line')
 }
 
-const shapeOf = (text: string): string => {
+/** Returns a clause on why a text is not a readable key, judging by its BEGIN and END lines. */
+const describeDamage = (text: string): string => {
   const label = /-----BEGIN ([A-Z0-9 ]{1,40})-----/.exec(text)?.[1]
   if (!label) return 'it is not a private key: there is no line "-----BEGIN ... PRIVATE KEY-----"'
   if (!label.endsWith('PRIVATE KEY')) return `it is not a private key: it begins with "BEGIN ${label}"`

@@ -1,39 +1,46 @@
+/**
+ * Two shortcuts through private fields of ssh2, whose version is pinned for that reason. Each saves a round
+ * trip that the public API cannot, as measured against OpenSSH behind bench/delay-proxy.ts.
+ *
+ * Sessions are opened in advance, so a command takes 1 round trip. With `client.exec`, which node-ssh's
+ * `execCommand` also calls, it takes 2: one to open the session and one to run the command.
+ *
+ * The key is offered together with its signature, so connecting and testing the login takes 7 round trips.
+ * With ssh2's own login it takes 8.
+ */
 import type { Client, ClientChannel, AuthHandlerMiddleware, ParsedKey } from 'ssh2'
 import type { UsableKey } from './private-key.js'
 
-/**
- * What ssh2's `exec` consists of (lib/client.js, openChannel and reqExec): it opens a session and runs a command in it, one round trip
- * each, and has no way to do the first ahead.
- */
-interface Inside {
-  readonly _chanMgr: { add(opened: Opened): number }
+/** The private fields that ssh2's `exec` uses (lib/client.js, openChannel and reqExec). */
+interface Ssh2Internals {
+  readonly _chanMgr: { add(opened: OpenCallback): number }
   readonly _protocol: {
     session(id: number, window: number, packetSize: number): void
     exec(id: number, line: string, wantReply: true): void
   }
 }
 
-type Opened = ((error: Error | undefined, channel: ClientChannel) => void) & { type?: 'session' }
+type OpenCallback = ((error: Error | undefined, channel: ClientChannel) => void) & { type?: 'session' }
 
-/** A session of ours on the server, in which nothing runs yet. */
-interface SessionInside {
+/** The private fields of an open session channel. */
+interface ChannelInternals {
   readonly incoming: { readonly state: string }
   readonly outgoing: { readonly id: number; readonly state: string }
   readonly _callbacks: ((failed: unknown) => void)[]
   subtype: string
 }
 
-/** As ssh2 has them for its own channels (lib/Channel.js). */
+/** The sizes that ssh2 uses for its own channels (lib/Channel.js). */
 const WINDOW = 2 * 1024 * 1024
 const PACKET_SIZE = 32 * 1024
 
-/** Opens a session; rejects with ssh2's error, whose `reason` is a number where the server refused it. */
+/** Opens a session. Rejects with ssh2's error, whose `reason` is a number if the server refused it. */
 export const openSessionChannel = (client: Client): Promise<ClientChannel> =>
   new Promise((resolve, reject) => {
-    const { _chanMgr, _protocol } = client as unknown as Inside
-    const opened: Opened = (error, channel) => {
+    const { _chanMgr, _protocol } = client as unknown as Ssh2Internals
+    const opened: OpenCallback = (error, channel) => {
       if (error) return reject(error)
-      // Its owner may come later than what breaks it.
+      // The channel may fail before it has an owner.
       channel.on('error', () => {})
       resolve(channel)
     }
@@ -43,15 +50,15 @@ export const openSessionChannel = (client: Client): Promise<ClientChannel> =>
     _protocol.session(id, WINDOW, PACKET_SIZE)
   })
 
-/** Neither side has closed it. */
+/** Checks that neither side has closed a channel. */
 export const isOpen = (channel: ClientChannel): boolean => {
-  const { incoming, outgoing } = channel as unknown as SessionInside
+  const { incoming, outgoing } = channel as unknown as ChannelInternals
   return incoming.state === 'open' && outgoing.state === 'open'
 }
 
 /**
- * Runs `line` in a session that is open; `started` hears in the same moment as the server's word for it comes. Where the session is closed
- * in the place of that word, nobody knows whether the command was started.
+ * Runs `line` in an open session, and calls `started` synchronously when the server replies. If the server
+ * closes the session instead, the command may have started, so it is never sent again.
  */
 export const execIn = (
   client: Client,
@@ -59,112 +66,117 @@ export const execIn = (
   line: string,
   started: (error?: Error) => void,
 ): void => {
-  const inside = channel as unknown as SessionInside
-  inside._callbacks.push((failed) => {
+  const internals = channel as unknown as ChannelInternals
+  internals._callbacks.push((failed) => {
     if (failed) {
       const refused = isOpen(channel)
       if (refused) channel.close()
       return started(new Error(refused ? REFUSED_COMMAND : 'the server closed its session'))
     }
-    inside.subtype = 'exec'
+    internals.subtype = 'exec'
     started()
   })
-  ;(client as unknown as Inside)._protocol.exec(inside.outgoing.id, line, true)
+  ;(client as unknown as Ssh2Internals)._protocol.exec(internals.outgoing.id, line, true)
 }
 
-/** The server gave a session and refused the request to run a command in it; ssh2's words. */
+/** ssh2's message for a server that opens a session but refuses to run a command in it. */
 export const REFUSED_COMMAND = 'Unable to exec'
 
 type Sign = (data: Buffer, signed: (signature: Buffer) => void) => void
 
-/** What ssh2 shows a key with (lib/protocol/Protocol.js): without `sign` it asks whether the server would take it, a round trip more. */
-interface KeyInside {
+/**
+ * The private method with which ssh2 offers a key (lib/protocol/Protocol.js). Without `sign` it only asks
+ * whether the server would accept the key.
+ */
+interface LoginInternals {
   readonly _protocol: {
     authPK(user: string, key: ParsedKey, algorithm: string | undefined, sign?: Sign): void
   }
 }
 
-/** Hashes of the algorithms that an RSA key can sign by (RFC 8332); others have one alone. */
+/** The hashes of the RSA signature algorithms (RFC 8332). Other key types have no choice of hash. */
 const HASHES: Readonly<Record<string, string>> = {
   'rsa-sha2-256': 'sha256',
   'rsa-sha2-512': 'sha512',
   'ssh-rsa': 'sha1',
 }
 
-/** ssh2's callback that picks the next method: the key, and nothing before or after it. */
-export const keyAlone = (user: string, { key }: UsableKey): AuthHandlerMiddleware => {
+/** Returns an ssh2 login handler that offers this key and nothing else. */
+export const offerOnlyKey = (user: string, { key }: UsableKey): AuthHandlerMiddleware => {
   const methods: object[] = [{ type: 'publickey', username: user, key }]
   return (() => methods.shift() ?? false) as unknown as AuthHandlerMiddleware
 }
 
 /**
- * Has `client` show the key with its signature, as RFC 4252 (7) allows: asking first is for keys whose signature costs somebody a touch or
- * a passphrase, and this one lies in memory.
+ * Makes `client` offer the key together with its signature (RFC 4252, 7). Asking first only helps keys whose
+ * signature needs a touch or a passphrase, and this one is in memory.
  */
 export const signAtOnce = (client: Client, { key }: UsableKey): void => {
-  const protocol = (client as unknown as KeyInside)._protocol
+  const protocol = (client as unknown as LoginInternals)._protocol
   const show = protocol.authPK.bind(protocol)
   protocol.authPK = (user, shown, algorithm, sign) =>
     show(user, shown, algorithm, sign ?? ((data, signed) => signed(key.sign(data, HASHES[algorithm ?? '']))))
 }
 
-/** Sessions that were opened ahead: a command that finds one saves the round trip of opening its own. */
+/** A pool of sessions that were opened in advance. */
 export interface Spares {
-  /** One that is open or about to be, which gives undefined where it comes to nothing; undefined at once where there is none. */
+  /**
+   * Takes a session from the pool, if it has one. Resolves with undefined if that one failed or was closed.
+   */
   take(): Promise<ClientChannel | undefined> | undefined
-  /** Opens what is missing to `count`; nobody waits for it, and one that fails is no error. */
+  /** Opens sessions in the background until the pool has `count`. Failures are ignored. */
   fill(count: number): void
 }
 
-/** From each time on that the server refuses one (MaxSessions of sshd), one fewer is kept. */
-export const spares = (open: () => Promise<ClientChannel>): Spares => {
-  let most = Infinity
+/** Creates a pool of spare sessions. It shrinks each time the server refuses one (sshd's MaxSessions). */
+export const sparePool = (open: () => Promise<ClientChannel>): Spares => {
+  let limit = Infinity
   let waiting: Promise<ClientChannel | undefined>[] = []
-  const one = (): Promise<ClientChannel | undefined> => {
+  const openSpare = (): Promise<ClientChannel | undefined> => {
     const opening = open().catch(() => {
       waiting = waiting.filter((other) => other !== opening)
-      most = waiting.length
+      limit = waiting.length
       return undefined
     })
     return opening
   }
   return {
-    // An idle one may have been closed by the server meanwhile (ChannelTimeout of sshd).
+    // The server may have closed an idle session (sshd's ChannelTimeout).
     take: () => waiting.shift()?.then((channel) => (channel && isOpen(channel) ? channel : undefined)),
     fill: (count) => {
-      while (waiting.length < Math.min(count, most)) waiting.push(one())
+      while (waiting.length < Math.min(count, limit)) waiting.push(openSpare())
     },
   }
 }
 
-/** How a started command ended: with an exit code, or without one (killed, or cut off). */
+/** The end of a command. It has no exit code if it was killed or cut off. */
 export interface Ending {
   readonly code: number | undefined
-  /** `SIGKILL`, ... where a signal ended it. */
+  /** The signal that ended it, such as `SIGKILL`. */
   readonly signal: string | undefined
 }
 
-/** The channel of a command that was started, and how the command ended as far as the server has said. */
+/** The channel of a started command, and its end as far as the server has reported it. */
 export interface StartedCommand {
   readonly channel: ClientChannel
   ending(): Ending
 }
 
-/** Sessions opened ahead, as long as there are no more than so many in all: sshd takes 10 (MaxSessions), and a dying one may still count. */
+/** The limits for spare sessions and for all. sshd allows 10 (MaxSessions), and may count a closing one. */
 const SPARES = 2
 const MAX_OPEN = 9
 
 /**
- * Runs command lines on a connection, each in a session of its own: one that was opened ahead where there is one, which costs a round
- * trip less. Rejects with ssh2's error, or one that says the connection is lost; `lost`: why it is.
+ * Returns a function that starts each command line in its own session, a spare one if possible. It rejects
+ * with ssh2's error, or with the reason from `lost` if the connection is gone.
  */
 export const commandStarter = (client: Client, lost: () => string | undefined) => {
-  const ahead = spares(() => openSessionChannel(client))
+  const pool = sparePool(() => openSessionChannel(client))
   let running = 0
   const startIn = async (channel: ClientChannel, line: string): Promise<StartedCommand> => {
     try {
       return await new Promise<StartedCommand>((resolve, reject) =>
-        execIn(client, channel, line, (error) => (error ? reject(error) : resolve(startedOn(channel)))),
+        execIn(client, channel, line, (error) => (error ? reject(error) : resolve(recordExit(channel)))),
       )
     } catch (error) {
       // A closed session may be the first sign of a lost connection.
@@ -174,10 +186,10 @@ export const commandStarter = (client: Client, lost: () => string | undefined) =
     }
   }
   const start = async (line: string): Promise<StartedCommand> => {
-    const taken = ahead.take()
+    const taken = pool.take()
     const own = taken ? undefined : openSessionChannel(client)
-    // After our own, beside which the server may have no room.
-    ahead.fill(Math.min(SPARES, MAX_OPEN - running))
+    // Spares are requested after our own session, because the server may allow only one.
+    pool.fill(Math.min(SPARES, MAX_OPEN - running))
     const spare = await taken
     if (spare) return startIn(spare, line)
     return startIn(await (own ?? openSessionChannel(client)), line)
@@ -198,16 +210,16 @@ export const commandStarter = (client: Client, lost: () => string | undefined) =
 }
 
 /**
- * Listens for the exit status from the first moment: a quick command's status comes in one packet with the word that it was
- * started, before anyone who awaits that word runs on.
+ * Records a command's exit status from the start. A quick command's status arrives together with the
+ * confirmation of its start, before code that awaits the confirmation can run.
  */
-const startedOn = (channel: ClientChannel): StartedCommand => {
+const recordExit = (channel: ClientChannel): StartedCommand => {
   let ending: Ending = { code: undefined, signal: undefined }
   channel.on('exit', (code: number | null, signal?: string) => {
     ending = { code: code ?? undefined, signal }
   })
-  // Node destroys a stream by itself once both its ways have ended, and ssh2 then closes the channel: a server that has not
-  // yet sent the exit status never sends it. The server closes; we do only when we give up.
+  // Node destroys a stream once both directions have ended, and ssh2 then closes the channel. The server
+  // would then never send the exit status. So we close a channel only when we give up.
   channel.destroy = () => channel
   return { channel, ending: () => ending }
 }

@@ -14,29 +14,32 @@ import { checkPrivateKey } from './private-key.js'
 import { TroubleError } from './trouble.js'
 import { readCertificate } from './wire.js'
 
-/** The bastions of a run, connected once and shared by all hosts. */
+/** The jump hosts of a run, connected once and shared by all hosts. */
 export interface JumpChain {
-  /** Reaches a host from the last bastion; from the runner where there is none. */
+  /** Reaches a host from the last jump host, or from the runner if there is none. */
   readonly dial: Dial
-  /** "through ops@bastion:22"; empty where there is none. */
+  /** The route for messages: "through ops@bastion:22". Empty without jump hosts. */
   readonly words: string
   close(): Promise<void>
 }
 
-/** Connects the bastions one through the other, in order, the first one by `how.dial`; throws Failure naming the one that failed. */
+/**
+ * Connects to each jump host through the one before it. Only the first uses `request.dial`, and so a proxy
+ * command. Throws Failure that names the one that failed.
+ */
 export const openJumpChain = async (
   jumps: readonly SshTarget[],
-  how: Omit<ConnectRequest, 'target'>,
+  request: Omit<ConnectRequest, 'target'>,
 ): Promise<JumpChain> => {
   const open: Connection[] = []
-  // The last one first: each lives inside the one before it.
+  // The last one is closed first, because each runs inside the one before it.
   const close = async (): Promise<void> => {
     for (const connection of [...open].reverse()) await connection.close()
   }
-  let { dial } = how
+  let { dial } = request
   for (const [index, target] of jumps.entries()) {
     try {
-      const connection = await connect({ ...how, target, dial })
+      const connection = await connect({ ...request, target, dial })
       open.push(connection)
       dial = dialThrough(connection, formatTarget(target))
     } catch (error) {
@@ -49,6 +52,7 @@ export const openJumpChain = async (
   return { dial, words, close }
 }
 
+/** Returns a Dial that connects from the jump host named `hop`. */
 const dialThrough =
   (connection: Connection, hop: string): Dial =>
   async ({ host, port }, timeoutMs) => {
@@ -60,82 +64,87 @@ const dialThrough =
     }
   }
 
-/** More is no message of sudo's. */
-const MAX_SAID = 4096
+/** No message of sudo is longer than this. */
+const MAX_SUDO_OUTPUT = 4096
 
-/** Why sudo does not make us root, its own words sorted, and what to do; whatever it says, in whatever language, the sudoers line is the usual answer. */
-export const sudoWords = (output: string, user: string): { why: string; next: string } => {
-  const said = output.slice(0, MAX_SAID)
-  const quoted = visibleLine(wordsOf(said)) || 'no message'
+/**
+ * Returns the reason and the advice for a failed sudo, from its output. For output that is not recognised,
+ * such as another language, the advice is the usual sudoers line.
+ */
+export const explainSudo = (output: string, user: string): { why: string; next: string } => {
+  const text = output.slice(0, MAX_SUDO_OUTPUT)
+  const quoted = visibleLine(sudoLines(text)) || 'no message'
   const line = `put "${user} ALL=(root) NOPASSWD: ALL" in /etc/sudoers.d/${user.replace(/[^\w-]/g, '_')} there`
-  if (/sudo:? (command )?not found|no such file/i.test(said) || isNotFound(said)) {
+  if (/sudo:? (command )?not found|no such file/i.test(text) || isNotFound(text)) {
     return {
       why: `sudo is not installed there (${quoted})`,
       next: `install sudo and ${line}, or log in as root`,
     }
   }
-  if (/must have a tty|askpass|terminal is required/i.test(said) && !/password/i.test(said)) {
+  if (/must have a tty|askpass|terminal is required/i.test(text) && !/password/i.test(text)) {
     return {
       why: `sudo requires a terminal (${quoted})`,
       next: `add "Defaults:${user} !requiretty" to sudoers there`,
     }
   }
-  if (/password/i.test(said)) return { why: `sudo asks for a password (${quoted})`, next: line }
-  if (/not in the sudoers|not allowed|may not run/i.test(said)) {
+  if (/password/i.test(text)) return { why: `sudo asks for a password (${quoted})`, next: line }
+  if (/not in the sudoers|not allowed|may not run/i.test(text)) {
     return { why: `sudo does not allow it (${quoted})`, next: line }
   }
   return { why: `sudo failed (${quoted})`, next: `${line}, or log in as root` }
 }
 
-/** "command not found: sudo", in the words of zsh. */
-const isNotFound = (said: string): boolean =>
-  said
+/** Checks for zsh's wording, "command not found: sudo". */
+const isNotFound = (output: string): boolean =>
+  output
     .toLowerCase()
     .split('\n')
     .some((line) => line.includes('not found') && line.lastIndexOf('sudo') > line.indexOf('not found'))
 
-/** What sudo said, without what the login printed beside it, where the two can be told apart. */
-const wordsOf = (said: string): string => {
-  const lines = said.split('\n')
+/** Returns the lines that mention sudo, without the login's own output. Returns all lines if none does. */
+const sudoLines = (output: string): string => {
+  const lines = output.split('\n')
   const own = lines.filter((line) => /\bsudo(ers)?\b/.test(line))
   return (own.length > 0 ? own : lines).join('\n')
 }
 
-/** Longer than the ten seconds that cloud images let their refusal stand. */
+/** Cloud images wait ten seconds after refusing a login, so this limit is longer. */
 const PROOF_MS = 15_000
 
 const LABEL = 'check whether the login runs commands'
 
 /**
- * Proves, before anything else is done with it, that a login runs our commands, as root: by one command whose answer only a shell
- * can give. Throws Failure that quotes what the host said instead.
+ * Checks that a login runs our commands as root, before it is used. Throws Failure that quotes what the host
+ * printed instead.
  */
 export const proveLogin = async (context: ExecContext, user: string): Promise<void> => {
-  const outcome = await ask(context)
+  const outcome = await askUserId(context)
   if (outcome.kind === 'answer') {
     if (outcome.result.stdout.trim() === '0') return
-    throw notRoot(context, user, outcome.result.stdout)
+    throw notRootFailure(context, user, outcome.result.stdout)
   }
-  if (!context.sudo) throw noCommands(context, user, outcome)
-  // Is it the login or sudo that fails? Without sudo the login shows what it is worth.
-  const plain = await ask({ ...context, sudo: false })
-  if (plain.kind === 'none') throw noCommands(context, user, plain)
+  if (!context.sudo) throw noCommandsFailure(context, user, outcome)
+  // A second try without sudo shows whether sudo or the login is at fault.
+  const plain = await askUserId({ ...context, sudo: false })
+  if (plain.kind === 'none') throw noCommandsFailure(context, user, plain)
   throw new Failure({
     what: `${user} cannot become root with sudo`,
     where: context.where,
-    ...sudoWords(outcome.said, user),
+    ...explainSudo(outcome.said, user),
   })
 }
 
-const ask = (context: ExecContext): Promise<Exchange> =>
+/** Runs `id -u` on the host. */
+const askUserId = (context: ExecContext): Promise<Exchange> =>
   exchange(context, { label: LABEL, script: 'id -u', timeoutMs: PROOF_MS })
 
-const notRoot = (context: ExecContext, user: string, id: string): Failure =>
+/** Returns the failure for a login whose commands run with a user ID other than 0. */
+const notRootFailure = (context: ExecContext, user: string, id: string): Failure =>
   context.sudo
     ? new Failure({
         what: `${user} cannot become root with sudo`,
         where: context.where,
-        ...sudoWords(id, user),
+        ...explainSudo(id, user),
       })
     : new Failure({
         what: `${user} is not root`,
@@ -144,7 +153,8 @@ const notRoot = (context: ExecContext, user: string, id: string): Failure =>
         next: 'log in as a user that has sudo, or as the real root',
       })
 
-const noCommands = (
+/** Returns the failure for a login that succeeds but runs no commands. */
+const noCommandsFailure = (
   context: ExecContext,
   user: string,
   { why, said }: Extract<Exchange, { kind: 'none' }>,
@@ -154,12 +164,14 @@ const noCommands = (
     what: 'the login works, but runs no commands',
     where: context.where,
     why: quoted === '' ? `${why}, and the host said nothing` : `${why}; the host said: ${quoted}`,
-    next: nextOf(said, user),
+    next: noCommandsAdvice(said, user),
   })
 }
 
-/** What to do, by the words of the programs that refuse: cloud-init, login's nologin, PAM, sshd, a shell. */
-const nextOf = (said: string, user: string): string => {
+/**
+ * Returns the advice for a login that runs no commands, from the output of cloud-init, nologin, PAM or sshd.
+ */
+const noCommandsAdvice = (said: string, user: string): string => {
   const other = /please login as the user "?([\w.-]+)"? rather than/i.exec(said)?.[1]
   if (other !== undefined) {
     return (
@@ -185,10 +197,10 @@ const nextOf = (said: string, user: string): string => {
   )
 }
 
-/** How all sessions of a run are opened. */
+/** The settings that all sessions of a run share. */
 export type SessionRequest = Omit<ConnectRequest, 'target' | 'dial'> & { readonly jumps: JumpChain }
 
-/** Opens the session of one member; throws Failure. */
+/** Connects to one member's host through the jump hosts, and tests the login. Throws Failure. */
 export const openSessionOver = async (
   member: string,
   target: SshTarget,
@@ -218,14 +230,14 @@ export const openSessionOver = async (
 }
 
 const CONNECT_MS = 15_000
-/** The tools of clouds take seconds to start, and one for each host starts at once. */
+/** Cloud tools take seconds to start, and one starts for each host at the same time. */
 const CONNECT_BY_COMMAND_MS = 60_000
 
 export interface SshAuth {
-  /** Text of the key file; empty or absent: the agent is asked. */
+  /** The text of the key file. Without it, the agent is used. */
   readonly privateKey?: string | undefined
   readonly passphrase?: string | undefined
-  /** Text of a user certificate for that key, or for one in the agent; empty or absent: none but those in the agent. */
+  /** A user certificate for that key or for one in the agent. Without it, only the agent's are used. */
   readonly certificate?: string | undefined
   /** Usually the value of SSH_AUTH_SOCK. */
   readonly agentSocket?: string | undefined
@@ -236,12 +248,12 @@ export interface OpenOptions {
   /** known_hosts text. */
   readonly knownHosts: string
   readonly hostKeyChecking: HostKeyChecking
-  /** Bastions in the order they are passed. */
+  /** The jump hosts, in order from the runner. */
   readonly jumps: readonly SshTarget[]
-  /** The command that the first connection from the runner goes by: to the first bastion, else to each host; absent: none. */
+  /** The proxy command that reaches the first jump host, or each host if there is no jump host. */
   readonly proxy?: Proxy | undefined
   readonly onAcceptedKey?: OnAcceptedKey | undefined
-  /** For each connection: TCP, handshake and login together; 15 s where not given, a minute by a command. */
+  /** The limit for TCP, handshake and login together. The default is 15 s, or 60 s with a proxy command. */
   readonly connectTimeoutMs?: number | undefined
   /** ssh2's protocol log; holds no secrets and a lot of noise. */
   readonly debug?: ((line: string) => void) | undefined
@@ -250,20 +262,20 @@ export interface OpenOptions {
 /** Sessions to the hosts that could be reached, in the order of the members, and why others could not be. */
 export interface Opened {
   readonly sessions: HostSession[]
-  /** One a host that could not be reached; a Failure each, unless something unexpected went wrong. */
+  /** One error for each unreachable host: a Failure, unless something unexpected went wrong. */
   readonly failures: readonly unknown[]
 }
 
 /**
- * A session for each member that can be reached, all opened at once. Bastions are left when the last session is closed.
- * Throws Failure where a bastion or the own key is the problem.
+ * Opens sessions to all members at once, and returns them with the failures. The jump hosts are disconnected
+ * when the last session is closed. Throws Failure if a jump host or the private key is unusable.
  */
 export const openReachable = async (
   members: readonly Pick<Member, 'name' | 'ssh'>[],
   options: OpenOptions,
 ): Promise<Opened> => {
   const how = {
-    credentials: credentialsOf(options.auth),
+    credentials: parseCredentials(options.auth),
     hostKeys: hostKeyPolicy(options.knownHosts, options.hostKeyChecking, options.onAcceptedKey),
     timeoutMs: options.connectTimeoutMs ?? (options.proxy ? CONNECT_BY_COMMAND_MS : CONNECT_MS),
     debug: options.debug,
@@ -278,12 +290,12 @@ export const openReachable = async (
     outcome.status === 'rejected' ? [outcome.reason as unknown] : [],
   )
   if (sessions.length === 0) await jumps.close()
-  return { sessions: closingTogether(sessions, () => jumps.close()), failures }
+  return { sessions: withSharedCleanup(sessions, () => jumps.close()), failures }
 }
 
 /**
- * One session for each member, in their order. Where any fails, the others are closed again and one Failure names every host
- * that could not be reached.
+ * Opens a session for each member, in their order. If any fails, closes the others and throws one Failure
+ * that names every unreachable host.
  */
 export const openAll = async (
   members: readonly Pick<Member, 'name' | 'ssh'>[],
@@ -295,7 +307,7 @@ export const openAll = async (
   throw oneFailure(failures, members.length)
 }
 
-/** The session of one member; throws Failure. */
+/** Opens the session of a single member, with its own jump hosts. Throws Failure. */
 export const openSession = async (
   options: OpenOptions & { readonly member: string; readonly target: SshTarget },
 ): Promise<HostSession> => {
@@ -304,7 +316,8 @@ export const openSession = async (
   return session
 }
 
-const credentialsOf = ({
+/** Parses the private key and the certificate. Throws Failure if the key is unusable. */
+const parseCredentials = ({
   privateKey = '',
   passphrase,
   certificate: text = '',
@@ -317,7 +330,7 @@ const credentialsOf = ({
   throw new Failure({ what: 'cannot use ssh-private-key', why: check.problem, next: check.next })
 }
 
-/** The failures of several hosts as one. */
+/** Combines the failures of several hosts into one. */
 export const oneFailure = (failures: readonly unknown[], hosts: number): unknown => {
   if (failures.length === 1) return failures[0]
   return new Failure({
@@ -327,13 +340,14 @@ export const oneFailure = (failures: readonly unknown[], hosts: number): unknown
   })
 }
 
-const closingTogether = (sessions: readonly HostSession[], last: () => Promise<void>): HostSession[] => {
+/** Wraps sessions so that `cleanUp` runs once all of them are closed. */
+const withSharedCleanup = (sessions: readonly HostSession[], cleanUp: () => Promise<void>): HostSession[] => {
   const open = new Set<HostSession>(sessions)
   return sessions.map((session) => ({
     ...session,
     close: async () => {
       await session.close()
-      if (open.delete(session) && open.size === 0) await last()
+      if (open.delete(session) && open.size === 0) await cleanUp()
     },
   }))
 }

@@ -1,8 +1,8 @@
 declare module 'ssh2/lib/protocol/utils.js' {
   const utils: {
-    /** From the form in which OpenSSL has it to that of SSH; as it is where that is the same. */
+    /** Converts a signature from OpenSSL's format to SSH's, if they differ. */
     convertSignature(signature: Buffer, keyType: string): Buffer | false | undefined
-    /** Waits with it while keys are exchanged. */
+    /** Sends a packet, or queues it during a key exchange. */
     sendPacket(protocol: object, packet: Buffer): boolean
   }
   export default utils

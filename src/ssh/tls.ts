@@ -3,28 +3,28 @@ import { isIP } from 'node:net'
 import { checkServerIdentity, connect, createSecureContext, type SecureContext } from 'node:tls'
 import type { HostSession } from './port.js'
 
-/** Opening, handshake and answer each. */
-const PATIENCE_MS = 5000
+/** The time limit for opening a connection, and again for the exchange on it. */
+const TIMEOUT_MS = 5000
 
-/** Who asks, and whom it trusts; PEM texts. */
+/** A TLS client's certificate, key and trusted CAs, as PEM. */
 export interface AsWhom {
   readonly cert: string
   readonly key: string
-  /** The server has to be one of its, under the address that was asked; absent: whoever answers. */
+  /** The CA that must have certified the server for its address. Without it, any server is accepted. */
   readonly ca?: string
 }
 
 /**
- * The status of a GET of `path` at `address:port`, over a new TLS connection made by the host of `session`: the remote address is
- * that host's. An answer shows that the server takes the certificate, as with TLS 1.3 a refusal comes only after the handshake.
- * Rejects with OpenFailure, or node:tls's error with what the server or the certificate was refused for.
+ * Returns the status of a GET request over a new TLS connection from the host of `session`. Only a response
+ * proves that the server accepts the client's certificate, because TLS 1.3 rejects it after the handshake.
+ * Rejects with OpenFailure or node:tls's error.
  */
 export const httpsStatus = async (
   session: Pick<HostSession, 'openTcp'>,
   { address, port, path }: { readonly address: string; readonly port: number; readonly path: string },
   { cert, key, ca }: AsWhom,
 ): Promise<number> => {
-  const stream = await session.openTcp(address, port, PATIENCE_MS)
+  const stream = await session.openTcp(address, port, TIMEOUT_MS)
   const socket = connect({
     socket: stream,
     cert,
@@ -39,8 +39,8 @@ export const httpsStatus = async (
   try {
     return await new Promise<number>((resolve, reject) => {
       const timer = setTimeout(
-        () => reject(new Error(`no answer at ${address}:${port} within ${PATIENCE_MS / 1000} s`)),
-        PATIENCE_MS,
+        () => reject(new Error(`no answer at ${address}:${port} within ${TIMEOUT_MS / 1000} s`)),
+        TIMEOUT_MS,
       )
       socket.once('close', () => {
         clearTimeout(timer)
@@ -61,35 +61,36 @@ export const httpsStatus = async (
   }
 }
 
-/** What a TLS connection is made with; PEM texts. */
-interface Papers {
+/** The PEM texts for a TLS context. */
+interface TlsMaterial {
   readonly ca: string | string[]
   readonly cert?: string
   readonly key?: string
 }
 
-const read = new WeakMap<Papers, SecureContext>()
+const contexts = new WeakMap<TlsMaterial, SecureContext>()
 
-/** Authorities, certificate and key as OpenSSL has them. To read them takes longer than the rest of a handshake: once for all connections with the same object. */
-export const tlsContextOf = (papers: Papers): SecureContext => {
-  const known = read.get(papers)
+/** Returns a TLS context, cached for each object: parsing the texts takes longer than a handshake. */
+export const cachedTlsContext = (material: TlsMaterial): SecureContext => {
+  const known = contexts.get(material)
   if (known) return known
-  const { ca, cert, key } = papers
+  const { ca, cert, key } = material
   const context = createSecureContext({ ca, cert, key })
-  read.set(papers, context)
+  contexts.set(material, context)
   return context
 }
 
 const OPEN_MS = 5000
-const NOBODY = { ca: [] }
+const NO_TRUST = { ca: [] }
 
-/** The server broke the handshake off for a fault of its own (TLS alert 80): Go's does where key and certificate are no pair. */
+/** Checks for the TLS alert "internal error" (80). Go sends it if its key does not match its certificate. */
 export const isServersFault = (error: unknown): boolean =>
   error instanceof Error && /alert internal error|SSL alert number 80/.test(error.message)
 
 /**
- * Serial number (lower-case hex, no leading zeros) of the certificate that is served at `address:port`, seen from the host of
- * `session`. Nothing is trusted or sent: the handshake alone shows it. Rejects with OpenFailure or node:tls's error.
+ * Returns the serial number of the certificate that `address:port` serves to the host of `session`, in
+ * lower-case hex without leading zeros. Verifies nothing and sends no request. Rejects with OpenFailure or
+ * node:tls's error.
  */
 export const servedSerial = async (
   session: Pick<HostSession, 'openTcp'>,
@@ -102,21 +103,21 @@ export const servedSerial = async (
       () => reject(new Error(`no TLS handshake at ${address}:${port} within ${OPEN_MS} ms`)),
       OPEN_MS,
     )
-    const seen = (): string => socket.getPeerX509Certificate()?.serialNumber ?? ''
+    const peerSerial = (): string => socket.getPeerX509Certificate()?.serialNumber ?? ''
     const done = (serial: string): void => resolve(serial.toLowerCase().replace(/^0+/, ''))
-    // What is served is compared with what was sent there; whether to trust it is not the question, and reading the
-    // authorities that Node knows would take longer than all the rest.
+    // The serial is only compared, so no CA is needed. Loading Node's own CAs would take longer than the
+    // rest.
     const socket = connect(
-      { socket: stream, rejectUnauthorized: false, secureContext: tlsContextOf(NOBODY) },
+      { socket: stream, rejectUnauthorized: false, secureContext: cachedTlsContext(NO_TRUST) },
       () => {
-        done(seen())
+        done(peerSerial())
         socket.destroy()
       },
     )
-    // Before TLS 1.3 a server that asks for a certificate of ours breaks off, having shown its own.
+    // Before TLS 1.3, a server that requires a client certificate aborts after showing its own.
     socket.on('error', (error) => {
-      // Once: asked again, it has forgotten.
-      const serial = seen()
+      // The socket returns the peer's certificate only once.
+      const serial = peerSerial()
       if (serial === '') reject(error)
       else done(serial)
     })
@@ -124,23 +125,21 @@ export const servedSerial = async (
   }).finally(() => stream.destroy()) as Promise<string>
 }
 
-/** Opening and handshake each. */
-
 /**
- * Resolves where the server at `address:port` shows, to the host of `session`, a certificate of `ca` (PEM) for that address. No
- * certificate of ours is offered, as whom the server takes is not the question: its refusal, which comes within the handshake before
- * TLS 1.3, is none of its own certificate. Rejects with OpenFailure or node:tls's error.
+ * Verifies that `address:port` serves the host of `session` a certificate from `ca` for that address. No
+ * client certificate is offered, and the server's alert about that, before TLS 1.3, is ignored. Rejects with
+ * OpenFailure or node:tls's error.
  */
 export const trustServer = async (
   session: Pick<HostSession, 'openTcp'>,
   { address, port }: { readonly address: string; readonly port: number },
   ca: string,
 ): Promise<void> => {
-  const stream = await session.openTcp(address, port, PATIENCE_MS)
+  const stream = await session.openTcp(address, port, TIMEOUT_MS)
   return new Promise<void>((resolve, reject) => {
     const timer = setTimeout(
-      () => reject(new Error(`no TLS handshake at ${address}:${port} within ${PATIENCE_MS} ms`)),
-      PATIENCE_MS,
+      () => reject(new Error(`no TLS handshake at ${address}:${port} within ${TIMEOUT_MS} ms`)),
+      TIMEOUT_MS,
     )
     const options = {
       socket: stream,
@@ -166,5 +165,5 @@ export const trustServer = async (
   }).finally(() => stream.destroy())
 }
 
-/** The server has said why it broke off. */
+/** Checks whether an error is a TLS alert from the server. */
 const isAlert = (error: Error): boolean => /SSL alert number \d+|tlsv1\d? alert/.test(error.message)

@@ -2,24 +2,24 @@ import { Failure } from '../failure.js'
 import { formatDuration } from '../time/format.js'
 import type { HostSession, Command, CommandResult } from './port.js'
 
-/** How long what is under way on a host may still take when the run is cancelled, milliseconds. */
+/** The time that a running command still gets when the run is cancelled. */
 const GRACE_MS = 2000
 
 /**
- * The session for work that stops when `signal` is aborted: nothing new is started then (rejects with the signal's reason), and
- * what runs has `graceMs` to end by itself before its outcome is given up as unknown (Failure). Closing works as ever.
+ * Wraps a session so that it stops when `signal` is aborted. New work then rejects with the signal's reason.
+ * Running work gets `graceMs` to end, and then fails with an unknown outcome. Closing still works.
  */
 export const cancellable = (
   session: HostSession,
   signal: AbortSignal,
   graceMs: number = GRACE_MS,
 ): HostSession => {
-  const stoppable = <T>(label: string, start: () => Promise<T>): Promise<T> =>
+  const untilCancelled = <T>(label: string, start: () => Promise<T>): Promise<T> =>
     new Promise((resolve, reject) => {
       if (signal.aborted) return reject(signal.reason as Error)
       let timer: NodeJS.Timeout | undefined
       const abort = (): void => {
-        timer = setTimeout(() => reject(givenUp(session, label)), graceMs)
+        timer = setTimeout(() => reject(cancelledFailure(session, label)), graceMs)
       }
       signal.addEventListener('abort', abort, { once: true })
       start()
@@ -31,14 +31,15 @@ export const cancellable = (
     })
   return {
     ...session,
-    run: (command) => stoppable(command.label, () => session.run(command)),
-    hold: (command) => stoppable(command.label, () => session.hold(command)),
+    run: (command) => untilCancelled(command.label, () => session.run(command)),
+    hold: (command) => untilCancelled(command.label, () => session.hold(command)),
     openTcp: (address, port, timeoutMs) =>
-      stoppable(`connect to ${address}:${port}`, () => session.openTcp(address, port, timeoutMs)),
+      untilCancelled(`connect to ${address}:${port}`, () => session.openTcp(address, port, timeoutMs)),
   }
 }
 
-const givenUp = ({ member, target }: HostSession, label: string): Failure =>
+/** Returns the failure for a command that was given up because the run was cancelled. */
+const cancelledFailure = ({ member, target }: HostSession, label: string): Failure =>
   new Failure({
     what: `could not ${label}`,
     where: `${member} (${target})`,
@@ -46,16 +47,16 @@ const givenUp = ({ member, target }: HostSession, label: string): Failure =>
     state: 'it is not known whether it took effect',
   })
 
-/** What of one command's output is worth reading. */
+/** The limits for one command's output in a transcript. */
 const MAX_LINES = 30
 const MAX_LINE_LENGTH = 300
 
 /**
- * The same session, whose every command is told: what it is for, with which arguments, how it ended and what it printed. Never
- * what it was given on stdin, which may be secret, nor output that is the data of users.
+ * Wraps a session so that each command is logged with its label, arguments, exit status and output. Never
+ * logs stdin, which may be secret, or output that is user data.
  */
-export const transcribed = (session: HostSession, tell: (line: string) => void): HostSession => {
-  const say = (line: string): void => tell(`${session.member}: ${printable(line)}`)
+export const transcribed = (session: HostSession, log: (line: string) => void): HostSession => {
+  const say = (line: string): void => log(`${session.member}: ${stripControls(line)}`)
   return {
     ...session,
     run: async (command) => {
@@ -63,21 +64,21 @@ export const transcribed = (session: HostSession, tell: (line: string) => void):
       const took = (): string => formatDuration(performance.now() - began)
       try {
         const result = await session.run(command)
-        say(`${titleOf(command)}: exit ${result.code} after ${took()}`)
-        outputOf(command, result).forEach(say)
+        say(`${describeCommand(command)}: exit ${result.code} after ${took()}`)
+        outputLines(command, result).forEach(say)
         return result
       } catch (error) {
         say(
-          `${titleOf(command)}: ${error instanceof Error ? error.message : String(error)} (after ${took()})`,
+          `${describeCommand(command)}: ${error instanceof Error ? error.message : String(error)} (after ${took()})`,
         )
         throw error
       }
     },
     hold: async (command) => {
       const held = await session.hold(command)
-      say(`${titleOf(command)}: held`)
+      say(`${describeCommand(command)}: held`)
       void held.ended.then(
-        () => say(`${titleOf(command)}: over`),
+        () => say(`${describeCommand(command)}: over`),
         () => {},
       )
       return held
@@ -85,32 +86,37 @@ export const transcribed = (session: HostSession, tell: (line: string) => void):
   }
 }
 
-const titleOf = ({ label, args = [], stdin }: Command): string =>
+/** Describes a command for the transcript: its label, its arguments, and whether it has stdin. */
+const describeCommand = ({ label, args = [], stdin }: Command): string =>
   [
     label,
-    ...(args.length > 0 ? [`with ${args.map(quoted).join(' ')}`] : []),
+    ...(args.length > 0 ? [`with ${args.map(formatArgument).join(' ')}`] : []),
     ...(stdin ? ['and stdin'] : []),
   ].join(' ')
 
-const quoted = (text: string): string =>
-  /^[\w./:=@%+,-]+$/.test(text) ? shortened(text) : `'${shortened(text)}'`
+/** Shortens an argument, and quotes it for display if necessary. The result is not safe for a shell. */
+const formatArgument = (text: string): string =>
+  /^[\w./:=@%+,-]+$/.test(text) ? truncate(text) : `'${truncate(text)}'`
 
-const outputOf = (command: Command, { stdout, stderr }: CommandResult): readonly string[] => [
-  ...(command.userData ? [`  > ${stdout.length} characters that are not shown`] : linesOf(stdout, '  > ')),
-  ...linesOf(stderr, '  ! '),
+/** Returns the transcript lines for a command's stdout and stderr, without user data. */
+const outputLines = (command: Command, { stdout, stderr }: CommandResult): readonly string[] => [
+  ...(command.userData ? [`  > ${stdout.length} characters that are not shown`] : firstLines(stdout, '  > ')),
+  ...firstLines(stderr, '  ! '),
 ]
 
-const linesOf = (text: string, mark: string): readonly string[] => {
+/** Returns the first non-empty lines of a text, each after `mark`, and the number of omitted ones. */
+const firstLines = (text: string, mark: string): readonly string[] => {
   const lines = text.split('\n').filter((line) => line.trim() !== '')
   const left = lines.length - MAX_LINES
   return [
-    ...lines.slice(0, MAX_LINES).map((line) => `${mark}${shortened(line)}`),
+    ...lines.slice(0, MAX_LINES).map((line) => `${mark}${truncate(line)}`),
     ...(left > 0 ? [`${mark}(${left} more lines)`] : []),
   ]
 }
 
-const shortened = (text: string): string =>
+/** Truncates a long line, and appends its full length. */
+const truncate = (text: string): string =>
   text.length <= MAX_LINE_LENGTH ? text : `${text.slice(0, MAX_LINE_LENGTH)}… (${text.length} characters)`
 
-/** Line ends and control characters could end the command that carries the line to the runner. */
-const printable = (line: string): string => line.replace(/\p{Cc}/gu, ' ')
+/** Replaces control characters, which could end the workflow command that carries the line. */
+const stripControls = (line: string): string => line.replace(/\p{Cc}/gu, ' ')

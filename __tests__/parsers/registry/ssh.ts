@@ -10,13 +10,13 @@ import {
   knownKeyTypes,
   parseKnownHosts,
 } from '../../../src/ssh/known-hosts.js'
-import { loginWords } from '../../../src/ssh/login.js'
+import { explainLogin } from '../../../src/ssh/login.js'
 import { checkPrivateKey } from '../../../src/ssh/private-key.js'
-import { sudoWords } from '../../../src/ssh/session.js'
+import { explainSudo } from '../../../src/ssh/session.js'
 import { commandLine, pack, quote, unpack } from '../../../src/ssh/shell.js'
 import {
   describeCertificate,
-  isWhole,
+  isCompleteKey,
   keyTypeOf,
   nameOfKey,
   parseCertificate,
@@ -164,21 +164,21 @@ export const SSH: readonly Parser[] = [
     share: 0.1,
   },
   {
-    name: 'keyTypeOf, isWhole, nameOfKey',
+    name: 'keyTypeOf, isCompleteKey, nameOfKey',
     files: ['ssh/wire.ts'],
     read: (text) => {
       const blob = Buffer.from(text, 'latin1')
-      return [keyTypeOf(blob), isWhole(blob), nameOfKey(blob)]
+      return [keyTypeOf(blob), isCompleteKey(blob), nameOfKey(blob)]
     },
     samples: [BLOB.toString('latin1')],
     attacks: [['', '\0\0\0\0', '']],
   },
   {
-    name: 'sudoWords, loginWords',
+    name: 'explainSudo, explainLogin',
     files: ['ssh/session.ts', 'ssh/login.ts'],
     read: (text) => [
-      sudoWords(text, 'admin'),
-      ...(['refused', 'closed', 'too-many'] as const).map((ending) => loginWords(ATTEMPT, ending, text)),
+      explainSudo(text, 'admin'),
+      ...(['refused', 'closed', 'too-many'] as const).map((ending) => explainLogin(ATTEMPT, ending, text)),
     ],
     samples: ['sudo: a password is required\n', 'command not found: sudo', 'Your account has expired'],
     attacks: [['', 'not found ', '']],
