@@ -1,5 +1,5 @@
 import { createPrivateKey, randomBytes, sign } from 'node:crypto'
-import { signatureOf } from './authority.js'
+import { signatureScheme } from './authority.js'
 import { keyIdentifierOf, writePem } from './certificate.js'
 import {
   bits,
@@ -29,7 +29,7 @@ const CA_KEY_USAGE = 0b0000_0110
 export const createCa = async (now: Date): Promise<IssuedCertificate> => {
   const { publicKey, privateKeyPem } = await generateKey('rsa-3072')
   const key = createPrivateKey(privateKeyPem())
-  const { digest, algorithm } = signatureOf(key)
+  const { digest, algorithm } = signatureScheme(key)
   const name = encodeName([['CN', 'etcd-ca']])
   const inDays = (days: number) => time(new Date(now.getTime() + days * DAY_MS))
   const extensions = sequence(
