@@ -37,7 +37,11 @@ describe('nameOfAbout', () => {
 describe('the failure of a blocked plan', () => {
   it('is about a member where one is down, and never about the cluster as if that were one', () => {
     const failureOf = (about: About) =>
-      blockedFailure(blocked('no', { findings: [{ about, problem: 'is off', next: 'look', down: true }] }))
+      blockedFailure(
+        blocked('no', {
+          findings: [{ kind: 'member-down', about, problem: 'is off', next: 'look', down: true }],
+        }),
+      )
     expect(failureOf(aboutMembers('m1')).facts.member).toBe('m1')
     expect(failureOf(ABOUT_CLUSTER).facts.member).toBeUndefined()
   })

@@ -103,7 +103,14 @@ export const blockedPlan: BlockedPlan = {
       detail: 'runs 3.5.16, expected 3.6.14',
     },
   ],
-  findings: [{ about: aboutMembers('etcd-192.168.1.2'), problem: 'no systemd', next: 'choose another host' }],
+  findings: [
+    {
+      kind: 'no-systemd',
+      about: aboutMembers('etcd-192.168.1.2'),
+      problem: 'no systemd',
+      next: 'choose another host',
+    },
+  ],
 }
 
 export const outcome = (more: Partial<Outcome> = {}): Outcome => ({

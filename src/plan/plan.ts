@@ -19,7 +19,7 @@ export type About =
 /** A problem that must be fixed before the first change. All findings are reported together. */
 export interface Finding {
   /** The stable kebab-case name of the rule that found it. Tests use it; the report does not have it. */
-  readonly kind?: string
+  readonly kind: string
   readonly about: About
   /** The problem, one clause. */
   readonly problem: string
