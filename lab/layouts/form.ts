@@ -1,0 +1,133 @@
+/** The terms in which a form of cluster is described, and the pieces that several forms share. */
+import { dirname } from 'node:path'
+import type { LabHost } from '../lab.js'
+import type { Authority, Pair } from './authority.js'
+
+/** A file, or a folder where it has neither `text` nor `copyOf`. */
+export interface Entry {
+  readonly path: string
+  readonly mode: string
+  /** As chown takes it; root where left out. */
+  readonly owner?: string
+  readonly text?: string
+  /** A file of the machine. */
+  readonly copyOf?: string
+}
+
+export interface Ports {
+  readonly client: number
+  readonly peer: number
+}
+
+/** All that a form needs to know to describe one host. */
+export interface Site {
+  readonly host: LabHost
+  readonly hosts: readonly LabHost[]
+  readonly version: string
+  readonly ca: Authority
+  /** The machine's folder with the programs, or with the packages for a form that is `packaged`. */
+  readonly stock: string
+}
+
+/** One host of a form. `prepare`, `start` and `stop` are shell text. */
+export interface Installation {
+  /** Runs after files are copied from the machine, and before the others are written. */
+  readonly prepare?: string
+  /** The fingerprint covers all of these, folders with their content. */
+  readonly files: readonly Entry[]
+  /** Further paths for the fingerprint. */
+  readonly alsoOwns?: readonly string[]
+  /** Entries that change by themselves, which the fingerprint leaves out. */
+  readonly state: readonly Entry[]
+  /** Files that are replaced once the cluster is founded; it is then restarted. */
+  readonly afterFounding?: readonly Entry[]
+  readonly enable?: readonly string[]
+  /** Must not wait for a quorum. */
+  readonly start: string
+  readonly stop: string
+}
+
+export interface Form {
+  readonly summary: string
+  /** Absent for containers. */
+  readonly service?: string
+  /** As the host sees it. */
+  readonly dataDir: string
+  readonly ports: Ports
+  /** The ports of a second cluster on the same hosts. */
+  readonly eventsPorts?: Ports
+  readonly packaged?: true
+  install(site: Site): Promise<Installation>
+}
+
+/** Settings of etcd, by the names of their flags. */
+export type Settings = Readonly<Record<string, string | number | boolean>>
+
+export const USUAL_PORTS: Ports = { client: 2379, peer: 2380 }
+
+export const quote = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`
+
+export const file = (
+  path: string,
+  text: string | readonly string[],
+  mode = '644',
+  owner = 'root:root',
+): Entry => ({
+  path,
+  mode,
+  owner,
+  text: typeof text === 'string' ? text : `${text.join('\n')}\n`,
+})
+
+export const folder = (path: string, mode = '700', owner = 'root:root'): Entry => ({ path, mode, owner })
+
+export const programs = ({ stock }: Site, dir: string, names = ['etcd', 'etcdctl', 'etcdutl']): Entry[] =>
+  names.map((name) => ({ path: `${dir}/${name}`, mode: '755', copyOf: `${stock}/${name}` }))
+
+/** Returns STEM.crt and STEM.key. */
+export const pairFiles = (stem: string, pair: Pair, keyMode = '600', owner = 'root:root'): Entry[] => [
+  file(`${stem}.crt`, pair.certificate, '644', owner),
+  file(`${stem}.key`, pair.key, keyMode, owner),
+]
+
+/** Returns the subject alternative names of a member that is reached at its address and on loopback. */
+export const memberNames = ({ address }: LabHost, ...dns: string[]): string[] => [
+  ...dns.map((name) => `DNS:${name}`),
+  `IP:${address}`,
+  'IP:127.0.0.1',
+]
+
+export const url = ({ address }: LabHost, port: number): string => `https://${address}:${port}`
+
+type Naming = (host: LabHost) => string
+
+export const initialCluster = (hosts: readonly LabHost[], name: Naming, ports = USUAL_PORTS): string =>
+  hosts.map((host) => `${name(host)}=${url(host, ports.peer)}`).join(',')
+
+/** Returns a member's name, its URLs and its peers. */
+export const memberSettings = ({ host, hosts }: Site, name: Naming, ports = USUAL_PORTS): Settings => ({
+  name: name(host),
+  'listen-client-urls': `${url(host, ports.client)},https://127.0.0.1:${ports.client}`,
+  'advertise-client-urls': url(host, ports.client),
+  'listen-peer-urls': url(host, ports.peer),
+  'initial-advertise-peer-urls': url(host, ports.peer),
+  'initial-cluster': initialCluster(hosts, name, ports),
+})
+
+export const newCluster = (token: string): Settings => ({
+  'initial-cluster-state': 'new',
+  'initial-cluster-token': token,
+})
+
+/** Returns the TLS settings of one port, for a pair that has the CA's certificate beside it. */
+export const portTls = (prefix: '' | 'peer-', stem: string, cert = '.crt', key = '.key'): Settings => ({
+  [`${prefix}cert-file`]: `${stem}${cert}`,
+  [`${prefix}key-file`]: `${stem}${key}`,
+  [`${prefix}trusted-ca-file`]: `${dirname(stem)}/ca${cert}`,
+  [`${prefix}client-cert-auth`]: true,
+})
+
+export const asVariables = (settings: Settings, quotes = ''): string[] =>
+  Object.entries(settings).map(
+    ([name, value]) => `ETCD_${name.toUpperCase().replaceAll('-', '_')}=${quotes}${value}${quotes}`,
+  )
