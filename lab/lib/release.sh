@@ -70,7 +70,8 @@ release_from_upstream() {
     (cd "$out" && grep "  $archive\$" SHA256SUMS | sha256sum -c -)
 }
 
-release_from_debian() {
+# Downloads etcd-server and etcd-client into WORK/debs.
+release_download_debs() {
   local version=$1 work=$2 suite
   case $version in
     3.4.23) suite=bookworm ;;
@@ -78,7 +79,7 @@ release_from_debian() {
     3.5.30) suite=sid ;;
     *) echo "no Debian suite known to hold etcd $version"; return 1 ;;
   esac
-  mkdir -p "$work/lists" "$work/debs" "$work/files"
+  mkdir -p "$work/lists" "$work/debs"
   echo "deb [signed-by=$(debian_keyring)] $(debian_mirror) $suite main" >"$work/sources.list"
   local apt=(-q -o Dir::Etc::sourcelist="$work/sources.list" -o Dir::Etc::sourceparts=- -o Dir::State::lists="$work/lists"
     -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= -o APT::Sandbox::User=root -o Acquire::Languages=none)
@@ -88,6 +89,13 @@ release_from_debian() {
   for deb in "$work"/debs/*.deb; do
     # A suite moves on; another version under this name would be a lie.
     [[ $(dpkg-deb -f "$deb" Version) == "$version"[-+~]* ]] || { echo "$deb is not $version"; return 1; }
+  done
+}
+
+release_from_debian() {
+  local version=$1 work=$2 deb
+  release_download_debs "$version" "$work" || return 1
+  for deb in "$work"/debs/*.deb; do
     dpkg-deb -x "$deb" "$work/files" || return 1
   done
   release_pack "$version" "$work" "$work/files/usr/bin"

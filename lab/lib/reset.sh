@@ -13,12 +13,19 @@ reset_host() {
   changed=$(host_enter "$1" sh -s - "$kept" <<'TEXT'
 units=$(find /run/systemd/transient /run/systemd/system /etc/systemd/system -maxdepth 1 -type f \
   \( -name '*.service' -o -name '*.timer' -o -name '*.socket' -o -name '*.path' -o -name '*.scope' \) -printf '%f\n' 2>/dev/null)
+# Debian's package has its unit elsewhere, and records that it was enabled in a folder that is not put back.
+if [ -e /usr/lib/systemd/system/etcd.service ]; then
+  units="$units etcd.service"
+  find /var/lib/systemd/deb-systemd-helper-enabled -name 'etcd*' -delete
+fi
 if [ -n "$units" ]; then
   # Killed first: an orderly stop of an etcd without quorum takes its time, and Restart= is ended by the stop after it.
   systemctl kill --kill-who=all -s KILL $units 2>/dev/null
   systemctl stop $units 2>/dev/null
   echo "$units"
 fi
+# The slices of a static pod have no files, and outlive it.
+[ ! -d /var/lib/containerd ] || systemctl stop kubepods.slice 2>/dev/null
 # Sessions and what they left running; sshd itself stays.
 eval "$(systemctl show -p ControlGroup -p MainPID ssh.service)"
 for file in /sys/fs/cgroup/systemd$ControlGroup/cgroup.procs /sys/fs/cgroup/unified$ControlGroup/cgroup.procs /sys/fs/cgroup$ControlGroup/cgroup.procs; do
