@@ -1,5 +1,6 @@
 import { titleOf } from '../plan/blocked.js'
-import { type FileChange, nameOfAbout, type BlockedPlan, type ShownPlan, planKind } from '../plan/plan.js'
+import { planKind } from '../plan/plan-kind.js'
+import { type FileChange, nameOfAbout, type BlockedPlan, type ShownPlan } from '../plan/plan.js'
 import { membersIn, type Stage, type StageKind, type StageOf, type InTurn } from '../plan/stage.js'
 import { STAGES } from '../plan/stages/planners.js'
 import type { Mark } from '../plan/stages/record.js'

@@ -24,7 +24,10 @@ export interface StageRecord<K extends StageKind> {
   readonly closes?: true
   /** The part of the stage that counts for the plan's digest. By default, its kind and its items do. */
   readonly digest?: 'kind' | 'nothing'
-  /** Set if the stage only serves another one, so that it needs no approval in a later step of a run. */
+  /**
+   * Set if the stage needs no approval in a later step of a run: it only serves another stage, or the need
+   * for it depends on what etcd has written to its disk by then.
+   */
   readonly incidental?: true
   /** Returns the items in the order of the work, or none if the stage is not needed. Must be pure. */
   readonly plan: (facts: Facts) => readonly StageItems[K][]

@@ -1,0 +1,25 @@
+import type { PlanKind, ReadyPlan, ShownPlan } from './plan.js'
+import type { Stage } from './stage.js'
+import { STAGES } from './stages/planners.js'
+
+/** Classifies a plan by its stages, so that no plan can say one thing and do another. */
+export const planKind = (plan: ShownPlan): PlanKind => {
+  if (plan.kind === 'blocked') return 'blocked'
+  if (plan.stages.length === 0) return 'none'
+  return startsBootstrap(plan.stages) || finishesBootstrap(plan.stages) ? 'bootstrap' : 'change'
+}
+
+/** Checks whether the stages bootstrap members. Every bootstrap has the stage that waits for them. */
+const startsBootstrap = (stages: readonly Stage[]): boolean => stages.some(({ kind }) => kind === 'guard')
+
+/** Checks whether the stages only remove the markers of a bootstrap whose members all run. */
+const finishesBootstrap = (stages: readonly Stage[]): boolean =>
+  changesNothing(stages) && stages.some(({ kind }) => kind === 'confirm')
+
+/** Checks whether the stages only finish what earlier runs have left behind. */
+export const changesNothing = (stages: readonly Stage[]): boolean =>
+  stages.every(({ kind }) => STAGES[kind].closes)
+
+/** Checks whether a member is started, restarted or given a new certificate. */
+export const touchesMembers = (plan: ReadyPlan): boolean =>
+  planKind(plan) === 'bootstrap' || plan.stages.some(({ kind }) => STAGES[kind].affectsMember)
