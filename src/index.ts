@@ -3,6 +3,7 @@ import { version } from '../package.json'
 import { detect } from './ci/port.js'
 import { answerWithoutRun } from './command-line/help.js'
 import { readWords } from './command-line/words.js'
+import { init } from './init/init.js'
 import { main } from './main.js'
 import { whyTooOld } from './old-node.js'
 import { replayFile } from './replay.js'
@@ -21,10 +22,8 @@ if (tooOld !== undefined) {
 } else if (commandLine.asksFor === 'replay') {
   process.exitCode = replayFile(commandLine.about || undefined)
 } else if (commandLine.asksFor === 'init') {
-  // The module is in the same bundle, but other commands do not spend time on loading it.
-  void import(/* webpackMode: "eager" */ './init/init.js').then(async ({ init }) => {
-    process.exitCode = await init(commandLine)
-  })
+  // A dynamic import would slow every start: the bundler could no longer merge the modules that both use.
+  void init(commandLine).then((status) => (process.exitCode = status))
 } else {
   void main(commandLine)
 }

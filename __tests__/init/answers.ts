@@ -1,6 +1,6 @@
 import type { Dialog } from '../../src/init/dialog.js'
 
-/** Returns a dialog with a person who gives these answers in turn, and all that they read. None: no terminal. */
+/** Returns a dialog that gives these answers in turn and records its output. No list: no terminal. */
 export const answering = (answers?: string[]): Dialog & { readonly shown: readonly string[] } => {
   const shown: string[] = []
   const prompt = (question: string): Promise<string> => {

@@ -34,7 +34,7 @@ export interface Description {
   readonly gaps: readonly string[]
 }
 
-/** Returns the settings that the service of a host runs with, or would start with; undefined if it has none. */
+/** Returns the settings that a host's service runs with, or would start with; undefined if it has none. */
 export const serviceSettings = (host: HostObserved): Sources | undefined =>
   runningSettings(host) ?? unitSettings(host)
 

@@ -111,7 +111,7 @@ export const readRequest = async (commandLine: CommandLine, around: Surroundings
   }
 }
 
-/** Returns the inputs that flags and variables set. Throws Failure if any of them makes no sense for `init`. */
+/** Returns the inputs that flags and variables set. Throws Failure if one does not apply to `init`. */
 const readGivenInputs = (commandLine: CommandLine, { env, dialog, keepSecret }: Surroundings): InputTexts => {
   const flags = new Map([...commandLine.flags].filter(([name]) => !Object.hasOwn(INIT_FLAGS, name)))
   const source = openSource({
@@ -230,7 +230,7 @@ const checkKeyFile = (path: string): void => {
     throw new Failure({ what: 'cannot use that file', why: key.problem })
 }
 
-/** Asks for the passphrase of a key that has one. Returns an empty text for other keys, and without a terminal. */
+/** Asks for a key's passphrase. Returns an empty text if it has none, or if there is no terminal. */
 const askPassphrase = async (key: string, dialog: Dialog): Promise<string> => {
   const plain = checkPrivateKey(key)
   if (plain.ok || plain.kind !== 'needs-passphrase' || !dialog.prompt) return ''
@@ -268,7 +268,7 @@ const askJobSettings = async ({ flags }: CommandLine, dialog: Dialog) => {
   }
 }
 
-/** Asks where the workflow and the keys go. The folder that is suggested for keys is named after `address`. */
+/** Asks where the workflow and the keys go. The suggested folder for keys is named after `address`. */
 const askPaths = async ({ flags }: CommandLine, address: string, around: Surroundings) => {
   const { dialog, cwd, env } = around
   const workflow = await ask(dialog, {
@@ -297,7 +297,7 @@ const askPaths = async ({ flags }: CommandLine, address: string, around: Surroun
   return { workflowPath, keysDir: absolutePath(keys, around) }
 }
 
-/** Throws Failure if keys could be committed: from any work tree, or from the project that gets the workflow. */
+/** Throws Failure if keys could be committed: from any work tree, or from the workflow's project. */
 const checkKeysDir = (folder: string, workflowPath: string): void => {
   const project = /^(.+)\/\.\w+\/workflows$/.exec(realPath(dirname(workflowPath)))?.[1]
   const root = repositoryRoot(folder) ?? project

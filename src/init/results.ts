@@ -1,4 +1,4 @@
-/** The results of `init`, as texts: the workflow, the key files, and the commands that are left to the person. */
+/** The results of `init`, as texts: the workflow, the key files, and the commands to run next. */
 import { join } from 'node:path'
 import { stringify } from 'yaml'
 import type { SshTarget } from '../cluster/member.js'
@@ -29,7 +29,7 @@ const FILE_NAMES = {
 
 /**
  * Returns the inputs that the workflow takes from GitHub's settings.
- * The person's own SSH key, passphrase and certificate are only for the login of `init`, and are never stored.
+ * The person's own SSH key, passphrase and certificate only let `init` log in, and are never stored.
  */
 const storedInputs = (inputs: InputTexts): readonly InputName[] => [
   'ssh-private-key',
@@ -138,7 +138,7 @@ const storeCommands = (
   ]
 }
 
-/** Returns an `ssh-copy-id` for each jump host and host, with the confirmed host keys and the person's login. */
+/** Returns an `ssh-copy-id` for each jump host and host, which uses the confirmed host keys. */
 const authorizeCommands = (
   { keysDir, inputFiles }: InitRequest,
   { desired, inputs }: Findings,

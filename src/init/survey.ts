@@ -132,7 +132,7 @@ const chooseService = async (hosts: readonly HostObserved[], dialog: Dialog): Pr
   })
 }
 
-/** Runs a parser of inputs, and replaces the headline of its failure, which says that no host was contacted. */
+/** Runs a parser of inputs, and replaces its failure's headline, which says that no host was contacted. */
 const parseFound = (parse: () => Inputs): Inputs => {
   try {
     return parse()
