@@ -78,8 +78,8 @@ describe('plans as people read them', () => {
       'two minors',
       'change',
       [
-        '- delete older releases on all 3 hosts: only 3.4.23 and 3.5.33',
-        '- delete older releases on all 3 hosts: only 3.5.33 and 3.6.14',
+        '- delete older releases on all 3 hosts: only 3.4.23, 3.5.33',
+        '- delete older releases on all 3 hosts: only 3.5.33, 3.6.14',
         '2. then, in the same run: bring it from 3.5.33 to 3.6.14: restart all 3 members, one at a time',
       ],
     ],

@@ -3,7 +3,7 @@
  * until nothing is left. A forecast never stands in the way of a repair.
  */
 import { type Desired, everyoneIn, type Target } from '../cluster/desired.js'
-import type { ClusterObserved, Observed } from '../cluster/observed.js'
+import { clusterNamed, type ClusterObserved, type Observed } from '../cluster/observed.js'
 import { describeFinding } from './blocked.js'
 import { describeWaypoint } from './change/upgrade.js'
 import { type PlanFor, planHosts } from './decisions.js'
@@ -137,8 +137,10 @@ const isSameWaypoint = (a: Desired, b: Desired): boolean =>
   a.release.version === b.release.version && a.certificates.caChange?.step === b.certificates.caChange?.step
 
 /** Returns the summary of a later step, which need not name the cluster again. */
-const withoutClusterId = ({ summary }: ReadyPlan): string =>
-  summary.replace(/^(?:change )?cluster \w+: /, '').replace(/^(\w+grade) cluster \w+/, '$1')
+const withoutClusterId = ({ summary, clusterId }: ReadyPlan): string => {
+  const cluster = clusterNamed(clusterId)
+  return summary.replace(`change ${cluster}: `, '').replace(`${cluster}: `, '').replace(` ${cluster}`, '')
+}
 
 /** Returns the first step of a plan as it is shown and compared. */
 export const firstStep = ({ kind, units, steps, openEnd, ...step }: ReadyPlan, target: Target): RunStep =>

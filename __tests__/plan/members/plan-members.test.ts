@@ -140,7 +140,7 @@ describe('members are planned to be those in hosts', () => {
   it('tells what stays on the host of a living member that nobody logs in to', () => {
     const [, world, more] = CASES.find(([name]) => name.startsWith('a member that answers'))!
     expect(readyOf(planOf(world, more)).notes).toContainEqual(
-      expect.stringMatching(/^old is up, .* its service and data stay .*systemctl disable --now etcd/),
+      expect.stringMatching(/^old is running, .* its service and data stay .*systemctl disable --now etcd/),
     )
   })
 

@@ -108,7 +108,7 @@ describe('data that are to be elsewhere', () => {
       host.member === w.names[2] ? { ...host, process: undefined, unitHolds: [] } : host,
     )
     expect(findingsOf(planOf({ ...world, hosts: lost }, toFast))).toMatchObject([
-      { member: w.names[2], problem: `has no data in its old directory or in ${DATA}` },
+      { member: w.names[2], kind: 'no-data-to-move', problem: expect.stringContaining(DATA) as string },
     ])
   })
 

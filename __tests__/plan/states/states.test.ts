@@ -47,6 +47,8 @@ describe('every state of one host, and every pair of them', () => {
     for (const states of [...pairs(1), ...pairs(3)]) {
       const { plans, blocked } = answerTo(states)
       const [first] = plans
+      if (first?.openEnd?.includes('refused'))
+        expect(blocked, `${states.join(', ')}: ${first.warnings?.join()}`).toBeDefined()
       if (first === undefined || first.openEnd !== undefined) continue
       expect(workOf(stepsIn(first)), states.join(', ')).toEqual(workOf(plans))
       expect(blocked, states.join(', ')).toBeUndefined()
