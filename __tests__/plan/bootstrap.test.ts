@@ -3,7 +3,7 @@ import type { DirectoryFact, HostObserved } from '../../src/cluster/observed-hos
 import type { Observed } from '../../src/cluster/observed.js'
 import { preflight } from '../../src/plan/bootstrap.js'
 import { makePlan } from '../../src/plan/make-plan.js'
-import { planKind } from '../../src/plan/plan.js'
+import { planKind } from '../../src/plan/plan-kind.js'
 import { actsOf, blockedOf, findingsOf, shortly, told } from './acts.js'
 import { finding } from './findings.js'
 import * as w from './world.js'

@@ -3,7 +3,7 @@ import type { EnvironmentRow, HostObserved } from '../../src/cluster/observed-ho
 import { variableOf } from '../../src/etcd/environment.js'
 import { environmentFindings, environmentSaid } from '../../src/plan/environment.js'
 import { makePlan } from '../../src/plan/make-plan.js'
-import { planKind } from '../../src/plan/plan.js'
+import { planKind } from '../../src/plan/plan-kind.js'
 import { flagChanges, wantedUnit } from '../../src/plan/unit-differs.js'
 import { makeCa } from '../pki/openssl.js'
 import { findingsOf, readyOf } from './acts.js'

@@ -3,7 +3,7 @@ import type { EnvironmentRow, HostObserved } from '../../src/cluster/observed-ho
 import { variableOf } from '../../src/etcd/environment.js'
 import { memberFlags } from '../../src/etcd/flags.js'
 import { makePlan } from '../../src/plan/make-plan.js'
-import { planKind } from '../../src/plan/plan.js'
+import { planKind } from '../../src/plan/plan-kind.js'
 import { actsOf, findingsOf, shortly } from './acts.js'
 import { changed, planOf } from './change/worlds.js'
 import { finding } from './findings.js'

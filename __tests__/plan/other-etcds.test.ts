@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { blockedFailure } from '../../src/plan/blocked.js'
 import { makePlan } from '../../src/plan/make-plan.js'
-import { planKind } from '../../src/plan/plan.js'
+import { planKind } from '../../src/plan/plan-kind.js'
 import { blockedOf, findingsOf, readyOf } from './acts.js'
 import { expectWording, finding, mentioning } from './findings.js'
 import { FOUND } from './other-etcds/cases.js'

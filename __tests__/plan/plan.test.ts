@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest'
 import type { Observed } from '../../src/cluster/observed.js'
 import { blocked, blockedFailure } from '../../src/plan/blocked.js'
 import { makePlan } from '../../src/plan/make-plan.js'
+import { planKind } from '../../src/plan/plan-kind.js'
 import {
   type About,
   ABOUT_CLUSTER,
   aboutInput,
   aboutMembers,
   nameOfAbout,
-  planKind,
   type PlanKind,
   shownPlan,
 } from '../../src/plan/plan.js'

@@ -1,7 +1,7 @@
 import type { MemberListed } from '../cluster/answers.js'
 import type { CaStep } from '../cluster/desired.js'
 import { type Member, nameOf } from '../cluster/member.js'
-import { type Stage, membersIn, type StageKind } from './stage.js'
+import { type Stage, membersIn } from './stage.js'
 
 /** The subject of a finding. */
 export type About =
@@ -196,36 +196,6 @@ const nameOfRow = ({ id, name, peerUrls }: Extract<About, { kind: 'listed' }>['r
  */
 export const PLAN_KINDS = ['none', 'bootstrap', 'change', 'blocked'] as const
 export type PlanKind = (typeof PLAN_KINDS)[number]
-
-export const planKind = (plan: ShownPlan): PlanKind => {
-  if (plan.kind === 'blocked') return 'blocked'
-  if (plan.stages.length === 0) return 'none'
-  return startsBootstrap(plan.stages) || finishesBootstrap(plan.stages) ? 'bootstrap' : 'change'
-}
-
-/** Checks whether the stages bootstrap members. Every bootstrap has the stage that waits for them. */
-const startsBootstrap = (stages: readonly Stage[]): boolean => stages.some(({ kind }) => kind === 'guard')
-
-/** Stages that leave members as they are. */
-const CLOSING: ReadonlySet<StageKind> = new Set([
-  'revert-leftovers',
-  'cancel-downgrade',
-  'verify',
-  'confirm',
-] as const)
-
-/** Checks whether the stages only remove the markers of a bootstrap whose members all run. */
-const finishesBootstrap = (stages: readonly Stage[]): boolean =>
-  changesNothing(stages) && stages.some(({ kind }) => kind === 'confirm')
-
-/** Checks whether the stages only finish what earlier runs have left behind. */
-export const changesNothing = (stages: readonly Stage[]): boolean =>
-  stages.every(({ kind }) => CLOSING.has(kind))
-
-/** Checks whether a member is started, restarted or given a new certificate. */
-export const touchesMembers = (plan: ReadyPlan): boolean =>
-  planKind(plan) === 'bootstrap' ||
-  membersIn(plan.stages, 'start', 'roll', 'certificates', 'late-certificates').length > 0
 
 /** Checks whether a step only brings members back that are stopped or rejected. It may have no quorum. */
 export const bringsMembersBack = ({ stages }: Pick<StepPlan, 'stages'>): boolean =>

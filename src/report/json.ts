@@ -4,6 +4,7 @@ import { type ToldFailure, textOf, clauseOf, Failure } from '../failure.js'
 import { titleOf } from '../plan/blocked.js'
 import { planDigest } from '../plan/digest.js'
 import { planFor } from '../plan/make-plan.js'
+import { planKind } from '../plan/plan-kind.js'
 import {
   allStages,
   bringsMembersBack,
@@ -12,7 +13,6 @@ import {
   type ReadyPlan,
   type ShownPlan,
   type PlanKind,
-  planKind,
   shownPlan,
 } from '../plan/plan.js'
 import { desiredIn, type Recorded } from '../plan/record.js'

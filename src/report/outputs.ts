@@ -1,7 +1,7 @@
 import type { HealthVerdict } from '../cluster/health.js'
 import { isPlanned, judgesHealth } from '../cluster/operations.js'
 import { textOf } from '../failure.js'
-import { planKind } from '../plan/plan.js'
+import { planKind } from '../plan/plan-kind.js'
 import { planJson } from './json.js'
 import type { Outcome } from './outcome.js'
 import { renderSummary } from './summary.js'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
-import { planKind } from '../../../src/plan/plan.js'
+import { planKind } from '../../../src/plan/plan-kind.js'
 import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
 import { mentioning } from '../findings.js'
 import * as w from '../world.js'

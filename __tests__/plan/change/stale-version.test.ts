@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { planKind } from '../../../src/plan/plan.js'
+import { planKind } from '../../../src/plan/plan-kind.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { mentioning } from '../findings.js'
 import * as w from '../world.js'

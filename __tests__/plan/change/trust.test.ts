@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
-import { planKind } from '../../../src/plan/plan.js'
+import { planKind } from '../../../src/plan/plan-kind.js'
 import { issueForMembers } from '../../pki/issue-for-members.js'
 import { authorityOf } from '../../pki/members.js'
 import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'

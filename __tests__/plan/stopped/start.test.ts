@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { planKind } from '../../../src/plan/plan.js'
+import { planKind } from '../../../src/plan/plan-kind.js'
 import { memberAt } from '../../pki/members.js'
 import { stagesOf } from '../acts.js'
 import * as w from '../world.js'

@@ -9,6 +9,7 @@ import { isEnough, standingOf } from '../lost-quorum.js'
 import type { Moved } from '../members/moved.js'
 import { surplusFinding } from '../members/seats.js'
 import { listedAt, membershipDifferences } from '../membership.js'
+import { changesNothing } from '../plan-kind.js'
 import {
   type BlockedPlan,
   type Plan,
@@ -18,7 +19,6 @@ import {
   nameOfAbout,
   type Finding,
   type PlanOptions,
-  changesNothing,
 } from '../plan.js'
 import { whileSnapshotsWait, type WhileSnapshotsWait } from '../raft-snapshots.js'
 import { othersNotes, riskWarnings } from '../risks.js'

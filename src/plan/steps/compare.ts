@@ -1,14 +1,10 @@
 import type { RunStep } from '../plan.js'
-import type { Stage, StageKind } from '../stage.js'
+import type { Stage } from '../stage.js'
 import { STAGES } from '../stages/planners.js'
 
-/**
- * Stages that need no approval in a later step, besides those that no digest covers. Either they only serve
- * another stage, or the need for them depends on what etcd has written to its disk by then.
- */
-const INCIDENTAL: ReadonlySet<StageKind> = new Set(['fetch', 'member-rows', 'staging', 'prune'] as const)
-
-const needsApproval = ({ kind }: Stage): boolean => STAGES[kind].digest !== 'nothing' && !INCIDENTAL.has(kind)
+/** Checks whether a stage needs approval in a later step. Every stage that restarts a member does. */
+const needsApproval = ({ kind }: Stage): boolean =>
+  STAGES[kind].digest !== 'nothing' && !STAGES[kind].incidental
 
 /** One thing that a step does. */
 interface Action {

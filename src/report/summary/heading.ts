@@ -1,6 +1,7 @@
 import { isPlanned, judgesHealth } from '../../cluster/operations.js'
 import { isDowngrade } from '../../cluster/version.js'
-import { allStages, planKind } from '../../plan/plan.js'
+import { planKind } from '../../plan/plan-kind.js'
+import { allStages } from '../../plan/plan.js'
 import { membersIn } from '../../plan/stage.js'
 import { count } from '../../text.js'
 import { formatDuration } from '../../time/format.js'
