@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { clauseOf, Failure, sentenceOf } from '../src/failure.js'
+import { errorClause, Failure, errorSentence } from '../src/failure.js'
 
 const facts = {
   what: 'could not run etcdctl',
@@ -11,7 +11,7 @@ const facts = {
 
 describe('a failure in words', () => {
   it('is a sentence with all that is known', () => {
-    expect(sentenceOf(new Failure(facts))).toBe(
+    expect(errorSentence(new Failure(facts))).toBe(
       'etcd-1 (root@10.0.0.1:22): could not run etcdctl: the SSH connection is lost; it was not started; check the host.',
     )
   })
@@ -23,6 +23,6 @@ describe('a failure in words', () => {
     [new Error('It ended.'), 'It ended'],
     ['x', 'unexpected failure: x'],
   ])('is a clause of another one: what and why alone', (error, clause) => {
-    expect(clauseOf(error)).toBe(clause)
+    expect(errorClause(error)).toBe(clause)
   })
 })

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { placeOf } from '../src/place.js'
+import { detectPlace } from '../src/place.js'
 
 const github = {
   GITHUB_SERVER_URL: 'https://github.com',
@@ -16,7 +16,7 @@ const github = {
 
 describe('the place of a run', () => {
   it('is the job of a runner on GitHub', () => {
-    expect(placeOf('github', { ...github, SSH_AUTH_SOCK: '/agent' })).toEqual({
+    expect(detectPlace('github', { ...github, SSH_AUTH_SOCK: '/agent' })).toEqual({
       runUrl: 'https://github.com/org/repo/actions/runs/4242',
       actor: 'octocat',
       agentSocket: '/agent',
@@ -27,7 +27,7 @@ describe('the place of a run', () => {
   })
 
   it('has the page of Forgejo, which counts runs otherwise', () => {
-    const { runUrl } = placeOf('github', {
+    const { runUrl } = detectPlace('github', {
       ...github,
       FORGEJO_ACTIONS: 'true',
       GITHUB_SERVER_URL: 'https://f.test',
@@ -36,7 +36,7 @@ describe('the place of a run', () => {
   })
 
   it('has no page where the runner tells none', () => {
-    expect(placeOf('github', {}).runUrl).toBe('')
+    expect(detectPlace('github', {}).runUrl).toBe('')
   })
 
   const elsewhere: readonly [name: string, env: Record<string, string>, runUrl: string, actor: string][] = [
@@ -52,7 +52,7 @@ describe('the place of a run', () => {
     ['a person', { USER: 'eve' }, '', 'eve'],
   ]
   it.each(elsewhere)('is that of %s', (_, env, runUrl, actor) => {
-    expect(placeOf('command-line', { HOME: '/home/u', ...env })).toEqual({
+    expect(detectPlace('command-line', { HOME: '/home/u', ...env })).toEqual({
       runUrl,
       actor,
       agentSocket: undefined,
@@ -70,14 +70,14 @@ describe('the place of a run', () => {
     ['command-line', { CI: '' }, undefined],
     ['command-line', { ETCD_DEPLOY_RESULTS_DIR: '/out' }, '/out'],
   ] as const)('has a folder for results on %s with %j: %s', (system, env, resultsDir) => {
-    expect(placeOf(system, { HOME: '/h', ...env }).resultsDir).toBe(resultsDir)
-    expect(placeOf(system, { HOME: '/h', ...env }, '/asked').resultsDir).toBe('/asked')
+    expect(detectPlace(system, { HOME: '/h', ...env }).resultsDir).toBe(resultsDir)
+    expect(detectPlace(system, { HOME: '/h', ...env }, '/asked').resultsDir).toBe('/asked')
   })
 
   it('goes on writing results where a script may read those of an earlier run', () => {
     const folder = mkdtempSync(join(tmpdir(), 'place-'))
     const resultsOf = (env = {}, asked = '') =>
-      placeOf('command-line', { HOME: '/h', ...env }, asked, folder).resultsDir
+      detectPlace('command-line', { HOME: '/h', ...env }, asked, folder).resultsDir
     try {
       writeFileSync(join(folder, 'etcd-deploy-report-20261124.json'), '{}')
       expect(resultsOf()).toBeUndefined()
@@ -94,7 +94,11 @@ describe('the place of a run', () => {
   })
 
   it('may be moved', () => {
-    const place = placeOf('gitlab', { HOME: '/h', XDG_CACHE_HOME: '/cache', ETCD_DEPLOY_RESULTS_DIR: '/out' })
+    const place = detectPlace('gitlab', {
+      HOME: '/h',
+      XDG_CACHE_HOME: '/cache',
+      ETCD_DEPLOY_RESULTS_DIR: '/out',
+    })
     expect(place.cacheDir).toBe('/cache/etcd-deploy')
     expect(place.tempDir).toBe('/cache/etcd-deploy/temp')
     expect(place.resultsDir).toBe('/out')

@@ -19,12 +19,12 @@ export const withUpgradeRules = (page: string): string => filled(page, { hops, r
 const hops = (): string =>
   table(
     ['from', 'to', 'rejected below', 'a note below', 'rejected targets', 'raft snapshot first', 'etcd says'],
-    HOPS.map(({ from, to, least, why, advised, advice, landing, landingWhy, oldLog }) => [
+    HOPS.map(({ from, to, minimumFrom, why, recommendedFrom, advice, minimumTo, minimumToWhy, oldLog }) => [
       from,
       to,
-      reasoned(least, why),
-      advice === '' ? '' : reasoned(advised, advice),
-      landingWhy === '' ? '' : `before ${reasoned(landing, landingWhy)}`,
+      reasoned(minimumFrom, why),
+      advice === '' ? '' : reasoned(recommendedFrom, advice),
+      minimumToWhy === '' ? '' : `before ${reasoned(minimumTo, minimumToWhy)}`,
       snapshotFirst(oldLog),
       `[upgrade guide](https://etcd.io/docs/v${to}/upgrades/upgrade_${to.replace('.', '_')}/)`,
     ]),

@@ -26,7 +26,7 @@ export class Failure extends Error {
   readonly facts: FailureFacts
 
   constructor(facts: FailureFacts) {
-    super(textOf(facts), facts.cause === undefined ? undefined : { cause: facts.cause })
+    super(failureText(facts), facts.cause === undefined ? undefined : { cause: facts.cause })
     this.name = 'Failure'
     this.facts = facts
   }
@@ -43,39 +43,39 @@ export class Failure extends Error {
 }
 
 /** Returns the message of any thrown value. */
-export const sentenceOf = (error: unknown): string =>
+export const errorSentence = (error: unknown): string =>
   error instanceof Error ? error.message : `unexpected failure: ${String(error)}`
 
 /** Removes the final full stop, so that a sentence can be part of another. */
 export const withoutStop = (sentence: string): string => sentence.replace(/\.$/, '')
 
 /** Returns what failed and why, as a clause for another failure that has its own place, state and advice. */
-export const clauseOf = (error: unknown): string => {
-  if (!(error instanceof Failure)) return withoutStop(sentenceOf(error))
+export const errorClause = (error: unknown): string => {
+  if (!(error instanceof Failure)) return withoutStop(errorSentence(error))
   const { what, why } = error.facts
   return `${what}${why ? `: ${why}` : ''}`
 }
 
 /** The facts of a failure that are shown and reported. */
-export type ToldFailure = Omit<FailureFacts, 'cause' | 'isTold'>
+export type ReportedFailure = Omit<FailureFacts, 'cause' | 'isTold'>
 
 /** Returns the reportable facts of any thrown value. */
-export const toldOf = (error: unknown): ToldFailure => {
-  if (!(error instanceof Failure)) return { what: withoutStop(sentenceOf(error)) }
+export const failureFacts = (error: unknown): ReportedFailure => {
+  if (!(error instanceof Failure)) return { what: withoutStop(errorSentence(error)) }
   const { what, where, why, state, next, each, member } = error.facts
   return { what, where, why, state, next, each, member }
 }
 
 /** Returns a failure's sentence without the advice and the full stop. */
-export const failureHead = ({ what, where, why, state }: ToldFailure): string =>
+export const failureHead = ({ what, where, why, state }: ReportedFailure): string =>
   `${where ? `${where}: ` : ''}${what}${why ? `: ${why}` : ''}${state ? `; ${state}` : ''}`
 
 /** Returns a failure's list items, with their continuation lines indented. */
-export const failureItems = ({ each = [] }: ToldFailure): readonly string[] =>
+export const failureItems = ({ each = [] }: ReportedFailure): readonly string[] =>
   each.map((text) => text.replaceAll('\n', '\n  '))
 
 /** Returns a failure's whole sentence, followed by a line for each item. */
-export const failureLines = (failure: ToldFailure): readonly string[] => {
+export const failureLines = (failure: ReportedFailure): readonly string[] => {
   const items = failureItems(failure)
   const { next } = failure
   return [
@@ -85,4 +85,4 @@ export const failureLines = (failure: ToldFailure): readonly string[] => {
 }
 
 /** Returns the complete message of a failure. */
-export const textOf = (failure: ToldFailure): string => failureLines(failure).join('\n')
+export const failureText = (failure: ReportedFailure): string => failureLines(failure).join('\n')

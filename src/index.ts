@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import { version } from '../package.json'
-import { detect } from './ci/port.js'
+import { detectSystem } from './ci/port.js'
 import { answerWithoutRun } from './command-line/help.js'
 import { readWords } from './command-line/words.js'
 import { init } from './init/init.js'
@@ -9,7 +9,7 @@ import { whyTooOld } from './old-node.js'
 import { replayFile } from './replay.js'
 
 const commandLine = readWords(process.argv.slice(2))
-const bare = process.argv.length === 2 && detect(process.env) === 'command-line'
+const bare = process.argv.length === 2 && detectSystem(process.env) === 'command-line'
 const { text, code } = answerWithoutRun(commandLine, { bare, env: process.env, version })
 const tooOld = whyTooOld(process.versions.node, typeof URL.canParse === 'function')
 if (tooOld !== undefined) {

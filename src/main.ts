@@ -1,5 +1,5 @@
-import { flushed, openCi } from './ci/open.js'
-import { detect, STATE } from './ci/port.js'
+import { flushStreams, openCi } from './ci/open.js'
+import { detectSystem, STATE } from './ci/port.js'
 import { isPlanned } from './cluster/operations.js'
 import type { CommandLine } from './command-line/words.js'
 import { Failure } from './failure.js'
@@ -7,11 +7,11 @@ import { type Inputs, readInputs, wantsSummary } from './inputs/read.js'
 import { secretTexts } from './inputs/secrets.js'
 import { userKnownHosts, openSource, readTextFile } from './inputs/source.js'
 import { BY_VARIABLE, BY_WORKFLOW } from './inputs/table.js'
-import { placeOf } from './place.js'
+import { detectPlace } from './place.js'
 import { planKind } from './plan/plan-kind.js'
 import { renderReportJson } from './report/json.js'
 import type { Outcome } from './report/outcome.js'
-import { makeKeeper, maskable, redactAll } from './report/redact.js'
+import { makeSecretRegistry, maskableLines, redactAll } from './report/redact.js'
 import { cancelledFailure, isCancelled, watchSignals } from './run/cancel.js'
 import { finish, removeStale, limitAnnotations } from './run/finish.js'
 import { perform } from './run/operations.js'
@@ -53,7 +53,7 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   if (commandLine.exitCode && outcome.failure === undefined && plansChange(outcome))
     process.exitCode = CHANGES
   ci.state(STATE.finished, 'true')
-  await flushed([stdout, stderr], isCancelled(signal) ? FLUSH_CANCELLED_MS : FLUSH_MS)
+  await flushStreams([stdout, stderr], isCancelled(signal) ? FLUSH_CANCELLED_MS : FLUSH_MS)
   // A socket that is slow to close must not keep the job waiting.
   process.exit()
 }
@@ -64,9 +64,9 @@ type Job = ReturnType<typeof openJob>
 const openJob = (commandLine: CommandLine) => {
   const startedAt = new Date()
   const { env, stdout, stderr } = process
-  const system = detect(env)
-  const place = placeOf(system, env, commandLine.resultsDir)
-  const keeper = makeKeeper()
+  const system = detectSystem(env)
+  const place = detectPlace(system, env, commandLine.resultsDir)
+  const keeper = makeSecretRegistry()
   const annotations = limitAnnotations(
     openCi(system, {
       redact: keeper.redact,
@@ -80,7 +80,7 @@ const openJob = (commandLine: CommandLine) => {
   ci.state(STATE.partial, PARTIAL)
   const keepSecret = (secret: string): void => {
     keeper.keep(secret)
-    for (const part of maskable(secret)) ci.mask(part)
+    for (const part of maskableLines(secret)) ci.mask(part)
   }
   const source = openSource({
     env,
@@ -88,7 +88,7 @@ const openJob = (commandLine: CommandLine) => {
     plugin: system === 'woodpecker',
     readFile: readTextFile,
     ...(system === 'command-line' && {
-      instead: { 'ssh-known-hosts': () => userKnownHosts(env, readTextFile) },
+      fallbacks: { 'ssh-known-hosts': () => userKnownHosts(env, readTextFile) },
     }),
   })
   for (const secret of secretTexts(source.read)) keepSecret(secret)

@@ -17,7 +17,7 @@ export interface Place extends RunPlace {
  * Derives the run's URL, user and folders from the CI system's environment, the requested results folder and
  * the working directory.
  */
-export const placeOf = (
+export const detectPlace = (
   system: System,
   env: NodeJS.ProcessEnv,
   resultsDir = '',

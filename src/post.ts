@@ -1,7 +1,7 @@
 import { githubCi, savedState } from './ci/github.js'
 import { STATE } from './ci/port.js'
-import { sentenceOf } from './failure.js'
-import { placeOf } from './place.js'
+import { errorSentence } from './failure.js'
+import { detectPlace } from './place.js'
 import { cleanUpAfterMainStep } from './run/finish.js'
 
 /**
@@ -11,13 +11,13 @@ import { cleanUpAfterMainStep } from './run/finish.js'
 const post = async (): Promise<void> => {
   const ci = githubCi((text) => text)
   try {
-    await cleanUpAfterMainStep(ci, placeOf('github', process.env), {
+    await cleanUpAfterMainStep(ci, detectPlace('github', process.env), {
       at: savedState(STATE.at),
       partial: savedState(STATE.partial),
       finished: savedState(STATE.finished) !== '',
     })
   } catch (error) {
-    ci.warning(`The runner could not be cleaned: ${sentenceOf(error)}`)
+    ci.warning(`The runner could not be cleaned: ${errorSentence(error)}`)
   }
 }
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { Failure, sentenceOf } from './failure.js'
+import { Failure, errorSentence } from './failure.js'
 import { textIn } from './inputs/source.js'
 import { replay } from './report/json.js'
 import { visible, visibleLine } from './text.js'
@@ -18,7 +18,7 @@ export const replayFile = (path: string | undefined): number => {
     for (const line of lines) process.stdout.write(`${visible(line)}\n`)
     return same ? 0 : DIFFERS
   } catch (error) {
-    process.stderr.write(`${visibleLine(sentenceOf(error))}\n`)
+    process.stderr.write(`${visibleLine(errorSentence(error))}\n`)
     return NO_REPORT
   }
 }

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { carryOut } from '../../src/apply/carry-out.js'
 import type { ApplyContext } from '../../src/apply/context.js'
 import type { Observed } from '../../src/cluster/observed.js'
-import { planFor } from '../../src/plan/make-plan.js'
-import { firstLeg, type Stage, type StageKind } from '../../src/plan/stage.js'
+import { planRun } from '../../src/plan/make-plan.js'
+import { stagesBeforeNextLook, type Stage, type StageKind } from '../../src/plan/stage.js'
 import { readyOf, stagesOf } from '../plan/acts.js'
 import { changed, running, service, unit } from '../plan/change/worlds.js'
 import * as w from '../plan/world.js'
@@ -30,12 +30,12 @@ const recorded = async (
   choose: (stages: readonly Stage[]) => readonly Stage[] = (stages) => stages,
   more: Partial<ApplyContext> = {},
 ): Promise<readonly string[]> => {
-  const plan = readyOf(planFor(desired, world, { now: w.now }).plan)
+  const plan = readyOf(planRun(desired, world, { now: w.now }).plan)
   const { ran, context } = hostsThat(
     (_, { label }) => ({ stdout: label.startsWith('look at') ? ACTIVE : '' }),
     plan,
   )
-  await carryOut(choose(firstLeg(plan.stages)), {
+  await carryOut(choose(stagesBeforeNextLook(plan.stages)), {
     ...context,
     desired,
     observed: world,
@@ -44,7 +44,7 @@ const recorded = async (
       archiveFor: () =>
         Promise.resolve({ path: '/a.tar.gz', sha256: 'ab'.repeat(32), size: 1, arch: 'amd64' }),
     },
-    conduct: ({ members }) => {
+    runEngine: ({ members }) => {
       ran.push(...members.filter(({ roll }) => roll).map(({ name }) => `${name}: engine`))
       return Promise.resolve({ rolled: [], reverted: undefined, untouched: [] } as never)
     },
@@ -54,7 +54,7 @@ const recorded = async (
 }
 
 describe.each(Object.entries(WORLDS))('law 11: nothing is done outside of the stages of %s', (_, world) => {
-  const stages = firstLeg(stagesOf(planFor(desired, world, { now: w.now }).plan))
+  const stages = stagesBeforeNextLook(stagesOf(planRun(desired, world, { now: w.now }).plan))
 
   it('does of all stages what is done of each of them alone', async () => {
     expect(stages).not.toEqual([])
@@ -81,8 +81,8 @@ describe('stages that are carried out', () => {
   it('say that they touch hosts before they do, and notes of ours do not count', async () => {
     const touched = async (world: Observed, kinds: readonly StageKind[]): Promise<number> => {
       let times = 0
-      const touches = () => void times++
-      await recorded(world, (stages) => stages.filter(({ kind }) => kinds.includes(kind)), { touches })
+      const markChanged = () => void times++
+      await recorded(world, (stages) => stages.filter(({ kind }) => kinds.includes(kind)), { markChanged })
       return times
     }
     expect(await touched(w.freshWorld, ['fetch', 'guard', 'verify', 'confirm'])).toBe(0)

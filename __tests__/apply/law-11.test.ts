@@ -36,16 +36,16 @@ const WRITES = [
 ]
 /** Those that ask, or leave nothing that lasts. */
 const READS = [
-  'etcdctlAhead',
+  'prefetchingEtcdctl',
   'etcdctlAtRest',
   'etcdctlOn',
   'fetchFile',
-  'freeRoom',
+  'readFreeSpace',
   'holdProbeListener',
   'judgePair',
   'lastStartJournal',
-  'leftChange',
-  'logThere',
+  'readUnconfirmedChange',
+  'walDirectoryExists',
   'memberState',
   'missingFiles',
   'reachFromHost',
@@ -62,7 +62,7 @@ const READS = [
   'serviceJournal',
   'serviceState',
   'serviceStatus',
-  'syncTimes',
+  'measureSyncTimes',
   'tryFlags',
   'checkV2Keys',
 ]

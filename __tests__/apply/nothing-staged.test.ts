@@ -6,7 +6,7 @@ import { desired, names } from '../plan/world.js'
 /** Sessions on which nothing can be done on the first host. */
 const sessions = () => {
   const ran: string[] = []
-  const steady = names.map(
+  const cleanupSessions = names.map(
     (member) =>
       ({
         member,
@@ -19,7 +19,7 @@ const sessions = () => {
         },
       }) as HostSession,
   )
-  return { ran, steady }
+  return { ran, steady: cleanupSessions }
 }
 
 const { signal } = new AbortController()
@@ -27,14 +27,14 @@ const reason = new Error('the run was cancelled')
 
 describe('what is staged', () => {
   it('stays where all of it came to its end', async () => {
-    const { ran, steady } = sessions()
-    await clearStagedOnFailure({ desired, steady, signal }, () => Promise.resolve())
+    const { ran, steady: cleanupSessions } = sessions()
+    await clearStagedOnFailure({ desired, cleanupSessions, signal }, () => Promise.resolve())
     expect(ran).toEqual([])
   })
 
   it('goes from every host where it failed or was cancelled, and that is what is told', async () => {
-    const { ran, steady } = sessions()
-    const failing = clearStagedOnFailure({ desired, steady, signal }, () => Promise.reject(reason))
+    const { ran, steady: cleanupSessions } = sessions()
+    const failing = clearStagedOnFailure({ desired, cleanupSessions, signal }, () => Promise.reject(reason))
     await expect(failing).rejects.toBe(reason)
     expect(ran).toEqual(names.map((name) => `${name}: remove the files staged for the member`))
   })
@@ -45,7 +45,7 @@ describe('what is staged', () => {
       target: 'x',
       run: () => new Promise(() => undefined),
     } as unknown as HostSession
-    const cancelled = { desired, steady: [silent], signal: AbortSignal.abort(reason) }
+    const cancelled = { desired, cleanupSessions: [silent], signal: AbortSignal.abort(reason) }
     await expect(clearStagedOnFailure(cancelled, () => Promise.reject(reason))).rejects.toBe(reason)
   })
 })

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { detect, type System } from '../../src/ci/port.js'
+import { detectSystem, type System } from '../../src/ci/port.js'
 
 const cases: readonly [name: string, env: Record<string, string>, system: System][] = [
   ['GitHub', { CI: 'true', GITHUB_ACTIONS: 'true' }, 'github'],
@@ -12,5 +12,5 @@ const cases: readonly [name: string, env: Record<string, string>, system: System
   ['nothing at all', {}, 'command-line'],
 ]
 it.each(cases)('%s is told by its environment', (_, env, system) => {
-  expect(detect(env)).toBe(system)
+  expect(detectSystem(env)).toBe(system)
 })

@@ -7,7 +7,7 @@ import {
   isDoubtful,
   judgeHashes,
   type MemberHash,
-  newestOf,
+  highestRevision,
   lowestRevision,
   type Round,
 } from '../../src/cluster/divergence.js'
@@ -187,6 +187,6 @@ describe('hashes of one revision', () => {
 
 it('revisions are compared as numbers, also beyond those that a double holds', () => {
   const revisions = ['9007199254740993', '10', '9', '9007199254740992']
-  expect([newestOf(revisions), lowestRevision(revisions)]).toEqual(['9007199254740993', '9'])
-  expect([newestOf([]), lowestRevision([])]).toEqual(['0', undefined])
+  expect([highestRevision(revisions), lowestRevision(revisions)]).toEqual(['9007199254740993', '9'])
+  expect([highestRevision([]), lowestRevision([])]).toEqual(['0', undefined])
 })

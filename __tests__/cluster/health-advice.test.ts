@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { adviceOn, downMember } from '../../src/cluster/health-advice.js'
+import { healthAdvice, downMember } from '../../src/cluster/health-advice.js'
 import {
   type EndpointHealth,
   type HealthVerdict,
@@ -77,7 +77,7 @@ describe('advice on an unhealthy cluster', () => {
       'take a snapshot of each of them first',
     ],
     ['a limit', verdict(['latency'], well), hosts, 'every endpoint answers'],
-  ])('%s', (_, given, context, says) => expect(adviceOn(given, context)).toContain(says))
+  ])('%s', (_, given, context, says) => expect(healthAdvice(given, context)).toContain(says))
 
   it('finds the member whose journal may help, which is none that only suffers from an alarm', () => {
     const alarmed = ill('Active Alarm(s): NOSPACE', ['NOSPACE'])

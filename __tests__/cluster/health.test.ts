@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { alarmAdvice, alarmMeaning, alarmsOf } from '../../src/cluster/health.js'
+import { alarmAdvice, alarmMeaning, parseAlarms } from '../../src/cluster/health.js'
 
 describe('alarms in a status', () => {
   it.each([
@@ -33,7 +33,7 @@ describe('alarms in a status', () => {
     ['that were taken back', ['memberID:1 alarm:NONE'], []],
     ['of none', ['etcdserver: no leader', 'alarm', ''], []],
   ])('%s', (_, errors, expected) => {
-    expect(alarmsOf(errors).map(({ memberId, alarm }) => [memberId, alarm])).toEqual(expected)
+    expect(parseAlarms(errors).map(({ memberId, alarm }) => [memberId, alarm])).toEqual(expected)
   })
 
   it('have advice that destroys nothing, in the order that works', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { quorumOf, toleranceOf } from '../../src/cluster/member.js'
+import { quorumOf, faultTolerance } from '../../src/cluster/member.js'
 
 describe('quorum arithmetic', () => {
   it.each([
@@ -11,8 +11,8 @@ describe('quorum arithmetic', () => {
     { voters: 7, quorum: 4, tolerance: 3 },
   ])('$voters voters: quorum $quorum, $tolerance may be down', ({ voters, quorum, tolerance }) => {
     expect(quorumOf(voters)).toBe(quorum)
-    expect(toleranceOf(voters)).toBe(tolerance)
+    expect(faultTolerance(voters)).toBe(tolerance)
   })
 
-  it('no voters tolerate no loss', () => expect(toleranceOf(0)).toBe(0))
+  it('no voters tolerate no loss', () => expect(faultTolerance(0)).toBe(0))
 })

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import {
-  askedBy,
+  operationAndMode,
   isOperationWord,
   OPERATION_WORDS,
   OPERATIONS,
   type OperationWord,
-  wordOf,
+  operationWord,
 } from '../../src/cluster/operations.js'
 
 describe('the words of the input operation', () => {
@@ -17,8 +17,8 @@ describe('the words of the input operation', () => {
     ['backup', 'backup', 'do'],
     ['plan-backup', 'backup', 'plan'],
   ])('%s asks for %s, to %s it', (word, operation, mode) => {
-    expect(askedBy(word)).toEqual({ operation, mode })
-    expect(wordOf(askedBy(word))).toBe(word)
+    expect(operationAndMode(word)).toEqual({ operation, mode })
+    expect(operationWord(operationAndMode(word))).toBe(word)
   })
 
   it('are no others, not even what every object has', () => {
@@ -28,7 +28,7 @@ describe('the words of the input operation', () => {
   it('are all told in action.yml, and there is one for each operation', () => {
     const yaml = readFileSync('action.yml', 'utf8')
     for (const word of OPERATION_WORDS) expect(yaml).toContain(`\`${word}\``)
-    expect(new Set(OPERATION_WORDS.map((word) => askedBy(word).operation))).toEqual(
+    expect(new Set(OPERATION_WORDS.map((word) => operationAndMode(word).operation))).toEqual(
       new Set(Object.keys(OPERATIONS)),
     )
   })

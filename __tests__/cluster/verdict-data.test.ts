@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Divergence } from '../../src/cluster/divergence.js'
-import { adviceOn } from '../../src/cluster/health-advice.js'
-import { judge, withData } from '../../src/cluster/verdict.js'
+import { healthAdvice } from '../../src/cluster/health-advice.js'
+import { judge, withDataComparison } from '../../src/cluster/verdict.js'
 import { expected, good, IDS, nameOf, withAlarms } from './answers.fixture.js'
 
 const divergence: Divergence = {
@@ -19,14 +19,14 @@ describe('a verdict with the comparison of the data', () => {
   const verdict = judge(good, expected)
 
   it('is unhealthy where they differ, however well every endpoint answers', () => {
-    const diverged = withData(verdict, { divergence })
+    const diverged = withDataComparison(verdict, { divergence })
     expect(diverged).toMatchObject({ healthy: false, problems: [{ kind: 'data', text: SAYS }], divergence })
     expect(diverged.endpoints).toEqual(verdict.endpoints)
   })
 
   it('tells that first, and keeps what else is wrong', () => {
     const alarmed = judge(withAlarms({ memberId: IDS[1]!, alarm: 'CORRUPT' }), expected)
-    expect(withData(alarmed, { divergence }).problems).toEqual([
+    expect(withDataComparison(alarmed, { divergence }).problems).toEqual([
       { kind: 'data', text: SAYS },
       ...alarmed.problems,
     ])
@@ -35,18 +35,18 @@ describe('a verdict with the comparison of the data', () => {
   it.each(['runner', 'hosts'] as const)(
     'gives no advice that ends a copy, asked from the %s',
     (askedFrom) => {
-      const advice = adviceOn(withData(verdict, { divergence }), { askedFrom })
+      const advice = healthAdvice(withDataComparison(verdict, { divergence }), { askedFrom })
       expect(advice).toMatch(/^do not restart, remove or replace any member: take a snapshot of each/)
     },
   )
 
   it('stays healthy, with a note, where nobody can tell', () => {
-    const told = withData(verdict, { unknown: 'etcd-1: etcdserver: permission denied' })
+    const told = withDataComparison(verdict, { unknown: 'etcd-1: etcdserver: permission denied' })
     expect(told.healthy).toBe(true)
     expect(told.notes).toEqual([
       'it is not known whether all members hold the same data (etcd-1: etcdserver: permission denied)',
     ])
   })
 
-  it('stays what it is where they agree', () => expect(withData(verdict, {})).toBe(verdict))
+  it('stays what it is where they agree', () => expect(withDataComparison(verdict, {})).toBe(verdict))
 })

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import { adviceOn, memberToBlame } from '../../src/cluster/health-advice.js'
-import { atOddsOf } from '../../src/cluster/raft-members.js'
-import { judge, withRaft } from '../../src/cluster/verdict.js'
+import { healthAdvice, memberToBlame } from '../../src/cluster/health-advice.js'
+import { findRaftMismatch } from '../../src/cluster/raft-members.js'
+import { judge, withRaftMismatches } from '../../src/cluster/verdict.js'
 import { expected, failed, good, IDS, member, nameOf, withEndpoint, withStatus } from './answers.fixture.js'
 
 const [A, B, C] = IDS as [string, string, string]
 const LISTED = [0, 1, 2].map(member)
 const RIGHT = { voters: [A, B, C], learners: [] }
 const OLD = { voters: [A, B, 'f1'], learners: [] }
-const asOld = (name: string) => atOddsOf(name, { now: OLD }, LISTED)!
+const asOld = (name: string) => findRaftMismatch(name, { now: OLD }, LISTED)!
 
 describe('how the members that a member works with differ from the list', () => {
   it.each([
@@ -19,22 +19,22 @@ describe('how the members that a member works with differ from the list', () => 
     ],
     [{ voters: [A, B], learners: [C] }, `it gives ${nameOf(2)} no vote`],
   ])('%o', (now, says) => {
-    const mismatch = atOddsOf(nameOf(0), { now: { learners: [], ...now } }, LISTED)
+    const mismatch = findRaftMismatch(nameOf(0), { now: { learners: [], ...now } }, LISTED)
     expect(mismatch).toMatchObject({ member: nameOf(0), works: 'no' })
     expect(mismatch?.says.replace('works with old members: ', '')).toMatch(says)
   })
 
   it('is mismatch of a member that is right until its next restart, and of no other', () => {
     const snapshot = { raft: OLD, listed: RIGHT }
-    expect(atOddsOf('a', { now: RIGHT, snapshot }, LISTED)).toMatchObject({ works: 'until-restart' })
-    expect(atOddsOf('a', { now: RIGHT }, LISTED)).toBeUndefined()
-    expect(atOddsOf('a', undefined, LISTED)).toBeUndefined()
+    expect(findRaftMismatch('a', { now: RIGHT, snapshot }, LISTED)).toMatchObject({ works: 'until-restart' })
+    expect(findRaftMismatch('a', { now: RIGHT }, LISTED)).toBeUndefined()
+    expect(findRaftMismatch('a', undefined, LISTED)).toBeUndefined()
   })
 })
 
 describe('a verdict with the members that each member works with', () => {
   it('is unhealthy if one works with old ones, however well every endpoint answers', () => {
-    const verdict = withRaft(judge(good, expected), [asOld(nameOf(1))])
+    const verdict = withRaftMismatches(judge(good, expected), [asOld(nameOf(1))])
     expect(verdict.healthy).toBe(false)
     expect(verdict.problems).toEqual([
       {
@@ -42,21 +42,25 @@ describe('a verdict with the members that each member works with', () => {
         text: expect.stringMatching(/^etcd-10\.0\.0\.2 works with old members: it leaves out /),
       },
     ])
-    expect(adviceOn(verdict, { askedFrom: 'hosts' })).toMatch(
+    expect(healthAdvice(verdict, { askedFrom: 'hosts' })).toMatch(
       /^run deploy, which repairs it; until then, do not restart/,
     )
   })
 
   it('names that member before the one that suffers from it', () => {
     const down = withEndpoint(2, (answers) => ({ ...answers, health: failed('x'), status: failed('x') }))
-    const verdict = withRaft(judge(down, expected), [asOld(nameOf(1))])
+    const verdict = withRaftMismatches(judge(down, expected), [asOld(nameOf(1))])
     expect(verdict.problems.map(({ kind }) => kind)).toEqual(['raft', 'down'])
     expect(memberToBlame(verdict)).toBe(nameOf(1))
   })
 
   it('stays healthy if one is right until its next restart', () => {
     const atOdds = [{ member: nameOf(1), works: 'until-restart', says: 'x' }] as const
-    expect(withRaft(judge(good, expected), atOdds)).toMatchObject({ healthy: true, problems: [], atOdds })
+    expect(withRaftMismatches(judge(good, expected), atOdds)).toMatchObject({
+      healthy: true,
+      problems: [],
+      atOdds,
+    })
   })
 
   it('tells of a downgrade that was left enabled', () => {

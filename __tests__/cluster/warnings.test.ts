@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type WarningContext, warningsOf } from '../../src/cluster/health-advice.js'
+import { type WarningContext, healthWarnings } from '../../src/cluster/health-advice.js'
 import type { EndpointHealth } from '../../src/cluster/health.js'
 import { endpoint, verdict } from '../report/samples.js'
 
@@ -49,21 +49,24 @@ const CASES: readonly Case[] = [
   { name: 'one that does not answer', more: { version: '', dbSize: 0, healthy: false } },
 ]
 
-describe('warningsOf', () => {
+describe('healthWarnings', () => {
   it.each(CASES)('$name', ({ more, of = {}, warning }) => {
-    const warnings = warningsOf(verdict({ endpoints: [endpoint(1, more), endpoint(2)] }), { ...OF, ...of })
+    const warnings = healthWarnings(verdict({ endpoints: [endpoint(1, more), endpoint(2)] }), {
+      ...OF,
+      ...of,
+    })
     expect(warnings).toEqual(warning ? [expect.stringMatching(warning)] : [])
   })
 
   it('says an old release once for all', () => {
     const endpoints = [1, 2, 3].map((number) => endpoint(number, { version: '3.4.23' }))
-    expect(warningsOf(verdict({ endpoints }), OF)).toHaveLength(1)
+    expect(healthWarnings(verdict({ endpoints }), OF)).toHaveLength(1)
   })
 
   it('names a member that serves clients without TLS', () => {
     const [member] = verdict().members
     const members = [{ ...member!, clientUrls: ['https://10.0.0.1:2379', 'http://10.0.0.1:2378'] }]
-    expect(warningsOf(verdict({ members }), OF)).toEqual([
+    expect(healthWarnings(verdict({ members }), OF)).toEqual([
       expect.stringMatching(/^etcd-192\.168\.1\.1 serves clients without TLS at http:\/\/10\.0\.0\.1:2378: /),
     ])
   })
@@ -72,7 +75,7 @@ describe('warningsOf', () => {
       { member: 'etcd-1', works: 'until-restart', says: 'would come back with old members' },
       { member: 'etcd-2', works: 'no', says: 'works with old members' },
     ] as const
-    expect(warningsOf(verdict({ atOdds, downgradeTo: '3.5.0' }), OF)).toEqual([
+    expect(healthWarnings(verdict({ atOdds, downgradeTo: '3.5.0' }), OF)).toEqual([
       'etcd-1 would come back with old members: to prevent that, run deploy before you restart it',
       expect.stringMatching(
         /downgrade to etcd 3\.5\.0 is enabled, and the cluster accepts no new members .* etcdctl downgrade cancel/,

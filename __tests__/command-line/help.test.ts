@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { readAction, readGroups } from '../../script/action-tables.js'
 import { OPERATION_WORDS } from '../../src/cluster/operations.js'
 import { helpText, answerWithoutRun } from '../../src/command-line/help.js'
-import { FIRST_WORDS, INIT_FLAGS, readWords } from '../../src/command-line/words.js'
+import { COMMANDS, INIT_FLAGS, readWords } from '../../src/command-line/words.js'
 import { HIDDEN_INPUTS } from '../../src/inputs/table.js'
 import { ACTION_YML } from '../inputs/setting.js'
 
@@ -124,7 +124,7 @@ describe('the completion of bash', () => {
       .split('\n')
 
   it.each([
-    [[''], FIRST_WORDS],
+    [[''], COMMANDS],
     [['h'], ['health', 'help']],
     [['health', '--ho'], ['--hosts']],
     [['i'], ['init']],

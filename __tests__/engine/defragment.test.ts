@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { timeBySize } from '../../src/cluster/sizes.js'
+import { timeForDatabase } from '../../src/cluster/sizes.js'
 import { defragment, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
 import type { ClusterView, RollListener, RollTask, RollWorld } from '../../src/engine/port.js'
 import { Failure } from '../../src/failure.js'
@@ -114,6 +114,6 @@ describe('a defragmentation', () => {
   })
 
   it('has a minute, and a second for every 4 MiB', () => {
-    expect([0, 400 * MIB, 8192 * MIB].map(timeBySize)).toEqual([60_000, 160_000, 2_108_000])
+    expect([0, 400 * MIB, 8192 * MIB].map(timeForDatabase)).toEqual([60_000, 160_000, 2_108_000])
   })
 })

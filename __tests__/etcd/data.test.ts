@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   checkV2Store,
-  clusterIdOf,
+  computeClusterId,
   founderId,
   isDamage,
   parseSnapshotStatus,
@@ -12,7 +12,7 @@ import {
   snapshotStatus,
 } from '../../src/etcd/data.js'
 import { endpointHashKv, moveLeader, snapshotSave, statusAsStranger } from '../../src/etcd/etcdctl.js'
-import { authenticationOf, hashKvAnswer, parseEndpointHashKv } from '../../src/etcd/replies.js'
+import { parseAuthenticationStatus, hashKvAnswer, parseEndpointHashKv } from '../../src/etcd/replies.js'
 
 describe('isDamage', () => {
   it.each([
@@ -58,8 +58,8 @@ it.each([
   // Of a cluster of three on real hosts, etcd 3.6.14.
   [['5a6ff40bff4a8256', 'ad2c7e56f17ba58c', '1d5f136eafd60b16'], '34ee2bbfb0397450'],
 ])('a cluster founded with %j is %s', (ids, id) => {
-  expect(clusterIdOf(ids)).toBe(id)
-  expect(clusterIdOf([...ids].reverse())).toBe(id)
+  expect(computeClusterId(ids)).toBe(id)
+  expect(computeClusterId([...ids].reverse())).toBe(id)
 })
 
 const access = {
@@ -229,6 +229,6 @@ describe('whether authentication is switched on', () => {
     [ended(1, '', 'Error: context deadline exceeded\n'), undefined],
     [ended(127, '', 'not found'), undefined],
   ])('%j', (result, on) => {
-    expect(authenticationOf(result)).toBe(on)
+    expect(parseAuthenticationStatus(result)).toBe(on)
   })
 })

@@ -6,7 +6,7 @@ import {
   leaseRevoke,
   memberList,
   putLeased,
-  requestMsOf,
+  requestTimeoutMs,
   USUAL_REQUEST_MS,
 } from '../../src/etcd/etcdctl.js'
 
@@ -72,5 +72,5 @@ it.each([
   ['with a short one', asks('500'), [runs('--election-timeout=500')], USUAL_REQUEST_MS],
   ['where it is no number', asks('soon'), [runs('--election-timeout=')], USUAL_REQUEST_MS],
 ])('etcd works on a request %s', (_, desired, hosts, ms) => {
-  expect(requestMsOf(desired, hosts)).toBe(ms)
+  expect(requestTimeoutMs(desired, hosts)).toBe(ms)
 })

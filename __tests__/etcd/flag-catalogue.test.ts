@@ -7,7 +7,7 @@ import {
   judgeFlag,
   TABLED_FLAGS,
   TABLED_RELEASES,
-  whyAbsent,
+  whyFlagUnknown,
   whyNoFlag,
 } from '../../src/etcd/judge-flag.js'
 import { BEST_PATCH } from '../../src/etcd/upgrade-rules.js'
@@ -55,7 +55,7 @@ describe('the table of flags', () => {
     for (const [name, release, flag] of instead) expect(whyNoFlag(release, flag), name).toBeUndefined()
     const renamed = TABLED_FLAGS.filter((name) => name.startsWith('experimental-'))
     for (const name of renamed)
-      expect(whyAbsent('3.7.1', { name, value: '1' }), name).toMatch(/: (use --|leave)/)
+      expect(whyFlagUnknown('3.7.1', { name, value: '1' }), name).toMatch(/: (use --|leave)/)
   })
 })
 
@@ -63,7 +63,7 @@ describe('a flag of the user', () => {
   const say = (version: string, text: string): string => {
     const [name = '', ...rest] = text.split('=')
     const judgement = judgeFlag(version, { name, value: text.includes('=') ? rest.join('=') : 'true' })
-    return judgement === undefined ? 'free' : `${judgement.verdict}: ${judgement.says}`
+    return judgement === undefined ? 'free' : `${judgement.verdict}: ${judgement.clause}`
   }
   it.each([
     // What opens a member, or hands it to somebody.
@@ -203,6 +203,6 @@ describe('a flag of the user', () => {
 
   it('is followed by its sentences, which are clauses', () => {
     for (const [name, { rules = [] }] of FLAG_CATALOGUE)
-      for (const { says } of rules) expect(says, name).toMatch(/^[a-z].*[^.]$/)
+      for (const { clause } of rules) expect(clause, name).toMatch(/^[a-z].*[^.]$/)
   })
 })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { EtcdStart } from '../../src/cluster/observed-host.js'
-import { placesOf } from '../../src/etcd/found-start.js'
+import { findPlaces } from '../../src/etcd/found-start.js'
 
 const unit = (exec: string, more = ''): EtcdStart => ({
   argv: [],
@@ -80,7 +80,9 @@ describe('findPlaces', () => {
     ],
     ['a unit with a prefix', unit('-/usr/bin/etcd --data-dir=/a'), { dataDir: '/a' }],
   ]
-  it.each(cases)('reads %s', (_, start, places) => expect(placesOf(start)).toEqual({ ...nothing, ...places }))
+  it.each(cases)('reads %s', (_, start, places) =>
+    expect(findPlaces(start)).toEqual({ ...nothing, ...places }),
+  )
 
   it.each([
     ['a backup', '/usr/bin/tar -czf /backup.tgz /var/lib/etcd'],
@@ -88,5 +90,5 @@ describe('findPlaces', () => {
     ['an API server', '/usr/local/bin/kube-apiserver --etcd-servers=https://a:2379'],
     ['a tool of another name', '/usr/bin/etcd-defrag --endpoints=https://a:2379'],
     ['a unit that may write there', '/usr/bin/true'],
-  ])('finds no etcd in %s', (_, exec) => expect(placesOf(unit(exec))).toBeUndefined())
+  ])('finds no etcd in %s', (_, exec) => expect(findPlaces(unit(exec))).toBeUndefined())
 })

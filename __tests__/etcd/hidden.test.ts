@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { shownUnitLines, shownValue, shownWords } from '../../src/etcd/hidden.js'
+import { redactUnitLines, redactValue, redactWords } from '../../src/etcd/hidden.js'
 
 const SECRET = 'hunter2'
 
@@ -35,7 +35,7 @@ describe('a hand-written unit', () => {
     ],
     ['Documentation=https://me:hunter2@wiki/etcd', 'Documentation=https://(not shown)@wiki/etcd'],
   ])('%j is shown without its secret', (text, shown) => {
-    const lines = shownUnitLines(text.split('\n'))
+    const lines = redactUnitLines(text.split('\n'))
     expect(lines).toHaveLength(text.split('\n').length)
     expect(lines.join('\n')).toBe(shown)
     expect(lines.join('\n')).not.toContain(SECRET)
@@ -49,19 +49,19 @@ describe('a hand-written unit', () => {
     '[Service]',
     'Environment=',
     'RestartSec=15',
-  ])('%j is shown as it is', (line) => expect(shownUnitLines([line])).toEqual([line]))
+  ])('%j is shown as it is', (line) => expect(redactUnitLines([line])).toEqual([line]))
 
   it('has its settings and flags shown by name', () => {
-    expect(shownValue('Environment', SECRET)).toBe('(not shown)')
-    expect(shownValue('[Mount] Environment', SECRET)).toBe('(not shown)')
-    expect(shownValue('--discovery-token', SECRET)).toBe('(not shown)')
-    expect(shownValue('--c', `PASSWORD=${SECRET} exec etcd`)).toBe('PASSWORD=(not shown) exec etcd')
-    expect(shownValue('--wal-dir', '')).toBe('')
-    expect(shownValue('User', 'etcd')).toBe('etcd')
+    expect(redactValue('Environment', SECRET)).toBe('(not shown)')
+    expect(redactValue('[Mount] Environment', SECRET)).toBe('(not shown)')
+    expect(redactValue('--discovery-token', SECRET)).toBe('(not shown)')
+    expect(redactValue('--c', `PASSWORD=${SECRET} exec etcd`)).toBe('PASSWORD=(not shown) exec etcd')
+    expect(redactValue('--wal-dir', '')).toBe('')
+    expect(redactValue('User', 'etcd')).toBe('etcd')
   })
 
   it('has the command line in its status shown likewise', () =>
-    expect(shownWords(`  |  └─42 /usr/bin/etcd --discovery-password ${SECRET} --name=a`)).toBe(
+    expect(redactWords(`  |  └─42 /usr/bin/etcd --discovery-password ${SECRET} --name=a`)).toBe(
       '  |  └─42 /usr/bin/etcd --discovery-password (not shown) --name=a',
     ))
 })

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { variableOf } from '../../src/etcd/environment.js'
+import { variableForFlag } from '../../src/etcd/environment.js'
 import { parseExecStart } from '../../src/etcd/parse-unit.js'
-import { execStart, settingOf } from '../../src/etcd/settings.js'
+import { execStart, effectiveSetting } from '../../src/etcd/settings.js'
 
 /** A flag on a command line: its name, its value, and how the two are written. */
 type Written = readonly [name: string, value: string, form: 'equals' | 'one dash' | 'two words']
@@ -44,12 +44,12 @@ it('takes every setting from where etcd takes it', () => {
   fc.assert(
     fc.property(fc.array(written, { maxLength: 6 }), environment, name, (flags, given, asked) => {
       const variables = Object.entries(given).map(([flag, text]) => ({
-        name: variableOf(flag),
+        name: variableForFlag(flag),
         value: text,
         source: flag,
       }))
       const argv = ['/opt/kube/bin/etcd', ...flags.flatMap(wordsOf)]
-      const setting = settingOf(asked, { argv, variables })
+      const setting = effectiveSetting(asked, { argv, variables })
       expect(setting.value).toBe(etcd(flags, given)(asked))
       expect(setting.value === undefined).toBe(setting.from === 'config file' || setting.from === 'default')
     }),

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
-  answerOf,
+  toAnswer,
   healthAnswer,
   parseEndpointHealth,
   parseEndpointStatus,
@@ -82,7 +82,7 @@ describe.each(VERSIONS)('etcdctl %s', (version) => {
 
   it('a member list that fails as a whole', () =>
     expect(
-      answerOf(
+      toAnswer(
         { code: 1, stdout: '', stderr: `${recorded.downLog}Error: context deadline exceeded\n` },
         parseMemberList,
       ),

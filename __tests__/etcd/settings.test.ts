@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { flagOf, shown, variableOf } from '../../src/etcd/environment.js'
-import { ignoredBy } from '../../src/etcd/judge-flag.js'
-import { listensAt, settingOf } from '../../src/etcd/settings.js'
+import { flagForVariable, formatVariable, variableForFlag } from '../../src/etcd/environment.js'
+import { whyVariableIgnored } from '../../src/etcd/judge-flag.js'
+import { listensAt, effectiveSetting } from '../../src/etcd/settings.js'
 
 const listening = (...urls: readonly string[]) => ({
   argv: ['etcd', ...urls.map((url) => `--listen-peer-urls=${url}`)],
@@ -73,14 +73,14 @@ describe('effectiveSetting', () => {
       { from: 'config file', value: undefined, source: '/etc/etcd.yml (/etc/default/etcd, line 1)' },
     ],
   ])('is %s', (_name, argv, variables, expected) => {
-    expect(settingOf('name', { argv, variables })).toEqual(expected)
+    expect(effectiveSetting('name', { argv, variables })).toEqual(expected)
   })
 })
 
 it('names variables as etcd does, and back', () => {
-  expect(variableOf('--peer-client-cert-auth')).toBe('ETCD_PEER_CLIENT_CERT_AUTH')
-  expect(flagOf('ETCD_PEER_CLIENT_CERT_AUTH')).toBe('peer-client-cert-auth')
-  expect(flagOf('HTTPS_PROXY')).toBeUndefined()
+  expect(variableForFlag('--peer-client-cert-auth')).toBe('ETCD_PEER_CLIENT_CERT_AUTH')
+  expect(flagForVariable('ETCD_PEER_CLIENT_CERT_AUTH')).toBe('peer-client-cert-auth')
+  expect(flagForVariable('HTTPS_PROXY')).toBeUndefined()
 })
 
 it.each([
@@ -88,7 +88,7 @@ it.each([
   ['ETCD_AUTH_TOKEN', 'jwt,key=x', 'ETCD_AUTH_TOKEN'],
   ['ETCD_NAME', undefined, 'ETCD_NAME'],
 ])('shows %s=%s as %s', (name, value, expected) => {
-  expect(shown({ name, value })).toBe(expected)
+  expect(formatVariable({ name, value })).toBe(expected)
 })
 
 describe('whyVariableIgnored', () => {
@@ -111,6 +111,6 @@ describe('whyVariableIgnored', () => {
     ['3.7.1', 'ETCD_HEARTBEAT_INTERVAL', '100', undefined],
     ['3.7.1', 'GODEBUG', 'x', undefined],
   ])('%s: %s=%s', (version, name, value, expected) => {
-    expect(ignoredBy(version, name, value)).toBe(expected)
+    expect(whyVariableIgnored(version, name, value)).toBe(expected)
   })
 })

@@ -1,17 +1,17 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { compareVersions, minorOf, parseVersion } from '../../src/cluster/version.js'
-import { quotaOf, TUNING } from '../../src/etcd/flags.js'
+import { databaseQuota, TUNING } from '../../src/etcd/flags.js'
 import digests from '../../src/etcd/release-digests.json'
 import { pinnedDigest, RECOMMENDED } from '../../src/etcd/release.js'
 import { BEST_PATCH } from '../../src/etcd/upgrade-rules.js'
-import { adviceOn } from '../../src/inputs/etcd.js'
+import { releaseWarning } from '../../src/inputs/etcd.js'
 import { desiredOf } from './desired.fixture.js'
 
 describe('the recommended release', () => {
   it('is the sound one of its minor, and has nothing against it', () => {
     expect(RECOMMENDED).toBe(BEST_PATCH[minorOf(RECOMMENDED)])
-    expect(adviceOn(RECOMMENDED)).toBeUndefined()
+    expect(releaseWarning(RECOMMENDED)).toBeUndefined()
   })
 
   it('is the one that action.yml names', () =>
@@ -70,10 +70,11 @@ describe('the quota of members that keep an older one', () => {
     { member: 'a', flags: [{ name, value: '3000' }] },
     { member: 'b', flags: [{ name, value: '2000' }] },
   ]
-  it('is the least of them', () => expect(quotaOf({ etcd: { ...desired.etcd, kept } })).toBe(2000))
+  it('is the least of them', () => expect(databaseQuota({ etcd: { ...desired.etcd, kept } })).toBe(2000))
   it('is that of etcd-args where they have one', () => {
     const args = [{ name, value: '5000' }]
-    expect(quotaOf({ etcd: { ...desired.etcd, kept, args } })).toBe(5000)
+    expect(databaseQuota({ etcd: { ...desired.etcd, kept, args } })).toBe(5000)
   })
-  it('is the one of the action where no member keeps one', () => expect(quotaOf(desired)).toBe(8589934592))
+  it('is the one of the action where no member keeps one', () =>
+    expect(databaseQuota(desired)).toBe(8589934592))
 })

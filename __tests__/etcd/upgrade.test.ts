@@ -182,7 +182,7 @@ describe('the rules', () => {
   it('name the sound release of each minor they lead to, and their source', () => {
     for (const hop of HOPS) {
       expect(BEST_PATCH[hop.to]).toBeDefined()
-      expect(newer(hop.least, BEST_PATCH[hop.from]!)).toBe(false)
+      expect(newer(hop.minimumFrom, BEST_PATCH[hop.from]!)).toBe(false)
       expect(hop.source).not.toBe('')
     }
     for (const { first, last, source } of BAD_RELEASES) {
@@ -200,7 +200,7 @@ describe('the rules', () => {
             const crossed = parseVersion(to)!.minor - parseVersion(version)!.minor
             expect(crossed).toBeLessThanOrEqual(1)
             const hop = HOPS.find((one) => one.from === minorOf(version))
-            if (crossed === 1 && hop) expect(newer(hop.least, version)).toBe(false)
+            if (crossed === 1 && hop) expect(newer(hop.minimumFrom, version)).toBe(false)
           }
           if (from.some((version) => version !== to)) expect(['3.5.0', '3.5.1', '3.5.2']).not.toContain(to)
         }

@@ -11,7 +11,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { FolderMove } from '../../src/cluster/places.js'
-import { moveData, parseSyncTimes, syncTimes } from '../../src/host/data.js'
+import { moveData, parseSyncTimes, measureSyncTimes } from '../../src/host/data.js'
 import sh from '../../src/host/sh.json'
 import { localSession, SHELLS } from './local-session.js'
 
@@ -19,12 +19,12 @@ let folder: string
 const at = new Date('2026-12-19T00:50:07.123Z')
 const path = (name: string): string => join(folder, name)
 const move = (...moves: readonly FolderMove[]): Promise<readonly string[]> => going('there', moves)
-const going = (way: 'there' | 'back', moves: readonly FolderMove[]): Promise<readonly string[]> =>
+const going = (direction: 'there' | 'back', moves: readonly FolderMove[]): Promise<readonly string[]> =>
   moveData(
     localSession(),
     { serviceUser: 'root' },
     {
-      way,
+      direction,
       at,
       timeoutMs: 30_000,
       moves: moves.map(([from, to]) => [path(from), path(to)] as const),
@@ -119,7 +119,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('how fast a disk is, told
   it('is what each write took, and nothing is left of it, nor of one that was killed', async () => {
     writeFileSync(join(folder, 'data/.etcd-deploy-sync'), 'left')
     install()
-    const times = await syncTimes(localSession(argv), layout())
+    const times = await measureSyncTimes(localSession(argv), layout())
     expect(times.length).toBeGreaterThan(0)
     expect(times.every((ms) => ms > 0 && ms < 2100)).toBe(true)
     expect(readdirSync(join(folder, 'data'))).toEqual([])
@@ -132,7 +132,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('how fast a disk is, told
       return Date.now() - begun
     }
     // Nobody brings it: two seconds are over first.
-    expect(await tookMs(syncTimes(localSession(argv), layout()))).toBeGreaterThan(1900)
+    expect(await tookMs(measureSyncTimes(localSession(argv), layout()))).toBeGreaterThan(1900)
     const [enough, mostSeconds] = ['1', '50']
     const asked = localSession(argv).run({
       label: 'check how fast its disk is',
@@ -145,7 +145,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('how fast a disk is, told
   })
 
   it('is not known where it cannot be written to', async () => {
-    const asked = syncTimes(localSession(argv), layout(join(folder, 'none')))
+    const asked = measureSyncTimes(localSession(argv), layout(join(folder, 'none')))
     await expect(asked).rejects.toThrow('cannot measure the speed of its disk')
   })
 })

@@ -4,8 +4,14 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { cannotRun, etcdctlAhead, etcdctlAtRest, etcdctlOn, checkV2Keys } from '../../src/host/etcdctl.js'
-import { refusalOf } from '../../src/host/refusal.js'
+import {
+  explainExecError,
+  prefetchingEtcdctl,
+  etcdctlAtRest,
+  etcdctlOn,
+  checkV2Keys,
+} from '../../src/host/etcdctl.js'
+import { commandFailure } from '../../src/host/refusal.js'
 import type { Command, HostSession } from '../../src/ssh/port.js'
 import { localSession, SHELLS } from './local-session.js'
 
@@ -64,7 +70,7 @@ describe.each(SHELLS)('etcdctlAtRest under $name', ({ argv }) => {
   })
 })
 
-describe.each(SHELLS)('etcdctlAhead under $name', ({ argv: shell }) => {
+describe.each(SHELLS)('prefetchingEtcdctl under $name', ({ argv: shell }) => {
   const counted = () => {
     const session = localSession(shell)
     let trips = 0
@@ -81,7 +87,7 @@ describe.each(SHELLS)('etcdctlAhead under $name', ({ argv: shell }) => {
   it('has the answers to what is asked next by the first trip, once', async () => {
     const { session, trips } = counted()
     const commands = [says('one'), says('two'), says('three')]
-    const run = etcdctlAhead(session, commands)
+    const run = prefetchingEtcdctl(session, commands)
     const answers = []
     for (const { argv, timeoutMs } of commands) answers.push(await run(argv, timeoutMs))
     expect(answers.map(({ code, stdout, stderr }) => [code, stdout, stderr])).toEqual([
@@ -100,7 +106,7 @@ describe.each(SHELLS)('etcdctlAhead under $name', ({ argv: shell }) => {
   it('runs nothing behind a command that fails, and asks for it where somebody still wants it', async () => {
     const { session, trips } = counted()
     const commands = [says('one', 1), says('two')]
-    const run = etcdctlAhead(session, commands)
+    const run = prefetchingEtcdctl(session, commands)
     expect(await run(commands[0]!.argv, 20_000)).toMatchObject({ code: 1, stdout: 'one' })
     expect(await run(commands[1]!.argv, 20_000)).toMatchObject({ code: 0, stdout: 'two\n' })
     expect(trips()).toBe(2)
@@ -138,7 +144,7 @@ describe('a program that could not be started', () => {
     ],
     ["timeout: failed to run command '/opt/kube/bin/etcd': Text file busy", /is writing to/, /run again/],
   ])('%s', (said, why, next) => {
-    const reason = cannotRun(said, '/opt/kube/bin')
+    const reason = explainExecError(said, '/opt/kube/bin')
     expect(reason?.why).toMatch(why)
     expect(reason?.next).toMatch(next)
   })
@@ -149,12 +155,13 @@ describe('a program that could not be started', () => {
     'etcd: error while loading shared libraries: unexpected PLT reloc type 0xffffffff',
     'flag provided but not defined: -x',
     '',
-  ])('says nothing of: %s', (said) => expect(cannotRun(said, '/opt')).toBeUndefined())
+  ])('says nothing of: %s', (said) => expect(explainExecError(said, '/opt')).toBeUndefined())
 })
 
 describe('a refusal', () => {
   const session = { member: 'etcd-1', target: 'root@10.0.0.1:22' } as HostSession
-  const of = (stderr: string) => refusalOf(session, 'cannot do it', { code: 1, stdout: '', stderr }).message
+  const of = (stderr: string) =>
+    commandFailure(session, 'cannot do it', { code: 1, stdout: '', stderr }).message
 
   it.each([
     ['Error: etcdserver: permission denied', "etcd's authentication refuses it"],

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { parseAccount, storageOf, type StorageRows } from '../../src/host/parse-facts.js'
+import { parseAccount, parseStorage, type StorageRows } from '../../src/host/parse-facts.js'
 
 const rows = (more: Partial<StorageRows>): StorageRows => ({
   mounts: [['data', '36']],
@@ -9,9 +9,9 @@ const rows = (more: Partial<StorageRows>): StorageRows => ({
   labels: ['data', 'bin'],
   ...more,
 })
-const dataOf = (more: Partial<StorageRows>) => storageOf(rows(more)).get('data')
+const dataOf = (more: Partial<StorageRows>) => parseStorage(rows(more)).get('data')
 
-describe('storageOf', () => {
+describe('parseStorage', () => {
   it.each([
     [
       'a disk',
@@ -50,7 +50,7 @@ describe('storageOf', () => {
     const text = fc.array(fc.string({ unit: 'binary' }), { maxLength: 3 })
     fc.assert(
       fc.property(fc.array(text), fc.array(text), fc.array(text), (mounts, lines, storage) => {
-        for (const facts of storageOf(rows({ mounts, lines, storage })).values())
+        for (const facts of parseStorage(rows({ mounts, lines, storage })).values())
           expect(typeof facts).toBe('object')
       }),
     )

@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { placesOf } from '../../src/etcd/found-start.js'
+import { findPlaces } from '../../src/etcd/found-start.js'
 import { cgroupOwner, parseEtcds } from '../../src/host/parse-etcds.js'
 import sh from '../../src/host/sh.json'
 import { localSession, SHELLS } from './local-session.js'
@@ -166,7 +166,7 @@ describe.each(SHELLS)('the facts script under $name finds', ({ argv }) => {
     const rows = stdout.split('\n').map((line) => line.split('\t'))
     const found = parseEtcds((key) => rows.filter((row) => row[0] === key).map((row) => row.slice(1)))
     const units = found.dormantEtcd.flatMap((fact) => {
-      const places = placesOf(fact)
+      const places = findPlaces(fact)
       return places === undefined ? [] : [{ name: fact.name, ...places, dataIn: fact.dataIn }]
     })
     return {

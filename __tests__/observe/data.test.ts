@@ -5,10 +5,10 @@ import type { Observed } from '../../src/cluster/observed.js'
 import type { EtcdctlResult } from '../../src/etcd/etcdctl.js'
 import {
   compareData,
-  comparedIn,
+  observedComparison,
   type DataQueries,
   type DataMember,
-  hashKvOf,
+  readKeyHashes,
   type HashSource,
 } from '../../src/observe/data.js'
 import { statusOf } from '../engine/views.fixture.js'
@@ -199,24 +199,28 @@ const seen: Observed = { ...convergedWorld, cluster: { ...cluster, statuses } }
 
 describe('what a look has shown of the data', () => {
   it('counts where all members were asked, whatever other hosts there are', () => {
-    expect(comparedIn(seen)).toEqual({})
+    expect(observedComparison(seen)).toEqual({})
     const left = bareHost(memberAt('10.0.0.4'))
-    expect(comparedIn({ ...seen, hosts: [...seen.hosts, left] })).toEqual({})
-    expect(comparedIn({ ...seen, cluster: { ...cluster, statuses, dataUnknown: 'why' } })).toEqual({
+    expect(observedComparison({ ...seen, hosts: [...seen.hosts, left] })).toEqual({})
+    expect(observedComparison({ ...seen, cluster: { ...cluster, statuses, dataUnknown: 'why' } })).toEqual({
       unknown: 'why',
     })
   })
 
   it('does not count where one was not', () => {
-    expect(comparedIn({ ...seen, cluster: { ...cluster, statuses: statuses.slice(1) } })).toBeUndefined()
-    expect(comparedIn({ ...seen, silent: [{ member: names[0]!, reason: 'no answer' }] })).toBeUndefined()
+    expect(
+      observedComparison({ ...seen, cluster: { ...cluster, statuses: statuses.slice(1) } }),
+    ).toBeUndefined()
+    expect(
+      observedComparison({ ...seen, silent: [{ member: names[0]!, reason: 'no answer' }] }),
+    ).toBeUndefined()
     const elsewhere = [{ member: names[0]!, clusterId: 'b' }]
-    expect(comparedIn({ ...seen, cluster: { ...cluster, statuses, elsewhere } })).toBeUndefined()
-    expect(comparedIn({ ...seen, cluster: undefined })).toBeUndefined()
+    expect(observedComparison({ ...seen, cluster: { ...cluster, statuses, elsewhere } })).toBeUndefined()
+    expect(observedComparison({ ...seen, cluster: undefined })).toBeUndefined()
   })
 })
 
-describe('hashKvOf', () => {
+describe('readKeyHashes', () => {
   const answer = (endpoint: string, revision: string, hash: string, compact = '1'): EtcdctlResult => ({
     code: 0,
     stdout: `[{"Endpoint":"${endpoint}","HashKV":{"header":{"revision":${revision}},"hash":${hash},"compact_revision":${compact}}}]`,
@@ -254,7 +258,7 @@ describe('hashKvOf', () => {
     const ahead = (endpoint: string, revision: string) =>
       answer(endpoint, revision === '0' ? '9007199254740995' : revision, revision === '0' ? '78' : '77')
     const members = [member('a', asked, ahead), member('b', asked, same)]
-    expect(await hashKvOf(members, '0', 'together', 1)).toEqual(
+    expect(await readKeyHashes(members, '0', 'together', 1)).toEqual(
       ['a', 'b'].map((name) => ({ member: name, hash: '77', compactRevision: '1' })),
     )
     expect(asked).toEqual(['a@0', 'b@0', 'a@9007199254740993', 'b@9007199254740993'])
@@ -264,7 +268,7 @@ describe('hashKvOf', () => {
     const kept = (endpoint: string, revision: string) =>
       revision === '9' ? answer(endpoint, '9', '5', '4') : answer(endpoint, '9', '6', '9')
     const fresh = (endpoint: string) => answer(endpoint, '9', '6', '9')
-    const found = await hashKvOf([member('a', [], kept), member('b', [], fresh)], '9', 'together', 1)
+    const found = await readKeyHashes([member('a', [], kept), member('b', [], fresh)], '9', 'together', 1)
     expect(found.map(({ hash, compactRevision }) => [hash, compactRevision])).toEqual([
       ['6', '9'],
       ['6', '9'],
@@ -274,10 +278,10 @@ describe('hashKvOf', () => {
   it('asks for a revision that all are known to have with one question each, and for the newest where it is gone', async () => {
     const asked: string[] = []
     const all = ['a', 'b'].map((name) => member(name, asked, same))
-    expect((await hashKvOf(all, '7', 'together', 1)).map(({ hash }) => hash)).toEqual(['77', '77'])
+    expect((await readKeyHashes(all, '7', 'together', 1)).map(({ hash }) => hash)).toEqual(['77', '77'])
     expect(asked).toEqual(['a@7', 'b@7'])
     const compacted = member('c', asked, () => refusal('mvcc: required revision has been compacted'), same)
-    expect(await hashKvOf([compacted], '7', 'together', 1)).toHaveLength(1)
+    expect(await readKeyHashes([compacted], '7', 'together', 1)).toHaveLength(1)
     expect(asked.slice(2)).toEqual(['c@7', 'c@0'])
   })
 
@@ -298,7 +302,7 @@ describe('hashKvOf', () => {
       }
       return { ...source, run: slowly }
     })
-    expect((await hashKvOf(members, '7', pace, 1)).map((hash) => hash.member)).toEqual(['a', 'b'])
+    expect((await readKeyHashes(members, '7', pace, 1)).map((hash) => hash.member)).toEqual(['a', 'b'])
     expect(most).toBe(atOnce)
   })
 
@@ -307,7 +311,7 @@ describe('hashKvOf', () => {
       member('a', [], same),
       member('b', [], (endpoint, revision) => answer(endpoint, newest(revision), '78')),
     ]
-    expect((await hashKvOf(members, '0', 'together', 1)).map(({ hash }) => hash)).toEqual(['77', '78'])
+    expect((await readKeyHashes(members, '0', 'together', 1)).map(({ hash }) => hash)).toEqual(['77', '78'])
   })
 
   it.each([
@@ -319,7 +323,7 @@ describe('hashKvOf', () => {
     ['a revision that was compacted meanwhile', () => refusal('mvcc: required revision has been compacted')],
   ])('asks again after %s', async (_name, first) => {
     const members = [member('a', [], same), member('b', [], first, first, same)]
-    expect((await hashKvOf(members, '0', 'together', 1)).map(({ hash }) => hash)).toEqual(['77', '77'])
+    expect((await readKeyHashes(members, '0', 'together', 1)).map(({ hash }) => hash)).toEqual(['77', '77'])
   })
 
   it('gives compactions that stay apart as they are', async () => {
@@ -328,7 +332,7 @@ describe('hashKvOf', () => {
       member('b', [], (endpoint, revision) => answer(endpoint, newest(revision), '5', '4')),
     ]
     expect(
-      (await hashKvOf(members, '0', 'together', 1)).map(({ compactRevision }) => compactRevision),
+      (await readKeyHashes(members, '0', 'together', 1)).map(({ compactRevision }) => compactRevision),
     ).toEqual(['1', '4'])
   })
 
@@ -337,12 +341,12 @@ describe('hashKvOf', () => {
     ['b', [same], [() => refusal('etcdserver: no leader')]],
   ])('names %s where that does not answer', async (name, ofA, ofB) => {
     const members = [member('a', [], ...ofA), member('b', [], ...ofB)]
-    await expect(hashKvOf(members, '0', 'together', 1)).rejects.toThrow(
+    await expect(readKeyHashes(members, '0', 'together', 1)).rejects.toThrow(
       new RegExp(`^${name}: cannot compare the data of the members: .*no leader`),
     )
   })
 
   it('has nothing to say of nobody', async () => {
-    expect(await hashKvOf([], '0', 'together')).toEqual([])
+    expect(await readKeyHashes([], '0', 'together')).toEqual([])
   })
 })

@@ -9,7 +9,7 @@ import {
   keptLoopback,
   parseActivePeers,
   parseClusterVersion,
-  toldByMetrics,
+  readMetricsPort,
 } from '../../src/observe/loopback.js'
 import { type HostSession, OpenFailure } from '../../src/ssh/port.js'
 import { hostWith } from './host.fixture.js'
@@ -244,7 +244,7 @@ describe('parseActivePeers', () => {
   })
 })
 
-describe('toldByMetrics', () => {
+describe('readMetricsPort', () => {
   it('takes links and the version of the cluster from one answer, and stops listening once it knows both', async () => {
     let asked = 0
     const endless = await hostWith(
@@ -253,7 +253,7 @@ describe('toldByMetrics', () => {
         response.write(metrics(row('6dc5c47294b9ea8e', 1)))
       }),
     )
-    expect(await toldByMetrics(askLoopback(endless), 20_000)).toEqual({
+    expect(await readMetricsPort(askLoopback(endless), 20_000)).toEqual({
       peers: ['6dc5c47294b9ea8e'],
       clusterVersion: '3.5.0',
     })
@@ -262,7 +262,7 @@ describe('toldByMetrics', () => {
 
   it('is told nothing where that is no page of metrics', async () => {
     const other = await hostWith(createServer((_request, response) => response.writeHead(404).end(metrics())))
-    expect(await toldByMetrics(askLoopback(other), 2000)).toEqual({
+    expect(await readMetricsPort(askLoopback(other), 2000)).toEqual({
       peers: undefined,
       clusterVersion: undefined,
     })

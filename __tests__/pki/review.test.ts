@@ -12,7 +12,7 @@ import {
 } from '../../src/pki/issue.js'
 import { checkIssuer, type Issuer } from '../../src/pki/issuer.js'
 import { readSigned, reviewCertificate } from '../../src/pki/review.js'
-import { daysLeft, endsSoon, sameCaBundle } from '../../src/pki/trust.js'
+import { daysLeft, expiresSoon, sameCaBundle } from '../../src/pki/trust.js'
 import { ec, farAhead, intermediate, now, root } from './cas.js'
 import { authorityOf, desiredCertificates, memberAt } from './members.js'
 import { fileWith, makeCa, makeKey, openssl, type TestCa } from './openssl.js'
@@ -168,18 +168,18 @@ describe('reviewCertificate tells', () => {
   })
 })
 
-describe('endsSoon', () => {
+describe('expiresSoon', () => {
   it.each([
     ['made for a year, ends in ten days', 365, 355, true],
     ['made for a year, ends in forty days', 365, 325, false],
     ['made for a year, has ended', 365, 366, true],
     ['made for one day only', 1, 0.5, false],
   ])('%s', (_, madeFor, age, soon) =>
-    expect(endsSoon(made({ notAfter: inDays(madeFor) }), inDays(age), 30 * DAY)).toBe(soon),
+    expect(expiresSoon(made({ notAfter: inDays(madeFor) }), inDays(age), 30 * DAY)).toBe(soon),
   )
 
   it('is not so for a text that holds no certificate', () => {
-    expect(endsSoon('rubbish', now, DAY)).toBe(false)
+    expect(expiresSoon('rubbish', now, DAY)).toBe(false)
   })
 })
 

@@ -1,7 +1,7 @@
 import {
   type BlockedPlan,
   type Finding,
-  nameOfAbout,
+  subjectName,
   type Plan,
   type ReadyPlan,
 } from '../../src/plan/plan.js'
@@ -40,7 +40,7 @@ export const stagesOf = (plan: Plan): readonly Stage[] => (plan.kind === 'ready'
 /** A finding with whom it is about in a word. */
 export type Told = Omit<Finding, 'about'> & { readonly member: string }
 
-export const told = ({ about, ...finding }: Finding): Told => ({ member: nameOfAbout(about), ...finding })
+export const told = ({ about, ...finding }: Finding): Told => ({ member: subjectName(about), ...finding })
 
 export const findingsOf = (plan: Plan): readonly Told[] =>
   plan.kind === 'blocked' ? plan.findings.map(told) : []

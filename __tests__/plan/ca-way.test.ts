@@ -20,7 +20,7 @@ const renewed = [1, 2, 0].map((index) => `certificates ${w.names[index]}`)
 
 describe('a new CA', () => {
   it('is trusted beside the old one first, which is where it pauses', () => {
-    const { plan, desired } = planned(asking('pause'), begun)
+    const { plan, target: desired } = planned(asking('pause'), begun)
     const ready = readyOf(plan)
     expect(acts(ready).slice(3)).toEqual(rolled('ca'))
     expect(desired.certificates.caPem).toBe(both)
@@ -103,7 +103,7 @@ describe('a new CA', () => {
 
   it('is approved as a whole: who approved the pause has not approved the end', () => {
     const digest = (rotation: 'pause' | 'finish', caPem = young) => {
-      const { plan, desired } = planned(asking(rotation, { caPem }), begun)
+      const { plan, target: desired } = planned(asking(rotation, { caPem }), begun)
       return planDigest(plan, desired)
     }
     expect(digest('finish')).not.toBe(digest('pause'))
@@ -128,7 +128,7 @@ describe('in one step', () => {
   it('a CA goes that one host alone has, and is spread to no other', () => {
     const [first, ...others] = begun
     const strange = { ...first!, ca: old + young, read: old + young }
-    const { plan, desired } = planned(w.desired, [strange, ...others])
+    const { plan, target: desired } = planned(w.desired, [strange, ...others])
     expect(acts(readyOf(plan)).slice(1)).toEqual([`roll ${w.names[0]} ca`])
     expect(desired.certificates.caPem).toBe(old)
   })
@@ -136,7 +136,7 @@ describe('in one step', () => {
   it('a certificate of the same CA is exchanged, as nobody is shut out', () => {
     const desired = asking('pause', { caPem: r.oldAgain })
     const again = { ...desired, certificates: { ...desired.certificates, issuerPem: r.oldAgain } }
-    const { plan, desired: leg } = planned(again, begun)
+    const { plan, target: leg } = planned(again, begun)
     expect(acts(readyOf(plan)).slice(3)).toEqual(rolled('ca'))
     expect(leg.certificates.caPem).toBe(r.oldAgain)
     expect(readyOf(plan).warnings).toBeUndefined()
@@ -174,7 +174,7 @@ describe('whatever happens on the way', () => {
             let shown: readonly RunStep[] | undefined
             for (let legs = 0; left > 0; legs++) {
               expect(legs).toBeLessThan(8)
-              const { plan, desired } = planned(
+              const { plan, target: desired } = planned(
                 asking(run.rotation, { version: newest, sans: run.rotation === 'pause' ? run.sans : [] }),
                 states,
                 run.leader,

@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest'
 import type { DirectoryFact, ExposedFact, HostObserved, MountFact } from '../../src/cluster/observed-host.js'
-import { CHECKS, findingsFor, restartNotes } from '../../src/plan/checks.js'
+import { CHECKS, checkHost, restartNotes } from '../../src/plan/checks.js'
 import type { Work, WorkOnHost } from '../../src/plan/space.js'
 import { expectWording, mentioning } from './findings.js'
 import * as w from './world.js'
@@ -126,14 +126,14 @@ const FAULTS: readonly [
 describe('a host that is asked before something is done there', () => {
   it.each(FAULTS)('%s', (_, change, [kind, ...facts], stops) => {
     for (const work of WORKS) {
-      const found = findingsFor(asked(work, change))
+      const found = checkHost(asked(work, change))
       expect(found, work).toMatchObject(stops.includes(work) ? [{ kind, problem: mentioning(...facts) }] : [])
     }
   })
 
   it('is never advised to change the UID of root', () => {
     const account = { uid: '0', nameOfUid: 'root', groupExists: true }
-    expect(findingsFor(asked('restart', () => ({ account })))).toMatchObject([
+    expect(checkHost(asked('restart', () => ({ account })))).toMatchObject([
       { kind: 'uid-shared', next: expect.not.stringContaining('root') },
     ])
   })
@@ -141,13 +141,13 @@ describe('a host that is asked before something is done there', () => {
   it('words each fault', () =>
     expectWording(
       'checks',
-      FAULTS.flatMap(([, change, , stops]) => stops.flatMap((work) => findingsFor(asked(work, change)))),
+      FAULTS.flatMap(([, change, , stops]) => stops.flatMap((work) => checkHost(asked(work, change)))),
     ))
 
   it('has nothing to answer for where all is well, and every finding says what to do', () => {
-    for (const work of WORKS) expect(findingsFor(asked(work, () => ({})))).toEqual([])
+    for (const work of WORKS) expect(checkHost(asked(work, () => ({})))).toEqual([])
     for (const [, change, , [work]] of FAULTS)
-      for (const { next } of findingsFor(asked(work!, change))) expect(next).not.toBe('')
+      for (const { next } of checkHost(asked(work!, change))) expect(next).not.toBe('')
   })
 
   it('stops no work by a check that does not name it', () => {
@@ -157,7 +157,7 @@ describe('a host that is asked before something is done there', () => {
 
   it('is told of what would stop its next restart, whoever does it', () => {
     const full = asked('renew', ({ dataDir }) => ({ dataDir: place({ availableBytes: MIB })(dataDir) }))
-    expect(findingsFor(full)).toEqual([])
+    expect(checkHost(full)).toEqual([])
     expect(restartNotes(full)).toEqual([expect.stringMatching(/has 1 MiB free, and 192 MiB are needed/)])
   })
 })
@@ -175,7 +175,7 @@ describe('a way that others can change', () => {
   const find = (facts: readonly ExposedFact[], work: Work = 'restart', more: Partial<WorkOnHost> = {}) => {
     const host = { ...(work === 'found' ? w.bareHost : w.runningHost)(member!), exposed: facts }
     const of = { desired: w.desired, observed: w.world([host]), host, works: new Set([work]), ...more }
-    return findingsFor(of).filter(({ kind }) => kind === 'unsafe-directory')
+    return checkHost(of).filter(({ kind }) => kind === 'unsafe-directory')
   }
 
   it.each(WORKS)('stops the work "%s"', (work) => {

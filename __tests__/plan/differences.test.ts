@@ -4,7 +4,7 @@ import type { HostObserved } from '../../src/cluster/observed-host.js'
 import type { FileLabel } from '../../src/host/parse-facts.js'
 import { differencesOf } from '../../src/plan/differences.js'
 import type { Aspect, Difference } from '../../src/plan/plan.js'
-import { type Life, wantedUnit } from '../../src/plan/unit-differs.js'
+import { type MemberPhase, wantedUnit } from '../../src/plan/unit-differs.js'
 import * as w from './world.js'
 
 const second = w.members[1]!
@@ -19,9 +19,9 @@ const differences = (
   change: Partial<HostObserved>,
   desired = w.desired,
   now = w.now,
-  life: Life = 'formed',
+  phase: MemberPhase = 'formed',
 ): readonly Difference[] =>
-  differencesOf(desired, second, { ...running, ...change }, { life, unit: wantedUnit(desired, second), now })
+  differencesOf(desired, second, { ...running, ...change }, { phase, unit: wantedUnit(desired, second), now })
 
 describe('a member as it is asked for', () => {
   it('has no difference', () => {
@@ -212,7 +212,7 @@ describe('what a difference takes', () => {
   const oldFlag = unit(wantedUnit(w.desired, second).replace('--snapshot-count=50000', '--snapshot-count=1'))
   const unguarded = unit(wantedUnit(w.desired, second).replace(/^AssertPathExists=.*\n/m, ''))
   const cases: readonly [
-    life: Life,
+    phase: MemberPhase,
     name: string,
     change: Partial<HostObserved>,
     takes: readonly string[],
@@ -246,8 +246,8 @@ describe('what a difference takes', () => {
     ['cluster', 'a comment', unit(`# mine\n${wantedUnit(w.desired, second)}`), ['unit nothing']],
     ['cluster', 'no user', { userExists: false }, []],
   ]
-  it.each(cases)('%s: %s', (life, _, change, takes) => {
-    const told = differences(change, w.desired, w.now, life).map((of) => `${of.aspect} ${of.takes}`)
+  it.each(cases)('%s: %s', (phase, _, change, takes) => {
+    const told = differences(change, w.desired, w.now, phase).map((of) => `${of.aspect} ${of.takes}`)
     expect([...new Set(told)].sort()).toEqual([...takes].sort())
   })
 })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { EnvironmentRow, HostObserved } from '../../src/cluster/observed-host.js'
-import { variableOf } from '../../src/etcd/environment.js'
-import { environmentFindings, environmentSaid } from '../../src/plan/environment.js'
+import { variableForFlag } from '../../src/etcd/environment.js'
+import { environmentFindings, environmentRemarks } from '../../src/plan/environment.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { flagChanges, wantedUnit } from '../../src/plan/unit-differs.js'
@@ -144,7 +144,10 @@ describe('what a member would fail at', () => {
 
 describe('what members take from their environment', () => {
   const said = (...hosts: readonly Pick<HostObserved, 'environment'>[]) =>
-    environmentSaid(w.desired, changed(Object.fromEntries(hosts.map((host, index) => [index, () => host]))))
+    environmentRemarks(
+      w.desired,
+      changed(Object.fromEntries(hosts.map((host, index) => [index, () => host]))),
+    )
   const both = (text: string) => having(row('unit', text), row('process', text))
 
   it('is warned of where it is not the same for all', () => {
@@ -178,14 +181,14 @@ describe('what members take from their environment', () => {
   ] as const)('is held against the keys of certificates: GODEBUG=%s and %s', (text, key, warning) => {
     const desired = { ...w.desired, certificates: { ...w.desired.certificates, key, issuerPem: large } }
     const host = () => both(`GODEBUG=${text}`)
-    const { warnings } = environmentSaid(desired, changed({ 0: host, 1: host, 2: host }))
+    const { warnings } = environmentRemarks(desired, changed({ 0: host, 1: host, 2: host }))
     expect(warnings).toHaveLength(warning === undefined ? 0 : 3)
     if (warning) expect(warnings[0]).toMatch(warning)
   })
 
   it('is held against the key of the CA too', () => {
     const host = () => both('GODEBUG=tlsauth=no256ecc')
-    const { warnings } = environmentSaid(w.desired, changed({ 0: host, 1: host, 2: host }))
+    const { warnings } = environmentRemarks(w.desired, changed({ 0: host, 1: host, 2: host }))
     expect(warnings.at(-1)).toMatch(
       /^etcd-10.0.0.3: .* reject all certificates of a CA whose key is of type ecdsa-p256/,
     )
@@ -252,8 +255,8 @@ describe.each([
   })
 
   it('as a variable', () => {
-    const observed = changed({ 0: () => having(row('process', `${variableOf(flag)}=0`)) })
-    expect(environmentSaid(w.desired, observed).warnings).toHaveLength(reports)
+    const observed = changed({ 0: () => having(row('process', `${variableForFlag(flag)}=0`)) })
+    expect(environmentRemarks(w.desired, observed).warnings).toHaveLength(reports)
   })
 
   it('and always matters in a drop-in on a host without data', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { EnvironmentRow, HostObserved } from '../../src/cluster/observed-host.js'
-import { variableOf } from '../../src/etcd/environment.js'
+import { variableForFlag } from '../../src/etcd/environment.js'
 import { memberFlags } from '../../src/etcd/flags.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
@@ -20,7 +20,7 @@ const byVariables =
       ...Object.fromEntries(memberFlags(w.desired, second).map(({ name, value }) => [name, value])),
       ...others,
     }
-    const texts = Object.entries(settings).map(([flag, value]) => `${variableOf(flag)}=${value}`)
+    const texts = Object.entries(settings).map(([flag, value]) => `${variableForFlag(flag)}=${value}`)
     const text = [
       '[Service]',
       'User=etcd',

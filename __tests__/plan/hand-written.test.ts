@@ -4,7 +4,7 @@ import type { Observed } from '../../src/cluster/observed.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { type Plan } from '../../src/plan/plan.js'
-import { recordOf } from '../../src/plan/record.js'
+import { recordFacts } from '../../src/plan/record.js'
 import { renderReportJson } from '../../src/report/json.js'
 import { planLines } from '../../src/report/lines.js'
 import type { Outcome } from '../../src/report/outcome.js'
@@ -45,7 +45,7 @@ const everything = (plan: Plan, observed: Observed): string => {
       timings: [],
       commitLatencies: [],
     } as const),
-    recorded: recordOf(w.desired, observed, w.now),
+    recorded: recordFacts(w.desired, observed, w.now),
     warnings: (plan.kind === 'ready' && plan.warnings) || [],
     startedAt: '2026-01-01T00:00:00.000Z',
   }
@@ -67,7 +67,7 @@ it.each([
   const config = { path: '/etc/etcd.yml', lines }
   const other = { pid: 9, unit: 'etcd-main.service', argv: ['etcd', '--config-file=/etc/etcd.yml'], config }
   const observed = changed({ 0: () => ({ foreignEtcd: [other] }) })
-  const { hides, ...record } = recordOf(w.desired, observed, w.now)
+  const { hides, ...record } = recordFacts(w.desired, observed, w.now)
   expect(JSON.stringify(record)).not.toContain(SECRET)
   expect(hides).toBe(true)
 })

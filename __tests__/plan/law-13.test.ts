@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Observed } from '../../src/cluster/observed.js'
 import { planDigest } from '../../src/plan/digest.js'
-import { planFor } from '../../src/plan/make-plan.js'
+import { planRun } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { PLAN_KINDS } from '../../src/plan/plan.js'
 import { changed, cluster, down, running, service, unit } from './change/worlds.js'
@@ -107,7 +107,7 @@ const shuffled = (observed: Observed): fc.Arbitrary<Observed> => {
 describe('law 13: the same plan and the same digest, in any order of answers', () => {
   it.each(WORLDS)('%s', (_, world) => {
     const decided = (observed: Observed) => {
-      const { plan, desired } = planFor(w.desired, observed, { now: w.now })
+      const { plan, target: desired } = planRun(w.desired, observed, { now: w.now })
       return { plan, digest: planDigest(plan, desired) }
     }
     const first = decided(world)
@@ -120,7 +120,7 @@ describe('law 13: the same plan and the same digest, in any order of answers', (
   })
 
   it('is tried on plans of every kind', () => {
-    const kinds = WORLDS.map(([, world]) => planKind(planFor(w.desired, world, { now: w.now }).plan))
+    const kinds = WORLDS.map(([, world]) => planKind(planRun(w.desired, world, { now: w.now }).plan))
     expect(new Set(kinds)).toEqual(new Set(PLAN_KINDS))
   })
 })

@@ -6,7 +6,7 @@ import type { BinaryFact, HostObserved } from '../../src/cluster/observed-host.j
 import type { Observed } from '../../src/cluster/observed.js'
 import { parseExecStart } from '../../src/etcd/parse-unit.js'
 import { planDigest } from '../../src/plan/digest.js'
-import { makePlan, planFor } from '../../src/plan/make-plan.js'
+import { makePlan, planRun } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { wantedUnit } from '../../src/plan/unit-differs.js'
 import { actsOf, findingsOf, readyOf } from './acts.js'
@@ -19,7 +19,7 @@ const leftOut: Desired = {
   release: { ...w.desired.release, version: '' },
   etcd: { ...w.desired.etcd, clusterToken: '' },
 }
-const planned = (observed: Observed) => planFor(leftOut, observed, { now: w.now })
+const planned = (observed: Observed) => planRun(leftOut, observed, { now: w.now })
 
 const VERSIONS = ['3.4.23', '3.5.33', '3.6.14', '3.7.1', '3.9.99', ''] as const
 const anyVersion = fc.constantFrom(...VERSIONS)
@@ -87,7 +87,7 @@ describe('with version and cluster-token left out', () => {
     const kinds = new Map<string, number>()
     fc.assert(
       fc.property(anyCluster, (observed) => {
-        const { plan, desired } = planned(observed)
+        const { plan, target: desired } = planned(observed)
         kinds.set(planKind(plan), (kinds.get(planKind(plan)) ?? 0) + 1)
         const ready = plan.kind === 'ready' ? plan : undefined
         expect(ready?.upgrade).toBeUndefined()
@@ -121,7 +121,7 @@ describe('with version and cluster-token left out', () => {
           planned(observed),
           planned({ ...observed, hosts: [...observed.hosts].reverse() }),
         ]
-        const digest = (of: typeof one) => planDigest(of.plan, { ...of.desired, etcd: leftOut.etcd })
+        const digest = (of: typeof one) => planDigest(of.plan, { ...of.target, etcd: leftOut.etcd })
         expect(digest(other)).toBe(digest(one))
         expect(planned(observed)).toEqual(one)
       }),

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { ForceNewCluster } from '../../src/cluster/desired.js'
 import type { HostObserved } from '../../src/cluster/observed-host.js'
 import type { Observed, OfflineData } from '../../src/cluster/observed.js'
-import { waysOut } from '../../src/plan/lost-quorum.js'
+import { recoveryOptions } from '../../src/plan/lost-quorum.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { findingsOf, readyOf, told } from './acts.js'
@@ -34,7 +34,7 @@ const remains = (
 const left = (hosts: readonly HostObserved[], ...of: readonly OfflineData[]): Observed =>
   w.world(hosts, { remains: of })
 const oneIsLeft = left(w.hostsOf(waits, lost, lost), remains(0, '3', '120'))
-const ways = (observed: Observed) => waysOut(w.desired, observed).map(told)
+const ways = (observed: Observed) => recoveryOptions(w.desired, observed).map(told)
 
 describe('what is left of a cluster without a quorum', () => {
   it('is told with each way out, what it loses and what it takes', async () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { ClusterObserved } from '../../src/cluster/observed.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { membershipDifferences } from '../../src/plan/membership.js'
-import { nameOfAbout } from '../../src/plan/plan.js'
+import { subjectName } from '../../src/plan/plan.js'
 import { findingsOf } from './acts.js'
 import * as w from './world.js'
 
@@ -63,7 +63,7 @@ describe('the member list', () => {
   it('with a second peer URL', () => {
     const members = change(1, { peerUrls: [w.members[1]!.peerUrl, 'https://10.9.9.9:2380'] })
     const found = membershipDifferences(w.desired, { ...w.cluster, members })
-    expect(found.map(({ kind, about }) => [kind, nameOfAbout(about)])).toEqual([
+    expect(found.map(({ kind, about }) => [kind, subjectName(about)])).toEqual([
       ['several-peer-urls', w.names[1]],
     ])
   })

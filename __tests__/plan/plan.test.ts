@@ -8,7 +8,7 @@ import {
   ABOUT_CLUSTER,
   aboutInput,
   aboutMembers,
-  nameOfAbout,
+  subjectName,
   type PlanKind,
   shownPlan,
 } from '../../src/plan/plan.js'
@@ -18,7 +18,7 @@ import * as w from './world.js'
 
 const row = { id: '8e9e', name: '', peerUrls: ['https://10.0.0.9:2380'] }
 
-describe('nameOfAbout', () => {
+describe('subjectName', () => {
   it.each<readonly [About, string]>([
     [aboutMembers('m1'), 'm1'],
     [aboutMembers('m1', 'm2'), 'm1, m2'],
@@ -30,7 +30,7 @@ describe('nameOfAbout', () => {
     [{ kind: 'cluster-id' }, 'cluster id'],
     [aboutInput('version'), 'version'],
   ])('%j', (about, name) => {
-    expect(nameOfAbout(about)).toBe(name)
+    expect(subjectName(about)).toBe(name)
   })
 })
 

@@ -3,12 +3,12 @@ import type { Desired } from '../../src/cluster/desired.js'
 import type { HostObserved } from '../../src/cluster/observed-host.js'
 import type { MemberStatus, Observed } from '../../src/cluster/observed.js'
 import { raftMembersOf } from '../../src/cluster/raft-members.js'
-import { clusterIdOf } from '../../src/etcd/data.js'
+import { computeClusterId } from '../../src/etcd/data.js'
 import { memberChange } from '../../src/plan/change/member.js'
 import { judgeTrust } from '../../src/plan/change/trust.js'
-import { planFor } from '../../src/plan/make-plan.js'
+import { planRun } from '../../src/plan/make-plan.js'
 import type { Plan } from '../../src/plan/plan.js'
-import { snapshotsHindered, whileSnapshotsWait } from '../../src/plan/raft-snapshots.js'
+import { snapshotObstacle, whileSnapshotsWait } from '../../src/plan/raft-snapshots.js'
 import { findingsOf, readyOf } from './acts.js'
 import { planOf, rows, stopped, toldBy, worldOf } from './members/worlds.js'
 import * as w from './world.js'
@@ -71,7 +71,7 @@ describe('members of etcd 3.6 save raft snapshots', () => {
 
   it('not in a cluster that still has its founders, which has none yet', () => {
     const world = three([NO_SNAPSHOT])
-    const clusterId = clusterIdOf(rows.map(({ id }) => id))
+    const clusterId = computeClusterId(rows.map(({ id }) => id))
     expect(toldBy(planOf({ ...world, cluster: { ...world.cluster!, clusterId } }))).toEqual([])
   })
 
@@ -100,7 +100,7 @@ describe('members of etcd 3.6 save raft snapshots', () => {
     ['mixed-minors', three([RIGHT], { version: '3.5.33' })],
     ['downgrade-enabled', three([RIGHT], { downgradeTo: '3.5.0' })],
   ])('not with the obstacle %s', (kind, world) => {
-    expect(snapshotsHindered(w.desired, world)?.kind).toBe(kind)
+    expect(snapshotObstacle(w.desired, world)?.kind).toBe(kind)
   })
 
   it('or are not restarted, if they cannot', () => {
@@ -144,7 +144,7 @@ describe('a downgrade of the cluster', () => {
   it('to the version that is asked for is nobody else’s to cancel, whatever we noted', () => {
     const world = three([{ downgradeNote: true }], TOLD)
     const asked = { ...w.desired, release: { ...w.desired.release, version: '3.5.30' } }
-    const { plan } = planFor(asked, world, { now: w.now })
+    const { plan } = planRun(asked, world, { now: w.now })
     expect(JSON.stringify(findingsOf(plan))).not.toContain('downgrade cancel')
   })
 })

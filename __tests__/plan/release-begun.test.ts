@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../src/cluster/desired.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import { RECOMMENDED } from '../../src/etcd/release.js'
-import { planFor } from '../../src/plan/make-plan.js'
+import { planRun } from '../../src/plan/make-plan.js'
 import { bootstrapMarker } from '../../src/plan/marker.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { findingsOf } from './acts.js'
@@ -10,7 +10,7 @@ import { finding } from './findings.js'
 import * as w from './world.js'
 
 const asking = (version: string): Desired => ({ ...w.desired, release: { ...w.desired.release, version } })
-const planned = (observed: Observed, desired = asking('')) => planFor(desired, observed, { now: w.now })
+const planned = (observed: Observed, desired = asking('')) => planRun(desired, observed, { now: w.now })
 const markedWith = (version: string) => bootstrapMarker(asking(version))
 const onDisk = (version: string) =>
   w.but(w.bareHost, { binaries: { etcd: { sha256: `disk ${version}`, version } } })
@@ -65,12 +65,12 @@ describe('version left out at a bootstrap', () => {
       recommended,
     ],
   ])('%s', (_, observed, version, line) => {
-    const { plan, desired, says } = planned(observed)
+    const { plan, target: desired, logLines } = planned(observed)
     expect(planKind(plan)).toBe('bootstrap')
     expect(plan.summary).toContain(`3 members with etcd ${version}`)
     expect(desired.release.version).toBe(version)
     expect(desired.release.kept).toBeUndefined()
-    expect(says).toEqual([line])
+    expect(logLines).toEqual([line])
   })
 
   it('refuses one that was begun with several', () => {
@@ -84,8 +84,8 @@ describe('version left out at a bootstrap', () => {
   })
 
   it.each(['3.5.33', '3.6.14', '3.9.99'])('is never asked where version is %s', (version) => {
-    const { desired, says } = planned(w.freshWorld, asking(version))
+    const { target: desired, logLines } = planned(w.freshWorld, asking(version))
     expect(desired.release).toEqual({ ...w.desired.release, version })
-    expect(says).toEqual([])
+    expect(logLines).toEqual([])
   })
 })

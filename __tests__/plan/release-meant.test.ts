@@ -3,7 +3,7 @@ import type { Desired } from '../../src/cluster/desired.js'
 import type { HostObserved } from '../../src/cluster/observed-host.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import { RECOMMENDED } from '../../src/etcd/release.js'
-import { makePlan, planFor } from '../../src/plan/make-plan.js'
+import { makePlan, planRun } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { actsOf, findingsOf } from './acts.js'
 import { type Change, changed, cluster, down, running, statuses } from './change/worlds.js'
@@ -11,7 +11,7 @@ import * as w from './world.js'
 
 const asking = (version: string): Desired => ({ ...w.desired, release: { ...w.desired.release, version } })
 const leftOut = asking('')
-const planned = (observed: Observed, desired = leftOut) => planFor(desired, observed, { now: w.now })
+const planned = (observed: Observed, desired = leftOut) => planRun(desired, observed, { now: w.now })
 
 /** The disk has this release, whatever runs. */
 const onDisk =
@@ -72,9 +72,9 @@ describe('version left out where a cluster exists is what runs', () => {
               ),
             },
           }
-    const { plan, desired, says } = planned(observed)
+    const { plan, target: desired, logLines } = planned(observed)
     expect(desired.release).toMatchObject({ version, kept: true })
-    expect(says).toEqual([`version is not set: keeping etcd ${version}, which every member runs`])
+    expect(logLines).toEqual([`version is not set: keeping etcd ${version}, which every member runs`])
     const parts = actsOf(plan).flatMap((step) => (step.kind === 'roll' ? step.parts : []))
     expect(parts.filter((part) => part !== 'process')).toEqual([])
   })

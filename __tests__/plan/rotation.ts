@@ -1,6 +1,6 @@
 import type { Desired } from '../../src/cluster/desired.js'
 import type { Observed } from '../../src/cluster/observed.js'
-import { planFor } from '../../src/plan/make-plan.js'
+import { planRun } from '../../src/plan/make-plan.js'
 import type { ReadyPlan } from '../../src/plan/plan.js'
 import { membersIn } from '../../src/plan/stage.js'
 import { certifiedIn } from '../../src/plan/stages/planners.js'
@@ -84,7 +84,7 @@ export const observedOf = (states: readonly State[], leader = 0): Observed =>
   )
 
 export const plannedFrom = (desired: Desired, observed: Observed) =>
-  planFor(desired, observed, { now: w.now })
+  planRun(desired, observed, { now: w.now })
 
 export const planned = (desired: Desired, states: readonly State[], leader = 0) =>
   plannedFrom(desired, observedOf(states, leader))

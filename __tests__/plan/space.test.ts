@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { DirectoryFact, HostObserved, MountFact } from '../../src/cluster/observed-host.js'
-import { findingsFor } from '../../src/plan/checks.js'
+import { checkHost } from '../../src/plan/checks.js'
 import { storageNotes, type Work, type WorkOnHost } from '../../src/plan/space.js'
 import * as w from './world.js'
 
@@ -32,7 +32,7 @@ describe('room', () => {
     more: Partial<WorkOnHost> = {},
   ) => {
     const host = { ...w.runningHost(member!), ...facts(w.runningHost(member!), free) }
-    return findingsFor({
+    return checkHost({
       desired: w.desired,
       observed: w.world([host]),
       host,
@@ -81,7 +81,7 @@ describe('room', () => {
   it('names the disk of a member that is down, and lets its journal be shown', () => {
     const host = w.butService(w.runningHost, { activeState: 'failed' })(member!)
     const full = { ...host, dataDir: place({ availableBytes: 0 })(host.dataDir) }
-    const found = findingsFor({
+    const found = checkHost({
       desired: w.desired,
       observed: w.world([full]),
       host: full,
@@ -103,7 +103,7 @@ describe('clocks', () => {
       clockErrorMs,
     }))
     return hosts.map((host) =>
-      findingsFor({ desired: w.desired, observed: w.world(hosts), host, works: new Set(['renew']) }).map(
+      checkHost({ desired: w.desired, observed: w.world(hosts), host, works: new Set(['renew']) }).map(
         ({ kind, problem }) => `${kind}: ${problem}`,
       ),
     )

@@ -4,7 +4,7 @@ import type { HostObserved } from '../../src/cluster/observed-host.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import { memberFlags } from '../../src/etcd/flags.js'
 import { NEW_TOKEN, withKeptFlags, withToken } from '../../src/plan/left-out.js'
-import { planFor } from '../../src/plan/make-plan.js'
+import { planRun } from '../../src/plan/make-plan.js'
 import { bootstrapMarker } from '../../src/plan/marker.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { actsOf, findingsOf, readyOf } from './acts.js'
@@ -13,7 +13,7 @@ import { finding } from './findings.js'
 import * as w from './world.js'
 
 const leftOut = withToken(w.desired, '')
-const planned = (observed: Observed, desired: Desired = leftOut) => planFor(desired, observed, { now: w.now })
+const planned = (observed: Observed, desired: Desired = leftOut) => planRun(desired, observed, { now: w.now })
 const tokensOf = (desired: Desired): readonly (string | undefined)[] =>
   desired.members.map(
     (member) => memberFlags(desired, member).find(({ name }) => name === 'initial-cluster-token')?.value,
@@ -47,7 +47,7 @@ describe('cluster-token left out', () => {
       NEW_TOKEN,
     ],
   ])('%s', (_, observed, expected) => {
-    const { plan, desired } = planned(observed)
+    const { plan, target: desired } = planned(observed)
     expect(planKind(plan)).toBe('bootstrap')
     expect(tokensOf(desired)).toEqual([expected, expected, expected])
   })
@@ -88,7 +88,7 @@ describe('cluster-token where a cluster exists', () => {
 
   it('stays in each unit as it is, where the unit is written anew for something else', () => {
     const more = withArgs(leftOut, [anotherArgument('200')])
-    const { plan, desired } = planned(observed, more)
+    const { plan, target: desired } = planned(observed, more)
     expect(planKind(plan)).toBe('change')
     expect(tokensOf(desired)).toEqual(['one', 'two', 'etcd-cluster-0'])
     for (const { diff } of readyOf(plan).files ?? [])
@@ -101,20 +101,23 @@ describe('cluster-token where a cluster exists', () => {
       ...token('')(host),
       process: undefined,
     })
-    expect(tokensOf(planned(changed({ 2: gone })).desired)).toEqual(Array(3).fill('etcd-cluster-0'))
-    const { desired } = planned(changed({ 0: without, 1: without, 2: without }))
+    expect(tokensOf(planned(changed({ 2: gone })).target)).toEqual(Array(3).fill('etcd-cluster-0'))
+    const { target: desired } = planned(changed({ 0: without, 1: without, 2: without }))
     expect(tokensOf(desired)).toEqual([undefined, undefined, undefined])
   })
 
   it('comes from what runs where a member has no unit', () => {
     const gone: Change = (host) => ({ service: { ...host.service, unit: undefined } })
-    expect(tokensOf(planned(changed({ 0: gone, 1: gone, 2: gone })).desired)).toEqual(
+    expect(tokensOf(planned(changed({ 0: gone, 1: gone, 2: gone })).target)).toEqual(
       Array(3).fill('etcd-cluster-0'),
     )
   })
 
   it('is the one that is asked for where one is, once the unit is written anew', () => {
-    const { desired } = planned(observed, withArgs(withToken(w.desired, 'given'), [anotherArgument('200')]))
+    const { target: desired } = planned(
+      observed,
+      withArgs(withToken(w.desired, 'given'), [anotherArgument('200')]),
+    )
     expect(tokensOf(desired)).toEqual(['given', 'given', 'given'])
   })
 })

@@ -7,7 +7,7 @@ import { pinnedDigest } from '../../src/etcd/release.js'
 import { judgeUpgrade } from '../../src/etcd/upgrade.js'
 import { describeWaypoint } from '../../src/plan/change/upgrade.js'
 import { planDigest } from '../../src/plan/digest.js'
-import { planFor } from '../../src/plan/make-plan.js'
+import { planRun } from '../../src/plan/make-plan.js'
 import type { ReadyPlan } from '../../src/plan/plan.js'
 import { waypointsTo } from '../../src/plan/waypoints.js'
 import { planJson } from '../../src/report/json.js'
@@ -25,7 +25,7 @@ const args = (...flags: readonly string[]): Partial<Desired> => ({
 const all = (version: string): Observed => running(version, version, version)
 const versionsTo = (version: string, observed: Observed): readonly string[] =>
   waypointsTo(to(version), observed, w.now).map(({ release }) => release.version)
-const planned = (desired: Desired, observed: Observed) => planFor(desired, observed, { now: w.now })
+const planned = (desired: Desired, observed: Observed) => planRun(desired, observed, { now: w.now })
 const findingsOf = (desired: Desired, observed: Observed): string => {
   const { plan } = planned(desired, observed)
   return plan.kind === 'blocked' ? JSON.stringify(plan.findings) : 'nothing blocks it'
@@ -114,7 +114,7 @@ describe('the plan of a way', () => {
           'bring it from 3.5.33 to 3.6.14: restart all 3 members, one at a time, then save raft snapshots',
       },
     ])
-    expect(first.desired.release.version).toBe('3.5.33')
+    expect(first.target.release.version).toBe('3.5.33')
   })
 
   it('tells of a cluster of one without a turn', () => {
@@ -134,7 +134,7 @@ describe('the plan of a way', () => {
   })
 
   it('has a digest that stands for the whole way', () => {
-    const digestOf = ({ plan: of, desired }: ReturnType<typeof planned>) => planDigest(of, desired)
+    const digestOf = ({ plan: of, target: desired }: ReturnType<typeof planned>) => planDigest(of, desired)
     const digests = ['3.6.14', '3.6.13', '3.5.33'].map((version) =>
       digestOf(planned(to(version), all('3.4.23'))),
     )

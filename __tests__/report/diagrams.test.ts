@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { plainName } from '../../src/report/markdown.js'
+import { mermaidLabel } from '../../src/report/markdown.js'
 import { renderSummary } from '../../src/report/summary.js'
 import { diagramsIn, parseDiagram } from './mermaid-parser.js'
 import { OUTCOMES, reverted, rolled, spansOf } from './outcomes.js'
@@ -94,7 +94,7 @@ describe('diagrams of the summary, read by mermaid', () => {
   }, 60_000)
 })
 
-describe('plainName', () => {
+describe('mermaidLabel', () => {
   const cases: readonly [text: string, plain: string][] = [
     ['etcd-10.0.0.1', 'etcd-10.0.0.1'],
     ['a:b;c#d"e`f', 'a b c d e f'],
@@ -103,5 +103,5 @@ describe('plainName', () => {
     ['<b>', 'b'],
     ['x'.repeat(50), `${'x'.repeat(39)}…`],
   ]
-  it.each(cases)('of %j is %j', (text, plain) => expect(plainName(text)).toBe(plain))
+  it.each(cases)('of %j is %j', (text, plain) => expect(mermaidLabel(text)).toBe(plain))
 })

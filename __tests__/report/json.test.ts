@@ -6,9 +6,9 @@ import { describe, expect, it, vi } from 'vitest'
 import type { Desired } from '../../src/cluster/desired.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import { planDigest } from '../../src/plan/digest.js'
-import { planFor } from '../../src/plan/make-plan.js'
+import { planRun } from '../../src/plan/make-plan.js'
 import { shownPlan } from '../../src/plan/plan.js'
-import { recordOf } from '../../src/plan/record.js'
+import { recordFacts } from '../../src/plan/record.js'
 import { replayFile } from '../../src/replay.js'
 import { renderReportJson, replay, REPORT_SCHEMA } from '../../src/report/json.js'
 import { anyWorld } from '../plan/any-world.js'
@@ -17,12 +17,12 @@ import * as w from '../plan/world.js'
 import { outcome } from './samples.js'
 
 const reportOf = (observed: Observed, desired: Desired = w.desired): string => {
-  const made = planFor(desired, observed, { now: w.now })
+  const made = planRun(desired, observed, { now: w.now })
   return renderReportJson(
     outcome({
       plan: shownPlan(made.plan),
-      planDigest: planDigest(made.plan, { ...made.desired, etcd: desired.etcd }),
-      recorded: recordOf(desired, observed, w.now),
+      planDigest: planDigest(made.plan, { ...made.target, etcd: desired.etcd }),
+      recorded: recordFacts(desired, observed, w.now),
     }),
   )
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { SaxesParser } from 'saxes'
 import { describe, expect, it } from 'vitest'
-import { problemsOf } from '../../src/cluster/health.js'
+import { problemsOfKind } from '../../src/cluster/health.js'
 import { renderJunit } from '../../src/report/junit.js'
 import type { Outcome } from '../../src/report/outcome.js'
 import { outcome, sick, verdict } from './samples.js'
@@ -70,7 +70,7 @@ describe('the JUnit report', () => {
     const problems = ['one is down', 'no quorum']
     const failure = { what: 'two things', each: ['"a" <b> & c', 'd'] }
     const of = outcome({
-      verdict: verdict({ healthy: false, endpoints, problems: problemsOf('down', problems) }),
+      verdict: verdict({ healthy: false, endpoints, problems: problemsOfKind('down', problems) }),
       timings: [],
       failure,
     })
@@ -94,7 +94,7 @@ describe('the JUnit report', () => {
     fc.assert(
       fc.property(any, any, (error, failure) => {
         const of = outcome({
-          verdict: verdict({ endpoints: [sick(1, error)], problems: problemsOf('down', [failure]) }),
+          verdict: verdict({ endpoints: [sick(1, error)], problems: problemsOfKind('down', [failure]) }),
           failure: { what: failure, each: [error] },
         })
         expect(casesOf(of)).toHaveLength(3)

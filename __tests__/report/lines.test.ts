@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { problemsOf } from '../../src/cluster/health.js'
+import { problemsOfKind } from '../../src/cluster/health.js'
 import { renderReportJson } from '../../src/report/json.js'
 import { finalSentence, planLines, verdictLines } from '../../src/report/lines.js'
 import { blockedPlan, bootstrapPlan, endpoint, outcome, sick, verdict } from './samples.js'
@@ -9,7 +9,11 @@ describe('verdictLines', () => {
     const endpoints = [endpoint(1, { took: '2.210885ms' }), sick(2, 'context deadline exceeded')]
     expect(
       verdictLines(
-        verdict({ healthy: false, endpoints, problems: problemsOf('leader', ['no leader is agreed on']) }),
+        verdict({
+          healthy: false,
+          endpoints,
+          problems: problemsOfKind('leader', ['no leader is agreed on']),
+        }),
       ),
     ).toEqual([
       'https://192.168.1.1:2379 is healthy: successfully committed proposal: took = 2.210885ms',

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { marked, type Token, type Tokens } from 'marked'
 import { describe, expect, it } from 'vitest'
-import { problemsOf } from '../../src/cluster/health.js'
-import { block, escaped, layOut, list, type Piece, table } from '../../src/report/markdown.js'
+import { problemsOfKind } from '../../src/cluster/health.js'
+import { block, escapeMarkdown, layOut, list, type Piece, table } from '../../src/report/markdown.js'
 import type { Outcome } from '../../src/report/outcome.js'
 import { renderSummary } from '../../src/report/summary.js'
 import { diagramsIn } from './mermaid-parser.js'
@@ -125,7 +125,7 @@ describe('the page', () => {
             ...rolled(7).phases!,
             ...lines(b).map((member) => ({ ...base.phases![3]!, member })),
           ],
-          verdict: { ...rolled(3).verdict!, problems: problemsOf('down', lines(b)), notes: lines(c) },
+          verdict: { ...rolled(3).verdict!, problems: problemsOfKind('down', lines(b)), notes: lines(c) },
         })
         expect(Buffer.byteLength(page)).toBeLessThan(1024 * 1024)
         expect(page.split('\n')[0]).toMatch(/^## ❌/)
@@ -197,7 +197,7 @@ describe('escaped', () => {
   it('gives back the same text once references are read', () => {
     fc.assert(
       fc.property(fc.oneof(fc.string(), hostile), (text) => {
-        const read = escaped(text).replace(/&#(\d+);/g, (_, code: string) =>
+        const read = escapeMarkdown(text).replace(/&#(\d+);/g, (_, code: string) =>
           String.fromCodePoint(Number(code)),
         )
         expect(read).toBe(text.replace(/\s+/gu, ' ').trim())

@@ -1,7 +1,7 @@
 import type { PhaseSpan, RollPhase } from '../../src/cluster/roll-phase.js'
 import type { ReadyPlan } from '../../src/plan/plan.js'
 import type { Outcome } from '../../src/report/outcome.js'
-import { problemsOf } from '../../src/cluster/health.js'
+import { problemsOfKind } from '../../src/cluster/health.js'
 import { blockedPlan, bootstrapPlan, endpoint, outcome, rollPlan, sick, verdict } from './samples.js'
 
 /** Members 1 to `count`, by name. */
@@ -118,7 +118,7 @@ export const OUTCOMES: Readonly<Record<string, Outcome>> = {
       healthy: false,
       leader: '',
       endpoints: [endpoint(1), sick(2, 'context deadline exceeded'), endpoint(3, { alarms: ['NOSPACE'] })],
-      problems: problemsOf('down', ['etcd-192.168.1.2 is unhealthy: context deadline exceeded']),
+      problems: problemsOfKind('down', ['etcd-192.168.1.2 is unhealthy: context deadline exceeded']),
     }),
     failure: { what: 'the cluster is not healthy after 60.0 s', next: 'look at systemctl status' },
   }),

@@ -1,10 +1,10 @@
 import type { Desired } from '../../src/cluster/desired.js'
 import type { Observed } from '../../src/cluster/observed.js'
-import { wordOf } from '../../src/cluster/operations.js'
-import { toldOf } from '../../src/failure.js'
+import { operationWord } from '../../src/cluster/operations.js'
+import { failureFacts } from '../../src/failure.js'
 import { blockedFailure } from '../../src/plan/blocked.js'
 import { planDigest } from '../../src/plan/digest.js'
-import { planFor } from '../../src/plan/make-plan.js'
+import { planRun } from '../../src/plan/make-plan.js'
 import { shownPlan } from '../../src/plan/plan.js'
 import type { Outcome } from '../../src/report/outcome.js'
 import { changed, cluster, down, running, statuses, unit } from '../plan/change/worlds.js'
@@ -14,14 +14,14 @@ import { outcome } from './samples.js'
 /** What a run in mode `plan` comes to in this world. */
 const planned = (observed: Observed, change: Partial<Desired> = {}): Outcome => {
   const asked: Desired = { ...w.desired, ...change, mode: 'plan' }
-  const { plan, desired } = planFor(asked, observed, { now: w.now })
+  const { plan, target: desired } = planRun(asked, observed, { now: w.now })
   return outcome({
-    operation: wordOf(asked),
+    operation: operationWord(asked),
     healthy: false,
     verdict: undefined,
     plan: shownPlan(plan),
     planDigest: planDigest(plan, { ...desired, etcd: asked.etcd }) || undefined,
-    failure: plan.kind === 'blocked' ? toldOf(blockedFailure(plan)) : undefined,
+    failure: plan.kind === 'blocked' ? failureFacts(blockedFailure(plan)) : undefined,
   })
 }
 

@@ -5,7 +5,7 @@ import { renderReportJson } from '../../src/report/json.js'
 import { renderJunit } from '../../src/report/junit.js'
 import type { Outcome } from '../../src/report/outcome.js'
 import { renderOutputs } from '../../src/report/outputs.js'
-import { makeKeeper, redactAll } from '../../src/report/redact.js'
+import { makeSecretRegistry, redactAll } from '../../src/report/redact.js'
 import { renderSummary } from '../../src/report/summary.js'
 import { OUTCOMES } from './outcomes.js'
 
@@ -15,7 +15,7 @@ const COMMON =
   'testcase testsuite failure class time message 192.168 3.6. gantt mermaid title section steps parts unit release ---- **** &#10; ```'
 
 const hiding = (secrets: readonly string[], outcome: Outcome): Outcome => {
-  const keeper = makeKeeper()
+  const keeper = makeSecretRegistry()
   secrets.forEach(keeper.keep)
   return redactAll(outcome, keeper)
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { makeKeeper, makeRedactor, maskable, redactAll } from '../../src/report/redact.js'
+import { makeSecretRegistry, makeRedactor, maskableLines, redactAll } from '../../src/report/redact.js'
 
 const KEY = '-----BEGIN PRIVATE KEY-----\nMIIEvQIBADANBgkq\nhkiG9w0BAQ==\nshort\n-----END PRIVATE KEY-----\n'
 
@@ -69,13 +69,13 @@ describe('makeRedactor', () => {
 
 describe('maskable', () => {
   it('gives the lines of a key one by one, since a runner looks at one line at a time', () => {
-    expect(maskable(KEY)).toEqual(['MIIEvQIBADANBgkq', 'hkiG9w0BAQ=='])
-    expect(maskable(KEY.replaceAll('\n', '\r\n'))).toEqual(['MIIEvQIBADANBgkq', 'hkiG9w0BAQ=='])
+    expect(maskableLines(KEY)).toEqual(['MIIEvQIBADANBgkq', 'hkiG9w0BAQ=='])
+    expect(maskableLines(KEY.replaceAll('\n', '\r\n'))).toEqual(['MIIEvQIBADANBgkq', 'hkiG9w0BAQ=='])
   })
 
   it('gives a secret of one line whole, however short', () => {
-    expect(maskable('abc')).toEqual(['abc'])
-    expect(maskable(' ')).toEqual([])
+    expect(maskableLines('abc')).toEqual(['abc'])
+    expect(maskableLines(' ')).toEqual([])
   })
 })
 
@@ -106,7 +106,7 @@ describe('redactAll', () => {
 
 describe('a keeper', () => {
   it('hides what it is told, from then on', () => {
-    const keeper = makeKeeper()
+    const keeper = makeSecretRegistry()
     expect(keeper.redact('hunter22')).toBe('hunter22')
     keeper.keep('hunter22')
     keeper.keep(KEY)

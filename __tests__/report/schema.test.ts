@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { Failure, toldOf } from '../../src/failure.js'
+import { Failure, failureFacts } from '../../src/failure.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { shownPlan } from '../../src/plan/plan.js'
-import { recordOf } from '../../src/plan/record.js'
+import { recordFacts } from '../../src/plan/record.js'
 import { renderReportJson } from '../../src/report/json.js'
 import { anyWorld } from '../plan/any-world.js'
 import * as w from '../plan/world.js'
@@ -17,7 +17,10 @@ describe('docs/report.schema.json', () => {
   it.each([
     ['a deploy', documentOf({ plan: bootstrapPlan, planDigest: 'aa' })],
     ['one that is blocked', documentOf({ plan: blockedPlan, healthy: false })],
-    ['one that failed', documentOf({ failure: toldOf(new Failure({ what: 'it broke', each: ['a'] })) })],
+    [
+      'one that failed',
+      documentOf({ failure: failureFacts(new Failure({ what: 'it broke', each: ['a'] })) }),
+    ],
     ['a run that did not begin', documentOf({ verdict: undefined, timings: [] })],
   ])('describes the report of %s', (_, document) => expect(schemaFaults(document)).toEqual([]))
 
@@ -25,7 +28,9 @@ describe('docs/report.schema.json', () => {
     fc.assert(
       fc.property(anyWorld, (observed) => {
         const plan = shownPlan(makePlan(w.desired, observed, { now: w.now }))
-        expect(schemaFaults(documentOf({ plan, recorded: recordOf(w.desired, observed, w.now) }))).toEqual([])
+        expect(schemaFaults(documentOf({ plan, recorded: recordFacts(w.desired, observed, w.now) }))).toEqual(
+          [],
+        )
       }),
       { numRuns: 100 },
     )

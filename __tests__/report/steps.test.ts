@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { fileChanges, saidOnce } from '../../src/report/steps.js'
+import { fileChanges, mergeSentences } from '../../src/report/steps.js'
 
-describe('saidOnce', () => {
+describe('mergeSentences', () => {
   it('keeps the order, and what is about nobody or alone as it is', () => {
     expect(
-      saidOnce([
+      mergeSentences([
         'etcd-fd00::1: is slow',
         'all is well: so far',
         'b: is full',

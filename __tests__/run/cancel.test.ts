@@ -8,7 +8,7 @@ import {
   type SignalSource,
   watchSignals,
 } from '../../src/run/cancel.js'
-import { cancellable } from '../../src/ssh/wrappers.js'
+import { withCancellation } from '../../src/ssh/wrappers.js'
 import { pause, untilAborted } from '../../src/time/abort.js'
 
 const watched = (windUpMs = 60_000) => {
@@ -169,7 +169,7 @@ describe('listeners of the signal', () => {
     expect(getMaxListeners(signal)).toBe(100)
     const command = { label: 'x', script: 'true', timeoutMs: 1000 }
     const answer = { code: 0, stdout: '', stderr: '' }
-    const session = cancellable(
+    const session = withCancellation(
       {
         member: 'a',
         target: 'root@a:22',

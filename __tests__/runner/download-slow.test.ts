@@ -37,9 +37,9 @@ describe('a server that sends a little now and then', () => {
   })
 
   it('lets a release over a slow but honest link through, and no drip of bytes', () => {
-    const { windowMs, leastBytes } = DOWNLOAD_LIMITS
+    const { windowMs, minBytes } = DOWNLOAD_LIMITS
     const slowLink = (256_000 / 8) * (windowMs / 1000)
-    expect(leastBytes).toBeLessThanOrEqual(slowLink / 4)
-    expect((24e6 / leastBytes) * windowMs).toBeLessThan(3_600_000)
+    expect(minBytes).toBeLessThanOrEqual(slowLink / 4)
+    expect((24e6 / minBytes) * windowMs).toBeLessThan(3_600_000)
   })
 })

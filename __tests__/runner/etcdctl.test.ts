@@ -6,7 +6,7 @@ import {
   childEnvironment,
   etcdctlFromArchive,
   etcdctlOnPath,
-  insistOnTools,
+  requireTools,
   programOnPath,
   runEtcdctlHere,
   whyNoEtcdctl,
@@ -176,20 +176,20 @@ describe('requireTools', () => {
       put(join(folder, 'a'), 'tar')
       put(join(folder, 'b'), 'gzip')
       const path = ['a', 'b'].map((name) => join(folder, name)).join(':')
-      await expect(insistOnTools(['tar', 'gzip'], path)).resolves.toBeUndefined()
+      await expect(requireTools(['tar', 'gzip'], path)).resolves.toBeUndefined()
       expect(await programOnPath('gzip', path)).toBe(join(folder, 'b', 'gzip'))
     }))
 
   it('names what is missing, where it was looked for and what to install', () =>
     withFolder(async (folder) => {
       put(folder, 'tar', 0o644)
-      await expect(insistOnTools(['tar', 'gzip', 'timeout'], folder)).rejects.toThrow(
+      await expect(requireTools(['tar', 'gzip', 'timeout'], folder)).rejects.toThrow(
         `the runner lacks tar and gzip and timeout: no folder of its PATH (${folder}) has them; no endpoint was asked; ` +
           'install tar and gzip and coreutils on the runner, or correct its PATH.',
       )
     }))
 
   it('says so of a runner without PATH', async () => {
-    await expect(insistOnTools(['timeout'], undefined)).rejects.toThrow('no folder of its PATH () has it')
+    await expect(requireTools(['timeout'], undefined)).rejects.toThrow('no folder of its PATH () has it')
   })
 })

@@ -14,7 +14,7 @@ import { ReadableStream } from 'node:stream/web'
 import { promisify } from 'node:util'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { parseAgeRecipient } from '../../src/inputs/parse.js'
-import { sealedTo, withSecretFile, writePrivately } from '../../src/runner/files.js'
+import { encryptStream, withSecretFile, writePrivately } from '../../src/runner/files.js'
 import { withFolder } from './mirror.fixture.js'
 
 let own: string
@@ -77,7 +77,7 @@ it('encrypts to every recipient that the inputs take, and each can open it', asy
   // Pieces that do not end where age's own do.
   const pieces = [100_000, 1, 65_536].map((size) => new Uint8Array(randomBytes(size)))
   const sealed: Uint8Array[] = []
-  for await (const piece of await sealedTo(recipients, ReadableStream.from(pieces))) sealed.push(piece)
+  for await (const piece of await encryptStream(recipients, ReadableStream.from(pieces))) sealed.push(piece)
   for (const identity of identities) {
     const decrypter = new Decrypter()
     decrypter.addIdentity(identity)

@@ -4,13 +4,13 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { Failure } from '../../src/failure.js'
 import {
-  harmless,
+  safeEnvironment,
   type Hook,
   hookEnvironment,
-  printedBySigner,
+  runSigner,
   runHook,
   type Signing,
-  withCredentials,
+  environmentWithCredentials,
 } from '../../src/runner/shell.js'
 
 it('a command that reaches a service elsewhere gets the credentials of its tool, and none of ours or of the job', () => {
@@ -36,8 +36,8 @@ it('a command that reaches a service elsewhere gets the credentials of its tool,
     CI_JOB_TOKEN: 'secret',
     MY_PASSWORD: 'secret',
   }
-  expect(withCredentials(env)).toEqual({ PATH: '/bin', ...tools })
-  expect(harmless(env)).toEqual({ PATH: '/bin' })
+  expect(environmentWithCredentials(env)).toEqual({ PATH: '/bin', ...tools })
+  expect(safeEnvironment(env)).toEqual({ PATH: '/bin' })
 })
 
 describe('runHook', () => {
@@ -56,7 +56,7 @@ describe('runHook', () => {
     endpoint: 'https://10.0.0.1:2379',
     step: 'roll',
     timeoutMs: 30_000,
-    say: (line) => lines.push(line),
+    log: (line) => lines.push(line),
     env: { ...process.env, GITHUB_WORKSPACE: folder },
     ...more,
   })
@@ -202,7 +202,7 @@ describe('hookEnvironment', () => {
 
 const signing = (more: Partial<Signing> = {}): Signing => ({
   request: 'a request\n',
-  of: { member: 'etcd-1' },
+  holder: { member: 'etcd-1' },
   days: 90,
   timeoutMs: 30_000,
   signal: new AbortController().signal,
@@ -214,7 +214,7 @@ describe('ca-sign-command', () => {
   it('gets the request on stdin, what no request says in its environment, and no secret but its own', async () => {
     const command =
       'cat; echo "$ETCD_DEPLOY_MEMBER $ETCD_DEPLOY_CERTIFICATE_DAYS $VAULT_TOKEN ${CA_KEY-none}"; echo x >&2'
-    expect(await printedBySigner(command, signing())).toBe('a request\netcd-1 90 v none\n')
+    expect(await runSigner(command, signing())).toBe('a request\netcd-1 90 v none\n')
   })
 
   it.each<[string, string, Partial<Signing>, string]>([
@@ -228,7 +228,7 @@ describe('ca-sign-command', () => {
     ['answers late', 'sleep 60', { timeoutMs: 300 }, 'it did not end within 300 ms;'],
     ['prints without end', 'cat /dev/zero', {}, 'it printed more than 1 MiB;'],
   ])('that %s is told', async (_, command, more, why) => {
-    await expect(printedBySigner(command, signing(more))).rejects.toThrow(
+    await expect(runSigner(command, signing(more))).rejects.toThrow(
       `etcd-1: ca-sign-command returned no usable certificate: ${why.startsWith('exit') ? 'it ended with ' : ''}${why}`,
     )
   })
@@ -236,7 +236,7 @@ describe('ca-sign-command', () => {
   it('ends with a cancelled run', async () => {
     const controller = new AbortController()
     const reason = new Failure({ what: 'the run was cancelled' })
-    const running = printedBySigner('sleep 60', signing({ signal: controller.signal }))
+    const running = runSigner('sleep 60', signing({ signal: controller.signal }))
     setTimeout(() => controller.abort(reason), 100)
     await expect(running).rejects.toBe(reason)
   })

@@ -30,7 +30,7 @@ describe('the rules for developers', () => {
   const page = text('develop/upgrade-rules.md')
 
   it('name the least release of each hop, and no issue numbers', () => {
-    for (const { least } of HOPS) expect(page).toContain(least)
+    for (const { minimumFrom } of HOPS) expect(page).toContain(minimumFrom)
     expect(page).not.toMatch(/issue|pull request/)
   })
 

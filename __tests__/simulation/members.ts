@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { toleranceOf } from '../../src/cluster/member.js'
+import { faultTolerance } from '../../src/cluster/member.js'
 import { Failure } from '../../src/failure.js'
 import { Cluster } from './cluster.js'
 import type { Build, Host } from './host.js'
@@ -126,7 +126,7 @@ const begin = ({ from, wiped, stalled, saved, old }: MembersScenario, random: ()
   cluster.advance(20_000)
   for (const at of stalled) if (!from[at]) cluster.hosts[at]!.stalledUntil = cluster.now + STALL_MS
   const voters = cluster.hosts.filter(({ seat }) => seat === 'voter')
-  const most = toleranceOf(voters.length)
+  const most = faultTolerance(voters.length)
   for (const host of voters.filter((_, index) => old.includes(index)).slice(0, most)) {
     // The first start saves what the second one begins with.
     for (let start = 0; start < 2; start++) {

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { createServer, type Server } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { type AsWhom, httpsStatus } from '../../src/ssh/tls.js'
+import { type TlsClient, httpsStatus } from '../../src/ssh/tls.js'
 import { localSession } from '../host/local-session.js'
 import { testCertificates, type TestCertificates } from './certificates.js'
 
@@ -28,7 +28,7 @@ beforeAll(async () => {
 })
 afterAll(() => server.close())
 
-const ask = (as: Partial<AsWhom> = {}, path = '/version', address = '127.0.0.1'): Promise<number> =>
+const ask = (as: Partial<TlsClient> = {}, path = '/version', address = '127.0.0.1'): Promise<number> =>
   httpsStatus(localSession(), { address, port, path }, { ...certificates.client, ca: certificates.ca, ...as })
 
 describe('a new connection with a certificate', () => {

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
 import { createServer, type Server, type TlsOptions } from 'node:tls'
 import { afterEach, beforeAll, describe, expect, it } from 'vitest'
-import { trustServer } from '../../src/ssh/tls.js'
+import { verifyServer } from '../../src/ssh/tls.js'
 import { localSession } from '../host/local-session.js'
 import { testCertificates, type TestCertificates } from './certificates.js'
 
@@ -28,7 +28,7 @@ const serving = async (options: TlsOptions = {}): Promise<number> => {
   return (server.address() as AddressInfo).port
 }
 const ask = (port: number, ca = certificates.ca, address = '127.0.0.1'): Promise<void> =>
-  trustServer(localSession(), { address, port }, ca)
+  verifyServer(localSession(), { address, port }, ca)
 
 describe('a server that is to be trusted', () => {
   it.each<TlsOptions>([{}, { maxVersion: 'TLSv1.2' }])(

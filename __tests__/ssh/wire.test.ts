@@ -6,7 +6,7 @@ import {
   fingerprintOf,
   parseCertificate,
   readCertificate,
-  whyUseless,
+  whyUnusable,
 } from '../../src/ssh/wire.js'
 import { sshAuthority } from './certificates-signed.js'
 import { parsed } from './keys.js'
@@ -43,15 +43,15 @@ describe('an SSH certificate', () => {
     ['2031-01-01T00:00:00Z', 'expired at 2031-01-01T00:00:00Z'],
   ])('is at %s: %s', (at, why) => {
     const read = readCertificate(ca.sign('ed25519', RANGE).certificate)
-    expect(read && whyUseless(read, new Date(at))).toBe(why)
+    expect(read && whyUnusable(read, new Date(at))).toBe(why)
   })
 
   it('without end is good for ever, and one of a host for no login', () => {
     const [user, host] = [ca.sign('ed25519'), ca.sign('ed25519', ['-h', '-n', 'a.example.com'])]
     const [ours, theirs] = [user, host].map(({ certificate }) => readCertificate(certificate))
     expect(ours?.validBefore).toBeUndefined()
-    expect(ours && whyUseless(ours, new Date('9000-01-01'))).toBeUndefined()
-    expect(theirs && whyUseless(theirs, new Date())).toContain('is the certificate of a host')
+    expect(ours && whyUnusable(ours, new Date('9000-01-01'))).toBeUndefined()
+    expect(theirs && whyUnusable(theirs, new Date())).toContain('is the certificate of a host')
   })
 
   it('that was cut off or altered is none, or another one, and never an error', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { Failure } from '../../src/failure.js'
 import type { Command, CommandResult, HostSession } from '../../src/ssh/port.js'
-import { cancellable, transcribed } from '../../src/ssh/wrappers.js'
+import { withCancellation, withTranscript } from '../../src/ssh/wrappers.js'
 
 const reason = new Failure({ what: 'the run was cancelled' })
 const command: Command = { label: 'send etcd', script: 'true', timeoutMs: 1000 }
@@ -27,7 +27,12 @@ const hosted = () => {
       return Promise.resolve()
     },
   }
-  return { controller, started, closed: () => closed, session: cancellable(session, controller.signal, 20) }
+  return {
+    controller,
+    started,
+    closed: () => closed,
+    session: withCancellation(session, controller.signal, 20),
+  }
 }
 
 const WAYS: readonly (readonly [string, (session: HostSession) => Promise<unknown>])[] = [
@@ -86,7 +91,7 @@ const told = async (
   const lines: string[] = []
   const session = { member: 'etcd-1', run } as unknown as HostSession
   const full = { label: 'read facts', script: 'secret script', timeoutMs: 1, ...command }
-  await transcribed(session, (line) => void lines.push(line.replace(/\d+ ms/, 'N ms')))
+  await withTranscript(session, (line) => void lines.push(line.replace(/\d+ ms/, 'N ms')))
     .run(full)
     .catch(() => undefined)
   return lines

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { atMost, pause, untilAborted } from '../../src/time/abort.js'
+import { waitAtMost, pause, untilAborted } from '../../src/time/abort.js'
 
 const reason = new Error('enough')
 const never = new Promise<never>(() => {})
@@ -44,10 +44,10 @@ describe('untilAborted', () => {
   })
 })
 
-describe('atMost', () => {
+describe('waitAtMost', () => {
   it('does not wait longer than it is told, and does not hide a failure', async () => {
-    await atMost(never, 10)
-    await atMost(Promise.resolve(), 60_000)
-    await expect(atMost(Promise.reject(reason), 60_000)).rejects.toBe(reason)
+    await waitAtMost(never, 10)
+    await waitAtMost(Promise.resolve(), 60_000)
+    await expect(waitAtMost(Promise.reject(reason), 60_000)).rejects.toBe(reason)
   })
 })

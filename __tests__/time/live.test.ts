@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
-import { bytesOf } from '../../src/time/format.js'
+import { formatByteProgress } from '../../src/time/format.js'
 import { type Live, liveLines, progressLines } from '../../src/time/live.js'
 
 /** What is told while `work` has a few ticks of time, by a clock that goes 1000 ms a tick of its own. */
@@ -71,13 +71,13 @@ describe('liveLines', () => {
   })
 })
 
-describe('bytesOf', () => {
+describe('formatByteProgress', () => {
   const cases: readonly [bytes: number, total: number | undefined, text: string][] = [
     [12_340_000, 22_500_000, '12.3 of 22.5 MB (54 %)'],
     [12_340_000, undefined, '12.3 MB'],
     [0, 0, '0.0 MB'],
   ]
-  it.each(cases)('of %s and %s', (bytes, total, text) => expect(bytesOf(bytes, total)).toBe(text))
+  it.each(cases)('of %s and %s', (bytes, total, text) => expect(formatByteProgress(bytes, total)).toBe(text))
 })
 
 it('writes a line every five seconds, not for every piece', () => {

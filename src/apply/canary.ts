@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto'
 import { authenticationRefusal } from '../cluster/answers.js'
 import type { WriteGap } from '../engine/port.js'
-import { sentenceOf, withoutStop } from '../failure.js'
+import { errorSentence, withoutStop } from '../failure.js'
 import { isLeaseGone, type LeasedWriter } from '../observe/gateway.js'
-import { atMost, inTime } from '../time/abort.js'
+import { waitAtMost, rejectIfLate } from '../time/abort.js'
 
 /** A member that the canary can write through. */
 export interface CanaryEndpoint {
@@ -46,11 +46,11 @@ class LeasedKey {
     const reasons: string[] = []
     for (const { member } of endpoints) {
       try {
-        await inTime(this.#renew(), tryMs)
-        await inTime(this.#put(), tryMs)
+        await rejectIfLate(this.#renew(), tryMs)
+        await rejectIfLate(this.#put(), tryMs)
         return undefined
       } catch (error) {
-        reasons.push(`${member}: ${withoutStop(sentenceOf(error))}`)
+        reasons.push(`${member}: ${withoutStop(errorSentence(error))}`)
         this.#failOver()
       }
     }
@@ -70,7 +70,7 @@ class LeasedKey {
       try {
         await this.#put().catch(async (error: unknown) => {
           if (!isLeaseGone(error)) throw error
-          await inTime(this.#renew(), tryMs)
+          await rejectIfLate(this.#renew(), tryMs)
           await this.#put()
         })
         return true
@@ -90,7 +90,7 @@ class LeasedKey {
   /** Removes the key and closes all connections. Never rejects, and takes a few seconds at most. */
   async remove(): Promise<void> {
     const { endpoints, tryMs } = this.#options
-    await atMost(this.#revokeLeases(), endpoints.length * tryMs)
+    await waitAtMost(this.#revokeLeases(), endpoints.length * tryMs)
     for (const endpoint of endpoints) endpoint.close()
   }
 
@@ -125,7 +125,7 @@ class LeasedKey {
   /** Writes the key with the newest lease, then revokes the older leases, which no longer hold it. */
   async #put(): Promise<void> {
     const lease = this.#leases.at(-1) ?? ''
-    await inTime(this.#writer().put(this.#key, String(++this.#writes), lease), this.#options.tryMs)
+    await rejectIfLate(this.#writer().put(this.#key, String(++this.#writes), lease), this.#options.tryMs)
     for (const old of this.#leases.splice(0, this.#leases.indexOf(lease))) {
       this.#writer()
         .revoke(old)
@@ -138,7 +138,7 @@ class LeasedKey {
     const { endpoints, tryMs } = this.#options
     for (const lease of this.#leases.splice(0)) {
       for (let tried = 0; tried < endpoints.length; tried++) {
-        if (await inTime(this.#writer().revoke(lease), tryMs).then(() => true, isLeaseGone)) break
+        if (await rejectIfLate(this.#writer().revoke(lease), tryMs).then(() => true, isLeaseGone)) break
         this.#failOver()
       }
     }
@@ -274,7 +274,7 @@ export const startCanary = async ({
         if (stoppedAt !== undefined) return
         stoppedAt = performance.now()
         wake()
-        await atMost(Promise.allSettled([looping, key.settled()]), tryMs)
+        await waitAtMost(Promise.allSettled([looping, key.settled()]), tryMs)
         await key.remove()
       },
     },

@@ -1,7 +1,7 @@
 import { clearStaged } from '../host/roll.js'
 import type { Stage, StageItems, StageKind, StageOf } from '../plan/stage.js'
 import { type Chapter, chaptersOf, STAGES, touchedBy } from '../plan/stages/planners.js'
-import { atMost } from '../time/abort.js'
+import { waitAtMost } from '../time/abort.js'
 import { type ApplyContext, awaitAllThenThrowFirst } from './context.js'
 import * as change from './stages/change.js'
 import * as defrag from './stages/defrag.js'
@@ -19,14 +19,18 @@ const CLEANUP_AFTER_CANCEL_MS = 1200
  * may include a new key, and rethrows the error.
  */
 export const clearStagedOnFailure = async <T>(
-  { desired: { layout }, steady, signal }: Pick<ApplyContext, 'desired' | 'steady' | 'signal'>,
+  {
+    desired: { layout },
+    cleanupSessions,
+    signal,
+  }: Pick<ApplyContext, 'desired' | 'cleanupSessions' | 'signal'>,
   work: () => Promise<T>,
 ): Promise<T> => {
   try {
     return await work()
   } catch (error) {
-    const clearing = Promise.allSettled(steady.map((session) => clearStaged(session, layout)))
-    await (signal.aborted ? atMost(clearing, CLEANUP_AFTER_CANCEL_MS) : clearing)
+    const clearing = Promise.allSettled(cleanupSessions.map((session) => clearStaged(session, layout)))
+    await (signal.aborted ? waitAtMost(clearing, CLEANUP_AFTER_CANCEL_MS) : clearing)
     throw error
   }
 }
@@ -97,7 +101,7 @@ const carryOutChapter = (
 
 /** Carries out one stage. If the stage writes, first marks the run as having changed hosts. */
 const execute = (stage: Stage, context: ApplyContext): Promise<void> => {
-  if (touchedBy(stage).length > 0) context.touches()
+  if (touchedBy(stage).length > 0) context.markChanged()
   return callExecutor(stage, context)
 }
 

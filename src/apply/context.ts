@@ -4,13 +4,13 @@ import type { Observed } from '../cluster/observed.js'
 import type { Engine } from '../engine/engine.js'
 import type { RollResult, RollTask } from '../engine/port.js'
 import type { RollRules } from '../engine/work.js'
-import { quotaOf } from '../etcd/flags.js'
-import { Failure, sentenceOf } from '../failure.js'
+import { databaseQuota } from '../etcd/flags.js'
+import { Failure, errorSentence } from '../failure.js'
 import type { Seal } from '../host/snapshot.js'
 import { linksMendedBy } from '../plan/change/links.js'
-import { movedIn } from '../plan/members/moved.js'
+import { findMovedMembers } from '../plan/members/moved.js'
 import { oldMembersIn } from '../plan/members/old.js'
-import { waitingElsewhere } from '../plan/members/start-elsewhere.js'
+import { stoppedMembersToMove } from '../plan/members/start-elsewhere.js'
 import { listedAt } from '../plan/membership.js'
 import { bringsMembersBack, type PlannedUnit, type ReadyPlan } from '../plan/plan.js'
 import { fullDatabases } from '../plan/risks.js'
@@ -49,7 +49,7 @@ export interface Materials {
 export interface HostContext {
   readonly member: Member
   /** The member with the address that it has when this step begins. A restart may change the address. */
-  readonly place: Member
+  readonly currentMember: Member
   readonly session: HostSession
   /** `uname -m`. */
   readonly machine: string
@@ -64,11 +64,11 @@ export interface ApplyContext {
   readonly observed: Observed
   readonly plan: Pick<ReadyPlan, 'stages' | 'upgrade'>
   /** A clause for failures that describes the state before this step has changed anything. */
-  readonly untouched: string
+  readonly unchangedState: string
   /** In the order of `hosts`. */
   readonly hosts: readonly HostContext[]
   /** Sessions that keep working after a cancel, to finish or revert what was begun. */
-  readonly steady: readonly HostSession[]
+  readonly cleanupSessions: readonly HostSession[]
   readonly materials: Materials
   readonly startedAt: Date
   /** Writes a line to the log. */
@@ -84,9 +84,9 @@ export interface ApplyContext {
   /** Runs work in a log group with this title. */
   readonly part: <T>(title: string, work: () => Promise<T>) => Promise<T>
   /** Marks the run as having changed hosts. Called before a stage writes. */
-  readonly touches: () => void
+  readonly markChanged: () => void
   /** Runs an engine on the hosts, with the canary and the listeners. Throws RollFailure. */
-  readonly conduct: Conduct
+  readonly runEngine: RunEngine
   /** Gives the verdict on the whole cluster. Throws Failure if it is not healthy. */
   readonly verify: () => Promise<void>
   /** Encrypts the runner's copy of a snapshot for the recipients in `snapshot-encrypt-to`. */
@@ -109,7 +109,7 @@ export interface Bystanders {
   readonly gone?: readonly Member[]
 }
 
-export type Conduct = <T>(
+export type RunEngine = <T>(
   task: RollTask,
   engine: Engine<T>,
   rules?: RollRules,
@@ -134,7 +134,8 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
   const rolling = membersIn(plan.stages, 'roll')
   const { cluster } = observed
   // Without a quorum a member's listed address is uncertain, so the list is corrected in any case.
-  const moved = cluster === undefined ? waitingElsewhere(desired, observed) : movedIn(desired, observed)
+  const moved =
+    cluster === undefined ? stoppedMembersToMove(desired, observed) : findMovedMembers(desired, observed)
   const addressChange = ({ name, peerUrl: to }: Member): Pick<RollTask['members'][number], 'moves'> => {
     const row = moved.find(({ member }) => member.name === name)?.row
     return row === undefined || !rolling.includes(name)
@@ -153,7 +154,7 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
       ...outdatedFlag(observed, member.name),
     })),
     clusterId: cluster?.clusterId ?? '',
-    quotaBytes: quotaOf(desired),
+    quotaBytes: databaseQuota(desired),
     full: fullDatabases(observed),
     minorUpgrade: plan.upgrade?.minor ?? false,
   }
@@ -307,7 +308,7 @@ export const awaitAll = async (
   throw new Failure({
     what: `${failed.length} ${where === undefined ? 'hosts' : 'steps'} failed`,
     where,
-    each: failed.map(sentenceOf),
+    each: failed.map(errorSentence),
     cause: new AggregateError(failed),
   })
 }

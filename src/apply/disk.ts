@@ -1,6 +1,6 @@
 import type { Answer } from '../cluster/answers.js'
-import { Failure, clauseOf } from '../failure.js'
-import { syncTimes } from '../host/data.js'
+import { Failure, errorClause } from '../failure.js'
+import { measureSyncTimes } from '../host/data.js'
 import { type Percentiles, percentilesOf } from '../observe/commit-probe.js'
 import type { ApplyContext, HostContext } from './context.js'
 
@@ -20,9 +20,9 @@ export const startDiskCheck = (
 ): (() => Promise<void>) => {
   const { maxFsyncMs, layout } = desired
   const measure = (): Promise<Answer<Percentiles>> =>
-    syncTimes(session, layout).then(
+    measureSyncTimes(session, layout).then(
       (times) => ({ ok: true, value: percentilesOf(times) }),
-      (error: unknown) => ({ ok: false, reason: clauseOf(error) }),
+      (error: unknown) => ({ ok: false, reason: errorClause(error) }),
     )
   const isRefused = (measured: Answer<Percentiles>): boolean =>
     maxFsyncMs !== undefined && (!measured.ok || measured.value.p99 > maxFsyncMs)

@@ -5,7 +5,7 @@
  */
 import { pairRefusal } from '../etcd/last-words.js'
 import { Failure } from '../failure.js'
-import { whereOf } from '../host/refusal.js'
+import { describeHost } from '../host/refusal.js'
 import { judgePair, type PairToJudge } from '../host/scratch.js'
 import { membersIn } from '../plan/stage.js'
 import { formatDuration } from '../time/format.js'
@@ -35,7 +35,7 @@ export const judgeNewPair = async (
     return say(`${member.name}: could not check whether etcd accepts its new certificate: ${result.why}`)
   throw new Failure({
     what: 'etcd rejects its new certificate',
-    where: whereOf(session),
+    where: describeHost(session),
     why: result.why,
     next: adviceOnNewPair(result.why),
   })
@@ -82,7 +82,7 @@ export const judgeKeptPair = async (
     if (before.kind === 'accepted') {
       throw new Failure({
         what: `${etcd} rejects the member's current certificate`,
-        where: whereOf(session),
+        where: describeHost(session),
         why: after.why,
         state: 'no member was restarted for this change',
         next: after.why.includes('not yet valid') ? CLOCK_ADVICE : KEPT_ADVICE,

@@ -9,27 +9,27 @@ import type {
   MemberListed,
 } from '../cluster/answers.js'
 import type { Desired } from '../cluster/desired.js'
-import { alarmsOf } from '../cluster/health.js'
+import { parseAlarms } from '../cluster/health.js'
 import type { Member } from '../cluster/member.js'
-import { fullestOf } from '../cluster/raft-members.js'
+import { mostCompleteList } from '../cluster/raft-members.js'
 import { compareVersions, formatVersion, parseVersion } from '../cluster/version.js'
 import type { ClusterView, MemberView } from '../engine/port.js'
 import { endpointHealth, endpointStatus, memberList, type EtcdctlCommand } from '../etcd/etcdctl.js'
-import { answerOf, healthAnswer, statusAnswer, parseMemberList } from '../etcd/replies.js'
-import { clauseOf, Failure } from '../failure.js'
+import { toAnswer, healthAnswer, statusAnswer, parseMemberList } from '../etcd/replies.js'
+import { errorClause, Failure } from '../failure.js'
 import { etcdctlOn } from '../host/etcdctl.js'
 import { memberState, type MemberState } from '../host/roll.js'
-import { accessOf } from '../observe/cluster.js'
+import { etcdctlAccess } from '../observe/cluster.js'
 import type { GatewayReader } from '../observe/gateway.js'
 import {
   type AskLoopback,
   askLoopback,
   isReady,
-  type MetricsTold,
-  toldByMetrics,
+  type MemberMetrics,
+  readMetricsPort,
 } from '../observe/loopback.js'
 import { OpenFailure, type HostSession } from '../ssh/port.js'
-import { within } from '../time/abort.js'
+import { undefinedIfLate } from '../time/abort.js'
 
 /** The members to look at, and the connections to them. */
 export interface LookTargets {
@@ -68,9 +68,9 @@ export const readServiceState = (
 }
 
 /** Reads a member's metrics. Returns undefined if they are not available. */
-export const readMetrics = async (hosts: LookTargets, member: Member): Promise<MetricsTold | undefined> => {
+export const readMetrics = async (hosts: LookTargets, member: Member): Promise<MemberMetrics | undefined> => {
   const ask = loopbackTo(hosts, member)
-  return ask && toldByMetrics(ask, COMMAND_MS)
+  return ask && readMetricsPort(ask, COMMAND_MS)
 }
 
 /** Returns a client for a member's metrics port, or undefined without a session to its host. */
@@ -129,7 +129,7 @@ const readSucceeded = ({ healthy, error }: HealthEntry): boolean =>
 const askFromOtherHosts = async <T>(
   hosts: LookTargets,
   member: Member,
-  command: (access: ReturnType<typeof accessOf>) => EtcdctlCommand,
+  command: (access: ReturnType<typeof etcdctlAccess>) => EtcdctlCommand,
   read: (result: { code: number; stdout: string; stderr: string }) => Answer<T>,
 ): Promise<Answer<T>> => {
   const others = hosts.desired.members.filter(({ name }) => name !== member.name && hosts.sessionOf(name))
@@ -226,10 +226,10 @@ export const readMemberList = async (
         return member
       }),
     ).catch(() => undefined)
-    if (!found) return fullestOf(lists)
+    if (!found) return mostCompleteList(lists)
     asked.add(found)
     const listed = await gatewayOrEtcdctl(hosts.gatewayOf?.(found.name)?.members(COMMAND_MS), () =>
-      answerInTime(askFrom(hosts, found, found, memberList, (result) => answerOf(result, parseMemberList))),
+      answerInTime(askFrom(hosts, found, found, memberList, (result) => toAnswer(result, parseMemberList))),
     )
     // If a member seems never to have started, another member's list may be more complete.
     if (listed.ok && listed.value.members.every(({ clientUrls }) => clientUrls.length > 0))
@@ -243,11 +243,11 @@ const askFrom = <T>(
   { desired, sessionOf }: LookTargets,
   from: Member,
   to: Member,
-  command: (access: ReturnType<typeof accessOf>) => EtcdctlCommand,
+  command: (access: ReturnType<typeof etcdctlAccess>) => EtcdctlCommand,
   read: (result: { code: number; stdout: string; stderr: string }) => Answer<T>,
 ): Promise<Answer<T>> | undefined => {
   const session = sessionOf(from.name)
-  const { argv } = command(accessOf(desired, to.clientUrl, COMMAND_MS))
+  const { argv } = command(etcdctlAccess(desired, to.clientUrl, COMMAND_MS))
   return session && etcdctlOn(session)(argv, PROCESS_MS).then(read)
 }
 
@@ -258,7 +258,7 @@ const answerInTime = async <T>(work: Promise<Answer<T>> | undefined): Promise<An
   try {
     return await Promise.race([work, late])
   } catch (error) {
-    return { ok: false, reason: clauseOf(error) }
+    return { ok: false, reason: errorClause(error) }
   }
 }
 
@@ -313,7 +313,9 @@ const inferFromPeers = (
 const reportedAlarms = (members: readonly MemberView[]): readonly AlarmEntry[] | undefined => {
   const reported = members.filter(({ status }) => status !== undefined)
   const ready = reported.filter((member) => member.ready)
-  const alarms = alarmsOf((ready.length > 0 ? ready : reported).flatMap(({ status }) => status?.errors ?? []))
+  const alarms = parseAlarms(
+    (ready.length > 0 ? ready : reported).flatMap(({ status }) => status?.errors ?? []),
+  )
   return ready.length === 0 && alarms.length === 0 ? undefined : alarms
 }
 
@@ -379,7 +381,7 @@ const stateUnlessServing = async (
   { ready, status }: PendingAnswers,
 ): Promise<Answer<Pick<MemberState, keyof typeof SERVING>>> => {
   const serving = Promise.all([ready, status]).then(([isReady, reported]) => isReady && reported.ok)
-  const isServing = hosts.sessionOf(member.name) ? within(serving, QUICK_MS) : serving
+  const isServing = hosts.sessionOf(member.name) ? undefinedIfLate(serving, QUICK_MS) : serving
   return (await isServing) === true ? { ok: true, value: SERVING } : readServiceState(hosts, member)
 }
 

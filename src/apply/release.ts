@@ -2,7 +2,7 @@ import type { Layout } from '../cluster/desired.js'
 import { toolPath } from '../cluster/places.js'
 import { timeForBytes } from '../cluster/sizes.js'
 import { activateRelease, releaseInstalled, releasePath, uploadArchive } from '../host/release.js'
-import { bytesOf } from '../time/format.js'
+import { formatByteProgress } from '../time/format.js'
 import type { ApplyContext, HostContext } from './context.js'
 
 /** A release in the store of a host. */
@@ -30,12 +30,15 @@ export const sendRelease = async (
   else {
     const timeoutMs = timeForBytes(size, MIN_UPLOAD_RATE)
     const onBytes = (bytes: number): void =>
-      live.set(`sending etcd ${release.version} to ${member.name}: ${bytesOf(bytes, size)}`, member.name)
+      live.set(
+        `sending etcd ${release.version} to ${member.name}: ${formatByteProgress(bytes, size)}`,
+        member.name,
+      )
     onBytes(0)
     await uploadArchive(session, { ...place, archive: path, size, arch, timeoutMs, onBytes }).finally(() =>
       live.clear(member.name),
     )
-    say(`${member.name}: etcd ${release.version} sent, ${bytesOf(size, size)}`)
+    say(`${member.name}: etcd ${release.version} sent, ${formatByteProgress(size, size)}`)
   }
   return { version: release.version, sha256 }
 }

@@ -1,4 +1,4 @@
-import { Failure, sentenceOf } from '../failure.js'
+import { Failure, errorSentence } from '../failure.js'
 import { serviceState, type ServiceState } from '../host/service.js'
 import { OpenFailure } from '../ssh/port.js'
 import { servedSerial } from '../ssh/tls.js'
@@ -24,7 +24,7 @@ export const correctAndCheckServing = async (
     throw new Failure({
       what: 'it has accepted no new connections since its file modes and owners were corrected',
       where: member.name,
-      why: sentenceOf(error),
+      why: errorSentence(error),
       state: 'it was not restarted, and no host after it was corrected',
       next: 'check that the user that etcd runs as can read the key, then run again',
       member: member.name,

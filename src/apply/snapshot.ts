@@ -6,7 +6,7 @@
 import type { Answer, HashKvEntry, StatusEntry } from '../cluster/answers.js'
 import type { Layout, SnapshotPolicy } from '../cluster/desired.js'
 import { folderOf } from '../cluster/places.js'
-import { inMebibytes, scratchRoom, snapshotRoom, timeForBytes } from '../cluster/sizes.js'
+import { inMebibytes, spaceForScratch, spaceForSnapshot, timeForBytes } from '../cluster/sizes.js'
 import {
   snapshotTool,
   parseSnapshotStatus,
@@ -23,13 +23,19 @@ import {
   type EtcdctlResult,
   snapshotSave,
 } from '../etcd/etcdctl.js'
-import { complaintOf } from '../etcd/last-words.js'
-import { answerOf, hashKvAnswer, parseEndpointHashKv, statusAnswer, healthAnswer } from '../etcd/replies.js'
+import { mainComplaint } from '../etcd/last-words.js'
+import { toAnswer, hashKvAnswer, parseEndpointHashKv, statusAnswer, healthAnswer } from '../etcd/replies.js'
 import { Failure } from '../failure.js'
 import { etcdctlOn } from '../host/etcdctl.js'
-import { reasonIn } from '../host/refusal.js'
+import { explainStderr } from '../host/refusal.js'
 import { restoreScratch } from '../host/scratch.js'
-import { freeRoom, checkSnapshot, discardSnapshot, keepSnapshot, prepareSnapshot } from '../host/snapshot.js'
+import {
+  readFreeSpace,
+  checkSnapshot,
+  discardSnapshot,
+  keepSnapshot,
+  prepareSnapshot,
+} from '../host/snapshot.js'
 import { NEWEST } from '../observe/ask.js'
 import type { HostSession } from '../ssh/port.js'
 
@@ -120,7 +126,7 @@ export const proveSnapshot = async (snapshot: SnapshotToProve): Promise<string> 
     return hashKvAnswer(await etcdctlOn(session)(argv, timeoutMs), access.endpoint)
   }
   const folder = folderOf(saved)
-  const [free, need] = [await freeRoom(session, folder), scratchRoom(size)]
+  const [free, need] = [await readFreeSpace(session, folder), spaceForScratch(size)]
   if (free < need) {
     throw fail(
       `${inMebibytes(free)} are free beside it, and ${inMebibytes(need)} are needed to restore it there`,
@@ -137,13 +143,13 @@ export const proveSnapshot = async (snapshot: SnapshotToProve): Promise<string> 
   const { compactRevision } = member.value
   const tool = snapshotTool(version)
   const result = await restoreScratch(session, { saved, layout, tool, revision: at, compactRevision, stepMs })
-  const restored = answerOf(result, parseEndpointHashKv)
+  const restored = toAnswer(result, parseEndpointHashKv)
   const scratch = restored.ok ? restored.value[0] : undefined
   if (scratch === undefined) {
     const refused = result.code === 22
     const why = restored.ok
       ? 'the temporary etcd returned no hash'
-      : complaintOf(result.stderr) || restored.reason
+      : mainComplaint(result.stderr) || restored.reason
     throw fail(
       `${refused ? 'etcd does not start on it' : 'it could not be tried'}: ${why}`,
       refused
@@ -223,7 +229,7 @@ export interface SnapshotSource {
   /** The member's own host; the snapshot stays there. */
   readonly session: HostSession
   /** A session to the same host that keeps working after a cancel, to remove a partial file. */
-  readonly steady: HostSession
+  readonly cleanupSessions: HostSession
   /** Access to the member's endpoint, with the tools of the running release. */
   readonly access: EtcdctlAccess
   readonly layout: Layout
@@ -286,12 +292,12 @@ const ONLY_NOSPACE = /^Active Alarm\(s\): (?:NOSPACE ?){1,9}$/
  * cluster. Throws Failure, after removing the partial file.
  */
 export const takeSnapshot = async (
-  { session, steady, access, layout, status }: SnapshotSource,
+  { session, cleanupSessions, access, layout, status }: SnapshotSource,
   { dir, keep, verify }: Pick<SnapshotPolicy, 'dir' | 'keep' | 'verify'>,
   now: Date,
 ): Promise<Snapshot> => {
   await mustBeHealthy(session, access)
-  const saved = await prepareSnapshot(session, dir, snapshotRoom(status.dbSize, verify))
+  const saved = await prepareSnapshot(session, dir, spaceForSnapshot(status.dbSize, verify))
   const run = ({ argv, timeoutMs }: EtcdctlCommand): Promise<EtcdctlResult> =>
     etcdctlOn(session)(argv, timeoutMs)
   const valueOrThrow = <T>(what: string, answer: Answer<T>): T => {
@@ -301,17 +307,17 @@ export const takeSnapshot = async (
       where: session.member,
       why: answer.reason,
       state: UNTOUCHED,
-      next: reasonIn(answer.reason)?.next ?? 'look at the disk and the journal there, then run again',
+      next: explainStderr(answer.reason)?.next ?? 'look at the disk and the journal there, then run again',
     })
   }
   try {
     const stepMs = timeForBytes(status.dbSize, MIN_SAVE_RATE)
     const slowAccess = { ...access, commandTimeoutMs: stepMs }
-    valueOrThrow('cannot save a snapshot', answerOf(await run(snapshotSave(slowAccess, saved)), String))
+    valueOrThrow('cannot save a snapshot', toAnswer(await run(snapshotSave(slowAccess, saved)), String))
     const [checked, later] = await Promise.all([checkSnapshot(session, saved), readStatusOn(session, access)])
     const { revision, hash, totalKeys } = valueOrThrow(
       'the snapshot cannot be read back',
-      answerOf(await run(snapshotStatus(layout.binDir, status.version, saved)), parseSnapshotStatus),
+      toAnswer(await run(snapshotStatus(layout.binDir, status.version, saved)), parseSnapshotStatus),
     )
     const proven = await judgeSnapshot(
       { session, access, layout, version: status.version, saved, ...checked, revision, verify, stepMs },
@@ -331,7 +337,7 @@ export const takeSnapshot = async (
       proven,
     }
   } catch (error) {
-    const gone = await discardSnapshot(steady, saved)
+    const gone = await discardSnapshot(cleanupSessions, saved)
     throw gone && error instanceof Failure ? error.withState('no partial file was left behind') : error
   }
 }

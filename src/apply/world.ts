@@ -2,16 +2,16 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { adviceOnRefusal, type Answer, type MemberListed } from '../cluster/answers.js'
 import type { Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
-import { atOddsOf } from '../cluster/raft-members.js'
-import { defragmentRoom, inMebibytes } from '../cluster/sizes.js'
-import type { Heir, RollWorld, WriteGap } from '../engine/port.js'
+import { findRaftMismatch } from '../cluster/raft-members.js'
+import { spaceForDefragment, inMebibytes } from '../cluster/sizes.js'
+import type { Successor, RollWorld, WriteGap } from '../engine/port.js'
 import {
   defrag,
   endpointStatus,
   moveLeader,
   type EtcdctlCommand,
   type EtcdctlResult,
-  agreementMs,
+  consensusTimeoutMs,
   memberAdd,
   memberList,
   memberPromote,
@@ -19,15 +19,15 @@ import {
   memberUpdate,
 } from '../etcd/etcdctl.js'
 import { NO_WORDS, type LastWords } from '../etcd/last-words.js'
-import { answerOf, statusAnswer, parseMemberList } from '../etcd/replies.js'
+import { toAnswer, statusAnswer, parseMemberList } from '../etcd/replies.js'
 import { Failure } from '../failure.js'
 import { etcdctlOn } from '../host/etcdctl.js'
 import { armRevert, disarm, revertNow } from '../host/revert.js'
-import { leftChange, swapStaged } from '../host/roll.js'
+import { readUnconfirmedChange, swapStaged } from '../host/roll.js'
 import { audit, type AuditEntry, auditLine, enableAndStart, restartService } from '../host/service.js'
-import { freeRoom } from '../host/snapshot.js'
-import { accessOf } from '../observe/cluster.js'
-import { hashKvOf } from '../observe/data.js'
+import { readFreeSpace } from '../host/snapshot.js'
+import { etcdctlAccess } from '../observe/cluster.js'
+import { readKeyHashes } from '../observe/data.js'
 import type { GatewayReader } from '../observe/gateway.js'
 import type { KeptLoopback } from '../observe/loopback.js'
 import { askRaftMembers } from '../observe/raft-members.js'
@@ -48,11 +48,11 @@ export const defragmentOn = async (
 ): Promise<void> => {
   const failure = (why: string, next?: string): Failure =>
     new Failure({ what: 'cannot defragment it', where: name, why, next })
-  const status = await readStatusOn(session, accessOf(desired, clientUrl))
+  const status = await readStatusOn(session, etcdctlAccess(desired, clientUrl))
   if (!status.ok) throw failure(status.reason)
   const { dataDir } = desired.layout
-  const need = defragmentRoom(status.value.dbSizeInUse)
-  const free = await freeRoom(session, dataDir)
+  const need = spaceForDefragment(status.value.dbSizeInUse)
+  const free = await readFreeSpace(session, dataDir)
   if (free < need) {
     throw failure(
       `${dataDir} has ${inMebibytes(free)} free, and ${inMebibytes(need)} are needed, because etcd writes the new database beside the old one`,
@@ -60,10 +60,10 @@ export const defragmentOn = async (
     )
   }
   const { argv, timeoutMs: processMs } = defrag({
-    ...accessOf(desired, clientUrl),
+    ...etcdctlAccess(desired, clientUrl),
     commandTimeoutMs: timeoutMs,
   })
-  const answer = answerOf(await untilAborted(etcdctlOn(session)(argv, processMs), wake), () => undefined)
+  const answer = toAnswer(await untilAborted(etcdctlOn(session)(argv, processMs), wake), () => undefined)
   if (!answer.ok) throw failure(answer.reason, adviceOnRefusal(answer.reason))
 }
 
@@ -75,9 +75,9 @@ export const moveLeadership = async (
   { desired, requestMs }: { readonly desired: Pick<Desired, 'layout'>; readonly requestMs: number },
   session: HostSession,
   from: Member,
-  to: Heir,
+  to: Successor,
 ): Promise<void> => {
-  const access = accessOf(desired, from.clientUrl, agreementMs(requestMs))
+  const access = etcdctlAccess(desired, from.clientUrl, consensusTimeoutMs(requestMs))
   const call = async <T>(
     { argv, timeoutMs }: EtcdctlCommand,
     read: (result: EtcdctlResult) => Answer<T>,
@@ -91,7 +91,7 @@ export const moveLeadership = async (
       next: adviceOnRefusal(why) ?? 'look at the health of both members, then run again',
     })
 
-  const moved = await call(moveLeader(access, to.id), (result) => answerOf(result, () => undefined))
+  const moved = await call(moveLeader(access, to.id), (result) => toAnswer(result, () => undefined))
   if (moved.ok) return
   const status = await call(endpointStatus(access), (result) => statusAnswer(result, from.clientUrl))
   if (!status.ok || status.value.leader !== to.id) throw failure(moved.reason)
@@ -149,7 +149,7 @@ export const memberListEditor = (through: MemberAccess) => ({
 
 /** Returns etcdctl's access to a member, with enough time for the cluster to agree on a change. */
 const accessTo = ({ desired, member, requestMs }: MemberAccess) =>
-  accessOf(desired, member.clientUrl, agreementMs(requestMs))
+  etcdctlAccess(desired, member.clientUrl, consensusTimeoutMs(requestMs))
 
 /** Runs a command that changes the member list, and returns the new list. Throws Failure unless `isDone`. */
 const changeMemberList = async (
@@ -160,7 +160,7 @@ const changeMemberList = async (
   const call = async <T>(
     { argv, timeoutMs }: EtcdctlCommand,
     read: (stdout: string) => T,
-  ): Promise<Answer<T>> => answerOf(await etcdctlOn(through.session)(argv, timeoutMs), read)
+  ): Promise<Answer<T>> => toAnswer(await etcdctlOn(through.session)(argv, timeoutMs), read)
   const list = async (): Promise<readonly MemberListed[]> => {
     const listed = await call(memberList(accessTo(through)), parseMemberList)
     if (!listed.ok) throw failure(through, listed.reason)
@@ -273,11 +273,11 @@ export const sshWorld = ({
     sleep: (ms, wake) => pause(ms, undefined, wake ? { signal: wake } : {}).catch(() => undefined),
     look: (closely) => lookOverSsh({ ...lookAt, desired: { layout, members: currentMembers() } }, closely),
     hashKv: (revision, pace) =>
-      hashKvOf(
+      readKeyHashes(
         currentMembers().map(({ name, clientUrl }) => ({
           name,
           run: etcdctlOn(sessionOf(name)),
-          access: accessOf(desired, clientUrl),
+          access: etcdctlAccess(desired, clientUrl),
         })),
         revision,
         pace,
@@ -297,7 +297,7 @@ export const sshWorld = ({
     revert: async (name) => {
       await revertNow(sessionOf(name), layout).finally(() => onReverted(name))
     },
-    leftChange: (name) => leftChange(sessionOf(name), layout),
+    leftChange: (name) => readUnconfirmedChange(sessionOf(name), layout),
     defragment: (name, timeoutMs, wake) =>
       defragmentOn(desired, sessionOf(name), memberOf(name), { timeoutMs, wake }),
     addLearner: (name, by) => through(by).add(memberOf(name)),
@@ -307,7 +307,7 @@ export const sshWorld = ({
     remove: (id, by) => through(by).remove(id),
     oldMembers: async (name, version, listed) => {
       const seen = await askRaftMembers(sessionOf(name), layout, version)
-      const found = atOddsOf(name, seen, listed)
+      const found = findRaftMismatch(name, seen, listed)
       return found?.works === 'no' ? found.says : undefined
     },
     lastWords: (name) => lastWords?.(sessionOf(name)) ?? Promise.resolve(NO_WORDS),

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { sentenceOf } from '../failure.js'
+import { errorSentence } from '../failure.js'
 import { visible } from '../text.js'
 import type { Ci, ErrorLog } from './port.js'
 
@@ -120,7 +120,7 @@ export const fileCi = (log: ErrorLog, { folder, form, setFailed }: FileResults):
         write(FILES.outputs, text)
       } catch (error) {
         // This error must not hide the result of the run.
-        logOnce('', () => log.warning(`the outputs could not be written: ${sentenceOf(error)}`))
+        logOnce('', () => log.warning(`the outputs could not be written: ${errorSentence(error)}`))
       }
     },
     // `async` turns a write error into a rejection, as callers expect.

@@ -1,5 +1,5 @@
 import type { Writable } from 'node:stream'
-import { atMost } from '../time/abort.js'
+import { waitAtMost } from '../time/abort.js'
 import { GITLAB, SHELL, fileCi, type FileResults } from './files.js'
 import { githubCi } from './github.js'
 import { gitlabLog, plainLog, type PlainLog, COLOURS, supportsColour, terminalLog } from './log.js'
@@ -57,8 +57,8 @@ const resultSettings = ({ folder }: CiSettings): FileResults => ({
  * Waits at most `ms` until everything written to the streams has left the process. Node buffers what a slow
  * pipe does not accept, and `process.exit` would drop it. Never rejects.
  */
-export const flushed = (streams: readonly Writable[], ms: number): Promise<void> =>
-  atMost(
+export const flushStreams = (streams: readonly Writable[], ms: number): Promise<void> =>
+  waitAtMost(
     Promise.all(streams.map((stream) => new Promise<void>((resolve) => stream.write('', () => resolve())))),
     ms,
   )

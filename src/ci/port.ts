@@ -61,7 +61,7 @@ export type System = 'github' | 'gitlab' | 'woodpecker' | 'command-line'
 /**
  * Detects the CI system by its documented variables. Drone counts as Woodpecker, whose plugins work alike.
  */
-export const detect = (env: NodeJS.ProcessEnv): System => {
+export const detectSystem = (env: NodeJS.ProcessEnv): System => {
   if (env['GITHUB_ACTIONS'] === 'true') return 'github'
   if (env['GITLAB_CI'] === 'true') return 'gitlab'
   if (env['CI'] === 'woodpecker' || env['DRONE'] === 'true') return 'woodpecker'

@@ -234,7 +234,7 @@ const groupBy = <T>(items: readonly T[], keyOf: (item: T) => string): readonly (
 ]
 
 /** Returns the highest of some decimal revisions, or "0" if there is none. */
-export const newestOf = (revisions: readonly string[]): string =>
+export const highestRevision = (revisions: readonly string[]): string =>
   revisions.reduce((newest, next) => (BigInt(next) > BigInt(newest) ? next : newest), '0')
 
 /** Returns the lowest of some decimal revisions, or undefined if there is none. */

@@ -7,7 +7,7 @@ import {
   type ProblemKind,
   describeAlarm,
 } from './health.js'
-import { OLD_NEXT } from './raft-members.js'
+import { OLD_MEMBERS_ADVICE } from './raft-members.js'
 import { isNearQuota } from './sizes.js'
 
 /** An alarm with the name of the member that raised it. */
@@ -18,7 +18,7 @@ export interface RaisedAlarm extends AlarmEntry {
 /**
  * Lists all alarms of a verdict, including those without a member and those of members that were not checked.
  */
-export const raisedIn = ({ endpoints, members, alarms = [] }: HealthVerdict): readonly RaisedAlarm[] => {
+export const raisedAlarms = ({ endpoints, members, alarms = [] }: HealthVerdict): readonly RaisedAlarm[] => {
   const own = endpoints.flatMap(({ name, endpoint, memberId, alarms: raised }) =>
     raised.map((alarm) => ({ by: name || endpoint, memberId, alarm })),
   )
@@ -53,11 +53,11 @@ export const memberToBlame = (verdict: HealthVerdict): string | undefined =>
   memberWithOldRaft(verdict) ?? downMember(verdict)?.name
 
 /** Returns advice on the most serious problem of an unhealthy verdict, as a clause. */
-export const adviceOn = (verdict: HealthVerdict, { askedFrom }: AdviceContext): string => {
+export const healthAdvice = (verdict: HealthVerdict, { askedFrom }: AdviceContext): string => {
   if (verdict.divergence !== undefined) return DIVERGED_NEXT
-  if (worksWithOldMembers(verdict)) return OLD_NEXT
+  if (worksWithOldMembers(verdict)) return OLD_MEMBERS_ADVICE
   const hasProblem = (kind: ProblemKind): boolean => verdict.problems.some((problem) => problem.kind === kind)
-  const alarms = raisedIn(verdict).map(({ alarm }) => alarm)
+  const alarms = raisedAlarms(verdict).map(({ alarm }) => alarm)
   if (hasProblem('authentication')) {
     return 'authentication is switched on in this cluster: a user named after the common name (CN) of the client certificate must exist and have the role root'
   }
@@ -77,14 +77,14 @@ export interface WarningContext {
   /** `--quota-backend-bytes`, for members that do not report it (before 3.6); undefined if unknown. */
   readonly quotaBytes: number | undefined
   /** Returns a warning about a release, or undefined if there is none. */
-  readonly adviceOnRelease: (version: string) => string | undefined
+  readonly releaseWarning: (version: string) => string | undefined
 }
 
 /**
  * Returns the warnings about a cluster: risks that do not make it unhealthy, and advice on alarms. Each is a
  * sentence without a full stop.
  */
-export const warningsOf = (verdict: HealthVerdict, context: WarningContext): readonly string[] => [
+export const healthWarnings = (verdict: HealthVerdict, context: WarningContext): readonly string[] => [
   ...alarmWarnings(verdict),
   ...quotaWarnings(verdict, context),
   ...releaseWarnings(verdict, context),
@@ -94,7 +94,7 @@ export const warningsOf = (verdict: HealthVerdict, context: WarningContext): rea
 
 /** Warns of each alarm, with advice on how to clear it. */
 const alarmWarnings = (verdict: HealthVerdict): readonly string[] =>
-  raisedIn(verdict).map(
+  raisedAlarms(verdict).map(
     (raised) => `${raised.by} has raised ${describeAlarm(raised)}; ${alarmAdvice(raised.alarm)}`,
   )
 
@@ -113,10 +113,10 @@ const quotaWarnings = ({ endpoints }: HealthVerdict, { quotaBytes }: WarningCont
 /** Warns once of each running release that has known problems. */
 const releaseWarnings = (
   { endpoints }: HealthVerdict,
-  { adviceOnRelease }: WarningContext,
+  { releaseWarning }: WarningContext,
 ): readonly string[] => {
   const versions = new Set(endpoints.map(({ version }) => version).filter((version) => version !== ''))
-  return [...versions].flatMap((version) => adviceOnRelease(version) ?? [])
+  return [...versions].flatMap((version) => releaseWarning(version) ?? [])
 }
 
 /**

@@ -63,11 +63,11 @@ export interface HealthProblem {
 }
 
 /** Turns sentences into problems of one kind. */
-export const problemsOf = (kind: ProblemKind, texts: readonly string[]): readonly HealthProblem[] =>
+export const problemsOfKind = (kind: ProblemKind, texts: readonly string[]): readonly HealthProblem[] =>
   texts.map((text) => ({ kind, text }))
 
 /** Returns the sentences of some problems. */
-export const textsOf = (problems: readonly HealthProblem[]): readonly string[] =>
+export const problemTexts = (problems: readonly HealthProblem[]): readonly string[] =>
   problems.map(({ text }) => text)
 
 /** The verdict over the whole cluster: healthy only when every endpoint is and all agree. */
@@ -150,7 +150,7 @@ export const alarmAdvice = (alarm: string): string =>
  * (server/etcdserver/api/v3rpc/maintenance.go Status). A corruption check without a culprit names member 0
  * (server/etcdserver/corrupt.go, 3.4.23, 3.5.7), which that form leaves out: `alarm:CORRUPT`.
  */
-export const alarmsOf = (errors: readonly string[]): readonly AlarmEntry[] => [
+export const parseAlarms = (errors: readonly string[]): readonly AlarmEntry[] => [
   ...new Map(
     errors
       .flatMap(parseAlarm)
@@ -201,16 +201,18 @@ export const checkAgreement = (answers: ClusterAnswers, expectedClusterId: strin
     clusterId,
     leader,
     problems: [
-      ...problemsOf(
+      ...problemsOfKind(
         'leader',
         leaderless.map(({ from }) => `${describeEndpoint(from)} sees no leader`),
       ),
-      ...problemsOf('cluster', disagreement('do not belong to one cluster', clusters)),
+      ...problemsOfKind('cluster', disagreement('do not belong to one cluster', clusters)),
       // Each cluster has a leader and a term of its own.
-      ...(clusters.size > 1 ? [] : problemsOf('leader', disagreement('do not agree on a leader', leaders))),
-      ...(clusters.size > 1 ? [] : problemsOf('term', disagreement('disagree on the raft term', terms))),
-      ...problemsOf('leader', unlistedLeader(leader, answers)),
-      ...problemsOf('cluster', wrongCluster(clusterId, clusters.size, expectedClusterId)),
+      ...(clusters.size > 1
+        ? []
+        : problemsOfKind('leader', disagreement('do not agree on a leader', leaders))),
+      ...(clusters.size > 1 ? [] : problemsOfKind('term', disagreement('disagree on the raft term', terms))),
+      ...problemsOfKind('leader', unlistedLeader(leader, answers)),
+      ...problemsOfKind('cluster', wrongCluster(clusterId, clusters.size, expectedClusterId)),
     ],
   }
 }

@@ -19,7 +19,7 @@ export interface Member {
 }
 
 /** Names a member for messages, with its address unless the name contains it. */
-export const nameOf = (member: Member): string =>
+export const nameWithAddress = (member: Member): string =>
   member.name.includes(member.address) ? member.name : `${member.name} (${member.address})`
 
 /** Removes the brackets of an IPv6 address from the hostname of a URL. */
@@ -32,4 +32,4 @@ export const isAddress = (host: string): boolean => /^\d+(?:\.\d+){3}$/.test(hos
 export const quorumOf = (voters: number): number => Math.floor(voters / 2) + 1
 
 /** Returns how many voters may be down while writes continue: 0 of 1 or 2, 1 of 3 or 4, 2 of 5. */
-export const toleranceOf = (voters: number): number => Math.max(0, voters - quorumOf(voters))
+export const faultTolerance = (voters: number): number => Math.max(0, voters - quorumOf(voters))

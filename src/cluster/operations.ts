@@ -22,9 +22,9 @@ export interface OperationNeeds {
   /** True if it signs certificates, and so needs `ca-cert` and, except for a plan, `ca-key`. */
   readonly ca: boolean
   /** True if it configures members, so that their settings are validated before any connection. */
-  readonly shapesMembers: boolean
+  readonly configuresMembers: boolean
   /** True if its result reports whether hosts were changed. */
-  readonly tellsChange: boolean
+  readonly reportsChange: boolean
   /** True if it ends with a health verdict on every endpoint. */
   readonly judgesHealth: boolean
 }
@@ -35,8 +35,8 @@ export const OPERATIONS: Readonly<Record<Operation, OperationNeeds>> = {
     endpoints: false,
     locks: true,
     ca: true,
-    shapesMembers: true,
-    tellsChange: true,
+    configuresMembers: true,
+    reportsChange: true,
     judgesHealth: true,
   },
   health: {
@@ -44,8 +44,8 @@ export const OPERATIONS: Readonly<Record<Operation, OperationNeeds>> = {
     endpoints: true,
     locks: false,
     ca: false,
-    shapesMembers: false,
-    tellsChange: false,
+    configuresMembers: false,
+    reportsChange: false,
     judgesHealth: true,
   },
   // A backup matters even more when a member is down.
@@ -54,8 +54,8 @@ export const OPERATIONS: Readonly<Record<Operation, OperationNeeds>> = {
     endpoints: false,
     locks: true,
     ca: false,
-    shapesMembers: false,
-    tellsChange: false,
+    configuresMembers: false,
+    reportsChange: false,
     judgesHealth: false,
   },
   defrag: {
@@ -63,8 +63,8 @@ export const OPERATIONS: Readonly<Record<Operation, OperationNeeds>> = {
     endpoints: false,
     locks: true,
     ca: false,
-    shapesMembers: false,
-    tellsChange: true,
+    configuresMembers: false,
+    reportsChange: true,
     judgesHealth: true,
   },
 }
@@ -102,7 +102,7 @@ export const isOperationWord = (text: string): text is OperationWord =>
   OPERATION_WORDS.some((word) => word === text)
 
 /** Returns the operation and the mode that a value of the input `operation` stands for. */
-export const askedBy = (word: OperationWord): Asked => WORDS[word]
+export const operationAndMode = (word: OperationWord): Asked => WORDS[word]
 
 /** Checks whether an operation only shows a plan. */
 export const isPlanned = (word: OperationWord): boolean => WORDS[word].mode === 'plan'
@@ -112,7 +112,7 @@ export const judgesHealth = (word: OperationWord): boolean =>
   !isPlanned(word) && OPERATIONS[WORDS[word].operation].judgesHealth
 
 /** Returns the value of the input `operation` for an operation and a mode. Throws Error if there is none. */
-export const wordOf = ({ operation, mode }: Asked): OperationWord => {
+export const operationWord = ({ operation, mode }: Asked): OperationWord => {
   const word = OPERATION_WORDS.find(
     (candidate) => WORDS[candidate].operation === operation && WORDS[candidate].mode === mode,
   )
@@ -121,5 +121,5 @@ export const wordOf = ({ operation, mode }: Asked): OperationWord => {
 }
 
 /** Returns the requirements of an operation, or undefined if the operation is unknown. */
-export const needsOf = (asked: Asked | undefined): OperationNeeds | undefined =>
+export const operationNeeds = (asked: Asked | undefined): OperationNeeds | undefined =>
   asked && OPERATIONS[asked.operation]

@@ -47,9 +47,9 @@ export const worksWithListed = (
   listed: readonly MemberListed[],
 ): WorksWithListed => {
   if (seen === undefined) return 'unknown'
-  if (seen.now !== undefined && !areSame(seen.now, raftMembersOf(listed))) return 'no'
+  if (seen.now !== undefined && !sameRaftMembers(seen.now, raftMembersOf(listed))) return 'no'
   const { snapshot } = seen
-  return snapshot !== undefined && !areSame(snapshot.raft, snapshot.listed) ? 'until-restart' : 'yes'
+  return snapshot !== undefined && !sameRaftMembers(snapshot.raft, snapshot.listed) ? 'until-restart' : 'yes'
 }
 
 /** Splits a member list into the IDs of voters and of learners. */
@@ -60,7 +60,7 @@ export const raftMembersOf = (listed: readonly Pick<MemberListed, 'id' | 'isLear
 }
 
 /** Checks whether two raft configurations have the same voters and learners, in any order. */
-export const areSame = (a: RaftMembers, b: RaftMembers): boolean =>
+export const sameRaftMembers = (a: RaftMembers, b: RaftMembers): boolean =>
   idSetKey(a.voters) === idSetKey(b.voters) && idSetKey(a.learners) === idSetKey(b.learners)
 
 /** Returns a text by which sets of IDs can be compared. */
@@ -78,7 +78,7 @@ export interface AtOdds {
 /**
  * Describes how a member's raft disagrees with the member list. Returns undefined if it agrees or is unknown.
  */
-export const atOddsOf = (
+export const findRaftMismatch = (
   member: string,
   seen: RaftMembersSeen | undefined,
   listed: readonly MemberListed[],
@@ -91,7 +91,8 @@ export const atOddsOf = (
 }
 
 /** Advice on a member that works with old members. */
-export const OLD_NEXT = 'run deploy, which repairs it; until then, do not restart, add or remove any member'
+export const OLD_MEMBERS_ADVICE =
+  'run deploy, which repairs it; until then, do not restart, add or remove any member'
 
 /**
  * Describes which listed members raft lacks, which removed ones it counts, and which voters it takes for
@@ -127,7 +128,7 @@ const rowKey = ({ id, name, isLearner, peerUrls, clientUrls }: MemberListed): st
  * none. etcd 3.6 returns the list in its database, which 3.5 may have left without the names of running
  * members (etcd issue 19557).
  */
-export const fullestOf = <T extends { readonly members: readonly MemberListed[] }>(
+export const mostCompleteList = <T extends { readonly members: readonly MemberListed[] }>(
   lists: readonly T[],
 ): T | undefined => {
   const startedVoters = ({ members }: T): number =>

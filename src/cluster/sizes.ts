@@ -8,7 +8,7 @@ export const timeForBytes = (bytes: number, slowest: number): number =>
 const SLOWEST_DISK = 4 * 1024 * 1024
 
 /** Returns a time limit in milliseconds for etcd to process a whole database of `dbSize` bytes. */
-export const timeBySize = (dbSize: number): number => timeForBytes(dbSize, SLOWEST_DISK)
+export const timeForDatabase = (dbSize: number): number => timeForBytes(dbSize, SLOWEST_DISK)
 
 /**
  * Share of the quota from which no member is restarted: a roll writes, and etcd stops all writes at 100 %.
@@ -35,7 +35,7 @@ export interface Defragmented {
  * Returns the free bytes needed to defragment a database with `inUse` bytes in use. etcd fills the new pages
  * to nine tenths (server/storage/backend/backend.go defragdb), and the WAL on the same disk keeps growing.
  */
-export const defragmentRoom = (inUse: number): number => Math.ceil(inUse * 1.2) + 64 * MIB
+export const spaceForDefragment = (inUse: number): number => Math.ceil(inUse * 1.2) + 64 * MIB
 
 /** Space to leave free after a snapshot: etcd keeps writing, and a full disk stops it. */
 const RESERVE_BYTES = 64 * 1024 * 1024
@@ -44,8 +44,8 @@ const RESERVE_BYTES = 64 * 1024 * 1024
 const SCRATCH_BYTES = 160 * 1024 * 1024
 
 /** Returns the free bytes needed to restore a snapshot of `size` bytes into a scratch member. */
-export const scratchRoom = (size: number): number => size + SCRATCH_BYTES
+export const spaceForScratch = (size: number): number => size + SCRATCH_BYTES
 
 /** Returns the free bytes needed to save a snapshot of a database and, for `restore`, to test-restore it. */
-export const snapshotRoom = (dbSize: number, verify: 'digest' | 'restore'): number =>
-  dbSize + RESERVE_BYTES + (verify === 'restore' ? scratchRoom(dbSize) : 0)
+export const spaceForSnapshot = (dbSize: number, verify: 'digest' | 'restore'): number =>
+  dbSize + RESERVE_BYTES + (verify === 'restore' ? spaceForScratch(dbSize) : 0)

@@ -19,7 +19,7 @@ import {
   type EndpointHealth,
   type HealthProblem,
   type HealthVerdict,
-  problemsOf,
+  problemsOfKind,
 } from './health.js'
 import type { AtOdds } from './raft-members.js'
 import { lowestVersion } from './version.js'
@@ -151,10 +151,10 @@ export const judge = (answers: ClusterAnswers, expected: Expectations): HealthVe
   const problems = [
     ...answers.endpoints.flatMap((endpoint) => answerProblems(endpoint, alarms)),
     ...agreement.problems,
-    ...problemsOf('members', membershipProblems(answers, expected.members)),
-    ...problemsOf('alarm', alarmProblems(answers, listed)),
+    ...problemsOfKind('members', membershipProblems(answers, expected.members)),
+    ...problemsOfKind('alarm', alarmProblems(answers, listed)),
     ...unreadProblems(answers),
-    ...problemsOf('latency', latencyProblems(endpoints, expected.maxLatencyMs)),
+    ...problemsOfKind('latency', latencyProblems(endpoints, expected.maxLatencyMs)),
   ]
   const notes = expected.members ? [] : membershipNotes(answers)
   const downgradeTo = answers.endpoints
@@ -163,7 +163,8 @@ export const judge = (answers: ClusterAnswers, expected: Expectations): HealthVe
   return {
     healthy: problems.length === 0 && endpoints.length > 0 && endpoints.every(({ healthy }) => healthy),
     endpoints,
-    problems: endpoints.length > 0 ? problems : problemsOf('endpoints', ['there is no endpoint to check']),
+    problems:
+      endpoints.length > 0 ? problems : problemsOfKind('endpoints', ['there is no endpoint to check']),
     ...(notes.length > 0 ? { notes } : {}),
     clusterId: agreement.clusterId,
     leader: agreement.leader,
@@ -175,7 +176,7 @@ export const judge = (answers: ClusterAnswers, expected: Expectations): HealthVe
 }
 
 /** Adds the result of the data comparison to a verdict. A divergence becomes its first problem. */
-export const withData = (
+export const withDataComparison = (
   verdict: HealthVerdict,
   { divergence, unknown }: { readonly divergence?: Divergence; readonly unknown?: string },
 ): HealthVerdict => {
@@ -192,10 +193,10 @@ export const withData = (
  * Adds raft mismatches to a verdict. A member that works with old members is listed first, because it may be
  * why another one is unhealthy.
  */
-export const withRaft = (verdict: HealthVerdict, atOdds: readonly AtOdds[]): HealthVerdict => {
+export const withRaftMismatches = (verdict: HealthVerdict, atOdds: readonly AtOdds[]): HealthVerdict => {
   if (atOdds.length === 0) return verdict
   const old = atOdds.filter(({ works }) => works === 'no')
-  const problems = problemsOf(
+  const problems = problemsOfKind(
     'raft',
     old.map(({ member, says }) => `${member} ${says}`),
   )
@@ -309,7 +310,7 @@ const unreadProblems = ({ endpoints, members, alarms }: ClusterAnswers): readonl
 export type MendsLinks = 'own' | 'all'
 
 /** A member's report of its connections to other members. */
-export interface PeersTold {
+export interface PeerReport {
   readonly name: string
   /** Lower-case hex; empty if it is not known. */
   readonly memberId: string
@@ -321,7 +322,7 @@ export interface PeersTold {
  * Lists each member that lacks a live connection to others, with their names. Skips members without a report.
  */
 export const deadLinks = (
-  reports: readonly PeersTold[],
+  reports: readonly PeerReport[],
 ): readonly { readonly from: string; readonly to: readonly string[] }[] =>
   reports.flatMap(({ name, peers }) => {
     const to = reports

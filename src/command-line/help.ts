@@ -6,7 +6,7 @@ import {
   OWN_FLAGS,
   RESULTS_DIR,
   SWITCHES,
-  FIRST_WORDS,
+  COMMANDS,
   isSwitch,
   type CommandLine,
 } from './words.js'
@@ -248,7 +248,7 @@ const allFlags = (): string =>
 const bashScript = (): string => `_etcd_deploy() {
   local word=\${COMP_WORDS[COMP_CWORD]}
   COMPREPLY=()
-  if [ "$COMP_CWORD" = 1 ] && [ "\${word#-}" = "$word" ]; then COMPREPLY=($(compgen -W '${FIRST_WORDS.join(' ')}' -- "$word"))
+  if [ "$COMP_CWORD" = 1 ] && [ "\${word#-}" = "$word" ]; then COMPREPLY=($(compgen -W '${COMMANDS.join(' ')}' -- "$word"))
   elif [ "\${word#--}" != "$word" ]; then COMPREPLY=($(compgen -W '${allFlags()}' -- "$word"))
   elif [ "\${COMP_WORDS[1]}" = completion ]; then COMPREPLY=($(compgen -W '${SHELL_NAMES.join(' ')}' -- "$word"))
   elif [ "\${word#@}" != "$word" ]; then COMPREPLY=($(compgen -f -P @ -- "\${word#@}"))
@@ -259,7 +259,7 @@ complete -F _etcd_deploy etcd-deploy
 
 const zshScript = (): string => `#compdef etcd-deploy
 _etcd_deploy() {
-  _arguments '1:operation:(${FIRST_WORDS.join(' ')})' \\
+  _arguments '1:operation:(${COMMANDS.join(' ')})' \\
 ${completableFlags()
   .map(({ name, summary, takesValue }) => `    '*--${name}[${summary}]${takesValue ? ':value:_files' : ''}'`)
   .join(' \\\n')}
@@ -269,7 +269,7 @@ compdef _etcd_deploy etcd-deploy
 
 const fishScript = (): string =>
   [
-    `complete -c etcd-deploy -n __fish_use_subcommand -f -a '${FIRST_WORDS.join(' ')}'`,
+    `complete -c etcd-deploy -n __fish_use_subcommand -f -a '${COMMANDS.join(' ')}'`,
     `complete -c etcd-deploy -n '__fish_seen_subcommand_from completion' -f -a '${SHELL_NAMES.join(' ')}'`,
     ...completableFlags().map(
       ({ name, summary, takesValue }) =>

@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util'
 import { OPERATION_WORDS, isOperationWord } from '../cluster/operations.js'
 import action from '../inputs/action.json'
-import { type GivenFlags, nearest } from '../inputs/table.js'
+import { type GivenFlags, closestWord } from '../inputs/table.js'
 
 /** Inputs that are true or false: as flags, `--canary` and `--no-canary`. */
 export const SWITCHES: ReadonlySet<string> = new Set(
@@ -34,7 +34,7 @@ export const INIT_FLAGS = {
 /** Commands that are not operations. */
 export const OTHER_WORDS = ['init', 'replay', 'completion', 'help', 'version'] as const
 
-export const FIRST_WORDS: readonly string[] = [...OPERATION_WORDS, ...OTHER_WORDS]
+export const COMMANDS: readonly string[] = [...OPERATION_WORDS, ...OTHER_WORDS]
 
 export const INPUT_FLAGS: readonly string[] = action.inputs.map(({ name }) => name)
 
@@ -110,7 +110,7 @@ const initFaults = (flags: GivenFlags['flags']): GivenFlags['faults'] =>
  * The unknown word itself is never shown: it may be a secret that lost its flag.
  */
 const commandArgument = (asksFor: CommandLine['asksFor'], first: string, second: string): string => {
-  if (asksFor === 'unknown') return nearest(first, FIRST_WORDS) ?? ''
+  if (asksFor === 'unknown') return closestWord(first, COMMANDS) ?? ''
   return asksFor === 'run' || second.startsWith('-') ? '' : second
 }
 
@@ -187,7 +187,7 @@ const isEtcdFlag = (name: string, value: string): boolean =>
 /** Says what is wrong with a stray word without repeating it: it may be a secret that lost its flag. */
 const describeStrayWord = (word: string): string => {
   const [, flag = ''] = /^-([a-z][a-z-]+)(?:=|$)/.exec(word) ?? []
-  const suggestion = nearest(flag, FLAGS)
+  const suggestion = closestWord(flag, FLAGS)
   if (suggestion !== undefined) return `has a flag with one dash: did you mean --${suggestion}?`
   const hint = /^\d+(?:\.\d+){3}/.test(word) ? '; put addresses after --hosts' : ''
   return `has a word that is neither a flag, --name=value, nor the value of one${hint}`

@@ -1,5 +1,5 @@
-import { inMebibytes, timeBySize } from '../cluster/sizes.js'
-import { clauseOf, sentenceOf } from '../failure.js'
+import { inMebibytes, timeForDatabase } from '../cluster/sizes.js'
+import { errorClause, errorSentence } from '../failure.js'
 import { defineEngine, compareData, waitForCluster } from './engine.js'
 import { judgeCluster, judgeMember } from './gates.js'
 import { type ClusterView, refusalFacts, type Verdict, type RollResult } from './port.js'
@@ -30,7 +30,7 @@ export const defragmentMember: Act = async (work, { member }, before) => {
   const dbSize = findMember(view, member)?.status?.dbSize ?? 0
   enterPhase(work, member, 'defragment')
   try {
-    await world.defragment(member, timeBySize(dbSize), work.signal)
+    await world.defragment(member, timeForDatabase(dbSize), work.signal)
   } catch (cause) {
     throw await explainInterruption(work, { member, dbSize, cause, view })
   }
@@ -48,7 +48,7 @@ export const defragmentMember: Act = async (work, { member }, before) => {
   await world
     .audit(member, `defragmented, from ${inMebibytes(dbSize)} to ${inMebibytes(now)}`)
     .catch((error: unknown) =>
-      world.say(`${member}: could not write the audit line to its journal: ${sentenceOf(error)}`),
+      world.say(`${member}: could not write the audit line to its journal: ${errorSentence(error)}`),
     )
 }
 
@@ -115,7 +115,7 @@ const explainInterruption = async (
 ): Promise<RollFailure> => {
   const cancelled = work.cancelledAt !== undefined
   endPhase(work, false)
-  const waited = await waitUntilHealthyAgain(work, member, view, timeBySize(dbSize))
+  const waited = await waitUntilHealthyAgain(work, member, view, timeForDatabase(dbSize))
   const now = databaseSize(waited.view, member)
   const size =
     now === undefined ? '' : `, and its database holds ${inMebibytes(now)} (${inMebibytes(dbSize)} before)`
@@ -124,7 +124,7 @@ const explainInterruption = async (
     what: cancelled
       ? 'the run was cancelled while it was being defragmented'
       : 'its defragmentation may not have finished',
-    ...(cancelled ? {} : { why: clauseOf(cause) }),
+    ...(cancelled ? {} : { why: errorClause(cause) }),
     member,
     cause,
     cancelled,

@@ -1,5 +1,5 @@
 import { DIVERGED_NEXT, hashPaceFor } from '../cluster/divergence.js'
-import { clauseOf } from '../failure.js'
+import { errorClause } from '../failure.js'
 import { judgeCluster, judgeMember, judgeHashes } from './gates.js'
 import {
   notYet,
@@ -135,7 +135,7 @@ export const compareData = async (
         break
       }
     } catch (error) {
-      why = clauseOf(error)
+      why = errorClause(error)
     }
   }
   throw rollFailure(work, { what: `could not verify that the members have the same data ${when}`, why, next })

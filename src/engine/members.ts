@@ -1,6 +1,6 @@
 import type { RollPhase } from '../cluster/roll-phase.js'
-import { timeBySize } from '../cluster/sizes.js'
-import { sentenceOf } from '../failure.js'
+import { timeForDatabase } from '../cluster/sizes.js'
+import { errorSentence } from '../failure.js'
 import { defineEngine, ROLL_RULES } from './engine.js'
 import { type ClusterView, type Verdict, type RollResult, refusalFacts, type RollTask } from './port.js'
 import { cancelledBefore, rollFailure, causeFacts } from './stop.js'
@@ -107,7 +107,7 @@ export const catchUp = async (
     }
     enterPhase(work, member, 'catch up')
     // Copying takes longer for a larger database.
-    const busyMs = timeBySize(findLeader(before)?.status?.dbSize ?? 0)
+    const busyMs = timeForDatabase(findLeader(before)?.status?.dbSize ?? 0)
     const waited = await waitFor(work, judgeLearner(work, member), {
       until: world.now() + busyMs + policy.timeoutMs,
       closely: [member],
@@ -173,7 +173,7 @@ export const joinWith = (settle: Settle) =>
         const id = await joinMember(work, member, view)
         work.rolled.push(member)
         const logDeferred = (error: unknown): void =>
-          world.say(`${member}: left to the next run: ${sentenceOf(error)}`)
+          world.say(`${member}: left to the next run: ${errorSentence(error)}`)
         await settle(member).catch(logDeferred)
         await world.audit(member, `joined the cluster as member ${id}`).catch(logDeferred)
       }),

@@ -1,4 +1,4 @@
-import { canLoseMembers, OLD_NEXT } from '../cluster/raft-members.js'
+import { canLoseMembers, OLD_MEMBERS_ADVICE } from '../cluster/raft-members.js'
 import type { RollTask } from './port.js'
 import { RollFailure, rollFailure } from './stop.js'
 import { findMember } from './view.js'
@@ -23,7 +23,7 @@ export const withMembershipCheck = async (
       error instanceof RollFailure && !error.cancelled && (await describeOldMembership(work, member))
     if (!clause) throw error
     const why = [`${member} ${clause}`, error.facts.why].filter((clause) => clause !== undefined).join('; ')
-    throw error.withFacts({ why, next: OLD_NEXT })
+    throw error.withFacts({ why, next: OLD_MEMBERS_ADVICE })
   }
   const clause = await describeOldMembership(work, member)
   if (clause === undefined) return
@@ -32,7 +32,7 @@ export const withMembershipCheck = async (
     member,
     why: `it ${clause}`,
     state: 'it is running, and no other member is restarted until this is fixed',
-    next: OLD_NEXT,
+    next: OLD_MEMBERS_ADVICE,
   })
 }
 

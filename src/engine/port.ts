@@ -64,7 +64,7 @@ export interface ClusterView {
 }
 
 /** The member that is to become the leader. */
-export interface Heir {
+export interface Successor {
   readonly name: string
   readonly id: string
 }
@@ -98,7 +98,7 @@ export interface RollWorld {
   /** Hashes the keys of all members at one revision: at `revision`, unless that is unavailable. */
   hashKv(revision: string, pace: HashPace): Promise<readonly KeysHash[]>
   /** Transfers the leadership to another voter, and resolves when etcd reports success. */
-  moveLeader(from: string, to: Heir): Promise<void>
+  moveLeader(from: string, to: Successor): Promise<void>
   /**
    * Starts the revert timer on the host: unless `disarm` follows within `seconds`, the host reverts the
    * member by itself. Clears the record of an earlier revert. Records and returns the current PID, 0 if none.

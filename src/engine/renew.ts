@@ -1,4 +1,4 @@
-import { clauseOf } from '../failure.js'
+import { errorClause } from '../failure.js'
 import { defineEngine } from './engine.js'
 import { judgeCluster, judgeMember } from './gates.js'
 import {
@@ -162,7 +162,7 @@ const replaceAndProve = async (
       })
     }
   } catch (cause) {
-    failure = await revertAndExplain(work, pending, { what, why: clauseOf(cause), cause, started: false })
+    failure = await revertAndExplain(work, pending, { what, why: errorClause(cause), cause, started: false })
   }
   if (failure) throw failure
   enterPhase(work, member, 'prove')
@@ -197,7 +197,7 @@ const proveWithRetries = async (
       await prove(member, { beside, serves: task.clusterId !== '' })
       return undefined
     } catch (error) {
-      why = clauseOf(error)
+      why = errorClause(error)
     }
     if (work.cancelledAt !== undefined || world.now() + policy.pollMs > until) return why
     await world.sleep(policy.pollMs, work.signal)

@@ -3,7 +3,7 @@
 // the timer, the engine's own revert and the next boot. It retries until it succeeds, and never touches data.
 
 import { minorOf } from '../cluster/version.js'
-import { sentenceOf, clauseOf, withoutStop } from '../failure.js'
+import { errorSentence, errorClause, withoutStop } from '../failure.js'
 import { formatDuration } from '../time/format.js'
 import {
   PASSED,
@@ -44,7 +44,7 @@ export const confirm = async (
     } catch (error) {
       const graceEnd = work.cancelledAt === undefined ? Infinity : work.cancelledAt + 2 * policy.cancelGraceMs
       if (world.now() > Math.min(armedUntil, graceEnd)) return 'unknown'
-      world.say(`${member}: the confirmation may not have arrived, sending it again: ${sentenceOf(error)}`)
+      world.say(`${member}: the confirmation may not have arrived, sending it again: ${errorSentence(error)}`)
       await world.sleep(policy.pollMs)
     }
   }
@@ -192,7 +192,7 @@ export const stateAfterRevert = async (
     closely: [member],
     onCancel: 'shorten',
   })
-  await world.audit(member, 'reverted').catch((error: unknown) => world.say(sentenceOf(error)))
+  await world.audit(member, 'reverted').catch((error: unknown) => world.say(errorSentence(error)))
   if (!verdict.ok) {
     const { reason, final } = verdict
     const why = work.cancelledAt === undefined ? await whyUnhealthy(work, member, reason, view) : reason
@@ -213,7 +213,7 @@ export const tryRevert = async (
       await world.revert(member)
       return undefined
     } catch (error) {
-      why = clauseOf(error)
+      why = errorClause(error)
     }
   }
   return why
@@ -307,7 +307,7 @@ const settleLeftover = async (
   const { world, task } = work
   const { member } = pending
   const change = await world.leftChange?.(member).catch((error: unknown) => {
-    world.say(`${member}: ${sentenceOf(error)}`)
+    world.say(`${member}: ${errorSentence(error)}`)
     return undefined
   })
   const startedWithoutQuorum = change === 'started' && task.clusterId === ''
@@ -406,5 +406,5 @@ const recordCertificateRevert = async (work: EngineState, member: string): Promi
   world.say(
     `${member}: the new certificate was reverted because it is unknown whether the other members accept it`,
   )
-  await world.audit(member, 'reverted').catch((error: unknown) => world.say(sentenceOf(error)))
+  await world.audit(member, 'reverted').catch((error: unknown) => world.say(errorSentence(error)))
 }

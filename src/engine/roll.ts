@@ -1,5 +1,5 @@
 import { minorOf } from '../cluster/version.js'
-import { clauseOf } from '../failure.js'
+import { errorClause } from '../failure.js'
 import { formatDuration } from '../time/format.js'
 import { defineEngine, compareData, waitForCluster } from './engine.js'
 import type { MemberRequirements } from './gates.js'
@@ -144,7 +144,7 @@ const restoreOldAddress = async (
     } catch (error) {
       if (world.now() + policy.pollMs > until) {
         return world.say(
-          `${member}: the member list still has its new address ${to}, but it can reach the others; the next run continues from there: ${clauseOf(error)}`,
+          `${member}: the member list still has its new address ${to}, but it can reach the others; the next run continues from there: ${errorClause(error)}`,
         )
       }
       await world.sleep(policy.pollMs)

@@ -1,4 +1,4 @@
-import { Failure, type FailureFacts, sentenceOf, withoutStop } from '../failure.js'
+import { Failure, type FailureFacts, errorSentence, withoutStop } from '../failure.js'
 import type { RollTask, RollResult } from './port.js'
 import { remainingMembers, type EngineState } from './work.js'
 
@@ -182,11 +182,11 @@ export const cancelledBefore = (work: EngineState, what: string): RollFailure =>
   rollFailure(work, { what: `the run was cancelled before ${what}`, cancelled: true })
 
 /** Appends "then run again" to a piece of advice. */
-export const thenAgain = (next: string): string => `${next}, then ${JUST_RUN_AGAIN}`
+export const thenRunAgain = (next: string): string => `${next}, then ${JUST_RUN_AGAIN}`
 
 /** Extracts reason, state and advice from the error of a step, without repeating the step and the member. */
 export const causeFacts = (cause: unknown): Pick<Stop, 'state' | 'next'> & { readonly why: string } => {
   const { why, next, state } = cause instanceof Failure ? cause.facts : {}
-  if (why === undefined || next === undefined) return { why: sentenceOf(cause) }
-  return { why, state, next: thenAgain(next) }
+  if (why === undefined || next === undefined) return { why: errorSentence(cause) }
+  return { why, state, next: thenRunAgain(next) }
 }

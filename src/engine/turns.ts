@@ -1,11 +1,11 @@
 // Members take turns in one place: restarts, defragmentation and membership changes all go through
 // `takeTurn`. Certificate renewal uses only `oneByOne`, because it needs no change of leader.
 
-import { clauseOf } from '../failure.js'
+import { errorClause } from '../failure.js'
 import { count } from '../text.js'
 import { formatDuration } from '../time/format.js'
 import { withMembershipCheck } from './old-members.js'
-import { PASSED, type Verdict, type ClusterView, type Heir, refusalFacts } from './port.js'
+import { PASSED, type Verdict, type ClusterView, type Successor, refusalFacts } from './port.js'
 import { cancelledBefore, rollFailure, wordsForTask, causeFacts } from './stop.js'
 import { findLeader, voterNames } from './view.js'
 import { waitFor } from './wait.js'
@@ -54,7 +54,7 @@ export const transferLeadership = async (
     try {
       await world.moveLeader(member, successor)
     } catch (error) {
-      why = clauseOf(error)
+      why = errorClause(error)
     }
     const wait = { until: world.now() + policy.timeoutMs, closely: [] }
     const waited = await waitFor(work, (latest) => judgeNewLeader(latest, member), wait)
@@ -90,7 +90,7 @@ export const relieveOldLeader = async (work: EngineState, view: ClusterView): Pr
  * Returns the voters that could lead, best first: finished members, then waiting ones, then leaving ones.
  * Within each group, the one that has applied the most comes first.
  */
-const rankSuccessors = (work: EngineState, member: string, view: ClusterView): Heir[] => {
+const rankSuccessors = (work: EngineState, member: string, view: ClusterView): Successor[] => {
   const done = doneMembers(work)
   const leaving = work.task.members.filter(({ leaves }) => leaves !== undefined).map(({ name }) => name)
   return servingVoters(work, view)

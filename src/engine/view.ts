@@ -1,4 +1,4 @@
-import { newestOf } from '../cluster/divergence.js'
+import { highestRevision } from '../cluster/divergence.js'
 import type { ClusterView, MemberView, RollTask } from './port.js'
 
 export const findMember = (view: ClusterView, name: string): MemberView | undefined =>
@@ -21,7 +21,7 @@ export const isHostUnreachable = (view: ClusterView, member: string): boolean =>
  * revision, a member that lost its last writes would look like the others.
  */
 export const newestRevision = ({ members }: ClusterView): string =>
-  newestOf(members.flatMap(({ status }) => status?.revision ?? []))
+  highestRevision(members.flatMap(({ status }) => status?.revision ?? []))
 
 /**
  * Checks whether a member has already left or has not joined yet, so that its health does not matter. A

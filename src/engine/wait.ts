@@ -1,6 +1,6 @@
 import { MEMBER_CONDITIONS } from '../cluster/roll-phase.js'
 import { NO_WORDS, type LastWords } from '../etcd/last-words.js'
-import { clauseOf, sentenceOf } from '../failure.js'
+import { errorClause, errorSentence } from '../failure.js'
 import { notYet, type Refusal, describeRefusal, type Verdict, type ClusterView } from './port.js'
 import { findMember } from './view.js'
 import { recordVerdict, look, type EngineState } from './work.js'
@@ -79,7 +79,7 @@ export const waitFor = async (
       view = seen.view
       verdict = judge(view, seen.index)
     } catch (error) {
-      verdict = notYet(clauseOf(error))
+      verdict = notYet(errorClause(error))
     }
     recordVerdict(work, verdict)
     if (verdict.ok) {
@@ -117,7 +117,7 @@ export const whyUnhealthy = async (
   try {
     words = await world.lastWords(member)
   } catch (error) {
-    world.say(sentenceOf(error))
+    world.say(errorSentence(error))
   }
   const { ended, said } = words
   const state = seen && findMember(seen, member)?.activeState

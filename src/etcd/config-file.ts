@@ -2,7 +2,7 @@ import { type Document, isAlias, isMap, isScalar, isSeq, parseAllDocuments, type
 import { withoutEnds } from '../text.js'
 
 /** One setting as it is written in a command line, an environment or a config file. */
-export interface Given {
+export interface GivenSetting {
   /** The name in that format: `--data-dir`, `ETCD_DATA_DIR`, `data-dir`. */
   readonly name: string
   /** Undefined if the value may be secret and was not read. */
@@ -12,11 +12,11 @@ export interface Given {
 }
 
 /** A format in which etcd accepts settings: a command line, an environment file or a config file. */
-export interface Form<Written> {
+export interface SettingsFormat<Written> {
   /**
    * Returns the settings in order. If a name occurs twice, the last one counts. `file` names their source.
    */
-  readonly read: (written: Written, file: string) => readonly Given[]
+  readonly read: (written: Written, file: string) => readonly GivenSetting[]
   /** Returns the name that a flag (without dashes) has in this format. */
   readonly nameOf: (flag: string) => string
 }
@@ -36,7 +36,7 @@ const GROUPED_FLAGS = ['cert-file', 'key-file', 'client-cert-auth', 'trusted-ca-
  * null means not set. Values stay as written, and lists are joined with commas. An excerpt of a file may not
  * be valid YAML, and is then read line by line.
  */
-export const configFile: Form<string> = {
+export const configFile: SettingsFormat<string> = {
   read: (text, file) => {
     const whole = parseSettings(text)
     const settings =

@@ -2,9 +2,9 @@ import { createHash } from 'node:crypto'
 import type { V2Fact } from '../cluster/observed.js'
 import { toolPath } from '../cluster/places.js'
 import { parseVersion } from '../cluster/version.js'
-import { dayAndTime } from '../time/format.js'
+import { fileTimestamp } from '../time/format.js'
 import type { EtcdctlCommand, EtcdctlResult } from './etcdctl.js'
-import { decimalOf, isFields, numberOf, parseExactJson, unreadable, reasonOf } from './replies.js'
+import { asDecimal, isFields, asNumber, parseExactJson, unreadableReply, etcdctlError } from './replies.js'
 
 /**
  * Errors of etcd and bbolt that mean a damaged log or database (etcd server/storage/wal, storage/backend,
@@ -48,7 +48,7 @@ export const founderId = (peerUrls: readonly string[], token: string): string =>
  * (etcd server/etcdserver/api/membership/cluster.go, genID). All IDs are lower-case hex without leading
  * zeros.
  */
-export const clusterIdOf = (founderIds: readonly string[]): string =>
+export const computeClusterId = (founderIds: readonly string[]): string =>
   createHash('sha1')
     .update(
       Buffer.from(
@@ -92,18 +92,18 @@ export const snapshotStatus = (binDir: string, version: string, path: string): E
 /** Parses the output of `snapshot status`. Throws Failure if it has another form. */
 export const parseSnapshotStatus = (stdout: string): SnapshotStatus => {
   const reply = parseExactJson(stdout, 'snapshot status')
-  if (!isFields(reply) || reply['totalSize'] === undefined) throw unreadable('snapshot status', stdout)
+  if (!isFields(reply) || reply['totalSize'] === undefined) throw unreadableReply('snapshot status', stdout)
   return {
-    hash: BigInt(decimalOf(reply['hash'])).toString(16),
-    revision: decimalOf(reply['revision']),
-    totalKeys: numberOf(reply['totalKey']) ?? 0,
-    totalSize: numberOf(reply['totalSize']) ?? 0,
+    hash: BigInt(asDecimal(reply['hash'])).toString(16),
+    revision: asDecimal(reply['revision']),
+    totalKeys: asNumber(reply['totalKey']) ?? 0,
+    totalSize: asNumber(reply['totalSize']) ?? 0,
   }
 }
 
 /** Returns a file name like `etcd-CLUSTERID-20261123T091500Z-rev42.db`. Such names sort by time. */
 export const snapshotName = (clusterId: string, at: Date, revision: string): string =>
-  `${snapshotPrefix(clusterId)}${dayAndTime(at)}-rev${revision}.db`
+  `${snapshotPrefix(clusterId)}${fileTimestamp(at)}-rev${revision}.db`
 
 /** Returns the start of the file names of a cluster's snapshots, up to the time. */
 export const snapshotPrefix = (clusterId: string): string => `etcd-${clusterId}-`
@@ -112,7 +112,7 @@ export const snapshotPrefix = (clusterId: string): string => `etcd-${clusterId}-
 const CHECK_TIMEOUT_MS = 60_000
 
 /** The directories of a member's tools and data. An empty `walDir` means that the log is in `dataDir`. */
-export interface V2Places {
+export interface V2CheckPaths {
   readonly binDir: string
   readonly dataDir: string
   readonly walDir: string
@@ -123,7 +123,7 @@ export interface V2Places {
  * command only reads, so the member may keep running. Early releases of 3.5 lack it, and before 3.5.32 it
  * does not read the log (etcd CHANGELOG-3.5).
  */
-export const checkV2Store = ({ binDir, dataDir, walDir }: V2Places): EtcdctlCommand => ({
+export const checkV2Store = ({ binDir, dataDir, walDir }: V2CheckPaths): EtcdctlCommand => ({
   argv: [
     toolPath({ binDir }, 'etcdutl'),
     'check',
@@ -137,7 +137,7 @@ export const checkV2Store = ({ binDir, dataDir, walDir }: V2Places): EtcdctlComm
 /** Parses the result of `checkV2Store`: whether it found v2 data, or why that is unknown. */
 export const parseV2Check = (result: EtcdctlResult): Omit<V2Fact, 'member'> => {
   if (result.code !== 0) {
-    const reason = reasonOf(result)
+    const reason = etcdctlError(result)
     if (/unknown command/.test(reason)) return { kind: 'unknown', reason: 'its etcdutl has no check v2store' }
     return { kind: /detected custom/.test(reason) ? 'found' : 'unknown', reason }
   }

@@ -1,6 +1,6 @@
 import type { MemberListed } from '../cluster/answers.js'
 import { quorumOf } from '../cluster/member.js'
-import { fieldsOf, hexIdOf, parseExactJson, textOf, textsOf } from './replies.js'
+import { asFields, asHexId, parseExactJson, asString, asStrings } from './replies.js'
 
 /** The rows of one bucket, by their keys. */
 type Bucket = ReadonlyMap<string, Buffer>
@@ -169,25 +169,25 @@ const tryParseJson = (value: Buffer): unknown => {
 
 /** Parses a row of the bucket `members`. Returns one member, or none if the row is damaged. */
 const parseMemberRow = (value: Buffer): readonly MemberListed[] => {
-  const row = fieldsOf(tryParseJson(value))
-  const id = hexIdOf(row['id'])
+  const row = asFields(tryParseJson(value))
+  const id = asHexId(row['id'])
   return id === ''
     ? []
     : [
         {
           id,
-          name: textOf(row['name']),
+          name: asString(row['name']),
           isLearner: row['isLearner'] === true,
-          peerUrls: textsOf(row['peerURLs']),
-          clientUrls: textsOf(row['clientURLs']),
+          peerUrls: asStrings(row['peerURLs']),
+          clientUrls: asStrings(row['clientURLs']),
         },
       ]
 }
 
 /** Returns the voters and learners of a raftpb.ConfState in Go's JSON. */
 const parseConfState = (value: Buffer): readonly Pick<MemberListed, 'id' | 'isLearner'>[] => {
-  const state = fieldsOf(tryParseJson(value))
+  const state = asFields(tryParseJson(value))
   const membersInField = (field: string, isLearner: boolean) =>
-    textsOf(state[field]).map((id) => ({ id: hexIdOf(id), isLearner }))
+    asStrings(state[field]).map((id) => ({ id: asHexId(id), isLearner }))
   return [...membersInField('voters', false), ...membersInField('learners', true)]
 }

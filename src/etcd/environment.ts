@@ -1,22 +1,22 @@
 import { BlockList, isIP, isIPv4, isIPv6 } from 'node:net'
 import type { EnvironmentFact, EnvironmentRow } from '../cluster/observed-host.js'
 import { withoutTail } from '../text.js'
-import type { Form, Given } from './config-file.js'
+import type { SettingsFormat, GivenSetting } from './config-file.js'
 import { isSecretVariable } from './hidden.js'
 import { splitWords } from './parse-unit.js'
 
 const PREFIX = 'ETCD_'
 
 /** Returns etcd's variable for a flag: `data-dir` -> `ETCD_DATA_DIR` (etcd pkg/flags/flag.go FlagToEnv). */
-export const variableOf = (flag: string): string =>
+export const variableForFlag = (flag: string): string =>
   PREFIX + flag.replace(/^-+/, '').toUpperCase().replaceAll('-', '_')
 
 /** Returns the flag (without dashes) that a variable sets, or undefined if it lacks etcd's prefix. */
-export const flagOf = (variable: string): string | undefined =>
+export const flagForVariable = (variable: string): string | undefined =>
   variable.startsWith(PREFIX) ? variable.slice(PREFIX.length).toLowerCase().replaceAll('_', '-') : undefined
 
 /** Returns `NAME=VALUE`, or only the name if the value may be secret. */
-export const shown = ({
+export const formatVariable = ({
   name,
   value,
 }: {
@@ -29,9 +29,9 @@ export const shown = ({
  * parse_env_file_internal): lines of `NAME=VALUE` with comments, quotes, escapes and continuations. Variables
  * of other programs are read too.
  */
-export const environmentFile: Form<string> = {
+export const environmentFile: SettingsFormat<string> = {
   read: (text, file) => {
-    const found: Given[] = []
+    const found: GivenSetting[] = []
     const lineAt = lineCounter(text)
     let at = skip(BLANK, text, 0)
     while (at < text.length) {
@@ -50,7 +50,7 @@ export const environmentFile: Form<string> = {
     }
     return found
   },
-  nameOf: variableOf,
+  nameOf: variableForFlag,
 }
 
 const BLANK = /[ \t\n\r]*/y
@@ -115,7 +115,7 @@ const lineCounter = (text: string): ((at: number) => number) => {
 }
 
 /** An environment variable with its source: a line of a file, systemd itself or the running process. */
-export type Variable = Given
+export type Variable = GivenSetting
 
 const MANAGER = 'the environment of systemd (systemctl show-environment)'
 

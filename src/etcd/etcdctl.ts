@@ -1,5 +1,5 @@
 import type { Desired } from '../cluster/desired.js'
-import { runningSettings, settingOf } from './settings.js'
+import { runningSettings, effectiveSetting } from './settings.js'
 
 /** The result of a finished etcdctl process, in the same shape as that of a command over SSH. */
 export interface EtcdctlResult {
@@ -171,20 +171,20 @@ export const USUAL_REQUEST_MS = 7000
  * Returns the `--command-timeout` for a request that needs consensus. It outlasts etcd's own timeout, so that
  * etcd's error arrives.
  */
-export const agreementMs = (requestMs: number): number => requestMs + 1000
+export const consensusTimeoutMs = (requestMs: number): number => requestMs + 1000
 
 /**
  * Returns etcd's own timeout for a request: 5 s plus two election timeouts (server/config/config.go,
  * ReqTimeout). Election timeouts differ while they are being changed, so the longest running or requested one
  * counts.
  */
-export const requestMsOf = (
+export const requestTimeoutMs = (
   { etcd }: { readonly etcd: Pick<Desired['etcd'], 'args'> },
   hosts: readonly Parameters<typeof runningSettings>[0][],
 ): number => {
   const running = hosts.map((host) => {
     const settings = runningSettings(host)
-    return settings && settingOf(ELECTION_FLAG, settings).value
+    return settings && effectiveSetting(ELECTION_FLAG, settings).value
   })
   const asked = etcd.args.findLast(({ name }) => name === ELECTION_FLAG)?.value
   const given = [asked, ...running].map(Number).filter((ms) => ms > 0)

@@ -21,7 +21,7 @@ export interface FlagRule {
    */
   readonly verdict: 'refused' | 'kept' | 'warned'
   /** The reason, as a clause that follows the flag in a message. */
-  readonly says: string
+  readonly clause: string
   /** Limits the rule to some values. `flagValue` looks up other flags. Without it the rule always applies. */
   readonly appliesTo?: (value: string, flagValue: FlagLookup) => boolean
   /** The flag exposes a member or endangers its data, so a member that already has it gets a warning. */
@@ -53,7 +53,7 @@ const ruleWith =
   (verdict: FlagRule['verdict']) =>
   (clause: string, appliesTo?: FlagRule['appliesTo']): FlagRule => ({
     verdict,
-    says: clause,
+    clause,
     ...(appliesTo && { appliesTo }),
   })
 const refused = ruleWith('refused')
@@ -83,7 +83,7 @@ const ANY_PEER = markRisky(
 )
 const DISCOVERY = refused('takes the list of members from elsewhere: only the input hosts may define them')
 /** etcd ignores the options of discovery unless another flag turns discovery on. */
-const DISCOVERY_OPTION = kept(DISCOVERY.says)
+const DISCOVERY_OPTION = kept(DISCOVERY.clause)
 const V2_PROXY = kept('is for a proxy of the v2 API, which keeps no data: this action deploys only members')
 
 /** Checks whether an entry of `--log-outputs` ends up in systemd's journal. */
@@ -178,7 +178,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
     ],
   },
   'data-dir': { owner: 'data-dir' },
-  debug: { rules: [warned(DEBUG.says, isOn)], instead: '--log-level=debug' },
+  debug: { rules: [warned(DEBUG.clause, isOn)], instead: '--log-level=debug' },
   discovery: { rules: [DISCOVERY] },
   'discovery-cacert': { rules: [DISCOVERY_OPTION] },
   'discovery-cert': { rules: [DISCOVERY_OPTION] },
@@ -285,11 +285,11 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'listen-metrics-urls': { owner: 'metrics-urls' },
   'listen-peer-urls': { owner: 'hosts and peer-port' },
   'log-format': FREE,
-  'log-level': { rules: [warned(DEBUG.says, (value) => value === 'debug')] },
+  'log-level': { rules: [warned(DEBUG.clause, (value) => value === 'debug')] },
   'log-output': { rules: OUTPUTS, instead: '--log-outputs' },
   'log-outputs': { rules: OUTPUTS },
   'log-package-levels': {
-    rules: [warned(DEBUG.says, (value) => /DEBUG|TRACE/i.test(value))],
+    rules: [warned(DEBUG.clause, (value) => /DEBUG|TRACE/i.test(value))],
     instead: '--log-level',
   },
   'log-rotation-config-json': { neverBackported: true },
@@ -317,7 +317,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'peer-trusted-ca-file': { owner: 'ca-dir' },
   'pre-vote': { rules: [warned('lets a member that comes back disturb the leader', isOff)] },
   proxy: {
-    rules: [refused(V2_PROXY.says, (value) => value !== 'off')],
+    rules: [refused(V2_PROXY.clause, (value) => value !== 'off')],
     instead: 'etcd grpc-proxy, a process of its own',
   },
   'proxy-dial-timeout': { rules: [V2_PROXY] },
@@ -358,7 +358,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
 export const FLAG_CATALOGUE: ReadonlyMap<string, FlagRecord> = new Map(Object.entries(RECORDS))
 
 /** Returns the rules that apply to a flag with this value. Some depend on another flag in `allFlags`. */
-export const rulesOn = (
+export const matchingRules = (
   { name, value }: EtcdFlag,
   allFlags: readonly EtcdFlag[] = [],
 ): readonly FlagRule[] => {

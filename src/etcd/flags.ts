@@ -29,18 +29,18 @@ export const readMetricsUrl = (url: string): MetricsUrl | undefined => {
 }
 
 /** Checks whether a URL listens on every address of the host. In Go, both forms cover IPv4 and IPv6. */
-export const isEverywhere = ({ host }: MetricsUrl): boolean => host === '0.0.0.0' || host === '[::]'
+export const isWildcardUrl = ({ host }: MetricsUrl): boolean => host === '0.0.0.0' || host === '[::]'
 
 export const isLoopback = ({ host }: MetricsUrl): boolean => host.startsWith('127.') || host === '[::1]'
 
 /** Returns a member's `--listen-metrics-urls`: the requested URLs, plus METRICS_URL unless they cover it. */
-export const metricsUrlsOf = ({ etcd }: Pick<Desired, 'etcd'>, { clientUrl }: Member): string => {
+export const listenMetricsUrls = ({ etcd }: Pick<Desired, 'etcd'>, { clientUrl }: Member): string => {
   const address = /^https:\/\/(.*):\d+$/.exec(clientUrl)?.[1] ?? ''
   const urls = (etcd.metricsUrls ?? []).map((url) => url.replace(OWN_ADDRESS, address))
   const port = readMetricsUrl(METRICS_URL)?.port
   const covered = urls.some((url) => {
     const read = readMetricsUrl(url)
-    return url === METRICS_URL || (read !== undefined && read.port === port && isEverywhere(read))
+    return url === METRICS_URL || (read !== undefined && read.port === port && isWildcardUrl(read))
   })
   return [...new Set(covered ? urls : [METRICS_URL, ...urls])].join(',')
 }
@@ -67,7 +67,7 @@ export interface TuningFlag extends EtcdFlag {
 export const TOKEN = 'initial-cluster-token'
 
 /** Returns the flags that the named member keeps because the inputs do not set them. */
-export const keptBy = ({ etcd }: Pick<Desired, 'etcd'>, name: string): readonly EtcdFlag[] =>
+export const keptFlags = ({ etcd }: Pick<Desired, 'etcd'>, name: string): readonly EtcdFlag[] =>
   etcd.kept?.find(({ member }) => member === name)?.flags ?? []
 
 /**
@@ -118,7 +118,7 @@ export const memberFlags = (
   const { layout, etcd, members } = desired
   const paths = filePaths(layout)
   const args = new Map(etcd.args.map(({ name, value }) => [name, value]))
-  const kept = new Map(keptBy(desired, member.name).map(({ name, value }) => [name, value]))
+  const kept = new Map(keptFlags(desired, member.name).map(({ name, value }) => [name, value]))
   const token = kept.get(TOKEN) ?? etcd.clusterToken
   const tuning = TUNING.map(({ name, value }) => ({ name, value: args.get(name) ?? kept.get(name) ?? value }))
   const tuned = new Set(TUNING.map(({ name }) => name))
@@ -142,7 +142,7 @@ export const memberFlags = (
     ...tuning,
     { name: 'client-cert-auth', value: 'true' },
     { name: 'peer-client-cert-auth', value: 'true' },
-    { name: 'listen-metrics-urls', value: metricsUrlsOf(desired, member) },
+    { name: 'listen-metrics-urls', value: listenMetricsUrls(desired, member) },
     ...[...args].filter(([name]) => !tuned.has(name)).map(([name, value]) => ({ name, value })),
   ]
   return flags.map(({ name, value }) => ({ name, value: options.kept?.get(name) ?? value }))
@@ -187,7 +187,7 @@ export const gatewayIsOff = ({ etcd }: Pick<Desired, 'etcd'>): boolean =>
 const lastFlag = ({ args }: Desired['etcd'], name: string) => args.findLast((flag) => flag.name === name)
 
 /** Returns the members' database quota in bytes, or undefined if it is negative or not a number. */
-export const quotaOf = ({ etcd }: Pick<Desired, 'etcd'>): number | undefined => {
+export const databaseQuota = ({ etcd }: Pick<Desired, 'etcd'>): number | undefined => {
   const name = 'quota-backend-bytes'
   const kept = (etcd.kept ?? []).flatMap(({ flags }) => flags.filter((flag) => flag.name === name))
   const [smallest] = kept.map(({ value }) => Number(value)).sort((a, b) => a - b)

@@ -2,7 +2,7 @@ import type { EtcdStart } from '../cluster/observed-host.js'
 import { withoutEndingSlashes } from '../cluster/places.js'
 import { configFile } from './config-file.js'
 import { parseExecStart, parseUnit, splitWords } from './parse-unit.js'
-import { besideConfigFile } from './settings.js'
+import { settingIgnoringConfigFile } from './settings.js'
 
 const WRAPPERS = [
   'sh',
@@ -63,10 +63,16 @@ export interface EtcdPlaces {
 }
 
 /** The places of an etcd whose settings name none. */
-export const NOWHERE: EtcdPlaces = { dataDir: '', walDir: '', peerUrls: [], clientUrls: [], configFile: '' }
+export const UNKNOWN_PLACES: EtcdPlaces = {
+  dataDir: '',
+  walDir: '',
+  peerUrls: [],
+  clientUrls: [],
+  configFile: '',
+}
 
 /** Returns the directories and URLs of an etcd found on a host. Undefined if its unit starts no etcd. */
-export const placesOf = (start: EtcdStart): EtcdPlaces | undefined => {
+export const findPlaces = (start: EtcdStart): EtcdPlaces | undefined => {
   const { unitText } = start
   const argv = unitText === undefined ? start.argv : etcdCommand(parseExecStart(unitText) ?? [])
   if (argv === undefined) return undefined
@@ -80,7 +86,7 @@ export const placesOf = (start: EtcdStart): EtcdPlaces | undefined => {
   }
   const value = (flag: string): string => {
     // If no config file could be read, flags and variables are at least a hint.
-    const given = settings === undefined ? besideConfigFile(flag, sources).value : settings.get(flag)
+    const given = settings === undefined ? settingIgnoringConfigFile(flag, sources).value : settings.get(flag)
     return (given ?? '').replace(
       /\$(?:\{(\w+)\}|(\w+))/g,
       (all, a?: string, b?: string) => variables[a ?? b ?? ''] ?? all,

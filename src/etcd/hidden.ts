@@ -22,12 +22,12 @@ export const isSecretVariable = (name: string): boolean => SECRET_VARIABLE.test(
  * Hides possible secrets in the value of a unit's setting or of a flag. `name` is `Key`, `[Section] Key`, or
  * the flag with its dashes.
  */
-export const shownValue = (name: string, value: string): string => {
+export const redactValue = (name: string, value: string): string => {
   if (value === '') return value
-  if (name.startsWith('-')) return SECRET_FLAG.test(name) ? NOT_SHOWN : shownWords(value)
+  if (name.startsWith('-')) return SECRET_FLAG.test(name) ? NOT_SHOWN : redactWords(value)
   const key = name.replace(/^\[[^\]]*\] /, '')
   if (SECRET_SETTING.test(key)) return NOT_SHOWN
-  return COMMAND.test(key) ? redactArguments(value) : shownWords(value)
+  return COMMAND.test(key) ? redactArguments(value) : redactWords(value)
 }
 
 /** Keeps the program of a command and hides its arguments. */
@@ -40,7 +40,7 @@ const redactArguments = (command: string): string => {
 /**
  * Hides logins in URLs, and the values of secret flags and variables, in a command line or any other text.
  */
-export const shownWords = (text: string): string =>
+export const redactWords = (text: string): string =>
   text
     .replace(/:\/\/[^\s/@"']*@/g, `://${NOT_SHOWN}@`)
     .replace(
@@ -66,10 +66,10 @@ const PUBLIC_SETTINGS: readonly string[] = [
 /**
  * Hides every line of a config file that sets anything other than a name, a directory or a listener's URL.
  */
-export const shownConfigLines = (lines: string): string =>
+export const redactConfigLines = (lines: string): string =>
   lines
     .split('\n')
-    .map((line) => (line === '' || hasOnlyPublicSettings(line) ? shownWords(line) : NOT_SHOWN))
+    .map((line) => (line === '' || hasOnlyPublicSettings(line) ? redactWords(line) : NOT_SHOWN))
     .join('\n')
 
 const hasOnlyPublicSettings = (line: string): boolean => {
@@ -78,7 +78,7 @@ const hasOnlyPublicSettings = (line: string): boolean => {
 }
 
 /** Hides possible secrets in each line of a unit, including continued lines and comments. */
-export const shownUnitLines = (lines: readonly string[]): readonly string[] => {
+export const redactUnitLines = (lines: readonly string[]): readonly string[] => {
   // Tracks the setting that the next line continues. A comment may be a setting that was commented out.
   const open = { setting: '', comment: '' }
   return lines.map((line) => {
@@ -92,13 +92,13 @@ export const shownUnitLines = (lines: readonly string[]): readonly string[] => {
     open[kind] = /\\\r?$/.test(text) ? key : ''
     const value = text.slice(head.length)
     if (key === '' || value === '') return line
-    return lead + head + (before === '' ? shownValue(key, value) : redactContinuation(key, value))
+    return lead + head + (before === '' ? redactValue(key, value) : redactContinuation(key, value))
   })
 }
 
 /** Hides possible secrets in a continued line of a setting. For a command, that is the whole line. */
 const redactContinuation = (key: string, value: string): string =>
-  SECRET_SETTING.test(key) || COMMAND.test(key) ? redactLine(value) : shownWords(value)
+  SECRET_SETTING.test(key) || COMMAND.test(key) ? redactLine(value) : redactWords(value)
 
 /** Hides all of a line except its indentation. */
 const redactLine = (text: string): string =>

@@ -1,7 +1,7 @@
 import type { EtcdFlag } from '../cluster/desired.js'
 import { compareVersions, minorOf, parseVersion } from '../cluster/version.js'
-import { flagOf } from './environment.js'
-import { FLAG_CATALOGUE, type FlagRule, rulesOn } from './flag-catalogue.js'
+import { flagForVariable } from './environment.js'
+import { FLAG_CATALOGUE, type FlagRule, matchingRules } from './flag-catalogue.js'
 import table from './flag-table.json'
 
 /** For each flag and minor, the first release in the table that has it. script/flag-table.ts generates it. */
@@ -90,7 +90,7 @@ export interface UnknownFlag {
  * Explains that a flag was removed before a release, or comes only with a later minor. Returns undefined
  * otherwise. That is no guarantee: the binary itself is tried on the host before a member is stopped.
  */
-export const unknownTo = (version: string, flag: EtcdFlag): UnknownFlag | undefined => {
+export const explainUnknownFlag = (version: string, flag: EtcdFlag): UnknownFlag | undefined => {
   const removal = removalFor(flag)
   if (removal !== undefined && !isBeforeMinor(version, removal.since)) {
     return {
@@ -108,7 +108,7 @@ export const unknownTo = (version: string, flag: EtcdFlag): UnknownFlag | undefi
 /** Returns a clause for each flag that keeps a release from starting: "does not know --enable-v2 (...)". */
 export const unknownFlags = (version: string, flags: readonly EtcdFlag[]): readonly string[] =>
   flags.flatMap((given) => {
-    const unknown = unknownTo(version, given)
+    const unknown = explainUnknownFlag(version, given)
     if (unknown === undefined) return []
     const { flag, why, use } = unknown
     return [`does not know ${flag} ${use === '' ? `yet (${why})` : `(${why}): ${use}`}`]
@@ -126,7 +126,7 @@ export interface FlagJudgement {
   /** `--flag`, with its value if the objection depends on the value. */
   readonly flag: string
   /** The reason, as a clause that follows the flag in a message. */
-  readonly says: string
+  readonly clause: string
 }
 
 /**
@@ -140,16 +140,16 @@ export const judgeFlag = (
   allFlags: readonly EtcdFlag[] = [],
 ): FlagJudgement | undefined => {
   const owner = FLAG_CATALOGUE.get(flag.name)?.owner
-  const judgement = (verdict: FlagRule['verdict'], says: string): FlagJudgement => ({
+  const judgement = (verdict: FlagRule['verdict'], clause: string): FlagJudgement => ({
     verdict,
-    says,
+    clause,
     flag: `--${flag.name}`,
   })
   if (owner !== undefined) return judgement('refused', describeOwner(owner))
-  const rules = rulesOn(flag, allFlags)
+  const rules = matchingRules(flag, allFlags)
   const worst = rules.find(({ verdict }) => verdict === 'refused') ?? rules[0]
   if (worst?.verdict === 'refused') return judgementFromRule(worst, flag)
-  const absent = version === '' ? undefined : whyAbsent(version, flag)
+  const absent = version === '' ? undefined : whyFlagUnknown(version, flag)
   if (absent !== undefined) return judgement('refused', absent)
   if (worst !== undefined) return judgementFromRule(worst, flag)
   const later = removalFor(flag)
@@ -160,11 +160,11 @@ export const judgeFlag = (
 
 /** Turns a rule that applies to a flag into the judgement of that flag. */
 const judgementFromRule = (
-  { verdict, says, appliesTo }: FlagRule,
+  { verdict, clause, appliesTo }: FlagRule,
   { name, value }: EtcdFlag,
 ): FlagJudgement => ({
   verdict,
-  says,
+  clause,
   flag: appliesTo === undefined ? `--${name}` : `--${name}=${value}`,
 })
 
@@ -173,8 +173,8 @@ const describeOwner = (owner: string): string =>
   `is set by the input${owner.includes(' and ') ? 's' : ''} ${owner}; set it there`
 
 /** Returns a clause, with advice, if a release is known not to accept a flag. Otherwise undefined. */
-export const whyAbsent = (version: string, flag: EtcdFlag): string | undefined => {
-  const unknown = unknownTo(version, flag)
+export const whyFlagUnknown = (version: string, flag: EtcdFlag): string | undefined => {
+  const unknown = explainUnknownFlag(version, flag)
   if (unknown !== undefined) {
     const { why, use } = unknown
     return `is not known to etcd ${version} (${why})${use === '' ? suggestExperimentalName(version, flag) : `: ${use}`}`
@@ -193,7 +193,7 @@ const suggestExperimentalName = (version: string, { name }: EtcdFlag): string =>
 const hasFlag = (version: string, name: string): boolean =>
   minorOf(version) !== '' &&
   whyNoFlag(version, name) === undefined &&
-  unknownTo(version, { name, value: '' }) === undefined
+  explainUnknownFlag(version, { name, value: '' }) === undefined
 
 /** Checks whether a release already accepts the flag that a replacement begins with. */
 const acceptsReplacement = (version: string, instead: string): boolean => {
@@ -206,9 +206,9 @@ const acceptsReplacement = (version: string, instead: string): boolean => {
  * etcd from starting, but an unknown variable only causes a warning in the journal. So a protection that it
  * configured would be lost unnoticed.
  */
-export const ignoredBy = (version: string, name: string, value: string): string | undefined => {
-  const flag = flagOf(name)
-  const unknown = flag === undefined ? undefined : unknownTo(version, { name: flag, value })
+export const whyVariableIgnored = (version: string, name: string, value: string): string | undefined => {
+  const flag = flagForVariable(name)
+  const unknown = flag === undefined ? undefined : explainUnknownFlag(version, { name: flag, value })
   if (unknown === undefined) return undefined
   const { flag: shownFlag, why, use } = unknown
   return use === '' ? `does not know ${shownFlag} yet (${why})` : `${why}: ${use}`

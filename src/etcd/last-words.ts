@@ -36,7 +36,7 @@ const START_FAILURES: Readonly<Record<number, string>> = {
 /**
  * Describes an exit status of systemd itself (200 and up): "could not be started by systemd (217/USER: ...)".
  */
-export const startStep = (status: number, name: string): string => {
+export const describeStartFailure = (status: number, name: string): string => {
   const step = START_FAILURES[status]
   return `could not be started by systemd (${status}/${name}${step === undefined ? '' : `: ${step}`})`
 }
@@ -86,7 +86,7 @@ const withV2Hint = (said: string): string =>
 /**
  * Returns the most relevant error in the output of an etcd that ran without a journal, or an empty string.
  */
-export const complaintOf = (output: string): string => {
+export const mainComplaint = (output: string): string => {
   const all = output.split('\n').flatMap(parseComplaint)
   return sanitizeClause(fatalComplaint(all) || latestComplaint(all))
 }
@@ -110,7 +110,7 @@ const describeExit = (bySystemd: readonly string[]): string => {
   const [, code, status = '', name = ''] = /code=(\w+), status=(\d+)\/([\w/+-]+)/.exec(exit ?? '') ?? []
   const outOfMemory = bySystemd.some((message) => /\bOOM killer\b|'oom-kill'/.test(message))
   if (code === 'exited') {
-    return Number(status) >= 200 ? startStep(Number(status), name) : `exited with status ${status}`
+    return Number(status) >= 200 ? describeStartFailure(Number(status), name) : `exited with status ${status}`
   }
   if (code !== undefined)
     return `was killed by SIG${name}${outOfMemory ? ', because memory had run out' : ''}`

@@ -1,5 +1,5 @@
 import type { HashKvEntry, HealthEntry, MemberListReply, StatusEntry, Answer } from '../cluster/answers.js'
-import { Failure, sentenceOf, withoutStop } from '../failure.js'
+import { Failure, errorSentence, withoutStop } from '../failure.js'
 import { sumOfUnits } from '../time/format.js'
 import type { EtcdctlResult } from './etcdctl.js'
 
@@ -15,7 +15,7 @@ export const parseExactJson = (text: string, what: string): unknown => {
   try {
     return JSON.parse(withQuotedIntegers(text)) as unknown
   } catch (cause) {
-    throw unreadable(what, text, cause)
+    throw unreadableReply(what, text, cause)
   }
 }
 
@@ -47,7 +47,7 @@ const endOfString = (json: string, open: number): number => {
 }
 
 /** Returns the Failure for unexpected output of etcdctl, with the first line of that output. */
-export const unreadable = (what: string, text: string, cause?: unknown): Failure => {
+export const unreadableReply = (what: string, text: string, cause?: unknown): Failure => {
   const line = text.trim().split(/\r?\n/, 1)[0] ?? ''
   const shown = line.length > 200 ? `${line.slice(0, 200)}...` : line
   return new Failure({
@@ -63,30 +63,30 @@ export const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** Returns the objects in a JSON list. Go omits an empty list or writes null for it. */
-export const listOf = (value: unknown): Fields[] => (Array.isArray(value) ? value.filter(isFields) : [])
+export const asObjects = (value: unknown): Fields[] => (Array.isArray(value) ? value.filter(isFields) : [])
 
 /** Returns a JSON value if it is an object, otherwise an empty object. */
-export const fieldsOf = (value: unknown): Fields => (isFields(value) ? value : {})
+export const asFields = (value: unknown): Fields => (isFields(value) ? value : {})
 
 /** Returns a JSON value if it is a string, otherwise an empty string. */
-export const textOf = (value: unknown): string => (typeof value === 'string' ? value : '')
+export const asString = (value: unknown): string => (typeof value === 'string' ? value : '')
 
 /** Returns the strings in a JSON list, or none if the value is not a list. */
-export const textsOf = (value: unknown): string[] =>
+export const asStrings = (value: unknown): string[] =>
   Array.isArray(value) ? value.filter((item) => typeof item === 'string') : []
 
 /** Converts a decimal 64-bit ID to lower-case hex without leading zeros. Empty if it is 0 or omitted. */
-export const hexIdOf = (value: unknown): string => {
+export const asHexId = (value: unknown): string => {
   if (!isInteger(value)) return ''
   const id = BigInt.asUintN(64, BigInt(value))
   return id === 0n ? '' : id.toString(16)
 }
 
 /** Returns a 64-bit number as a decimal string, or "0" if it is omitted. */
-export const decimalOf = (value: unknown): string => (isInteger(value) ? value : '0')
+export const asDecimal = (value: unknown): string => (isInteger(value) ? value : '0')
 
 /** Converts an integer that is known to be below 2^53, such as a size. Undefined if it is omitted. */
-export const numberOf = (value: unknown): number | undefined => (isInteger(value) ? Number(value) : undefined)
+export const asNumber = (value: unknown): number | undefined => (isInteger(value) ? Number(value) : undefined)
 
 /** Checks for a decimal string of at most 20 digits. etcd has no longer numbers, and they convert slowly. */
 const isInteger = (value: unknown): value is string => typeof value === 'string' && /^-?\d{1,20}$/.test(value)
@@ -124,13 +124,13 @@ export const parseGoDuration = (text: string): number | undefined => {
  */
 export const parseEndpointHealth = (stdout: string): HealthEntry[] =>
   parseRows(stdout, 'endpoint health').map((row) => {
-    const took = textOf(row['took'])
+    const took = asString(row['took'])
     return {
-      endpoint: textOf(row['endpoint']),
+      endpoint: asString(row['endpoint']),
       healthy: row['health'] === true,
       took,
       tookMs: parseGoDuration(took),
-      error: textOf(row['error']).trim(),
+      error: asString(row['error']).trim(),
       cause: '',
     }
   })
@@ -138,37 +138,37 @@ export const parseEndpointHealth = (stdout: string): HealthEntry[] =>
 /** Parses `endpoint status`, which omits failed endpoints (api/etcdserverpb/rpc.proto, StatusResponse). */
 export const parseEndpointStatus = (stdout: string): StatusEntry[] =>
   parseRows(stdout, 'endpoint status').map((row) =>
-    toStatusEntry(textOf(row['Endpoint']), fieldsOf(row['Status'])),
+    toStatusEntry(asString(row['Endpoint']), asFields(row['Status'])),
   )
 
 /** Parses a status from a member's JSON gateway. That reply does not name the endpoint. */
 export const parseGatewayStatus = (text: string, endpoint: string): StatusEntry => {
   const status = toStatusEntry(endpoint, parseReply(text, 'endpoint status'))
-  if (status.memberId === '' || status.version === '') throw unreadable('endpoint status', text)
+  if (status.memberId === '' || status.version === '') throw unreadableReply('endpoint status', text)
   return status
 }
 
 /** Converts the fields of etcd's StatusResponse to a typed entry. */
 const toStatusEntry = (endpoint: string, status: Fields): StatusEntry => {
-  const header = fieldsOf(status['header'])
-  const downgrade = fieldsOf(status['downgradeInfo'])
+  const header = asFields(status['header'])
+  const downgrade = asFields(status['downgradeInfo'])
   return {
     endpoint,
-    clusterId: hexIdOf(header['cluster_id']),
-    memberId: hexIdOf(header['member_id']),
-    revision: decimalOf(header['revision']),
-    version: textOf(status['version']),
-    dbSize: numberOf(status['dbSize']) ?? 0,
-    dbSizeInUse: numberOf(status['dbSizeInUse']) ?? 0,
-    dbSizeQuota: numberOf(status['dbSizeQuota']),
-    leader: hexIdOf(status['leader']),
-    raftIndex: decimalOf(status['raftIndex']),
-    raftAppliedIndex: decimalOf(status['raftAppliedIndex']),
-    raftTerm: decimalOf(status['raftTerm']),
+    clusterId: asHexId(header['cluster_id']),
+    memberId: asHexId(header['member_id']),
+    revision: asDecimal(header['revision']),
+    version: asString(status['version']),
+    dbSize: asNumber(status['dbSize']) ?? 0,
+    dbSizeInUse: asNumber(status['dbSizeInUse']) ?? 0,
+    dbSizeQuota: asNumber(status['dbSizeQuota']),
+    leader: asHexId(status['leader']),
+    raftIndex: asDecimal(status['raftIndex']),
+    raftAppliedIndex: asDecimal(status['raftAppliedIndex']),
+    raftTerm: asDecimal(status['raftTerm']),
     isLearner: status['isLearner'] === true,
-    storageVersion: textOf(status['storageVersion']),
-    ...(downgrade['enabled'] === true ? { downgradeTo: textOf(downgrade['targetVersion']) } : {}),
-    errors: textsOf(status['errors']),
+    storageVersion: asString(status['storageVersion']),
+    ...(downgrade['enabled'] === true ? { downgradeTo: asString(downgrade['targetVersion']) } : {}),
+    errors: asStrings(status['errors']),
   }
 }
 
@@ -176,16 +176,16 @@ const toStatusEntry = (endpoint: string, status: Fields): StatusEntry => {
 export const parseMemberList = (stdout: string): MemberListReply => {
   const reply = parseReply(stdout, 'member list')
   // Every cluster has members, so an answer without them does not come from etcd.
-  if (!Array.isArray(reply['members'])) throw unreadable('member list', stdout)
-  const header = fieldsOf(reply['header'])
+  if (!Array.isArray(reply['members'])) throw unreadableReply('member list', stdout)
+  const header = asFields(reply['header'])
   return {
-    clusterId: hexIdOf(header['cluster_id']),
-    memberId: hexIdOf(header['member_id']),
-    members: listOf(reply['members']).map((member) => ({
-      id: hexIdOf(member['ID']),
-      name: textOf(member['name']),
-      peerUrls: textsOf(member['peerURLs']),
-      clientUrls: textsOf(member['clientURLs']),
+    clusterId: asHexId(header['cluster_id']),
+    memberId: asHexId(header['member_id']),
+    members: asObjects(reply['members']).map((member) => ({
+      id: asHexId(member['ID']),
+      name: asString(member['name']),
+      peerUrls: asStrings(member['peerURLs']),
+      clientUrls: asStrings(member['clientURLs']),
       isLearner: member['isLearner'] === true,
     })),
   }
@@ -197,23 +197,23 @@ export const parseMemberList = (stdout: string): MemberListReply => {
  */
 export const parseEndpointHashKv = (stdout: string): HashKvEntry[] =>
   parseRows(stdout, 'endpoint hashkv').map((row) => {
-    const reply = fieldsOf(row['HashKV'])
-    const header = fieldsOf(reply['header'])
+    const reply = asFields(row['HashKV'])
+    const header = asFields(reply['header'])
     return {
-      endpoint: textOf(row['Endpoint']),
-      memberId: hexIdOf(header['member_id']),
-      revision: decimalOf(header['revision']),
-      hash: decimalOf(reply['hash']),
-      compactRevision: decimalOf(reply['compact_revision']),
-      hashRevision: decimalOf(reply['hash_revision']),
+      endpoint: asString(row['Endpoint']),
+      memberId: asHexId(header['member_id']),
+      revision: asDecimal(header['revision']),
+      hash: asDecimal(reply['hash']),
+      compactRevision: asDecimal(reply['compact_revision']),
+      hashRevision: asDecimal(reply['hash_revision']),
     }
   })
 
 /** Parses `lease grant`, and returns the lease's ID in hex, as etcdctl expects it. */
 export const parseLeaseGrant = (stdout: string): string => {
   const reply = parseReply(stdout, 'lease grant')
-  const id = hexIdOf(reply['ID'] ?? reply['id'])
-  if (id === '') throw unreadable('lease grant', stdout)
+  const id = asHexId(reply['ID'] ?? reply['id'])
+  if (id === '') throw unreadableReply('lease grant', stdout)
   return id
 }
 
@@ -221,64 +221,64 @@ export const parseLeaseGrant = (stdout: string): string => {
 const parseRows = (stdout: string, what: string) => {
   const rows = parseExactJson(stdout, what)
   if (rows === null) return []
-  if (!Array.isArray(rows) || !rows.every(isFields)) throw unreadable(what, stdout)
+  if (!Array.isArray(rows) || !rows.every(isFields)) throw unreadableReply(what, stdout)
   return rows
 }
 
 /** Parses output that must be one JSON object. Throws Failure otherwise. */
 const parseReply = (stdout: string, what: string) => {
   const reply = parseExactJson(stdout, what)
-  if (!isFields(reply)) throw unreadable(what, stdout)
+  if (!isFields(reply)) throw unreadableReply(what, stdout)
   return reply
 }
 
 /** Returns one endpoint's row of `endpoint health`, or why it has none. Exit status 1 still has a row. */
 export const healthAnswer = (result: EtcdctlResult, endpoint: string): Answer<HealthEntry> => {
   // A program that never reached etcd (a bad flag, a certificate that cannot be read) writes no row.
-  const answer = answerOf(
+  const answer = toAnswer(
     { ...result, code: result.stdout.trim() === '' ? result.code || 1 : 0 },
     parseEndpointHealth,
   )
   if (!answer.ok) return answer
   const row = answer.value.find((entry) => entry.endpoint === endpoint)
-  if (!row) return { ok: false, reason: reasonOf(result) }
+  if (!row) return { ok: false, reason: etcdctlError(result) }
   return { ok: true, value: row.healthy ? row : { ...row, cause: connectionCause(result.stderr) } }
 }
 
 /** Returns one endpoint's row of `endpoint status`, or why it has none. */
 export const statusAnswer = (result: EtcdctlResult, endpoint: string): Answer<StatusEntry> => {
-  const answer = answerOf(result, parseEndpointStatus)
+  const answer = toAnswer(result, parseEndpointStatus)
   if (!answer.ok) return answer
   const row = answer.value.find((entry) => entry.endpoint === endpoint)
-  return row ? { ok: true, value: row } : { ok: false, reason: reasonOf(result) }
+  return row ? { ok: true, value: row } : { ok: false, reason: etcdctlError(result) }
 }
 
 /** Reads from the result of `statusAsStranger` whether authentication is on. Undefined if that is unclear. */
-export const authenticationOf = ({ code, stderr }: EtcdctlResult): boolean | undefined => {
+export const parseAuthenticationStatus = ({ code, stderr }: EtcdctlResult): boolean | undefined => {
   if (code === 0) return false
   return /authentication failed/.test(stderr) ? true : undefined
 }
 
 /** Returns one endpoint's row of `endpoint hashkv`, or why it has none. */
 export const hashKvAnswer = (result: EtcdctlResult, endpoint: string): Answer<HashKvEntry> => {
-  const answer = answerOf(result, parseEndpointHashKv)
+  const answer = toAnswer(result, parseEndpointHashKv)
   if (!answer.ok) return answer
   const row = answer.value.find((entry) => entry.endpoint === endpoint)
-  return row ? { ok: true, value: row } : { ok: false, reason: reasonOf(result) }
+  return row ? { ok: true, value: row } : { ok: false, reason: etcdctlError(result) }
 }
 
 /** Returns the parsed stdout of an etcdctl call, or the reason why the call or the parser failed. */
-export const answerOf = <T>(result: EtcdctlResult, parse: (stdout: string) => T): Answer<T> => {
-  if (result.code !== 0) return { ok: false, reason: reasonOf(result) }
+export const toAnswer = <T>(result: EtcdctlResult, parse: (stdout: string) => T): Answer<T> => {
+  if (result.code !== 0) return { ok: false, reason: etcdctlError(result) }
   try {
     return { ok: true, value: parse(result.stdout) }
   } catch (error) {
-    return { ok: false, reason: withoutStop(sentenceOf(error)) }
+    return { ok: false, reason: withoutStop(errorSentence(error)) }
   }
 }
 
 /** Returns etcdctl's last error on stderr, with the cause of a failed connection. Skips JSON log lines. */
-export const reasonOf = ({ code, stderr }: EtcdctlResult): string => {
+export const etcdctlError = ({ code, stderr }: EtcdctlResult): string => {
   const lines = stderr.split(/\r?\n/).filter((line) => line.trim() !== '' && !line.startsWith('{'))
   const error = lines.findLast((line) => /^(?:Error:|Failed to )/.test(line)) ?? lines.at(-1)
   const reason =

@@ -1,8 +1,8 @@
 import type { EtcdFlag } from '../cluster/desired.js'
 import { bareHost, isAddress, type Member } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
-import type { Form, Given } from './config-file.js'
-import { variableOf, type Variable, givenVariables, processVariables } from './environment.js'
+import type { SettingsFormat, GivenSetting } from './config-file.js'
+import { variableForFlag, type Variable, givenVariables, processVariables } from './environment.js'
 import { quoteArgument, quoteProgram, parseExecStart } from './parse-unit.js'
 
 /** Returns the values of each flag in an argv. Understands `--name=value`, `--name value` and `--name`. */
@@ -47,7 +47,7 @@ const strayWord = (word: string): string => `${STRAY}${word}`
 /** Checks whether a key from `flagsIn` stands for a word that is neither a flag nor a value. */
 export const isStray = (name: string): boolean => name.startsWith(STRAY)
 
-interface ExecStart extends Form<readonly string[]> {
+interface ExecStart extends SettingsFormat<readonly string[]> {
   /** Renders a unit's ExecStart= for a program, with each flag on its own line. */
   readonly render: (program: string, flags: readonly EtcdFlag[]) => string
 }
@@ -83,7 +83,7 @@ export interface Setting {
 export const configFileOf = ({ argv, variables }: Sources): Setting | undefined => {
   const flag = lastSetting(argvSettings(argv), execStart.nameOf(CONFIG_FILE))
   if (flag?.value) return { value: undefined, from: 'config file', source: flag.value }
-  const variable = lastSetting(variables, variableOf(CONFIG_FILE))
+  const variable = lastSetting(variables, variableForFlag(CONFIG_FILE))
   if (!variable?.value) return undefined
   return { value: undefined, from: 'config file', source: `${variable.value} (${variable.source})` }
 }
@@ -95,28 +95,28 @@ const CONFIG_FILE = 'config-file'
  * parse, pkg/flags/flag.go). If there is a config file, only that counts. Otherwise the order is the flag, a
  * variable that is not empty, and the default. etcd does not start if both a flag and its variable are set.
  */
-export const settingOf = (name: string, sources: Sources): Setting =>
-  configFileOf(sources) ?? besideConfigFile(name, sources)
+export const effectiveSetting = (name: string, sources: Sources): Setting =>
+  configFileOf(sources) ?? settingIgnoringConfigFile(name, sources)
 
 /** Resolves a setting only from flags and variables. An etcd with a config file does not use this value. */
-export const besideConfigFile = (name: string, sources: Sources): Setting => {
+export const settingIgnoringConfigFile = (name: string, sources: Sources): Setting => {
   const flag = lastSetting(argvSettings(sources.argv), execStart.nameOf(name))
   if (flag !== undefined) return { value: flag.value, from: 'flag', source: flag.source }
-  const variable = lastSetting(sources.variables, variableOf(name))
+  const variable = lastSetting(sources.variables, variableForFlag(name))
   return variable !== undefined && variable.value !== ''
     ? { value: variable.value, from: 'variable', source: variable.source }
     : { value: undefined, from: 'default', source: '' }
 }
 
 /** Returns the last setting with this name, which is the one that counts. */
-const lastSetting = (all: readonly Given[], name: string): Given | undefined =>
+const lastSetting = (all: readonly GivenSetting[], name: string): GivenSetting | undefined =>
   all.findLast((given) => given.name === name)
 
 /** A cache of parsed command lines, because callers look up many settings in the same one. */
-const PARSED_ARGV = new WeakMap<readonly string[], readonly Given[]>()
+const PARSED_ARGV = new WeakMap<readonly string[], readonly GivenSetting[]>()
 
 /** Returns the settings in a command line, from the cache if possible. */
-const argvSettings = (argv: readonly string[]): readonly Given[] => {
+const argvSettings = (argv: readonly string[]): readonly GivenSetting[] => {
   const given = PARSED_ARGV.get(argv) ?? execStart.read(argv, '')
   PARSED_ARGV.set(argv, given)
   return given
@@ -146,7 +146,7 @@ const WILDCARD_ADDRESSES = ['0.0.0.0', '::']
  * host name may resolve to any address, and a config file is not read.
  */
 export const listensAt = (sources: Sources, asked: string, to: 'peer' | 'client' = 'peer'): boolean => {
-  const urls = settingOf(`listen-${to}-urls`, sources).value?.split(',').map(hostAndPort)
+  const urls = effectiveSetting(`listen-${to}-urls`, sources).value?.split(',').map(hostAndPort)
   const place = hostAndPort(asked)
   if (urls === undefined || place === undefined) return true
   return urls.some(
@@ -161,13 +161,13 @@ export const listensAt = (sources: Sources, asked: string, to: 'peer' | 'client'
  * Returns the member with the address and URLs at which it responds now. They differ from `hosts` until it is
  * restarted with a new address or port. A member that does not run is returned unchanged.
  */
-export const presentPlace = (member: Member, host: Parameters<typeof runningSettings>[0]): Member => {
+export const atCurrentAddress = (member: Member, host: Parameters<typeof runningSettings>[0]): Member => {
   const settings = runningSettings(host)
   if (settings === undefined) return member
   if (listensAt(settings, member.peerUrl) && listensAt(settings, member.clientUrl, 'client')) return member
   const first = (...flags: readonly string[]): string | undefined =>
     flags
-      .flatMap((flag) => settingOf(flag, settings).value?.split(',') ?? [])
+      .flatMap((flag) => effectiveSetting(flag, settings).value?.split(',') ?? [])
       .find((url) => !WILDCARD_ADDRESSES.includes(hostAndPort(url)?.host ?? '0.0.0.0'))
   const clientUrl = first('advertise-client-urls', 'listen-client-urls') ?? member.clientUrl
   const peerUrl = first('initial-advertise-peer-urls', 'listen-peer-urls') ?? member.peerUrl

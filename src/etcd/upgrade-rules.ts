@@ -62,7 +62,7 @@ export const FIXES: readonly Fix[] = [
 ]
 
 /** Returns the fixes that a release lacks and a later patch of its minor has. */
-export const fixesAfter = (release: string): readonly Fix[] =>
+export const missingFixes = (release: string): readonly Fix[] =>
   FIXES.filter((fix) => {
     const first = parseVersion(fix.in[minorOf(release)] ?? '')
     const version = parseVersion(release)
@@ -100,14 +100,14 @@ export interface Hop {
   readonly from: string
   readonly to: string
   /** Oldest patch that a member may be upgraded from. */
-  readonly least: string
+  readonly minimumFrom: string
   readonly why: string
   /** Oldest patch that may be upgraded from without a note. Equal to `minimumFrom` if there is no advice. */
-  readonly advised: string
+  readonly recommendedFrom: string
   readonly advice: string
   /** Oldest patch that may be upgraded to. */
-  readonly landing: string
-  readonly landingWhy: string
+  readonly minimumTo: string
+  readonly minimumToWhy: string
   readonly oldLog?: OldLog
   readonly source: string
 }
@@ -116,23 +116,23 @@ export const HOPS: readonly Hop[] = [
   {
     from: '3.4',
     to: '3.5',
-    least: '3.4.0',
+    minimumFrom: '3.4.0',
     why: '',
-    advised: '3.4.22',
+    recommendedFrom: '3.4.22',
     advice: 'etcd advises 3.4.22 or later in production',
-    landing: '3.5.3',
-    landingWhy: 'can end up with different data on its members after a crash (etcd issue 13766)',
+    minimumTo: '3.5.3',
+    minimumToWhy: 'can end up with different data on its members after a crash (etcd issue 13766)',
     source: 'etcd.io docs/v3.5/upgrades/upgrade_3_5; etcd CHANGELOG-3.4, CHANGELOG-3.5',
   },
   {
     from: '3.5',
     to: '3.6',
-    least: '3.5.26',
+    minimumFrom: '3.5.26',
     why: 'members that were removed long ago can reappear in 3.6 (etcd issue 20967, repaired by 3.5.26)',
-    advised: '3.5.32',
+    recommendedFrom: '3.5.32',
     advice: 'the upgrade guide of etcd 3.6 asks for 3.5.32 or later on all members',
-    landing: '3.6.5',
-    landingWhy:
+    minimumTo: '3.6.5',
+    minimumToWhy:
       'may not start on the log of a member that was promoted from a learner (fixed in 3.6.1 to 3.6.5)',
     oldLog: {},
     source: 'etcd.io docs/v3.6/upgrades/upgrade_3_6; etcd issues 19557, 20793, 20967; CHANGELOG-3.6',
@@ -140,12 +140,12 @@ export const HOPS: readonly Hop[] = [
   {
     from: '3.6',
     to: '3.7',
-    least: '3.6.11',
+    minimumFrom: '3.6.11',
     why: 'earlier releases of 3.6 may not be compatible with 3.7',
-    advised: '3.6.11',
+    recommendedFrom: '3.6.11',
     advice: '',
-    landing: '3.7.0',
-    landingWhy: '',
+    minimumTo: '3.7.0',
+    minimumToWhy: '',
     oldLog: {
       readSince: '3.7.4',
       warning:
@@ -186,7 +186,7 @@ export const BAD_RELEASES: readonly BadReleases[] = [
 ]
 
 /** Returns a hop's old log entries if they can keep `release` from starting, otherwise undefined. */
-export const oldLogBefore = ({ oldLog }: Hop, release: string): OldLog | undefined => {
+export const oldLogObstacle = ({ oldLog }: Hop, release: string): OldLog | undefined => {
   const [version, reads] = [release, oldLog?.readSince ?? ''].map(parseVersion)
   return version !== undefined && reads !== undefined && compareVersions(version, reads) >= 0
     ? undefined

@@ -3,7 +3,7 @@ import type { UpgradeFacts, V2Fact } from '../cluster/observed.js'
 import { minorOf, compareVersions, parseVersion, type Version } from '../cluster/version.js'
 import { unknownFlags } from './judge-flag.js'
 import { pinnedDigest } from './release.js'
-import { HOPS, BEST_PATCH, oldLogBefore, BAD_RELEASES, type Hop } from './upgrade-rules.js'
+import { HOPS, BEST_PATCH, oldLogObstacle, BAD_RELEASES, type Hop } from './upgrade-rules.js'
 
 /** The release that a member serves now. */
 export interface MemberVersion {
@@ -105,10 +105,10 @@ export const pathBetween = (from: string, to: string): readonly string[] => {
   for (let at = from; minorOf(at) !== minorOf(to); at = path.at(-1) ?? to) {
     const hop = HOPS.find((candidate) => candidate.from === minorOf(at))
     if (hop === undefined || isAfter(at, to)) return []
-    const stop = BEST_PATCH[hop.from] ?? hop.advised
-    if (isAfter(hop.least, at) || (isAfter(hop.advised, at) && isPinned(stop))) path.push(stop)
-    if (hop.to !== minorOf(to)) path.push(BEST_PATCH[hop.to] ?? hop.landing)
-    else path.push(isAfter(hop.landing, to) ? (BEST_PATCH[hop.to] ?? hop.landing) : to)
+    const stop = BEST_PATCH[hop.from] ?? hop.recommendedFrom
+    if (isAfter(hop.minimumFrom, at) || (isAfter(hop.recommendedFrom, at) && isPinned(stop))) path.push(stop)
+    if (hop.to !== minorOf(to)) path.push(BEST_PATCH[hop.to] ?? hop.minimumTo)
+    else path.push(isAfter(hop.minimumTo, to) ? (BEST_PATCH[hop.to] ?? hop.minimumTo) : to)
   }
   if (path.at(-1) !== to && minorOf(path.at(-1) ?? '') === minorOf(to) && path.length === 1) path.push(to)
   return path
@@ -268,18 +268,18 @@ const judgeHop = (
     )
   }
   const old = known.filter(({ version }) => minorOf(version) === hop.from)
-  const below = old.filter(({ version }) => compareReleases(version, hop.least) < 0)
+  const below = old.filter(({ version }) => compareReleases(version, hop.minimumFrom) < 0)
   if (below.length > 0) {
     return refuseWithPath(
       `${below.map(({ member, version }) => `${member} runs ${version}`).join(', ')}, and ${hop.to} accepts members only from ` +
-        `${hop.least} on: ${hop.why}`,
+        `${hop.minimumFrom} on: ${hop.why}`,
       path,
     )
   }
-  if (compareReleases(to, hop.landing) < 0) {
+  if (compareReleases(to, hop.minimumTo) < 0) {
     return refuseWithPath(
-      `etcd ${to} ${hop.landingWhy}`,
-      pathBetween(oldest, BEST_PATCH[hop.to] ?? hop.landing),
+      `etcd ${to} ${hop.minimumToWhy}`,
+      pathBetween(oldest, BEST_PATCH[hop.to] ?? hop.minimumTo),
     )
   }
   if (hop.from === '3.4' && facts.authentication === true) return AUTHENTICATION
@@ -295,10 +295,10 @@ const hopNotes = (
   old: readonly MemberVersion[],
   { authentication }: UpgradeFacts,
 ): readonly string[] => {
-  const log = oldLogBefore(hop, to)?.warning
+  const log = oldLogObstacle(hop, to)?.warning
   return [
     `once the last member runs ${to}, none can go back to ${hop.from}`,
-    ...(old.some(({ version }) => compareReleases(version, hop.advised) < 0) ? [hop.advice] : []),
+    ...(old.some(({ version }) => compareReleases(version, hop.recommendedFrom) < 0) ? [hop.advice] : []),
     ...(log === undefined ? [] : [log]),
     ...(hop.from === '3.4' && authentication === undefined
       ? [

@@ -1,12 +1,12 @@
 import type { DataIdentity } from '../cluster/observed-host.js'
 import { type RaftMembers, raftMembersOf } from '../cluster/raft-members.js'
-import { type Fields, fieldsOf, parseExactJson, textOf } from './replies.js'
+import { type Fields, asFields, parseExactJson, asString } from './replies.js'
 
 /** A field of a protocol buffer: its number, and its value, a number or octets. */
 export type ProtobufField = readonly [number, bigint | Buffer]
 
 /** Returns all fields of a protocol buffer in order. Undefined unless they are all varints or bytes. */
-export const allFieldsOf = (octets: Buffer): readonly ProtobufField[] | undefined => {
+export const decodeProtobuf = (octets: Buffer): readonly ProtobufField[] | undefined => {
   const fields: ProtobufField[] = []
   for (let at = 0; at < octets.length;) {
     const tag = varintAt(octets, at)
@@ -25,18 +25,18 @@ export const allFieldsOf = (octets: Buffer): readonly ProtobufField[] | undefine
 
 /** Returns the fields of a protocol buffer by number. Only the last value of a repeated field is kept. */
 export const wireFields = (octets: Buffer): ReadonlyMap<number, bigint | Buffer> | undefined => {
-  const fields = allFieldsOf(octets)
+  const fields = decodeProtobuf(octets)
   return fields && new Map(fields)
 }
 
 /** Returns a bytes field of a protocol buffer, or undefined if the field or the buffer is missing. */
-export const octetsIn = (octets: Buffer | undefined, number: number): Buffer | undefined => {
+export const bytesField = (octets: Buffer | undefined, number: number): Buffer | undefined => {
   const value = octets && wireFields(octets)?.get(number)
   return typeof value === 'object' ? value : undefined
 }
 
 /** Returns the numbers in a repeated field, whether it is packed or not. */
-export const numbersIn = (fields: readonly ProtobufField[], number: number): readonly bigint[] =>
+export const repeatedNumbers = (fields: readonly ProtobufField[], number: number): readonly bigint[] =>
   fields.flatMap(([field, value]) => {
     if (field !== number) return []
     return typeof value === 'bigint' ? [value] : unpackVarints(value)
@@ -77,30 +77,31 @@ export interface SnapshotMembers {
  * store (server/etcdserver/api/membership/storev2.go).
  */
 export const membersInSnapshot = (file: Buffer): SnapshotMembers | undefined => {
-  const snapshot = octetsIn(file, 2)
-  const state = octetsIn(octetsIn(snapshot, 2), 1)
-  const raft = state && allFieldsOf(state)
-  const listed = membersInV2Store(octetsIn(snapshot, 1))
+  const snapshot = bytesField(file, 2)
+  const state = bytesField(bytesField(snapshot, 2), 1)
+  const raft = state && decodeProtobuf(state)
+  const listed = membersInV2Store(bytesField(snapshot, 1))
   if (raft === undefined || listed === undefined) return undefined
-  const hexIds = (field: number): readonly string[] => numbersIn(raft, field).map((id) => id.toString(16))
+  const hexIds = (field: number): readonly string[] =>
+    repeatedNumbers(raft, field).map((id) => id.toString(16))
   return { raft: { voters: hexIds(1), learners: hexIds(2) }, listed }
 }
 
 /** Returns the index of the last log entry in a raft snapshot file, or undefined if the file is damaged. */
-export const lastEntryIn = (file: Buffer): bigint | undefined => {
-  const metadata = octetsIn(octetsIn(file, 2), 2)
-  const index = metadata && allFieldsOf(metadata)?.find(([field]) => field === 2)?.[1]
+export const snapshotIndex = (file: Buffer): bigint | undefined => {
+  const metadata = bytesField(bytesField(file, 2), 2)
+  const index = metadata && decodeProtobuf(metadata)?.find(([field]) => field === 2)?.[1]
   return typeof index === 'bigint' ? index : undefined
 }
 
 /** Returns the voters and learners in the JSON of a v2 store. Undefined if it is damaged or has none. */
 const membersInV2Store = (store: Buffer | undefined): RaftMembers | undefined => {
   try {
-    const root = fieldsOf(parseExactJson(store?.toString() ?? '', 'raft snapshot'))['Root']
+    const root = asFields(parseExactJson(store?.toString() ?? '', 'raft snapshot'))['Root']
     const members = v2Children(v2Children(v2Children(root)['0'])['members'])
     const listed = Object.entries(members).map(([id, member]) => {
-      const attributes = textOf(fieldsOf(v2Children(member)['raftAttributes'])['Value'])
-      return { id, isLearner: fieldsOf(parseExactJson(attributes, 'member'))['isLearner'] === true }
+      const attributes = asString(asFields(v2Children(member)['raftAttributes'])['Value'])
+      return { id, isLearner: asFields(parseExactJson(attributes, 'member'))['isLearner'] === true }
     })
     return listed.length === 0 ? undefined : raftMembersOf(listed)
   } catch {
@@ -109,7 +110,7 @@ const membersInV2Store = (store: Buffer | undefined): RaftMembers | undefined =>
 }
 
 /** Returns the children of a node of the v2 store, by name. */
-const v2Children = (node: unknown): Fields => fieldsOf(fieldsOf(node)['Children'])
+const v2Children = (node: unknown): Fields => asFields(asFields(node)['Children'])
 
 /**
  * Parses raft's log line "switched to configuration voters=(1 2) learners=(3)" (etcd-io/raft, raft.go,

@@ -1,7 +1,7 @@
 import type { Layout } from '../cluster/desired.js'
 import { type FolderMove, logDirectory, toolPath } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
-import { formatDuration, dayAndTime } from '../time/format.js'
+import { formatDuration, fileTimestamp } from '../time/format.js'
 import { linesIn } from './etcdctl.js'
 import { mustSucceed } from './refusal.js'
 import sh from './sh.json'
@@ -40,7 +40,7 @@ export const forceNewCluster = async (
       serviceUser,
       dataDir,
       walDir,
-      `kept-${id}-${dayAndTime(at)}`,
+      `kept-${id}-${fileTimestamp(at)}`,
       String(Math.ceil(timeoutMs / 1000)),
       members ?? '',
     ],
@@ -70,7 +70,7 @@ export const forceNewCluster = async (
 export interface DataMove {
   readonly moves: readonly FolderMove[]
   /** The direction. `back` undoes a move, and skips folders that were never moved. */
-  readonly way: 'there' | 'back'
+  readonly direction: 'there' | 'back'
   readonly at: Date
   readonly timeoutMs: number
 }
@@ -83,12 +83,12 @@ export interface DataMove {
 export const moveData = async (
   session: HostSession,
   { serviceUser }: Pick<Layout, 'serviceUser'>,
-  { moves, way: direction, at, timeoutMs }: DataMove,
+  { moves, direction, at, timeoutMs }: DataMove,
 ): Promise<readonly string[]> => {
   const result = await session.run({
     label: 'move the data of the member',
     script: sh['move-data'],
-    args: [serviceUser, dayAndTime(at), direction, ...moves.flat()],
+    args: [serviceUser, fileTimestamp(at), direction, ...moves.flat()],
     timeoutMs,
   })
   mustSucceed(session, 'cannot move the data of the member', result)
@@ -166,7 +166,7 @@ export const setAside = async (
   const result = await session.run({
     label: 'set the data of a removed member aside',
     script: sh['set-aside'],
-    args: [serviceName, dataDir, walDir, id, dayAndTime(at)],
+    args: [serviceName, dataDir, walDir, id, fileTimestamp(at)],
     timeoutMs: 120_000,
   })
   mustSucceed(session, 'cannot set the data of the removed member aside', result)
@@ -184,7 +184,7 @@ const MAX_SECONDS = 2
  * The test runs at the lowest CPU priority, for at most two seconds. It ends after a hundred writes once etcd
  * is installed. The directory and the service user must exist. Leaves no file behind. Throws Failure.
  */
-export const syncTimes = async (
+export const measureSyncTimes = async (
   session: HostSession,
   layout: Pick<Layout, 'serviceUser' | 'binDir' | 'dataDir' | 'walDir'>,
 ): Promise<readonly number[]> => {

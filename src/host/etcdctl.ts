@@ -58,7 +58,7 @@ const runWithTimeout = async (
  * `commands` succeeds, the others run in parallel in the same trip. Their results are kept until they are
  * asked for.
  */
-export const etcdctlAhead = (session: HostSession, commands: readonly TimedCommand[]) => {
+export const prefetchingEtcdctl = (session: HostSession, commands: readonly TimedCommand[]) => {
   const run = etcdctlOn(session)
   const [first] = commands
   const prefetched = new Map<string, CommandResult>()
@@ -131,7 +131,7 @@ export interface CannotRun {
  * Explains why a program could not be started, from the error of timeout(1), a shell or the program loader.
  * Returns undefined for an unknown error.
  */
-export const cannotRun = (message: string, binDir: string): CannotRun | undefined => {
+export const explainExecError = (message: string, binDir: string): CannotRun | undefined => {
   const found = REASONS.find(({ pattern }) => pattern.test(message))
   return found && { why: `${found.why} (${message})`, next: found.next(binDir) }
 }

@@ -5,7 +5,7 @@ import { Failure } from '../failure.js'
 import type { CommandResult, HostSession } from '../ssh/port.js'
 import { batchRows, type TimedCommand, batchResults, batchArguments } from './etcdctl.js'
 import { extractWalHead, parseFacts } from './parse-facts.js'
-import { raftSnapshotIn } from './raft-members.js'
+import { extractRaftSnapshot } from './raft-members.js'
 import sh from './sh.json'
 
 const TEMP_DIR = '/tmp'
@@ -80,6 +80,6 @@ export const readFacts = async (
     host: parseFacts({ member: session.member, layout, tempDir: TEMP_DIR, snapshotDir, trip, text: stdout }),
     results: batchResults(commands, batchRows(stdout)),
     logHead: extractWalHead(stdout),
-    raftSnapshot: raftSnapshotIn(stdout),
+    raftSnapshot: extractRaftSnapshot(stdout),
   }
 }

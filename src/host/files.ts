@@ -3,7 +3,7 @@ import { folderOf, filePaths, downgradeNotePath, markerPath, unitPath } from '..
 import { Failure } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { linesIn, fromBase64 } from './etcdctl.js'
-import { mustSucceed, whereOf } from './refusal.js'
+import { mustSucceed, describeHost } from './refusal.js'
 import sh from './sh.json'
 
 /** A file to be written on a host. */
@@ -32,7 +32,7 @@ export const putFiles = async (session: HostSession, files: readonly FileToPut[]
   if (invalid) {
     throw new Failure({
       what: `cannot write ${JSON.stringify(invalid.path)}`,
-      where: whereOf(session),
+      where: describeHost(session),
       why: 'not an absolute path of a file',
       state: OLD_KEPT,
     })

@@ -6,7 +6,7 @@
 import { Readable } from 'node:stream'
 import { Failure } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
-import { whereOf } from './refusal.js'
+import { describeHost } from './refusal.js'
 import sh from './sh.json'
 
 /** The holder of a lock, as shown to a run that is refused. */
@@ -81,7 +81,7 @@ const encodeHolder = (info: LockInfo): string => Buffer.from(JSON.stringify(info
 const explainLockError = (session: HostSession, serviceName: string, error: unknown): unknown => {
   const why = error instanceof Failure ? (error.facts.why ?? '') : ''
   const what = `cannot lock the service ${serviceName}`
-  const where = whereOf(session)
+  const where = describeHost(session)
   if (why.includes('no-flock')) {
     return new Failure({ what, where, why: 'the host has no flock', next: 'install util-linux there' })
   }

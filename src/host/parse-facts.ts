@@ -16,7 +16,7 @@ import { filePaths, type FileRole, STATE_DIR, unitName, unitPath, UNIT_DIR } fro
 import { Failure } from '../failure.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { parseEtcds } from './parse-etcds.js'
-import { serviceOf } from './service.js'
+import { parseServiceState } from './service.js'
 
 /** Parses the `user` row. Returns undefined if the user does not exist, or the row has no numeric ID. */
 export const parseAccount = (row: readonly string[] | undefined): AccountFact | undefined => {
@@ -126,7 +126,7 @@ type Space = Partial<Pick<DirectoryFact, 'availableInodes' | 'availableBytes'>>
 /**
  * Parses the rows of sh/facts/mount-of.sh and storage.sh. Leaves out values that are missing or malformed.
  */
-export const storageOf = ({ mounts, lines, storage, labels }: StorageRows): Storage => {
+export const parseStorage = ({ mounts, lines, storage, labels }: StorageRows): Storage => {
   const known = new Map(
     lines.flatMap(([line = '']) => {
       const mount = parseMountLine(line)
@@ -215,7 +215,7 @@ export const parseFacts = (input: FactsText): HostObserved => {
     init: first('init')?.[0] ?? '',
     machine: first('machine')?.[0] ?? '',
     ...estimateClockSkew(values('clock'), trip),
-    service: { ...serviceOf(values('show')), unit: parseFile(output, 'unit', unitPath(layout)) },
+    service: { ...parseServiceState(values('show')), unit: parseFile(output, 'unit', unitPath(layout)) },
     process,
     binaries,
     files: filesByRole(layout, (label, path) => parseFile(output, label, path)),
@@ -282,7 +282,7 @@ const parseDirectories = (
   { all, values, stats }: FactsOutput,
   { layout, tempDir, snapshotDir }: FactsText,
 ) => {
-  const storage = storageOf({
+  const storage = parseStorage({
     mounts: all('mount'),
     lines: all('mountinfo'),
     storage: all('storage'),

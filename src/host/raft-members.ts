@@ -44,13 +44,13 @@ export const readRaftSnapshot = async (
     args: [dataDir],
     timeoutMs: 10_000,
   })
-  return raftSnapshotIn(stdout)
+  return extractRaftSnapshot(stdout)
 }
 
 /**
  * Extracts the raft snapshot, at most its first 256 KiB, from a script's output; undefined without a member.
  */
-export const raftSnapshotIn = (text: string): Buffer | undefined => {
+export const extractRaftSnapshot = (text: string): Buffer | undefined => {
   const coded = /^raft\t(.*)$/m.exec(text)?.[1]
   return coded === undefined ? undefined : Buffer.from(coded, 'base64')
 }

@@ -3,7 +3,7 @@ import { Failure, type FailureFacts } from '../failure.js'
 import type { CommandResult, HostSession } from '../ssh/port.js'
 
 /** Names the host of a session for messages: "member (user@host:port)". */
-export const whereOf = (session: HostSession): string => `${session.member} (${session.target})`
+export const describeHost = (session: HostSession): string => `${session.member} (${session.target})`
 
 /** The facts of a failure, by the exit code of a script. */
 export type FailuresByExitCode = Readonly<Record<number, Partial<FailureFacts>>>
@@ -41,7 +41,7 @@ const DISK_REASONS: readonly (readonly [RegExp, string, string])[] = [
  * Builds the Failure for a command with a non-zero exit code. An entry for that code in `known` overrides
  * what is derived from stderr.
  */
-export const refusalOf = (
+export const commandFailure = (
   session: HostSession,
   what: string,
   { code, stderr }: CommandResult,
@@ -52,22 +52,24 @@ export const refusalOf = (
   if (code === EXPOSED) {
     return new Failure({
       what,
-      where: whereOf(session),
+      where: describeHost(session),
       why: lastLines,
       state: state ?? NOTHING_DONE,
       next: EXPOSED_ADVICE,
     })
   }
-  const reason = reasonIn(stderr)
+  const reason = explainStderr(stderr)
   const why = reason ? `${reason.why} (${lastLines})` : lastLines || `exit status ${code}`
-  return new Failure({ what, where: whereOf(session), why, state, next: reason?.next, ...known[code] })
+  return new Failure({ what, where: describeHost(session), why, state, next: reason?.next, ...known[code] })
 }
 
 /**
  * Returns cause and advice for a known error on stderr, or undefined. Checks etcd's authentication first,
  * because its "permission denied" is not the kernel's.
  */
-export const reasonIn = (stderr: string): { readonly why: string; readonly next: string } | undefined => {
+export const explainStderr = (
+  stderr: string,
+): { readonly why: string; readonly next: string } | undefined => {
   const advice = adviceOnRefusal(stderr)
   if (advice !== undefined) return { why: "etcd's authentication refuses it", next: advice }
   const [, why, next] = DISK_REASONS.find(([pattern]) => pattern.test(stderr)) ?? []
@@ -82,6 +84,6 @@ export const mustSucceed = (
   known: FailuresByExitCode = {},
   state?: string,
 ): CommandResult => {
-  if (result.code !== 0) throw refusalOf(session, what, result, known, state)
+  if (result.code !== 0) throw commandFailure(session, what, result, known, state)
   return result
 }

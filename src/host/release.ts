@@ -8,8 +8,8 @@ import { createReadStream } from 'node:fs'
 import { releaseName, STORE, STATE_DIR, folderOf } from '../cluster/places.js'
 import { Failure } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
-import { cannotRun, linesIn } from './etcdctl.js'
-import { mustSucceed, whereOf } from './refusal.js'
+import { explainExecError, linesIn } from './etcdctl.js'
+import { mustSucceed, describeHost } from './refusal.js'
 import sh from './sh.json'
 
 /** The values that determine the folder of a release on a host. */
@@ -88,7 +88,7 @@ export const uploadArchive = async (session: HostSession, release: ReleaseArchiv
       },
       22: { why: `the upload of the archive was cut off: ${errorLine}`, next: 'run again' },
       24: { why: `the archive does not contain ${errorLine}`, next: 'use an official etcd release archive' },
-      25: cannotRun(errorLine, release.binDir) ?? {
+      25: explainExecError(errorLine, release.binDir) ?? {
         why: `its etcd does not run on this host: ${errorLine}`,
         next: `check that the archive is the one for this host's architecture (${arch}) and that its libraries are there`,
       },
@@ -172,18 +172,18 @@ export const tryFlags = async (
   if (code === 0) return
   const errorLine = stderr.trim().split('\n')[0] || `exit status ${code}`
   // These codes mean that timeout(1) could not start the program, so etcd never saw the flags.
-  const execError = code === 126 || code === 127 ? cannotRun(errorLine, folderOf(binary)) : undefined
+  const execError = code === 126 || code === 127 ? explainExecError(errorLine, folderOf(binary)) : undefined
   if (execError) {
     throw new Failure({
       what: `etcd ${version} cannot be started on the host`,
-      where: whereOf(session),
+      where: describeHost(session),
       ...execError,
       state: 'no member was restarted',
     })
   }
   throw new Failure({
     what: `etcd ${version} rejects the flags that it would be started with`,
-    where: whereOf(session),
+    where: describeHost(session),
     // Go prints flags with one dash.
     why: errorLine.replace(/(not defined: |for flag )-(?=\w)/, '$1--'),
     state: 'no member was restarted',

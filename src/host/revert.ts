@@ -2,7 +2,7 @@ import type { Layout } from '../cluster/desired.js'
 import { STORE } from '../cluster/places.js'
 import { Failure } from '../failure.js'
 import type { Command, HostSession } from '../ssh/port.js'
-import { mustSucceed, whereOf } from './refusal.js'
+import { mustSucceed, describeHost } from './refusal.js'
 import { revertUnit, rolledFiles, rollStateDir, ROOTS, lockFailures } from './roll.js'
 import sh from './sh.json'
 
@@ -111,7 +111,7 @@ export const revertNow = async (
   if (outcome === 'confirmed') {
     throw new Failure({
       what: 'cannot revert the change',
-      where: whereOf(session),
+      where: describeHost(session),
       why: 'it was already confirmed',
       state: 'the member keeps the change',
     })

@@ -3,7 +3,7 @@ import { filePaths, STATE_DIR, UNIT_DIR, unitPath, releaseName, STORE } from '..
 import type { HostSession } from '../ssh/port.js'
 import { putFiles, type FileToPut } from './files.js'
 import { mustSucceed } from './refusal.js'
-import { serviceOf, type ServiceState } from './service.js'
+import { parseServiceState, type ServiceState } from './service.js'
 import sh from './sh.json'
 
 /** Folders that are the same on every host. They are parameters so that tests can use their own. */
@@ -52,7 +52,7 @@ export const revertUnit = (serviceName: string): string => `etcd-deploy-revert-$
  * - `started`: the member was down, and got only a new key and certificate to start with.
  * - undefined: any other case, or no change is unconfirmed.
  */
-export const leftChange = async (
+export const readUnconfirmedChange = async (
   session: HostSession,
   layout: Pick<Layout, 'serviceName'>,
   roots = ROOTS,
@@ -88,7 +88,7 @@ export const memberState = async (
   })
   mustSucceed(session, `cannot read the state of the service ${layout.serviceName}`, result)
   const lines = result.stdout.split('\n')
-  return { ...serviceOf(lines), unconfirmed: lines.includes('Unconfirmed=yes') }
+  return { ...parseServiceState(lines), unconfirmed: lines.includes('Unconfirmed=yes') }
 }
 
 /** The parts of a member to replace. Absent parts stay as they are. */

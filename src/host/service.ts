@@ -10,7 +10,7 @@ export type ServiceState = Omit<ServiceFact, 'unit'>
  * Parses the `Property=value` lines of `systemctl show` (sh/lib/show-service.sh lists the properties). A
  * missing property never counts as healthy.
  */
-export const serviceOf = (lines: readonly string[]): ServiceState => {
+export const parseServiceState = (lines: readonly string[]): ServiceState => {
   const values = new Map(lines.map((line) => splitOnce(line, '=')))
   const number = (name: string): number => Number(values.get(name) ?? 0) || 0
   // Drop-ins that a distribution installs for all services are left out.
@@ -52,7 +52,7 @@ export const serviceState = async (session: HostSession, serviceName: string): P
     timeoutMs: 15_000,
   })
   mustSucceed(session, `cannot read the state of the service ${serviceName}`, result)
-  return serviceOf(result.stdout.split('\n'))
+  return parseServiceState(result.stdout.split('\n'))
 }
 
 /** Returns `systemctl status` without log lines, for display; at most 8 KiB. */
@@ -127,7 +127,7 @@ export const audit = async (session: HostSession, entry: AuditEntry): Promise<vo
 }
 
 /** Checks that the member's WAL directory exists, as systemd does before a start. Throws Failure. */
-export const logThere = async (session: HostSession, directory: string): Promise<boolean> => {
+export const walDirectoryExists = async (session: HostSession, directory: string): Promise<boolean> => {
   const result = await session.run({
     label: 'look for the log of the member',
     script: sh['log-there'],

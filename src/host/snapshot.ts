@@ -5,11 +5,11 @@ import { Readable, Transform } from 'node:stream'
 import type { ReadableStream } from 'node:stream/web'
 import { folderOf } from '../cluster/places.js'
 import { inMebibytes } from '../cluster/sizes.js'
-import { clauseOf, Failure } from '../failure.js'
+import { errorClause, Failure } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
-import { bytesOf } from '../time/format.js'
+import { formatByteProgress } from '../time/format.js'
 import { linesIn } from './etcdctl.js'
-import { mustSucceed, reasonIn, whereOf } from './refusal.js'
+import { mustSucceed, explainStderr, describeHost } from './refusal.js'
 import sh from './sh.json'
 
 /** Time limit for reading or syncing a large file on a slow disk. */
@@ -160,15 +160,15 @@ export const fetchFile = async (session: HostSession, file: FileToFetch): Promis
   } catch (error) {
     content.destroy()
     await rm(partial, { force: true }).catch(() => undefined)
-    const why = clauseOf(error)
+    const why = errorClause(error)
     throw new Failure({
       what: `cannot copy ${path} to the runner`,
-      where: whereOf(session),
+      where: describeHost(session),
       why,
       state: `the file on the host is untouched, and nothing is left at ${to}`,
       next: RUNNER_ERROR.test(why)
         ? 'free some space on the runner, or choose another folder'
-        : (reasonIn(why)?.next ?? 'run again'),
+        : (explainStderr(why)?.next ?? 'run again'),
       cause: error,
     })
   }
@@ -184,7 +184,7 @@ const mustFit = async (folder: string, size: number): Promise<void> => {
   const need = Math.ceil(size * 1.001) + MIB
   if (bavail * bsize >= need) return
   throw new Error(
-    `the runner has ${bytesOf(bavail * bsize, undefined)} free in ${folder}, and ${bytesOf(need, undefined)} are needed`,
+    `the runner has ${formatByteProgress(bavail * bsize, undefined)} free in ${folder}, and ${formatByteProgress(need, undefined)} are needed`,
   )
 }
 
@@ -248,7 +248,7 @@ const streamFromHost = async (
 }
 
 /** Returns the free bytes on the file system of a directory. Throws Failure. */
-export const freeRoom = async (session: HostSession, directory: string): Promise<number> => {
+export const readFreeSpace = async (session: HostSession, directory: string): Promise<number> => {
   const result = await session.run({
     label: 'read the free space',
     script: sh['free-room'],

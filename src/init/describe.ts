@@ -7,15 +7,15 @@ import { bareHost, type Member } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { filePaths, folderOf, UNIT_DIR } from '../cluster/places.js'
 import { memberFlags, METRICS_URL, OWN_ADDRESS, TOKEN, TUNING } from '../etcd/flags.js'
-import { placesOf } from '../etcd/found-start.js'
-import { shownValue } from '../etcd/hidden.js'
+import { findPlaces } from '../etcd/found-start.js'
+import { redactValue } from '../etcd/hidden.js'
 import { judgeFlag } from '../etcd/judge-flag.js'
 import { parseUnit } from '../etcd/parse-unit.js'
 import {
   configFileOf,
   execStart,
   runningSettings,
-  settingOf,
+  effectiveSetting,
   type Sources,
   unitSettings,
 } from '../etcd/settings.js'
@@ -45,7 +45,7 @@ export const otherServices = (hosts: readonly HostObserved[]): readonly string[]
       .filter(({ container, byHand }) => container === undefined && !byHand)
       .map(({ unit }) => unit),
     ...dormantEtcd
-      .filter((etcd) => etcd.kind === 'unit' && etcd.dataIn.length > 0 && placesOf(etcd))
+      .filter((etcd) => etcd.kind === 'unit' && etcd.dataIn.length > 0 && findPlaces(etcd))
       .map(({ name }) => name),
   ])
   return [...new Set(units.flatMap((unit) => /^([\w.@-]+)\.service$/.exec(unit)?.[1] ?? []))].sort()
@@ -96,7 +96,7 @@ export const describeMembers = (
 /** Returns the first URL in a setting of etcd, taken apart; undefined if there is none. */
 const firstUrl = (flag: string, settings: Sources) => {
   const [, scheme, host, port] =
-    /^(https?):\/\/(\[[\da-f:.]+\]|[\w.-]+):(\d+)/i.exec(settingOf(flag, settings).value ?? '') ?? []
+    /^(https?):\/\/(\[[\da-f:.]+\]|[\w.-]+):(\d+)/i.exec(effectiveSetting(flag, settings).value ?? '') ?? []
   return host && port ? { isTls: scheme === 'https', address: bareHost(host), port } : undefined
 }
 
@@ -108,7 +108,7 @@ const hostLine = (
 ): string => {
   const settings = (host && serviceSettings(host)) ?? { argv: [], variables: [] }
   const address = firstUrl('initial-advertise-peer-urls', settings)?.address ?? member.address
-  const foundName = /^[\w.:-]+$/.exec(settingOf('name', settings).value ?? '')?.[0]
+  const foundName = /^[\w.:-]+$/.exec(effectiveSetting('name', settings).value ?? '')?.[0]
   const name = member.name === defaultName(member.address) ? (foundName ?? member.name) : member.name
   const target = formatTarget(member.ssh)
   return [
@@ -146,7 +146,7 @@ const describeMember = (
 }
 
 const describePaths = (settings: Sources): Description => {
-  const path = (flag: string): string => settingOf(flag, settings).value ?? ''
+  const path = (flag: string): string => effectiveSetting(flag, settings).value ?? ''
   const binDir = /^(\/.+)\/etcd$/.exec(settings.argv[0] ?? '')?.[1]
   const walDir = path('wal-dir') && /^(\/.+)\/wal\/?$/.exec(path('wal-dir'))?.[1]
   const hasDataDir = path('data-dir').startsWith('/')
@@ -177,7 +177,7 @@ const describePaths = (settings: Sources): Description => {
 }
 
 const describeUrls = (settings: Sources): Description => {
-  const urls = (flag: string): readonly string[] => settingOf(flag, settings).value?.split(',') ?? []
+  const urls = (flag: string): readonly string[] => effectiveSetting(flag, settings).value?.split(',') ?? []
   const client = firstUrl('advertise-client-urls', settings)
   const peer = firstUrl('initial-advertise-peer-urls', settings)
   if (!client || !peer) return { inputs: {}, gaps: ['etcd advertises no address to clients or to peers'] }
@@ -217,7 +217,7 @@ const describeExtraFlags = (desired: Desired, member: Member, { argv }: Sources)
   for (const flag of extra) {
     const name = `--${flag.name}`
     const line = `${name}=${flag.value}`
-    if (shownValue(name, flag.value) !== flag.value) gaps.push(`${name} may contain a secret`)
+    if (redactValue(name, flag.value) !== flag.value) gaps.push(`${name} may contain a secret`)
     else if (/\p{Cc}/u.test(line) || judgeFlag('', flag, extra)?.verdict === 'refused')
       gaps.push(`etcd-args does not accept ${name}`)
     else lines.push(line)

@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline'
 import { type Readable, Writable } from 'node:stream'
-import { Failure, sentenceOf } from '../failure.js'
+import { Failure, errorSentence } from '../failure.js'
 import { visible } from '../text.js'
 
 /** The conversation with the person who runs `init`. */
@@ -68,7 +68,7 @@ export const ask = async (
       return answer
     } catch (error) {
       if (!(error instanceof Failure)) throw error
-      print(`  ${sentenceOf(error)}`)
+      print(`  ${errorSentence(error)}`)
     }
   }
 }

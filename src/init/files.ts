@@ -1,6 +1,6 @@
 import { existsSync, lstatSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { Failure, sentenceOf } from '../failure.js'
+import { Failure, errorSentence } from '../failure.js'
 
 export interface NewFile {
   readonly path: string
@@ -57,7 +57,7 @@ export const writeNewFiles = (files: readonly NewFile[]): void => {
       for (const file of created) rmSync(file, { force: true })
       throw new Failure({
         what: `cannot write ${path}`,
-        why: isTaken(path) ? 'it exists, and init overwrites no file' : sentenceOf(cause),
+        why: isTaken(path) ? 'it exists, and init overwrites no file' : errorSentence(cause),
         next: `choose another place with ${isPrivate ? '--keys-dir' : '--workflow'}`,
         cause,
       })

@@ -2,7 +2,7 @@
 import type { CommandLine } from '../command-line/words.js'
 import { Failure } from '../failure.js'
 import { planLines } from '../report/lines.js'
-import { makeKeeper } from '../report/redact.js'
+import { makeSecretRegistry } from '../report/redact.js'
 import { count, inert } from '../text.js'
 import { Cancelled, terminalPrompt } from './dialog.js'
 import { writeNewFiles } from './files.js'
@@ -16,7 +16,7 @@ const EXIT = { done: 0, failed: 1, badInput: 2, cancelled: 130 } as const
 /** Runs `init` on the streams of this process, and returns the exit status. */
 export const init = async (commandLine: CommandLine): Promise<number> => {
   const { stdin, stdout, stderr, env } = process
-  const keeper = makeKeeper()
+  const keeper = makeSecretRegistry()
   for (const stream of [stdout, stderr]) stream.on('error', () => undefined)
   const printTo = (stream: NodeJS.WriteStream) => (text: string) =>
     void stream.write(`${inert(keeper.redact(text))}\n`)

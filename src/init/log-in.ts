@@ -1,7 +1,7 @@
 import type { SshTarget } from '../cluster/member.js'
 import { Failure } from '../failure.js'
 import type { Inputs } from '../inputs/read.js'
-import { startCommand, withCredentials } from '../runner/shell.js'
+import { startCommand, environmentWithCredentials } from '../runner/shell.js'
 import { checkHostKey, knownHostsLine, lookupName, parseKnownHosts } from '../ssh/known-hosts.js'
 import type { HostSession } from '../ssh/port.js'
 import { openAll } from '../ssh/session.js'
@@ -34,7 +34,7 @@ export const logIn = async (
     certificate: secrets.sshCertificate,
     agentSocket: env['SSH_AUTH_SOCK'],
   }
-  const start = (line: string) => startCommand(line, { env: withCredentials(env) })
+  const start = (line: string) => startCommand(line, { env: environmentWithCredentials(env) })
   const proxy = commands.sshProxy === '' ? undefined : { command: commands.sshProxy, start }
   let { knownHosts } = ssh
   for (;;) {

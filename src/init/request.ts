@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { dirname, join, relative, resolve } from 'node:path'
 import { type CommandLine, INIT_FLAGS } from '../command-line/words.js'
-import { Failure, sentenceOf } from '../failure.js'
+import { Failure, errorSentence } from '../failure.js'
 import { looksSecret } from '../inputs/form.js'
 import { parseList } from '../inputs/list.js'
 import { parseHostLine, parseLogin } from '../inputs/parse-host.js'
@@ -119,7 +119,7 @@ const readGivenInputs = (commandLine: CommandLine, { env, dialog, keepSecret }: 
     commandLine: { flags, faults: commandLine.faults },
     plugin: false,
     readFile: readTextFile,
-    instead: { 'ssh-known-hosts': () => userKnownHosts(env, readTextFile) },
+    fallbacks: { 'ssh-known-hosts': () => userKnownHosts(env, readTextFile) },
   })
   secretTexts(source.read).forEach(keepSecret)
   const isChanged = (name: InputName): boolean => source.read(name) !== defaultOf(name)
@@ -218,7 +218,7 @@ const checkKeyFile = (path: string): void => {
   try {
     text = readTextFile(path)
   } catch (error) {
-    const { code = sentenceOf(error) } = error as NodeJS.ErrnoException
+    const { code = errorSentence(error) } = error as NodeJS.ErrnoException
     // The path is not repeated, because somebody may have pasted the key itself.
     throw new Failure({
       what: 'cannot read that file',

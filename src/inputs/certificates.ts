@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import type { ClientAsked, DesiredCertificates } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
-import { type Asked, wordOf, needsOf } from '../cluster/operations.js'
+import { type Asked, operationWord, operationNeeds } from '../cluster/operations.js'
 import { checkAuthority, type Authority } from '../pki/authority.js'
 import { checkCaBundle, kubernetesCaWarnings } from '../pki/ca-bundle.js'
 import { certificatesIn } from '../pki/certificate.js'
@@ -10,7 +10,7 @@ import { requestFor } from '../pki/issue.js'
 import { checkIssuer, type Issuer } from '../pki/issuer.js'
 import { type ChainProblem, verifyBeforeSigning } from '../pki/verify.js'
 import { checkClientPair, type ClientPair } from './client-pair.js'
-import { type Form, complete } from './form.js'
+import { type Form, ifComplete } from './form.js'
 import { isWithin, oneOf, integer, durationUpTo, parseSan, parseSubject } from './parse.js'
 import { whyNoPem, cleanPem } from './secret-text.js'
 import { bad, good, type Parsed, emptySecret } from './table.js'
@@ -35,7 +35,7 @@ export const readClients = (
     form.fault('client-certificates', { value, rule, example })
   if (clients.length === 0) return []
   const canIssue = asked === undefined || asked.operation === 'deploy' || asked.operation === 'health'
-  if (!canIssue) fault('', `is for deploy and health; ${wordOf(asked)} issues none`)
+  if (!canIssue) fault('', `is for deploy and health; ${operationWord(asked)} issues none`)
   if (asked?.mode === 'do' && form.text('ca-key').trim() === '' && form.text('ca-sign-command').trim() === '')
     fault('', 'needs ca-key or ca-sign-command to sign with')
   if (form.text('ca-cert').trim() === '') fault('', 'needs ca-cert, the CA that signs')
@@ -102,7 +102,7 @@ export const readCertificates = (form: Form, needs: CertificateNeeds): Certifica
     form.fault('renew-before', { value: form.text('renew-before'), rule, example: '30d' })
   }
   const clients = readClients(form, needs)
-  const certificates = complete<Omit<DesiredCertificates, 'issuerPem' | 'clients' | 'caChange'>>({
+  const certificates = ifComplete<Omit<DesiredCertificates, 'issuerPem' | 'clients' | 'caChange'>>({
     caPem,
     rotation: form.ask('ca-rotation', oneOf(['pause', 'finish'])),
     mode: form.ask('certificate-mode', oneOf(['per-member', 'shared'])),
@@ -135,7 +135,7 @@ const readCa = (form: Form, { asked, tlsEndpoints, now }: CertificateNeeds): Ca 
   const cert = cleanPem(form.text('ca-cert'))
   const key = cleanPem(form.text('ca-key'))
   // `plan` signs nothing, so a job that only plans does not need the key.
-  const needed = needsOf(asked)?.ca === true
+  const needed = operationNeeds(asked)?.ca === true
   const certNeeded = needed || tlsEndpoints || key !== ''
   if (cert === '' && certNeeded) form.fault('ca-cert', emptySecret(form.secrets, 'ca-cert'))
   const signCommand = form.text('ca-sign-command').trim()
@@ -207,7 +207,12 @@ export interface CaNames {
  * certificate, so one forbidden name in `certificate-sans` makes all members reject each other.
  */
 export const checkCaNames = (form: Form, { asked, members, certificates, now }: CaNames): void => {
-  if (needsOf(asked)?.shapesMembers === false || members === undefined || certificates === undefined) return
+  if (
+    operationNeeds(asked)?.configuresMembers === false ||
+    members === undefined ||
+    certificates === undefined
+  )
+    return
   if (certificates.caPem === '' || members.length === 0) return
   const requests = members.map((member) => requestFor({ member, members, certificates }).sans)
   const sans = sortSans(requests.flatMap(({ dns, ips }) => [...dns, ...ips]))

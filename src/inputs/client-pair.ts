@@ -9,7 +9,7 @@ import {
   writePem,
 } from '../pki/certificate.js'
 import { verifyChain, whyGoCannotParse } from '../pki/verify.js'
-import { toTheSecond } from '../time/format.js'
+import { formatTimestamp } from '../time/format.js'
 
 /** A client certificate and its key, as canonical PEM. */
 export interface ClientPair {
@@ -112,8 +112,8 @@ const keyOrProblem = (text: string): KeyObject | string => {
 const leafProblems = (leaf: CertificateFacts, now: Date): readonly string[] => {
   const { notBefore, notAfter } = leaf
   const flaws: string[] = []
-  if (notAfter < now) flaws.push(`expired at ${toTheSecond(notAfter)}`)
-  if (notBefore > now) flaws.push(`is not valid before ${toTheSecond(notBefore)}`)
+  if (notAfter < now) flaws.push(`expired at ${formatTimestamp(notAfter)}`)
+  if (notBefore > now) flaws.push(`is not valid before ${formatTimestamp(notBefore)}`)
   if (!allowsUsage(leaf, 'clientAuth')) {
     flaws.push('is not a client certificate: its extended key usage lacks clientAuth')
   }

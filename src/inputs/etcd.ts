@@ -2,10 +2,10 @@ import { statSync } from 'node:fs'
 import { isIP } from 'node:net'
 import type { DesiredEtcd, EtcdFlag, DesiredRelease } from '../cluster/desired.js'
 import { bareHost, type Member } from '../cluster/member.js'
-import { type Asked, needsOf } from '../cluster/operations.js'
+import { type Asked, operationNeeds } from '../cluster/operations.js'
 import { compareVersions, formatVersion, minorOf, parseVersion } from '../cluster/version.js'
 import {
-  isEverywhere,
+  isWildcardUrl,
   isLoopback,
   METRICS_URL,
   type MetricsUrl,
@@ -14,12 +14,12 @@ import {
 } from '../etcd/flags.js'
 import { judgeFlag } from '../etcd/judge-flag.js'
 import { ARCHITECTURES } from '../etcd/release.js'
-import { fixesAfter, BEST_PATCH } from '../etcd/upgrade-rules.js'
-import { type Form, complete } from './form.js'
+import { missingFixes, BEST_PATCH } from '../etcd/upgrade-rules.js'
+import { type Form, ifComplete } from './form.js'
 import { parseList, BETWEEN_FLAGS } from './list.js'
 import type { Ports } from './members.js'
-import { parseBoolean, oneOf, portLike, parseEtcdFlag, parseClusterToken, parseBaseUrl } from './parse.js'
-import { archiveDigestOf, givenTwice, parseVersionInput } from './parse-release.js'
+import { parseBoolean, oneOf, portParser, parseEtcdFlag, parseClusterToken, parseBaseUrl } from './parse.js'
+import { archiveDigestParser, ambiguousReleases, parseVersionInput } from './parse-release.js'
 import { bad, good } from './table.js'
 
 const INPUT = 'metrics-urls'
@@ -44,7 +44,7 @@ export const readMetricsUrls = (form: Form, ports: Ports, members: readonly Memb
     if (problem !== undefined) fault(url, problem)
     return problem === undefined ? [{ ...read, url }] : []
   })
-  for (const one of accepted.filter(isEverywhere)) {
+  for (const one of accepted.filter(isWildcardUrl)) {
     const clashing = accepted.find(({ url, port }) => port === one.port && url !== one.url)
     if (clashing) fault(one.url, `takes the port of ${clashing.url} on every address; remove the other one`)
   }
@@ -92,7 +92,7 @@ const whyCannotListen = (
   if (host !== OWN_ADDRESS && isIP(bareHost(host)) === 0) {
     return `does not contain an IP address, and etcd listens on nothing else; ${OWN_ADDRESS} stands for the address of each member`
   }
-  const ours = port === OUR_PORT && (isEverywhere(url) || isLoopback(url))
+  const ours = port === OUR_PORT && (isWildcardUrl(url) || isLoopback(url))
   return scheme === 'https' && ours
     ? 'uses port 2381 of loopback, where this action reads the state of members without TLS; use another port'
     : undefined
@@ -103,8 +103,8 @@ const METRICS_PORT = 2381
 
 /** Reads `client-port` and `peer-port`, which must differ from each other and from the metrics port. */
 export const readPorts = (form: Form): Ports => {
-  const client = form.ask('client-port', portLike('2379'))
-  const peer = form.ask('peer-port', portLike('2380'))
+  const client = form.ask('client-port', portParser('2379'))
+  const peer = form.ask('peer-port', portParser('2380'))
   if (client !== undefined && client === peer) {
     form.fault('peer-port', {
       value: String(peer),
@@ -158,7 +158,7 @@ export const readEtcd = (
   // The hardened unit hands etcd the capability to listen there.
   if (hardening === false && user !== undefined && user !== 'root') checkLowPorts(form, ports, user)
   const metricsUrls = readMetricsUrls(form, ports, members)
-  const etcd = complete<DesiredEtcd>({
+  const etcd = ifComplete<DesiredEtcd>({
     clientPort: ports.client,
     peerPort: ports.peer,
     clusterToken: form.askOr('cluster-token', parseClusterToken, ''),
@@ -183,10 +183,10 @@ const readArgs = (form: Form, version: string, writesUnits: boolean): readonly E
   const names = new Set<string>()
   const wrong = values.flatMap((flag) => {
     const judgement = writesUnits ? judgeFlag(version, flag, values) : undefined
-    if (judgement?.verdict === 'warned') form.warn(`etcd-args: ${judgement.flag} ${judgement.says}`)
-    if (judgement?.verdict === 'refused') return [{ value: judgement.flag, rule: judgement.says }]
+    if (judgement?.verdict === 'warned') form.warn(`etcd-args: ${judgement.flag} ${judgement.clause}`)
+    if (judgement?.verdict === 'refused') return [{ value: judgement.flag, rule: judgement.clause }]
     if (judgement?.verdict === 'kept') {
-      const rule = `${judgement.says}; only a cluster that runs with it already keeps it`
+      const rule = `${judgement.clause}; only a cluster that runs with it already keeps it`
       form.doubt('etcd-args', { value: judgement.flag, rule, example: EXAMPLE })
     }
     const again = names.has(flag.name)
@@ -224,14 +224,14 @@ const checkLocalListener = (form: Form, members: readonly Member[]): void => {
 const MAX_FAULTS_NAMED = 3
 
 /** Returns a warning if a release is at its end of life or lacks important fixes, otherwise undefined. */
-export const adviceOn = (text: string): string | undefined => {
+export const releaseWarning = (text: string): string | undefined => {
   const version = parseVersion(text)
   if (version === undefined) return undefined
   const minor = minorOf(text)
   if (minor === '3.4') {
     return 'etcd 3.4 is at its end of life and gets no more security fixes; 3.5 and later do'
   }
-  const lacking = fixesAfter(text)
+  const lacking = missingFixes(text)
   const better = [BEST_PATCH[minor], ...lacking.map((fix) => fix.in[minor])]
     .map((release) => parseVersion(release ?? ''))
     .filter((release) => release !== undefined)
@@ -256,8 +256,8 @@ export const readRelease = (form: Form, asked: Asked | undefined): DesiredReleas
   const archive = form.askOr('archive', good, '')
   const archiveSha256 = readDigests(form, version ?? '')
   if (archive) checkArchive(form, archive, version ?? '')
-  if (version !== undefined && version !== '' && needsOf(asked)?.shapesMembers !== false) {
-    const advice = adviceOn(version)
+  if (version !== undefined && version !== '' && operationNeeds(asked)?.configuresMembers !== false) {
+    const advice = releaseWarning(version)
     if (advice !== undefined) form.warn(advice)
   }
   if (downloadBaseUrl?.startsWith('http:') && !archive && archiveSha256?.length === 0) {
@@ -266,14 +266,14 @@ export const readRelease = (form: Form, asked: Asked | undefined): DesiredReleas
         'download from others on the network; a SHA256SUMS from the same mirror does not',
     )
   }
-  return complete<DesiredRelease>({ version, downloadBaseUrl, archive, archiveSha256 })
+  return ifComplete<DesiredRelease>({ version, downloadBaseUrl, archive, archiveSha256 })
 }
 
 /** Reads `archive-sha256`, and reports a release that has more than one digest. */
 const readDigests = (form: Form, version: string): DesiredRelease['archiveSha256'] | undefined => {
-  const { values, faults } = parseList(form.text('archive-sha256'), archiveDigestOf(version))
+  const { values, faults } = parseList(form.text('archive-sha256'), archiveDigestParser(version))
   for (const fault of faults) form.fault('archive-sha256', fault)
-  const twice = givenTwice(values)
+  const twice = ambiguousReleases(values)
   for (const name of twice)
     form.fault('archive-sha256', { value: name, rule: 'has more than one digest', example: '' })
   return faults.length + twice.length === 0 ? values : undefined

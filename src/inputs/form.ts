@@ -1,5 +1,5 @@
 import { withoutComment, listOf } from './list.js'
-import { settled, withoutPercent } from './secret-text.js'
+import { repeatUntilStable, withoutPercent } from './secret-text.js'
 import type { ReadInput } from './source.js'
 import {
   BY_WORKFLOW,
@@ -74,7 +74,7 @@ const SEPARATORS = /\\{1,16}[nrt]|[\s"'`\\]+/g
 
 /** Joins a text into one piece and percent-decodes it, even if a line ended in the middle of `%0A`. */
 const unfold = (given: string): string =>
-  settled(given, (text) => withoutPercent(text.replace(SEPARATORS, '')))
+  repeatUntilStable(given, (text) => withoutPercent(text.replace(SEPARATORS, '')))
 
 /**
  * Decodes each run of base64 or hex that is long enough for a key, as Latin-1. `whole` is `text` unfolded.
@@ -225,7 +225,7 @@ const FREE_WORDS: ReadonlySet<InputName> = new Set<InputName>([
 /**
  * Reports each ordinary input that holds a key or a line of one. Used as a name, it would be in every log.
  */
-export const refuseStrays = (form: Form): void => {
+export const rejectMisplacedSecrets = (form: Form): void => {
   for (const input of INPUT_NAMES) {
     if (SECRET_INPUTS.has(input)) continue
     const text = form.text(input)
@@ -249,7 +249,7 @@ const WITH_REMARKS: ReadonlySet<InputName> = new Set<InputName>([
  * Reports each input that is not valid UTF-8 outside of comments, as happens with Latin-1 or GBK files. A
  * name, a path or a passphrase would silently lose characters.
  */
-export const refuseLostLetters = (form: Form): void => {
+export const rejectInvalidUtf8 = (form: Form): void => {
   for (const input of INPUT_NAMES) {
     const text = form.text(input)
     if (WITH_REMARKS.has(input) || !text.includes(REPLACEMENT_CHARACTER)) continue
@@ -267,5 +267,5 @@ const isPartOfSecret = (value: string, secret: string): boolean =>
   value.length >= 16 && secret.includes(value)
 
 /** Returns the object if none of its fields is undefined, otherwise undefined. */
-export const complete = <T extends object>(fields: { [K in keyof T]: T[K] | undefined }): T | undefined =>
+export const ifComplete = <T extends object>(fields: { [K in keyof T]: T[K] | undefined }): T | undefined =>
   Object.values(fields).includes(undefined) ? undefined : (fields as T)

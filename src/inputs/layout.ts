@@ -1,6 +1,6 @@
 import type { Layout } from '../cluster/desired.js'
-import { type Asked, needsOf } from '../cluster/operations.js'
-import { complete, type Form } from './form.js'
+import { type Asked, operationNeeds } from '../cluster/operations.js'
+import { ifComplete, type Form } from './form.js'
 import { isWithin, parseServiceName, parseServiceUser, parseDirectory } from './parse.js'
 
 export type DirectoryInput = 'bin-dir' | 'ca-dir' | 'data-dir' | 'wal-dir'
@@ -108,7 +108,8 @@ export const readLayout = (form: Form, asked: Asked | undefined): Layout | undef
   }
   checkNesting(directories, note)
   const serviceUser = form.ask('service-user', parseServiceUser)
-  if (needsOf(asked)?.shapesMembers !== false && serviceUser !== 'root') checkLogInData(directories, note)
+  if (operationNeeds(asked)?.configuresMembers !== false && serviceUser !== 'root')
+    checkLogInData(directories, note)
   for (const { input, path } of given) {
     if (form.text('hardening').toLowerCase() === 'true' && isInHome(path)) {
       form.warn(
@@ -116,7 +117,7 @@ export const readLayout = (form: Form, asked: Asked | undefined): Layout | undef
       )
     }
   }
-  return complete<Layout>({
+  return ifComplete<Layout>({
     binDir: directories['bin-dir'],
     caDir: directories['ca-dir'],
     dataDir: directories['data-dir'],

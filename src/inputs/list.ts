@@ -22,7 +22,7 @@ interface CommentContext<T> {
  * comments often say things like "was 10.0.0.9", so there must be a sign of joining: the line is the only
  * one, or another comment follows the item.
  */
-export const hiddenItem = <T>(
+export const findItemInComment = <T>(
   line: string,
   { isOnlyLine, items, beginnings, parse }: CommentContext<T>,
 ): Fault | undefined => {
@@ -34,7 +34,7 @@ export const hiddenItem = <T>(
   const at = words.findIndex(
     (word, index) =>
       (beginnings.has(word.slice(0, -1)) && !items.has(word)) ||
-      [word, `${word} ${words[index + 1] ?? ''}`].some((text) => isTelling(text) && parse(text).ok),
+      [word, `${word} ${words[index + 1] ?? ''}`].some((text) => looksLikeItem(text) && parse(text).ok),
   )
   // On a single line, the word before a second `#` used to end a line.
   const ended = isOnlyLine ? words.indexOf('#', 1) - 1 : -1
@@ -48,7 +48,7 @@ const HIDDEN =
   'write each item on its own line (in YAML with |, not with >), or remove the comments'
 
 /** Returns a fault for a line that starts with `//` or `;`. The user meant a comment, not an item. */
-export const foreignComment = (line: string): Fault | undefined => {
+export const findForeignComment = (line: string): Fault | undefined => {
   const [sign] = /^(?:\/\/|;(?=.*[^\s,;]))/.exec(line) ?? []
   return sign === undefined
     ? undefined
@@ -60,10 +60,10 @@ export const foreignComment = (line: string): Fault | undefined => {
 }
 
 /** Checks whether a text looks like an address, a flag, a URL or a key rather than a word of a sentence. */
-export const isTelling = (text: string): boolean => /[.:=]|^--|^\S{30}|\s\S{30}/.test(text)
+export const looksLikeItem = (text: string): boolean => /[.:=]|^--|^\S{30}|\s\S{30}/.test(text)
 
 /** Returns the items without their last character. This recognizes `etcd-b` as an item next to `etcd-a`. */
-export const beginningsOf = (items: readonly string[]): ReadonlySet<string> =>
+export const itemPrefixes = (items: readonly string[]): ReadonlySet<string> =>
   new Set(items.filter((item) => item.length > 3).map((item) => item.slice(0, -1)))
 
 const EXAMPLE = '["192.168.1.1", "192.168.1.2"]'
@@ -78,7 +78,7 @@ const MARK = /^\s*(?:`{3,}[\w-]*|~{3,}[\w-]*|---|\.{3}|sep=.?)\s*$/i
  * Converts a list that another program printed to plain items: JSON (`toJSON(...)`, `terraform output
  * -json`), Terraform's own form, or YAML on one line. Any other text only loses the lines that frame it.
  */
-export const unpacked = (given: string): Parsed<string> => {
+export const unpackList = (given: string): Parsed<string> => {
   const text = given
     .split(/\r\n|\r|\n/)
     .filter((line) => !MARK.test(line))
@@ -103,7 +103,7 @@ export const unpacked = (given: string): Parsed<string> => {
 const unpackListPerLine = (text: string): Parsed<string> | undefined => {
   const lists = text.split('\n').map((line) => line.trim())
   if (lists.length < 2 || !lists.every((list) => list.startsWith('[') && list.endsWith(']'))) return undefined
-  const plain = lists.map(unpacked)
+  const plain = lists.map(unpackList)
   const faults = plain.flatMap((one) => (one.ok ? [] : one.faults))
   return faults.length > 0
     ? { ok: false, faults }
@@ -134,7 +134,7 @@ const ALSO_A_NAME = /^(?:host|node|server|machine)$/
 /**
  * Detects the title of a pasted list, which would count as an item. Returns a fault and its number of cells.
  */
-export const titleOf = <T>(
+export const findTitle = <T>(
   rows: readonly (readonly string[])[],
   parse: Parser<T>,
 ): { readonly faults: readonly [Fault]; readonly length: number } | undefined => {
@@ -142,10 +142,10 @@ export const titleOf = <T>(
   const [titles = [], ...others] = rows.length > 1 ? rows : (rows[0] ?? []).map((item) => [item])
   const [first = ''] = titles
   if (others.length === 0) return undefined
-  const allLookLikeItems = others.every(([item = '']) => isTelling(item))
+  const allLookLikeItems = others.every(([item = '']) => looksLikeItem(item))
   const isColumn = TITLE.test(first) && (allLookLikeItems || !ALSO_A_NAME.test(first))
   const isHeading =
-    allLookLikeItems && titles.length === 1 && !isTelling(first.replace(/:$/, '')) && !parse(first).ok
+    allLookLikeItems && titles.length === 1 && !looksLikeItem(first.replace(/:$/, '')) && !parse(first).ok
   return isColumn || isHeading
     ? {
         faults: [{ value: titles.join(), rule: 'looks like a title; delete that line', example: '' }],
@@ -157,7 +157,7 @@ export const titleOf = <T>(
 /**
  * Returns a fault if each row is an address with a name or a remark, which would count as several members.
  */
-export const columnsIn = (rows: readonly (readonly string[])[]): Fault | undefined => {
+export const findNameColumn = (rows: readonly (readonly string[])[]): Fault | undefined => {
   const [head = [], ...below] = rows
   const table = TITLE.test(head[0] ?? '') ? below : rows
   const named = table.flatMap((row) => {
@@ -207,7 +207,7 @@ export const parseList = <T>(
   parse: Parser<T>,
   between: RegExp = BETWEEN_ITEMS,
 ): ParsedList<T> => {
-  const plain = unpacked(text)
+  const plain = unpackList(text)
   if (!plain.ok) return { values: [], faults: plain.faults, count: 0 }
   const lines = nonEmptyLines(plain.value)
   const rows = lines.map((line) => splitItems(withoutComment(line), between)).filter((row) => row.length > 0)
@@ -219,13 +219,13 @@ export const parseList = <T>(
   const context = {
     isOnlyLine: lines.length === 1,
     items: new Set(items),
-    beginnings: beginningsOf(items),
+    beginnings: itemPrefixes(items),
     parse,
   }
-  const hidden = lines.flatMap((line) => hiddenItem(line, context) ?? [])
-  const foreign = lines.flatMap((line) => foreignComment(line) ?? [])
+  const hidden = lines.flatMap((line) => findItemInComment(line, context) ?? [])
+  const foreign = lines.flatMap((line) => findForeignComment(line) ?? [])
   if (foreign.length > 0) return { values: [], faults: foreign, count: 0 }
-  const title = titleOf(rows, parse)
+  const title = findTitle(rows, parse)
   const parsed = items.slice(title?.length ?? 0).map(parse)
   return {
     values: parsed.flatMap((one) => (one.ok ? [one.value] : [])),
@@ -243,14 +243,14 @@ export const listOf =
   }
 
 /** Returns the unquoted lines of a list whose items may contain separators. Comments are kept. */
-export const linesIn = (text: string): readonly string[] => {
-  const plain = unpacked(text)
+export const listLines = (text: string): readonly string[] => {
+  const plain = unpackList(text)
   return nonEmptyLines(plain.ok ? plain.value : text).map(unquote)
 }
 
 /** Returns the unparsed items of a list, grouped by line, without comments. */
-export const rowsOf = (text: string): readonly (readonly string[])[] => {
-  const plain = unpacked(text)
+export const listRows = (text: string): readonly (readonly string[])[] => {
+  const plain = unpackList(text)
   return nonEmptyLines(plain.ok ? plain.value : text)
     .map((line) => splitItems(withoutComment(line), BETWEEN_ITEMS))
     .filter((row) => row.length > 0)

@@ -1,8 +1,8 @@
 import type { Desired } from '../cluster/desired.js'
-import { type Member, type SshTarget, toleranceOf } from '../cluster/member.js'
-import { type Asked, needsOf } from '../cluster/operations.js'
+import { type Member, type SshTarget, faultTolerance } from '../cluster/member.js'
+import { type Asked, operationNeeds } from '../cluster/operations.js'
 import type { Form } from './form.js'
-import { parseList, rowsOf, columnsIn } from './list.js'
+import { parseList, listRows, findNameColumn } from './list.js'
 import { parseHostLine, type HostLine, type PartialTarget } from './parse-host.js'
 import { inUrl, parseBoolean } from './parse.js'
 
@@ -30,7 +30,7 @@ export const readMembers = (
   ports: Ports,
 ): HostsRead | undefined => {
   const evenAllowed = form.ask('allow-even-members', parseBoolean)
-  const table = columnsIn(rowsOf(form.text('hosts')))
+  const table = findNameColumn(listRows(form.text('hosts')))
   if (table !== undefined) {
     form.fault('hosts', table)
     return undefined
@@ -38,7 +38,7 @@ export const readMembers = (
   const { values: lines, faults, count } = parseList(form.text('hosts'), parseHostLine)
   for (const fault of faults) form.fault('hosts', fault)
   const hasNoClash = checkClashes(form, lines, ssh)
-  const changesMembers = needsOf(asked)?.shapesMembers !== false
+  const changesMembers = operationNeeds(asked)?.configuresMembers !== false
   const staying = lines.filter(({ leaves }) => !leaves)
   if (changesMembers && evenAllowed === false) checkEven(form, count - (lines.length - staying.length))
   if (lines.length > 0 && staying.length + faults.length === 0) {
@@ -148,7 +148,7 @@ const checkEven = (form: Form, count: number): void => {
   form.fault('hosts', {
     value: '',
     rule:
-      `has an even number of hosts: ${count} members tolerate ${formatFailureCount(toleranceOf(count))}, ` +
+      `has an even number of hosts: ${count} members tolerate ${formatFailureCount(faultTolerance(count))}, ` +
       `no more than ${fewer} ${fewer === 1 ? 'does' : 'do'}; use ${fewer} or ${count + 1}, ` +
       'or set allow-even-members to true',
     example: '',

@@ -1,4 +1,4 @@
-import { parseAddress, type Address, portLike, parseMemberName } from './parse.js'
+import { parseAddress, type Address, portParser, parseMemberName } from './parse.js'
 import { bad, type Parsed, good, type Fault } from './table.js'
 
 const MEMBER_EXAMPLE = '192.168.1.1'
@@ -80,7 +80,7 @@ export const parseTarget = (given: string): Parsed<PartialTarget> => {
   const address = parseAddress(host)
   if (!address.ok) return bad(text, address.faults[0]?.rule ?? 'is not a host', TARGET_EXAMPLE)
   if (portText === undefined) return good({ user, host: address.value.address, port: undefined })
-  const port = portLike('22')(portText)
+  const port = portParser('22')(portText)
   return port.ok
     ? good({ user, host: address.value.address, port: port.value })
     : bad(text, 'does not end in a port, a whole number from 1 to 65535', TARGET_EXAMPLE)

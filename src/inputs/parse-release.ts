@@ -30,7 +30,7 @@ const SUMS_LINE = new RegExp(
 )
 
 /** Returns a parser for `DIGEST` (for `version`), `X.Y.Z[/ARCH] DIGEST`, or a line of SHA256SUMS. */
-export const archiveDigestOf =
+export const archiveDigestParser =
   (version: string): Parser<ArchiveDigest> =>
   (line) => {
     const summed = SUMS_LINE.exec(line)?.groups
@@ -59,7 +59,7 @@ const withSha256 = (text: string, build: Omit<ArchiveDigest, 'sha256'>): Parsed<
 }
 
 /** Returns the releases (`X.Y.Z` or `X.Y.Z/ARCH`) that have more than one digest. */
-export const givenTwice = (digests: readonly ArchiveDigest[]): readonly string[] => {
+export const ambiguousReleases = (digests: readonly ArchiveDigest[]): readonly string[] => {
   const names = digests.map(({ version, arch }) => (arch === '' ? version : `${version}/${arch}`))
   return [...new Set(names.filter((name, at) => names.indexOf(name) !== at))]
 }

@@ -128,7 +128,7 @@ export const integer =
       : bad(text, `is not a whole number from ${min} to ${max}`, example)
 
 /** Returns a parser for a TCP port, whose fault shows `example`. */
-export const portLike =
+export const portParser =
   (example: string): Parser<number> =>
   (text) =>
     /^\d{1,5}$/.test(text) && Number(text) >= 1 && Number(text) <= 65535

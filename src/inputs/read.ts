@@ -8,15 +8,21 @@ import {
   everyoneIn,
 } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
-import { type Asked, needsOf, wordOf, askedBy, OPERATION_WORDS } from '../cluster/operations.js'
+import {
+  type Asked,
+  operationNeeds,
+  operationWord,
+  operationAndMode,
+  OPERATION_WORDS,
+} from '../cluster/operations.js'
 import { withoutEndingSlashes } from '../cluster/places.js'
 import type { Authority } from '../pki/authority.js'
 import type { Issuer } from '../pki/issuer.js'
 import { checkCaNames, readCertificates, type WorkspaceEnvironment } from './certificates.js'
 import { readEtcd, readPorts, readRelease } from './etcd.js'
-import { complete, type Form, openForm, refuseLostLetters, refuseStrays } from './form.js'
+import { ifComplete, type Form, openForm, rejectInvalidUtf8, rejectMisplacedSecrets } from './form.js'
 import { placeProblem, readLayout } from './layout.js'
-import { rowsOf } from './list.js'
+import { listRows } from './list.js'
 import { readMembers, type SshDefaults } from './members.js'
 import {
   parseBoolean,
@@ -41,7 +47,7 @@ export const readDefrag = (form: Form, asked: Asked | undefined): DefragPolicy |
   const recoverSpace = form.ask('recover-space', parseBoolean)
   if (recoverSpace === true && asked !== undefined && asked.operation !== 'defrag')
     form.warn('recover-space does nothing here: only operation defrag recovers a full database')
-  return complete<DefragPolicy>({ threshold: form.ask('defrag-threshold', parseThreshold), recoverSpace })
+  return ifComplete<DefragPolicy>({ threshold: form.ask('defrag-threshold', parseThreshold), recoverSpace })
 }
 
 /**
@@ -57,7 +63,7 @@ export const readForce = (
   const clusterId = form.askOr('confirm', parseClusterId, '')
   const gone = form.askList('gone-members', parseMemberName)
   if (member === '' || members === undefined) return undefined
-  if (needsOf(asked)?.shapesMembers !== true) {
+  if (operationNeeds(asked)?.configuresMembers !== true) {
     form.warn('force-new-cluster does nothing here: only operation deploy rebuilds a cluster from a member')
     return undefined
   }
@@ -91,7 +97,7 @@ const HOUR_MS = 3_600_000
 /** Reads what counts as healthy and how long it may take. */
 export const readHealth = (form: Form): HealthPolicy | undefined => {
   const maxLatency = form.askOr('max-latency', durationUpTo(HOUR_MS, '100ms'), 'none' as const)
-  const policy = complete<Omit<HealthPolicy, 'maxLatencyMs'>>({
+  const policy = ifComplete<Omit<HealthPolicy, 'maxLatencyMs'>>({
     timeoutMs: form.ask('health-timeout', durationUpTo(24 * HOUR_MS, '60s')),
     commitProbe: form.ask('commit-probe', integer(0, 10_000, '100')),
     expectClusterId: form.askOr('expect-cluster-id', parseClusterId, ''),
@@ -108,7 +114,7 @@ export const readRoll = (form: Form): RollSettings | undefined => {
     const rule = 'needs canary to be true; without it, no write gap is measured'
     form.fault('max-write-gap', { value: form.text('max-write-gap'), rule, example: '' })
   }
-  const settings = complete<Omit<RollSettings, 'maxWriteGapMs'>>({
+  const settings = ifComplete<Omit<RollSettings, 'maxWriteGapMs'>>({
     allowDowntime: form.ask('allow-downtime', parseBoolean),
     soakMs: form.ask('soak', durationUpTo(24 * HOUR_MS, '5s', 0)),
     canary,
@@ -142,7 +148,7 @@ export const readSnapshot = (form: Form): SnapshotPolicy | undefined => {
     const rule = 'is for the copy on the runner, and there is none without snapshot-download'
     form.fault('snapshot-encrypt-to', { value: '', rule, example: 'snapshot-download: backups' })
   }
-  return complete<SnapshotPolicy>({
+  return ifComplete<SnapshotPolicy>({
     when: form.ask('snapshot', oneOf(['auto', 'always', 'never'])),
     dir,
     keep: form.ask('snapshot-keep', integer(1, 1000, '5')),
@@ -166,12 +172,12 @@ export const readEndpoints = (form: Form): readonly string[] | undefined => {
 }
 
 /** Checks that exactly one of `hosts` and `endpoints` is set, and that the operation accepts it. */
-export const checkUse = (form: Form, asked: Asked | undefined): void => {
-  const needs = needsOf(asked)
+export const checkHostsOrEndpoints = (form: Form, asked: Asked | undefined): void => {
+  const needs = operationNeeds(asked)
   if (asked === undefined || needs === undefined) return
-  const word = wordOf(asked)
-  const hosts = rowsOf(form.text('hosts')).length > 0
-  const endpoints = rowsOf(form.text('endpoints')).length > 0
+  const word = operationWord(asked)
+  const hosts = listRows(form.text('hosts')).length > 0
+  const endpoints = listRows(form.text('endpoints')).length > 0
   const rejectHosts = (rule: string): void => form.fault('hosts', { value: '', rule, example: HOSTS_EXAMPLE })
   const rejectEndpoints = (rule: string): void =>
     form.fault('endpoints', { value: form.text('endpoints'), rule, example: '' })
@@ -221,7 +227,7 @@ export interface RunnerEnvironment extends WorkspaceEnvironment {
 }
 
 /** The origin of the inputs, for messages. */
-export interface HandedOver {
+export interface InputOrigins {
   /** Problems with the command line, variables or files that the inputs came from. */
   readonly problems?: readonly InputProblem[]
   /** The wording of advice about secrets. The default is that for a GitHub workflow. */
@@ -263,25 +269,25 @@ const readSshAccess = (form: Form, defaults: SshDefaults, needs: SshNeeds, now: 
  */
 const readDesired = (form: Form, env: RunnerEnvironment, now: Date) => {
   const word = form.ask('operation', oneOf(OPERATION_WORDS))
-  const asked = word && askedBy(word)
+  const asked = word && operationAndMode(word)
   const sshDefaults = readSshDefaults(form)
   const ports = readPorts(form)
   const hosts = readMembers(form, asked, sshDefaults, ports)
   const members = hosts?.members
   const optional = readOptionalSettings(form, asked, members)
   const endpoints = readEndpoints(form)
-  checkUse(form, asked)
+  checkHostsOrEndpoints(form, asked)
   const viaSsh = form.text('hosts') !== ''
   const targets = (hosts ? everyoneIn(hosts) : []).map((member) => member.ssh)
   const sshNeeds = { needed: viaSsh, targets, agent: env.SSH_AUTH_SOCK }
   const { ssh, sshProxy } = readSshAccess(form, sshDefaults, sshNeeds, now)
   const hasHttps = (endpoints ?? []).some((url) => url.startsWith('https:'))
-  const tlsEndpoints = needsOf(asked)?.endpoints === true && !viaSsh && hasHttps
+  const tlsEndpoints = operationNeeds(asked)?.endpoints === true && !viaSsh && hasHttps
   const { certificates, ...credentials } = readCertificates(form, { asked, tlsEndpoints, env, now })
   checkCaNames(form, { asked, members, certificates, now })
   const layout = readLayout(form, asked)
   const release = readRelease(form, asked)
-  const desired = complete<Desired>({
+  const desired = ifComplete<Desired>({
     operation: asked?.operation,
     mode: asked?.mode,
     members,
@@ -296,7 +302,7 @@ const readDesired = (form: Form, env: RunnerEnvironment, now: Date) => {
       user: layout?.serviceUser,
       members: members ?? [],
       version: release?.version ?? '',
-      writesUnits: needsOf(asked)?.shapesMembers ?? true,
+      writesUnits: operationNeeds(asked)?.configuresMembers ?? true,
     }),
     certificates,
     health: readHealth(form),
@@ -316,14 +322,14 @@ export const readInputs = (
   read: ReadInput,
   env: RunnerEnvironment,
   now: Date,
-  { problems: handedOver = [], secrets, from = {}, variables = {} }: HandedOver = {},
+  { problems: handedOver = [], secrets, from = {}, variables = {} }: InputOrigins = {},
 ): Inputs => {
   const form = openForm(read, secrets)
   const { desired, sshProxy, authority, issuer, client } = readDesired(form, env, now)
   // This only validates it. `wantsSummary` reads the value, which is needed even if other inputs are invalid.
   form.ask('summary', parseBoolean)
-  refuseStrays(form)
-  refuseLostLetters(form)
+  rejectMisplacedSecrets(form)
+  rejectInvalidUtf8(form)
   const problems = [...handedOver, ...form.problems]
   if (desired === undefined || problems.length > 0) {
     throw inputFailure(

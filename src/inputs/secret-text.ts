@@ -15,7 +15,7 @@ const ASSIGNMENT = /^(?:[\w+-]{1,80}[:=]){1,4}(?=\w)/
  * escapes (`\n`, `\\n`, `\/`, `\u003d`), percent-encoding (`%0A`, and `+` in a form), and base64 of the
  * whole.
  */
-export const layersOf = (given: string, matches: (text: string) => boolean): readonly string[] => {
+export const decodeLayers = (given: string, matches: (text: string) => boolean): readonly string[] => {
   const layers = [given]
   for (let text = given; layers.length <= MAX_LAYERS;) {
     const plain = withoutEscapes(text)
@@ -31,14 +31,14 @@ export const layersOf = (given: string, matches: (text: string) => boolean): rea
 
 /** Joins lines of base64, without the wrapping around them. Decodes percent escapes that a line end split. */
 const compactBase64 = (lines: string): string =>
-  settled(lines, (text) => withoutPercent(text.replace(WRAPPING, '')))
+  repeatUntilStable(lines, (text) => withoutPercent(text.replace(WRAPPING, '')))
 
 /** Decodes all layers of backslash escapes and percent-encoding. */
 const withoutEscapes = (given: string): string =>
-  settled(given, (text) => withoutPercent(withoutBackslashes(text)))
+  repeatUntilStable(given, (text) => withoutPercent(withoutBackslashes(text)))
 
 /** Applies `change` until the text stays the same, at most MAX_LAYERS times. */
-export const settled = (given: string, change: (text: string) => string): string => {
+export const repeatUntilStable = (given: string, change: (text: string) => string): string => {
   let text = given
   for (let round = 0; round < MAX_LAYERS; round++) {
     const before = text
@@ -113,7 +113,7 @@ export const cleanPem = (given: string): string => {
 
 /** Returns a text and its decoded layers, down to the one that contains PEM or a PuTTY key. */
 export const pemLayers = (given: string): readonly string[] =>
-  layersOf(given, (text) => text.includes(PUTTY) || findBlocks(text).length > 0)
+  decodeLayers(given, (text) => text.includes(PUTTY) || findBlocks(text).length > 0)
 
 interface Block {
   readonly label: string

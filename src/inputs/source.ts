@@ -7,7 +7,7 @@ import {
   DEFAULTS,
   type GivenFlags,
   didYouMean,
-  nearest,
+  closestWord,
   SECRET,
   type InputProblem,
   HIDDEN_INPUTS,
@@ -42,12 +42,12 @@ export const fromRecord =
     (Object.hasOwn(texts, name) ? (texts[name] ?? '') : '').trim()
 
 /** A file on this machine that supplies an input that is not set. */
-export interface Found {
+export interface FallbackFile {
   readonly path: string
   readonly text: string
 }
 
-export interface Places {
+export interface SourceOptions {
   readonly env: NodeJS.ProcessEnv
   readonly commandLine: GivenFlags
   /** True if the program runs as a plugin, whose settings are the variables PLUGIN_*. */
@@ -55,7 +55,7 @@ export interface Places {
   /** Returns the text of a file. Throws if it cannot be read. */
   readonly readFile: (path: string) => string
   /** Look-ups for inputs that are not set. They take precedence over the defaults. */
-  readonly instead?: Readonly<Partial<Record<InputName, () => Found | undefined>>>
+  readonly fallbacks?: Readonly<Partial<Record<InputName, () => FallbackFile | undefined>>>
 }
 
 /** The prefix of the variables that hold a plugin's settings. */
@@ -71,7 +71,7 @@ const NO_INPUT = /^ETCD_DEPLOY_(?:RESULTS_DIR|DEBUG|MEMBER|ENDPOINT|STEP|OUTPUT_
  * (Woodpecker, Drone) and ETCD_DEPLOY_NAME, then in its fallback and the default of action.yml. An empty
  * INPUT_NAME is a value, because the runner sets all of them. Other empty variables count as not set.
  */
-export const openSource = ({ env, commandLine, plugin, readFile, instead = {} }: Places): Source => {
+export const openSource = ({ env, commandLine, plugin, readFile, fallbacks = {} }: SourceOptions): Source => {
   const problems: InputProblem[] = commandLine.faults.map(({ word, rule }) =>
     problem(word || 'the command line', rule),
   )
@@ -114,7 +114,7 @@ export const openSource = ({ env, commandLine, plugin, readFile, instead = {} }:
 
   const from: Partial<Record<string, string>> = {}
   const foundText = (name: InputName): string | undefined => {
-    const found = instead[name]?.()
+    const found = fallbacks[name]?.()
     if (found !== undefined) from[name] = found.path
     return found?.text
   }
@@ -154,7 +154,7 @@ const isInput = (name: string): boolean => DEFAULTS.has(name)
 /** Returns `: did you mean ETCD_DEPLOY_SSH_PORT?` for a misspelled variable, or an empty string. */
 const suggestVariable = (variable: string): string => {
   const name = variable.slice(VARIABLE_PREFIX.length).toLowerCase().replaceAll('_', '-')
-  const suggestion = nearest(name, INPUT_NAMES)
+  const suggestion = closestWord(name, INPUT_NAMES)
   return suggestion === undefined ? '' : `: did you mean ${variableOf(suggestion)}?`
 }
 
@@ -221,7 +221,7 @@ export const textIn = (bytes: Buffer): string => {
 export const userKnownHosts = (
   env: NodeJS.ProcessEnv,
   readFile: (path: string) => string,
-): Found | undefined => {
+): FallbackFile | undefined => {
   const path = join(env['HOME'] || homedir(), '.ssh', 'known_hosts')
   try {
     const lines = readFile(path)

@@ -1,16 +1,16 @@
 import type { DesiredSsh } from '../cluster/desired.js'
 import type { SshTarget } from '../cluster/member.js'
 import { proxyCommandFor, unknownTokens, unsafeWords } from '../ssh/dial.js'
-import { parseKnownHosts, authorityOf, knownKeyTypes, lookupName } from '../ssh/known-hosts.js'
+import { parseKnownHosts, authorityLine, knownKeyTypes, lookupName } from '../ssh/known-hosts.js'
 import { checkPrivateKey } from '../ssh/private-key.js'
-import { readCertificate, whyUseless } from '../ssh/wire.js'
+import { readCertificate, whyUnusable } from '../ssh/wire.js'
 import { withoutEnds } from '../text.js'
-import { complete, type Form } from './form.js'
-import { linesIn } from './list.js'
+import { ifComplete, type Form } from './form.js'
+import { listLines } from './list.js'
 import { resolveTarget, type SshDefaults } from './members.js'
 import { parseLogin, parseTarget } from './parse-host.js'
-import { oneOf, portLike } from './parse.js'
-import { layersOf, whyNoPem, cleanPem } from './secret-text.js'
+import { oneOf, portParser } from './parse.js'
+import { decodeLayers, whyNoPem, cleanPem } from './secret-text.js'
 import { emptySecret } from './table.js'
 
 /**
@@ -20,11 +20,11 @@ import { emptySecret } from './table.js'
  */
 export const cleanKnownHosts = (given: string): string => {
   if (isValidKnownHosts(given) && !hasJoinedLines(given)) return given
-  const inside = layersOf(given, hasHostKey).at(-1) ?? given
+  const inside = decodeLayers(given, hasHostKey).at(-1) ?? given
   const lines = splitJoinedLines(withoutEnds(inside, /[\s"'\ufeff]/))
   if (isValidKnownHosts(lines)) return lines
   const listed = splitJoinedLines(
-    linesIn(inside)
+    listLines(inside)
       .map((line) => line.replace(/\s+/g, ' '))
       .join('\n'),
   )
@@ -65,7 +65,7 @@ export interface SshNeeds {
 /** Reads `ssh-user` and `ssh-port`, which apply to every login that does not name its own. */
 export const readSshDefaults = (form: Form): SshDefaults => ({
   user: form.ask('ssh-user', parseLogin),
-  port: form.ask('ssh-port', portLike('22')),
+  port: form.ask('ssh-port', portParser('22')),
 })
 
 /** Reads the jump hosts, the host keys and how they are checked. The private key is only validated. */
@@ -84,7 +84,7 @@ export const readSsh = (form: Form, defaults: SshDefaults, needs: SshNeeds): Des
   const strict = hostKeyChecking === 'strict' && needs.needed
   const knownHosts = cleanKnownHosts(form.text('ssh-known-hosts'))
   checkKnownHosts(form, knownHosts, { targets: strict ? [...(jumps ?? []), ...needs.targets] : [], strict })
-  return complete<DesiredSsh>({ knownHosts, hostKeyChecking, jumps })
+  return ifComplete<DesiredSsh>({ knownHosts, hostKeyChecking, jumps })
 }
 
 /** Reports a jump host that is listed twice. */
@@ -145,7 +145,7 @@ const checkKnownHosts = (
   if (problems.length > 0) return
   const unknown = targets.filter(({ host, port }) => knownKeyTypes(entries, host, port).length === 0)
   for (const { host, port } of distinctHosts(unknown)) {
-    const authority = authorityOf(authorities, host, port)
+    const authority = authorityLine(authorities, host, port)
     const scan = `ssh-keyscan ${port === 22 ? '' : `-p ${port} `}${host}`
     note(
       '',
@@ -198,7 +198,7 @@ export const readProxyCommand = (
 const isCertificate = (text: string): boolean => readCertificate(text) !== undefined
 
 /** Decodes an SSH certificate that a tool escaped or encoded. Returns any other text unchanged. */
-export const cleanCertificate = (given: string): string => layersOf(given, isCertificate).at(-1) ?? given
+export const cleanCertificate = (given: string): string => decodeLayers(given, isCertificate).at(-1) ?? given
 
 /**
  * Reports an `ssh-certificate` that no host would accept. Principals are not checked here: only the host
@@ -222,7 +222,7 @@ export const checkSshCertificate = (form: Form, now: Date): void => {
         : 'is not an OpenSSH certificate for an Ed25519, ECDSA or RSA key; give the text of the file that ends in "-cert.pub"',
     )
   }
-  const useless = whyUseless(certificate, now)
+  const useless = whyUnusable(certificate, now)
   if (useless !== undefined) fault(`${useless}; have a new one signed`)
   const key = checkPrivateKey(cleanPem(form.text('ssh-private-key')), form.text('ssh-passphrase'))
   if (key.ok && !key.key.key.getPublicSSH().equals(certificate.key)) {

@@ -122,7 +122,7 @@ const MAX_TYPOS = 3
 /**
  * Returns the known word that a misspelled or shortened one probably means, or undefined if none is close.
  */
-export const nearest = (word: string, known: readonly string[]): string | undefined => {
+export const closestWord = (word: string, known: readonly string[]): string | undefined => {
   const maxTypos = Math.min(MAX_TYPOS, Math.floor(word.length / 3))
   const [best] = known
     .map((name) => ({ name, typos: distance(word.toLowerCase(), name) }))
@@ -136,7 +136,7 @@ const isAbbreviation = (word: string, name: string): boolean => word.length >= 4
 
 /** Returns a suggestion like `: did you mean --hosts?`, or an empty string if no known word is close. */
 export const didYouMean = (word: string, known: readonly string[], prefix = ''): string => {
-  const suggestion = nearest(word, known)
+  const suggestion = closestWord(word, known)
   return suggestion === undefined ? '' : `: did you mean ${prefix}${suggestion}?`
 }
 

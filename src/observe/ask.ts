@@ -9,8 +9,8 @@ import {
   type RunEtcdctl,
 } from '../etcd/etcdctl.js'
 import { hashKvAnswer, healthAnswer, statusAnswer } from '../etcd/replies.js'
-import { sentenceOf, withoutStop } from '../failure.js'
-import { within } from '../time/abort.js'
+import { errorSentence, withoutStop } from '../failure.js'
+import { undefinedIfLate } from '../time/abort.js'
 
 /** An etcdctl command that is sent to each endpoint, with the parser of one endpoint's answer. */
 export interface Question<T> {
@@ -83,7 +83,7 @@ export const askTogether = <T>(
     command,
   )
   const asked = first.run(argv, timeoutMs).catch(() => undefined)
-  const jointResult = patienceMs === 'its own time' ? asked : within(asked, patienceMs)
+  const jointResult = patienceMs === 'its own time' ? asked : undefinedIfLate(asked, patienceMs)
   return routes.map(async (route) => {
     const result = await jointResult
     const answer = result && read(result, route.access.endpoint)
@@ -117,6 +117,6 @@ export const runAndParse = async <T>(
   try {
     return read(await run(argv, timeoutMs))
   } catch (error) {
-    return { ok: false, reason: withoutStop(sentenceOf(error)) }
+    return { ok: false, reason: withoutStop(errorSentence(error)) }
   }
 }

@@ -6,13 +6,13 @@ import {
   authenticationRefusal,
 } from '../cluster/answers.js'
 import type { Desired } from '../cluster/desired.js'
-import { alarmsOf } from '../cluster/health.js'
+import { parseAlarms } from '../cluster/health.js'
 import type { Member } from '../cluster/member.js'
 import type { ClusterObserved, MemberStatus, SilentMember, AccessRefused } from '../cluster/observed.js'
 import { filePaths, toolPath } from '../cluster/places.js'
-import { fullestOf } from '../cluster/raft-members.js'
+import { mostCompleteList } from '../cluster/raft-members.js'
 import { memberList, type EtcdctlAccess, type EtcdctlCommand, endpointHashKv } from '../etcd/etcdctl.js'
-import { answerOf, parseMemberList } from '../etcd/replies.js'
+import { toAnswer, parseMemberList } from '../etcd/replies.js'
 import { etcdctlOn } from '../host/etcdctl.js'
 import type { CommandResult } from '../ssh/port.js'
 import { askTogether, type EndpointRoute, hashAt, type Question, STATUS } from './ask.js'
@@ -23,7 +23,7 @@ import type { SeenHost } from './links.js'
 const COMMAND_TIMEOUT_MS = 3000
 
 /** Returns the settings with which etcdctl on a host reaches `endpoint`, using the host's own certificate. */
-export const accessOf = (
+export const etcdctlAccess = (
   { layout }: Pick<Desired, 'layout'>,
   endpoint: string,
   commandTimeoutMs?: number,
@@ -52,7 +52,7 @@ export const memberCommands = (
   desired: Pick<Desired, 'layout'>,
   { clientUrl }: Pick<Member, 'clientUrl'>,
 ): readonly EtcdctlCommand[] => {
-  const access = accessOf(desired, clientUrl, COMMAND_TIMEOUT_MS)
+  const access = etcdctlAccess(desired, clientUrl, COMMAND_TIMEOUT_MS)
   return [memberList(access), STATUS.command(access)]
 }
 
@@ -88,7 +88,7 @@ export const observeCluster = (hosts: readonly HostWithResults[]): ClusterSeen =
     const [list, status] = seen.results
     if (!list || !status) return []
     const { name: member, clientUrl } = seen.member
-    return [{ seen, member, answer: answerOf(list, parseMemberList), status: STATUS.read(status, clientUrl) }]
+    return [{ seen, member, answer: toAnswer(list, parseMemberList), status: STATUS.read(status, clientUrl) }]
   })
   const silent = replies.flatMap(({ member, answer, status }) => {
     const failed = [answer, status].find(({ ok }) => !ok)
@@ -102,7 +102,7 @@ export const observeCluster = (hosts: readonly HostWithResults[]): ClusterSeen =
     (best, id) => (best === undefined || votes(id) > votes(best) ? id : best),
     undefined,
   )
-  const reply = fullestOf(answered.filter((candidate) => candidate.clusterId === clusterId))
+  const reply = mostCompleteList(answered.filter((candidate) => candidate.clusterId === clusterId))
   if (!reply) return { cluster: undefined, silent, serving: [] }
   const elsewhere = answered
     .filter((candidate) => candidate.clusterId !== clusterId)
@@ -111,7 +111,7 @@ export const observeCluster = (hosts: readonly HostWithResults[]): ClusterSeen =
     status.ok ? [{ seen, answer, status: status.value }] : [],
   )
   const statuses = withStatus.map(({ seen, status }) => toMemberStatus(seen.member.name, status))
-  const alarms = alarmsOf(withStatus.flatMap(({ status }) => status.errors))
+  const alarms = parseAlarms(withStatus.flatMap(({ status }) => status.errors))
   const cluster = {
     clusterId: reply.clusterId,
     members: reply.members,
@@ -135,7 +135,7 @@ export const observeMembersOutsideHosts = async (
   const isOnKnownHost = ({ id, peerUrls }: MemberListed): boolean =>
     hosts.some(({ host, member }) => host.dataOf?.memberId === id || peerUrls.includes(member.peerUrl))
   const responds = async ({ clientUrls: [clientUrl = ''] }: MemberListed): Promise<boolean> => {
-    const { argv, timeoutMs } = STATUS.command(accessOf(desired, clientUrl, COMMAND_TIMEOUT_MS))
+    const { argv, timeoutMs } = STATUS.command(etcdctlAccess(desired, clientUrl, COMMAND_TIMEOUT_MS))
     // All hosts ask in parallel, because a dead member costs each of them the full timeout.
     const results = await Promise.all(
       serving.map(({ seen }) => etcdctlOn(seen.session)(argv, timeoutMs).catch(() => undefined)),
@@ -206,7 +206,7 @@ const routeFromOwnHost = (
   { member, session }: SeenHost,
 ): EndpointRoute => ({
   run: etcdctlOn(session),
-  access: accessOf(desired, member.clientUrl, COMMAND_TIMEOUT_MS),
+  access: etcdctlAccess(desired, member.clientUrl, COMMAND_TIMEOUT_MS),
 })
 
 /**
@@ -246,7 +246,7 @@ const probeRootAccess = async (
   { member, session }: SeenHost,
 ): Promise<string | undefined> => {
   const { argv, timeoutMs } = endpointHashKv(
-    accessOf(desired, member.clientUrl, COMMAND_TIMEOUT_MS),
+    etcdctlAccess(desired, member.clientUrl, COMMAND_TIMEOUT_MS),
     UNREACHABLE_REVISION,
   )
   const stderr = await etcdctlOn(session)(argv, timeoutMs).then(

@@ -9,8 +9,8 @@ import {
   type EtcdctlCommand,
   type RunEtcdctl,
 } from '../etcd/etcdctl.js'
-import { answerOf, parseLeaseGrant } from '../etcd/replies.js'
-import { Failure, sentenceOf, withoutStop } from '../failure.js'
+import { toAnswer, parseLeaseGrant } from '../etcd/replies.js'
+import { Failure, errorSentence, withoutStop } from '../failure.js'
 import { gatewayWriter, type LeasedWriter } from './gateway.js'
 
 /** Latencies in milliseconds. Each is a measured sample (nearest rank, no interpolation). */
@@ -81,7 +81,7 @@ export const commitProbe = async (probe: CommitProbe): Promise<CommitLatencies> 
   try {
     const writer = gatewayWriter(agent, endpoint, probe.requestMs)
     const lease = await writer.grant(leaseSeconds(probe)).catch((error: unknown) => {
-      return { unusable: sentenceOf(error) }
+      return { unusable: errorSentence(error) }
     })
     if (typeof lease !== 'string') return await viaEtcdctl(lease.unusable)
     return { endpoint, method: 'gateway', reason: '', ...(await timeWrites(probe, writer, lease)) }
@@ -116,7 +116,7 @@ const timeWrites = async (probe: CommitProbe, writer: LeasedWriter, lease: strin
 /** Returns a writer that starts etcdctl, and so a new connection, for each call. */
 export const etcdctlWriter = ({ run, access }: CommitProbe['fallback']): LeasedWriter => {
   const call = async <T>({ argv, timeoutMs }: EtcdctlCommand, read: (stdout: string) => T): Promise<T> => {
-    const answer = answerOf(await run(argv, timeoutMs), read)
+    const answer = toAnswer(await run(argv, timeoutMs), read)
     if (!answer.ok) throw new Error(answer.reason)
     return answer.value
   }
@@ -132,7 +132,7 @@ const writeFailure = (probe: CommitProbe, cause: unknown): Failure =>
   new Failure({
     what: 'cannot write a key',
     where: describeEndpoint(probe),
-    why: withoutStop(sentenceOf(cause)),
+    why: withoutStop(errorSentence(cause)),
     state: 'the keys written so far expire with their lease',
     next: 'look at the health of the cluster, its alarms and its disks',
     ...(probe.name === '' ? {} : { member: probe.name }),

@@ -199,7 +199,7 @@ const distinctMembers = (members: readonly DataMember[]): readonly DataMember[] 
  * Returns the data comparison that an observation already contains, or undefined if it did not cover every
  * member of the cluster. Hosts without a member, such as one that just left, do not matter.
  */
-export const comparedIn = ({ cluster, silent = [] }: Observed): DataCompared | undefined => {
+export const observedComparison = ({ cluster, silent = [] }: Observed): DataCompared | undefined => {
   if (!cluster || silent.length > 0 || cluster.elsewhere !== undefined) return undefined
   const { statuses = [], members, divergence, dataUnknown } = cluster
   if (statuses.length !== members.length) return undefined
@@ -231,7 +231,7 @@ const COMMAND_TIMEOUT_MS = 60_000
  * was restarted since (server/storage/mvcc/hash.go, HashByRev). A request for NEWEST never uses that cache,
  * so an idle cluster is compared that way.
  */
-export const hashKvOf = async (
+export const readKeyHashes = async (
   members: readonly HashSource[],
   revision: string,
   pace: HashPace,

@@ -4,7 +4,7 @@ import type { Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import { USUAL_REQUEST_MS } from '../etcd/etcdctl.js'
 import { parseGatewayStatus, parseMemberList } from '../etcd/replies.js'
-import { sentenceOf, withoutStop } from '../failure.js'
+import { errorSentence, withoutStop } from '../failure.js'
 import { forwardedAgent, type ForwardedTls } from '../ssh/forward.js'
 import type { HostSession } from '../ssh/port.js'
 
@@ -95,7 +95,7 @@ export const gatewayReader = (agent: Agent, endpoint: string): GatewayReader => 
     try {
       return { ok: true, value: read(await post(path, body, timeoutMs)) }
     } catch (error) {
-      return { ok: false, reason: withoutStop(sentenceOf(error)) }
+      return { ok: false, reason: withoutStop(errorSentence(error)) }
     }
   }
   return {
@@ -167,7 +167,7 @@ export const memberSessions = (
 
 export interface Gateways {
   /** Returns the reader for a member, or undefined if there is none. */
-  readonly of: (member: string) => GatewayReader | undefined
+  readonly readerFor: (member: string) => GatewayReader | undefined
   close(): void
 }
 
@@ -184,7 +184,7 @@ export const openGateways = (
       })
     : []
   return {
-    of: (member) => opened.find(({ name }) => name === member)?.reader,
+    readerFor: (member) => opened.find(({ name }) => name === member)?.reader,
     close: () => opened.forEach(({ agent }) => agent.destroy()),
   }
 }

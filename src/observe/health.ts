@@ -6,10 +6,10 @@ import type {
   HealthEntry,
   MemberListReply,
 } from '../cluster/answers.js'
-import { alarmsOf, type HealthVerdict, textsOf } from '../cluster/health.js'
+import { parseAlarms, type HealthVerdict, problemTexts } from '../cluster/health.js'
 import { memberList, type EtcdctlAccess, type EtcdctlCommand, type RunEtcdctl } from '../etcd/etcdctl.js'
-import { answerOf, parseMemberList } from '../etcd/replies.js'
-import { within, pause, untilAborted } from '../time/abort.js'
+import { toAnswer, parseMemberList } from '../etcd/replies.js'
+import { undefinedIfLate, pause, untilAborted } from '../time/abort.js'
 import {
   ask,
   askTogether,
@@ -31,7 +31,7 @@ export interface HealthProbe {
   /**
    * Returns a variant of the first runner that fetches all `commands` in one trip. Absent: a trip for each.
    */
-  readonly ahead?: (commands: readonly EtcdctlCommand[]) => RunEtcdctl
+  readonly prefetch?: (commands: readonly EtcdctlCommand[]) => RunEtcdctl
   /** Returns etcdctl's settings for an endpoint. Their `commandTimeoutMs` limits the wait for a dead one. */
   readonly accessTo: (endpoint: string) => EtcdctlAccess
 }
@@ -44,13 +44,14 @@ export interface HealthProbe {
 export const probeHealth = async ({
   endpoints,
   from: [first, ...further],
-  ahead: prefetch,
+  prefetch,
   accessTo,
 }: HealthProbe): Promise<ClusterAnswers> => {
   if (!first) throw new Error('there is no place to ask from')
   const asked = askFrom(prefetch?.(commandsIfHealthy(endpoints, accessTo)) ?? first, endpoints, accessTo)
   const others = further.map((run) => () => askFrom(run, endpoints, accessTo))
-  if (others.length === 0 || (await within(asked.healthy, SLOW_MS)) !== undefined) return asked.answers
+  if (others.length === 0 || (await undefinedIfLate(asked.healthy, SLOW_MS)) !== undefined)
+    return asked.answers
   const views = await Promise.all([asked, ...others.map((ask) => ask())].map(({ answers }) => answers))
   return views.reduce((best, view) => (scoreView(view) > scoreView(best) ? view : best))
 }
@@ -72,7 +73,7 @@ const commandsIfHealthy = (
  * Returns the healthy members, whose data can be compared. A member's applied index is only known to match
  * its data after it has served a linearizable read.
  */
-export const dataMembersOf = ({ endpoints, members }: ClusterAnswers): readonly DataMember[] =>
+export const comparableMembers = ({ endpoints, members }: ClusterAnswers): readonly DataMember[] =>
   endpoints.flatMap(({ endpoint, name, health, status }) => {
     if (!status.ok || !isHealthy(health)) return []
     const listed = members.ok ? members.value.members : []
@@ -83,7 +84,7 @@ export const dataMembersOf = ({ endpoints, members }: ClusterAnswers): readonly 
 /**
  * Returns the queries for a data comparison. A member that does not answer one runner is asked by the next.
  */
-export const dataAsks = ({ from, accessTo }: HealthProbe): DataQueries => {
+export const dataQueries = ({ from, accessTo }: HealthProbe): DataQueries => {
   const askAll = async <T>(
     members: readonly DataMember[],
     question: Question<T>,
@@ -144,15 +145,15 @@ const askFrom = (
   ).catch(() => undefined)
 
   const listMembersAt = (endpoint: string): Promise<Answer<MemberListReply>> =>
-    runAndParse(run, memberList(accessTo(endpoint)), (result) => answerOf(result, parseMemberList))
+    runAndParse(run, memberList(accessTo(endpoint)), (result) => toAnswer(result, parseMemberList))
   const members = async (): Promise<Answer<MemberListReply>> => {
-    const best = await within(healthy, SLOW_MS)
+    const best = await undefinedIfLate(healthy, SLOW_MS)
     const found = await listMembersAt(best ?? endpoints[0]?.endpoint ?? '')
     const later = best === undefined && !found.ok ? await healthy : undefined
     return later === undefined ? found : listMembersAt(later)
   }
   const collectAnswers = async (): Promise<ClusterAnswers> => {
-    const earlyHealths = await Promise.all(healths.map((health) => within(health, SLOW_MS)))
+    const earlyHealths = await Promise.all(healths.map((health) => undefinedIfLate(health, SLOW_MS)))
     // Healthy endpoints can share a command, because none of them will hold up the others.
     const serving = routes.filter((_, index) => isHealthy(earlyHealths[index]))
     const statuses = askTogether(serving, STATUS)
@@ -176,7 +177,7 @@ const askFrom = (
  */
 const alarmsFromStatuses = (rows: readonly EndpointAnswers[]): Answer<readonly AlarmEntry[]> => {
   const statuses = rows.flatMap(({ status }) => (status.ok ? [status.value] : []))
-  if (statuses.length > 0) return { ok: true, value: alarmsOf(statuses.flatMap(({ errors }) => errors)) }
+  if (statuses.length > 0) return { ok: true, value: parseAlarms(statuses.flatMap(({ errors }) => errors)) }
   const [reason = 'there is no endpoint to ask'] = rows.flatMap(({ status }) =>
     status.ok ? [] : [status.reason],
   )
@@ -212,7 +213,7 @@ export const waitHealthy = async ({
     signal?.throwIfAborted()
     const verdict = await untilAborted(look(), signal)
     if (verdict.healthy || performance.now() + everyMs > end) return verdict
-    const text = textsOf(verdict.problems).join('; ')
+    const text = problemTexts(verdict.problems).join('; ')
     if (text !== reported) onWaiting(text)
     reported = text
     await pause(everyMs, signal)

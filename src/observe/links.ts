@@ -6,11 +6,11 @@ import type { Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { PeerLink, ClusterObserved } from '../cluster/observed.js'
-import { deadLinks, type PeersTold } from '../cluster/verdict.js'
+import { deadLinks, type PeerReport } from '../cluster/verdict.js'
 import { Failure } from '../failure.js'
 import { reachFromHost, holdProbeListener } from '../host/network.js'
 import { OpenFailure, type HostSession, type HeldCommand } from '../ssh/port.js'
-import { activePeersOf } from './loopback.js'
+import { readActivePeers } from './loopback.js'
 
 const OPEN_MS = 3000
 const WORD_MS = 1000
@@ -162,7 +162,8 @@ type Peers = readonly string[] | undefined
 /**
  * Reads the IDs of the peers that a host's member is connected to; undefined if its metrics are unavailable.
  */
-export const readPeers = (session: SeenHost['session']): Promise<Peers> => activePeersOf(session, METRICS_MS)
+export const readPeers = (session: SeenHost['session']): Promise<Peers> =>
+  readActivePeers(session, METRICS_MS)
 
 /**
  * Polls the members' peer connections until no link is missing, for 5 s by default. `peers` is the first
@@ -207,7 +208,7 @@ const peerReports = (
   hosts: readonly SeenHost[],
   cluster: ClusterObserved | undefined,
   peers: readonly Peers[],
-): readonly PeersTold[] =>
+): readonly PeerReport[] =>
   hosts.map(({ member: { name, peerUrl }, host }, index) => {
     const listed = cluster?.members.find(({ peerUrls }) => peerUrls.includes(peerUrl))
     const runs = host.service.activeState === 'active'

@@ -2,7 +2,7 @@ import { type Agent, request } from 'node:http'
 import { METRICS_URL } from '../etcd/flags.js'
 import { forwardedAgent } from '../ssh/forward.js'
 import { OpenFailure, type HostSession } from '../ssh/port.js'
-import { within } from '../time/abort.js'
+import { undefinedIfLate } from '../time/abort.js'
 
 /**
  * The answer of a member's metrics port. `nobody`: nothing listens. `no-forwarding`: the SSH server forbids
@@ -174,7 +174,7 @@ export const keptLoopback = (session: Pick<HostSession, 'openTcp'>): KeptLoopbac
     ask: async (request) => {
       const began = performance.now()
       const first = askThrough(agent, request, true)
-      const early = await within(first.reply, request.timeoutMs / 2)
+      const early = await undefinedIfLate(first.reply, request.timeoutMs / 2)
       if (early?.kind === 'answered' || !first.reused()) return first.reply
       const timeoutMs = Math.max(1, request.timeoutMs - (performance.now() - began))
       const second = askLoopback(session)({ ...request, timeoutMs })
@@ -209,19 +209,19 @@ const AFTER_ACTIVE_PEERS = /^# HELP etcd_network_(?!active_peers )\w+ /m
  * 0 at once, even if the peer reaches it. Silent packet loss takes 2 to 5 s to show. A missing row means that
  * there never was a connection. This holds from 3.4 to 3.7.
  */
-export const activePeersOf = async (
+export const readActivePeers = async (
   session: Pick<HostSession, 'openTcp'>,
   timeoutMs: number,
-): Promise<readonly string[] | undefined> => (await toldByMetrics(askLoopback(session), timeoutMs)).peers
+): Promise<readonly string[] | undefined> => (await readMetricsPort(askLoopback(session), timeoutMs)).peers
 
 /** The results of `parseActivePeers` and `parseClusterVersion` for one reading of a member's metrics. */
-export interface MetricsTold {
+export interface MemberMetrics {
   readonly peers: readonly string[] | undefined
   readonly clusterVersion: string | undefined
 }
 
 /** Reads active peers and cluster version in one request. Each is undefined if unavailable. Never throws. */
-export const toldByMetrics = async (ask: AskLoopback, timeoutMs: number): Promise<MetricsTold> => {
+export const readMetricsPort = async (ask: AskLoopback, timeoutMs: number): Promise<MemberMetrics> => {
   // Metrics are sorted by name, so the cluster version has arrived before the network metrics.
   const reply = await ask({ path: '/metrics', timeoutMs, enough: AFTER_ACTIVE_PEERS })
   const body = reply.kind === 'answered' && reply.status === 200 ? reply.body : ''

@@ -10,18 +10,18 @@ import { knownMembers } from '../etcd/database.js'
 import { statusAsStranger } from '../etcd/etcdctl.js'
 import { metricsPorts } from '../etcd/flags.js'
 import { lastWords, pairRefusal } from '../etcd/last-words.js'
-import { authenticationOf } from '../etcd/replies.js'
-import { presentPlace } from '../etcd/settings.js'
+import { parseAuthenticationStatus } from '../etcd/replies.js'
+import { atCurrentAddress } from '../etcd/settings.js'
 import { lastEntry, walIdentity } from '../etcd/wal.js'
-import { sentenceOf, withoutStop } from '../failure.js'
+import { errorSentence, withoutStop } from '../failure.js'
 import { databasePath, readDataExcerpts } from '../host/data.js'
 import { etcdctlOn, checkV2Keys, etcdctlAtRest } from '../host/etcdctl.js'
 import { type FactsReply, readFacts } from '../host/facts.js'
 import { lastStartJournal } from '../host/service.js'
 import type { HostSession } from '../ssh/port.js'
-import { isServersFault, servedSerial } from '../ssh/tls.js'
+import { isInternalErrorAlert, servedSerial } from '../ssh/tls.js'
 import {
-  accessOf,
+  etcdctlAccess,
   memberCommands,
   type HostWithResults,
   observeAccess,
@@ -91,9 +91,9 @@ const isAuthenticationOn = async (
   { member, session, host }: SeenHost,
 ): Promise<boolean | undefined> => {
   if (host.service.activeState !== 'active') return undefined
-  const { argv, timeoutMs } = statusAsStranger(accessOf(desired, member.clientUrl))
+  const { argv, timeoutMs } = statusAsStranger(etcdctlAccess(desired, member.clientUrl))
   // The plan mentions it if this stays unknown.
-  return etcdctlOn(session)(argv, timeoutMs).then(authenticationOf, () => undefined)
+  return etcdctlOn(session)(argv, timeoutMs).then(parseAuthenticationStatus, () => undefined)
 }
 
 /**
@@ -118,7 +118,7 @@ const runV2Check = async (
   try {
     return { member: member.name, ...parseV2Check(await etcdctlOn(session)(argv, timeoutMs)) }
   } catch (error) {
-    return { member: member.name, kind: 'unknown', reason: withoutStop(sentenceOf(error)) }
+    return { member: member.name, kind: 'unknown', reason: withoutStop(errorSentence(error)) }
   }
 }
 
@@ -243,7 +243,7 @@ export const retryAtCurrentAddress = async (
   { host, results }: FactsReply,
 ): Promise<Partial<Pick<HostWithResults, 'member' | 'results'>>> => {
   if (results.length === 0 || results.every(({ code }) => code === 0)) return {}
-  const { clientUrl } = presentPlace(member, host)
+  const { clientUrl } = atCurrentAddress(member, host)
   if (clientUrl === member.clientUrl) return {}
   const again = await Promise.all(
     memberCommands(desired, { clientUrl }).map(({ argv, timeoutMs }) => etcdctlOn(session)(argv, timeoutMs)),
@@ -281,7 +281,7 @@ export const observeServedCertificate = async (
     const serial = await servedSerial(session, address, Number(new URL(clientUrl).port))
     return serial === '' ? undefined : { kind: 'served', serial }
   } catch (error) {
-    return isServersFault(error) ? { kind: 'broken' } : undefined
+    return isInternalErrorAlert(error) ? { kind: 'broken' } : undefined
   }
 }
 

@@ -1,7 +1,12 @@
 import type { Layout, Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import type { MemberRows } from '../cluster/observed.js'
-import { areSame, canLoseMembers, type RaftMembers, type RaftMembersSeen } from '../cluster/raft-members.js'
+import {
+  sameRaftMembers,
+  canLoseMembers,
+  type RaftMembers,
+  type RaftMembersSeen,
+} from '../cluster/raft-members.js'
 import { knownMembers } from '../etcd/database.js'
 import { rejectedPeers } from '../etcd/last-words.js'
 import { membersInSnapshot, membersSwitchedTo, type SnapshotMembers } from '../etcd/wal.js'
@@ -38,7 +43,8 @@ export const observeRaftMembers = async (
   if (!canLoseMembers(version) || snapshotFile === undefined) return undefined
   if (snapshotFile.length === 0) return {}
   const snapshot = membersInSnapshot(snapshotFile)
-  if (snapshot !== undefined && (!runs || areSame(snapshot.raft, snapshot.listed))) return { snapshot }
+  if (snapshot !== undefined && (!runs || sameRaftMembers(snapshot.raft, snapshot.listed)))
+    return { snapshot }
   const evidence = runs ? await readRaftNow(session, layout).catch(() => 'unknown' as const) : 'unknown'
   const now = currentRaftMembers(evidence, snapshot)
   if (snapshot === undefined) return now && { now }

@@ -1,5 +1,5 @@
 import { type KeyObject, createPrivateKey } from 'node:crypto'
-import { toTheSecond } from '../time/format.js'
+import { formatTimestamp } from '../time/format.js'
 import {
   allowsUsage,
   certificatesIn,
@@ -191,11 +191,11 @@ export const problemsOfCa = (certificate: CertificateFacts, now: Date): readonly
   const { isCa, maySignCertificates, notBefore, notAfter } = certificate
   const problems: string[] = []
   if (notAfter < now) {
-    problems.push(`expired at ${toTheSecond(notAfter)}; use a CA certificate that is valid today`)
+    problems.push(`expired at ${formatTimestamp(notAfter)}; use a CA certificate that is valid today`)
   }
   if (notBefore > now) {
     problems.push(
-      `is not valid before ${toTheSecond(notBefore)}; check the runner's clock, which shows ${toTheSecond(now)}`,
+      `is not valid before ${formatTimestamp(notBefore)}; check the runner's clock, which shows ${formatTimestamp(now)}`,
     )
   }
   if (isCa !== true) {
@@ -230,7 +230,7 @@ export const expiryWarnings = ({ notAfter }: CertificateFacts, now: Date): reado
   if (left < 0 || left >= WARN_BEFORE_MS) return []
   const days = Math.floor(left / 86_400_000)
   return [
-    `the CA certificate expires in ${days} days, at ${toTheSecond(notAfter)}, and everything it signs expires with it: replace it before that (docs/changing-the-ca.md)`,
+    `the CA certificate expires in ${days} days, at ${formatTimestamp(notAfter)}, and everything it signs expires with it: replace it before that (docs/changing-the-ca.md)`,
   ]
 }
 

@@ -3,7 +3,7 @@ import { promisify } from 'node:util'
 import type { CertificateKey, DesiredCertificates } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import { Failure } from '../failure.js'
-import { toTheSecond } from '../time/format.js'
+import { formatTimestamp } from '../time/format.js'
 import { type Authority, signatureScheme } from './authority.js'
 import { keyIdentifierOf, writePem } from './certificate.js'
 import {
@@ -115,17 +115,17 @@ const randomSerial = (): Buffer => {
 const checkValidity = ({ issuer }: Authority, { notBefore, notAfter }: CertificateTemplate): void => {
   if (notAfter > issuer.notAfter) {
     throw validityFailure(
-      `it would expire at ${toTheSecond(notAfter)}, after the CA itself (${toTheSecond(issuer.notAfter)})`,
+      `it would expire at ${formatTimestamp(notAfter)}, after the CA itself (${formatTimestamp(issuer.notAfter)})`,
     )
   }
   if (notBefore < issuer.notBefore) {
     throw validityFailure(
-      `it would begin at ${toTheSecond(notBefore)}, before the CA itself (${toTheSecond(issuer.notBefore)})`,
+      `it would begin at ${formatTimestamp(notBefore)}, before the CA itself (${formatTimestamp(issuer.notBefore)})`,
     )
   }
   if (notBefore >= notAfter) {
     throw validityFailure(
-      `it would expire at ${toTheSecond(notAfter)}, before it begins (${toTheSecond(notBefore)})`,
+      `it would expire at ${formatTimestamp(notAfter)}, before it begins (${formatTimestamp(notBefore)})`,
     )
   }
 }
@@ -139,7 +139,7 @@ export const requireValidChain = ({ certificatePem, caPem, at, usages }: ChainTo
   if (problems.length === 0) return
   throw new Failure({
     what: 'created a certificate that etcd would reject, and discarded it',
-    why: `at ${toTheSecond(at)} it ${problems.map(({ rule }) => rule).join('; it ')}`,
+    why: `at ${formatTimestamp(at)} it ${problems.map(({ rule }) => rule).join('; it ')}`,
     state: 'it was not sent to any host',
     next: 'set ca-cert and ca-key to a CA that may sign such a certificate',
   })
@@ -195,7 +195,7 @@ export const validityWithin = ({ issuer }: Authority, lifetimeMs: number, now: D
   if (issuer.notAfter <= now || issuer.notBefore > now) {
     throw new Failure({
       what: 'cannot issue a certificate',
-      why: `the CA is valid from ${toTheSecond(issuer.notBefore)} to ${toTheSecond(issuer.notAfter)}, and now it is ${toTheSecond(now)}`,
+      why: `the CA is valid from ${formatTimestamp(issuer.notBefore)} to ${formatTimestamp(issuer.notAfter)}, and now it is ${formatTimestamp(now)}`,
       next: 'use a CA that is valid today, or correct the clock of the runner',
     })
   }

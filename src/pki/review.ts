@@ -1,6 +1,6 @@
 import type { KeyObject } from 'node:crypto'
 import { count } from '../text.js'
-import { toTheSecond } from '../time/format.js'
+import { formatTimestamp } from '../time/format.js'
 import {
   allowsUsage,
   type CertificateFacts,
@@ -79,13 +79,13 @@ const reviewTime = (
   now: Date,
   renewBeforeMs: number,
 ): readonly string[] => {
-  if (notBefore > now) return [`is not valid before ${toTheSecond(notBefore)}`]
+  if (notBefore > now) return [`is not valid before ${formatTimestamp(notBefore)}`]
   const left = notAfter.getTime() - now.getTime()
-  if (left <= 0) return [`expired at ${toTheSecond(notAfter)}`]
+  if (left <= 0) return [`expired at ${formatTimestamp(notAfter)}`]
   const renewable = issuer === undefined || notAfter < issuer.notAfter
   if (left >= renewBeforeMs || !renewable) return []
   const days = Math.floor(left / DAY_MS)
-  return [`expires in ${count(days, 'day')}, at ${toTheSecond(notAfter)}`]
+  return [`expires in ${count(days, 'day')}, at ${formatTimestamp(notAfter)}`]
 }
 
 /** Returns clauses for alternative names that are missing or were not requested. */

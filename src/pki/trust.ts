@@ -46,11 +46,11 @@ export const bundleHolds = (bundlePem: string, pem: string): boolean => {
 }
 
 /** Returns the names of the CAs that are in `before` but not in `after`. */
-export const droppedFrom = (before: string, after: string): readonly string[] =>
+export const droppedCaNames = (before: string, after: string): readonly string[] =>
   casMissingFrom(before, after).map(({ subject }) => formatName(subject))
 
 /** Returns the distinct names of the CAs in a bundle. */
-export const caNames = (pem: string): readonly string[] => [...new Set(droppedFrom(pem, ''))]
+export const caNames = (pem: string): readonly string[] => [...new Set(droppedCaNames(pem, ''))]
 
 /**
  * Returns the certificates of `before` whose CA is not in `after`. A certificate that was reissued with the
@@ -62,7 +62,7 @@ export const casMissingFrom = (before: string, after: string): readonly Certific
 }
 
 /** Returns the certificates that are in every bundle and whose CA is not in `pem`. Ignores empty bundles. */
-export const heldByAll = (bundles: readonly string[], pem: string): readonly CertificateFacts[] => {
+export const otherCasInAll = (bundles: readonly string[], pem: string): readonly CertificateFacts[] => {
   const [first = '', ...others] = bundles.filter((bundle) => certificatesIn(bundle).length > 0)
   return casMissingFrom(first, pem).filter((ca) => others.every((other) => bundleHolds(other, ca.pem)))
 }
@@ -82,7 +82,7 @@ export const daysLeft = (pem: string, now: Date): number | undefined => {
 }
 
 /** Checks whether the first certificate of a PEM text has less than `ms` left of a longer lifetime. */
-export const endsSoon = (pem: string, now: Date, ms: number): boolean => {
+export const expiresSoon = (pem: string, now: Date, ms: number): boolean => {
   const { notBefore, notAfter } = readCertificate(pem) ?? {}
   if (notBefore === undefined || notAfter === undefined) return false
   return notAfter.getTime() - now.getTime() < ms && notAfter.getTime() - notBefore.getTime() > ms

@@ -6,7 +6,7 @@
  * they are put in place (host/scratch.ts), and finds the rest: weak signatures, path lengths, policies,
  * malformed DER. So a doubtful case passes here.
  */
-import { toTheSecond } from '../time/format.js'
+import { formatTimestamp } from '../time/format.js'
 import {
   allowsUsage,
   type CertificateFacts,
@@ -151,8 +151,8 @@ const timeProblems = (
   prefix: string,
 ): readonly ChainProblem[] => {
   if (at < notBefore)
-    return [{ kind: 'time', rule: `${prefix}is not valid before ${toTheSecond(notBefore)}` }]
-  return at > notAfter ? [{ kind: 'time', rule: `${prefix}expired at ${toTheSecond(notAfter)}` }] : []
+    return [{ kind: 'time', rule: `${prefix}is not valid before ${formatTimestamp(notBefore)}` }]
+  return at > notAfter ? [{ kind: 'time', rule: `${prefix}expired at ${formatTimestamp(notAfter)}` }] : []
 }
 
 /**

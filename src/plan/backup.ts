@@ -3,15 +3,15 @@ import { describeAlarm } from '../cluster/health.js'
 import type { Member } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { clusterNamed, type ClusterObserved, type MemberStatus, type Observed } from '../cluster/observed.js'
-import { OLD_NEXT } from '../cluster/raft-members.js'
+import { OLD_MEMBERS_ADVICE } from '../cluster/raft-members.js'
 import { blocked, refusalOfDivergence, refusalOfOtherCluster } from './blocked.js'
 import { snapshotToolFindings } from './change/upgrade.js'
-import { alarmFindings, authenticationFindings, findingsFor } from './checks.js'
+import { alarmFindings, authenticationFindings, checkHost } from './checks.js'
 import { oldMembersIn } from './members/old.js'
 import { listedAt } from './membership.js'
 import { aboutMembers, type Finding, type Plan } from './plan.js'
 import { followerFirst } from './stages/change.js'
-import { NOTHING } from './stages/facts.js'
+import { NO_WORK } from './stages/facts.js'
 import { stagesFor } from './stages/planners.js'
 
 /** A member whose snapshot can be taken. */
@@ -54,11 +54,11 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
   }
   const warnings = [
     ...backupWarnings(observed, cluster),
-    ...old.map(({ member, says }) => `${member} ${says}; ${OLD_NEXT}`),
+    ...old.map(({ member, says }) => `${member} ${says}; ${OLD_MEMBERS_ADVICE}`),
   ]
   return {
     kind: 'ready',
-    stages: stagesFor({ ...NOTHING, desired, observed, snapshotOn, first: false }),
+    stages: stagesFor({ ...NO_WORK, desired, observed, snapshotOn, skipsVerdict: false }),
     summary: `take a snapshot of ${clusterNamed(cluster.clusterId)} on ${name}, without a restart`,
     units: [],
     clusterId: cluster.clusterId,
@@ -124,7 +124,7 @@ const hostFindings = (
   { member, host, status: { dbSize = 0, version } }: SnapshotSource,
 ): readonly Finding[] =>
   [
-    ...findingsFor({ desired, observed, host, works: new Set(['backup']), snapshotOf: dbSize }),
+    ...checkHost({ desired, observed, host, works: new Set(['backup']), snapshotOf: dbSize }),
     ...snapshotToolFindings(
       { ...desired, release: { ...desired.release, kept: true } },
       { host, version },

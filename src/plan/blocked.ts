@@ -5,7 +5,7 @@ import { Failure } from '../failure.js'
 import type { Evidence } from './evidence.js'
 import {
   type ReadyPlan,
-  nameOfAbout,
+  subjectName,
   type About,
   type Aspect,
   type BlockedPlan,
@@ -88,15 +88,15 @@ const TITLES: Partial<Record<Aspect, string>> = {
   directories: 'file modes',
 }
 
-export const titleOf = (aspect: Aspect): string => TITLES[aspect] ?? aspect
+export const aspectTitle = (aspect: Aspect): string => TITLES[aspect] ?? aspect
 
 /** Formats a difference: `etcd-1: version: ...`. */
 export const describeDifference = ({ member, aspect, detail }: Difference): string =>
-  `${member}: ${titleOf(aspect)}: ${detail}`
+  `${member}: ${aspectTitle(aspect)}: ${detail}`
 
 /** Formats a finding: `etcd-1: problem (remedy)`. */
 export const describeFinding = ({ about, problem, next }: Finding): string =>
-  `${nameOfAbout(about)}: ${problem} (${next})`
+  `${subjectName(about)}: ${problem} (${next})`
 
 /**
  * Refuses every change if the members are known to hold different data. Any member that would be restarted or
@@ -135,17 +135,17 @@ export const refusalOfOtherCluster = (
  * `cluster-state: existing` rules out a bootstrap. So does `expect-cluster-id`, which names an existing
  * cluster.
  */
-export const refusalOf = (
+export const refusalOfClusterState = (
   { etcd, health }: Desired,
   observed: Observed,
   situation: { readonly kind: 'fresh' | 'unfinished' | 'existing'; readonly evidence: readonly Evidence[] },
 ): Plan | undefined => {
   const refuse = (summary: string, next: string): Plan =>
     blocked(summary, {
-      findings: situation.evidence.map(({ member, says }) => ({
+      findings: situation.evidence.map(({ member, clause }) => ({
         kind: 'ruled-out-by-inputs',
         about: aboutMembers(member),
-        problem: says,
+        problem: clause,
         next,
       })),
     })

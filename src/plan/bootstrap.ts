@@ -4,18 +4,18 @@ import type { HostObserved } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import { metricsPorts } from '../etcd/flags.js'
 import { blocked } from './blocked.js'
-import { findingsFor } from './checks.js'
-import { releaseDiffers, differencesOf } from './differences.js'
-import { environmentFindings, environmentSaid } from './environment.js'
+import { checkHost } from './checks.js'
+import { releaseDifferences, differencesOf } from './differences.js'
+import { environmentFindings, environmentRemarks } from './environment.js'
 import { hostOf } from './evidence.js'
 import { bootstrapMarker, sameMarker } from './marker.js'
-import { inTheWay, runningOthers } from './other-etcds.js'
+import { conflictsWithMember, runningOthers } from './other-etcds.js'
 import { aboutMembers, type Finding, type Plan } from './plan.js'
-import { othersNotes, riskWarnings } from './risks.js'
+import { otherEtcdNotes, riskWarnings } from './risks.js'
 import { type HostFinding, type Work, storageNotes } from './space.js'
-import { type FoundingHost, NOTHING } from './stages/facts.js'
+import { type FoundingHost, NO_WORK } from './stages/facts.js'
 import { stagesFor } from './stages/planners.js'
-import { foundingUnit, unitAsMeant } from './unit-differs.js'
+import { foundingUnit, unitForExistingMember } from './unit-differs.js'
 
 /**
  * Reports everything that would make a bootstrap fail half-way. Besides the checks of checks.ts, it requires
@@ -23,7 +23,7 @@ import { foundingUnit, unitAsMeant } from './unit-differs.js'
  */
 export const preflight = (desired: Desired, observed: Observed): readonly Finding[] => [
   ...desired.members.flatMap((member) => hostFindings(desired, observed, member)),
-  ...wayFindings(desired.members, observed),
+  ...reachabilityFindings(desired.members, observed),
 ]
 
 /**
@@ -41,20 +41,20 @@ export const hostFindings = (
     ...portFindings(desired, host),
     ...foreignFindings(desired, member, host),
     ...(begun ? [] : contentFindings(desired, host)),
-    ...findingsFor({ desired, observed, host, works: bootstrapWork(desired, host) }),
+    ...checkHost({ desired, observed, host, works: bootstrapWork(desired, host) }),
     ...environmentFindings(desired, member, host),
   ].map((finding) => ({ about: aboutMembers(member.name), ...finding }))
 }
 
 /** Returns the work that a host is checked for: the bootstrap, and the installation if one is needed. */
 const bootstrapWork = (desired: Desired, host: HostObserved): ReadonlySet<Work> =>
-  new Set<Work>(['found', ...(releaseDiffers(desired, host).length > 0 ? (['install'] as const) : [])])
+  new Set<Work>(['found', ...(releaseDifferences(desired, host).length > 0 ? (['install'] as const) : [])])
 
 /** Reports other running etcds that conflict with the member. */
 const foreignFindings = (desired: Desired, member: Member, host: HostObserved): readonly HostFinding[] =>
   runningOthers(desired, member, host)
-    .filter(inTheWay)
-    .map(({ says, next }) => ({ kind: 'other-etcd', problem: says, next }))
+    .filter(conflictsWithMember)
+    .map(({ clause, next }) => ({ kind: 'other-etcd', problem: clause, next }))
 
 /** Reports a data or log directory that contains unknown files. */
 const contentFindings = (desired: Desired, host: HostObserved): readonly HostFinding[] => {
@@ -77,7 +77,7 @@ const contentFindings = (desired: Desired, host: HostObserved): readonly HostFin
 }
 
 /** Reports each member that cannot reach the peer URL of another. */
-export const wayFindings = (members: readonly Member[], { links }: Observed): readonly Finding[] =>
+export const reachabilityFindings = (members: readonly Member[], { links }: Observed): readonly Finding[] =>
   links.flatMap(({ from, to, outcome, reason }) => {
     const member = members.find(({ name }) => name === to)
     if (outcome !== 'failed' || member === undefined || !members.some(({ name }) => name === from)) return []
@@ -117,7 +117,7 @@ export interface BootstrapOptions {
   readonly now: Date
   readonly kind: 'fresh' | 'unfinished'
   /** The inputs with the generated token in place of `NEW_TOKEN`. Only units, which are not shown, use it. */
-  readonly named: Desired
+  readonly withRealToken: Desired
 }
 
 /**
@@ -127,14 +127,14 @@ export interface BootstrapOptions {
 export const planBootstrap = (
   desired: Desired,
   observed: Observed,
-  { now, kind, named }: BootstrapOptions,
+  { now, kind, withRealToken }: BootstrapOptions,
 ): Plan => {
   const begun = hasFormedCluster(desired, observed)
   const hosts = desired.members.map((member): FoundingHost => {
     const host = hostOf(observed, member)
     const unit = foundingUnit(desired, member, host)
-    const life = begun && host.process !== undefined ? 'formed' : 'founding'
-    return { member, host, differences: differencesOf(desired, member, host, { life, unit, now }) }
+    const phase = begun && host.process !== undefined ? 'formed' : 'founding'
+    return { member, host, differences: differencesOf(desired, member, host, { phase, unit, now }) }
   })
   const differences = hosts.flatMap((host) => host.differences.filter(({ takes }) => takes === 'impossible'))
   if (differences.length > 0) {
@@ -150,27 +150,27 @@ export const planBootstrap = (
     return blocked('the hosts are not ready for a bootstrap', { findings })
   }
   const verb = kind === 'fresh' ? 'bootstrap' : 'finish the bootstrap of'
-  const remarks = environmentSaid(desired, observed)
+  const remarks = environmentRemarks(desired, observed)
   const notes = [
     ...desired.members.flatMap((member) => storageNotes(hostOf(observed, member), desired.layout)),
     ...remarks.notes,
-    ...othersNotes(desired, observed),
+    ...otherEtcdNotes(desired, observed),
   ]
   const warnings = [...remarks.warnings, ...observed.hosts.flatMap((host) => riskWarnings(desired, host))]
   return {
     kind: 'ready',
     stages: stagesFor({
-      ...NOTHING,
+      ...NO_WORK,
       desired,
       observed,
       founding: hosts,
-      first: false,
+      skipsVerdict: false,
     }),
     summary: `${verb} ${describeCluster(desired)}`,
     units: hosts.map(({ member, host }) => ({
       member: member.name,
-      founding: foundingUnit(named, member, host),
-      settled: unitAsMeant(named, member, host, observed.cluster),
+      founding: foundingUnit(withRealToken, member, host),
+      settled: unitForExistingMember(withRealToken, member, host, observed.cluster),
     })),
     ...(notes.length === 0 ? {} : { notes }),
     ...(warnings.length === 0 ? {} : { warnings }),

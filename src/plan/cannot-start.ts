@@ -2,17 +2,17 @@ import type { Desired } from '../cluster/desired.js'
 import { bareHost, isAddress } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
-import { unitSettings, settingOf } from '../etcd/settings.js'
+import { unitSettings, effectiveSetting } from '../etcd/settings.js'
 import { blocked } from './blocked.js'
-import { standingOf } from './lost-quorum.js'
-import { waitingElsewhere } from './members/start-elsewhere.js'
+import { findSurvivors } from './lost-quorum.js'
+import { stoppedMembersToMove } from './members/start-elsewhere.js'
 import { aboutMembers, type Finding, type Plan } from './plan.js'
 
 /**
  * Returns a blocked plan if members have their data, but a fault on their hosts that only a person can fix
  * keeps them from starting. Call it before other checks: such members look lost, and are not.
  */
-export const refusalOfThoseStuck = (desired: Desired, observed: Observed): Plan | undefined => {
+export const refusalIfCannotStart = (desired: Desired, observed: Observed): Plan | undefined => {
   const hosts = observed.hosts.filter(({ member }) => desired.members.some(({ name }) => name === member))
   const isLost = observed.cluster === undefined && !regainsQuorumAtNewAddress(desired, observed)
   const findings = hosts.flatMap((host): readonly Finding[] => [
@@ -32,7 +32,7 @@ export const refusalOfThoseStuck = (desired: Desired, observed: Observed): Plan 
  * must still have their addresses.
  */
 const regainsQuorumAtNewAddress = (desired: Desired, observed: Observed): boolean => {
-  const standing = standingOf(desired, observed)
+  const standing = findSurvivors(desired, observed)
   const atOwnAddress = standing?.holders.filter(({ member }) => {
     const host = observed.hosts.find((candidate) => candidate.member === member)
     return host !== undefined && missingAddresses(host).length === 0
@@ -40,7 +40,7 @@ const regainsQuorumAtNewAddress = (desired: Desired, observed: Observed): boolea
   return (
     standing !== undefined &&
     (atOwnAddress ?? []).length + 1 >= standing.quorum &&
-    waitingElsewhere(desired, observed).length > 0
+    stoppedMembersToMove(desired, observed).length > 0
   )
 }
 
@@ -82,7 +82,7 @@ const missingAddresses = (host: HostObserved): readonly string[] => {
   const settings = host.addresses === undefined ? undefined : unitSettings(host)
   if (settings === undefined) return []
   const urls = ['listen-peer-urls', 'listen-client-urls'].flatMap(
-    (name) => settingOf(name, settings).value?.split(',') ?? [],
+    (name) => effectiveSetting(name, settings).value?.split(',') ?? [],
   )
   const listened = urls.flatMap((url) => (URL.canParse(url) ? [bareHost(new URL(url).hostname)] : []))
   const own = (host.addresses ?? []).map(canonicalAddress)

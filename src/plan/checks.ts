@@ -9,17 +9,24 @@ import { alarmAdvice, describeAlarm } from '../cluster/health.js'
 import type { HostObserved, ExposedFact } from '../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../cluster/observed.js'
 import { isNearQuota } from '../cluster/sizes.js'
-import { quotaOf } from '../etcd/flags.js'
+import { databaseQuota } from '../etcd/flags.js'
 import { archOfMachine } from '../etcd/release.js'
 import { formatDuration } from '../time/format.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding } from './plan.js'
-import { type Check, type HostFinding, type WorkOnHost, executable, mounted, space } from './space.js'
+import {
+  type Check,
+  type HostFinding,
+  type WorkOnHost,
+  noexecCheck,
+  mountCheck,
+  spaceCheck,
+} from './space.js'
 
 /**
  * Checks that the unit's `User=` and `Group=` exist (systemd.exec(5)), and that no other user has the same
  * UID. A login shell is not needed.
  */
-export const account: Check = {
+export const accountCheck: Check = {
   name: 'service user and group',
   stops: ['found', 'restart', 'start', 'renew', 'correct'],
   find: ({ desired: { layout }, host, works }) => {
@@ -84,7 +91,7 @@ export const quotaFindings = (
   desired: Pick<Desired, 'etcd'>,
   cluster: ClusterObserved | undefined,
 ): readonly Finding[] => {
-  const quota = quotaOf(desired) ?? 0
+  const quota = databaseQuota(desired) ?? 0
   return (cluster?.statuses ?? [])
     .filter(({ dbSize = 0 }) => isNearQuota(dbSize, quota))
     .map(({ member, dbSize }) => ({
@@ -132,7 +139,7 @@ const CLOCK_ADVICE = 'synchronise both clocks (NTP)'
  * Compares the host's clock with the runner's, which dates certificates, and with those of the other hosts,
  * which verify them. The error of the measurement is allowed for.
  */
-export const clock: Check = {
+export const clockCheck: Check = {
   name: 'clock',
   stops: ['found', 'restart', 'install', 'renew'],
   find: ({ host, observed: { hosts } }) => {
@@ -187,7 +194,7 @@ const singleFinding = (kind: string, problem: string, next: string): readonly Ho
 ]
 
 /** Checks that the host runs systemd, through which the service is managed. */
-export const init: Check = {
+export const systemdCheck: Check = {
   name: 'init',
   stops: ['found', 'restart', 'start', 'correct'],
   find: ({ host }) =>
@@ -201,7 +208,7 @@ export const init: Check = {
 }
 
 /** Checks that etcd has a release for the host's architecture, if one must be installed. */
-export const machine: Check = {
+export const architectureCheck: Check = {
   name: 'machine',
   stops: ['found', 'install'],
   find: ({ host }) =>
@@ -215,7 +222,7 @@ export const machine: Check = {
 }
 
 /** Checks that the unit is not masked, because systemd would neither start nor enable it. */
-export const masked: Check = {
+export const maskedUnitCheck: Check = {
   name: 'masked unit',
   stops: ['found', 'restart', 'start', 'correct'],
   find: ({ desired: { layout }, host: { service }, works }) =>
@@ -242,7 +249,7 @@ const hasRelease = (name: string): boolean => {
  * Checks that only root can write to the directories in which root works, and to their parents. Another user
  * could redirect root's changes with a symbolic link. etcd owns its data directories, but not their parents.
  */
-export const ways: Check = {
+export const privatePathsCheck: Check = {
   name: 'only root can write to parent directories',
   stops: ['found', 'restart', 'install', 'renew', 'correct', 'backup'],
   find: ({ desired, host: { exposed = [] }, works, snapshotOf }) => {
@@ -298,19 +305,19 @@ const DIRECTORY_NAMES: Readonly<Record<ExposedFact['of'], (desired: Desired) => 
 
 /** All checks of a host, for every operation. */
 export const CHECKS: readonly Check[] = [
-  init,
-  machine,
-  masked,
-  clock,
-  executable,
-  mounted,
-  account,
-  ways,
-  space,
+  systemdCheck,
+  architectureCheck,
+  maskedUnitCheck,
+  clockCheck,
+  noexecCheck,
+  mountCheck,
+  accountCheck,
+  privatePathsCheck,
+  spaceCheck,
 ]
 
 /** Runs the checks that apply to the planned work on a host, and returns their findings. */
-export const findingsFor = (planned: WorkOnHost): readonly HostFinding[] =>
+export const checkHost = (planned: WorkOnHost): readonly HostFinding[] =>
   CHECKS.filter(({ stops }) => stops.some((work) => planned.works.has(work))).flatMap(({ find }) =>
     find(planned),
   )
@@ -324,8 +331,8 @@ export const restartFindings = (desired: Desired, observed: Observed): readonly 
 
 /** Returns the problems that do not block the planned work, but would block a later restart of the member. */
 export const restartNotes = (planned: WorkOnHost): readonly string[] => {
-  const stopping = findingsFor(planned).map(({ problem }) => problem)
-  return findingsFor({ ...planned, works: new Set(['restart']) })
+  const stopping = checkHost(planned).map(({ problem }) => problem)
+  return checkHost({ ...planned, works: new Set(['restart']) })
     .map(({ problem }) => problem)
     .filter((problem) => !stopping.includes(problem))
 }

@@ -2,16 +2,16 @@ import type { Desired, Target } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
 import type { Operation } from '../cluster/operations.js'
 import { planBackup } from './backup.js'
-import { blocked, refusalOfDivergence, refusalOf, refusalOfOtherCluster } from './blocked.js'
+import { blocked, refusalOfDivergence, refusalOfClusterState, refusalOfOtherCluster } from './blocked.js'
 import { planBootstrap } from './bootstrap.js'
-import { refusalOfThoseStuck } from './cannot-start.js'
+import { refusalIfCannotStart } from './cannot-start.js'
 import { planChange, planCutOffFirst } from './change/change.js'
 import { planDefrag } from './defrag.js'
 import { evidenceOf } from './evidence.js'
 import { planForce } from './force.js'
 import {
-  absentFlags,
-  releaseMeant,
+  unknownFlagFindings,
+  resolveRelease,
   NEW_TOKEN,
   withBegunToken,
   withKeptFlags,
@@ -20,37 +20,37 @@ import {
 import {
   hasOldAddress,
   refusalOfCopies,
-  inNewPlaces,
-  inOldPlaces,
+  withNewAddresses,
+  withOldAddresses,
   type Moved,
-  movedIn,
+  findMovedMembers,
   refusalOfMoving,
 } from './members/moved.js'
 import { planRepair } from './members/old.js'
 import { planMembers } from './members/plan-members.js'
 import {
-  planReaddressed,
-  planRelocated,
+  planAddressCorrection,
+  planDataMoves,
   refusalWithoutMoveData,
-  relocatedIn,
+  findDataMoves,
   withRunningRelease,
 } from './members/relocated.js'
-import { refusalOfFounding, membershipChange, onlyThoseThere } from './members/seats.js'
+import { refusalOfBootstrap, membershipChange, withPresentMembersOnly } from './members/seats.js'
 import { planStartElsewhere } from './members/start-elsewhere.js'
 import { bringsMembersBack, type Plan, type PlanOptions } from './plan.js'
 import { snapshotsMustWait } from './raft-snapshots.js'
 import { judgeSituation } from './situation.js'
 import { membersIn } from './stage.js'
-import { planStart, withDeployStarts } from './stopped.js'
-import { type Legs, waypointsTo } from './waypoints.js'
+import { planStart, withAdviceToDeploy } from './stopped.js'
+import { type Waypoints, waypointsTo } from './waypoints.js'
 
 /** A plan, and the target of its first step. */
 export interface PlanFor {
   readonly plan: Plan
   /** If the plan is blocked, the target is filled in only as far as it is known. */
-  readonly desired: Target
+  readonly target: Target
   /** Log lines that say what was chosen for inputs that are not set. */
-  readonly says: readonly string[]
+  readonly logLines: readonly string[]
 }
 
 interface Options extends PlanOptions {
@@ -68,7 +68,7 @@ interface Question extends Options {
 }
 
 /** Plans the next step of a run. The first decision that applies is the answer. */
-export const planHosts = (asked: Desired, observed: Observed, options: Options): PlanFor => {
+export const planNextStep = (asked: Desired, observed: Observed, options: Options): PlanFor => {
   const { now } = options
   const desired = withBegunToken(asked, observed)
   const question = { ...options, asked, desired, observed }
@@ -77,7 +77,7 @@ export const planHosts = (asked: Desired, observed: Observed, options: Options):
     // 1. The operation is backup or defrag: plan that, and leave the members as they are.
     planOtherOperation(question) ??
     // 2. A member cannot start, for a reason that only a person can fix: refuse.
-    answer(refusalOfThoseStuck(asked, observed)) ??
+    answer(refusalIfCannotStart(asked, observed)) ??
     // 3. The quorum is lost and force-new-cluster is set: rebuild the cluster from one member.
     interimStep(planForce(asked, observed)) ??
     // 4. The cluster is not the expected one, its data has diverged, or a disk was cloned: refuse.
@@ -107,14 +107,16 @@ export const planHosts = (asked: Desired, observed: Observed, options: Options):
 /** Wraps the plan of a step that only prepares for the rest, so that the hosts are looked at again. */
 const interimStep = (
   planned: { readonly plan: Plan; readonly desired: Desired } | undefined,
-): PlanFor | undefined =>
-  planned && { says: [], ...planned, desired: { waypoints: [], ...planned.desired, isFinal: false } }
+): PlanFor | undefined => planned && asInterim(finalStep(planned.plan, planned.desired))
+
+/** Marks a planned step as one after which the run goes on. */
+const asInterim = (step: PlanFor): PlanFor => ({ ...step, target: { ...step.target, isFinal: false } })
 
 /** Wraps a plan with which the run ends. */
 const finalStep = (plan: Plan, desired: Desired): PlanFor => ({
   plan,
-  desired: { ...desired, waypoints: [], isFinal: true },
-  says: [],
+  target: { ...desired, waypoints: [], isFinal: true },
+  logLines: [],
 })
 
 /** The planners of operations that leave the members as they are. */
@@ -129,27 +131,27 @@ const OPERATION_PLANNERS: Readonly<
 
 const planOtherOperation = ({ asked, observed, now }: Question): PlanFor | undefined => {
   const plan = OPERATION_PLANNERS[asked.operation]?.(asked, observed)
-  return plan && finalStep(withDeployStarts(plan, asked, observed, now), asked)
+  return plan && finalStep(withAdviceToDeploy(plan, asked, observed, now), asked)
 }
 
 const planNewAddresses = ({ asked, desired, observed, ...options }: Question): PlanFor | undefined => {
-  const moved = movedIn(desired, observed)
+  const moved = findMovedMembers(desired, observed)
   if (moved.length === 0) return undefined
-  const plan = refusalOfMoving(desired, observed, moved) ?? planReaddressed(desired, observed, moved)
+  const plan = refusalOfMoving(desired, observed, moved) ?? planAddressCorrection(desired, observed, moved)
   if (plan) return interimStep({ plan, desired })
-  const readdressed = inNewPlaces(observed, moved)
+  const readdressed = withNewAddresses(observed, moved)
   // Data is moved while its member still has the old address.
-  return relocatedIn(desired, readdressed).length > 0 && moved.every((one) => hasOldAddress(observed, one))
-    ? interimStep(planHosts(inOldPlaces(asked, moved), observed, options))
-    : planHosts(asked, readdressed, { ...options, moved })
+  return findDataMoves(desired, readdressed).length > 0 && moved.every((one) => hasOldAddress(observed, one))
+    ? asInterim(planNextStep(withOldAddresses(asked, moved), observed, options))
+    : planNextStep(asked, readdressed, { ...options, moved })
 }
 
 const planNewDirectories = ({ asked, desired, observed }: Question): PlanFor | undefined => {
-  const relocated = relocatedIn(desired, observed)
+  const relocated = findDataMoves(desired, observed)
   if (relocated.length === 0) return undefined
   const kept = withKeptFlags(desired, asked, observed)
   return interimStep({
-    plan: planRelocated(kept, observed, relocated),
+    plan: planDataMoves(kept, observed, relocated),
     desired: withRunningRelease(kept, observed),
   })
 }
@@ -158,13 +160,13 @@ const planNewMembers = ({ asked, desired, observed, ...options }: Question): Pla
   const change = membershipChange(desired, observed)
   if (change === undefined) return undefined
   const evidence = desired.members.map((member) => evidenceOf(desired, observed, member))
-  const refusal = refusalOf(desired, observed, { kind: 'existing', evidence })
+  const refusal = refusalOfClusterState(desired, observed, { kind: 'existing', evidence })
   if (refusal) return finalStep(refusal, desired)
   // A member that stays and is down, or has a new address, is restarted before the member list changes.
-  const present = onlyThoseThere(asked, observed, change, options.moved)
-  const restart = present && planHosts(present, observed, options)
+  const present = withPresentMembersOnly(asked, observed, change, options.moved)
+  const restart = present && planNextStep(present, observed, options)
   return restart?.plan.kind === 'ready' && restart.plan.stages.length > 0
-    ? interimStep(restart)
+    ? asInterim(restart)
     : interimStep(planMembers(desired, observed, change, options.now))
 }
 
@@ -175,26 +177,26 @@ const planCluster = ({ asked, desired, observed: allHosts, ...options }: Questio
   const observed = withoutLeavingHosts(desired, allHosts)
   const situation = judgeSituation(desired, observed)
   if (situation.kind === 'mixed') return refuse(blocked(situation.summary, { findings: situation.findings }))
-  const refusal = refusalOf(desired, observed, situation)
+  const refusal = refusalOfClusterState(desired, observed, situation)
   if (refusal) return refuse(refusal)
-  const chosen = releaseMeant(desired, observed, situation.kind)
+  const chosen = resolveRelease(desired, observed, situation.kind)
   if (!chosen.ok)
     return refuse(blocked('version is not set, and the hosts do not show which release to keep', chosen))
   const { release } = chosen
-  const says = chosen.says === '' ? [] : [chosen.says]
+  const logLines = chosen.logLine === '' ? [] : [chosen.logLine]
   // The flags were checked with the inputs if `version` is set. Otherwise the release is known only now.
-  const findings = asked.release.version === '' ? absentFlags(asked, release.version) : []
+  const findings = asked.release.version === '' ? unknownFlagFindings(asked, release.version) : []
   if (findings.length > 0)
     return refuse(blocked(`etcd ${release.version} would not start with etcd-args`, { findings }))
   if (situation.kind === 'existing') {
     const waypoints = waypointsTo({ ...withKeptFlags(desired, asked, observed), release }, observed, now)
-    return { ...planNextWaypoint(waypoints, observed, options), says }
+    return { ...planNextWaypoint(waypoints, observed, options), logLines }
   }
-  const notFresh = situation.kind === 'fresh' ? refusalOfFounding(desired, allHosts) : undefined
+  const notFresh = situation.kind === 'fresh' ? refusalOfBootstrap(desired, allHosts) : undefined
   if (notFresh) return refuse(notFresh)
-  const named = withNewToken({ ...desired, release }, newToken)
-  const plan = planBootstrap({ ...desired, release }, observed, { now, kind: situation.kind, named })
-  return { ...finalStep(plan, named), says }
+  const withRealToken = withNewToken({ ...desired, release }, newToken)
+  const plan = planBootstrap({ ...desired, release }, observed, { now, kind: situation.kind, withRealToken })
+  return { ...finalStep(plan, withRealToken), logLines }
 }
 
 const withoutLeavingHosts = ({ members }: Desired, observed: Observed): Observed => ({
@@ -203,14 +205,18 @@ const withoutLeavingHosts = ({ members }: Desired, observed: Observed): Observed
 })
 
 /** Plans the change to the first waypoint that is not reached yet, or to the last one if all are. */
-const planNextWaypoint = ([desired, ...waypoints]: Legs, observed: Observed, options: Options): PlanFor => {
+const planNextWaypoint = (
+  [desired, ...waypoints]: Waypoints,
+  observed: Observed,
+  options: Options,
+): PlanFor => {
   const plan = planChange(desired, observed, options, waypoints)
   if (plan.kind === 'blocked') return finalStep(plan, desired)
   const [next, ...others] = waypoints
   if (plan.stages.length === 0 && next) return planNextWaypoint([next, ...others], observed, options)
   if (bringsMembersBack(plan))
-    return { plan, desired: { ...desired, waypoints: [], isFinal: false }, says: [] }
+    return { plan, target: { ...desired, waypoints: [], isFinal: false }, logLines: [] }
   // Restarts may make the raft snapshots possible that the members owe.
   const savesNext = membersIn(plan.stages, 'roll').length > 0 && snapshotsMustWait(desired, observed)
-  return { plan, desired: { ...desired, waypoints, isFinal: next === undefined && !savesNext }, says: [] }
+  return { plan, target: { ...desired, waypoints, isFinal: next === undefined && !savesNext }, logLines: [] }
 }

@@ -1,18 +1,18 @@
 import type { Desired } from '../cluster/desired.js'
-import { type Member, toleranceOf, quorumOf } from '../cluster/member.js'
+import { type Member, faultTolerance, quorumOf } from '../cluster/member.js'
 import { type Observed, clusterNamed } from '../cluster/observed.js'
-import { OLD_NEXT } from '../cluster/raft-members.js'
-import { defragmentRoom, inMebibytes } from '../cluster/sizes.js'
+import { OLD_MEMBERS_ADVICE } from '../cluster/raft-members.js'
+import { spaceForDefragment, inMebibytes } from '../cluster/sizes.js'
 import { count } from '../text.js'
-import { blocked, refusalOfDivergence, refusalOf } from './blocked.js'
+import { blocked, refusalOfDivergence, refusalOfClusterState } from './blocked.js'
 import { alarmFindings, authenticationFindings } from './checks.js'
 import { oldMembersIn } from './members/old.js'
 import { membershipDifferences } from './membership.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan, type QuorumPlan } from './plan.js'
 import { quotaOfMember } from './risks.js'
 import { membersIn } from './stage.js'
-import { isFull, recovers, describeThreshold, worthOf } from './stages/defrag.js'
-import { NOTHING } from './stages/facts.js'
+import { isFull, recoversFromNoSpace, describeThreshold, estimateDefragGain } from './stages/defrag.js'
+import { NO_WORK } from './stages/facts.js'
 import { stagesFor } from './stages/planners.js'
 
 /** Reports everything that keeps `members` from being defragmented safely. */
@@ -42,7 +42,7 @@ export const defragFindings = (
       kind: 'old-members',
       about: aboutMembers(member),
       problem: says,
-      next: OLD_NEXT,
+      next: OLD_MEMBERS_ADVICE,
     })),
     ...authenticationFindings(observed, 'defragment members'),
     ...fullFindings(desired, observed),
@@ -122,16 +122,16 @@ const hostFindings = (
     return [{ kind: 'data-missing', about, problem: `its data is not in ${layout.dataDir}`, next }]
   }
   const inUse = cluster?.statuses?.find(({ member }) => member === name)?.dbSizeInUse ?? 0
-  const [free, need] = [host.dataDir.availableBytes, defragmentRoom(inUse)]
+  const [free, need] = [host.dataDir.availableBytes, spaceForDefragment(inUse)]
   // A compaction lowers the need, so a recovery checks the space later, before each member.
-  if (free >= need || recovers(desired, observed)) return []
+  if (free >= need || recoversFromNoSpace(desired, observed)) return []
   const problem = `${layout.dataDir} has ${inMebibytes(free)} free, and ${inMebibytes(need)} are needed: etcd writes the new database beside the old one`
   return [{ kind: 'no-space', about, problem, next: 'free up space there' }]
 }
 
 /** Requires `allow-downtime` if the cluster cannot spare a member. */
 const downtimeFindings = ({ members: all, roll }: Desired, members: readonly string[]): readonly Finding[] =>
-  members.length === 0 || toleranceOf(all.length) > 0 || roll.allowDowntime
+  members.length === 0 || faultTolerance(all.length) > 0 || roll.allowDowntime
     ? []
     : [
         {
@@ -147,16 +147,20 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
   const { cluster, hosts } = observed
   const existing = { ...desired, etcd: { ...desired.etcd, clusterState: 'auto' as const } }
   const refusal =
-    refusalOf(existing, observed, { kind: 'existing', evidence: [] }) ?? refusalOfDivergence(observed)
+    refusalOfClusterState(existing, observed, { kind: 'existing', evidence: [] }) ??
+    refusalOfDivergence(observed)
   if (refusal) return refusal
-  const stages = stagesFor({ ...NOTHING, desired, observed, first: false })
+  const stages = stagesFor({ ...NO_WORK, desired, observed, skipsVerdict: false })
   const members = membersIn(stages, 'defragment')
   const findings = defragFindings(desired, observed, members)
   if (findings.length > 0) return blocked('no member can be defragmented now', { findings })
   const named = clusterNamed(cluster?.clusterId ?? '')
   const notes = (cluster?.statuses ?? [])
     .filter(({ member }) => !members.includes(member))
-    .map((status) => `${status.member} is left alone: ${worthOf(desired.defrag.threshold, status).says}`)
+    .map(
+      (status) =>
+        `${status.member} is left alone: ${estimateDefragGain(desired.defrag.threshold, status).clause}`,
+    )
   const limit = `defrag-threshold: ${describeThreshold(desired.defrag.threshold)}`
   return {
     kind: 'ready',
@@ -164,7 +168,7 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
     summary:
       members.length === 0
         ? `nothing to change: no database of ${named} has enough unused space to defragment (${limit})`
-        : `${recovers(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${members.length} of ${count(desired.members.length, 'member')} of ${named}, one at a time`,
+        : `${recoversFromNoSpace(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${members.length} of ${count(desired.members.length, 'member')} of ${named}, one at a time`,
     units: hosts.map(({ member, service }) => ({ member, settled: service.unit?.text ?? '' })),
     ...(cluster === undefined ? {} : { clusterId: cluster.clusterId }),
     ...(members.length === 0 ? {} : { quorum: quorumPlan(desired.members.length) }),
@@ -177,7 +181,7 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
  * client.
  */
 const quorumPlan = (voters: number): QuorumPlan => {
-  const [quorum, tolerance] = [quorumOf(voters), toleranceOf(voters)]
+  const [quorum, tolerance] = [quorumOf(voters), faultTolerance(voters)]
   const held = `1 at a time does not respond while it is defragmented, quorum ${quorum} held`
   const note = tolerance > 0 ? held : `quorum ${quorum}: reads and writes may stop for as long as each takes`
   return { voters, quorum, tolerance, note: `${count(voters, 'voter')}, ${note}` }

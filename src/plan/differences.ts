@@ -10,18 +10,18 @@ import { compareVersions, parseVersion } from '../cluster/version.js'
 import { readCertificate } from '../pki/certificate.js'
 import { requestFor } from '../pki/issue.js'
 import { reviewCertificate } from '../pki/review.js'
-import { sameCaBundle, droppedFrom } from '../pki/trust.js'
+import { sameCaBundle, droppedCaNames } from '../pki/trust.js'
 import type { Aspect, Difference, Takes } from './plan.js'
 import { reviewForeseen } from './steps/foreseen-certificate.js'
-import { type Differing, type Life, flagChanges, unitDiffers } from './unit-differs.js'
+import { type HostDifference, type MemberPhase, flagChanges, unitDifferences } from './unit-differs.js'
 
 /** Compares the CA, certificate and key of a member with the inputs. */
-export const certificateDiffers = (
+export const certificateDifferences = (
   desired: Desired,
   member: Member,
   host: HostObserved,
   now: Date,
-): readonly Differing[] => [
+): readonly HostDifference[] => [
   ...caDifferences(desired, host.files.ca),
   ...leafDifferences(desired, member, host, now),
   ...servedCertificateDifferences(desired, member, host),
@@ -32,7 +32,7 @@ export const certificateDiffers = (
 const caDifferences = (
   { certificates, layout }: Desired,
   file: FileFact | undefined,
-): readonly Differing[] => {
+): readonly HostDifference[] => {
   const path = filePaths(layout).ca
   if (file === undefined) return [{ aspect: 'ca', detail: `there is no ${path}` }]
   // Without `ca-cert` nothing is asked of the CA.
@@ -45,7 +45,7 @@ const caDifferences = (
  * `ca-cert` then.
  */
 const describeCaMismatch = (text: string, { caPem, caChange }: Desired['certificates']): string => {
-  const [lacks, surplus] = [droppedFrom(caPem, text), droppedFrom(text, caPem)]
+  const [lacks, surplus] = [droppedCaNames(caPem, text), droppedCaNames(text, caPem)]
   if (caChange === undefined || lacks.length + surplus.length === 0) {
     return 'holds other CA certificates than ca-cert'
   }
@@ -61,7 +61,7 @@ const leafDifferences = (
   member: Member,
   { files: { ca, serverCertificate: certificate } }: HostObserved,
   now: Date,
-): readonly Differing[] => {
+): readonly HostDifference[] => {
   const path = filePaths(layout).serverCertificate
   if (certificate === undefined) return [{ aspect: 'certificate', detail: `there is no ${path}` }]
   const foreseen = reviewForeseen(certificate, { members, certificates }, member)
@@ -86,7 +86,7 @@ const servedCertificateDifferences = (
   { layout }: Desired,
   { clientUrl, peerUrl }: Member,
   { files, wire, service, pairRefused }: HostObserved,
-): readonly Differing[] => {
+): readonly HostDifference[] => {
   if (pairRefused !== undefined) {
     return [
       {
@@ -108,7 +108,7 @@ const servedCertificateDifferences = (
 }
 
 /** Checks that the private key exists, has mode 0600, and belongs to the service user. */
-const keyDifferences = ({ layout }: Desired, key: FileFact | undefined): readonly Differing[] => {
+const keyDifferences = ({ layout }: Desired, key: FileFact | undefined): readonly HostDifference[] => {
   const path = filePaths(layout).serverKey
   if (key === undefined) return [{ aspect: 'certificate', detail: `there is no ${path}` }]
   return [
@@ -127,7 +127,7 @@ const keyDifferences = ({ layout }: Desired, key: FileFact | undefined): readonl
 }
 
 /** Checks the existence, mode and owner of the data and log directories. */
-export const directoriesDiffer = ({ layout }: Desired, host: HostObserved): readonly Differing[] => [
+export const directoryDifferences = ({ layout }: Desired, host: HostObserved): readonly HostDifference[] => [
   ...privateDirectoryDifferences(layout.dataDir, host.dataDir, layout.serviceUser),
   ...(host.walDir === undefined
     ? []
@@ -139,7 +139,7 @@ const privateDirectoryDifferences = (
   path: string,
   directory: DirectoryFact,
   owner: string,
-): readonly Differing[] => {
+): readonly HostDifference[] => {
   if (!directory.exists) return [{ aspect: 'data', detail: `there is no ${path}` }]
   return [
     ...(directory.mode === '700'
@@ -156,12 +156,12 @@ const privateDirectoryDifferences = (
   ]
 }
 
-export interface ProcessAsked {
-  readonly life: Life
+export interface ProcessOptions {
+  readonly phase: MemberPhase
   /** The unit that is asked for. */
   readonly wanted: string
   /** The differences between the unit on the host and `wanted`. */
-  readonly unit: readonly Differing[]
+  readonly unit: readonly HostDifference[]
   /** The version that the member reports, X.Y.Z; undefined if it does not answer. */
   readonly served?: string | undefined
 }
@@ -170,17 +170,17 @@ export interface ProcessAsked {
  * Compares the running process with the files on the host, which may have changed since it started. A stopped
  * service is a difference too, except during a bootstrap.
  */
-export const processDiffers = (
+export const processDifferences = (
   desired: Desired,
   host: HostObserved,
-  asked: ProcessAsked,
-): readonly Differing[] => {
+  asked: ProcessOptions,
+): readonly HostDifference[] => {
   const { process, service } = host
   const { release, layout } = desired
-  const founding = asked.life !== 'cluster'
+  const founding = asked.phase !== 'cluster'
   const etcd = host.binaries.etcd
   const name = unitName(layout)
-  const differs = (detail: string, aspect: Aspect = 'process'): Differing => ({ aspect, detail })
+  const differs = (detail: string, aspect: Aspect = 'process'): HostDifference => ({ aspect, detail })
   if (founding && process === undefined) return []
   if (!founding && service.activeState !== 'active') {
     return [differs(`${name} is ${service.activeState} (${service.subState})`)]
@@ -200,7 +200,7 @@ export const processDiffers = (
       ? [differs(`its flags differ from those in its unit: ${flags.join(', ')}`, 'flags')]
       : []),
     // A bootstrap rewrites and reloads the unit once the member is active.
-    ...(service.needsReload && asked.life !== 'formed' && !unitNeedsRestart(asked)
+    ...(service.needsReload && asked.phase !== 'formed' && !unitNeedsRestart(asked)
       ? [differs(`systemd has not read the latest ${name}, and it may run with an older one`)]
       : []),
     ...(!founding && process?.caChangedSince === true
@@ -210,7 +210,7 @@ export const processDiffers = (
 }
 
 /** Checks whether the unit differs in settings that need a restart. */
-const unitNeedsRestart = ({ unit }: Pick<ProcessAsked, 'unit'>): boolean =>
+const unitNeedsRestart = ({ unit }: Pick<ProcessOptions, 'unit'>): boolean =>
   unit.some(({ needsNoRestart }) => needsNoRestart === undefined)
 
 /** etcdutl was split off etcdctl in 3.5.0 (etcd CHANGELOG-3.5); releases before it have none. */
@@ -220,13 +220,16 @@ const FIRST_WITH_ETCDUTL = { major: 3, minor: 5, patch: 0 }
  * Compares the binaries in `bin-dir` with the requested release, if there is one. If etcd itself differs, all
  * differences have the aspect `release`, because the binaries are switched together.
  */
-export const releaseDiffers = ({ release, layout }: Desired, host: HostObserved): readonly Differing[] => {
+export const releaseDifferences = (
+  { release, layout }: Desired,
+  host: HostObserved,
+): readonly HostDifference[] => {
   if (release.kept === true) return []
   const version = parseVersion(release.version)
   const withEtcdutl = version !== undefined && compareVersions(version, FIRST_WITH_ETCDUTL) >= 0
   const names = ['etcd', 'etcdctl', ...(withEtcdutl ? (['etcdutl'] as const) : [])] as const
   const aspect = host.binaries.etcd?.version === release.version ? 'tools' : 'release'
-  return names.flatMap((name): readonly Differing[] => {
+  return names.flatMap((name): readonly HostDifference[] => {
     const binary = host.binaries[name]
     const path = toolPath(layout, name)
     if (binary === undefined) return [{ aspect, detail: `there is no ${path}` }]
@@ -242,7 +245,7 @@ export const releaseDiffers = ({ release, layout }: Desired, host: HostObserved)
 /**
  * The remedy for each aspect, by the member's phase. An aspect that is not listed is ignored in that phase.
  */
-const REMEDIES: Readonly<Record<Life, Readonly<Partial<Record<Aspect, Takes>>>>> = {
+const REMEDIES: Readonly<Record<MemberPhase, Readonly<Partial<Record<Aspect, Takes>>>>> = {
   founding: {
     user: 'start',
     release: 'start',
@@ -283,7 +286,7 @@ const REMEDIES: Readonly<Record<Life, Readonly<Partial<Record<Aspect, Takes>>>>>
 }
 
 export interface DifferenceOptions {
-  readonly life: Life
+  readonly phase: MemberPhase
   /** The text that the unit should have. */
   readonly unit: string
   /** The runner's time, to find certificates that are about to expire. */
@@ -297,24 +300,24 @@ export const differencesOf = (
   desired: Desired,
   member: Member,
   host: HostObserved,
-  { life, unit: wanted, now, served }: DifferenceOptions,
+  { phase, unit: wanted, now, served }: DifferenceOptions,
 ): readonly Difference[] => {
-  const founding = life !== 'cluster'
-  const unit = unitDiffers(desired.layout, host, wanted, { founding })
+  const founding = phase !== 'cluster'
+  const unit = unitDifferences(desired.layout, host, wanted, { founding })
   const all = [
     ...userDifferences(desired, host),
-    ...releaseDiffers(desired, host),
-    ...certificateDiffers(desired, member, host, now),
-    ...directoriesDiffer(desired, host),
+    ...releaseDifferences(desired, host),
+    ...certificateDifferences(desired, member, host, now),
+    ...directoryDifferences(desired, host),
     ...bootDifferences(desired, host),
     // A bootstrap restarts no process for these, and writes them once the member is active.
     ...unit.filter(
       ({ needsNoRestart }) => !(founding && needsNoRestart !== undefined && host.process !== undefined),
     ),
-    ...processDiffers(desired, host, { wanted, unit, life, served }),
+    ...processDifferences(desired, host, { wanted, unit, phase, served }),
   ]
   return all.flatMap(({ aspect, detail, needsNoRestart }) => {
-    const takes = REMEDIES[life][aspect]
+    const takes = REMEDIES[phase][aspect]
     if (takes === undefined) return []
     return [
       {
@@ -331,14 +334,14 @@ export const differencesOf = (
 const userDifferences = (
   { layout: { serviceUser } }: Desired,
   { userExists }: HostObserved,
-): readonly Differing[] =>
+): readonly HostDifference[] =>
   serviceUser === 'root' || userExists ? [] : [{ aspect: 'user', detail: `there is no user ${serviceUser}` }]
 
 /** Checks that the service is enabled, so that it starts at boot. */
 const bootDifferences = (
   { layout }: Desired,
   { service: { unitFileState } }: HostObserved,
-): readonly Differing[] =>
+): readonly HostDifference[] =>
   unitFileState === 'enabled'
     ? []
     : [{ aspect: 'boot', detail: `${unitName(layout)} is ${unitFileState || 'not there'}, not enabled` }]

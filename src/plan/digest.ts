@@ -35,7 +35,7 @@ const digestedFacts = (plan: ReadyPlan, desired: Desired & Partial<Target>): unk
     .map(({ member, path, before, after }) => [member, path, before, after])
     .sort(),
   ...digestedLaterSteps(plan, desired.waypoints ?? []),
-  stages: stagesEssence(plan.stages.filter(({ kind }) => STAGES[kind].digest !== 'nothing')),
+  stages: workFingerprint(plan.stages.filter(({ kind }) => STAGES[kind].digest !== 'nothing')),
 })
 
 /**
@@ -63,7 +63,7 @@ const digestedLaterSteps = ({ steps = [] }: ReadyPlan, waypoints: readonly Desir
 }
 
 /** Returns what stages do and where, without reasons. The same work gives the same text. */
-export const stagesEssence = (stages: readonly Stage[]): string =>
+export const workFingerprint = (stages: readonly Stage[]): string =>
   canonicalJson(stages.map((stage) => [stage.kind, ...digestedItems(stage)]))
 
 /** Returns the sorted items of a stage without reasons; none if the digest covers only its kind. */

@@ -7,12 +7,12 @@ import {
   PROXY_VARIABLES,
   givenVariables,
   type Variable,
-  shown,
-  variableOf,
+  formatVariable,
+  variableForFlag,
   processVariables,
-  flagOf,
+  flagForVariable,
 } from '../etcd/environment.js'
-import { ignoredBy } from '../etcd/judge-flag.js'
+import { whyVariableIgnored } from '../etcd/judge-flag.js'
 import { parseExecStart } from '../etcd/parse-unit.js'
 import { configFileOf } from '../etcd/settings.js'
 import { readCertificate } from '../pki/certificate.js'
@@ -113,7 +113,7 @@ const configFileFindings = ({ variables }: NextStart): readonly HostFinding[] =>
  * (etcd pkg/flags/flag.go verifyEnv).
  */
 const conflictFindings = ({ variables }: NextStart, flags: readonly string[]): readonly HostFinding[] => {
-  const taken = new Map(flags.map((flag) => [variableOf(flag), flag]))
+  const taken = new Map(flags.map((flag) => [variableForFlag(flag), flag]))
   return variables.flatMap((variable) => {
     const flag = taken.get(variable.name)
     return flag === undefined
@@ -121,7 +121,7 @@ const conflictFindings = ({ variables }: NextStart, flags: readonly string[]): r
       : [
           {
             kind: 'variable-conflicts-with-flag',
-            problem: `${shown(variable)} is set in ${variable.source}, and etcd does not start if both a variable and its flag --${flag} are set, even to the same value`,
+            problem: `${formatVariable(variable)} is set in ${variable.source}, and etcd does not start if both a variable and its flag --${flag} are set, even to the same value`,
             next: `unset it there, ${RELOAD}; the flag keeps the value from the inputs`,
           },
         ]
@@ -178,7 +178,7 @@ const droppedVariableFindings = (
       : [
           {
             kind: 'variable-dropped',
-            problem: `${shown(variable)} (${variable.source}) is in use, and etcd ${version} ignores it (${why})`,
+            problem: `${formatVariable(variable)} (${variable.source}) is in use, and etcd ${version} ignores it (${why})`,
             next: `unset it there, put what you still need in etcd-args, in the form that ${version} accepts, ${RELOAD}`,
           },
         ]
@@ -187,7 +187,7 @@ const droppedVariableFindings = (
 
 /** Returns why a release ignores a variable; undefined if it does not, or if the value means "off" anyway. */
 const whyIgnored = ({ name, value = '' }: Variable, version: string): string | undefined =>
-  /^(?:|0|f|false|off)$/i.test(value) ? undefined : ignoredBy(version, name, value)
+  /^(?:|0|f|false|off)$/i.test(value) ? undefined : whyVariableIgnored(version, name, value)
 
 /**
  * The values that Go accepts for the TLS settings in GODEBUG. Any other value ends the program
@@ -243,7 +243,7 @@ const splitSetting = (setting: string): readonly [string, string] => {
   return [name, value]
 }
 
-export interface EnvironmentSaid {
+export interface EnvironmentRemarks {
   readonly notes: readonly string[]
   /** Problems that should be fixed, but do not block the plan. */
   readonly warnings: readonly string[]
@@ -255,7 +255,7 @@ const PROXY_SETTINGS: readonly string[] = [...PROXY_VARIABLES, 'NO_PROXY', 'no_p
  * Returns notes on the variables that members inherit, because their units do not show them. Warns of those
  * that differ between members.
  */
-export const environmentSaid = (desired: Desired, observed: Observed): EnvironmentSaid => {
+export const environmentRemarks = (desired: Desired, observed: Observed): EnvironmentRemarks => {
   const members = desired.members.map((member) => {
     const host = hostOf(observed, member)
     const next = relevantVariables(nextStartOf(desired, host)?.variables ?? [])
@@ -284,16 +284,16 @@ export const environmentSaid = (desired: Desired, observed: Observed): Environme
         .filter(({ name }) => !differing.includes(name))
         .map(
           (variable) =>
-            `${member}: ${shown(variable)} comes from ${variableSource(variable, next)}, and is in effect`,
+            `${member}: ${formatVariable(variable)} comes from ${variableSource(variable, next)}, and is in effect`,
         ),
       ...names
         .filter((name) => now !== undefined && normalisedValue(now, name) !== normalisedValue(next, name))
         .map((name) => `${member}: its next start changes ${name}: ${describeVariable(next, name)}`),
       ...next.flatMap((variable) => {
-        const why = ignoredBy(version, variable.name, variable.value ?? '')
+        const why = whyVariableIgnored(version, variable.name, variable.value ?? '')
         return why === undefined
           ? []
-          : [`${member}: etcd ${version} ignores ${shown(variable)} in ${variable.source} (${why})`]
+          : [`${member}: etcd ${version} ignores ${formatVariable(variable)} in ${variable.source} (${why})`]
       }),
     ]),
   }
@@ -313,7 +313,7 @@ const relevantVariables = (variables: readonly Variable[]): readonly Variable[] 
     ({ name, value }) =>
       value !== '' &&
       !PROXY_SETTINGS.includes(name) &&
-      !ONLY_AT_BOOTSTRAP.includes(`--${flagOf(name) ?? ''}`),
+      !ONLY_AT_BOOTSTRAP.includes(`--${flagForVariable(name) ?? ''}`),
   )
 
 /** Returns the value of a variable, with booleans in lower case: etcd reads `True` as `true`. */

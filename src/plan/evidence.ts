@@ -4,13 +4,13 @@ import type { HostObserved } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import { logDirectory, unitName } from '../cluster/places.js'
 import { memberFlags } from '../etcd/flags.js'
-import { runningSettings, unitSettings, settingOf, type Sources } from '../etcd/settings.js'
+import { runningSettings, unitSettings, effectiveSetting, type Sources } from '../etcd/settings.js'
 import { isGuarded } from '../etcd/unit.js'
 import { bootstrapMarker, describeMarker, sameMarker } from './marker.js'
 import {
   dormantOthers,
-  inTheWay,
-  type othersBeforeFounding,
+  conflictsWithMember,
+  type othersBeforeBootstrap,
   runningOthers,
   adviceOnOwn,
   ownPlaces,
@@ -32,7 +32,7 @@ export interface Evidence {
   readonly kind:
     'bare' | 'marked' | 'started' | 'other-bootstrap' | 'member' | 'lost' | 'unlinked' | 'foreign'
   /** A clause that follows the member's name. */
-  readonly says: string
+  readonly clause: string
   /** Advice in one clause; absent if it depends on the other hosts. */
   readonly next?: string
 }
@@ -62,10 +62,10 @@ export const evidenceOf = (desired: Desired, observed: Observed, member: Member)
   const { dataDir } = desired.layout
   const marker = host.bootstrapMarker
   const hasOurMarker = marker !== undefined && sameMarker(marker, bootstrapMarker(desired))
-  const evidence = (kind: Evidence['kind'], says: string, next?: string): Evidence => ({
+  const evidence = (kind: Evidence['kind'], clause: string, next?: string): Evidence => ({
     member: member.name,
     kind,
-    says,
+    clause,
     ...(next === undefined ? {} : { next }),
   })
   if (host.hasMemberData) {
@@ -95,7 +95,7 @@ export const evidenceOf = (desired: Desired, observed: Observed, member: Member)
   const etcd =
     etcdElsewhere(desired, member, host, hasOurMarker) ??
     unexplainedListener(desired, observed, member, host, hasOurMarker)
-  if (etcd !== undefined) return evidence('foreign', etcd.says, etcd.next)
+  if (etcd !== undefined) return evidence('foreign', etcd.clause, etcd.next)
   if (hasOurMarker) return evidence('marked', 'was prepared for this bootstrap and holds no data')
   return evidence('bare', `holds no data in ${dataDir}`)
 }
@@ -105,7 +105,7 @@ const describeLostLog = (desired: Desired, member: Member, host: HostObserved): 
   const { service, process } = host
   const text = service.unit?.text
   const settings = unitSettings(host)
-  const others = runningOthers(desired, member, host, 'all').filter(inTheWay)
+  const others = runningOthers(desired, member, host, 'all').filter(conflictsWithMember)
   if (text === undefined || settings === undefined || process !== undefined || others.length > 0)
     return undefined
   if (!isGuarded(text, desired.layout) || !usesRequestedDirectories(desired, member, settings))
@@ -115,7 +115,7 @@ const describeLostLog = (desired: Desired, member: Member, host: HostObserved): 
 }
 
 /** The description of an unexpected etcd, and the advice for it. */
-type FoundEtcd = Pick<Evidence, 'says' | 'next'>
+type FoundEtcd = Pick<Evidence, 'clause' | 'next'>
 
 /**
  * Finds a conflicting etcd that runs on the host, or a service with our name that keeps its data elsewhere.
@@ -126,7 +126,9 @@ const etcdElsewhere = (
   host: HostObserved,
   hasOurMarker: boolean,
 ): FoundEtcd | undefined => {
-  const other = runningOthers(desired, member, host, hasOurMarker ? 'strangers' : 'all').find(inTheWay)
+  const other = runningOthers(desired, member, host, hasOurMarker ? 'strangers' : 'all').find(
+    conflictsWithMember,
+  )
   if (other !== undefined) return other
   const service = unitName(desired.layout)
   const place = (): string => ownPlaces(host)?.dataDir || 'its default directory'
@@ -135,14 +137,14 @@ const etcdElsewhere = (
     !(hasOurMarker && usesRequestedDirectories(desired, member, runningSettings(host)))
   ) {
     return {
-      says: `runs ${service} (pid ${host.process.pid}) with data in ${place()}`,
+      clause: `runs ${service} (pid ${host.process.pid}) with data in ${place()}`,
       next: adviceOnOwn(desired, member, host),
     }
   }
   const settings = unitSettings(host)
   if (settings !== undefined && !usesRequestedDirectories(desired, member, settings)) {
     return {
-      says: `has a unit ${service} that keeps its data in ${place()}`,
+      clause: `has a unit ${service} that keeps its data in ${place()}`,
       next: adviceOnOwn(desired, member, host),
     }
   }
@@ -153,13 +155,13 @@ const etcdElsewhere = (
  * Returns evidence of conflicting etcds that do not run: units, static pods and data. Any of them may be all
  * that is left of the intended cluster. `others` finds the candidates.
  */
-export const atRest = (
+export const dormantEvidence = (
   desired: Desired,
   observed: Observed,
   member: Member,
-  others: typeof othersBeforeFounding = dormantOthers,
+  others: typeof othersBeforeBootstrap = dormantOthers,
 ): Evidence | undefined => {
-  const found = others(desired, member, hostOf(observed, member)).filter(inTheWay)
+  const found = others(desired, member, hostOf(observed, member)).filter(conflictsWithMember)
   const [first] = found
   return first === undefined
     ? undefined
@@ -167,7 +169,7 @@ export const atRest = (
         member: member.name,
         kind: 'foreign',
         next: first.next,
-        says: found.map(({ says }) => says).join('; and '),
+        clause: found.map(({ clause }) => clause).join('; and '),
       }
 }
 
@@ -188,7 +190,7 @@ const unexplainedListener = (
   const restarting = hasOurMarker && host.service.activeState === 'activating'
   if (link === undefined || explained || restarting) return undefined
   return {
-    says: `runs no etcd, but ${peerUrl} answers (asked from ${link.from})`,
+    clause: `runs no etcd, but ${peerUrl} answers (asked from ${link.from})`,
     next: 'first find out which machine has that address (ip neigh on the host that asked), or choose another host or peer-port',
   }
 }
@@ -205,7 +207,7 @@ const usesRequestedDirectories = (
   if (settings === undefined) return false
   const wanted = memberFlags(desired, member)
   return ['data-dir', 'wal-dir'].every((flag) => {
-    const { value = '', from } = settingOf(flag, settings)
+    const { value = '', from } = effectiveSetting(flag, settings)
     const asked = wanted.find(({ name }) => name === flag)?.value ?? ''
     return (from === 'flag' || from === 'default') && value === asked
   })

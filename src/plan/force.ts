@@ -2,10 +2,17 @@ import { type Desired, everyoneIn, type ForceNewCluster } from '../cluster/desir
 import { clusterNamed, type Observed } from '../cluster/observed.js'
 import { unitSettings, configFileOf } from '../etcd/settings.js'
 import { blocked } from './blocked.js'
-import { atRest, type Evidence, evidenceOf, FINDING_KINDS, hostOf } from './evidence.js'
-import { hasMore, isEnough, type Standing, extentOf, standingOf, lostWith } from './lost-quorum.js'
+import { dormantEvidence, type Evidence, evidenceOf, FINDING_KINDS, hostOf } from './evidence.js'
+import {
+  hasNewerLog,
+  hasDataForQuorum,
+  type Survivors,
+  describeExtent,
+  findSurvivors,
+  describeLoss,
+} from './lost-quorum.js'
 import { aboutInput, aboutMembers, type Finding, type Plan } from './plan.js'
-import { NOTHING } from './stages/facts.js'
+import { NO_WORK } from './stages/facts.js'
 import { stagesFor } from './stages/planners.js'
 
 /**
@@ -14,7 +21,7 @@ import { stagesFor } from './stages/planners.js'
  */
 export const survivorFindings = (
   { member, clusterId }: ForceNewCluster,
-  standing: Standing,
+  standing: Survivors,
   { hosts }: Observed,
 ): readonly Finding[] => {
   const { holders, quorum, majorities } = standing
@@ -33,7 +40,7 @@ export const survivorFindings = (
   // An interrupted run may have made it the only member already. This run completes that.
   const isAlone = quorum === 1 && survivor !== undefined
   const others = majorities.find(({ members }) => members.some((name) => name !== member))
-  if (others !== undefined || (isEnough(standing) && !isAlone)) {
+  if (others !== undefined || (hasDataForQuorum(standing) && !isAlone)) {
     const enough = others ?? { members: holders.map((entry) => entry.member), quorum }
     return [
       {
@@ -79,12 +86,12 @@ export const survivorFindings = (
       },
     ]
   }
-  return hasMore(best, survivor)
+  return hasNewerLog(best, survivor)
     ? [
         {
           kind: 'survivor-not-newest',
           about: aboutMembers(member),
-          problem: `holds older data (${extentOf(survivor)}) than ${best.member} (${extentOf(best)})`,
+          problem: `holds older data (${describeExtent(survivor)}) than ${best.member} (${describeExtent(best)})`,
           next: `set force-new-cluster to ${best.member}; if that member's data is damaged, move it aside there first`,
         },
       ]
@@ -100,11 +107,11 @@ const ADVICE: Partial<Record<Evidence['kind'], string>> = {
  * Reports other members and etcds that make a rebuild unsafe. Every old member must be on a host where it can
  * be stopped, or be named in `gone-members`. Data of other clusters is never touched.
  */
-export const otherFindings = (
+export const otherMemberFindings = (
   desired: Desired,
   observed: Observed,
   { gone }: ForceNewCluster,
-  { missing, unstarted, perhaps, others, unread, answering }: Standing,
+  { missing, unstarted, possibleMembers, others, unread, answering }: Survivors,
 ): readonly Finding[] => [
   ...answering.map((name) => ({
     kind: 'unlisted-member-answers',
@@ -120,7 +127,7 @@ export const otherFindings = (
     next: 'run again; if the data is damaged, move it aside on that host first',
   })),
   // A member that seems never to have started may have, so the user must confirm that it is gone.
-  ...[...missing, ...unstarted, ...perhaps]
+  ...[...missing, ...unstarted, ...possibleMembers]
     .filter(
       (name) =>
         !gone.includes(name) &&
@@ -142,18 +149,18 @@ export const otherFindings = (
   ...everyoneIn(desired).flatMap((member) => {
     const {
       kind,
-      says,
+      clause,
       next = ADVICE[kind] ?? 'leave its host out of hosts',
     } = evidenceOf(desired, observed, member)
     if (hostOf(observed, member).hasMemberData) return []
     const about = aboutMembers(member.name)
     if (kind === 'foreign' || kind === 'unlinked')
-      return [{ kind: FINDING_KINDS[kind], about, problem: says, next }]
+      return [{ kind: FINDING_KINDS[kind], about, problem: clause, next }]
     // Data of the old cluster in another place would come back with the next boot.
-    const rest = atRest(desired, observed, member)
+    const rest = dormantEvidence(desired, observed, member)
     return rest === undefined
       ? []
-      : [{ kind: 'other-etcd', about, problem: rest.says, next: rest.next ?? next }]
+      : [{ kind: 'other-etcd', about, problem: rest.clause, next: rest.next ?? next }]
   }),
 ]
 
@@ -167,11 +174,11 @@ export const planForce = (
   observed: Observed,
 ): { readonly plan: Plan; readonly desired: Desired } | undefined => {
   const { force } = asked
-  const standing = force && standingOf(asked, observed)
+  const standing = force && findSurvivors(asked, observed)
   if (force === undefined || standing === undefined) return undefined
   const findings = [
     ...survivorFindings(force, standing, observed),
-    ...otherFindings(asked, observed, force, standing),
+    ...otherMemberFindings(asked, observed, force, standing),
   ]
   if (findings.length > 0) {
     return {
@@ -182,7 +189,7 @@ export const planForce = (
   const survivor = observed.hosts.find(({ member }) => member === force.member)
   const version = asked.release.version || (survivor?.binaries.etcd?.version ?? '')
   const desired = { ...asked, release: { ...asked.release, version } }
-  const extent = extentOf(standing.holders.find(({ member }) => member === force.member)!)
+  const extent = describeExtent(standing.holders.find(({ member }) => member === force.member)!)
   return {
     desired,
     plan: {
@@ -190,14 +197,14 @@ export const planForce = (
       clusterId: standing.clusterId,
       units: [],
       stages: stagesFor({
-        ...NOTHING,
+        ...NO_WORK,
         desired,
         observed,
-        first: true,
+        skipsVerdict: true,
         force: { survivor: force.member, reason: `it holds the most recent data (${extent})` },
       }),
       summary: `${clusterNamed(standing.clusterId)}: rebuild it from ${force.member}, and set aside the data of the other members`,
-      notes: [lostWith(standing.missing), 'the other hosts then rejoin with empty data'],
+      notes: [describeLoss(standing.missing), 'the other hosts then rejoin with empty data'],
     },
   }
 }

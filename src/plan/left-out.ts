@@ -7,22 +7,22 @@ import type { HostObserved } from '../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../cluster/observed.js'
 import { toolPath } from '../cluster/places.js'
 import { TUNING, type TuningFlag, flagsToKeep, TOKEN } from '../etcd/flags.js'
-import { whyAbsent, judgeFlag } from '../etcd/judge-flag.js'
+import { whyFlagUnknown, judgeFlag } from '../etcd/judge-flag.js'
 import { parseExecStart } from '../etcd/parse-unit.js'
 import { RECOMMENDED } from '../etcd/release.js'
-import { runningSettings, unitSettings, settingOf } from '../etcd/settings.js'
+import { runningSettings, unitSettings, effectiveSetting } from '../etcd/settings.js'
 import { blocked } from './blocked.js'
 import { begunVersion, bootstrapMarker, sameMarker, begunToken } from './marker.js'
 import { aboutInput, type Finding, type Plan, aboutMembers } from './plan.js'
 
 /** Reports flags in `etcd-args` that the release X.Y.Z does not know. `next` is the advice to give. */
-export const absentFlags = (
+export const unknownFlagFindings = (
   { etcd }: Pick<Desired, 'etcd'>,
   version: string,
   next = 'correct it, or leave it out',
 ): readonly Finding[] =>
   etcd.args.flatMap((flag) => {
-    const why = whyAbsent(version, flag)
+    const why = whyFlagUnknown(version, flag)
     return why === undefined
       ? []
       : [
@@ -37,10 +37,10 @@ export const absentFlags = (
 
 /** Returns the version that a member reports, X.Y.Z, or else the one that is installed. */
 export const servedVersion = (host: HostObserved, cluster: ClusterObserved | undefined): string =>
-  cluster?.statuses?.find(({ member }) => member === host.member)?.version ?? versionOf(host)
+  cluster?.statuses?.find(({ member }) => member === host.member)?.version ?? installedVersion(host)
 
 /** Returns the version of the host's etcd binary; empty if the process runs a different binary. */
-export const versionOf = ({ binaries, process }: HostObserved): string => {
+export const installedVersion = ({ binaries, process }: HostObserved): string => {
   const { sha256 = '', version = '' } = binaries.etcd ?? {}
   return process === undefined || process.exeSha256 === '' || process.exeSha256 === sha256 ? version : ''
 }
@@ -49,7 +49,7 @@ export const versionOf = ({ binaries, process }: HostObserved): string => {
  * Blocks a deploy whose `etcd-args` would add an unsafe flag to a member. A cluster that already runs with
  * the flag keeps it, so that its workflow goes on working. Other findings of the plan are kept.
  */
-export const withoutNewRisks = (plan: Plan, desired: Desired, observed: Observed): Plan => {
+export const blockNewRisks = (plan: Plan, desired: Desired, observed: Observed): Plan => {
   const findings = desired.operation === 'deploy' ? newRiskFindings(desired, observed) : []
   if (findings.length === 0) return plan
   return plan.kind === 'blocked'
@@ -76,7 +76,7 @@ const newRiskFindings = ({ etcd }: Desired, { hosts }: Observed): readonly Findi
       {
         kind: 'flag-unsafe',
         about: aboutInput('etcd-args'),
-        problem: `${judgement.flag} ${judgement.says}`,
+        problem: `${judgement.flag} ${judgement.clause}`,
         next: `leave it out: ${why}`,
       },
     ]
@@ -89,7 +89,7 @@ const hasUnsafeFlag = (host: HostObserved, { name }: EtcdFlag): boolean =>
     (settings) =>
       settings !== undefined &&
       flagAliases(name).some((known) => {
-        const { value } = settingOf(known, settings)
+        const { value } = effectiveSetting(known, settings)
         return value !== undefined && judgeFlag('', { name: known, value })?.verdict === 'kept'
       }),
   )
@@ -102,12 +102,12 @@ const flagAliases = (name: string): readonly string[] => [
 ]
 
 /** The release to use, or the findings that explain why `version` must be set. */
-export type ReleaseMeant =
+export type ResolvedRelease =
   | {
       readonly ok: true
       readonly release: DesiredRelease
       /** A line for the log; empty if `version` is set. */
-      readonly says: string
+      readonly logLine: string
     }
   | { readonly ok: false; readonly findings: readonly Finding[] }
 
@@ -116,12 +116,12 @@ export type ReleaseMeant =
  * the one that it started with, and a new cluster gets the recommended one. Returns findings if members
  * disagree.
  */
-export const releaseMeant = (
+export const resolveRelease = (
   desired: Desired,
   observed: Observed,
   situation: 'fresh' | 'unfinished' | 'existing',
-): ReleaseMeant => {
-  if (desired.release.version !== '') return { ok: true, release: desired.release, says: '' }
+): ResolvedRelease => {
+  if (desired.release.version !== '') return { ok: true, release: desired.release, logLine: '' }
   return situation === 'existing'
     ? releaseOfCluster(desired, observed)
     : releaseOfBootstrap(desired, observed)
@@ -130,7 +130,7 @@ export const releaseMeant = (
 const SET_VERSION = 'set version to the release that every member should run'
 
 /** Returns the release that all members run and would start again, or findings if there is none. */
-const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed): ReleaseMeant => {
+const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed): ResolvedRelease => {
   const members = hosts.map((host) => ({ host, runs: servedVersion(host, cluster) }))
   const versions = new Set(members.map(({ runs }) => runs))
   const findings = members.flatMap(({ host, runs }) => {
@@ -154,7 +154,7 @@ const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed): Relea
   return {
     ok: true,
     release: { ...desired.release, version, kept: true },
-    says: `version is not set: keeping etcd ${version}, which every member runs`,
+    logLine: `version is not set: keeping etcd ${version}, which every member runs`,
   }
 }
 
@@ -185,7 +185,7 @@ const whyNotKept = ({ layout }: Desired, host: HostObserved, runs: string): read
 }
 
 /** Returns the release that a bootstrap was started with, or else the recommended one. */
-const releaseOfBootstrap = (desired: Desired, { hosts }: Observed): ReleaseMeant => {
+const releaseOfBootstrap = (desired: Desired, { hosts }: Observed): ResolvedRelease => {
   const ours = hosts.flatMap(({ member, bootstrapMarker: marker }) => {
     const version =
       marker !== undefined && sameMarker(marker, bootstrapMarker(desired)) ? begunVersion(marker) : undefined
@@ -209,12 +209,12 @@ const releaseOfBootstrap = (desired: Desired, { hosts }: Observed): ReleaseMeant
     ? {
         ok: true,
         release: { ...desired.release, version: RECOMMENDED },
-        says: `version is not set: using etcd ${RECOMMENDED}, which this version of the action recommends`,
+        logLine: `version is not set: using etcd ${RECOMMENDED}, which this version of the action recommends`,
       }
     : {
         ok: true,
         release: { ...desired.release, version },
-        says: `version is not set: using etcd ${version}, which this bootstrap was started with`,
+        logLine: `version is not set: using etcd ${version}, which this bootstrap was started with`,
       }
 }
 
@@ -269,5 +269,5 @@ export const withKeptFlags = (
 /** Returns a function that reads a flag from the host's unit, or from its process if it has no unit. */
 const flagReader = (host: HostObserved): ((name: string) => string | undefined) => {
   const settings = unitSettings(host) ?? runningSettings(host)
-  return (name) => settings && settingOf(name, settings).value
+  return (name) => settings && effectiveSetting(name, settings).value
 }

@@ -7,14 +7,14 @@ import { blocked } from './blocked.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan, bringsMembersBack } from './plan.js'
 
 /** The remains of a cluster that has lost its quorum. */
-export interface Standing {
+export interface Survivors {
   readonly clusterId: string
   /** Voters with usable data, the most recent log first. */
   readonly holders: readonly OfflineData[]
   /** Names of the voters without usable data, except those in `unstarted`. */
   readonly missing: readonly string[]
   /** Names of possible further members that are on none of these hosts. */
-  readonly perhaps: readonly string[]
+  readonly possibleMembers: readonly string[]
   /** Names of voters that were added and never started. They have no data to lose or to bring back. */
   readonly unstarted: readonly string[]
   /** Voters that have to be up. */
@@ -42,10 +42,10 @@ export interface Majority {
  * Works out which voters still have their data. It looks at the cluster that `confirm` names, or else at the
  * one on most hosts. Returns undefined if there is a quorum, or no readable data.
  */
-export const standingOf = (
+export const findSurvivors = (
   desired: Pick<Desired, 'members' | 'leaving' | 'force'>,
   { remains = [], hosts }: Observed,
-): Standing | undefined => {
+): Survivors | undefined => {
   const clusterId = chooseClusterId(remains, desired.force?.clusterId)
   const found = remains.filter(({ of }) => of.clusterId === clusterId).sort(newestLogFirst)
   const damaged = hosts.filter((host) => host.damaged !== undefined).map(({ member }) => member)
@@ -78,7 +78,7 @@ export const standingOf = (
       voters.length > 0
         ? without.filter(({ name }) => name !== '').map(nameOf)
         : asked.filter((name) => !holders.some(({ member }) => member === name)),
-    perhaps: (reference.perhaps ?? [])
+    possibleMembers: (reference.perhaps ?? [])
       .filter(({ id }) => !found.some(({ of }) => of.memberId === id))
       .map(nameOf),
     unstarted: without.filter(({ name }) => name === '').map(nameOf),
@@ -114,20 +114,20 @@ const majorityOf = (
 }
 
 /** Checks whether enough members have their data to form a quorum once they are started. */
-export const isEnough = ({ holders, quorum, majorities }: Standing): boolean =>
+export const hasDataForQuorum = ({ holders, quorum, majorities }: Survivors): boolean =>
   holders.length >= quorum || majorities.length > 0
 
 /**
  * Checks whether the quorum might still return. Unreadable data and members that answer elsewhere count as
  * present, so that nobody is advised to give them up.
  */
-export const mayComeBack = (standing: Standing): boolean => {
+export const mayRegainQuorum = (standing: Survivors): boolean => {
   const { holders, unread, answering, quorum } = standing
-  return isEnough(standing) || holders.length + unread.length + answering.length >= quorum
+  return hasDataForQuorum(standing) || holders.length + unread.length + answering.length >= quorum
 }
 
 /** Checks whether the log of `one` is more recent than that of `other`. */
-export const hasMore = (one: OfflineData, other: OfflineData): boolean => compareLogs(one, other) > 0
+export const hasNewerLog = (one: OfflineData, other: OfflineData): boolean => compareLogs(one, other) > 0
 
 /** Returns the preferred cluster ID if any host has data of it, otherwise the most common one. */
 const chooseClusterId = (remains: readonly OfflineData[], preferred = ''): string | undefined => {
@@ -158,12 +158,12 @@ const DOCS = 'docs/lost-quorum.md'
  * Returns the options after a lost quorum, the best first, each with what it loses. Returns none if there is
  * a quorum, or if it may still return.
  */
-export const waysOut = (
+export const recoveryOptions = (
   desired: Pick<Desired, 'members' | 'leaving'>,
   observed: Observed,
 ): readonly Finding[] => {
-  const standing = standingOf(desired, observed)
-  if (standing === undefined || mayComeBack(standing)) return []
+  const standing = findSurvivors(desired, observed)
+  if (standing === undefined || mayRegainQuorum(standing)) return []
   const { holders, missing, unstarted } = standing
   const [best, ...others] = holders
   return [
@@ -174,7 +174,7 @@ export const waysOut = (
           {
             kind: 'option-force-new-cluster',
             about: aboutMembers(best.member),
-            problem: `holds the most recent data (${extentOf(best)})${others.map((entry) => describeComparison(entry, best)).join('')}; a cluster rebuilt from it keeps all of that, and ${lostWith(missing)}`,
+            problem: `holds the most recent data (${describeExtent(best)})${others.map((entry) => describeComparison(entry, best)).join('')}; a cluster rebuilt from it keeps all of that, and ${describeLoss(missing)}`,
             next: `second option, if ${missing.length === 0 ? `${unstarted.join(' and ')} cannot be started` : 'the missing members are permanently lost'}: deploy with ${forceInputs(best.member, standing, observed)}; see ${DOCS}`,
           },
         ]),
@@ -188,7 +188,7 @@ export const waysOut = (
 }
 
 /** Returns the option that loses nothing: starting the members that are missing. */
-const losslessOption = ({ holders, missing, unstarted, quorum }: Standing): Finding => {
+const losslessOption = ({ holders, missing, unstarted, quorum }: Survivors): Finding => {
   const more = quorum - holders.length
   return missing.length === 0
     ? {
@@ -206,16 +206,16 @@ const losslessOption = ({ holders, missing, unstarted, quorum }: Standing): Find
 }
 
 /** Returns a clause on the writes that are lost with the missing members. */
-export const lostWith = (missing: Standing['missing']): string =>
+export const describeLoss = (missing: Survivors['missing']): string =>
   missing.length === 0 ? 'nothing is lost' : `writes that only ${missing.join(' and ')} had are lost`
 
 /**
  * Blocks a deploy after a lost quorum, and adds the recovery options. A plan is left unchanged if
  * `force-new-cluster` is set, or if it may bring members back.
  */
-export const withWaysOut = (plan: Plan, desired: Desired, observed: Observed): Plan => {
+export const withRecoveryOptions = (plan: Plan, desired: Desired, observed: Observed): Plan => {
   const options =
-    desired.operation === 'deploy' && desired.force === undefined ? waysOut(desired, observed) : []
+    desired.operation === 'deploy' && desired.force === undefined ? recoveryOptions(desired, observed) : []
   if (options.length === 0 || (plan.kind === 'ready' && bringsMembersBack(plan))) return plan
   return plan.kind === 'blocked'
     ? { ...plan, findings: [...plan.findings, ...options] }
@@ -223,7 +223,7 @@ export const withWaysOut = (plan: Plan, desired: Desired, observed: Observed): P
 }
 
 /** Describes how far a member's data goes: "log up to term 3, index 120; revision 61". */
-export const extentOf = ({ last, revision }: OfflineData): string =>
+export const describeExtent = ({ last, revision }: OfflineData): string =>
   [
     last === undefined
       ? 'the end of its log could not be read'
@@ -233,10 +233,10 @@ export const extentOf = ({ last, revision }: OfflineData): string =>
 
 /** Returns a clause that compares the most recent data with another member's. */
 const describeComparison = (entry: OfflineData, best: OfflineData): string =>
-  `, ${hasMore(best, entry) ? 'ahead of' : 'level with'} ${entry.member} (${extentOf(entry)})`
+  `, ${hasNewerLog(best, entry) ? 'ahead of' : 'level with'} ${entry.member} (${describeExtent(entry)})`
 
 /** Returns the inputs that rebuild the cluster: "force-new-cluster: etcd-1 and confirm: 8149bcdbc6aad324". */
-const forceInputs = (member: string, { clusterId, missing }: Standing, { hosts }: Observed): string => {
+const forceInputs = (member: string, { clusterId, missing }: Survivors, { hosts }: Observed): string => {
   const gone = missing.filter((name) => !hosts.some((host) => host.member === name))
   return gone.length === 0
     ? `force-new-cluster: ${member} and confirm: ${clusterId}`

@@ -6,10 +6,10 @@ import { type Desired, everyoneIn, type Target } from '../cluster/desired.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../cluster/observed.js'
 import { describeFinding } from './blocked.js'
 import { describeWaypoint } from './change/upgrade.js'
-import { type PlanFor, planHosts } from './decisions.js'
-import { stagesEssence } from './digest.js'
-import { withoutNewRisks } from './left-out.js'
-import { withWaysOut } from './lost-quorum.js'
+import { type PlanFor, planNextStep } from './decisions.js'
+import { workFingerprint } from './digest.js'
+import { blockNewRisks } from './left-out.js'
+import { withRecoveryOptions } from './lost-quorum.js'
 import { oldMembersIn } from './members/old.js'
 import {
   type BlockedPlan,
@@ -27,15 +27,15 @@ export type { PlanFor }
 
 /** Returns the plan of a whole run. Pure. Throws Failure if the inputs contradict each other. */
 export const makePlan = (asked: Desired, observed: Observed, options: PlanOptions): Plan =>
-  planFor(asked, observed, options).plan
+  planRun(asked, observed, options).plan
 
 /** Returns the plan of a whole run together with the target of its first step. */
-export const planFor = (asked: Desired, seen: Observed, options: PlanOptions): PlanFor => {
-  const observed = withoutOurDowngrade(asked, inOrder(asked, seen))
-  const first = planHosts(asked, observed, options)
-  const plan = withoutNewRisks(withWaysOut(first.plan, asked, observed), asked, observed)
+export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): PlanFor => {
+  const observed = withoutOurDowngrade(asked, sortObserved(asked, seen))
+  const first = planNextStep(asked, observed, options)
+  const plan = blockNewRisks(withRecoveryOptions(first.plan, asked, observed), asked, observed)
   if (plan.kind === 'blocked') return { ...first, plan }
-  const step = { plan: withClientNotes(plan, asked), target: first.desired, observed }
+  const step = { plan: withClientNotes(plan, asked), target: first.target, observed }
   return { ...first, plan: planToTheEnd(asked, [step], options) }
 }
 
@@ -66,21 +66,21 @@ const planToTheEnd = (asked: Desired, steps: Steps, options: PlanOptions): Plan 
   if (cluster === undefined || bringsMembersBack(plan) || membersIn(plan.stages, 'force').length > 0)
     return endOpen('the state of the members is known only once they serve again')
   if (oldMembersIn(observed).length > 0) return endOpen('the members must agree on the member list first')
-  const forecast = inOrder(asked, after({ ...observed, cluster }, { ...plan, target }))
-  const next = planHosts(asked, forecast, options)
+  const forecast = sortObserved(asked, after({ ...observed, cluster }, { ...plan, target }))
+  const next = planNextStep(asked, forecast, options)
   if (next.plan.kind === 'blocked') {
     return steps.some(isRepair)
       ? withExpectedRefusal(joinSteps(steps), next.plan)
       : refusalOfLaterStep(next.plan, steps)
   }
   if (next.plan.stages.length === 0) return joinSteps(steps)
-  const work = stagesEssence(next.plan.stages)
+  const work = workFingerprint(next.plan.stages)
   const isRepeated = (step: PlannedStep): boolean =>
-    stagesEssence(step.plan.stages) === work && isSameWaypoint(step.target, next.desired)
+    workFingerprint(step.plan.stages) === work && isSameWaypoint(step.target, next.target)
   if (steps.some(isRepeated)) return endOpen('only the hosts can show whether these changes are enough')
   return planToTheEnd(
     asked,
-    [...steps, { plan: next.plan, target: next.desired, observed: forecast }],
+    [...steps, { plan: next.plan, target: next.target, observed: forecast }],
     options,
   )
 }
@@ -153,7 +153,7 @@ export const firstStep = ({ kind, units, steps, openEnd, ...step }: ReadyPlan, t
 /**
  * Sorts what was observed, so that the order of answers does not matter: members as in `hosts`, else by id.
  */
-export const inOrder = (desired: Pick<Desired, 'members' | 'leaving'>, observed: Observed): Observed => {
+export const sortObserved = (desired: Pick<Desired, 'members' | 'leaving'>, observed: Observed): Observed => {
   const members = everyoneIn(desired)
   const places = new Map(members.map(({ name }, place) => [name, place]))
   const placeOf = (name: string): number => places.get(name) ?? members.length

@@ -9,7 +9,7 @@ import type {
 import { unitName } from '../cluster/places.js'
 import { givenVariables, processVariables, type Variable } from '../etcd/environment.js'
 import { metricsPorts } from '../etcd/flags.js'
-import { type EtcdPlaces, NOWHERE, placesOf } from '../etcd/found-start.js'
+import { type EtcdPlaces, UNKNOWN_PLACES, findPlaces } from '../etcd/found-start.js'
 import { adviceOn, type FoundSituation } from './other-etcds-advice.js'
 
 /**
@@ -58,7 +58,7 @@ const INPUT_DEFAULTS = { clientPort: 2379, peerPort: 2380, serviceName: 'etcd' }
  * its ports. That does not apply if the inputs set ports or a service name for a second cluster, or if
  * "events" in its name marks it as the events cluster of Kubernetes.
  */
-export const relationBeforeFounding: Relate = (desired, member, places, called) => {
+export const relationBeforeBootstrap: Relate = (desired, member, places, called) => {
   const relation = relationOf(desired, member, places)
   const { clientPort, peerPort } = desired.etcd
   const asked =
@@ -86,12 +86,12 @@ const tcpPorts = (urls: readonly string[], standard: number): readonly number[] 
 const isWithin = (path: string, folder: string): boolean => path === folder || path.startsWith(`${folder}/`)
 
 /** An etcd on the host of a member that is not the one its service runs. */
-export interface Other {
+export interface OtherEtcd {
   readonly relation: Relation
   /** True if it runs, or a process has its data open. */
-  readonly lives: boolean
+  readonly inUse: boolean
   /** A clause that follows the member's name: "runs another etcd (pid 99) with data in /data/etcd3". */
-  readonly says: string
+  readonly clause: string
   /** Advice in one clause, from `adviceOn`. */
   readonly next: string
   /** A short description: "etcd-events.service (pid 99), data in /var/lib/etcd-events". */
@@ -99,7 +99,7 @@ export interface Other {
 }
 
 /** Checks whether the other etcd and the member cannot both run. */
-export const inTheWay = ({ relation }: Other): boolean => relation !== 'beside'
+export const conflictsWithMember = ({ relation }: OtherEtcd): boolean => relation !== 'beside'
 
 type EtcdFacts = Pick<HostObserved, 'foreignEtcd' | 'dormantEtcd' | 'foundData' | 'process'>
 
@@ -114,15 +114,19 @@ export const runningOthers = (
   member: Member,
   host: EtcdFacts,
   which: 'all' | 'strangers' = 'strangers',
-): readonly Other[] =>
+): readonly OtherEtcd[] =>
   (which === 'all' ? host.foreignEtcd : outsideOwnService(desired, host)).map((fact) =>
     describeRunning(desired, member, fact),
   )
 
 /** Returns all etcds on a host, running or not, classified by the stricter rule for a bootstrap. */
-export const othersBeforeFounding = (desired: Desired, member: Member, host: EtcdFacts): readonly Other[] => [
-  ...host.foreignEtcd.map((fact) => describeRunning(desired, member, fact, relationBeforeFounding)),
-  ...dormantOthers(desired, member, host, relationBeforeFounding),
+export const othersBeforeBootstrap = (
+  desired: Desired,
+  member: Member,
+  host: EtcdFacts,
+): readonly OtherEtcd[] => [
+  ...host.foreignEtcd.map((fact) => describeRunning(desired, member, fact, relationBeforeBootstrap)),
+  ...dormantOthers(desired, member, host, relationBeforeBootstrap),
 ]
 
 /** Returns the etcds that do not run: units, static pods, containers, and data that none of them explains. */
@@ -131,13 +135,13 @@ export const dormantOthers = (
   member: Member,
   host: EtcdFacts,
   relate: Relate = relationOf,
-): readonly Other[] => {
+): readonly OtherEtcd[] => {
   const { foreignEtcd, dormantEtcd = [], foundData = [] } = host
-  const live = foreignEtcd.map((fact) => placesOf(fact) ?? NOWHERE)
+  const live = foreignEtcd.map((fact) => findPlaces(fact) ?? UNKNOWN_PLACES)
   // Our own running service is among these facts if its unit is not one that an administrator wrote.
   const own = (name: string): boolean => host.process !== undefined && name === unitName(desired.layout)
   const dormant = dormantEtcd.flatMap((fact) => {
-    const places = own(fact.name) ? undefined : placesOf(fact)
+    const places = own(fact.name) ? undefined : findPlaces(fact)
     return places === undefined || isRunningStaticPod(fact, places, foreignEtcd, live)
       ? []
       : [{ fact, places }]
@@ -176,8 +180,8 @@ const describeRunning = (
   member: Member,
   fact: ForeignEtcdFact,
   relate: Relate = relationOf,
-): Other => {
-  const places = placesOf(fact) ?? NOWHERE
+): OtherEtcd => {
+  const places = findPlaces(fact) ?? UNKNOWN_PLACES
   const { pid, unit, container, byHand } = fact
   const relation = relate(desired, member, places, container ?? unit)
   const where =
@@ -192,8 +196,8 @@ const describeRunning = (
   const what = relation === 'member' ? "an etcd at this member's address" : 'another etcd'
   return {
     relation,
-    lives: true,
-    says: `runs ${what} (pid ${pid}${where}) with ${data}${configFileClause(places)}`,
+    inUse: true,
+    clause: `runs ${what} (pid ${pid}${where}) with ${data}${configFileClause(places)}`,
     next:
       adviceOn(desired, { situation: runningSituation(relation, fact, places), places, unit }) +
       secondClusterAdvice(desired, member, places, relation),
@@ -241,7 +245,7 @@ const describeDormant = (
   fact: DormantEtcdFact,
   places: EtcdPlaces,
   relate: Relate,
-): Other => {
+): OtherEtcd => {
   const { kind, name, state, enabled, dataIn } = fact
   const related = relate(desired, member, places, name)
   // A package that somebody installed for its etcdctl, perhaps: never started, and not about to be.
@@ -266,8 +270,8 @@ const describeDormant = (
           : ('unit alone' as const)
   return {
     relation,
-    lives: false,
-    says: `${what} with ${data}${configFileClause(places)}`,
+    inUse: false,
+    clause: `${what} with ${data}${configFileClause(places)}`,
     next:
       adviceOn(desired, {
         situation,
@@ -279,15 +283,15 @@ const describeDormant = (
 }
 
 /** Classifies and describes a data directory that no known etcd explains, with advice. */
-const describeOrphanData = (desired: Desired, member: Member, { dir, holder }: FoundDataFact): Other => {
-  const places = { ...NOWHERE, dataDir: dir }
+const describeOrphanData = (desired: Desired, member: Member, { dir, holder }: FoundDataFact): OtherEtcd => {
+  const places = { ...UNKNOWN_PLACES, dataDir: dir }
   const relation = relationOf(desired, member, places)
   const who =
     holder === undefined ? '' : `, which ${holder.command || 'a process'} (pid ${holder.pid}) has open`
   return {
     relation,
-    lives: holder !== undefined,
-    says: `holds the data of an etcd member in ${dir}${ownerSuffix(dir)}${who}`,
+    inUse: holder !== undefined,
+    clause: `holds the data of an etcd member in ${dir}${ownerSuffix(dir)}${who}`,
     next: adviceOn(desired, {
       situation: relation === 'beside' ? 'beside' : holder === undefined ? 'data alone' : 'data in use',
       places,
@@ -331,19 +335,19 @@ export const ownPlaces = ({ process, service, environment }: HostObserved): Etcd
   const byName = (variables: readonly Variable[] = []): Readonly<Record<string, string>> =>
     Object.fromEntries(variables.map(({ name, value = '' }) => [name, value]))
   if (process !== undefined) {
-    return placesOf({ argv: process.argv, variables: byName(environment && processVariables(environment)) })
+    return findPlaces({ argv: process.argv, variables: byName(environment && processVariables(environment)) })
   }
   const unitText = service.unit?.text
   return unitText === undefined
     ? undefined
-    : placesOf({ argv: [], unitText, variables: byName(environment && givenVariables(environment)) })
+    : findPlaces({ argv: [], unitText, variables: byName(environment && givenVariables(environment)) })
 }
 
 /** Returns the advice for a member whose data is in another directory than requested. */
 export const adviceOnMoved = (desired: Desired, host: HostObserved): string =>
   adviceOn(desired, {
     situation: 'moved',
-    places: ownPlaces(host) ?? NOWHERE,
+    places: ownPlaces(host) ?? UNKNOWN_PLACES,
     unit: unitName(desired.layout),
   })
 
@@ -351,7 +355,7 @@ export const adviceOnMoved = (desired: Desired, host: HostObserved): string =>
  * Returns the advice for a service with our name but another data directory. It may or may not be the member.
  */
 export const adviceOnOwn = (desired: Desired, member: Member, host: HostObserved): string => {
-  const places = ownPlaces(host) ?? NOWHERE
+  const places = ownPlaces(host) ?? UNKNOWN_PLACES
   const relation = relationOf(desired, member, places)
   const isRunning = host.process !== undefined
   const unit = unitName(desired.layout)

@@ -1,6 +1,6 @@
 import type { MemberListed } from '../cluster/answers.js'
 import type { CaStep } from '../cluster/desired.js'
-import { type Member, nameOf } from '../cluster/member.js'
+import { type Member, nameWithAddress } from '../cluster/member.js'
 import { type Stage, membersIn } from './stage.js'
 
 /** The subject of a finding. */
@@ -170,12 +170,12 @@ export const ABOUT_CLUSTER: About = { kind: 'cluster' }
 export const aboutInput = (name: string): About => ({ kind: 'input', name })
 
 /** Returns the name of a finding's subject, for messages and the report. */
-export const nameOfAbout = (about: About): string => {
+export const subjectName = (about: About): string => {
   switch (about.kind) {
     case 'members':
       return about.names.join(', ')
     case 'asked':
-      return nameOf(about.member)
+      return nameWithAddress(about.member)
     case 'listed':
       return nameOfRow(about.row)
     case 'cluster':

@@ -1,13 +1,13 @@
 import type { Desired } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../cluster/observed.js'
-import { areSame, canLoseMembers, raftMembersOf, worksWithListed } from '../cluster/raft-members.js'
+import { sameRaftMembers, canLoseMembers, raftMembersOf, worksWithListed } from '../cluster/raft-members.js'
 import { minorOf } from '../cluster/version.js'
-import { clusterIdOf } from '../etcd/data.js'
+import { computeClusterId } from '../etcd/data.js'
 import type { MemberChange } from './change/member.js'
 import { authenticationFindings } from './checks.js'
 import { listedAt } from './membership.js'
-import { aboutMembers, nameOfAbout, type Finding } from './plan.js'
+import { aboutMembers, subjectName, type Finding } from './plan.js'
 
 export { canLoseMembers }
 
@@ -61,12 +61,12 @@ const beginsBeforeChange = ({ raftMembers }: HostObserved, cluster: ClusterObser
   const now = raftMembersOf(cluster.members)
   // Without a snapshot the log begins with the founders.
   return raftMembers?.snapshot === undefined
-    ? now.learners.length > 0 || clusterIdOf(now.voters) !== cluster.clusterId
-    : !areSame(raftMembers.snapshot.raft, now)
+    ? now.learners.length > 0 || computeClusterId(now.voters) !== cluster.clusterId
+    : !sameRaftMembers(raftMembers.snapshot.raft, now)
 }
 
 /** Returns the first reason why members cannot save raft snapshots now, if any. */
-export const snapshotsHindered = (desired: Desired, observed: Observed): Finding | undefined => {
+export const snapshotObstacle = (desired: Desired, observed: Observed): Finding | undefined => {
   const { hosts, cluster } = observed
   const [refused] = authenticationFindings(observed, 'make members save raft snapshots')
   if (refused) return refused
@@ -115,8 +115,8 @@ export const snapshotsHindered = (desired: Desired, observed: Observed): Finding
 }
 
 /** Returns the warning that raft snapshots are needed and cannot be saved. */
-export const hinderedWords = ({ reason }: OwedSnapshots, { about, problem, next }: Finding): string =>
-  `${reason}. Members cannot save new raft snapshots now, which would prevent it: ${nameOfAbout(about)} ${problem}; ${next}`
+export const describeObstacle = ({ reason }: OwedSnapshots, { about, problem, next }: Finding): string =>
+  `${reason}. Members cannot save new raft snapshots now, which would prevent it: ${subjectName(about)} ${problem}; ${next}`
 
 /** Returns the target of an enabled downgrade, X.Y.Z, if there is one. */
 const downgradeTarget = (cluster: ClusterObserved | undefined): string | undefined =>
@@ -126,7 +126,7 @@ const downgradeTarget = (cluster: ClusterObserved | undefined): string | undefin
  * Checks whether an earlier run left this downgrade enabled. It counts as the user's if no host has our note,
  * or if it leads to the requested minor.
  */
-export const isLeftByUs = (
+export const isOurLeftoverDowngrade = (
   downgradeTo: string | undefined,
   { release }: Pick<Desired, 'release'>,
   hosts: readonly Pick<HostObserved, 'downgradeNote'>[],
@@ -140,7 +140,7 @@ export const isLeftByUs = (
  */
 export const withoutOurDowngrade = (desired: Desired, observed: Observed): Observed => {
   const { hosts, cluster } = observed
-  if (cluster?.statuses === undefined || !isLeftByUs(downgradeTarget(cluster), desired, hosts))
+  if (cluster?.statuses === undefined || !isOurLeftoverDowngrade(downgradeTarget(cluster), desired, hosts))
     return observed
   const statuses = cluster.statuses.map(({ downgradeTo, ...status }) => status)
   return { ...observed, cluster: { ...cluster, statuses } }
@@ -148,7 +148,7 @@ export const withoutOurDowngrade = (desired: Desired, observed: Observed): Obser
 
 /** Checks whether the members owe raft snapshots and cannot save them now. */
 export const snapshotsMustWait = (desired: Desired, observed: Observed): boolean =>
-  owedSnapshots(observed) !== undefined && snapshotsHindered(desired, observed) !== undefined
+  owedSnapshots(observed) !== undefined && snapshotObstacle(desired, observed) !== undefined
 
 export interface WhileSnapshotsWait {
   /** The changes that may be made now. */
@@ -170,14 +170,14 @@ export const whileSnapshotsWait = (
 ): WhileSnapshotsWait => {
   const nothing = { changes, findings: [], notes: [], warnings: [] }
   const owed = owedSnapshots(observed)
-  const hindrance = owed && snapshotsHindered(desired, observed)
+  const hindrance = owed && snapshotObstacle(desired, observed)
   if (owed === undefined || hindrance === undefined) return nothing
   const restarted = changes.filter(({ parts }) => parts.size > 0)
   const running = restarted.filter(({ down }) => !down)
   // One more restart is harmless for members outside `owed.next`, and for those that leave 3.6.
   const isLost = running.some(({ member }) => owed.next.includes(member.name))
   if (!isLost || !canLoseMembers(desired.release.version)) {
-    return { ...nothing, warnings: [hinderedWords(owed, hindrance)] }
+    return { ...nothing, warnings: [describeObstacle(owed, hindrance)] }
   }
   if (running.length === restarted.length) {
     const { about, problem, next } = hindrance

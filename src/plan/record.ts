@@ -1,7 +1,7 @@
 import type { Desired } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
-import { askedBy, type OperationWord, wordOf } from '../cluster/operations.js'
-import { NOT_SHOWN, shownConfigLines, shownUnitLines, shownValue, shownWords } from '../etcd/hidden.js'
+import { operationAndMode, type OperationWord, operationWord } from '../cluster/operations.js'
+import { NOT_SHOWN, redactConfigLines, redactUnitLines, redactValue, redactWords } from '../etcd/hidden.js'
 
 /** The inputs, with operation and mode in one word. */
 type RecordedDesired = Omit<Desired, 'operation' | 'mode'> & { readonly operation: OperationWord }
@@ -20,12 +20,12 @@ export interface Recorded {
  * Records the inputs and the observed world for the report. It leaves out hooks, and whatever others may have
  * put into units, arguments and variables. Private keys are never read in the first place.
  */
-export const recordOf = (desired: Desired, observed: Observed, now: Date): Recorded => {
+export const recordFacts = (desired: Desired, observed: Observed, now: Date): Recorded => {
   const { roll, operation, mode, ...others } = desired
   const shown = {
     desired: {
       ...withoutSecrets(others),
-      operation: wordOf({ operation, mode }),
+      operation: operationWord({ operation, mode }),
       roll: { ...roll, beforeMember: hideHook(roll.beforeMember), afterMember: hideHook(roll.afterMember) },
     },
     observed: withoutSecrets(observed),
@@ -37,9 +37,9 @@ export const recordOf = (desired: Desired, observed: Observed, now: Date): Recor
 }
 
 /** Restores the inputs from a record. */
-export const desiredIn = ({ desired }: Pick<Recorded, 'desired'>): Desired => ({
+export const recordedInputs = ({ desired }: Pick<Recorded, 'desired'>): Desired => ({
   ...desired,
-  ...askedBy(desired.operation),
+  ...operationAndMode(desired.operation),
 })
 
 const hideHook = (command: string): string => (command === '' ? '' : NOT_SHOWN)
@@ -63,15 +63,15 @@ const hideSecretsIn = (value: unknown, path: readonly string[]): unknown => {
 
 const hideSecretsInText = (text: string, path: readonly string[]): string => {
   if (text.startsWith('-----BEGIN CERTIFICATE-----')) return text
-  if (path.at(-1) === 'lines' && path.at(-2) === 'config') return shownConfigLines(text)
+  if (path.at(-1) === 'lines' && path.at(-2) === 'config') return redactConfigLines(text)
   const isUnit = path.at(-1) === 'unitText' || (path.at(-1) === 'text' && path.at(-2) === 'unit')
-  return isUnit ? shownUnitLines(text.split('\n')).join('\n') : shownWords(text)
+  return isUnit ? redactUnitLines(text.split('\n')).join('\n') : redactWords(text)
 }
 
 /** Hides possible secrets in a command line. A word that is neither a flag nor its value is always hidden. */
 const hideSecretsInArguments = (words: readonly string[]): readonly string[] =>
   words.map((word, at) => {
-    if (at === 0 || word.startsWith('-')) return shownWords(word)
+    if (at === 0 || word.startsWith('-')) return redactWords(word)
     const before = words[at - 1] ?? ''
-    return before.startsWith('-') && !before.includes('=') ? shownValue(before, word) : NOT_SHOWN
+    return before.startsWith('-') && !before.includes('=') ? redactValue(before, word) : NOT_SHOWN
   })

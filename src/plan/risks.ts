@@ -2,13 +2,13 @@ import type { Desired, EtcdFlag } from '../cluster/desired.js'
 import type { HostObserved, ProcessFact } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import { isNearQuota } from '../cluster/sizes.js'
-import { flagOf, shown, processVariables } from '../etcd/environment.js'
-import { rulesOn } from '../etcd/flag-catalogue.js'
-import { shownValue } from '../etcd/hidden.js'
-import { execStart, runningSettings, settingOf } from '../etcd/settings.js'
+import { flagForVariable, formatVariable, processVariables } from '../etcd/environment.js'
+import { matchingRules } from '../etcd/flag-catalogue.js'
+import { redactValue } from '../etcd/hidden.js'
+import { execStart, runningSettings, effectiveSetting } from '../etcd/settings.js'
 import { nextStartOf } from './environment.js'
 import { hostOf } from './evidence.js'
-import { dormantOthers, inTheWay, runningOthers } from './other-etcds.js'
+import { dormantOthers, conflictsWithMember, runningOthers } from './other-etcds.js'
 
 /** The facts of a host that risks are read from. */
 type HostSettings = Pick<HostObserved, 'member' | 'environment'> & {
@@ -46,10 +46,10 @@ const flagRisks = ({ etcd }: Pick<Desired, 'etcd'>, host: HostSettings): readonl
   const given = new Set(execStart.read(settings.argv, '').map(({ name }) => name))
   return [...given].flatMap((dashed) => {
     const name = dashed.slice(2)
-    const { value = '', from } = settingOf(name, settings)
+    const { value = '', from } = effectiveSetting(name, settings)
     const isAsked = etcd.args.some((flag) => flag.name === name)
     const danger = from === 'flag' ? describeRisk({ name, value }, isAsked) : undefined
-    return danger === undefined ? [] : [{ flag: `${dashed}=${shownValue(dashed, value)}`, danger, isAsked }]
+    return danger === undefined ? [] : [{ flag: `${dashed}=${redactValue(dashed, value)}`, danger, isAsked }]
   })
 }
 
@@ -62,9 +62,11 @@ const variableRisks = (
   const now = (host.environment && processVariables(host.environment)) ?? []
   const all = new Map([...now, ...next].map((variable) => [variable.name, variable]))
   return [...all.values()].flatMap((variable) => {
-    const name = flagOf(variable.name)
+    const name = flagForVariable(variable.name)
     const danger = name === undefined ? undefined : describeRisk({ name, value: variable.value ?? '' })
-    return danger === undefined ? [] : [{ variable: `${shown(variable)} (${variable.source})`, danger }]
+    return danger === undefined
+      ? []
+      : [{ variable: `${formatVariable(variable)} (${variable.source})`, danger }]
   })
 }
 
@@ -75,14 +77,15 @@ const variableRisks = (
 const describeRisk = (flag: EtcdFlag, isAsked = false): string | undefined =>
   flag.value === ''
     ? undefined
-    : rulesOn(flag).find(({ risk, verdict }) => risk === true || (isAsked && verdict === 'kept'))?.says
+    : matchingRules(flag).find(({ risk, verdict }) => risk === true || (isAsked && verdict === 'kept'))
+        ?.clause
 
 /** Returns a note for each other etcd on the hosts that is left alone. */
-export const othersNotes = (desired: Desired, observed: Observed): readonly string[] =>
+export const otherEtcdNotes = (desired: Desired, observed: Observed): readonly string[] =>
   desired.members.flatMap((member) => {
     const host = hostOf(observed, member)
     return [
-      ...runningOthers(desired, member, host).filter((other) => !inTheWay(other)),
+      ...runningOthers(desired, member, host).filter((other) => !conflictsWithMember(other)),
       ...dormantOthers(desired, member, host),
     ].map(({ name }) => `${member.name}: also here: ${name}; left alone`)
   })
@@ -103,5 +106,5 @@ export const fullDatabases = (observed: Pick<Observed, 'hosts' | 'cluster'>): re
 export const quotaOfMember = ({ hosts }: Pick<Observed, 'hosts'>, member: string): number => {
   const host = hosts.find((one) => one.member === member)
   const settings = host && runningSettings(host)
-  return Number((settings && settingOf('quota-backend-bytes', settings).value) ?? 0) || DEFAULT_QUOTA
+  return Number((settings && effectiveSetting('quota-backend-bytes', settings).value) ?? 0) || DEFAULT_QUOTA
 }

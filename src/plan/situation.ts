@@ -3,11 +3,11 @@ import type { Desired } from '../cluster/desired.js'
 import { type Member, quorumOf } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../cluster/observed.js'
-import { otherCaWords } from './change/quorum.js'
-import { type Evidence, hostOf, atRest, evidenceOf, FINDING_KINDS } from './evidence.js'
-import { type Standing, standingOf } from './lost-quorum.js'
+import { differentCaCause } from './change/quorum.js'
+import { type Evidence, hostOf, dormantEvidence, evidenceOf, FINDING_KINDS } from './evidence.js'
+import { type Survivors, findSurvivors } from './lost-quorum.js'
 import { listedAt } from './membership.js'
-import { othersBeforeFounding } from './other-etcds.js'
+import { othersBeforeBootstrap } from './other-etcds.js'
 import { aboutMembers, type Finding } from './plan.js'
 
 /** The share of hosts that still have usable data. */
@@ -41,7 +41,7 @@ export const lostMembers = (
   evidence: readonly Evidence[],
 ): { readonly summary: string; readonly findings: readonly Finding[] } | undefined => {
   const { cluster } = observed
-  const standing = cluster === undefined ? standingOf(desired, observed) : undefined
+  const standing = cluster === undefined ? findSurvivors(desired, observed) : undefined
   const hosts = evidence.flatMap((entry): readonly HostState[] => {
     const member = desired.members.find(({ name }) => name === entry.member)
     const listed = cluster && member && listedAt(cluster, member.peerUrl)
@@ -72,9 +72,9 @@ export const lostMembers = (
     findings: hosts.map((host) => ({
       kind: host.unusable?.kind ?? FINDING_KINDS[host.evidence.kind],
       about: aboutMembers(host.evidence.member),
-      problem: (host.unusable?.clause ?? host.evidence.says) + membershipClause(cluster, host),
+      problem: (host.unusable?.clause ?? host.evidence.clause) + membershipClause(cluster, host),
       next: host.lost ? adviceToLost(remaining, desired, host) : adviceToHolder(remaining, desired, host),
-      ...(host.lost ? {} : otherCaWords(desired, hostOf(observed, host.member), observed.hosts)),
+      ...(host.lost ? {} : differentCaCause(desired, hostOf(observed, host.member), observed.hosts)),
     })),
   }
 }
@@ -137,7 +137,7 @@ const adviceToHolder = (remaining: Remaining, { layout }: Desired, { runs, unusa
 const whyUnusable = (
   { member, hasMemberData, dataOf, damaged }: HostObserved,
   clusterId: string | undefined,
-  standing: Standing | undefined,
+  standing: Survivors | undefined,
 ): UnusableData | undefined => {
   if (!hasMemberData) return undefined
   if (damaged !== undefined) return { kind: 'data-damaged', clause: `holds damaged data (${damaged})` }
@@ -169,7 +169,7 @@ export const judgeSituation = (desired: Desired, observed: Observed): Situation 
   const every = (...kinds: readonly Evidence['kind'][]) => evidence.every(({ kind }) => kinds.includes(kind))
   const some = (kind: Evidence['kind']) => evidence.some((entry) => entry.kind === kind)
   // If no cluster answers, any advice may end in a bootstrap, so its stricter rule applies.
-  const others = observed.cluster === undefined ? othersBeforeFounding : undefined
+  const others = observed.cluster === undefined ? othersBeforeBootstrap : undefined
   const all = withDormantEtcds(desired, observed, evidence, ['bare', 'marked', 'lost'], others)
 
   if (observed.cluster?.elsewhere?.length) {
@@ -186,7 +186,7 @@ export const judgeSituation = (desired: Desired, observed: Observed): Situation 
   if (every('bare', 'marked')) {
     if (observed.cluster !== undefined) return { kind: 'existing', evidence }
     // A marked host was checked for other etcds before it got its marker.
-    const found = withDormantEtcds(desired, observed, evidence, ['bare'], othersBeforeFounding)
+    const found = withDormantEtcds(desired, observed, evidence, ['bare'], othersBeforeBootstrap)
     return found === evidence
       ? { kind: 'fresh', evidence }
       : mixedSituation(OTHER_ETCD_SUMMARY, found, OTHER_ETCD_ADVICE)
@@ -225,15 +225,15 @@ const withDormantEtcds = (
   observed: Observed,
   evidence: readonly Evidence[],
   kinds: readonly Evidence['kind'][],
-  others?: typeof othersBeforeFounding,
+  others?: typeof othersBeforeBootstrap,
 ): readonly Evidence[] => {
   const found = evidence.map((entry) => {
     const member = desired.members.find(({ name }) => name === entry.member)
     const rest =
       member === undefined || !kinds.includes(entry.kind)
         ? undefined
-        : atRest(desired, observed, member, others)
-    return rest === undefined ? entry : { ...rest, says: `${entry.says}; and ${rest.says}` }
+        : dormantEvidence(desired, observed, member, others)
+    return rest === undefined ? entry : { ...rest, clause: `${entry.clause}; and ${rest.clause}` }
   })
   return found.some((entry, index) => entry !== evidence[index]) ? found : evidence
 }
@@ -309,7 +309,7 @@ const SEVERAL_CLUSTERS_ADVICE: Advice = {
 const mixedSituation = (summary: string, evidence: readonly Evidence[], advice: Advice): Situation => ({
   kind: 'mixed',
   summary,
-  findings: evidence.map(({ member, kind, says, next }) => ({
+  findings: evidence.map(({ member, kind, clause: says, next }) => ({
     kind: FINDING_KINDS[kind],
     about: aboutMembers(member),
     problem: says,
@@ -331,10 +331,10 @@ const withMembership = (
     const listed = member && listedAt(cluster, member.peerUrl)
     const other = cluster.elsewhere?.find(({ member }) => member === entry.member)
     if (other !== undefined)
-      return { ...entry, says: `${entry.says}, and is a member of ${clusterNamed(other.clusterId)}` }
+      return { ...entry, says: `${entry.clause}, and is a member of ${clusterNamed(other.clusterId)}` }
     const clause = listed
       ? `is member ${listed.id} of ${clusterNamed(cluster.clusterId)}`
       : `is not a member of ${clusterNamed(cluster.clusterId)}`
-    return { ...entry, says: `${entry.says}, and ${clause}` }
+    return { ...entry, says: `${entry.clause}, and ${clause}` }
   })
 }

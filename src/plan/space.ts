@@ -1,7 +1,7 @@
 import type { Desired } from '../cluster/desired.js'
 import type { HostObserved, DirectoryFact } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
-import { snapshotRoom } from '../cluster/sizes.js'
+import { spaceForSnapshot } from '../cluster/sizes.js'
 import type { Finding } from './plan.js'
 
 /** A finding before its subject is added. */
@@ -40,7 +40,7 @@ export interface Check {
 }
 
 /** A directory that is written to, and the space that is needed there. */
-export interface Place {
+export interface SpaceNeed {
   readonly path: string
   readonly fact: DirectoryFact
   readonly bytes: number
@@ -79,7 +79,7 @@ const FEW_FILES = 16
 const START_REASON = 'at each start etcd allocates two segments of its log, 64 MB each, before it serves'
 
 /** Returns each directory that the planned work writes to, with the bytes and inodes that it needs. */
-export const neededFor = (planned: WorkOnHost): readonly Place[] => {
+export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
   const { desired, host, works, snapshotOf, rolls = 1 } = planned
   const { layout, snapshot } = desired
   const does = (...any: readonly Work[]): boolean => any.some((work) => works.has(work))
@@ -92,7 +92,7 @@ export const neededFor = (planned: WorkOnHost): readonly Place[] => {
     bytes: number,
     inodes = files,
     why = '',
-  ): readonly Place[] => (fact === undefined || !isUsed ? [] : [{ path, fact, bytes, inodes, why }])
+  ): readonly SpaceNeed[] => (fact === undefined || !isUsed ? [] : [{ path, fact, bytes, inodes, why }])
   const { data, log } = dataAndLogBytes(planned)
   const why = does('restart', 'start') ? START_REASON : ''
   const logIsInDataDir = host.walDir === undefined
@@ -130,7 +130,7 @@ export const neededFor = (planned: WorkOnHost): readonly Place[] => {
       snapshot.dir,
       host.snapshotDir,
       snapshotOf !== undefined,
-      snapshotRoom(snapshotOf ?? 0, snapshot.verify) +
+      spaceForSnapshot(snapshotOf ?? 0, snapshot.verify) +
         (snapshotOf ?? 0) * (Math.min(rolls, snapshot.keep) - 1),
       2,
       whySnapshot(planned),
@@ -155,11 +155,11 @@ const dataAndLogBytes = ({ host, works }: WorkOnHost): { readonly data: number; 
 }
 
 /** Checks that directories are writable, and that each file system has enough bytes and inodes. */
-export const space: Check = {
+export const spaceCheck: Check = {
   name: 'space',
   stops: ['found', 'restart', 'start', 'install', 'renew', 'correct', 'backup'],
   find: (planned) => {
-    const places = neededFor(planned)
+    const places = spaceNeeds(planned)
     const down =
       planned.host.service.activeState !== 'active' && planned.works.has('restart') ? { down: true } : {}
     return [
@@ -169,15 +169,15 @@ export const space: Check = {
   },
 }
 
-const unwritableFinding = ({ path }: Place): HostFinding => ({
+const unwritableFinding = ({ path }: SpaceNeed): HostFinding => ({
   kind: 'not-writable',
   problem: `${path} cannot be written to`,
   next: 'mount its file system read-write, or choose another directory',
 })
 
 /** Groups needs by file system. A directory on an unknown file system forms its own group. */
-const byFileSystem = (places: readonly Place[]): readonly (readonly Place[])[] => {
-  const groups = new Map<string, Place[]>()
+const byFileSystem = (places: readonly SpaceNeed[]): readonly (readonly SpaceNeed[])[] => {
+  const groups = new Map<string, SpaceNeed[]>()
   for (const place of places) {
     if (place.bytes === 0 && place.inodes === 0) continue
     const id = place.fact.mount?.device ?? place.path
@@ -187,7 +187,7 @@ const byFileSystem = (places: readonly Place[]): readonly (readonly Place[])[] =
 }
 
 /** Reports the needs that one file system cannot meet. */
-const shortageFindings = (places: readonly Place[]): readonly HostFinding[] => {
+const shortageFindings = (places: readonly SpaceNeed[]): readonly HostFinding[] => {
   const all = totalNeed(places)
   // Directories are reported together only if each would fit by itself.
   const alone = places.filter((place) => isShort(totalNeed([place])))
@@ -207,7 +207,7 @@ interface TotalNeed {
 }
 
 /** Adds up the needs on one file system, and notes the least free space that was seen there. */
-const totalNeed = (places: readonly Place[]): TotalNeed => {
+const totalNeed = (places: readonly SpaceNeed[]): TotalNeed => {
   const bytes = places.reduce((sum, place) => sum + place.bytes, 0)
   const inodes = places.reduce((sum, place) => sum + place.inodes, 0)
   const why = [...new Set(places.map((place) => place.why).filter((reason) => reason !== ''))].join('; ')
@@ -255,7 +255,7 @@ const joinWithAnd = (paths: readonly string[]): string =>
   `${paths.slice(0, -1).join(', ')} and ${paths.at(-1) ?? ''}`
 
 /** Checks that `bin-dir` is not mounted noexec. Our scripts come over SSH, and need no such directory. */
-export const executable: Check = {
+export const noexecCheck: Check = {
   name: 'bin-dir can be executed from',
   stops: ['found', 'restart', 'start', 'install'],
   find: ({ desired: { layout }, host: { binDir } }) =>
@@ -274,7 +274,7 @@ export const executable: Check = {
  * Checks that the data disks in /etc/fstab are mounted. A later mount would hide the new data, and bring back
  * the old.
  */
-export const mounted: Check = {
+export const mountCheck: Check = {
   name: 'disks are mounted',
   stops: ['found', 'start'],
   find: ({ host: { unmounted = [] } }) =>

@@ -55,5 +55,5 @@ export const membersIn = (stages: readonly Stage[], ...kinds: readonly StageKind
   stages.flatMap(({ kind, items }) => (kinds.includes(kind) ? items.map(({ member }) => member) : []))
 
 /** Returns the stages to run before the next look. No stage may build on files that may be reverted. */
-export const firstLeg = (stages: readonly Stage[]): readonly Stage[] =>
+export const stagesBeforeNextLook = (stages: readonly Stage[]): readonly Stage[] =>
   stages[0]?.kind === 'revert-leftovers' ? stages.slice(0, 1) : stages

@@ -3,27 +3,27 @@ import { type Member, quorumOf } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { clusterNamed, type Observed, type OfflineData } from '../cluster/observed.js'
 import { toolPath, unitName } from '../cluster/places.js'
-import { unitSettings, settingOf } from '../etcd/settings.js'
+import { unitSettings, effectiveSetting } from '../etcd/settings.js'
 import { count } from '../text.js'
 import { blocked, refusalOfOtherCluster } from './blocked.js'
-import { identityFindings, anotherLifeFindings } from './change/identity.js'
+import { identityFindings, foreignDataFindings } from './change/identity.js'
 import { isCutOff } from './change/links.js'
-import { findingsFor, restartFindings } from './checks.js'
+import { checkHost, restartFindings } from './checks.js'
 import { nextStartOf } from './environment.js'
 import { hostOf } from './evidence.js'
-import { type Standing, isEnough, standingOf } from './lost-quorum.js'
+import { type Survivors, hasDataForQuorum, findSurvivors } from './lost-quorum.js'
 import { membershipChange } from './members/seats.js'
-import { inTheWay, runningOthers } from './other-etcds.js'
+import { conflictsWithMember, runningOthers } from './other-etcds.js'
 import { aboutMembers, type Finding, type Plan } from './plan.js'
 import type { HostFinding } from './space.js'
-import { NOTHING } from './stages/facts.js'
+import { NO_WORK } from './stages/facts.js'
 import { stagesFor } from './stages/planners.js'
 
 /**
  * Reports why no member of a stopped cluster may be started: there are competing versions of its data, or a
  * member outside `hosts` may still serve.
  */
-export const unsafeFindings = (standing: Standing, { remains = [] }: Observed): readonly Finding[] => {
+export const unsafeFindings = (standing: Survivors, { remains = [] }: Observed): readonly Finding[] => {
   const { others, answering, clusterId } = standing
   const rivals = rivalQuorum(standing, remains)
   const unknown = unknownToOthers(standing)
@@ -73,7 +73,7 @@ const recordsStartOf = ({ members, published = [] }: OfflineData, memberId: stri
  * Returns the members that have started according to their own data, but not according to most others. The
  * others then bootstrapped the cluster again, with the same IDs (see change/identity.ts).
  */
-const unknownToOthers = ({ holders }: Standing): readonly string[] =>
+const unknownToOthers = ({ holders }: Survivors): readonly string[] =>
   holders
     .filter((own) => {
       const { memberId } = own.of
@@ -94,7 +94,7 @@ const unknownToOthers = ({ holders }: Standing): readonly string[] =>
  * `--force-new-cluster` leaves such members behind; removing them one by one does not.
  */
 const rivalQuorum = (
-  { holders, clusterId }: Standing,
+  { holders, clusterId }: Survivors,
   remains: readonly OfflineData[],
 ): readonly string[] => {
   const left = remains.filter((entry) => entry.of.clusterId === clusterId && !holders.includes(entry))
@@ -124,7 +124,7 @@ export const startFindings = (
     ? missing
     : [
         ...identityFindings(desired, member, host, true),
-        ...findingsFor({ desired, observed, host, works: new Set(['start'] as const) }),
+        ...checkHost({ desired, observed, host, works: new Set(['start'] as const) }),
         ...forceFlagFindings(desired, host),
       ]
 }
@@ -160,7 +160,7 @@ const forceFlagFindings = (desired: Desired, host: HostObserved): readonly HostF
   // A drop-in may start another command than the unit.
   const settings = start?.replaced ? { ...start, argv: start.replaced.argv } : unitSettings(host)
   const { value = '', source } =
-    settings === undefined ? { source: '' } : settingOf('force-new-cluster', settings)
+    settings === undefined ? { source: '' } : effectiveSetting('force-new-cluster', settings)
   return /^(?:1|t|true)$/i.test(value)
     ? [
         {
@@ -196,13 +196,13 @@ export const planStart = (desired: Desired, observed: Observed, now: Date): Plan
     kind: 'ready',
     clusterId,
     units: [],
-    stages: stagesFor({ ...NOTHING, desired, observed, stopped, first: true }),
+    stages: stagesFor({ ...NO_WORK, desired, observed, stopped, skipsVerdict: true }),
     summary: `start ${count(members.length, 'stopped member')} of ${clusterNamed(clusterId)}`,
   }
 }
 
 /** Changes the advice for stopped members in a blocked plan to "run deploy", if a deploy would start them. */
-export const withDeployStarts = (plan: Plan, desired: Desired, observed: Observed, now: Date): Plan => {
+export const withAdviceToDeploy = (plan: Plan, desired: Desired, observed: Observed, now: Date): Plan => {
   if (plan.kind !== 'blocked') return plan
   const names = startedByDeploy(desired, observed, now)
   const isStarted = ({ about, down }: Finding): boolean =>
@@ -229,7 +229,7 @@ export const startedByDeploy = (desired: Desired, observed: Observed, now: Date)
 /** Decides which stopped members are started before anything else; undefined if that does not apply. */
 const judgeStart = (desired: Desired, observed: Observed, now: Date): Judgement | undefined => {
   if (desired.etcd.clusterState === 'new' || hasConflictingEtcd(desired, observed)) return undefined
-  const standing = standingOf(desired, observed)
+  const standing = findSurvivors(desired, observed)
   return standing === undefined
     ? judgeBeforeReplacement(desired, observed, now)
     : judgeWithoutQuorum(desired, observed, standing, now)
@@ -238,22 +238,26 @@ const judgeStart = (desired: Desired, observed: Observed, now: Date): Judgement 
 /** Checks whether an etcd outside the service runs in the place of any member, which is then not stopped. */
 const hasConflictingEtcd = (desired: Desired, observed: Observed): boolean =>
   everyoneIn(desired).some((member) =>
-    runningOthers(desired, member, hostOf(observed, member)).some(inTheWay),
+    runningOthers(desired, member, hostOf(observed, member)).some(conflictsWithMember),
   )
 
 /** Checks whether the service has no process: it was stopped, has exited, or waits to be restarted. */
 const isStopped = ({ process }: HostObserved): boolean => process === undefined
 
 /** The size of the quorum, and how much of it is running. */
-export interface Missing {
+export interface QuorumShortfall {
   readonly quorum: number
   /** Members that run and wait for others. */
   readonly waiting: number
 }
 
 /** Counts the running voters with data and an accepted certificate; undefined unless the quorum is lost. */
-export const missingFor = (desired: Desired, observed: Observed, now: Date): Missing | undefined => {
-  const standing = standingOf(desired, observed)
+export const quorumShortfall = (
+  desired: Desired,
+  observed: Observed,
+  now: Date,
+): QuorumShortfall | undefined => {
+  const standing = findSurvivors(desired, observed)
   if (standing === undefined) return undefined
   const waiting = usableVoters(desired, observed, standing, now).filter(({ host }) => !isStopped(host))
   return { quorum: standing.quorum, waiting: waiting.length }
@@ -268,7 +272,7 @@ interface Holder {
 const usableVoters = (
   desired: Desired,
   observed: Observed,
-  { holders }: Standing,
+  { holders }: Survivors,
   now: Date,
 ): readonly Holder[] =>
   everyoneIn(desired)
@@ -286,13 +290,13 @@ const usableVoters = (
 const judgeWithoutQuorum = (
   desired: Desired,
   observed: Observed,
-  standing: Standing,
+  standing: Survivors,
   now: Date,
 ): Judgement | undefined => {
   const isAnyStopped = standing.holders.some(({ member }) =>
     observed.hosts.some((host) => host.member === member && isStopped(host)),
   )
-  if (!isEnough(standing) || !isAnyStopped) return undefined
+  if (!hasDataForQuorum(standing) || !isAnyStopped) return undefined
   const { clusterId, quorum } = standing
   const unsafe = unsafeFindings(standing, observed)
   if (unsafe.length > 0) return { kind: 'blocked', plan: blocked(NOT_STARTED, { findings: unsafe }) }
@@ -325,10 +329,10 @@ const judgeBeforeReplacement = (desired: Desired, observed: Observed, now: Date)
   if (change === undefined || change.findings.length > 0) return undefined
   // A member that starts could not connect to these: they get other certificates first.
   if (hosts.some((host) => !isStopped(host) && isCutOff(host, hosts, now))) return undefined
-  const { staying, joining, going } = change
+  const { staying, joining, leaving } = change
   const isReplaced =
-    joining.some(({ instead, added }) => instead?.listed === true || added !== undefined) ||
-    going.some(({ listed, up }) => listed && !up)
+    joining.some(({ replaces, added }) => replaces?.listed === true || added !== undefined) ||
+    leaving.some(({ listed, up }) => listed && !up)
   const members = startableMembers(desired, observed, staying, now)
   const reason = 'stopped, with its data; others are replaced or removed only while it serves'
   return isReplaced && members.length > 0
@@ -352,7 +356,7 @@ const startableMembers = (
     return (
       isStopped(host) &&
       !isCutOff(host, observed.hosts, now) &&
-      anotherLifeFindings(desired, member, host, observed.cluster).length === 0 &&
+      foreignDataFindings(desired, member, host, observed.cluster).length === 0 &&
       startFindings(desired, observed, member, host).length === 0
     )
   })

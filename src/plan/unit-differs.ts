@@ -4,9 +4,9 @@ import type { HostObserved } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import { unitPath } from '../cluster/places.js'
 import { founderId } from '../etcd/data.js'
-import { NOT_SHOWN, shownValue } from '../etcd/hidden.js'
+import { NOT_SHOWN, redactValue } from '../etcd/hidden.js'
 import { parseExecStart, parseUnit } from '../etcd/parse-unit.js'
-import { isStray, flagsIn, groupValues, unitSettings, settingOf } from '../etcd/settings.js'
+import { isStray, flagsIn, groupValues, unitSettings, effectiveSetting } from '../etcd/settings.js'
 import { isGuarded, renderUnit } from '../etcd/unit.js'
 import { listedAt } from './membership.js'
 import type { Difference } from './plan.js'
@@ -17,10 +17,10 @@ import type { Difference } from './plan.js'
  * - `formed`: an unfinished bootstrap that accepts writes already. Running members are no longer changed.
  * - `cluster`: an existing cluster.
  */
-export type Life = 'founding' | 'formed' | 'cluster'
+export type MemberPhase = 'founding' | 'formed' | 'cluster'
 
 /** A difference on a host, before its member and its remedy are added. */
-export type Differing = Pick<Difference, 'aspect' | 'detail'> & {
+export type HostDifference = Pick<Difference, 'aspect' | 'detail'> & {
   /** Set if the change applies only from the `next-start`, or affects only the `text` of the unit. */
   readonly needsNoRestart?: 'next-start' | 'text'
 }
@@ -49,7 +49,7 @@ type Values = readonly string[] | undefined
 
 /** Formats one change as `name: old -> new`, with possible secrets hidden. */
 const describeChange = (name: string, from: Values, to: Values): string => {
-  const shown = (values: Values): string => describeValues(values?.map((value) => shownValue(name, value)))
+  const shown = (values: Values): string => describeValues(values?.map((value) => redactValue(name, value)))
   return `${isStray(name) ? `an argument that is not a flag ${NOT_SHOWN}` : name}: ${shown(from)} -> ${shown(to)}`
 }
 
@@ -82,7 +82,7 @@ const AT_NEXT_START: Readonly<Record<string, { readonly added: string; readonly 
 }
 
 /** Options for comparing units and flags. */
-export interface UnitCounts {
+export interface UnitComparison {
   /** True if the member has yet to be bootstrapped, so that `ONLY_AT_BOOTSTRAP` is compared too. */
   readonly founding: boolean
 }
@@ -91,12 +91,12 @@ export interface UnitCounts {
  * Compares the unit on a host with the requested one. Differences only in comments, whitespace, order or
  * `AT_NEXT_START` are marked as needing no restart.
  */
-export const unitDiffers = (
+export const unitDifferences = (
   layout: Pick<Layout, 'serviceName'>,
   { service }: Pick<HostObserved, 'service'>,
   wanted: string,
-  comparison: UnitCounts,
-): readonly Differing[] => {
+  comparison: UnitComparison,
+): readonly HostDifference[] => {
   const text = service.unit?.text
   if (text === undefined) return [{ aspect: 'unit', detail: `there is no ${unitPath(layout)}` }]
   if (text === wanted) return []
@@ -128,7 +128,7 @@ export const unitDiffers = (
 export const flagChanges = (
   argv: readonly string[],
   unitText: string,
-  comparison: UnitCounts,
+  comparison: UnitComparison,
 ): readonly string[] => {
   const wanted = parseExecStart(unitText)
   return wanted === undefined
@@ -153,11 +153,11 @@ const nextStartChanges = (have: Settings, want: Settings): readonly string[] =>
   })
 
 /** Returns the flags of a command line, without those that a bootstrapped member ignores. */
-const relevantFlags = (argv: readonly string[], { founding }: UnitCounts): Settings =>
+const relevantFlags = (argv: readonly string[], { founding }: UnitComparison): Settings =>
   new Map([...flagsIn(argv)].filter(([name]) => founding || !ONLY_AT_BOOTSTRAP.includes(name)))
 
 /** Parses a unit into its settings, with each relevant flag of etcd as a setting of its own. */
-const comparableSettings = (text: string, comparison: UnitCounts): Settings => {
+const comparableSettings = (text: string, comparison: UnitComparison): Settings => {
   const argv = parseExecStart(text) ?? []
   const settings = parseUnit(text).flatMap(({ section, key, value }) =>
     key === 'ExecStart' ? [] : [[settingLabel(section, key), value] as const],
@@ -205,7 +205,7 @@ export const foundingUnit = (
  * its present unit. A member that joined later always gets `initial-cluster-state=existing`, so that it
  * cannot bootstrap a new cluster after losing its disk.
  */
-export const unitAsMeant = (
+export const unitForExistingMember = (
   desired: Desired,
   member: Member,
   host: Pick<HostObserved, 'service' | 'hasMemberData' | 'environment'>,
@@ -216,7 +216,7 @@ export const unitAsMeant = (
   const kept = new Map(
     ONLY_AT_BOOTSTRAP.flatMap((dashed) => {
       const flag = dashed.slice(2)
-      const value = settings && settingOf(flag, settings).value
+      const value = settings && effectiveSetting(flag, settings).value
       return value === undefined ? [] : [[flag, value] as const]
     }),
   )

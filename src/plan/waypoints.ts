@@ -2,10 +2,10 @@ import type { Desired, DesiredCertificates } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
-import { oldLogBefore, HOPS } from '../etcd/upgrade-rules.js'
+import { oldLogObstacle, HOPS } from '../etcd/upgrade-rules.js'
 import { judgeUpgrade } from '../etcd/upgrade.js'
-import { heldByAll, isTrustedBy } from '../pki/trust.js'
-import { rowsFindings, servedLowest } from './change/upgrade.js'
+import { otherCasInAll, isTrustedBy } from '../pki/trust.js'
+import { rowsFindings, lowestServedVersion } from './change/upgrade.js'
 import { servedVersion } from './left-out.js'
 
 /**
@@ -15,7 +15,7 @@ import { servedVersion } from './left-out.js'
  * trust the new CA before the second step, and only their owner knows when they do. So the change pauses
  * there unless `ca-rotation` is `finish`.
  */
-export const caWay = (
+export const caChangeSteps = (
   { certificates }: Desired,
   hosts: readonly HostObserved[],
   now: Date,
@@ -43,23 +43,23 @@ const oldCas = (caPem: string, hosts: readonly HostObserved[], now: Date): strin
   const bundles = hosts.map(({ files }) => files.ca?.text ?? '')
   const isShown = (ca: string): boolean =>
     hosts.some(({ files }) => isTrustedBy(files.peerCertificate?.text ?? '', ca))
-  return heldByAll(bundles, caPem)
+  return otherCasInAll(bundles, caPem)
     .filter(({ pem, notAfter }) => notAfter > now || isShown(pem))
     .map(({ pem }) => pem)
     .join('')
 }
 
 /** The stops on the way to what was asked for, which is the last one. */
-export type Legs = readonly [Desired, ...Desired[]]
+export type Waypoints = readonly [Desired, ...Desired[]]
 
 /**
  * Returns the states that the cluster passes through, in order. Some may be reached already. If the CA
  * changes too, members trust both CAs from the first rolling restart on. The old CA is dropped last, on the
  * final release.
  */
-export const waypointsTo = (asked: Desired, observed: Observed, now: Date): Legs => {
+export const waypointsTo = (asked: Desired, observed: Observed, now: Date): Waypoints => {
   const releases = upgradePath(asked, observed)
-  const caSteps = caWay(asked, observed.hosts, now)
+  const caSteps = caChangeSteps(asked, observed.hosts, now)
   if (caSteps === undefined) return releases
   const [certificates, ...others] = caSteps
   const [first, ...between] = releases
@@ -74,14 +74,14 @@ export const waypointsTo = (asked: Desired, observed: Observed, now: Date): Legs
  * Returns the upgrade path that etcd's rules require (etcd/upgrade-rules.ts). If there is no such path it
  * returns only `asked`, and the plan then explains the refusal.
  */
-const upgradePath = (asked: Desired, observed: Observed): Legs => {
+const upgradePath = (asked: Desired, observed: Observed): Waypoints => {
   const { version } = asked.release
   const from = observed.hosts.map((host) => ({
     member: host.member,
     version: servedVersion(host, observed.cluster),
   }))
   // A member that is down and cannot start on 3.6 is first started on the release of the others.
-  const back = rowsFindings(asked, observed).length > 0 ? servedLowest(observed) : ''
+  const back = rowsFindings(asked, observed).length > 0 ? lowestServedVersion(observed) : ''
   if (back !== '') return [{ ...asked, release: { ...asked.release, version: back } }, asked]
   const direct = judgeUpgrade({ from, to: version, flags: [] })
   const [, next = version] = direct.ok ? [] : direct.path
@@ -102,7 +102,7 @@ const upgradePath = (asked: Desired, observed: Observed): Legs => {
 const needsFreshLog = (release: string, next: string): boolean =>
   HOPS.some(
     (hop) =>
-      hop.from === minorOf(release) && hop.to === minorOf(next) && oldLogBefore(hop, next) !== undefined,
+      hop.from === minorOf(release) && hop.to === minorOf(next) && oldLogObstacle(hop, next) !== undefined,
   )
 
 /**

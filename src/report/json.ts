@@ -1,21 +1,21 @@
 import type { CaStep } from '../cluster/desired.js'
-import { type HealthVerdict, textsOf } from '../cluster/health.js'
-import { type ToldFailure, textOf, clauseOf, Failure } from '../failure.js'
-import { titleOf } from '../plan/blocked.js'
+import { type HealthVerdict, problemTexts } from '../cluster/health.js'
+import { type ReportedFailure, failureText, errorClause, Failure } from '../failure.js'
+import { aspectTitle } from '../plan/blocked.js'
 import { planDigest } from '../plan/digest.js'
-import { planFor } from '../plan/make-plan.js'
+import { planRun } from '../plan/make-plan.js'
 import { planKind } from '../plan/plan-kind.js'
 import {
   allStages,
   bringsMembersBack,
-  nameOfAbout,
+  subjectName,
   type Finding,
   type ReadyPlan,
   type ShownPlan,
   type PlanKind,
   shownPlan,
 } from '../plan/plan.js'
-import { desiredIn, type Recorded } from '../plan/record.js'
+import { recordedInputs, type Recorded } from '../plan/record.js'
 import { membersIn, type Stage } from '../plan/stage.js'
 import { planLines } from './lines.js'
 import type { Outcome } from './outcome.js'
@@ -64,7 +64,7 @@ export type FindingDocument = Omit<Finding, 'about' | 'kind'> & {
 }
 
 const findingJson = ({ about, kind, ...finding }: Finding): FindingDocument => ({
-  member: nameOfAbout(about),
+  member: subjectName(about),
   ...finding,
 })
 
@@ -85,7 +85,7 @@ export const planJson = (plan: ShownPlan): PlanDocument =>
         summary: plan.summary,
         differences: plan.differences.map(({ member, aspect, detail }) => ({
           member,
-          what: titleOf(aspect),
+          what: aspectTitle(aspect),
           detail,
         })),
       }
@@ -135,7 +135,7 @@ export interface ReportDocument {
   /** The remedy for the failure. */
   readonly next: string | null
   /** The failure in its parts. */
-  readonly failed: ToldFailure | null
+  readonly failed: ReportedFailure | null
   /** The run was ended by a signal. */
   readonly cancelled: boolean
   readonly warnings: readonly string[]
@@ -167,7 +167,7 @@ export const reportDocument = (outcome: Outcome): ReportDocument => ({
   runUrl: outcome.runUrl ?? null,
   healthy: outcome.healthy,
   changed: outcome.changed,
-  failure: outcome.failure ? textOf(outcome.failure) : null,
+  failure: outcome.failure ? failureText(outcome.failure) : null,
   next: outcome.failure?.next ?? null,
   failed: outcome.failure ?? null,
   cancelled: outcome.cancelled ?? false,
@@ -177,7 +177,7 @@ export const reportDocument = (outcome: Outcome): ReportDocument => ({
   roll: outcome.roll ?? null,
   defragmented: outcome.defragmented ?? null,
   phases: outcome.phases ?? null,
-  verdict: outcome.verdict ? { ...outcome.verdict, problems: textsOf(outcome.verdict.problems) } : null,
+  verdict: outcome.verdict ? { ...outcome.verdict, problems: problemTexts(outcome.verdict.problems) } : null,
   plan: outcome.plan ? planJson(outcome.plan) : null,
   planDigest: outcome.planDigest ?? null,
   writeGap: outcome.writeGap ?? null,
@@ -210,16 +210,16 @@ export const replay = (text: string): Replayed => {
     return replanAndCompare(report)
   } catch (cause) {
     const what = 'no plan can be made from this report'
-    throw new Failure({ what, why: clauseOf(cause), cause })
+    throw new Failure({ what, why: errorClause(cause), cause })
   }
 }
 
 const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Replayed => {
   const { observed, now, hides } = recorded
-  const asked = desiredIn(recorded)
-  const made = planFor(asked, observed, { now: new Date(now) })
+  const asked = recordedInputs(recorded)
+  const made = planRun(asked, observed, { now: new Date(now) })
   const [was, is] = [plan, planJson(shownPlan(made.plan))].map(throughJson)
-  const again = planDigest(made.plan, { ...made.desired, etcd: asked.etcd })
+  const again = planDigest(made.plan, { ...made.target, etcd: asked.etcd })
   const differences = differencesOf(was, is, 'plan')
   const same = differences.length === 0
   return {

@@ -1,4 +1,4 @@
-import { textsOf } from '../cluster/health.js'
+import { problemTexts } from '../cluster/health.js'
 import { failureLines } from '../failure.js'
 import type { Outcome } from './outcome.js'
 
@@ -53,7 +53,7 @@ const listChecks = ({ operation, verdict, failure, timings }: Outcome): readonly
         {
           suite: 'cluster',
           name: 'is healthy',
-          faults: textsOf(verdict.problems),
+          faults: problemTexts(verdict.problems),
         } satisfies Check,
       ]),
   {

@@ -1,7 +1,7 @@
 import type { HealthVerdict } from '../cluster/health.js'
-import { askedBy, isPlanned, OPERATIONS } from '../cluster/operations.js'
+import { operationAndMode, isPlanned, OPERATIONS } from '../cluster/operations.js'
 import { healthLines } from '../cluster/verdict.js'
-import { textOf } from '../failure.js'
+import { failureText } from '../failure.js'
 import { allStages, type BlockedPlan, type ShownPlan, stepsIn } from '../plan/plan.js'
 import { membersIn } from '../plan/stage.js'
 import { formatDuration } from '../time/format.js'
@@ -10,11 +10,11 @@ import {
   fileChanges,
   groupBy,
   obstaclesOf,
-  answersOf,
+  describeImpact,
   type ReadyShown,
-  saidOnce,
-  stepsOf,
-  wholeOf,
+  mergeSentences,
+  stageLines,
+  allMemberNames,
 } from './steps.js'
 
 /**
@@ -64,10 +64,10 @@ export const describeOpenEnd = (reason: string): string =>
   `other changes are planned after that, because ${reason}; with expect-plan, the run stops before them`
 
 const stepLines = (plan: ReadyShown): readonly string[] => [
-  ...answersOf(plan).map(({ about, says }) => `  ${about}: ${says}`),
-  ...stepsOf(plan.stages).map(({ mark, title, reason }) => `  ${mark} ${title}: ${reason}`),
-  ...saidOnce(plan.notes ?? []).map((note) => `  note: ${note}`),
-  ...fileChanges(plan.files ?? [], wholeOf(plan.stages)).flatMap(({ title, diff }) => [
+  ...describeImpact(plan).map(({ about, text: says }) => `  ${about}: ${says}`),
+  ...stageLines(plan.stages).map(({ mark, title, reason }) => `  ${mark} ${title}: ${reason}`),
+  ...mergeSentences(plan.notes ?? []).map((note) => `  note: ${note}`),
+  ...fileChanges(plan.files ?? [], allMemberNames(plan.stages)).flatMap(({ title, diff }) => [
     `  ${title}`,
     ...diff.map((line) => `    ${line}`),
   ]),
@@ -82,7 +82,7 @@ export const verdictLines = (verdict: HealthVerdict): readonly string[] => [
 
 /** Returns the last line of the log: the failure, or the result. */
 export const finalSentence = (outcome: Outcome): string => {
-  if (outcome.failure !== undefined) return textOf(outcome.failure)
+  if (outcome.failure !== undefined) return failureText(outcome.failure)
   const total = outcome.timings.reduce((sum, { ms }) => sum + ms, 0)
   return `${headline(outcome)} (${formatDuration(total)}).${howToApply(outcome)}`
 }
@@ -90,16 +90,16 @@ export const finalSentence = (outcome: Outcome): string => {
 /** Returns the sentence that says how to carry out a plan; empty if there is nothing to do. */
 const howToApply = ({ operation, plan }: Outcome): string =>
   isPlanned(operation) && plan?.kind === 'ready' && plan.stages.length > 0
-    ? ` Nothing was changed. Run ${askedBy(operation).operation} to do this.`
+    ? ` Nothing was changed. Run ${operationAndMode(operation).operation} to do this.`
     : ''
 
 /** Returns the result in a few words: "3 of 3 endpoints healthy, nothing was changed". */
 export const headline = (outcome: Outcome): string => {
-  const { operation, mode } = askedBy(outcome.operation)
+  const { operation, mode } = operationAndMode(outcome.operation)
   if (mode === 'plan') return outcome.plan?.summary ?? 'there is no plan'
   if (operation === 'backup') return snapshotLine(outcome)
   const change = outcome.changed ? ', hosts were changed' : ', nothing was changed'
-  return `${healthLine(outcome)}${OPERATIONS[operation].tellsChange ? change : ''}`
+  return `${healthLine(outcome)}${OPERATIONS[operation].reportsChange ? change : ''}`
 }
 
 /** Describes a backup: "a snapshot of revision 42 is on etcd-1: /var/backups/etcd/...". */

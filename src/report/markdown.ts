@@ -85,7 +85,7 @@ const MAX_LENGTH = 2000
  * Escapes text for a table cell or paragraph. Anything that GitHub would read as markdown, HTML, a link or a
  * mention becomes a character reference. Line ends become spaces, and very long text is truncated.
  */
-export const escaped = (text: string): string =>
+export const escapeMarkdown = (text: string): string =>
   // A table row is split at pipes before anything else is read, even inside code: references are safe
   // everywhere.
   truncate(text, MAX_LENGTH)
@@ -107,12 +107,12 @@ export const table = (head: readonly string[], body: readonly (readonly string[]
   after: [],
 })
 
-const tableRow = (cells: readonly string[]): string => `| ${cells.map(escaped).join(' | ')} |`
+const tableRow = (cells: readonly string[]): string => `| ${cells.map(escapeMarkdown).join(' | ')} |`
 
 /** Returns a bullet list with escaped items. */
 export const list = (items: readonly string[]): Block => ({
   before: [],
-  rows: items.map((item) => `- ${escaped(item)}`),
+  rows: items.map((item) => `- ${escapeMarkdown(item)}`),
   after: [],
 })
 
@@ -130,7 +130,7 @@ export const codeBlock = (language: string, lines: readonly string[]): Block => 
 const MAX_LABEL_LENGTH = 40
 
 /** Returns a short label that is safe anywhere in a mermaid diagram: without mermaid or HTML syntax. */
-export const plainName = (text: string): string => {
+export const mermaidLabel = (text: string): string => {
   const plain = text
     .normalize('NFC')
     .replace(/[^\p{L}\p{N} ._/()+-]+/gu, ' ')

@@ -3,7 +3,7 @@ import type { MemberStatus } from '../cluster/observed.js'
 import type { OperationWord } from '../cluster/operations.js'
 import type { MemberSeen, PhaseSpan, RollProgress } from '../cluster/roll-phase.js'
 import type { Defragmented } from '../cluster/sizes.js'
-import type { ToldFailure } from '../failure.js'
+import type { ReportedFailure } from '../failure.js'
 import type { ShownPlan } from '../plan/plan.js'
 import type { Recorded } from '../plan/record.js'
 
@@ -88,7 +88,7 @@ export interface Outcome {
   /** The snapshot, if one was taken. */
   readonly snapshot?: SnapshotTaken | undefined
   /** The failure; absent if the job passed. */
-  readonly failure?: ToldFailure | undefined
+  readonly failure?: ReportedFailure | undefined
   /** The status and journal of the member that caused the failure, if any. */
   readonly service?: ServiceShown | undefined
   /** The parts of the run, in order. */

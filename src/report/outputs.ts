@@ -1,6 +1,6 @@
 import type { HealthVerdict } from '../cluster/health.js'
 import { isPlanned, judgesHealth } from '../cluster/operations.js'
-import { textOf } from '../failure.js'
+import { failureText } from '../failure.js'
 import { planKind } from '../plan/plan-kind.js'
 import { planJson } from './json.js'
 import type { Outcome } from './outcome.js'
@@ -72,7 +72,7 @@ export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, str
   'snapshot-file': outcome.snapshot?.copy ?? '',
   'certificate-days-left': numberText(outcome.certificateDaysLeft),
   report: outcome.reportPath ?? '',
-  failure: outcome.failure ? textOf(outcome.failure) : '',
+  failure: outcome.failure ? failureText(outcome.failure) : '',
 })
 
 const plannedClusterId = (plan: Outcome['plan']): string => (plan?.kind === 'ready' && plan.clusterId) || ''

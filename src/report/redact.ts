@@ -61,7 +61,7 @@ const maskSpans = (text: string, spans: readonly Span[]): string => {
 }
 
 /** Returns the single-line parts of a secret, for a CI system that masks line by line. */
-export const maskable = (secret: string): readonly string[] =>
+export const maskableLines = (secret: string): readonly string[] =>
   [...new Set(searchStrings(secret))].filter((part) => !/[\r\n]/.test(part))
 
 /** Functions that hide secrets in prose and in identifiers. */
@@ -112,7 +112,7 @@ export interface SecretRegistry extends Redaction {
 }
 
 /** Creates an empty registry of secrets. */
-export const makeKeeper = (): SecretRegistry => {
+export const makeSecretRegistry = (): SecretRegistry => {
   const secrets: string[] = []
   let text = makeRedactor(secrets)
   let name = makeRedactor(secrets)

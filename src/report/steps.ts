@@ -1,6 +1,6 @@
-import { titleOf } from '../plan/blocked.js'
+import { aspectTitle } from '../plan/blocked.js'
 import { planKind } from '../plan/plan-kind.js'
-import { type FileChange, nameOfAbout, type BlockedPlan, type ShownPlan } from '../plan/plan.js'
+import { type FileChange, subjectName, type BlockedPlan, type ShownPlan } from '../plan/plan.js'
 import { membersIn, type Stage, type StageKind, type StageOf, type InTurn } from '../plan/stage.js'
 import { STAGES } from '../plan/stages/planners.js'
 import type { Mark } from '../plan/stages/record.js'
@@ -20,7 +20,7 @@ export const groupBy = <T>(
 }
 
 /** Merges sentences of the form `NAME: TEXT` that share their text into one, `NAME, NAME: TEXT`. */
-export const saidOnce = (sentences: readonly string[]): readonly string[] =>
+export const mergeSentences = (sentences: readonly string[]): readonly string[] =>
   groupBy(sentences.map(splitName), ({ text }) => text).map((group) =>
     [...new Set(group.flatMap(({ name }) => name ?? []))].join(', ').concat(group[0].text),
   )
@@ -33,13 +33,17 @@ const splitName = (sentence: string): { readonly name?: string; readonly text: s
 }
 
 /** Returns "all 3 members" if these are all of the members, and otherwise their names. */
-export const whoOf = (members: readonly string[], allMembers: readonly string[], noun: string): string =>
+export const nameMembers = (
+  members: readonly string[],
+  allMembers: readonly string[],
+  noun: string,
+): string =>
   members.length > 1 && members.length === allMembers.length
     ? `all ${members.length} ${noun}s`
     : members.join(', ')
 
 /** One line of a plan: an action and its reason, for all members that share both. */
-export interface ShownStep {
+export interface StageLine {
   readonly mark: Mark
   /** "restart all 3 members, one at a time (unit)" */
   readonly title: string
@@ -47,15 +51,15 @@ export interface ShownStep {
 }
 
 /** Returns the stages of a plan as lines for people, in order. */
-export const stepsOf = (stages: readonly Stage[]): readonly ShownStep[] => {
-  const allMembers = wholeOf(stages)
+export const stageLines = (stages: readonly Stage[]): readonly StageLine[] => {
+  const allMembers = allMemberNames(stages)
   return stages.flatMap((stage) => linesOfStage(stage, allMembers))
 }
 
 /**
  * Returns the names of all members, from the stages that check each one. Returns none without such a stage.
  */
-export const wholeOf = (stages: readonly Stage[]): readonly string[] => [
+export const allMemberNames = (stages: readonly Stage[]): readonly string[] => [
   ...new Set(membersIn(stages, 'guard', 'verify')),
 ]
 
@@ -63,7 +67,7 @@ export const wholeOf = (stages: readonly Stage[]): readonly string[] => [
 const linesOfStage = <K extends StageKind>(
   { kind, items }: StageOf<K>,
   allMembers: readonly string[],
-): readonly ShownStep[] => {
+): readonly StageLine[] => {
   const { mark, action, noun, oneAtATime, detail, reason } = STAGES[kind].words
   const worded = items.map((item) => ({
     member: item.member,
@@ -74,7 +78,7 @@ const linesOfStage = <K extends StageKind>(
   return groupBy(worded, ({ member, ...words }) => JSON.stringify(words)).map((group) => {
     const [{ action, detail, reason }] = group
     const members = group.map(({ member }) => member)
-    const who = noun === undefined ? '' : ` ${whoOf(members, allMembers, noun)}`
+    const who = noun === undefined ? '' : ` ${nameMembers(members, allMembers, noun)}`
     const pace = oneAtATime && members.length > 1 ? ', one at a time' : ''
     return { mark, title: `${action}${who}${pace}${detail}`, reason }
   })
@@ -98,7 +102,7 @@ export const fileChanges = (
     const members = group.map(({ member }) => member)
     const lines = diff.map((line, at) => (group.every((one) => one.diff[at] === line) ? line : LEFT_OUT))
     return {
-      title: `${path} of ${whoOf(members, allMembers, 'member')}`,
+      title: `${path} of ${nameMembers(members, allMembers, 'member')}`,
       diff: lines.filter((line, at) => line !== LEFT_OUT || lines[at - 1] !== LEFT_OUT),
     }
   })
@@ -122,10 +126,10 @@ export const obstaclesOf = ({ differences, findings }: BlockedPlan): readonly Ob
   const all = [
     ...differences.map(({ member, aspect, detail }) => ({
       who: member,
-      problem: `${titleOf(aspect)}: ${detail}`,
+      problem: `${aspectTitle(aspect)}: ${detail}`,
       next: '',
     })),
-    ...findings.map(({ about, problem, next }) => ({ who: nameOfAbout(about), problem, next })),
+    ...findings.map(({ about, problem, next }) => ({ who: subjectName(about), problem, next })),
   ]
   return groupBy(all, ({ problem, next }) => JSON.stringify([problem, next])).map((group) => ({
     ...group[0],
@@ -139,21 +143,21 @@ export type ReadyShown = Extract<ShownPlan, { kind: 'ready' }>
 /** A question that every reader of a plan has, and its answer. */
 export interface Answer {
   readonly about: string
-  readonly says: string
+  readonly text: string
 }
 
 /**
  * Returns which members are restarted or defragmented in which order, and whether the quorum holds. Returns
  * nothing for a bootstrap or an empty plan.
  */
-export const answersOf = (plan: ReadyShown): readonly Answer[] => {
+export const describeImpact = (plan: ReadyShown): readonly Answer[] => {
   if (planKind(plan) !== 'change') return []
   const restarted = [...itemsOf(plan, 'relocate'), ...itemsOf(plan, 'roll')]
   const defragmented = itemsOf(plan, 'defragment')
   return [
-    { about: 'Restarts', says: restarted.length === 0 ? 'none' : describeOrder(restarted) },
-    ...(defragmented.length === 0 ? [] : [{ about: 'Defragmented', says: describeOrder(defragmented) }]),
-    ...(plan.quorum === undefined ? [] : [{ about: 'Quorum', says: plan.quorum.note }]),
+    { about: 'Restarts', text: restarted.length === 0 ? 'none' : describeOrder(restarted) },
+    ...(defragmented.length === 0 ? [] : [{ about: 'Defragmented', text: describeOrder(defragmented) }]),
+    ...(plan.quorum === undefined ? [] : [{ about: 'Quorum', text: plan.quorum.note }]),
   ]
 }
 

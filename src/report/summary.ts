@@ -1,14 +1,14 @@
-import { textsOf } from '../cluster/health.js'
+import { problemTexts } from '../cluster/health.js'
 import { isPlanned } from '../cluster/operations.js'
-import { failureHead, failureItems, type ToldFailure } from '../failure.js'
+import { failureHead, failureItems, type ReportedFailure } from '../failure.js'
 import { formatDuration } from '../time/format.js'
-import { codeBlock, escaped, list, block, layOut, type Piece, table } from './markdown.js'
+import { codeBlock, escapeMarkdown, list, block, layOut, type Piece, table } from './markdown.js'
 import type { Outcome } from './outcome.js'
-import { saidOnce } from './steps.js'
+import { mergeSentences } from './steps.js'
 import { checksSection } from './summary/checks.js'
 import { heading, totalMs } from './summary/heading.js'
 import { memberDetails, membersTable } from './summary/members.js'
-import { obstacles, planned, refusing } from './summary/plan.js'
+import { obstacleTable, planSection, refusedPlan } from './summary/plan.js'
 import { timeline } from './summary/timeline.js'
 
 /** GitHub rejects a step summary above 1 MiB. The rest is left for other text of the same step. */
@@ -22,13 +22,13 @@ export const renderSummary = (outcome: Outcome, maxBytes = MAX_BYTES): string =>
       ...failureSection(outcome),
       ...serviceLog(outcome),
       // A plan describes the members itself, as far as they matter to it.
-      ...(isPlanned(outcome.operation) ? planned(outcome) : membersTable(outcome)),
+      ...(isPlanned(outcome.operation) ? planSection(outcome) : membersTable(outcome)),
       ...listSection('Problems', furtherProblems(outcome)),
-      ...listSection('Warnings', saidOnce(outcome.warnings)),
+      ...listSection('Warnings', mergeSentences(outcome.warnings)),
       ...listSection('Notes', outcome.verdict?.notes),
       ...commitLatencySection(outcome),
       ...checksSection(outcome),
-      ...(isPlanned(outcome.operation) ? [] : [...planned(outcome), memberDetails(outcome)]),
+      ...(isPlanned(outcome.operation) ? [] : [...planSection(outcome), memberDetails(outcome)]),
       ...timeline(outcome),
       ...snapshotSection(outcome),
       footer(outcome),
@@ -40,20 +40,20 @@ export const renderSummary = (outcome: Outcome, maxBytes = MAX_BYTES): string =>
 const failureSection = (outcome: Outcome): readonly Piece[] => {
   const { failure } = outcome
   if (failure === undefined) return []
-  const plan = refusing(outcome)
+  const plan = refusedPlan(outcome)
   return [
     ...(plan === undefined
       ? whatFailed(failure)
-      : [block(`**State:** ${escaped(`${failure.state}.`)}`), ...obstacles(plan)]),
-    ...(failure.next ? [block(`**Next:** ${escaped(failure.next)}.`)] : []),
+      : [block(`**State:** ${escapeMarkdown(`${failure.state}.`)}`), ...obstacleTable(plan)]),
+    ...(failure.next ? [block(`**Next:** ${escapeMarkdown(failure.next)}.`)] : []),
   ]
 }
 
 /** Renders a failure and its list of items, without the advice. */
-const whatFailed = (failure: ToldFailure): readonly Piece[] => {
+const whatFailed = (failure: ReportedFailure): readonly Piece[] => {
   const items = failureItems(failure)
   return [
-    block(`**Failed:** ${escaped(`${failureHead(failure)}${items.length === 0 ? '.' : ':'}`)}`),
+    block(`**Failed:** ${escapeMarkdown(`${failureHead(failure)}${items.length === 0 ? '.' : ':'}`)}`),
     ...(items.length === 0 ? [] : [list(items)]),
   ]
 }
@@ -64,14 +64,14 @@ const serviceLog = ({ service }: Outcome): readonly Piece[] =>
     ? []
     : [
         {
-          title: escaped(`Status and journal of ${service.member}`),
+          title: escapeMarkdown(`Status and journal of ${service.member}`),
           pieces: [codeBlock('text', service.lines)],
         },
       ]
 
 /** Returns the verdict's problems, unless there is only one and the failure has named it already. */
 const furtherProblems = ({ verdict, failure, cancelled }: Outcome): readonly string[] => {
-  const all = textsOf(verdict?.problems ?? [])
+  const all = problemTexts(verdict?.problems ?? [])
   return all.length === 1 && failure?.why !== undefined && cancelled !== true ? [] : all
 }
 
@@ -109,7 +109,7 @@ const footer = (outcome: Outcome): Piece => {
     ...(ms > 0 && writeGap === undefined ? [`took ${formatDuration(ms)}`] : []),
     ...(verdict?.clusterId ? [`cluster ${verdict.clusterId}`] : []),
     ...(certificateDaysLeft === undefined ? [] : [`certificates expire in ${certificateDaysLeft} days`]),
-  ].map(escaped)
+  ].map(escapeMarkdown)
   const link = runUrl !== undefined && /^https?:\/\/[\w.:/-]+$/.test(runUrl) ? [`[run](${runUrl})`] : []
   return block([...facts, ...link].join(' · '))
 }

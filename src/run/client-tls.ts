@@ -1,7 +1,7 @@
 import { filePaths } from '../cluster/places.js'
 import { readPublicFile } from '../host/files.js'
 import { issueClientCertificate } from '../pki/issue.js'
-import { heldByAll, isTrustedBy } from '../pki/trust.js'
+import { otherCasInAll, isTrustedBy } from '../pki/trust.js'
 import type { ForwardedTls } from '../ssh/forward.js'
 import type { HostSession } from '../ssh/port.js'
 import type { Run } from './run.js'
@@ -20,7 +20,7 @@ export const clientTls = async (
 ): Promise<ForwardedTls | undefined> => {
   const { authority, secrets, desired } = inputs
   const { caPem } = desired.certificates
-  const ca = [caPem, ...heldByAll(memberCas, caPem).map(({ pem }) => pem)].join('')
+  const ca = [caPem, ...otherCasInAll(memberCas, caPem).map(({ pem }) => pem)].join('')
   const isAcceptedByAll = (certificate: string): boolean =>
     memberCas.every((trusted) => trusted === '' || isTrustedBy(certificate, trusted))
   if (authority) {

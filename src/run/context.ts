@@ -8,13 +8,13 @@ import type { RollPhase } from '../cluster/roll-phase.js'
 import { type Engine, ROLL_RULES } from '../engine/engine.js'
 import type { RollListener, RollPolicy, RollTask } from '../engine/port.js'
 import { RollFailure } from '../engine/stop.js'
-import { requestMsOf } from '../etcd/etcdctl.js'
+import { requestTimeoutMs } from '../etcd/etcdctl.js'
 import { gatewayIsOff } from '../etcd/flags.js'
-import { presentPlace } from '../etcd/settings.js'
-import { sentenceOf } from '../failure.js'
+import { atCurrentAddress } from '../etcd/settings.js'
+import { errorSentence } from '../failure.js'
 import { etcdctlOn } from '../host/etcdctl.js'
 import { audit } from '../host/service.js'
-import { accessOf } from '../observe/cluster.js'
+import { etcdctlAccess } from '../observe/cluster.js'
 import { etcdctlWriter } from '../observe/commit-probe.js'
 import {
   gatewayWriter,
@@ -25,11 +25,11 @@ import {
 } from '../observe/gateway.js'
 import { keptLoopback } from '../observe/loopback.js'
 import type { PlannedUnit, ReadyPlan } from '../plan/plan.js'
-import { sealedTo } from '../runner/files.js'
+import { encryptStream } from '../runner/files.js'
 import { runHook } from '../runner/shell.js'
 import type { ForwardedTls } from '../ssh/forward.js'
 import type { HostSession } from '../ssh/port.js'
-import { atMost } from '../time/abort.js'
+import { waitAtMost } from '../time/abort.js'
 import { clientTls } from './client-tls.js'
 import { showLastStart } from './diagnose.js'
 import { makeMaterials } from './materials.js'
@@ -91,7 +91,7 @@ const startGatewayCanary = async (
 /** Starts a canary that writes with etcdctl on the hosts. */
 const startEtcdctlCanary = (run: Run, members: readonly MemberSession[]): Promise<CanaryStart> => {
   const endpoints = members.map(({ member, session }): CanaryEndpoint => {
-    const access = accessOf(run.inputs.desired, member.clientUrl, ETCDCTL_TIMEOUT_MS)
+    const access = etcdctlAccess(run.inputs.desired, member.clientUrl, ETCDCTL_TIMEOUT_MS)
     return {
       member: member.name,
       writer: etcdctlWriter({ run: etcdctlOn(session), access }),
@@ -220,7 +220,7 @@ const STEPS: Readonly<Record<NonNullable<RollTask['act']>, Step>> = {
 
 export interface EngineHosts {
   /** Sessions that survive a cancel, because work in progress must be finished or reverted. */
-  readonly steady: readonly HostSession[]
+  readonly cleanupSessions: readonly HostSession[]
   /** Members that this run has already reverted because an earlier run left them unconfirmed. */
   readonly undone?: readonly string[]
   /** PEM of the CA file of each member, as it was when the plan was made. */
@@ -238,16 +238,16 @@ export interface EngineHosts {
  */
 export const runEngine = async <T>(
   run: Run,
-  { steady: all, undone = [], memberCas, requestMs, places = [], gone = [] }: EngineHosts,
+  { cleanupSessions: all, undone = [], memberCas, requestMs, places = [], gone = [] }: EngineHosts,
   task: RollTask,
   engine: Engine<T>,
   rules = ROLL_RULES,
 ): Promise<T> => {
   const { desired } = run.inputs
-  const steady = all.filter(({ member }) => desired.members.some(({ name }) => name === member))
+  const cleanupSessions = all.filter(({ member }) => desired.members.some(({ name }) => name === member))
   const tls = await clientTls(run, memberCas)
-  const gateways = openGateways(desired, steady, tls)
-  const loopbacks = new Map(steady.map((session) => [session.member, keptLoopback(session)]))
+  const gateways = openGateways(desired, cleanupSessions, tls)
+  const loopbacks = new Map(cleanupSessions.map((session) => [session.member, keptLoopback(session)]))
   // Without a quorum no member accepts writes.
   const writes = desired.roll.canary && task.clusterId !== ''
   const { full = [] } = task
@@ -256,7 +256,8 @@ export const runEngine = async <T>(
       `No canary, so the write gap is not measured: the database of ${full.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`,
     )
   }
-  const canary = writes && full.length === 0 ? await beginCanary(run, steady, tls, places) : undefined
+  const canary =
+    writes && full.length === 0 ? await beginCanary(run, cleanupSessions, tls, places) : undefined
   const recorder = rollListener(run, canary)
   // An open connection proves nothing about a new certificate. The renewed member is therefore queried with
   // etcdctl, which connects for each call.
@@ -267,8 +268,8 @@ export const runEngine = async <T>(
       gone,
       places,
       requestMs,
-      sessions: steady,
-      gatewayOf: (name) => (name === renewedMember ? undefined : gateways.of(name)),
+      sessions: cleanupSessions,
+      gatewayOf: (name) => (name === renewedMember ? undefined : gateways.readerFor(name)),
       loopbackOf: (name) => loopbacks.get(name),
       run: { url: run.place.runUrl, actor: run.place.actor },
       hook: (when, member) => runMemberHook(run, when, member, STEPS[task.act ?? 'roll']),
@@ -306,7 +307,7 @@ const stopCanary = async (
 ): Promise<void> => {
   if (!canary) return
   const stopping = canary.stop()
-  await (run.signal.aborted ? atMost(stopping, CANARY_STOP_MS) : stopping)
+  await (run.signal.aborted ? waitAtMost(stopping, CANARY_STOP_MS) : stopping)
   const { longestMs, failed } = canary.gap()
   const limitMs = run.inputs.desired.roll.maxWriteGapMs
   const before = run.progress.writeGap
@@ -345,7 +346,7 @@ const runMemberHook = async (
     endpoint: member.clientUrl,
     step,
     timeoutMs: HOOK_MS,
-    say: (line) => run.ci.info(line),
+    log: (line) => run.ci.info(line),
     signal: run.signal,
   })
   return true
@@ -355,7 +356,7 @@ export interface StepContext {
   readonly observed: Observed
   readonly sessions: readonly HostSession[]
   /** Sessions that survive a cancel. */
-  readonly steady: readonly HostSession[]
+  readonly cleanupSessions: readonly HostSession[]
   /** Members that this run reverted because an earlier run left them unconfirmed. Stages append to it. */
   readonly undone: string[]
   /** The state to report if this step fails before it changes anything, as one clause. */
@@ -371,34 +372,36 @@ const plannedUnit = ({ units }: ReadyPlan, { name }: Member): PlannedUnit => {
 }
 
 /** Builds the context that the executors of a plan's stages work with. */
-export const contextOf = (
+export const createApplyContext = (
   run: Run,
   plan: ReadyPlan,
-  { observed, sessions, steady, undone, untouched, verify }: StepContext,
+  { observed, sessions, cleanupSessions, undone, untouched: unchangedState, verify }: StepContext,
 ): ApplyContext => {
   const { ci, progress, place, inputs, live, signal, startedAt, part } = run
   const placeOf = (member: Member): Member => {
     const host = observed.hosts.find((candidate) => candidate.member === member.name)
-    return host ? presentPlace(member, host) : member
+    return host ? atCurrentAddress(member, host) : member
   }
   const memberCas = observed.hosts.map(({ files }) => files.ca?.text ?? '')
-  const requestMs = requestMsOf(inputs.desired, observed.hosts)
+  const requestMs = requestTimeoutMs(inputs.desired, observed.hosts)
   return {
     desired: inputs.desired,
     observed,
     plan,
-    steady,
+    cleanupSessions,
     live,
     signal,
     startedAt,
     part,
-    untouched,
+    unchangedState,
     verify,
     hosts: everyoneIn(inputs.desired).flatMap((member) => {
       const session = sessions.find((candidate) => candidate.member === member.name)
       const host = observed.hosts.find((candidate) => candidate.member === member.name)
       const unit = (): PlannedUnit => plannedUnit(plan, member)
-      return session && host ? [{ member, place: placeOf(member), session, machine: host.machine, unit }] : []
+      return session && host
+        ? [{ member, currentMember: placeOf(member), session, machine: host.machine, unit }]
+        : []
     }),
     materials: makeMaterials(run),
     say: (line) => ci.info(line),
@@ -406,16 +409,22 @@ export const contextOf = (
     warn: (text) => ci.warning(text),
     audit: ({ member, session }, what) =>
       audit(session, { what, run: place.runUrl, actor: place.actor }).catch((error: unknown) =>
-        ci.info(`${member.name}: could not write the audit line to its journal: ${sentenceOf(error)}`),
+        ci.info(`${member.name}: could not write the audit line to its journal: ${errorSentence(error)}`),
       ),
-    touches: () => {
+    markChanged: () => {
       progress.changed = true
     },
-    seal: (plain) => sealedTo(inputs.desired.snapshot.encryptTo, plain),
-    conduct: (task, engine, rules, { asked: members, gone } = { asked: inputs.desired.members }) => {
+    seal: (plain) => encryptStream(inputs.desired.snapshot.encryptTo, plain),
+    runEngine: (task, engine, rules, { asked: members, gone } = { asked: inputs.desired.members }) => {
       const narrowed = runFor(run, { ...inputs.desired, members })
       const places = members.filter((member) => placeOf(member) !== member).map(placeOf)
-      return runEngine(narrowed, { steady, undone, memberCas, requestMs, places, gone }, task, engine, rules)
+      return runEngine(
+        narrowed,
+        { cleanupSessions, undone, memberCas, requestMs, places, gone },
+        task,
+        engine,
+        rules,
+      )
     },
     keep: {
       snapshot: (taken) => {

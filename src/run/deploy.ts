@@ -5,7 +5,7 @@ import type { Target } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { type Observed, clusterNamed } from '../cluster/observed.js'
 import { Failure } from '../failure.js'
-import { adviceOn } from '../inputs/etcd.js'
+import { releaseWarning } from '../inputs/etcd.js'
 import { observe } from '../observe/observe.js'
 import {
   describeFinding,
@@ -14,26 +14,26 @@ import {
   stateBefore,
   unapprovedStepFailure,
 } from '../plan/blocked.js'
-import { staleVersion } from '../plan/change/upgrade.js'
+import { staleVersionAdvice } from '../plan/change/upgrade.js'
 import { alarmFindings } from '../plan/checks.js'
-import { planDigest, stagesEssence } from '../plan/digest.js'
+import { planDigest, workFingerprint } from '../plan/digest.js'
 import { hostOf } from '../plan/evidence.js'
-import { firstStep, planFor, type PlanFor } from '../plan/make-plan.js'
+import { firstStep, planRun, type PlanFor } from '../plan/make-plan.js'
 import { allStages, type ReadyPlan, type RunStep, shownPlan, stepsIn } from '../plan/plan.js'
-import { recordOf } from '../plan/record.js'
-import { firstLeg, type Stage } from '../plan/stage.js'
+import { recordFacts } from '../plan/record.js'
+import { stagesBeforeNextLook, type Stage } from '../plan/stage.js'
 import { compareWithShown } from '../plan/steps/compare.js'
 import { planLines } from '../report/lines.js'
-import { saidOnce, stepsOf } from '../report/steps.js'
+import { mergeSentences, stageLines } from '../report/steps.js'
 import type { HostSession } from '../ssh/port.js'
 import { pause } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
-import { contextOf } from './context.js'
+import { createApplyContext } from './context.js'
 import { issueClientCertificates, makeMaterials, signAhead } from './materials.js'
 import { type Run, runFor } from './run.js'
 import { withHosts } from './sessions.js'
-import { endOf } from './verdict-end.js'
-import { tellConnected } from './verdict.js'
+import { finalChecks } from './verdict-end.js'
+import { logConnectedClients } from './verdict.js'
 
 /**
  * Throws Failure if an alarm is raised that the plan does not disarm. A deploy without restarts would go
@@ -67,17 +67,17 @@ export const decide = (run: Run, observed: Observed, done?: Decision): Decision 
   const asked = run.inputs.desired
   // A new cluster gets its own token, so that it is never mistaken for an earlier one at these addresses.
   const newToken = randomBytes(16).toString('hex')
-  const planned = planFor(asked, observed, { now: run.startedAt, newToken })
-  const { plan, desired: target } = planned
+  const planned = planRun(asked, observed, { now: run.startedAt, newToken })
+  const { plan, target } = planned
   if (plan.kind === 'blocked') {
     publishPlan(run, observed, planned)
     throw blockedFailure(plan, stateBefore(done?.plan))
   }
   const decision = { plan, target, remaining: plan.steps?.slice(1) ?? [] }
-  const leftovers = firstLeg(plan.stages)
+  const leftovers = stagesBeforeNextLook(plan.stages)
   if (asked.mode === 'do' && leftovers.length < plan.stages.length) {
     // The hosts would revert these by themselves, so it needs no approval. The plan after it counts.
-    for (const { title, reason } of stepsOf(leftovers)) run.ci.info(`${title}: ${reason}`)
+    for (const { title, reason } of stageLines(leftovers)) run.ci.info(`${title}: ${reason}`)
     run.ci.info('the rest is planned after that')
     return decision
   }
@@ -103,7 +103,7 @@ export const decide = (run: Run, observed: Observed, done?: Decision): Decision 
 const printNextStep = ({ ci }: Run, step: RunStep): void => {
   if (step.stages.length === 0) return ci.info(step.summary)
   for (const line of planLines({ kind: 'ready', ...step })) ci.info(line)
-  for (const warning of saidOnce(step.warnings ?? [])) ci.warning(warning)
+  for (const warning of mergeSentences(step.warnings ?? [])) ci.warning(warning)
   ci.notice(`continuing as planned: ${step.summary}`)
 }
 
@@ -113,21 +113,21 @@ const publishPlan = (
   observed: Observed,
   planned: PlanFor,
 ): string => {
-  const { plan, desired: target } = planned
+  const { plan, target } = planned
   const asked = inputs.desired
   progress.plan = shownPlan(plan)
-  progress.recorded = recordOf(asked, observed, startedAt)
-  for (const line of planned.says) ci.info(line)
+  progress.recorded = recordFacts(asked, observed, startedAt)
+  for (const line of planned.logLines) ci.info(line)
   const running = observed.cluster?.statuses?.map(({ version }) => version) ?? []
-  if (inputs.versionFrom !== undefined && staleVersion(asked.release.version, running) !== undefined)
+  if (inputs.versionFrom !== undefined && staleVersionAdvice(asked.release.version, running) !== undefined)
     ci.info(`version ${asked.release.version} comes from ${inputs.versionFrom}`)
-  const advice = asked.release.version === '' ? adviceOn(target.release.version) : undefined
+  const advice = asked.release.version === '' ? releaseWarning(target.release.version) : undefined
   if (advice !== undefined) ci.warning(advice)
   for (const line of planLines(plan)) ci.info(line)
   if (plan.kind === 'blocked') return ''
   // A deploy gives the warnings of a later step when it gets there.
   const steps = asked.mode === 'plan' ? [plan, ...stepsIn(plan)] : [plan]
-  for (const warning of saidOnce(steps.flatMap(({ warnings = [] }) => warnings))) ci.warning(warning)
+  for (const warning of mergeSentences(steps.flatMap(({ warnings = [] }) => warnings))) ci.warning(warning)
   // A generated token differs in each run, so the digest leaves it out.
   const digest = planDigest(plan, { ...target, etcd: asked.etcd })
   progress.planDigest = digest
@@ -195,7 +195,7 @@ const LOOK_AGAIN_MS = 2000
 export const lookPatiently = async (run: Run, sessions: readonly HostSession[]): Promise<Observed> =>
   patientLook(
     await lookAtHosts(run, sessions),
-    (seen) => planFor(run.inputs.desired, seen, { now: run.startedAt }).plan.kind === 'blocked',
+    (seen) => planRun(run.inputs.desired, seen, { now: run.startedAt }).plan.kind === 'blocked',
     async () => {
       run.ci.info(
         'the change of an earlier run is unconfirmed, and the obstacle may be temporary: looking again',
@@ -231,7 +231,7 @@ const MAX_ATTEMPTS = 3
 export const progressGuard = (): ((stages: readonly Stage[]) => void) => {
   const done = new Map<string, number>()
   return (stages) => {
-    const essence = stagesEssence(stages)
+    const essence = workFingerprint(stages)
     const times = done.get(essence) ?? 0
     if (times === MAX_ATTEMPTS) {
       throw new Failure({
@@ -261,22 +261,22 @@ export const plan = (asked: Run): Promise<void> =>
  * plans the next step, compares it with the plan that was shown, and carries it out. Throws Failure.
  */
 export const deploy = (asked: Run): Promise<void> =>
-  withHosts(asked, async (run, sessions, steady) => {
+  withHosts(asked, async (run, sessions, cleanupSessions) => {
     const mustProgress = progressGuard()
     const undone: string[] = []
     for (let done: Decision | undefined; ;) {
       const observed = await lookPatiently(run, sessions)
       const title = done === undefined ? 'Plan' : 'Plan the rest'
       const decided = await run.part(title, () => decideAndLogClients(run, sessions, observed, done))
-      const stages = firstLeg(decided.plan.stages)
+      const stages = stagesBeforeNextLook(decided.plan.stages)
       const onlyLeftovers = stages.length < decided.plan.stages.length
       mustProgress(stages)
       const untouched = stateBefore(done?.plan)
       if (!onlyLeftovers) await checkReleases(run, decided.plan, { observed, next: stages, state: untouched })
       const stepRun = runFor(run, decided.target)
-      const end = endOf(stepRun, { plan: decided.plan, observed, sessions })
-      const hosts = { observed, sessions, steady, undone, untouched, verify: end.verify }
-      const context = contextOf(stepRun, decided.plan, hosts)
+      const end = finalChecks(stepRun, { plan: decided.plan, observed, sessions })
+      const hosts = { observed, sessions, cleanupSessions, undone, untouched, verify: end.verify }
+      const context = createApplyContext(stepRun, decided.plan, hosts)
       await signAhead(stepRun, stages, context)
       await carryOut(stages, context)
       if (onlyLeftovers) continue
@@ -297,6 +297,6 @@ const decideAndLogClients = async (
 ): Promise<Decision> => {
   const decided = decide(run, observed, done)
   if (done === undefined && stepsIn(decided.plan).some(({ caStep }) => caStep !== undefined))
-    await tellConnected(run, sessions)
+    await logConnectedClients(run, sessions)
   return decided
 }

@@ -1,15 +1,15 @@
 // A failure says why etcd exited. The reason comes from the journal of the last start, which is found by
 // systemd's invocation ID and parsed by etcd/last-words.ts.
 
-import { raisedIn } from '../cluster/health-advice.js'
+import { raisedAlarms } from '../cluster/health-advice.js'
 import type { HealthVerdict } from '../cluster/health.js'
 import { quorumOf } from '../cluster/member.js'
 import { logDirectory } from '../cluster/places.js'
-import { shownWords } from '../etcd/hidden.js'
+import { redactWords } from '../etcd/hidden.js'
 import { lastWords, type LastWords } from '../etcd/last-words.js'
 import { Failure, type FailureFacts } from '../failure.js'
 import {
-  logThere,
+  walDirectoryExists,
   lastStartJournal,
   serviceState,
   type ServiceState,
@@ -57,7 +57,7 @@ const diagnoseService = async (run: Run, session: HostSession): Promise<DownMemb
   if (state.loadState === 'not-found') return { member, kind: 'other', why: `there is no ${unit}` }
   if (state.loadState === 'masked') return { member, kind: 'other', why: `${unit} is masked` }
   const since = state.downSince === undefined ? '' : ` since ${state.downSince}`
-  if (state.startRefused === 'assert' && !(await logThere(session, logDirectory(layout)))) {
+  if (state.startRefused === 'assert' && !(await walDirectoryExists(session, logDirectory(layout)))) {
     return { member, kind: 'refused', why: '' }
   }
   if (isStopped(state)) return { member, kind: 'stopped', why: `${unit} is stopped${since}` }
@@ -90,7 +90,7 @@ export const deployStarts = (down: readonly DownMember[], verdict: HealthVerdict
   down.length > 0 &&
   down.every(({ kind }) => kind === 'stopped') &&
   verdict.divergence === undefined &&
-  raisedIn(verdict).length === 0
+  raisedAlarms(verdict).length === 0
 
 /** Checks whether a majority of the voters is healthy. */
 export const hasQuorum = ({ endpoints, members }: HealthVerdict): boolean => {
@@ -213,7 +213,7 @@ const logService = (
 ): void => {
   const { serviceName } = run.inputs.desired.layout
   // A hand-written unit may pass a password as a flag, which both the status and the journal would show.
-  const lines = failureDetails({ member, serviceName, status, journal }).map(shownWords)
+  const lines = failureDetails({ member, serviceName, status, journal }).map(redactWords)
   for (const line of lines) run.ci.info(line)
   run.progress.service = { member, lines }
 }

@@ -2,7 +2,7 @@ import { mkdir, writeFile, readdir, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { reportName } from '../ci/files.js'
 import type { Ci } from '../ci/port.js'
-import { sentenceOf } from '../failure.js'
+import { errorSentence } from '../failure.js'
 import { limitedAnnotations } from '../report/annotations.js'
 import { renderReportJson } from '../report/json.js'
 import { renderJunit } from '../report/junit.js'
@@ -51,7 +51,7 @@ const writeOrWarn = async <T>(ci: Ci, what: string, write: () => T | Promise<T>)
   try {
     return await write()
   } catch (error) {
-    ci.warning(`${what} could not be written: ${sentenceOf(error)}`)
+    ci.warning(`${what} could not be written: ${errorSentence(error)}`)
     return undefined
   }
 }

@@ -9,7 +9,7 @@ import {
   etcdctlFromArchive,
   etcdctlOnPath,
   whyNoEtcdctl,
-  insistOnTools,
+  requireTools,
 } from '../runner/etcdctl.js'
 import { withSecretFile } from '../runner/files.js'
 import { PUBLIC_FOLDER } from './finish.js'
@@ -67,7 +67,7 @@ export const healthFromRunner = async (run: Run): Promise<void> => {
 /** Returns the path of a usable etcdctl on the runner: from PATH, or else from a release archive. */
 const findEtcdctl = async (run: Run): Promise<string> => {
   const path = process.env['PATH']
-  await insistOnTools(['timeout'], path)
+  await requireTools(['timeout'], path)
   const found = await etcdctlOnPath(path)
   const unusable = found && (await whyNoEtcdctl(found))
   if (found !== undefined && unusable === undefined) {

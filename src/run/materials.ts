@@ -13,12 +13,12 @@ import {
 } from '../pki/issue.js'
 import type { Issuer } from '../pki/issuer.js'
 import { readSigned } from '../pki/review.js'
-import { heldByAll, isTrustedBy } from '../pki/trust.js'
+import { otherCasInAll, isTrustedBy } from '../pki/trust.js'
 import type { Stage } from '../plan/stage.js'
 import { certifiedIn } from '../plan/stages/planners.js'
 import { obtainArchive } from '../runner/archive.js'
 import { writePrivately } from '../runner/files.js'
-import { printedBySigner, signerFailure } from '../runner/shell.js'
+import { runSigner, signerFailure } from '../runner/shell.js'
 import type { HostSession } from '../ssh/port.js'
 import { count } from '../text.js'
 import { readMemberCas } from './client-tls.js'
@@ -45,9 +45,9 @@ export const signWithCommand = async (
   const { certificates } = desired
   const key = await generateKey(request.key)
   run.keepSecret(key.privateKeyPem())
-  const printed = await printedBySigner(commands.caSign, {
+  const printed = await runSigner(commands.caSign, {
     request: signingRequest(request, key),
-    of: holder,
+    holder,
     days: certificates.days,
     timeoutMs: SIGN_TIMEOUT_MS,
     signal: run.signal,
@@ -166,7 +166,7 @@ export const issueClientCertificates = async (run: Run, sessions: readonly HostS
   if (clients.length === 0) return
   await run.part('Issue client certificates', async () => {
     const memberCas = await readMemberCas(run, sessions)
-    const trusted = [caPem, ...heldByAll(memberCas, caPem).map(({ pem }) => pem)].join('')
+    const trusted = [caPem, ...otherCasInAll(memberCas, caPem).map(({ pem }) => pem)].join('')
     for (const client of clients) await issueClientFiles(run, client, { memberCas, trusted })
   })
 }

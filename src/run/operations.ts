@@ -2,7 +2,7 @@ import { carryOut } from '../apply/carry-out.js'
 import type { Asked, Mode, Modes, Operation } from '../cluster/operations.js'
 import { stateBefore } from '../plan/blocked.js'
 import type { HostSession } from '../ssh/port.js'
-import { contextOf } from './context.js'
+import { createApplyContext } from './context.js'
 import { decide, lookAtHosts, deploy, plan } from './deploy.js'
 import { health } from './health.js'
 import { type Run, runFor } from './run.js'
@@ -27,11 +27,11 @@ export const planBackup = (asked: Run): Promise<void> =>
 
 /** Takes a snapshot of a healthy member, verifies it and keeps it on that host. Throws Failure. */
 export const backup = (asked: Run): Promise<void> =>
-  withHosts(asked, async (run, sessions, steady) => {
+  withHosts(asked, async (run, sessions, cleanupSessions) => {
     const { observed, plan } = await decideBackup(run, sessions)
     const verify = (): Promise<never> => Promise.reject(new Error('a backup ends without a verdict'))
-    const hosts = { observed, sessions, steady, undone: [], untouched: stateBefore(), verify }
-    await carryOut(plan.stages, contextOf(run, plan, hosts))
+    const hosts = { observed, sessions, cleanupSessions, undone: [], untouched: stateBefore(), verify }
+    await carryOut(plan.stages, createApplyContext(run, plan, hosts))
   })
 
 type Work = (run: Run) => Promise<void>

@@ -5,7 +5,7 @@ import type { MemberStatus } from '../cluster/observed.js'
 import { isOperationWord } from '../cluster/operations.js'
 import type { MemberSeen, PhaseSpan, RollProgress } from '../cluster/roll-phase.js'
 import type { Defragmented } from '../cluster/sizes.js'
-import { type Failure, toldOf } from '../failure.js'
+import { type Failure, failureFacts } from '../failure.js'
 import type { Inputs } from '../inputs/read.js'
 import type { CommitLatency, Outcome, ServiceShown, SnapshotTaken, WriteGap } from '../report/outcome.js'
 import { formatDuration } from '../time/format.js'
@@ -175,7 +175,7 @@ export const outcomeOf = ({
   roll: run?.progress.roll,
   defragmented: run?.progress.defragmented.length ? run.progress.defragmented : undefined,
   phases: run?.progress.spans.length ? run.progress.spans : undefined,
-  failure: failure === undefined ? undefined : toldOf(failure),
+  failure: failure === undefined ? undefined : failureFacts(failure),
   service: failure === undefined ? undefined : run?.progress.service,
   cancelled: cancelled && failure !== undefined,
   timings: run?.phases.done ?? [],

@@ -2,16 +2,16 @@ import { everyoneIn, type Layout } from '../cluster/desired.js'
 import { OPERATIONS } from '../cluster/operations.js'
 import { folderOf, filePaths, toolPath, UNIT_DIR, unitPath } from '../cluster/places.js'
 import { parseExecStart } from '../etcd/parse-unit.js'
-import { settingOf } from '../etcd/settings.js'
-import { Failure, sentenceOf } from '../failure.js'
+import { effectiveSetting } from '../etcd/settings.js'
+import { Failure, errorSentence } from '../failure.js'
 import { type MissingFiles, missingFiles } from '../host/files.js'
 import { holdLock } from '../host/lock.js'
 import { defaultOf } from '../inputs/table.js'
-import { withCredentials, startCommand } from '../runner/shell.js'
-import { isAway } from '../ssh/connect-failure.js'
+import { environmentWithCredentials, startCommand } from '../runner/shell.js'
+import { isUnreachable } from '../ssh/connect-failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { oneFailure, type OpenOptions, openReachable } from '../ssh/session.js'
-import { cancellable, transcribed } from '../ssh/wrappers.js'
+import { withCancellation, withTranscript } from '../ssh/wrappers.js'
 import { count } from '../text.js'
 import { untilAborted } from '../time/abort.js'
 import { withDiagnosis } from './diagnose.js'
@@ -19,9 +19,9 @@ import { type Run, runFor } from './run.js'
 
 /**
  * Work with a session to each host, in the order of `hosts`. `sessions` start no command after a cancel.
- * `steady` are the same connections without that limit, for work that must be finished or reverted.
+ * `cleanupSessions` are the same connections without that limit, for work that must be finished or reverted.
  */
-type Work<T> = (sessions: readonly HostSession[], steady: readonly HostSession[]) => Promise<T>
+type Work<T> = (sessions: readonly HostSession[], cleanupSessions: readonly HostSession[]) => Promise<T>
 
 /** Opens a session to every host, does `work` with them and closes them whatever happens. */
 export const withSessions = async <T>(run: Run, work: Work<T>): Promise<T> => {
@@ -41,7 +41,7 @@ export const withSessions = async <T>(run: Run, work: Work<T>): Promise<T> => {
 
 /** Adds to the failure of an unreachable host how to replace its member, in case it is permanently lost. */
 const withReplacementAdvice = (failure: unknown): unknown =>
-  failure instanceof Failure && isAway(failure)
+  failure instanceof Failure && isUnreachable(failure)
     ? failure.withFacts({
         next: `${failure.facts.next}; if that host is permanently lost, replace or remove its member: see docs/members.md#replace-a-member`,
       })
@@ -55,7 +55,7 @@ export const withReachable = async <T>(run: Run, work: Work<T>): Promise<T> => {
     if (opened.sessions.length === 0) throw oneFailure(opened.failures, members.length)
     for (const failure of opened.failures) {
       const more = OPERATIONS[operation].judgesHealth ? ' Its endpoint is checked from the other hosts.' : ''
-      run.ci.warning(`${sentenceOf(failure)}${more}`)
+      run.ci.warning(`${errorSentence(failure)}${more}`)
     }
     return opened.sessions
   })
@@ -72,7 +72,7 @@ const connectToHosts = (
     try {
       const opened = await untilAborted(opening, run.signal)
       const { debugging, debug } = run.ci
-      const sessions = debugging ? opened.map((session) => transcribed(session, debug)) : opened
+      const sessions = debugging ? opened.map((session) => withTranscript(session, debug)) : opened
       for (const { member, target } of sessions) run.ci.info(`${member}: logged in as ${target}`)
       return sessions
     } catch (error) {
@@ -102,7 +102,7 @@ const logIn = async (
 const useAndClose = async <T>(run: Run, sessions: readonly HostSession[], work: Work<T>): Promise<T> => {
   try {
     return await work(
-      sessions.map((session) => cancellable(session, run.signal)),
+      sessions.map((session) => withCancellation(session, run.signal)),
       sessions,
     )
   } finally {
@@ -132,7 +132,7 @@ const sshOptions = ({ ci, inputs: { desired, secrets, commands }, place }: Run):
   ...(commands.sshProxy !== '' && {
     proxy: {
       command: commands.sshProxy,
-      start: (line: string) => startCommand(line, { env: withCredentials(process.env) }),
+      start: (line: string) => startCommand(line, { env: environmentWithCredentials(process.env) }),
     },
   }),
   onAcceptedKey: (line, fingerprint, host) =>
@@ -218,7 +218,7 @@ const DIRECTORY_INPUTS: readonly DirectoryInput[] = [
     key: 'caDir',
     fileIn: (layout) => filePaths(layout).serverCertificate,
     fromCommand: (argv) => {
-      const valueOf = (flag: string): string => settingOf(flag, { argv, variables: [] }).value ?? ''
+      const valueOf = (flag: string): string => effectiveSetting(flag, { argv, variables: [] }).value ?? ''
       const caDir = folderOf(valueOf('cert-file'))
       const paths = filePaths({ caDir })
       const isOurs =
@@ -284,8 +284,12 @@ export const pathsFound = (layout: Layout, replies: readonly MissingFiles[]): re
     return is === undefined || is === layout[key] ? [] : [{ input, key, file, was: layout[key], is }]
   })
 
-/** Work on the hosts. `run` has the members' real paths, and the `steady` sessions survive a cancel. */
-type HostWork = (run: Run, sessions: readonly HostSession[], steady: readonly HostSession[]) => Promise<void>
+/** Work on the hosts. `run` has the members' real paths, and the `cleanupSessions` sessions survive a cancel. */
+type HostWork = (
+  run: Run,
+  sessions: readonly HostSession[],
+  cleanupSessions: readonly HostSession[],
+) => Promise<void>
 
 /**
  * Connects to the hosts that the operation needs, locks them if it changes them, and runs `work`. Except in a
@@ -293,12 +297,13 @@ type HostWork = (run: Run, sessions: readonly HostSession[], steady: readonly Ho
  */
 export const withHosts = (asked: Run, work: HostWork): Promise<void> => {
   const { operation, mode } = asked.inputs.desired
-  const { hosts, locks, shapesMembers } = OPERATIONS[operation]
+  const { hosts, locks, configuresMembers } = OPERATIONS[operation]
   const open = hosts === 'all' ? withSessions : withReachable
-  return open(asked, async (sessions, steady) => {
-    const run = shapesMembers ? asked : await withPathsFound(asked, sessions)
-    if (mode === 'plan') return work(run, sessions, steady)
-    const diagnosed = (): Promise<void> => withDiagnosis(run, sessions, () => work(run, sessions, steady))
+  return open(asked, async (sessions, cleanupSessions) => {
+    const run = configuresMembers ? asked : await withPathsFound(asked, sessions)
+    if (mode === 'plan') return work(run, sessions, cleanupSessions)
+    const diagnosed = (): Promise<void> =>
+      withDiagnosis(run, sessions, () => work(run, sessions, cleanupSessions))
     return locks ? withLocks(run, sessions, diagnosed) : diagnosed()
   })
 }

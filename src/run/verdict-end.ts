@@ -2,16 +2,16 @@ import { Agent as HttpAgent } from 'node:http'
 import { Agent as HttpsAgent } from 'node:https'
 import type { HealthVerdict, EndpointHealth } from '../cluster/health.js'
 import type { Observed } from '../cluster/observed.js'
-import { type AtOdds, atOddsOf } from '../cluster/raft-members.js'
-import { deadLinks, type PeersTold } from '../cluster/verdict.js'
-import { type EtcdctlAccess, type RunEtcdctl, agreementMs, requestMsOf } from '../etcd/etcdctl.js'
+import { type AtOdds, findRaftMismatch } from '../cluster/raft-members.js'
+import { deadLinks, type PeerReport } from '../cluster/verdict.js'
+import { type EtcdctlAccess, type RunEtcdctl, consensusTimeoutMs, requestTimeoutMs } from '../etcd/etcdctl.js'
 import { Failure } from '../failure.js'
 import { etcdctlOn } from '../host/etcdctl.js'
-import { accessOf } from '../observe/cluster.js'
+import { etcdctlAccess } from '../observe/cluster.js'
 import { commitProbe, type CommitProbe } from '../observe/commit-probe.js'
-import { comparedIn } from '../observe/data.js'
+import { observedComparison } from '../observe/data.js'
 import { memberAgent, memberSessions } from '../observe/gateway.js'
-import { activePeersOf } from '../observe/loopback.js'
+import { readActivePeers } from '../observe/loopback.js'
 import { askRaftMembers } from '../observe/raft-members.js'
 import { touchesMembers } from '../plan/plan-kind.js'
 import { type ReadyPlan } from '../plan/plan.js'
@@ -37,7 +37,7 @@ export const raftMembershipCheck =
         const session = sessions.find(({ member }) => member === name)
         const seen =
           session && (await askRaftMembers(session, desired.layout, version).catch(() => undefined))
-        return atOddsOf(name, seen, members)
+        return findRaftMismatch(name, seen, members)
       }),
     )
     return replies.filter((mismatch) => mismatch !== undefined)
@@ -58,7 +58,10 @@ export const probeCommits = async (
   const targets = memberSessions(desired, sessions).map(({ member, session }): ProbeTarget => {
     const { name, clientUrl } = member
     const agent = tls && memberAgent(session, member, tls)
-    const fallback = { run: etcdctlOn(session), access: accessOf(desired, clientUrl, agreementMs(requestMs)) }
+    const fallback = {
+      run: etcdctlOn(session),
+      access: etcdctlAccess(desired, clientUrl, consensusTimeoutMs(requestMs)),
+    }
     return { name, endpoint: clientUrl, agent, fallback, requestMs }
   })
   await measureCommits(run, targets)
@@ -123,7 +126,10 @@ const LINK_WAIT_MS = 5000
 export const checkLinks = async (
   run: Run,
   sessions: readonly HostSession[],
-  { strict, first }: { readonly strict: boolean; readonly first?: Promise<readonly PeersTold[]> | undefined },
+  {
+    strict,
+    first,
+  }: { readonly strict: boolean; readonly first?: Promise<readonly PeerReport[]> | undefined },
 ): Promise<void> => {
   const endpoints = run.progress.verdict?.endpoints ?? []
   if (endpoints.length < 2) return
@@ -141,16 +147,16 @@ export const checkLinks = async (
 export const readPeerLinks = (
   endpoints: readonly EndpointHealth[],
   sessions: readonly HostSession[],
-): Promise<readonly PeersTold[]> =>
+): Promise<readonly PeerReport[]> =>
   Promise.all(
     endpoints.map(async ({ name, memberId }) => {
       const session = sessions.find(({ member }) => member === name)
-      return { name, memberId, peers: session && (await activePeersOf(session, METRICS_MS)) }
+      return { name, memberId, peers: session && (await readActivePeers(session, METRICS_MS)) }
     }),
   )
 
 /** Reports missing peer connections: as a Failure if `strict`, otherwise as warnings. */
-const reportLinks = (run: Run, replies: readonly PeersTold[], strict: boolean): void => {
+const reportLinks = (run: Run, replies: readonly PeerReport[], strict: boolean): void => {
   const withoutMetrics = replies.filter(({ peers }) => peers === undefined).map(({ name }) => name)
   if (withoutMetrics.length > 0) {
     run.ci.info(
@@ -185,7 +191,7 @@ export interface FinishedPlan {
  * Returns the last two steps of a deploy. `verify` checks the health, and is a stage of every plan that
  * changes something. `close` runs it for an empty plan, then records certificate expiry and commit latency.
  */
-export const endOf = (run: Run, { plan, observed, sessions: all }: FinishedPlan) => {
+export const finalChecks = (run: Run, { plan, observed, sessions: all }: FinishedPlan) => {
   const sessions = all.filter(({ member }) => run.inputs.desired.members.some(({ name }) => name === member))
   // Both are slow and independent of the verdict, so they are read while the data is compared.
   let replies: ReturnType<typeof readPeerLinks> | undefined
@@ -194,7 +200,7 @@ export const endOf = (run: Run, { plan, observed, sessions: all }: FinishedPlan)
   const verify = async (): Promise<void> => {
     await gateOnHealth(run, probeFromHosts(run, sessions), {
       checkRaft: raftMembershipCheck(run, sessions),
-      compared: plan.stages.length === 0 ? comparedIn(observed) : undefined,
+      compared: plan.stages.length === 0 ? observedComparison(observed) : undefined,
       whileComparing: ({ endpoints }) => {
         if (plan.stages.length === 0) return
         replies = readPeerLinks(endpoints, sessions)
@@ -216,7 +222,7 @@ export const endOf = (run: Run, { plan, observed, sessions: all }: FinishedPlan)
           ca: files.ca?.text ?? '',
         })),
     )
-    await probeCommits(run, sessions, requestMsOf(run.inputs.desired, observed.hosts))
+    await probeCommits(run, sessions, requestTimeoutMs(run.inputs.desired, observed.hosts))
   }
   return { verify, close }
 }

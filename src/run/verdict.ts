@@ -1,26 +1,32 @@
 import type { ClusterAnswers } from '../cluster/answers.js'
 import type { DesiredCertificates } from '../cluster/desired.js'
-import { adviceOn, memberToBlame, worksWithOldMembers, warningsOf } from '../cluster/health-advice.js'
-import { type HealthVerdict, textsOf } from '../cluster/health.js'
+import { healthAdvice, memberToBlame, worksWithOldMembers, healthWarnings } from '../cluster/health-advice.js'
+import { type HealthVerdict, problemTexts } from '../cluster/health.js'
 import type { Member } from '../cluster/member.js'
 import { OPERATIONS } from '../cluster/operations.js'
 import { filePaths } from '../cluster/places.js'
 import type { AtOdds } from '../cluster/raft-members.js'
-import { judge, withData, withRaft } from '../cluster/verdict.js'
-import { requestMsOf } from '../etcd/etcdctl.js'
-import { quotaOf } from '../etcd/flags.js'
-import { clauseOf, Failure, type FailureFacts } from '../failure.js'
-import { etcdctlAhead, etcdctlOn } from '../host/etcdctl.js'
+import { judge, withDataComparison, withRaftMismatches } from '../cluster/verdict.js'
+import { requestTimeoutMs } from '../etcd/etcdctl.js'
+import { databaseQuota } from '../etcd/flags.js'
+import { errorClause, Failure, type FailureFacts } from '../failure.js'
+import { prefetchingEtcdctl, etcdctlOn } from '../host/etcdctl.js'
 import { readPublicFile } from '../host/files.js'
 import { type ClientsSeen, readClients, readRunning } from '../host/network.js'
-import { adviceOn as adviceOnRelease } from '../inputs/etcd.js'
-import { accessOf } from '../observe/cluster.js'
+import { releaseWarning } from '../inputs/etcd.js'
+import { etcdctlAccess } from '../observe/cluster.js'
 import { compareData, type DataCompared } from '../observe/data.js'
-import { dataAsks, dataMembersOf, type HealthProbe, probeHealth, waitHealthy } from '../observe/health.js'
+import {
+  dataQueries,
+  comparableMembers,
+  type HealthProbe,
+  probeHealth,
+  waitHealthy,
+} from '../observe/health.js'
 import { observe } from '../observe/observe.js'
-import { daysLeft, endsSoon, issuerIn } from '../pki/trust.js'
+import { daysLeft, expiresSoon, issuerIn } from '../pki/trust.js'
 import { describeFinding } from '../plan/blocked.js'
-import { waysOut } from '../plan/lost-quorum.js'
+import { recoveryOptions } from '../plan/lost-quorum.js'
 import { riskWarnings } from '../plan/risks.js'
 import { startedByDeploy } from '../plan/stopped.js'
 import { verdictLines } from '../report/lines.js'
@@ -99,7 +105,7 @@ export const expiryWarning = (
 /** Warns if `client-cert` expires soon, relative to its total validity. */
 export const warnOfClientCertificate = (run: Run): void => {
   const { clientCert } = run.inputs.secrets
-  if (!endsSoon(clientCert, run.startedAt, run.inputs.desired.certificates.renewBeforeMs)) return
+  if (!expiresSoon(clientCert, run.startedAt, run.inputs.desired.certificates.renewBeforeMs)) return
   run.ci.warning(
     `client-cert expires in ${daysLeft(clientCert, run.startedAt)} days: replace it and client-key.`,
   )
@@ -111,13 +117,13 @@ const DAY_MS = 86_400_000
  * Logs the clients that are connected now, to help find all of them before their CA is removed. etcd does not
  * report which CA a client uses or trusts. Never rejects.
  */
-export const tellConnected = async (run: Run, sessions: readonly HostSession[]): Promise<void> => {
+export const logConnectedClients = async (run: Run, sessions: readonly HostSession[]): Promise<void> => {
   const { members, etcd } = run.inputs.desired
   const replies = await Promise.all(
     sessions.map((session) =>
       readClients(session, etcd.clientPort).then(
         (seen) => ({ member: session.member, seen, why: 'ss is not installed' }),
-        (error: unknown) => ({ member: session.member, seen: undefined, why: clauseOf(error) }),
+        (error: unknown) => ({ member: session.member, seen: undefined, why: errorClause(error) }),
       ),
     ),
   )
@@ -195,8 +201,9 @@ export const gateOnHealth = (
     // Data is compared only once: waiting does not heal a difference, and hashing all keys is expensive.
     const compared =
       known ??
-      (answers && (await untilAborted(compareData(dataMembersOf(answers), dataAsks(limited)), run.signal)))
-    const verdict = withData(withRaft(waited, await raft), compared ?? {})
+      (answers &&
+        (await untilAborted(compareData(comparableMembers(answers), dataQueries(limited)), run.signal)))
+    const verdict = withDataComparison(withRaftMismatches(waited, await raft), compared ?? {})
     run.progress.verdict = verdict
     for (const line of verdictLines(verdict)) run.ci.info(line)
     logWarnings(run, verdict)
@@ -205,11 +212,11 @@ export const gateOnHealth = (
 
 /** Logs the warnings that follow from a verdict, such as a nearly full database or an outdated release. */
 const logWarnings = ({ ci, inputs: { desired } }: Run, verdict: HealthVerdict): void => {
-  const warnings = warningsOf(verdict, {
+  const warnings = healthWarnings(verdict, {
     // The flags of a cluster that is checked only through `endpoints` are unknown.
-    quotaBytes: desired.members.length > 0 ? quotaOf(desired) : undefined,
+    quotaBytes: desired.members.length > 0 ? databaseQuota(desired) : undefined,
     // A deploy gives this advice for the requested release instead.
-    adviceOnRelease: !OPERATIONS[desired.operation].shapesMembers ? adviceOnRelease : () => undefined,
+    releaseWarning: !OPERATIONS[desired.operation].configuresMembers ? adviceOnRelease : () => undefined,
   })
   for (const warning of warnings) ci.warning(warning)
 }
@@ -225,14 +232,14 @@ const unhealthyFailure = ({ inputs: { desired } }: Run, verdict: HealthVerdict):
       divergence === undefined && !isOld
         ? `the cluster is not healthy after ${formatDuration(desired.health.timeoutMs)}`
         : 'the cluster is not healthy',
-    why: textsOf(problems).join('; '),
+    why: problemTexts(problems).join('; '),
     state:
       divergence !== undefined
         ? `${healthyCount}, each with its own copy: what a client reads depends on the member it asks`
         : isOld
           ? `${healthyCount}; while members disagree on who votes, acknowledged writes can be lost`
           : healthyCount,
-    next: adviceOn(verdict, { askedFrom: desired.endpoints.length > 0 ? 'runner' : 'hosts' }),
+    next: healthAdvice(verdict, { askedFrom: desired.endpoints.length > 0 ? 'runner' : 'hosts' }),
     member: memberToBlame(verdict),
   })
 }
@@ -268,7 +275,7 @@ const lostQuorumAdvice = async (
   if (started.length > 0) {
     return { next: `operation deploy starts ${started.join(', ')} with the data that is there` }
   }
-  const options = waysOut(desired, observed).map(describeFinding)
+  const options = recoveryOptions(desired, observed).map(describeFinding)
   return options.length === 0 ? {} : { each: [...each, ...options] }
 }
 
@@ -282,8 +289,8 @@ export const probeFromHosts = (
 ): HealthProbe => ({
   endpoints: desired.members.map(({ name, clientUrl }) => ({ name, endpoint: clientUrl })),
   from: sessions.map(etcdctlOn),
-  ...(sessions[0] && { ahead: (commands) => etcdctlAhead(sessions[0]!, commands) }),
-  accessTo: (endpoint) => accessOf(desired, endpoint),
+  ...(sessions[0] && { prefetch: (commands) => prefetchingEtcdctl(sessions[0]!, commands) }),
+  accessTo: (endpoint) => etcdctlAccess(desired, endpoint),
 })
 
 /** Facts about the running members. */
@@ -309,7 +316,7 @@ export const lookAtRunning = async (
           pems: { certificate: '', ca: '' },
           process: undefined,
           warnings: [],
-          silent: `${session.member}: ${clauseOf(error)}`,
+          silent: `${session.member}: ${errorClause(error)}`,
         }),
       ),
     ),
@@ -319,6 +326,6 @@ export const lookAtRunning = async (
   for (const warning of replies.flatMap(({ warnings }) => warnings)) ci.warning(warning)
   return {
     certificates: replies.map(({ pems }) => pems),
-    requestMs: requestMsOf(desired, replies),
+    requestMs: requestTimeoutMs(desired, replies),
   }
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import type { DesiredRelease } from '../cluster/desired.js'
 import { digestInSums, newestPinned, pinnedDigest, releaseArchive, type Arch } from '../etcd/release.js'
-import { Failure, clauseOf } from '../failure.js'
+import { Failure, errorClause } from '../failure.js'
 import { progressLines } from '../time/live.js'
 import { downloadFile, downloadText, type DownloadLimits, publicUrl } from './download.js'
 
@@ -17,7 +17,7 @@ export const sha256OfFile = async (path: string, signal?: AbortSignal): Promise<
 }
 
 /** No etcd release is smaller (the oldest have 9 MB), and no error page is larger. */
-export const SMALLEST_ARCHIVE_BYTES = 1_000_000
+export const MIN_ARCHIVE_BYTES = 1_000_000
 
 /** Returns why a file cannot be a release archive, judging by its start and size. Undefined if it can be. */
 export const whyNoArchive = async (path: string): Promise<string | undefined> => {
@@ -28,7 +28,7 @@ export const whyNoArchive = async (path: string): Promise<string | undefined> =>
     if (/^\s*<(?:!doctype|html|\?xml)/i.test(buffer.toString('latin1')))
       return 'it is a web page, not a .tar.gz archive'
     if (buffer[0] !== 0x1f || buffer[1] !== 0x8b) return 'it is not a .tar.gz archive'
-    if (size < SMALLEST_ARCHIVE_BYTES) return `it is only ${size} bytes long, too short for an etcd release`
+    if (size < MIN_ARCHIVE_BYTES) return `it is only ${size} bytes long, too short for an etcd release`
     return undefined
   } finally {
     await handle.close()
@@ -36,7 +36,7 @@ export const whyNoArchive = async (path: string): Promise<string | undefined> =>
 }
 
 /** Returns the cache folder of an archive. It is named by the digest, so it is never ambiguous. */
-export const folderOf = (cacheDir: string, sha256: string): string => join(cacheDir, sha256)
+export const archiveFolder = (cacheDir: string, sha256: string): string => join(cacheDir, sha256)
 
 /** Returns the path of the cached file with this digest, if there is one. A damaged file is removed. */
 export const findCached = async (
@@ -45,7 +45,7 @@ export const findCached = async (
   fileName: string,
   signal?: AbortSignal,
 ): Promise<string | undefined> => {
-  const path = join(folderOf(cacheDir, sha256), fileName)
+  const path = join(archiveFolder(cacheDir, sha256), fileName)
   if (!(await stat(path).catch(() => undefined))?.isFile()) return undefined
   if ((await sha256OfFile(path, signal)) === sha256) return path
   await rm(path, { force: true })
@@ -81,7 +81,7 @@ export const withPartialFile = async <T>(
   const path = join(cacheDir, `${PARTIAL}${randomUUID()}`)
   try {
     return await work(path, async (sha256, fileName, inside = '') => {
-      const folder = folderOf(cacheDir, sha256)
+      const folder = archiveFolder(cacheDir, sha256)
       await makeFolder(folder)
       const kept = join(folder, fileName)
       await rename(join(path, inside), kept)
@@ -229,7 +229,7 @@ const fetchMirrorDigest = async ({
   ).catch((error: unknown) => {
     // The user asked for a release, so the message must explain why this file is needed.
     throw error instanceof Failure
-      ? error.withFacts({ what, why: `this action has none, and ${clauseOf(error)}` })
+      ? error.withFacts({ what, why: `this action has none, and ${errorClause(error)}` })
       : error
   })
   const sha256 = digestInSums(sums, fileName)

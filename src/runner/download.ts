@@ -81,7 +81,7 @@ export interface DownloadLimits {
   readonly stallMs: number
   /** An attempt fails if fewer than `minBytes` arrive in a window of this length. */
   readonly windowMs: number
-  readonly leastBytes: number
+  readonly minBytes: number
   /** The total number of attempts. */
   readonly attempts: number
   /** The wait before the second attempt. It doubles for each further one. */
@@ -98,7 +98,7 @@ export interface DownloadLimits {
 export const DOWNLOAD_LIMITS: DownloadLimits = {
   stallMs: 20_000,
   windowMs: 60_000,
-  leastBytes: 480_000,
+  minBytes: 480_000,
   attempts: 5,
   backoffMs: 1000,
   maxBytes: 512 * 1024 * 1024,
@@ -180,7 +180,7 @@ const tryDownload = async (
   let bytes = 0
   let before = 0
   const speedCheck = setInterval(() => {
-    if (bytes - before < limits.leastBytes) stall.abort(tooSlowError(bytes - before, limits))
+    if (bytes - before < limits.minBytes) stall.abort(tooSlowError(bytes - before, limits))
     before = bytes
   }, limits.windowMs)
   const stop = signal ? AbortSignal.any([signal, stall.signal]) : stall.signal
@@ -220,10 +220,8 @@ const tryDownload = async (
   }
 }
 
-const tooSlowError = (bytes: number, { windowMs, leastBytes }: DownloadLimits): Error =>
-  new Error(
-    `the download is too slow: ${bytes} bytes in ${windowMs} ms, and at least ${leastBytes} are needed`,
-  )
+const tooSlowError = (bytes: number, { windowMs, minBytes }: DownloadLimits): Error =>
+  new Error(`the download is too slow: ${bytes} bytes in ${windowMs} ms, and at least ${minBytes} are needed`)
 
 /** Throws unless the status is 200: a plain Error if a retry may help, otherwise Failure. */
 const checkStatus = (response: IncomingMessage, url: string, ifMissing: string): void => {

@@ -91,10 +91,7 @@ const PACKAGES = { timeout: 'coreutils', tar: 'tar', gzip: 'gzip' } as const
 export type Tool = keyof typeof PACKAGES
 
 /** Throws Failure if the runner lacks one of these tools, so that no member is blamed for it. */
-export const insistOnTools = async (
-  tools: readonly Tool[],
-  searchPath: string | undefined,
-): Promise<void> => {
+export const requireTools = async (tools: readonly Tool[], searchPath: string | undefined): Promise<void> => {
   const found = await Promise.all(tools.map((tool) => programOnPath(tool, searchPath)))
   const missing = tools.filter((_, index) => found[index] === undefined)
   if (missing.length === 0) return
@@ -132,7 +129,7 @@ export const etcdctlFromArchive = async (
   archive: { readonly path: string; readonly sha256: string },
   cacheDir: string,
 ): Promise<string> => {
-  await insistOnTools(['tar', 'gzip'], process.env['PATH'])
+  await requireTools(['tar', 'gzip'], process.env['PATH'])
   const listing = await tar(archive.path, ['-tzf', archive.path])
   const member = listing.split('\n').find((name) => /(?:^|\/)etcdctl$/.test(name))
   if (member === undefined) {

@@ -3,7 +3,7 @@ import { constants } from 'node:fs'
 import { type FileHandle, lstat, mkdir, open, rename, rm, unlink } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { ReadableStream } from 'node:stream/web'
-import { clauseOf, Failure } from '../failure.js'
+import { errorClause, Failure } from '../failure.js'
 
 /**
  * Writes files that only their owner can ever read, and renames them into place once all are complete. The
@@ -34,7 +34,7 @@ export const writePrivately = async (
     for (const path of made) await rm(path, { force: true }).catch(() => undefined)
     throw new Failure({
       what: `cannot write to ${folder} on the runner`,
-      why: clauseOf(cause),
+      why: errorClause(cause),
       next: 'choose a folder that belongs to the user of the job, or one that does not exist yet',
       cause,
     })
@@ -78,7 +78,7 @@ const writeNew = async (path: string, text: string): Promise<void> => {
  * Encrypts a stream to age recipients, holding only 64 KiB at a time. The library is loaded on the first
  * call, because few runs need it.
  */
-export const sealedTo = async (
+export const encryptStream = async (
   recipients: readonly string[],
   plain: ReadableStream<Uint8Array>,
 ): Promise<ReadableStream<Uint8Array>> => {

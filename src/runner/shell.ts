@@ -104,7 +104,7 @@ const signalGroup = (group: number, name: NodeJS.Signals | 0): boolean => {
  * Waits for a command, and stops its process group on a timeout or a cancel. Returns a clause if it failed or
  * timed out, otherwise an empty string. Rejects with the signal's reason after a cancel.
  */
-export const endOfCommand = async (
+export const waitForCommand = async (
   { ended, stop }: ShellCommand,
   { timeoutMs, signal: cancel }: { readonly timeoutMs: number; readonly signal?: AbortSignal | undefined },
 ): Promise<string> => {
@@ -208,14 +208,14 @@ const filterEnvironment = (
   )
 
 /** Returns the environment for a user's command that needs no credentials. */
-export const harmless = (env: NodeJS.ProcessEnv): Record<string, string> =>
+export const safeEnvironment = (env: NodeJS.ProcessEnv): Record<string, string> =>
   filterEnvironment(env, (name) => HARMLESS.has(name))
 
 /**
  * Returns the environment for a user's command that logs in to an external service. It has the network
  * settings and the credentials of known tools, but no other secret of the job.
  */
-export const withCredentials = (env: NodeJS.ProcessEnv): Record<string, string> =>
+export const environmentWithCredentials = (env: NodeJS.ProcessEnv): Record<string, string> =>
   filterEnvironment(env, (name) => HARMLESS.has(name) || NETWORK.test(name) || CREDENTIALS.test(name))
 
 const MAX_REASON_LENGTH = 300
@@ -231,7 +231,7 @@ export interface Hook {
   /** Milliseconds. */
   readonly timeoutMs: number
   /** Receives each line of the hook's stdout and stderr, prefixed with the hook's name. */
-  readonly say: (line: string) => void
+  readonly log: (line: string) => void
   readonly signal?: AbortSignal | undefined
   /** The runner's environment. The default is that of this process. */
   readonly env?: NodeJS.ProcessEnv
@@ -250,7 +250,7 @@ export const runHook = async (command: string, hook: Hook): Promise<void> => {
   )
   shell.stdin.end()
   const last = logLines(shell, hook)
-  const failure = await endOfCommand(shell, hook)
+  const failure = await waitForCommand(shell, hook)
   if (failure !== '') throw hookFailure(hook, `${failure}${reasonSuffix(last())}`)
 }
 
@@ -259,7 +259,7 @@ export const hookEnvironment = (
   env: NodeJS.ProcessEnv,
   { member, endpoint, step }: Pick<Hook, 'member' | 'endpoint' | 'step'>,
 ): Record<string, string> => ({
-  ...harmless(env),
+  ...safeEnvironment(env),
   ETCD_DEPLOY_MEMBER: member,
   ETCD_DEPLOY_ENDPOINT: endpoint,
   ETCD_DEPLOY_STEP: step,
@@ -268,14 +268,14 @@ export const hookEnvironment = (
 /** Logs each line of a hook's output. Returns a getter for the last line that was not blank. */
 const logLines = (
   { stdout, stderr }: Pick<ShellCommand, 'stdout' | 'stderr'>,
-  { name, member, say }: Hook,
+  { name, member, log }: Hook,
 ): (() => string) => {
   let last = ''
   for (const input of [stdout, stderr]) {
     createInterface({ input, crlfDelay: Infinity }).on('line', (line) => {
       if (line.trim() !== '') last = line.trim()
       // The prefix keeps the runner from reading a line that begins with :: as a command.
-      say(`${name} ${member} | ${line}`)
+      log(`${name} ${member} | ${line}`)
     })
   }
   return () => last
@@ -296,7 +296,7 @@ export interface Signing {
   /** The signing request in PEM, for the command's stdin. */
   readonly request: string
   /** The member or client that the certificate is for. */
-  readonly of: { readonly member: string } | { readonly client: string }
+  readonly holder: { readonly member: string } | { readonly client: string }
   /** The requested validity, which a signing request cannot express. */
   readonly days: number
   /** Milliseconds. */
@@ -315,13 +315,13 @@ const MAX_STDERR = 600
  * Runs `ca-sign-command` on a request, and returns its unchecked stdout. Throws Failure if it fails, prints
  * too much or times out, and the signal's reason if the run is cancelled.
  */
-export const printedBySigner = async (command: string, signing: Signing): Promise<string> => {
-  const { request, of, days, env = process.env } = signing
+export const runSigner = async (command: string, signing: Signing): Promise<string> => {
+  const { request, holder: of, days, env = process.env } = signing
   const [name, variable] =
     'member' in of ? [of.member, 'ETCD_DEPLOY_MEMBER'] : [of.client, 'ETCD_DEPLOY_CLIENT']
   signing.signal.throwIfAborted()
   const about = { [variable]: name, ETCD_DEPLOY_CERTIFICATE_DAYS: String(days) }
-  const shell = await startCommand(command, { env: { ...withCredentials(env), ...about } }).catch(
+  const shell = await startCommand(command, { env: { ...environmentWithCredentials(env), ...about } }).catch(
     (error: Error) => {
       throw signerFailure(name, error.message)
     },
@@ -333,7 +333,7 @@ export const printedBySigner = async (command: string, signing: Signing): Promis
   })
   shell.stderr.setEncoding('utf8').on('data', (text: string) => (stderr = (stderr + text).slice(-MAX_STDERR)))
   shell.stdin.end(request)
-  const failure = await endOfCommand(shell, signing)
+  const failure = await waitForCommand(shell, signing)
   if (printed.length > MAX_PRINTED) throw signerFailure(name, 'it printed more than 1 MiB')
   if (failure === '') return printed
   const words = visibleLine(stderr.trim())

@@ -3,7 +3,7 @@ import ssh2 from 'ssh2'
 import type { ParsedKey, BaseAgent, Client } from 'ssh2'
 import utils from 'ssh2/lib/protocol/utils.js'
 import type { UsableKey } from './private-key.js'
-import { fieldReader, keyTypeOf, type SshCertificate, parseCertificate, whyUseless, field } from './wire.js'
+import { fieldReader, keyTypeOf, type SshCertificate, parseCertificate, whyUnusable, field } from './wire.js'
 
 /** The time limit for listing keys. An agent may prompt its user before it signs, but not for this. */
 const LIST_TIMEOUT_MS = 5000
@@ -89,7 +89,7 @@ export const certifiedKeys = async ({
   const identities = await agentIdentities(agentSocket)
   const now = new Date()
   const held = identities.flatMap((blob) => parseCertificate(blob) ?? [])
-  const candidates = certificate ? [certificate] : held.filter((one) => whyUseless(one, now) === undefined)
+  const candidates = certificate ? [certificate] : held.filter((one) => whyUnusable(one, now) === undefined)
   return candidates.flatMap((one) => {
     const blob = [one.blob, one.key].find((bytes) => identities.some((identity) => identity.equals(bytes)))
     return blob ? [{ certificate: one, sign: (data) => signByAgent(agentSocket, one.key, blob, data) }] : []

@@ -32,7 +32,7 @@ export const connectFailure = (error: unknown, place: ConnectPlace): Failure => 
 }
 
 /** Checks whether a connection failed because the host, or its SSH port, does not answer at all. */
-export const isAway = (error: unknown): boolean => {
+export const isUnreachable = (error: unknown): boolean => {
   const trouble =
     error instanceof Failure && error.facts.cause instanceof TroubleError
       ? error.facts.cause.trouble

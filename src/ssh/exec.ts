@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { ClientChannel } from 'ssh2'
 import { Failure } from '../failure.js'
 import { visibleLine } from '../text.js'
-import { inTime } from '../time/abort.js'
+import { rejectIfLate } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
 import type { Connection } from './connect.js'
 import {
@@ -126,7 +126,7 @@ const openChannel = async (
   for (;;) {
     const opening = connection.exec(line)
     try {
-      return await inTime(opening, timeoutMs)
+      return await rejectIfLate(opening, timeoutMs)
     } catch (error) {
       void opening.then((late) => late.channel.close()).catch(() => {})
       if (!isRefusedSession(error) || Date.now() + REFUSED_WAIT_MS >= end) throw error

@@ -1,7 +1,7 @@
 import type { ServerHostKeyAlgorithm } from 'ssh2'
 import type { SshTarget } from '../cluster/member.js'
 import {
-  authorityOf,
+  authorityLine,
   checkHostKey,
   knownHostsLine,
   knownKeyTypes,
@@ -37,7 +37,7 @@ export const hostKeyPolicy = (
       const verdict = checkHostKey(entries, host, port, blob)
       if (verdict.kind !== 'unknown') return { verdict }
       if (checking !== 'accept-new') {
-        const authority = authorityOf(authorities, host, port)
+        const authority = authorityLine(authorities, host, port)
         return { verdict: authority === undefined ? verdict : { ...verdict, authority } }
       }
       // The host is kept as an exact name and not as a pattern, because it could contain a `*`.

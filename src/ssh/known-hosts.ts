@@ -99,7 +99,7 @@ export const checkHostKey = (
 }
 
 /** Returns the number of the first `@cert-authority` line that applies to a host. */
-export const authorityOf = (
+export const authorityLine = (
   authorities: readonly HostAuthority[],
   host: string,
   port: number,

@@ -1,5 +1,5 @@
 import type { SshTarget, Member } from '../cluster/member.js'
-import { Failure, withoutStop, sentenceOf } from '../failure.js'
+import { Failure, withoutStop, errorSentence } from '../failure.js'
 import { visibleLine } from '../text.js'
 import type { Credentials } from './agent.js'
 import { connectFailure } from './connect-failure.js'
@@ -335,7 +335,7 @@ export const oneFailure = (failures: readonly unknown[], hosts: number): unknown
   if (failures.length === 1) return failures[0]
   return new Failure({
     what: `${failures.length} of ${hosts} hosts are unusable`,
-    each: failures.map(sentenceOf),
+    each: failures.map(errorSentence),
     cause: new AggregateError(failures),
   })
 }

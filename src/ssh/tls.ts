@@ -7,7 +7,7 @@ import type { HostSession } from './port.js'
 const TIMEOUT_MS = 5000
 
 /** A TLS client's certificate, key and trusted CAs, as PEM. */
-export interface AsWhom {
+export interface TlsClient {
   readonly cert: string
   readonly key: string
   /** The CA that must have certified the server for its address. Without it, any server is accepted. */
@@ -22,7 +22,7 @@ export interface AsWhom {
 export const httpsStatus = async (
   session: Pick<HostSession, 'openTcp'>,
   { address, port, path }: { readonly address: string; readonly port: number; readonly path: string },
-  { cert, key, ca }: AsWhom,
+  { cert, key, ca }: TlsClient,
 ): Promise<number> => {
   const stream = await session.openTcp(address, port, TIMEOUT_MS)
   const socket = connect({
@@ -84,7 +84,7 @@ const OPEN_MS = 5000
 const NO_TRUST = { ca: [] }
 
 /** Checks for the TLS alert "internal error" (80). Go sends it if its key does not match its certificate. */
-export const isServersFault = (error: unknown): boolean =>
+export const isInternalErrorAlert = (error: unknown): boolean =>
   error instanceof Error && /alert internal error|SSL alert number 80/.test(error.message)
 
 /**
@@ -130,7 +130,7 @@ export const servedSerial = async (
  * client certificate is offered, and the server's alert about that, before TLS 1.3, is ignored. Rejects with
  * OpenFailure or node:tls's error.
  */
-export const trustServer = async (
+export const verifyServer = async (
   session: Pick<HostSession, 'openTcp'>,
   { address, port }: { readonly address: string; readonly port: number },
   ca: string,
@@ -155,7 +155,7 @@ export const trustServer = async (
       socket.destroy()
     })
     socket.on('error', (error) => {
-      if (isAlert(error) && !isServersFault(error)) resolve()
+      if (isAlert(error) && !isInternalErrorAlert(error)) resolve()
       else reject(error)
     })
     socket.once('close', () => {

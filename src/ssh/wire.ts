@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { ServerHostKeyAlgorithm } from 'ssh2'
-import { toTheSecond } from '../time/format.js'
+import { formatTimestamp } from '../time/format.js'
 
 /** Encodes a string in SSH's wire form: its length, then its bytes. */
 export const field = (data: string | Uint8Array): Buffer => {
@@ -193,13 +193,13 @@ export const readCertificate = (text: string): SshCertificate | undefined => {
 /**
  * Returns a clause if no server can accept a certificate for a login now, because of its kind or validity.
  */
-export const whyUseless = (
+export const whyUnusable = (
   { kind, validAfter, validBefore }: SshCertificate,
   now: Date,
 ): string | undefined => {
   if (kind === 'host') return 'is the certificate of a host; a login needs that of a user'
-  if (validBefore !== undefined && validBefore <= now) return `expired at ${toTheSecond(validBefore)}`
-  return validAfter > now ? `is not valid before ${toTheSecond(validAfter)}` : undefined
+  if (validBefore !== undefined && validBefore <= now) return `expired at ${formatTimestamp(validBefore)}`
+  return validAfter > now ? `is not valid before ${formatTimestamp(validAfter)}` : undefined
 }
 
 /** Formats a certificate: `"deploy" for root, ops, by the CA SHA256:..., until 2025-11-23T10:00:00Z`. */
@@ -208,5 +208,5 @@ export const describeCertificate = ({ id, principals, authority, validBefore, so
     `"${id}" for ${principals.length > 0 ? principals.join(', ') : 'no principal'}`,
     `by the CA ${authority.fingerprint}`,
     ...(sources === undefined ? [] : [`from ${sources} only`]),
-    ...(validBefore === undefined ? [] : [`until ${toTheSecond(validBefore)}`]),
+    ...(validBefore === undefined ? [] : [`until ${formatTimestamp(validBefore)}`]),
   ].join(', ')

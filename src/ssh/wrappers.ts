@@ -9,7 +9,7 @@ const GRACE_MS = 2000
  * Wraps a session so that it stops when `signal` is aborted. New work then rejects with the signal's reason.
  * Running work gets `graceMs` to end, and then fails with an unknown outcome. Closing still works.
  */
-export const cancellable = (
+export const withCancellation = (
   session: HostSession,
   signal: AbortSignal,
   graceMs: number = GRACE_MS,
@@ -55,7 +55,7 @@ const MAX_LINE_LENGTH = 300
  * Wraps a session so that each command is logged with its label, arguments, exit status and output. Never
  * logs stdin, which may be secret, or output that is user data.
  */
-export const transcribed = (session: HostSession, log: (line: string) => void): HostSession => {
+export const withTranscript = (session: HostSession, log: (line: string) => void): HostSession => {
   const say = (line: string): void => log(`${session.member}: ${stripControls(line)}`)
   return {
     ...session,

@@ -26,14 +26,14 @@ export const untilAborted = <T>(work: Promise<T>, signal?: AbortSignal): Promise
   })
 
 /** Waits for `work` for at most `ms`. Rejects if `work` does, but not on a timeout. */
-export const atMost = async (work: Promise<unknown>, ms: number): Promise<void> => {
+export const waitAtMost = async (work: Promise<unknown>, ms: number): Promise<void> => {
   let timer: NodeJS.Timeout | undefined
   const late = new Promise<void>((resolve) => (timer = setTimeout(resolve, ms)))
   await Promise.race([work, late]).finally(() => clearTimeout(timer))
 }
 
 /** Returns the result of `work`, or rejects after `ms`. The timer does not keep the process alive. */
-export const inTime = async <T>(work: Promise<T>, ms: number): Promise<T> => {
+export const rejectIfLate = async <T>(work: Promise<T>, ms: number): Promise<T> => {
   let timer: NodeJS.Timeout | undefined
   const late = new Promise<never>((_, reject) => {
     timer = setTimeout(() => reject(new Error(`no answer within ${formatDuration(ms)}`)), ms)
@@ -43,5 +43,5 @@ export const inTime = async <T>(work: Promise<T>, ms: number): Promise<T> => {
 }
 
 /** Returns the result of `work`, or undefined after `ms`. The timer does not keep the process alive. */
-export const within = <T>(work: Promise<T>, ms: number): Promise<T | undefined> =>
+export const undefinedIfLate = <T>(work: Promise<T>, ms: number): Promise<T | undefined> =>
   Promise.race([work, sleep(ms, undefined, { ref: false })])

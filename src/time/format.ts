@@ -1,5 +1,5 @@
 /** Formats the progress of a transfer: `12.3 of 22.5 MB (54 %)`. */
-export const bytesOf = (bytes: number, total: number | undefined): string =>
+export const formatByteProgress = (bytes: number, total: number | undefined): string =>
   total === undefined || total === 0
     ? formatMegabytes(bytes)
     : `${(bytes / 1e6).toFixed(1)} of ${formatMegabytes(total)} (${Math.floor((100 * bytes) / total)} %)`
@@ -7,7 +7,7 @@ export const bytesOf = (bytes: number, total: number | undefined): string =>
 const formatMegabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`
 
 /** Formats a time for a file name: 20261219T005007Z. */
-export const dayAndTime = (at: Date): string => at.toISOString().replace(/[-:]|\.\d+/g, '')
+export const fileTimestamp = (at: Date): string => at.toISOString().replace(/[-:]|\.\d+/g, '')
 
 /**
  * Adds up numbers with units, such as `1h2.5s`, using the value of each unit in `worth`. Returns undefined
@@ -40,4 +40,4 @@ export const formatDuration = (ms: number): string => {
 }
 
 /** Formats a time to the second: 2026-12-19T00:50:07Z. */
-export const toTheSecond = (date: Date): string => date.toISOString().replace(/\.\d+Z$/, 'Z')
+export const formatTimestamp = (date: Date): string => date.toISOString().replace(/\.\d+Z$/, 'Z')

@@ -1,4 +1,4 @@
-import { bytesOf } from './format.js'
+import { formatByteProgress } from './format.js'
 
 const EVERY_MS = 1000
 
@@ -102,6 +102,6 @@ export const progressLines = (
   return (bytes, total) => {
     if (now() - last < PROGRESS_EVERY_MS) return
     last = now()
-    write(`${fileName}: ${bytesOf(bytes, total)}`)
+    write(`${fileName}: ${formatByteProgress(bytes, total)}`)
   }
 }

@@ -133,7 +133,7 @@ const items = members.map(({ name }) => ({ member: name, reason: '', keep: ['3.5
 it('asks all hosts at once, and tells what went in the order of the hosts', async () => {
   const { said, context } = hostsThat()
   let asked = 0
-  const steady = context.steady.map((session) => ({
+  const cleanupSessions = context.cleanupSessions.map((session) => ({
     ...session,
     run: async () => {
       asked += 1
@@ -143,7 +143,7 @@ it('asks all hosts at once, and tells what went in the order of the hosts', asyn
       return { code: 0, stdout: `v3.5.16-${session.member}\n`, stderr: '' }
     },
   }))
-  await prune(items, { ...context, steady })
+  await prune(items, { ...context, cleanupSessions })
   expect(said).toEqual(members.map(({ name }) => `${name}: deleted older releases: v3.5.16-${name}`))
 })
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ApplyContext, Conduct } from '../../../src/apply/context.js'
+import type { ApplyContext, RunEngine } from '../../../src/apply/context.js'
 import { relocate } from '../../../src/apply/stages/members.js'
 import type { FolderMove } from '../../../src/cluster/places.js'
 import { POLICY, setUp } from '../../engine/rolling.fixture.js'
@@ -15,14 +15,14 @@ const failureWith = async (moves: readonly FolderMove[]): Promise<string> => {
     members.map((member, index) => ({ ...member, name: `etcd-${index + 1}` }))
   const members = named(context.desired.members)
   // Which version they serve, and of which cluster, is not the question.
-  const conduct: Conduct = (task, way, rules) => {
+  const runEngine: RunEngine = (task, way, rules) => {
     const members = task.members.map((member) => ({ ...member, version: '' }))
     return way({ ...task, members, clusterId: '' }, POLICY, run.world, run.signal, rules)
   }
   const within: ApplyContext = {
     ...context,
-    conduct,
-    steady: [],
+    runEngine,
+    cleanupSessions: [],
     desired: { ...context.desired, members },
     hosts: context.hosts.map((host, index) => ({ ...host, member: members[index]! })),
   }

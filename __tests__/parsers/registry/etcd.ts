@@ -1,8 +1,8 @@
 import { adviceOnRefusal } from '../../../src/cluster/answers.js'
-import { alarmsOf } from '../../../src/cluster/health.js'
+import { parseAlarms } from '../../../src/cluster/health.js'
 import { lowestVersion, minorOf, parseVersion } from '../../../src/cluster/version.js'
 import { isDamage, parseSnapshotStatus, parseV2Check } from '../../../src/etcd/data.js'
-import { ignoredBy } from '../../../src/etcd/judge-flag.js'
+import { whyVariableIgnored } from '../../../src/etcd/judge-flag.js'
 import { lastWords, pairRefusal } from '../../../src/etcd/last-words.js'
 import { digestInSums } from '../../../src/etcd/release.js'
 import {
@@ -16,7 +16,7 @@ import {
   parseGoDuration,
   parseLeaseGrant,
   parseMemberList,
-  reasonOf,
+  etcdctlError,
   statusAnswer,
 } from '../../../src/etcd/replies.js'
 import { parseDuration } from '../../../src/time/format.js'
@@ -95,7 +95,7 @@ export const ETCD: readonly Parser[] = [
       healthAnswer(result(text), ENDPOINT),
       statusAnswer({ ...result(text), code: 0 }, ENDPOINT),
       hashKvAnswer(result(text), ENDPOINT),
-      reasonOf(result(text)),
+      etcdctlError(result(text)),
     ],
     samples: [...REPLIES, 'read tcp 10.0.0.1:4242->10.0.0.2:2379: connection reset by peer', 'Error: x'],
     attacks: [
@@ -158,9 +158,9 @@ export const ETCD: readonly Parser[] = [
     samples: ['No custom content found in both v2store and WAL\n', 'Error: detected custom v2 content'],
   },
   {
-    name: 'alarmsOf, adviceOnRefusal',
+    name: 'parseAlarms, adviceOnRefusal',
     files: ['cluster/health.ts', 'cluster/answers.ts'],
-    read: (text) => [alarmsOf([text]), adviceOnRefusal(text)],
+    read: (text) => [parseAlarms([text]), adviceOnRefusal(text)],
     samples: ['memberID:11417610130673999598 alarm:NOSPACE ', 'etcdserver: permission denied', X509],
     attacks: [
       ['', ' ', 'x'],
@@ -174,7 +174,7 @@ export const ETCD: readonly Parser[] = [
       parseVersion(text),
       minorOf(text),
       lowestVersion(text.split('\n')),
-      ignoredBy('3.6.14', `ETCD_${text}`, text),
+      whyVariableIgnored('3.6.14', `ETCD_${text}`, text),
     ],
     samples: ['3.6.14', 'v3.4.0\n3.5.1', 'ENABLE_V2'],
   },

@@ -1,5 +1,5 @@
-import { etcdCommand, placesOf } from '../../../src/etcd/found-start.js'
-import { shownUnitLines, shownValue, shownWords } from '../../../src/etcd/hidden.js'
+import { etcdCommand, findPlaces } from '../../../src/etcd/found-start.js'
+import { redactUnitLines, redactValue, redactWords } from '../../../src/etcd/hidden.js'
 import { parseFacts } from '../../../src/host/parse-facts.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
 import type { Parser } from '../parser.js'
@@ -93,8 +93,8 @@ export const FACTS_OF_HOSTS: readonly Parser[] = [
     files: ['etcd/found-start.ts'],
     read: (text) => [
       etcdCommand(text.split(' ')),
-      placesOf({ argv: [], unitText: text }),
-      placesOf({ argv: ['etcd', `--data-dir=${text}`], variables: { ETCD_WAL_DIR: text }, folder: '/x' }),
+      findPlaces({ argv: [], unitText: text }),
+      findPlaces({ argv: ['etcd', `--data-dir=${text}`], variables: { ETCD_WAL_DIR: text }, folder: '/x' }),
     ],
     samples: [
       '[Service]\nEnvironment=A=b\nExecStart=/usr/bin/etcd --data-dir=${A}/c',
@@ -111,11 +111,11 @@ export const FACTS_OF_HOSTS: readonly Parser[] = [
     name: 'redactWords, redactValue, redactUnitLines',
     files: ['etcd/hidden.ts'],
     read: (text) => [
-      shownWords(text),
-      shownValue('Environment', text),
-      shownValue('[Service] ExecStartPre', text),
-      shownValue('--discovery', text),
-      shownUnitLines(text.split('\n')),
+      redactWords(text),
+      redactValue('Environment', text),
+      redactValue('[Service] ExecStartPre', text),
+      redactValue('--discovery', text),
+      redactUnitLines(text.split('\n')),
     ],
     samples: [
       'Environment=A=b \\\n  C=d',
@@ -128,7 +128,7 @@ export const FACTS_OF_HOSTS: readonly Parser[] = [
       ['', 'a=', ''],
     ],
     law: (text) =>
-      shownUnitLines([`Environment=${text.replaceAll('\n', ' ')}hunter22`]).some((line) =>
+      redactUnitLines([`Environment=${text.replaceAll('\n', ' ')}hunter22`]).some((line) =>
         line.includes('hunter22'),
       )
         ? 'a value is shown'

@@ -1,7 +1,7 @@
 import { configFile } from '../../../src/etcd/config-file.js'
 import { knownMembers } from '../../../src/etcd/database.js'
 import { environmentFile } from '../../../src/etcd/environment.js'
-import { shownConfigLines } from '../../../src/etcd/hidden.js'
+import { redactConfigLines } from '../../../src/etcd/hidden.js'
 import { rejectedPeers } from '../../../src/etcd/last-words.js'
 import {
   parseExecStart,
@@ -12,7 +12,7 @@ import {
 } from '../../../src/etcd/parse-unit.js'
 import { renderUnit } from '../../../src/etcd/unit.js'
 import { lastEntry, membersInSnapshot, membersSwitchedTo, walIdentity } from '../../../src/etcd/wal.js'
-import { raftSnapshotIn } from '../../../src/host/raft-members.js'
+import { extractRaftSnapshot } from '../../../src/host/raft-members.js'
 import { pagesIn } from '../../etcd/database-pages.js'
 import { GROWN } from '../../etcd/database.fixture.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
@@ -31,7 +31,7 @@ export const FILES: readonly Parser[] = [
   {
     name: 'configFile, redactConfigLines',
     files: ['etcd/config-file.ts', 'etcd/hidden.ts'],
-    read: (text) => [configFile.read(text, '/etc/etcd.yml'), shownConfigLines(text)],
+    read: (text) => [configFile.read(text, '/etc/etcd.yml'), redactConfigLines(text)],
     samples: [
       '# a\nname: &x "a b" # c\ndata-dir: *x\npeer-transport-security:\n  cert-file: /p.pem\n---\nname: b',
       '{"name": "a",\n"listen-peer-urls": "https://a:1,https://b:1"}',
@@ -128,7 +128,7 @@ export const FILES: readonly Parser[] = [
         knownMembers(text.split('\n'), '12'),
         membersInSnapshot(octets),
         membersSwitchedTo(text),
-        raftSnapshotIn(text),
+        extractRaftSnapshot(text),
       ]
     },
     samples: [

@@ -1,11 +1,17 @@
-import { flagOf, givenVariables, processVariables, proxyFor, shown } from '../../../src/etcd/environment.js'
+import {
+  flagForVariable,
+  givenVariables,
+  processVariables,
+  proxyFor,
+  formatVariable,
+} from '../../../src/etcd/environment.js'
 import { flagsIn } from '../../../src/etcd/settings.js'
 import { Failure } from '../../../src/failure.js'
 import { parseSyncTimes } from '../../../src/host/data.js'
-import { cannotRun } from '../../../src/host/etcdctl.js'
-import { parseEnvironment, storageOf } from '../../../src/host/parse-facts.js'
-import { refusalOf } from '../../../src/host/refusal.js'
-import { serviceOf } from '../../../src/host/service.js'
+import { explainExecError } from '../../../src/host/etcdctl.js'
+import { parseEnvironment, parseStorage } from '../../../src/host/parse-facts.js'
+import { commandFailure } from '../../../src/host/refusal.js'
+import { parseServiceState } from '../../../src/host/service.js'
 import { jsonFields } from '../../../src/observe/gateway.js'
 import { parseActivePeers, parseClusterVersion } from '../../../src/observe/loopback.js'
 import { diffLines } from '../../../src/plan/change/unit-diff.js'
@@ -45,11 +51,11 @@ const METRICS = [
 
 export const HOST: readonly Parser[] = [
   {
-    name: 'serviceOf, storageOf',
+    name: 'parseServiceState, storageOf',
     files: ['host/service.ts', 'host/parse-facts.ts'],
     read: (text) => [
-      serviceOf(text.split('\n')),
-      storageOf({
+      parseServiceState(text.split('\n')),
+      parseStorage({
         mounts: [['data', '36']],
         lines: text.split('\n').map((line) => [line]),
         storage: [[text]],
@@ -73,7 +79,7 @@ export const HOST: readonly Parser[] = [
       const hosts = ['10.0.0.1', 'fd00::1', 'etcd.example.com'].map((address) =>
         proxyFor(given, { address, port: 2380 }),
       )
-      return [given.map(shown), given.map(({ name }) => flagOf(name)), hosts]
+      return [given.map(formatVariable), given.map(({ name }) => flagForVariable(name)), hosts]
     },
     samples: [
       'http://user:pass@proxy:3128',
@@ -103,9 +109,9 @@ export const HOST: readonly Parser[] = [
     name: 'refusalOf, cannotRun',
     files: ['host/refusal.ts', 'host/etcdctl.ts'],
     read: (text) => {
-      const failure = refusalOf(session, 'cannot do it', { code: 1, stdout: text, stderr: text })
+      const failure = commandFailure(session, 'cannot do it', { code: 1, stdout: text, stderr: text })
       if (!(failure instanceof Failure)) throw new Error('no Failure')
-      return cannotRun(text, '/opt/kube/bin')
+      return explainExecError(text, '/opt/kube/bin')
     },
     samples: [
       'mv: cannot move: No space left on device\n',

@@ -1,6 +1,6 @@
 import { readWords } from '../../../src/command-line/words.js'
 import { openForm } from '../../../src/inputs/form.js'
-import { listOf, parseList, rowsOf } from '../../../src/inputs/list.js'
+import { listOf, parseList, listRows } from '../../../src/inputs/list.js'
 import { readMembers } from '../../../src/inputs/members.js'
 import { parseHostLine, parseLogin, parseMemberAddress, parseTarget } from '../../../src/inputs/parse-host.js'
 import {
@@ -22,7 +22,7 @@ import {
   parseSha256,
   parseSubject,
   parseThreshold,
-  portLike,
+  portParser,
 } from '../../../src/inputs/parse.js'
 import { parseVersionInput } from '../../../src/inputs/parse-release.js'
 import { readEndpoints } from '../../../src/inputs/read.js'
@@ -67,11 +67,11 @@ export const INPUTS: readonly Parser[] = [
   input('parse-host', { parseHostLine }, ['192.168.1.1 name=etcd-1 ssh=admin@10.0.0.1:22'], {
     attacks: [['a ', 'name=b ', '']],
   }),
-  input('parse', { integer: integer(1, 99, '5'), portLike: portLike('22') }, ['42', '0', '65536']),
+  input('parse', { integer: integer(1, 99, '5'), portLike: portParser('22') }, ['42', '0', '65536']),
   input(
     'list',
     {
-      rowsOf: (text) => ({ ok: true, value: rowsOf(text) }),
+      rowsOf: (text) => ({ ok: true, value: listRows(text) }),
       listOf: listOf(parseAddress),
       parseList: (text) => ({ ok: true, value: parseList(text, parseSan) }),
     },

@@ -1,8 +1,16 @@
 import { dotenv, GITLAB, SHELL } from '../../../src/ci/files.js'
 import { failureDetails } from '../../../src/report/annotations.js'
 import { renderJunit } from '../../../src/report/junit.js'
-import { block, codeBlock, escaped, layOut, list, plainName, table } from '../../../src/report/markdown.js'
-import { makeRedactor, maskable, redactAll } from '../../../src/report/redact.js'
+import {
+  block,
+  codeBlock,
+  escapeMarkdown,
+  layOut,
+  list,
+  mermaidLabel,
+  table,
+} from '../../../src/report/markdown.js'
+import { makeRedactor, maskableLines, redactAll } from '../../../src/report/redact.js'
 import { renderSummary } from '../../../src/report/summary.js'
 import { inert, visible, visibleLine } from '../../../src/text.js'
 import { reverted } from '../../report/outcomes.js'
@@ -55,7 +63,7 @@ export const REPORT: readonly Parser[] = [
   {
     name: 'makeRedactor, redactAll, maskable',
     files: ['report/redact.ts'],
-    read: (text) => [redact(text), maskable(text), makeRedactor(['aaaaaaaa'])(text)],
+    read: (text) => [redact(text), maskableLines(text), makeRedactor(['aaaaaaaa'])(text)],
     samples: [`x ${SECRET} y`, `${PASSWORD}${PASSWORD.slice(0, 4)}`, 'MIIEvQIBADANBgkqhkiG9w0BAQ=='],
     attacks: [
       ['', 'aaaaaaaa', ''],
@@ -74,10 +82,10 @@ export const REPORT: readonly Parser[] = [
     name: 'escaped, codeBlock, table, list, plainName, layOut',
     files: ['report/markdown.ts'],
     read: (text) => [
-      escaped(text),
-      plainName(text),
+      escapeMarkdown(text),
+      mermaidLabel(text),
       layOut(
-        [block(escaped(text)), codeBlock('', text.split('\n')), table(['a'], [[text]]), list([text])],
+        [block(escapeMarkdown(text)), codeBlock('', text.split('\n')), table(['a'], [[text]]), list([text])],
         60_000,
       ),
     ],
@@ -92,7 +100,7 @@ export const REPORT: readonly Parser[] = [
       const fence = after[0] ?? ''
       if (before[0] !== fence || rows.some((row) => /[\n\r\u2028\u2029]/.test(row) || row.includes(fence)))
         return 'a fence that its text can close'
-      return /[\n|<>]/.test(escaped(text)) ? 'a cell that its text can close' : undefined
+      return /[\n|<>]/.test(escapeMarkdown(text)) ? 'a cell that its text can close' : undefined
     },
   },
   {

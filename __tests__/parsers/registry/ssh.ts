@@ -3,7 +3,7 @@ import { firstWordsIn } from '../../../src/ssh/connect-failure.js'
 import { proxyCommandFor, unknownTokens } from '../../../src/ssh/dial.js'
 import { frameReader, newMark } from '../../../src/ssh/frame.js'
 import {
-  authorityOf,
+  authorityLine,
   checkHostKey,
   globMatches,
   knownHostsLine,
@@ -21,7 +21,7 @@ import {
   nameOfKey,
   parseCertificate,
   readCertificate,
-  whyUseless,
+  whyUnusable,
 } from '../../../src/ssh/wire.js'
 import { differs, type Parser } from '../parser.js'
 
@@ -93,7 +93,7 @@ export const SSH: readonly Parser[] = [
     files: ['ssh/wire.ts', 'ssh/agent.ts', 'inputs/ssh.ts'],
     read: (text) => {
       const found = [parseCertificate(Buffer.from(text, 'latin1')), readCertificate(text)]
-      return found.map((one) => one && [describeCertificate(one), whyUseless(one, new Date(0))])
+      return found.map((one) => one && [describeCertificate(one), whyUnusable(one, new Date(0))])
     },
     samples: [
       CERTIFICATE.toString('latin1'),
@@ -119,7 +119,7 @@ export const SSH: readonly Parser[] = [
       return [
         checkHostKey(entries, 'a.example.com', 22, BLOB),
         knownKeyTypes(entries, '10.0.0.1', 2222),
-        authorityOf(authorities, 'a', 22),
+        authorityLine(authorities, 'a', 22),
         problems,
       ]
     },

@@ -1,8 +1,8 @@
 import { readClients } from '../../../src/inputs/certificates.js'
 import { readEtcd } from '../../../src/inputs/etcd.js'
-import { openForm, refuseLostLetters, refuseStrays } from '../../../src/inputs/form.js'
+import { openForm, rejectInvalidUtf8, rejectMisplacedSecrets } from '../../../src/inputs/form.js'
 import { listOf, parseList } from '../../../src/inputs/list.js'
-import { archiveDigestOf } from '../../../src/inputs/parse-release.js'
+import { archiveDigestParser } from '../../../src/inputs/parse-release.js'
 import { parseSan } from '../../../src/inputs/parse.js'
 import { textIn, userKnownHosts } from '../../../src/inputs/source.js'
 import { readProxyCommand, readSsh } from '../../../src/inputs/ssh.js'
@@ -42,7 +42,7 @@ export const WHOLE_INPUTS: readonly Parser[] = [
   {
     name: 'archiveDigestParser',
     files: ['inputs/parse-release.ts'],
-    read: listOf(archiveDigestOf('3.6.14')),
+    read: listOf(archiveDigestParser('3.6.14')),
     samples: [
       `${'0a'.repeat(32)}  etcd-v3.6.14-linux-arm64.tar.gz`,
       `3.6.14/AMD64 ${'0a'.repeat(32)}`,
@@ -72,8 +72,8 @@ export const WHOLE_INPUTS: readonly Parser[] = [
     files: ['inputs/certificates.ts', 'inputs/ssh.ts'],
     read: (text) => {
       const opened = form(text)
-      refuseStrays(opened)
-      refuseLostLetters(opened)
+      rejectMisplacedSecrets(opened)
+      rejectInvalidUtf8(opened)
       return [
         readClients(opened, { asked: undefined, env: {} }),
         readProxyCommand(opened, [], [LOGIN]),

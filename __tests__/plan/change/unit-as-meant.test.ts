@@ -4,7 +4,7 @@ import type { Observed } from '../../../src/cluster/observed.js'
 import { founderId } from '../../../src/etcd/data.js'
 import { parseExecStart } from '../../../src/etcd/parse-unit.js'
 import { flagsIn } from '../../../src/etcd/settings.js'
-import { unitAsMeant, wantedUnit } from '../../../src/plan/unit-differs.js'
+import { unitForExistingMember, wantedUnit } from '../../../src/plan/unit-differs.js'
 import * as w from '../world.js'
 
 const member = w.members[1]!
@@ -92,7 +92,7 @@ const CASES: readonly [
 
 describe('the unit of a member that is there', () => {
   it.each(CASES)('%s', (_, observed, cluster, state, list, token) => {
-    const text = unitAsMeant(w.desired, member, observed, cluster)
+    const text = unitForExistingMember(w.desired, member, observed, cluster)
     const flags = flagsIn(parseExecStart(text)!)
     expect(flags.get('--initial-cluster-state')).toEqual([state])
     expect(flags.get('--initial-cluster')?.[0]?.startsWith(list)).toBe(true)

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { unitDiffers, wantedUnit } from '../../../src/plan/unit-differs.js'
+import { unitDifferences, wantedUnit } from '../../../src/plan/unit-differs.js'
 import * as w from '../world.js'
 
 const member = w.members[1]!
@@ -18,7 +18,7 @@ it.each([
 ])('the guard of a unit says why it %s', (_, has, wanted, said) => {
   const host = w.runningHost(member)
   const unit = { ...host, service: { ...host.service, unit: { ...host.service.unit!, text: has } } }
-  expect(unitDiffers(w.desired.layout, unit, wanted, { founding: false })).toEqual([
+  expect(unitDifferences(w.desired.layout, unit, wanted, { founding: false })).toEqual([
     { aspect: 'unit', needsNoRestart: 'next-start', detail: `its unit: [Unit] AssertPathExists: ${said}` },
   ])
 })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { MemberListed } from '../../../src/cluster/answers.js'
 import type { MemberRows, Observed } from '../../../src/cluster/observed.js'
-import { fullestOf } from '../../../src/cluster/raft-members.js'
+import { mostCompleteList } from '../../../src/cluster/raft-members.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { waypointsTo } from '../../../src/plan/waypoints.js'
@@ -79,8 +79,8 @@ it('bring a member that did not start on 3.6 back to the release that the others
 describe('the member list of a cluster between two minors', () => {
   it('is that of a member which knows all of them', () => {
     const lists = [{ members: incomplete }, { members }, { members: [...members].reverse() }]
-    expect(fullestOf(lists)).toBe(lists[1])
-    expect(fullestOf([])).toBeUndefined()
+    expect(mostCompleteList(lists)).toBe(lists[1])
+    expect(mostCompleteList([])).toBeUndefined()
   })
 
   it('does not make a member that answers one of another life, nor its data something to move away', () => {

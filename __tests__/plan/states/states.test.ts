@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { stagesEssence } from '../../../src/plan/digest.js'
+import { workFingerprint } from '../../../src/plan/digest.js'
 import { type StepPlan, stepsIn } from '../../../src/plan/plan.js'
 import type { StageKind } from '../../../src/plan/stage.js'
 import { answerTo } from './answers.js'
@@ -43,7 +43,7 @@ describe('every state of one host, and every pair of them', () => {
   )
 
   it('foresees the steps that follow, unless the plan says that it cannot', { timeout: 300_000 }, () => {
-    const workOf = (steps: readonly StepPlan[]) => steps.map(({ stages }) => stagesEssence(stages))
+    const workOf = (steps: readonly StepPlan[]) => steps.map(({ stages }) => workFingerprint(stages))
     for (const states of [...pairs(1), ...pairs(3)]) {
       const { plans, blocked } = answerTo(states)
       const [first] = plans

@@ -6,16 +6,16 @@ import type { Member } from '../../cluster/member.js'
 import { type Prove, RENEW_RULES, renewWith } from '../../engine/renew.js'
 import { finishEarlier, roll as rollEngine } from '../../engine/roll.js'
 import { parseExecStart } from '../../etcd/parse-unit.js'
-import { clauseOf, Failure, sentenceOf } from '../../failure.js'
+import { errorClause, Failure, errorSentence } from '../../failure.js'
 import { correctHost, ensureDirectories, putUnit } from '../../host/files.js'
 import { pruneReleases, tryFlags } from '../../host/release.js'
 import { stageNext, type NextFiles } from '../../host/roll.js'
 import { fetchFile } from '../../host/snapshot.js'
-import { accessOf } from '../../observe/cluster.js'
+import { etcdctlAccess } from '../../observe/cluster.js'
 import { membersIn, type Renewal, type StageItems } from '../../plan/stage.js'
 import { OpenFailure, type HostSession } from '../../ssh/port.js'
-import { httpsStatus, type AsWhom, servedSerial, trustServer } from '../../ssh/tls.js'
-import { bytesOf } from '../../time/format.js'
+import { httpsStatus, type TlsClient, servedSerial, verifyServer } from '../../ssh/tls.js'
+import { formatByteProgress } from '../../time/format.js'
 import { progressLines } from '../../time/live.js'
 import {
   type CertificatePair,
@@ -81,7 +81,7 @@ export const provePair =
         if (given) {
           const theirs = { cert: given.certificatePem, key: given.privateKeyPem(), ca }
           await expectHttpOk(from, at(member), theirs, `${other} as its peer`)
-        } else await explainFailure(trustServer(from, at(member), ca), `${other}, which must trust it,`)
+        } else await explainFailure(verifyServer(from, at(member), ca), `${other}, which must trust it,`)
         await expectHttpOk(session, at(memberNamed(proof, other)), own, `it as a peer of ${other}`)
       }
     } catch (error) {
@@ -107,7 +107,7 @@ const serialOf = (pem: string): string =>
 const expectHttpOk = async (
   from: HostSession,
   at: Parameters<typeof httpsStatus>[1],
-  as: AsWhom,
+  as: TlsClient,
   who: string,
 ): Promise<void> => {
   const status = await explainFailure(httpsStatus(from, at, as), who)
@@ -125,7 +125,7 @@ const explainFailure = <T>(made: Promise<T>, who: string): Promise<T> =>
   made.catch((error: unknown) => {
     throw error instanceof OpenFailure && error.kind === 'prohibited'
       ? error
-      : connectionFailure(who, clauseOf(error))
+      : connectionFailure(who, errorClause(error))
   })
 
 /** Renews certificates before any member is restarted. Throws Failure. */
@@ -145,7 +145,7 @@ const renewPairs = async (
   context: ApplyContext,
   rolled: readonly string[],
 ): Promise<void> => {
-  const { desired, materials, steady, say } = context
+  const { desired, materials, cleanupSessions, say } = context
   const caOf = caInForce(context, rolled)
   const renewing = withHosts(context, items).map(({ host }) => host)
   const stageOne = async (host: HostContext): Promise<void> => {
@@ -158,7 +158,7 @@ const renewPairs = async (
   )
   const prove = provePair({
     desired,
-    sessions: steady,
+    sessions: cleanupSessions,
     caOf,
     say,
     pairOf: (name) => {
@@ -166,7 +166,7 @@ const renewPairs = async (
       return host && materials.certificateFor(host.member)
     },
   })
-  const result = await context.conduct(renewalTask(context, items), renewWith(prove), RENEW_RULES)
+  const result = await context.runEngine(renewalTask(context, items), renewWith(prove), RENEW_RULES)
   say(`renewed: ${result.rolled.join(', ')}`)
 }
 
@@ -207,11 +207,11 @@ export const correct = async (
 /** Deletes old releases on all hosts at once. A failure is logged and does not fail the run. */
 export const prune = async (
   items: readonly StageItems['prune'][],
-  { desired, steady, say, signal }: ApplyContext,
+  { desired, cleanupSessions, say, signal }: ApplyContext,
 ): Promise<void> => {
   if (signal.aborted) return
   const outcomes = await Promise.all(
-    steady.map(async (session) => {
+    cleanupSessions.map(async (session) => {
       const { member } = session
       const keep = items.find((item) => item.member === member)?.keep
       if (keep === undefined) return undefined
@@ -219,7 +219,7 @@ export const prune = async (
         const deleted = await pruneReleases(session, desired.layout.binDir, keep)
         return deleted.length > 0 ? `${member}: deleted older releases: ${deleted.join(', ')}` : undefined
       } catch (error) {
-        return `${member}: ${sentenceOf(error)}`
+        return `${member}: ${errorSentence(error)}`
       }
     }),
   )
@@ -228,11 +228,11 @@ export const prune = async (
 
 /** Confirms or reverts the unconfirmed changes of an earlier run, with health checks. Throws Failure. */
 export const revertLeftovers = async (_: unknown, context: ApplyContext): Promise<void> =>
-  context.keep.putBack(await context.conduct(leftoversTask(context), finishEarlier))
+  context.keep.putBack(await context.runEngine(leftoversTask(context), finishEarlier))
 
 /** Restarts members with their staged files, one at a time between health checks. Throws Failure. */
 export const roll = async (_: unknown, context: ApplyContext): Promise<void> => {
-  const result = await context.conduct(rollTask(context), rollEngine)
+  const result = await context.runEngine(rollTask(context), rollEngine)
   context.keep.rolled(result)
   const { rolled } = result
   context.say(rolled.length > 0 ? `rolled: ${rolled.join(', ')}` : 'no member needed a restart')
@@ -254,10 +254,10 @@ export const snapshot = async (
 /** Takes and checks a snapshot of one member, and logs the result. Throws Failure. */
 const takeAndLogSnapshot = async (
   context: ApplyContext,
-  { member, place, session }: HostContext,
+  { member, currentMember, session }: HostContext,
 ): Promise<Snapshot> => {
   const { desired, say, live } = context
-  const access = accessOf(desired, place.clientUrl)
+  const access = etcdctlAccess(desired, currentMember.clientUrl)
   const answer = await readStatusOn(session, access)
   if (!answer.ok) {
     throw new Failure({
@@ -269,10 +269,11 @@ const takeAndLogSnapshot = async (
       member: member.name,
     })
   }
-  const steady = context.steady.find((candidate) => candidate.member === member.name) ?? session
-  const source = { session, steady, access, layout: desired.layout, status: answer.value }
+  const cleanupSessions =
+    context.cleanupSessions.find((candidate) => candidate.member === member.name) ?? session
+  const source = { session, cleanupSessions, access, layout: desired.layout, status: answer.value }
   live.set(
-    `taking a snapshot of ${member.name}, whose database has ${bytesOf(answer.value.dbSize, undefined)}`,
+    `taking a snapshot of ${member.name}, whose database has ${formatByteProgress(answer.value.dbSize, undefined)}`,
     PROGRESS_KEY,
   )
   const taken = await takeSnapshot(source, desired.snapshot, context.startedAt)
@@ -302,7 +303,7 @@ const downloadSnapshot = async (
   const to = join(policy.download, `${basename(path)}${sealed ? '.age' : ''}`)
   const line = progressLines(basename(to), say)
   const onProgress = (bytes: number): void => {
-    live.set(`copying ${basename(to)}: ${bytesOf(bytes, size)}`, PROGRESS_KEY)
+    live.set(`copying ${basename(to)}: ${formatByteProgress(bytes, size)}`, PROGRESS_KEY)
     line(bytes, size)
   }
   await fetchFile(session, { path, to, sha256, size, onProgress, seal: sealed ? seal : undefined })

@@ -1,16 +1,21 @@
 import { adviceOnRefusal, type StatusEntry } from '../../cluster/answers.js'
-import { alarmsOf } from '../../cluster/health.js'
-import { timeBySize, inMebibytes } from '../../cluster/sizes.js'
+import { parseAlarms } from '../../cluster/health.js'
+import { timeForDatabase, inMebibytes } from '../../cluster/sizes.js'
 import { DEFRAGMENT_RULES, defragment as defragmentAll } from '../../engine/defragment.js'
-import { compact as compactTo, alarmDisarm, agreementMs, requestMsOf } from '../../etcd/etcdctl.js'
-import { answerOf } from '../../etcd/replies.js'
+import {
+  compact as compactTo,
+  alarmDisarm,
+  consensusTimeoutMs,
+  requestTimeoutMs,
+} from '../../etcd/etcdctl.js'
+import { toAnswer } from '../../etcd/replies.js'
 import { Failure, type FailureFacts } from '../../failure.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
-import { accessOf } from '../../observe/cluster.js'
+import { etcdctlAccess } from '../../observe/cluster.js'
 import { commitProbe } from '../../observe/commit-probe.js'
 import { quotaOfMember } from '../../plan/risks.js'
 import type { StageItems } from '../../plan/stage.js'
-import { newestKnown } from '../../plan/stages/defrag.js'
+import { newestReportedRevision } from '../../plan/stages/defrag.js'
 import { type ApplyContext, type HostContext, withHosts, defragmentTask } from '../context.js'
 import { readStatusOn } from '../snapshot.js'
 
@@ -27,7 +32,7 @@ export const compact = async (
   items: readonly StageItems['compact'][],
   context: ApplyContext,
 ): Promise<void> => {
-  const newest = newestKnown(context.observed)
+  const newest = newestReportedRevision(context.observed)
   for (const [index, { host }] of withHosts(context, items).entries()) {
     context.signal.throwIfAborted()
     const revision = newest - BigInt(items.length - 1 - index)
@@ -41,9 +46,9 @@ const compactThrough = async (context: ApplyContext, host: HostContext, revision
   const { member, session } = host
   const { desired, observed } = context
   const { dbSize = 0 } = observed.cluster?.statuses?.find((status) => status.member === member.name) ?? {}
-  const access = { ...accessOf(desired, member.clientUrl), commandTimeoutMs: timeBySize(dbSize) }
+  const access = { ...etcdctlAccess(desired, member.clientUrl), commandTimeoutMs: timeForDatabase(dbSize) }
   const { argv, timeoutMs } = compactTo(access, revision)
-  const answer = answerOf(await etcdctlOn(session)(argv, timeoutMs), () => undefined)
+  const answer = toAnswer(await etcdctlOn(session)(argv, timeoutMs), () => undefined)
   if (!answer.ok && !ALREADY_COMPACTED.test(answer.reason)) {
     throw new Failure({
       what: 'could not confirm that the history was compacted',
@@ -63,7 +68,7 @@ export const defragment = async (
   items: readonly StageItems['defragment'][],
   context: ApplyContext,
 ): Promise<void> => {
-  await context.conduct(defragmentTask(context, items), defragmentAll, DEFRAGMENT_RULES)
+  await context.runEngine(defragmentTask(context, items), defragmentAll, DEFRAGMENT_RULES)
 }
 
 /**
@@ -84,14 +89,14 @@ export const disarm = async (
     const quota = dbSizeQuota ?? quotaOfMember(context.observed, name)
     if (dbSize >= quota) throw stillFullFailure(name, { dbSize, dbSizeInUse, quota })
   }
-  const other = alarmsOf(statuses.flatMap(({ errors }) => errors)).find(({ alarm }) => alarm !== 'NOSPACE')
+  const other = parseAlarms(statuses.flatMap(({ errors }) => errors)).find(({ alarm }) => alarm !== 'NOSPACE')
   if (other)
     throw disarmFailure({ why: `the alarm ${other.alarm} has been raised as well`, next: RUN_HEALTH })
-  const requestMs = requestMsOf(desired, context.observed.hosts)
-  const access = accessOf(desired, host.member.clientUrl, agreementMs(requestMs))
+  const requestMs = requestTimeoutMs(desired, context.observed.hosts)
+  const access = etcdctlAccess(desired, host.member.clientUrl, consensusTimeoutMs(requestMs))
   const run = etcdctlOn(host.session)
   const { argv, timeoutMs } = alarmDisarm(access)
-  const answer = answerOf(await run(argv, timeoutMs), () => undefined)
+  const answer = toAnswer(await run(argv, timeoutMs), () => undefined)
   if (!answer.ok) throw disarmFailure({ where: host.member.name, why: answer.reason, next: RUN_AGAIN })
   await Promise.all(hosts.map((each) => context.audit(each, 'alarm NOSPACE disarmed')))
   await commitProbe({
@@ -141,7 +146,7 @@ const requireStatus = async (
   { desired }: ApplyContext,
   { member, session }: HostContext,
 ): Promise<StatusEntry> => {
-  const answer = await readStatusOn(session, accessOf(desired, member.clientUrl))
+  const answer = await readStatusOn(session, etcdctlAccess(desired, member.clientUrl))
   if (!answer.ok) throw disarmFailure({ where: member.name, why: answer.reason, next: RUN_AGAIN })
   return answer.value
 }

@@ -1,6 +1,6 @@
 import { filePaths, unitPath } from '../../cluster/places.js'
-import { thenAgain } from '../../engine/stop.js'
-import { Failure, sentenceOf } from '../../failure.js'
+import { thenRunAgain } from '../../engine/stop.js'
+import { Failure, errorSentence } from '../../failure.js'
 import {
   removeBootstrapMarker,
   putUnit,
@@ -76,7 +76,7 @@ export const fetch = async (items: readonly StageItems['fetch'][], context: Appl
       ),
     )
   } catch (error) {
-    throw withState(error, context.untouched)
+    throw withState(error, context.unchangedState)
   }
 }
 
@@ -94,7 +94,7 @@ export const guard = async (items: readonly StageItems['guard'][], context: Appl
     const guarded = putUnit(session, desired.layout, unit().settled)
     // The error is logged at once, because the run may go on to fail with another member's error.
     guarded.catch((error: unknown) =>
-      say(`${member.name}: its unit does not yet check that the data exists: ${sentenceOf(error)}`),
+      say(`${member.name}: its unit does not yet check that the data exists: ${errorSentence(error)}`),
     )
     guarding.push(guarded)
   }
@@ -107,7 +107,7 @@ export const guard = async (items: readonly StageItems['guard'][], context: Appl
     const { next } = error.facts
     throw error
       .withState(`the other ${STARTED}`)
-      .withFacts(next === undefined ? {} : { next: thenAgain(next) })
+      .withFacts(next === undefined ? {} : { next: thenRunAgain(next) })
   }
   await awaitAll(guarding, { signal }).catch((error: unknown) => {
     throw withState(error, `the ${STARTED}`)

@@ -1,5 +1,5 @@
 import { sameMembers } from '../../cluster/raft-members.js'
-import { requestMsOf } from '../../etcd/etcdctl.js'
+import { requestTimeoutMs } from '../../etcd/etcdctl.js'
 import { Failure } from '../../failure.js'
 import { memberRowsOn } from '../../observe/raft-members.js'
 import type { StageItems } from '../../plan/stage.js'
@@ -27,7 +27,7 @@ export const memberRows = async (
   if (through === undefined) return
   const membership = memberListEditor({
     desired,
-    requestMs: requestMsOf(desired, observed.hosts),
+    requestMs: requestTimeoutMs(desired, observed.hosts),
     ...through,
   })
   for (const member of listed) await membership.rewrite(member)

@@ -1,10 +1,10 @@
 import { everyoneIn } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import { type FolderMove, logDirectory } from '../../cluster/places.js'
-import { areSame, canLoseMembers } from '../../cluster/raft-members.js'
-import { timeBySize } from '../../cluster/sizes.js'
+import { sameRaftMembers, canLoseMembers } from '../../cluster/raft-members.js'
+import { timeForDatabase } from '../../cluster/sizes.js'
 import { joinWith, remove as removeEngine, MEMBER_RULES, moveWith } from '../../engine/members.js'
-import { requestMsOf } from '../../etcd/etcdctl.js'
+import { requestTimeoutMs } from '../../etcd/etcdctl.js'
 import { setAside, forceNewCluster, type DataMove, moveData } from '../../host/data.js'
 import { putUnit, ensureDirectories } from '../../host/files.js'
 import { restartService, enableAndStart, stopService } from '../../host/service.js'
@@ -65,7 +65,7 @@ const removeAll = async (
   { staying, bystanders }: RemovalScope,
 ): Promise<void> => {
   const moving = leavingMembers(context, items).map((member, index) => ({ member, leaves: items[index]!.id }))
-  await context.conduct(
+  await context.runEngine(
     memberTask(context, 'remove', { staying, moving }),
     removeEngine,
     MEMBER_RULES,
@@ -76,7 +76,7 @@ const removeAll = async (
 
 /** Adds new members one at a time. Throws Failure. */
 export const join = async (items: readonly StageItems['join'][], context: ApplyContext): Promise<void> => {
-  const { desired, conduct, say } = context
+  const { desired, runEngine, say } = context
   const joining = withHosts(context, items).map(({ host }) => host)
   const staying = membersBeforeJoin(context)
   const moving = joining.map(({ member }) => ({ member, joins: member.peerUrl }))
@@ -86,7 +86,7 @@ export const join = async (items: readonly StageItems['join'][], context: ApplyC
     // From now on the unit does not start the member without its WAL.
     await putUnit(session, desired.layout, unit().settled)
   }
-  await conduct(memberTask(context, 'join', { staying, moving }), joinWith(settle), MEMBER_RULES, {
+  await runEngine(memberTask(context, 'join', { staying, moving }), joinWith(settle), MEMBER_RULES, {
     asked: [...staying, ...joining.map(({ member }) => member)],
   })
 }
@@ -203,7 +203,7 @@ const judgeSnapshotMembers = ({ observed }: ApplyContext, { member }: Item): 'ri
   const { binaries, raftMembers } = observed.hosts.find((host) => host.member === member)!
   if (!canLoseMembers(binaries.etcd?.version ?? '')) return undefined
   const { snapshot } = raftMembers ?? {}
-  return snapshot === undefined || areSame(snapshot.raft, snapshot.listed) ? 'right' : 'old'
+  return snapshot === undefined || sameRaftMembers(snapshot.raft, snapshot.listed) ? 'right' : 'old'
 }
 
 /** Prepares the hosts of new members, after setting aside any data of removed ones. Throws Failure. */
@@ -227,7 +227,7 @@ export const readdress = async (
   context: ApplyContext,
 ): Promise<void> => {
   const { desired, observed, say } = context
-  const requestMs = requestMsOf(desired, observed.hosts)
+  const requestMs = requestTimeoutMs(desired, observed.hosts)
   for (const { item, host } of withHosts(context, items)) {
     const { member, session } = host
     await memberListEditor({ desired, requestMs, session, member }).readdress(item.id, member.peerUrl)
@@ -241,17 +241,17 @@ export const relocate = async (
   items: readonly StageItems['relocate'][],
   context: ApplyContext,
 ): Promise<void> => {
-  const { steady, conduct } = context
+  const { cleanupSessions, runEngine } = context
   const relocating = withHosts(context, items)
   const staying = otherListedMembers(context, items)
   const moving = relocating.map(({ host: { member } }) => ({ member }))
   const move = (name: string): Promise<void> => {
     const { item, host } = relocating.find(({ host }) => host.member.name === name)!
     // A move that has begun is finished or reverted even after a cancel.
-    const session = steady.find(({ member }) => member === name) ?? host.session
+    const session = cleanupSessions.find(({ member }) => member === name) ?? host.session
     return relocateOne(context, { ...host, session }, item.moves)
   }
-  await conduct(memberTask(context, 'move', { staying, moving }), moveWith(move), MEMBER_RULES, {
+  await runEngine(memberTask(context, 'move', { staying, moving }), moveWith(move), MEMBER_RULES, {
     asked: [...staying, ...moving.map(({ member }) => member)],
   })
 }
@@ -271,11 +271,11 @@ const relocateOne = async (
     await startDiskCheck(context, host)()
   }
   try {
-    await moveAndRestart(context, host, { moves, way: 'there', unit: unit().settled })
+    await moveAndRestart(context, host, { moves, direction: 'there', unit: unit().settled })
   } catch (error) {
     const back = moves.map(([from, to]) => [to, from] as const).reverse()
     try {
-      await moveAndRestart(context, host, { moves: back, way: 'back', unit: before })
+      await moveAndRestart(context, host, { moves: back, direction: 'back', unit: before })
     } catch (second) {
       const state =
         moves.length === 0 ? 'its data was not moved' : 'its data was being moved back, and is complete'
@@ -287,7 +287,7 @@ const relocateOne = async (
   await context.audit(host, moved === '' ? 'started where its data had been moved' : `data moved: ${moved}`)
 }
 
-interface MoveStep extends Pick<DataMove, 'moves' | 'way'> {
+interface MoveStep extends Pick<DataMove, 'moves' | 'direction'> {
   /** The text of the unit that matches the directories after the move. */
   readonly unit: string
 }
@@ -296,14 +296,19 @@ interface MoveStep extends Pick<DataMove, 'moves' | 'way'> {
 const moveAndRestart = async (
   context: ApplyContext,
   host: HostContext,
-  { moves, way, unit }: MoveStep,
+  { moves, direction, unit }: MoveStep,
 ): Promise<void> => {
   const { desired, observed, startedAt, say } = context
   const { member, session } = host
   const { layout } = desired
   const dbSize = Math.max(0, ...(observed.cluster?.statuses ?? []).map((status) => status.dbSize ?? 0))
   await stopService(session, layout.serviceName)
-  const kept = await moveData(session, layout, { moves, way, at: startedAt, timeoutMs: timeBySize(dbSize) })
+  const kept = await moveData(session, layout, {
+    moves,
+    direction,
+    at: startedAt,
+    timeoutMs: timeForDatabase(dbSize),
+  })
   for (const path of kept)
     say(`${member.name}: the original data stays in ${path}; delete it when you no longer need it`)
   await putUnit(session, layout, unit)

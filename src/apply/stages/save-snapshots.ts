@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Answer, type StatusEntry, adviceOnRefusal } from '../../cluster/answers.js'
-import { areSame } from '../../cluster/raft-members.js'
+import { sameRaftMembers } from '../../cluster/raft-members.js'
 import { formatVersion, minorOf, parseVersion } from '../../cluster/version.js'
 import {
   downgradeCancel,
@@ -9,18 +9,18 @@ import {
   type EtcdctlAccess,
   type EtcdctlCommand,
 } from '../../etcd/etcdctl.js'
-import { answerOf } from '../../etcd/replies.js'
-import { runningSettings, settingOf } from '../../etcd/settings.js'
-import { lastEntryIn, membersInSnapshot } from '../../etcd/wal.js'
-import { clauseOf, Failure, type FailureFacts } from '../../failure.js'
+import { toAnswer } from '../../etcd/replies.js'
+import { runningSettings, effectiveSetting } from '../../etcd/settings.js'
+import { snapshotIndex, membersInSnapshot } from '../../etcd/wal.js'
+import { errorClause, Failure, type FailureFacts } from '../../failure.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
 import { removeDowngradeNote, writeDowngradeNote } from '../../host/files.js'
 import { readRaftSnapshot } from '../../host/raft-members.js'
-import { accessOf } from '../../observe/cluster.js'
-import { isLeftByUs } from '../../plan/raft-snapshots.js'
+import { etcdctlAccess } from '../../observe/cluster.js'
+import { isOurLeftoverDowngrade } from '../../plan/raft-snapshots.js'
 import type { Item } from '../../plan/stage.js'
 import type { HostSession } from '../../ssh/port.js'
-import { pause, atMost } from '../../time/abort.js'
+import { pause, waitAtMost } from '../../time/abort.js'
 import { formatDuration } from '../../time/format.js'
 import { type ApplyContext, type HostContext, withHosts, withState } from '../context.js'
 import { readStatusOn } from '../snapshot.js'
@@ -68,7 +68,7 @@ export const saveFailure = (facts: Omit<FailureFacts, 'what'>): Failure =>
  */
 const runEtcdctl = async ({ session, others }: SavingMember, { argv, timeoutMs }: EtcdctlCommand) => {
   const ask = async (through: HostSession) =>
-    answerOf(await etcdctlOn(through)(argv, timeoutMs), () => undefined)
+    toAnswer(await etcdctlOn(through)(argv, timeoutMs), () => undefined)
   let answer = await ask(session)
   for (const other of others) {
     if (answer.ok || !answer.reason.includes('unknown command')) break
@@ -164,7 +164,7 @@ export const cancelDowngrade = async (
       if (isQuorum && statuses.every(({ downgradeTo }) => downgradeTo === undefined)) return
       why = answers.flatMap((answer) => (answer.ok ? [] : [answer.reason]))[0] ?? 'it is still enabled'
     } catch (error) {
-      why = clauseOf(error)
+      why = errorClause(error)
     }
     await sleep(LOOK_EVERY_MS)
   }
@@ -232,7 +232,7 @@ export const cancelLeftDowngrade = async (_: readonly Item[], context: ApplyCont
   )
   const statuses = (await readStatuses(savers)).flatMap((answer) => (answer.ok ? [answer.value] : []))
   const to = statuses.find(({ downgradeTo }) => downgradeTo !== undefined)?.downgradeTo
-  if (isLeftByUs(to, desired, observed.hosts)) {
+  if (isOurLeftoverDowngrade(to, desired, observed.hosts)) {
     await cancelDowngrade(context, savers)
     context.say('the downgrade that an earlier run had left enabled is cancelled')
     // New members are rejected until then. While a member is down, the version stays.
@@ -254,7 +254,7 @@ const savingMembers = (
       name,
       session: steadySession(context, name),
       others: items.flatMap((other) => (other.member === name ? [] : [steadySession(context, other.member)])),
-      access: accessOf(context.desired, member.clientUrl),
+      access: etcdctlAccess(context.desired, member.clientUrl),
       dataDir: runningDataDir(context, name),
     }
   })
@@ -265,13 +265,13 @@ const hostNamed = ({ hosts }: ApplyContext, name: string): HostContext =>
 
 /** Returns the session to a member's host that keeps working after a cancel of the run. */
 const steadySession = (context: ApplyContext, name: string): HostSession =>
-  context.steady.find(({ member }) => member === name) ?? hostNamed(context, name).session
+  context.cleanupSessions.find(({ member }) => member === name) ?? hostNamed(context, name).session
 
 /** Returns the data directory that a member runs with. The desired one differs if a move is planned. */
 const runningDataDir = ({ desired, observed }: ApplyContext, name: string): string => {
   const host = observed.hosts.find(({ member }) => member === name)
   const settings = host && runningSettings(host)
-  return (settings && settingOf('data-dir', settings)?.value) ?? desired.layout.dataDir
+  return (settings && effectiveSetting('data-dir', settings)?.value) ?? desired.layout.dataDir
 }
 
 /** Removes the notes of the downgrade from the hosts. After a cancel, one may stay until the next run. */
@@ -280,7 +280,7 @@ const removeNotes = async (
   on: readonly Pick<SavingMember, 'session'>[],
 ): Promise<void> => {
   const done = Promise.all(on.map(({ session }) => removeDowngradeNote(session, layout.serviceName)))
-  await (signal.aborted ? atMost(done, NOTES_AFTER_CANCEL_MS) : done)
+  await (signal.aborted ? waitAtMost(done, NOTES_AFTER_CANCEL_MS) : done)
 }
 
 /** Reads a member's status. Throws Failure if the member does not answer. */
@@ -301,11 +301,11 @@ const whyNotSaved = async (
   committed: bigint,
 ): Promise<string | undefined> => {
   const file = await readRaftSnapshot(session, { dataDir })
-  const last = (file && lastEntryIn(file)) ?? 0n
+  const last = (file && snapshotIndex(file)) ?? 0n
   if (last <= committed)
     return `its newest raft snapshot ends at entry ${last}, but must be newer than entry ${committed}`
   const members = membersInSnapshot(file!)
-  return members && areSame(members.raft, members.listed)
+  return members && sameRaftMembers(members.raft, members.listed)
     ? undefined
     : 'the members in its newest raft snapshot differ from the member list'
 }

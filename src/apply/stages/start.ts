@@ -1,11 +1,11 @@
-import { thenAgain } from '../../engine/stop.js'
-import { Failure, sentenceOf } from '../../failure.js'
+import { thenRunAgain } from '../../engine/stop.js'
+import { Failure, errorSentence } from '../../failure.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
 import { serviceState, type ServiceState, startStopped } from '../../host/service.js'
 import { ask, HEALTH } from '../../observe/ask.js'
-import { accessOf } from '../../observe/cluster.js'
+import { etcdctlAccess } from '../../observe/cluster.js'
 import type { StageItems } from '../../plan/stage.js'
-import { missingFor } from '../../plan/stopped.js'
+import { quorumShortfall } from '../../plan/stopped.js'
 import { pause } from '../../time/abort.js'
 import { formatDuration } from '../../time/format.js'
 import { type ApplyContext, type HostContext, withHosts } from '../context.js'
@@ -41,7 +41,7 @@ export const start = async (items: readonly StageItems['start'][], context: Appl
         void context.audit(host, 'started, because it was stopped')
       } catch (error) {
         signal.throwIfAborted()
-        refused.set(host, sentenceOf(error))
+        refused.set(host, errorSentence(error))
       }
     }),
   )
@@ -67,7 +67,7 @@ const waitUntilServing = async (
 ): Promise<Outcome> => {
   const { desired, observed, live, signal, startedAt } = context
   // If the cluster has a quorum, other members are replaced next, and that needs every one of these.
-  const { quorum, waiting: before } = missingFor(desired, observed, startedAt) ?? {
+  const { quorum, waiting: before } = quorumShortfall(desired, observed, startedAt) ?? {
     quorum: starting.length,
     waiting: 0,
   }
@@ -118,7 +118,7 @@ const servingHosts = async (
     hosts.map(async ({ member, session }) => {
       // A host without etcdctl cannot be checked. The next step installs the tool.
       if (!observed.hosts.some((host) => host.member === member.name && host.binaries.etcdctl)) return true
-      const access = accessOf(desired, member.clientUrl, ANSWER_MS)
+      const access = etcdctlAccess(desired, member.clientUrl, ANSWER_MS)
       const answer = await ask({ run: etcdctlOn(session), access }, HEALTH)
       return answer.ok && answer.value.healthy
     }),
@@ -133,7 +133,7 @@ const startFailure = ({ desired }: ApplyContext, ended: readonly Started[]): Fai
     where: joinNames(ended.map(({ host }) => host)),
     why: ended[0]?.why,
     state: KEEP_RUNNING,
-    next: thenAgain(
+    next: thenRunAgain(
       `read the last lines of its journal in the log (journalctl -u ${desired.layout.serviceName}) and fix what they name`,
     ),
     member: ended[0]?.host.member.name,
@@ -148,7 +148,7 @@ const noQuorumFailure = (
     what: `etcd was started but does not serve after ${formatDuration(health.timeoutMs)} (health-timeout)`,
     where: joinNames(hosts),
     state: KEEP_RUNNING,
-    next: thenAgain(
+    next: thenRunAgain(
       `read the last lines of the journal in the log (journalctl -u ${layout.serviceName}), and check that the peer port is open between the hosts`,
     ),
     member: hosts[0]?.member.name,

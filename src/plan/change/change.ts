@@ -3,9 +3,9 @@ import type { Member } from '../../cluster/member.js'
 import { type Observed, clusterNamed } from '../../cluster/observed.js'
 import type { UpgradeJudgement } from '../../etcd/upgrade.js'
 import { blocked } from '../blocked.js'
-import { environmentSaid } from '../environment.js'
+import { environmentRemarks } from '../environment.js'
 import { hostOf } from '../evidence.js'
-import { isEnough, standingOf } from '../lost-quorum.js'
+import { hasDataForQuorum, findSurvivors } from '../lost-quorum.js'
 import type { Moved } from '../members/moved.js'
 import { surplusFinding } from '../members/seats.js'
 import { listedAt, membershipDifferences } from '../membership.js'
@@ -16,31 +16,31 @@ import {
   type PlannedUnit,
   type ReadyPlan,
   aboutMembers,
-  nameOfAbout,
+  subjectName,
   type Finding,
   type PlanOptions,
 } from '../plan.js'
 import { whileSnapshotsWait, type WhileSnapshotsWait } from '../raft-snapshots.js'
-import { othersNotes, riskWarnings } from '../risks.js'
+import { otherEtcdNotes, riskWarnings } from '../risks.js'
 import { type Stage, membersIn } from '../stage.js'
-import { beforeRoll, snapshotMember } from '../stages/change.js'
-import { NOTHING } from '../stages/facts.js'
+import { snapshotBeforeRoll, snapshotMember } from '../stages/change.js'
+import { NO_WORK } from '../stages/facts.js'
 import { stagesFor } from '../stages/planners.js'
 import { linkFindings, proxyWarnings } from './links.js'
 import { type MemberChange, memberChange } from './member.js'
 import { judgeReadiness, judgeQuorum, type QuorumJudgement, type Readiness } from './quorum.js'
-import { summaryOf, caNotes, caSummary, caWarnings } from './summary.js'
+import { summariseChange, caNotes, caSummary, caWarnings } from './summary.js'
 import { judgeTrust, type Trust } from './trust.js'
 import { unitChange } from './unit-diff.js'
 import {
   laterFindings,
   laterReleases,
-  wayNotes,
+  snapshotCountNotes,
   rowsFindings,
   snapshotToolFindings,
   judgeRelease,
   releaseFinding,
-  staleVersion,
+  staleVersionAdvice,
   upgradeOf,
 } from './upgrade.js'
 
@@ -61,8 +61,9 @@ export const planCutOffFirst = (asked: Desired, observed: Observed, now: Date): 
   const listed = observed.cluster?.members ?? members
   if (members.length === asked.members.length && members.length === listed.length) return undefined
   // New certificates help only if enough members have data for a quorum.
-  const standing = observed.cluster === undefined ? standingOf(asked, observed) : undefined
-  if (observed.cluster === undefined && (standing === undefined || !isEnough(standing))) return undefined
+  const standing = observed.cluster === undefined ? findSurvivors(asked, observed) : undefined
+  if (observed.cluster === undefined && (standing === undefined || !hasDataForQuorum(standing)))
+    return undefined
   const desired = { ...asked, members }
   const hosts = members.map((member) => hostOf(observed, member))
   const trust = judgeTrust(desired, hosts)
@@ -71,13 +72,13 @@ export const planCutOffFirst = (asked: Desired, observed: Observed, now: Date): 
     .filter(({ cutOff, findings }) => cutOff && findings.length === 0)
     .map((change) => ({ ...onlyCutOffRenewal(change), correct: [], tools: [] }))
   if (changes.length === 0 || trust.findings.length > 0) return undefined
-  const { findings, notes } = judgeReadiness(desired, observed, changes, { snapshotOn: undefined, legs: 1 })
+  const { findings, notes } = judgeReadiness(desired, observed, changes, { snapshotOn: undefined, rolls: 1 })
   if (findings.length > 0) return blocked('the hosts are not ready for new certificates', { findings })
   const clusterId = observed.cluster?.clusterId
   return {
     kind: 'ready',
-    stages: stagesFor({ ...NOTHING, desired, observed, changes, first: true }),
-    summary: summaryOf({ clusterId, changes, rolling: [], upgrade: undefined }),
+    stages: stagesFor({ ...NO_WORK, desired, observed, changes, skipsVerdict: true }),
+    summary: summariseChange({ clusterId, changes, rolling: [], upgrade: undefined }),
     ...(clusterId === undefined ? {} : { clusterId }),
     notes,
     units: [],
@@ -192,9 +193,9 @@ const assessChange = (
     voters,
     repairsQuorum,
     snapshotOn,
-    readiness: judgeReadiness(desired, observed, possible, { snapshotOn, legs: 1 + releases.length }),
+    readiness: judgeReadiness(desired, observed, possible, { snapshotOn, rolls: 1 + releases.length }),
     release: restarts ? judgeRelease(desired, observed, changes, releases) : undefined,
-    staleAdvice: staleVersion(
+    staleAdvice: staleVersionAdvice(
       desired.release.version,
       changes.map(({ version }) => version),
     ),
@@ -237,8 +238,13 @@ const planQuorumRepair = (change: Assessment): ReadyPlan | undefined => {
   const changes = change.changes.map(onlyCutOffRenewal)
   return {
     kind: 'ready',
-    stages: stagesFor({ ...NOTHING, desired, observed, later: releases, changes, first: true }),
-    summary: summaryOf({ clusterId: observed.cluster?.clusterId, changes, rolling: [], upgrade: undefined }),
+    stages: stagesFor({ ...NO_WORK, desired, observed, later: releases, changes, skipsVerdict: true }),
+    summary: summariseChange({
+      clusterId: observed.cluster?.clusterId,
+      changes,
+      rolling: [],
+      upgrade: undefined,
+    }),
     notes: [...trust.notes, ...changes.flatMap(({ notes }) => notes), ...readiness.notes, NO_QUORUM],
     units: plannedUnits(changes),
   }
@@ -290,16 +296,16 @@ const planAllowedChange = (change: Assessment): ReadyPlan => {
   const { desired, observed, waypoints, releases, changes, rolling, release } = change
   const clusterId = observed.cluster?.clusterId
   const upgrade = upgradeOf(desired, rolling, changes, release?.ok === true && release.minor)
-  const snapshotOn = beforeRoll(change.snapshotOn)
+  const snapshotOn = snapshotBeforeRoll(change.snapshotOn)
   const stages = stagesFor({
-    ...NOTHING,
+    ...NO_WORK,
     desired,
     observed,
     later: releases,
     changes,
     snapshotOn,
     upgrade,
-    first: false,
+    skipsVerdict: false,
   })
   const units = plannedUnits(changes)
   const common = {
@@ -315,7 +321,7 @@ const planAllowedChange = (change: Assessment): ReadyPlan => {
   return {
     kind: 'ready',
     stages,
-    summary: summaryOf({
+    summary: summariseChange({
       clusterId,
       changes,
       rolling,
@@ -337,17 +343,17 @@ const notesAndWarnings = (
   stages: readonly Stage[],
 ): Pick<ReadyPlan, 'notes' | 'warnings'> => {
   const { desired, observed, waypoints, changes, release, raftSnapshots, staleAdvice } = change
-  const environment = environmentSaid(desired, observed)
+  const environment = environmentRemarks(desired, observed)
   const notes = [
     ...(release?.ok === true ? release.notes : []),
-    ...wayNotes(desired, change.releases),
+    ...snapshotCountNotes(desired, change.releases),
     ...caNotes(desired, waypoints),
     ...change.trust.notes,
     ...changes.flatMap((member) => member.notes),
     ...raftSnapshots.notes,
     ...change.readiness.notes,
     ...environment.notes,
-    ...othersNotes(desired, observed),
+    ...otherEtcdNotes(desired, observed),
   ]
   const warnings = [
     ...(staleAdvice === undefined
@@ -361,7 +367,7 @@ const notesAndWarnings = (
     ...changes.flatMap((member) => member.warnings),
     ...(membersIn(stages, 'late-save-snapshots').length > 0 ? [] : raftSnapshots.warnings),
     ...desired.members.flatMap((member) => proxyWarnings(desired, observed, member)),
-    ...change.deadLinks.map(({ about, problem, next }) => `${nameOfAbout(about)} ${problem}: ${next}`),
+    ...change.deadLinks.map(({ about, problem, next }) => `${subjectName(about)} ${problem}: ${next}`),
   ]
   return { ...(notes.length === 0 ? {} : { notes }), ...(warnings.length === 0 ? {} : { warnings }) }
 }

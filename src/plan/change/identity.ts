@@ -6,9 +6,15 @@ import { withoutEndingSlashes } from '../../cluster/places.js'
 import { compareMinors, minorOf } from '../../cluster/version.js'
 import { memberFlags } from '../../etcd/flags.js'
 import { parseUnit } from '../../etcd/parse-unit.js'
-import { listensAt, runningSettings, unitSettings, configFileOf, settingOf } from '../../etcd/settings.js'
+import {
+  listensAt,
+  runningSettings,
+  unitSettings,
+  configFileOf,
+  effectiveSetting,
+} from '../../etcd/settings.js'
 import { listedAt } from '../membership.js'
-import { inTheWay, type Other, runningOthers, adviceOnMoved } from '../other-etcds.js'
+import { conflictsWithMember, type OtherEtcd, runningOthers, adviceOnMoved } from '../other-etcds.js'
 import type { HostFinding } from '../space.js'
 
 /**
@@ -25,16 +31,16 @@ export const identityFindings = (
   ...dataFindings(desired, member, host),
   ...identityFlagFindings(desired, member, host, listed),
   ...userFindings(desired, host),
-  ...conflictingEtcds(desired, member, host).map(({ says, next }) => ({
+  ...conflictingEtcds(desired, member, host).map(({ clause, next }) => ({
     kind: 'other-etcd',
-    problem: says,
+    problem: clause,
     next,
   })),
 ]
 
 /** Returns the other running etcds on the host that conflict with the member. */
-const conflictingEtcds = (desired: Desired, member: Member, host: HostObserved): readonly Other[] =>
-  runningOthers(desired, member, host).filter(inTheWay)
+const conflictingEtcds = (desired: Desired, member: Member, host: HostObserved): readonly OtherEtcd[] =>
+  runningOthers(desired, member, host).filter(conflictsWithMember)
 
 /** Reports a member whose data or log is missing. */
 const dataFindings = (desired: Desired, member: Member, host: HostObserved): readonly HostFinding[] => {
@@ -118,7 +124,7 @@ const changedIdentityFlags = (
   return (Object.keys(IDENTITY_FLAGS) as readonly IdentityFlag[])
     .map((flag): ChangedFlag => ({
       flag,
-      from: withoutEndingSlashes(settingOf(flag, settings).value ?? ''),
+      from: withoutEndingSlashes(effectiveSetting(flag, settings).value ?? ''),
       to: withoutEndingSlashes(wanted.find(({ name }) => name === flag)?.value ?? ''),
     }))
     .filter(({ from, to }) => from !== to)
@@ -175,7 +181,7 @@ const userFindings = ({ layout }: Desired, { service, dataDir }: HostObserved): 
  * The proofs are: no entry in the member list, an entry without a client URL, another cluster ID, or a raft
  * snapshot that the cluster has not reached. File times prove nothing, because disks are copied and restored.
  */
-export const anotherLifeFindings = (
+export const foreignDataFindings = (
   { layout, members }: Desired,
   member: Member,
   host: HostObserved,

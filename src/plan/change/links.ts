@@ -3,7 +3,7 @@ import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { MendsLinks } from '../../cluster/verdict.js'
-import { shown, proxyFor, processVariables, type Variable } from '../../etcd/environment.js'
+import { formatVariable, proxyFor, processVariables, type Variable } from '../../etcd/environment.js'
 import { listensAt, runningSettings } from '../../etcd/settings.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { sortSans } from '../../pki/der.js'
@@ -35,7 +35,7 @@ export const isCutOff = (host: HostObserved, hosts: readonly HostObserved[], now
 }
 
 /** Returns the source addresses that peers have rejected, and that the member's certificate still lacks. */
-export const uncoveredOf = ({ files, rejectedFrom = [] }: HostObserved): readonly string[] => {
+export const uncoveredSourceAddresses = ({ files, rejectedFrom = [] }: HostObserved): readonly string[] => {
   const { ips = [] } = readCertificate(files.peerCertificate?.text ?? '')?.sans ?? {}
   return sortSans(rejectedFrom).ips.filter((address) => !ips.includes(address))
 }
@@ -47,7 +47,7 @@ const hostTime = ({ clockSkewMs }: HostObserved, now: Date): Date => new Date(no
  * Returns the running peers to which this member has no outgoing connection; none if it does not report its
  * connections.
  */
-export const unlinkedFrom = (desired: Desired, observed: Observed, member: Member): readonly Member[] => {
+export const unreachedPeers = (desired: Desired, observed: Observed, member: Member): readonly Member[] => {
   const { peers } = hostOf(observed, member)
   if (peers === undefined || observed.cluster === undefined) return []
   const { members: listed, statuses } = observed.cluster
@@ -77,11 +77,11 @@ const peerProxyVariable = (
 /** Returns a reason to restart a member that a proxy cuts off from its peers. Its unit unsets the proxy. */
 export const proxyReasons = (desired: Desired, observed: Observed, member: Member): readonly string[] => {
   if (desired.etcd.keepProxy) return []
-  const cut = unlinkedFrom(desired, observed, member)
+  const cut = unreachedPeers(desired, observed, member)
   const proxy = peerProxyVariable(observed, member, cut)
   return proxy === undefined
     ? []
-    : [`runs with ${shown(proxy)}, and has no live connection of its own to ${joinNames(cut)}`]
+    : [`runs with ${formatVariable(proxy)}, and has no live connection of its own to ${joinNames(cut)}`]
 }
 
 /**
@@ -113,7 +113,7 @@ export const proxyWarnings = (desired: Desired, observed: Observed, member: Memb
     ? 'it stays because keep-proxy is set'
     : 'its next restart removes the variable'
   return [
-    `${member.name} runs with ${shown(proxy)}: connections to its peers are made through that proxy; ${then}`,
+    `${member.name} runs with ${formatVariable(proxy)}: connections to its peers are made through that proxy; ${then}`,
   ]
 }
 
@@ -130,9 +130,11 @@ export const linkFindings = (
   refused: readonly string[] = [],
 ): readonly Finding[] => {
   const uncovered = desired.members.flatMap(({ name }) =>
-    uncoveredOf(hostOf(observed, { name })).length > 0 ? [name] : [],
+    uncoveredSourceAddresses(hostOf(observed, { name })).length > 0 ? [name] : [],
   )
-  const cut = new Map(desired.members.map((member) => [member.name, unlinkedFrom(desired, observed, member)]))
+  const cut = new Map(
+    desired.members.map((member) => [member.name, unreachedPeers(desired, observed, member)]),
+  )
   const isCut = (from: string, to: string): boolean => cut.get(from)?.some(({ name }) => name === to) ?? false
   return desired.members.flatMap(({ name }) => {
     const others = (cut.get(name) ?? []).filter((other) => {
@@ -152,15 +154,17 @@ export const linkFindings = (
             about: aboutMembers(name),
             problem: `has no live connection of its own to ${joinNames(others)}`,
             next: LINK_ADVICE,
-            ...uncoveredWords(hostOf(observed, { name })),
+            ...rejectedSourceCause(hostOf(observed, { name })),
           },
         ]
   })
 }
 
 /** Returns a more exact finding, to spread over another, if peers reject the member's source address. */
-export const uncoveredWords = (host: HostObserved): Partial<Pick<Finding, 'kind' | 'problem' | 'next'>> => {
-  const from = uncoveredOf(host).join(', ')
+export const rejectedSourceCause = (
+  host: HostObserved,
+): Partial<Pick<Finding, 'kind' | 'problem' | 'next'>> => {
+  const from = uncoveredSourceAddresses(host).join(', ')
   return from === ''
     ? {}
     : {

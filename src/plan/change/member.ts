@@ -3,7 +3,7 @@ import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { MendsLinks } from '../../cluster/verdict.js'
-import { presentPlace } from '../../etcd/settings.js'
+import { atCurrentAddress } from '../../etcd/settings.js'
 import { requestFor } from '../../pki/issue.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { differencesOf } from '../differences.js'
@@ -14,9 +14,9 @@ import type { Moved } from '../members/moved.js'
 import type { Aspect, Difference, Takes } from '../plan.js'
 import type { HostFinding } from '../space.js'
 import type { Restarted } from '../stage.js'
-import { unitAsMeant } from '../unit-differs.js'
-import { anotherLifeFindings, identityFindings } from './identity.js'
-import { isCutOff, uncoveredOf, linksMendedBy, proxyReasons } from './links.js'
+import { unitForExistingMember } from '../unit-differs.js'
+import { foreignDataFindings, identityFindings } from './identity.js'
+import { isCutOff, uncoveredSourceAddresses, linksMendedBy, proxyReasons } from './links.js'
 import type { Trust } from './trust.js'
 
 /** All differences between one member and the inputs, grouped by how they are fixed. */
@@ -68,9 +68,9 @@ export const memberChange = (
   const statuses = observed.cluster?.statuses
   const status = statuses?.find((candidate) => candidate.member === member.name)
   const active = host.service.activeState === 'active'
-  const unit = unitAsMeant(desired, member, host, observed.cluster)
+  const unit = unitForExistingMember(desired, member, host, observed.cluster)
   const differences = differencesOf(desired, member, host, {
-    life: 'cluster',
+    phase: 'cluster',
     unit,
     now,
     served: status?.version,
@@ -91,7 +91,7 @@ export const memberChange = (
   // first. A member that moves gets the pair together with its new address.
   const hasExited =
     cutOff && host.process === undefined && observed.cluster === undefined && moves.length === 0
-  const place = presentPlace(member, host)
+  const place = atCurrentAddress(member, host)
   // A certificate for a new address cannot be verified at the old one, and may not cover it. So address and
   // certificate change in one restart.
   const canSwapWhileRunning = (active && place === member) || waits || hasExited
@@ -125,7 +125,7 @@ export const memberChange = (
     renew: canSwapWhileRunning ? renewal.renew : [],
     findings: [
       ...identityFindings(desired, member, host, observed.cluster !== undefined || moves.length > 0),
-      ...anotherLifeFindings(desired, member, host, observed.cluster),
+      ...foreignDataFindings(desired, member, host, observed.cluster),
       ...renewal.findings,
       ...(restarts && inherited.length > 0 ? inherited : dropInFindings(host, restartReasons('flags'))),
     ],
@@ -151,7 +151,7 @@ const renewalCoversRejectedSources = (
   member: Member,
   host: HostObserved,
 ): boolean => {
-  const uncovered = uncoveredOf(host)
+  const uncovered = uncoveredSourceAddresses(host)
   const { ips } = requestFor({ member, members, certificates }).sans
   return uncovered.length > 0 && uncovered.every((address) => ips.includes(address))
 }

@@ -1,5 +1,5 @@
 import type { Desired } from '../../cluster/desired.js'
-import { quorumOf, toleranceOf } from '../../cluster/member.js'
+import { quorumOf, faultTolerance } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { filePaths } from '../../cluster/places.js'
@@ -7,17 +7,17 @@ import { isTrustedBy } from '../../pki/trust.js'
 import { count } from '../../text.js'
 import { formatDuration } from '../../time/format.js'
 import { describeFinding } from '../blocked.js'
-import { findingsFor, restartFindings, restartNotes } from '../checks.js'
+import { checkHost, restartFindings, restartNotes } from '../checks.js'
 import { aboutMembers, type Finding, type QuorumPlan } from '../plan.js'
 import { type HostFinding, type Work, type WorkOnHost, storageNotes } from '../space.js'
-import { uncoveredWords } from './links.js'
+import { rejectedSourceCause } from './links.js'
 import type { MemberChange } from './member.js'
 
 /**
  * Returns a more exact finding, to spread over another, if the member runs with a CA that no other member
  * has. Starting it again would not help. Used when too many members are down to plan a restart.
  */
-export const otherCaWords = (
+export const differentCaCause = (
   { layout }: Pick<Desired, 'layout'>,
   host: HostObserved,
   hosts: readonly HostObserved[],
@@ -54,7 +54,7 @@ export const judgeQuorum = (
 ): QuorumJudgement => {
   const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? members.length
   const quorum = quorumOf(voters)
-  const tolerance = toleranceOf(voters)
+  const tolerance = faultTolerance(voters)
   const down = changes.filter((change) => change.down)
   const renewing = changes.filter(({ renew, cutOff }) => renew.length > 0 && !cutOff)
   const running = rolling.filter(({ host }) => host.service.activeState === 'active')
@@ -81,8 +81,8 @@ export const judgeQuorum = (
             problem: `${downClause(change)}, and ${voters - down.length} of ${voters} voters are up, fewer than the quorum of ${quorum}`,
             down: true,
             next: `bring the members back first (systemctl start ${layout.serviceName}); nothing is restarted, and no certificate replaced, until there is a quorum`,
-            ...otherCaWords({ layout }, change.host, hosts),
-            ...uncoveredWords(change.host),
+            ...differentCaCause({ layout }, change.host, hosts),
+            ...rejectedSourceCause(change.host),
           }))
         : []),
       ...(tolerance > 0 && held && running.some((change) => !change.down)
@@ -145,11 +145,11 @@ export interface Readiness {
   readonly notes: readonly string[]
 }
 
-export interface Coming {
+export interface UpcomingWork {
   /** The member on which a snapshot is taken first. */
   readonly snapshotOn: MemberChange | undefined
   /** The number of rolling restarts in the run, including this one. */
-  readonly legs: number
+  readonly rolls: number
 }
 
 /** Checks that the hosts and the cluster are ready for these changes. */
@@ -157,18 +157,18 @@ export const judgeReadiness = (
   desired: Desired,
   observed: Observed,
   changes: readonly MemberChange[],
-  { snapshotOn, legs }: Coming,
+  { snapshotOn, rolls }: UpcomingWork,
 ): Readiness => {
   const restarts = changes.some(({ parts }) => parts.size > 0)
   const hosts = changes.map((change) => ({
     change,
-    planned: { ...plannedWork(desired, observed, change, change === snapshotOn), rolls: legs },
+    planned: { ...plannedWork(desired, observed, change, change === snapshotOn), rolls },
   }))
   const cluster = restartFindings(desired, observed)
   return {
     findings: [
       ...hosts.flatMap(({ change: { member }, planned }) =>
-        findingsFor(planned).map((finding) => ({ about: aboutMembers(member.name), ...finding })),
+        checkHost(planned).map((finding) => ({ about: aboutMembers(member.name), ...finding })),
       ),
       ...(restarts ? cluster : []),
     ],

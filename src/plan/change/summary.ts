@@ -1,7 +1,7 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { isDowngrade } from '../../cluster/version.js'
-import { caNames, droppedFrom, isTrustedBy } from '../../pki/trust.js'
+import { caNames, droppedCaNames, isTrustedBy } from '../../pki/trust.js'
 import { count } from '../../text.js'
 import type { UpgradePlan } from '../plan.js'
 import type { MemberChange } from './member.js'
@@ -20,7 +20,7 @@ export interface SummaryFacts {
 }
 
 /** Summarises a change: "upgrade cluster abc from 3.5.16 to 3.5.30: restart 3 of 3 members, ...". */
-export const summaryOf = ({
+export const summariseChange = ({
   clusterId,
   changes,
   rolling,
@@ -71,7 +71,7 @@ export const summaryOf = ({
 }
 
 /** Describes a restart of all members, in one clause. */
-export const restartAll = ({ members }: Pick<Desired, 'members'>): string =>
+export const describeRestartOfAll = ({ members }: Pick<Desired, 'members'>): string =>
   members.length === 1 ? 'restart its member' : `restart all ${members.length} members, one at a time`
 
 const clauseIfAny = (number: number, verb: string, noun: string): readonly string[] =>
@@ -81,7 +81,9 @@ const clauseIfAny = (number: number, verb: string, noun: string): readonly strin
 export const caSummary = (desired: Desired): string | undefined => {
   const step = desired.certificates.caChange?.step
   if (step === 'renew') return `give members certificates from ${describeNewCa(desired)}, without a restart`
-  return step === 'drop' ? `${restartAll(desired)}, to trust only ${describeNewCa(desired)}` : undefined
+  return step === 'drop'
+    ? `${describeRestartOfAll(desired)}, to trust only ${describeNewCa(desired)}`
+    : undefined
 }
 
 /** Returns notes on which clients a change of the CA will lock out. */
@@ -133,4 +135,4 @@ const describeOldCa = ({ certificates: { caChange } }: Desired): string =>
   `the old CA (${caNames(caChange?.oldPem ?? '').join(' and ')})`
 
 const describeNewCa = ({ certificates: { caPem, caChange } }: Desired): string =>
-  `the new CA (${[...new Set(droppedFrom(caPem, caChange?.oldPem ?? ''))].join(' and ')})`
+  `the new CA (${[...new Set(droppedCaNames(caPem, caChange?.oldPem ?? ''))].join(' and ')})`

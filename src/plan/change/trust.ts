@@ -1,6 +1,6 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { sameCaBundle, bundleHolds, droppedFrom, isTrustedBy } from '../../pki/trust.js'
+import { sameCaBundle, bundleHolds, droppedCaNames, isTrustedBy } from '../../pki/trust.js'
 import { aboutMembers, type Finding } from '../plan.js'
 
 /** The verdict on changing CAs and certificates while members run with old and new files side by side. */
@@ -31,7 +31,7 @@ export const judgeTrust = ({ certificates }: Desired, all: readonly HostObserved
     // A certificate that no member trusts now is no worse off afterwards.
     return changes && present.some((ca) => isTrustedBy(leaf, ca)) && !isTrustedBy(leaf, wanted)
   })
-  const dropped = changes ? [...new Set(present.flatMap((ca) => droppedFrom(ca, wanted)))] : []
+  const dropped = changes ? [...new Set(present.flatMap((ca) => droppedCaNames(ca, wanted)))] : []
   return {
     mayRenew,
     findings: refused.map(({ member }) => ({

@@ -1,7 +1,7 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { unitPath } from '../../cluster/places.js'
-import { shownUnitLines } from '../../etcd/hidden.js'
+import { redactUnitLines } from '../../etcd/hidden.js'
 import { sha256 } from '../digest.js'
 import type { FileChange } from '../plan.js'
 
@@ -53,7 +53,7 @@ interface Side {
 
 const prepareSide = (text: string): Side => {
   const lines = splitLines(text)
-  return { lines, shown: shownUnitLines(lines) }
+  return { lines, shown: redactUnitLines(lines) }
 }
 
 /** Marks each line as removed, added or equal, by the longest common subsequence. */

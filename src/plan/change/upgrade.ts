@@ -5,13 +5,13 @@ import { sameMembers } from '../../cluster/raft-members.js'
 import { isDowngrade, minorOf, compareMinors, lowestVersion } from '../../cluster/version.js'
 import { snapshotTool } from '../../etcd/data.js'
 import { memberFlags } from '../../etcd/flags.js'
-import { whyAbsent } from '../../etcd/judge-flag.js'
+import { whyFlagUnknown } from '../../etcd/judge-flag.js'
 import { judgeUpgrade, type UpgradeJudgement, isInStore } from '../../etcd/upgrade.js'
 import { aboutInput, type Finding, type UpgradePlan, aboutMembers } from '../plan.js'
 import { canLoseMembers } from '../raft-snapshots.js'
 import type { HostFinding } from '../space.js'
 import type { MemberChange } from './member.js'
-import { caSummary, restartAll } from './summary.js'
+import { caSummary, describeRestartOfAll } from './summary.js'
 
 /**
  * Checks that the members may go from their releases to the requested one. If more releases follow,
@@ -39,7 +39,7 @@ export const judgeRelease = (
 /**
  * Returns advice if `version` is older than what every member runs. Another workflow may have upgraded them.
  */
-export const staleVersion = (to: string, runs: readonly string[]): string | undefined =>
+export const staleVersionAdvice = (to: string, runs: readonly string[]): string | undefined =>
   runs.length > 0 && runs.every((version) => isDowngrade([version], to))
     ? `set version, or the variable that it comes from, to ${[...new Set(runs)].join(' or ')}, or leave it out`
     : undefined
@@ -79,7 +79,7 @@ export const describeWaypoint = (previous: Desired, target: Target): string => {
   const saves = target.waypoints.length === 0 && canLoseMembers(to) && minorOf(from) !== minorOf(to)
   return (
     caSummary(target) ??
-    `bring it from ${from} to ${to}: ${restartAll(target)}${saves ? ', then save raft snapshots' : ''}`
+    `bring it from ${from} to ${to}: ${describeRestartOfAll(target)}${saves ? ', then save raft snapshots' : ''}`
   )
 }
 
@@ -123,7 +123,7 @@ const archiveFindings = ({ release }: Desired, later: readonly Desired[]): reado
  */
 const flagFindings = ({ etcd, release }: Desired, last: Desired): readonly Finding[] =>
   etcd.args.flatMap((flag) => {
-    const why = whyAbsent(release.version, flag)
+    const why = whyFlagUnknown(release.version, flag)
     return why === undefined
       ? []
       : [
@@ -153,7 +153,7 @@ const hopFindings = (
 }
 
 /** Returns a note if `--snapshot-count` is lowered until the next release. */
-export const wayNotes = (desired: Desired, later: readonly Desired[]): readonly string[] => {
+export const snapshotCountNotes = (desired: Desired, later: readonly Desired[]): readonly string[] => {
   const countOf = ({ etcd }: Desired) => etcd.args.find(({ name }) => name === 'snapshot-count')?.value
   const [next] = later
   return next === undefined || countOf(desired) === countOf(next)
@@ -178,7 +178,7 @@ export const incompleteRows = (
     : (upgrade?.rows ?? []).filter(({ rows }) => !sameMembers(rows, cluster.members))
 
 /** Returns the oldest version that a member reports, X.Y.Z; empty if none answers. */
-export const servedLowest = ({ cluster }: Pick<Observed, 'cluster'>): string =>
+export const lowestServedVersion = ({ cluster }: Pick<Observed, 'cluster'>): string =>
   lowestVersion((cluster?.statuses ?? []).map(({ version }) => version))
 
 /** Reports members of `incompleteRows` that are down, so that their database cannot be completed. */
@@ -192,7 +192,7 @@ export const rowsFindings = (
       kind: 'member-rows-incomplete',
       about: aboutMembers(member),
       problem: `is down, and the member list in its database is incomplete, so it would not start on ${desired.release.version}`,
-      next: `deploy ${servedLowest(observed)} first, which starts it so that the list can be completed; then deploy this version`,
+      next: `deploy ${lowestServedVersion(observed)} first, which starts it so that the list can be completed; then deploy this version`,
     }))
 
 /**

@@ -4,7 +4,7 @@ import { bareHost, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
 import { walFolder } from '../../cluster/places.js'
-import { listensAt, runningSettings, settingOf, unitSettings } from '../../etcd/settings.js'
+import { listensAt, runningSettings, effectiveSetting, unitSettings } from '../../etcd/settings.js'
 import { sortSans } from '../../pki/der.js'
 import { blocked } from '../blocked.js'
 import { hostOf } from '../evidence.js'
@@ -37,7 +37,7 @@ export interface Moved {
  * and added again instead. Before 3.5.31 and 3.6.12, and in all of 3.4, `etcdctl member update` would list a
  * learner as a voter (etcd server/etcdserver/api/membership/cluster.go, UpdateRaftAttributes).
  */
-export const movedIn = (desired: Desired, observed: Observed): readonly Moved[] => {
+export const findMovedMembers = (desired: Desired, observed: Observed): readonly Moved[] => {
   const { cluster, hosts } = observed
   if (cluster === undefined) return []
   return desired.members.flatMap((member) => {
@@ -65,8 +65,8 @@ const rowOfHost = (
   const settings = runningSettings(host) ?? (unitHolds?.length ? unitSettings(host) : undefined)
   if (settings === undefined) return undefined
   const isInPlace =
-    settingOf('data-dir', settings).value === layout.dataDir &&
-    (settingOf('wal-dir', settings).value ?? '') === walFolder(layout)
+    effectiveSetting('data-dir', settings).value === layout.dataDir &&
+    (effectiveSetting('wal-dir', settings).value ?? '') === walFolder(layout)
   return isInPlace
     ? undefined
     : members.find(
@@ -117,7 +117,7 @@ export const refusalOfMoving = (
 
 /** Finds members marked to leave that a new `peer-port` hides, because rows are found by their peer URL. */
 const leavingFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
-  movedIn({ ...desired, members: desired.prune ? [] : (desired.leaving ?? []) }, observed).map(
+  findMovedMembers({ ...desired, members: desired.prune ? [] : (desired.leaving ?? []) }, observed).map(
     ({ member, row }) => ({
       kind: 'leaving-member-moves',
       about: aboutMembers(member.name),
@@ -140,7 +140,7 @@ const nameFindings = ({ member, row }: Moved): readonly Finding[] =>
       ]
 
 /** Returns the inputs with the moved members at their old addresses. */
-export const inOldPlaces = (desired: Desired, moved: readonly Moved[]): Desired => ({
+export const withOldAddresses = (desired: Desired, moved: readonly Moved[]): Desired => ({
   ...desired,
   members: desired.members.map((member) => {
     const was = moved.find((one) => one.member.name === member.name)
@@ -151,7 +151,7 @@ export const inOldPlaces = (desired: Desired, moved: readonly Moved[]): Desired 
 /**
  * Returns the world with the moved members listed at their new addresses, as their restart will list them.
  */
-export const inNewPlaces = (observed: Observed, moved: readonly Moved[]): Observed =>
+export const withNewAddresses = (observed: Observed, moved: readonly Moved[]): Observed =>
   observed.cluster === undefined || moved.length === 0
     ? observed
     : {

@@ -3,13 +3,13 @@ import { type Desired, everyoneIn } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../../cluster/observed.js'
-import { type AtOdds, atOddsOf } from '../../cluster/raft-members.js'
+import { type AtOdds, findRaftMismatch } from '../../cluster/raft-members.js'
 import { blocked } from '../blocked.js'
 import { listedAt } from '../membership.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
-import { inOldPlaces, movedIn } from './moved.js'
+import { withOldAddresses, findMovedMembers } from './moved.js'
 import { planMembers } from './plan-members.js'
-import { type Joining, seatOf, type MembershipChange } from './seats.js'
+import { type Joining, hostRole, type MembershipChange } from './seats.js'
 
 /**
  * Returns the members whose raft works with other members than the member list has, a fault of etcd 3.6.
@@ -19,7 +19,8 @@ export const oldMembersIn = ({ cluster, hosts }: Observed): readonly AtOdds[] =>
   cluster === undefined
     ? []
     : hosts.flatMap((host) => {
-        const found = isListed(host, cluster) && atOddsOf(host.member, host.raftMembers, cluster.members)
+        const found =
+          isListed(host, cluster) && findRaftMismatch(host.member, host.raftMembers, cluster.members)
         return found && found.works === 'no' ? [found] : []
       })
 
@@ -43,7 +44,7 @@ export const planRepair = (
   const isUnfinished = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined)
   if (cluster === undefined || old.length === 0 || cluster.elsewhere !== undefined || isUnfinished)
     return undefined
-  const { leaving, prune, ...desired } = inOldPlaces(asked, movedIn(asked, observed))
+  const { leaving, prune, ...desired } = withOldAddresses(asked, findMovedMembers(asked, observed))
   const everyone = everyoneIn({ ...desired, ...(leaving && { leaving }) })
   const listed = everyone.filter(({ peerUrl }) => listedAt(cluster, peerUrl) !== undefined)
   const isOld = ({ name }: Member): boolean => old.some(({ member }) => member === name)
@@ -62,7 +63,7 @@ export const planRepair = (
   const change: MembershipChange = {
     staying,
     joining: [joining],
-    going: [],
+    leaving: [],
     findings: cluster.members.filter(({ id }) => !known.includes(id)).map(notInHostsFinding),
   }
   const planned = planMembers({ ...desired, members }, observed, change, now)
@@ -104,9 +105,9 @@ const unfinishedRepair = (
   observed: Observed,
   everyone: readonly Member[],
 ): Joining | undefined => {
-  const roles = everyone.map((member) => seatOf(desired, observed, observed.cluster!, member))
+  const roles = everyone.map((member) => hostRole(desired, observed, observed.cluster!, member))
   return roles.find(
-    (role) => typeof role === 'object' && (role.added !== undefined || role.instead?.listed === false),
+    (role) => typeof role === 'object' && (role.added !== undefined || role.replaces?.listed === false),
   ) as Joining | undefined
 }
 
@@ -116,7 +117,7 @@ const replacementFor = (cluster: ClusterObserved, member: Member, old: readonly 
   return {
     member,
     reason: `it ${old.find((entry) => entry.member === member.name)!.says}`,
-    instead: { id, listed: true, votes: !isLearner, serves: true },
+    replaces: { id, listed: true, votes: !isLearner, serves: true },
   }
 }
 

@@ -2,24 +2,24 @@ import type { Desired } from '../../cluster/desired.js'
 import { type Member, quorumOf } from '../../cluster/member.js'
 import { type Observed, clusterNamed } from '../../cluster/observed.js'
 import { lowestVersion } from '../../cluster/version.js'
-import { droppedFrom } from '../../pki/trust.js'
+import { droppedCaNames } from '../../pki/trust.js'
 import { count } from '../../text.js'
 import { blocked } from '../blocked.js'
-import { hostFindings, wayFindings } from '../bootstrap.js'
-import { anotherLifeFindings } from '../change/identity.js'
+import { hostFindings, reachabilityFindings } from '../bootstrap.js'
+import { foreignDataFindings } from '../change/identity.js'
 import { linkFindings } from '../change/links.js'
-import { otherCaWords } from '../change/quorum.js'
+import { differentCaCause } from '../change/quorum.js'
 import { restartFindings } from '../checks.js'
 import { differencesOf } from '../differences.js'
 import { hostOf } from '../evidence.js'
-import { absentFlags, servedVersion, releaseMeant, type ReleaseMeant } from '../left-out.js'
+import { unknownFlagFindings, servedVersion, resolveRelease, type ResolvedRelease } from '../left-out.js'
 import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
 import { storageNotes } from '../space.js'
 import { followerFirst } from '../stages/change.js'
-import { NOTHING } from '../stages/facts.js'
+import { NO_WORK } from '../stages/facts.js'
 import { stagesFor } from '../stages/planners.js'
-import { caWay } from '../waypoints.js'
-import { firstToGo, type MembershipChange, onTheWay, joiningUnits } from './seats.js'
+import { caChangeSteps } from '../waypoints.js'
+import { removedFirst, type MembershipChange, describeMembershipChange, joiningUnits } from './seats.js'
 
 interface ChangeToCheck extends MembershipChange {
   /** Members that serve until the new ones are added, and are removed then. */
@@ -32,22 +32,22 @@ interface ChangeToCheck extends MembershipChange {
 export const memberFindings = (
   desired: Desired,
   observed: Observed,
-  { staying, joining, going, findings, serving = [], asked }: ChangeToCheck,
+  { staying, joining, leaving, findings, serving = [], asked }: ChangeToCheck,
 ): readonly Finding[] => {
   const coming = joining.map(({ member }) => member)
   const old = [...staying, ...serving]
   return [
     ...findings,
-    ...quorumFindings(observed, { joining, going }),
+    ...quorumFindings(observed, { joining, leaving }),
     ...staying.flatMap((member) => stayingFindings(desired, observed, member)),
     ...(joining.length > 0 ? old.flatMap((member) => trustFindings(desired, observed, member)) : []),
     ...linkFindings({ ...desired, members: old }, observed, new Map()),
     ...restartFindings(desired, observed),
-    ...joining.flatMap(({ member, instead, added }) =>
-      hostFindings(desired, observed, member, { begun: instead !== undefined || added !== undefined }),
+    ...joining.flatMap(({ member, replaces, added }) =>
+      hostFindings(desired, observed, member, { begun: replaces !== undefined || added !== undefined }),
     ),
-    ...wayFindings([...old, ...coming], observed),
-    ...nameFindings(coming, going),
+    ...reachabilityFindings([...old, ...coming], observed),
+    ...nameFindings(coming, leaving),
     ...(joining.length > 0 ? releaseFindings(desired, asked) : []),
   ]
 }
@@ -55,9 +55,9 @@ export const memberFindings = (
 /** Finds that too few voters are up to remove those that are down, which needs a quorum. */
 const quorumFindings = (
   { cluster }: Observed,
-  change: Pick<MembershipChange, 'joining' | 'going'>,
+  change: Pick<MembershipChange, 'joining' | 'leaving'>,
 ): readonly Finding[] => {
-  const down = firstToGo(change).flatMap(({ member, votes, serves }) =>
+  const down = removedFirst(change).flatMap(({ member, votes, serves }) =>
     votes && serves !== true ? [member.name] : [],
   )
   const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? 0
@@ -98,7 +98,7 @@ const stayingFindings = (desired: Desired, observed: Observed, member: Member): 
   const about = aboutMembers(member.name)
   const { service } = hostOf(observed, member)
   const answers = observed.cluster?.statuses?.some((status) => status.member === member.name) ?? true
-  const foreignData = anotherLifeFindings(desired, member, hostOf(observed, member), observed.cluster)
+  const foreignData = foreignDataFindings(desired, member, hostOf(observed, member), observed.cluster)
   return [
     ...foreignData.map((finding) => ({ about, ...finding })),
     ...(service.activeState === 'active' && answers
@@ -109,7 +109,7 @@ const stayingFindings = (desired: Desired, observed: Observed, member: Member): 
             about,
             problem: `${service.activeState === 'active' ? 'does not answer at its client URL' : `its service is ${service.activeState}`}, and members are changed only while all that stay are healthy`,
             next: `look at its journal and start it (systemctl start ${desired.layout.serviceName}); if its disk is permanently lost, empty its data directory to have the member replaced`,
-            ...otherCaWords(desired, hostOf(observed, member), observed.hosts),
+            ...differentCaCause(desired, hostOf(observed, member), observed.hosts),
             down: true,
           },
         ]),
@@ -119,7 +119,7 @@ const stayingFindings = (desired: Desired, observed: Observed, member: Member): 
 /** Finds a member that does not trust the CA from which new members get their certificates. */
 const trustFindings = (desired: Desired, observed: Observed, member: Member): readonly Finding[] => {
   const { files } = hostOf(observed, member)
-  const distrusted = droppedFrom(desired.certificates.issuerPem ?? '', files.ca?.text ?? '')
+  const distrusted = droppedCaNames(desired.certificates.issuerPem ?? '', files.ca?.text ?? '')
   return distrusted.length === 0
     ? []
     : [
@@ -133,9 +133,9 @@ const trustFindings = (desired: Desired, observed: Observed, member: Member): re
 }
 
 /** Finds new members named like one that still serves. `--initial-cluster` could not tell them apart. */
-const nameFindings = (coming: readonly Member[], going: MembershipChange['going']): readonly Finding[] =>
+const nameFindings = (coming: readonly Member[], leaving: MembershipChange['leaving']): readonly Finding[] =>
   coming
-    .filter(({ name }) => going.some(({ member, up }) => up && member.name === name))
+    .filter(({ name }) => leaving.some(({ member, up }) => up && member.name === name))
     .map((member) => ({
       kind: 'name-in-use',
       about: { kind: 'asked', member },
@@ -149,7 +149,7 @@ const releaseFindings = (desired: Desired, asked: string): readonly Finding[] =>
   if (['', version].includes(asked)) return []
   const begin = `new members begin with ${version}, which the others run`
   return [
-    ...absentFlags(desired, version, `${begin}: set it once all members run ${asked}`),
+    ...unknownFlagFindings(desired, version, `${begin}: set it once all members run ${asked}`),
     ...(archive === '' || archive.includes('{version}')
       ? []
       : [
@@ -180,10 +180,10 @@ export const planMembers = (
   change: MembershipChange,
   now: Date,
 ): Planned => {
-  const { staying, joining, going } = change
+  const { staying, joining, leaving } = change
   const stop = (plan: Plan): Planned => ({ plan, desired: asked })
   // Every old member may be removed, once new ones have taken their places.
-  const serving = going.flatMap(({ member, up, reached }) => (up && reached ? [member] : []))
+  const serving = leaving.flatMap(({ member, up, reached }) => (up && reached ? [member] : []))
   const old = [...staying, ...serving].map(({ name }) => name)
   const oldHosts = observed.hosts.filter(({ member }) => old.includes(member))
   const runs = runningRelease(asked, { ...observed, hosts: oldHosts })
@@ -194,8 +194,8 @@ export const planMembers = (
 
   const cluster = observed.cluster!
   const out = [
-    ...joining.flatMap(({ instead }) => instead?.id ?? []),
-    ...going.flatMap(({ id, up }) => (up ? [] : id)),
+    ...joining.flatMap(({ replaces }) => replaces?.id ?? []),
+    ...leaving.flatMap(({ id, up }) => (up ? [] : id)),
   ]
   const own = joining.flatMap(({ added }) => added ?? [])
   const units = joiningUnits(
@@ -203,15 +203,15 @@ export const planMembers = (
     cluster.members.filter(({ id }) => !out.includes(id) && !own.includes(id)),
     joining,
   )
-  const founding = joining.map(({ member, instead }, index) => {
+  const founding = joining.map(({ member, replaces }, index) => {
     const seen = hostOf(observed, member)
     // The replaced member is stopped by then.
-    const host = instead ? { ...seen, process: undefined } : seen
+    const host = replaces ? { ...seen, process: undefined } : seen
     const unit = units[index]!.founding!
     return {
       member,
       host,
-      differences: differencesOf(desired, member, host, { life: 'founding', unit, now }),
+      differences: differencesOf(desired, member, host, { phase: 'founding', unit, now }),
     }
   })
   const leaders = (staying.length > 0 ? staying : serving).map(({ name }) => ({
@@ -219,7 +219,7 @@ export const planMembers = (
     leads: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
   }))
   const from = asked.snapshot.when === 'never' ? undefined : followerFirst(leaders)
-  const description = onTheWay(cluster.members, change)
+  const description = describeMembershipChange(cluster.members, change)
   return {
     desired,
     plan: {
@@ -227,18 +227,18 @@ export const planMembers = (
       clusterId: cluster.clusterId,
       units,
       stages: stagesFor({
-        ...NOTHING,
+        ...NO_WORK,
         desired,
         observed,
-        first: true,
+        skipsVerdict: true,
         snapshotOn: from && { member: from.member, reason: 'before the first member is added or removed' },
-        seats: { ...change, founding },
+        membership: { ...change, founding },
       }),
       summary: `${clusterNamed(cluster.clusterId)}: ${description.summary}`,
       quorum: description.quorum,
       notes: [
         ...joining.flatMap(({ member }) => storageNotes(hostOf(observed, member), desired.layout)),
-        ...going.flatMap(({ member, up, reached }) =>
+        ...leaving.flatMap(({ member, up, reached }) =>
           up && !reached
             ? [
                 `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run systemctl disable --now ${desired.layout.serviceName} there)`,
@@ -253,12 +253,12 @@ export const planMembers = (
 /**
  * Returns the release that members run. During an upgrade it is the oldest, which the cluster is still at.
  */
-const runningRelease = (asked: Desired, observed: Observed): ReleaseMeant => {
+const runningRelease = (asked: Desired, observed: Observed): ResolvedRelease => {
   const { release } = asked
   const version = lowestVersion(observed.hosts.map((host) => servedVersion(host, observed.cluster)))
   return release.version === '' || version === ''
-    ? releaseMeant({ ...asked, release: { ...release, version: '' } }, observed, 'existing')
-    : { ok: true, release: { ...release, version }, says: '' }
+    ? resolveRelease({ ...asked, release: { ...release, version: '' } }, observed, 'existing')
+    : { ok: true, release: { ...release, version }, logLine: '' }
 }
 
 /** Returns the target for new members: the release that the others run, and the CAs that they trust. */
@@ -269,6 +269,6 @@ const targetForNewMembers = (
   now: Date,
 ): Desired => {
   const { kept, ...release } = asked.release
-  const [certificates = asked.certificates] = caWay(asked, oldHosts, now) ?? []
+  const [certificates = asked.certificates] = caChangeSteps(asked, oldHosts, now) ?? []
   return { ...asked, certificates, release: { ...release, version } }
 }

@@ -4,17 +4,17 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../../cluster/observed.js'
 import { type FolderMove, walFolder } from '../../cluster/places.js'
 import { lowestVersion } from '../../cluster/version.js'
-import { runningSettings, unitSettings, settingOf } from '../../etcd/settings.js'
+import { runningSettings, unitSettings, effectiveSetting } from '../../etcd/settings.js'
 import { blocked } from '../blocked.js'
-import { anotherLifeFindings, identityFindings } from '../change/identity.js'
+import { foreignDataFindings, identityFindings } from '../change/identity.js'
 import { unitChange } from '../change/unit-diff.js'
 import { hostOf } from '../evidence.js'
-import { absentFlags, servedVersion } from '../left-out.js'
+import { unknownFlagFindings, servedVersion } from '../left-out.js'
 import { listedAt } from '../membership.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
-import { NOTHING, type Relocated } from '../stages/facts.js'
+import { NO_WORK, type Relocated } from '../stages/facts.js'
 import { stagesFor } from '../stages/planners.js'
-import { unitAsMeant } from '../unit-differs.js'
+import { unitForExistingMember } from '../unit-differs.js'
 import type { Moved } from './moved.js'
 import { downtimeFindings, memberFindings } from './plan-members.js'
 import { membershipChange } from './seats.js'
@@ -30,7 +30,7 @@ interface Directories {
  * Finds the members whose data must move. If there are any, it adds members that an interrupted run has moved
  * and left stopped. Those must serve before another member is stopped.
  */
-export const relocatedIn = (desired: Desired, observed: Observed): readonly Relocated[] => {
+export const findDataMoves = (desired: Desired, observed: Observed): readonly Relocated[] => {
   const { cluster } = observed
   if (cluster === undefined || desired.moveData !== true) return []
   const to: Directories = { data: desired.layout.dataDir, log: walFolder(desired.layout) }
@@ -56,7 +56,7 @@ export const refusalWithoutMoveData = (desired: Desired, observed: Observed): Pl
   const changesMembers =
     prune === true || leaving.length > 0 || members.some(({ peerUrl }) => !listedAt(cluster, peerUrl))
   if (!changesMembers || membershipChange(desired, observed)) return undefined
-  const findings = relocatedIn({ ...desired, moveData: true }, observed)
+  const findings = findDataMoves({ ...desired, moveData: true }, observed)
     .filter(({ member }) => hostOf(observed, member).process !== undefined)
     .flatMap(({ member }) =>
       identityFindings(desired, member, hostOf(observed, member), true).map((finding) => ({
@@ -80,12 +80,12 @@ const hasOwnData = (
   host.damaged === undefined &&
   host.dataOf?.clusterId === cluster.clusterId &&
   host.dataOf.memberId === listedAt(cluster, member.peerUrl)?.id &&
-  anotherLifeFindings(desired, member, host, cluster).length === 0
+  foreignDataFindings(desired, member, host, cluster).length === 0
 
 /** Returns the directories in a member's flags, of its process or else its unit; undefined without flags. */
 const currentDirectories = (host: HostObserved): Directories | undefined => {
   const settings = runningSettings(host) ?? unitSettings(host)
-  const [data, log] = ['data-dir', 'wal-dir'].map((flag) => settings && settingOf(flag, settings))
+  const [data, log] = ['data-dir', 'wal-dir'].map((flag) => settings && effectiveSetting(flag, settings))
   return data?.from === 'flag' ? { data: data.value ?? '', log: log?.value ?? '' } : undefined
 }
 
@@ -100,7 +100,7 @@ const movesBetween = (from: Directories, to: Directories): readonly FolderMove[]
 }
 
 /** Plans the step that moves data, one member at a time. Other changes of their units are made with it. */
-export const planRelocated = (
+export const planDataMoves = (
   desired: Desired,
   observed: Observed,
   relocated: readonly Relocated[],
@@ -115,8 +115,10 @@ export const planRelocated = (
   const findings = [
     ...hosts.flatMap((host) => missingDataFindings(desired, host)),
     // The members are started again on the release that they had.
-    ...(runs === '' ? [] : absentFlags(desired, runs, 'move the data first, and set it in a run after that')),
-    ...memberFindings(desired, observed, { staying, joining: [], going: [], findings: [], asked: '' }),
+    ...(runs === ''
+      ? []
+      : unknownFlagFindings(desired, runs, 'move the data first, and set it in a run after that')),
+    ...memberFindings(desired, observed, { staying, joining: [], leaving: [], findings: [], asked: '' }),
     ...unreachedFindings(desired, observed.cluster!),
     ...downtimeFindings(desired, observed, names),
   ]
@@ -124,7 +126,7 @@ export const planRelocated = (
   const { clusterId } = observed.cluster!
   const units = relocated.map(({ member }) => {
     const host = { ...hostOf(observed, member), hasMemberData: true }
-    return { member: member.name, settled: unitAsMeant(desired, member, host, observed.cluster) }
+    return { member: member.name, settled: unitForExistingMember(desired, member, host, observed.cluster) }
   })
   return {
     kind: 'ready',
@@ -134,10 +136,10 @@ export const planRelocated = (
       .map(({ member, settled }) => unitChange(desired, hostOf(observed, { name: member }), settled))
       .filter(({ before, after }) => before !== after),
     stages: stagesFor({
-      ...NOTHING,
+      ...NO_WORK,
       desired,
       observed,
-      first: true,
+      skipsVerdict: true,
       relocated,
     }),
     summary: `${clusterNamed(clusterId)}: move the data of ${moving.join(' and ')}${moving.length > 1 ? ', one at a time' : ''}`,
@@ -189,7 +191,7 @@ const missingDataFindings = (
  * Plans the step that corrects the member list for members that already serve at a new address; undefined if
  * there are none. An interrupted run or a manual change leaves them so. Nothing is restarted.
  */
-export const planReaddressed = (
+export const planAddressCorrection = (
   desired: Desired,
   observed: Observed,
   moved: readonly Moved[],
@@ -198,7 +200,9 @@ export const planReaddressed = (
     const settings = runningSettings(hostOf(observed, member))
     // A member that listens on all addresses may not have a certificate for the new one yet.
     return (
-      up && settings && settingOf('listen-peer-urls', settings).value?.split(',').includes(member.peerUrl)
+      up &&
+      settings &&
+      effectiveSetting('listen-peer-urls', settings).value?.split(',').includes(member.peerUrl)
     )
   })
   if (unlisted.length === 0) return undefined
@@ -207,7 +211,7 @@ export const planReaddressed = (
     kind: 'ready',
     clusterId,
     units: [],
-    stages: stagesFor({ ...NOTHING, desired, observed, unlisted, first: true }),
+    stages: stagesFor({ ...NO_WORK, desired, observed, unlisted, skipsVerdict: true }),
     summary: `${clusterNamed(clusterId)}: correct the address of ${unlisted.map(({ member }) => member.name).join(' and ')} in the member list`,
     notes: ['no member is restarted for that'],
   }

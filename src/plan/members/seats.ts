@@ -1,15 +1,15 @@
 import type { MemberListed } from '../../cluster/answers.js'
 import { type Desired, everyoneIn } from '../../cluster/desired.js'
-import { type Member, quorumOf, toleranceOf } from '../../cluster/member.js'
+import { type Member, quorumOf, faultTolerance } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { type ClusterObserved, type Observed, clusterNamed } from '../../cluster/observed.js'
-import { unitSettings, settingOf } from '../../etcd/settings.js'
+import { unitSettings, effectiveSetting } from '../../etcd/settings.js'
 import { renderUnit } from '../../etcd/unit.js'
 import { count } from '../../text.js'
 import { blocked } from '../blocked.js'
 import { isAhead } from '../change/identity.js'
 import { linksMendedBy } from '../change/links.js'
-import { atRest, evidenceOf, hostOf } from '../evidence.js'
+import { dormantEvidence, evidenceOf, hostOf } from '../evidence.js'
 import { listedAt } from '../membership.js'
 import {
   aboutMembers,
@@ -29,10 +29,10 @@ export interface Joining {
   /** The ID of its entry, if an interrupted run has added it already. */
   readonly added?: string
   /** The member on this host that it replaces, if any. */
-  readonly instead?: Former
+  readonly replaces?: ReplacedMember
 }
 
-export interface Former {
+export interface ReplacedMember {
   readonly id: string
   /** True if it is still in the member list. It is removed there before its data is touched. */
   readonly listed: boolean
@@ -44,21 +44,21 @@ export interface Former {
 /**
  * The role of a host: `taken` by its member, `unclear` and left to other rules, or that of a joining member.
  */
-export type Seat = 'taken' | 'unclear' | Joining
+export type HostRole = 'taken' | 'unclear' | Joining
 
 /** Decides whether a host has its member in the running cluster, or needs one added or replaced. */
-export const seatOf = (
+export const hostRole = (
   desired: Desired,
   observed: Observed,
   cluster: ClusterObserved,
   member: Member,
-): Seat => {
+): HostRole => {
   const host = hostOf(observed, member)
   const row = listedAt(cluster, member.peerUrl)
   if (host.hasMemberData) return roleOfHostWithData(host, cluster, member, row)
   const { kind } = evidenceOf(desired, observed, member)
   const empty = kind === 'bare' || kind === 'lost'
-  if (!empty || host.process !== undefined || atRest(desired, observed, member) !== undefined)
+  if (!empty || host.process !== undefined || dormantEvidence(desired, observed, member) !== undefined)
     return 'unclear'
   if (row === undefined) return { member, reason: 'it is not a member yet' }
   if (row.isLearner && row.name === '') return { member, reason: UNFINISHED, added: row.id }
@@ -66,12 +66,12 @@ export const seatOf = (
   return {
     member,
     reason: `it holds no data of member ${row.id}, which ${was}`,
-    instead: replacedMember(row),
+    replaces: replacedMember(row),
   }
 }
 
 /** The placeholder for a member ID that cannot be read from the host. */
-export const UNKNOWN = 'unknown'
+export const UNKNOWN_MEMBER_ID = 'unknown'
 
 /** Checks whether the host's unit belongs to this cluster: its `--initial-cluster` names a present member. */
 export const isServiceOf = (
@@ -79,7 +79,7 @@ export const isServiceOf = (
   { members }: ClusterObserved,
 ): boolean => {
   const settings = unitSettings(host)
-  const named = (settings && settingOf('initial-cluster', settings).value) ?? ''
+  const named = (settings && effectiveSetting('initial-cluster', settings).value) ?? ''
   const urls = named.split(',').map((pair) => pair.slice(pair.indexOf('=') + 1))
   return members.some(({ peerUrls }) => peerUrls.some((url) => urls.includes(url)))
 }
@@ -87,7 +87,11 @@ export const isServiceOf = (
 const UNFINISHED = 'an earlier run added it and did not finish'
 
 /** Describes an entry of the member list as a member to replace. */
-const replacedMember = ({ id, isLearner }: MemberListed): Former => ({ id, listed: true, votes: !isLearner })
+const replacedMember = ({ id, isLearner }: MemberListed): ReplacedMember => ({
+  id,
+  listed: true,
+  votes: !isLearner,
+})
 
 /**
  * Decides the role of a host that has data. A member joins there only if the data is damaged, a learner's, or
@@ -98,7 +102,7 @@ const roleOfHostWithData = (
   cluster: ClusterObserved,
   member: Member,
   row: MemberListed | undefined,
-): Seat => {
+): HostRole => {
   const { dataOf, damaged } = host
   // Data of another cluster is never replaced, because somebody may need it.
   if (dataOf !== undefined && dataOf.clusterId !== cluster.clusterId) {
@@ -107,17 +111,19 @@ const roleOfHostWithData = (
   const owner = cluster.members.find(({ id }) => id === dataOf?.memberId)
   if (row === undefined && owner?.isLearner === true) {
     const reason = `it is a learner that is listed at ${owner.peerUrls.join(', ')}, and is added again at ${member.peerUrl}`
-    return { member, reason, instead: replacedMember(owner) }
+    return { member, reason, replaces: replacedMember(owner) }
   }
   if (row !== undefined && damaged !== undefined) {
-    return { member, reason: `its data is damaged (${damaged})`, instead: replacedMember(row) }
+    return { member, reason: `its data is damaged (${damaged})`, replaces: replacedMember(row) }
   }
   // A damaged log may not even show which member it belongs to.
-  const unread = damaged !== undefined && isServiceOf(host, cluster) ? UNKNOWN : undefined
+  const unread = damaged !== undefined && isServiceOf(host, cluster) ? UNKNOWN_MEMBER_ID : undefined
   const removed = dataOf === undefined ? unread : owner ? undefined : dataOf.memberId
   if (row?.isLearner === true) {
     const added = { member, reason: UNFINISHED, added: row.id }
-    return removed === undefined ? added : { ...added, instead: { id: removed, listed: false, votes: false } }
+    return removed === undefined
+      ? added
+      : { ...added, replaces: { id: removed, listed: false, votes: false } }
   }
   const holds = `it holds the data of member ${removed}, which was removed`
   // An entry that never started may belong to a cluster that was bootstrapped again, without this data.
@@ -125,12 +131,12 @@ const roleOfHostWithData = (
   if (removed === undefined || !isGone || isAhead(host, cluster))
     return row === undefined ? 'unclear' : 'taken'
   return row === undefined
-    ? { member, reason: holds, instead: { id: removed, listed: false, votes: false } }
-    : { member, reason: `${holds}, and none of member ${row.id}`, instead: replacedMember(row) }
+    ? { member, reason: holds, replaces: { id: removed, listed: false, votes: false } }
+    : { member, reason: `${holds}, and none of member ${row.id}`, replaces: replacedMember(row) }
 }
 
 /** A member that is removed. */
-export interface Going {
+export interface Leaving {
   readonly member: Member
   readonly reason: string
   readonly id: string
@@ -147,21 +153,21 @@ export interface Going {
 export interface MembershipChange {
   readonly staying: readonly Member[]
   readonly joining: readonly Joining[]
-  readonly going: readonly Going[]
+  readonly leaving: readonly Leaving[]
   /** Problems that block the change, such as a listed member that is missing from `hosts`. */
   readonly findings: readonly Finding[]
 }
 
-type RemovedFirst = Pick<Going, 'member' | 'votes'> & Pick<Former, 'serves'>
+type RemovedFirst = Pick<Leaving, 'member' | 'votes'> & Pick<ReplacedMember, 'serves'>
 
 /**
  * Returns the members that are removed before any is added: those that are replaced, or leave and are down.
  */
-export const firstToGo = ({
+export const removedFirst = ({
   joining,
-  going,
-}: Pick<MembershipChange, 'joining' | 'going'>): readonly RemovedFirst[] => [
-  ...joining.flatMap(({ member, instead }) => (instead?.listed ? [{ member, ...instead }] : [])),
+  leaving: going,
+}: Pick<MembershipChange, 'joining' | 'leaving'>): readonly RemovedFirst[] => [
+  ...joining.flatMap(({ member, replaces }) => (replaces?.listed ? [{ member, ...replaces }] : [])),
   ...going.filter(({ listed, up }) => listed && !up),
 ]
 
@@ -173,13 +179,13 @@ export const membershipChange = (desired: Desired, observed: Observed): Membersh
   const { cluster, hosts } = observed
   const unfinished = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined)
   if (cluster === undefined || cluster.elsewhere !== undefined || unfinished) return undefined
-  const roles = desired.members.map((member) => seatOf(desired, observed, cluster, member))
+  const roles = desired.members.map((member) => hostRole(desired, observed, cluster, member))
   if (roles.includes('unclear')) return undefined
   const newMembers = roles.filter((role) => typeof role === 'object')
   // etcd has one learner at a time.
   const joining = [...newMembers.filter(({ added }) => added), ...newMembers.filter(({ added }) => !added)]
   const known = everyoneIn(desired).map(({ peerUrl }) => listedAt(cluster, peerUrl)?.id)
-  const replaced = newMembers.flatMap(({ instead }) => instead?.id ?? [])
+  const replaced = newMembers.flatMap(({ replaces }) => replaces?.id ?? [])
   const surplus = cluster.members.filter(({ id }) => !known.includes(id) && !replaced.includes(id))
   const going = [
     ...(desired.leaving ?? []).flatMap((member) => removalByLeave(observed, cluster, member)),
@@ -189,7 +195,7 @@ export const membershipChange = (desired: Desired, observed: Observed): Membersh
   return {
     staying: desired.members.filter((_, index) => roles[index] === 'taken'),
     joining,
-    going,
+    leaving: going,
     findings: [
       ...(desired.prune === true ? [] : surplus.map(surplusFinding)),
       ...(desired.leaving ?? []).flatMap((member) => wrongHostFindings(observed, cluster, member)),
@@ -231,7 +237,7 @@ export const surplusFinding = (row: Pick<MemberListed, 'id' | 'name' | 'peerUrls
 })
 
 /** Returns the removal of a member that is marked `leave`; none if nothing of it is left. */
-const removalByLeave = (observed: Observed, cluster: ClusterObserved, member: Member): readonly Going[] => {
+const removalByLeave = (observed: Observed, cluster: ClusterObserved, member: Member): readonly Leaving[] => {
   const row = listedAt(cluster, member.peerUrl)
   if (row !== undefined) {
     return [{ ...listedState(observed, row), member, reason: 'its line in hosts says leave', reached: true }]
@@ -241,12 +247,12 @@ const removalByLeave = (observed: Observed, cluster: ClusterObserved, member: Me
   const isOurs = dataOf ? dataOf.clusterId === cluster.clusterId : isServiceOf(host, cluster)
   if (!isOurs || !(hasMemberData || service.unitFileState === 'enabled')) return []
   const reason = `it was already removed from the member list, but its service ${hasMemberData ? 'and data are' : 'is'} still there`
-  const id = dataOf?.memberId ?? UNKNOWN
+  const id = dataOf?.memberId ?? UNKNOWN_MEMBER_ID
   return [{ member, reason, id, listed: false, votes: false, up: false, reached: true }]
 }
 
 /** Returns the removal of a member that is not in `hosts`. Its host is not touched. */
-const removalByPrune = (observed: Observed, row: MemberListed): Going => ({
+const removalByPrune = (observed: Observed, row: MemberListed): Leaving => ({
   ...listedState(observed, row),
   member: memberOfRow(row),
   reason: 'it is not listed in hosts, and prune is true',
@@ -268,7 +274,7 @@ const listedState = ({ cluster, hosts }: Observed, { id, name, isLearner }: Memb
  * Refuses a bootstrap if `leave` or `prune` implies an existing cluster that just does not answer. A new
  * cluster would serve without any of its keys.
  */
-export const refusalOfFounding = (desired: Desired, observed: Observed): Plan | undefined => {
+export const refusalOfBootstrap = (desired: Desired, observed: Observed): Plan | undefined => {
   const findings = [...leavingHostFindings(desired, observed), ...(desired.prune === true ? [PRUNE] : [])]
   return findings.length === 0
     ? undefined
@@ -289,28 +295,28 @@ const PRUNE: Finding = {
 const leavingHostFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
   (desired.leaving ?? []).flatMap((member) => {
     const seen = evidenceOf(desired, observed, member)
-    const left = seen.kind === 'bare' ? atRest(desired, observed, member) : seen
+    const left = seen.kind === 'bare' ? dormantEvidence(desired, observed, member) : seen
     return left === undefined || left.kind === 'marked'
       ? []
       : [
           {
             kind: 'leave-without-cluster',
             about: aboutMembers(member.name),
-            problem: `is marked to leave, and ${left.says}`,
+            problem: `is marked to leave, and ${left.clause}`,
             next: `start etcd there (systemctl start ${desired.layout.serviceName}), because new members get their data from it; if you do not need its data, leave it out of hosts`,
           },
         ]
   })
 
 /** Summarises a change of members, with the number of voters after each step. */
-export const onTheWay = (
+export const describeMembershipChange = (
   listed: readonly MemberListed[],
   change: MembershipChange,
 ): { readonly summary: string; readonly quorum: QuorumPlan } => {
-  const { joining, going } = change
+  const { joining, leaving: going } = change
   const last = going.filter(({ listed, up }) => listed && up)
   const steps = [
-    ...firstToGo(change).map(voterChangeOnRemoval),
+    ...removedFirst(change).map(voterChangeOnRemoval),
     ...joining.map(() => 1),
     ...last.map(voterChangeOnRemoval),
   ]
@@ -320,8 +326,8 @@ export const onTheWay = (
   )
   const fewest = Math.min(...voters)
   const [replaced, added] = [
-    joining.filter(({ instead }) => instead?.listed),
-    joining.filter(({ instead }) => !instead?.listed),
+    joining.filter(({ replaces }) => replaces?.listed),
+    joining.filter(({ replaces }) => !replaces?.listed),
   ]
   const parts = [
     ...describeAction('replace', replaced),
@@ -340,7 +346,7 @@ export const onTheWay = (
     quorum: {
       voters: fewest,
       quorum: quorumOf(fewest),
-      tolerance: toleranceOf(fewest),
+      tolerance: faultTolerance(fewest),
       note: `${withoutRepeats(voters).join(' -> ')} ${voters.at(-1) === 1 ? 'voter' : 'voters'}, one change at a time; a new member votes once it has caught up`,
     },
   }
@@ -368,10 +374,10 @@ const withoutRepeats = (numbers: readonly number[]): readonly number[] =>
  * Narrows the inputs to the present members, if one of them must be restarted before any is added or removed.
  * That is so if it is stopped, moves, or cannot connect until it restarts. Returns undefined otherwise.
  */
-export const onlyThoseThere = (
+export const withPresentMembersOnly = (
   { leaving, prune, ...desired }: Desired,
   observed: Observed,
-  { staying, going }: Pick<MembershipChange, 'staying' | 'going'>,
+  { staying, leaving: going }: Pick<MembershipChange, 'staying' | 'leaving'>,
   moved: readonly Moved[] = [],
 ): Desired | undefined => {
   const waits = staying.some(

@@ -7,10 +7,10 @@ import { memberChange } from '../change/member.js'
 import { judgeReadiness } from '../change/quorum.js'
 import { judgeTrust } from '../change/trust.js'
 import { hostOf } from '../evidence.js'
-import { versionOf } from '../left-out.js'
-import { isEnough, standingOf } from '../lost-quorum.js'
+import { installedVersion } from '../left-out.js'
+import { hasDataForQuorum, findSurvivors } from '../lost-quorum.js'
 import type { Plan } from '../plan.js'
-import { NOTHING } from '../stages/facts.js'
+import { NO_WORK } from '../stages/facts.js'
 import { stagesFor } from '../stages/planners.js'
 import { unsafeFindings } from '../stopped.js'
 import type { Moved } from './moved.js'
@@ -19,9 +19,9 @@ import type { Moved } from './moved.js'
  * Returns stopped members that must get another address or port, if starting one restores a lost quorum.
  * Their hosts may have lost the old address, or a move was interrupted.
  */
-export const waitingElsewhere = (desired: Desired, observed: Observed): readonly Moved[] => {
-  const standing = observed.cluster === undefined ? standingOf(desired, observed) : undefined
-  if (standing === undefined || !isEnough(standing)) return []
+export const stoppedMembersToMove = (desired: Desired, observed: Observed): readonly Moved[] => {
+  const standing = observed.cluster === undefined ? findSurvivors(desired, observed) : undefined
+  if (standing === undefined || !hasDataForQuorum(standing)) return []
   // A member that must not start at its old address must not start at a new one either.
   const isOther = refusalOfOtherCluster(desired, { cluster: { clusterId: standing.clusterId, members: [] } })
   if (isOther !== undefined || unsafeFindings(standing, observed).length > 0) return []
@@ -54,23 +54,23 @@ const listensAtRequestedUrls = (
  * unchanged. Returns undefined if there is no such member, or it has other problems.
  */
 export const planStartElsewhere = (asked: Desired, observed: Observed, now: Date): Plan | undefined => {
-  const [first] = waitingElsewhere(asked, observed)
+  const [first] = stoppedMembersToMove(asked, observed)
   if (first === undefined) return undefined
   const { member } = first
   const { kept, ...release } = asked.release
-  const version = versionOf(hostOf(observed, member))
+  const version = installedVersion(hostOf(observed, member))
   if (version === '') return undefined
   const desired = { ...asked, release: { ...release, version } }
   const trust = judgeTrust(desired, observed.hosts)
   const change = memberChange(desired, observed, member, { trust, now, moved: [first] })
   if (change.findings.length + trust.findings.length > 0) return undefined
-  const { findings, notes } = judgeReadiness(desired, observed, [change], { snapshotOn: undefined, legs: 1 })
+  const { findings, notes } = judgeReadiness(desired, observed, [change], { snapshotOn: undefined, rolls: 1 })
   if (findings.length > 0)
     return blocked(`${member.name} cannot be started at its new address now`, { findings })
-  const { clusterId } = standingOf(asked, observed)!
+  const { clusterId } = findSurvivors(asked, observed)!
   return {
     kind: 'ready',
-    stages: stagesFor({ ...NOTHING, desired, observed, changes: [change], first: true }),
+    stages: stagesFor({ ...NO_WORK, desired, observed, changes: [change], skipsVerdict: true }),
     summary: `start ${member.name}, which is stopped, at ${member.address}, so that ${clusterNamed(clusterId)} has its quorum again`,
     notes: [...notes, ...change.notes],
     units: [{ member: member.name, settled: change.unit }],

@@ -1,7 +1,7 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { MemberChange } from '../change/member.js'
 import type { Renewal, InTurn, Item } from '../stage.js'
-import { type Facts, rollingOf } from './facts.js'
+import { type Facts, changesWithRestart } from './facts.js'
 import type { StageRecord } from './record.js'
 
 declare module '../stage.js' {
@@ -34,7 +34,7 @@ export const revertLeftovers: StageRecord<'revert-leftovers'> = {
       .filter(({ unconfirmed }) => unconfirmed)
       .map(({ member }) => ({
         member,
-        reason: rollingOf(facts).some((change) => change.member.name === member)
+        reason: changesWithRestart(facts).some((change) => change.member.name === member)
           ? 'an earlier run left its change unconfirmed, and a different one is planned: it is reverted'
           : 'an earlier run left its change unconfirmed',
       })),
@@ -95,7 +95,7 @@ export const lateCertificates: StageRecord<'late-certificates'> = {
  * Checks whether renewals must wait until the roll has brought back a member that is down. Members that are
  * cut off by their own certificate never wait.
  */
-const waitsForRoll = (facts: Facts): boolean => rollingOf(facts).some(({ down }) => down)
+const waitsForRoll = (facts: Facts): boolean => changesWithRestart(facts).some(({ down }) => down)
 
 /** Returns the renewals in order: members that are cut off, then followers, then the leader. */
 const renewals = (changes: readonly MemberChange[]): readonly Renewal[] => {
@@ -149,7 +149,7 @@ export const snapshotMember = (
     : followerFirst(changes.filter(({ down }) => !down))
 
 /** Returns the item for the snapshot before a roll, if a member was picked for it. */
-export const beforeRoll = (on: MemberChange | undefined): Item | undefined =>
+export const snapshotBeforeRoll = (on: MemberChange | undefined): Item | undefined =>
   on && { member: on.member.name, reason: 'before the first member is restarted' }
 
 export const staging: StageRecord<'staging'> = {
@@ -166,7 +166,7 @@ export const staging: StageRecord<'staging'> = {
   stagesFiles: true,
   incidental: true,
   plan: (facts) =>
-    rollingOf(facts).map(({ member, parts }) => ({
+    changesWithRestart(facts).map(({ member, parts }) => ({
       member: member.name,
       parts: [...parts.keys()],
       reason: [...parts.keys()].join(', '),
@@ -192,7 +192,7 @@ export const roll: StageRecord<'roll'> = {
   stagesFiles: true,
   affectsMember: true,
   plan: (facts) => {
-    const rolling = rollingOf(facts)
+    const rolling = changesWithRestart(facts)
     const inOrder = [
       ...rolling.filter(({ down }) => down),
       ...rolling.filter(({ down, leads, mendsLinks }) => !down && !leads && mendsLinks !== undefined),
@@ -238,7 +238,7 @@ export const verify: StageRecord<'verify'> = {
   writes: false,
   closes: true,
   digest: 'nothing',
-  plan: ({ desired, first }) =>
+  plan: ({ desired, skipsVerdict: first }) =>
     first
       ? []
       : desired.members.map(({ name }) => ({

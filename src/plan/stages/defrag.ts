@@ -1,5 +1,5 @@
 import type { Desired, DefragThreshold } from '../../cluster/desired.js'
-import { newestOf } from '../../cluster/divergence.js'
+import { highestRevision } from '../../cluster/divergence.js'
 import type { Observed, MemberStatus } from '../../cluster/observed.js'
 import { inMebibytes } from '../../cluster/sizes.js'
 import type { StageRecord } from './record.js'
@@ -19,39 +19,44 @@ export const isFull = ({ cluster }: Alarms): boolean =>
   cluster?.alarms?.some(({ alarm }) => alarm === 'NOSPACE') === true
 
 /** Checks whether this run is to recover the cluster from the alarm NOSPACE. */
-export const recovers = ({ defrag }: Pick<Desired, 'defrag'>, observed: Alarms): boolean =>
+export const recoversFromNoSpace = ({ defrag }: Pick<Desired, 'defrag'>, observed: Alarms): boolean =>
   defrag.recoverSpace && isFull(observed)
 
 /** Returns the newest revision that any member reported, or 0 if none did. */
-export const newestKnown = ({ cluster }: Alarms): bigint =>
-  BigInt(newestOf((cluster?.statuses ?? []).flatMap(({ revision }) => revision ?? [])))
+export const newestReportedRevision = ({ cluster }: Alarms): bigint =>
+  BigInt(highestRevision((cluster?.statuses ?? []).flatMap(({ revision }) => revision ?? [])))
 
 /** The space that defragmenting a database would free, and whether that is worthwhile. */
-export interface Worth {
+export interface DefragGain {
   readonly member: string
   readonly isLeader: boolean
-  readonly pays: boolean
+  readonly isWorthwhile: boolean
   /** "300.0 of 512.0 MiB (58 %) are unused" */
-  readonly says: string
+  readonly clause: string
 }
 
 /**
  * Judges whether a database is worth defragmenting: it must reach both limits of the threshold. A member that
  * does not report its sizes is left alone.
  */
-export const worthOf = (
+export const estimateDefragGain = (
   { unusedShare, unusedBytes }: DefragThreshold,
   { member, isLeader, dbSize, dbSizeInUse }: MemberStatus,
-): Worth => {
+): DefragGain => {
   if (dbSize === undefined || dbSizeInUse === undefined) {
-    return { member, isLeader, pays: false, says: 'it does not report how much of its database is in use' }
+    return {
+      member,
+      isLeader,
+      isWorthwhile: false,
+      clause: 'it does not report how much of its database is in use',
+    }
   }
   const unused = Math.max(0, dbSize - dbSizeInUse)
   return {
     member,
     isLeader,
-    pays: unused > 0 && unused >= unusedBytes && unused >= unusedShare * dbSize,
-    says: `${inMebibytes(unused)} of ${inMebibytes(dbSize)} (${Math.floor((unused / dbSize) * 100)} %) are unused`,
+    isWorthwhile: unused > 0 && unused >= unusedBytes && unused >= unusedShare * dbSize,
+    clause: `${inMebibytes(unused)} of ${inMebibytes(dbSize)} (${Math.floor((unused / dbSize) * 100)} %) are unused`,
   }
 }
 
@@ -65,8 +70,8 @@ export const compact: StageRecord<'compact'> = {
   words: { mark: '-', action: 'compact the history of', noun: 'member' },
   writes: true,
   plan: ({ desired, observed }) => {
-    if (!recovers(desired, observed)) return []
-    const reason = `to revision ${newestKnown(observed)}, the newest one: all history is removed, because that frees the most space, and every key keeps its newest value`
+    if (!recoversFromNoSpace(desired, observed)) return []
+    const reason = `to revision ${newestReportedRevision(observed)}, the newest one: all history is removed, because that frees the most space, and every key keeps its newest value`
     return (observed.cluster?.statuses ?? []).map(({ member }) => ({ member, reason }))
   },
 }
@@ -78,14 +83,14 @@ export const defragment: StageRecord<'defragment'> = {
   words: { mark: '~', action: 'defragment', noun: 'member', oneAtATime: true },
   writes: true,
   plan: ({ desired, observed }) => {
-    const all = recovers(desired, observed)
+    const all = recoversFromNoSpace(desired, observed)
     const worth = (observed.cluster?.statuses ?? [])
-      .map((status) => worthOf(desired.defrag.threshold, status))
-      .filter(({ pays }) => pays || all)
+      .map((status) => estimateDefragGain(desired.defrag.threshold, status))
+      .filter(({ isWorthwhile }) => isWorthwhile || all)
     return [...worth.filter(({ isLeader }) => !isLeader), ...worth.filter(({ isLeader }) => isLeader)].map(
-      ({ member, says, isLeader }) => ({
+      ({ member, clause, isLeader }) => ({
         member,
-        reason: `${says}${all ? ' before the compaction' : ''}`,
+        reason: `${clause}${all ? ' before the compaction' : ''}`,
         ...(isLeader ? { turn: 'last' as const } : {}),
       }),
     )
@@ -100,7 +105,7 @@ export const disarm: StageRecord<'disarm'> = {
   writes: true,
   plan: ({ desired, observed }) => {
     const { cluster } = observed
-    if (!recovers(desired, observed)) return []
+    if (!recoversFromNoSpace(desired, observed)) return []
     return (cluster?.alarms ?? []).flatMap(({ memberId }) => {
       const member = cluster?.members.find(({ id }) => id === memberId)?.name
       return member

@@ -34,7 +34,7 @@ export interface Facts {
   /** In the order of `hosts`; empty if there is no cluster yet. */
   readonly changes: readonly MemberChange[]
   /** The members to add and remove, and what the hosts of new ones lack. */
-  readonly seats?: MembershipChange & { readonly founding: readonly FoundingHost[] }
+  readonly membership?: MembershipChange & { readonly founding: readonly FoundingHost[] }
   /** The member from which the cluster is rebuilt, and why it is that one. */
   readonly force?: { readonly survivor: string; readonly reason: string }
   /** Members that are stopped, and why each is started before anything else; absent: none is. */
@@ -48,11 +48,11 @@ export interface Facts {
   /** Undefined if no version changes. */
   readonly upgrade: UpgradePlan | undefined
   /** The step ends without the health verdict, because another look at the hosts follows. */
-  readonly first: boolean
+  readonly skipsVerdict: boolean
 }
 
 /** The facts of a step without work. Each planner adds its own to them. */
-export const NOTHING: Pick<Facts, 'later' | 'founding' | 'changes' | 'snapshotOn' | 'upgrade'> = {
+export const NO_WORK: Pick<Facts, 'later' | 'founding' | 'changes' | 'snapshotOn' | 'upgrade'> = {
   later: [],
   founding: [],
   changes: [],
@@ -61,5 +61,5 @@ export const NOTHING: Pick<Facts, 'later' | 'founding' | 'changes' | 'snapshotOn
 }
 
 /** Returns the changes that need a restart. */
-export const rollingOf = ({ changes }: Pick<Facts, 'changes'>): readonly MemberChange[] =>
+export const changesWithRestart = ({ changes }: Pick<Facts, 'changes'>): readonly MemberChange[] =>
   changes.filter(({ parts }) => parts.size > 0)

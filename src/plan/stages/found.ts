@@ -22,9 +22,9 @@ export const fetch: StageRecord<'fetch'> = {
   words: { mark: ' ', action: ({ version }) => `fetch etcd ${version}` },
   writes: false,
   incidental: true,
-  plan: ({ desired, later, founding, seats, changes }) => {
+  plan: ({ desired, later, founding, membership, changes }) => {
     const getting = [
-      ...[...founding, ...(seats?.founding ?? [])].filter(needsRelease),
+      ...[...founding, ...(membership?.founding ?? [])].filter(needsRelease),
       ...changes.filter(({ parts, tools }) => parts.has('release') || tools.length > 0),
     ]
     // Every member needs the later releases, even if it has the first one already.
@@ -161,7 +161,7 @@ export const confirm: StageRecord<'confirm'> = {
   words: { mark: '-', action: 'remove the bootstrap marker from', noun: 'host' },
   writes: false,
   closes: true,
-  plan: ({ observed, founding, first }) => {
+  plan: ({ observed, founding, skipsVerdict: first }) => {
     const noted = first
       ? []
       : observed.hosts.filter(

@@ -1,6 +1,6 @@
 import type { FolderMove } from '../../cluster/places.js'
 import { incompleteRows } from '../change/upgrade.js'
-import { UNKNOWN } from '../members/seats.js'
+import { UNKNOWN_MEMBER_ID } from '../members/seats.js'
 import { PREPARATION_WORDS, preparations } from './found.js'
 import type { StageRecord } from './record.js'
 
@@ -36,7 +36,7 @@ export const disband: StageRecord<'disband'> = {
             const id = observed.remains?.find((data) => data.member === member)?.of.memberId
             return {
               member,
-              id: id ?? UNKNOWN,
+              id: id ?? UNKNOWN_MEMBER_ID,
               reason:
                 'it must not come back as a member of the old cluster: its service is stopped and disabled, and its data is set aside',
             }
@@ -82,11 +82,11 @@ export const takeOut: StageRecord<'take-out'> = {
   description: 'Removes members that are down, or that use an outdated member list.',
   words: { mark: '-', action: 'remove from the member list', noun: 'member', oneAtATime: true },
   writes: true,
-  plan: ({ seats }) => [
-    ...(seats?.joining ?? []).flatMap(({ member, instead, reason }) =>
-      instead?.listed ? [{ member: member.name, id: instead.id, reason }] : [],
+  plan: ({ membership }) => [
+    ...(membership?.joining ?? []).flatMap(({ member, replaces, reason }) =>
+      replaces?.listed ? [{ member: member.name, id: replaces.id, reason }] : [],
     ),
-    ...(seats?.going ?? []).flatMap(({ member, id, listed, up, reason }) =>
+    ...(membership?.leaving ?? []).flatMap(({ member, id, listed, up, reason }) =>
       listed && !up ? [{ member: member.name, id, reason: `${reason}; it does not answer` }] : [],
     ),
   ],
@@ -102,11 +102,11 @@ export const makeReady: StageRecord<'make-ready'> = {
   },
   writes: true,
   certifies: ({ act }) => act === 'place-certificates',
-  plan: ({ desired: { layout }, seats }) => [
-    ...(seats?.joining ?? []).flatMap(({ member, instead, reason }) =>
-      instead ? [{ member: member.name, act: 'clear' as const, id: instead.id, reason }] : [],
+  plan: ({ desired: { layout }, membership }) => [
+    ...(membership?.joining ?? []).flatMap(({ member, replaces, reason }) =>
+      replaces ? [{ member: member.name, act: 'clear' as const, id: replaces.id, reason }] : [],
     ),
-    ...(seats?.founding ?? []).flatMap((host) => preparations(layout, host)),
+    ...(membership?.founding ?? []).flatMap((host) => preparations(layout, host)),
   ],
 }
 
@@ -115,7 +115,8 @@ export const join: StageRecord<'join'> = {
   description: 'Adds one member at a time as a learner, starts it, and promotes it once it has caught up.',
   words: { mark: '+', action: 'add', noun: 'member', oneAtATime: true },
   writes: true,
-  plan: ({ seats }) => (seats?.joining ?? []).map(({ member, reason }) => ({ member: member.name, reason })),
+  plan: ({ membership }) =>
+    (membership?.joining ?? []).map(({ member, reason }) => ({ member: member.name, reason })),
 }
 
 /** Running members are removed last, after all new members have joined. */
@@ -124,8 +125,8 @@ export const remove: StageRecord<'remove'> = {
   description: 'Removes one running member at a time. A leader hands over the leadership first.',
   words: takeOut.words,
   writes: true,
-  plan: ({ seats }) =>
-    (seats?.going ?? []).flatMap(({ member, id, listed, up, reason }) =>
+  plan: ({ membership }) =>
+    (membership?.leaving ?? []).flatMap(({ member, id, listed, up, reason }) =>
       listed && up ? [{ member: member.name, id, reason }] : [],
     ),
 }
@@ -136,8 +137,8 @@ export const retire: StageRecord<'retire'> = {
   description: 'Stops and disables the service of a removed member, and sets its data aside.',
   words: { mark: '-', action: 'stop and disable etcd on', noun: 'host' },
   writes: true,
-  plan: ({ seats }) =>
-    (seats?.going ?? [])
+  plan: ({ membership }) =>
+    (membership?.leaving ?? [])
       .filter(({ reached }) => reached)
       .map(({ member, id }) => ({
         member: member.name,

@@ -1,6 +1,6 @@
 import { minorOf } from '../../cluster/version.js'
 import { listedAt } from '../membership.js'
-import { canLoseMembers, owedSnapshots, snapshotsHindered } from '../raft-snapshots.js'
+import { canLoseMembers, owedSnapshots, snapshotObstacle } from '../raft-snapshots.js'
 import type { Facts } from './facts.js'
 import type { StageRecord } from './record.js'
 
@@ -44,9 +44,9 @@ export const saveSnapshots: StageRecord<'save-snapshots'> = {
   writes: true,
   digest: 'nothing',
   plan: (facts) => {
-    const { desired, observed, seats, unlisted } = facts
+    const { desired, observed, membership, unlisted } = facts
     const owed = owedSnapshots(observed)
-    if (owed === undefined || unlisted || changesList(seats) || snapshotsHindered(desired, observed))
+    if (owed === undefined || unlisted || changesList(membership) || snapshotObstacle(desired, observed))
       return []
     return desired.members.map(({ name }) => ({ member: name, reason: owed.reason }))
   },
@@ -63,15 +63,15 @@ export const lateSaveSnapshots: StageRecord<'late-save-snapshots'> = {
   writes: true,
   digest: 'nothing',
   plan: (facts) => {
-    const { desired, later, observed, seats, upgrade } = facts
+    const { desired, later, observed, membership, upgrade } = facts
     const { version } = desired.release
     if (!canLoseMembers(version) || later.length > 0) return []
     if (upgrade?.from.some(({ version: from }) => minorOf(from) !== minorOf(version))) {
       return desired.members.map(({ name }) => ({ member: name, reason: AFTER_UPGRADE }))
     }
     const { cluster } = observed
-    if (seats === undefined || cluster === undefined || !changesList(seats)) return []
-    const joining = seats.joining.map(({ member }) => member.name)
+    if (membership === undefined || cluster === undefined || !changesList(membership)) return []
+    const joining = membership.joining.map(({ member }) => member.name)
     return desired.members
       .filter(({ name, peerUrl }) => joining.includes(name) || listedAt(cluster, peerUrl))
       .map(({ name }) => ({ member: name, reason: AFTER_CHANGE }))
@@ -79,8 +79,9 @@ export const lateSaveSnapshots: StageRecord<'late-save-snapshots'> = {
 }
 
 /** Checks whether the member list changes. Clearing the host of a removed member does not change it. */
-const changesList = (seats: Facts['seats']): boolean =>
-  seats !== undefined && (seats.joining.length > 0 || seats.going.some(({ listed }) => listed))
+const changesList = (membership: Facts['membership']): boolean =>
+  membership !== undefined &&
+  (membership.joining.length > 0 || membership.leaving.some(({ listed }) => listed))
 
 const AFTER_UPGRADE =
   'without it, restarts of etcd 3.6 could bring back the members from before an earlier change'

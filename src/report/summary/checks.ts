@@ -1,4 +1,4 @@
-import { raisedIn } from '../../cluster/health-advice.js'
+import { raisedAlarms } from '../../cluster/health-advice.js'
 import type { HealthVerdict } from '../../cluster/health.js'
 import {
   CLUSTER_CONDITIONS,
@@ -95,7 +95,7 @@ const explainFailedCheck = ({ member, phase, verdict }: PhaseSpan): readonly str
 const verdictChecks = (verdict: HealthVerdict): Piece => {
   const { endpoints, clusterId, leader, problems } = verdict
   const healthy = endpoints.filter((endpoint) => endpoint.healthy).length
-  const alarms = raisedIn(verdict).map(({ alarm, by }) => `${alarm} of ${by}`)
+  const alarms = raisedAlarms(verdict).map(({ alarm, by }) => `${alarm} of ${by}`)
   const leaderName =
     leader === '' ? 'no' : endpoints.find(({ memberId }) => memberId === leader)?.name || leader
   const conditions: readonly (readonly [condition: string, passed: boolean, observed: string])[] = [

@@ -6,12 +6,12 @@ import { membersIn } from '../../plan/stage.js'
 import { count } from '../../text.js'
 import { formatDuration } from '../../time/format.js'
 import { headline, healthLine } from '../lines.js'
-import { block, escaped, type Piece } from '../markdown.js'
+import { block, escapeMarkdown, type Piece } from '../markdown.js'
 import type { Outcome } from '../outcome.js'
 
 /** Renders the top of the page: the result in one line, and below it what the change cost the clients. */
 export const heading = (outcome: Outcome): readonly Piece[] => [
-  block(`## ${escaped(`${statusIcon(outcome)} etcd ${describeResult(outcome)}`)}`),
+  block(`## ${escapeMarkdown(`${statusIcon(outcome)} etcd ${describeResult(outcome)}`)}`),
   ...writeGapLine(outcome),
 ]
 

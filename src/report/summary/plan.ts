@@ -1,18 +1,18 @@
-import { askedBy, isPlanned } from '../../cluster/operations.js'
+import { operationAndMode, isPlanned } from '../../cluster/operations.js'
 import type { BlockedPlan } from '../../plan/plan.js'
 import { count } from '../../text.js'
 import { describeAllRestarts, describeOpenEnd, stepsToShow } from '../lines.js'
-import { codeBlock, escaped, list, table, block, type Piece } from '../markdown.js'
+import { codeBlock, escapeMarkdown, list, table, block, type Piece } from '../markdown.js'
 import type { Outcome } from '../outcome.js'
 import {
   fileChanges,
   type ShownFile,
   obstaclesOf,
-  answersOf,
+  describeImpact,
   type ReadyShown,
-  saidOnce,
-  stepsOf,
-  wholeOf,
+  mergeSentences,
+  stageLines,
+  allMemberNames,
 } from '../steps.js'
 
 /** The most files whose changes are shown. */
@@ -21,25 +21,26 @@ const MAX_FILES = 40
 const SHORT_DIFF = 30
 
 /** Renders the plan: unfolded for a run that only plans, else folded. A refusal is shown with the failure. */
-export const planned = (outcome: Outcome): readonly Piece[] => {
+export const planSection = (outcome: Outcome): readonly Piece[] => {
   const { plan, operation, changed, failure } = outcome
-  if (plan === undefined || refusing(outcome) !== undefined) return []
-  if (plan.kind === 'blocked') return [block('### Plan'), block(escaped(plan.summary)), ...obstacles(plan)]
+  if (plan === undefined || refusedPlan(outcome) !== undefined) return []
+  if (plan.kind === 'blocked')
+    return [block('### Plan'), block(escapeMarkdown(plan.summary)), ...obstacleTable(plan)]
   const isOpen = isPlanned(operation)
   if (isOpen && failure === undefined) return [...runDetails(plan), ...howToApply(outcome)]
   // After a failure it is not known here how far the steps came, so they are not called changes.
   const title = changed && failure === undefined ? 'What changed' : 'Plan'
-  if (plan.stages.length === 0) return [block(`**Plan:** ${escaped(plan.summary)}`)]
-  const summary = `<b>${title}</b>: ${escaped(plan.summary)} (${count(plan.steps?.length ?? stepsOf(plan.stages).length, 'step')})`
+  if (plan.stages.length === 0) return [block(`**Plan:** ${escapeMarkdown(plan.summary)}`)]
+  const summary = `<b>${title}</b>: ${escapeMarkdown(plan.summary)} (${count(plan.steps?.length ?? stageLines(plan.stages).length, 'step')})`
   return [{ title: summary, pieces: runDetails(plan) }]
 }
 
 /** Returns the blocked plan if it is the reason why the run failed. */
-export const refusing = ({ plan, failure, cancelled }: Outcome): BlockedPlan | undefined =>
+export const refusedPlan = ({ plan, failure, cancelled }: Outcome): BlockedPlan | undefined =>
   plan?.kind === 'blocked' && failure !== undefined && cancelled !== true ? plan : undefined
 
 /** Renders a table of the obstacles and their remedies. */
-export const obstacles = (plan: BlockedPlan): readonly Piece[] =>
+export const obstacleTable = (plan: BlockedPlan): readonly Piece[] =>
   tableIfAny(
     ['Where', 'Problem', 'What to do'],
     obstaclesOf(plan).map(({ who, problem, next }) => [who, problem, next]),
@@ -50,41 +51,41 @@ const runDetails = (plan: ReadyShown): readonly Piece[] => [
   ...(plan.steps === undefined
     ? stepDetails(plan)
     : [
-        block(`**Restarts in all ${plan.steps.length} steps:** ${escaped(describeAllRestarts(plan))}`),
+        block(`**Restarts in all ${plan.steps.length} steps:** ${escapeMarkdown(describeAllRestarts(plan))}`),
         ...stepsToShow(plan).flatMap((step, index) => [
-          block(`#### Step ${index + 1}: ${escaped(step.summary)}`),
+          block(`#### Step ${index + 1}: ${escapeMarkdown(step.summary)}`),
           ...stepDetails(step),
         ]),
       ]),
   ...(plan.openEnd === undefined
     ? []
-    : [block(`**Not the whole run:** ${escaped(describeOpenEnd(plan.openEnd))}.`)]),
+    : [block(`**Not the whole run:** ${escapeMarkdown(describeOpenEnd(plan.openEnd))}.`)]),
 ]
 
 const stepDetails = (plan: ReadyShown): readonly Piece[] => [
   ...restartsAndQuorum(plan),
   ...tableIfAny(
     ['Change', 'What', 'Why'],
-    stepsOf(plan.stages).map(({ mark, title, reason }) => [mark, title, reason]),
+    stageLines(plan.stages).map(({ mark, title, reason }) => [mark, title, reason]),
   ),
-  ...(plan.notes === undefined ? [] : [block('**Good to know:**'), list(saidOnce(plan.notes))]),
-  ...fileDiffs(fileChanges(plan.files ?? [], wholeOf(plan.stages))),
+  ...(plan.notes === undefined ? [] : [block('**Good to know:**'), list(mergeSentences(plan.notes))]),
+  ...fileDiffs(fileChanges(plan.files ?? [], allMemberNames(plan.stages))),
 ]
 
 const restartsAndQuorum = (plan: ReadyShown): readonly Piece[] => {
-  const lines = answersOf(plan).map(({ about, says }) => `- **${about}:** ${escaped(says)}`)
+  const lines = describeImpact(plan).map(({ about, text }) => `- **${about}:** ${escapeMarkdown(text)}`)
   return lines.length === 0 ? [] : [block(...lines)]
 }
 
 const fileDiffs = (files: readonly ShownFile[]): readonly Piece[] => {
   const [first] = files
   if (files.length === 1 && first !== undefined && first.diff.length <= SHORT_DIFF)
-    return [block(escaped(first.title)), codeBlock('diff', first.diff)]
+    return [block(escapeMarkdown(first.title)), codeBlock('diff', first.diff)]
   const left = files.length - MAX_FILES
   return [
     ...files
       .slice(0, MAX_FILES)
-      .map(({ title, diff }) => ({ title: escaped(title), pieces: [codeBlock('diff', diff)] })),
+      .map(({ title, diff }) => ({ title: escapeMarkdown(title), pieces: [codeBlock('diff', diff)] })),
     ...(left <= 0 ? [] : [block(`… and ${count(left, 'more file')}.`)]),
   ]
 }
@@ -95,7 +96,7 @@ const howToApply = ({ operation, plan, planDigest }: Outcome): readonly Piece[] 
     ? []
     : [
         block(
-          `**To do this**, run \`${askedBy(operation).operation}\` with the same inputs. With this digest as \`expect-plan\` it does exactly this, or ${plan.steps ? 'stops before a step that has changed' : 'nothing'}:`,
+          `**To do this**, run \`${operationAndMode(operation).operation}\` with the same inputs. With this digest as \`expect-plan\` it does exactly this, or ${plan.steps ? 'stops before a step that has changed' : 'nothing'}:`,
         ),
         codeBlock('text', [planDigest]),
       ]

@@ -1,7 +1,7 @@
 import { judgesHealth } from '../../cluster/operations.js'
 import type { PhaseSpan, RollPhase } from '../../cluster/roll-phase.js'
 import { formatDuration } from '../../time/format.js'
-import { diagram, type Piece, plainName } from '../markdown.js'
+import { diagram, type Piece, mermaidLabel } from '../markdown.js'
 import type { Outcome } from '../outcome.js'
 
 /** A longer chart is unreadable. */
@@ -125,7 +125,7 @@ const limitBars = (bars: readonly Bar[]): readonly Bar[] =>
 
 /** Formats a bar for mermaid. The label includes the duration, because short bars all look alike. */
 const ganttLine = ({ label, colour, from, to }: Bar, start: number): string => {
-  const name = `${plainName(label).replace(GANTT_KEYWORD, '· $&')} · ${formatDuration(to - from)}`
+  const name = `${mermaidLabel(label).replace(GANTT_KEYWORD, '· $&')} · ${formatDuration(to - from)}`
   return `  ${name} :${TAGS[colour]}${ganttTime(from - start)}, ${ganttTime(Math.max(to, from + 1) - start)}`
 }
 
