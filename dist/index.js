@@ -93335,6 +93335,7 @@ const waitHealthy = async ({ look, timeoutMs, everyMs, onWaiting, signal, }) => 
 
 
 
+
 /** Reads each member's certificate and CA file from its host. */
 const verdict_readCertificates = ({ inputs: { desired } }, sessions) => {
     const paths = filePaths(desired.layout);
@@ -93461,7 +93462,7 @@ const logWarnings = ({ ci, inputs: { desired } }, verdict) => {
         // The flags of a cluster that is checked only through `endpoints` are unknown.
         quotaBytes: desired.members.length > 0 ? databaseQuota(desired) : undefined,
         // A deploy gives this advice for the requested release instead.
-        releaseWarning: !OPERATIONS[desired.operation].configuresMembers ? adviceOnRelease : () => undefined,
+        releaseWarning: !OPERATIONS[desired.operation].configuresMembers ? releaseWarning : () => undefined,
     });
     for (const warning of warnings)
         ci.warning(warning);

@@ -6,7 +6,7 @@ import { endpoint, verdict } from '../report/samples.js'
 const MIB = 2 ** 20
 const OF: WarningContext = {
   quotaBytes: 100 * MIB,
-  adviceOnRelease: (version) => (version.startsWith('3.4.') ? `etcd ${version} is old` : undefined),
+  releaseWarning: (version) => (version.startsWith('3.4.') ? `etcd ${version} is old` : undefined),
 }
 
 interface Case {

@@ -4,7 +4,7 @@ import { finishEarlier, roll } from '../../src/engine/roll.js'
 import { CLUSTER_ID } from '../simulation/look.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
-type Left = Awaited<ReturnType<NonNullable<RollWorld['readUnconfirmedChange']>>>
+type Left = Awaited<ReturnType<NonNullable<RollWorld['leftChange']>>>
 
 /** A renewal was killed when it had exchanged the pair of etcd-2: what is to be settled is as asked. */
 const killed = async (left: Left | Error, clusterId = CLUSTER_ID) => {

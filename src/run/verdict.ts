@@ -216,7 +216,7 @@ const logWarnings = ({ ci, inputs: { desired } }: Run, verdict: HealthVerdict): 
     // The flags of a cluster that is checked only through `endpoints` are unknown.
     quotaBytes: desired.members.length > 0 ? databaseQuota(desired) : undefined,
     // A deploy gives this advice for the requested release instead.
-    releaseWarning: !OPERATIONS[desired.operation].configuresMembers ? adviceOnRelease : () => undefined,
+    releaseWarning: !OPERATIONS[desired.operation].configuresMembers ? releaseWarning : () => undefined,
   })
   for (const warning of warnings) ci.warning(warning)
 }
