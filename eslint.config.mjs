@@ -152,4 +152,6 @@ export default tseslint.config(
   },
   ...Object.keys(ROOMS).map(rulesOf),
   prettier,
+  // Prettier wraps code, but not comments.
+  { files: ['src/**/*.ts'], rules: { 'max-len': ['error', { code: 1000, comments: 110 }] } },
 )

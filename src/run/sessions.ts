@@ -284,7 +284,7 @@ export const pathsFound = (layout: Layout, replies: readonly MissingFiles[]): re
     return is === undefined || is === layout[key] ? [] : [{ input, key, file, was: layout[key], is }]
   })
 
-/** Work on the hosts. `run` has the members' real paths, and the `cleanupSessions` sessions survive a cancel. */
+/** Work on the hosts. `run` has the members' real paths, and `cleanupSessions` survive a cancel. */
 type HostWork = (
   run: Run,
   sessions: readonly HostSession[],
