@@ -9,6 +9,10 @@ it('blames the member that is unhealthy before the restart, whose journal tells 
     cluster.hosts[2]!.activeState = 'failed'
   }
   const failure = await failureOf(go({ swap }))
-  expect(failure.message).toMatch(/^etcd-2: it was not restarted: etcd-3: /)
-  expect(failure.facts.member).toBe('etcd-3')
+  expect(failure.facts).toMatchObject({
+    where: 'etcd-2',
+    why: expect.stringMatching(/^etcd-3: /),
+    member: 'etcd-3',
+  })
+  expect(failure.facts.what).toMatchInlineSnapshot(`"it was not restarted"`)
 })

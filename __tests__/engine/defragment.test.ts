@@ -2,9 +2,11 @@ import { describe, expect, it } from 'vitest'
 import { timeForDatabase } from '../../src/cluster/sizes.js'
 import { defragment, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
 import type { ClusterView, RollListener, RollTask, RollWorld } from '../../src/engine/port.js'
+import { wordsForTask } from '../../src/engine/stop.js'
 import { Failure } from '../../src/failure.js'
+import { mentioning } from '../plan/findings.js'
 import { CLUSTER_ID } from '../simulation/look.js'
-import { failureOf, POLICY, setUp } from './rolling.fixture.js'
+import { defaultAdvice, failureOf, POLICY, setUp } from './rolling.fixture.js'
 
 const MIB = 1024 ** 2
 
@@ -52,7 +54,7 @@ describe('a defragmentation', () => {
   it('does not begin while a host is about to revert its member, as a run that died has left it', async () => {
     const { go, cluster, touched } = defragmenting()
     cluster.hosts[2]!.timerAt = cluster.now + 1_000_000
-    expect((await failureOf(go())).message).toMatch(/^etcd-3: .*the timer is armed/)
+    expect((await failureOf(go())).facts).toMatchObject({ where: 'etcd-3', why: mentioning('timer') })
     expect(touched()).toEqual([])
   })
 
@@ -66,10 +68,16 @@ describe('a defragmentation', () => {
         },
       }),
     )
-    expect(failure.message).toBe(
-      'etcd-2: its defragmentation may not have finished: cannot defragment it: no answer within 1m; it is healthy, and its database holds ' +
-        '0.0 MiB (0.0 MiB before), no member was defragmented, not touched: etcd-1, etcd-3; fix this problem and run again: ' +
-        'the next run continues from here.',
+    const { facts, result } = failure
+    expect(facts).toMatchObject({
+      where: 'etcd-2',
+      why: 'cannot defragment it: no answer within 1m',
+      next: defaultAdvice(),
+    })
+    expect(result).toMatchObject({ rolled: [], untouched: ['etcd-1', 'etcd-3'] })
+    expect(facts.what).toMatchInlineSnapshot(`"its defragmentation may not have finished"`)
+    expect(facts.state?.split(`, ${wordsForTask({ act: 'defragment' }).none}`)[0]).toMatchInlineSnapshot(
+      `"it is healthy, and its database holds 0.0 MiB (0.0 MiB before)"`,
     )
     expect(touched()).toEqual(['defragment etcd-2'])
   })

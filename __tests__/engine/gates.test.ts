@@ -20,6 +20,7 @@ interface Case {
   readonly view?: Partial<ClusterView>
   readonly want?: Partial<ClusterRequirements>
   readonly member: string | undefined
+  readonly condition: string
   readonly reason: RegExp
   readonly final: boolean
 }
@@ -29,6 +30,7 @@ const CASES: readonly Case[] = [
     name: 'an unhealthy voter',
     members: [memberOf('c', { ready: false })],
     member: 'c',
+    condition: 'members healthy',
     reason: /not ready/,
     final: false,
   },
@@ -36,6 +38,7 @@ const CASES: readonly Case[] = [
     name: 'a voter behind the leader',
     members: [memberOf('c', { status: statusOf('c', { raftAppliedIndex: '499' }) })],
     member: 'c',
+    condition: 'members healthy',
     reason: /applied 499/,
     final: false,
   },
@@ -43,6 +46,7 @@ const CASES: readonly Case[] = [
     name: 'a member that is done and serves another version',
     want: { done: ['a'], task: taskOf('3.5.33') },
     member: 'a',
+    condition: 'members healthy',
     reason: /expected 3.5.33/,
     final: true,
   },
@@ -50,6 +54,7 @@ const CASES: readonly Case[] = [
     name: 'an untold member list',
     view: { listed: undefined },
     member: undefined,
+    condition: 'member list',
     reason: /returned the member list/,
     final: false,
   },
@@ -57,6 +62,7 @@ const CASES: readonly Case[] = [
     name: 'a member that was added and never started',
     view: { listed: [rowA!, rowB!, rowC!, { ...rowC!, id: 'd1', name: '' }] },
     member: undefined,
+    condition: 'member list',
     reason: /d1 at https:\/\/c:2380 was added/,
     final: true,
   },
@@ -64,6 +70,7 @@ const CASES: readonly Case[] = [
     name: 'a learner',
     view: { listed: [rowA!, rowB!, { ...rowC!, isLearner: true }] },
     member: undefined,
+    condition: 'member list',
     reason: /c is a learner/,
     final: true,
   },
@@ -73,6 +80,7 @@ const CASES: readonly Case[] = [
     view: { listed: [rowA!, rowB!, { ...rowC!, clientUrls: [] }] },
     want: { except: ['c'] },
     member: 'c',
+    condition: 'member list',
     reason: /never been up in the current cluster .*from before the cluster was re-created/,
     final: true,
   },
@@ -80,6 +88,7 @@ const CASES: readonly Case[] = [
     name: 'a member with another id than before',
     view: { listed: [rowA!, rowB!, { ...rowC!, id: 'c2' }] },
     member: undefined,
+    condition: 'member list',
     reason: /c \(c2\) was not in the member list/,
     final: true,
   },
@@ -87,6 +96,7 @@ const CASES: readonly Case[] = [
     name: 'a member that was removed',
     view: { listed: [rowA!, rowB!] },
     member: 'c',
+    condition: 'member list',
     reason: /no longer/,
     final: true,
   },
@@ -94,6 +104,7 @@ const CASES: readonly Case[] = [
     name: 'two leaders',
     members: [memberOf('c', { status: statusOf('c', { leader: 'c1' }) })],
     member: undefined,
+    condition: 'one leader',
     reason: /do not agree on a leader \(a1, c1\)/,
     final: false,
   },
@@ -101,6 +112,7 @@ const CASES: readonly Case[] = [
     name: 'an alarm',
     view: { alarms: [{ memberId: 'e5', alarm: 'NOSPACE' }] },
     member: undefined,
+    condition: 'no alarms',
     reason: /alarm NOSPACE/,
     final: true,
   },
@@ -108,6 +120,7 @@ const CASES: readonly Case[] = [
     name: 'untold alarms',
     view: { alarms: undefined },
     member: undefined,
+    condition: 'no alarms',
     reason: /returned the alarms/,
     final: false,
   },
@@ -115,6 +128,7 @@ const CASES: readonly Case[] = [
     name: 'a database near the quota it tells',
     members: [memberOf('b', { status: statusOf('b', { dbSize: 80, dbSizeQuota: 100 }) })],
     member: 'b',
+    condition: 'room in the database',
     reason: /80 % or more of the quota of 100/,
     final: true,
   },
@@ -122,6 +136,7 @@ const CASES: readonly Case[] = [
     name: 'a database near the quota of the task',
     want: { task: { ...taskOf('3.5.30'), quotaBytes: 1250 } },
     member: 'a',
+    condition: 'room in the database',
     reason: /quota of 1250/,
     final: true,
   },
@@ -129,6 +144,7 @@ const CASES: readonly Case[] = [
     name: "another member's armed timer",
     members: [memberOf('b', { armed: true })],
     member: 'b',
+    condition: 'no timer armed',
     reason: /timer is armed/,
     final: true,
   },
@@ -137,6 +153,7 @@ const CASES: readonly Case[] = [
     want: { done: ['a', 'b', 'c'] },
     view: { clusterVersion: '3.4.0' },
     member: undefined,
+    condition: 'cluster version',
     reason: /all members serve 3.5, but the cluster version is still 3.4.0/,
     final: false,
   },
@@ -196,14 +213,16 @@ describe('judgeCluster', () => {
     expect(judgeCluster(silent, { ...WANT, task, except: ['a', 'b'] }).ok).toBe(true)
   })
 
-  it.each(CASES)('holds back $name', ({ members = [], view = {}, want = {}, member, reason, final }) =>
-    expect(judgeCluster(viewOf(members, view), { ...WANT, ...want })).toEqual({
-      ok: false,
-      member,
-      reason: expect.stringMatching(reason),
-      final,
-      condition: expect.stringMatching(/^[a-z ]+$/),
-    }),
+  it.each(CASES)(
+    'holds back $name',
+    ({ members = [], view = {}, want = {}, member, condition, reason, final }) =>
+      expect(judgeCluster(viewOf(members, view), { ...WANT, ...want })).toEqual({
+        ok: false,
+        member,
+        reason: expect.stringMatching(reason),
+        final,
+        condition,
+      }),
   )
 })
 
@@ -257,6 +276,7 @@ describe('judgeMember', () => {
     readonly member?: Partial<MemberView>
     readonly view?: Partial<ClusterView>
     readonly want?: Partial<MemberRequirements>
+    readonly condition: string
     readonly reason: RegExp
     readonly final: boolean
   }
@@ -265,89 +285,115 @@ describe('judgeMember', () => {
     {
       name: 'a host that does not answer',
       member: { activeState: '', status: undefined, reason: 'the connection is lost' },
+      condition: 'host answers',
       reason: /the connection is lost/,
       final: false,
     },
-    { name: 'the old process', want: { notPid: 10 }, reason: /not been restarted yet/, final: false },
+    {
+      name: 'the old process',
+      want: { notPid: 10 },
+      condition: 'restarted',
+      reason: /not been restarted yet/,
+      final: false,
+    },
     {
       name: 'the old process, failed',
       member: { activeState: 'failed' },
       want: { notPid: 10 },
+      condition: 'restarted',
       reason: /not been restarted yet/,
       final: false,
     },
     {
       name: 'a failed unit',
       member: { activeState: 'failed', subState: 'failed', mainPid: 0, status: undefined },
+      condition: 'service runs',
       reason: /systemd reports failed\/failed/,
       final: true,
     },
     {
       name: 'an exit loop',
       member: { activeState: 'activating', subState: 'auto-restart', mainPid: 0, status: undefined },
+      condition: 'service runs',
       reason: /etcd exited/,
       final: true,
     },
     {
       name: 'another process than before',
       member: { mainPid: 11 },
+      condition: 'same process',
       reason: /has restarted since/,
       final: true,
     },
-    { name: 'a counted restart', member: { restarts: 1 }, reason: /has restarted since/, final: true },
+    {
+      name: 'a counted restart',
+      member: { restarts: 1 },
+      condition: 'same process',
+      reason: /has restarted since/,
+      final: true,
+    },
     {
       name: 'a unit that starts',
       member: { activeState: 'activating', subState: 'start', status: undefined },
+      condition: 'service runs',
       reason: /systemd reports activating\/start/,
       final: false,
     },
     {
       name: 'no status',
       member: { status: undefined, reason: 'context deadline exceeded' },
+      condition: 'answers',
       reason: /context deadline exceeded/,
       final: false,
     },
     {
       name: 'another cluster',
       member: { status: statusOf('b', { clusterId: 'c2' }) },
+      condition: 'same cluster and id',
       reason: /in cluster c2, expected cluster c1/,
       final: true,
     },
     {
       name: 'another member id',
       member: { status: statusOf('b', { memberId: 'b2' }) },
+      condition: 'same cluster and id',
       reason: /member id is b2, it was b1/,
       final: true,
     },
     {
       name: 'a learner',
       member: { status: statusOf('b', { isLearner: true }) },
+      condition: 'voter',
       reason: /learner/,
       final: false,
     },
     {
       name: 'another version',
       member: { status: statusOf('b', { version: '3.5.16' }) },
+      condition: 'version',
       reason: /serves version 3.5.16, expected 3.5.30/,
       final: true,
     },
     {
       name: 'an alarm of its own',
       view: { alarms: [{ memberId: 'b1', alarm: 'CORRUPT' }] },
+      condition: 'no alarm',
       reason: /alarm CORRUPT/,
       final: true,
     },
     {
       name: 'no leader',
       member: { status: statusOf('b', { leader: '' }) },
+      condition: 'sees a leader',
       reason: /sees no leader/,
       final: false,
     },
-    { name: 'not ready', member: { ready: false }, reason: /not ready/, final: false },
+    { name: 'not ready', member: { ready: false }, condition: 'ready', reason: /not ready/, final: false },
     {
       name: 'behind the leader, beyond 2^53',
       member: { status: statusOf('b', { raftAppliedIndex: '9007199254740992' }) },
       want: { index: '9007199254740993' },
+      condition: 'caught up',
       reason: /applied 9007199254740992 of the 9007199254740993/,
       final: false,
     },
@@ -371,9 +417,15 @@ describe('judgeMember', () => {
   it("does not mind another member's alarm", () =>
     expect(judgeMember(viewOf([], { alarms: [{ memberId: 'c1', alarm: 'NOSPACE' }] }), WANT).ok).toBe(true))
 
-  it.each(CASES)('holds back $name', ({ member = {}, view = {}, want = {}, reason, final }) => {
+  it.each(CASES)('holds back $name', ({ member = {}, view = {}, want = {}, condition, reason, final }) => {
     const verdict = judgeMember(viewOf([memberOf('b', member)], view), { ...WANT, ...want })
-    expect(verdict).toMatchObject({ ok: false, member: 'b', reason: expect.stringMatching(reason), final })
+    expect(verdict).toMatchObject({
+      ok: false,
+      member: 'b',
+      condition,
+      reason: expect.stringMatching(reason),
+      final,
+    })
     expect(MEMBER_CONDITIONS).toContain(verdict.ok ? '' : verdict.condition)
   })
 })

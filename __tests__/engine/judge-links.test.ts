@@ -81,9 +81,7 @@ describe('judgeLinks', () => {
       except,
       ...(of === undefined ? {} : { of }),
     })
-    const said = verdict.ok
-      ? ''
-      : `${verdict.member}>${/connection of its own to (\w)/.exec(verdict.reason)?.[1]}`
+    const said = verdict.ok ? '' : `${verdict.member}>${/ to ([a-e])\b/.exec(verdict.reason)?.[1]}`
     expect(said).toBe(missed)
     expect(verdict.ok || verdict.final).toBe(missed === '')
   })
@@ -92,12 +90,11 @@ describe('judgeLinks', () => {
 it('a cluster whose members cannot all reach each other passes no gate', () => {
   const want = { task: taskOf('3.5.30'), ids: IDS, done: NAMES, except: [] }
   expect(judgeCluster(viewWith('a>bc b>ac c>ab'), want).ok).toBe(true)
-  expect(judgeCluster(viewWith('a>bc b>a c>ab'), want)).toMatchObject({
-    ok: false,
-    condition: 'links up',
-    member: 'b',
-    reason: expect.stringContaining('has no live connection of its own to c') as string,
-  })
+  const verdict = judgeCluster(viewWith('a>bc b>a c>ab'), want)
+  expect(verdict).toMatchObject({ ok: false, condition: 'links up', member: 'b' })
+  expect(verdict.ok || verdict.reason).toMatchInlineSnapshot(
+    `"it has no live connection of its own to c; search its journal for "dial", then check firewalls and routes to the peer port of c, and proxy variables in its environment"`,
+  )
 })
 
 it('those whose restart mends links go first, and the leader last all the same', () => {

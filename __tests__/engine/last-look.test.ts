@@ -12,21 +12,26 @@ describe('the last look before a member is restarted', () => {
       cluster.takeDown(other!, 'other', true)
     }
     const failure = await failureOf(go({ swap }))
-    expect(failure.message).toMatch(/^etcd-2: it was not restarted: etcd-3: /)
-    return { state: failure.message, calls: calls(), cluster }
+    expect(failure.facts).toMatchObject({ where: 'etcd-2', why: expect.stringMatching(/^etcd-3: /) })
+    expect(calls()).not.toContain('restart etcd-2')
+    return { state: failure.facts.state, result: failure.result, calls: calls(), cluster }
   }
 
   it('puts the files of one back that never ran on them', async () => {
-    const { state, calls, cluster } = await disturbed('etcd-3 alone')
-    expect(state).toContain('; it was reverted and is healthy with 3.5.16')
+    const { state, result, calls, cluster } = await disturbed('etcd-3 alone')
+    expect(result.reverted).toBe('etcd-2')
+    // Only a member that is healthy again is named with its version.
+    expect(state).toContain('3.5.16')
     expect(calls).toContain('revert etcd-2')
     expect(cluster.hosts[1]!.files.id).toBe('old')
   })
 
   it('takes none down that systemd has started on them meanwhile, as another one is down', async () => {
-    const { state, calls, cluster } = await disturbed('etcd-2 too')
-    expect(state).toContain(
-      '; it is running and was not reverted, because that would take a second member down while another one is unhealthy (etcd-3: ',
+    const { state, result, calls, cluster } = await disturbed('etcd-2 too')
+    expect(result.reverted).toBeUndefined()
+    expect(state).toContain('(etcd-3: ')
+    expect(state?.split(' (etcd-3: ')[0]).toMatchInlineSnapshot(
+      `"it is running and was not reverted, because that would take a second member down while another one is unhealthy"`,
     )
     expect(calls).not.toContain('revert etcd-2')
     expect(cluster.isHealthy(cluster.hosts[1]!)).toBe(true)

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { RollWorld } from '../../src/engine/port.js'
-import { failureOf, setUp, withoutLink } from './rolling.fixture.js'
+import { mentioning } from '../plan/findings.js'
+import { failureOf, missingLink, setUp, withoutLink } from './rolling.fixture.js'
 
 /** Rolls so many simulated members, and counts looks and the hosts that they ask closely. */
 const counted = async (members: number, hooks = false) => {
@@ -55,11 +56,10 @@ describe('the looks of a roll', () => {
       const members = view.members.map((one) => (one.name === second!.name ? { ...one, ...silent } : one))
       return { ...view, members }
     }
-    const { message } = await failureOf(go({ look }))
+    const { facts } = await failureOf(go({ look }))
     expect(cluster.now - began).toBeGreaterThan(15_000)
-    expect(message).toContain(
-      'within 20 s: its host does not answer; until then: it has no live connection of its own to etcd-3; ',
-    )
+    expect(facts.what).toContain('20 s')
+    expect(facts.why?.split('; until then: ')).toEqual([mentioning('host', 'answer'), missingLink('etcd-3')])
   })
 
   it('tell at which revision data are compared: the newest that any member has, as one may have lost its last writes', async () => {

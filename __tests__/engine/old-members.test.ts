@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { OLD_MEMBERS_ADVICE } from '../../src/cluster/raft-members.js'
 import type { RollTask } from '../../src/engine/port.js'
 import { roll } from '../../src/engine/roll.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
@@ -18,7 +19,7 @@ describe('a member that works with old members', () => {
       what: 'its restart triggered a bug in etcd 3.6',
       where: 'etcd-3',
       why: `it ${SAYS}`,
-      next: expect.stringMatching(/^run deploy, which repairs it; /),
+      next: expect.stringContaining(OLD_MEMBERS_ADVICE),
     })
     expect(asked).toEqual(['etcd-2 3.6.14 3', 'etcd-3 3.6.14 3'])
     expect(result).toMatchObject({ rolled: ['etcd-2', 'etcd-3'], untouched: ['etcd-1'] })
@@ -37,7 +38,7 @@ describe('a member that works with old members', () => {
     }
     const { message, facts } = await failureOf(go({ look, oldMembers: () => Promise.resolve(SAYS) }))
     expect(message).toContain(`etcd-2 ${SAYS}; `)
-    expect(facts.next).toMatch(/^run deploy, which repairs it; /)
+    expect(facts.next).toContain(OLD_MEMBERS_ADVICE)
   })
 
   it('stops nobody where its host does not tell', async () => {

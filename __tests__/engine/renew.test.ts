@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import type { RollPolicy, RollTask, RollWorld } from '../../src/engine/port.js'
 import { type Prove, RENEW_RULES, renewWith } from '../../src/engine/renew.js'
+import { wordsForTask } from '../../src/engine/stop.js'
 import { Failure } from '../../src/failure.js'
+import { mentioning } from '../plan/findings.js'
 import { CLUSTER_ID } from '../simulation/look.js'
-import { failureOf, POLICY, setUp } from './rolling.fixture.js'
+import { defaultAdvice, failureOf, missingLink, POLICY, setUp } from './rolling.fixture.js'
 
 type Members = Readonly<Record<string, Partial<RollTask['members'][number]>>>
 
@@ -63,10 +65,13 @@ describe('a renewal', () => {
   it('stops at the first pair that is refused, has it reverted, and touches no other', async () => {
     const { go, calls, cluster } = renewing()
     const failure = await failureOf(go({ prove: refusing('etcd-3') }))
-    expect(failure.message).toBe(
-      'etcd-3: its new certificate is rejected: refused: bad certificate; it was reverted and is healthy with 3.5.16, ' +
-        'renewed and confirmed: etcd-2, not touched: etcd-1; fix this problem and run again: the next run continues from here.',
-    )
+    expect(failure.facts).toMatchObject({
+      where: 'etcd-3',
+      why: 'refused: bad certificate',
+      state: mentioning('3.5.16', wordsForTask({ act: 'renew' }).finished, 'etcd-2', 'etcd-1'),
+      next: defaultAdvice(),
+    })
+    expect(failure.facts.what).toMatchInlineSnapshot(`"its new certificate is rejected"`)
     expect(failure.result).toEqual({ rolled: ['etcd-2'], reverted: 'etcd-3', untouched: ['etcd-1'] })
     expect(calls().filter((call) => call.includes('restart'))).toEqual([])
     expect(cluster.hosts.map(({ files }) => files.id)).toEqual(['old', 'new', 'old'])
@@ -84,8 +89,9 @@ describe('a renewal', () => {
     const { go, calls, cluster } = renewing({ 'etcd-3': { roll: false } })
     cluster.takeDown(cluster.hosts[2]!, 'other', true)
     const failure = await failureOf(go())
-    expect(failure.message).toMatch(
-      /^etcd-3: no certificate may be replaced while another member is unhealthy: /,
+    expect(failure.facts).toMatchObject({ where: 'etcd-3', what: wordsForTask({ act: 'renew' }).blocked })
+    expect(failure.facts.what).toMatchInlineSnapshot(
+      `"no certificate may be replaced while another member is unhealthy"`,
     )
     expect(calls()).toEqual([])
   })
@@ -97,14 +103,18 @@ describe('a renewal', () => {
       cluster.takeDown(cluster.hosts[1]!, 'other', true)
     }
     const failure = await failureOf(go({ world: { swap } }))
-    expect(failure.message).toMatch(/^etcd-2: it did not stay healthy with its new certificate: /)
+    expect(failure.facts.where).toBe('etcd-2')
+    expect(failure.facts.what).toMatchInlineSnapshot(`"it did not stay healthy with its new certificate"`)
     expect(cluster.hosts.map(({ files }) => files.id)).toEqual(['old', 'old', 'old'])
   })
 
   it('says so where the host has reverted to the old pair first', async () => {
     const { go } = renewing()
     const failure = await failureOf(go({ world: { disarm: () => Promise.resolve('reverted') } }))
-    expect(failure.message).toMatch(/^etcd-2: its host reverted its certificate before/)
+    expect(failure.facts.where).toBe('etcd-2')
+    expect(failure.facts.what).toMatchInlineSnapshot(
+      `"its host reverted its certificate before the new one could be confirmed"`,
+    )
   })
 
   it('begins no other one after a cancel, and reverts what it has not shown yet', async () => {
@@ -201,8 +211,9 @@ describe('a renewal of members that are cut off', () => {
       return { ...view, members }
     }
     const failure = await failureOf(world.go({ world: { look } }))
-    expect(failure.message).toMatch(
-      /^etcd-1: the new certificates are served, but the cluster is not healthy: it has no live connection of its own to etcd-3; /,
+    expect(failure.facts).toMatchObject({ where: 'etcd-1', why: missingLink('etcd-3') })
+    expect(failure.facts.what).toMatchInlineSnapshot(
+      `"the new certificates are served, but the cluster is not healthy"`,
     )
     expect(failure.result.rolled).toEqual(['etcd-3'])
     expect(host.files.id).toBe('new')

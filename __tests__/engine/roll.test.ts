@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
+import { DIVERGED_NEXT } from '../../src/cluster/divergence.js'
 import { Failure } from '../../src/failure.js'
-import { failureOf, setUp, withoutLink } from './rolling.fixture.js'
+import { mentioning } from '../plan/findings.js'
+import { defaultAdvice, failureOf, missingLink, setUp, withoutLink } from './rolling.fixture.js'
 
 const step = (member: string) => ['hook-before', `arm ${member}`, `swap ${member}`, `restart ${member}`]
 const end = (member: string) => [`disarm ${member}`, 'hook-after']
@@ -28,9 +30,12 @@ describe('roll', () => {
   it('says what a member that failed died of, in the words of etcd', async () => {
     const { go } = setUp(['good', 'good', 'no-start'])
     const failure = await failureOf(go(words('exited with status 1', 'listen tcp: address already in use')))
-    expect(failure.message).toMatch(
-      /^etcd-3: it did not become healthy after its restart: etcd exited with status 1 \(listen tcp: address already in use\); it was reverted and is healthy with 3\.5\.16, /,
-    )
+    expect(failure.facts).toMatchObject({
+      where: 'etcd-3',
+      why: 'etcd exited with status 1 (listen tcp: address already in use)',
+      state: mentioning('3.5.16'),
+    })
+    expect(failure.result.reverted).toBe('etcd-3')
     // Its journal was shown when it had failed: the one of a healthy member is no use.
     expect(failure.facts.member).toBeUndefined()
   })
@@ -38,19 +43,22 @@ describe('roll', () => {
   it('says what a member says that never comes up', async () => {
     const { go, cluster } = setUp(['good', 'good', 'good'])
     cluster.hosts[2]!.staged = { ...cluster.hosts[2]!.staged, startMs: 600_000 }
-    const { message } = await failureOf(go(words('', 'x509: unknown authority')))
-    expect(message).toContain(
-      'within 20 s: systemd reports activating/start, and etcd logged: x509: unknown authority; ',
-    )
+    const { facts } = await failureOf(go(words('', 'x509: unknown authority')))
+    expect(facts).toMatchObject({
+      what: mentioning('20 s'),
+      why: mentioning('activating/start', 'x509: unknown authority'),
+    })
   })
 
   it('says what it can see itself where the host cannot tell', async () => {
     const { go } = setUp(['good', 'good', 'no-start'])
     const lost = { lastWords: () => Promise.reject(new Failure({ what: 'the connection was lost' })) }
-    const { message } = await failureOf(go(lost))
-    expect(message).toContain(
-      'etcd exited; systemd reports activating/auto-restart; it was reverted and is healthy',
-    )
+    const { facts, result } = await failureOf(go(lost))
+    expect(facts).toMatchObject({
+      why: expect.stringMatching(/exited.*activating\/auto-restart$/),
+      state: mentioning('3.5.16'),
+    })
+    expect(result.reverted).toBe('etcd-3')
   })
 
   it('shows nothing of a member that was not restarted yet, and leaves that to others', async () => {
@@ -58,7 +66,7 @@ describe('roll', () => {
     const swap = () => Promise.reject(new Failure({ what: 'cannot swap', why: 'no' }))
     const lastWords = () => Promise.reject(new Error('asked in vain'))
     const failure = await failureOf(go({ swap, lastWords }))
-    expect(failure.message).toContain('its new files could not be put in place')
+    expect(failure.facts.what).toMatchInlineSnapshot(`"its new files could not be put in place"`)
     expect(failure.facts.member).toBe('etcd-2')
   })
 
@@ -72,19 +80,24 @@ describe('roll', () => {
     const failure = await failureOf(
       go({ revert, ...words('exited with status 1', 'no space left on device') }),
     )
-    expect(failure.message).toContain(
-      'it was reverted, but is still not healthy: etcd exited with status 1 (no space left on device), updated and confirmed: etcd-2, not touched: etcd-1; ',
+    expect(failure.facts.state).toEqual(
+      mentioning('still not healthy', 'exited with status 1 (no space left on device)'),
     )
-    expect(failure.result.reverted).toBe('etcd-3')
+    expect(failure.result).toEqual({ rolled: ['etcd-2'], reverted: 'etcd-3', untouched: ['etcd-1'] })
   })
 
   it('puts a member back that fails, says how it is, and touches no other', async () => {
     const { go, calls, cluster } = setUp(['good', 'good', 'no-start'])
     const failure = await failureOf(go())
-    expect(failure.message).toBe(
-      'etcd-3: it did not become healthy after its restart: etcd exited; systemd reports activating/auto-restart; ' +
-        'it was reverted and is healthy with 3.5.16, updated and confirmed: etcd-2, not touched: etcd-1; ' +
-        'fix this problem and run again: the next run continues from here.',
+    expect(failure.facts).toMatchObject({
+      where: 'etcd-3',
+      why: mentioning('exited', 'activating/auto-restart'),
+      state: mentioning('3.5.16', 'etcd-2', 'etcd-1'),
+      next: defaultAdvice(),
+    })
+    expect(failure.facts.what).toMatchInlineSnapshot(`"it did not become healthy after its restart"`)
+    expect(failure.facts.state?.split(', ')[0]).toMatchInlineSnapshot(
+      `"it was reverted and is healthy with 3.5.16"`,
     )
     expect(failure.result).toEqual({ rolled: ['etcd-2'], reverted: 'etcd-3', untouched: ['etcd-1'] })
     expect(calls().slice(-2)).toEqual(['revert etcd-3', 'audit etcd-3'])
@@ -95,8 +108,16 @@ describe('roll', () => {
     const { go, calls } = setUp(['good', 'good', 'good'])
     const hook = () => Promise.reject(new Failure({ what: 'exit status 1' }))
     const failure = await failureOf(go({ hook }))
-    expect(failure.message).toMatch(/^etcd-2: before-member failed: exit status 1; no member was updated/)
-    expect(failure.result.untouched).toEqual(['etcd-1', 'etcd-2', 'etcd-3'])
+    expect(failure.facts).toMatchObject({
+      where: 'etcd-2',
+      what: mentioning('before-member'),
+      why: 'exit status 1',
+    })
+    expect(failure.result).toEqual({
+      rolled: [],
+      reverted: undefined,
+      untouched: ['etcd-1', 'etcd-2', 'etcd-3'],
+    })
     expect(calls()).toEqual(['hashKv'])
   })
 
@@ -104,8 +125,9 @@ describe('roll', () => {
     const { go, calls } = setUp(['good', 'good', 'good'])
     const moveLeader = () => Promise.reject(new Failure({ what: 'leader transfer took too long' }))
     const failure = await failureOf(go({ moveLeader }))
-    expect(failure.message).toMatch(
-      /^etcd-1: leadership could not be moved away .*: leader transfer took too long;/,
+    expect(failure.facts).toMatchObject({ where: 'etcd-1', why: 'leader transfer took too long' })
+    expect(failure.facts.what).toMatchInlineSnapshot(
+      `"leadership could not be moved away from it before its restart"`,
     )
     expect(failure.result).toEqual({
       rolled: ['etcd-2', 'etcd-3'],
@@ -120,7 +142,10 @@ describe('roll', () => {
     let looks = 0
     const writeGap = () => ({ longestMs: looks++ === 0 ? 10 : 1_500, failed: 0 })
     const failure = await failureOf(go({ writeGap }, { maxWriteGapMs: 1_000 }))
-    expect(failure.message).toMatch(/writes stopped for 1\.5 s, longer than max-write-gap allows \(1\.0 s\)/)
+    expect(failure.facts.what).toEqual(mentioning('1.5 s', 'max-write-gap', '1.0 s'))
+    expect(failure.facts.what).toMatchInlineSnapshot(
+      `"writes stopped for 1.5 s, longer than max-write-gap allows (1.0 s)"`,
+    )
     expect(failure.result).toEqual({
       rolled: ['etcd-2'],
       reverted: undefined,
@@ -135,8 +160,9 @@ describe('roll', () => {
         ['etcd-1', 'etcd-2', 'etcd-3'].map((member) => ({ member, hash: member, compactRevision: '1' })),
       )
     const failure = await failureOf(go({ hashKv }))
-    expect(failure.message).toMatch(
-      /could not verify that the members have the same data before the rolling restart: etcd-2: its data/,
+    expect(failure.facts.why).toEqual(mentioning('etcd-2: ', 'HashKV'))
+    expect(failure.facts.what).toMatchInlineSnapshot(
+      `"could not verify that the members have the same data before the rolling restart"`,
     )
     expect(calls()).toEqual([])
   })
@@ -153,9 +179,12 @@ describe('roll', () => {
         })),
       )
     const failure = await failureOf(go({ hashKv }))
-    expect(failure.message).toMatch(
-      /same data before etcd-2 was touched: etcd-3: its data .*updated and confirmed: etcd-3, not touched: etcd-1, etcd-2; do not restart, remove or replace any member/,
-    )
+    expect(failure.facts).toMatchObject({
+      what: mentioning('etcd-2'),
+      why: mentioning('etcd-3: ', 'HashKV'),
+      next: mentioning(DIVERGED_NEXT),
+    })
+    expect(failure.result).toMatchObject({ rolled: ['etcd-3'], untouched: ['etcd-1', 'etcd-2'] })
     expect(calls().filter((call) => call.startsWith('restart'))).toEqual(['restart etcd-3'])
   })
 
@@ -164,8 +193,9 @@ describe('roll', () => {
     const [first, , third] = cluster.hosts
     cluster.takeDown(third!, 'other', true)
     const failure = await failureOf(go({ look: withoutLink(run.world, first!.name, third!.memberId) }))
-    expect(failure.message).toMatch(
-      /^etcd-1: the cluster is not healthy after etcd-3 was updated \(etcd-3 itself is healthy\): it has no live connection of its own to etcd-3; /,
+    expect(failure.facts).toMatchObject({ where: 'etcd-1', why: missingLink('etcd-3') })
+    expect(failure.facts.what).toMatchInlineSnapshot(
+      `"the cluster is not healthy after etcd-3 was updated (etcd-3 itself is healthy)"`,
     )
     expect(failure.result).toEqual({
       rolled: ['etcd-3'],
@@ -182,13 +212,16 @@ describe('roll', () => {
     const look = async () =>
       second!.files.id === 'old' ? run.world.look() : withoutLink(run.world, first!.name, second!.memberId)()
     const failure = await failureOf(go({ look }, { soakMs: 0 }))
-    expect(failure.message).toMatch(/^etcd-2: .*: etcd-1: it has no live connection of its own to etcd-2; /)
+    expect(failure.facts).toMatchObject({ where: 'etcd-2', why: missingLink('etcd-2') })
+    expect(failure.facts.why).toMatch(/^etcd-1: /)
     expect(failure.result.reverted).toBe('etcd-2')
   })
 
   it('needs to be allowed to stop the writes of a lone member', async () => {
     const { go, calls } = setUp(['good'])
-    expect((await failureOf(go())).message).toMatch(/accepts no writes while one restarts.*allow-downtime/)
+    const { facts } = await failureOf(go())
+    expect(facts.next).toContain('allow-downtime')
+    expect(facts.what).toMatchInlineSnapshot(`"a cluster of 1 member accepts no writes while one restarts"`)
     expect(calls()).toEqual([])
     const { go: allowed } = setUp(['good'])
     expect((await allowed({}, { allowDowntime: true })).rolled).toEqual(['etcd-1'])
@@ -198,9 +231,8 @@ describe('roll', () => {
     const { goUntil, calls } = setUp(['good', 'good', 'good'])
     const failure = await goUntil('restart')
     expect(failure.cancelled).toBe(true)
-    expect(failure.message).toMatch(
-      /cancelled .*updated and confirmed: etcd-2, not touched: etcd-1, etcd-3; run again/,
-    )
+    expect(failure.facts).toMatchObject({ what: mentioning('cancelled'), next: defaultAdvice(true) })
+    expect(failure.result).toMatchObject({ rolled: ['etcd-2'], untouched: ['etcd-1', 'etcd-3'] })
     expect(calls()).toContain('disarm etcd-2')
   })
 

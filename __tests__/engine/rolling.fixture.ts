@@ -1,7 +1,9 @@
 import { ROLL_RULES } from '../../src/engine/engine.js'
 import type { RollListener, RollPolicy, RollTask, RollWorld } from '../../src/engine/port.js'
 import { roll } from '../../src/engine/roll.js'
-import { RollFailure } from '../../src/engine/stop.js'
+import { RollFailure, rollFailure } from '../../src/engine/stop.js'
+import { createState } from '../../src/engine/work.js'
+import { mentioning } from '../plan/findings.js'
 import { Cluster } from '../simulation/cluster.js'
 import type { Behaviour, Build } from '../simulation/host.js'
 import { CLUSTER_ID } from '../simulation/look.js'
@@ -69,6 +71,16 @@ export const failureOf = async (rolling: Promise<unknown>): Promise<RollFailure>
   if (!(error instanceof RollFailure)) throw new Error(`expected a RollFailure, got ${String(error)}`)
   return error
 }
+
+/** Returns the advice of a failure that has none of its own. stop.test.ts holds its words. */
+export const defaultAdvice = (cancelled = false): string | undefined => {
+  const { task, run } = setUp(['good'])
+  const work = createState(task, POLICY, run.world, run.signal, ROLL_RULES, {})
+  return rollFailure(work, { what: '', cancelled }).facts.next
+}
+
+/** Matches the reason for a missing link to that member. judge-links.test.ts holds its words. */
+export const missingLink = (to: string): unknown => mentioning('connection', to, '"dial"')
 
 /** One way alone: what that member opens to the other one never arrives. */
 export const withoutLink = (world: RollWorld, from: string, to: string) => async () => {

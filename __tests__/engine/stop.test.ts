@@ -27,17 +27,42 @@ describe('what a roll that stopped says of its members', () => {
     const work = workOn(member('etcd-1', true), member('etcd-2', false), member('etcd-3', false, false))
     const failure = cancelledBefore(work, 'the rolling restart began')
     expect(failure.result.untouched).toEqual(['etcd-2'])
-    expect(failure.message).toContain(
-      'no member was updated, still unconfirmed from an earlier run: etcd-1, not touched: etcd-2; run again',
+    expect(failure.message).toMatchInlineSnapshot(
+      `"the run was cancelled before the rolling restart began; no member was updated, still unconfirmed from an earlier run: etcd-1, not touched: etcd-2; run again: the next run continues from here."`,
     )
   })
 
   it('names it once only where it was reverted, or is the one in hand', () => {
     const work = workOn(member('etcd-1', true), member('etcd-2', true))
     work.revertedLeftovers.push('etcd-1')
-    const { message, result } = rollFailure(work, { what: 'it failed', member: 'etcd-2', inHand: true })
-    expect(message).not.toContain('still unconfirmed')
-    expect(message).toContain('reverted because an earlier run left it unconfirmed: etcd-1')
+    const { facts, result } = rollFailure(work, { what: 'it failed', member: 'etcd-2', inHand: true })
+    expect(facts.state?.match(/etcd-\d/g)).toEqual(['etcd-1'])
+    expect(facts.state).toMatchInlineSnapshot(
+      `"no member was updated, reverted because an earlier run left it unconfirmed: etcd-1"`,
+    )
     expect(result.untouched).toEqual([])
+  })
+
+  it('lists those that are done, in the words of each kind of change', () => {
+    const messages = (['roll', 'renew', 'defragment'] as const).flatMap((act) =>
+      [[], ['etcd-1']].map((rolled) => {
+        const work = workOn(member('etcd-1', false), member('etcd-2', false))
+        work.rolled.push(...rolled)
+        return rollFailure(
+          { ...work, task: { ...work.task, ...(act === 'roll' ? {} : { act }) } },
+          { what: 'WHAT', state: 'STATE' },
+        ).message
+      }),
+    )
+    expect(messages).toMatchInlineSnapshot(`
+  [
+    "WHAT; STATE, no member was updated, not touched: etcd-1, etcd-2; fix this problem and run again: the next run continues from here.",
+    "WHAT; STATE, updated and confirmed: etcd-1, not touched: etcd-2; fix this problem and run again: the next run continues from here.",
+    "WHAT; STATE, no certificate was replaced, not touched: etcd-1, etcd-2; fix this problem and run again: the next run continues from here.",
+    "WHAT; STATE, renewed and confirmed: etcd-1, not touched: etcd-2; fix this problem and run again: the next run continues from here.",
+    "WHAT; STATE, no member was defragmented, not touched: etcd-1, etcd-2; fix this problem and run again: the next run continues from here.",
+    "WHAT; STATE, defragmented and healthy: etcd-1, not touched: etcd-2; fix this problem and run again: the next run continues from here.",
+  ]
+`)
   })
 })

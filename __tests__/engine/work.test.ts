@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { PhaseSpan } from '../../src/cluster/roll-phase.js'
 import type { RollListener, RollWorld } from '../../src/engine/port.js'
 import { nextMember } from '../../src/engine/work.js'
+import { mentioning } from '../plan/findings.js'
 import type { Behaviour } from '../simulation/host.js'
 import { POLICY, setUp } from './rolling.fixture.js'
 import { memberOf, statusOf, taskOf, viewOf } from './views.fixture.js'
@@ -141,7 +142,7 @@ describe('the phases of a roll', () => {
     expect(spans.find(({ ok }) => !ok)?.verdict).toEqual({
       ok: false,
       condition: 'service runs',
-      reason: 'etcd exited; systemd reports activating/auto-restart',
+      reason: mentioning('exited', 'activating/auto-restart'),
     })
     expect(phasesOf('etcd-1')).toEqual([])
   })

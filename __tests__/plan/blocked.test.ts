@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../src/cluster/desired.js'
-import type { Divergence } from '../../src/cluster/divergence.js'
+import { DIVERGED, type Divergence } from '../../src/cluster/divergence.js'
 import type { Member } from '../../src/cluster/member.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import { blockedFailure } from '../../src/plan/blocked.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
-import { actsOf, blockedOf } from './acts.js'
+import { actsOf, blockedOf, findingsOf } from './acts.js'
+import { expectWording, finding, mentioning } from './findings.js'
 import { changed, cluster, down, runs, unit } from './change/worlds.js'
 import * as w from './world.js'
 
@@ -15,13 +16,15 @@ describe('blockedFailure', () => {
     const marked = w.but(w.runningHost, { bootstrapMarker: w.marker })
     const broken = (member: Member) => ({ ...marked(member), ...w.files({ key: undefined })(marked(member)) })
     const observed = w.world(w.hostsOf(marked, broken, w.waitingHost))
-    const failure = blockedFailure(blockedOf(makePlan(w.desired, observed, { now: w.now })))
-    expect(failure.message).toBe(
-      'the members of an unfinished bootstrap are already running, but do not match the inputs; ' +
-        'nothing was changed on any host; ' +
-        'finish the bootstrap with its original inputs, then deploy the changes:\n' +
-        '- etcd-10.0.0.2: certificate: there is no /etc/kubernetes/ssl/etcd-key.pem',
-    )
+    const plan = blockedOf(makePlan(w.desired, observed, { now: w.now }))
+    expect(plan.differences).toMatchObject([
+      { member: w.names[1], aspect: 'certificate', detail: mentioning('/etc/kubernetes/ssl/etcd-key.pem') },
+    ])
+    expect(blockedFailure(plan).message.replace(plan.differences[0]!.detail, 'DETAIL'))
+      .toMatchInlineSnapshot(`
+  "the members of an unfinished bootstrap are already running, but do not match the inputs; nothing was changed on any host; finish the bootstrap with its original inputs, then deploy the changes:
+  - etcd-10.0.0.2: certificate: DETAIL"
+`)
   })
 
   it('names the member whose journal may tell why', () => {
@@ -34,11 +37,13 @@ describe('blockedFailure', () => {
 
   it('keeps what is wrong with a host and what to do about it together', () => {
     const observed = w.world(w.hostsOf(w.but(w.bareHost, { init: 'init' })))
-    expect(blockedFailure(blockedOf(makePlan(w.desired, observed, { now: w.now }))).message).toBe(
-      'the hosts are not ready for a bootstrap; nothing was changed on any host; ' +
-        'fix the problems listed here, then run again:\n' +
-        '- etcd-10.0.0.1: its init is init, not systemd (use a host that runs systemd)',
-    )
+    const plan = blockedOf(makePlan(w.desired, observed, { now: w.now }))
+    expect(findingsOf(plan)).toEqual([finding('no-systemd', w.names[0]!)])
+    const findings = plan.findings.map((one) => ({ ...one, problem: 'PROBLEM', next: 'REMEDY' }))
+    expect(blockedFailure({ ...plan, summary: 'SUMMARY', findings }).message).toMatchInlineSnapshot(`
+  "SUMMARY; nothing was changed on any host; fix the problems listed here, then run again:
+  - etcd-10.0.0.1: PROBLEM (REMEDY)"
+`)
   })
 })
 
@@ -66,9 +71,20 @@ describe('a cluster whose members hold different data', () => {
     const plan = planOf(observed)
     expect(planKind(plan)).toBe('blocked')
     expect(actsOf(plan)).toEqual([])
-    expect(blockedFailure(blockedOf(plan)).message).toMatch(
-      /^the members hold different data; nothing was changed on any host; .*\n- the cluster: etcd-10\.0\.0\.1 hashes to 7 at revision 61, etcd-10\.0\.0\.2 and etcd-10\.0\.0\.3 hash to 8 at revision 61 \(do not restart, remove or replace any member: take a snapshot of each of them first/,
-    )
+    expect(plan.summary).toBe(DIVERGED)
+    expect(findingsOf(plan)).toEqual([
+      finding(
+        'data-diverged',
+        'the cluster',
+        ...divergence.sides.flatMap(({ members, holds }) => [...members, holds]),
+      ),
+    ])
+  })
+
+  it('is refused in these words', async () => {
+    const plan = planOf(changed({}, diverged))
+    expect(plan.summary).toMatchInlineSnapshot(`"the members hold different data"`)
+    await expectWording('diverged', findingsOf(plan))
   })
 
   it('is planned for as any other where nobody knows of it', () => {
@@ -77,6 +93,10 @@ describe('a cluster whose members hold different data', () => {
 
   it('is told to be another one than expected first', () => {
     const desired = { ...w.desired, health: { ...w.desired.health, expectClusterId: 'abc' } }
-    expect(planOf(changed({}, diverged), desired).summary).toContain('another cluster')
+    const plan = planOf(changed({}, diverged), desired)
+    expect(findingsOf(plan)).toMatchObject([
+      { kind: 'unexpected-cluster', problem: mentioning(cluster.clusterId, 'abc') },
+    ])
+    expect(plan.summary).toMatchInlineSnapshot(`"the hosts belong to another cluster than the expected one"`)
   })
 })

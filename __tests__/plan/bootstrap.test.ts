@@ -5,7 +5,7 @@ import { preflight } from '../../src/plan/bootstrap.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { actsOf, blockedOf, findingsOf, shortly, told } from './acts.js'
-import { finding } from './findings.js'
+import { expectWording, finding } from './findings.js'
 import * as w from './world.js'
 
 const [first, second, third] = w.names as [string, string, string]
@@ -34,12 +34,14 @@ describe('a fresh bootstrap', () => {
       actsOf(plan)
         .slice(0, 4)
         .map(({ reason }) => reason),
-    ).toEqual([
-      'there is no user etcd',
-      'there is no /opt/kube/bin/etcd; there is no /opt/kube/bin/etcdctl; there is no /opt/kube/bin/etcdutl',
-      'there is no /etc/kubernetes/ssl/ca.pem; there is no /etc/kubernetes/ssl/etcd.pem; there is no /etc/kubernetes/ssl/etcd-key.pem',
-      'there is no /etc/systemd/system/etcd.service',
-    ])
+    ).toMatchInlineSnapshot(`
+  [
+    "there is no user etcd",
+    "there is no /opt/kube/bin/etcd; there is no /opt/kube/bin/etcdctl; there is no /opt/kube/bin/etcdutl",
+    "there is no /etc/kubernetes/ssl/ca.pem; there is no /etc/kubernetes/ssl/etcd.pem; there is no /etc/kubernetes/ssl/etcd-key.pem",
+    "there is no /etc/systemd/system/etcd.service",
+  ]
+`)
   })
 
   it('makes no user for root', () => {
@@ -140,21 +142,17 @@ describe('preflight', () => {
       'a client port taken',
       { listeners: [{ port: 2379, pid: 17, command: 'nginx' }] },
       'port-in-use',
-      'port 2379 is taken by nginx (pid 17)',
+      '2379',
+      'nginx',
+      'pid 17',
     ],
-    [
-      'a peer port taken',
-      { listeners: [{ port: 2380, pid: 0, command: '' }] },
-      'port-in-use',
-      '2380',
-      'an unknown process',
-    ],
+    ['a peer port taken', { listeners: [{ port: 2380, pid: 0, command: '' }] }, 'port-in-use', '2380'],
     [
       'the metrics port taken',
       { listeners: [{ port: 2381, pid: 9, command: '' }] },
       'port-in-use',
       '2381',
-      'a process (pid 9)',
+      'pid 9',
     ],
     [
       'files in the data directory',
@@ -211,6 +209,14 @@ describe('preflight', () => {
     expect(found[0]!.next).not.toBe('')
   })
 
+  it('words ports and directories that are in use', () =>
+    expectWording(
+      'bootstrap',
+      cases
+        .filter(([, , kind]) => kind === 'port-in-use' || kind === 'directory-not-empty')
+        .flatMap(([, change]) => preflight(w.desired, w.world(w.hostsOf(w.but(w.bareHost, change))))),
+    ))
+
   const fine: readonly [name: string, change: Partial<HostObserved>][] = [
     ['a bare host', {}],
     ['a clock off within what the way takes', { clockSkewMs: 6000, clockErrorMs: 1000 }],
@@ -228,10 +234,9 @@ describe('preflight', () => {
   it('looks at wal-dir where there is one', () => {
     const desired = { ...w.desired, layout: { ...w.desired.layout, walDir: '/wal' } }
     const full = w.but(w.bareHost, { walDir: place(bare.dataDir, { empty: false, availableBytes: MIB }) })
-    const problems = preflight(desired, w.world(w.hostsOf(full))).map(({ problem }) => problem)
-    expect(problems).toEqual([
-      '/wal is not empty, though it holds no etcd member',
-      '/wal has 1 MiB free, and 320 MiB are needed',
+    expect(preflight(desired, w.world(w.hostsOf(full))).map(told)).toEqual([
+      finding('directory-not-empty', first, '/wal'),
+      finding('no-space', first, '/wal', ' 1 MiB', '320 MiB'),
     ])
   })
 
@@ -244,7 +249,7 @@ describe('preflight', () => {
     expect(preflight(w.desired, w.world(w.hostsOf(w.waitingHost)))).toEqual([])
   })
 
-  it('names both ends of a link that fails, and no others', () => {
+  it('names both ends of a link that fails, and no others', async () => {
     const link = (outcome: Observed['links'][number]['outcome']) => ({
       from: w.names[0]!,
       to: w.names[2]!,
@@ -256,13 +261,9 @@ describe('preflight', () => {
       links: [link('failed'), link('refused'), link('not-checked')],
     })
     expect(found.map(told)).toEqual([
-      {
-        kind: 'peer-unreachable',
-        member: 'etcd-10.0.0.1',
-        problem: 'cannot reach https://10.0.0.3:2380 of etcd-10.0.0.3: no route to host',
-        next: 'check routes and firewalls between them',
-      },
+      finding('peer-unreachable', first, 'https://10.0.0.3:2380', third, 'no route to host'),
     ])
+    await expectWording('bootstrap-link', found)
   })
 })
 
@@ -275,11 +276,11 @@ describe('makePlan', () => {
       ),
       { now: w.now },
     )
-    expect(plan).toMatchObject({
-      kind: 'blocked',
-      summary: 'the hosts are not ready for a bootstrap',
-    })
-    expect(findingsOf(plan).map(({ member }) => member)).toEqual(['etcd-10.0.0.1', 'etcd-10.0.0.3'])
+    expect(plan.summary).toMatchInlineSnapshot(`"the hosts are not ready for a bootstrap"`)
+    expect(findingsOf(plan)).toEqual([
+      finding('no-systemd', first),
+      finding('unsupported-architecture', third),
+    ])
   })
 
   it('does not ask a converged cluster for free ports, room or empty directories', () => {

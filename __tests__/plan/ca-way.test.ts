@@ -7,6 +7,7 @@ import { type ReadyPlan, type RunStep } from '../../src/plan/plan.js'
 import { compareWithShown } from '../../src/plan/steps/compare.js'
 import { planJson } from '../../src/report/json.js'
 import { actsOf, findingsOf, readyOf, shortly } from './acts.js'
+import { mentioning } from './findings.js'
 import * as r from './rotation.js'
 import { asking, begun, old, planned, young } from './rotation.js'
 import * as w from './world.js'
@@ -25,17 +26,16 @@ describe('a new CA', () => {
     expect(acts(ready).slice(3)).toEqual(rolled('ca'))
     expect(desired.certificates.caPem).toBe(both)
     expect(planJson(ready).later).toBeUndefined()
-    expect(ready.warnings).toEqual([
-      expect.stringMatching(
-        /pauses once every member trusts both the old CA \(CN=plan\) and the new CA \(CN=other\); members' certificates are from the old one\. Have every client .* set ca-rotation to finish/,
-      ),
-    ])
+    expect(ready.warnings).toEqual([mentioning('CN=plan', 'CN=other', 'ca-rotation', 'finish')])
+    expect(ready.warnings?.[0]).toMatchInlineSnapshot(
+      `"the change of the CA pauses once every member trusts both the old CA (CN=plan) and the new CA (CN=other); members' certificates are from the old one. Have every client trust the new CA too, and give it a certificate from it: then set ca-rotation to finish, which locks out all other clients"`,
+    )
   })
 
   it('changes nothing more while it pauses, and goes on saying so', () => {
     const ready = readyOf(planned(asking('pause'), at({ ca: both })).plan)
     expect(planKind(ready)).toBe('none')
-    expect(ready.warnings?.[0]).toContain('the change of the CA pauses')
+    expect(ready.warnings?.[0]).toEqual(mentioning('CN=plan', 'CN=other', 'ca-rotation', 'finish'))
   })
 
   it('signs nothing while it pauses, as clients may not trust it, but for a member that nobody takes', () => {
@@ -81,13 +81,15 @@ describe('a new CA', () => {
   it('tells the whole way where one run goes to its end, and whom each leg shuts out', () => {
     const ready = readyOf(planned(asking('finish'), begun).plan)
     expect(planJson(ready).later?.map(({ caStep }) => caStep)).toEqual(['renew', 'drop'])
-    expect(ready.summary).toMatch(
-      /restart 3 of 3 members, one at a time; then give members certificates from the new CA \(CN=other\), without a restart; then restart all 3 members, one at a time, to trust only the new CA \(CN=other\)$/,
+    expect(ready.summary).toMatchInlineSnapshot(
+      `"change cluster cdf818194e3a8c32: restart 3 of 3 members, one at a time; then give members certificates from the new CA (CN=other), without a restart; then restart all 3 members, one at a time, to trust only the new CA (CN=other)"`,
     )
-    expect(ready.notes).toEqual([
-      'clients that do not trust the new CA (CN=other) reject each member once it has a certificate from it',
-      'clients with a certificate from the old CA (CN=plan) are rejected in the last step',
-    ])
+    expect(ready.notes).toMatchInlineSnapshot(`
+  [
+    "clients that do not trust the new CA (CN=other) reject each member once it has a certificate from it",
+    "clients with a certificate from the old CA (CN=plan) are rejected in the last step",
+  ]
+`)
   })
 
   it('comes with another release in the same roll, and after all releases on the way', () => {
@@ -119,8 +121,8 @@ describe('in one step', () => {
     expect(findingsOf(plan)).toContainEqual(
       expect.objectContaining({
         kind: 'ca-still-in-use',
-        problem: expect.stringContaining('not in ca-cert'),
-        next: expect.stringContaining('both the old and the new CA in ca-cert'),
+        problem: mentioning('ca-cert'),
+        next: mentioning('ca-cert'),
       }),
     )
   })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { HostObserved } from '../../src/cluster/observed-host.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { findingsOf } from './acts.js'
-import { expectWording, finding } from './findings.js'
+import { expectWording, finding, mentioning } from './findings.js'
 import * as w from './world.js'
 
 const [one, two] = w.names as [string, string, string]
@@ -15,7 +15,7 @@ const locked: Partial<HostObserved> = {
 }
 
 describe('members that hold their data and cannot start', () => {
-  it('are named with what gives the data back to etcd, also where one is to be made the cluster again', () => {
+  it('are named with what gives the data back to etcd, also where one is to be made the cluster again', async () => {
     const hosts = w.hostsOf(stopped, w.but(stopped, locked), stopped)
     const force = { member: one, clusterId: w.cluster.clusterId, gone: [] }
     for (const desired of [w.desired, { ...w.desired, force }]) {
@@ -23,11 +23,12 @@ describe('members that hold their data and cannot start', () => {
         {
           kind: 'data-not-writable',
           member: two,
-          problem: '/var/lib/etcd/member belongs to root, and etcd runs as etcd, who cannot write there',
-          next: 'run chown -R etcd: /var/lib/etcd there',
+          problem: mentioning('/var/lib/etcd/member', 'root', 'etcd'),
+          next: mentioning('chown -R etcd: /var/lib/etcd '),
         },
       ])
     }
+    await expectWording('cannot-write', findingsOf(makePlan(w.desired, w.world(hosts), { now: w.now })))
   })
 
   it('are named with the address that their host has lost', async () => {

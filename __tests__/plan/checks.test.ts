@@ -182,20 +182,28 @@ describe('a way that others can change', () => {
     expect(find([exposed()], work)).toEqual([
       {
         kind: 'unsafe-directory',
-        problem:
-          "/srv, on the path to data-dir /var/lib/etcd, is drwxrwxr-x, owner root: users other than root can write there, and could redirect root's changes with a symbolic link",
-        next: 'make it writable only by root: chmod a+x,go-w /srv && chown root /srv',
+        problem: mentioning('/srv', 'data-dir /var/lib/etcd', 'drwxrwxr-x, owner root'),
+        next: mentioning('chmod a+x,go-w /srv && chown root /srv'),
       },
     ])
   })
 
+  it('is worded', () =>
+    expectWording(
+      'unsafe-directory',
+      [
+        exposed(),
+        exposed({ of: 'ca', path: w.desired.layout.caDir }),
+        exposed({ of: 'unit' }),
+        exposed({ how: 'drwxrwxrwt, owner root' }),
+      ].flatMap((fact) => find([fact])),
+    ))
+
   it('is named by its input where it is one of our own directories, and once where it leads to several', () => {
     const ca = exposed({ of: 'ca', path: w.desired.layout.caDir })
-    expect(find([ca])[0]?.problem).toMatch(/^ca-dir \/etc\/kubernetes\/ssl is drwxrwxr-x/)
+    expect(find([ca])[0]?.problem).toEqual(mentioning('ca-dir /etc/kubernetes/ssl', 'drwxrwxr-x'))
     expect(find([exposed({ of: 'state' }), exposed({ of: 'bin' })])).toHaveLength(1)
-    expect(find([exposed({ of: 'unit' })])[0]?.problem).toContain(
-      '/srv, on the path to the directory of systemd units, is',
-    )
+    expect(find([exposed({ of: 'unit' })])[0]?.problem).toEqual(mentioning('/srv', 'systemd'))
   })
 
   it('to snapshots counts where one is taken', () => {

@@ -11,6 +11,10 @@ export const mentioning = (...facts: readonly string[]): unknown =>
 export const finding = (kind: string, member: string, ...facts: readonly string[]): unknown =>
   expect.objectContaining({ kind, member, problem: mentioning(...facts) })
 
+/** Matches an entry of `findingsOf` by its rule, its subject, and the facts in its remedy. */
+export const advice = (kind: string, member: string, ...facts: readonly string[]): unknown =>
+  expect.objectContaining({ kind, member, next: mentioning(...facts) })
+
 /** Compares the whole sentences of findings with `wording/NAME.txt`, which `vitest --update` rewrites. */
 export const expectWording = async (
   name: string,

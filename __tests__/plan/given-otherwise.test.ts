@@ -5,8 +5,8 @@ import { memberFlags } from '../../src/etcd/flags.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { actsOf, findingsOf, shortly } from './acts.js'
-import { changed, planOf } from './change/worlds.js'
 import { finding } from './findings.js'
+import { changed, planOf } from './change/worlds.js'
 import * as w from './world.js'
 
 const UNIT = '/etc/systemd/system/etcd.service'
@@ -52,13 +52,13 @@ describe('a member that was given its settings by variables', () => {
   })
 
   it.each([
-    ['data-dir', '/data', 'runs with --data-dir=/data, expected /var/lib/etcd (data-dir)'],
-    ['wal-dir', '/wal', 'runs with --wal-dir=/wal, expected none (wal-dir)'],
-    ['name', 'old', `runs with --name=old, expected ${second.name} (name= in hosts)`],
-  ])('is refused where it runs with another %s', (flag, value, problem) => {
+    ['data-dir', '/data', ['/var/lib/etcd', '(data-dir)']],
+    ['wal-dir', '/wal', ['none', '(wal-dir)']],
+    ['name', 'old', [second.name, 'name=']],
+  ])('is refused where it runs with another %s', (flag, value, facts) => {
     const plan = planOf(changed({ 1: byVariables({ [flag]: value }) }))
     expect(findingsOf(plan)).toContainEqual(
-      expect.objectContaining({ kind: 'identity-flag-differs', member: second.name, problem }),
+      finding('identity-flag-differs', second.name, `--${flag}=${value}`, ...facts),
     )
   })
 

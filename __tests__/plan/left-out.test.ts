@@ -10,8 +10,8 @@ import { makePlan, planRun } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { wantedUnit } from '../../src/plan/unit-differs.js'
 import { actsOf, findingsOf, readyOf } from './acts.js'
+import { advice, finding } from './findings.js'
 import { statuses } from './change/worlds.js'
-import { finding } from './findings.js'
 import * as w from './world.js'
 
 const leftOut: Desired = {
@@ -171,15 +171,23 @@ describe('a flag that no member is given anew', () => {
   it.each(KEPT)('--$name is refused for a new cluster, and where members would get it now', (flag) => {
     const fresh = plan(w.freshWorld, flag)
     expect(planKind(fresh)).toBe('blocked')
-    expect(findingsOf(fresh)[0]?.next).toBe(
-      'leave it out: only a cluster that already runs with it may keep it',
-    )
+    expect(findingsOf(fresh)[0]).toEqual(finding('flag-unsafe', 'etcd-args', `--${flag.name}`))
     expect(findingsOf(plan(clusterWith([]), flag))[0]).toEqual(
       finding('flag-unsafe', 'etcd-args', `--${flag.name}`),
     )
-    expect(findingsOf(plan(clusterWith([flag], [0, 1]), flag))[0]?.next).toBe(
-      `leave it out: ${w.names[2]} runs without it`,
+    expect(findingsOf(plan(clusterWith([flag], [0, 1]), flag))[0]).toEqual(
+      advice('flag-unsafe', 'etcd-args', w.names[2]!),
     )
+  })
+
+  it('is refused with the same advice, whichever it is', () => {
+    const plans = KEPT.flatMap((flag) => [plan(w.freshWorld, flag), plan(clusterWith([flag], [0, 1]), flag)])
+    expect(new Set(plans.map((refused) => findingsOf(refused)[0]?.next))).toMatchInlineSnapshot(`
+  Set {
+    "leave it out: only a cluster that already runs with it may keep it",
+    "leave it out: etcd-10.0.0.3 runs without it",
+  }
+`)
   })
 
   it('is reported with all that blocks a bootstrap', () => {

@@ -2,13 +2,14 @@ import { describe, expect, it } from 'vitest'
 import type { Member } from '../../src/cluster/member.js'
 import type { HostObserved } from '../../src/cluster/observed-host.js'
 import type { Observed } from '../../src/cluster/observed.js'
-import { blockedFailure } from '../../src/plan/blocked.js'
+import { blockedFailure, stateBefore } from '../../src/plan/blocked.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { judgeSituation } from '../../src/plan/situation.js'
 import { wantedUnit } from '../../src/plan/unit-differs.js'
 import { actsOf, blockedOf, findingsOf } from './acts.js'
-import { expectWording, finding, mentioning } from './findings.js'
+import { advice, expectWording, finding, mentioning } from './findings.js'
+import { advises, DESTROYS } from './other-etcds/destroys.js'
 import * as w from './world.js'
 
 const stopped = w.but(
@@ -92,7 +93,7 @@ describe('hosts that have lost the data of their members', () => {
     const text = sentence(observed)
     expect(text.startsWith(summary)).toBe(true)
     expect(findingsIn(observed)).toEqual(kinds.map((kind, at) => finding(kind, w.names[at]!)))
-    expect(text).toContain('nothing was changed on any host')
+    expect(text).toContain(stateBefore())
   })
 
   it('get advice that fits what is left', () =>
@@ -113,7 +114,9 @@ describe('hosts that have lost the data of their members', () => {
     const removed = w.world(hosts(of('8e9e05c521646940'), of('dead'), lost), { remains })
     expect(sentence(removed)).toContain(two)
     expect(findingsIn(removed)).toContainEqual(finding('data-of-non-voter', w.names[1]!, 'dead'))
-    expect(sentence(w.world(hosts(stopped, stopped, lost)))).toContain('(run systemctl start etcd there)')
+    expect(findingsIn(w.world(hosts(stopped, stopped, lost)))).toContainEqual(
+      advice('has-data', w.names[0]!, 'systemctl start etcd'),
+    )
   })
 
   it.each<[string, Partial<HostObserved>, string]>([
@@ -127,9 +130,12 @@ describe('hosts that have lost the data of their members', () => {
     })
   })
 
-  it('are never told to stop a member that runs, nor to delete data', () => {
-    for (const [, observed] of cases) {
-      expect(sentence(observed)).not.toMatch(/stop (?:and remove )?that etcd|remove its data|rm -/)
+  it('are never told to delete data, nor to stop a member unless its log is gone and a snapshot is taken', () => {
+    for (const { kind, next } of cases.flatMap(([, observed]) => findingsIn(observed))) {
+      // A unit holds no data.
+      const rest = next.replace('delete /etc/systemd/system/etcd.service', '')
+      const unsaved = kind === DELETED ? rest.replace(/etcdctl snapshot save(.*)systemctl stop/, '$1') : rest
+      expect(advises(unsaved), next).not.toMatch(DESTROYS)
     }
   })
 

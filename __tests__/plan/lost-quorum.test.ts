@@ -6,7 +6,7 @@ import { recoveryOptions } from '../../src/plan/lost-quorum.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { findingsOf, readyOf, told } from './acts.js'
-import { expectWording, finding } from './findings.js'
+import { advice, expectWording, finding } from './findings.js'
 import * as w from './world.js'
 
 const [one, two, three] = w.names as [string, string, string]
@@ -237,20 +237,14 @@ describe('force-new-cluster', () => {
         .filter(({ kind }) => kind !== 'other-etcd'),
     ))
 
-  it('needs the word of a person that a member is gone whose host nobody can stop', () => {
+  it('needs the word of a person that a member is gone whose host nobody can stop', async () => {
     const desired = { ...w.desired, members: w.members.slice(0, 2) }
     const seen = left(w.hostsOf(waits, lost).slice(0, 2), remains(0, '3', '120'))
     const force = { member: one, clusterId, gone: [] }
     const plan = (gone: readonly string[]) =>
       makePlan({ ...desired, force: { ...force, gone } }, seen, { now: w.now })
-    expect(findingsOf(plan([]))).toEqual([
-      {
-        kind: 'member-may-return',
-        member: three,
-        problem: 'is a member, and its host is not listed in hosts: it could come back with its data',
-        next: 'add its host to hosts; if it is permanently lost, name it in gone-members',
-      },
-    ])
+    expect(findingsOf(plan([]))).toEqual([advice('member-may-return', three, 'gone-members')])
+    await expectWording('force-gone', findingsOf(plan([])))
     expect(plan([three]).kind).toBe('ready')
   })
 })

@@ -4,6 +4,7 @@ import { makePlan } from '../../src/plan/make-plan.js'
 import { membershipDifferences } from '../../src/plan/membership.js'
 import { subjectName } from '../../src/plan/plan.js'
 import { findingsOf } from './acts.js'
+import { expectWording, finding } from './findings.js'
 import * as w from './world.js'
 
 describe('the member list', () => {
@@ -15,50 +16,31 @@ describe('the member list', () => {
     members: ClusterObserved['members'],
     member: string,
     kind: string,
-    detail: string,
+    ...facts: string[],
   ][] = [
-    [
-      'without a host',
-      rows.slice(0, 2),
-      'etcd-10.0.0.3',
-      'not-a-member',
-      'is not a member of cluster cdf818194e3a8c32',
-    ],
+    ['without a host', rows.slice(0, 2), 'etcd-10.0.0.3', 'not-a-member', 'cdf818194e3a8c32'],
     [
       'with another member',
       [...rows, { ...rows[0]!, id: 'ab', name: 'old', peerUrls: ['https://10.0.0.9:2380'] }],
       'old (ab)',
       'not-in-hosts',
-      'is in the member list but not in hosts',
     ],
     [
       'with one never started',
       [...rows, { ...rows[0]!, id: 'ab', name: '', peerUrls: ['https://10.0.0.9:2380'] }],
       'ab (https://10.0.0.9:2380, never started)',
       'not-in-hosts',
-      'not in hosts',
     ],
-    [
-      'with a host never started',
-      change(1, { name: '' }),
-      'etcd-10.0.0.2',
-      'never-started',
-      'has never started',
-    ],
+    ['with a host never started', change(1, { name: '' }), 'etcd-10.0.0.2', 'never-started'],
     [
       'with another peer URL',
       change(1, { peerUrls: ['https://10.9.9.9:2380'] }),
       'etcd-10.0.0.2',
       'peer-url-differs',
-      'with the peer URL https://10.9.9.9:2380, expected https://10.0.0.2:2380',
+      'https://10.9.9.9:2380',
+      'https://10.0.0.2:2380',
     ],
-    [
-      'with another name',
-      change(1, { name: 'infra1' }),
-      'etcd-10.0.0.2',
-      'name-differs',
-      'is named infra1 in the member list',
-    ],
+    ['with another name', change(1, { name: 'infra1' }), 'etcd-10.0.0.2', 'name-differs', 'infra1'],
   ]
   it('with a second peer URL', () => {
     const members = change(1, { peerUrls: [w.members[1]!.peerUrl, 'https://10.9.9.9:2380'] })
@@ -68,11 +50,19 @@ describe('the member list', () => {
     ])
   })
 
-  it.each(cases)('%s', (_, members, member, kind, detail) => {
-    const observed = { ...w.convergedWorld, cluster: { ...w.cluster, members } }
-    expect(membershipDifferences(w.desired, observed.cluster)).toMatchObject([{ kind }])
-    expect(findingsOf(makePlan(w.desired, observed, { now: w.now }))).toMatchObject([
-      { member, problem: expect.stringContaining(detail), next: expect.stringMatching(/member list|leave/) },
-    ])
+  const findingsWith = (members: ClusterObserved['members']) =>
+    findingsOf(
+      makePlan(w.desired, { ...w.convergedWorld, cluster: { ...w.cluster, members } }, { now: w.now }),
+    )
+
+  it.each(cases)('%s', (_, members, member, kind, ...facts) => {
+    expect(membershipDifferences(w.desired, { ...w.cluster, members })).toMatchObject([{ kind }])
+    expect(findingsWith(members)).toEqual([finding(kind, member, ...facts)])
   })
+
+  it('has each difference worded', () =>
+    expectWording(
+      'membership',
+      cases.flatMap(([, members]) => findingsWith(members)),
+    ))
 })

@@ -5,6 +5,7 @@ import { planKind } from '../../src/plan/plan-kind.js'
 import { blockedOf, findingsOf, readyOf } from './acts.js'
 import { expectWording, finding, mentioning } from './findings.js'
 import { FOUND } from './other-etcds/cases.js'
+import { advises, DESTROYS } from './other-etcds/destroys.js'
 import * as w from './world.js'
 
 const planOf = (observed: ReturnType<typeof w.world>, desired = w.desired) =>
@@ -84,7 +85,8 @@ describe('a member of ours that is asked for elsewhere', () => {
   ])('is said to be where it is: %s', (_, observed) => {
     const text = blockedFailure(blockedOf(planOf(observed, moved))).message
     expect(text).toMatch(/set data-dir to \/var\/lib\/etcd(?:, as it runs now)?/)
-    expect(text).not.toMatch(/member remove|member add|stop |move aside/)
+    expect(text).not.toMatch(/member remove|member add|stop /)
+    for (const { next } of findingsOf(planOf(observed, moved))) expect(advises(next)).not.toMatch(DESTROYS)
   })
 
   it('under another service name is told its name', () => {

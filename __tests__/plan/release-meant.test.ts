@@ -6,6 +6,7 @@ import { RECOMMENDED } from '../../src/etcd/release.js'
 import { makePlan, planRun } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { actsOf, findingsOf } from './acts.js'
+import { expectWording, finding } from './findings.js'
 import { type Change, changed, cluster, down, running, statuses } from './change/worlds.js'
 import * as w from './world.js'
 
@@ -106,17 +107,15 @@ describe('version left out where a cluster exists is what runs', () => {
     expect(planKind(planned(changed({ 0: rebuilt, 1: rebuilt, 2: rebuilt })).plan)).toBe('none')
   })
 
-  const OTHER = ': set version to the release that every member should run'
+  const ETCD = '/opt/kube/bin/etcd'
+  const ambiguous = (index: number, ...facts: readonly string[]) =>
+    finding('version-ambiguous', w.names[index]!, ...facts)
   const versions = (...list: readonly string[]) => ({ cluster: { ...cluster, statuses: statuses(0, list) } })
-  it.each<[string, Observed, readonly string[]]>([
+  const refusals: readonly [string, Observed, readonly unknown[]][] = [
     [
       'members of several versions, as a roll leaves them that died half-way',
       running('3.6.14', '3.5.33', '3.5.33'),
-      [
-        `etcd-10.0.0.1: runs 3.6.14${OTHER}`,
-        `etcd-10.0.0.2: runs 3.5.33${OTHER}`,
-        `etcd-10.0.0.3: runs 3.5.33${OTHER}`,
-      ],
+      [ambiguous(0, '3.6.14'), ambiguous(1, '3.5.33'), ambiguous(2, '3.5.33')],
     ],
     [
       'one that is down and would start another',
@@ -124,25 +123,17 @@ describe('version left out where a cluster exists is what runs', () => {
         { 1: all(runs('3.5.33'), down) },
         { cluster: { ...cluster, statuses: statuses().slice(0, 1) } },
       ),
-      [
-        `etcd-10.0.0.1: runs 3.6.14${OTHER}`,
-        `etcd-10.0.0.2: is down and would start 3.5.33${OTHER}`,
-        `etcd-10.0.0.3: runs 3.6.14${OTHER}`,
-      ],
+      [ambiguous(0, '3.6.14'), ambiguous(1, '3.5.33'), ambiguous(2, '3.6.14')],
     ],
     [
       'a file that was exchanged under a member that tells',
       changed({ 2: onDisk('3.7.1') }, versions('3.6.14', '3.6.14', '3.6.14')),
-      [`etcd-10.0.0.3: /opt/kube/bin/etcd is 3.7.1, which it would run after a restart${OTHER}`],
+      [ambiguous(2, ETCD, '3.7.1')],
     ],
     [
       'a file that was exchanged under one that does not tell',
       changed({ 2: onDisk('3.7.1') }, { cluster: { ...cluster, statuses: statuses().slice(0, 2) } }),
-      [
-        `etcd-10.0.0.1: runs 3.6.14${OTHER}`,
-        `etcd-10.0.0.2: runs 3.6.14${OTHER}`,
-        `etcd-10.0.0.3: does not report its version, and runs a different binary than /opt/kube/bin/etcd (3.7.1)${OTHER}`,
-      ],
+      [ambiguous(0, '3.6.14'), ambiguous(1, '3.6.14'), ambiguous(2, ETCD, '3.7.1')],
     ],
     [
       'a bin-dir that is not the one of the cluster',
@@ -159,39 +150,30 @@ describe('version left out where a cluster exists is what runs', () => {
           },
         }),
       }),
-      [
-        `etcd-10.0.0.1: there is no /opt/kube/bin/etcd: it starts /usr/local/bin/etcd (is bin-dir right?)${OTHER}`,
-      ],
+      [ambiguous(0, ETCD, '/usr/local/bin/etcd', 'bin-dir')],
     ],
-    [
-      'a bin-dir that is empty now',
-      changed({ 0: () => ({ binaries: {} }) }),
-      [`etcd-10.0.0.1: there is no /opt/kube/bin/etcd${OTHER}`],
-    ],
-    [
-      'a binary that does not run',
-      changed({ 0: onDisk('') }),
-      [`etcd-10.0.0.1: /opt/kube/bin/etcd does not run${OTHER}`],
-    ],
+    ['a bin-dir that is empty now', changed({ 0: () => ({ binaries: {} }) }), [ambiguous(0, ETCD)]],
+    ['a binary that does not run', changed({ 0: onDisk('') }), [ambiguous(0, ETCD)]],
     [
       'no etcdctl',
       changed({ 1: (host) => ({ binaries: { etcd: host.binaries.etcd! } }) }),
-      [`etcd-10.0.0.2: there is no /opt/kube/bin/etcdctl to ask it with${OTHER}`],
+      [ambiguous(1, '/opt/kube/bin/etcdctl')],
     ],
-  ])('refuses %s', (_, observed, lines) => {
-    const { plan } = planned(observed)
-    expect(planKind(plan)).toBe('blocked')
-    for (const { kind } of findingsOf(plan)) expect(kind).toBe('version-ambiguous')
-    expect(findingsOf(plan).map(({ member, problem, next }) => `${member}: ${problem}: ${next}`)).toEqual(
-      lines,
-    )
+  ]
+  it.each(refusals)('refuses %s', (_, observed, expected) => {
+    expect(findingsOf(planned(observed).plan)).toEqual(expected)
   })
+
+  it('words each refusal', () =>
+    expectWording(
+      'release-meant',
+      refusals.flatMap(([, observed]) => findingsOf(planned(observed).plan)),
+    ))
 
   it('refuses what another input rules out before it', () => {
     const health = { ...w.desired.health, expectClusterId: 'abc' }
-    expect(planned(running('3.6.14', '3.5.33', '3.5.33'), { ...leftOut, health }).plan.summary).toBe(
-      'the hosts belong to another cluster than the expected one',
-    )
+    const { plan } = planned(running('3.6.14', '3.5.33', '3.5.33'), { ...leftOut, health })
+    expect(findingsOf(plan)).toMatchObject([{ kind: 'unexpected-cluster' }])
   })
 })
 

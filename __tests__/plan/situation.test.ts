@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../src/cluster/desired.js'
 import type { Observed } from '../../src/cluster/observed.js'
-import { blockedFailure } from '../../src/plan/blocked.js'
+import { blockedFailure, stateBefore } from '../../src/plan/blocked.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { type PlanKind } from '../../src/plan/plan.js'
 import { judgeSituation } from '../../src/plan/situation.js'
 import { blockedOf, findingsOf } from './acts.js'
-import { finding } from './findings.js'
+import { expectWording, finding } from './findings.js'
 import * as w from './world.js'
 
 const foreign = [{ pid: 99, unit: 'etcd3.service', argv: ['etcd', '--data-dir=/data/etcd3'] }]
@@ -137,7 +137,7 @@ describe('what a mixed situation says', () => {
       finding('no-data', two, '/var/lib/etcd'),
       finding('other-etcd', three, 'pid 99', 'etcd3.service', '/data/etcd3'),
     ])
-    expect(sentence(observed)).toContain('nothing was changed on any host')
+    expect(sentence(observed)).toContain(stateBefore())
   })
 
   it('names hosts that were only prepared', () => {
@@ -165,17 +165,22 @@ describe('what a mixed situation says', () => {
     expect(findingsIn(observed)).toContainEqual(finding('has-data', three, 'cluster abc'))
   })
 
-  it('says how to go on after an unfinished bootstrap that was asked for otherwise', () => {
-    const text = sentence(w.world(hosts(w.but(w.waitingHost, { bootstrapMarker: w.otherMarker }))))
-    expect(text).toContain('an unfinished bootstrap with different inputs was found')
-    expect(text).toContain('initial-cluster=etcd-10.0.0.1=https://10.0.0.1:2380')
-    expect(text).toContain('run again with the original hosts and cluster-token')
+  it('says how to go on after an unfinished bootstrap that was asked for otherwise', async () => {
+    const observed = w.world(hosts(w.but(w.waitingHost, { bootstrapMarker: w.otherMarker })))
+    const findings = findingsIn(observed).filter(({ member }) => member === one)
+    expect(findings).toEqual([
+      finding('data-of-other-bootstrap', one, 'initial-cluster=etcd-10.0.0.1=https://10.0.0.1:2380'),
+    ])
+    expect(makePlan(w.desired, observed, { now: w.now }).summary).toMatchInlineSnapshot(
+      `"an unfinished bootstrap with different inputs was found"`,
+    )
+    await expectWording('situation-bootstrap', findings)
   })
 
-  it('says where a peer port answers', () => {
-    expect(sentence({ ...w.freshWorld, links: answering })).toContain(
-      'etcd-10.0.0.2: runs no etcd, but https://10.0.0.2:2380 answers (asked from etcd-10.0.0.1)',
-    )
+  it('says where a peer port answers', async () => {
+    const findings = findingsIn({ ...w.freshWorld, links: answering }).filter(({ member }) => member === two)
+    expect(findings).toEqual([finding('other-etcd', two, 'https://10.0.0.2:2380', one)])
+    await expectWording('situation-peer-port', findings)
   })
 })
 

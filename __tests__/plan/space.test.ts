@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { DirectoryFact, HostObserved, MountFact } from '../../src/cluster/observed-host.js'
 import { checkHost } from '../../src/plan/checks.js'
 import { storageNotes, type Work, type WorkOnHost } from '../../src/plan/space.js'
+import { mentioning } from './findings.js'
 import * as w from './world.js'
 
 const MIB = 1024 * 1024
@@ -38,33 +39,46 @@ describe('room', () => {
       host,
       works: new Set(works),
       ...more,
-    }).map(({ problem }) => problem)
+    }).map(({ kind, problem }) => ({ kind, problem, isShared: problem.includes('file system') }))
   }
+  /** Matches a lack of space with these facts. `isShared`: it adds up two directories on one file system. */
+  const noSpace = (isShared: boolean, ...named: readonly string[]) => ({
+    kind: 'no-space',
+    isShared,
+    problem: mentioning(...named),
+  })
 
   it.each([
     ['enough on two disks', { dataDir: ['8:1', 193], binDir: ['8:2', 201] }, []],
     [
       'not enough for both on one',
       { dataDir: ['8:1', 300], binDir: ['8:1', 300] },
-      ['/opt/kube/bin and /var/lib/etcd share a file system that has 300 MiB free, and 392 MiB are needed: '],
+      [noSpace(true, '/opt/kube/bin', '/var/lib/etcd', '300 MiB', '392 MiB', ': ')],
     ],
     [
       'not enough for one of them',
       { dataDir: ['8:1', 100], binDir: ['8:1', 300] },
-      ['/var/lib/etcd has 100 MiB free'],
+      [noSpace(false, '/var/lib/etcd', '100 MiB')],
     ],
     [
       'a log of its own',
       { dataDir: ['8:1', 64], walDir: ['8:2', 127], binDir: ['8:3', 300] },
-      [' has 127 MiB free, and 128 MiB are needed'],
+      [noSpace(false, '127 MiB', '128 MiB')],
     ],
     [
       'a log and data on one disk',
       { dataDir: ['8:1', 130], walDir: ['8:1', 130], binDir: ['8:3', 300] },
-      [' share a file system that has 130 MiB free, and 192 MiB'],
+      [noSpace(true, '130 MiB', '192 MiB')],
     ],
-  ] as const)('%s', (_, free, says) => {
-    expect(problems(['restart', 'install'], free)).toEqual(says.map((text) => expect.stringContaining(text)))
+  ] as const)('%s', (_, free, expected) => {
+    expect(problems(['restart', 'install'], free)).toEqual(expected)
+  })
+
+  it('words a file system that is shared', () => {
+    const [found] = problems(['restart', 'install'], { dataDir: ['8:1', 300], binDir: ['8:1', 300] })
+    expect(found?.problem.split(': ')[0]).toMatchInlineSnapshot(
+      `"/opt/kube/bin and /var/lib/etcd share a file system that has 300 MiB free, and 392 MiB are needed"`,
+    )
   })
 
   it('counts the snapshot that is taken before', () => {
@@ -72,9 +86,7 @@ describe('room', () => {
     expect(problems(['restart'], free)).toEqual([])
     expect(problems(['restart'], free, { snapshotOf: 100 * MIB })).toEqual([])
     expect(problems(['restart'], free, { snapshotOf: 150 * MIB })).toEqual([
-      expect.stringContaining(
-        '/var/lib/etcd and /var/backups/etcd share a file system that has 400 MiB free, and 406 MiB are needed',
-      ),
+      noSpace(true, '/var/lib/etcd', '/var/backups/etcd', '400 MiB', '406 MiB'),
     ])
   })
 
@@ -171,7 +183,7 @@ describe('clocks', () => {
         [60_100, 5],
         [59_900, 5],
       ],
-      Array(3).fill("runner-clock-skew:.* the runner's own may be wrong"),
+      Array(3).fill('^runner-clock-skew:.*runner'),
     ],
   ] as const)('%s', (_, skews, expected) => {
     expect(said(...skews)).toEqual(expected.map((text) => (text === '' ? [] : [expect.stringMatching(text)])))

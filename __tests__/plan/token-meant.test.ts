@@ -8,8 +8,8 @@ import { planRun } from '../../src/plan/make-plan.js'
 import { bootstrapMarker } from '../../src/plan/marker.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { actsOf, findingsOf, readyOf } from './acts.js'
+import { advice, finding } from './findings.js'
 import { type Change, changed, unit } from './change/worlds.js'
-import { finding } from './findings.js'
 import * as w from './world.js'
 
 const leftOut = withToken(w.desired, '')
@@ -72,7 +72,7 @@ describe('cluster-token left out', () => {
 
   it('says of a token that is given what it always said', () => {
     const { plan } = planned(w.world(w.hostsOf(waiting, waiting, marked)), withToken(w.desired, 'other'))
-    expect(plan.summary).toBe('an unfinished bootstrap with different inputs was found')
+    expect(findingsOf(plan)[0]).toEqual(advice('data-of-other-bootstrap', w.names[0]!, 'cluster-token'))
   })
 })
 

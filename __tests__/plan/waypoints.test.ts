@@ -11,6 +11,8 @@ import { planRun } from '../../src/plan/make-plan.js'
 import type { ReadyPlan } from '../../src/plan/plan.js'
 import { waypointsTo } from '../../src/plan/waypoints.js'
 import { planJson } from '../../src/report/json.js'
+import { findingsOf } from './acts.js'
+import { expectWording, finding, mentioning } from './findings.js'
 import { running } from './change/worlds.js'
 import * as w from './world.js'
 
@@ -26,10 +28,7 @@ const all = (version: string): Observed => running(version, version, version)
 const versionsTo = (version: string, observed: Observed): readonly string[] =>
   waypointsTo(to(version), observed, w.now).map(({ release }) => release.version)
 const planned = (desired: Desired, observed: Observed) => planRun(desired, observed, { now: w.now })
-const findingsOf = (desired: Desired, observed: Observed): string => {
-  const { plan } = planned(desired, observed)
-  return plan.kind === 'blocked' ? JSON.stringify(plan.findings) : 'nothing blocks it'
-}
+const findingsFor = (desired: Desired, observed: Observed) => findingsOf(planned(desired, observed).plan)
 
 describe('the way to a release', () => {
   it.each([
@@ -103,25 +102,22 @@ describe('the plan of a way', () => {
   const plan = first.plan as ReadyPlan
 
   it('names every release on the path', () => {
-    expect(plan.summary).toMatch(
-      /from 3\.4\.23 to 3\.5\.33: restart 3 of 3 members, one at a time; then to 3\.6\.14 in the same way$/,
+    expect(plan.summary).toMatchInlineSnapshot(
+      `"upgrade cluster cdf818194e3a8c32 from 3.4.23 to 3.5.33: restart 3 of 3 members, one at a time; then to 3.6.14 in the same way"`,
     )
     expect(plan.upgrade).toMatchObject({ to: '3.5.33', minor: true })
-    expect(planJson(plan).later).toEqual([
-      {
-        version: '3.6.14',
-        summary:
-          'bring it from 3.5.33 to 3.6.14: restart all 3 members, one at a time, then save raft snapshots',
-      },
-    ])
+    expect(planJson(plan).later).toEqual([{ version: '3.6.14', summary: mentioning('3.5.33', '3.6.14') }])
+    expect(planJson(plan).later?.[0]?.summary).toMatchInlineSnapshot(
+      `"bring it from 3.5.33 to 3.6.14: restart all 3 members, one at a time, then save raft snapshots"`,
+    )
     expect(first.target.release.version).toBe('3.5.33')
   })
 
   it('tells of a cluster of one without a turn', () => {
     const members = w.members.slice(0, 1)
     const target = { ...to('3.6.14', { members }), waypoints: [], isFinal: true }
-    expect(describeWaypoint(to('3.5.33', { members }), target)).toBe(
-      'bring it from 3.5.33 to 3.6.14: restart its member, then save raft snapshots',
+    expect(describeWaypoint(to('3.5.33', { members }), target)).toMatchInlineSnapshot(
+      `"bring it from 3.5.33 to 3.6.14: restart its member, then save raft snapshots"`,
     )
   })
 
@@ -142,38 +138,45 @@ describe('the plan of a way', () => {
     expect(digests[0]).toBe(digestOf(first))
   })
 
-  it.each<[string, Desired, Partial<Observed>, RegExp]>([
+  const refusals: readonly [string, Desired, Partial<Observed>, unknown][] = [
     [
       'a flag that a release between does not know',
       to('3.6.14', args('feature-gates')),
       {},
-      /^\[\{[^{}]*\{[^{}]*\}[^{}]*on the way to 3\.6\.14, --feature-gates is not known to etcd 3\.5\.33 [^{}]*set it once all members run 3\.6\.14[^{}]*\}\]$/,
+      finding('flag-unknown-to-release', 'etcd-args', '3.6.14', '--feature-gates', '3.5.33'),
     ],
     [
       'authentication that is switched on',
       to('3.6.14'),
       { upgrade: { authentication: true } },
-      /authentication is switched on/,
+      finding('release-unreachable', 'version', 'authentication'),
     ],
     [
       'keys of the v2 API',
       to('3.6.14'),
       { upgrade: { v2: [{ member: 'etcd-1', kind: 'found', reason: 'there are keys in the v2store' }] } },
-      /etcd-1 holds data of the v2 API.*delete the keys of the v2 API/,
+      finding('release-unreachable', 'version', 'etcd-1', 'v2 API'),
     ],
     [
       'an archive of one release',
       to('3.6.14', { release: { ...w.desired.release, archive: 'etcd-{arch}.tar.gz' } }),
       {},
-      /holds one release, but the upgrade needs 3\.5\.33, 3\.6\.14.*write \{version\}/,
+      finding('archive-has-one-release', 'archive', '3.5.33', '3.6.14'),
     ],
-  ])('is refused before anything is changed for %s', (_, desired, more, said) => {
-    expect(findingsOf(desired, { ...all('3.4.23'), ...more })).toMatch(said)
+  ]
+  it.each(refusals)('is refused before anything is changed for %s', (_, desired, more, expected) => {
+    expect(findingsFor(desired, { ...all('3.4.23'), ...more })).toEqual([expected])
   })
+
+  it('words each refusal', () =>
+    expectWording(
+      'waypoints',
+      refusals.flatMap(([, desired, more]) => findingsFor(desired, { ...all('3.4.23'), ...more })),
+    ))
 
   it('is not refused for what is in the log alone, as that is gone by then', () => {
     const v2 = [{ member: 'm', kind: 'found', reason: 'detected custom v2 content in WAL records' }] as const
-    expect(findingsOf(to('3.6.14'), { ...all('3.5.16'), upgrade: { v2 } })).toBe('nothing blocks it')
+    expect(planned(to('3.6.14'), { ...all('3.5.16'), upgrade: { v2 } }).plan.kind).toBe('ready')
   })
 
   it('needs room for two releases more, and says so at once', () => {
@@ -185,7 +188,9 @@ describe('the plan of a way', () => {
         binDir: { ...host.binDir, availableBytes: mib * 1024 * 1024 },
       })),
     })
-    expect(findingsOf(to('3.5.33'), withRoom(300))).toBe('nothing blocks it')
-    expect(findingsOf(to('3.6.14'), withRoom(300))).toMatch(/has 300 MiB free, and 400 MiB are needed/)
+    expect(planned(to('3.5.33'), withRoom(300)).plan.kind).toBe('ready')
+    expect(findingsFor(to('3.6.14'), withRoom(300))).toContainEqual(
+      finding('no-space', w.names[0]!, '300 MiB', '400 MiB'),
+    )
   })
 })

@@ -7,6 +7,7 @@ import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { shownPlan } from '../../../src/plan/plan.js'
 import { actsOf, findingsOf, readyOf, shortly, stagesOf } from '../acts.js'
+import { advice, expectWording, finding, mentioning } from '../findings.js'
 import * as w from '../world.js'
 import { MUTATIONS, REFUSED } from './mutations.js'
 import { type Change, changed, cluster, down, planOf, running, statuses, unit } from './worlds.js'
@@ -27,9 +28,19 @@ describe('one fact of one member changed', () => {
     expect(findingsOf(plan)).toContainEqual({
       kind,
       member: two,
-      problem: expect.stringContaining(problem),
-      next: expect.stringContaining(next),
+      problem: mentioning(...problem),
+      next: mentioning(...next),
     })
+  })
+
+  it('is refused in these words', async () => {
+    const wordedElsewhere = ['unit-masked', 'other-etcd', 'no-space']
+    await expectWording(
+      'change',
+      REFUSED.filter(([, , kind]) => !wordedElsewhere.includes(kind)).flatMap(([, change, kind]) =>
+        findingsOf(planOf(changed({ 1: change }))).filter((found) => found.kind === kind),
+      ),
+    )
   })
 
   it('gives exactly its own steps on any of them, alone and together', { timeout: 60_000 }, () => {
@@ -149,7 +160,7 @@ describe('an upgrade', () => {
 
   it('is refused with the path that works', () => {
     expect(findingsOf(planOf(running('3.5.16', '3.5.16', '3.5.16'), to('3.6.2')))).toMatchObject([
-      { next: `go 3.5.16 -> ${BEST_PATCH['3.5']} -> ${BEST_PATCH['3.6']}` },
+      advice('release-unreachable', 'version', `3.5.16 -> ${BEST_PATCH['3.5']} -> ${BEST_PATCH['3.6']}`),
     ])
   })
 
@@ -160,7 +171,7 @@ describe('an upgrade', () => {
       planOf(changed({}), { ...w.desired, ...args }),
     ]) {
       expect(planKind(plan)).toBe('blocked')
-      expect(findingsOf(plan)[0]?.problem).toContain('etcd 3.6.14 does not know --enable-v2')
+      expect(findingsOf(plan)[0]).toEqual(finding('release-unreachable', 'version', '3.6.14', '--enable-v2'))
     }
   })
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { MemberListed } from '../../../src/cluster/answers.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { blockedFailure } from '../../../src/plan/blocked.js'
+import { blockedFailure, stateBefore } from '../../../src/plan/blocked.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { actsOf, blockedOf, findingsOf } from '../acts.js'
@@ -121,9 +121,9 @@ describe('data that the running cluster does not contain', () => {
       member: one,
       kind,
       problem: mentioning(...facts),
-      next: expect.stringMatching(/^keep \/var\/lib\/etcd as it is: it may be the only copy/),
+      next: mentioning('/var/lib/etcd'),
     })
-    expect(blockedFailure(blockedOf(plan)).message).toContain('nothing was changed on any host')
+    expect(blockedFailure(blockedOf(plan)).facts.state).toBe(stateBefore())
   })
 
   it('is worded', () =>

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
-import { mentioning } from '../findings.js'
+import { expectWording, finding, mentioning } from '../findings.js'
 import * as w from '../world.js'
-import { type Change, changed, planOf, unit } from './worlds.js'
+import { type Change, changed, down, planOf, unit } from './worlds.js'
 
 const idOf = (index: number): string => w.cluster.members[index]!.id
 /** It tells of live connections to these, by index. */
@@ -31,16 +31,11 @@ const steps = (...args: Parameters<typeof planOf>) => actsOf(planOf(...args)).ma
 describe('a member without a live connection to another one', () => {
   const cut = { 0: linked(1, 2), 1: linked(0), 2: linked(0, 1) }
 
-  it('keeps all from being restarted', () => {
+  it('keeps all from being restarted', async () => {
     const plan = planOf(changed({ ...cut, 0: both(cut[0], rolls) }))
-    expect(plan.summary).toBe('restarting members now is not safe')
-    expect(findingsOf(plan)).toMatchObject([
-      {
-        kind: 'peer-link-missing',
-        member: 'etcd-10.0.0.2',
-        problem: 'has no live connection of its own to etcd-10.0.0.3',
-      },
-    ])
+    expect(plan.summary).toBe(planOf(changed({ 1: down, 2: down }, { cluster: undefined })).summary)
+    expect(findingsOf(plan)).toEqual([finding('peer-link-missing', 'etcd-10.0.0.2', 'etcd-10.0.0.3')])
+    await expectWording('links-missing', findingsOf(plan))
   })
 
   it('is restarted where it is the one that is down', () => {
@@ -83,15 +78,11 @@ describe('a member without a live connection to another one', () => {
     // The others may have lost theirs to it with its last restart.
     const world = changed({ 0: both(rejected, rolls), 1: linked(2), 2: linked(0, 1) })
 
-    it('is told that address', () => {
-      expect(findingsOf(planOf(world))).toEqual([
-        {
-          kind: 'source-address-rejected',
-          member: w.names[0],
-          problem: expect.stringContaining(`connects to the other members from ${from}`) as string,
-          next: expect.stringContaining(`add ${from} to certificate-sans`) as string,
-        },
-      ])
+    it('is told that address', async () => {
+      const findings = findingsOf(planOf(world))
+      expect(findings).toEqual([finding('source-address-rejected', w.names[0]!, from)])
+      expect(findings[0]?.next).toEqual(mentioning(from, 'certificate-sans'))
+      await expectWording('links-rejected', findings)
     })
 
     it('gets a certificate with it before anything is restarted', () => {
@@ -126,8 +117,8 @@ describe('a proxy in the environment of a process', () => {
       'roll etcd-10.0.0.2 process',
       'roll etcd-10.0.0.1 process',
     ])
-    expect(actsOf(planOf(observed)).at(-1)?.reason).toBe(
-      'runs with HTTPS_PROXY=http://p:1, and has no live connection of its own to etcd-10.0.0.2, etcd-10.0.0.3',
+    expect(actsOf(planOf(observed)).at(-1)?.reason).toMatchInlineSnapshot(
+      `"runs with HTTPS_PROXY=http://p:1, and has no live connection of its own to etcd-10.0.0.2, etcd-10.0.0.3"`,
     )
   })
 
@@ -173,8 +164,8 @@ it('a unit that takes no proxies away yet is written anew, and nothing is restar
   const old = unit('UnsetEnvironment=HTTP_PROXY HTTPS_PROXY ALL_PROXY http_proxy https_proxy all_proxy\n', '')
   const plan = planOf(changed({ 0: old, 1: old, 2: old }))
   expect(actsOf(plan).map(shortly)).toEqual(w.names.map((name) => `correct ${name}`))
-  expect(actsOf(plan)[0]?.reason).toBe(
-    'its unit: UnsetEnvironment: (none) -> HTTP_PROXY HTTPS_PROXY ALL_PROXY http_proxy https_proxy all_proxy, so that members do not connect through a proxy',
+  expect(actsOf(plan)[0]?.reason).toMatchInlineSnapshot(
+    `"its unit: UnsetEnvironment: (none) -> HTTP_PROXY HTTPS_PROXY ALL_PROXY http_proxy https_proxy all_proxy, so that members do not connect through a proxy"`,
   )
   expect(readyOf(plan).files).toHaveLength(3)
 })

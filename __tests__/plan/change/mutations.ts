@@ -138,78 +138,77 @@ export const MUTATIONS: readonly [name: string, change: Change, steps: readonly 
   ],
 ]
 
-/** One fact changed of one member that no roll may put right, with the problem and what to do. */
-export const REFUSED: readonly [name: string, change: Change, kind: string, problem: string, next: string][] =
+/** One fact changed of one member that no roll may put right, with the facts in the problem and the remedy. */
+export const REFUSED: readonly [
+  name: string,
+  change: Change,
+  kind: string,
+  problem: string[],
+  next: string[],
+][] = [
+  ['no data', () => ({ hasMemberData: false }), 'data-missing', ['/var/lib/etcd'], []],
   [
-    [
-      'no data',
-      () => ({ hasMemberData: false }),
-      'data-missing',
-      'holds no member data in /var/lib/etcd',
-      'bring its disk back',
-    ],
-    [
-      'a process with another data directory',
-      ({ process }) => ({
-        process: {
-          ...process!,
-          argv: process!.argv.map((word) => word.replace('--data-dir=/var/lib/etcd', '--data-dir=/data')),
-        },
-      }),
-      'identity-flag-differs',
-      '--data-dir=/data, expected /var/lib/etcd (data-dir)',
-      'set data-dir to /data,',
-    ],
-    [
-      'a process with a log elsewhere',
-      ({ process }) => ({ process: { ...process!, argv: [...process!.argv, '--wal-dir=/wal'] } }),
-      'identity-flag-differs',
-      '--wal-dir=/wal, expected none (wal-dir)',
-      'but no input can describe that layout; leave it as it is',
-    ],
-    [
-      'another name',
-      ({ process }) => ({ process: { ...process!, argv: [...process!.argv, '--name=old'] } }),
-      'identity-flag-differs',
-      '--name=old, expected etcd-10.0.0.2 (name= in hosts)',
-      'write name=NAME',
-    ],
-    [
-      'another user',
-      unit('User=etcd', 'User=db'),
-      'service-user-differs',
-      'runs as db, expected etcd',
-      'set service-user to db',
-    ],
-    [
-      'a masked unit',
-      service({ loadState: 'masked', unitFileState: 'masked' }),
-      'unit-masked',
-      'etcd.service',
-      'systemctl unmask etcd',
-    ],
-    [
-      'an etcd outside',
-      () => ({ foreignEtcd: [{ pid: 7, unit: 'x.service', argv: [] }] }),
-      'other-etcd',
-      '(pid 7 in x.service)',
-      'leave it running',
-    ],
-    [
-      'flags of a drop-in',
-      ({ process, service }) => ({
-        process: { ...process!, argv: [...process!.argv, '--pre-vote=false'] },
-        service: { ...service, dropIns: ['/etc/systemd/system/etcd.service.d/a.conf'] },
-      }),
-      'drop-in-sets-flags',
-      '/etc/systemd/system/etcd.service.d/a.conf',
-      'move what is set there to etcd-args',
-    ],
-    [
-      'a full disk where something is to be installed',
-      (host) => ({ binaries: {}, binDir: { ...host.binDir, availableBytes: 1 } }),
-      'no-space',
-      '/opt/kube/bin has 0 MiB free',
-      'free up space',
-    ],
-  ]
+    'a process with another data directory',
+    ({ process }) => ({
+      process: {
+        ...process!,
+        argv: process!.argv.map((word) => word.replace('--data-dir=/var/lib/etcd', '--data-dir=/data')),
+      },
+    }),
+    'identity-flag-differs',
+    ['--data-dir=/data', '/var/lib/etcd', '(data-dir)'],
+    ['data-dir', '/data'],
+  ],
+  [
+    'a process with a log elsewhere',
+    ({ process }) => ({ process: { ...process!, argv: [...process!.argv, '--wal-dir=/wal'] } }),
+    'identity-flag-differs',
+    ['--wal-dir=/wal', '(wal-dir)'],
+    ['/var/lib/etcd', '/wal'],
+  ],
+  [
+    'another name',
+    ({ process }) => ({ process: { ...process!, argv: [...process!.argv, '--name=old'] } }),
+    'identity-flag-differs',
+    ['--name=old', 'etcd-10.0.0.2', 'name='],
+    ['name=NAME'],
+  ],
+  [
+    'another user',
+    unit('User=etcd', 'User=db'),
+    'service-user-differs',
+    ['db', 'etcd'],
+    ['service-user', 'db'],
+  ],
+  [
+    'a masked unit',
+    service({ loadState: 'masked', unitFileState: 'masked' }),
+    'unit-masked',
+    ['etcd.service'],
+    ['systemctl unmask etcd'],
+  ],
+  [
+    'an etcd outside',
+    () => ({ foreignEtcd: [{ pid: 7, unit: 'x.service', argv: [] }] }),
+    'other-etcd',
+    ['pid 7', 'x.service'],
+    ['leave it running'],
+  ],
+  [
+    'flags of a drop-in',
+    ({ process, service }) => ({
+      process: { ...process!, argv: [...process!.argv, '--pre-vote=false'] },
+      service: { ...service, dropIns: ['/etc/systemd/system/etcd.service.d/a.conf'] },
+    }),
+    'drop-in-sets-flags',
+    ['/etc/systemd/system/etcd.service.d/a.conf'],
+    ['etcd-args'],
+  ],
+  [
+    'a full disk where something is to be installed',
+    (host) => ({ binaries: {}, binDir: { ...host.binDir, availableBytes: 1 } }),
+    'no-space',
+    ['/opt/kube/bin', ' 0 MiB'],
+    [],
+  ],
+]

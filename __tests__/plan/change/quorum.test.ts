@@ -12,6 +12,8 @@ import { changed, cluster, down, planOf, runs, service, statuses, unit } from '.
 
 const [one, two, three] = w.names as [string, string, string]
 const older = runs('3.6.13')
+/** The third member does not answer, though its service runs. */
+const silent = { cluster: { ...cluster, statuses: statuses(0).slice(0, 2) } }
 
 /** The first `count` members alone. */
 const few = (count: number, allowDowntime: boolean): Desired => ({
@@ -59,27 +61,19 @@ describe('a member that is down', () => {
 
   it('together with another one is more than the quorum allows', () => {
     const plan = planOf(changed({ 1: down, 2: down }, { cluster: undefined }))
-    expect(plan).toMatchObject({ kind: 'blocked', summary: 'restarting members now is not safe' })
+    expect(plan.summary).toMatchInlineSnapshot(`"restarting members now is not safe"`)
     expect(findingsOf(plan)).toContainEqual({
       kind: 'no-quorum',
       member: two,
       problem: mentioning('failed', '0 of 3', 'quorum of 2'),
-      next: expect.stringContaining('bring the members back first'),
+      next: mentioning('systemctl start etcd'),
       down: true,
     })
   })
 
   it('though its service runs keeps the others from being restarted, but not from what takes no restart', () => {
-    const silent = { cluster: { ...cluster, statuses: statuses(0).slice(0, 2) } }
-    expect(findingsOf(planOf(changed({ 0: older }, silent)))).toEqual([
-      {
-        kind: 'restart-while-member-down',
-        member: three,
-        problem: 'does not answer at its client URL, and no member is restarted while another one is down',
-        next: 'look at its journal and bring it back first',
-        down: true,
-      },
-    ])
+    const findings = findingsOf(planOf(changed({ 0: older }, silent)))
+    expect(findings).toMatchObject([{ kind: 'restart-while-member-down', member: three, down: true }])
     const why = [{ member: three, reason: '/opt/kube/bin/etcdctl: not found' }]
     expect(findingsOf(planOf(changed({ 0: older }, { ...silent, silent: why })))[0]?.problem).toContain(
       '(/opt/kube/bin/etcdctl: not found)',
@@ -142,6 +136,8 @@ it('words what keeps members from being restarted', () =>
     ...findingsOfLast(['healthy', 'damaged', 'otherCa']),
     ...findingsOf(planOf(changed({ 1: down, 2: down }, { cluster: undefined }))),
     ...findingsOf(planOf(restartAll(1), few(1, false))),
+    ...findingsOf(planOf(changed({ 0: older }, silent))),
+    ...findingsOf(planOf(changed({ 0: () => ({ wire: { kind: 'served', serial: 'abc' } }) }, silent))),
   ]))
 
 it.each<[string, Hosts]>([

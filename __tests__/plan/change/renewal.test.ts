@@ -111,15 +111,8 @@ describe('a certificate that somebody takes', () => {
     // The silent one is to get one too, and is the only one that is down.
     expect(actsOf(plan).map(shortly)).toEqual(renewals(two, three, one))
     const beside = planOf(changed({ 0: () => ({ wire: { kind: 'served', serial: 'abc' } }) }, seen))
-    expect(findingsOf(beside)).toEqual([
-      {
-        kind: 'renewal-while-member-down',
-        member: three,
-        problem:
-          'does not answer at its client URL, and no certificate is replaced while another member is down',
-        next: 'look at its journal and bring it back first',
-        down: true,
-      },
+    expect(findingsOf(beside)).toMatchObject([
+      { kind: 'renewal-while-member-down', member: three, down: true },
     ])
   })
 
@@ -131,7 +124,8 @@ describe('a certificate that somebody takes', () => {
 
   it('is not exchanged where no quorum is there', () => {
     const plan = planOf(changed({}, none), moreNames)
-    expect(plan).toMatchObject({ kind: 'blocked', summary: 'exchanging certificates now is not safe' })
+    expect(findingsOf(plan)).toContainEqual(finding('no-quorum', one))
+    expect(plan.summary).toMatchInlineSnapshot(`"exchanging certificates now is not safe"`)
   })
 
   it('goes to followers first, and to the leader last', () => {

@@ -4,7 +4,7 @@ import { planKind } from '../../../src/plan/plan-kind.js'
 import { issueForMembers } from '../../pki/issue-for-members.js'
 import { authorityOf } from '../../pki/members.js'
 import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
-import { expectWording } from '../findings.js'
+import { advice, expectWording } from '../findings.js'
 import * as w from '../world.js'
 import { changed, planOf } from './worlds.js'
 
@@ -91,13 +91,10 @@ describe('a certificate that has to be new', () => {
     expect(actsOf(planOf(changed({ 0: without }))).map(shortly)).toEqual([`certificates ${w.names[0]}`])
   })
 
-  it('cannot be had while another member does not trust its CA yet', () => {
+  it('cannot be had while another member does not trust its CA yet', async () => {
     const plan = planOf(changed({ 0: without, 1: w.files({ ca: w.publicFile(young) }) }))
-    expect(findingsOf(plan)).toContainEqual({
-      kind: 'issuer-not-trusted',
-      member: w.names[0],
-      problem: expect.stringContaining('not every member trusts the CA'),
-      next: 'set ca-cert and ca-key to a CA that all members trust',
-    })
+    const findings = findingsOf(plan).filter(({ kind }) => kind === 'issuer-not-trusted')
+    expect(findings).toContainEqual(advice('issuer-not-trusted', w.names[0]!, 'ca-cert', 'ca-key'))
+    await expectWording('trust-issuer', findings)
   })
 })

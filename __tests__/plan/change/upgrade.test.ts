@@ -6,6 +6,7 @@ import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { waypointsTo } from '../../../src/plan/waypoints.js'
 import { findingsOf, readyOf } from '../acts.js'
+import { advice, expectWording, finding, mentioning } from '../findings.js'
 import * as w from '../world.js'
 import { type Change, changed, cluster, down, planOf, running, runs, statuses, unit } from './worlds.js'
 
@@ -43,7 +44,7 @@ describe('members in the databases of 3.5, before the first restart on 3.6', () 
     expect(itemsOf(withRows(running('3.5.30', '3.5.30', '3.5.30'), rowsOf(incomplete)), stays)).toEqual([])
   })
 
-  it('keep a member from 3.6 that is down, as nothing can be written there', () => {
+  it('keep a member from 3.6 that is down, as nothing can be written there', async () => {
     const seen = changed(
       { 0: runs(OLD), 1: (host) => ({ ...runs(OLD)(host), ...down(host) }), 2: runs(OLD) },
       {
@@ -53,15 +54,10 @@ describe('members in the databases of 3.5, before the first restart on 3.6', () 
         },
       },
     )
-    expect(findingsOf(planOf(withRows(seen, rowsOf(members, incomplete))))).toEqual([
-      {
-        kind: 'member-rows-incomplete',
-        member: two,
-        problem:
-          'is down, and the member list in its database is incomplete, so it would not start on 3.6.14',
-        next: 'deploy 3.5.33 first, which starts it so that the list can be completed; then deploy this version',
-      },
-    ])
+    const findings = findingsOf(planOf(withRows(seen, rowsOf(members, incomplete))))
+    expect(findings).toEqual([finding('member-rows-incomplete', two, '3.6.14')])
+    expect(findings[0]?.next).toContain(OLD)
+    await expectWording('upgrade-rows', findings)
   })
 })
 
@@ -83,7 +79,7 @@ describe('the member list of a cluster between two minors', () => {
     expect(mostCompleteList([])).toBeUndefined()
   })
 
-  it('does not make a member that answers one of another life, nor its data something to move away', () => {
+  it('does not make a member that answers one of another life, nor its data something to move away', async () => {
     const listed = (row: Partial<MemberListed>) => [members[0]!, { ...members[1]!, ...row }, members[2]!]
     const told = statuses(0, ['3.6.14', OLD, '3.6.14']).map((status) => ({
       ...status,
@@ -106,12 +102,10 @@ describe('the member list of a cluster between two minors', () => {
         },
       },
     )
-    expect(findingsOf(planOf(stopped))).toContainEqual({
-      member: two,
-      kind: 'data-of-incompletely-listed-member',
-      problem: expect.stringContaining('taken that list from a database that 3.5 had left incomplete'),
-      next: expect.stringContaining('if the cluster was only being upgraded, start the member'),
-    })
+    const kind = 'data-of-incompletely-listed-member'
+    const findings = findingsOf(planOf(stopped)).filter((found) => found.kind === kind)
+    expect(findings).toEqual([advice(kind, two, 'systemctl start etcd')])
+    await expectWording('upgrade-list', findings)
   })
 })
 
@@ -128,17 +122,12 @@ const asking = (version: string, when: 'auto' | 'always' | 'never') => ({
 })
 
 describe('a snapshot that nothing on its host could read back', () => {
-  it('is refused before anything is changed, where no release is asked for that brings the tool', () => {
+  it('is refused before anything is changed, where no release is asked for that brings the tool', async () => {
     const plan = makePlan(asking('', 'always'), world(), { now: w.now })
     expect(planKind(plan)).toBe('blocked')
-    expect(findingsOf(plan)).toEqual([
-      {
-        kind: 'snapshot-tool-missing',
-        member: w.names[1],
-        problem: 'there is no /opt/kube/bin/etcdutl, which is needed to verify a snapshot',
-        next: 'set version to 3.6.14, which installs it, or snapshot to never',
-      },
-    ])
+    expect(findingsOf(plan)).toEqual([finding('snapshot-tool-missing', two, '/opt/kube/bin/etcdutl')])
+    expect(findingsOf(plan)[0]?.next).toEqual(mentioning('version', '3.6.14', 'snapshot', 'never'))
+    await expectWording('upgrade-tool', findingsOf(plan))
   })
 
   it.each<[string, string, 'auto' | 'always' | 'never']>([

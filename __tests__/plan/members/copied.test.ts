@@ -5,6 +5,7 @@ import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { memberAt } from '../../pki/members.js'
 import { findingsOf } from '../acts.js'
+import { expectWording, finding } from '../findings.js'
 import * as w from '../world.js'
 import { CLUSTER, planOf, rows, stopped, worldOf } from './worlds.js'
 
@@ -21,34 +22,41 @@ const linked = (member: Member): HostObserved => {
 const cloneAt = (name: string): HostObserved => ({ ...stopped(ofTwo)(two), member: name })
 
 describe('the data of a member are started in one place alone', () => {
-  it.each<[what: string, world: Observed, more: Partial<Desired>, says: string]>([
+  const cases: readonly [what: string, world: Observed, more: Partial<Desired>, expected: unknown][] = [
     [
       'where they were copied to the host of another member',
       worldOf(rows, stopped(ofTwo)),
       {},
-      `${three.name}: holds a copy of the data of ${two.name}, which is at ${two.peerUrl}`,
+      finding('data-copied', three.name, two.name, two.peerUrl),
     ],
     [
       'where a new host was cloned from that of a member',
       w.world([...w.members.map(linked), cloneAt(fourth.name)], { cluster: w.cluster }),
       { members: [...w.members, fourth] },
-      `${fourth.name}: holds a copy of the data of ${two.name}, which is at ${two.peerUrl}`,
+      finding('data-copied', fourth.name, two.name, two.peerUrl),
     ],
     [
       'where the clone has its name, and it serves on a host that is not asked for',
       w.world([linked(one), linked(three), cloneAt(two.name)], { cluster: w.cluster }),
       { members: [one, three, { ...fourth, name: two.name }] },
-      `${two.name}: holds a copy of the data of ${two.name}, which is at ${two.peerUrl}`,
+      finding('data-copied', two.name, two.name, two.peerUrl),
     ],
     [
       'where no cluster answers',
       w.world(w.hostsOf(w.bareHost, stopped(ofTwo), stopped(ofTwo))),
       {},
-      `${two.name}: holds the data of the same member as ${three.name}`,
+      finding('data-copied', two.name, three.name),
     ],
-  ])('%s', (_, world, more, says) => {
+  ]
+  it.each(cases)('%s', (_, world, more, expected) => {
     const [first] = findingsOf(planOf(world, more))
-    expect(`${first?.member}: ${first?.problem}`).toContain(says)
-    expect(first?.next).toContain('do not start etcd there; move what is in /var/lib/etcd elsewhere')
+    expect(first).toEqual(expected)
+    expect(first?.next).toContain('/var/lib/etcd')
   })
+
+  it('and the refusal is worded', () =>
+    expectWording(
+      'copied',
+      cases.map(([, world, more]) => findingsOf(planOf(world, more))[0]!),
+    ))
 })

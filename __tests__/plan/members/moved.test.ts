@@ -7,6 +7,7 @@ import { planJson } from '../../../src/report/json.js'
 import { issueForMembers } from '../../pki/issue-for-members.js'
 import { authorityOf, memberAt } from '../../pki/members.js'
 import { findingsOf, readyOf } from '../acts.js'
+import { advice, expectWording } from '../findings.js'
 import * as w from '../world.js'
 import { CLUSTER, planOf, rowOf, rows, stopped, toldBy } from './worlds.js'
 
@@ -75,20 +76,22 @@ describe('members whose addresses have changed', () => {
     expect(planJson(plan).anew).toBe(true)
   })
 
-  it('are not while their certificates leave out where they will go on connecting from', () => {
-    expect(findingsOf(planOf(worldOf([2], false)))).toMatchObject([
-      { next: expect.stringContaining('add 10.1.1.3 to certificate-sans') as string },
+  it('are not while their certificates leave out where they will go on connecting from', async () => {
+    const findings = findingsOf(planOf(worldOf([2], false)))
+    expect(findings).toEqual([
+      advice('old-address-not-in-certificate', three, '10.1.1.3', 'certificate-sans'),
     ])
+    await expectWording('moved-certificate', findings)
   })
 
-  it('have to keep their names', () => {
+  it('have to keep their names', async () => {
     const world = worldOf([2], true)
     const members = world.cluster!.members.map((row) =>
       row.name === three ? { ...row, name: 'infra3' } : row,
     )
-    expect(findingsOf(planOf({ ...world, cluster: { ...world.cluster!, members } }))).toMatchObject([
-      { member: three, next: expect.stringContaining('write name=infra3 after its new address') as string },
-    ])
+    const findings = findingsOf(planOf({ ...world, cluster: { ...world.cluster!, members } }))
+    expect(findings).toEqual([advice('moved-under-other-name', three, 'name=infra3')])
+    await expectWording('moved-name', findings)
   })
 })
 

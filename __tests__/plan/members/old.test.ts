@@ -4,7 +4,7 @@ import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { raftMembersOf } from '../../../src/cluster/raft-members.js'
 import { findingsOf, readyOf } from '../acts.js'
-import { finding, mentioning } from '../findings.js'
+import { advice, finding } from '../findings.js'
 import * as w from '../world.js'
 import { CLUSTER, planOf, rowOf, rows, stopped, toldBy, unstarted, worldOf } from './worlds.js'
 
@@ -66,7 +66,9 @@ describe('a member that works with old members is replaced on its host, and noth
 
   it('where no member is right, as nobody could repair them', () => {
     const plan = planOf(withOld(THREE, 1, 2, 3))
-    expect(plan.summary).toContain('no member works with the current member list')
+    expect(plan.summary).toMatchInlineSnapshot(
+      `"no member works with the current member list, so none can repair the others"`,
+    )
     expect(findingsOf(plan)).toEqual(w.names.map((name) => finding('only-old-members', name)))
     expect(findingsOf(plan)[0]?.next).toContain('/var/lib/etcd/member/snap')
   })
@@ -74,12 +76,11 @@ describe('a member that works with old members is replaced on its host, and noth
   it('is not replaced while another member is down, and both are named', () => {
     const down = stopped({ clusterId: CLUSTER, memberId: rows[2]!.id })
     const plan = planOf(withOld(worldOf(rows, down), 2))
-    expect(plan).toMatchObject({
-      kind: 'blocked',
-      summary: expect.stringContaining('cannot be repaired now'),
-    })
+    expect(plan.summary).toMatchInlineSnapshot(
+      `"a member works with old members, and cannot be repaired now"`,
+    )
     expect(findingsOf(plan)).toMatchObject([
-      { member: three.name, problem: mentioning('inactive') },
+      finding('member-down', three.name, 'inactive'),
       finding('old-members', two.name),
     ])
   })
@@ -87,7 +88,7 @@ describe('a member that works with old members is replaced on its host, and noth
   it('is not replaced while a member is there that no line of hosts names', () => {
     const former = rowOf(2, { id: 'def', name: 'old', peerUrls: ['https://10.0.0.9:2380'] })
     const plan = planOf(withOld(worldOf([...rows, former], w.runningHost), 2), { prune: true })
-    expect(findingsOf(plan)[0]?.next).toContain('etcdctl member remove def')
+    expect(findingsOf(plan)[0]).toEqual(advice('not-in-hosts', 'old (def)', 'etcdctl member remove def'))
   })
 })
 

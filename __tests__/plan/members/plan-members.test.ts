@@ -4,6 +4,7 @@ import type { Observed } from '../../../src/cluster/observed.js'
 import { planJson } from '../../../src/report/json.js'
 import { memberAt } from '../../pki/members.js'
 import { findingsOf, readyOf } from '../acts.js'
+import { expectWording, finding, mentioning } from '../findings.js'
 import * as w from '../world.js'
 import { CLUSTER, planOf, rowOf, rows, stopped, toldBy, unstarted, worldOf } from './worlds.js'
 
@@ -131,9 +132,19 @@ describe('members are planned to be those in hosts', () => {
       { members: [one], leaving: [two, three] },
     ],
   ])('replaces none where those %s leave no quorum', (_, world, more) => {
-    const words = /which leaves 1 of 3 voters: fewer than the quorum of 2/
     expect(findingsOf(planOf(world, more))).toContainEqual(
-      expect.objectContaining({ problem: expect.stringMatching(words) }),
+      expect.objectContaining({
+        kind: 'too-few-voters-to-replace',
+        problem: mentioning('1 of 3', 'quorum of 2'),
+      }),
+    )
+  })
+
+  it('words that too few voters are left', async () => {
+    const findings = findingsOf(planOf(worldOf(rows, stopped(), stopped())))
+    await expectWording(
+      'members-too-few',
+      findings.filter(({ kind }) => kind === 'too-few-voters-to-replace'),
     )
   })
 
@@ -158,7 +169,9 @@ describe('members are planned to be those in hosts', () => {
     const mixed = { ...world, cluster: { ...world.cluster!, statuses } }
     expect(readyOf(planOf(mixed)).stages[0]).toMatchObject({ kind: 'fetch', items: [{ version: '3.6.13' }] })
     const meant = { release: { ...w.desired.release, version: '' } }
-    expect(planOf(mixed, meant).summary).toBe('version is not set, and the members run different releases')
+    expect(planOf(mixed, meant).summary).toMatchInlineSnapshot(
+      `"version is not set, and the members run different releases"`,
+    )
   })
 
   it('starts each new member with those that are there in its turn', () => {
@@ -176,49 +189,52 @@ describe('members are planned to be those in hosts', () => {
 })
 
 describe('no member comes or goes', () => {
-  const blockedBy = (world: Observed, more: Partial<Desired> = {}) =>
-    findingsOf(planOf(world, more)).map(({ member, problem }) => `${member}: ${problem}`)
+  const blockedBy = (world: Observed, more: Partial<Desired> = {}) => findingsOf(planOf(world, more))
 
   it('that nobody has asked for', () => {
-    const said = blockedBy(worldOf([...rows, former], w.runningHost))
-    expect(said).toEqual(['old (def): is in the member list but not in hosts'])
+    const findings = blockedBy(worldOf([...rows, former], w.runningHost))
+    expect(findings).toEqual([finding('not-in-hosts', 'old (def)')])
   })
 
-  it('while one that stays is down', () => {
+  it('while one that stays is down', async () => {
     const world = w.world(w.hostsOf(w.runningHost, stopped({ ...own, memberId: rows[1]!.id }), w.bareHost), {
       cluster: { ...w.cluster, members: rows.slice(0, 2) },
     })
-    expect(blockedBy(world)).toEqual([
-      `${two.name}: its service is inactive, and members are changed only while all that stay are healthy`,
-    ])
+    expect(blockedBy(world)).toEqual([finding('member-down', two.name, 'inactive')])
+    await expectWording('members-down', blockedBy(world))
   })
 
   it('into another cluster than its data are of', () => {
     const foreign = { clusterId: 'f00', memberId: 'abc' }
-    expect(blockedBy(worldOf(rows.slice(0, 2), stopped(foreign))).join()).toContain(
-      `${three.name}: holds data`,
+    expect(blockedBy(worldOf(rows.slice(0, 2), stopped(foreign)))).toContainEqual(
+      finding('data-of-unlisted-member', three.name),
     )
   })
 
   it('to serve with the data of another cluster', () => {
     const foreign = { clusterId: 'f00', memberId: 'abc' }
     const learner = [...rows.slice(0, 2), unstarted(2)]
-    expect(blockedBy(worldOf(learner, stopped(foreign))).join()).toContain(three.name)
-    expect(blockedBy(worldOf(rows, stopped(foreign, { damaged: 'walpb: crc mismatch' }))).join()).toContain(
-      three.name,
+    expect(blockedBy(worldOf(learner, stopped(foreign)))).toContainEqual(
+      finding('data-of-unstarted-member', three.name),
+    )
+    expect(blockedBy(worldOf(rows, stopped(foreign, { damaged: 'walpb: crc mismatch' })))).toContainEqual(
+      finding('data-of-other-cluster', three.name, 'f00'),
     )
   })
 
   it('whose disk is only not mounted', () => {
-    const said = blockedBy(worldOf(rows, stopped(undefined, { unmounted: ['/var/lib/etcd'] })))
-    expect(said).toEqual([`${three.name}: /var/lib/etcd is listed in /etc/fstab, but is not mounted`])
+    const findings = blockedBy(worldOf(rows, stopped(undefined, { unmounted: ['/var/lib/etcd'] })))
+    expect(findings).toEqual([finding('disk-not-mounted', three.name, '/var/lib/etcd')])
   })
 
-  it('with the name of one that serves and goes', () => {
+  it('with the name of one that serves and goes', async () => {
     const again = { ...memberAt('10.0.0.9'), name: three.name }
     const linked = w.but(w.runningHost, { peers: rows.map(({ id }) => id) })
     const world = w.world([linked(one), linked(two), w.bareHost(again)], { cluster: w.cluster })
-    const said = blockedBy(world, { members: [one, two, again], prune: true })
-    expect(said.join()).toContain('has the name of a running member that will be removed')
+    const findings = blockedBy(world, { members: [one, two, again], prune: true }).filter(
+      ({ kind }) => kind === 'name-in-use',
+    )
+    expect(findings).toEqual([finding('name-in-use', `${three.name} (10.0.0.9)`)])
+    await expectWording('members-name', findings)
   })
 })

@@ -6,6 +6,7 @@ import type { FolderMove } from '../../../src/cluster/places.js'
 import { parseExecStart } from '../../../src/etcd/parse-unit.js'
 import { wantedUnit } from '../../../src/plan/unit-differs.js'
 import { findingsOf, readyOf, stagesOf } from '../acts.js'
+import { advice, finding, mentioning } from '../findings.js'
 import * as w from '../world.js'
 import { planOf, toldBy } from './worlds.js'
 
@@ -61,7 +62,7 @@ describe('data that are to be elsewhere', () => {
 
   it('stay where they are unless that is asked for, and the plan says how', () => {
     const plan = planOf(worldIn(DATA, '', true), layoutOf(DATA, '/fast'))
-    expect(findingsOf(plan)[0]?.next).toContain('set move-data to true')
+    expect(findingsOf(plan)[0]).toEqual(advice('identity-flag-differs', w.names[0]!, 'move-data', 'true'))
   })
 
   const toFast = { ...layoutOf(DATA, '/fast'), moveData: true } as const
@@ -108,7 +109,7 @@ describe('data that are to be elsewhere', () => {
       host.member === w.names[2] ? { ...host, process: undefined, unitHolds: [] } : host,
     )
     expect(findingsOf(planOf({ ...world, hosts: lost }, toFast))).toMatchObject([
-      { member: w.names[2], kind: 'no-data-to-move', problem: expect.stringContaining(DATA) as string },
+      finding('no-data-to-move', w.names[2]!, DATA),
     ])
   })
 
@@ -120,7 +121,9 @@ describe('data that are to be elsewhere', () => {
       binaries: { ...binaries, etcd: { ...binaries.etcd!, version: '3.5.30' } },
     }))
     const plan = planOf({ ...world, hosts: older }, { ...toFast, etcd: { ...w.desired.etcd, args } })
-    expect(findingsOf(plan)[0]?.next).toContain('move the data first')
+    const [first] = findingsOf(plan)
+    expect(first).toEqual(finding('flag-unknown-to-release', 'etcd-args', '--feature-gates', '3.5.30'))
+    expect(first?.next).toMatchInlineSnapshot(`"move the data first, and set it in a run after that"`)
   })
 })
 
@@ -131,6 +134,8 @@ describe('members whose data are not the same', () => {
     const differ = { ...world, cluster: { ...world.cluster!, divergence: { shownBy: 'hashes', sides: [] } } }
     expect(planOf(differ as Observed, asked).kind).toBe('blocked')
     const health = { ...w.desired.health, expectClusterId: 'f00' }
-    expect(planOf(world, { ...asked, health }).summary).toContain('another cluster than the expected one')
+    expect(findingsOf(planOf(world, { ...asked, health }))).toMatchObject([
+      { kind: 'unexpected-cluster', problem: mentioning('f00') },
+    ])
   })
 })

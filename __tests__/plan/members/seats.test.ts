@@ -4,7 +4,7 @@ import type { DataIdentity, HostObserved } from '../../../src/cluster/observed-h
 import type { Observed } from '../../../src/cluster/observed.js'
 import { memberAt } from '../../pki/members.js'
 import { findingsOf, readyOf } from '../acts.js'
-import { finding } from '../findings.js'
+import { advice, expectWording, finding } from '../findings.js'
 import * as w from '../world.js'
 import { CLUSTER, planOf, rowOf, rows, stopped, toldBy, worldOf } from './worlds.js'
 
@@ -27,6 +27,7 @@ describe('a host whose data are not those of its member', () => {
     [
       'its member was never up',
       worldOf([...rows.slice(0, 2), rowOf(2, { clientUrls: [] })], stopped(removed)),
+      'data-of-unstarted-member',
     ],
     [
       'they go further than the cluster',
@@ -37,10 +38,10 @@ describe('a host whose data are not those of its member', () => {
           statuses: cluster!.statuses!.map((status) => ({ ...status, raft: { term: '2', index: '9' } })),
         },
       }))(worldOf(rows.slice(0, 2), stopped(removed, { raftSnapshot: { term: '2', index: '50000' } }))),
+      'data-of-unlisted-member',
     ],
-  ])('keeps them where %s: it may have been founded anew', (_, world) => {
-    const said = findingsOf(planOf(world)).map(({ member, next }) => `${member}: ${next}`)
-    expect(said.join()).toContain('may be the only copy of what was written')
+  ])('keeps them where %s: it may have been founded anew', (_, world, kind) => {
+    expect(findingsOf(planOf(world))).toContainEqual(advice(kind, three.name, '/var/lib/etcd'))
   })
 
   it.each<[whose: string, dataOf: DataIdentity, says: string]>([
@@ -48,13 +49,12 @@ describe('a host whose data are not those of its member', () => {
     ['another member', { clusterId: CLUSTER, memberId: rows[1]!.id }, `${two.name} (${rows[1]!.id})`],
   ])('is not cleared when it is to go, as they are of %s', (_, dataOf, says) => {
     const plan = planOf(worldOf(rows, w.but(w.runningHost, { dataOf })), leave)
-    expect(findingsOf(plan)).toMatchObject([
-      {
-        kind: 'leaving-host-has-other-data',
-        member: three.name,
-        problem: `is marked to leave, but its host holds the data of ${says}`,
-      },
-    ])
+    expect(findingsOf(plan)).toEqual([finding('leaving-host-has-other-data', three.name, says)])
+  })
+
+  it('is told why it cannot leave', async () => {
+    const world = worldOf(rows, w.but(w.runningHost, { dataOf: { ...removed, clusterId: 'f00' } }))
+    await expectWording('seats', findingsOf(planOf(world, leave)))
   })
 })
 
@@ -65,7 +65,9 @@ describe('a new member', () => {
     const statuses = cluster!.statuses!.map((status) => ({ ...status, version: '3.5.30' }))
     const [first] = findingsOf(planOf({ ...world, cluster: { ...cluster!, statuses } }, { etcd }))
     expect(first).toEqual(finding('flag-unknown-to-release', 'etcd-args', '--feature-gates', '3.5.30'))
-    expect(first?.next).toContain('set it once all members run 3.6.14')
+    expect(first?.next).toMatchInlineSnapshot(
+      `"new members begin with 3.5.30, which the others run: set it once all members run 3.6.14"`,
+    )
   })
 })
 

@@ -5,6 +5,7 @@ import type { Observed } from '../../../src/cluster/observed.js'
 import { planJson } from '../../../src/report/json.js'
 import { memberAt } from '../../pki/members.js'
 import { findingsOf } from '../acts.js'
+import { finding } from '../findings.js'
 import * as w from '../world.js'
 import { CLUSTER, planOf, rows, stopped, toldBy } from './worlds.js'
 
@@ -74,7 +75,8 @@ it('one that listens where it is looked for is not excused', () => {
     members: [...w.members, memberAt('10.0.0.4')],
   })
   expect(findingsOf(plan)).toMatchObject([
-    { member: one.member.name, problem: 'has no live connection of its own to etcd-10.0.0.3' },
-    { member: two.member.name, problem: 'has no live connection of its own to etcd-10.0.0.3' },
+    finding('peer-link-missing', one.member.name, three.member.name),
+    finding('peer-link-missing', two.member.name, three.member.name),
   ])
+  for (const { problem } of findingsOf(plan)) expect(problem.match(/etcd-[\d.]+/g)).toHaveLength(1)
 })

@@ -6,11 +6,7 @@ import { makePlan } from '../../../src/plan/make-plan.js'
 import { findingsOf } from '../acts.js'
 import * as w from '../world.js'
 import { FOUND } from './cases.js'
-
-/** Words that stop an etcd, or remove its data or membership. `advises` drops prohibitions first. */
-const DESTROYS =
-  /\b(?:stop(?!ped)|kill|remove|delete|rm|wipe|erase|purge|empty (?:it|the)|move (?:it|the|them|aside)|rename|set aside|mask|disable|member (?:remove|add)|start anew)\b/i
-const advises = (next: string): string => next.replace(/\bdo not (?:stop|remove|delete)\b/g, '')
+import { advises, DESTROYS } from './destroys.js'
 
 /** Has been a member, and lives: what is told about such a host must not end it. */
 const lives = (host: HostObserved, livesFound: boolean): boolean => host.process !== undefined || livesFound

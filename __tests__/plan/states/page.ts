@@ -1,40 +1,53 @@
 import { table } from '../../../script/between.js'
 import { quorumOf } from '../../../src/cluster/member.js'
-import { describeFinding } from '../../../src/plan/blocked.js'
 import { type Answer, answerTo, inWords } from './answers.js'
 import { HOST_STATES, REAL, STATE_NAMES, type StateName } from './hosts.js'
 import { type Hosts, isPossible } from './worlds.js'
 
-/** Why a deploy stops, and what the reader can do. Every refusal has to be one of these: the first that its words fit. */
-const STOPS: readonly (readonly [said: RegExp, means: string])[] = [
+type Fits = (kinds: readonly string[]) => boolean
+const anyOf =
+  (...wanted: readonly string[]): Fits =>
+  (kinds) =>
+    wanted.some((kind) => kinds.includes(kind))
+const exactly =
+  (...wanted: readonly string[]): Fits =>
+  (kinds) =>
+    kinds.length === wanted.length && wanted.every((kind) => kinds.includes(kind))
+
+/** Why a deploy stops, and what the reader can do. A refusal gets the first row that fits its findings' kinds. */
+const STOPS: readonly (readonly [signs: readonly Fits[], means: string])[] = [
+  [[anyOf('alarm')], 'An alarm is raised. The message says how to clear it.'],
   [
-    /has raised the alarm|would not be after a deploy/,
-    'An alarm is raised. The message says how to clear it.',
-  ],
-  [
-    /has (?:lost its|no) quorum|existed before/,
+    [anyOf('option-bring-members-back', 'option-start-added-member'), exactly('log-missing')],
     'More than half of the members have lost their data. See [the quorum is lost](../lost-quorum.md).',
   ],
-  [/allow-downtime/, 'A restart stops writes with one or two members. Set `allow-downtime: true`.'],
   [
-    /holds data in .* but no member|data of (?:another one|a different cluster)|do not belong to the same/,
+    [anyOf('downtime-not-allowed')],
+    'A restart stops writes with one or two members. Set `allow-downtime: true`.',
+  ],
+  [
+    [anyOf('data-of-other-cluster', 'data-of-unlisted-member'), exactly('has-data', 'no-data')],
     'A host has data of another cluster. It is left alone. Remove the host from `hosts`.',
   ],
   [
-    /vote a second time/,
+    [anyOf('data-copied')],
     'A host has a copy of the data of another member, and would vote in its place. Move that copy elsewhere, and deploy again.',
   ],
   [
-    /uses a different CA/,
+    [anyOf('different-ca')],
     'A member has files of another CA, so that the others reject it, and too many others are missing for a restart by the deploy. Give it the CA file of another member, restart it, and deploy again.',
   ],
-  [/ca-cert/, 'More than one host has files of another CA. See [changing the CA](../changing-the-ca.md).'],
+  [
+    [anyOf('ca-still-in-use', 'issuer-not-trusted')],
+    'More than one host has files of another CA. See [changing the CA](../changing-the-ca.md).',
+  ],
 ]
 
 const reasonOf = ({ stops = '', blocked }: Answer): number => {
-  const said = [stops, ...(blocked?.findings ?? []).map(describeFinding)].join('\n')
-  const at = STOPS.findIndex(([sign]) => sign.test(said))
-  if (at < 0) throw new Error(`the page has no words for this refusal: ${said}`)
+  // Only an alarm stops a deploy whose plan is not blocked.
+  const kinds = blocked ? [...new Set(blocked.findings.map(({ kind }) => kind))] : ['alarm']
+  const at = STOPS.findIndex(([signs]) => signs.some((fits) => fits(kinds)))
+  if (at < 0) throw new Error(`the page has no words for this refusal: ${stops} (${kinds.join(', ')})`)
   return at + 1
 }
 

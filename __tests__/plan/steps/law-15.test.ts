@@ -10,6 +10,7 @@ import { planLines } from '../../../src/report/lines.js'
 import { decide, type Decision } from '../../../src/run/deploy.js'
 import type { Run } from '../../../src/run/run.js'
 import { blockedOf, findingsOf, readyOf } from '../acts.js'
+import { mentioning } from '../findings.js'
 import { worldOf } from '../states/worlds.js'
 import * as w from '../world.js'
 import { carryOut, clusterBefore, inputsFor, look, type Wishes } from './model.js'
@@ -82,7 +83,9 @@ describe('the plan of a whole run', () => {
     const wishes: Wishes = { size: [3, 1], flag: true }
     const plan = await planOf(wishes, { ...inputsFor(wishes), roll: w.desired.roll })
     expect(blockedOf(plan).summary).toMatch(/^step 2 of this run would be refused: /)
-    expect(findingsOf(plan)).toMatchObject([{ next: expect.stringContaining('allow-downtime') }])
+    expect(findingsOf(plan)).toMatchObject([
+      { kind: 'downtime-not-allowed', next: mentioning('allow-downtime') },
+    ])
   })
 
   it.each([

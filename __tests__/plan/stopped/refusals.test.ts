@@ -151,18 +151,24 @@ describe('members that are stopped are not started', () => {
 
   it('where another cluster is expected', () => {
     const health = { ...w.desired.health, expectClusterId: 'c0ffee' }
-    expect(planOf(world(stopped, stopped, stopped), { health }).summary).toBe(
-      'the hosts belong to another cluster than the expected one',
-    )
+    expect(findingsOf(planOf(world(stopped, stopped, stopped), { health }))).toMatchObject([
+      { kind: 'unexpected-cluster', problem: mentioning('c0ffee') },
+    ])
     const etcd = { ...w.desired.etcd, clusterState: 'new' as const }
-    expect(planOf(world(stopped, stopped, stopped), { etcd }).summary).toBe(
-      'cluster-state is new, but there is a cluster already',
+    const plan = planOf(world(stopped, stopped, stopped), { etcd })
+    expect(plan.summary).toMatchInlineSnapshot(`"cluster-state is new, but there is a cluster already"`)
+  })
+
+  it('by a backup, in these words', () => {
+    const findings = findingsOf(planOf(world(stopped, stopped, stopped), { operation: 'backup' }))
+    expect(findings.find(({ member }) => member === one)?.next).toMatchInlineSnapshot(
+      `"operation deploy starts it with its data"`,
     )
   })
 
   it.each(['backup', 'defrag'] as const)('by %s, which says what starts them', (operation) => {
     const plan = planOf(world(stopped, stopped, stopped), { operation })
-    const next = 'operation deploy starts it with its data'
+    const next = mentioning('operation deploy')
     expect(planKind(plan)).toBe('blocked')
     expect(findingsOf(plan)).toEqual(
       expect.arrayContaining([one, two, three].map((member) => expect.objectContaining({ member, next }))),
