@@ -40,7 +40,7 @@ const READS = [
   'etcdctlAtRest',
   'etcdctlOn',
   'fetchFile',
-  'readFreeSpace',
+  'queryFreeSpace',
   'holdProbeListener',
   'judgePair',
   'lastStartJournal',

@@ -19,7 +19,7 @@ const sessions = () => {
         },
       }) as HostSession,
   )
-  return { ran, steady: cleanupSessions }
+  return { ran, cleanupSessions }
 }
 
 const { signal } = new AbortController()
@@ -27,13 +27,13 @@ const reason = new Error('the run was cancelled')
 
 describe('what is staged', () => {
   it('stays where all of it came to its end', async () => {
-    const { ran, steady: cleanupSessions } = sessions()
+    const { ran, cleanupSessions } = sessions()
     await clearStagedOnFailure({ desired, cleanupSessions, signal }, () => Promise.resolve())
     expect(ran).toEqual([])
   })
 
   it('goes from every host where it failed or was cancelled, and that is what is told', async () => {
-    const { ran, steady: cleanupSessions } = sessions()
+    const { ran, cleanupSessions } = sessions()
     const failing = clearStagedOnFailure({ desired, cleanupSessions, signal }, () => Promise.reject(reason))
     await expect(failing).rejects.toBe(reason)
     expect(ran).toEqual(names.map((name) => `${name}: remove the files staged for the member`))

@@ -8,7 +8,7 @@ import {
   observedComparison,
   type DataQueries,
   type DataMember,
-  readKeyHashes,
+  queryKeyHashes,
   type HashSource,
 } from '../../src/observe/data.js'
 import { statusOf } from '../engine/views.fixture.js'
@@ -220,7 +220,7 @@ describe('what a look has shown of the data', () => {
   })
 })
 
-describe('readKeyHashes', () => {
+describe('queryKeyHashes', () => {
   const answer = (endpoint: string, revision: string, hash: string, compact = '1'): EtcdctlResult => ({
     code: 0,
     stdout: `[{"Endpoint":"${endpoint}","HashKV":{"header":{"revision":${revision}},"hash":${hash},"compact_revision":${compact}}}]`,
@@ -258,7 +258,7 @@ describe('readKeyHashes', () => {
     const ahead = (endpoint: string, revision: string) =>
       answer(endpoint, revision === '0' ? '9007199254740995' : revision, revision === '0' ? '78' : '77')
     const members = [member('a', asked, ahead), member('b', asked, same)]
-    expect(await readKeyHashes(members, '0', 'together', 1)).toEqual(
+    expect(await queryKeyHashes(members, '0', 'together', 1)).toEqual(
       ['a', 'b'].map((name) => ({ member: name, hash: '77', compactRevision: '1' })),
     )
     expect(asked).toEqual(['a@0', 'b@0', 'a@9007199254740993', 'b@9007199254740993'])
@@ -268,7 +268,7 @@ describe('readKeyHashes', () => {
     const kept = (endpoint: string, revision: string) =>
       revision === '9' ? answer(endpoint, '9', '5', '4') : answer(endpoint, '9', '6', '9')
     const fresh = (endpoint: string) => answer(endpoint, '9', '6', '9')
-    const found = await readKeyHashes([member('a', [], kept), member('b', [], fresh)], '9', 'together', 1)
+    const found = await queryKeyHashes([member('a', [], kept), member('b', [], fresh)], '9', 'together', 1)
     expect(found.map(({ hash, compactRevision }) => [hash, compactRevision])).toEqual([
       ['6', '9'],
       ['6', '9'],
@@ -278,10 +278,10 @@ describe('readKeyHashes', () => {
   it('asks for a revision that all are known to have with one question each, and for the newest where it is gone', async () => {
     const asked: string[] = []
     const all = ['a', 'b'].map((name) => member(name, asked, same))
-    expect((await readKeyHashes(all, '7', 'together', 1)).map(({ hash }) => hash)).toEqual(['77', '77'])
+    expect((await queryKeyHashes(all, '7', 'together', 1)).map(({ hash }) => hash)).toEqual(['77', '77'])
     expect(asked).toEqual(['a@7', 'b@7'])
     const compacted = member('c', asked, () => refusal('mvcc: required revision has been compacted'), same)
-    expect(await readKeyHashes([compacted], '7', 'together', 1)).toHaveLength(1)
+    expect(await queryKeyHashes([compacted], '7', 'together', 1)).toHaveLength(1)
     expect(asked.slice(2)).toEqual(['c@7', 'c@0'])
   })
 
@@ -302,7 +302,7 @@ describe('readKeyHashes', () => {
       }
       return { ...source, run: slowly }
     })
-    expect((await readKeyHashes(members, '7', pace, 1)).map((hash) => hash.member)).toEqual(['a', 'b'])
+    expect((await queryKeyHashes(members, '7', pace, 1)).map((hash) => hash.member)).toEqual(['a', 'b'])
     expect(most).toBe(atOnce)
   })
 
@@ -311,7 +311,7 @@ describe('readKeyHashes', () => {
       member('a', [], same),
       member('b', [], (endpoint, revision) => answer(endpoint, newest(revision), '78')),
     ]
-    expect((await readKeyHashes(members, '0', 'together', 1)).map(({ hash }) => hash)).toEqual(['77', '78'])
+    expect((await queryKeyHashes(members, '0', 'together', 1)).map(({ hash }) => hash)).toEqual(['77', '78'])
   })
 
   it.each([
@@ -323,7 +323,7 @@ describe('readKeyHashes', () => {
     ['a revision that was compacted meanwhile', () => refusal('mvcc: required revision has been compacted')],
   ])('asks again after %s', async (_name, first) => {
     const members = [member('a', [], same), member('b', [], first, first, same)]
-    expect((await readKeyHashes(members, '0', 'together', 1)).map(({ hash }) => hash)).toEqual(['77', '77'])
+    expect((await queryKeyHashes(members, '0', 'together', 1)).map(({ hash }) => hash)).toEqual(['77', '77'])
   })
 
   it('gives compactions that stay apart as they are', async () => {
@@ -332,7 +332,7 @@ describe('readKeyHashes', () => {
       member('b', [], (endpoint, revision) => answer(endpoint, newest(revision), '5', '4')),
     ]
     expect(
-      (await readKeyHashes(members, '0', 'together', 1)).map(({ compactRevision }) => compactRevision),
+      (await queryKeyHashes(members, '0', 'together', 1)).map(({ compactRevision }) => compactRevision),
     ).toEqual(['1', '4'])
   })
 
@@ -341,12 +341,12 @@ describe('readKeyHashes', () => {
     ['b', [same], [() => refusal('etcdserver: no leader')]],
   ])('names %s where that does not answer', async (name, ofA, ofB) => {
     const members = [member('a', [], ...ofA), member('b', [], ...ofB)]
-    await expect(readKeyHashes(members, '0', 'together', 1)).rejects.toThrow(
+    await expect(queryKeyHashes(members, '0', 'together', 1)).rejects.toThrow(
       new RegExp(`^${name}: cannot compare the data of the members: .*no leader`),
     )
   })
 
   it('has nothing to say of nobody', async () => {
-    expect(await readKeyHashes([], '0', 'together')).toEqual([])
+    expect(await queryKeyHashes([], '0', 'together')).toEqual([])
   })
 })

@@ -20,7 +20,7 @@ describe('a server that sends a little now and then', () => {
       }
       response.end()
     }
-    const limits = { stallMs: 30_000, windowMs: 500, leastBytes: 4000, attempts: 2, backoffMs: 1 }
+    const limits = { stallMs: 30_000, windowMs: 500, minBytes: 4000, attempts: 2, backoffMs: 1 }
     const error: unknown = await withServer(drip, ({ url }) =>
       withFolder((folder) =>
         downloadFile(`${url}/file`, join(folder, 'file'), {

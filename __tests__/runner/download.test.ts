@@ -10,7 +10,7 @@ const BODY = Buffer.from('0123456789'.repeat(10_000))
 const LIMITS = {
   stallMs: 1000,
   windowMs: 60_000,
-  leastBytes: 1,
+  minBytes: 1,
   attempts: 3,
   backoffMs: 1,
   maxBytes: 1_000_000,

@@ -30,7 +30,7 @@ import { etcdctlOn } from '../host/etcdctl.js'
 import { explainStderr } from '../host/refusal.js'
 import { restoreScratch } from '../host/scratch.js'
 import {
-  readFreeSpace,
+  queryFreeSpace,
   checkSnapshot,
   discardSnapshot,
   keepSnapshot,
@@ -126,7 +126,7 @@ export const proveSnapshot = async (snapshot: SnapshotToProve): Promise<string> 
     return hashKvAnswer(await etcdctlOn(session)(argv, timeoutMs), access.endpoint)
   }
   const folder = folderOf(saved)
-  const [free, need] = [await readFreeSpace(session, folder), spaceForScratch(size)]
+  const [free, need] = [await queryFreeSpace(session, folder), spaceForScratch(size)]
   if (free < need) {
     throw fail(
       `${inMebibytes(free)} are free beside it, and ${inMebibytes(need)} are needed to restore it there`,

@@ -25,9 +25,9 @@ import { etcdctlOn } from '../host/etcdctl.js'
 import { armRevert, disarm, revertNow } from '../host/revert.js'
 import { readUnconfirmedChange, swapStaged } from '../host/roll.js'
 import { audit, type AuditEntry, auditLine, enableAndStart, restartService } from '../host/service.js'
-import { readFreeSpace } from '../host/snapshot.js'
+import { queryFreeSpace } from '../host/snapshot.js'
 import { etcdctlAccess } from '../observe/cluster.js'
-import { readKeyHashes } from '../observe/data.js'
+import { queryKeyHashes } from '../observe/data.js'
 import type { GatewayReader } from '../observe/gateway.js'
 import type { KeptLoopback } from '../observe/loopback.js'
 import { askRaftMembers } from '../observe/raft-members.js'
@@ -52,7 +52,7 @@ export const defragmentOn = async (
   if (!status.ok) throw failure(status.reason)
   const { dataDir } = desired.layout
   const need = spaceForDefragment(status.value.dbSizeInUse)
-  const free = await readFreeSpace(session, dataDir)
+  const free = await queryFreeSpace(session, dataDir)
   if (free < need) {
     throw failure(
       `${dataDir} has ${inMebibytes(free)} free, and ${inMebibytes(need)} are needed, because etcd writes the new database beside the old one`,
@@ -273,7 +273,7 @@ export const sshWorld = ({
     sleep: (ms, wake) => pause(ms, undefined, wake ? { signal: wake } : {}).catch(() => undefined),
     look: (closely) => lookOverSsh({ ...lookAt, desired: { layout, members: currentMembers() } }, closely),
     hashKv: (revision, pace) =>
-      readKeyHashes(
+      queryKeyHashes(
         currentMembers().map(({ name, clientUrl }) => ({
           name,
           run: etcdctlOn(sessionOf(name)),

@@ -248,7 +248,7 @@ const streamFromHost = async (
 }
 
 /** Returns the free bytes on the file system of a directory. Throws Failure. */
-export const readFreeSpace = async (session: HostSession, directory: string): Promise<number> => {
+export const queryFreeSpace = async (session: HostSession, directory: string): Promise<number> => {
   const result = await session.run({
     label: 'read the free space',
     script: sh['free-room'],

@@ -122,7 +122,7 @@ const askRound = async (voters: readonly DataMember[], queries: DataQueries): Pr
 /**
  * Compares the voters' hashes, and reports a divergence only if they differ several times in a row. Each
  * retry uses the newest revision that all have by then. If their compactions differ, each member hashes its
- * own newest revision, which is the same for all in an idle cluster (see readKeyHashes).
+ * own newest revision, which is the same for all in an idle cluster (see queryKeyHashes).
  */
 const compareHashes = async (
   voters: readonly DataMember[],
@@ -231,7 +231,7 @@ const COMMAND_TIMEOUT_MS = 60_000
  * was restarted since (server/storage/mvcc/hash.go, HashByRev). A request for NEWEST never uses that cache,
  * so an idle cluster is compared that way.
  */
-export const readKeyHashes = async (
+export const queryKeyHashes = async (
   members: readonly HashSource[],
   revision: string,
   pace: HashPace,

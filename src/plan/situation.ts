@@ -309,10 +309,10 @@ const SEVERAL_CLUSTERS_ADVICE: Advice = {
 const mixedSituation = (summary: string, evidence: readonly Evidence[], advice: Advice): Situation => ({
   kind: 'mixed',
   summary,
-  findings: evidence.map(({ member, kind, clause: says, next }) => ({
+  findings: evidence.map(({ member, kind, clause, next }) => ({
     kind: FINDING_KINDS[kind],
     about: aboutMembers(member),
-    problem: says,
+    problem: clause,
     next: next ?? advice[kind],
   })),
 })
@@ -331,10 +331,10 @@ const withMembership = (
     const listed = member && listedAt(cluster, member.peerUrl)
     const other = cluster.elsewhere?.find(({ member }) => member === entry.member)
     if (other !== undefined)
-      return { ...entry, says: `${entry.clause}, and is a member of ${clusterNamed(other.clusterId)}` }
+      return { ...entry, clause: `${entry.clause}, and is a member of ${clusterNamed(other.clusterId)}` }
     const clause = listed
       ? `is member ${listed.id} of ${clusterNamed(cluster.clusterId)}`
       : `is not a member of ${clusterNamed(cluster.clusterId)}`
-    return { ...entry, says: `${entry.clause}, and ${clause}` }
+    return { ...entry, clause: `${entry.clause}, and ${clause}` }
   })
 }

@@ -64,7 +64,7 @@ export const describeOpenEnd = (reason: string): string =>
   `other changes are planned after that, because ${reason}; with expect-plan, the run stops before them`
 
 const stepLines = (plan: ReadyShown): readonly string[] => [
-  ...describeImpact(plan).map(({ about, text: says }) => `  ${about}: ${says}`),
+  ...describeImpact(plan).map(({ about, text }) => `  ${about}: ${text}`),
   ...stageLines(plan.stages).map(({ mark, title, reason }) => `  ${mark} ${title}: ${reason}`),
   ...mergeSentences(plan.notes ?? []).map((note) => `  note: ${note}`),
   ...fileChanges(plan.files ?? [], allMemberNames(plan.stages)).flatMap(({ title, diff }) => [

@@ -165,10 +165,10 @@ type RemovedFirst = Pick<Leaving, 'member' | 'votes'> & Pick<ReplacedMember, 'se
  */
 export const removedFirst = ({
   joining,
-  leaving: going,
+  leaving,
 }: Pick<MembershipChange, 'joining' | 'leaving'>): readonly RemovedFirst[] => [
   ...joining.flatMap(({ member, replaces }) => (replaces?.listed ? [{ member, ...replaces }] : [])),
-  ...going.filter(({ listed, up }) => listed && !up),
+  ...leaving.filter(({ listed, up }) => listed && !up),
 ]
 
 /**
@@ -313,8 +313,8 @@ export const describeMembershipChange = (
   listed: readonly MemberListed[],
   change: MembershipChange,
 ): { readonly summary: string; readonly quorum: QuorumPlan } => {
-  const { joining, leaving: going } = change
-  const last = going.filter(({ listed, up }) => listed && up)
+  const { joining, leaving } = change
+  const last = leaving.filter(({ listed, up }) => listed && up)
   const steps = [
     ...removedFirst(change).map(voterChangeOnRemoval),
     ...joining.map(() => 1),
@@ -334,15 +334,15 @@ export const describeMembershipChange = (
     ...describeAction('add', added),
     ...describeAction(
       'remove',
-      going.filter((entry) => entry.listed),
+      leaving.filter((entry) => entry.listed),
     ),
     ...describeAction(
       'clear the host of',
-      going.filter((entry) => !entry.listed),
+      leaving.filter((entry) => !entry.listed),
     ),
   ]
   return {
-    summary: `${parts.join(', ')}${joining.length + going.length > 1 ? ', one at a time' : ''}`,
+    summary: `${parts.join(', ')}${joining.length + leaving.length > 1 ? ', one at a time' : ''}`,
     quorum: {
       voters: fewest,
       quorum: quorumOf(fewest),
@@ -377,7 +377,7 @@ const withoutRepeats = (numbers: readonly number[]): readonly number[] =>
 export const withPresentMembersOnly = (
   { leaving, prune, ...desired }: Desired,
   observed: Observed,
-  { staying, leaving: going }: Pick<MembershipChange, 'staying' | 'leaving'>,
+  { staying, leaving }: Pick<MembershipChange, 'staying' | 'leaving'>,
   moved: readonly Moved[] = [],
 ): Desired | undefined => {
   const waits = staying.some(
@@ -386,7 +386,7 @@ export const withPresentMembersOnly = (
       linksMendedBy(desired, observed, member) !== undefined ||
       moved.some((entry) => entry.member.name === member.name),
   )
-  const serving = going.filter(({ listed, up, reached }) => listed && up && reached)
+  const serving = leaving.filter(({ listed, up, reached }) => listed && up && reached)
   return waits ? { ...desired, members: [...staying, ...serving.map(({ member }) => member)] } : undefined
 }
 
