@@ -96,7 +96,7 @@ echo '{"process":{"args":["/usr/local/bin/etcd","--data-dir=/data"]},"mounts":[{
     await on('systemctl stop etcd-prod')
     const stopped = await refused(lab, inputs, [1])
     expect(stopped.failure).toContain(
-      "has the unit of an etcd at this member\'s address (etcd-prod.service, inactive) with data in /srv/kv, which holds a member's data, according to its config file /etc/kv.yml",
+      "has the unit of an etcd at this member's address (etcd-prod.service, inactive) with data in /srv/kv, which holds a member's data, according to its config file /etc/kv.yml",
     )
     // Whoever wants another one beside it says so.
     const beside = { 'service-name': 'etcd-two', 'client-port': '22379', 'peer-port': '22380' }

@@ -377,7 +377,7 @@ const withoutRepeats = (numbers: readonly number[]): readonly number[] =>
 export const withPresentMembersOnly = (
   { leaving, prune, ...desired }: Desired,
   observed: Observed,
-  { staying, leaving }: Pick<MembershipChange, 'staying' | 'leaving'>,
+  { staying, leaving: removals }: Pick<MembershipChange, 'staying' | 'leaving'>,
   moved: readonly Moved[] = [],
 ): Desired | undefined => {
   const waits = staying.some(
@@ -386,7 +386,7 @@ export const withPresentMembersOnly = (
       linksMendedBy(desired, observed, member) !== undefined ||
       moved.some((entry) => entry.member.name === member.name),
   )
-  const serving = leaving.filter(({ listed, up, reached }) => listed && up && reached)
+  const serving = removals.filter(({ listed, up, reached }) => listed && up && reached)
   return waits ? { ...desired, members: [...staying, ...serving.map(({ member }) => member)] } : undefined
 }
 
