@@ -58,7 +58,7 @@ const FAULTS: readonly [
   [
     'bin-dir mounted noexec',
     ({ binDir }) => ({ binDir: { ...binDir, mount: mount({ noexec: true, point: '/opt' }) } }),
-    ['noexec', '/opt/kube/bin', '(/opt)'],
+    ['noexec', '/opt/kube/bin', '/opt'],
     ['found', 'restart', 'install'],
   ],
   [
@@ -144,6 +144,15 @@ describe('a host that is asked before something is done there', () => {
       FAULTS.flatMap(([, change, , stops]) => stops.flatMap((work) => checkHost(asked(work, change)))),
     ))
 
+  it('words a file system that two directories share', async () => {
+    const shared = place({ availableBytes: 300 * MIB, mount: mount() })
+    const work = asked('restart', ({ dataDir, binDir }) => ({
+      dataDir: shared(dataDir),
+      binDir: shared(binDir),
+    }))
+    await expectWording('checks-shared', checkHost({ ...work, works: new Set(['restart', 'install']) }))
+  })
+
   it('has nothing to answer for where all is well, and every finding says what to do', () => {
     for (const work of WORKS) expect(checkHost(asked(work, () => ({})))).toEqual([])
     for (const [, change, , [work]] of FAULTS)
@@ -158,7 +167,7 @@ describe('a host that is asked before something is done there', () => {
   it('is told of what would stop its next restart, whoever does it', () => {
     const full = asked('renew', ({ dataDir }) => ({ dataDir: place({ availableBytes: MIB })(dataDir) }))
     expect(checkHost(full)).toEqual([])
-    expect(restartNotes(full)).toEqual([expect.stringMatching(/has 1 MiB free, and 192 MiB are needed/)])
+    expect(restartNotes(full)).toEqual([mentioning('/var/lib/etcd', ' 1 MiB', '192 MiB')])
   })
 })
 

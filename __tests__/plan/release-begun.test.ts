@@ -6,7 +6,7 @@ import { planRun } from '../../src/plan/make-plan.js'
 import { bootstrapMarker } from '../../src/plan/marker.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { findingsOf } from './acts.js'
-import { finding } from './findings.js'
+import { expectWording, finding } from './findings.js'
 import * as w from './world.js'
 
 const asking = (version: string): Desired => ({ ...w.desired, release: { ...w.desired.release, version } })
@@ -73,7 +73,7 @@ describe('version left out at a bootstrap', () => {
     expect(logLines).toEqual([line])
   })
 
-  it('refuses one that was begun with several', () => {
+  it('refuses one that was begun with several', async () => {
     const { plan } = planned(w.world(w.hostsOf(waiting('3.5.33'), waiting('3.5.30'), marked('3.5.30'))))
     expect(planKind(plan)).toBe('blocked')
     expect(findingsOf(plan)).toEqual(
@@ -81,6 +81,7 @@ describe('version left out at a bootstrap', () => {
         finding('bootstrap-versions-differ', w.names[at]!, version),
       ),
     )
+    await expectWording('release-begun', findingsOf(plan))
   })
 
   it.each(['3.5.33', '3.6.14', '3.9.99'])('is never asked where version is %s', (version) => {

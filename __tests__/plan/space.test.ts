@@ -74,13 +74,6 @@ describe('room', () => {
     expect(problems(['restart', 'install'], free)).toEqual(expected)
   })
 
-  it('words a file system that is shared', () => {
-    const [found] = problems(['restart', 'install'], { dataDir: ['8:1', 300], binDir: ['8:1', 300] })
-    expect(found?.problem.split(': ')[0]).toMatchInlineSnapshot(
-      `"/opt/kube/bin and /var/lib/etcd share a file system that has 300 MiB free, and 392 MiB are needed"`,
-    )
-  })
-
   it('counts the snapshot that is taken before', () => {
     const free = { dataDir: ['8:1', 400], snapshotDir: ['8:1', 400] } as const
     expect(problems(['restart'], free)).toEqual([])
@@ -100,7 +93,7 @@ describe('room', () => {
       works: new Set(['restart']),
     })
     expect(found).toMatchObject([
-      { problem: expect.stringContaining('/var/lib/etcd has 0 MiB free') as string, down: true },
+      { kind: 'no-space', problem: mentioning('/var/lib/etcd', ' 0 MiB'), down: true },
     ])
   })
 })

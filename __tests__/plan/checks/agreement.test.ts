@@ -5,8 +5,8 @@ import type { Observed } from '../../../src/cluster/observed.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { actsOf, blockedOf, findingsOf, readyOf } from '../acts.js'
+import { expectWording, finding } from '../findings.js'
 import { type Change, changed, cluster, runs, statuses, unit } from '../change/worlds.js'
-import { finding } from '../findings.js'
 import * as w from '../world.js'
 
 const MIB = 1024 * 1024
@@ -68,6 +68,15 @@ describe('a running cluster', () => {
     expect(findingsOf(plan)).toContainEqual(expected)
   })
 
+  it('is told in these words what blocks the whole cluster', () =>
+    expectWording(
+      'agreement',
+      [
+        { cluster: alarmed },
+        { refused },
+        { cluster: { ...cluster, statuses: sized(7_000_000_000) } },
+      ].flatMap((more) => findingsOf(planOf(changed({ 0: restart }, more)))),
+    ))
   it.each([
     [
       'a full disk, and a certificate to renew',

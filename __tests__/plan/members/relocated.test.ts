@@ -6,7 +6,7 @@ import type { FolderMove } from '../../../src/cluster/places.js'
 import { parseExecStart } from '../../../src/etcd/parse-unit.js'
 import { wantedUnit } from '../../../src/plan/unit-differs.js'
 import { findingsOf, readyOf, stagesOf } from '../acts.js'
-import { advice, finding, mentioning } from '../findings.js'
+import { advice, expectWording, finding, mentioning } from '../findings.js'
 import * as w from '../world.js'
 import { planOf, toldBy } from './worlds.js'
 
@@ -67,7 +67,7 @@ describe('data that are to be elsewhere', () => {
 
   const toFast = { ...layoutOf(DATA, '/fast'), moveData: true } as const
 
-  it('are moved before new members come', () => {
+  it('are moved before new members come', async () => {
     const { hosts, ...world } = worldIn(DATA, '')
     const members = w.cluster.members.slice(0, 2)
     const growing = {
@@ -78,6 +78,9 @@ describe('data that are to be elsewhere', () => {
     const plan = planOf(growing, { ...toFast, roll: { ...w.desired.roll, allowDowntime: true } })
     expect(findingsOf(plan)).toEqual([])
     expect(toldBy(plan)).toEqual(['relocate: 1 2'])
+    const refused = findingsOf(planOf(growing, toFast))
+    expect(refused).toMatchObject([{ kind: 'downtime-not-allowed', next: mentioning('allow-downtime') }])
+    await expectWording('relocated-downtime', refused)
   })
 
   it('are there already of one that a run left stopped, which is started before any other is stopped', () => {
@@ -103,7 +106,7 @@ describe('data that are to be elsewhere', () => {
       expect(planWith({ ...first, ...other }).kind, JSON.stringify(other)).toBe('blocked')
   })
 
-  it('are not while one has lost its own, which is replaced first', () => {
+  it('are not while one has lost its own, which is replaced first', async () => {
     const { hosts, ...world } = worldIn(DATA, '')
     const lost = hosts.map((host) =>
       host.member === w.names[2] ? { ...host, process: undefined, unitHolds: [] } : host,
@@ -111,6 +114,7 @@ describe('data that are to be elsewhere', () => {
     expect(findingsOf(planOf({ ...world, hosts: lost }, toFast))).toMatchObject([
       finding('no-data-to-move', w.names[2]!, DATA),
     ])
+    await expectWording('relocated-no-data', findingsOf(planOf({ ...world, hosts: lost }, toFast)))
   })
 
   it('are not while the release that runs would end at a new flag', () => {
