@@ -133,6 +133,22 @@ describe('two wishes at once', () => {
     expect(findings.map(({ kind }) => kind)).toEqual(['leaving-member-moves', 'leaving-member-moves'])
   })
 
+  it('new members and a new CA need two runs', async () => {
+    const findings = findingsOf(await planOf({ size: [1, 3], ca: true }))
+    expect(findings).toMatchObject([{ kind: 'new-ca-not-trusted', member: w.names[0] }])
+  })
+
+  it('new members and an upgrade need the archives of both releases', async () => {
+    const wishes: Wishes = { size: [1, 3], runs: '3.6.13' }
+    const asked = inputsFor(wishes)
+    const withArchive = (archive: string) =>
+      planOf(wishes, { ...asked, release: { ...asked.release, archive } })
+    expect(findingsOf(await withArchive('etcd.tar.gz'))).toMatchObject([
+      { kind: 'archive-of-other-release', problem: mentioning('3.6.14', '3.6.13') },
+    ])
+    expect(outline(await withArchive('etcd-{version}.tar.gz'))).toBe('join, roll')
+  })
+
   it('a move of data that was killed is completed at the old port', async () => {
     const wishes: Wishes = { size: [3, 3], directory: true, port: true }
     const asked = inputsFor(wishes)
