@@ -162,14 +162,17 @@ inputs:
 
   # Layout on the hosts
   bin-dir:
-    description: Directory for `etcd`, `etcdctl` and `etcdutl`.
-    default: /opt/kube/bin
+    description: >-
+      Directory for `etcd`, `etcdctl` and `etcdutl`.
+      If omitted, `deploy` and `plan` use `/opt/kube/bin`, and the other operations find it on the hosts.
   ca-dir:
-    description: Directory for `ca.pem`, `etcd.pem` and `etcd-key.pem`.
-    default: /etc/kubernetes/ssl
+    description: >-
+      Directory for `ca.pem`, `etcd.pem` and `etcd-key.pem`.
+      If omitted, `deploy` and `plan` use `/etc/kubernetes/ssl`, and the other operations find it on the hosts.
   data-dir:
-    description: Data directory of etcd, mode 0700. Nothing else may use it.
-    default: /var/lib/etcd
+    description: >-
+      Data directory of etcd, mode 0700. Nothing else may use it.
+      If omitted, `deploy` and `plan` use `/var/lib/etcd`, and the other operations find it on the hosts.
   wal-dir:
     description: >-
       Directory for the write-ahead log, which is kept in `wal` below it; a separate disk makes writes faster. If
@@ -180,22 +183,26 @@ inputs:
       while its data is moved. Otherwise `deploy` refuses and says where the data is.
     default: 'false'
   service-name:
-    description: Name of the systemd unit, without `.service`.
-    default: etcd
+    description: >-
+      Name of the systemd unit, without `.service`.
+      If omitted, `deploy` and `plan` use `etcd`, and the other operations find it on the hosts.
   service-user:
-    description: System user that runs etcd; created if missing. `root` is allowed but not needed.
-    default: etcd
+    description: >-
+      System user that runs etcd; created if missing. `root` is allowed but not needed.
+      If omitted, `deploy` and `plan` use `etcd`, and the other operations find it on the hosts.
   hardening:
     description: '`true` adds systemd sandboxing to the unit.'
     default: 'true'
 
   # etcd
   client-port:
-    description: Port for clients. 2381 is reserved for etcd's metrics.
-    default: '2379'
+    description: >-
+      Port for clients. 2381 is reserved for etcd's metrics.
+      If omitted, `deploy` and `plan` use `2379`, and the other operations find it on the hosts.
   peer-port:
-    description: Port for the other members. 2381 is reserved for etcd's metrics.
-    default: '2380'
+    description: >-
+      Port for the other members. 2381 is reserved for etcd's metrics.
+      If omitted, `deploy` and `plan` use `2380`, and the other operations find it on the hosts.
   cluster-token:
     description: >-
       Token that a new cluster's ID is derived from, together with its members' addresses. If omitted, each bootstrap

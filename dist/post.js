@@ -17915,7 +17915,24 @@ const SCRATCH = '/var/lib/.etcd-deploy-judge';
 /** Removes trailing slashes from a path or URL. */
 const places_withoutEndingSlashes = (path) => withoutTail(path, /\//);
 /** Returns the parent folder of a path. */
-const folderOf = (path) => path.slice(0, path.lastIndexOf('/'));
+const places_folderOf = (path) => path.slice(0, path.lastIndexOf('/'));
+/** A path at which scripts find nothing, and nobody can put anything. */
+const NOWHERE = '/dev/null/none';
+/**
+ * Returns the layout for scripts that read a host as root. With found places it leads to no program, no TLS
+ * file and no file of a container. A container stands in for a service as `pid:PID` (sh/lib/show-service.sh).
+ */
+const layoutOn = ({ places }, layout) => places === undefined
+    ? layout
+    : {
+        ...layout,
+        serviceName: places.serviceName ?? `pid:${places.process?.pid ?? 0}`,
+        binDir: NOWHERE,
+        caDir: NOWHERE,
+        dataDir: (places.serviceName && places.dataDir) || NOWHERE,
+    };
+/** Returns the path at which a host can measure the free space of its member's data directory. */
+const dataDirOnHost = ({ process, dataDir }) => process?.container ? `/proc/${process.pid}/root${dataDir}` : dataDir;
 
 ;// CONCATENATED MODULE: ./src/plan/stages/found.ts
 
@@ -22605,8 +22622,8 @@ const found_start_UNKNOWN_PLACES = {
     clientUrls: [],
     configFile: '',
 };
-/** Returns the directories and URLs of an etcd found on a host. Undefined if its unit starts no etcd. */
-const found_start_findPlaces = (start) => {
+/** Returns look-ups for the settings of an etcd found on a host. Undefined if its unit starts no etcd. */
+const startSettings = (start) => {
     const { unitText } = start;
     const argv = unitText === undefined ? start.argv : etcdCommand(parse_unit_parseExecStart(unitText) ?? []);
     if (argv === undefined)
@@ -22620,7 +22637,9 @@ const found_start_findPlaces = (start) => {
     };
     const value = (flag) => {
         // If no config file could be read, flags and variables are at least a hint.
-        const given = settings === undefined ? settingIgnoringConfigFile(flag, sources).value : settings.get(flag);
+        const given = settings === undefined
+            ? settingIgnoringConfigFile(flag, sources).value
+            : settings.get(config_file_configFile.nameOf(flag));
         return (given ?? '').replace(/\$(?:\{(\w+)\}|(\w+))/g, (all, a, b) => variables[a ?? b ?? ''] ?? all);
     };
     const urls = (...flags) => [
@@ -22632,12 +22651,20 @@ const found_start_findPlaces = (start) => {
             ? given
             : `${start.folder}/${given}`;
     };
+    return { value, urls, path };
+};
+/** Returns the directories and URLs of an etcd found on a host. Undefined if its unit starts no etcd. */
+const found_start_findPlaces = (start) => {
+    const settings = startSettings(start);
+    if (settings === undefined)
+        return undefined;
+    const { path, urls } = settings;
     return {
         dataDir: path('data-dir'),
         walDir: path('wal-dir'),
         peerUrls: urls('initial-advertise-peer-urls', 'listen-peer-urls'),
         clientUrls: urls('advertise-client-urls', 'listen-client-urls'),
-        configFile: config?.path ?? '',
+        configFile: start.config?.path ?? '',
     };
 };
 /** Returns the variables that the Environment= lines of a unit set. */
@@ -22645,6 +22672,24 @@ const unitVariables = (unitText) => Object.fromEntries(parse_unit_parseUnit(unit
     .filter(({ section, key }) => section === 'Service' && key === 'Environment')
     .flatMap(({ value }) => splitWords(value))
     .map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)]));
+/** Returns the directories of our layout that lead to these settings. Each is undefined if none does. */
+const directoriesIn = (settings) => {
+    const path = (flag) => effectiveSetting(flag, settings).value ?? '';
+    const binDir = /^(\/.+)\/etcd$/.exec(settings.argv[0] ?? '')?.[1];
+    const walDir = path('wal-dir') && /^(\/.+)\/wal\/?$/.exec(path('wal-dir'))?.[1];
+    const caDir = folderOf(path('cert-file'));
+    const expected = filePaths({ caDir });
+    const hasOurNames = Object.entries({
+        'cert-file': expected.serverCertificate,
+        'key-file': expected.serverKey,
+        'trusted-ca-file': expected.ca,
+        'peer-cert-file': expected.peerCertificate,
+        'peer-key-file': expected.peerKey,
+        'peer-trusted-ca-file': expected.ca,
+    }).every(([flag, file]) => path(flag) === file);
+    const ifAbsolute = (dir) => (dir.startsWith('/') ? dir : undefined);
+    return { binDir, caDir: ifAbsolute(caDir), dataDir: ifAbsolute(path('data-dir')), walDir, hasOurNames };
+};
 
 ;// CONCATENATED MODULE: ./src/plan/other-etcds-advice.ts
 /**
@@ -23743,9 +23788,9 @@ const roleOfHostWithData = (host, cluster, member, row) => {
 /**
  * Returns the members that are removed before any is added: those that are replaced, or leave and are down.
  */
-const seats_removedFirst = ({ joining, leaving: going, }) => [
+const seats_removedFirst = ({ joining, leaving, }) => [
     ...joining.flatMap(({ member, replaces }) => (replaces?.listed ? [{ member, ...replaces }] : [])),
-    ...going.filter(({ listed, up }) => listed && !up),
+    ...leaving.filter(({ listed, up }) => listed && !up),
 ];
 /**
  * Works out which members must be added and removed. Returns undefined if none, or if other rules must
@@ -23873,8 +23918,8 @@ const leavingHostFindings = (desired, observed) => (desired.leaving ?? []).flatM
 });
 /** Summarises a change of members, with the number of voters after each step. */
 const seats_describeMembershipChange = (listed, change) => {
-    const { joining, leaving: going } = change;
-    const last = going.filter(({ listed, up }) => listed && up);
+    const { joining, leaving } = change;
+    const last = leaving.filter(({ listed, up }) => listed && up);
     const steps = [
         ...seats_removedFirst(change).map(voterChangeOnRemoval),
         ...joining.map(() => 1),
@@ -23889,11 +23934,11 @@ const seats_describeMembershipChange = (listed, change) => {
     const parts = [
         ...describeAction('replace', replaced),
         ...describeAction('add', added),
-        ...describeAction('remove', going.filter((entry) => entry.listed)),
-        ...describeAction('clear the host of', going.filter((entry) => !entry.listed)),
+        ...describeAction('remove', leaving.filter((entry) => entry.listed)),
+        ...describeAction('clear the host of', leaving.filter((entry) => !entry.listed)),
     ];
     return {
-        summary: `${parts.join(', ')}${joining.length + going.length > 1 ? ', one at a time' : ''}`,
+        summary: `${parts.join(', ')}${joining.length + leaving.length > 1 ? ', one at a time' : ''}`,
         quorum: {
             voters: fewest,
             quorum: quorumOf(fewest),
@@ -23916,11 +23961,11 @@ const withoutRepeats = (numbers) => numbers.filter((number, index) => number !==
  * Narrows the inputs to the present members, if one of them must be restarted before any is added or removed.
  * That is so if it is stopped, moves, or cannot connect until it restarts. Returns undefined otherwise.
  */
-const seats_withPresentMembersOnly = ({ leaving, prune, ...desired }, observed, { staying, leaving: going }, moved = []) => {
+const seats_withPresentMembersOnly = ({ leaving, prune, ...desired }, observed, { staying, leaving: removals }, moved = []) => {
     const waits = staying.some((member) => hostOf(observed, member).service.activeState !== 'active' ||
         linksMendedBy(desired, observed, member) !== undefined ||
         moved.some((entry) => entry.member.name === member.name));
-    const serving = going.filter(({ listed, up, reached }) => listed && up && reached);
+    const serving = removals.filter(({ listed, up, reached }) => listed && up && reached);
     return waits ? { ...desired, members: [...staying, ...serving.map(({ member }) => member)] } : undefined;
 };
 /**
@@ -25240,6 +25285,8 @@ const fullDatabases = (observed) => (observed.cluster?.statuses ?? [])
 /** Returns the quota that a member runs with, in bytes. */
 const quotaOfMember = ({ hosts }, member) => {
     const host = hosts.find((one) => one.member === member);
+    if (host?.quotaBytes)
+        return host.quotaBytes;
     const settings = host && settings_runningSettings(host);
     return Number((settings && settings_effectiveSetting('quota-backend-bytes', settings).value) ?? 0) || DEFAULT_QUOTA;
 };
@@ -27497,6 +27544,10 @@ const member_isAddress = (host) => /^\d+(?:\.\d+){3}$/.test(host) || host.includ
 const member_quorumOf = (voters) => Math.floor(voters / 2) + 1;
 /** Returns how many voters may be down while writes continue: 0 of 1 or 2, 1 of 3 or 4, 2 of 5. */
 const member_faultTolerance = (voters) => Math.max(0, voters - member_quorumOf(voters));
+/**
+ * Returns the member name `etcd-ADDRESS`. IPv6 colons become dashes, to keep `--initial-cluster` readable.
+ */
+const defaultName = (address) => `etcd-${address.replaceAll(':', '-')}`;
 
 ;// CONCATENATED MODULE: ./src/plan/stage.ts
 /** Returns the members that have an item in a stage of these kinds, in order. */
@@ -28253,10 +28304,10 @@ const SEVERAL_CLUSTERS_ADVICE = {
 const mixedSituation = (summary, evidence, advice) => ({
     kind: 'mixed',
     summary,
-    findings: evidence.map(({ member, kind, clause: says, next }) => ({
+    findings: evidence.map(({ member, kind, clause, next }) => ({
         kind: FINDING_KINDS[kind],
         about: aboutMembers(member),
-        problem: says,
+        problem: clause,
         next: next ?? advice[kind],
     })),
 });
@@ -28271,11 +28322,11 @@ const withMembership = ({ members }, { cluster }, evidence) => {
         const listed = member && listedAt(cluster, member.peerUrl);
         const other = cluster.elsewhere?.find(({ member }) => member === entry.member);
         if (other !== undefined)
-            return { ...entry, says: `${entry.clause}, and is a member of ${clusterNamed(other.clusterId)}` };
+            return { ...entry, clause: `${entry.clause}, and is a member of ${clusterNamed(other.clusterId)}` };
         const clause = listed
             ? `is member ${listed.id} of ${clusterNamed(cluster.clusterId)}`
             : `is not a member of ${clusterNamed(cluster.clusterId)}`;
-        return { ...entry, says: `${entry.clause}, and ${clause}` };
+        return { ...entry, clause: `${entry.clause}, and ${clause}` };
     });
 };
 
@@ -29313,7 +29364,7 @@ const lines_describeAllRestarts = (plan) => groupBy(membersIn(allStages(plan), '
 /** Says that a plan does not show the whole run, why, and what that means for an approval. */
 const lines_describeOpenEnd = (reason) => `other changes are planned after that, because ${reason}; with expect-plan, the run stops before them`;
 const stepLines = (plan) => [
-    ...describeImpact(plan).map(({ about, text: says }) => `  ${about}: ${says}`),
+    ...describeImpact(plan).map(({ about, text }) => `  ${about}: ${text}`),
     ...stageLines(plan.stages).map(({ mark, title, reason }) => `  ${mark} ${title}: ${reason}`),
     ...mergeSentences(plan.notes ?? []).map((note) => `  note: ${note}`),
     ...fileChanges(plan.files ?? [], allMemberNames(plan.stages)).flatMap(({ title, diff }) => [

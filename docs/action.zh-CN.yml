@@ -101,19 +101,26 @@ inputs:
     DIGEST`，也可以直接使用 `sha256sum` 输出的各行。不填时，已知版本使用内置值，其他版本使用镜像的 SHA256SUMS 并给出警告。
 
   # 主机上的目录与服务
-  bin-dir: '`etcd`、`etcdctl` 和 `etcdutl` 所在目录。'
-  ca-dir: '`ca.pem`、`etcd.pem` 和 `etcd-key.pem` 所在目录。'
-  data-dir: etcd 的数据目录，权限 0700，不能与其他程序共用。
+  bin-dir: >-
+    `etcd`、`etcdctl` 和 `etcdutl` 所在目录。不填时，`deploy` 和 `plan` 使用 `/opt/kube/bin`，其他操作在主机上自动查找。
+  ca-dir: >-
+    `ca.pem`、`etcd.pem` 和 `etcd-key.pem` 所在目录。不填时，`deploy` 和 `plan` 使用 `/etc/kubernetes/ssl`，其他操作在主机上自动查找。
+  data-dir: >-
+    etcd 的数据目录，权限 0700，不能与其他程序共用。不填时，`deploy` 和 `plan` 使用 `/var/lib/etcd`，其他操作在主机上自动查找。
   wal-dir: 预写日志（WAL）的目录，日志保存在其下的 `wal` 中；放在单独的磁盘上可以加快写入。不填时位于 `data-dir` 内。
   move-data: >-
     `true`：`data-dir` 或 `wal-dir` 改变时，把各成员的数据移到新目录，一次一个成员，移动期间该成员停止运行。否则 `deploy` 会拒绝，并说明数据在哪里。
-  service-name: systemd unit 的名称，不含 `.service`。
-  service-user: 运行 etcd 的系统用户，不存在时自动创建。可以使用 `root`，但没有必要。
+  service-name: >-
+    systemd unit 的名称，不含 `.service`。不填时，`deploy` 和 `plan` 使用 `etcd`，其他操作在主机上自动查找。
+  service-user: >-
+    运行 etcd 的系统用户，不存在时自动创建。可以使用 `root`，但没有必要。不填时，`deploy` 和 `plan` 使用 `etcd`，其他操作在主机上自动查找。
   hardening: '`true`：在 systemd unit 文件中加入沙箱选项。'
 
   # etcd
-  client-port: 客户端端口。2381 已用于 etcd 的监控指标。
-  peer-port: 成员之间通信的端口。2381 已用于 etcd 的监控指标。
+  client-port: >-
+    客户端端口。2381 已用于 etcd 的监控指标。不填时，`deploy` 和 `plan` 使用 `2379`，其他操作在主机上自动查找。
+  peer-port: >-
+    成员之间通信的端口。2381 已用于 etcd 的监控指标。不填时，`deploy` 和 `plan` 使用 `2380`，其他操作在主机上自动查找。
   cluster-token: >-
     新集群的 ID 由该 token 和各成员的地址生成。不填时，每次新建都会生成新的 token，因此在相同地址上重建的集群会得到不同的 ID。已有集群保持原来的 token。
   cluster-state: >-

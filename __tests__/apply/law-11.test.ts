@@ -48,6 +48,8 @@ const READS = [
   'walDirectoryExists',
   'memberState',
   'missingFiles',
+  'findEtcds',
+  'checkMemberFiles',
   'reachFromHost',
   'readClients',
   'readFacts',

@@ -110,13 +110,6 @@ describe('directories and names that are wrong', () => {
         `service-user "nobody" is shared by other services, which could then read etcd's data and keys (example: etcd)`,
       ],
     ],
-    [
-      { 'bin-dir': '', 'service-name': '', 'wal-dir': '' },
-      [
-        "bin-dir is empty; omit the input to use its default (example: ${{ format('{0}', inputs.bin-dir) || '/opt/kube/bin' }})",
-        "service-name is empty; omit the input to use its default (example: ${{ format('{0}', inputs.service-name) || 'etcd' }})",
-      ],
-    ],
   ])('%o', (texts, problems) => {
     expect(problemsIn({ ...deploy, ...texts })).toEqual(problems)
   })
@@ -167,4 +160,12 @@ describe('a wal-dir inside data-dir', () => {
     expect(readWith({ ...nested, operation: 'health' }).desired.layout.walDir).toBe('/data/log/wal')
     expect(readWith({ ...nested, 'service-user': 'root' }).desired.layout.walDir).toBe('/data/log/wal')
   })
+})
+
+it('tells a place that is left out from one that is set to its default', () => {
+  const typed = readWith({ ...deploy, 'bin-dir': '/opt/kube/bin', 'peer-port': '2380' })
+  const empty = readWith({ ...deploy, 'bin-dir': '', 'peer-port': '' })
+  expect(typed.givenPlaces).toEqual({ binDir: '/opt/kube/bin', peerPort: 2380 })
+  expect(empty.givenPlaces).toEqual({})
+  expect(empty.desired).toEqual(typed.desired)
 })

@@ -4,7 +4,7 @@ import { OPERATION_WORDS } from '../../src/cluster/operations.js'
 import { Failure } from '../../src/failure.js'
 import { readInputs, wantsSummary } from '../../src/inputs/read.js'
 import { fromRecord } from '../../src/inputs/source.js'
-import { INPUT_NAMES, SECRET_INPUTS } from '../../src/inputs/table.js'
+import { INPUT_NAMES, SECRET_INPUTS, DEFAULT_PLACES } from '../../src/inputs/table.js'
 import { OUTPUT_NAMES } from '../../src/report/outputs.js'
 import {
   ACTION_YML,
@@ -47,6 +47,11 @@ describe('action.yml', () => {
     expect(problemsIn({ ...deploy, [name]: '' })).toEqual([
       `${name} is empty; omit the input to use its default (example: \${{ format('{0}', inputs.${name}) || '${defaults[name]}' }})`,
     ])
+  })
+
+  it.each(Object.entries(DEFAULT_PLACES))('says in words that a deploy without %s uses %s', (name, value) => {
+    expect(defaults[name]).toBe('')
+    expect(inputs[name]?.description).toContain(`use \`${value}\``)
   })
 
   it('describes everything', () => {

@@ -32,8 +32,5 @@ jobs:
           operation: defrag
           max-write-gap: 10s
           hosts: ${{ vars.ETCD_HOSTS }}
-          # The paths of the first deploy. Leave them out for a cluster made by kubeasz.
-          bin-dir: /usr/local/bin
-          ca-dir: /etc/etcd/pki
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
           ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}

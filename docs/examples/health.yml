@@ -35,9 +35,6 @@ jobs:
         with:
           operation: health
           hosts: ${{ vars.ETCD_HOSTS }}
-          # The paths of the first deploy. Leave them out for a cluster made by kubeasz.
-          bin-dir: /usr/local/bin
-          ca-dir: /etc/etcd/pki
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
           ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}
 

@@ -11,6 +11,7 @@ import type {
 import type { Desired } from '../cluster/desired.js'
 import { parseAlarms } from '../cluster/health.js'
 import type { Member } from '../cluster/member.js'
+import { layoutOn } from '../cluster/places.js'
 import { mostCompleteList } from '../cluster/raft-members.js'
 import { compareVersions, formatVersion, parseVersion } from '../cluster/version.js'
 import type { ClusterView, MemberView } from '../engine/port.js'
@@ -63,7 +64,11 @@ export const readServiceState = (
 ): Promise<Answer<MemberState>> => {
   const session = sessionOf(name)
   return answerInTime(
-    session && memberState(session, desired.layout, LOOK_MS).then((value) => ({ ok: true as const, value })),
+    session &&
+      memberState(session, layoutOn(session, desired.layout), LOOK_MS).then((value) => ({
+        ok: true as const,
+        value,
+      })),
   )
 }
 

@@ -2,6 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { adviceOnRefusal, type Answer, type MemberListed } from '../cluster/answers.js'
 import type { Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
+import { dataDirOnHost, layoutOn } from '../cluster/places.js'
 import { findRaftMismatch } from '../cluster/raft-members.js'
 import { spaceForDefragment, inMebibytes } from '../cluster/sizes.js'
 import type { Successor, RollWorld, WriteGap } from '../engine/port.js'
@@ -50,7 +51,7 @@ export const defragmentOn = async (
     new Failure({ what: 'cannot defragment it', where: name, why, next })
   const status = await readStatusOn(session, etcdctlAccess(desired, clientUrl))
   if (!status.ok) throw failure(status.reason)
-  const { dataDir } = desired.layout
+  const dataDir = session.places ? dataDirOnHost(session.places) : desired.layout.dataDir
   const need = spaceForDefragment(status.value.dbSizeInUse)
   const free = await queryFreeSpace(session, dataDir)
   if (free < need) {
@@ -306,7 +307,7 @@ export const sshWorld = ({
     readdress: (id, peerUrl, by) => through(by).readdress(id, peerUrl),
     remove: (id, by) => through(by).remove(id),
     oldMembers: async (name, version, listed) => {
-      const seen = await askRaftMembers(sessionOf(name), layout, version)
+      const seen = await askRaftMembers(sessionOf(name), layoutOn(sessionOf(name), layout), version)
       const found = findRaftMismatch(name, seen, listed)
       return found?.works === 'no' ? found.says : undefined
     },

@@ -33,3 +33,8 @@ export const quorumOf = (voters: number): number => Math.floor(voters / 2) + 1
 
 /** Returns how many voters may be down while writes continue: 0 of 1 or 2, 1 of 3 or 4, 2 of 5. */
 export const faultTolerance = (voters: number): number => Math.max(0, voters - quorumOf(voters))
+
+/**
+ * Returns the member name `etcd-ADDRESS`. IPv6 colons become dashes, to keep `--initial-cluster` readable.
+ */
+export const defaultName = (address: string): string => `etcd-${address.replaceAll(':', '-')}`

@@ -1,4 +1,4 @@
-import type { FileRole } from './places.js'
+import type { EtcdProcess, FileRole, Places } from './places.js'
 import type { RaftMembersSeen } from './raft-members.js'
 
 /** The settings that an etcd was or would be started with, as far as they name its directories and URLs. */
@@ -312,6 +312,33 @@ export interface HostObserved {
   readonly pairRefused?: string
   /** etcd's environment; absent if it was not read. */
   readonly environment?: EnvironmentFact
+  /** The quota of a found member, which may come from a config file; absent if none is known. */
+  readonly quotaBytes?: number
   /** IDs of the members that this one has a live connection to; absent if it does not report them. */
   readonly peers?: readonly string[]
+}
+
+/** An etcd that root has set up on a host, running or not. */
+export interface EtcdCandidate extends EtcdStart, Pick<Places, 'owner' | 'serviceName'> {
+  /** Absent if it is only known from its unit, manifest or container. */
+  readonly running?: {
+    readonly process: EtcdProcess
+    /** The program and the data directory as the kernel reports them. */
+    readonly program: string
+    readonly dataDir: string
+    readonly hasHostNetwork: boolean
+  }
+}
+
+/** A program or TLS file that a running etcd may have. */
+export interface WantedFile {
+  readonly kind: 'program' | 'certificate' | 'key'
+  readonly path: string
+}
+
+export interface CheckedFile extends WantedFile {
+  /** `unsafe` is a program that another user could replace. */
+  readonly state: 'ok' | 'missing' | 'unsafe'
+  /** The certificates in the file. */
+  readonly pem: string
 }

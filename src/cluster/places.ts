@@ -79,3 +79,74 @@ export const withoutEndingSlashes = (path: string): string => withoutTail(path, 
 
 /** Returns the parent folder of a path. */
 export const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/'))
+
+/** The process of a running etcd. Programs and files that it names are used only with its rights. */
+export interface EtcdProcess {
+  readonly pid: number
+  readonly uid: number
+  readonly gid: number
+  /** The IDs of its other groups, with commas. */
+  readonly groups: string
+  /** The cgroups of its container in base64, which tell it from a later process; empty in a service. */
+  readonly container: string
+}
+
+/** The programs and TLS files with which a host queries the cluster. Paths are as its etcd sees them. */
+export interface Toolkit {
+  readonly process: EtcdProcess
+  /** A missing program has an empty path. etcdctl is never missing. */
+  readonly programs: Readonly<Record<Tool, string>>
+  /** Absent if etcd serves clients without TLS. */
+  readonly tls?: { readonly ca: string; readonly certificate: string; readonly key: string }
+}
+
+/** The places of one member as they were found on its host. `Layout` has the rules for our own members. */
+export interface Places {
+  /** The service, container or manifest that runs it, for messages; empty if the host has no such member. */
+  readonly owner: string
+  /** The systemd unit without `.service`; absent if systemd does not run it. */
+  readonly serviceName?: string
+  /** Absent if it is stopped. */
+  readonly process?: EtcdProcess
+  /** As etcd sees it; empty if it is stopped. */
+  readonly dataDir: string
+  /** Absent if it is stopped; 0 for etcd's default. */
+  readonly quotaBytes?: number
+  /** Absent if it serves no metrics that its host can read over plain HTTP. */
+  readonly metricsUrl?: string
+  /** The certificate that it serves and the CA that it trusts, as PEM; each empty if unknown. */
+  readonly pems: { readonly certificate: string; readonly ca: string }
+  /** The toolkit, or a clause that says why the host has none. */
+  readonly toolkit: Toolkit | string
+}
+
+/** A path at which scripts find nothing, and nobody can put anything. */
+const NOWHERE = '/dev/null/none'
+
+/**
+ * Returns the layout for scripts that read a host as root. With found places it leads to no program, no TLS
+ * file and no file of a container. A container stands in for a service as `pid:PID` (sh/lib/show-service.sh).
+ */
+export const layoutOn = <L extends Partial<Layout>>(
+  { places }: { readonly places?: Places },
+  layout: L,
+): L =>
+  places === undefined
+    ? layout
+    : {
+        ...layout,
+        serviceName: places.serviceName ?? `pid:${places.process?.pid ?? 0}`,
+        binDir: NOWHERE,
+        caDir: NOWHERE,
+        dataDir: (places.serviceName && places.dataDir) || NOWHERE,
+      }
+
+/** Returns the path at which a host can measure the free space of its member's data directory. */
+export const dataDirOnHost = ({ process, dataDir }: Places): string =>
+  process?.container ? `/proc/${process.pid}/root${dataDir}` : dataDir
+
+/** The values that the inputs set. The others are left out, and may be found on the hosts. */
+export interface GivenPlaces extends Partial<Layout> {
+  readonly clientPort?: number
+  readonly peerPort?: number
+}

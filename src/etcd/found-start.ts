@@ -1,8 +1,8 @@
 import type { EtcdStart } from '../cluster/observed-host.js'
-import { withoutEndingSlashes } from '../cluster/places.js'
+import { withoutEndingSlashes, filePaths, folderOf } from '../cluster/places.js'
 import { configFile } from './config-file.js'
 import { parseExecStart, parseUnit, splitWords } from './parse-unit.js'
-import { settingIgnoringConfigFile } from './settings.js'
+import { settingIgnoringConfigFile, effectiveSetting, type Sources } from './settings.js'
 
 const WRAPPERS = [
   'sh',
@@ -71,8 +71,8 @@ export const UNKNOWN_PLACES: EtcdPlaces = {
   configFile: '',
 }
 
-/** Returns the directories and URLs of an etcd found on a host. Undefined if its unit starts no etcd. */
-export const findPlaces = (start: EtcdStart): EtcdPlaces | undefined => {
+/** Returns look-ups for the settings of an etcd found on a host. Undefined if its unit starts no etcd. */
+export const startSettings = (start: EtcdStart) => {
   const { unitText } = start
   const argv = unitText === undefined ? start.argv : etcdCommand(parseExecStart(unitText) ?? [])
   if (argv === undefined) return undefined
@@ -86,7 +86,10 @@ export const findPlaces = (start: EtcdStart): EtcdPlaces | undefined => {
   }
   const value = (flag: string): string => {
     // If no config file could be read, flags and variables are at least a hint.
-    const given = settings === undefined ? settingIgnoringConfigFile(flag, sources).value : settings.get(flag)
+    const given =
+      settings === undefined
+        ? settingIgnoringConfigFile(flag, sources).value
+        : settings.get(configFile.nameOf(flag))
     return (given ?? '').replace(
       /\$(?:\{(\w+)\}|(\w+))/g,
       (all, a?: string, b?: string) => variables[a ?? b ?? ''] ?? all,
@@ -101,12 +104,20 @@ export const findPlaces = (start: EtcdStart): EtcdPlaces | undefined => {
       ? given
       : `${start.folder}/${given}`
   }
+  return { value, urls, path }
+}
+
+/** Returns the directories and URLs of an etcd found on a host. Undefined if its unit starts no etcd. */
+export const findPlaces = (start: EtcdStart): EtcdPlaces | undefined => {
+  const settings = startSettings(start)
+  if (settings === undefined) return undefined
+  const { path, urls } = settings
   return {
     dataDir: path('data-dir'),
     walDir: path('wal-dir'),
     peerUrls: urls('initial-advertise-peer-urls', 'listen-peer-urls'),
     clientUrls: urls('advertise-client-urls', 'listen-client-urls'),
-    configFile: config?.path ?? '',
+    configFile: start.config?.path ?? '',
   }
 }
 
@@ -118,3 +129,22 @@ const unitVariables = (unitText: string): Readonly<Record<string, string>> =>
       .flatMap(({ value }) => splitWords(value))
       .map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)]),
   )
+
+/** Returns the directories of our layout that lead to these settings. Each is undefined if none does. */
+export const directoriesIn = (settings: Sources) => {
+  const path = (flag: string): string => effectiveSetting(flag, settings).value ?? ''
+  const binDir = /^(\/.+)\/etcd$/.exec(settings.argv[0] ?? '')?.[1]
+  const walDir = path('wal-dir') && /^(\/.+)\/wal\/?$/.exec(path('wal-dir'))?.[1]
+  const caDir = folderOf(path('cert-file'))
+  const expected = filePaths({ caDir })
+  const hasOurNames = Object.entries({
+    'cert-file': expected.serverCertificate,
+    'key-file': expected.serverKey,
+    'trusted-ca-file': expected.ca,
+    'peer-cert-file': expected.peerCertificate,
+    'peer-key-file': expected.peerKey,
+    'peer-trusted-ca-file': expected.ca,
+  }).every(([flag, file]) => path(flag) === file)
+  const ifAbsolute = (dir: string) => (dir.startsWith('/') ? dir : undefined)
+  return { binDir, caDir: ifAbsolute(caDir), dataDir: ifAbsolute(path('data-dir')), walDir, hasOurNames }
+}

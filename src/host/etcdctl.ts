@@ -1,5 +1,7 @@
+import type { Places } from '../cluster/places.js'
 import type { CommandResult, HostSession } from '../ssh/port.js'
 import { formatDuration } from '../time/format.js'
+import { commandAt } from './as-member.js'
 import { mustSucceed } from './refusal.js'
 import sh from './sh.json'
 
@@ -47,7 +49,7 @@ const runWithTimeout = async (
   const result = await session.run({
     label: commandLabel(argv),
     script,
-    args: [...scriptArgs, formatSeconds(timeoutMs), ...argv],
+    args: [...scriptArgs, formatSeconds(timeoutMs), ...commandAt(session.places, argv)],
     timeoutMs: timeoutMs + GRACE_MS,
   })
   return { ...result, stderr: result.stderr + timeoutMessage(result, timeoutMs) }
@@ -66,7 +68,7 @@ export const prefetchingEtcdctl = (session: HostSession, commands: readonly Time
     const { stdout } = await session.run({
       label: 'run etcdctl',
       script: sh['etcdctl-in-turn'],
-      args: batchArguments(commands),
+      args: batchArguments(commands, session.places),
       timeoutMs: commands.reduce((sum, { timeoutMs }) => sum + timeoutMs, GRACE_MS),
     })
     const [answer, ...others] = batchResults(commands, batchRows(stdout))
@@ -91,8 +93,11 @@ export interface TimedCommand {
 }
 
 /** Encodes a batch of commands as arguments for sh/lib/ask-etcdctl.sh. */
-export const batchArguments = (commands: readonly TimedCommand[]): readonly string[] =>
-  commands.flatMap(({ argv, timeoutMs }) => [formatSeconds(timeoutMs), String(argv.length), ...argv])
+export const batchArguments = (commands: readonly TimedCommand[], places?: Places): readonly string[] =>
+  commands.flatMap(({ argv, timeoutMs }) => {
+    const words = commandAt(places, argv)
+    return [formatSeconds(timeoutMs), String(words.length), ...words]
+  })
 
 /** Picks the rows that sh/lib/ask-etcdctl.sh printed out of a script's output. */
 export const batchRows = (stdout: string): readonly (readonly string[])[] =>

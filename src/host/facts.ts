@@ -60,7 +60,7 @@ export const readFacts = async (
       UNIT_DIR,
       TEMP_DIR,
       snapshotDir ?? '',
-      ...batchArguments(commands),
+      ...batchArguments(commands, session.places),
     ],
     timeoutMs: commands.reduce((sum, { timeoutMs }) => sum + timeoutMs, TIMEOUT_MS),
     mostBytes: MAX_BYTES,

@@ -161,12 +161,12 @@ const removeNote = async (session: HostSession, path: string): Promise<void> => 
 export interface MissingFiles {
   /** The requested paths that are not files on the host. */
   readonly missing: readonly string[]
-  /** Text of the unit; empty if there is no unit, or nothing is missing. */
+  /** Text of the unit; empty if there is no unit. */
   readonly unit: string
 }
 
 /**
- * Finds out which of `paths` are missing on a host. If any is, also reads the unit file `unit`. Changes
+ * Finds out which of `paths` are missing on a host, and reads the unit file `unit`. Changes
  * nothing. Rejects if the host cannot be reached.
  */
 export const missingFiles = async (

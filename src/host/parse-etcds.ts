@@ -204,7 +204,7 @@ const indexStartSettings = (all: RowsByKey) => {
 }
 
 /** Parses the `ETCD_*=VALUE` lines of a text, and strips quotes from the values. */
-const parseEtcdVariables = (text: string): Readonly<Record<string, string>> =>
+export const parseEtcdVariables = (text: string): Readonly<Record<string, string>> =>
   Object.fromEntries(
     text
       .split('\n')

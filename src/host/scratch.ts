@@ -1,6 +1,7 @@
 import type { Layout } from '../cluster/desired.js'
-import { SCRATCH, filePaths, toolPath, folderOf } from '../cluster/places.js'
+import { SCRATCH, filePaths, toolPath, folderOf, type Tool } from '../cluster/places.js'
 import type { HostSession, CommandResult } from '../ssh/port.js'
+import { memberPrefix, tlsPaths } from './as-member.js'
 import sh from './sh.json'
 
 export interface PairToJudge {
@@ -79,22 +80,35 @@ export const restoreScratch = (
   session: HostSession,
   { saved, layout, tool, revision, compactRevision, stepMs }: ScratchToRestore,
 ): Promise<CommandResult> => {
-  const { ca, serverCertificate, serverKey } = filePaths(layout)
+  const toolkit = typeof session.places?.toolkit === 'object' ? session.places.toolkit : undefined
+  if (toolkit && !toolkit.tls)
+    return Promise.resolve({
+      code: 21,
+      stdout: '',
+      stderr: 'the member has no certificate to protect a temporary etcd',
+    })
+  const own = filePaths(layout)
+  const { ca, certificate, key } = toolkit
+    ? tlsPaths(toolkit)
+    : { ca: own.ca, certificate: own.serverCertificate, key: own.serverKey }
+  const program = (name: Tool): string => toolkit?.programs[name] ?? toolPath(layout, name)
   return session.run({
     label: 'test the restore of the snapshot',
     script: sh['restore-scratch'],
     args: [
       folderOf(saved),
-      toolPath(layout, tool),
-      toolPath(layout, 'etcd'),
-      toolPath(layout, 'etcdctl'),
-      layout.serviceUser,
+      program(tool),
+      program('etcd'),
+      program('etcdctl'),
+      // The prefix of a found member switches the user itself.
+      toolkit ? 'root' : layout.serviceUser,
       ca,
-      serverCertificate,
-      serverKey,
+      certificate,
+      key,
       revision,
       BigInt(compactRevision) > 0n ? compactRevision : '0',
       String(Math.ceil(stepMs / 1000)),
+      ...(toolkit ? memberPrefix(toolkit, folderOf(saved)) : []),
     ],
     timeoutMs: 4 * stepMs,
   })

@@ -3,11 +3,11 @@
  * Nothing here decides that the inputs are right. `init` asks the planner for that.
  */
 import type { Desired } from '../cluster/desired.js'
-import { bareHost, type Member } from '../cluster/member.js'
+import { bareHost, type Member, defaultName } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
-import { filePaths, folderOf, UNIT_DIR } from '../cluster/places.js'
+import { UNIT_DIR } from '../cluster/places.js'
 import { memberFlags, METRICS_URL, OWN_ADDRESS, TOKEN, TUNING } from '../etcd/flags.js'
-import { findPlaces } from '../etcd/found-start.js'
+import { findPlaces, directoriesIn } from '../etcd/found-start.js'
 import { redactValue } from '../etcd/hidden.js'
 import { judgeFlag } from '../etcd/judge-flag.js'
 import { parseUnit } from '../etcd/parse-unit.js'
@@ -19,7 +19,6 @@ import {
   type Sources,
   unitSettings,
 } from '../etcd/settings.js'
-import { parseHostLine } from '../inputs/parse-host.js'
 import { inUrl } from '../inputs/parse.js'
 import { INPUT_NAMES, type InputName } from '../inputs/table.js'
 import { readCertificate } from '../pki/certificate.js'
@@ -118,12 +117,6 @@ const hostLine = (
   ].join(' ')
 }
 
-/** Returns the name that a member gets if its line has only this address. */
-const defaultName = (address: string): string | undefined => {
-  const line = parseHostLine(address)
-  return line.ok ? line.value.name : undefined
-}
-
 const describeMember = (
   desired: Desired,
   member: Member,
@@ -146,31 +139,19 @@ const describeMember = (
 }
 
 const describePaths = (settings: Sources): Description => {
-  const path = (flag: string): string => effectiveSetting(flag, settings).value ?? ''
-  const binDir = /^(\/.+)\/etcd$/.exec(settings.argv[0] ?? '')?.[1]
-  const walDir = path('wal-dir') && /^(\/.+)\/wal\/?$/.exec(path('wal-dir'))?.[1]
-  const hasDataDir = path('data-dir').startsWith('/')
-  const caDir = folderOf(path('cert-file'))
-  const expected = filePaths({ caDir })
-  const hasOurNames = Object.entries({
-    'cert-file': expected.serverCertificate,
-    'key-file': expected.serverKey,
-    'trusted-ca-file': expected.ca,
-    'peer-cert-file': expected.peerCertificate,
-    'peer-key-file': expected.peerKey,
-    'peer-trusted-ca-file': expected.ca,
-  }).every(([flag, file]) => path(flag) === file)
+  const { binDir, caDir, dataDir, walDir, hasOurNames } = directoriesIn(settings)
+  const log = effectiveSetting('wal-dir', settings).value
   return {
     inputs: {
       ...(binDir && { 'bin-dir': binDir }),
-      ...(caDir.startsWith('/') && { 'ca-dir': caDir }),
-      ...(hasDataDir && { 'data-dir': path('data-dir') }),
+      ...(caDir && { 'ca-dir': caDir }),
+      ...(dataDir && { 'data-dir': dataDir }),
       ...(walDir !== undefined && { 'wal-dir': walDir }),
     },
     gaps: [
       ...(binDir ? [] : ['the service does not start a program called etcd by its full path']),
-      ...(hasDataDir ? [] : ['the data directory is not set as a full path']),
-      ...(walDir === undefined ? [`the log is in ${path('wal-dir')}, not in a folder called wal`] : []),
+      ...(dataDir ? [] : ['the data directory is not set as a full path']),
+      ...(walDir === undefined ? [`the log is in ${log}, not in a folder called wal`] : []),
       ...(hasOurNames ? [] : ['the TLS files are not ca.pem, etcd.pem and etcd-key.pem in one directory']),
     ],
   }

@@ -19,6 +19,7 @@ import {
   type InputName,
   renderProblem,
   SECRET,
+  DEFAULT_PLACES,
 } from '../inputs/table.js'
 import { checkPrivateKey } from '../ssh/private-key.js'
 import { ask, type Dialog } from './dialog.js'
@@ -122,7 +123,8 @@ const readGivenInputs = (commandLine: CommandLine, { env, dialog, keepSecret }: 
     fallbacks: { 'ssh-known-hosts': () => userKnownHosts(env, readTextFile) },
   })
   secretTexts(source.read).forEach(keepSecret)
-  const isChanged = (name: InputName): boolean => source.read(name) !== defaultOf(name)
+  const isChanged = (name: InputName): boolean =>
+    (source.read(name) || (DEFAULT_PLACES[name] ?? '')) !== defaultOf(name)
   const unusable = [
     ['--json', commandLine.json, 'it makes no report'],
     ['--results-dir', commandLine.resultsDir !== '', 'it makes no report'],

@@ -11,6 +11,7 @@ import {
   INPUT_NAMES,
   SECRET_INPUTS,
   type InputName,
+  DEFAULT_PLACES,
 } from './table.js'
 
 /** The number of encodings to look through. A Kubernetes secret in a variable is already base64 twice. */
@@ -107,8 +108,10 @@ export const looksLikeKeyLine = (text: string): boolean =>
 export interface Form {
   /** The wording of advice about secrets on this CI system. */
   readonly secrets: SecretWords
-  /** Returns the text of an input as given. */
+  /** Returns the text of an input as given, or the default of a place that is left out. */
   text(input: InputName): string
+  /** Checks whether an input has a text of its own. */
+  isSet(input: InputName): boolean
   /** Parses an input that must not be empty. Returns undefined after recording a problem. */
   ask<T>(input: InputName, parse: Parser<T>): T | undefined
   /** Parses an optional input. Returns `empty` if it is empty, and undefined after recording a problem. */
@@ -139,13 +142,14 @@ export const openForm = (read: ReadInput, secrets: SecretWords = BY_WORKFLOW): F
   const noted = new Set<string>()
   const warnings: string[] = []
 
-  const text = (input: InputName): string => {
+  const givenText = (input: InputName): string => {
     const known = texts.get(input)
     if (known !== undefined) return known
     const fresh = read(input)
     texts.set(input, fresh)
     return fresh
   }
+  const text = (input: InputName): string => givenText(input) || (DEFAULT_PLACES[input] ?? '')
 
   const judged = new Map<InputName, boolean>()
   const hasSecret = (input: InputName): boolean => {
@@ -186,6 +190,7 @@ export const openForm = (read: ReadInput, secrets: SecretWords = BY_WORKFLOW): F
   return {
     secrets,
     text,
+    isSet: (input) => givenText(input) !== '',
     ask: <T>(input: InputName, parse: Parser<T>): T | undefined => {
       if (text(input) === '') fault(input, { value: '', rule: EMPTY, example: secrets.handedOn(input) })
       return askOr(input, parse, undefined)

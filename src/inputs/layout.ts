@@ -1,5 +1,6 @@
-import type { Layout } from '../cluster/desired.js'
+import type { Desired, Layout } from '../cluster/desired.js'
 import { type Asked, operationNeeds } from '../cluster/operations.js'
+import type { GivenPlaces } from '../cluster/places.js'
 import { ifComplete, type Form } from './form.js'
 import { isWithin, parseServiceName, parseServiceUser, parseDirectory } from './parse.js'
 
@@ -126,6 +127,18 @@ export const readLayout = (form: Form, asked: Asked | undefined): Layout | undef
     serviceUser,
   })
 }
+
+/** Returns the places that the inputs set, without those that got a default. */
+export const givenPlaces = (form: Form, { layout, etcd }: Desired): GivenPlaces => ({
+  ...(form.isSet('bin-dir') && { binDir: layout.binDir }),
+  ...(form.isSet('ca-dir') && { caDir: layout.caDir }),
+  ...(form.isSet('data-dir') && { dataDir: layout.dataDir }),
+  ...(form.isSet('wal-dir') && { walDir: layout.walDir }),
+  ...(form.isSet('service-name') && { serviceName: layout.serviceName }),
+  ...(form.isSet('service-user') && { serviceUser: layout.serviceUser }),
+  ...(form.isSet('client-port') && { clientPort: etcd.clientPort }),
+  ...(form.isSet('peer-port') && { peerPort: etcd.peerPort }),
+})
 
 const EXAMPLES: Readonly<Record<DirectoryInput, string>> = {
   'bin-dir': '/opt/kube/bin',

@@ -1,3 +1,4 @@
+import { defaultName } from '../cluster/member.js'
 import { parseAddress, type Address, portParser, parseMemberName } from './parse.js'
 import { bad, type Parsed, good, type Fault } from './table.js'
 
@@ -158,11 +159,6 @@ export const parseHostLine = (text: string): Parsed<HostLine> => {
     leaves,
   })
 }
-
-/**
- * Returns the member name `etcd-ADDRESS`. IPv6 colons become dashes, to keep `--initial-cluster` readable.
- */
-export const defaultName = (address: string): string => `etcd-${address.replaceAll(':', '-')}`
 
 /** Returns the fault for a word in a line of `hosts` that is unknown or in the wrong place. */
 const unexpectedWordFault = (word: string): Fault => {

@@ -15,13 +15,13 @@ import {
   operationAndMode,
   OPERATION_WORDS,
 } from '../cluster/operations.js'
-import { withoutEndingSlashes } from '../cluster/places.js'
+import { withoutEndingSlashes, type GivenPlaces } from '../cluster/places.js'
 import type { Authority } from '../pki/authority.js'
 import type { Issuer } from '../pki/issuer.js'
 import { checkCaNames, readCertificates, type WorkspaceEnvironment } from './certificates.js'
 import { readEtcd, readPorts, readRelease } from './etcd.js'
 import { ifComplete, type Form, openForm, rejectInvalidUtf8, rejectMisplacedSecrets } from './form.js'
-import { placeProblem, readLayout } from './layout.js'
+import { placeProblem, readLayout, givenPlaces } from './layout.js'
 import { listRows } from './list.js'
 import { readMembers, type SshDefaults } from './members.js'
 import {
@@ -208,6 +208,7 @@ export interface Commands {
 export interface Inputs {
   /** The requested state. It is frozen, and contains no secret. */
   readonly desired: Desired
+  readonly givenPlaces: GivenPlaces
   readonly secrets: Secrets
   /** Command lines for the runner, which are in no plan and in no report. */
   readonly commands: Commands
@@ -342,6 +343,7 @@ export const readInputs = (
   }
   return Object.freeze({
     desired: deepFreeze(desired),
+    givenPlaces: Object.freeze(givenPlaces(form, desired)),
     secrets: gatherSecrets(form.text, client),
     commands: Object.freeze({ sshProxy, caSign: form.text('ca-sign-command').trim() }),
     ...(authority === undefined ? {} : { authority }),

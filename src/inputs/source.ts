@@ -3,7 +3,6 @@ import { homedir } from 'node:os'
 import { basename, isAbsolute, join } from 'node:path'
 import { parseKnownHosts } from '../ssh/known-hosts.js'
 import {
-  defaultOf,
   DEFAULTS,
   type GivenFlags,
   didYouMean,
@@ -119,7 +118,7 @@ export const openSource = ({ env, commandLine, plugin, readFile, fallbacks = {} 
     return found?.text
   }
   const texts = Object.fromEntries(
-    INPUT_NAMES.map((name) => [name, given(name) ?? foundText(name) ?? defaultOf(name)]),
+    INPUT_NAMES.map((name) => [name, given(name) ?? foundText(name) ?? DEFAULTS.get(name) ?? '']),
   )
   const unknown = (prefix: string): string[] =>
     Object.keys(env).filter((name) => name.startsWith(prefix) && !isInputVariable(name, prefix))

@@ -35,8 +35,22 @@ export const DEFAULTS: ReadonlyMap<string, string> = new Map(
   action.inputs.map(({ name, default: text }) => [name, text ?? '']),
 )
 
+/**
+ * The places of a new cluster. action.yml has no default for them, because a runner would pass it as if it
+ * had been typed, and operations that find places must know which ones were left out.
+ */
+export const DEFAULT_PLACES: Readonly<Partial<Record<InputName, string>>> = {
+  'bin-dir': '/opt/kube/bin',
+  'ca-dir': '/etc/kubernetes/ssl',
+  'data-dir': '/var/lib/etcd',
+  'service-name': 'etcd',
+  'service-user': 'etcd',
+  'client-port': '2379',
+  'peer-port': '2380',
+}
+
 /** Returns the default of an input, or an empty string if it has none. */
-export const defaultOf = (name: InputName): string => DEFAULTS.get(name) ?? ''
+export const defaultOf = (name: InputName): string => DEFAULT_PLACES[name] ?? DEFAULTS.get(name) ?? ''
 
 /** The inputs on a command line. */
 export interface GivenFlags {

@@ -1,4 +1,5 @@
 import { type Agent, request } from 'node:http'
+import { bareHost } from '../cluster/member.js'
 import { METRICS_URL } from '../etcd/flags.js'
 import { forwardedAgent } from '../ssh/forward.js'
 import { OpenFailure, type HostSession } from '../ssh/port.js'
@@ -32,9 +33,15 @@ export type AskLoopback = (request: LoopbackRequest) => Promise<LoopbackReply>
 /**
  * Returns an HTTP agent that reaches a member's metrics port through its host, and can keep connections open.
  */
-export const loopbackAgent = (session: Pick<HostSession, 'openTcp'>): Agent => {
-  const { hostname, port } = new URL(METRICS_URL)
-  return forwardedAgent(session, hostname, Number(port))
+export const loopbackAgent = (session: Pick<HostSession, 'openTcp' | 'places'>): Agent => {
+  const { places } = session
+  const { hostname, port } = new URL(places?.metricsUrl ?? METRICS_URL)
+  return forwardedAgent(places && !places.metricsUrl ? NO_METRICS : session, bareHost(hostname), Number(port))
+}
+
+/** The route to a found member without metrics. The usual port of its host may be another cluster's. */
+const NO_METRICS: Pick<HostSession, 'openTcp'> = {
+  openTcp: () => Promise.reject(new OpenFailure('refused', 'the member serves no metrics')),
 }
 
 /**
@@ -42,7 +49,7 @@ export const loopbackAgent = (session: Pick<HostSession, 'openTcp'>): Agent => {
  * takes a few milliseconds, and starts no process on the host.
  */
 export const askLoopback =
-  (session: Pick<HostSession, 'openTcp'>): AskLoopback =>
+  (session: Pick<HostSession, 'openTcp' | 'places'>): AskLoopback =>
   async (request) => {
     const agent = loopbackAgent(session)
     try {
@@ -164,7 +171,7 @@ export interface KeptLoopback {
  * connection that fails, or is silent for half of the timeout, proves nothing about the member. The request
  * is then repeated on a new one.
  */
-export const keptLoopback = (session: Pick<HostSession, 'openTcp'>): KeptLoopback => {
+export const keptLoopback = (session: Pick<HostSession, 'openTcp' | 'places'>): KeptLoopback => {
   let agent: Agent = loopbackAgent(session)
   const renew = (): void => {
     agent.destroy()
@@ -210,7 +217,7 @@ const AFTER_ACTIVE_PEERS = /^# HELP etcd_network_(?!active_peers )\w+ /m
  * there never was a connection. This holds from 3.4 to 3.7.
  */
 export const readActivePeers = async (
-  session: Pick<HostSession, 'openTcp'>,
+  session: Pick<HostSession, 'openTcp' | 'places'>,
   timeoutMs: number,
 ): Promise<readonly string[] | undefined> => (await readMetricsPort(askLoopback(session), timeoutMs)).peers
 

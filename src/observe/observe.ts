@@ -3,7 +3,7 @@ import { type Desired, everyoneIn } from '../cluster/desired.js'
 import { bareHost, type Member } from '../cluster/member.js'
 import type { HostObserved, WireFact } from '../cluster/observed-host.js'
 import type { ClusterObserved, UpgradeFacts, V2Fact, OfflineData, Observed } from '../cluster/observed.js'
-import { walFolder } from '../cluster/places.js'
+import { walFolder, dataDirOnHost, layoutOn } from '../cluster/places.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
 import { checkV2Store, parseV2Check, parseSnapshotStatus, snapshotStatus, isDamage } from '../etcd/data.js'
 import { knownMembers } from '../etcd/database.js'
@@ -18,6 +18,7 @@ import { databasePath, readDataExcerpts } from '../host/data.js'
 import { etcdctlOn, checkV2Keys, etcdctlAtRest } from '../host/etcdctl.js'
 import { type FactsReply, readFacts } from '../host/facts.js'
 import { lastStartJournal } from '../host/service.js'
+import { queryFreeSpace } from '../host/snapshot.js'
 import type { HostSession } from '../ssh/port.js'
 import { isInternalErrorAlert, servedSerial } from '../ssh/tls.js'
 import {
@@ -133,7 +134,7 @@ export const observeOfflineData = async (
   hosts: readonly SeenHost[],
   cluster: ClusterObserved | undefined,
 ): Promise<readonly OfflineData[] | undefined> => {
-  const holding = hosts.filter(({ host }) => host.hasMemberData)
+  const holding = hosts.filter(({ host, session }) => host.hasMemberData && !session.places)
   const begun = hosts.some(({ host }) => host.bootstrapMarker !== undefined)
   if (begun || holding.length === 0 || !hasNoLeader(cluster)) return undefined
   return (await Promise.all(holding.map((seen) => readOfflineData(layout, seen, hosts)))).flat()
@@ -302,8 +303,14 @@ export const observe = async (desired: Desired, sessions: readonly HostSession[]
       comparing,
       observeMembersOutsideHosts(desired, hosts, { cluster: reported, serving }),
       comparing.then(({ granted }) => observeAccess(desired, hosts, granted)),
-      observeUpgrade(desired, hosts, reported),
-      hosts.every(({ host }) => host.hasMemberData) ? [] : observeLinks(desired, hosts),
+      observeUpgrade(
+        desired,
+        hosts.filter(({ session }) => !session.places),
+        reported,
+      ),
+      hosts.every(({ host, session }) => host.hasMemberData || session.places)
+        ? []
+        : observeLinks(desired, hosts),
       Promise.all(hosts.map(servedCertificate)),
       Promise.all(hosts.map(({ session, host }) => observeExitReason(session, host, layout.serviceName))),
       Promise.all(hosts.map((seen) => (isActive(seen) ? seen.peers : undefined))).then((first) =>
@@ -314,7 +321,7 @@ export const observe = async (desired: Desired, sessions: readonly HostSession[]
           const { version = host.binaries.etcd?.version ?? '' } =
             reported?.statuses?.find(({ member }) => member === host.member) ?? {}
           const source = { version, runs: host.process !== undefined, snapshotFile: raftSnapshot }
-          return observeRaftMembers(session, layout, source)
+          return observeRaftMembers(session, layoutOn(session, layout), source)
         }),
       ),
     ])
@@ -345,7 +352,8 @@ export const observe = async (desired: Desired, sessions: readonly HostSession[]
 const observeHost = async (desired: Desired, member: Member, sessions: readonly HostSession[]) => {
   const session = sessions.find((candidate) => candidate.member === member.name)
   if (!session) throw new Error(`there is no session for ${member.name}`)
-  const { layout, etcd, snapshot } = desired
+  const { etcd, snapshot } = desired
+  const layout = layoutOn(session, desired.layout)
   const snapshotDir = snapshot.when === 'never' ? undefined : snapshot.dir
   const ports = [etcd.clientPort, etcd.peerPort, ...metricsPorts(etcd)]
   // These two are not awaited here: a member that does not serve may never answer, and only the facts show
@@ -359,7 +367,25 @@ const observeHost = async (desired: Desired, member: Member, sessions: readonly 
     wire,
     peers,
     ...facts,
+    host: await withFoundFacts(session, facts.host),
     ...(await retryAtCurrentAddress(desired, member, session, facts)),
+  }
+}
+
+/** Adds the facts of a found member that the facts script must not read as root (see `layoutOn`). */
+const withFoundFacts = async (session: HostSession, host: HostObserved): Promise<HostObserved> => {
+  const { places } = session
+  if (typeof places?.toolkit !== 'object') return host
+  const { programs, tls } = places.toolkit
+  const unversioned = { sha256: '-', version: '' }
+  const file = (text: string) => tls && { path: '', mode: '', owner: '', text }
+  return {
+    ...host,
+    hasMemberData: true,
+    ...(places.quotaBytes ? { quotaBytes: places.quotaBytes } : {}),
+    dataDir: { ...host.dataDir, availableBytes: await queryFreeSpace(session, dataDirOnHost(places)) },
+    binaries: { etcdctl: unversioned, ...(programs.etcdutl !== '' && { etcdutl: unversioned }) },
+    files: { ...host.files, ca: file(places.pems.ca), serverCertificate: file(places.pems.certificate) },
   }
 }
 

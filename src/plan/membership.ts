@@ -74,7 +74,7 @@ const entryDifferences = (
 ]
 
 /** Checks whether an entry has this peer URL, in any spelling of its IPv6 address or host name. */
-const hasPeerUrl = ({ peerUrls }: MemberListed, url: string): boolean =>
+export const hasPeerUrl = ({ peerUrls }: MemberListed, url: string): boolean =>
   peerUrls.some((peer) => canonicalUrl(peer) === canonicalUrl(url))
 
 const canonicalUrl = (url: string): string => (URL.canParse(url) ? new URL(url).href : url)

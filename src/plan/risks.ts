@@ -105,6 +105,7 @@ export const fullDatabases = (observed: Pick<Observed, 'hosts' | 'cluster'>): re
 /** Returns the quota that a member runs with, in bytes. */
 export const quotaOfMember = ({ hosts }: Pick<Observed, 'hosts'>, member: string): number => {
   const host = hosts.find((one) => one.member === member)
+  if (host?.quotaBytes) return host.quotaBytes
   const settings = host && runningSettings(host)
   return Number((settings && effectiveSetting('quota-backend-bytes', settings).value) ?? 0) || DEFAULT_QUOTA
 }

@@ -41,4 +41,8 @@ export const readMemberCas = (
   { inputs: { desired } }: Run,
   sessions: readonly HostSession[],
 ): Promise<readonly string[]> =>
-  Promise.all(sessions.map((session) => readPublicFile(session, filePaths(desired.layout).ca)))
+  Promise.all(
+    sessions.map(
+      async (session) => session.places?.pems.ca ?? readPublicFile(session, filePaths(desired.layout).ca),
+    ),
+  )

@@ -169,7 +169,9 @@ const checkReleases = async (
 export const lookAtHosts = (run: Run, sessions: readonly HostSession[]): Promise<Observed> =>
   run.part('Look at the hosts', async () => {
     const observed = await observe(run.inputs.desired, sessions)
-    for (const host of observed.hosts) run.ci.info(`${host.member}: ${describeHost(host)}`)
+    // Found members were described when they were found.
+    if (!sessions.some(({ places }) => places))
+      for (const host of observed.hosts) run.ci.info(`${host.member}: ${describeHost(host)}`)
     const { cluster, silent = [] } = observed
     for (const { member, reason } of silent) run.ci.info(`${member}: its etcd does not answer: ${reason}`)
     run.progress.before ??= cluster?.statuses

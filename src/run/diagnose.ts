@@ -4,7 +4,7 @@
 import { raisedAlarms } from '../cluster/health-advice.js'
 import type { HealthVerdict } from '../cluster/health.js'
 import { quorumOf } from '../cluster/member.js'
-import { logDirectory } from '../cluster/places.js'
+import { logDirectory, layoutOn } from '../cluster/places.js'
 import { redactWords } from '../etcd/hidden.js'
 import { lastWords, type LastWords } from '../etcd/last-words.js'
 import { Failure, type FailureFacts } from '../failure.js'
@@ -48,11 +48,18 @@ export const downMembers = async (
 
 /** Finds out why a member's service is not active; returns undefined if it is. */
 const diagnoseService = async (run: Run, session: HostSession): Promise<DownMember | undefined> => {
-  const { layout } = run.inputs.desired
+  const layout = layoutOn(session, run.inputs.desired.layout)
   const { serviceName } = layout
-  const { member } = session
+  const { member, places } = session
   const state = await serviceState(session, serviceName)
   if (state.activeState === 'active') return undefined
+  // A deploy does not start a found member, so it gets none of the kinds that advise one.
+  if (places && (places.serviceName === undefined || isStopped(state))) {
+    const why = places.owner
+      ? `${places.owner} on ${member} is stopped`
+      : `${member} has no etcd of this cluster`
+    return { member, kind: 'other', why }
+  }
   const unit = `${serviceName}.service on ${member}`
   if (state.loadState === 'not-found') return { member, kind: 'other', why: `there is no ${unit}` }
   if (state.loadState === 'masked') return { member, kind: 'other', why: `${unit} is masked` }
@@ -118,7 +125,8 @@ export const withDiagnosis = async <T>(
     const down = await downMembers(run, sessions)
     const culprit = memberToShow(run, member, down)
     const session = sessions.find((candidate) => candidate.member === culprit)
-    if (session)
+    // A container has no status or journal in systemd.
+    if (session && (!session.places || session.places.serviceName))
       await run.part(`Status and journal of ${session.member}`, () =>
         showService(run, session, down.find((one) => one.member === culprit)?.journal),
       )

@@ -1,12 +1,7 @@
-import { everyoneIn, type Layout } from '../cluster/desired.js'
+import { everyoneIn } from '../cluster/desired.js'
 import { OPERATIONS } from '../cluster/operations.js'
-import { folderOf, filePaths, toolPath, UNIT_DIR, unitPath } from '../cluster/places.js'
-import { parseExecStart } from '../etcd/parse-unit.js'
-import { effectiveSetting } from '../etcd/settings.js'
 import { Failure, errorSentence } from '../failure.js'
-import { type MissingFiles, missingFiles } from '../host/files.js'
 import { holdLock } from '../host/lock.js'
-import { defaultOf } from '../inputs/table.js'
 import { environmentWithCredentials, startCommand } from '../runner/shell.js'
 import { isUnreachable } from '../ssh/connect-failure.js'
 import type { HostSession } from '../ssh/port.js'
@@ -15,7 +10,8 @@ import { withCancellation, withTranscript } from '../ssh/wrappers.js'
 import { count } from '../text.js'
 import { untilAborted } from '../time/abort.js'
 import { withDiagnosis } from './diagnose.js'
-import { type Run, runFor } from './run.js'
+import { findMembers, withoutPlaces } from './places.js'
+import type { Run } from './run.js'
 
 /**
  * Work with a session to each host, in the order of `hosts`. `sessions` start no command after a cancel.
@@ -158,7 +154,9 @@ export const withLocks = async <T>(
     since: run.startedAt.toISOString(),
   }
   const outcomes = await Promise.allSettled(
-    sessions.map((session) => holdLock(session, { serviceName, info })),
+    sessions.map((session) =>
+      holdLock(session, { serviceName: session.places?.serviceName ?? serviceName, info }),
+    ),
   )
   const locks = outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []))
   let releasing = false
@@ -195,95 +193,6 @@ const lostLockFailure = ({ member, target }: HostSession, serviceName: string): 
       'hosts first and continues from there',
   })
 
-/** An input for a directory with files that are needed to query the members. */
-interface DirectoryInput {
-  readonly input: 'bin-dir' | 'ca-dir'
-  readonly key: 'binDir' | 'caDir'
-  /** Returns the file that must exist there. */
-  readonly fileIn: (layout: Layout) => string
-  /** Derives the directory from a unit's command line; undefined if its files have other names than ours. */
-  readonly fromCommand: (argv: readonly string[]) => string | undefined
-}
-
-const DIRECTORY_INPUTS: readonly DirectoryInput[] = [
-  {
-    input: 'bin-dir',
-    key: 'binDir',
-    fileIn: (layout) => toolPath(layout, 'etcdctl'),
-    fromCommand: ([program = '']) =>
-      program.startsWith('/') && program.endsWith('/etcd') ? folderOf(program) || undefined : undefined,
-  },
-  {
-    input: 'ca-dir',
-    key: 'caDir',
-    fileIn: (layout) => filePaths(layout).serverCertificate,
-    fromCommand: (argv) => {
-      const valueOf = (flag: string): string => effectiveSetting(flag, { argv, variables: [] }).value ?? ''
-      const caDir = folderOf(valueOf('cert-file'))
-      const paths = filePaths({ caDir })
-      const isOurs =
-        caDir !== '' &&
-        valueOf('cert-file') === paths.serverCertificate &&
-        valueOf('key-file') === paths.serverKey &&
-        valueOf('trusted-ca-file') === paths.ca
-      return isOurs ? caDir : undefined
-    },
-  },
-]
-
-/**
- * Returns the run with `bin-dir` and `ca-dir` taken from the members' units, if no host has the files at the
- * defaults. Throws Failure if such a wrong directory was set explicitly. Only tests pass `unitDir`.
- */
-export const withPathsFound = async (
-  run: Run,
-  sessions: readonly HostSession[],
-  unitDir = UNIT_DIR,
-): Promise<Run> => {
-  const { desired } = run.inputs
-  const { layout } = desired
-  const paths = DIRECTORY_INPUTS.map(({ fileIn }) => fileIn(layout))
-  const replies = await Promise.all(
-    sessions.map((session) => missingFiles(session, unitPath(layout, unitDir), paths).catch(() => undefined)),
-  )
-  const found = pathsFound(
-    layout,
-    replies.flatMap((one) => one ?? []),
-  )
-  if (found.length === 0) return run
-  const wrong = found.filter(({ input, was }) => was !== defaultOf(input))
-  if (wrong.length > 0) {
-    throw new Failure({
-      what: 'the members cannot be queried with these inputs',
-      why: wrong.map(({ file }) => `no host has ${file}`).join(', and '),
-      state: 'nothing was changed on any host',
-      next: `set ${wrong.map(({ input, is }) => `${input} to ${is}`).join(' and ')}, to match the members' units`,
-    })
-  }
-  run.ci.info(`the members have ${found.map(({ input, is }) => `${input} ${is}`).join(' and ')}`)
-  const changed = Object.fromEntries(found.map(({ key, is }) => [key, is]))
-  return runFor(run, { ...desired, layout: { ...layout, ...changed } })
-}
-
-export interface PathFound extends Pick<DirectoryInput, 'input' | 'key'> {
-  /** The file that no host has. */
-  readonly file: string
-  readonly was: string
-  readonly is: string
-}
-
-/**
- * Returns the directories in which no host has the needed file, each with the one that a member's unit uses
- * instead.
- */
-export const pathsFound = (layout: Layout, replies: readonly MissingFiles[]): readonly PathFound[] =>
-  DIRECTORY_INPUTS.flatMap(({ input, key, fileIn, fromCommand: of }) => {
-    const file = fileIn(layout)
-    if (!replies.every(({ missing }) => missing.includes(file))) return []
-    const [is] = replies.flatMap(({ unit }) => of(parseExecStart(unit) ?? []) ?? [])
-    return is === undefined || is === layout[key] ? [] : [{ input, key, file, was: layout[key], is }]
-  })
-
 /** Work on the hosts. `run` has the members' real paths, and `cleanupSessions` survive a cancel. */
 type HostWork = (
   run: Run,
@@ -299,8 +208,9 @@ export const withHosts = (asked: Run, work: HostWork): Promise<void> => {
   const { operation, mode } = asked.inputs.desired
   const { hosts, locks, configuresMembers } = OPERATIONS[operation]
   const open = hosts === 'all' ? withSessions : withReachable
-  return open(asked, async (sessions, cleanupSessions) => {
-    const run = configuresMembers ? asked : await withPathsFound(asked, sessions)
+  return open(asked, async (opened, openedForCleanup) => {
+    const { run, place } = configuresMembers ? withoutPlaces(asked) : await findMembers(asked, opened)
+    const [sessions, cleanupSessions] = [opened.map(place), openedForCleanup.map(place)]
     if (mode === 'plan') return work(run, sessions, cleanupSessions)
     const diagnosed = (): Promise<void> =>
       withDiagnosis(run, sessions, () => work(run, sessions, cleanupSessions))

@@ -2,6 +2,7 @@ import { Agent as HttpAgent } from 'node:http'
 import { Agent as HttpsAgent } from 'node:https'
 import type { HealthVerdict, EndpointHealth } from '../cluster/health.js'
 import type { Observed } from '../cluster/observed.js'
+import { layoutOn } from '../cluster/places.js'
 import { type AtOdds, findRaftMismatch } from '../cluster/raft-members.js'
 import { deadLinks, type PeerReport } from '../cluster/verdict.js'
 import { type EtcdctlAccess, type RunEtcdctl, consensusTimeoutMs, requestTimeoutMs } from '../etcd/etcdctl.js'
@@ -36,7 +37,8 @@ export const raftMembershipCheck =
       endpoints.map(async ({ name, version }) => {
         const session = sessions.find(({ member }) => member === name)
         const seen =
-          session && (await askRaftMembers(session, desired.layout, version).catch(() => undefined))
+          session &&
+          (await askRaftMembers(session, layoutOn(session, desired.layout), version).catch(() => undefined))
         return findRaftMismatch(name, seen, members)
       }),
     )

@@ -4,7 +4,7 @@ import { healthAdvice, memberToBlame, worksWithOldMembers, healthWarnings } from
 import { type HealthVerdict, problemTexts } from '../cluster/health.js'
 import type { Member } from '../cluster/member.js'
 import { OPERATIONS } from '../cluster/operations.js'
-import { filePaths } from '../cluster/places.js'
+import { filePaths, layoutOn } from '../cluster/places.js'
 import type { AtOdds } from '../cluster/raft-members.js'
 import { judge, withDataComparison, withRaftMismatches } from '../cluster/verdict.js'
 import { requestTimeoutMs } from '../etcd/etcdctl.js'
@@ -49,6 +49,7 @@ export const readCertificates = (
   const paths = filePaths(desired.layout)
   return Promise.all(
     sessions.map(async (session) => {
+      if (session.places) return session.places.pems
       const [certificate, ca] = await Promise.all(
         [paths.serverCertificate, paths.ca].map((path) => readPublicFile(session, path)),
       )
@@ -257,6 +258,8 @@ export const withLostQuorumAdvice = async (
   } catch (error) {
     const serves = run.progress.verdict?.endpoints.some(({ healthy }) => healthy) !== false
     if (run.signal.aborted || !(error instanceof Failure) || serves) throw error
+    // The advice is about deploy, which does not work with found places.
+    if (sessions.some(({ places }) => places)) throw error
     throw error.withFacts(await lostQuorumAdvice(run, sessions, error.facts).catch(() => ({})))
   }
 }
@@ -286,12 +289,15 @@ const lostQuorumAdvice = async (
 export const probeFromHosts = (
   { inputs: { desired } }: Run,
   sessions: readonly HostSession[],
-): HealthProbe => ({
-  endpoints: desired.members.map(({ name, clientUrl }) => ({ name, endpoint: clientUrl })),
-  from: sessions.map(etcdctlOn),
-  ...(sessions[0] && { prefetch: (commands) => prefetchingEtcdctl(sessions[0]!, commands) }),
-  accessTo: (endpoint) => etcdctlAccess(desired, endpoint),
-})
+): HealthProbe => {
+  const able = sessions.filter(({ places }) => typeof places?.toolkit !== 'string')
+  return {
+    endpoints: desired.members.map(({ name, clientUrl }) => ({ name, endpoint: clientUrl })),
+    from: able.map(etcdctlOn),
+    ...(able[0] && { prefetch: (commands) => prefetchingEtcdctl(able[0]!, commands) }),
+    accessTo: (endpoint) => etcdctlAccess(desired, endpoint),
+  }
+}
 
 /** Facts about the running members. */
 export interface Running {
@@ -310,8 +316,13 @@ export const lookAtRunning = async (
 ): Promise<Running> => {
   const replies = await Promise.all(
     sessions.map((session) =>
-      readRunning(session, desired.layout).then(
-        (host) => ({ ...host, warnings: riskWarnings(desired, host), silent: '' }),
+      readRunning(session, layoutOn(session, desired.layout)).then(
+        (host) => ({
+          ...host,
+          pems: session.places?.pems ?? host.pems,
+          warnings: riskWarnings(desired, host),
+          silent: '',
+        }),
         (error: unknown) => ({
           pems: { certificate: '', ca: '' },
           process: undefined,

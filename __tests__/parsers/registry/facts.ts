@@ -1,6 +1,9 @@
 import { etcdCommand, findPlaces } from '../../../src/etcd/found-start.js'
 import { redactUnitLines, redactValue, redactWords } from '../../../src/etcd/hidden.js'
+import { parseCandidates } from '../../../src/host/find-etcds.js'
+import { parseEtcdVariables } from '../../../src/host/parse-etcds.js'
 import { parseFacts } from '../../../src/host/parse-facts.js'
+import { chooseCluster } from '../../../src/plan/places.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
 import type { Parser } from '../parser.js'
 
@@ -63,7 +66,28 @@ const everyField = (text: string): string => {
     .join('\n')
 }
 
+const RUNNING_TEXTS = [
+  '0::/system.slice/etcd.service\n',
+  '/usr/bin/etcd',
+  'etcd\0--name=a\0',
+  `ETCD_INITIAL_ADVERTISE_PEER_URLS=${desired.members[0]?.peerUrl}`,
+  '/',
+  '/var/lib/etcd',
+]
+
 export const FACTS_OF_HOSTS: readonly Parser[] = [
+  {
+    name: 'parseCandidates',
+    files: ['host/find-etcds.ts', 'plan/places.ts'],
+    read: (text) => chooseCluster([{ member: desired.members[0]!, etcds: parseCandidates(text) }], {}),
+    samples: [`running\t7\t998\t998\t4,5\tservice\thost\t${RUNNING_TEXTS.map(coded).join('\t')}\n`],
+  },
+  {
+    name: 'parseEtcdVariables',
+    files: ['host/parse-etcds.ts'],
+    read: parseEtcdVariables,
+    samples: ['ETCD_NAME="a"\nETCD_DATA_DIR=/x\n'],
+  },
   {
     name: 'parseFacts',
     files: ['host/parse-facts.ts'],

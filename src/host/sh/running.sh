@@ -6,6 +6,7 @@ pid=''
 for cgroup in /sys/fs/cgroup /sys/fs/cgroup/systemd; do
   if read -r pid && ! read -r _; then break; else pid=; fi 2>/dev/null <"$cgroup/system.slice/$1.service/cgroup.procs"
 done
+case $1 in pid:*) pid=${1#pid:} ;; esac
 # The only process in the cgroup is the main one. Otherwise systemd is asked.
 [ -n "$pid" ] || pid=$(systemctl show -p MainPID -- "$1.service" 2>/dev/null) || pid=
 pid=${pid#MainPID=} pid=${pid:-0}

@@ -68,6 +68,7 @@ found_named=$(
   grep -lx etcd /proc/[0-9]*/comm
 )
 found_worded=$(timeout 5 grep -lzxE '(.*/)?etcd' /proc/[0-9]*/cmdline)
+[ -z "${found_no_processes-}" ] || found_named='' found_worded=''
 found_count=0 found_pids=' ' found_units= found_cgroups=
 for found in $found_named $found_worded; do
   found_by=${found##*/} found=${found#/proc/} found=${found%%/*}

@@ -1,0 +1,79 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeEach, describe, expect, it } from 'vitest'
+import type { Layout } from '../../src/cluster/desired.js'
+import { wantedUnit } from '../../src/plan/unit-differs.js'
+import { findMembers } from '../../src/run/places.js'
+import type { Run } from '../../src/run/run.js'
+import type { HostSession } from '../../src/ssh/port.js'
+import { localSession } from '../host/local-session.js'
+import * as w from '../plan/world.js'
+
+const folder = mkdtempSync(join(tmpdir(), 'paths-found-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+
+const folderWith = (name: string, ...files: string[]): string => {
+  mkdirSync(join(folder, name))
+  for (const file of files) writeFileSync(join(folder, name, file), '')
+  return join(folder, name)
+}
+const [bin, pki] = [folderWith('bin', 'etcdctl'), folderWith('pki', 'etcd.pem')]
+const own = folderWith('own', 'etcdctl', 'etcd.pem')
+
+/** The unit that a deploy with other directories has written. */
+const unit = wantedUnit(
+  { ...w.desired, layout: { ...w.desired.layout, binDir: bin, caDir: pki } },
+  w.members[0]!,
+)
+const unitFile = join(folder, 'etcd.service')
+beforeEach(() => writeFileSync(unitFile, unit))
+
+/** Returns the directories for these inputs, and the round trips. Rejects instead of searching this machine. */
+const found = async (givenPlaces: Partial<Layout>) => {
+  const desired = { ...w.desired, layout: { ...w.desired.layout, ...givenPlaces } }
+  const part = (title: string) => Promise.reject(new Error(title))
+  const run = { ci: { info: () => {} }, part, inputs: { desired, givenPlaces } } as unknown as Run
+  const local = localSession()
+  let trips = 0
+  const host: HostSession = {
+    ...local,
+    member: w.members[0]!.name,
+    run: (command) => {
+      trips++
+      return local.run(command)
+    },
+  }
+  const { binDir, caDir } = (await findMembers(run, [host], folder)).run.inputs.desired.layout
+  return { binDir, caDir, trips }
+}
+
+describe('an operation that leaves members as they are', () => {
+  it('takes the directories that the members have, where the inputs leave them out', async () => {
+    expect(await found({})).toEqual({ binDir: bin, caDir: pki, trips: 2 })
+  })
+
+  it('goes by the inputs where they have what it takes', async () => {
+    expect(await found({ binDir: own, caDir: own })).toEqual({ binDir: own, caDir: own, trips: 1 })
+    expect(await found({ binDir: own })).toEqual({ binDir: own, caDir: pki, trips: 2 })
+  })
+
+  it('says at once which input is wrong', async () => {
+    await expect(found({ binDir: '/no/such' })).rejects.toThrow(
+      `no host has /no/such/etcdctl; nothing was changed on any host; set bin-dir to ${bin}, to match the members' units`,
+    )
+    await expect(found({ binDir: '/no', caDir: '/such' })).rejects.toThrow(
+      `set bin-dir to ${bin} and ca-dir to ${pki}, to match the members' units`,
+    )
+  })
+
+  it('searches the hosts if the unit is not like ours, unless the inputs lead to the files', async () => {
+    for (const text of ['[Service]\n', unit.replaceAll('etcd-key.pem', 'server.key')]) {
+      writeFileSync(unitFile, text)
+      await expect(found({})).rejects.toThrow('Find the members')
+      expect(await found({ binDir: own, caDir: own })).toEqual({ binDir: own, caDir: own, trips: 1 })
+    }
+    rmSync(unitFile)
+    await expect(found({})).rejects.toThrow('Find the members')
+  })
+})

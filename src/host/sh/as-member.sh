@@ -1,0 +1,51 @@
+# Runs a program that was found through an etcd process: as that process's user, and inside its container.
+# Arguments: the five values of lib/member-rights.sh, CA, certificate and key (or ''), a private folder (or ''),
+# then the program and its arguments.
+#
+# With a folder, the program works in its subfolder `scratch`. If the folder has a snapshot.db, the program
+# can read it as descriptor 6. Otherwise the snapshot.db that the program writes is moved there.
+
+pid=$1 uid=$2 gid=$3 groups=$4 container=$5 ca=$6 cert=$7 key=$8 folder=$9
+shift 9
+. lib/member-rights.sh
+. lib/private-way.sh
+stop() { echo "Error: $1" >&2; exit 126; }
+owner=$uid:$gid
+# The program inherits neither the directory nor the further descriptors of the calling script.
+exec 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
+cd /
+
+if [ -z "$container" ]; then
+  member_user
+  # shellcheck disable=SC2086 # word splitting is intended
+  set -- $drop "$@"
+else
+  [ "$(base64 -w0 2>/dev/null <"/proc/$pid/cgroup")" = "$container" ] || stop 'the container of etcd has stopped during this run'
+  if [ "$uid" = 0 ]; then
+    # Root would keep all capabilities of the host, so a reserved ID without an account takes its place. It
+    # gets the TLS files as descriptors 3 to 5: files in memory that lose their names before they are filled.
+    owner=65533:65533 number=3
+    for path in ${ca:+"$ca" "$cert" "$key"}; do
+      { copy=$(mktemp /run/etcd-deploy-XXXXXXXX) && eval "exec $number<\"\$copy\"" && rm -- "$copy" &&
+        member_read "$path" >/proc/self/fd/$number && chown 0:65533 /proc/self/fd/$number &&
+        chmod 0440 /proc/self/fd/$number; } || stop "cannot read $path in the container of etcd"
+      number=$((number + 1))
+    done
+  fi
+  set -- setpriv --no-new-privs -- nsenter --target "$pid" --mount --pid --ipc --uts --net --root "--wd${folder:+=.}" \
+    --setuid "${owner%:*}" --setgid "${owner#*:}" -- "$@"
+  # A detached mount has no parent, so `..` does not lead from the working directory to the host's files.
+  # shellcheck disable=SC2016 # the inner shell expands it
+  [ -z "$folder" ] || set -- unshare --mount sh -c \
+    'mount --make-rprivate / && mount -n --bind "$0" "$0" && cd "$0" && umount -n -l "$0" && exec "$@"' "$folder/scratch" "$@"
+fi
+[ -n "$folder" ] || exec "$@"
+
+guard "$folder"
+file=$folder/snapshot.db
+{ mkdir -p -- "$folder/scratch" && chown -- "$owner" "$folder/scratch" && cd -- "$folder/scratch"; } || stop "cannot create $folder/scratch"
+[ ! -f "$file" ] || exec "$@" 6<"$file"
+"$@" || exit
+# The file is checked only where the program can no longer replace it.
+mv -T -- snapshot.db "$file" && [ "$(stat -c '%F %h %u' -- "$file")" = "regular file 1 ${owner%:*}" ] || stop 'etcdctl wrote no snapshot'
+chown 0:0 -- "$file" && chmod 0644 -- "$file"

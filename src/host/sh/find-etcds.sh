@@ -1,0 +1,55 @@
+# Finds the etcds that a system service or a container engine runs, and those that are configured. Any user
+# can start a process named etcd, so nothing that another process names is opened. Writes nothing.
+# Argument: the unit folder.
+#
+# Prints the rows of facts/etcds.sh, and for each process, with texts in base64:
+# `running` PID UID GID GROUPS service|container host|own CGROUP PROGRAM ARGV VARIABLES FOLDER DATABASE CONFIG-PATH CONFIG
+
+units=$1
+say() { printf '%s\t%s\t%s\t%s\n' "$1" "${2-}" "${3-}" "${4-}"; }
+field() { printf '\t'; head -c 65536 | base64 -w0; }
+. lib/member-rights.sh
+exec 2>/dev/null
+
+pid=1 unit='' service='' data='' wal='' found_no_processes=yes
+. facts/etcds.sh
+say first "$(base64 -w0 </proc/1/cgroup)"
+
+cgroup_of() { grep -m 1 -E '^0::|:name=systemd:' "/proc/$1/cgroup" | cut -d : -f 3-; }
+top=$(cgroup_of 1)
+# shellcheck disable=SC2013 # each line is a number
+for pid in $(grep -l '^etcd' /proc/[0-9]*/comm | cut -d / -f 3); do
+  cgroup=$(cgroup_of "$pid") container='' kind=service network=own
+  cgroup=${cgroup#"${top%/init.scope}"}
+  # Only root can create cgroups at these places. Users can name theirs freely, below user.slice.
+  case $cgroup in
+    /user.slice/*) continue ;;
+    /kubepods* | /kubelet.slice/* | /docker/* | /libpod_parent/* | /machine.slice/libpod-* | /system.slice/docker-*.scope | /system.slice/nerdctl-*.scope)
+      container=yes kind=container ;;
+    *.service) [ "$(systemctl show -p MainPID -- "${cgroup##*/}")" = "MainPID=$pid" ] && [ "/proc/$pid/root" -ef / ] || continue ;;
+    *) continue ;;
+  esac
+  [ ! "/proc/$pid/ns/net" -ef /proc/1/ns/net ] || network=host
+  # A pod with its own network is somebody's workload, whatever address it advertises.
+  case $network,$cgroup in own,/kube*) continue ;; esac
+  # shellcheck disable=SC2012 # one process for all links
+  database=$(ls -l "/proc/$pid/fd" | sed -n 's,^[^/]* -> \(/.*\)/member/snap/db$,\1,p' | head -n 1)
+  # Proxies and tools have no database.
+  [ -n "$database" ] || continue
+  read -r uid gid groups <<EOF
+$(awk '/^[UG]id:/ { printf "%s ", $2 } /^Groups:/ { for (i = 2; i <= NF; i++) printf "%s%s", $i, (i < NF ? "," : "") }' "/proc/$pid/status")
+EOF
+  folder=$(readlink -- "/proc/$pid/cwd")
+  variables=$(tr '\0' '\n' <"/proc/$pid/environ" | grep -E '^ETCD_(NAME|QUOTA_BACKEND_BYTES|[A-Z_]*_(FILE|URLS))=')
+  config=$(tr '\0' '\n' <"/proc/$pid/cmdline" | found_last)
+  [ -n "$config" ] || config=$(printf '%s\n' "$variables" | sed -n 's/^ETCD_CONFIG_FILE=//p')
+  case $config in '' | /*) ;; *) config=$folder/$config ;; esac
+  printf 'running\t%s\t%s\t%s\t%s\t%s\t%s' "$pid" "$uid" "$gid" "$groups" $kind $network
+  field <"/proc/$pid/cgroup"
+  readlink -n -- "/proc/$pid/exe" | field
+  field <"/proc/$pid/cmdline"
+  for text in "$variables" "$folder" "$database" "$config"; do printf %s "$text" | field; done
+  { [ -z "$config" ] || member_read "$config"; } | field
+  echo
+done
+exit 0
