@@ -1,3 +1,4 @@
+import { resolve } from 'node:path'
 import { run, type RunResult } from '../lab/runner.js'
 
 /** `ours`: the bundle of this checkout; `against`: another one, an earlier one. */
@@ -11,15 +12,16 @@ export interface Bundles {
   readonly posts: readonly number[]
 }
 
-/** `against`: folder of the other bundle, where there is one. */
+/** `against`: the `dist` folder of another checkout, if any. It runs with the defaults of its own action.yml. */
 export const bundlesOf = (against: string | undefined): Bundles => {
   const posts: number[] = []
+  const other = against === undefined ? {} : { dist: against, action: resolve(against, '../action.yml') }
   return {
     measured: against === undefined ? ['ours'] : ['ours', 'against'],
     posts,
     act: async (inputs, bundle) => {
       const started = performance.now()
-      const result = await run(inputs, bundle === 'against' && against !== undefined ? { dist: against } : {})
+      const result = await run(inputs, bundle === 'against' ? other : {})
       if (result.exitCode !== 0) throw new Error(result.log)
       if (bundle === 'ours') posts.push(Math.round(performance.now() - started - result.tookMs))
       return result

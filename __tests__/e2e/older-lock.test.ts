@@ -1,12 +1,11 @@
-import { spawnSync } from 'node:child_process'
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Lab } from '../../lab/lab.js'
 import { run, start } from '../../lab/runner.js'
 import { OLDER_LOCK_SCRIPT } from '../host/older-lock-script.js'
 import { e2eLab, resetHosts, VERSION } from './lab.js'
+import { hasCommit, olderAction } from './older-action.js'
 import { refused } from './refusal.js'
 import { passed } from './shape.js'
 
@@ -14,12 +13,8 @@ import { passed } from './shape.js'
 const FILE = '/run/etcd-deploy-etcd.lock'
 const OLDER = { run: 'https://ci/older/run/7', actor: 'octocat', since: '2026-11-23T08:00:00Z' }
 
-/** The program of a commit that has no other lock yet. */
-const bundle = spawnSync(
-  'git',
-  ['-c', `safe.directory=${process.cwd()}`, 'show', '69df50172d1e5bba78630a93746668ff34b13e18:dist/index.js'],
-  { maxBuffer: 64 * 1024 * 1024 },
-).stdout
+/** A commit that has no other lock yet. */
+const REVISION = '69df501'
 
 describe('a host on which a run of an older version works', () => {
   let lab: Lab
@@ -58,13 +53,12 @@ describe('a host on which a run of an older version works', () => {
   })
 
   // Only the newest commit is there where a workflow has checked out no more.
-  test.skipIf(bundle.length === 0)('is left alone while the program of then deploys', async () => {
+  test.skipIf(!hasCommit(REVISION))('is left alone while the program of then deploys', async () => {
     await resetHosts(lab, [1])
-    const dist = await mkdtemp(join(tmpdir(), 'etcd-deploy-older-'))
-    await writeFile(join(dist, 'index.js'), bundle)
+    const action = await olderAction(REVISION)
     // It has the lock before it fetches the release, which never ends here.
     const then = { 'cluster-token': 'older', 'download-base-url': `${lab.mirror.url}/slow` }
-    const older = await start({ ...inputs, ...then }, { dist })
+    const older = await start({ ...inputs, ...then }, action.options)
     try {
       await lab.on(1, `timeout 60 sh -c 'until [ -s ${FILE} ]; do sleep 0.1; done'`)
       const { failure } = await refused(lab, inputs, [1])
@@ -75,7 +69,7 @@ describe('a host on which a run of an older version works', () => {
     } finally {
       older.signal('SIGKILL')
       await older.done
-      await rm(dist, { recursive: true, force: true })
+      await action.remove()
     }
   })
 })
