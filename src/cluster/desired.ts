@@ -70,6 +70,36 @@ export interface Layout {
   /** systemd unit name without `.service`. */
   readonly serviceName: string
   readonly serviceUser: string
+  /**
+   * The places that another tool chose, which replace our rules. `binDir` is then a folder of ours that holds
+   * the releases which we installed, and `walDir` is the log's own folder.
+   */
+  readonly adopted?: AdoptedPlaces
+}
+
+/**
+ * The purpose of a TLS file: the trusted CA, the pair for clients, or the pair for peers
+ * (`--trusted-ca-file`, `--cert-file`, `--peer-cert-file` and their keys). One file may have several roles.
+ */
+export type FileRole = 'ca' | 'serverCertificate' | 'serverKey' | 'peerCertificate' | 'peerKey'
+
+/** A TLS file of another tool. Its path is empty if it is not set, and its mode if it is missing. */
+export interface AdoptedFile {
+  readonly path: string
+  /** Octal without leading zero: "640". */
+  readonly mode: string
+  readonly owner: string
+  readonly group: string
+}
+
+/** The places of a member that another tool has set up, and that keeps that tool's unit. */
+export interface AdoptedPlaces {
+  /** The etcd that its next start runs: the other tool's, or the one in `binDir`. */
+  readonly program: string
+  readonly files: Readonly<Record<FileRole | 'peerCa', AdoptedFile>>
+  /** The pair that etcd accepts from a client; absent if it serves clients without TLS. */
+  readonly clientPair?: 'server' | 'peer'
+  readonly serviceGroup: string
 }
 
 export interface DesiredSsh {
@@ -202,7 +232,10 @@ export interface Desired extends Asked {
   readonly endpoints: readonly string[]
   readonly ssh: DesiredSsh
   readonly release: DesiredRelease
+  /** The layout of members that are not in `layouts`. If all are adopted, it is that of one of them. */
   readonly layout: Layout
+  /** The layouts of members that keep or get another tool's, by member name; absent if none does. */
+  readonly layouts?: Readonly<Record<string, Layout>>
   readonly etcd: DesiredEtcd
   readonly certificates: DesiredCertificates
   readonly health: HealthPolicy
@@ -229,6 +262,18 @@ export const everyoneIn = ({
   members,
   leaving = [],
 }: Pick<Desired, 'members' | 'leaving'>): readonly Member[] => [...members, ...leaving]
+
+/** Returns the layout that a member must have, whoever has set it up. */
+export const layoutOf = (
+  { layout, layouts = {} }: Pick<Desired, 'layout' | 'layouts'>,
+  { name }: Pick<Member, 'name'>,
+): Layout => (Object.hasOwn(layouts, name) ? layouts[name]! : layout)
+
+/** Returns the inputs with one member's layout, for functions that are about only that member. */
+export const desiredFor = <D extends Pick<Desired, 'layout' | 'layouts'>>(
+  desired: D,
+  member: Pick<Member, 'name'>,
+): D => (desired.layouts ? { ...desired, layout: layoutOf(desired, member) } : desired)
 
 /** Describes a cluster: "3 members with etcd 3.6.14". */
 export const describeCluster = ({ members, release }: Desired): string =>

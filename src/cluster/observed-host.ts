@@ -1,3 +1,4 @@
+import type { Layout } from './desired.js'
 import type { EtcdProcess, FileRole, Places } from './places.js'
 import type { RaftMembersSeen } from './raft-members.js'
 
@@ -217,10 +218,55 @@ export interface DataIdentity {
   readonly memberId: string
 }
 
+/** A unit or a drop-in. */
+export interface UnitFile {
+  readonly path: string
+  readonly unitText: string
+}
+
+/** A whole config file of etcd. */
+export interface ConfigText {
+  readonly path: string
+  readonly lines: string
+}
+
+/** The texts of the files at `overridePaths`. Each is absent if there is no such file. */
+export interface Override {
+  /** The drop-in. */
+  readonly unitText?: string
+  readonly config?: ConfigText
+}
+
+/** A member that another tool has set up as a systemd service, whether it runs or not. */
+export interface AdoptedFact {
+  /** The layout that it has now. */
+  readonly layout: Layout
+  /** The other tool's unit, then its drop-ins in systemd's order. Ours is not among them. */
+  readonly units: readonly UnitFile[]
+  /** The etcd that `units` start. Its version is empty if it does not run. */
+  readonly program: { readonly path: string; readonly version: string }
+  /** The config file that `units` name; absent if there is none. */
+  readonly config?: ConfigText
+  readonly override: Override
+  /** The config file that is in force was edited after the process started. */
+  readonly configChangedSince?: true
+  /** The CA file for peers, as PEM. `HostObserved.files.ca` is the one for clients. */
+  readonly peerCaPem: string
+  /** Absent if it serves no metrics that its host can read over plain HTTP. */
+  readonly metricsUrl?: string
+}
+
 /** Everything known of one host, taken in one round trip. */
 export interface HostObserved {
   /** Name of the member that this host is to run. */
   readonly member: string
+  /**
+   * Set if another tool's unit runs the member. The other facts are then about its layout, and the text of
+   * `service.unit` is that unit followed by all drop-ins, including ours.
+   */
+  readonly adopted?: AdoptedFact
+  /** The container or static pod that runs the member, which is never changed; absent for a service. */
+  readonly runBy?: string
   /** Name of pid 1: "systemd". */
   readonly init: string
   /** `uname -m`. */

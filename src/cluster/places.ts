@@ -1,5 +1,7 @@
 import { withoutTail } from '../text.js'
-import type { Layout } from './desired.js'
+import type { FileRole, Layout } from './desired.js'
+
+export type { FileRole }
 
 /** The directory for systemd units that an administrator installs. */
 export const UNIT_DIR = '/etc/systemd/system'
@@ -17,22 +19,33 @@ export const unitName = ({ serviceName }: Pick<Layout, 'serviceName'>): string =
 export const unitPath = (layout: Pick<Layout, 'serviceName'>, unitDir = UNIT_DIR): string =>
   `${unitDir}/${unitName(layout)}`
 
+/** Returns the folder for the releases that we install for another tool's service. */
+export const adoptedBinDir = (serviceName: string): string => `/opt/etcd-deploy/${serviceName}`
+
+/** Returns the paths of the files with which we override another tool's unit. */
+export const overridePaths = (layout: Pick<Layout, 'serviceName'>, unitDir = UNIT_DIR) => ({
+  // systemd applies drop-ins in the order of their names, and `systemctl edit` writes override.conf.
+  dropIn: `${unitPath(layout, unitDir)}.d/zz-etcd-deploy.conf`,
+  config: `${unitPath(layout, unitDir)}.d/zz-etcd-deploy.yml`,
+})
+
 /** etcd's programs. */
 export type Tool = 'etcd' | 'etcdctl' | 'etcdutl'
 
 /** Returns the path of a program in `bin-dir`: a link into the store, or a file that others installed. */
-export const toolPath = ({ binDir }: Pick<Layout, 'binDir'>, tool: Tool): string => `${binDir}/${tool}`
+export const toolPath = ({ binDir, adopted }: Pick<Layout, 'binDir' | 'adopted'>, tool: Tool): string =>
+  adopted && tool === 'etcd' ? adopted.program : `${binDir}/${tool}`
 
 /**
  * Returns the value of `--wal-dir`, which is a folder inside `wal-dir`, or an empty string if that is not
  * set. etcd creates its first WAL in a sibling folder and renames that into place (server/storage/wal/wal.go
  * Create, renameWAL). So the service user must own the parent, and the folder cannot be a mount point.
  */
-export const walFolder = ({ walDir }: Pick<Layout, 'walDir'>): string =>
-  walDir === '' ? '' : `${walDir}/wal`
+export const walFolder = ({ walDir, adopted }: Pick<Layout, 'walDir' | 'adopted'>): string =>
+  walDir === '' || adopted ? walDir : `${walDir}/wal`
 
 /** Returns a member's WAL directory: `--wal-dir`, or etcd's default (server/config/config.go, WALDir). */
-export const logDirectory = (layout: Pick<Layout, 'dataDir' | 'walDir'>): string =>
+export const logDirectory = (layout: Pick<Layout, 'dataDir' | 'walDir' | 'adopted'>): string =>
   walFolder(layout) || `${layout.dataDir}/member/wal`
 
 /** The current and the new path of a member's folder. */
@@ -44,14 +57,15 @@ export const markerPath = (serviceName: string): string => `${STATE_DIR}/${servi
 /** Returns the path of the note that a run has enabled a downgrade and not yet cancelled it. */
 export const downgradeNotePath = (serviceName: string): string => `${STATE_DIR}/${serviceName}/downgrade`
 
-/**
- * The purpose of a TLS file: the trusted CA, the pair for clients, or the pair for peers
- * (`--trusted-ca-file`, `--cert-file`, `--peer-cert-file` and their keys). One file may have several roles.
- */
-export type FileRole = 'ca' | 'serverCertificate' | 'serverKey' | 'peerCertificate' | 'peerKey'
-
-/** Returns the path of each TLS file, with the names that kubeasz uses. One pair serves clients and peers. */
-export const filePaths = ({ caDir }: Pick<Layout, 'caDir'>): Readonly<Record<FileRole, string>> => {
+/** Returns the path of each TLS file. Our layout has kubeasz's names, and one pair for clients and peers. */
+export const filePaths = ({
+  caDir,
+  adopted,
+}: Pick<Layout, 'caDir' | 'adopted'>): Readonly<Record<FileRole, string>> => {
+  if (adopted) {
+    const paths = Object.entries(adopted.files).map(([role, { path }]) => [role, path])
+    return Object.fromEntries(paths) as Record<FileRole, string>
+  }
   const [certificate, key] = [`${caDir}/etcd.pem`, `${caDir}/etcd-key.pem`]
   return {
     ca: `${caDir}/ca.pem`,
@@ -82,6 +96,7 @@ export const folderOf = (path: string): string => path.slice(0, path.lastIndexOf
 
 /** The process of a running etcd. Programs and files that it names are used only with its rights. */
 export interface EtcdProcess {
+  /** Matters only in a container. The rights of a service outlast its restarts, and 0 stands for any process. */
   readonly pid: number
   readonly uid: number
   readonly gid: number
@@ -118,21 +133,24 @@ export interface Places {
   readonly pems: { readonly certificate: string; readonly ca: string }
   /** The toolkit, or a clause that says why the host has none. */
   readonly toolkit: Toolkit | string
+  /** The layout that an adopted member has now. Only operations that configure members find it. */
+  readonly layout?: Layout
 }
 
 /** A path at which scripts find nothing, and nobody can put anything. */
 const NOWHERE = '/dev/null/none'
 
 /**
- * Returns the layout for scripts that read a host as root. With found places it leads to no program, no TLS
- * file and no file of a container. A container stands in for a service as `pid:PID` (sh/lib/show-service.sh).
+ * Returns the layout for scripts that read a host as root. If found places have no layout, it leads to no
+ * program, no TLS file and no file of a container. A container stands in for a service as `pid:PID`
+ * (sh/lib/show-service.sh).
  */
 export const layoutOn = <L extends Partial<Layout>>(
   { places }: { readonly places?: Places },
   layout: L,
 ): L =>
-  places === undefined
-    ? layout
+  places === undefined || places.layout
+    ? { ...layout, ...places?.layout }
     : {
         ...layout,
         serviceName: places.serviceName ?? `pid:${places.process?.pid ?? 0}`,

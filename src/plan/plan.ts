@@ -152,8 +152,10 @@ export interface PlannedUnit {
   readonly member: string
   /** The text for the member's first start; absent for a member that exists. */
   readonly founding?: string
-  /** The text once the member has been active. */
+  /** The text once the member has been active. For an adopted member it is our drop-in; empty for none. */
   readonly settled: string
+  /** The copy of a config file that the drop-in names. It may hold secrets. */
+  readonly config?: string
 }
 
 export interface PlanOptions {
