@@ -15,7 +15,9 @@ inputs:
       health check of every endpoint. `plan` shows what `deploy` would do, with a digest for `expect-plan`, and changes
       nothing. `health` checks every endpoint, changes nothing, and fails unless all are healthy. `backup` takes a
       snapshot of a healthy member, verifies and keeps it, and restarts nothing. `defrag` reclaims unused space in the
-      databases, one member at a time, the leader last. `plan-backup` and `plan-defrag` show what these would do.
+      databases, one member at a time, the leader last. `snapshots` lists the snapshots on all hosts. `restore` makes the
+      hosts a cluster with the data of a snapshot. `destroy` stops and disables all members, and sets their data aside.
+      `plan-backup`, `plan-defrag`, `plan-restore` and `plan-destroy` show what these would do.
     default: deploy
   hosts:
     description: >-
@@ -307,6 +309,36 @@ inputs:
       host, at low priority, and compares the data with the member it came from. This needs space for another copy of
       the database.
     default: digest
+  max-snapshot-age:
+    description: >-
+      `health` fails if the cluster's newest complete snapshot in `snapshot-dir` is older than this, for example `26h`.
+      Default: no limit.
+
+  # Restore and destroy
+  restore-from:
+    description: >-
+      The snapshot for `restore`: a file on the runner (plain, age or gzip) or a folder with only that file; `latest`; a
+      time such as `2026-12-24T03:00Z`, for the newest snapshot up to then; or the name of a file in `snapshot-dir` on
+      any host. `latest` and a time choose only among the cluster's own snapshots.
+  snapshot-identity:
+    description: >-
+      Secret. age identity that decrypts the file in `restore-from`: the text that `age-keygen` wrote (base64-encoded is
+      also accepted). The decrypted snapshot is never written to the runner's disk.
+  allow-unhashed-snapshot:
+    description: >-
+      `true` allows `restore` from a database without etcd's digest at its end, such as a copy of `member/snap/db`.
+      Damage in such a file can go unnoticed.
+    default: 'false'
+  restore-keys:
+    description: >-
+      Key prefixes, one per line. `restore` then keeps the cluster running, and only writes the keys with these prefixes
+      that the snapshot has and the cluster lacks.
+  restore-overwrite:
+    description: '`true` makes `restore-keys` also replace values that differ from those in the snapshot.'
+    default: 'false'
+  remove-data:
+    description: '`true` makes `destroy` delete the data of the members instead of setting it aside.'
+    default: 'false'
 
   # Defragmentation
   defrag-threshold:
@@ -327,10 +359,12 @@ inputs:
       other hosts rejoin with empty data; writes that only the lost members had are lost. `plan` and `health` say
       which member has the newest data. Does nothing while there is a quorum. Needs `confirm`.
   confirm:
-    description: Cluster ID that `force-new-cluster` applies to, as reported by `plan` and `health`.
+    description: >-
+      ID of the cluster that is on the hosts now, as reported by the plans and `health`. Required by `force-new-cluster`,
+      by `destroy`, and by `restore` if any host has data.
   gone-members:
     description: >-
-      With `force-new-cluster`, the names of members whose hosts are permanently lost and not listed in `hosts`.
+      With `force-new-cluster` or `restore`, the names of members whose hosts are permanently lost and not listed in `hosts`.
       If one came back with its data, it could revive the old cluster alongside the new one.
 
   # Results
@@ -342,8 +376,8 @@ outputs:
   # Verdict
   healthy:
     description: >-
-      `true` if every endpoint is healthy and all agree, otherwise `false`. Empty for `backup` and plans, which
-      run no health check.
+      `true` if every endpoint is healthy and all agree, otherwise `false`. Empty for `backup`, `snapshots`,
+      `destroy` and plans, which run no health check.
   failure:
     description: The failure message, in one sentence; empty on success.
   changed:
@@ -390,7 +424,7 @@ outputs:
     description: The plan in one line.
   plan-markdown:
     description: >-
-      The page of `plan`, `plan-backup` or `plan-defrag` as Markdown, short enough for a comment on a pull request.
+      The page of `plan` or another `plan-` operation as Markdown, short enough for a comment on a pull request.
       Empty for other operations.
 
   # Roll
@@ -406,6 +440,20 @@ outputs:
     description: etcd revision that the snapshot holds.
   snapshot-file:
     description: Path of the snapshot's copy on the runner; see `snapshot-download`.
+
+  # Restore
+  snapshots:
+    description: >-
+      JSON list from `snapshots` or `max-snapshot-age`, the newest first: name, member, path, clusterId, revision, time,
+      size, release, sha256, proven, complete.
+  restored-revision:
+    description: Newest revision in the snapshot of `restore` or `plan-restore`.
+  data-age-s:
+    description: Seconds from that snapshot to the start of the run; empty if its name does not show when it was taken.
+  lost-revisions:
+    description: Number of revisions that the old cluster had after that snapshot; empty if it is unknown.
+  restore-time-s:
+    description: Seconds that a successful `restore` took; empty if it changed nothing.
 runs:
   using: node20
   main: dist/index.js

@@ -14,6 +14,8 @@ titles:
   Health: 健康检查
   Changing a running cluster: 变更运行中的集群
   Snapshots: 快照
+  Restore and destroy: 恢复与销毁
+  Restore: 恢复
   Defragmentation: 碎片整理
   Lost quorum: 失去多数派（quorum）
   Results: 结果
@@ -28,7 +30,7 @@ inputs:
   operation: >-
     `deploy`：新建或更新集群，只修改有差异的部分，最后检查每个 endpoint。`plan`：显示 `deploy` 将要做什么，并给出供 `expect-plan` 使用的
     SHA-256，不做任何修改。`health`：检查每个 endpoint，不做任何修改；只要有一个不健康就失败。`backup`：在一个健康的成员上创建快照，校验后保留，不重启任何成员。`defrag`：逐个成员回收数据库中未使用的空间，leader
-    最后。`plan-backup` 和 `plan-defrag` 只显示将要做什么。
+    最后。`snapshots`：列出所有主机上的快照。`restore`：用快照中的数据在这些主机上建立集群。`destroy`：停止并禁用所有成员，把数据移到一旁保留。`plan-backup`、`plan-defrag`、`plan-restore` 和 `plan-destroy` 只显示将要做什么。
   hosts: >-
     集群成员，每行一个：`ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [leave]`。ADDRESS 是 etcd 监听并对外通告（advertise）的地址（IPv4、IPv6
     或域名）。NAME 默认为 `etcd-ADDRESS`。只有 SSH 的地址、用户或端口不同时才需要 `ssh=`。对运行中的集群，新增一行即增加一个成员；行尾写 `leave`
@@ -165,6 +167,19 @@ inputs:
     age 公钥（`age1…`，每行一个）。runner 上的快照副本会用它们加密，从不以明文落盘，因此可以作为构件（artifact）上传。
   snapshot-verify: >-
     `digest`：校验快照是否完整送达。`restore`：另外在其主机上以低优先级恢复出一个临时成员，核对其数据与来源成员一致；需要能再容纳一份数据库的空间。
+  max-snapshot-age: 本集群在 `snapshot-dir` 中最新的完整快照超过此时长时，`health` 失败，例如 `26h`。默认不限制。
+
+  # 恢复与销毁
+  restore-from: >-
+    `restore` 使用的快照：runner 上的文件（未加密、age 或 gzip）或只含该文件的目录；`latest`；一个时间，例如 `2026-12-24T03:00Z`，表示截至该时间的最新快照；或任一主机的
+    `snapshot-dir` 中的文件名。`latest` 和时间只在本集群的快照中选择。
+  snapshot-identity: >-
+    Secret。用于解密 `restore-from` 文件的 age 私钥，即 `age-keygen` 写出的文本（也接受 base64 编码）。解密后的快照从不写入 runner 的磁盘。
+  allow-unhashed-snapshot: >-
+    `true`：允许 `restore` 使用末尾没有 etcd 校验值的数据库，例如 `member/snap/db` 的副本。这类文件即使损坏也可能无法发现。
+  restore-keys: key 的前缀，每行一个。设置后，`restore` 保持集群运行，只写入这些前缀下快照中有而集群中没有的 key。
+  restore-overwrite: '`true`：`restore-keys` 也会覆盖与快照不同的值。'
+  remove-data: '`true`：`destroy` 删除成员的数据，而不是移到一旁保留。'
 
   # 碎片整理
   defrag-threshold: >-
@@ -176,16 +191,16 @@ inputs:
   force-new-cluster: >-
     多数派永久丢失后，以哪个成员的数据重建集群（填成员名称）。其他主机清空后重新加入；只存在于丢失成员上的写入无法恢复。`plan` 和 `health`
     会说明哪个成员的数据最新。集群仍有多数派时不起作用。必须同时设置 `confirm`。
-  confirm: '`force-new-cluster` 所针对的集群的 ID，见 `plan` 和 `health` 的输出。'
+  confirm: 主机上现有集群的 ID，见各种计划和 `health` 的输出。`force-new-cluster` 和 `destroy` 必须设置；任一主机有数据时，`restore` 也必须设置。
   gone-members: >-
-    与 `force-new-cluster` 一起使用：主机已永久丢失、并且不在 `hosts` 中的成员的名称。这样的成员如果带着数据重新上线，可能会使旧集群与新集群同时运行。
+    与 `force-new-cluster` 或 `restore` 一起使用：主机已永久丢失、并且不在 `hosts` 中的成员的名称。这样的成员如果带着数据重新上线，可能会使旧集群与新集群同时运行。
 
   # 结果
   summary: '`false`：不在作业摘要（job summary）中添加页面。日志、输出和 JSON 报告不受影响。'
 
 outputs:
   # 检查结论
-  healthy: 所有 endpoint 都健康且彼此一致时为 `true`，否则为 `false`。`backup` 和各种计划不做检查，此时为空。
+  healthy: 所有 endpoint 都健康且彼此一致时为 `true`，否则为 `false`。`backup`、`snapshots`、`destroy` 和各种计划不做检查，此时为空。
   failure: 用一句话说明的失败原因；成功时为空。
   changed: 对任何主机做过修改时为 `true`，否则为 `false`。
   report: 本次运行的 JSON 报告的路径，位于 `RUNNER_TEMP` 下。
@@ -210,7 +225,7 @@ outputs:
   plan-digest: 计划主要内容的 SHA-256，供 `expect-plan` 使用；计划被阻止时为空。
   plan-summary: 用一行文字概括的计划。
   plan-markdown: >-
-    `plan`、`plan-backup` 或 `plan-defrag` 的计划页面，Markdown 格式，长度适合作为拉取请求（pull request）的评论。其他操作时为空。
+    `plan` 或其他 `plan-` 操作的计划页面，Markdown 格式，长度适合作为拉取请求（pull request）的评论。其他操作时为空。
 
   # 滚动更新
   max-write-gap-ms: 滚动更新期间的最长写入中断时间，毫秒；见 `canary`。
@@ -219,3 +234,11 @@ outputs:
   snapshot-sha256: 快照的 SHA-256。
   snapshot-revision: 快照所含数据的 etcd revision。
   snapshot-file: 快照在 runner 上的副本的路径；见 `snapshot-download`。
+
+  # 恢复
+  snapshots: >-
+    `snapshots` 或 `max-snapshot-age` 列出的快照，JSON，最新的在前：name、member、path、clusterId、revision、time、size、release、sha256、proven、complete。
+  restored-revision: '`restore` 或 `plan-restore` 所用快照中最新的 revision。'
+  data-age-s: 从该快照到本次运行开始的秒数；文件名中没有创建时间时为空。
+  lost-revisions: 旧集群在该快照之后产生的 revision 数量；未知时为空。
+  restore-time-s: 成功的 `restore` 所用的秒数；没有做任何修改时为空。

@@ -7,6 +7,7 @@
 #   ETCD_DEPLOY_CA_KEY (secret)
 #   ETCD_DEPLOY_CLIENT_CERT
 #   ETCD_DEPLOY_CLIENT_KEY (secret)
+#   ETCD_DEPLOY_SNAPSHOT_IDENTITY (secret)
 #   ETCD_DEPLOY_SSH_KNOWN_HOSTS
 spec:
   description: Deploys a TLS etcd cluster over SSH as systemd services, and fails the job unless every endpoint is healthy.
@@ -27,8 +28,10 @@ spec:
         a health check of every endpoint. `plan` shows what `deploy` would do, with a digest for `expect-plan`, and
         changes nothing. `health` checks every endpoint, changes nothing, and fails unless all are healthy. `backup`
         takes a snapshot of a healthy member, verifies and keeps it, and restarts nothing. `defrag` reclaims unused
-        space in the databases, one member at a time, the leader last. `plan-backup` and `plan-defrag` show what these
-        would do."
+        space in the databases, one member at a time, the leader last. `snapshots` lists the snapshots on all hosts.
+        `restore` makes the hosts a cluster with the data of a snapshot. `destroy` stops and disables all members, and
+        sets their data aside. `plan-backup`, `plan-defrag`, `plan-restore` and `plan-destroy` show what these would
+        do."
       default: deploy
     hosts:
       description: "The members, one per line: `ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [leave]`. ADDRESS is what etcd
@@ -262,6 +265,29 @@ spec:
         on its host, at low priority, and compares the data with the member it came from. This needs space for another
         copy of the database."
       default: digest
+    max-snapshot-age:
+      description: "`health` fails if the cluster's newest complete snapshot in `snapshot-dir` is older than this, for example
+        `26h`. Default: no limit."
+      default: ""
+    restore-from:
+      description: "The snapshot for `restore`: a file on the runner (plain, age or gzip) or a folder with only that file;
+        `latest`; a time such as `2026-12-24T03:00Z`, for the newest snapshot up to then; or the name of a file in
+        `snapshot-dir` on any host. `latest` and a time choose only among the cluster's own snapshots."
+      default: ""
+    allow-unhashed-snapshot:
+      description: "`true` allows `restore` from a database without etcd's digest at its end, such as a copy of
+        `member/snap/db`. Damage in such a file can go unnoticed."
+      default: "false"
+    restore-keys:
+      description: Key prefixes, one per line. `restore` then keeps the cluster running, and only writes the keys with these
+        prefixes that the snapshot has and the cluster lacks.
+      default: ""
+    restore-overwrite:
+      description: "`true` makes `restore-keys` also replace values that differ from those in the snapshot."
+      default: "false"
+    remove-data:
+      description: "`true` makes `destroy` delete the data of the members instead of setting it aside."
+      default: "false"
     defrag-threshold:
       description: "`defrag` skips a database with less unused space than this share of the file, or less than 100 MiB. `40%
         10MiB` sets the minimum size too."
@@ -276,11 +302,12 @@ spec:
         which member has the newest data. Does nothing while there is a quorum. Needs `confirm`."
       default: ""
     confirm:
-      description: Cluster ID that `force-new-cluster` applies to, as reported by `plan` and `health`.
+      description: ID of the cluster that is on the hosts now, as reported by the plans and `health`. Required by
+        `force-new-cluster`, by `destroy`, and by `restore` if any host has data.
       default: ""
     gone-members:
-      description: With `force-new-cluster`, the names of members whose hosts are permanently lost and not listed in `hosts`.
-        If one came back with its data, it could revive the old cluster alongside the new one.
+      description: With `force-new-cluster` or `restore`, the names of members whose hosts are permanently lost and not listed
+        in `hosts`. If one came back with its data, it could revive the old cluster alongside the new one.
       default: ""
     summary:
       description: "`false` adds no page to the job summary. The log, outputs and JSON report are unaffected."
@@ -352,6 +379,12 @@ spec:
     ETCD_DEPLOY_SNAPSHOT_DOWNLOAD: '$[[ inputs.snapshot-download ]]'
     ETCD_DEPLOY_SNAPSHOT_ENCRYPT_TO: '$[[ inputs.snapshot-encrypt-to ]]'
     ETCD_DEPLOY_SNAPSHOT_VERIFY: '$[[ inputs.snapshot-verify ]]'
+    ETCD_DEPLOY_MAX_SNAPSHOT_AGE: '$[[ inputs.max-snapshot-age ]]'
+    ETCD_DEPLOY_RESTORE_FROM: '$[[ inputs.restore-from ]]'
+    ETCD_DEPLOY_ALLOW_UNHASHED_SNAPSHOT: '$[[ inputs.allow-unhashed-snapshot ]]'
+    ETCD_DEPLOY_RESTORE_KEYS: '$[[ inputs.restore-keys ]]'
+    ETCD_DEPLOY_RESTORE_OVERWRITE: '$[[ inputs.restore-overwrite ]]'
+    ETCD_DEPLOY_REMOVE_DATA: '$[[ inputs.remove-data ]]'
     ETCD_DEPLOY_DEFRAG_THRESHOLD: '$[[ inputs.defrag-threshold ]]'
     ETCD_DEPLOY_RECOVER_SPACE: '$[[ inputs.recover-space ]]'
     ETCD_DEPLOY_FORCE_NEW_CLUSTER: '$[[ inputs.force-new-cluster ]]'

@@ -6,6 +6,11 @@ export interface Modes {
   readonly health: 'do'
   readonly backup: 'plan' | 'do'
   readonly defrag: 'plan' | 'do'
+  readonly snapshots: 'do'
+  readonly restore: 'plan' | 'do'
+  /** The operation `restore` with the input `restore-keys`. */
+  readonly 'restore-keys': 'plan' | 'do'
+  readonly destroy: 'plan' | 'do'
 }
 
 export type Operation = keyof Modes
@@ -67,6 +72,42 @@ export const OPERATIONS: Readonly<Record<Operation, OperationNeeds>> = {
     reportsChange: true,
     judgesHealth: true,
   },
+  snapshots: {
+    hosts: 'reachable',
+    endpoints: false,
+    locks: false,
+    ca: false,
+    configuresMembers: false,
+    reportsChange: false,
+    judgesHealth: false,
+  },
+  restore: {
+    hosts: 'all',
+    endpoints: false,
+    locks: true,
+    ca: false,
+    configuresMembers: true,
+    reportsChange: true,
+    judgesHealth: true,
+  },
+  'restore-keys': {
+    hosts: 'reachable',
+    endpoints: false,
+    locks: true,
+    ca: false,
+    configuresMembers: false,
+    reportsChange: true,
+    judgesHealth: true,
+  },
+  destroy: {
+    hosts: 'all',
+    endpoints: false,
+    locks: true,
+    ca: false,
+    configuresMembers: false,
+    reportsChange: true,
+    judgesHealth: false,
+  },
 }
 
 /** An operation and its mode. */
@@ -84,6 +125,11 @@ export const OPERATION_WORDS = [
   'plan-backup',
   'defrag',
   'plan-defrag',
+  'snapshots',
+  'restore',
+  'plan-restore',
+  'destroy',
+  'plan-destroy',
 ] as const
 export type OperationWord = (typeof OPERATION_WORDS)[number]
 
@@ -95,6 +141,11 @@ const WORDS: Readonly<Record<OperationWord, Asked>> = {
   'plan-backup': { operation: 'backup', mode: 'plan' },
   defrag: { operation: 'defrag', mode: 'do' },
   'plan-defrag': { operation: 'defrag', mode: 'plan' },
+  snapshots: { operation: 'snapshots', mode: 'do' },
+  restore: { operation: 'restore', mode: 'do' },
+  'plan-restore': { operation: 'restore', mode: 'plan' },
+  destroy: { operation: 'destroy', mode: 'do' },
+  'plan-destroy': { operation: 'destroy', mode: 'plan' },
 }
 
 /** Checks whether a text is a valid value of the input `operation`. */
@@ -102,7 +153,10 @@ export const isOperationWord = (text: string): text is OperationWord =>
   OPERATION_WORDS.some((word) => word === text)
 
 /** Returns the operation and the mode that a value of the input `operation` stands for. */
-export const operationAndMode = (word: OperationWord): Asked => WORDS[word]
+export const operationAndMode = (word: OperationWord, hasRestoreKeys = false): Asked =>
+  hasRestoreKeys && WORDS[word].operation === 'restore'
+    ? { ...WORDS[word], operation: 'restore-keys' }
+    : WORDS[word]
 
 /** Checks whether an operation only shows a plan. */
 export const isPlanned = (word: OperationWord): boolean => WORDS[word].mode === 'plan'
@@ -113,6 +167,7 @@ export const judgesHealth = (word: OperationWord): boolean =>
 
 /** Returns the value of the input `operation` for an operation and a mode. Throws Error if there is none. */
 export const operationWord = ({ operation, mode }: Asked): OperationWord => {
+  if (operation === 'restore-keys') return operationWord({ operation: 'restore', mode })
   const word = OPERATION_WORDS.find(
     (candidate) => WORDS[candidate].operation === operation && WORDS[candidate].mode === mode,
   )

@@ -43,6 +43,26 @@ export const EXAMPLES: Readonly<Record<OperationWord, { readonly does: string; r
     does: 'shows what defrag would do, and changes nothing',
     call: `etcd-deploy plan-defrag ${HOSTS}`,
   },
+  snapshots: {
+    does: 'lists the snapshots on all hosts, and changes nothing',
+    call: `etcd-deploy snapshots ${HOSTS}`,
+  },
+  restore: {
+    does: 'makes the hosts a cluster with the data of a snapshot, or brings single keys back',
+    call: `etcd-deploy restore ${HOSTS} \\\n      --ca-cert @ca.pem --ca-key @ca-key.pem --restore-from latest --confirm cdf818194e3a8c32`,
+  },
+  'plan-restore': {
+    does: 'shows what restore would do, and what would be lost',
+    call: `etcd-deploy plan-restore ${HOSTS} \\\n      --ca-cert @ca.pem --restore-from latest`,
+  },
+  destroy: {
+    does: 'stops and disables all members, and sets their data aside',
+    call: `etcd-deploy destroy ${HOSTS} --confirm cdf818194e3a8c32`,
+  },
+  'plan-destroy': {
+    does: 'shows what destroy would do, and changes nothing',
+    call: `etcd-deploy plan-destroy ${HOSTS}`,
+  },
 }
 
 const WIDTH = 100

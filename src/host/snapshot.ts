@@ -123,6 +123,9 @@ const PROGRESS_STEP = 4 * MIB
 const MIN_BYTES_PER_MS = 20
 const MIN_MS = 300_000
 
+/** Returns the time limit in milliseconds for copying `size` bytes over SSH. */
+export const timeForTransfer = (size: number): number => MIN_MS + size / MIN_BYTES_PER_MS
+
 /** Encrypts a file's bytes as they stream to the runner's disk. */
 export type Seal = (plain: ReadableStream<Uint8Array>) => Promise<ReadableStream<Uint8Array>>
 
@@ -227,9 +230,9 @@ const tapStream = (onChunk: (chunk: Buffer) => void, onProgress?: (bytes: number
 /**
  * Pipes a file of the host into `content`, and ends that stream. Never rejects: an error destroys the stream.
  */
-const streamFromHost = async (
+export const streamFromHost = async (
   session: HostSession,
-  { path, size }: FileToFetch,
+  { path, size }: Pick<FileToFetch, 'path' | 'size'>,
   content: Transform,
 ): Promise<void> => {
   try {
@@ -237,7 +240,7 @@ const streamFromHost = async (
       label: `read ${path}`,
       script: sh['print-file'],
       args: [path],
-      timeoutMs: MIN_MS + size / MIN_BYTES_PER_MS,
+      timeoutMs: timeForTransfer(size),
       stdout: content,
     })
     mustSucceed(session, `cannot read ${path}`, result)

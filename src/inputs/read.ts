@@ -37,6 +37,7 @@ import {
   parseEndpoint,
   parseSha256,
 } from './parse.js'
+import { readGoneMembers, readRecovery } from './restore.js'
 import { gatherSecrets, type Secrets } from './secrets.js'
 import type { ReadInput } from './source.js'
 import { readProxyCommand, checkSshCertificate, readSsh, readSshDefaults, type SshNeeds } from './ssh.js'
@@ -61,9 +62,9 @@ export const readForce = (
 ): ForceNewCluster | undefined => {
   const member = form.askOr('force-new-cluster', parseMemberName, '')
   const clusterId = form.askOr('confirm', parseClusterId, '')
-  const gone = form.askList('gone-members', parseMemberName)
+  form.askList('gone-members', parseMemberName)
   if (member === '' || members === undefined) return undefined
-  if (operationNeeds(asked)?.configuresMembers !== true) {
+  if (asked?.operation !== 'deploy') {
     form.warn('force-new-cluster does nothing here: only operation deploy rebuilds a cluster from a member')
     return undefined
   }
@@ -76,10 +77,7 @@ export const readForce = (
     const rule = 'is empty, and force-new-cluster needs the ID of the cluster; operation plan shows it'
     form.fault('confirm', { value: '', rule, example: 'cdf818194e3a8c32' })
   }
-  for (const value of (gone ?? []).filter((name) => names.includes(name))) {
-    const rule = 'is also listed in hosts; remove that line if the host is gone'
-    form.fault('gone-members', { value, rule, example: '' })
-  }
+  const gone = readGoneMembers(form, members)
   return member && clusterId && gone ? { member, clusterId, gone } : undefined
 }
 
@@ -270,7 +268,7 @@ const readSshAccess = (form: Form, defaults: SshDefaults, needs: SshNeeds, now: 
  */
 const readDesired = (form: Form, env: RunnerEnvironment, now: Date) => {
   const word = form.ask('operation', oneOf(OPERATION_WORDS))
-  const asked = word && operationAndMode(word)
+  const asked = word && operationAndMode(word, form.isSet('restore-keys'))
   const sshDefaults = readSshDefaults(form)
   const ports = readPorts(form)
   const hosts = readMembers(form, asked, sshDefaults, ports)
@@ -310,6 +308,7 @@ const readDesired = (form: Form, env: RunnerEnvironment, now: Date) => {
     roll: readRoll(form),
     snapshot: readSnapshot(form),
     defrag: readDefrag(form, asked),
+    ...readRecovery(form, asked, members),
     expectPlan: form.askOr('expect-plan', parseSha256, ''),
   })
   return { desired, sshProxy, ...credentials }

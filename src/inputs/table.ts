@@ -16,6 +16,7 @@ export const SECRET_INPUTS: ReadonlySet<InputName> = new Set<InputName>([
   'ca-key',
   'client-cert',
   'client-key',
+  'snapshot-identity',
 ])
 
 /** The inputs that are masked in logs. Certificates are not quoted in messages, but they are public. */

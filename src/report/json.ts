@@ -151,6 +151,10 @@ export interface ReportDocument {
   readonly planDigest: string | null
   readonly writeGap: Outcome['writeGap'] | null
   readonly snapshot: Outcome['snapshot'] | null
+  /** Only runs that list snapshots have it. */
+  readonly snapshots?: Outcome['snapshots']
+  /** Only a restore and its plan have it. */
+  readonly restored?: Outcome['restored']
   readonly commitLatencies: Outcome['commitLatencies']
   readonly certificateDaysLeft: number | null
   readonly timings: Outcome['timings']
@@ -182,6 +186,8 @@ export const reportDocument = (outcome: Outcome): ReportDocument => ({
   planDigest: outcome.planDigest ?? null,
   writeGap: outcome.writeGap ?? null,
   snapshot: outcome.snapshot ?? null,
+  ...(outcome.snapshots && { snapshots: outcome.snapshots }),
+  ...(outcome.restored && { restored: outcome.restored }),
   commitLatencies: outcome.commitLatencies,
   certificateDaysLeft: outcome.certificateDaysLeft ?? null,
   timings: outcome.timings,

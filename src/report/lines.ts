@@ -6,6 +6,7 @@ import { allStages, type BlockedPlan, type ShownPlan, stepsIn } from '../plan/pl
 import { membersIn } from '../plan/stage.js'
 import { formatDuration } from '../time/format.js'
 import type { CommitLatency, Outcome } from './outcome.js'
+import { listingLine, restoredLine } from './snapshots.js'
 import {
   fileChanges,
   groupBy,
@@ -98,9 +99,20 @@ export const headline = (outcome: Outcome): string => {
   const { operation, mode } = operationAndMode(outcome.operation)
   if (mode === 'plan') return outcome.plan?.summary ?? 'there is no plan'
   if (operation === 'backup') return snapshotLine(outcome)
+  if (operation === 'snapshots') return listingLine(outcome)
+  if (operation === 'destroy') return destroyedLine(outcome)
+  if (outcome.restored && outcome.changed && !outcome.failure)
+    return `${restoredLine(outcome.restored)}${outcome.verdict ? `, ${healthLine(outcome)}` : ''}`
+  // The snapshots are listed only after a healthy verdict.
+  if (outcome.snapshots) return `${healthLine({ ...outcome, healthy: true })}; ${listingLine(outcome)}`
   const change = outcome.changed ? ', hosts were changed' : ', nothing was changed'
   return `${healthLine(outcome)}${OPERATIONS[operation].reportsChange ? change : ''}`
 }
+
+const destroyedLine = ({ destroy, changed }: Outcome): string =>
+  destroy && changed
+    ? `cluster ${destroy.confirm} was destroyed, and its data was ${destroy.removeData ? 'deleted' : 'set aside'}`
+    : 'there is nothing to destroy, nothing was changed'
 
 /** Describes a backup: "a snapshot of revision 42 is on etcd-1: /var/backups/etcd/...". */
 const snapshotLine = ({ snapshot }: Outcome): string =>

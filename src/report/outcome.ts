@@ -3,6 +3,7 @@ import type { MemberStatus } from '../cluster/observed.js'
 import type { OperationWord } from '../cluster/operations.js'
 import type { MemberSeen, PhaseSpan, RollProgress } from '../cluster/roll-phase.js'
 import type { Defragmented } from '../cluster/sizes.js'
+import type { DestroyAsked, Restored, SnapshotListing } from '../cluster/snapshots.js'
 import type { ReportedFailure } from '../failure.js'
 import type { ShownPlan } from '../plan/plan.js'
 import type { Recorded } from '../plan/record.js'
@@ -87,6 +88,12 @@ export interface Outcome {
   readonly writeGap?: WriteGap | undefined
   /** The snapshot, if one was taken. */
   readonly snapshot?: SnapshotTaken | undefined
+  /** The snapshots on the hosts, if they were listed. */
+  readonly snapshots?: SnapshotListing | undefined
+  /** The snapshot of a restore or its plan, and what it lacks. */
+  readonly restored?: Restored | undefined
+  /** The request of `destroy`. */
+  readonly destroy?: DestroyAsked | undefined
   /** The failure; absent if the job passed. */
   readonly failure?: ReportedFailure | undefined
   /** The status and journal of the member that caused the failure, if any. */

@@ -1,10 +1,12 @@
 import type { HealthVerdict } from '../cluster/health.js'
 import { isPlanned, judgesHealth } from '../cluster/operations.js'
+import { ageAt } from '../cluster/snapshots.js'
 import { failureText } from '../failure.js'
 import { planKind } from '../plan/plan-kind.js'
 import { planJson } from './json.js'
 import type { Outcome } from './outcome.js'
 import { renderSummary } from './summary.js'
+import { totalMs } from './summary/heading.js'
 
 /** A GitHub comment holds 65,536 characters, and the workflow may add its own text. */
 const COMMENT_BYTES = 60_000
@@ -32,6 +34,11 @@ export const OUTPUT_NAMES = [
   'snapshot-sha256',
   'snapshot-revision',
   'snapshot-file',
+  'snapshots',
+  'restored-revision',
+  'data-age-s',
+  'lost-revisions',
+  'restore-time-s',
   'certificate-days-left',
   'report',
   'failure',
@@ -70,10 +77,23 @@ export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, str
   'snapshot-sha256': outcome.snapshot?.sha256 ?? '',
   'snapshot-revision': outcome.snapshot?.revision ?? '',
   'snapshot-file': outcome.snapshot?.copy ?? '',
+  snapshots: JSON.stringify(outcome.snapshots?.found ?? []),
+  ...restoreOutputs(outcome),
   'certificate-days-left': numberText(outcome.certificateDaysLeft),
   report: outcome.reportPath ?? '',
   failure: outcome.failure ? failureText(outcome.failure) : '',
 })
+
+const restoreOutputs = (outcome: Outcome) => {
+  const { restored, startedAt, changed, failure } = outcome
+  const seconds = (ms: number): string => String(Math.ceil(ms / 1000))
+  return {
+    'restored-revision': restored?.revision ?? '',
+    'data-age-s': restored?.snapshot.time ? seconds(ageAt(restored.snapshot, startedAt)) : '',
+    'lost-revisions': restored?.lostRevisions ?? '',
+    'restore-time-s': restored && changed && !failure ? seconds(totalMs(outcome)) : '',
+  }
+}
 
 const plannedClusterId = (plan: Outcome['plan']): string => (plan?.kind === 'ready' && plan.clusterId) || ''
 

@@ -4,6 +4,7 @@ import { failureHead, failureItems, type ReportedFailure } from '../failure.js'
 import { formatDuration } from '../time/format.js'
 import { codeBlock, escapeMarkdown, list, block, layOut, type Piece, table } from './markdown.js'
 import type { Outcome } from './outcome.js'
+import { listingSection, restoreSection } from './snapshots.js'
 import { mergeSentences } from './steps.js'
 import { checksSection } from './summary/checks.js'
 import { heading, totalMs } from './summary/heading.js'
@@ -21,11 +22,13 @@ export const renderSummary = (outcome: Outcome, maxBytes = MAX_BYTES): string =>
       ...heading(outcome),
       ...failureSection(outcome),
       ...serviceLog(outcome),
+      ...restoreSection(outcome),
       // A plan describes the members itself, as far as they matter to it.
       ...(isPlanned(outcome.operation) ? planSection(outcome) : membersTable(outcome)),
       ...listSection('Problems', furtherProblems(outcome)),
       ...listSection('Warnings', mergeSentences(outcome.warnings)),
       ...listSection('Notes', outcome.verdict?.notes),
+      ...listingSection(outcome),
       ...commitLatencySection(outcome),
       ...checksSection(outcome),
       ...(isPlanned(outcome.operation) ? [] : [...planSection(outcome), memberDetails(outcome)]),

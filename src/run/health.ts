@@ -16,6 +16,7 @@ import { PUBLIC_FOLDER } from './finish.js'
 import { issueClientCertificates } from './materials.js'
 import type { Run } from './run.js'
 import { withHosts } from './sessions.js'
+import { checkSnapshotAge } from './snapshots.js'
 import {
   probeCommitsFromRunner,
   raftMembershipCheck,
@@ -118,5 +119,6 @@ export const health = (asked: Run): Promise<void> =>
         )
         await checkLinks(run, sessions, { strict: false, first })
         await probeCommits(run, sessions, (await running).requestMs)
+        await checkSnapshotAge(run, sessions)
         await issueClientCertificates(run, sessions)
       })

@@ -7,6 +7,7 @@ import { decide, lookAtHosts, deploy, plan } from './deploy.js'
 import { health } from './health.js'
 import { type Run, runFor } from './run.js'
 import { withHosts } from './sessions.js'
+import { snapshots } from './snapshots.js'
 
 /** Looks at the reachable members and plans which one provides the snapshot. Throws Failure if none can. */
 const decideBackup = async (run: Run, sessions: readonly HostSession[]) => {
@@ -36,6 +37,8 @@ export const backup = (asked: Run): Promise<void> =>
 
 type Work = (run: Run) => Promise<void>
 
+const unavailable: Work = () => Promise.reject(new Error('this operation is not available yet'))
+
 /** The function for each operation and mode. Their requirements are in cluster/operations.ts. */
 const WORK: { readonly [O in Operation]: Readonly<Record<Modes[O], Work>> } = {
   deploy: { plan, do: deploy },
@@ -43,6 +46,10 @@ const WORK: { readonly [O in Operation]: Readonly<Record<Modes[O], Work>> } = {
   backup: { plan: planBackup, do: backup },
   // Defragmentation uses the loop of a deploy, with another plan.
   defrag: { plan, do: deploy },
+  restore: { plan: unavailable, do: unavailable },
+  snapshots: { do: snapshots },
+  'restore-keys': { plan: unavailable, do: unavailable },
+  destroy: { plan: unavailable, do: unavailable },
 }
 
 /** Runs the requested operation. Throws Failure unless all of it succeeded. */

@@ -71,7 +71,7 @@ const describeVersionChange = (outcome: Outcome): string | undefined => {
 /** Describes a run that passed: the health of the cluster, and the kind of change if there was one. */
 const describeSuccess = (outcome: Outcome): string => {
   const { operation, plan, verdict, changed, roll, defragmented = [] } = outcome
-  if (isPlanned(operation) || !changed || verdict === undefined) return headline(outcome)
+  if (isPlanned(operation) || !changed || verdict === undefined || outcome.restored) return headline(outcome)
   const health = healthLine(outcome)
   if (plan !== undefined && planKind(plan) === 'bootstrap') return `${health}, ${plan.summary}`
   if (defragmented.length > 0) return `${health}, ${count(defragmented.length, 'member')} defragmented`

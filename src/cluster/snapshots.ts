@@ -1,0 +1,141 @@
+/** The vocabulary of stored snapshots, and of the operations that use them. */
+
+/** The snapshot that `restore-from` asks for. */
+export type RestoreFrom =
+  | { readonly kind: 'latest' }
+  /** The newest snapshot that is not later than `time`, which is ISO 8601 in UTC. */
+  | { readonly kind: 'time'; readonly time: string }
+  /** A file in `snapshot-dir` on any host. */
+  | { readonly kind: 'name'; readonly name: string }
+  /** A file on the runner. */
+  | { readonly kind: 'file'; readonly path: string }
+
+/** The request to restore a cluster, or single keys. */
+export interface RestoreAsked {
+  readonly from: RestoreFrom
+  /** The ID of the cluster that is there now, in lower-case hex; empty if `confirm` is not set. */
+  readonly confirm: string
+  /** Names of members whose hosts are permanently lost. */
+  readonly gone: readonly string[]
+  /** A database without etcd's digest at its end is accepted. */
+  readonly allowUnhashed: boolean
+  /** Prefixes of the keys that are written into the running cluster; none: the whole cluster is restored. */
+  readonly keys: readonly string[]
+  /** Keys whose values differ are written too. */
+  readonly overwrite: boolean
+}
+
+/** The request to destroy a cluster. */
+export interface DestroyAsked {
+  /** The ID of the cluster, in lower-case hex. Empty only in a plan. */
+  readonly confirm: string
+  /** The data is deleted instead of set aside. */
+  readonly removeData: boolean
+}
+
+/** A snapshot in `snapshot-dir` on one host. */
+export interface StoredSnapshot {
+  readonly name: string
+  /** The member whose host has it. */
+  readonly member: string
+  readonly path: string
+  /** Lower-case hex. */
+  readonly clusterId: string
+  /** Decimal text. */
+  readonly revision: string
+  /** The time when it was taken, ISO 8601 in UTC. */
+  readonly time: string
+  /** Bytes. */
+  readonly size: number
+  /** X.Y.Z of the member that it came from; empty if that was not recorded. */
+  readonly release: string
+  /** The digest that it had when it was taken, in lower-case hex; empty if that was not recorded. */
+  readonly sha256: string
+  /** A test restore had the data of its member. */
+  readonly proven: boolean
+  /** False if its size shows that the file is cut off. */
+  readonly complete: boolean
+}
+
+/** A file in `snapshot-dir`, with the record that was written beside it. */
+export interface SnapshotListed extends Pick<
+  StoredSnapshot,
+  'name' | 'size' | 'release' | 'sha256' | 'proven'
+> {
+  /** The size when it was taken; its present size if that was not recorded. */
+  readonly recordedSize: number
+}
+
+/** The snapshots on the hosts. */
+export interface SnapshotListing {
+  /** The newest first. */
+  readonly found: readonly StoredSnapshot[]
+  /** The number of hosts that were asked, and of those that could be read. */
+  readonly hosts: number
+  readonly hostsRead: number
+}
+
+/** The snapshot that a restore uses. It was read to its end and verified. */
+export interface ChosenSnapshot {
+  /** The file's name, without its folder. */
+  readonly name: string
+  /** The member whose host has it; empty if it is on the runner. */
+  readonly member: string
+  readonly path: string
+  /** The digest of the decrypted and decompressed file, in lower-case hex. */
+  readonly sha256: string
+  /** The size of the decrypted and decompressed file, in bytes. */
+  readonly size: number
+  /** False if it lacks etcd's digest, so that `snapshot restore` needs `--skip-hash-check`. */
+  readonly hasHash: boolean
+  /** X.Y of its cluster, from the database; empty if the database has none. */
+  readonly minor: string
+  /** X.Y.Z of the member that it came from; empty if that was not recorded. */
+  readonly release: string
+  /** The cluster's ID, the revision and the time (ISO 8601) come from its name, and are empty otherwise. */
+  readonly clusterId: string
+  readonly revision: string
+  readonly time: string
+}
+
+/** The counts of keys below one prefix that differ between a snapshot and the cluster. */
+export interface PrefixDifference {
+  readonly prefix: string
+  /** Keys that only the cluster has. */
+  readonly onlyInCluster: number
+  /** Keys that only the snapshot has. */
+  readonly onlyInSnapshot: number
+  /** Keys that were written after the snapshot. */
+  readonly changed: number
+}
+
+/** The result of a restore, or the forecast of its plan. */
+export interface Restored {
+  readonly snapshot: ChosenSnapshot
+  /** The newest revision in the snapshot, in decimal; absent until a scratch member has read it. */
+  readonly revision?: string | undefined
+  /** The number of revisions that the old cluster had after the snapshot, in decimal; absent if unknown. */
+  readonly lostRevisions?: string | undefined
+  /** Absent if the old data could not be compared. */
+  readonly differences?: readonly PrefixDifference[] | undefined
+  /** The number of keys that `restore-keys` wrote. */
+  readonly keysWritten?: number | undefined
+}
+
+/** The facts that show whether a file is a whole snapshot. */
+export interface SnapshotFileFacts {
+  /** Its first 512 bytes. */
+  readonly head: Buffer
+  /** Bytes. */
+  readonly size: number
+  /** The digest of the whole file, in lower-case hex. */
+  readonly sha256: string
+  /** Its last 32 bytes are the SHA-256 of the rest. */
+  readonly digestMatches: boolean
+  /** The pages that list its buckets, for `readDatabase`. */
+  readonly pages: readonly string[]
+}
+
+/** Returns the milliseconds from a snapshot to a later time, both in ISO 8601. Never negative. */
+export const ageAt = ({ time }: Pick<StoredSnapshot, 'time'>, later: string): number =>
+  Math.max(0, Date.parse(later) - Date.parse(time))

@@ -1,0 +1,138 @@
+/**
+ * The format of a snapshot: a database (go.etcd.io/bbolt), followed by its SHA-256
+ * (etcd server/etcdserver/api/v3rpc/maintenance.go, Snapshot).
+ */
+import { createHash } from 'node:crypto'
+import type { SnapshotFileFacts } from '../cluster/snapshots.js'
+import { readDatabase } from './database.js'
+
+/** The number of bytes at the start of a file that show its kind. */
+export const HEAD_BYTES = 512
+const DIGEST_BYTES = 32
+
+/** Offsets in the two header pages of a database (bbolt, internal/common/meta.go). */
+const HEADER = { start: 16, pageSize: 24, root: 32, pages: 56, transaction: 64, end: 80 } as const
+const MAGIC = 0xed0cdaed
+const PAGE_SIZES = [4096, 8192, 16384, 32768, 65536]
+
+/** Returns the page size of the database that begins with `head`, or undefined for any other file. */
+export const pageSizeOf = (head: Buffer): number | undefined =>
+  head.length >= HEADER.end && head.readUInt32LE(HEADER.start) === MAGIC
+    ? PAGE_SIZES.find((size) => size === head.readUInt32LE(HEADER.pageSize))
+    : undefined
+
+/** The reason why a file cannot be restored, and the advice. */
+export interface FileProblem {
+  readonly why: string
+  readonly next: string
+}
+
+const UNPACK = 'unpack it first, and give the snapshot in it'
+const ON_RUNNER = 'give it as a file on the runner'
+export const ANOTHER_COPY = 'use another copy or another snapshot'
+
+export const AGE_SIGN = 'age-encryption.org/'
+export const GZIP_SIGN = '\x1f\x8b'
+
+/** Files that are mistaken for a snapshot: the bytes that show them, and their offset unless it is 0. */
+const OTHER_FILES: readonly (readonly [sign: string, kind: string, next: string, offset?: number])[] = [
+  [AGE_SIGN, 'encrypted with age', ON_RUNNER],
+  [GZIP_SIGN, 'compressed with gzip', ON_RUNNER],
+  ['-----BEGIN AGE', 'encrypted with age --armor', 'decrypt it first with age --decrypt'],
+  ['-----BEGIN PGP', 'encrypted with PGP', 'decrypt it first'],
+  ['Salted__', 'encrypted with openssl', 'decrypt it first'],
+  ['PK\x03\x04', 'a zip archive', UNPACK],
+  ['ustar', 'a tar archive', UNPACK, 257],
+  ['\x28\xb5\x2f\xfd', 'compressed with zstd', UNPACK],
+  ['\xfd7zXZ', 'compressed with xz', UNPACK],
+  ['BZh', 'compressed with bzip2', UNPACK],
+  ['AAAAAAAAAAAEAAAA', 'encoded as base64', 'decode it first'],
+  ['version https://git-lfs', 'a pointer of Git LFS', 'fetch the file itself with git lfs pull'],
+  ['<', 'HTML or XML, probably an error page', 'check the step that downloaded it'],
+]
+
+/** Explains a file that does not begin like a database. */
+const explainOtherFile = (head: Buffer): FileProblem => {
+  if (head.length === 0) return { why: 'it is empty', next: 'check the step that wrote it' }
+  const text = head.toString('latin1')
+  const [, kind = 'not an etcd snapshot', next = 'give a file from backup or from etcdctl snapshot save'] =
+    OTHER_FILES.find(([sign, , , offset]) => text.startsWith(sign, offset)) ?? []
+  return { why: `it is ${kind}`, next }
+}
+
+/** Checks whether a file of this size ends with a digest, by the rule of `snapshot restore`. */
+export const hasDigestBySize = (size: number): boolean => size % 512 === DIGEST_BYTES
+
+/** Returns why a file cannot be restored, or undefined if it is a whole snapshot. */
+export const fileProblem = (
+  { head, size, digestMatches, pages }: SnapshotFileFacts,
+  allowUnhashed: boolean,
+): FileProblem | undefined => {
+  const pageSize = pageSizeOf(head)
+  if (pageSize === undefined) return explainOtherFile(head)
+  const damaged = (why: string): FileProblem => ({ why, next: ANOTHER_COPY })
+  const expected = Number(head.readBigUInt64LE(HEADER.pages)) * pageSize + DIGEST_BYTES
+  if (size < expected && size !== expected - DIGEST_BYTES)
+    return damaged(`it is cut off after ${size} of ${expected} bytes`)
+  if (size % pageSize !== 0 && !digestMatches)
+    return damaged('it was altered or damaged, because it does not match the digest at its end')
+  if (!digestMatches && !allowUnhashed) {
+    return {
+      why: 'it has no digest at its end, like a database that was copied from a data directory, so damage could go unnoticed',
+      next: 'set allow-unhashed-snapshot: true if there is no better copy',
+    }
+  }
+  return digestMatches || readDatabase(pages)('meta') !== undefined
+    ? undefined
+    : damaged('it is a database of another program, or damaged')
+}
+
+/** Returns X.Y of the cluster that a database belongs to, or an empty string if it has none. */
+export const minorOfDatabase = (pages: readonly string[]): string =>
+  /^\d{1,3}\.\d{1,3}/.exec(readDatabase(pages)('cluster')?.get('clusterVersion')?.toString() ?? '')?.[0] ?? ''
+
+const LEAF = 2
+/** Free pages hold old lists of buckets, so there may be many. */
+const MAX_KEPT_PAGES = 2000
+
+/** Checks whether a page is a leaf whose first row is a bucket. */
+const listsBuckets = (page: Buffer): boolean => page.readUInt16LE(8) === LEAF && page.readUInt32LE(16) === 1
+
+/** Collects the lines for `readDatabase` from all pages of a database, which pass by in order. */
+const bucketPages = () => {
+  const lines: string[] = []
+  let [number, root, transaction] = [0, -1, -1n]
+  const add = (page: Buffer): void => {
+    if (number < 2 && page.readBigUInt64LE(HEADER.transaction) > transaction) {
+      transaction = page.readBigUInt64LE(HEADER.transaction)
+      root = Number(page.readBigUInt64LE(HEADER.root))
+      lines[0] = `${page.length}\t${page.toString('base64', HEADER.start, HEADER.end)}`
+    } else if (number === root || (listsBuckets(page) && lines.length < MAX_KEPT_PAGES))
+      lines.push(`${number}\t${page.toString('base64')}`)
+    number++
+  }
+  return { lines, add }
+}
+
+/** Reads a file once, holding one chunk at a time. A file that is not a database is not read. */
+export const scanSnapshot = async (
+  head: Buffer,
+  chunks: AsyncIterable<Uint8Array>,
+): Promise<SnapshotFileFacts> => {
+  const pageSize = pageSizeOf(head)
+  if (pageSize === undefined) return { head, size: 0, sha256: '', digestMatches: false, pages: [] }
+  const hash = createHash('sha256')
+  const { lines, add } = bucketPages()
+  let rest = Buffer.alloc(0)
+  let size = 0
+  for await (const chunk of chunks) {
+    size += chunk.length
+    const bytes = Buffer.concat([rest, chunk])
+    const end = bytes.length - (bytes.length % pageSize)
+    for (let at = 0; at < end; at += pageSize) add(bytes.subarray(at, at + pageSize))
+    hash.update(bytes.subarray(0, end))
+    rest = bytes.subarray(end)
+  }
+  const digestMatches = hash.copy().digest().equals(rest)
+  return { head, size, sha256: hash.update(rest).digest('hex'), digestMatches, pages: lines }
+}

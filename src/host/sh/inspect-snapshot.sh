@@ -1,0 +1,21 @@
+# Reads a stored snapshot, and writes nothing. Prints one line each: its size, its first 512 bytes in base64,
+# its last 32 bytes in hex, the SHA-256 without them, and that of the whole file. Its bucket pages follow.
+# Argument: the file.
+
+. lib/private-way.sh
+. lib/sha256.sh
+. lib/database-pages.sh
+
+file=$1
+guard "${file%/*}"
+if [ ! -f "$file" ] || [ -L "$file" ]; then echo "$file is not there" >&2; exit 21; fi
+stat -c %s -- "$file" || exit 23
+head -c 512 -- "$file" | base64 -w0
+echo
+tail -c 32 -- "$file" | od -An -v -tx1 | tr -d ' \n'
+echo
+head -c -32 -- "$file" | sha256
+sha256 <"$file" || exit 23
+# The numbers in a damaged file may end the subshell. The digest shows that damage.
+(database_pages "$file") 2>/dev/null
+exit 0

@@ -1,0 +1,20 @@
+# Prints a line for each file that may be a snapshot: its size, its name and the record beside it.
+# Argument: the directory.
+
+. lib/private-way.sh
+
+guard "$1"
+[ -d "$1" ] || exit 0
+cd -- "$1" || exit 23
+set --
+for name in *; do
+  case $name in *[!A-Za-z0-9_.:+@=-]*) continue ;; esac
+  if [ -f "./$name" ] && [ ! -L "./$name" ]; then set -- "$@" "$name"; fi
+done
+[ $# -gt 0 ] || exit 0
+# A backup may delete a file at any moment.
+stat -c '%s %n' -- "$@" 2>/dev/null | while read -r size name; do
+  record=
+  if [ -f ".$name.info" ] && [ ! -L ".$name.info" ]; then read -r record <".$name.info"; fi
+  printf '%s %s %.200s\n' "$size" "$name" "$record"
+done

@@ -1,0 +1,8 @@
+# Records the snapshot that a restore is using, so that keep-snapshot.sh does not delete it.
+# Arguments: the directory, and the snapshot's name. An empty name removes the record.
+
+. lib/private-way.sh
+
+record=$1/.in-use
+guard "$1"
+if [ -z "$2" ]; then rm -f -- "$record"; else printf '%s\n' "$2" >"$record" && sync -- "$record"; fi

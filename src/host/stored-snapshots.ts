@@ -1,0 +1,172 @@
+/** Lists and reads the snapshots that a host keeps, and copies one to other hosts. */
+import { PassThrough } from 'node:stream'
+import { folderOf } from '../cluster/places.js'
+import { inMebibytes, timeForDatabase } from '../cluster/sizes.js'
+import type { ChosenSnapshot, SnapshotFileFacts, SnapshotListed } from '../cluster/snapshots.js'
+import type { HostSession } from '../ssh/port.js'
+import { mustSucceed } from './refusal.js'
+import sh from './sh.json'
+import { streamFromHost, timeForTransfer } from './snapshot.js'
+
+const MIB = 1024 * 1024
+
+/** Parses the output of sh/list-snapshots.sh. A record that is missing or damaged counts as empty. */
+export const parseListedSnapshots = (stdout: string): readonly SnapshotListed[] =>
+  stdout.split('\n').flatMap((line) => {
+    const [size = '', name = '', ...record] = line.split(' ')
+    if (!/^\d{1,15}$/.test(size) || !/^[\w.:+@=-]{1,255}$/.test(name)) return []
+    const field = (pattern: RegExp): string => record.find((word) => pattern.test(word))?.split('=')[1] ?? ''
+    return {
+      name,
+      size: Number(size),
+      release: field(/^release=\d[\w.-]{0,30}$/),
+      sha256: field(/^sha256=[0-9a-f]{64}$/),
+      proven: record.includes('proven=true'),
+      recordedSize: Number(field(/^size=\d{1,15}$/) || size),
+    }
+  })
+
+/** Lists the files in `dir`, which may be missing. Throws Failure. */
+export const listSnapshots = async (
+  session: HostSession,
+  dir: string,
+): Promise<readonly SnapshotListed[]> => {
+  const result = await session.run({
+    label: 'list the snapshots',
+    script: sh['list-snapshots'],
+    args: [dir],
+    timeoutMs: 60_000,
+    mostBytes: 8 * MIB,
+  })
+  return parseListedSnapshots(mustSucceed(session, `cannot list the snapshots in ${dir}`, result).stdout)
+}
+
+/** Reads a stored snapshot to its end, and returns the facts to judge it by. Throws Failure. */
+export const inspectSnapshot = async (
+  session: HostSession,
+  { path, size: listedSize }: Pick<ChosenSnapshot, 'path' | 'size'>,
+): Promise<SnapshotFileFacts> => {
+  const result = await session.run({
+    label: 'read the snapshot',
+    script: sh['inspect-snapshot'],
+    args: [path],
+    timeoutMs: 2 * timeForDatabase(listedSize),
+    mostBytes: 8 * MIB,
+    userData: true,
+  })
+  const { stdout } = mustSucceed(session, `cannot read ${path}`, result)
+  const [size, head = '', end, ofPages = '', ofFile = '', ...pages] = stdout.trimEnd().split('\n')
+  return {
+    size: Number(size),
+    head: Buffer.from(head, 'base64'),
+    sha256: /^[0-9a-f]{64}/.exec(ofFile)?.[0] ?? '',
+    digestMatches: ofPages.slice(0, 64) === end,
+    pages,
+  }
+}
+
+/** Keeps later backups from deleting one snapshot in `dir`. Throws Failure. */
+export const protectSnapshot = async (session: HostSession, dir: string, name: string): Promise<void> => {
+  const command = { script: sh['protect-snapshot'], args: [dir, name], timeoutMs: 30_000 }
+  const result = await session.run({ label: 'record the snapshot in use', ...command })
+  mustSucceed(session, `cannot record which snapshot in ${dir} is in use`, result)
+}
+
+/** Undoes `protectSnapshot`, if it was called on this host. Throws Failure. */
+export const unprotectSnapshots = (session: HostSession, dir: string): Promise<void> =>
+  protectSnapshot(session, dir, '')
+
+/** Yields the content of a snapshot on a host. Throws Failure. */
+export const readStoredSnapshot = (
+  session: HostSession,
+  snapshot: ChosenSnapshot,
+): AsyncIterable<Uint8Array> => {
+  const content = new PassThrough({ highWaterMark: MIB }).on('error', () => undefined)
+  void streamFromHost(session, snapshot, content)
+  return content
+}
+
+/** The place for a copy of a snapshot. Its folder exists, and only root can write there. */
+export interface Destination {
+  readonly session: HostSession
+  readonly path: string
+}
+
+/** The snapshot of a restore, wherever it is. */
+export interface SnapshotSource {
+  readonly snapshot: ChosenSnapshot
+  /** Copies it to hosts, with owner root and mode 0600, and compares the digest on each. Throws Failure. */
+  deliver(destinations: readonly Destination[]): Promise<void>
+  /** Keeps backups from deleting it, until `unprotectSnapshots` is called. Throws Failure. */
+  protect(): Promise<void>
+}
+
+/** Stores a copy from `stdin`, or without it from the snapshot's own file on this host. */
+const receiveSnapshot = async (
+  { session, path }: Destination,
+  snapshot: ChosenSnapshot,
+  stdin: PassThrough | undefined,
+): Promise<void> => {
+  const { size, sha256 } = snapshot
+  const result = await session.run({
+    label: 'receive the snapshot',
+    script: sh['receive-snapshot'],
+    args: [path, String(size), sha256, stdin ? '' : snapshot.path],
+    timeoutMs: timeForTransfer(size),
+    ...(stdin && { stdin }),
+  })
+  mustSucceed(session, 'cannot copy the snapshot there', result, {
+    21: {
+      why: `${folderOf(path)} has ${inMebibytes(Number(result.stderr.trim()))} free, the snapshot needs ${inMebibytes(size)}`,
+      next: 'free some space there, then run again',
+    },
+    22: {
+      why: `the copy does not have the SHA-256 ${sha256}`,
+      next: `make sure that nothing writes to ${snapshot.path}, then run again`,
+    },
+  })
+}
+
+/** Writes a chunk, and waits until the stream has space again or is closed. */
+const writeChunk = (stream: PassThrough, chunk: Uint8Array): Promise<void> =>
+  new Promise((resolve) => {
+    if (stream.destroyed || stream.write(chunk)) return resolve()
+    const done = (): void => {
+      stream.off('drain', done).off('close', done)
+      resolve()
+    }
+    stream.on('drain', done).on('close', done)
+  })
+
+/**
+ * Copies a snapshot to all destinations at once, and compares its digest on each. `read` is called at most
+ * once, and is consumed at the pace of the slowest host. Throws the first Failure once all copies have ended.
+ */
+export const deliverSnapshot = async (
+  snapshot: ChosenSnapshot,
+  destinations: readonly Destination[],
+  read: () => AsyncIterable<Uint8Array>,
+): Promise<void> => {
+  const failures: unknown[] = []
+  const streams: PassThrough[] = []
+  const copies = destinations.map((destination) => {
+    const isLocal = destination.session.member === snapshot.member
+    const stdin = isLocal ? undefined : new PassThrough({ highWaterMark: MIB })
+    if (stdin) streams.push(stdin)
+    return receiveSnapshot(destination, snapshot, stdin)
+      .catch((error: unknown) => void failures.push(error))
+      .finally(() => stdin?.destroy())
+  })
+  try {
+    for await (const chunk of streams.length > 0 ? read() : []) {
+      if (failures.length > 0 || streams.every(({ destroyed }) => destroyed)) break
+      await Promise.all(streams.map((stream) => writeChunk(stream, chunk)))
+    }
+  } catch (error) {
+    failures.push(error)
+  }
+  // A host deletes a copy that ends early.
+  for (const stream of streams) stream.end()
+  await Promise.all(copies)
+  if (failures.length > 0) throw failures[0]
+}

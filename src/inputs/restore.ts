@@ -1,0 +1,175 @@
+/** Reads the inputs of `restore` and `destroy`, and `max-snapshot-age`. */
+import { bech32 } from '@scure/base'
+import { existsSync } from 'node:fs'
+import { basename, dirname } from 'node:path'
+import type { Desired } from '../cluster/desired.js'
+import type { Member } from '../cluster/member.js'
+import type { Asked, Operation } from '../cluster/operations.js'
+import { withoutEndingSlashes } from '../cluster/places.js'
+import type { DestroyAsked, RestoreAsked, RestoreFrom } from '../cluster/snapshots.js'
+import { formatTimestamp } from '../time/format.js'
+import { type Form, ifComplete } from './form.js'
+import { durationUpTo, parseBoolean, parseClusterId, parseMemberName } from './parse.js'
+import { decodeLayers } from './secret-text.js'
+import { bad, badSecret, good, type InputName, type Parsed } from './table.js'
+
+const TIME_EXAMPLE = '2026-12-24T03:00Z'
+
+/** A date, then optionally a time of day and a zone. The separators of ISO 8601 may be left out. */
+const TIME =
+  /^(\d{4})-?(\d\d)-?(\d\d)(?:[T ](\d\d):?(\d\d)(?::?(\d\d)(?:[.,]\d{1,9})?)? ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?)?$/i
+
+/** Parses a time to UTC. Returns undefined for a text that does not look like one. */
+const parseTime = (text: string): Parsed<RestoreFrom> | undefined => {
+  const [, year, month, day, hour, minute, second = '00', zone] = TIME.exec(text) ?? []
+  if (year === undefined) return undefined
+  if (hour === undefined) return bad(text, 'is a date without a time of day and a zone', TIME_EXAMPLE)
+  if (zone === undefined) return bad(text, 'has no time zone; add Z for UTC, or an offset', TIME_EXAMPLE)
+  const local = `${year}-${month}-${day}T${hour}:${minute}:${second}`
+  const offset = /^[+-]/.test(zone) ? `${zone.slice(0, 3)}:${zone.length > 3 ? zone.slice(-2) : '00'}` : 'Z'
+  const time = new Date(`${local}${offset}`)
+  // Date turns February 30 into a day in March.
+  return Number.isNaN(time.getTime()) || !new Date(`${local}Z`).toISOString().startsWith(local)
+    ? bad(text, 'is not a valid date and time', TIME_EXAMPLE)
+    : good({ kind: 'time', time: formatTimestamp(time) })
+}
+
+/**
+ * Parses `restore-from`. A file on the runner wins over a snapshot with the same name on the hosts. A path
+ * in `snapshotDir`, as the output `snapshot` has it, counts as a name.
+ */
+export const parseRestoreFrom = (
+  text: string,
+  snapshotDir: string,
+  isOnRunner: (path: string) => boolean,
+): Parsed<RestoreFrom> => {
+  if (/AGE-SECRET-KEY-/i.test(text)) return badSecret(text, 'is a key; it belongs in snapshot-identity', '')
+  if (/\p{Cc}/u.test(text)) return bad(text, 'has more than one line; name one snapshot', 'latest')
+  if (text.toLowerCase() === 'latest') return good({ kind: 'latest' })
+  if (isOnRunner(text)) return good({ kind: 'file', path: text })
+  // A signed URL is a credential.
+  if (text.includes('://'))
+    return badSecret(text, 'is a URL; download the file in an earlier step, and give its path', 'etcd.db')
+  const name = dirname(text) === snapshotDir ? basename(text) : text
+  return (
+    parseTime(text) ??
+    (/^\w[\w.:+@=-]{0,199}$/.test(name)
+      ? good({ kind: 'name', name })
+      : bad(text, 'is not a file on the runner, latest, a time or a name in snapshot-dir', TIME_EXAMPLE))
+  )
+}
+
+const IDENTITY = /AGE-SECRET-KEY-(?:PQ-)?1[A-Z0-9]{1,58}/gi
+
+/** Returns the age identities in a text, which may be the whole file of age-keygen, also in base64. */
+export const ageIdentitiesIn = (text: string): readonly string[] => {
+  const plain = decodeLayers(text, (layer) => layer.search(IDENTITY) >= 0).at(-1) ?? text
+  return (plain.match(IDENTITY) ?? []).map((identity) => identity.toUpperCase())
+}
+
+const parseIdentities = (text: string): Parsed<readonly string[]> => {
+  const identities = ageIdentitiesIn(text)
+  if (identities.length === 0) {
+    const rule = text.startsWith('age1') ? 'is the public key, which cannot decrypt' : 'has no age identity'
+    return bad(text, `${rule}; give the text of the file that age-keygen wrote`, '')
+  }
+  return identities.every((identity) => bech32.decodeUnsafe(identity, false) !== undefined)
+    ? good(identities)
+    : bad(text, 'has an identity that is cut off or mistyped', '')
+}
+
+/** Reads `gone-members`, none of which may be in `hosts`. */
+export const readGoneMembers = (form: Form, members: readonly Member[]): readonly string[] | undefined => {
+  const gone = form.askList('gone-members', parseMemberName)
+  for (const { name } of members.filter((member) => gone?.includes(member.name))) {
+    const rule = 'is also listed in hosts; remove that line if the host is gone'
+    form.fault('gone-members', { value: name, rule, example: '' })
+  }
+  return gone
+}
+
+const PREFIX_EXAMPLE = '/registry/secrets/shop/'
+
+/** Reads `restore-keys`. A list that turns out empty must not lead to a restore of the whole cluster. */
+const readPrefixes = (form: Form, overwrite: boolean | undefined): readonly string[] | undefined => {
+  const prefixes = form.askList('restore-keys', (text) =>
+    text.endsWith('*') ? bad(text, 'ends with a star; a prefix needs none', PREFIX_EXAMPLE) : good(text),
+  )
+  if (prefixes?.length === 0 && (form.isSet('restore-keys') || overwrite === true)) {
+    const rule = 'has no prefix; to restore the whole cluster, omit it and restore-overwrite'
+    form.fault('restore-keys', { value: '', rule, example: PREFIX_EXAMPLE })
+  }
+  return prefixes && [...new Set(prefixes)]
+}
+
+const readRestore = (form: Form, members: readonly Member[]): RestoreAsked | undefined => {
+  if (!form.isSet('restore-from')) {
+    const rule = 'is empty: a restore needs a file on the runner, latest, a time or the name of a snapshot'
+    form.fault('restore-from', { value: '', rule, example: 'latest' })
+  }
+  const dir = withoutEndingSlashes(form.text('snapshot-dir'))
+  const overwrite = form.ask('restore-overwrite', parseBoolean)
+  form.askOr('snapshot-identity', parseIdentities, [])
+  return ifComplete<RestoreAsked>({
+    from: form.askOr('restore-from', (text) => parseRestoreFrom(text, dir, existsSync), undefined),
+    confirm: form.askOr('confirm', parseClusterId, ''),
+    gone: readGoneMembers(form, members),
+    allowUnhashed: form.ask('allow-unhashed-snapshot', parseBoolean),
+    keys: readPrefixes(form, overwrite),
+    overwrite,
+  })
+}
+
+const readDestroy = (form: Form, { mode }: Asked): DestroyAsked | undefined => {
+  if (mode === 'do' && !form.isSet('confirm')) {
+    const rule = 'is empty, and destroy needs the ID of the cluster; operation plan-destroy shows it'
+    form.fault('confirm', { value: '', rule, example: 'cdf818194e3a8c32' })
+  }
+  return ifComplete<DestroyAsked>({
+    confirm: form.askOr('confirm', parseClusterId, ''),
+    removeData: form.ask('remove-data', parseBoolean),
+  })
+}
+
+const YEAR_MS = 366 * 86_400_000
+
+const readMaxAge = (form: Form): number | undefined => {
+  if (form.isSet('max-snapshot-age') && form.isSet('endpoints')) {
+    const rule = 'needs hosts instead of endpoints, because the snapshots are on the hosts'
+    form.fault('max-snapshot-age', { value: '', rule, example: '' })
+  }
+  return form.askOr('max-snapshot-age', durationUpTo(YEAR_MS, '26h'), undefined)
+}
+
+/** The inputs that only one operation uses. */
+const USED_BY: readonly (readonly [InputName, Operation, 'switch'?])[] = [
+  ['restore-from', 'restore'],
+  ['snapshot-identity', 'restore'],
+  ['restore-keys', 'restore'],
+  ['restore-overwrite', 'restore', 'switch'],
+  ['allow-unhashed-snapshot', 'restore', 'switch'],
+  ['remove-data', 'destroy', 'switch'],
+  ['max-snapshot-age', 'health'],
+]
+
+/** Reads the inputs that the operation uses, and warns of the others if they are set. */
+export const readRecovery = (
+  form: Form,
+  asked: Asked | undefined,
+  members: readonly Member[] = [],
+): Pick<Desired, 'restore' | 'destroy' | 'maxSnapshotAgeMs'> => {
+  if (asked === undefined) return {}
+  const operation = asked.operation === 'restore-keys' ? 'restore' : asked.operation
+  for (const [input, user, isSwitch] of USED_BY) {
+    if (user !== operation && (isSwitch ? form.ask(input, parseBoolean) : form.isSet(input)))
+      form.warn(`${input} does nothing here: only operation ${user} uses it`)
+  }
+  const restore = operation === 'restore' && readRestore(form, members)
+  const destroy = operation === 'destroy' && readDestroy(form, asked)
+  const maxSnapshotAgeMs = operation === 'health' && readMaxAge(form)
+  return {
+    ...(restore && { restore }),
+    ...(destroy && { destroy }),
+    ...(typeof maxSnapshotAgeMs === 'number' && { maxSnapshotAgeMs }),
+  }
+}

@@ -1,0 +1,163 @@
+/** Turns `restore-from` into one verified snapshot that can be copied to any host. */
+import { basename } from 'node:path'
+import { withState } from '../apply/context.js'
+import {
+  ageAt,
+  type ChosenSnapshot,
+  type RestoreAsked,
+  type SnapshotFileFacts,
+} from '../cluster/snapshots.js'
+import { ANOTHER_COPY, fileProblem, minorOfDatabase } from '../etcd/snapshot-file.js'
+import {
+  deliverSnapshot,
+  inspectSnapshot,
+  protectSnapshot,
+  readStoredSnapshot,
+  type SnapshotSource,
+} from '../host/stored-snapshots.js'
+import { chooseSnapshot, factsInName, type SnapshotWanted } from '../plan/choose-snapshot.js'
+import { describeChosen } from '../report/snapshots.js'
+import {
+  findSnapshotFile,
+  inspectSnapshotFile,
+  readSnapshotFile,
+  unusableFile,
+} from '../runner/snapshot-file.js'
+import type { HostSession } from '../ssh/port.js'
+import { formatAge, formatByteProgress } from '../time/format.js'
+import type { Run } from './run.js'
+import { filesOn } from './snapshots.js'
+
+export type { SnapshotSource }
+
+/** The facts from the hosts that decide which snapshot is meant. */
+export interface SourceContext {
+  /** The cluster that is on the hosts now; empty if there is none. */
+  readonly clusterId: string
+  /** The snapshot that an earlier run of the same restore chose. */
+  readonly pinned?: Pick<ChosenSnapshot, 'name' | 'sha256'> | undefined
+}
+
+/** Chooses and verifies the snapshot, and changes nothing. Throws Failure. */
+export type ChooseSource = (
+  sessions: readonly HostSession[],
+  context: SourceContext,
+) => Promise<SnapshotSource>
+
+type FoundFile = Pick<ChosenSnapshot, 'member' | 'path' | 'release' | 'sha256'>
+
+/** Describes a whole snapshot, or throws Failure. `found.sha256` is its recorded digest, if it has one. */
+const accept = (
+  found: FoundFile,
+  facts: SnapshotFileFacts,
+  { allowUnhashed }: RestoreAsked,
+): ChosenSnapshot => {
+  const { member, path, release } = found
+  const { sha256, size, digestMatches: hasHash } = facts
+  const isReplaced = found.sha256 !== '' && found.sha256 !== sha256
+  const problem =
+    fileProblem(facts, allowUnhashed) ??
+    (isReplaced && { why: 'it is not the file that was saved under this name', next: ANOTHER_COPY })
+  if (problem) throw unusableFile(path, problem).withFacts({ where: member || undefined })
+  const name = basename(path)
+  const minor = minorOfDatabase(facts.pages)
+  return { name, member, path, sha256, size, hasHash, minor, release, ...factsInName(name) }
+}
+
+/** Passes a snapshot's content through, and shows how much of it has passed. */
+async function* withProgress({ live }: Run, { size }: ChosenSnapshot, chunks: AsyncIterable<Uint8Array>) {
+  let bytes = 0
+  for await (const chunk of chunks) {
+    live.set(`copying the snapshot: ${formatByteProgress((bytes += chunk.length), size)}`)
+    yield chunk
+  }
+  live.clear()
+}
+
+const sourceOnRunner = async (run: Run, asked: RestoreAsked, given: string): Promise<SnapshotSource> => {
+  const path = await findSnapshotFile(given)
+  const file = { path, identities: run.inputs.secrets.snapshotIdentities, signal: run.signal }
+  const snapshot = accept(
+    { member: '', path, release: '', sha256: '' },
+    await inspectSnapshotFile(file),
+    asked,
+  )
+  return {
+    snapshot,
+    deliver: (to) => deliverSnapshot(snapshot, to, () => withProgress(run, snapshot, readSnapshotFile(file))),
+    protect: () => Promise.resolve(),
+  }
+}
+
+const sourceOnHosts = async (
+  run: Run,
+  asked: RestoreAsked,
+  sessions: readonly HostSession[],
+  wanted: SnapshotWanted,
+): Promise<SnapshotSource> => {
+  const files = await Promise.all(sessions.map((session) => filesOn(session, wanted.dir)))
+  const stored = chooseSnapshot(files.flat(), wanted)
+  const holder = sessions.find(({ member }) => member === stored.member)!
+  const snapshot = accept(stored, await inspectSnapshot(holder, stored), asked)
+  const read = () => withProgress(run, snapshot, readStoredSnapshot(holder, snapshot))
+  return {
+    snapshot,
+    deliver: (to) => deliverSnapshot(snapshot, to, read),
+    protect: () => protectSnapshot(holder, wanted.dir, snapshot.name),
+  }
+}
+
+/** Opens a source as a part of the run, and reports its snapshot. `state` completes a failure. */
+const openSource = (run: Run, state: string, open: () => Promise<SnapshotSource>): Promise<SnapshotSource> =>
+  run.part('Check the snapshot', async () => {
+    const source = await open().catch((error: unknown) => {
+      throw withState(error, state)
+    })
+    const { snapshot } = source
+    run.progress.restored = { snapshot }
+    for (const line of describeChosen(snapshot, run.startedAt.toISOString())) run.ci.info(line)
+    return source
+  })
+
+/** Warns of facts about the chosen snapshot that the user may not expect. */
+const pointOut = ({ ci }: Run, { from }: RestoreAsked, snapshot: ChosenSnapshot, clusterId: string): void => {
+  const { name } = snapshot
+  if (from.kind === 'time')
+    ci.notice(`${name} was taken ${formatAge(ageAt(snapshot, from.time))} before ${from.time}`)
+  if (!snapshot.hasHash) ci.warning(`${name} has no digest, so damage in it could go unnoticed`)
+  if (clusterId !== '' && snapshot.clusterId !== '' && snapshot.clusterId !== clusterId)
+    ci.warning(`${name} is from cluster ${snapshot.clusterId}, not from cluster ${clusterId}`)
+}
+
+/**
+ * Verifies a file on the runner, which is to be done before any connection. Returns the function that
+ * completes the choice once the hosts are known. Throws Failure.
+ */
+export const prepareSource = async (run: Run): Promise<ChooseSource> => {
+  const { restore: asked, health, snapshot: policy } = run.inputs.desired
+  if (asked === undefined) throw new Error('only a restore has a source')
+  const { from } = asked
+  // After a restore the hosts have another cluster, whereas the inputs still name the old one.
+  const clusterMeant = ({ clusterId }: SourceContext) => asked.confirm || health.expectClusterId || clusterId
+  if (from.kind === 'file') {
+    const state = 'no host was contacted and nothing was changed'
+    const source = await openSource(run, state, () => sourceOnRunner(run, asked, from.path))
+    return (_, context) => {
+      pointOut(run, asked, source.snapshot, clusterMeant(context))
+      return Promise.resolve(source)
+    }
+  }
+  return (sessions, context) =>
+    openSource(run, 'nothing was changed on any host', async () => {
+      const { pinned } = context
+      const clusterId = clusterMeant(context)
+      const wanted = pinned ? ({ kind: 'name', name: pinned.name } as const) : from
+      const source = await sourceOnHosts(run, asked, sessions, { from: wanted, clusterId, dir: policy.dir })
+      if (pinned && pinned.sha256 !== source.snapshot.sha256) {
+        const why = 'it has changed since an earlier run of this restore used it'
+        throw unusableFile(source.snapshot.path, { why, next: ANOTHER_COPY })
+      }
+      pointOut(run, asked, source.snapshot, pinned ? '' : clusterId)
+      return source
+    })
+}

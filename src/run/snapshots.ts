@@ -1,0 +1,53 @@
+/** The operation `snapshots`, and the check of `max-snapshot-age`. Neither needs a running etcd. */
+import { ageAt, type StoredSnapshot } from '../cluster/snapshots.js'
+import { errorSentence } from '../failure.js'
+import { listSnapshots } from '../host/stored-snapshots.js'
+import { newestFirst, requireRecentSnapshot, storedSnapshot } from '../plan/choose-snapshot.js'
+import { snapshotLines } from '../report/snapshots.js'
+import type { HostSession } from '../ssh/port.js'
+import { formatAge } from '../time/format.js'
+import type { Run } from './run.js'
+import { withReachable } from './sessions.js'
+
+/** Returns the files in `dir` on one host. Throws Failure. */
+export const filesOn = async (session: HostSession, dir: string): Promise<readonly StoredSnapshot[]> =>
+  (await listSnapshots(session, dir)).map((file) => storedSnapshot(session.member, dir, file))
+
+/** Lists the snapshots for the report. Warns of hosts that cannot be read, and throws Failure if none can. */
+const collectSnapshots = async (
+  { ci, inputs: { desired }, progress, signal }: Run,
+  sessions: readonly HostSession[],
+): Promise<readonly StoredSnapshot[]> => {
+  const answers = await Promise.allSettled(sessions.map((session) => filesOn(session, desired.snapshot.dir)))
+  signal.throwIfAborted()
+  const lists = answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []))
+  for (const answer of answers) {
+    if (answer.status === 'fulfilled') continue
+    if (lists.length === 0) throw answer.reason
+    ci.warning(errorSentence(answer.reason))
+  }
+  const found = newestFirst(lists.flat())
+  progress.snapshots = { found, hostsRead: lists.length, hosts: desired.members.length }
+  return found
+}
+
+/** Lists the snapshots on all hosts that can be reached, and changes nothing. */
+export const snapshots = (run: Run): Promise<void> =>
+  withReachable(run, async (sessions) => {
+    const found = await run.part('List the snapshots', () => collectSnapshots(run, sessions))
+    for (const line of snapshotLines(found)) run.ci.info(line)
+  })
+
+/** Throws Failure if the cluster of the health verdict has no snapshot within `max-snapshot-age`. */
+export const checkSnapshotAge = async (run: Run, sessions: readonly HostSession[]): Promise<void> => {
+  const { maxSnapshotAgeMs: maxAgeMs, snapshot } = run.inputs.desired
+  if (maxAgeMs === undefined) return
+  await run.part('Check the age of the snapshots', async () => {
+    const now = run.startedAt.toISOString()
+    const wanted = { clusterId: run.progress.verdict?.clusterId ?? '', dir: snapshot.dir, maxAgeMs, now }
+    const newest = requireRecentSnapshot(await collectSnapshots(run, sessions), wanted)
+    run.ci.info(
+      `the newest snapshot is ${formatAge(ageAt(newest, now))} old: ${newest.path} on ${newest.member}`,
+    )
+  })
+}
