@@ -52,7 +52,8 @@ export const configFile: SettingsFormat<string> = {
 
 type Entries = readonly (readonly [name: string, value: string])[]
 
-const OPTIONS = {
+/** The options with which a config file is parsed. */
+export const YAML_OPTIONS = {
   // Values stay strings, because their type depends on the flag.
   schema: 'failsafe',
   uniqueKeys: false,
@@ -64,7 +65,7 @@ const OPTIONS = {
 /** Returns the settings in a YAML text, or undefined if the text is not a YAML map. */
 const parseSettings = (text: string): Entries | undefined => {
   if (isNestedTooDeeply(text)) return undefined
-  const [document] = parseAllDocuments(text, OPTIONS)
+  const [document] = parseAllDocuments(text, YAML_OPTIONS)
   if (document === undefined || !('contents' in document) || document.errors.length > 0) return undefined
   return isMap(document.contents) ? flattenSettings(document, document.contents) : undefined
 }
@@ -78,7 +79,7 @@ const NESTED_ITEMS = new RegExp(`^[ \\t]*(?:[-?:][ \\t]+){${MAX_DEPTH}}`, 'm')
  * and Node.js exits silently if it compiles a pattern at the very end of the stack. Brackets inside strings
  * count too, because no real file has that many.
  */
-const isNestedTooDeeply = (text: string): boolean => {
+export const isNestedTooDeeply = (text: string): boolean => {
   let depth = 0
   for (const sign of text) {
     if (sign === '[' || sign === '{') depth++

@@ -1,0 +1,145 @@
+/**
+ * Converts between flags and the keys of a config file (etcd server/embed/config.go, 3.4 to 3.7). Most keys
+ * are named like their flags, but their values are typed. etcd silently ignores a key that it does not know.
+ */
+import { isMap, isScalar, parseAllDocuments, Scalar, YAMLSeq } from 'yaml'
+import type { EtcdFlag } from '../cluster/desired.js'
+import { configFile, isNestedTooDeeply, YAML_OPTIONS } from './config-file.js'
+import { FLAG_CATALOGUE, isGoFalse } from './flag-catalogue.js'
+
+const CLIENT = 'client-transport-security'
+const PEER = 'peer-transport-security'
+
+/** The keys that `configFile.nameOf` cannot derive from their flags. Empty if a flag has no key. */
+const IRREGULAR_KEYS: ReadonlyMap<string, string> = new Map([
+  ['client-cert-allowed-hostname', `${CLIENT}.allowed-hostname`],
+  ['client-cert-file', `${CLIENT}.client-cert-file`],
+  ['client-key-file', `${CLIENT}.client-key-file`],
+  ['peer-cert-allowed-cn', `${PEER}.allowed-cn`],
+  ['peer-cert-allowed-hostname', `${PEER}.allowed-hostname`],
+  ['peer-client-cert-file', `${PEER}.client-cert-file`],
+  ['peer-client-key-file', `${PEER}.client-key-file`],
+  ['peer-skip-client-san-verification', `${PEER}.skip-client-san-verification`],
+  ['socket-reuse-address', 'socket-options.reuse-address'],
+  ['socket-reuse-port', 'socket-options.reuse-port'],
+  ['experimental-snapshot-catchup-entries', 'experimental-snapshot-catch-up-entries'],
+  ['client-crl-file', ''],
+  ['peer-crl-file', ''],
+  ['raft-read-timeout', ''],
+  ['raft-write-timeout', ''],
+  ['config-file', ''],
+  ['version', ''],
+])
+
+const keyOf = (flag: string): string => IRREGULAR_KEYS.get(flag) ?? configFile.nameOf(flag)
+
+const TYPES = {
+  duration: /-(?:time|duration)$|(?:batch|sleep|notify|keepalive)-interval$|keepalive-timeout$/,
+  number:
+    /^max-|-(?:entries|count|limit|rate|ttl|cost|megabytes|bytes|validity|timeout)$|^heartbeat-interval$/,
+  list: /^(?:cipher-suites|log-outputs?)$|-allowed-/,
+  boolean:
+    /enable(?!-v2v3)|^(?:debug|pre-vote|force-new-cluster)$|-(?:check|advance|mlock|defrag|buffer|fsync|auth|tls|verification|compatible)$|^socket-/,
+} as const
+
+/** Returns the type of a flag's key. The first pattern that matches counts. */
+const typeOf = (flag: string) =>
+  (['duration', 'number', 'list', 'boolean'] as const).find((type) => TYPES[type].test(flag)) ?? 'string'
+
+/** Checks whether a flag is a boolean, which needs no value on a command line. */
+export const isSwitch = (flag: string): boolean => typeOf(flag) === 'boolean'
+
+/** Nanoseconds in the units of Go's time.ParseDuration, largest first. */
+const UNITS = new Map(Object.entries({ h: 36e11, m: 6e10, s: 1e9, ms: 1e6, us: 1e3, µs: 1e3, ns: 1 }))
+
+/** Parses a duration of Go into nanoseconds, the only form that a config file accepts. NaN if invalid. */
+const nanoseconds = (text: string): number => {
+  if (text === '0') return 0
+  const parts = [...text.matchAll(/([\d.]+)([a-zµ]+)/gy)]
+  if (text === '' || parts.map(([all]) => all).join('') !== text) return NaN
+  return Math.round(parts.reduce((sum, [, n, unit = '']) => sum + Number(n) * (UNITS.get(unit) ?? NaN), 0))
+}
+
+/** Returns one spelling for all that mean the same: `True` and `1`, or `60s` and `1m`. */
+export const canonicalValue = ({ name, value }: EtcdFlag): string => {
+  const type = typeOf(name)
+  if (type === 'boolean' && isGoFalse(value)) return 'false'
+  if (type === 'boolean' && /^(?:1|t|T|true|TRUE|True)$/.test(value)) return 'true'
+  const time = type === 'duration' ? nanoseconds(value) : NaN
+  if (time === 0) return '0s'
+  const unit = [...UNITS].find(([, size]) => time % size === 0)
+  return unit === undefined ? value : `${time / unit[1]}${unit[0]}`
+}
+
+/** Returns the settings of a config file as flags. Keys that no release knows are left out. */
+export const flagsInConfig = (text: string): readonly EtcdFlag[] => {
+  const flags = new Map([...FLAG_CATALOGUE.keys()].map((flag) => [keyOf(flag), flag]))
+  return configFile.read(text, '').flatMap(({ name: key, value = '' }) => {
+    const name = key === '' ? undefined : flags.get(key)
+    return name === undefined || value === '' ? [] : [{ name, value: asFlagValue(name, value) }]
+  })
+}
+
+/** Converts the value of a key. etcd reads YAML 1.1, in which `yes` and `on` are true. */
+const asFlagValue = (name: string, value: string): string => {
+  const type = typeOf(name)
+  if (type === 'boolean') return String(/^(?:y|yes|on|true)$/i.test(value))
+  const number = Number(value.replaceAll('_', ''))
+  if (!Number.isSafeInteger(number)) return value
+  if (type === 'duration') return canonicalValue({ name, value: `${number}ns` })
+  return type === 'number' ? String(number) : value
+}
+
+/** Returns a clause if a flag cannot be put into a config file with the certainty that etcd uses it. */
+export const whyNoKey = (flag: EtcdFlag): string | undefined => {
+  const key = keyOf(flag.name)
+  if (key === '') return 'has no key in a config file'
+  const isNested = IRREGULAR_KEYS.has(flag.name) && key.includes('.')
+  if (isNested || !FLAG_CATALOGUE.has(flag.name) || flag.name.endsWith('-san-verification')) {
+    return 'has no key that every release reads from a config file'
+  }
+  const type = typeOf(flag.name)
+  const form = { duration: /^\d+$/, number: /^(?:0|-?[1-9]\d*)$/, boolean: /^(?:true|false)$/ }
+  return type === 'list' || type === 'string' || form[type].test(plainValue(flag))
+    ? undefined
+    : `must be a ${type}`
+}
+
+const plainValue = (flag: EtcdFlag): string =>
+  typeOf(flag.name) === 'duration' ? String(nanoseconds(flag.value)) : canonicalValue(flag)
+
+const scalar = (text: string, type: Scalar.Type): Scalar => Object.assign(new Scalar(text), { type })
+
+/** Returns the YAML for a flag's value. Strings are quoted, because etcd rejects a number in their place. */
+const nodeFor = (flag: EtcdFlag): Scalar | YAMLSeq => {
+  const type = typeOf(flag.name)
+  if (type === 'string') return scalar(flag.value, 'QUOTE_DOUBLE')
+  if (type !== 'list') return scalar(plainValue(flag), 'PLAIN')
+  const items = flag.value.split(',').filter((item) => item !== '')
+  return Object.assign(new YAMLSeq(), { items: items.map((item) => scalar(item, 'QUOTE_DOUBLE')) })
+}
+
+/**
+ * Returns a config file with the flags in `set`, and without the top-level keys of those named in `removed`.
+ * Other keys and comments stay. Returns undefined if the text is not a YAML map that can be edited.
+ */
+export const withSettings = (
+  text: string,
+  set: readonly EtcdFlag[],
+  removed: readonly string[] = [],
+): string | undefined => {
+  if (isNestedTooDeeply(text)) return undefined
+  const [document] = parseAllDocuments(text, YAML_OPTIONS)
+  if (document === undefined || document.errors.length > 0 || !isMap(document.contents)) return undefined
+  const replaced = new Set([...removed, ...set.map(({ name }) => name)].map(keyOf))
+  document.contents.items = document.contents.items.filter(
+    ({ key }) => !(isScalar(key) && replaced.has(String(key.value).toLowerCase())),
+  )
+  try {
+    for (const flag of set) document.setIn(keyOf(flag.name).split('.'), nodeFor(flag))
+    return document.toString({ lineWidth: 0 })
+  } catch {
+    // An alias refers to a value that was replaced, or a group is not a map.
+    return undefined
+  }
+}

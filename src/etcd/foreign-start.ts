@@ -1,0 +1,180 @@
+/** Reads the settings of a member whose unit another tool wrote, with or without this action's drop-in. */
+import { flagsInConfig, isSwitch } from './config-keys.js'
+import { flagForVariable, type Variable } from './environment.js'
+import { FLAG_CATALOGUE } from './flag-catalogue.js'
+import { parseUnit, splitWords } from './parse-unit.js'
+import { flagsIn, groupValues, isStray } from './settings.js'
+
+/** The name of this action's drop-in in `NAME.service.d`. */
+export const DROP_IN = 'zz-etcd-deploy.conf'
+
+/** The name of the changed copy of a config file, next to the drop-in. systemd reads only `*.conf` there. */
+export const CONFIG_COPY = 'zz-etcd-deploy.yml'
+
+export interface TextFile {
+  readonly path: string
+  readonly text: string
+}
+
+/** Everything that decides how systemd starts a member. The texts may hold secrets. */
+export interface ForeignStart {
+  /** The unit, and then all of its drop-ins in systemd's order, including ours. */
+  readonly units: readonly TextFile[]
+  /** The variables that the service would get without our drop-in. */
+  readonly variables: readonly Variable[]
+  /** The command line of the running process, which shows what variables and specifiers stand for. */
+  readonly argv?: readonly string[] | undefined
+  /** The whole config file and our copy of it, as far as they exist. */
+  readonly configs?: readonly TextFile[] | undefined
+}
+
+export const isOurFile = ({ path }: Pick<TextFile, 'path'>): boolean =>
+  path.endsWith(`/${DROP_IN}`) || path.endsWith(`/${CONFIG_COPY}`)
+
+/** A flag with its value, or any other word, in ExecStart=. */
+export interface Argument {
+  /** The text with its quotes, variables and specifiers. */
+  readonly written: string
+  /** The flag without dashes; empty for another word, such as `$DAEMON_ARGS`. */
+  readonly name: string
+  /** Undefined if systemd expands something in it. */
+  readonly value: string | undefined
+}
+
+/** The ExecStart= that is in effect. */
+export interface StartLine {
+  /** The unit or drop-in that has it. */
+  readonly path: string
+  /** The text before the program: systemd's prefixes, and commands such as `ionice -c2`. */
+  readonly lead: string
+  /** The program as it is written; empty if the line does not start etcd directly. */
+  readonly program: string
+  readonly args: readonly Argument[]
+}
+
+const WORD = /(?:"(?:\\[^]|[^"\\])*"?|'(?:\\[^]|[^'\\])*'?|\\[^]?|[^\s"'\\])+/g
+
+/** Commands that start their arguments unchanged, in the same process and with the same variables. */
+const PRIORITY_COMMAND = /(?:^|\/)(?:nice|ionice|taskset|numactl|chrt)$/
+const ETCD = /^(?:\/.*\/)?etcd(?:-?v?\d[\d.]*)?$/
+
+export const unquoted = (written: string): string => splitWords(written).join(' ')
+
+/** Returns the values of a key in the [Service] section of a file. */
+const serviceValues = ({ text }: TextFile, name: string): readonly string[] =>
+  parseUnit(text).flatMap(({ section, key, value }) => (section === 'Service' && key === name ? [value] : []))
+
+/** Returns the last ExecStart= of a unit and its drop-ins. */
+export const startLine = (units: readonly TextFile[]): StartLine => {
+  const file = units.findLast((one) => serviceValues(one, 'ExecStart').length > 0)
+  const path = (file ?? units[0])?.path ?? ''
+  const line = (file && serviceValues(file, 'ExecStart').at(-1)) ?? ''
+  const prefix = /^[-+!]*/.exec(line)?.[0] ?? ''
+  const words: readonly string[] = line.slice(prefix.length).match(WORD) ?? []
+  const at = words.findIndex((word) => ETCD.test(unquoted(word)))
+  const isDirect = at === 0 || (at > 0 && PRIORITY_COMMAND.test(unquoted(words[0] ?? '')))
+  if (!isDirect) return { path, lead: '', program: '', args: [] }
+  const lead = prefix + [...words.slice(0, at), ''].join(' ')
+  return { path, lead, program: words[at] ?? '', args: groupArguments(words.slice(at + 1)) }
+}
+
+/** Joins each flag with its value. A switch never takes the next word, as in Go's flag package. */
+const groupArguments = (words: readonly string[]): readonly Argument[] => {
+  const args: Argument[] = []
+  for (let at = 0; at < words.length; at++) {
+    const [written = '', next] = [words[at], words[at + 1]]
+    const [, name = '', value] = /^--?([a-z][\w-]*)(?:=([^]*))?$/.exec(unquoted(written)) ?? []
+    if (name === '') args.push({ written, name, value: undefined })
+    else if (value !== undefined) args.push({ written, name, value: literal(value) })
+    else if (next === undefined || isSwitch(name) || /^--?[a-z]/.test(unquoted(next))) {
+      args.push({ written, name, value: 'true' })
+    } else {
+      args.push({ written: `${written} ${next}`, name, value: literal(unquoted(next)) })
+      at++
+    }
+  }
+  return args
+}
+
+/** Returns the text that etcd gets for a word, or undefined if it has a variable or a specifier. */
+const literal = (word: string): string | undefined =>
+  /[$%]/.test(word.replace(/\$\$|%%/g, '')) ? undefined : word.replace(/([$%])\1/g, '$1')
+
+/** A setting of a member, named like its flag. */
+export interface FoundFlag {
+  readonly name: string
+  /** Undefined if it may be secret and was not read, or if only a running process would show it. */
+  readonly value: string | undefined
+  /** The file that sets it, for messages. */
+  readonly source: string
+  /** `expansion` is a flag that only the process shows, for example from `$DAEMON_ARGS`. */
+  readonly from: 'flag' | 'expansion' | 'variable' | 'config file'
+}
+
+/**
+ * Returns the flags that a line passes to etcd. Our drop-in keeps all words that systemd expands, and only
+ * appends flags. So the first value in the running process is always the other tool's.
+ */
+export const lineFlags = (start: ForeignStart, line: StartLine): readonly FoundFlag[] => {
+  const running = flagsIn(start.argv ?? [])
+  const inEffect = groupValues(startLine(start.units).args.map(({ name }) => [`--${name}`, '']))
+  const hasMore = line.program === '' || line.args.some(({ name }) => name === '')
+  const source = line.path
+  const expanded = [...running]
+    .filter(
+      ([flag, values]) => hasMore && !isStray(flag) && values.length > (inEffect.get(flag)?.length ?? 0),
+    )
+    .map(([flag, [value]]): FoundFlag => ({ name: flag.slice(2), value, source, from: 'expansion' }))
+  const written = line.args
+    .filter(({ name }) => name !== '')
+    .map(({ name, value = running.get(`--${name}`)?.[0] }): FoundFlag => ({
+      name,
+      value,
+      source,
+      from: 'flag',
+    }))
+  return [...expanded, ...written]
+}
+
+/** The settings of one start. */
+export interface StartSettings {
+  readonly line: StartLine
+  /** One for each name. With a config file, only those in the file. */
+  readonly flags: readonly FoundFlag[]
+  /** The config file, without a text if it was not read. Absent if etcd uses none. */
+  readonly config?: { readonly path: string; readonly text?: string }
+}
+
+const lastPerName = (flags: readonly FoundFlag[]): readonly FoundFlag[] => [
+  ...new Map(flags.map((flag) => [flag.name, flag])).values(),
+]
+
+/** Returns the settings that a member would start with if its files were `units` and `configs`. */
+export const settingsWith = (
+  start: ForeignStart,
+  { units, configs = [] }: Pick<ForeignStart, 'units' | 'configs'>,
+): StartSettings => {
+  const line = startLine(units)
+  const unset = units.filter(isOurFile).flatMap((file) => serviceValues(file, 'UnsetEnvironment'))
+  const variables = start.variables.flatMap(({ name: variable, value, source }): FoundFlag[] => {
+    const name = flagForVariable(variable) ?? ''
+    const isSetting = (FLAG_CATALOGUE.has(name) && name !== 'version') || name.startsWith('experimental-')
+    return isSetting && value !== '' && !unset.includes(variable)
+      ? [{ name, value, source, from: 'variable' }]
+      : []
+  })
+  const flags = lastPerName([...variables, ...lineFlags(start, line)])
+  const named = flags.find(({ name, value }) => name === 'config-file' && value !== '')
+  if (named === undefined) return { line, flags }
+  const path = named.value ?? 'its config file'
+  const config = configs.find((file) => isOurFile(file) === isOurFile({ path }))
+  const keys = flagsInConfig(config?.text ?? '').map((flag): FoundFlag => ({
+    ...flag,
+    source: path,
+    from: 'config file',
+  }))
+  return { line, flags: lastPerName(keys), config: config ?? { path } }
+}
+
+/** Returns the settings of a member's next start as flags, wherever they are set. Some may be secret. */
+export const effectiveFlags = (start: ForeignStart): readonly FoundFlag[] => settingsWith(start, start).flags

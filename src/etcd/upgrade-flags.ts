@@ -1,0 +1,49 @@
+/** Translates the settings that a release has dropped into those that replace them. */
+import type { EtcdFlag } from '../cluster/desired.js'
+import { canonicalValue } from './config-keys.js'
+import { explainUnknownFlag, findRemoval, whyFlagUnknown } from './judge-flag.js'
+
+export const GATES = 'feature-gates'
+
+/** Checks whether etcd removed a flag, or this value of it, in `version` or earlier. */
+export const isDropped = (version: string, flag: EtcdFlag): boolean =>
+  Boolean(explainUnknownFlag(version, flag)?.use)
+
+/** Returns the flag that has the same effect in later releases; undefined if there is none. */
+export const successorOf = (flag: EtcdFlag): EtcdFlag | undefined => {
+  // The levels of single packages cannot be expressed as one level.
+  if (flag.name === 'log-package-levels') return undefined
+  const [, name, fixed] = /^--([a-z\d-]+)(?:=(.+))?$/.exec(findRemoval(flag.name)?.instead ?? '') ?? []
+  if (name === undefined) return undefined
+  if (fixed === undefined) return { name, value: flag.value }
+  const value = canonicalValue(flag)
+  if (name === GATES) return { name, value: `${gateName(fixed)}=${value}` }
+  return value === 'false' ? undefined : { name, value: fixed }
+}
+
+const gateName = (gate: string): string => gate.split('=')[0]?.trim() ?? ''
+
+/** Checks whether `flags` already decide what `flag` sets. Each feature gate is a setting of its own. */
+export const isDecidedBy = (flags: readonly EtcdFlag[], flag: EtcdFlag): boolean =>
+  flags.some(
+    ({ name, value }) =>
+      name === flag.name && (name !== GATES || value.split(',').map(gateName).includes(gateName(flag.value))),
+  )
+
+/** Options of the v2 proxy and of discovery, which a member with data never uses. */
+const UNUSED_BY_MEMBERS = /^(?:proxy-|discovery)/
+
+/**
+ * Returns the flags that replace a dropped one in `version`, which are none if it had no effect. Returns
+ * undefined if its effect would be lost, or if its value is unknown.
+ */
+export const translateFlag = (
+  version: string,
+  { name, value }: { readonly name: string; readonly value: string | undefined },
+): readonly EtcdFlag[] | undefined => {
+  if (UNUSED_BY_MEMBERS.test(name)) return []
+  if (value === undefined) return undefined
+  const successor = successorOf({ name, value })
+  if (successor !== undefined && whyFlagUnknown(version, successor) === undefined) return [successor]
+  return ['', 'false', 'off'].includes(canonicalValue({ name, value })) ? [] : undefined
+}

@@ -1,0 +1,49 @@
+/** Requests for certificates that are like those which another tool issued. */
+import type { CertificateKey } from '../cluster/desired.js'
+import { allowsUsage, type CertificateFacts, extensionValue } from './certificate.js'
+import { checkSubject, childrenOf, decode, EXTENSION, sortSans } from './der.js'
+import { type CertificateRequest, MEMBER_USAGES } from './issue.js'
+
+const KEYS: readonly CertificateKey[] = ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384']
+
+/** The differences of a new certificate from its model. */
+export interface Renaming {
+  /** Replaces alternative names and the common name that are equal to a key. An empty value drops a name. */
+  readonly replace?: ReadonlyMap<string, string>
+  /** Further DNS names and addresses. */
+  readonly add?: readonly string[]
+}
+
+/**
+ * Returns the request for a certificate with the subject, names, usages and key type of `model`. A key type
+ * that this action cannot generate becomes the strongest one of its family.
+ */
+export const requestLike = (
+  model: CertificateFacts,
+  { replace, add = [] }: Renaming = {},
+): CertificateRequest => {
+  const renamed = (name: string): string => replace?.get(name) ?? name
+  const names = [...model.sans.dns, ...model.sans.ips].map(renamed).filter((name) => name !== '')
+  return {
+    subject: model.subject.map(([key, value]) => [key, key === 'CN' ? renamed(value) || value : value]),
+    sans: sortSans([...names, ...add]),
+    key: KEYS.find((key) => key === model.key) ?? (model.key.startsWith('rsa') ? 'rsa-4096' : 'ecdsa-p384'),
+    usages: MEMBER_USAGES.filter((usage) => allowsUsage(model, usage)),
+  }
+}
+
+/** Returns a clause if `requestLike` would lose something of a certificate that others may rely on. */
+export const whyNotReissuable = ({
+  subject,
+  sans,
+  extensions,
+  isCa,
+}: CertificateFacts): string | undefined => {
+  if (isCa === true) return 'is a CA certificate'
+  const [problem] = checkSubject(subject)
+  if (problem !== undefined) return `has a subject that this action cannot write (${problem})`
+  const names = extensionValue(extensions, EXTENSION.subjectAltName)
+  return names !== undefined && childrenOf(decode(names)).length > sans.dns.length + sans.ips.length
+    ? 'has alternative names other than DNS names and addresses'
+    : undefined
+}
