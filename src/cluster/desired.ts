@@ -1,6 +1,7 @@
 import { count } from '../text.js'
 import type { Member, SshTarget } from './member.js'
 import type { Asked } from './operations.js'
+import type { DestroyAsked, RestoreAsked } from './snapshots.js'
 
 export type CertificateMode = 'per-member' | 'shared'
 export type CertificateKey = 'rsa-2048' | 'rsa-3072' | 'rsa-4096' | 'ecdsa-p256' | 'ecdsa-p384'
@@ -226,6 +227,12 @@ export interface Desired extends Asked {
   readonly maxFsyncMs?: number
   /** Absent: no cluster is forced. */
   readonly force?: ForceNewCluster
+  /** Only a restore has it. */
+  readonly restore?: RestoreAsked
+  /** Only `destroy` has it. */
+  readonly destroy?: DestroyAsked
+  /** `health` fails if the newest snapshot is older, milliseconds; absent: snapshots are not checked. */
+  readonly maxSnapshotAgeMs?: number
   /** Data and logs that are elsewhere than asked for are moved; absent: nobody touches them. */
   readonly moveData?: true
   /** Client URLs for `health` straight from the runner; empty: health over SSH. */

@@ -223,6 +223,8 @@ const FREE_WORDS: ReadonlySet<InputName> = new Set<InputName>([
   'download-base-url',
   'archive',
   'snapshot-download',
+  'restore-from',
+  'restore-keys',
   'before-member',
   'after-member',
 ])

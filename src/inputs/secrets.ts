@@ -1,6 +1,7 @@
 import { inspect } from 'node:util'
 import type { ClientPair } from './client-pair.js'
 import { holdsPrivateKey } from './form.js'
+import { ageIdentitiesIn } from './restore.js'
 import { cleanPem, pemLayers } from './secret-text.js'
 import type { ReadInput } from './source.js'
 import { cleanCertificate } from './ssh.js'
@@ -19,6 +20,8 @@ export interface Secrets {
   /** The client's certificate and key in PEM. Both are empty if they are not set. */
   readonly clientCert: string
   readonly clientKey: string
+  /** The age identities in `snapshot-identity`. */
+  readonly snapshotIdentities: readonly string[]
 }
 
 /** A shorter secret protects nothing, and masking it would garble every line of the log. */
@@ -32,6 +35,7 @@ export const gatherSecrets = (read: (input: InputName) => string, client: Client
     sshCertificate: cleanCertificate(read('ssh-certificate')),
     clientCert: client?.certificatePem ?? '',
     clientKey: client?.keyPem ?? '',
+    snapshotIdentities: ageIdentitiesIn(read('snapshot-identity')),
   })
 
 /**
@@ -44,9 +48,11 @@ export const secretTexts = (read: ReadInput): readonly string[] => {
   const strays = INPUT_NAMES.filter((input) => !HIDDEN_INPUTS.has(input))
     .map(read)
     .filter(holdsPrivateKey)
-  return [...new Set([...forms, ...strays].map((text) => text.trim()))].filter(
-    (text) => text.length >= MIN_LENGTH,
-  )
+  return [
+    ...new Set(
+      [...forms, ...ageIdentitiesIn(read('snapshot-identity')), ...strays].map((text) => text.trim()),
+    ),
+  ].filter((text) => text.length >= MIN_LENGTH)
 }
 
 /** Returns a frozen copy whose fields can be read, but which prints and serializes as "(secrets)". */

@@ -127,6 +127,10 @@ const OPERATION_PLANNERS: Readonly<
   health: undefined,
   backup: planBackup,
   defrag: planDefrag,
+  snapshots: undefined,
+  restore: undefined,
+  'restore-keys': undefined,
+  destroy: undefined,
 }
 
 const planOtherOperation = ({ asked, observed, now }: Question): PlanFor | undefined => {

@@ -39,7 +39,7 @@ export const recordFacts = (desired: Desired, observed: Observed, now: Date): Re
 /** Restores the inputs from a record. */
 export const recordedInputs = ({ desired }: Pick<Recorded, 'desired'>): Desired => ({
   ...desired,
-  ...operationAndMode(desired.operation),
+  ...operationAndMode(desired.operation, Boolean(desired.restore?.keys.length)),
 })
 
 const hideHook = (command: string): string => (command === '' ? '' : NOT_SHOWN)

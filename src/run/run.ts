@@ -33,6 +33,8 @@ export interface Progress {
   /** The gaps that the canary has measured. */
   writeGap: WriteGap | undefined
   snapshot: SnapshotTaken | undefined
+  snapshots?: Outcome['snapshots']
+  restored?: Outcome['restored']
   /** The members' status before anything was changed. */
   before: readonly MemberStatus[] | undefined
   /** The members at the last look of a rolling restart. */
@@ -170,6 +172,9 @@ export const outcomeOf = ({
   planDigest: run?.progress.planDigest,
   writeGap: run?.progress.writeGap,
   snapshot: run?.progress.snapshot,
+  snapshots: run?.progress.snapshots,
+  restored: run?.progress.restored,
+  destroy: run?.inputs.desired.destroy,
   before: run?.progress.before,
   lastSeen: run?.progress.lastSeen,
   roll: run?.progress.roll,

@@ -41,3 +41,16 @@ export const formatDuration = (ms: number): string => {
 
 /** Formats a time to the second: 2026-12-19T00:50:07Z. */
 export const formatTimestamp = (date: Date): string => date.toISOString().replace(/\.\d+Z$/, 'Z')
+
+/** Formats a time span that may be long, with its two largest units: `45 s`, `2 h 5 min`, `3 d`. */
+export const formatAge = (ms: number): string => {
+  const parts = [
+    [ms / UNIT_MS.d, 'd'],
+    [(ms / UNIT_MS.h) % 24, 'h'],
+    [(ms / UNIT_MS.m) % 60, 'min'],
+    [(ms / UNIT_MS.s) % 60, 's'],
+  ] as const
+  const first = parts.findIndex(([number]) => number >= 1)
+  const shown = parts.slice(first, first + 2).filter(([number]) => number >= 1)
+  return shown.map(([number, unit]) => `${Math.floor(number)} ${unit}`).join(' ') || '0 s'
+}

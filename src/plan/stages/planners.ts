@@ -67,6 +67,10 @@ const CONTENTS = {
     { title: () => 'Disarm the alarm NOSPACE', stages: [defrag.disarm] },
     { stages: [change.verify] },
   ],
+  restore: [],
+  snapshots: [],
+  'restore-keys': [],
+  destroy: [],
 } satisfies Record<Operation, readonly Chapter[]>
 
 /** Returns the chapters of an operation, in order. */
