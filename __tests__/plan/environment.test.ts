@@ -125,7 +125,7 @@ describe('what a member would fail at', () => {
     expect(environmentFindings(w.desired, member, { ...w.bareHost(member), ...having(same) })).toEqual([])
   })
 
-  it('is what a release goes by and the next one takes no notice of', () => {
+  it('is what a release goes by and the next one takes no notice of', async () => {
     const check = 'ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK'
     const to = (version: string) => ({ ...w.desired, release: { ...w.desired.release, version } })
     const host = (value: string) => ({
@@ -137,6 +137,7 @@ describe('what a member would fail at', () => {
       kind: 'variable-dropped',
       problem: mentioning(check, '3.7.1', 'since 3.7', '--feature-gates'),
     })
+    await expectWording('environment-dropped', [lost!])
     expect(environmentFindings(to('3.7.1'), w.members[0]!, host('false'))).toEqual([])
     expect(environmentFindings(to('3.6.14'), w.members[0]!, host('True'))).toEqual([])
   })

@@ -10,7 +10,7 @@ import { makePlan, planRun } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { wantedUnit } from '../../src/plan/unit-differs.js'
 import { actsOf, findingsOf, readyOf } from './acts.js'
-import { advice, finding } from './findings.js'
+import { expectWording, advice, finding } from './findings.js'
 import { statuses } from './change/worlds.js'
 import * as w from './world.js'
 
@@ -168,10 +168,11 @@ describe('a flag that no member is given anew', () => {
     expect(warnings[0]).toContain('it stays until you remove it from etcd-args')
   })
 
-  it.each(KEPT)('--$name is refused for a new cluster, and where members would get it now', (flag) => {
+  it.each(KEPT)('--$name is refused for a new cluster, and where members would get it now', async (flag) => {
     const fresh = plan(w.freshWorld, flag)
     expect(planKind(fresh)).toBe('blocked')
     expect(findingsOf(fresh)[0]).toEqual(finding('flag-unsafe', 'etcd-args', `--${flag.name}`))
+    await expectWording(`unsafe-${flag.name}`, findingsOf(fresh))
     expect(findingsOf(plan(clusterWith([]), flag))[0]).toEqual(
       finding('flag-unsafe', 'etcd-args', `--${flag.name}`),
     )

@@ -85,11 +85,12 @@ describe('what is left of a cluster without a quorum', () => {
     ])
   })
 
-  it('loses nothing by a member that was added and never started', () => {
+  it('loses nothing by a member that was added and never started', async () => {
     const added = { ...members[1]!, name: '', clientUrls: [] }
     const seen = left(w.hostsOf(waits, w.bareHost), remains(0, '3', '120', { members: [members[0]!, added] }))
     expect(ways(seen)[0]).toEqual(finding('option-start-added-member', 'the cluster', 'quorum of 2', two))
     expect(ways(seen)[1]).toEqual(finding('option-force-new-cluster', one, 'nothing is lost'))
+    await expectWording('lost-quorum-added', ways(seen).slice(0, 1))
   })
 
   it('stops a deploy that would find nothing to do on the hosts that are left', () => {

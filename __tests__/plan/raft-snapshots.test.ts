@@ -11,6 +11,7 @@ import type { Plan } from '../../src/plan/plan.js'
 import { snapshotObstacle, whileSnapshotsWait } from '../../src/plan/raft-snapshots.js'
 import { findingsOf, readyOf } from './acts.js'
 import { planOf, rows, stopped, toldBy, worldOf } from './members/worlds.js'
+import { expectWording } from './findings.js'
 import * as w from './world.js'
 
 const NOW = raftMembersOf(rows)
@@ -103,7 +104,7 @@ describe('members of etcd 3.6 save raft snapshots', () => {
     expect(snapshotObstacle(w.desired, world)?.kind).toBe(kind)
   })
 
-  it('or are not restarted, if they cannot', () => {
+  it('or are not restarted, if they cannot', async () => {
     const refused = [{ members: w.names, user: 'etcd', reason: 'etcdserver: permission denied' }]
     const world = { ...three([UNTIL_RESTART]), refused }
     const desired = { ...w.desired, ...RESTARTS }
@@ -112,6 +113,7 @@ describe('members of etcd 3.6 save raft snapshots', () => {
     expect(whileSnapshotsWait(desired, world, changes).findings).toMatchObject([
       { kind: 'raft-snapshots-needed' },
     ])
+    await expectWording('raft-snapshots', whileSnapshotsWait(desired, world, changes).findings)
   })
 
   it('later, which is said, while a member is down: that one is started first', () => {

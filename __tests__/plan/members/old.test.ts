@@ -4,7 +4,7 @@ import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { raftMembersOf } from '../../../src/cluster/raft-members.js'
 import { findingsOf, readyOf } from '../acts.js'
-import { advice, finding } from '../findings.js'
+import { expectWording, advice, finding } from '../findings.js'
 import * as w from '../world.js'
 import { CLUSTER, planOf, rowOf, rows, stopped, toldBy, unstarted, worldOf } from './worlds.js'
 
@@ -64,16 +64,17 @@ describe('a member that works with old members is replaced on its host, and noth
     expect(readyOf(plan).summary).toContain('which an earlier run began to repair')
   })
 
-  it('where no member is right, as nobody could repair them', () => {
+  it('where no member is right, as nobody could repair them', async () => {
     const plan = planOf(withOld(THREE, 1, 2, 3))
     expect(plan.summary).toMatchInlineSnapshot(
       `"no member works with the current member list, so none can repair the others"`,
     )
     expect(findingsOf(plan)).toEqual(w.names.map((name) => finding('only-old-members', name)))
     expect(findingsOf(plan)[0]?.next).toContain('/var/lib/etcd/member/snap')
+    await expectWording('old-members-all', findingsOf(plan).slice(0, 1))
   })
 
-  it('is not replaced while another member is down, and both are named', () => {
+  it('is not replaced while another member is down, and both are named', async () => {
     const down = stopped({ clusterId: CLUSTER, memberId: rows[2]!.id })
     const plan = planOf(withOld(worldOf(rows, down), 2))
     expect(plan.summary).toMatchInlineSnapshot(
@@ -83,6 +84,7 @@ describe('a member that works with old members is replaced on its host, and noth
       finding('member-down', three.name, 'inactive'),
       finding('old-members', two.name),
     ])
+    await expectWording('old-members', findingsOf(plan).slice(1))
   })
 
   it('is not replaced while a member is there that no line of hosts names', () => {

@@ -121,8 +121,9 @@ describe('all members go to other hosts', () => {
       { prune: true },
       finding('prune-without-cluster', 'prune'),
     ],
-  ])('and no empty cluster is founded in their place %s', (_, world, more, expected) => {
+  ])('and no empty cluster is founded in their place %s', async (_, world, more, expected) => {
     const [first] = findingsOf(planOf(world, more))
+    await expectWording(first!.kind, [first!])
     expect(first).toEqual(expected)
   })
 

@@ -10,7 +10,7 @@ import { planLines } from '../../../src/report/lines.js'
 import { decide, type Decision } from '../../../src/run/deploy.js'
 import type { Run } from '../../../src/run/run.js'
 import { blockedOf, findingsOf, readyOf } from '../acts.js'
-import { mentioning } from '../findings.js'
+import { expectWording, mentioning } from '../findings.js'
 import { worldOf } from '../states/worlds.js'
 import * as w from '../world.js'
 import { carryOut, clusterBefore, inputsFor, look, type Wishes } from './model.js'
@@ -126,16 +126,19 @@ describe('two wishes at once', () => {
     const wishes: Wishes = { size: [4, 3], directory: true }
     const plan = await planOf(wishes, { ...inputsFor(wishes), leaving: [], prune: true })
     expect(findingsOf(plan).map(({ kind }) => kind)).toEqual(['unreached-during-move'])
+    await expectWording('two-runs-prune', findingsOf(plan))
   })
 
   it('a removal and another peer port need two runs', async () => {
     const findings = findingsOf(await planOf({ size: [5, 3], port: true }))
     expect(findings.map(({ kind }) => kind)).toEqual(['leaving-member-moves', 'leaving-member-moves'])
+    await expectWording('two-runs-port', findings.slice(0, 1))
   })
 
   it('new members and a new CA need two runs', async () => {
     const findings = findingsOf(await planOf({ size: [1, 3], ca: true }))
     expect(findings).toMatchObject([{ kind: 'new-ca-not-trusted', member: w.names[0] }])
+    await expectWording('two-runs-ca', findings)
   })
 
   it('new members and an upgrade need the archives of both releases', async () => {
@@ -146,6 +149,7 @@ describe('two wishes at once', () => {
     expect(findingsOf(await withArchive('etcd.tar.gz'))).toMatchObject([
       { kind: 'archive-of-other-release', problem: mentioning('3.6.14', '3.6.13') },
     ])
+    await expectWording('two-archives', findingsOf(await withArchive('etcd.tar.gz')))
     expect(outline(await withArchive('etcd-{version}.tar.gz'))).toBe('join, roll')
   })
 
