@@ -170,7 +170,7 @@ describe('metrics-urls', () => {
 
   it('leaves what was asked for as it was where it is the default, so that nothing is planned for it', () => {
     expect(readWith(deploy).desired.etcd).not.toHaveProperty('metricsUrls')
-    expect(readWith({ ...deploy, 'metrics-urls': OURS }).desired).toEqual(readWith(deploy).desired)
+    expect(readWith({ ...deploy, 'metrics-urls': OURS }).desired.etcd).toEqual(readWith(deploy).desired.etcd)
   })
 
   it.each([

@@ -71,6 +71,11 @@ export const sandboxLines = ({ layout, etcd }: Desired): readonly string[] => {
   ]
 }
 
+const HEADING = '# Written by etcd-deploy, which replaces changes made here: change its inputs instead.'
+
+/** Checks whether this action has written a unit. */
+export const isOurUnit = (text: string): boolean => text.split('\n').includes(HEADING)
+
 export interface UnitOptions extends FlagOptions {
   /** The member has a log and must not start without it. False during a bootstrap, a join or a restore. */
   readonly founded: boolean
@@ -84,7 +89,7 @@ export interface UnitOptions extends FlagOptions {
 export const renderUnit = (desired: Desired, member: Member, options: UnitOptions): string => {
   const { layout, etcd } = desired
   return [
-    '# Written by etcd-deploy, which replaces changes made here: change its inputs instead.',
+    HEADING,
     '[Unit]',
     'Description=Etcd Server',
     'After=network.target',

@@ -11,6 +11,7 @@ import { checkIssuer, type Issuer } from '../pki/issuer.js'
 import { type ChainProblem, verifyBeforeSigning } from '../pki/verify.js'
 import { checkClientPair, type ClientPair } from './client-pair.js'
 import { type Form, ifComplete } from './form.js'
+import { saysNone } from './layout.js'
 import { isWithin, oneOf, integer, durationUpTo, parseSan, parseSubject } from './parse.js'
 import { whyNoPem, cleanPem } from './secret-text.js'
 import { bad, good, type Parsed, emptySecret } from './table.js'
@@ -107,7 +108,7 @@ export const readCertificates = (form: Form, needs: CertificateNeeds): Certifica
     rotation: form.ask('ca-rotation', oneOf(['pause', 'finish'])),
     mode: form.ask('certificate-mode', oneOf(['per-member', 'shared'])),
     subject: form.ask('certificate-subject', parseSubject),
-    sans: distinct(form.askList('certificate-sans', parseSan)),
+    sans: saysNone(form, 'certificate-sans') ? [] : distinct(form.askList('certificate-sans', parseSan)),
     key: form.ask('certificate-key', oneOf(['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384'])),
     days,
     renewBeforeMs,

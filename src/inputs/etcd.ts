@@ -16,6 +16,7 @@ import { judgeFlag } from '../etcd/judge-flag.js'
 import { ARCHITECTURES } from '../etcd/release.js'
 import { missingFixes, BEST_PATCH } from '../etcd/upgrade-rules.js'
 import { type Form, ifComplete } from './form.js'
+import { saysNone } from './layout.js'
 import { parseList, BETWEEN_FLAGS } from './list.js'
 import type { Ports } from './members.js'
 import { parseBoolean, oneOf, portParser, parseEtcdFlag, parseClusterToken, parseBaseUrl } from './parse.js'
@@ -27,6 +28,7 @@ const METRICS_URL_EXAMPLE = `http://${OWN_ADDRESS}:2381`
 
 /** Reads `metrics-urls`, and reports URLs that etcd cannot listen at. Empty if it is just METRICS_URL. */
 export const readMetricsUrls = (form: Form, ports: Ports, members: readonly Member[]): readonly string[] => {
+  if (saysNone(form, INPUT)) return []
   const fault = (value: string, rule: string): void =>
     form.fault(INPUT, { value, rule, example: METRICS_URL_EXAMPLE })
   const { values, faults } = parseList(form.ask(INPUT, good) ?? '', parseMetricsUrl)

@@ -1,8 +1,8 @@
-import type { Desired, Layout } from '../cluster/desired.js'
+import { type Desired, KEPT_INPUTS, type KeptInput, type Layout } from '../cluster/desired.js'
 import { type Asked, operationNeeds } from '../cluster/operations.js'
 import type { GivenPlaces } from '../cluster/places.js'
 import { ifComplete, type Form } from './form.js'
-import { isWithin, parseServiceName, parseServiceUser, parseDirectory } from './parse.js'
+import { isWithin, oneOf, parseServiceName, parseServiceUser, parseDirectory } from './parse.js'
 
 export type DirectoryInput = 'bin-dir' | 'ca-dir' | 'data-dir' | 'wal-dir'
 /** Inputs that name a directory on the hosts. The same rules apply to snapshots. */
@@ -90,7 +90,7 @@ export const readLayout = (form: Form, asked: Asked | undefined): Layout | undef
     'bin-dir': form.ask('bin-dir', parseDirectory),
     'ca-dir': form.ask('ca-dir', parseDirectory),
     'data-dir': form.ask('data-dir', parseDirectory),
-    'wal-dir': form.askOr('wal-dir', parseDirectory, ''),
+    'wal-dir': saysNone(form, 'wal-dir') ? '' : form.askOr('wal-dir', parseDirectory, ''),
   }
   const given = Object.entries(directories).flatMap(([input, path]) =>
     path ? [{ input: input as DirectoryInput, path }] : [],
@@ -126,6 +126,21 @@ export const readLayout = (form: Form, asked: Asked | undefined): Layout | undef
     serviceName: form.ask('service-name', parseServiceName),
     serviceUser,
   })
+}
+
+/** Checks whether an input is `none`. An empty one would keep what the cluster has. */
+export const saysNone = (form: Form, input: KeptInput): boolean => form.text(input).toLowerCase() === 'none'
+
+/** Reads `layout`, and notes which inputs are left to the cluster. */
+export const readWhatStays = (
+  form: Form,
+  asked: Asked | undefined,
+): Pick<Desired, 'leftOut' | 'ownLayout'> => {
+  const leftOut = KEPT_INPUTS.filter((input) => !form.isSet(input))
+  if (form.askOr('layout', oneOf(['own']), '') !== 'own') return { leftOut }
+  if (asked === undefined || asked.operation === 'deploy') return { leftOut, ownLayout: true }
+  form.warn('layout does nothing here: only operation deploy changes the layout of members')
+  return { leftOut }
 }
 
 /** Returns the places that the inputs set, without those that got a default. */
