@@ -1,7 +1,9 @@
 import { execFileSync } from 'node:child_process'
+import { existsSync } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
-import { availableParallelism, loadavg, tmpdir, totalmem } from 'node:os'
-import { join } from 'node:path'
+import { loadavg, tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
+import { hasCommit, olderAction } from '../__tests__/e2e/older-action.js'
 import { labUp } from '../lab/lab.js'
 import { rollBigDatabase } from './big-database.js'
 import { bundlesOf } from './bundles.js'
@@ -10,8 +12,10 @@ import { measureChanges } from './changes.js'
 import { delayed, straight } from './doors.js'
 import { spread } from './figures.js'
 import { floorOf } from './floor.js'
+import { lastRelease } from './last-release.js'
+import { describeMachine } from './machine.js'
 import type { Measured, Result } from './result.js'
-import { tablesOf } from './tables.js'
+import { regressions, tablesOf } from './tables.js'
 import { readWish } from './wish.js'
 
 /** Rolled to and back: patch releases of one minor may follow each other both ways. */
@@ -21,15 +25,18 @@ const KEPT = join(import.meta.dirname, '../docs/performance.json')
 const main = async (): Promise<void> => {
   const [load = 0] = loadavg()
   const wish = readWish(process.argv.slice(2), process.env)
+  const against = wish.against ?? lastRelease(import.meta.dirname)
+  const other = await otherBundle(against)
   const hosts = Math.max(
     ...wish.members,
     wish.changes.length > 0 ? 4 : 0,
     wish.rtts.length > 0 || wish.databaseMb > 0 ? 3 : 0,
   )
   const lab = await labUp(process.env['BENCH_LAB'] ?? 'bench', hosts)
+  const machine = describeMachine(lab.dir, load)
   const toolCache = await mkdtemp(join(tmpdir(), 'etcd-deploy-bench-'))
   process.env['E2E_TOOL_CACHE'] = toolCache
-  const bundles = bundlesOf(wish.against)
+  const bundles = bundlesOf(other.dist)
   const say = (text = '.'): void => void process.stderr.write(text)
   const common = { lab, bundles, versions: VERSIONS, rounds: wish.rounds, cases: wish.cases }
 
@@ -53,15 +60,11 @@ const main = async (): Promise<void> => {
   const database = wish.databaseMb > 0 ? await rollBigDatabase(big, say) : []
   say('\n')
   await rm(toolCache, { recursive: true, force: true })
+  await other.remove?.()
 
   const result: Result = {
     date: new Date().toISOString().slice(0, 10),
-    machine: {
-      cores: availableParallelism(),
-      memoryGib: Math.round(totalmem() / 2 ** 30),
-      load: Math.round(load * 10) / 10,
-      node: process.version.slice(1),
-    },
+    machine,
     versions: VERSIONS,
     rounds: wish.rounds,
     measured,
@@ -70,12 +73,30 @@ const main = async (): Promise<void> => {
     posts: bundles.posts,
   }
   print(result)
+  const slower = regressions(result)
+  for (const title of slower) console.error(`slower than ${against} by more than its spread: ${title}`)
+  if (slower.length > 0) process.exitCode = 1
   if (!wish.write) return
   await writeFile(KEPT, `${JSON.stringify(result, null, 1)}\n`)
   execFileSync('npm', ['run', 'docs'], { stdio: 'inherit' })
 }
 
+/** Returns the folder of the bundle to compare with. Throws if `against` is neither a folder nor a commit. */
+const otherBundle = async (against: string): Promise<{ dist?: string; remove?: () => Promise<void> }> => {
+  if (against === 'none') return {}
+  console.log(`The other bundle is ${against}.`)
+  if (existsSync(join(against, 'index.js'))) return { dist: resolve(against) }
+  if (!hasCommit(against)) {
+    throw new Error(
+      `${against} is neither a dist folder nor a commit: run git fetch --unshallow --tags, or set BENCH_AGAINST`,
+    )
+  }
+  const { options, remove } = await olderAction(against)
+  return { dist: options.dist, remove }
+}
+
 const print = (result: Result): void => {
+  console.log(`Processor: ${result.machine.processor}. Disk: ${result.machine.disk}.`)
   console.log(`etcd ${result.versions.join(' and ')}, ${result.rounds} rounds: median (least-most)\n`)
   for (const text of Object.values(tablesOf(result))) if (text !== '') console.log(`${text}\n`)
   console.log(`post step, after the verdict: ${spread(result.posts)} ms`)

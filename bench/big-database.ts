@@ -4,6 +4,8 @@ import { fill } from '../__tests__/e2e/fill.js'
 import type { ClientTls } from '../__tests__/e2e/member-gateway.js'
 import { readBack, startWriter, type Written } from '../__tests__/e2e/writers.js'
 import type { Lab } from '../lab/lab.js'
+import type { RollPhase } from '../src/cluster/roll-phase.js'
+import type { Outcome } from '../src/report/outcome.js'
 import { type Bundles, expectRolled, inTurn } from './bundles.js'
 import type { Doors } from './doors.js'
 import type { BigRoll } from './result.js'
@@ -47,6 +49,7 @@ export const rollBigDatabase = async (setting: BigDatabase, say: () => void): Pr
         bundle,
         databaseMb,
         tookMs: result.tookMs,
+        ...(bundle === 'ours' && partsOf(result.report as Timeline)),
         gapMs: Math.round(written.longestGap.ms),
         written: written.acknowledged.length,
         failed: written.failed.length,
@@ -56,6 +59,20 @@ export const rollBigDatabase = async (setting: BigDatabase, say: () => void): Pr
     }
   }
   return found
+}
+
+type Timeline = Pick<Outcome, 'phases' | 'timings'>
+
+/** Reads from a roll's report where its time went. The release is staged while the snapshot is taken. */
+const partsOf = ({ phases = [], timings }: Timeline): Pick<BigRoll, 'unavoidableMs' | 'comparingMs'> => {
+  const spentIn = (...names: readonly RollPhase[]): number =>
+    phases.reduce((sum, { phase, from, to }) => sum + (names.includes(phase) ? to - from : 0), 0)
+  const snapshot = timings.find(({ label }) => label === 'Prepare the change')
+  if (snapshot === undefined) throw new Error('the report has no time for the snapshot')
+  return {
+    unavoidableMs: Math.round(snapshot.ms + spentIn('restart', 'join')),
+    comparingMs: Math.round(spentIn('compare data')),
+  }
 }
 
 /** How many acknowledged writes at least one member does not have. */

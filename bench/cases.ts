@@ -71,6 +71,11 @@ export const measureCases = async (setting: Setting, say: () => void): Promise<r
       floor: (bare) => bare.health(),
     },
     roll: {
+      // Hosts keep the previous release. It is removed, because the bare tools send theirs in every round.
+      before: () => {
+        const remove = `rm -rf /opt/kube/bin/.etcd/v${runs === version ? other : version}-*`
+        return Promise.all(lab.hosts.slice(0, members).map(({ number }) => lab.on(number, remove)))
+      },
       ours: async (bundle) => {
         runs = runs === version ? other : version
         const result = await bundles.act(await inputs(runs, { soak: '0s' }), bundle)

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { clientCertificate } from '../__tests__/e2e/openssl.js'
 import { startWriter } from '../__tests__/e2e/writers.js'
 import type { Lab } from '../lab/lab.js'
-import type { Bundles } from './bundles.js'
+import { type Bundle, type Bundles, inTurn } from './bundles.js'
 import { timed } from './cases.js'
 import { etcdctlFor, type Floor, floorOf } from './floor.js'
 import type { Change, Changed } from './result.js'
@@ -25,6 +25,9 @@ const MEMBERS = [1, 2, 3]
 const FOURTH = 4
 const WIPED = 3
 
+/** The fourth host's line in `hosts` for each change. */
+const FOURTH_IS = { add: 'in', remove: 'out', repair: 'absent' } as const
+
 /** The host whose unit the hand changes. */
 const CHANGED: Readonly<Record<Change, number>> = { add: FOURTH, remove: FOURTH, repair: WIPED }
 
@@ -41,18 +44,13 @@ export const measureChanges = async (
 ): Promise<readonly Changed[]> => {
   if (changes.length === 0) return []
   const address = (host: number): string => lab.hosts[host - 1]?.address ?? ''
-  const deploy = async (fourth: 'in' | 'out' | 'absent') => {
+  const deploy = async (fourth: 'in' | 'out' | 'absent', bundle: Bundle = 'ours') => {
     const line = { in: [address(FOURTH)], out: [`${address(FOURTH)} leave`], absent: [] }[fourth]
     const hosts = [...MEMBERS.map(address), ...line].join('\n')
     const more = { hosts, 'allow-even-members': 'true', soak: '0s', snapshot: 'never' }
-    return bundles.act({ ...(await lab.inputs([...MEMBERS, FOURTH], version)), ...more }, 'ours')
+    return bundles.act({ ...(await lab.inputs([...MEMBERS, FOURTH], version)), ...more }, bundle)
   }
   const floor = floorOf(lab, FOURTH)
-  const ours: Readonly<Record<Change, () => ReturnType<typeof deploy>>> = {
-    add: () => deploy('in'),
-    remove: () => deploy('out'),
-    repair: () => deploy('absent'),
-  }
   const byHand = handsOn(floor, address)
 
   // Not counted: it fills the runner's cache, and gives the hand the files and units that a member joins with.
@@ -72,12 +70,13 @@ export const measureChanges = async (
   const found = changes.map((change) => ({
     change,
     ours: [] as number[],
+    against: [] as number[],
     floor: [] as number[],
     gaps: [] as number[],
     floorGaps: [] as number[],
   }))
   for (let round = 0; round < rounds; round++) {
-    for (const hands of ['floor', 'ours'] as const) {
+    for (const hands of ['floor', ...inTurn(bundles.measured, round)] as const) {
       // All three are done in their order, as each finds what the one before has left.
       for (const change of ['add', 'remove', 'repair'] as const) {
         const to = found.find((one) => one.change === change)
@@ -95,11 +94,11 @@ export const measureChanges = async (
           continue
         }
         const gap = await gapDuring(async () => {
-          const result = await ours[change]()
+          const result = await deploy(FOURTH_IS[change], hands)
           if (result.outputs['changed'] !== 'true') throw new Error(result.log)
-          to?.ours.push(result.tookMs)
+          to?.[hands].push(result.tookMs)
         })
-        to?.gaps.push(gap)
+        if (hands === 'ours') to?.gaps.push(gap)
       }
     }
     say()

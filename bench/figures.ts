@@ -29,6 +29,10 @@ export const verdict = (found: readonly number[]): 'slower' | 'faster' | 'no dif
         ? 'faster'
         : 'no difference told'
 
+/** Checks whether every round was slower, and the median ratio exceeds 1 by more than the ratios' spread. */
+export const isRegression = (found: readonly number[]): boolean =>
+  verdict(found) === 'slower' && median(found) - 1 > Math.max(...found) - Math.min(...found)
+
 export interface Point {
   readonly x: number
   readonly y: number

@@ -3,6 +3,9 @@ export interface Result {
   /** ISO 8601, the day alone. */
   readonly date: string
   readonly machine: {
+    readonly processor?: string
+    /** The disk of the hosts. */
+    readonly disk?: string
     readonly cores: number
     readonly memoryGib: number
     /** Load average of the minute before: what else the machine was busy with. */
@@ -41,6 +44,8 @@ export type Change = keyof typeof CHANGES
 /** A change of members; a value a round, as in `Measured`. */
 export interface Changed extends Pick<Measured, 'ours' | 'floor'> {
   readonly change: Change
+  /** The times of another bundle, if there was one. */
+  readonly against?: readonly number[]
   /** Longest write gap of each of ours, as a client that shares no code with the action saw it. */
   readonly gaps: readonly number[]
   /** The same by hand. */
@@ -67,6 +72,10 @@ export interface BigRoll {
   readonly bundle: 'ours' | 'against'
   readonly databaseMb: number
   readonly tookMs: number
+  /** The part that no tool can avoid: the snapshot, and each restart until the member serves again. */
+  readonly unavoidableMs?: number
+  /** The part that went into comparing the members' data. */
+  readonly comparingMs?: number
   /** Longest time without an acknowledged write, as that client saw it. */
   readonly gapMs: number
   readonly written: number

@@ -1,7 +1,7 @@
 import { table } from '../script/between.js'
 import { count } from '../src/text.js'
 import type { Bundle } from './bundles.js'
-import { median, ratios, slope, spread, verdict } from './figures.js'
+import { isRegression, median, ratios, slope, spread, verdict } from './figures.js'
 import {
   type BigRoll,
   type Case,
@@ -86,14 +86,28 @@ const delayTable = (measured: readonly Measured[]): string => {
 
 const databaseTable = (rolls: readonly BigRoll[], bundle: Bundle): string => {
   const own = rolls.filter((roll) => roll.bundle === bundle)
+  const times = (part: 'tookMs' | 'unavoidableMs' | 'comparingMs') => own.flatMap((roll) => roll[part] ?? [])
   return filled(
-    ['database, MB', 'roll, s', 'longest write gap, ms', 'writes', 'failed', 'lost'],
+    [
+      'database, MB',
+      'roll, s',
+      'snapshot and restarts, s',
+      'ratio',
+      'comparing data, s',
+      'longest write gap, ms',
+      'writes',
+      'failed',
+      'lost',
+    ],
     own.length === 0
       ? []
       : [
           [
             spread(own.map(({ databaseMb }) => databaseMb)).replace(/ .*/, ''),
-            seconds(own.map(({ tookMs }) => tookMs)),
+            seconds(times('tookMs')),
+            seconds(times('unavoidableMs')),
+            spread(ratios(times('tookMs'), times('unavoidableMs')), 2),
+            seconds(times('comparingMs')),
             spread(own.map(({ gapMs }) => gapMs)),
             ...(['written', 'failed', 'lost'] as const).map((what) =>
               String(own.reduce((sum, roll) => sum + roll[what], 0)),
@@ -116,8 +130,8 @@ const changesTable = (changes: readonly Changed[]): string =>
     ]),
   )
 
-/** Ours and the other bundle, round by round. */
-const againstTable = ({ measured, database }: Result): string => {
+/** Returns the cases that both bundles ran, with their times round by round. */
+const comparisons = ({ measured, database, changes = [] }: Result) => {
   const tookOf = (bundle: Bundle) =>
     database.filter((roll) => roll.bundle === bundle).map(({ tookMs }) => tookMs)
   const rows = [
@@ -126,15 +140,23 @@ const againstTable = ({ measured, database }: Result): string => {
       ours,
       against,
     })),
+    ...changes.map(({ change, ours, against = [] }) => ({ title: CHANGES[change], ours, against })),
     { title: 'roll with a big database', ours: tookOf('ours'), against: tookOf('against') },
   ]
-  return filled(
-    ['case', 'this bundle, s', 'the other one, s', 'ratio', 'this one is'],
-    rows
-      .filter(({ against }) => against.length > 0)
-      .map(({ title, ours, against }) => {
-        const found = ratios(ours, against)
-        return [title, seconds(ours), seconds(against), spread(found, 2), verdict(found)]
-      }),
-  )
+  return rows.filter(({ against }) => against.length > 0)
 }
+
+const againstTable = (result: Result): string =>
+  filled(
+    ['case', 'this bundle, s', 'the other one, s', 'ratio', 'this one is'],
+    comparisons(result).map(({ title, ours, against }) => {
+      const found = ratios(ours, against)
+      return [title, seconds(ours), seconds(against), spread(found, 2), verdict(found)]
+    }),
+  )
+
+/** Returns the titles of the cases in which our bundle is slower than the other by more than the spread. */
+export const regressions = (result: Result): readonly string[] =>
+  comparisons(result)
+    .filter(({ ours, against }) => isRegression(ratios(ours, against)))
+    .map(({ title }) => title)

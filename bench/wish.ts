@@ -11,7 +11,7 @@ export interface Wish {
   /** Size of the database for the roll that snapshots it; 0: none. */
   readonly databaseMb: number
   readonly rounds: number
-  /** Folder of another bundle, which is measured in turn with ours. */
+  /** The bundle to measure in turn with ours: a folder, a git revision or `none`. Undefined: the last release. */
   readonly against: string | undefined
   /** What was found goes into docs/. */
   readonly write: boolean
@@ -43,7 +43,7 @@ export const readWish = (args: readonly string[], env: Environment): Wish => {
     rtts: numbers('BENCH_RTT_MS', long ? '0 50 100' : ''),
     databaseMb,
     rounds,
-    against: env['BENCH_AGAINST'],
+    against: env['BENCH_AGAINST'] || undefined,
     write: args.includes('--write'),
   }
 }

@@ -45,6 +45,7 @@ export const withHeadline = (
 const setup = ({ date, machine, versions, rounds }: Result): string =>
   `Measured on ${date}: one machine, ${machine.cores} cores and ${machine.memoryGib} GiB shared by the runner and all hosts, ` +
   `Node ${machine.node}, etcd ${versions.join(' and ')}. Rounds of each case: ${rounds}. ` +
+  (machine.processor ? `Processor: ${machine.processor}. Disk: ${machine.disk}. ` : '') +
   `Load average of the minute before: ${machine.load}${machine.load > 1 ? ' (the machine was also doing other work)' : ''}.`
 
 /** Seconds of each case by the number of members. */

@@ -40,9 +40,29 @@ jobs:
       - name: Lint, types, unit tests, dist check, workflows, end-to-end tests
         run: script/test
 
+  bench:
+    name: Benchmark
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    permissions:
+      contents: read # to check out
+    steps:
+      - name: Check out
+        uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - name: Set up Node
+        uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 20
+          package-manager-cache: false
+      - name: No case is slower than in the last release
+        run: script/bench
+
   publish:
     name: Publish
-    needs: test
+    needs: [test, bench]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     environment: release

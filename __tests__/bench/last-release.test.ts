@@ -1,0 +1,24 @@
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
+import { lastRelease } from '../../bench/last-release.js'
+
+it.each([
+  ['the newest tag', ['v1.0.0', 'v1.1.0', ''], 'v1.1.0'],
+  ['not the one that is being released', ['v1.0.0', 'v1.1.0'], 'v1.0.0'],
+  ['neither a major version nor a candidate', ['v1.0.0', 'v1', 'v1.1.0-rc.1', ''], 'v1.0.0'],
+  ['a commit before the first tag', ['', 'v0.1.0'], 'a1e477f'],
+])('the last release is %s', (_, tagOfEachCommit, expected) => {
+  const folder = mkdtempSync(join(tmpdir(), 'last-release-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const git = (...args: string[]) =>
+    execFileSync('git', ['-C', folder, '-c', 'user.name=test', '-c', 'user.email=test@example.com', ...args])
+  git('init', '-q', '-b', 'main')
+  for (const tag of tagOfEachCommit) {
+    git('commit', '-q', '--allow-empty', '-m', 'change')
+    if (tag !== '') git('tag', tag)
+  }
+  expect(lastRelease(folder)).toBe(expected)
+})

@@ -1,0 +1,15 @@
+import { spawnSync } from 'node:child_process'
+
+/** The commit that users pin until there is a tagged release. */
+const BEFORE_ANY_TAG = 'a1e477f'
+
+/**
+ * Returns the newest tag vX.Y.Z before the checked-out commit. A tag of that commit itself does not count,
+ * because the release workflow runs on it.
+ */
+export const lastRelease = (repository: string): string => {
+  const describe = ['describe', '--tags', '--abbrev=0', '--match=v[0-9]*.*.*', '--exclude=*-*', 'HEAD^']
+  // The benchmark runs as root, and the checkout may belong to another user.
+  const { stdout } = spawnSync('git', ['-C', repository, '-c', 'safe.directory=*', ...describe])
+  return stdout.toString().trim() || BEFORE_ANY_TAG
+}

@@ -1,0 +1,41 @@
+import { spawnSync } from 'node:child_process'
+import { closeSync, fdatasyncSync, openSync, rmSync, writeSync } from 'node:fs'
+import { availableParallelism, cpus, totalmem } from 'node:os'
+import { join } from 'node:path'
+import { median } from './figures.js'
+import type { Result } from './result.js'
+
+/** Describes this machine, with the disk that holds `folder`. `load` is its load average before the run. */
+export const describeMachine = (folder: string, load: number): Result['machine'] => ({
+  processor: cpus()[0]?.model.trim() ?? process.arch,
+  disk: describeDisk(folder),
+  cores: availableParallelism(),
+  memoryGib: Math.round(totalmem() / 2 ** 30),
+  load: Math.round(load * 10) / 10,
+  node: process.version.slice(1),
+})
+
+const output = (program: string, ...args: readonly string[]): string =>
+  spawnSync(program, args, { encoding: 'utf8' }).stdout.trim()
+
+/** Names a disk and its file system. The time of a write is added, because virtual disks have no model. */
+const describeDisk = (folder: string): string => {
+  const [device = '', fileSystem] = output('findmnt', '-nvro', 'SOURCE,FSTYPE', '-T', folder).split(/\s/)
+  const [model] = output('lsblk', '-nso', 'MODEL', device).split('\n')
+  return `${model || 'virtual or unnamed'}, ${fileSystem}, ${syncMs(folder).toPrecision(2)} ms for a synced write of 8 KiB`
+}
+
+/** Returns the median time of a write like those of etcd's WAL. */
+const syncMs = (folder: string): number => {
+  const path = join(folder, 'sync-times')
+  const file = openSync(path, 'w')
+  const times = Array.from({ length: 100 }, () => {
+    const start = performance.now()
+    writeSync(file, Buffer.alloc(8192))
+    fdatasyncSync(file)
+    return performance.now() - start
+  })
+  closeSync(file)
+  rmSync(path)
+  return median(times)
+}
