@@ -81,10 +81,10 @@ inputs:
     `deploy` 或 `health` 成功后签发的客户端证书，每行一个 `NAME=FOLDER`，例如供 API server 或备份任务使用。NAME 是证书的通用名称（CN）。FOLDER 是
     runner 上的目录，必须位于作业工作区之外，其中会写入 `ca.crt`、`client.crt` 和 `client.key`，仅所有者可读。需要 `ca-key` 或 `ca-sign-command`。
   certificate-mode: >-
-    `per-member`：每个成员有自己的私钥和证书，证书包含该成员的地址、127.0.0.1 和 localhost。`shared`：所有成员共用一张包含全部成员地址的证书。
-  certificate-subject: 成员证书的主题，按所需顺序写成 `C=..,ST=..,L=..,O=..,OU=..,CN=..`。值里的逗号写作 `\,`。
-  certificate-sans: 成员证书中额外的域名和地址，每行一个，例如负载均衡器的域名。
-  certificate-key: 成员证书的密钥类型：`rsa-2048`、`rsa-3072`、`rsa-4096`、`ecdsa-p256` 或 `ecdsa-p384`。
+    `per-member`：每个成员有自己的私钥和证书，证书包含该成员的地址、127.0.0.1 和 localhost。`shared`：所有成员共用一张包含全部成员地址的证书。不填时，已有集群保持现状，新集群使用 `per-member`。
+  certificate-subject: 成员证书的主题，按所需顺序写成 `C=..,ST=..,L=..,O=..,OU=..,CN=..`。值里的逗号写作 `\,`。不填时，已有集群保持现状，新集群使用 `C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd`。
+  certificate-sans: 成员证书中额外的域名和地址，每行一个，例如负载均衡器的域名；`none` 表示没有。不填时，已有集群保持现状，新集群使用 `none`。
+  certificate-key: 成员证书的密钥类型：`rsa-2048`、`rsa-3072`、`rsa-4096`、`ecdsa-p256` 或 `ecdsa-p384`。不填时，已有集群保持现状，新集群使用 `rsa-2048`。
   certificate-days: 成员证书的有效期（天），不会超过 CA 自身的到期时间。
   renew-before: 成员证书的剩余有效期少于此值时续签，例如 `30d`。
 
@@ -103,36 +103,38 @@ inputs:
     DIGEST`，也可以直接使用 `sha256sum` 输出的各行。不填时，已知版本使用内置值，其他版本使用镜像的 SHA256SUMS 并给出警告。
 
   # 主机上的目录与服务
+  layout: >-
+    `own`：让其他工具部署的集群改用本 action 的 unit 文件、程序、证书、用户和沙箱，一次一个成员。成员的配置、URL 和数据保持不变。不填时保持原有布局。
   bin-dir: >-
-    `etcd`、`etcdctl` 和 `etcdutl` 所在目录。不填时，`deploy` 和 `plan` 使用 `/opt/kube/bin`，其他操作在主机上自动查找。
+    `etcd`、`etcdctl` 和 `etcdutl` 所在目录。不填时，已有集群保持现状，新集群使用 `/opt/kube/bin`。
   ca-dir: >-
-    `ca.pem`、`etcd.pem` 和 `etcd-key.pem` 所在目录。不填时，`deploy` 和 `plan` 使用 `/etc/kubernetes/ssl`，其他操作在主机上自动查找。
+    `ca.pem`、`etcd.pem` 和 `etcd-key.pem` 所在目录。不填时，已有集群保持现状，新集群使用 `/etc/kubernetes/ssl`。
   data-dir: >-
-    etcd 的数据目录，权限 0700，不能与其他程序共用。不填时，`deploy` 和 `plan` 使用 `/var/lib/etcd`，其他操作在主机上自动查找。
-  wal-dir: 预写日志（WAL）的目录，日志保存在其下的 `wal` 中；放在单独的磁盘上可以加快写入。不填时位于 `data-dir` 内。
+    etcd 的数据目录，权限 0700，不能与其他程序共用。不填时，已有集群保持现状，新集群使用 `/var/lib/etcd`。
+  wal-dir: 预写日志（WAL）的目录，日志保存在其下的 `wal` 中；放在单独的磁盘上可以加快写入。`none`：日志位于 `data-dir` 内。不填时，已有集群保持现状，新集群使用 `none`。
   move-data: >-
     `true`：`data-dir` 或 `wal-dir` 改变时，把各成员的数据移到新目录，一次一个成员，移动期间该成员停止运行。否则 `deploy` 会拒绝，并说明数据在哪里。
   service-name: >-
-    systemd unit 的名称，不含 `.service`。不填时，`deploy` 和 `plan` 使用 `etcd`，其他操作在主机上自动查找。
+    systemd unit 的名称，不含 `.service`。不填时，已有集群保持现状，新集群使用 `etcd`。
   service-user: >-
-    运行 etcd 的系统用户，不存在时自动创建。可以使用 `root`，但没有必要。不填时，`deploy` 和 `plan` 使用 `etcd`，其他操作在主机上自动查找。
-  hardening: '`true`：在 systemd unit 文件中加入沙箱选项。'
+    运行 etcd 的系统用户，不存在时自动创建。可以使用 `root`，但没有必要。不填时，已有集群保持现状，新集群使用 `etcd`。
+  hardening: '`true`：在 systemd unit 文件中加入沙箱选项。不填时，已有集群保持现状，新集群使用 `true`。'
 
   # etcd
   client-port: >-
-    客户端端口。2381 已用于 etcd 的监控指标。不填时，`deploy` 和 `plan` 使用 `2379`，其他操作在主机上自动查找。
+    客户端端口。2381 已用于 etcd 的监控指标。不填时，已有集群保持现状，新集群使用 `2379`。
   peer-port: >-
-    成员之间通信的端口。2381 已用于 etcd 的监控指标。不填时，`deploy` 和 `plan` 使用 `2380`，其他操作在主机上自动查找。
+    成员之间通信的端口。2381 已用于 etcd 的监控指标。不填时，已有集群保持现状，新集群使用 `2380`。
   cluster-token: >-
     新集群的 ID 由该 token 和各成员的地址生成。不填时，每次新建都会生成新的 token，因此在相同地址上重建的集群会得到不同的 ID。已有集群保持原来的 token。
   cluster-state: >-
     `auto`：只有所有主机都没有数据，且没有任何 peer 端口应答时，才新建集群。`new`：已有集群时失败。`existing`：从不新建集群。
-  local-http-listener: '`true`：增加不加密的 `http://127.0.0.1:CLIENT-PORT`，主机上的任何本地用户都能借此读写全部数据。'
+  local-http-listener: '`true`：增加不加密的 `http://127.0.0.1:CLIENT-PORT`，主机上的任何本地用户都能借此读写全部数据。不填时，已有集群保持现状，新集群使用 `false`。'
   metrics-urls: >-
     etcd 提供监控指标的 URL，每行一个，例如 `http://{address}:2381`（替换为各成员自己的地址）或
-    `http://0.0.0.0:2381`。`http://127.0.0.1:2381` 始终可用，因为本 action 从那里读取指标。
+    `http://0.0.0.0:2381`。`http://127.0.0.1:2381` 始终可用，因为本 action 从那里读取指标；同一批主机上的第二个集群使用另一个端口。`none`：只提供该 URL。不填时，已有集群保持现状，新集群使用 `http://127.0.0.1:2381`。
   keep-proxy: >-
-    `true`：允许 etcd 从 systemd 或 drop-in 继承代理变量（`HTTPS_PROXY` 等），并通过该代理连接其他成员。默认由 unit 文件清除这些变量（`UnsetEnvironment=`）。
+    `true`：允许 etcd 从 systemd 或 drop-in 继承代理变量（`HTTPS_PROXY` 等），并通过该代理连接其他成员。`false`：由 unit 文件清除这些变量（`UnsetEnvironment=`）。不填时，已有集群保持现状，新集群使用 `false`。
   etcd-args: >-
     额外的 etcd 启动参数，每行一个，`--flag=value`。它们会覆盖默认的调优参数（`--snapshot-count=50000`、`--auto-compaction-mode=periodic`、`--auto-compaction-retention=1`、`--max-request-bytes=10485760`、`--quota-backend-bytes=8589934592`）。由其他输入控制的参数、可能使
     etcd 暴露或危及数据的参数，以及该版本不支持的参数都会被拒绝。成员已在使用的有风险的参数可以保留。

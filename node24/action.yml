@@ -117,20 +117,20 @@ inputs:
     description: >-
       `per-member`: each member has its own key and certificate, which names its own addresses, 127.0.0.1 and localhost.
       `shared`: all members use one certificate that names every one of them.
-    default: per-member
+      If omitted, a cluster keeps what it has, and a new one gets `per-member`.
   certificate-subject:
     description: >-
       Subject of the members' certificates, `C=..,ST=..,L=..,O=..,OU=..,CN=..` in the desired order. Write a comma
       inside a value as `\,`.
-    default: C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd
+      If omitted, a cluster keeps what it has, and a new one gets `C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd`.
   certificate-sans:
     description: >-
       Additional names and addresses for the members' certificates, one per line, for example the name of a load
-      balancer.
+      balancer, or `none`. If omitted, a cluster keeps what it has, and a new one gets `none`.
   certificate-key:
     description: >-
       Key type for the members' certificates: `rsa-2048`, `rsa-3072`, `rsa-4096`, `ecdsa-p256` or `ecdsa-p384`.
-    default: rsa-2048
+      If omitted, a cluster keeps what it has, and a new one gets `rsa-2048`.
   certificate-days:
     description: Validity of the members' certificates in days; never beyond the CA's own expiry.
     default: '3650'
@@ -163,22 +163,26 @@ inputs:
       mirror's SHA256SUMS, with a warning.
 
   # Layout on the hosts
+  layout:
+    description: >-
+      `own` gives the members of another tool's cluster this action's unit, programs, certificates, user and sandbox,
+      one member at a time. They keep their settings, URLs and data. If omitted, they keep their layout.
   bin-dir:
     description: >-
       Directory for `etcd`, `etcdctl` and `etcdutl`.
-      If omitted, `deploy` and `plan` use `/opt/kube/bin`, and the other operations find it on the hosts.
+      If omitted, a cluster keeps what it has, and a new one gets `/opt/kube/bin`.
   ca-dir:
     description: >-
       Directory for `ca.pem`, `etcd.pem` and `etcd-key.pem`.
-      If omitted, `deploy` and `plan` use `/etc/kubernetes/ssl`, and the other operations find it on the hosts.
+      If omitted, a cluster keeps what it has, and a new one gets `/etc/kubernetes/ssl`.
   data-dir:
     description: >-
       Data directory of etcd, mode 0700. Nothing else may use it.
-      If omitted, `deploy` and `plan` use `/var/lib/etcd`, and the other operations find it on the hosts.
+      If omitted, a cluster keeps what it has, and a new one gets `/var/lib/etcd`.
   wal-dir:
     description: >-
-      Directory for the write-ahead log, which is kept in `wal` below it; a separate disk makes writes faster. If
-      omitted, the log is inside `data-dir`.
+      Directory for the write-ahead log, which is kept in `wal` below it; a separate disk makes writes faster.
+      `none`: the log is inside `data-dir`. If omitted, a cluster keeps what it has, and a new one gets `none`.
   move-data:
     description: >-
       `true` moves the members' data to a changed `data-dir` or `wal-dir`, one member at a time, each stopped
@@ -187,24 +191,25 @@ inputs:
   service-name:
     description: >-
       Name of the systemd unit, without `.service`.
-      If omitted, `deploy` and `plan` use `etcd`, and the other operations find it on the hosts.
+      If omitted, a cluster keeps what it has, and a new one gets `etcd`.
   service-user:
     description: >-
       System user that runs etcd; created if missing. `root` is allowed but not needed.
-      If omitted, `deploy` and `plan` use `etcd`, and the other operations find it on the hosts.
+      If omitted, a cluster keeps what it has, and a new one gets `etcd`.
   hardening:
-    description: '`true` adds systemd sandboxing to the unit.'
-    default: 'true'
+    description: >-
+      `true` adds systemd sandboxing to the unit.
+      If omitted, a cluster keeps what it has, and a new one gets `true`.
 
   # etcd
   client-port:
     description: >-
       Port for clients. 2381 is reserved for etcd's metrics.
-      If omitted, `deploy` and `plan` use `2379`, and the other operations find it on the hosts.
+      If omitted, a cluster keeps what it has, and a new one gets `2379`.
   peer-port:
     description: >-
       Port for the other members. 2381 is reserved for etcd's metrics.
-      If omitted, `deploy` and `plan` use `2380`, and the other operations find it on the hosts.
+      If omitted, a cluster keeps what it has, and a new one gets `2380`.
   cluster-token:
     description: >-
       Token that a new cluster's ID is derived from, together with its members' addresses. If omitted, each bootstrap
@@ -219,18 +224,18 @@ inputs:
     description: >-
       `true` adds `http://127.0.0.1:CLIENT-PORT` without TLS. Every local user of the host can then read and write
       everything.
-    default: 'false'
+      If omitted, a cluster keeps what it has, and a new one gets `false`.
   metrics-urls:
     description: >-
       URLs at which etcd serves its metrics, one per line, for example `http://{address}:2381` with each member's own
       address, or `http://0.0.0.0:2381`. `http://127.0.0.1:2381` is always served too, because this action reads the
-      metrics there.
-    default: http://127.0.0.1:2381
+      metrics there; a second cluster on the same hosts gets another port. `none`: only that URL.
+      If omitted, a cluster keeps what it has, and a new one gets `http://127.0.0.1:2381`.
   keep-proxy:
     description: >-
       `true` lets etcd inherit proxy variables (`HTTPS_PROXY` and the like) from systemd or a drop-in, and connect to
-      the other members through that proxy. By default the unit removes them (`UnsetEnvironment=`).
-    default: 'false'
+      the other members through that proxy. With `false` the unit removes them (`UnsetEnvironment=`).
+      If omitted, a cluster keeps what it has, and a new one gets `false`.
   etcd-args:
     description: >-
       Additional etcd flags, one per line, `--flag=value`. They override the default tuning (`--snapshot-count=50000`,

@@ -49,10 +49,13 @@ describe('action.yml', () => {
     ])
   })
 
-  it.each(Object.entries(DEFAULT_PLACES))('says in words that a deploy without %s uses %s', (name, value) => {
-    expect(defaults[name]).toBe('')
-    expect(inputs[name]?.description).toContain(`use \`${value}\``)
-  })
+  it.each(Object.entries(DEFAULT_PLACES))(
+    'says in words that a new cluster without %s gets %s',
+    (name, value) => {
+      expect(defaults[name]).toBe('')
+      expect(inputs[name]?.description).toContain(`a new one gets \`${value}\``)
+    },
+  )
 
   it('describes everything', () => {
     for (const [name, { description }] of [...Object.entries(inputs), ...Object.entries(outputs)]) {

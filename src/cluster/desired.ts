@@ -215,6 +215,32 @@ export interface ForceNewCluster {
   readonly gone: readonly string[]
 }
 
+/** The inputs that describe where and how members live. If one is left out, a cluster keeps what it has. */
+export const KEPT_INPUTS = [
+  'bin-dir',
+  'ca-dir',
+  'data-dir',
+  'wal-dir',
+  'service-name',
+  'service-user',
+  'client-port',
+  'peer-port',
+  'hardening',
+  'local-http-listener',
+  'metrics-urls',
+  'keep-proxy',
+  'certificate-mode',
+  'certificate-subject',
+  'certificate-sans',
+  'certificate-key',
+] as const
+
+export type KeptInput = (typeof KEPT_INPUTS)[number]
+
+/** Checks whether a person has set an input. Otherwise its value is a default, or was found on the hosts. */
+export const isGiven = ({ leftOut = [] }: Pick<Desired, 'leftOut'>, input: KeptInput): boolean =>
+  !leftOut.includes(input)
+
 /** Everything the inputs ask for, frozen, without a single secret: it may be printed. */
 export interface Desired extends Asked {
   /** The members that the cluster must have. */
@@ -235,6 +261,10 @@ export interface Desired extends Asked {
   readonly maxSnapshotAgeMs?: number
   /** Data and logs that are elsewhere than asked for are moved; absent: nobody touches them. */
   readonly moveData?: true
+  /** Members that another tool has set up get our unit, paths, user and sandbox; absent: they keep theirs. */
+  readonly ownLayout?: true
+  /** The inputs that are not set (see `isGiven`); absent: none. */
+  readonly leftOut?: readonly KeptInput[]
   /** Client URLs for `health` straight from the runner; empty: health over SSH. */
   readonly endpoints: readonly string[]
   readonly ssh: DesiredSsh

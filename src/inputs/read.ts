@@ -21,7 +21,7 @@ import type { Issuer } from '../pki/issuer.js'
 import { checkCaNames, readCertificates, type WorkspaceEnvironment } from './certificates.js'
 import { readEtcd, readPorts, readRelease } from './etcd.js'
 import { ifComplete, type Form, openForm, rejectInvalidUtf8, rejectMisplacedSecrets } from './form.js'
-import { placeProblem, readLayout, givenPlaces } from './layout.js'
+import { placeProblem, readLayout, readWhatStays, givenPlaces } from './layout.js'
 import { listRows } from './list.js'
 import { readMembers, type SshDefaults } from './members.js'
 import {
@@ -292,6 +292,7 @@ const readDesired = (form: Form, env: RunnerEnvironment, now: Date) => {
     members,
     ...(hosts?.leaving && { leaving: hosts.leaving }),
     ...optional,
+    ...readWhatStays(form, asked),
     endpoints,
     ssh,
     release,

@@ -37,8 +37,8 @@ export const DEFAULTS: ReadonlyMap<string, string> = new Map(
 )
 
 /**
- * The places of a new cluster. action.yml has no default for them, because a runner would pass it as if it
- * had been typed, and operations that find places must know which ones were left out.
+ * The places and settings of a new cluster. action.yml has no default for them, because a runner would pass
+ * it as if it had been typed, and an existing cluster keeps those that were left out.
  */
 export const DEFAULT_PLACES: Readonly<Partial<Record<InputName, string>>> = {
   'bin-dir': '/opt/kube/bin',
@@ -48,6 +48,13 @@ export const DEFAULT_PLACES: Readonly<Partial<Record<InputName, string>>> = {
   'service-user': 'etcd',
   'client-port': '2379',
   'peer-port': '2380',
+  hardening: 'true',
+  'local-http-listener': 'false',
+  'metrics-urls': 'http://127.0.0.1:2381',
+  'keep-proxy': 'false',
+  'certificate-mode': 'per-member',
+  'certificate-subject': 'C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd',
+  'certificate-key': 'rsa-2048',
 }
 
 /** Returns the default of an input, or an empty string if it has none. */
