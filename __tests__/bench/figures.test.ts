@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest'
-import { median, ratios, slope, spread, verdict } from '../../bench/figures.js'
+import { isRegression, median, ratios, slope, spread, verdict } from '../../bench/figures.js'
 
 test.each<[readonly number[], number]>([
   [[3], 3],
@@ -31,6 +31,15 @@ test.each<[readonly number[], ReturnType<typeof verdict>]>([
   [[], 'no difference told'],
 ])('ratios of %j: %s', (found, told) => {
   expect(verdict(found)).toBe(told)
+})
+
+test.each<[readonly number[], boolean]>([
+  [[1.2, 1.25, 1.3, 1.22, 1.35], true],
+  [[1.01, 1.2, 1.1, 1.3, 1.02], false],
+  [[0.5, 0.5, 0.5, 0.5, 0.5], false],
+  [[2, 2], false],
+])('ratios of %j are a regression: %s', (found, expected) => {
+  expect(isRegression(found)).toBe(expected)
 })
 
 describe('the slope', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Measured, Result } from '../../bench/result.js'
-import { tablesOf } from '../../bench/tables.js'
+import { regressions, tablesOf } from '../../bench/tables.js'
 import { delayChart, membersChart, withPerformance } from '../../script/performance-page.js'
 
 const one = (more: Partial<Measured>): Measured => ({
@@ -14,7 +14,7 @@ const one = (more: Partial<Measured>): Measured => ({
 })
 const result: Result = {
   date: '2026-01-02',
-  machine: { cores: 2, memoryGib: 8, load: 0.2, node: '20.1.0' },
+  machine: { processor: 'Xeon', disk: 'NVMe, ext4', cores: 2, memoryGib: 8, load: 0.2, node: '20.1.0' },
   versions: ['3.5.30', '3.5.16'],
   rounds: 3,
   posts: [],
@@ -26,9 +26,29 @@ const result: Result = {
     one({ rttMs: 100, ours: [2700] }),
   ],
   database: [
-    { bundle: 'ours', databaseMb: 500, tookMs: 20_000, gapMs: 100, written: 10, failed: 1, lost: 0 },
+    {
+      bundle: 'ours',
+      databaseMb: 500,
+      tookMs: 20_000,
+      unavoidableMs: 10_000,
+      comparingMs: 5000,
+      gapMs: 100,
+      written: 10,
+      failed: 1,
+      lost: 0,
+    },
     { bundle: 'against', databaseMb: 500, tookMs: 40_000, gapMs: 900, written: 20, failed: 9, lost: 9 },
-    { bundle: 'ours', databaseMb: 500, tookMs: 22_000, gapMs: 300, written: 11, failed: 2, lost: 0 },
+    {
+      bundle: 'ours',
+      databaseMb: 500,
+      tookMs: 22_000,
+      unavoidableMs: 20_000,
+      comparingMs: 1000,
+      gapMs: 300,
+      written: 11,
+      failed: 2,
+      lost: 0,
+    },
   ],
   changes: [{ change: 'add', ours: [6000, 8000], floor: [3000, 4000], gaps: [40, 60], floorGaps: [30] }],
 }
@@ -54,7 +74,9 @@ describe('a table', () => {
   })
 
   it('sums the writes of our rolls', () => {
-    expect(rowsOf(tables.database)).toEqual(['| 500 | 21.00 (20.00-22.00) | 200 (100-300) | 21 | 3 | 0 |'])
+    expect(rowsOf(tables.database)).toEqual([
+      '| 500 | 21.00 (20.00-22.00) | 15.00 (10.00-20.00) | 1.55 (1.10-2.00) | 3.00 (1.00-5.00) | 200 (100-300) | 21 | 3 | 0 |',
+    ])
   })
 
   it('has each change of members beside the same by hand', () => {
@@ -75,6 +97,19 @@ describe('a table', () => {
   })
 })
 
+it('names the cases that have become slower', () => {
+  const [fast, slow] = [
+    [100, 101, 102, 103, 104],
+    [130, 128, 135, 131, 133],
+  ]
+  const measured = [one({ ours: slow, against: fast }), one({ case: 'roll', ours: fast, against: slow })]
+  const changes = [{ ...result.changes![0]!, ours: slow, against: fast }]
+  expect(regressions({ ...result, measured, changes })).toEqual([
+    'run with nothing to change, 3 members',
+    'add a member',
+  ])
+})
+
 describe('the page', () => {
   const made = 'made from docs/performance.json by npm run docs'
   const names = ['setup', 'floor', 'members', 'delay', 'changes', 'database']
@@ -85,6 +120,7 @@ describe('the page', () => {
     expect(text).toContain(
       'Measured on 2026-01-02: one machine, 2 cores and 8 GiB shared by the runner and all hosts',
     )
+    expect(text).toContain('Processor: Xeon. Disk: NVMe, ext4.')
     for (const name of ['floor', 'members', 'delay', 'changes', 'database'] as const)
       expect(text).toContain(tables[name])
     expect(withPerformance(text, result)).toBe(text)
