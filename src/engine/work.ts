@@ -243,14 +243,14 @@ export const judgeAllExcept =
     work.rules.judgeCluster(view, { task: work.task, ids: work.ids, done: doneMembers(work), except, index })
 
 /**
- * Returns a health check of one member and its peer connections. Once it has passed, the process must stay
- * the same.
+ * Returns a health check of one member and its peer connections. The process must stay the same:
+ * `want.process`, or else the first one that passes. A member that was unhealthy may need a restart first.
  *
  * The connections of a member that was unhealthy before (`sick`) are left to the gate after it. They were
  * unknown before, and a revert would only make it unhealthy again.
  */
 export const judgeSteady = (work: EngineState, want: MemberRequirements, sick: readonly string[] = []) => {
-  let process: MemberRequirements['process']
+  let process = sick.includes(want.name) ? undefined : want.process
   return (view: ClusterView, index: string | undefined): Verdict => {
     const verdict = work.rules.judgeMember(view, { ...want, process, index })
     const seen = findMember(view, want.name)

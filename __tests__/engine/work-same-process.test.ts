@@ -1,0 +1,29 @@
+import { describe, expect, it } from 'vitest'
+import { defragment, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
+import type { RollWorld } from '../../src/engine/port.js'
+import { RENEW_RULES, renewWith } from '../../src/engine/renew.js'
+import { mentioning } from '../plan/findings.js'
+import { failureOf, POLICY, setUp } from './rolling.fixture.js'
+
+describe('a restart before the first healthy look', () => {
+  it.each([
+    { act: 'defragment', during: 'defragment', engine: defragment, rules: DEFRAGMENT_RULES },
+    { act: 'renew', during: 'swap', engine: renewWith(() => Promise.resolve()), rules: RENEW_RULES },
+  ] as const)('stops $act at that member', async ({ act, during, engine, rules }) => {
+    const { run, task, calls } = setUp(['good', 'good', 'good'], '')
+    // The second member is changed after a look that asked no host.
+    const look: RollWorld['look'] = async (closely) => {
+      const view = await run.world.look(closely)
+      if (!calls().includes(`${during} etcd-3`)) return view
+      const members = view.members.map((member) =>
+        member.name === 'etcd-3' ? { ...member, mainPid: member.mainPid + 1 } : member,
+      )
+      return { ...view, members }
+    }
+    const { facts, result } = await failureOf(
+      engine({ ...task, act }, POLICY, { ...run.world, look }, run.signal, rules),
+    )
+    expect(facts).toMatchObject({ where: 'etcd-3', why: mentioning('has restarted') })
+    expect(result).toMatchObject({ rolled: ['etcd-2'], untouched: ['etcd-1'] })
+  })
+})
