@@ -131,7 +131,9 @@ const explainInterruption = async (
     inHand: true,
     state: waited.verdict.ok
       ? `it is healthy${size}`
-      : 'it is not healthy yet: if it is still defragmenting, it will respond again when that is done',
+      : waited.verdict.condition === 'same process'
+        ? waited.verdict.reason
+        : 'it is not healthy yet: if it is still defragmenting, it will respond again when that is done',
   })
 }
 
