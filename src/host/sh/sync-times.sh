@@ -1,6 +1,5 @@
-# Writes 8 KiB blocks and syncs each, as etcd does with its WAL, and prints dd's report of each. Continues
-# while etcd is not installed yet, because nothing waits for the result until then.
-# Arguments: service user, folder, number of writes that are enough, time limit in seconds, path of etcd.
+# Writes 8 KiB blocks and syncs each, as etcd does with its WAL, and prints dd's report of each.
+# Arguments: service user, folder, number of writes, time limit in seconds.
 #
 # The writes run as the service user, so that a link in the folder cannot lead to root's files. dd's times
 # exclude opening the file. An unnamed file would not work, because btrfs does not sync those.
@@ -18,14 +17,14 @@ trap 'sweep; exit 143' HUP INT TERM
 sweep
 # shellcheck disable=SC2016,SC2086 # expanded by that shell; word splitting is intended
 timeout "$4" nice -n 19 $as sh -c '
-  # etcd preallocates its WAL too. This takes only a little, because others may need the space.
-  room=1000 at=0
-  fallocate -l $((room * 8192)) "$1" 2>/dev/null
-  while [ $at -lt "$2" ] || [ ! -e "$3" ]; do
-    dd if=/dev/zero of="$1" bs=8192 count=1 seek=$((at % room)) conv=notrunc oflag=dsync || exit
+  # etcd preallocates its WAL too.
+  at=0
+  fallocate -l $(($2 * 8192)) "$1" 2>/dev/null
+  while [ $at -lt "$2" ]; do
+    dd if=/dev/zero of="$1" bs=8192 count=1 seek=$at conv=notrunc oflag=dsync || exit
     at=$((at + 1))
   done
-' sh "$file" "$3" "$5" </dev/null 2>&1
+' sh "$file" "$3" </dev/null 2>&1
 ended=$?
 sweep
 [ $ended -eq 124 ] || exit $ended
