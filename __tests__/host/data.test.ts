@@ -104,44 +104,31 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('how fast a disk is, told
   let folder = ''
   beforeEach(() => {
     folder = mkdtempSync('/var/lib/etcd-deploy-test-')
-    for (const of of ['bin', 'data']) mkdirSync(join(folder, of))
+    mkdirSync(join(folder, 'data'))
   })
   afterEach(() => rmSync(folder, { recursive: true, force: true }))
-  const binDir = (): string => join(folder, 'bin')
   const layout = (walDir = '') => ({
     serviceUser: 'root',
-    binDir: binDir(),
     dataDir: join(folder, 'data'),
     walDir,
   })
-  const install = (): void => writeFileSync(join(binDir(), 'etcd'), '')
 
   it('is what each write took, and nothing is left of it, nor of one that was killed', async () => {
     writeFileSync(join(folder, 'data/.etcd-deploy-sync'), 'left')
-    install()
     const times = await measureSyncTimes(localSession(argv), layout())
     expect(times.length).toBeGreaterThan(0)
     expect(times.every((ms) => ms > 0 && ms < 2100)).toBe(true)
     expect(readdirSync(join(folder, 'data'))).toEqual([])
   })
 
-  it('is asked on while etcd is on its way there, and no longer', async () => {
-    const tookMs = async (asked: Promise<unknown>): Promise<number> => {
-      const begun = Date.now()
-      await asked
-      return Date.now() - begun
-    }
-    // Nobody brings it: two seconds are over first.
-    expect(await tookMs(measureSyncTimes(localSession(argv), layout()))).toBeGreaterThan(1900)
-    const [enough, mostSeconds] = ['1', '50']
-    const asked = localSession(argv).run({
+  it('is asked only as often as requested', async () => {
+    const { stdout } = await localSession(argv).run({
       label: 'check how fast its disk is',
       script: sh['sync-times'],
-      args: ['root', join(folder, 'data'), enough, mostSeconds, join(binDir(), 'etcd')],
+      args: ['root', join(folder, 'data'), '3', '50'],
       timeoutMs: 55_000,
     })
-    setTimeout(install, 300)
-    expect(await tookMs(asked)).toBeLessThan(45_000)
+    expect(parseSyncTimes(stdout)).toHaveLength(3)
   })
 
   it('is not known where it cannot be written to', async () => {

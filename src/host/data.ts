@@ -1,5 +1,5 @@
 import type { Layout } from '../cluster/desired.js'
-import { type FolderMove, logDirectory, toolPath } from '../cluster/places.js'
+import { type FolderMove, logDirectory } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatDuration, fileTimestamp } from '../time/format.js'
 import { linesIn } from './etcdctl.js'
@@ -181,19 +181,19 @@ const MAX_SECONDS = 2
  * Measures synchronous writes, like etcd's, on the disk that will hold a member's WAL. Returns the
  * milliseconds of each write.
  *
- * The test runs at the lowest CPU priority, for at most two seconds. It ends after a hundred writes once etcd
- * is installed. The directory and the service user must exist. Leaves no file behind. Throws Failure.
+ * The test runs at the lowest CPU priority, for at most two seconds. It ends after a hundred writes. The
+ * directory and the service user must exist. Leaves no file behind. Throws Failure.
  */
 export const measureSyncTimes = async (
   session: HostSession,
-  layout: Pick<Layout, 'serviceUser' | 'binDir' | 'dataDir' | 'walDir'>,
+  layout: Pick<Layout, 'serviceUser' | 'dataDir' | 'walDir'>,
 ): Promise<readonly number[]> => {
   const { serviceUser, dataDir, walDir } = layout
   const amount = [String(ENOUGH_WRITES), String(MAX_SECONDS)]
   const result = await session.run({
     label: 'check how fast its disk is',
     script: sh['sync-times'],
-    args: [serviceUser, walDir || dataDir, ...amount, toolPath(layout, 'etcd')],
+    args: [serviceUser, walDir || dataDir, ...amount],
     timeoutMs: 30_000,
   })
   const times = parseSyncTimes(result.stdout)
