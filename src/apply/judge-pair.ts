@@ -3,12 +3,14 @@
  * will use a certificate judges it, in a scratch member on the host (host/scratch.ts). If that cannot be
  * tried, the run continues: a restart or renewal that fails is still reverted.
  */
+import { layoutOf } from '../cluster/desired.js'
 import { pairRefusal } from '../etcd/last-words.js'
 import { Failure } from '../failure.js'
 import { describeHost } from '../host/refusal.js'
 import { judgePair, type PairToJudge } from '../host/scratch.js'
 import { membersIn } from '../plan/stage.js'
 import { formatDuration } from '../time/format.js'
+import { newPairsOf } from './adopted-pairs.js'
 import type { ApplyContext, CertificatePair, HostContext } from './context.js'
 import { etcdBinary, type StoredRelease } from './release.js'
 
@@ -61,16 +63,17 @@ export const judgeKeptPair = async (
   host: HostContext,
   { release, caChanges }: Pick<Setup, 'release'> & { readonly caChanges: boolean },
 ): Promise<void> => {
-  const { desired, observed, plan, materials, say } = context
+  const { desired, observed, plan, say } = context
   const { member, session } = host
   const files = observed.hosts.find((seen) => seen.member === member.name)?.files
   // An earlier stage may have replaced the certificate that was observed.
-  const certificatePem = membersIn(plan.stages, 'certificates').includes(member.name)
-    ? (await materials.certificateFor(member)).certificatePem
-    : files?.serverCertificate?.text
+  const renewed = membersIn(plan.stages, 'certificates').includes(member.name)
+    ? (await newPairsOf(context, member)).server
+    : undefined
+  const certificatePem = renewed?.certificatePem ?? files?.serverCertificate?.text
   if (certificatePem === undefined) return
 
-  const { caPem } = desired.certificates
+  const caPem = (layoutOf(desired, member).adopted && files?.ca?.text) ?? desired.certificates.caPem
   const etcd = `etcd ${desired.release.version}${caChanges ? ' with the new ca-cert' : ''}`
   const after = await tryPair(context, host, { certificatePem }, { release, caPem })
   if (after.kind === 'accepted')
@@ -103,11 +106,12 @@ type Trial =
 
 /** Tries a pair in a scratch member, as server and as client. Only a TLS error counts as a rejection. */
 const tryPair = async (
-  { desired: { layout } }: ApplyContext,
-  { session }: HostContext,
+  { desired }: ApplyContext,
+  { member, session }: HostContext,
   pair: Pick<PairToJudge, 'certificatePem' | 'privateKeyPem'>,
   { release, caPem }: Setup,
 ): Promise<Trial> => {
+  const layout = layoutOf(desired, member)
   const start = performance.now()
   const judged = await judgePair(session, { etcd: etcdBinary(layout, release), layout, caPem, ...pair })
   if (judged.kind === 'accepted') return { kind: 'accepted', took: formatDuration(performance.now() - start) }

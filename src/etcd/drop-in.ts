@@ -23,7 +23,7 @@ import {
 import { NOT_SHOWN, redactValue } from './hidden.js'
 import { whyFlagUnknown } from './judge-flag.js'
 import { quoteArgument, quoteProgram, quoteWord } from './parse-unit.js'
-import { GATES, isDecidedBy, isDropped, successorOf, translateFlag } from './upgrade-flags.js'
+import { GATES, isDecidedBy, isDropped, SNAPSHOT_COUNT, successorOf, translateFlag } from './upgrade-flags.js'
 
 /** The requests that a drop-in records. One that is left out stays as the drop-in has it. */
 interface Requests {
@@ -41,8 +41,6 @@ export interface DropInWish extends Requests {
   /** The release that the member runs, and the one that it must run. */
   readonly runs: string
   readonly version: string
-  /** Flags for one step of an upgrade. They are not recorded, so the next step removes them. */
-  readonly temporaryArgs?: readonly EtcdFlag[] | undefined
 }
 
 export interface DropInFiles {
@@ -114,9 +112,10 @@ const recordLines = ({ program, args = [], metricsUrls, localHttpListener, trans
 /** Combines a wish with the requests of earlier runs. */
 const requestsFor = ({ units }: ForeignStart, wish: DropInWish): Recorded => {
   const recorded = readDropIn(units.find(isOurFile)?.text ?? '')
+  const args = wish.args?.filter((flag) => flag !== SNAPSHOT_COUNT) ?? []
   return {
     program: wish.program ?? recorded.program,
-    args: wish.args?.length ? wish.args : recorded.args,
+    args: args.length > 0 ? args : recorded.args,
     metricsUrls: wish.metricsUrls ?? recorded.metricsUrls,
     localHttpListener: wish.localHttpListener ?? recorded.localHttpListener,
     translated: recorded.translated,
@@ -159,7 +158,7 @@ const editsFor = (theirs: readonly FoundFlag[], requests: Recorded, wish: DropIn
   const { args = [], metricsUrls } = requests
   const asked = [
     ...args,
-    ...(wish.temporaryArgs ?? []),
+    ...(wish.args?.includes(SNAPSHOT_COUNT) ? [SNAPSHOT_COUNT] : []),
     ...(metricsUrls === undefined ? [] : [{ name: 'listen-metrics-urls', value: metricsUrls }]),
     ...listener.set,
   ]
@@ -232,12 +231,17 @@ const renderDropIn = ({ line }: StartSettings, requests: Recorded, { set, remove
 }
 
 /** Moves the edits into a copy of the config file, and returns those that are left for the command line. */
-const throughConfig = (start: ForeignStart, theirs: StartSettings, edits: Edits, wish: DropInWish) => {
+const throughConfig = (
+  start: ForeignStart,
+  theirs: StartSettings,
+  edits: Edits,
+  { version, copyPath }: { readonly version?: string; readonly copyPath: string },
+) => {
   if (theirs.config === undefined) return { onLine: edits }
   const { path, text } = theirs.config
   // etcd parses its flags even though it does not use them. A dropped key needs no copy, because it is ignored.
   const removed = lineFlags(start, theirs.line)
-    .filter((flag) => isDropped(wish.version, known(flag)))
+    .filter((flag) => version !== undefined && isDropped(version, known(flag)))
     .map(({ name }) => name)
   if (text !== undefined && edits.set.length === 0) return { onLine: { ...edits, removed } }
   const copy = text === undefined ? undefined : withSettings(text, edits.set, edits.removed)
@@ -254,7 +258,7 @@ const throughConfig = (start: ForeignStart, theirs: StartSettings, edits: Edits,
     next: 'make it readable for the member, and write its values without anchors',
   }
   const findings = [...edits.findings, ...keyless, ...(copy === undefined ? [unreadable] : [])]
-  const set = [{ name: 'config-file', value: `${wish.folder}/${CONFIG_COPY}` }]
+  const set = [{ name: 'config-file', value: copyPath }]
   return { onLine: { set, removed, findings }, config: `# Copy of ${path}\n${HEAD}\n${copy ?? ''}` }
 }
 
@@ -343,7 +347,8 @@ export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan =>
   const isAsAsked = edits.set.every(isSet) && edits.removed.length + edits.findings.length === 0
   if (isAsAsked && program === programOf(now) && !start.units.some(isOurFile)) return unchanged
 
-  const { onLine, config } = throughConfig(start, theirs, edits, wish)
+  const copyPath = `${wish.folder}/${CONFIG_COPY}`
+  const { onLine, config } = throughConfig(start, theirs, edits, { ...wish, copyPath })
   const obstacles = [
     ...lineFindings(start, theirs, onLine),
     ...unknownFindings(edits, wish),
@@ -364,6 +369,20 @@ export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan =>
   ]
   const isChange = changes.length > 0 || programOf(next) !== programOf(now)
   return { ...unchanged, findings, changes, ...(isChange && findings.length === 0 && { files }) }
+}
+
+/** Returns a temporary drop-in that sets flags on top of all others. Its name must sort after ours. */
+export const overlayFiles = (
+  start: ForeignStart,
+  set: readonly EtcdFlag[],
+  copyPath: string,
+): DropInFiles | Pick<DropInPlan, 'findings'> => {
+  const now = settingsWith(start, start)
+  const edits = { set, removed: [], findings: [] }
+  const { onLine, config } = throughConfig(start, now, edits, { copyPath })
+  const findings = [...lineFindings(start, now, onLine), ...onLine.findings]
+  if (findings.length > 0) return { findings }
+  return { dropIn: renderDropIn(now, { translated: [] }, onLine), ...(config !== undefined && { config }) }
 }
 
 /** Forecasts a member's start after it was restarted with these files. */

@@ -1,7 +1,8 @@
 import type { EtcdFlag } from '../cluster/desired.js'
 import { bareHost, isAddress, type Member } from '../cluster/member.js'
-import type { HostObserved } from '../cluster/observed-host.js'
+import type { ConfigText, HostObserved } from '../cluster/observed-host.js'
 import type { SettingsFormat, GivenSetting } from './config-file.js'
+import { flagsInConfig } from './config-keys.js'
 import { variableForFlag, type Variable, givenVariables, processVariables } from './environment.js'
 import { quoteArgument, quoteProgram, parseExecStart } from './parse-unit.js'
 
@@ -69,9 +70,11 @@ export const execStart: ExecStart = {
 export interface Sources {
   readonly argv: readonly string[]
   readonly variables: readonly Variable[]
+  /** The settings in its config file, which is read only for an adopted member. */
+  readonly config?: readonly EtcdFlag[]
 }
 
-/** A setting as etcd resolves it. `value` is undefined for a default, a config file or a possible secret. */
+/** A setting as etcd resolves it. `value` is undefined for a default, an unread file or a possible secret. */
 export interface Setting {
   readonly value: string | undefined
   readonly from: 'config file' | 'flag' | 'variable' | 'default'
@@ -95,8 +98,11 @@ const CONFIG_FILE = 'config-file'
  * parse, pkg/flags/flag.go). If there is a config file, only that counts. Otherwise the order is the flag, a
  * variable that is not empty, and the default. etcd does not start if both a flag and its variable are set.
  */
-export const effectiveSetting = (name: string, sources: Sources): Setting =>
-  configFileOf(sources) ?? settingIgnoringConfigFile(name, sources)
+export const effectiveSetting = (name: string, sources: Sources): Setting => {
+  const file = configFileOf(sources)
+  if (file === undefined) return settingIgnoringConfigFile(name, sources)
+  return { ...file, value: sources.config?.findLast((flag) => flag.name === name)?.value }
+}
 
 /** Resolves a setting only from flags and variables. An etcd with a config file does not use this value. */
 export const settingIgnoringConfigFile = (name: string, sources: Sources): Setting => {
@@ -122,21 +128,44 @@ const argvSettings = (argv: readonly string[]): readonly GivenSetting[] => {
   return given
 }
 
-type ProcessFacts = Pick<HostObserved, 'environment'> & {
+const PARSED_CONFIG = new WeakMap<ConfigText, readonly EtcdFlag[]>()
+
+/** Returns the settings in the config file that an adopted member's command line leads to. */
+const configOf = (argv: readonly string[], adopted: HostObserved['adopted']): Pick<Sources, 'config'> => {
+  const copy = adopted?.override.config
+  const file = copy && argv.includes(`--${CONFIG_FILE}=${copy.path}`) ? copy : adopted?.config
+  if (file === undefined) return {}
+  const config = PARSED_CONFIG.get(file) ?? flagsInConfig(file.lines)
+  PARSED_CONFIG.set(file, config)
+  return { config }
+}
+
+type ProcessFacts = Pick<HostObserved, 'environment' | 'adopted'> & {
   readonly process?: Pick<NonNullable<HostObserved['process']>, 'argv'> | undefined
 }
 
 /** Returns the command line and environment of a member's process, or undefined if none runs. */
-export const runningSettings = ({ process, environment }: ProcessFacts): Sources | undefined =>
-  process && { argv: process.argv, variables: (environment && processVariables(environment)) ?? [] }
+export const runningSettings = ({ process, environment, adopted }: ProcessFacts): Sources | undefined =>
+  process && {
+    argv: process.argv,
+    variables: (environment && processVariables(environment)) ?? [],
+    ...configOf(process.argv, adopted),
+  }
 
 /** Returns the command line and environment of the unit on disk, or undefined if it starts nothing. */
 export const unitSettings = ({
   service,
   environment,
-}: Pick<HostObserved, 'service' | 'environment'>): Sources | undefined => {
+  adopted,
+}: Pick<HostObserved, 'service' | 'environment' | 'adopted'>): Sources | undefined => {
   const argv = service.unit && parseExecStart(service.unit.text)
-  return argv && { argv, variables: (environment && givenVariables(environment)) ?? [] }
+  return (
+    argv && {
+      argv,
+      variables: (environment && givenVariables(environment)) ?? [],
+      ...configOf(argv, adopted),
+    }
+  )
 }
 
 const WILDCARD_ADDRESSES = ['0.0.0.0', '::']

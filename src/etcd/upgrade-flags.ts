@@ -5,6 +5,13 @@ import { explainUnknownFlag, findRemoval, whyFlagUnknown } from './judge-flag.js
 
 export const GATES = 'feature-gates'
 
+/**
+ * The flag that one step of an upgrade adds to `etcd-args`. A member replays its log from its latest raft
+ * snapshot, and saves one after this many entries. The canary writes enough of them during a rolling restart.
+ * A drop-in recognises this object and does not record it, so the next step restores the earlier number.
+ */
+export const SNAPSHOT_COUNT: EtcdFlag = { name: 'snapshot-count', value: '10' }
+
 /** Checks whether etcd removed a flag, or this value of it, in `version` or earlier. */
 export const isDropped = (version: string, flag: EtcdFlag): boolean =>
   Boolean(explainUnknownFlag(version, flag)?.use)

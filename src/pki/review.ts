@@ -51,12 +51,22 @@ export const reviewCertificate = ({
     ...reviewSans(found.sans, wanted),
     ...reviewUsages(found, usages),
     ...otherRejections(found, { certificatePem: pem, caPem: trustedPem, at: now, usages }),
-    ...(sameName(found.subject, wanted.subject)
-      ? []
-      : [`has the subject ${formatName(found.subject)}, expected ${formatName(wanted.subject)}`]),
-    ...(found.key === wanted.key ? [] : [`has a key of type ${found.key}, expected ${wanted.key}`]),
+    ...reviewSubjectAndKey(found, wanted),
   ]
 }
+
+/** Returns clauses for the names, subject and key type in which a certificate differs from a request. */
+export const reviewContent = (found: CertificateFacts, wanted: CertificateRequest): readonly string[] => [
+  ...reviewSans(found.sans, wanted),
+  ...reviewSubjectAndKey(found, wanted),
+]
+
+const reviewSubjectAndKey = (found: CertificateFacts, wanted: CertificateRequest): readonly string[] => [
+  ...(sameName(found.subject, wanted.subject)
+    ? []
+    : [`has the subject ${formatName(found.subject)}, expected ${formatName(wanted.subject)}`]),
+  ...(found.key === wanted.key ? [] : [`has a key of type ${found.key}, expected ${wanted.key}`]),
+]
 
 /** Returns the reasons for etcd to reject a certificate that no other rule covers: encoding, constraints. */
 const otherRejections = (leaf: CertificateFacts, chain: ChainToVerify): readonly string[] => {
@@ -73,7 +83,7 @@ const findIssuer = ({ x509 }: CertificateFacts, caPem: string): CertificateFacts
   certificatesIn(caPem).find((ca) => x509.checkIssued(ca.x509) && x509.verify(ca.x509.publicKey))
 
 /** Returns a clause if a certificate is not valid now, or if it is due for renewal. */
-const reviewTime = (
+export const reviewTime = (
   { notBefore, notAfter }: CertificateFacts,
   issuer: CertificateFacts | undefined,
   now: Date,

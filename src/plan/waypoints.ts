@@ -2,6 +2,7 @@ import type { Desired, DesiredCertificates } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
+import { SNAPSHOT_COUNT } from '../etcd/upgrade-flags.js'
 import { oldLogObstacle, HOPS } from '../etcd/upgrade-rules.js'
 import { judgeUpgrade } from '../etcd/upgrade.js'
 import { otherCasInAll, isTrustedBy } from '../pki/trust.js'
@@ -16,10 +17,12 @@ import { servedVersion } from './left-out.js'
  * there unless `ca-rotation` is `finish`.
  */
 export const caChangeSteps = (
-  { certificates }: Desired,
+  { certificates, layouts }: Desired,
   hosts: readonly HostObserved[],
   now: Date,
 ): readonly [DesiredCertificates, ...DesiredCertificates[]] | undefined => {
+  // The CA files of another tool are never changed (adopted/certificates.ts).
+  if (layouts !== undefined) return undefined
   const oldPem = oldCas(certificates.caPem, hosts, now)
   if (oldPem === '') return undefined
   const both = { ...certificates, caPem: certificates.caPem + oldPem }
@@ -104,12 +107,6 @@ const needsFreshLog = (release: string, next: string): boolean =>
     (hop) =>
       hop.from === minorOf(release) && hop.to === minorOf(next) && oldLogObstacle(hop, next) !== undefined,
   )
-
-/**
- * A member replays its log from its latest raft snapshot, and saves one after this many entries. The canary
- * writes enough of them during a rolling restart. The next step restores the number that was asked for.
- */
-const SNAPSHOT_COUNT = { name: 'snapshot-count', value: '10' }
 
 const withFrequentRaftSnapshots = (etcd: Desired['etcd']): Desired['etcd'] => ({
   ...etcd,

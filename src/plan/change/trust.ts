@@ -1,4 +1,4 @@
-import type { Desired } from '../../cluster/desired.js'
+import { type Desired, layoutOf } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { sameCaBundle, bundleHolds, droppedCaNames, isTrustedBy } from '../../pki/trust.js'
 import { aboutMembers, type Finding } from '../plan.js'
@@ -17,11 +17,13 @@ export interface Trust {
  * each certificate must be valid under both the old and the new file: a CA is never removed while
  * certificates from it are in use, and a new CA signs only once every member trusts it.
  */
-export const judgeTrust = ({ certificates }: Desired, all: readonly HostObserved[]): Trust => {
+export const judgeTrust = (desired: Desired, all: readonly HostObserved[]): Trust => {
+  const { certificates } = desired
   const wanted = certificates.caPem
   const hosts = all.filter((host) => !isDownWithForeignCa(host, all))
   const present = hosts.map(({ files }) => files.ca?.text ?? '')
-  const changes = wanted !== '' && !present.every((ca) => sameCaBundle(ca, wanted))
+  const ours = hosts.filter(({ member: name }) => layoutOf(desired, { name }).adopted === undefined)
+  const changes = wanted !== '' && !ours.every(({ files }) => sameCaBundle(files.ca?.text ?? '', wanted))
   const issuer = certificates.issuerPem ?? wanted
   const mayRenew = hosts.every(
     ({ files, process }) => bundleHolds(files.ca?.text ?? '', issuer) && process?.caChangedSince !== true,

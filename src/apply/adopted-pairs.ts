@@ -1,0 +1,51 @@
+/** Issues and stages the new pairs of members that keep another tool's layout. */
+import { layoutOf } from '../cluster/desired.js'
+import type { Member } from '../cluster/member.js'
+import { type PairInPlace, stagePairsInPlace } from '../host/their-pairs.js'
+import { adoptedRenewal } from '../plan/adopted/certificates.js'
+import { hostOf } from '../plan/evidence.js'
+import type { ApplyContext, CertificatePair, HostContext } from './context.js'
+
+export type Issuing = Pick<ApplyContext, 'desired' | 'observed' | 'materials' | 'startedAt'>
+
+/** Issues the pairs that the plan renews for an adopted member. Equal requests get the same pair. */
+const issueInPlace = (
+  { desired, observed, materials, startedAt }: Issuing,
+  member: Member,
+): Promise<readonly PairInPlace[]> =>
+  Promise.all(
+    adoptedRenewal(desired, hostOf(observed, member), observed.hosts, startedAt).pairs.map(
+      async ({ role, key, certificate, request }) => ({
+        role,
+        keyPath: key.path,
+        certificatePath: certificate.path,
+        ...(await materials.issue(member, request)),
+      }),
+    ),
+  )
+
+/** The new pairs of a member's client port and peer port. One that stays is absent. */
+export type NewPairs = Readonly<Partial<Record<PairInPlace['role'], CertificatePair>>>
+
+/** Returns the pairs that a renewal gives a member, in any layout. Throws Failure. */
+export const newPairsOf = async (context: Issuing, member: Member): Promise<NewPairs> => {
+  if (layoutOf(context.desired, member).adopted) {
+    return Object.fromEntries((await issueInPlace(context, member)).map((pair) => [pair.role, pair]))
+  }
+  const pair = await context.materials.certificateFor(member)
+  return { server: pair, peer: pair }
+}
+
+/** Adds an adopted member's new pairs to its staged files. Throws Failure. */
+export const stageAdoptedPairs = async (
+  context: Issuing,
+  { member, session }: HostContext,
+): Promise<void> => {
+  const { toolkit, process } = session.places ?? {}
+  const rights = typeof toolkit === 'object' ? toolkit.process : process
+  if (rights === undefined) throw new Error(`the user of ${member.name} is not known`)
+  const pairs = await issueInPlace(context, member)
+  const distinct = new Map(pairs.map((pair) => [`${pair.keyPath}\t${pair.certificatePath}`, pair]))
+  const { serviceName } = layoutOf(context.desired, member)
+  await stagePairsInPlace(session, { serviceName, rights }, [...distinct.values()])
+}

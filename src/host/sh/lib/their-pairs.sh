@@ -1,0 +1,80 @@
+# Replaces keys and certificates at the paths that another tool chose. Needs lib/roll.sh and `$state`.
+# A list has one line for each pair: NAME<TAB>PATH OF KEY<TAB>PATH OF CERTIFICATE. The files beside the list
+# are NAME.key and NAME.crt.
+#
+# The folder of a pair often belongs to etcd's user, who can replace any name in it. So root opens no file
+# there. It works in a subfolder of its own, and only links and renames, which follow no symbolic link.
+
+pairs_tab=$(printf '\t')
+
+# `enter_folder_of PATH` enters the folder of the file that PATH leads to, and sets `$leaf` to its name. A link
+# that another user controls must lead to a folder of that user.
+enter_folder_of() {
+  if approach "$1"; then leaf=$last; return 0; elif [ $? -ne 29 ]; then return 1; fi
+  _user=$(stat -c %u -- .) _plain=${PWD%/}/$_rest
+  _real=$(readlink -f -- "$_plain") && cd -P -- "${_real%/*}/" || return 1
+  leaf=${_real##*/}
+  [ "$(env pwd -P)/$leaf" = "$_plain" ] || { [ "$_user" != 0 ] && [ "$(stat -c %u -- .)" = "$_user" ]; } || {
+    echo "$1 leads out of $exposed through a link that others than root can change" >&2
+    return 1
+  }
+}
+# `workbench PATH` enters a subfolder beside that file, which only root can use.
+workbench() {
+  enter_folder_of "$1" || return 1
+  _bench=.etcd-deploy-${state##*/} _parent=$(env pwd -P)
+  { [ -d "$_bench" ] || mkdir -m 0700 -- "$_bench"; } && cd -P -- "./$_bench" || return 1
+  [ "$(env pwd -P)" = "${_parent%/}/$_bench" ] && [ "$(stat -c %u -- .)" = "$(id -u)" ] &&
+    case $(stat -c %a -- .) in *700) ;; *) false ;; esac || { echo "$_parent/$_bench is not private" >&2; return 1; }
+}
+clear_workbench() { workbench "$1" && rm -f -- old key crt && cd -P .. && rmdir -- "$_bench" && sync -- .; }
+
+# `link_old PATH KIND` enters the workbench, where `old` is then the file. It must hold PEM of only that kind.
+link_old() {
+  workbench "$1" && rm -f -- old && ln -T -- "../$leaf" old && [ ! -L old ] && [ -f old ] || return 1
+  if grep -q -e '-----BEGIN .*PRIVATE KEY' old; then [ "$2" = key ]
+  else [ "$2" = crt ] && grep -q -e '-----BEGIN CERTIFICATE' old; fi || {
+    echo "$1 does not hold the expected kind of PEM" >&2
+    return 1
+  }
+}
+
+# `each_pair LIST COMMAND...` runs the command with `$pair`, `$key` and `$crt`, and leaves no workbench behind.
+each_pair() (
+  _list=$1
+  shift
+  [ -f "$_list" ] || exit 0
+  while IFS=$pairs_tab read -r pair key crt; do
+    ("$@")
+    _status=$?
+    { clear_workbench "$key"; clear_workbench "$crt"; } 2>/dev/null
+    [ $_status = 0 ] || exit 1
+  done <"$_list"
+)
+
+# Saves a file with its owner, mode, ACL and label. The copy from an earlier attempt stays.
+save_file() { # PATH KIND
+  _saved=$state/previous/$pair.$2
+  [ -f "$_saved" ] ||
+    { link_old "$1" "$2" && cp -a -- old "$_saved.part" && sync -- "$_saved.part" && mv -T -- "$_saved.part" "$_saved"; }
+}
+save_pair() { save_file "$key" key && save_file "$crt" crt; }
+# Saves all pairs that are about to be replaced, and then lists them for the revert.
+save_pairs() {
+  [ -f "$state/next/pairs" ] || return 0
+  each_pair "$state/next/pairs" save_pair && cat -- "$state/next/pairs" >>"$state/previous/pairs" &&
+    sync -- "$state/previous/pairs"
+}
+
+# Puts a file on the workbench, with the attributes of the saved one.
+prepare_file() { # PATH KIND FOLDER
+  workbench "$1" && rm -f -- "$2" && cp -a -- "$state/previous/$pair.$2" "$2" && cat -- "$3/$pair.$2" >"$2" &&
+    sync -- "$2"
+}
+# `put_pair FOLDER` installs a pair. etcd reads both files at each handshake, so the renames are adjacent.
+put_pair() {
+  prepare_file "$key" key "$1" && exec 5<. || return 1
+  _key_leaf=$leaf
+  prepare_file "$crt" crt "$1" &&
+    mv -f -T -- /proc/self/fd/5/key "/proc/self/fd/5/../$_key_leaf" && mv -f -T -- crt "../$leaf"
+}

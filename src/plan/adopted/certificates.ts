@@ -1,0 +1,200 @@
+/**
+ * Decides on the certificates of another tool's member. They are renewed where they are and as they are, and
+ * only if the run can sign them and they are due, or if an input asks for a change. CA files never change.
+ */
+import { type Desired, isGiven } from '../../cluster/desired.js'
+import type { HostObserved, PlacedFile } from '../../cluster/observed-host.js'
+import { type CertificateFacts, certificatesIn, isSameCa, readCertificate } from '../../pki/certificate.js'
+import { formatName } from '../../pki/der.js'
+import type { CertificateRequest } from '../../pki/issue.js'
+import { requestLike, whyNotReissuable } from '../../pki/reissue.js'
+import { reviewContent, reviewTime } from '../../pki/review.js'
+import { issuerIn, isTrustedBy } from '../../pki/trust.js'
+import type { HostFinding } from '../space.js'
+
+/** The key and certificate of the client port (`server`) or of the peer port. Both may be the same files. */
+interface FoundPair {
+  readonly role: 'server' | 'peer'
+  readonly certificate: PlacedFile
+  readonly key: PlacedFile
+  readonly leaf: CertificateFacts
+  /** The CA file of its port. */
+  readonly caPem: string
+}
+
+export interface PairRenewal extends FoundPair {
+  readonly request: CertificateRequest
+}
+
+export interface AdoptedRenewal {
+  readonly pairs: readonly PairRenewal[]
+  /** The reasons for `pairs`. */
+  readonly renew: readonly string[]
+  readonly findings: readonly HostFinding[]
+  readonly notes: readonly string[]
+  readonly warnings: readonly string[]
+}
+
+/** Forecasts a member's files after a renewal. The old texts stand in for the new, which have the same CA. */
+export const withRenewedInPlace = (files: HostObserved['files']): HostObserved['files'] => {
+  const foreseen = (file: PlacedFile | undefined) => file && { ...file, names: '' }
+  return {
+    ...files,
+    serverCertificate: foreseen(files.serverCertificate),
+    peerCertificate: foreseen(files.peerCertificate),
+  }
+}
+
+/** Returns the pairs of a member, except those that an earlier step of the run will have issued. */
+const pairsOf = ({ files, adopted }: HostObserved): readonly FoundPair[] =>
+  (['server', 'peer'] as const).flatMap((role) => {
+    const [certificate, key] = [files[`${role}Certificate`], files[`${role}Key`]]
+    const leaf = readCertificate(certificate?.text ?? '')
+    const caPem = (role === 'peer' ? adopted?.peerCaPem : files.ca?.text) ?? ''
+    return certificate && key && leaf && !('names' in certificate)
+      ? [{ role, certificate, key, leaf, caPem }]
+      : []
+  })
+
+/** Returns the request for a pair's successor. Only inputs that are set make it differ. */
+const requestAfter = (desired: Desired, { leaf }: FoundPair): CertificateRequest => {
+  const { sans, subject, key } = desired.certificates
+  return {
+    ...requestLike(leaf, { add: isGiven(desired, 'certificate-sans') ? sans : [] }),
+    ...(isGiven(desired, 'certificate-subject') && { subject }),
+    ...(isGiven(desired, 'certificate-key') && { key }),
+  }
+}
+
+/** Checks whether another member has the same key. */
+const isShared = ({ leaf }: FoundPair, others: readonly HostObserved[]): boolean =>
+  others.flatMap(pairsOf).some((other) => other.leaf.x509.publicKey.equals(leaf.x509.publicKey))
+
+/** Returns the differences between a pair and the inputs that are set, as clauses. */
+const requestedChanges = (desired: Desired, pair: FoundPair, others: readonly HostObserved[]) => {
+  const request = requestAfter(desired, pair)
+  const key = isGiven(desired, 'certificate-key') ? pair.leaf.key : request.key
+  const wantsOwn = isGiven(desired, 'certificate-mode') && desired.certificates.mode === 'per-member'
+  return [
+    ...reviewContent({ ...pair.leaf, key }, request),
+    ...(wantsOwn && isShared(pair, others) ? ['has the same key as another member'] : []),
+  ]
+}
+
+/** Checks whether the run's CA signed a pair, or is below the same trusted CA as its signer. */
+const isFromIssuer = ({ certificates: { issuerPem = '', caPem } }: Desired, pair: FoundPair): boolean =>
+  issuerIn(pair.leaf.pem, issuerPem) !== undefined ||
+  certificatesIn(pair.caPem).some(
+    ({ pem }) => isTrustedBy(pair.certificate.text, pem) && isTrustedBy(issuerPem + caPem, pem),
+  )
+
+/** Returns a clause if a pair's files have further uses that a renewal would break. */
+const whyEntangled = ({ certificate, key, leaf }: FoundPair, host: HostObserved): string | undefined => {
+  const { ca, peerCa } = host.adopted?.layout.adopted?.files ?? {}
+  if (/\p{Cc}/u.test(certificate.path + key.path)) return 'has a control character in its path'
+  if ([key.path, ca?.path, peerCa?.path].includes(certificate.path)) return 'is also its key file or CA file'
+  const sharesKey = pairsOf(host).some(
+    (other) => other.leaf.pem !== leaf.pem && other.leaf.x509.publicKey.equals(leaf.x509.publicKey),
+  )
+  return sharesKey ? 'shares its key with the certificate of the other port' : undefined
+}
+
+/** Returns why this run cannot renew a pair, and what to do; undefined if it can. */
+const obstacleTo = (desired: Desired, pair: FoundPair, host: HostObserved) => {
+  const why = whyNotReissuable(pair.leaf) ?? whyEntangled(pair, host)
+  if (why !== undefined) return { why: `it ${why}`, next: 'renew it with the tool that issued it' }
+  if (desired.certificates.issuerPem === undefined) {
+    return { why: 'this run cannot sign', next: 'set ca-key or ca-sign-command' }
+  }
+  return isFromIssuer(desired, pair)
+    ? undefined
+    : {
+        why: `it comes from another CA (${formatName(pair.leaf.issuer)})`,
+        next: 'run again with that CA in ca-cert and ca-key',
+        needsOtherRun: true,
+      }
+}
+
+/** Reports CAs in `ca-cert` that have nothing to do with the member's CA files and certificates. */
+const caFindings = ({ certificates: { caPem } }: Desired, host: HostObserved): readonly HostFinding[] => {
+  const trusted = [host.files.ca?.text, host.adopted?.peerCaPem].join('\n')
+  const present = certificatesIn(
+    [trusted, ...pairsOf(host).map(({ certificate }) => certificate.text)].join('\n'),
+  )
+  const unknown = certificatesIn(caPem).filter(
+    (ca) =>
+      !isTrustedBy(ca.pem + caPem, trusted) &&
+      !present.some((one) => isSameCa(one, ca) || isTrustedBy(one.pem + caPem, ca.pem)),
+  )
+  return (present.length === 0 ? [] : unknown).map(({ subject }) => ({
+    kind: 'adopted-ca-differs',
+    problem: `it does not trust ${formatName(subject)} from ca-cert, and the CA files of another tool are never changed`,
+    next: 'set ca-cert to the CA that it trusts; to change the CA, first deploy with that one and layout set to own',
+  }))
+}
+
+/** Returns warnings about a key that others have or can read. */
+const keyWarnings = (desired: Desired, pair: FoundPair, isSharedAfter: boolean): readonly string[] => {
+  const { path, mode } = pair.key
+  const wantsShared = isGiven(desired, 'certificate-mode') && desired.certificates.mode === 'shared'
+  return [
+    ...(/[4-7]$/.test(mode)
+      ? [`${path} has mode 0${mode}, which lets every user read it; change that, or set layout to own`]
+      : []),
+    ...(isSharedAfter && !wantsShared
+      ? [
+          `other members have the same key as ${path}; set certificate-mode to per-member to give each its own`,
+        ]
+      : []),
+    ...(!isSharedAfter && wantsShared
+      ? ['certificate-mode shared applies only if layout is own; in this layout each member gets its own key']
+      : []),
+  ]
+}
+
+/** Decides on one pair. A change that was asked for and cannot be made blocks the plan. */
+const decidePair = (
+  desired: Desired,
+  pair: FoundPair,
+  { host, others, now }: { host: HostObserved; others: readonly HostObserved[]; now: Date },
+): Omit<AdoptedRenewal, 'notes'> => {
+  const { issuerPem = '', renewBeforeMs } = desired.certificates
+  const asked = requestedChanges(desired, pair, others)
+  const due = reviewTime(pair.leaf, issuerIn(pair.leaf.pem, issuerPem), now, renewBeforeMs)
+  const reasons = [...due, ...asked].map((clause) => `${pair.certificate.path} ${clause}`)
+  const obstacle = reasons.length === 0 ? undefined : obstacleTo(desired, pair, host)
+  const renews = reasons.length > 0 && obstacle === undefined
+  const warnings = keyWarnings(desired, pair, !renews && isShared(pair, others))
+  const kept = { pairs: [], renew: [], findings: [], warnings }
+  if (renews) return { ...kept, pairs: [{ ...pair, request: requestAfter(desired, pair) }], renew: reasons }
+  if (obstacle === undefined) return kept
+  const problem = `${reasons.join('; ')}, and is not renewed, because ${obstacle.why}`
+  return asked.length === 0 || obstacle.needsOtherRun
+    ? { ...kept, warnings: [`${problem}; ${obstacle.next}`, ...warnings] }
+    : { ...kept, findings: [{ kind: 'adopted-pair-not-renewable', problem, next: obstacle.next }] }
+}
+
+/** Decides which pairs of an adopted member are renewed. `hosts` are those of the whole cluster. */
+export const adoptedRenewal = (
+  desired: Desired,
+  host: HostObserved,
+  hosts: readonly HostObserved[],
+  now: Date,
+): AdoptedRenewal => {
+  const others = hosts.filter(({ member, hasMemberData }) => member !== host.member && hasMemberData)
+  const decided = pairsOf(host).map((pair) => decidePair(desired, pair, { host, others, now }))
+  const pairs = decided.flatMap((one) => one.pairs)
+  const findings = new Map(decided.flatMap((one) => one.findings).map((one) => [one.problem, one]))
+  return {
+    pairs,
+    renew: [...new Set(decided.flatMap((one) => one.renew))],
+    findings: [...caFindings(desired, host), ...findings.values()],
+    notes:
+      pairs.length > 0 && host.foreignEtcd.length > 0
+        ? [
+            'another etcd on its host that reads the same files gets the new certificate too, without a restart',
+          ]
+        : [],
+    warnings: [...new Set(decided.flatMap((one) => one.warnings))].map((text) => `${host.member}: ${text}`),
+  }
+}
