@@ -23,6 +23,7 @@ const stage = async (
   await staging([{ member, parts, reason: '' }], {
     ...context,
     materials: {
+      issue: () => Promise.reject(new Error('not here')),
       certificateFor: () => Promise.resolve({ certificatePem: '<renewed>', privateKeyPem: () => '<key>' }),
       archiveFor: () =>
         Promise.resolve({ path: '/a.tar.gz', sha256: 'ab'.repeat(32), size: 1, arch: 'amd64' }),

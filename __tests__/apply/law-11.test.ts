@@ -27,6 +27,7 @@ const WRITES = [
   'revertNow',
   'setAside',
   'stageNext',
+  'stagePairsInPlace',
   'startStopped',
   'stopService',
   'swapStaged',

@@ -7,6 +7,7 @@ import type { RollRules } from '../engine/work.js'
 import { databaseQuota } from '../etcd/flags.js'
 import { Failure, errorSentence } from '../failure.js'
 import type { Seal } from '../host/snapshot.js'
+import type { CertificateRequest } from '../pki/issue.js'
 import { linksMendedBy } from '../plan/change/links.js'
 import { findMovedMembers } from '../plan/members/moved.js'
 import { oldMembersIn } from '../plan/members/old.js'
@@ -41,6 +42,8 @@ export interface ReleaseArchive {
 /** Certificates and archives from the runner. Each is created once, when it is first needed. */
 export interface Materials {
   certificateFor(member: Member): Promise<CertificatePair>
+  /** Returns a pair for a member in another tool's layout. The same request gets the same pair. */
+  issue(member: Member, request: CertificateRequest): Promise<CertificatePair>
   /** Returns the archive of a release (X.Y.Z) for a host whose `uname -m` prints `machine`. */
   archiveFor(machine: string, version: string): Promise<ReleaseArchive>
 }

@@ -1,4 +1,5 @@
 import { stat } from 'node:fs/promises'
+import { type Issuing, newPairsOf } from '../apply/adopted-pairs.js'
 import type { ApplyContext, CertificatePair, Materials, ReleaseArchive } from '../apply/context.js'
 import type { ClientAsked } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
@@ -69,13 +70,13 @@ export const signWithCommand = async (
 export const signAhead = async (
   run: Run,
   stages: readonly Stage[],
-  { hosts, materials }: Pick<ApplyContext, 'hosts' | 'materials'>,
+  context: Issuing & Pick<ApplyContext, 'hosts'>,
 ): Promise<void> => {
   const members = certifiedIn(stages)
   if (!run.inputs.issuer || members.length === 0) return
   await run.part(`Have the certificates of ${count(members.length, 'member')} signed`, async () => {
-    const waiting = hosts.filter(({ member }) => members.includes(member.name))
-    const outcomes = await Promise.allSettled(waiting.map(({ member }) => materials.certificateFor(member)))
+    const waiting = context.hosts.filter(({ member }) => members.includes(member.name))
+    const outcomes = await Promise.allSettled(waiting.map(({ member }) => newPairsOf(context, member)))
     const failed = outcomes.find((outcome) => outcome.status === 'rejected')
     if (!failed) return run.ci.info(`signed for ${members.join(', ')}`)
     const reason: unknown = failed.reason
@@ -95,6 +96,10 @@ export const makeMaterials = (run: Run): Materials => {
     certificateFor: memoize(
       (member: Member) => (desired.certificates.mode === 'shared' ? '' : member.name),
       (member) => certificateFor(run, member),
+    ),
+    issue: memoize(
+      (member: Member, request: CertificateRequest) => JSON.stringify([member.name, request]),
+      (member, request) => issuePair(run, { holder: { member: member.name }, request }),
     ),
     archiveFor: memoize(
       (machine: string, version: string) => `${machine} ${version}`,

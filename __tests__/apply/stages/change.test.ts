@@ -63,9 +63,9 @@ const prove = async ({
       members: names.map((name, index) => ({ ...members[0]!, name, address: `127.0.0.${index + 1}` })),
     },
     sessions: names.map((member) => ({ ...localSession(), member })),
-    pairOf: (name) => {
+    pairsOf: (name) => {
       const pair = pairs[name as keyof typeof pairs]
-      return pair && Promise.resolve(pairOf(pair))
+      return pair && Promise.resolve({ server: pairOf(pair), peer: pairOf(pair) })
     },
     caOf: (name) => (name === 'second' ? caOfSecond : certificates.ca),
     say: () => undefined,

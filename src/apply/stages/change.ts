@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import { mkdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import type { Desired } from '../../cluster/desired.js'
+import { type Desired, layoutOf } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import { type Prove, RENEW_RULES, renewWith } from '../../engine/renew.js'
 import { finishEarlier, roll as rollEngine } from '../../engine/roll.js'
@@ -17,8 +17,8 @@ import { OpenFailure, type HostSession } from '../../ssh/port.js'
 import { httpsStatus, type TlsClient, servedSerial, verifyServer } from '../../ssh/tls.js'
 import { formatByteProgress } from '../../time/format.js'
 import { progressLines } from '../../time/live.js'
+import { type NewPairs, newPairsOf, stageAdoptedPairs } from '../adopted-pairs.js'
 import {
-  type CertificatePair,
   type ApplyContext,
   type HostContext,
   withHosts,
@@ -36,9 +36,9 @@ import { readStatusOn, type Snapshot, takeSnapshot } from '../snapshot.js'
 export interface ProofOverSsh {
   readonly desired: Pick<Desired, 'members' | 'etcd'>
   readonly sessions: readonly HostSession[]
-  /** Returns the pair that this run gives a member, or undefined if the member keeps its own. */
-  readonly pairOf: (member: string) => Promise<CertificatePair> | undefined
-  /** Returns the CA file on a member's host, as PEM. */
+  /** Returns the pairs that this run gives a member, or undefined if the member keeps its own. */
+  readonly pairsOf: (member: string) => Promise<NewPairs> | undefined
+  /** Returns the CA file for peers on a member's host, as PEM. */
   readonly caOf: (member: string) => string
   readonly say: (line: string) => void
 }
@@ -58,24 +58,27 @@ const PATH = '/version'
 export const provePair =
   (proof: ProofOverSsh): Prove =>
   async (name, { beside, serves }) => {
-    const { desired, sessions, pairOf } = proof
+    const { desired, sessions, pairsOf } = proof
     const { peerPort, clientPort } = desired.etcd
     const member = memberNamed(proof, name)
-    const pair = await pairOf(name)
+    const pairs = await pairsOf(name)
     const session = sessions.find((candidate) => candidate.member === name)
-    if (!pair || !session) throw new Error(`${name} has no new certificate, or no session`)
-    const own = { cert: pair.certificatePem, key: pair.privateKeyPem() }
+    if (!pairs || !session) throw new Error(`${name} has no new certificate, or no session`)
     const at = (peer: Member) => ({ address: peer.address, port: peerPort, path: PATH })
     try {
-      const wanted = serialOf(pair.certificatePem)
       for (const port of serves ? [peerPort, clientPort] : [peerPort]) {
+        const pair = port === peerPort ? pairs.peer : pairs.server
+        if (!pair) continue
+        const wanted = serialOf(pair.certificatePem)
         const served = await servedSerial(session, member.address, port)
         if (served !== wanted) throw new Error(`port ${port} serves the certificate with serial ${served}`)
       }
+      if (!pairs.peer) return
+      const own = { cert: pairs.peer.certificatePem, key: pairs.peer.privateKeyPem() }
       await expectHttpOk(session, at(member), { ...own, ca: proof.caOf(name) }, `${name} itself`)
       for (const other of beside) {
         const from = sessions.find((candidate) => candidate.member === other)
-        const given = await pairOf(other)
+        const given = (await pairsOf(other))?.peer
         if (!from) continue
         const ca = proof.caOf(other)
         if (given) {
@@ -149,9 +152,12 @@ const renewPairs = async (
   const caOf = caInForce(context, rolled)
   const renewing = withHosts(context, items).map(({ host }) => host)
   const stageOne = async (host: HostContext): Promise<void> => {
+    const layout = layoutOf(desired, host.member)
+    if (layout.adopted)
+      return stageNext(host.session, layout, {}).then(() => stageAdoptedPairs(context, host))
     const pair = await materials.certificateFor(host.member)
     await judgeNewPair(context, host, pair, { caPem: caOf(host.member.name) })
-    await stageNext(host.session, desired.layout, { pair })
+    await stageNext(host.session, layout, { pair })
   }
   await awaitAllThenThrowFirst(
     renewing.map((host) => logDuration(context, host, 'new certificate staged', () => stageOne(host))),
@@ -161,9 +167,9 @@ const renewPairs = async (
     sessions: cleanupSessions,
     caOf,
     say,
-    pairOf: (name) => {
+    pairsOf: (name) => {
       const host = renewing.find(({ member }) => member.name === name)
-      return host && materials.certificateFor(host.member)
+      return host && newPairsOf(context, host.member)
     },
   })
   const result = await context.runEngine(renewalTask(context, items), renewWith(prove), RENEW_RULES)
@@ -182,9 +188,13 @@ export const caInForce =
     },
     rolled: readonly string[],
   ) =>
-  (name: string): string =>
-    (rolled.includes(name) ? undefined : hosts.find(({ member }) => member === name)?.files.ca?.text) ??
-    certificates.caPem
+  (name: string): string => {
+    const host = hosts.find(({ member }) => member === name)
+    return (
+      host?.adopted?.peerCaPem ||
+      ((rolled.includes(name) ? undefined : host?.files.ca?.text) ?? certificates.caPem)
+    )
+  }
 
 /** Makes the corrections that need no restart, host by host. Throws Failure if a member stops serving. */
 export const correct = async (
@@ -348,7 +358,8 @@ const stageFiles = async (
     version: desired.release.version,
     flags: (parseExecStart(host.unit().settled) ?? []).slice(1),
   })
-  const pair = parts.includes('certificate') ? await materials.certificateFor(member) : undefined
+  const inPlace = parts.includes('certificate') && layoutOf(desired, member).adopted !== undefined
+  const pair = parts.includes('certificate') && !inPlace ? await materials.certificateFor(member) : undefined
   if (pair) await judgeNewPair(context, host, pair, { release, caPem: desired.certificates.caPem })
   const next: NextFiles = {
     ...(release ? { release } : {}),
@@ -357,6 +368,7 @@ const stageFiles = async (
     ...(pair ? { pair } : {}),
   }
   await stageNext(session, desired.layout, next)
+  if (inPlace) await stageAdoptedPairs(context, host)
 }
 
 /** Installs the release for its tools, host by host, without a restart. Throws Failure. */

@@ -11,8 +11,8 @@ before=$(sed -n 4p -- "$state/previous/places")
 case $before in
   '') ;;
   0)
-    [ ! -f "$state/next/etcd.pem" ] || [ -f "$state/next/unit" ] || [ -f "$state/next/ca.pem" ] ||
-      [ -f "$state/next/release" ] || echo started
+    { [ ! -f "$state/next/etcd.pem" ] && [ ! -f "$state/next/pairs" ]; } || [ -f "$state/next/unit" ] ||
+      [ -f "$state/next/ca.pem" ] || [ -f "$state/next/release" ] || echo started
     ;;
   *) [ "$(started "$service")" != "$before" ] || echo same-process ;;
 esac

@@ -10,6 +10,7 @@ LC_ALL=C SYSTEMD_COLORS=0 SYSTEMD_PAGER='' PATH=$PATH:/usr/local/sbin:/usr/local
 export LC_ALL SYSTEMD_COLORS SYSTEMD_PAGER PATH
 state=$(cd -- "$(dirname -- "$0")/.." && pwd) || exit 1
 . lib/roll.sh
+. lib/their-pairs.sh
 
 # Only a run of the action or another revert can hold this lock.
 take_lock revert
@@ -45,6 +46,7 @@ put_back() {
     if [ -f "$previous/$name" ]; then mv -f -T -- "$temp" "$path"; else rm -f -- "$path"; fi || stop 1 "cannot put $path back"
     sync -- "${path%/*}"
   done <"$previous/files"
+  each_pair "$previous/pairs" put_pair "$previous" || stop 1 'cannot put the key and certificate back'
   sync -- "$bin"
   systemctl daemon-reload
   said="the change of $service was not confirmed: what was here before is back"

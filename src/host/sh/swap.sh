@@ -7,6 +7,7 @@ shift 4
 . lib/switch-to.sh
 
 . lib/roll.sh
+. lib/their-pairs.sh
 
 [ -d "$state" ] || exit 21
 take_lock
@@ -48,12 +49,12 @@ if [ -f "$next/release" ]; then
   release=$(cat -- "$next/release")
   intact "$bin/$store/$release" || stop 23 "$bin/$store/$release"
 fi
-{ stage "$@" && : >"$state/previous/swapped" && sync -- "$state/previous/swapped" "$state/previous"; } || { settle "$@"; exit 24; }
+{ stage "$@" && save_pairs && : >"$state/previous/swapped" && sync -- "$state/previous/swapped" "$state/previous"; } || { settle "$@"; exit 24; }
 if [ -f "$next/release" ]; then
   ( set -e; switch_to "$bin" "$store" "$release" ) >/dev/null
   case $? in 0) ;; 22) exit 25 ;; *) exit 24 ;; esac
 fi
-commit "$@" || exit 24
+commit "$@" && each_pair "$next/pairs" put_pair "$next" || exit 24
 settle "$@"
 # Only a new unit needs a reload: arm-revert.sh has just done one.
 [ ! -f "$next/unit" ] || systemctl daemon-reload || exit 26

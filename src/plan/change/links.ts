@@ -25,13 +25,20 @@ export const isCutOff = (host: HostObserved, hosts: readonly HostObserved[], now
   const leaf = readCertificate(certificate.text)
   if (leaf === undefined) return true
   const clocks = [now, ...hosts.map((other) => hostTime(other, now))]
-  if (clocks.every((clock) => leaf.notAfter <= clock)) return true
+  // A separate certificate for clients takes the member out of service too.
+  const served = readCertificate(host.files.serverCertificate?.text ?? '') ?? leaf
+  if ([leaf, served].some(({ notAfter }) => clocks.every((clock) => notAfter <= clock))) return true
   if (clocks.every((clock) => leaf.notBefore > clock)) return true
   // If a CA file changed after its process started, the CAs that the process trusts are unknown.
   const known = hosts.every(
     ({ files, process }) => files.ca !== undefined && process?.caChangedSince !== true,
   )
-  return known && !hosts.some(({ files }) => isTrustedBy(certificate.text, files.ca?.text ?? ''))
+  return (
+    known &&
+    !hosts.some(({ files, adopted }) =>
+      isTrustedBy(certificate.text, adopted?.peerCaPem ?? files.ca?.text ?? ''),
+    )
+  )
 }
 
 /** Returns the source addresses that peers have rejected, and that the member's certificate still lacks. */

@@ -1,4 +1,4 @@
-import type { Desired } from '../../cluster/desired.js'
+import { type Desired, layoutOf } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -6,6 +6,7 @@ import type { MendsLinks } from '../../cluster/verdict.js'
 import { atCurrentAddress } from '../../etcd/settings.js'
 import { requestFor } from '../../pki/issue.js'
 import { isTrustedBy } from '../../pki/trust.js'
+import { adoptedRenewal } from '../adopted/certificates.js'
 import { differencesOf } from '../differences.js'
 import { environmentFindings } from '../environment.js'
 import { hostOf } from '../evidence.js'
@@ -79,11 +80,12 @@ export const memberChange = (
     matchingDetails(differences, 'restart', aspects)
   const liveReasons = (...aspects: readonly Aspect[]): readonly string[] =>
     matchingDetails(differences, 'nothing', aspects)
-  const reasons = liveReasons('certificate')
+  const inPlace = layoutOf(desired, member).adopted && adoptedRenewal(desired, host, observed.hosts, now)
+  const reasons = inPlace?.renew ?? liveReasons('certificate')
   const isRefused =
     reasons.length > 0 &&
     (isCutOff(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host))
-  const renewal = decideRenewal(desired, host, reasons, { trust, isRefused })
+  const renewal = inPlace ?? decideRenewal(desired, host, reasons, { trust, isRefused })
   const cutOff = renewal.renew.length > 0 && isRefused
   // A process that waits for its peers needs no restart once they accept its certificate.
   const waits = cutOff && host.process !== undefined
@@ -131,12 +133,15 @@ export const memberChange = (
     ],
     unit,
     rewritten: differences.some(({ aspect }) => aspect === 'unit'),
-    warnings: restarts
-      ? []
-      : inherited.map(
-          ({ problem, next }) =>
-            `${member.name} would not come back from its next restart: ${problem}; ${next}`,
-        ),
+    warnings: [
+      ...(inPlace?.warnings ?? []),
+      ...(restarts
+        ? []
+        : inherited.map(
+            ({ problem, next }) =>
+              `${member.name} would not come back from its next restart: ${problem}; ${next}`,
+          )),
+    ],
     notes: [...renewal.notes, ...dropInNotes(host)].map((note) => `${member.name}: ${note}`),
   }
 }

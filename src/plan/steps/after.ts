@@ -12,6 +12,7 @@ import { filePaths } from '../../cluster/places.js'
 import { sameMembers } from '../../cluster/raft-members.js'
 import { parseExecStart } from '../../etcd/parse-unit.js'
 import { isInStore } from '../../etcd/upgrade.js'
+import { withRenewedInPlace } from '../adopted/certificates.js'
 import { listedAt } from '../membership.js'
 import type { ReadyPlan } from '../plan.js'
 import { membersIn, type StageKind } from '../stage.js'
@@ -187,6 +188,7 @@ const withCa: Effect = (host, { target: { layout, certificates } }) => ({
 })
 
 const withNewCertificate: Effect = ({ wire, pairRefused, rejectedFrom, ...host }, work) => {
+  if (host.adopted && work.target.layouts) return { ...host, files: withRenewedInPlace(host.files) }
   const certificate = foreseenCertificate(work.target, work.member, host.files.ca?.text ?? '')
   const files = { ...host.files, serverCertificate: certificate, peerCertificate: certificate }
   return withPrivateKey({ ...host, files }, work)
