@@ -14,7 +14,7 @@ type Texts = Readonly<Record<string, string>>
 export const CHANGEABLE = FORM_NAMES.filter((name) => FORMS[name].service !== undefined)
 
 export interface Adopted extends LaidOut {
-  /** Hosts, login, `ca-cert`, the lab's mirror and `soak: 0s`. The CA's key is `ca.key`. */
+  /** Hosts, login, the CA, the lab's mirror and `soak: 0s`. */
   readonly inputs: Texts
   /** Runs an operation that must succeed. */
   succeed(operation: string, more?: Texts): Promise<RunResult>
@@ -38,7 +38,14 @@ export const adopt = async (
   const login = Object.entries(await lab.inputs(hosts, VERSION)).filter(
     ([input]) => !/^(version|operation|archive-|ca-|certificate-)/.test(input),
   )
-  const inputs = { ...Object.fromEntries(login), 'ca-cert': cluster.ca.certificate, soak: '0s' }
+  const digests = Object.entries(lab.mirror.archives).map(([version, { sha256 }]) => `${version} ${sha256}`)
+  const inputs = {
+    ...Object.fromEntries(login),
+    'archive-sha256': digests.join('\n'),
+    'ca-cert': cluster.ca.certificate,
+    'ca-key': cluster.ca.key,
+    soak: '0s',
+  }
   const runTo = async (exitCode: number, operation: string, more: Texts = {}): Promise<RunResult> => {
     const result = await run({ ...inputs, operation, ...more })
     expect(result.exitCode, shownLog(result)).toBe(exitCode)

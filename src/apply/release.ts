@@ -1,6 +1,7 @@
-import type { Layout } from '../cluster/desired.js'
+import { type Layout, desiredFor } from '../cluster/desired.js'
 import { toolPath } from '../cluster/places.js'
 import { timeForBytes } from '../cluster/sizes.js'
+import { ensureDirectories } from '../host/files.js'
 import { activateRelease, releaseInstalled, releasePath, uploadArchive } from '../host/release.js'
 import { formatByteProgress } from '../time/format.js'
 import type { ApplyContext, HostContext } from './context.js'
@@ -12,8 +13,8 @@ export interface StoredRelease {
 }
 
 /** Returns the path of etcd in a stored release or, without one, in `bin-dir`. */
-export const etcdBinary = ({ binDir }: Pick<Layout, 'binDir'>, release?: StoredRelease): string =>
-  release ? `${releasePath({ binDir, ...release })}/etcd` : toolPath({ binDir }, 'etcd')
+export const etcdBinary = (layout: Pick<Layout, 'binDir' | 'adopted'>, release?: StoredRelease): string =>
+  release ? `${releasePath({ binDir: layout.binDir, ...release })}/etcd` : toolPath(layout, 'etcd')
 
 /** An upload slower than this many bytes a second counts as stalled. */
 const MIN_UPLOAD_RATE = 50_000
@@ -23,7 +24,7 @@ export const sendRelease = async (
   { desired, materials, say, live }: ApplyContext,
   { member, machine, session }: HostContext,
 ): Promise<StoredRelease> => {
-  const { layout, release } = desired
+  const { layout, release } = desiredFor(desired, member)
   const { path, sha256, size, arch } = await materials.archiveFor(machine, release.version)
   const place = { binDir: layout.binDir, version: release.version, sha256 }
   if (await releaseInstalled(session, place)) say(`${member.name}: etcd ${release.version} is already there`)
@@ -45,6 +46,8 @@ export const sendRelease = async (
 
 /** Sends the release and switches `bin-dir` to it. Throws Failure. */
 export const installRelease = async (context: ApplyContext, host: HostContext): Promise<void> => {
+  const { layout } = desiredFor(context.desired, host.member)
+  if (layout.adopted) await ensureDirectories(host.session, layout)
   const release = await sendRelease(context, host)
-  await activateRelease(host.session, { binDir: context.desired.layout.binDir, ...release })
+  await activateRelease(host.session, { binDir: layout.binDir, ...release })
 }

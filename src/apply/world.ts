@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { adviceOnRefusal, type Answer, type MemberListed } from '../cluster/answers.js'
-import type { Desired } from '../cluster/desired.js'
+import { type Desired, layoutOf } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import { dataDirOnHost, layoutOn } from '../cluster/places.js'
 import { findRaftMismatch } from '../cluster/raft-members.js'
@@ -187,7 +187,7 @@ const failure = ({ member }: MemberAccess, why: string): Failure =>
   })
 
 export interface SshWorld {
-  readonly desired: Pick<Desired, 'layout' | 'members'>
+  readonly desired: Pick<Desired, 'layout' | 'layouts' | 'members'>
   /** Members that are down and being removed. Hooks run for them, but their health is not checked. */
   readonly gone?: readonly Member[]
   /** Members with the address that they answer at until their restart, if it is not the desired one. */
@@ -285,24 +285,27 @@ export const sshWorld = ({
       ),
     moveLeader: (from, to) =>
       moveLeadership({ desired, requestMs }, byName.get(from) ?? sessionOf(to.name), memberOf(from), to),
-    arm: (name, seconds) => armRevert(sessionOf(name), layout, Math.ceil(seconds)),
-    swap: (name) => swapStaged(sessionOf(name), layout),
-    restart: (name) => restartService(sessionOf(name), layout.serviceName).finally(() => onRestarted(name)),
+    arm: (name, seconds) => armRevert(sessionOf(name), layoutOf(desired, { name }), Math.ceil(seconds)),
+    swap: (name) => swapStaged(sessionOf(name), layoutOf(desired, { name })),
+    restart: (name) =>
+      restartService(sessionOf(name), layoutOf(desired, { name }).serviceName).finally(() =>
+        onRestarted(name),
+      ),
     disarm: async (name, done) => {
       const session = sessionOf(name)
       const line = done === undefined ? '' : auditLine(session, auditEntry(done))
-      const outcome = await disarm(session, layout, line)
+      const outcome = await disarm(session, layoutOf(desired, { name }), line)
       if (outcome === 'reverted') onReverted(name)
       return outcome
     },
     revert: async (name) => {
-      await revertNow(sessionOf(name), layout).finally(() => onReverted(name))
+      await revertNow(sessionOf(name), layoutOf(desired, { name })).finally(() => onReverted(name))
     },
-    leftChange: (name) => readUnconfirmedChange(sessionOf(name), layout),
+    leftChange: (name) => readUnconfirmedChange(sessionOf(name), layoutOf(desired, { name })),
     defragment: (name, timeoutMs, wake) =>
       defragmentOn(desired, sessionOf(name), memberOf(name), { timeoutMs, wake }),
     addLearner: (name, by) => through(by).add(memberOf(name)),
-    found: (name) => enableAndStart(sessionOf(name), layout.serviceName),
+    found: (name) => enableAndStart(sessionOf(name), layoutOf(desired, { name }).serviceName),
     promote: (_, id, by) => through(by).promote(id),
     readdress: (id, peerUrl, by) => through(by).readdress(id, peerUrl),
     remove: (id, by) => through(by).remove(id),

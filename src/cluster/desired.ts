@@ -101,6 +101,10 @@ export interface AdoptedPlaces {
   /** The pair that etcd accepts from a client; absent if it serves clients without TLS. */
   readonly clientPair?: 'server' | 'peer'
   readonly serviceGroup: string
+  /** 0 or absent for etcd's default. */
+  readonly quotaBytes?: number
+  /** The URL on loopback at which it serves metrics, if there is one. */
+  readonly metricsUrl?: string
 }
 
 export interface DesiredSsh {
@@ -273,6 +277,8 @@ export interface Desired extends Asked {
   readonly layout: Layout
   /** The layouts of members that keep or get another tool's, by member name; absent if none does. */
   readonly layouts?: Readonly<Record<string, Layout>>
+  /** The places that the inputs set, which `layouts` may contradict. Absent without `layouts`. */
+  readonly givenLayout?: Partial<Layout>
   readonly etcd: DesiredEtcd
   readonly certificates: DesiredCertificates
   readonly health: HealthPolicy

@@ -1,4 +1,4 @@
-import type { Layout } from './desired.js'
+import type { AdoptedFile, Layout } from './desired.js'
 import type { EtcdProcess, FileRole, Places } from './places.js'
 import type { RaftMembersSeen } from './raft-members.js'
 
@@ -378,13 +378,37 @@ export interface EtcdCandidate extends EtcdStart, Pick<Places, 'owner' | 'servic
 
 /** A program or TLS file that a running etcd may have. */
 export interface WantedFile {
-  readonly kind: 'program' | 'certificate' | 'key'
+  /** `release` is an etcd that is asked for its version, and `text` is a file that is read whole. */
+  readonly kind: 'program' | 'release' | 'certificate' | 'key' | 'text'
   readonly path: string
 }
 
 export interface CheckedFile extends WantedFile {
   /** `unsafe` is a program that another user could replace. */
   readonly state: 'ok' | 'missing' | 'unsafe'
-  /** The certificates in the file. */
+  /** The certificates in the file, all of a `text`, or the digest and the version of a `release`. */
   readonly pem: string
+  /** Absent for programs, and in a container. `modified` is in epoch seconds. */
+  readonly stat?: Omit<AdoptedFile, 'path'> & { readonly modified: number }
+}
+
+/** The files and the account with which systemd starts a service. */
+export interface FoundService {
+  readonly serviceName: string
+  /** The unit, then all drop-ins in systemd's order. */
+  readonly units: readonly UnitFile[]
+  readonly environment: EnvironmentFact
+  readonly user: string
+  readonly group: string
+  readonly rights: EtcdProcess
+  /** The start of its process in epoch seconds; absent if none runs. */
+  readonly born?: number
+}
+
+/** The facts of an adopted member that replace those of the facts script. */
+export interface AdoptedHost
+  extends Pick<HostObserved, 'binaries' | 'files'>, Pick<EnvironmentFact, 'given'> {
+  readonly adopted: AdoptedFact
+  readonly unitText: string
+  readonly caChangedSince: boolean
 }

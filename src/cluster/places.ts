@@ -98,8 +98,9 @@ export const folderOf = (path: string): string => path.slice(0, path.lastIndexOf
 export interface EtcdProcess {
   /** Matters only in a container. The rights of a service outlast its restarts, and 0 stands for any process. */
   readonly pid: number
-  readonly uid: number
-  readonly gid: number
+  /** Names stand for a user and a group whose IDs are not known yet. */
+  readonly uid: number | string
+  readonly gid: number | string
   /** The IDs of its other groups, with commas. */
   readonly groups: string
   /** The cgroups of its container in base64, which tell it from a later process; empty in a service. */
@@ -111,6 +112,8 @@ export interface Toolkit {
   readonly process: EtcdProcess
   /** A missing program has an empty path. etcdctl is never missing. */
   readonly programs: Readonly<Record<Tool, string>>
+  /** The folder whose programs an adopted member uses while they exist, and those that it uses otherwise. */
+  readonly store?: { readonly folder: string; readonly fallback: Readonly<Record<Tool, string>> }
   /** Absent if etcd serves clients without TLS. */
   readonly tls?: { readonly ca: string; readonly certificate: string; readonly key: string }
 }

@@ -42,8 +42,10 @@ export interface FactsReply {
  */
 export const readFacts = async (
   session: HostSession,
-  { layout, ports, snapshotDir, commands = [], now = Date.now }: FactsRequest,
+  { layout: asked, ports, snapshotDir, commands = [], now = Date.now }: FactsRequest,
 ): Promise<FactsReply> => {
+  // Root does not read another tool's TLS files, which are often in a folder of etcd's user.
+  const layout = asked.adopted ? { ...asked, caDir: asked.binDir } : asked
   const sentMs = now()
   const { code, stdout, stderr } = await session.run({
     label: 'read host facts',

@@ -1,5 +1,12 @@
 import type { Layout } from '../cluster/desired.js'
-import { folderOf, filePaths, downgradeNotePath, markerPath, unitPath } from '../cluster/places.js'
+import {
+  folderOf,
+  filePaths,
+  downgradeNotePath,
+  markerPath,
+  unitPath,
+  overridePaths,
+} from '../cluster/places.js'
 import { Failure } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { linesIn, fromBase64 } from './etcdctl.js'
@@ -86,15 +93,19 @@ export const correctHost = async (session: HostSession, layout: Layout): Promise
  */
 export const ensureDirectories = async (
   session: HostSession,
-  { binDir, caDir, dataDir, walDir, serviceUser }: Layout,
+  { binDir, caDir, dataDir, walDir, serviceUser, serviceName, adopted }: Layout,
 ): Promise<readonly string[]> => {
-  const own = [dataDir, walDir].filter((path) => path !== '').sort((a, b) => a.length - b.length)
+  // Another tool's directories stay as they are.
+  const shared = [binDir, adopted ? folderOf(overridePaths({ serviceName }).dropIn) : caDir]
+  const own = (adopted ? [] : [dataDir, walDir])
+    .filter((path) => path !== '')
+    .sort((a, b) => a.length - b.length)
   const result = await session.run({
     label: 'create directories',
     script: sh.directories,
     args: [
       serviceUser,
-      ...[binDir, caDir].flatMap((path) => ['shared', '755', 'root', path]),
+      ...shared.flatMap((path) => ['shared', '755', 'root', path]),
       ...own.flatMap((path) => ['own', '700', serviceUser, path]),
     ],
     timeoutMs: 30_000,

@@ -1,9 +1,10 @@
-import type { CheckedFile, EtcdCandidate, WantedFile } from '../cluster/observed-host.js'
+import type { CheckedFile, EtcdCandidate, FoundService, WantedFile } from '../cluster/observed-host.js'
 import { type EtcdProcess, UNIT_DIR } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { processArguments } from './as-member.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { cgroupOwner, parseEtcds, parseEtcdVariables } from './parse-etcds.js'
+import { parseEnvironment } from './parse-facts.js'
 import { mustSucceed } from './refusal.js'
 import sh from './sh.json'
 
@@ -85,7 +86,43 @@ export const checkMemberFiles = async (
   })
   const lines = result.stdout.split('\n')
   return files.map((file, index) => {
-    const [state, pem] = lines[index]?.split('\t') ?? []
-    return { ...file, state: state === 'ok' || state === 'unsafe' ? state : 'missing', pem: fromBase64(pem) }
+    const [state, pem, mode, owner = '', group = '', modified] = lines[index]?.split('\t') ?? []
+    return {
+      ...file,
+      state: state === 'ok' || state === 'unsafe' ? state : 'missing',
+      pem: fromBase64(pem),
+      ...(mode && { stat: { mode, owner, group, modified: Number(modified) } }),
+    }
   })
+}
+
+/** Reads how systemd starts a service; undefined if it has no unit file. Changes nothing. Throws Failure. */
+export const readService = async (
+  session: HostSession,
+  serviceName: string,
+): Promise<FoundService | undefined> => {
+  const label = `read the unit of ${serviceName}`
+  const result = await session.run({
+    label,
+    script: sh['read-service'],
+    args: [serviceName, UNIT_DIR],
+    ...LIMITS,
+  })
+  const rows = mustSucceed(session, `cannot ${label}`, result)
+    .stdout.split('\n')
+    .map((line) => line.split('\t'))
+  const all = (key: string) => rows.filter(([first]) => first === key).map((row) => row.slice(1))
+  const [user, group = '', uid, gid, groups = ''] = all('rights')[0] ?? []
+  if (user === undefined) return undefined
+  const born = Number(all('born')[0]?.[0])
+  return {
+    serviceName,
+    units: all('unit').map(([path = '', text]) => ({ path, unitText: fromBase64(text) })),
+    environment: parseEnvironment(all('env')),
+    user,
+    group,
+    // A user that does not exist keeps its name, with which nothing can be run.
+    rights: { pid: 0, uid: uid ? Number(uid) : user, gid: gid ? Number(gid) : group, groups, container: '' },
+    ...(born > 0 && { born }),
+  }
 }

@@ -1,5 +1,13 @@
 import type { Layout } from '../cluster/desired.js'
-import { filePaths, STATE_DIR, UNIT_DIR, unitPath, releaseName, STORE } from '../cluster/places.js'
+import {
+  filePaths,
+  STATE_DIR,
+  UNIT_DIR,
+  unitPath,
+  releaseName,
+  STORE,
+  overridePaths,
+} from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { putFiles, type FileToPut } from './files.js'
 import { mustSucceed } from './refusal.js'
@@ -17,10 +25,11 @@ export const ROOTS: Roots = { stateDir: STATE_DIR, unitDir: UNIT_DIR }
 /** A file that a roll may replace. */
 export interface RolledFile {
   /** The name of its copies in `next/` and `previous/`. */
-  readonly name: 'unit' | 'ca.pem' | 'etcd-key.pem' | 'etcd.pem'
+  readonly name: 'unit' | 'config' | 'ca.pem' | 'etcd-key.pem' | 'etcd.pem'
   readonly path: string
   /** Octal: "644". */
   readonly mode: string
+  /** A user, or `USER:GROUP`. */
   readonly owner: string
 }
 
@@ -33,6 +42,13 @@ export const rollStateDir = ({ serviceName }: Pick<Layout, 'serviceName'>, { sta
  * because etcd reads both at each handshake.
  */
 export const rolledFiles = (layout: Layout, { unitDir } = ROOTS): readonly RolledFile[] => {
+  if (layout.adopted) {
+    const { dropIn, config } = overridePaths(layout, unitDir)
+    return [
+      { name: 'config', path: config, mode: '640', owner: `root:${layout.adopted.serviceGroup}` },
+      { name: 'unit', path: dropIn, mode: '644', owner: 'root' },
+    ]
+  }
   const { ca, serverCertificate, serverKey } = filePaths(layout)
   return [
     { name: 'unit', path: unitPath(layout, unitDir), mode: '644', owner: 'root' },
@@ -95,8 +111,10 @@ export const memberState = async (
 export interface NextFiles {
   /** A release that is in the store already; `sha256` of its archive. */
   readonly release?: { readonly version: string; readonly sha256: string }
-  /** Text of the unit file. */
+  /** Text of the unit file, or of our drop-in for an adopted member. */
   readonly unit?: string
+  /** Text of the config file that the drop-in names. */
+  readonly config?: string | undefined
   /** PEM. */
   readonly ca?: string
   /** A certificate with its key: they only ever change together. */
@@ -111,7 +129,7 @@ export interface NextFiles {
 export const stageNext = async (
   session: HostSession,
   layout: Layout,
-  { release, unit, ca, pair }: NextFiles,
+  { release, unit, config, ca, pair }: NextFiles,
   roots = ROOTS,
 ): Promise<void> => {
   const state = rollStateDir(layout, roots)
@@ -122,6 +140,7 @@ export const stageNext = async (
   await runOnState(session, state, 'prepare the change of the member', sh['fresh-staging'])
   await putFiles(session, [
     ...file('unit', unit),
+    ...file('config', config),
     ...file('ca.pem', ca),
     ...file('etcd-key.pem', pair?.privateKeyPem()),
     ...file('etcd.pem', pair?.certificatePem),

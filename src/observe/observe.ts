@@ -1,9 +1,9 @@
 import type { MemberListed } from '../cluster/answers.js'
 import { type Desired, everyoneIn } from '../cluster/desired.js'
 import { bareHost, type Member } from '../cluster/member.js'
-import type { HostObserved, WireFact } from '../cluster/observed-host.js'
+import type { AdoptedHost, HostObserved, WireFact } from '../cluster/observed-host.js'
 import type { ClusterObserved, UpgradeFacts, V2Fact, OfflineData, Observed } from '../cluster/observed.js'
-import { walFolder, dataDirOnHost, layoutOn } from '../cluster/places.js'
+import { walFolder, layoutOn } from '../cluster/places.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
 import { checkV2Store, parseV2Check, parseSnapshotStatus, snapshotStatus, isDamage } from '../etcd/data.js'
 import { knownMembers } from '../etcd/database.js'
@@ -18,7 +18,6 @@ import { databasePath, readDataExcerpts } from '../host/data.js'
 import { etcdctlOn, checkV2Keys, etcdctlAtRest } from '../host/etcdctl.js'
 import { type FactsReply, readFacts } from '../host/facts.js'
 import { lastStartJournal } from '../host/service.js'
-import { queryFreeSpace } from '../host/snapshot.js'
 import type { HostSession } from '../ssh/port.js'
 import { isInternalErrorAlert, servedSerial } from '../ssh/tls.js'
 import {
@@ -30,6 +29,7 @@ import {
   observeData,
   observeMembersOutsideHosts,
 } from './cluster.js'
+import { hasLayout, withAdoptedFacts, withFoundFacts } from './found.js'
 import {
   type SeenHost,
   tryConnection,
@@ -105,7 +105,7 @@ const findV2Keys = async (
   { layout }: Pick<Desired, 'layout'>,
   { member, session }: SeenHost,
 ): Promise<readonly V2Fact[]> => {
-  const found = await checkV2Keys(session, layout.dataDir).catch(() => 'none')
+  const found = await checkV2Keys(session, layoutOn(session, layout).dataDir).catch(() => 'none')
   const reason = 'there are keys in the v2store of its latest raft snapshot'
   return found === 'keys' ? [{ member: member.name, kind: 'found', reason }] : []
 }
@@ -115,7 +115,8 @@ const runV2Check = async (
   { layout }: Pick<Desired, 'layout'>,
   { member, session }: SeenHost,
 ): Promise<V2Fact> => {
-  const { argv, timeoutMs } = checkV2Store({ ...layout, walDir: walFolder(layout) })
+  const present = layoutOn(session, layout)
+  const { argv, timeoutMs } = checkV2Store({ ...present, walDir: walFolder(present) })
   try {
     return { member: member.name, ...parseV2Check(await etcdctlOn(session)(argv, timeoutMs)) }
   } catch (error) {
@@ -134,10 +135,12 @@ export const observeOfflineData = async (
   hosts: readonly SeenHost[],
   cluster: ClusterObserved | undefined,
 ): Promise<readonly OfflineData[] | undefined> => {
-  const holding = hosts.filter(({ host, session }) => host.hasMemberData && !session.places)
+  const holding = hosts.filter(({ host, session }) => host.hasMemberData && hasLayout(session))
   const begun = hosts.some(({ host }) => host.bootstrapMarker !== undefined)
   if (begun || holding.length === 0 || !hasNoLeader(cluster)) return undefined
-  return (await Promise.all(holding.map((seen) => readOfflineData(layout, seen, hosts)))).flat()
+  return (
+    await Promise.all(holding.map((seen) => readOfflineData(layoutOn(seen.session, layout), seen, hosts)))
+  ).flat()
 }
 
 /** Checks that no member sees a leader. A member list does not prove a quorum: 3.4 returns it without one. */
@@ -291,11 +294,18 @@ export const observeServedCertificate = async (
  * each, and then asks their etcd. Links between hosts are tested only if one has no data yet, because a
  * bootstrap may follow. Facts for an upgrade are read only if it is requested.
  *
- * `sessions` has one for each member of `desired`, in any order. Throws Failure if a host cannot be read.
+ * `sessions` has one for each member of `desired`, in any order. `adopted` is in the order of `hosts`.
+ * Throws Failure if a host cannot be read.
  */
-export const observe = async (desired: Desired, sessions: readonly HostSession[]): Promise<Observed> => {
+export const observe = async (
+  desired: Desired,
+  sessions: readonly HostSession[],
+  adopted: readonly (AdoptedHost | undefined)[] = [],
+): Promise<Observed> => {
   const { layout } = desired
-  const hosts = await Promise.all(everyoneIn(desired).map((member) => observeHost(desired, member, sessions)))
+  const hosts = await Promise.all(
+    everyoneIn(desired).map((member, index) => observeHost(desired, member, sessions, adopted[index])),
+  )
   const { cluster: reported, silent, serving } = observeCluster(hosts)
   const comparing = observeData(desired, serving)
   const [{ data }, answering, refused, upgrade, links, wire, exitReasons, peers, raftMembers] =
@@ -305,14 +315,18 @@ export const observe = async (desired: Desired, sessions: readonly HostSession[]
       comparing.then(({ granted }) => observeAccess(desired, hosts, granted)),
       observeUpgrade(
         desired,
-        hosts.filter(({ session }) => !session.places),
+        hosts.filter(({ session }) => hasLayout(session)),
         reported,
       ),
-      hosts.every(({ host, session }) => host.hasMemberData || session.places)
+      hosts.every(({ host, session }) => host.hasMemberData || !hasLayout(session))
         ? []
         : observeLinks(desired, hosts),
       Promise.all(hosts.map(servedCertificate)),
-      Promise.all(hosts.map(({ session, host }) => observeExitReason(session, host, layout.serviceName))),
+      Promise.all(
+        hosts.map(({ session, host }) =>
+          observeExitReason(session, host, layoutOn(session, layout).serviceName),
+        ),
+      ),
       Promise.all(hosts.map((seen) => (isActive(seen) ? seen.peers : undefined))).then((first) =>
         waitForPeerLinks(hosts, reported, first),
       ),
@@ -349,7 +363,12 @@ export const observe = async (desired: Desired, sessions: readonly HostSession[]
 }
 
 /** Reads the facts of a member's host, and starts to fetch the member's certificate and peer connections. */
-const observeHost = async (desired: Desired, member: Member, sessions: readonly HostSession[]) => {
+const observeHost = async (
+  desired: Desired,
+  member: Member,
+  sessions: readonly HostSession[],
+  adopted?: AdoptedHost,
+) => {
   const session = sessions.find((candidate) => candidate.member === member.name)
   if (!session) throw new Error(`there is no session for ${member.name}`)
   const { etcd, snapshot } = desired
@@ -367,25 +386,8 @@ const observeHost = async (desired: Desired, member: Member, sessions: readonly 
     wire,
     peers,
     ...facts,
-    host: await withFoundFacts(session, facts.host),
+    host: adopted ? withAdoptedFacts(facts.host, adopted) : await withFoundFacts(session, facts.host),
     ...(await retryAtCurrentAddress(desired, member, session, facts)),
-  }
-}
-
-/** Adds the facts of a found member that the facts script must not read as root (see `layoutOn`). */
-const withFoundFacts = async (session: HostSession, host: HostObserved): Promise<HostObserved> => {
-  const { places } = session
-  if (typeof places?.toolkit !== 'object') return host
-  const { programs, tls } = places.toolkit
-  const unversioned = { sha256: '-', version: '' }
-  const file = (text: string) => tls && { path: '', mode: '', owner: '', text }
-  return {
-    ...host,
-    hasMemberData: true,
-    ...(places.quotaBytes ? { quotaBytes: places.quotaBytes } : {}),
-    dataDir: { ...host.dataDir, availableBytes: await queryFreeSpace(session, dataDirOnHost(places)) },
-    binaries: { etcdctl: unversioned, ...(programs.etcdutl !== '' && { etcdutl: unversioned }) },
-    files: { ...host.files, ca: file(places.pems.ca), serverCertificate: file(places.pems.certificate) },
   }
 }
 

@@ -1,6 +1,7 @@
 import type { Layout, Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import type { MemberRows } from '../cluster/observed.js'
+import { layoutOn } from '../cluster/places.js'
 import {
   sameRaftMembers,
   canLoseMembers,
@@ -83,7 +84,7 @@ export const memberRowsOn = async (
   { layout }: Pick<Desired, 'layout'>,
   { member, session }: { readonly member: Pick<Member, 'name'>; readonly session: HostSession },
 ): Promise<MemberRows> => {
-  const lines = await readMemberRows(session, layout).catch(() => [])
+  const lines = await readMemberRows(session, layoutOn(session, layout)).catch(() => [])
   return { member: member.name, rows: knownMembers(lines, '').rows }
 }
 

@@ -34,7 +34,7 @@ export const accountCheck: Check = {
     if (user === 'root') return []
     // A bootstrap creates the user.
     if (!host.userExists) return works.has('found') ? [] : [missingUserFinding(user, dataDir)]
-    if (host.account === undefined) return []
+    if (host.account === undefined || layout.adopted) return []
     const { uid, nameOfUid, groupExists } = host.account
     return [
       ...(groupExists
@@ -253,9 +253,13 @@ export const privatePathsCheck: Check = {
   name: 'only root can write to parent directories',
   stops: ['found', 'restart', 'install', 'renew', 'correct', 'backup'],
   find: ({ desired, host: { exposed = [] }, works, snapshotOf }) => {
-    const relevant = exposed.filter(({ of }) =>
-      works.has('backup') ? BACKUP_DIRECTORIES.has(of) : of !== 'snapshot' || snapshotOf !== undefined,
-    )
+    // Root does not work in the data directories of an adopted member that stays.
+    const leavesData = desired.layout.adopted !== undefined && !works.has('found')
+    const relevant = exposed
+      .filter(({ of }) => !(leavesData && (of === 'data' || of === 'wal')))
+      .filter(({ of }) =>
+        works.has('backup') ? BACKUP_DIRECTORIES.has(of) : of !== 'snapshot' || snapshotOf !== undefined,
+      )
     // One directory may be a parent of several.
     return [...new Map(relevant.map((fact) => [fact.path, fact])).values()].map((fact) =>
       unsafeDirectoryFinding(desired, fact),

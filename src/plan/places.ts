@@ -71,7 +71,7 @@ export interface HostEtcds {
 }
 
 export type Choice =
-  /** `etcds` has the member of each host, if it has one. `model` is one that runs. */
+  /** `etcds` has the member of each host, if it has one. `model` is one that runs, if any does. */
   | {
       readonly kind: 'found'
       readonly etcds: readonly (EtcdCandidate | undefined)[]
@@ -83,7 +83,11 @@ export type Choice =
  * Chooses the cluster among the etcds that advertise the addresses in `hosts`, and have the given ports and
  * service name. Of several, the one at 2380 is meant even if it is stopped: another must not answer for it.
  */
-export const chooseCluster = (hosts: readonly HostEtcds[], given: GivenPlaces): Choice => {
+export const chooseCluster = (
+  hosts: readonly HostEtcds[],
+  given: GivenPlaces,
+  state: 'running' | 'running or stopped' = 'running',
+): Choice => {
   const fitting = narrow(hosts, (etcd, member) => fitsInputs(etcd, member, given))
   const ports = new Set(fitting.flatMap(({ etcds }) => etcds.map(peerPortOf)))
   if (ports.size === 0) {
@@ -99,7 +103,7 @@ export const chooseCluster = (hosts: readonly HostEtcds[], given: GivenPlaces): 
     const next = 'choose one with peer-port, client-port or service-name'
     return { kind: 'several', facts: { what, next, each: describeHosts(fitting) } }
   }
-  const [model] = running.flatMap(({ etcds }) => etcds)
+  const [model] = [...running, ...(state === 'running' ? [] : meant)].flatMap(({ etcds }) => etcds)
   if (model === undefined) {
     const next = 'start its members, or look at their logs if they do not stay up'
     return { kind: 'stopped', facts: { what: 'the cluster is stopped', next, each: describeHosts(meant) } }

@@ -1,5 +1,5 @@
 import type { MemberListed } from '../cluster/answers.js'
-import type { CaStep } from '../cluster/desired.js'
+import { type CaStep, type EtcdFlag } from '../cluster/desired.js'
 import { type Member, nameWithAddress } from '../cluster/member.js'
 import { type Stage, membersIn } from './stage.js'
 
@@ -156,6 +156,8 @@ export interface PlannedUnit {
   readonly settled: string
   /** The copy of a config file that the drop-in names. It may hold secrets. */
   readonly config?: string
+  /** The flags that the drop-in adds, which the release must accept. */
+  readonly flags?: readonly EtcdFlag[]
 }
 
 export interface PlanOptions {

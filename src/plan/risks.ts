@@ -17,15 +17,18 @@ type HostSettings = Pick<HostObserved, 'member' | 'environment'> & {
 
 /**
  * Warns of flags and variables that expose a member or endanger its data, and of `etcd-args` that a new
- * cluster would not get. They never block a plan, because they are there already.
+ * cluster would not get. They never block a plan, because they are there already. `keepsUnit` is true if
+ * no deploy rewrites the member's unit.
  */
-export const riskWarnings = (desired: Desired, host: HostSettings): readonly string[] => [
+export const riskWarnings = (desired: Desired, host: HostSettings, keepsUnit = false): readonly string[] => [
   ...flagRisks(desired, host).map(
     ({ flag, danger, isAsked }) =>
       `${host.member}: its etcd runs with ${flag}, which ${danger}; ` +
       (isAsked
         ? 'it stays until you remove it from etcd-args, which restarts the members'
-        : 'the next deploy that restarts the member removes the flag'),
+        : keepsUnit
+          ? 'remove it where it is set, then restart the members one at a time'
+          : 'the next deploy that restarts the member removes the flag'),
   ),
   ...variableRisks(desired, host).map(
     ({ variable, danger }) =>

@@ -19,6 +19,7 @@ export const clientTls = async (
   memberCas: readonly string[],
 ): Promise<ForwardedTls | undefined> => {
   const { authority, secrets, desired } = inputs
+  if (desired.members.some(({ clientUrl }) => clientUrl.startsWith('http:'))) return undefined
   const { caPem } = desired.certificates
   const ca = [caPem, ...otherCasInAll(memberCas, caPem).map(({ pem }) => pem)].join('')
   const isAcceptedByAll = (certificate: string): boolean =>

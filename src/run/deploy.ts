@@ -2,11 +2,9 @@ import { randomBytes } from 'node:crypto'
 import { carryOut } from '../apply/carry-out.js'
 import { withState } from '../apply/context.js'
 import type { Target } from '../cluster/desired.js'
-import type { HostObserved } from '../cluster/observed-host.js'
-import { type Observed, clusterNamed } from '../cluster/observed.js'
+import type { Observed } from '../cluster/observed.js'
 import { Failure } from '../failure.js'
 import { releaseWarning } from '../inputs/etcd.js'
-import { observe } from '../observe/observe.js'
 import {
   describeFinding,
   blockedFailure,
@@ -27,11 +25,10 @@ import { planLines } from '../report/lines.js'
 import { mergeSentences, stageLines } from '../report/steps.js'
 import type { HostSession } from '../ssh/port.js'
 import { pause } from '../time/abort.js'
-import { formatDuration } from '../time/format.js'
 import { createApplyContext } from './context.js'
+import { type Look, withCluster, withNewPlaces } from './look.js'
 import { issueClientCertificates, makeMaterials, signAhead } from './materials.js'
 import { type Run, runFor } from './run.js'
-import { withHosts } from './sessions.js'
 import { finalChecks } from './verdict-end.js'
 import { logConnectedClients } from './verdict.js'
 
@@ -57,6 +54,8 @@ export interface Decision {
   readonly target: Target
   /** The steps that were shown and come after this one. */
   readonly remaining: readonly RunStep[]
+  /** The whole plan was printed, because it is the first one or differs from the one that was shown. */
+  readonly isPublished?: true
 }
 
 /**
@@ -84,7 +83,7 @@ export const decide = (run: Run, observed: Observed, done?: Decision): Decision 
   if (done === undefined) {
     const digest = publishPlan(run, observed, planned)
     if (asked.mode === 'do') checkExpected(digest, asked.expectPlan)
-    return decision
+    return { ...decision, isPublished: true }
   }
   const step = firstStep(plan, target)
   const comparison = compareWithShown(step, done.remaining)
@@ -97,7 +96,7 @@ export const decide = (run: Run, observed: Observed, done?: Decision): Decision 
       run.ci.info(`not in the plan that was shown: ${difference}`)
   publishPlan(run, observed, planned)
   if (asked.expectPlan !== '') throw unapprovedStepFailure(comparison.differences, done.plan)
-  return decision
+  return { ...decision, isPublished: true }
 }
 
 const printNextStep = ({ ci }: Run, step: RunStep): void => {
@@ -165,47 +164,25 @@ const checkReleases = async (
   )
 }
 
-/** Looks at all hosts, and says in a line for each what was found. */
-export const lookAtHosts = (run: Run, sessions: readonly HostSession[]): Promise<Observed> =>
-  run.part('Look at the hosts', async () => {
-    const observed = await observe(run.inputs.desired, sessions)
-    // Found members were described when they were found.
-    if (!sessions.some(({ places }) => places))
-      for (const host of observed.hosts) run.ci.info(`${host.member}: ${describeHost(host)}`)
-    const { cluster, silent = [] } = observed
-    for (const { member, reason } of silent) run.ci.info(`${member}: its etcd does not answer: ${reason}`)
-    run.progress.before ??= cluster?.statuses
-    run.ci.info(cluster ? `${clusterNamed(cluster.clusterId)} answers` : 'no cluster answers')
-    return observed
-  })
-
-const describeHost = ({ machine, service, binaries, hasMemberData, clockSkewMs }: HostObserved): string => {
-  const offset = Math.round(clockSkewMs)
-  return [
-    machine,
-    binaries.etcd ? `etcd ${binaries.etcd.version || '(does not run)'}` : 'no etcd',
-    service.loadState === 'not-found' ? 'no service' : `service ${service.activeState}`,
-    hasMemberData ? 'member data' : 'no data',
-    `clock ${offset < 0 ? 'behind' : 'ahead'} by ${formatDuration(Math.abs(offset))}`,
-  ].join(', ')
-}
-
 const MAX_LOOKS = 4
 const LOOK_AGAIN_MS = 2000
 
 /** Looks at all hosts, and again if an obstacle may be temporary (see patientLook). */
-export const lookPatiently = async (run: Run, sessions: readonly HostSession[]): Promise<Observed> =>
-  patientLook(
-    await lookAtHosts(run, sessions),
-    (seen) => planRun(run.inputs.desired, seen, { now: run.startedAt }).plan.kind === 'blocked',
+const lookPatiently = async (look: () => Promise<Look>): Promise<Look> => {
+  let last = await look()
+  const { ci, signal, startedAt: now } = last.run
+  await patientLook(
+    last.observed,
+    (seen) => planRun(last.run.inputs.desired, seen, { now }).plan.kind === 'blocked',
     async () => {
-      run.ci.info(
-        'the change of an earlier run is unconfirmed, and the obstacle may be temporary: looking again',
-      )
-      await pause(LOOK_AGAIN_MS, run.signal)
-      return lookAtHosts(run, sessions)
+      ci.info('the change of an earlier run is unconfirmed, and the obstacle may be temporary: looking again')
+      await pause(LOOK_AGAIN_MS, signal)
+      last = await look()
+      return last.observed
     },
   )
+  return last
+}
 
 /**
  * Repeats a look a few times while it is blocked and an earlier run's change is unconfirmed. A member that is
@@ -251,8 +228,8 @@ export const progressGuard = (): ((stages: readonly Stage[]) => void) => {
  * cluster.
  */
 export const plan = (asked: Run): Promise<void> =>
-  withHosts(asked, async (run, sessions) => {
-    const observed = await lookAtHosts(run, sessions)
+  withCluster(asked, async (look) => {
+    const { run, sessions, observed } = await look()
     const decided = await run.part('Plan', () => decideAndLogClients(run, sessions, observed))
     mustBeWithoutAlarms(observed, decided.plan)
     await checkReleases(run, decided.plan, { observed, next: [], state: stateBefore() })
@@ -263,18 +240,21 @@ export const plan = (asked: Run): Promise<void> =>
  * plans the next step, compares it with the plan that was shown, and carries it out. Throws Failure.
  */
 export const deploy = (asked: Run): Promise<void> =>
-  withHosts(asked, async (run, sessions, cleanupSessions) => {
+  withCluster(asked, async (look) => {
     const mustProgress = progressGuard()
     const undone: string[] = []
     for (let done: Decision | undefined; ;) {
-      const observed = await lookPatiently(run, sessions)
+      const { run, observed, ...seen } = await lookPatiently(look)
       const title = done === undefined ? 'Plan' : 'Plan the rest'
-      const decided = await run.part(title, () => decideAndLogClients(run, sessions, observed, done))
+      const decided = await run.part(title, () => decideAndLogClients(run, seen.sessions, observed, done))
+      const sessions = withNewPlaces(seen.sessions, decided.target)
+      const cleanupSessions = withNewPlaces(seen.cleanupSessions, decided.target)
       const stages = stagesBeforeNextLook(decided.plan.stages)
       const onlyLeftovers = stages.length < decided.plan.stages.length
       mustProgress(stages)
       const untouched = stateBefore(done?.plan)
-      if (!onlyLeftovers) await checkReleases(run, decided.plan, { observed, next: stages, state: untouched })
+      if (decided.isPublished)
+        await checkReleases(run, decided.plan, { observed, next: stages, state: untouched })
       const stepRun = runFor(run, decided.target)
       const end = finalChecks(stepRun, { plan: decided.plan, observed, sessions })
       const hosts = { observed, sessions, cleanupSessions, undone, untouched, verify: end.verify }

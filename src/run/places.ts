@@ -6,7 +6,7 @@ import type { MemberListed } from '../cluster/answers.js'
 import type { Desired, Layout } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import type { EtcdCandidate } from '../cluster/observed-host.js'
-import { filePaths, type Places, toolPath, UNIT_DIR, unitPath } from '../cluster/places.js'
+import { filePaths, type Places, toolPath, UNIT_DIR, unitPath, overridePaths } from '../cluster/places.js'
 import { memberList } from '../etcd/etcdctl.js'
 import { parseMemberList, toAnswer } from '../etcd/replies.js'
 import { Failure, type FailureFacts } from '../failure.js'
@@ -39,7 +39,7 @@ export interface PlacedRun {
 /** Returns a run whose inputs describe all hosts. */
 export const withoutPlaces = (run: Run): PlacedRun => ({ run, place: (session) => session })
 
-const refusal = (facts: FailureFacts): Failure =>
+export const refusal = (facts: FailureFacts): Failure =>
   new Failure({ ...facts, state: 'nothing was changed on any host' })
 
 const memberOn = ({ members }: Desired, session: HostSession): Member =>
@@ -64,8 +64,9 @@ export const findMembers = async (
   unitDir = UNIT_DIR,
 ): Promise<PlacedRun> => {
   const { desired, givenPlaces: given } = run.inputs
+  const { dropIn } = overridePaths(desired.layout, unitDir)
   const readUnits = async (layout: Layout) => {
-    const paths = NEEDED_FILES.map(({ fileIn }) => fileIn(layout))
+    const paths = [...NEEDED_FILES.map(({ fileIn }) => fileIn(layout)), dropIn]
     const replies = sessions.map((session) =>
       missingFiles(session, unitPath(layout, unitDir), paths).then(
         (reply) => [{ member: memberOn(desired, session), ...reply }],
@@ -78,7 +79,10 @@ export const findMembers = async (
   const units = await readUnits(desired.layout)
   if (units.length === 0) return withoutPlaces(run)
   const missing = missingEverywhere(desired.layout, units)
-  const inUnits = layoutInUnits(desired, units)
+  // Our drop-in may start another release than the one that the unit names.
+  const inUnits = units.some((reply) => !reply.missing.includes(dropIn))
+    ? 'other'
+    : layoutInUnits(desired, units)
   if (typeof inUnits === 'object') {
     const layout = mergeLayout(run, inUnits, missing)
     if (missing.length === 0 || missingEverywhere(layout, await readUnits(layout)).length === 0)
@@ -168,7 +172,7 @@ const searchHosts = async (
 }
 
 /** Returns the inputs with the ports, quota and lock of a found cluster. `model` is a running member. */
-const describeCluster = (
+export const describeCluster = (
   desired: Desired,
   model: EtcdCandidate,
   dataDir = model.running?.dataDir ?? '',
@@ -189,7 +193,7 @@ const describeCluster = (
 }
 
 /** Checks the files of a host's etcd, and returns the session with its places. */
-const examineHost = async (
+export const examineHost = async (
   { inputs: { desired, givenPlaces } }: Run,
   session: HostSession,
   member: Member,
@@ -215,7 +219,10 @@ const withSnapshotTool = async (session: PlacedSession): Promise<Places['toolkit
 }
 
 /** Throws Failure unless enough hosts can query their running members: all for `defrag`, otherwise one. */
-const requireToolkits = ({ ci, inputs: { desired } }: Run, sessions: readonly PlacedSession[]): void => {
+export const requireToolkits = (
+  { ci, inputs: { desired } }: Run,
+  sessions: readonly PlacedSession[],
+): void => {
   const each = sessions.flatMap(({ member, places: { process, toolkit } }) =>
     process && typeof toolkit === 'string' ? [`${member}: ${toolkit}`] : [],
   )

@@ -320,7 +320,7 @@ export const lookAtRunning = async (
         (host) => ({
           ...host,
           pems: session.places?.pems ?? host.pems,
-          warnings: riskWarnings(desired, host),
+          warnings: riskWarnings(desired, host, session.places !== undefined),
           silent: '',
         }),
         (error: unknown) => ({

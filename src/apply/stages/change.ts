@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import { mkdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { type Desired, layoutOf } from '../../cluster/desired.js'
+import { type Desired, layoutOf, desiredFor } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import { type Prove, RENEW_RULES, renewWith } from '../../engine/renew.js'
 import { finishEarlier, roll as rollEngine } from '../../engine/roll.js'
@@ -226,7 +226,7 @@ export const prune = async (
       const keep = items.find((item) => item.member === member)?.keep
       if (keep === undefined) return undefined
       try {
-        const deleted = await pruneReleases(session, desired.layout.binDir, keep)
+        const deleted = await pruneReleases(session, layoutOf(desired, { name: member }).binDir, keep)
         return deleted.length > 0 ? `${member}: deleted older releases: ${deleted.join(', ')}` : undefined
       } catch (error) {
         return `${member}: ${errorSentence(error)}`
@@ -328,7 +328,9 @@ type Staged = StageItems['staging']
 export const staging = (items: readonly Staged[], context: ApplyContext): Promise<void> =>
   awaitAllThenThrowFirst(
     withHosts(context, items).map(({ item, host }) =>
-      logDuration(context, host, 'stage: done', () => stageMember(item, context, host)),
+      logDuration(context, host, 'stage: done', () =>
+        stageMember(item, { ...context, desired: desiredFor(context.desired, host.member) }, host),
+      ),
     ),
   )
 
@@ -339,7 +341,7 @@ const stageMember = async ({ parts }: Staged, context: ApplyContext, host: HostC
   const caChanges = parts.includes('ca')
   const work = [stageFiles(context, host, parts, release)]
   // The files need not wait for this verdict: a failure removes everything that was staged.
-  if ((release || caChanges) && !parts.includes('certificate'))
+  if ((release || caChanges) && !parts.includes('certificate') && !context.desired.layout.adopted)
     work.push(judgeKeptPair(context, host, { release, caChanges }))
   await awaitAllThenThrowFirst(work)
 }
@@ -353,17 +355,18 @@ const stageFiles = async (
 ): Promise<void> => {
   const { desired, materials } = context
   const { member, session } = host
+  const { settled: unit, config, flags } = host.unit()
   await tryFlags(session, {
     binary: etcdBinary(desired.layout, release),
     version: desired.release.version,
-    flags: (parseExecStart(host.unit().settled) ?? []).slice(1),
+    flags: flags?.map(({ name, value }) => `--${name}=${value}`) ?? (parseExecStart(unit) ?? []).slice(1),
   })
   const inPlace = parts.includes('certificate') && layoutOf(desired, member).adopted !== undefined
   const pair = parts.includes('certificate') && !inPlace ? await materials.certificateFor(member) : undefined
   if (pair) await judgeNewPair(context, host, pair, { release, caPem: desired.certificates.caPem })
   const next: NextFiles = {
     ...(release ? { release } : {}),
-    ...(parts.includes('unit') ? { unit: host.unit().settled } : {}),
+    ...(parts.includes('unit') ? { unit, config } : {}),
     ...(parts.includes('ca') ? { ca: desired.certificates.caPem } : {}),
     ...(pair ? { pair } : {}),
   }

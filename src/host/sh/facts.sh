@@ -81,14 +81,7 @@ if [ -n "$name" ] && [ -e "/proc/$pid/exe" ]; then
     sum=$(sha256sum <"/proc/$pid/exe")
     say exe "${sum%% *}"
   fi
-  # The start time is printed in epoch seconds. The kernel has it in hundredths of a second since boot
-  # (proc(5)).
-  boot=$(grep '^btime ' /proc/stat 2>/dev/null) || boot=
-  if [ -n "$boot" ] && read -r line 2>/dev/null <"/proc/$pid/stat"; then
-    # shellcheck disable=SC2086 # its fields
-    set -- ${line##*) }
-    say born "$((${boot#btime } + ${20} / 100))"
-  fi
+. lib/born.sh
 fi
 
 stats=$(

@@ -1,6 +1,6 @@
 # Checks which programs and TLS files of a running etcd can be used. Writes nothing, and prints no key.
-# Arguments: the five values of lib/member-rights.sh, then pairs of `program`, `certificate` or `key` and a path.
-# Prints a line for each pair: `ok` and the certificates in base64, `missing`, or `unsafe`.
+# Arguments: the five values of lib/member-rights.sh, then pairs of a kind (see WantedFile) and a path.
+# Prints a line for each pair: `missing`, `unsafe`, or `ok` with the text in base64 and MODE OWNER GROUP MTIME.
 
 pid=$1 uid=$2 gid=$3 groups=$4 container=$5
 shift 5
@@ -15,16 +15,22 @@ is_safe() {
   case $(stat -L -c %a -- "$1") in *[2367] | *[2367]?) return 1 ;; esac
   owner=$(stat -L -c %u -- "$1")
   if [ "$uid" = 0 ]; then [ "$owner" = 0 ] && approach "$1"
-  else [ "$owner" = 0 ] || [ "$owner" = "$(stat -L -c %u "/proc/$pid/exe")" ]; fi
+  else [ "$owner" = 0 ] || [ "$owner" = "$uid" ] || [ "$owner" = "$(stat -L -c %u "/proc/$pid/exe")" ]; fi
 }
+# shellcheck disable=SC2086 # word splitting is intended
 while [ $# -gt 0 ]; do
-  if [ "$1" = program ]; then
+  if [ "$1" = program ] || [ "$1" = release ]; then
     if [ ! -x "${container:+/proc/$pid/root}$2" ]; then echo missing
-    elif [ -n "$container" ] || is_safe "$2"; then echo ok
-    else echo unsafe; fi
+    elif [ -z "$container" ] && ! is_safe "$2"; then echo unsafe
+    elif [ "$1" = program ]; then echo ok
+    else printf 'ok\t%s\n' "$({ $drop sha256sum -- "$2"; timeout 10 $drop "$2" --version </dev/null; } | head -c 4096 | base64 -w0)"; fi
   elif member_read "$2" >/dev/null; then
     printf 'ok\t'
-    [ "$1" = key ] || member_read "$2" | sed -n '/^-----BEGIN CERTIFICATE/,/^-----END/p' | base64 -w0
+    case $1 in
+      certificate) member_read "$2" | sed -n '/^-----BEGIN CERTIFICATE/,/^-----END/p' | base64 -w0 ;;
+      text) member_read "$2" | base64 -w0 ;;
+    esac
+    [ -n "$container" ] || $drop stat -L --printf='\t%a\t%U\t%G\t%Y' -- "$2"
     echo
   else echo missing; fi
   shift 2

@@ -23,7 +23,8 @@ stage() {
     if [ -f "$next/$1" ]; then
       beside "$2"
       [ ! -d "$2" ] || { echo "$2 is a directory" >&2; return 1; }
-      rm -f -- "$temp" && cp -- "$next/$1" "$temp" && chown -- "$4:" "$temp" && chmod -- "$3" "$temp" && sync -- "$temp" ||
+      case $4 in *:*) owner=$4 ;; *) owner=$4: ;; esac
+      rm -f -- "$temp" && cp -- "$next/$1" "$temp" && chown -- "$owner" "$temp" && chmod -- "$3" "$temp" && sync -- "$temp" ||
         return 1
     fi
     shift 4

@@ -2,6 +2,8 @@ import { type Desired, describeCluster } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import { type Observed, clusterNamed } from '../../cluster/observed.js'
 import type { UpgradeJudgement } from '../../etcd/upgrade.js'
+import { overrideChanges } from '../adopted/differences.js'
+import { isAdopted } from '../adopted/start.js'
 import { blocked } from '../blocked.js'
 import { environmentRemarks } from '../environment.js'
 import { hostOf } from '../evidence.js'
@@ -315,9 +317,13 @@ const planAllowedChange = (change: Assessment): ReadyPlan => {
   }
   if (changesNothing(stages))
     return { ...planWithoutChanges(desired, observed, { stages, units }), ...common }
-  const files = changes.flatMap(({ host, unit, rewritten }) =>
-    rewritten ? unitChange(desired, host, unit) : [],
-  )
+  const files = changes
+    .filter(({ rewritten }) => rewritten)
+    .flatMap(({ host, unit, override }) =>
+      override && isAdopted(host)
+        ? overrideChanges(host, unit, override.config)
+        : unitChange(desired, host, unit),
+    )
   return {
     kind: 'ready',
     stages,
@@ -343,7 +349,8 @@ const notesAndWarnings = (
   stages: readonly Stage[],
 ): Pick<ReadyPlan, 'notes' | 'warnings'> => {
   const { desired, observed, waypoints, changes, release, raftSnapshots, staleAdvice } = change
-  const environment = environmentRemarks(desired, observed)
+  const ours = changes.flatMap(({ member, override }) => (override ? [] : member))
+  const environment = environmentRemarks({ ...desired, members: ours }, observed)
   const notes = [
     ...(release?.ok === true ? release.notes : []),
     ...snapshotCountNotes(desired, change.releases),
@@ -363,10 +370,10 @@ const notesAndWarnings = (
         ]),
     ...caWarnings(desired, waypoints, observed.hosts),
     ...environment.warnings,
-    ...observed.hosts.flatMap((host) => riskWarnings(desired, host)),
+    ...observed.hosts.flatMap((host) => riskWarnings(desired, host, host.adopted && !desired.ownLayout)),
     ...changes.flatMap((member) => member.warnings),
     ...(membersIn(stages, 'late-save-snapshots').length > 0 ? [] : raftSnapshots.warnings),
-    ...desired.members.flatMap((member) => proxyWarnings(desired, observed, member)),
+    ...ours.flatMap((member) => proxyWarnings(desired, observed, member)),
     ...change.deadLinks.map(({ about, problem, next }) => `${subjectName(about)} ${problem}: ${next}`),
   ]
   return { ...(notes.length === 0 ? {} : { notes }), ...(warnings.length === 0 ? {} : { warnings }) }
@@ -378,7 +385,7 @@ const mayRestoreQuorum = (changes: readonly MemberChange[]): boolean =>
   (changes.some(({ renew }) => renew.length > 0) && changes.some(({ tools }) => tools.length > 0))
 
 const plannedUnits = (changes: readonly MemberChange[]): readonly PlannedUnit[] =>
-  changes.map(({ member, unit }) => ({ member: member.name, settled: unit }))
+  changes.map(({ member, unit, override }) => ({ member: member.name, settled: unit, ...override }))
 
 /** Finds the differences between the member list and `hosts`. */
 const membershipFindings = (desired: Desired, { cluster }: Observed): readonly Finding[] =>

@@ -1,4 +1,4 @@
-import { type Desired, layoutOf } from '../../cluster/desired.js'
+import { type Desired, layoutOf, desiredFor } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -7,12 +7,14 @@ import { atCurrentAddress } from '../../etcd/settings.js'
 import { requestFor } from '../../pki/issue.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { adoptedRenewal } from '../adopted/certificates.js'
+import { adoptedChange } from '../adopted/differences.js'
+import { isAdopted } from '../adopted/start.js'
 import { differencesOf } from '../differences.js'
 import { environmentFindings } from '../environment.js'
 import { hostOf } from '../evidence.js'
 import { servedVersion } from '../left-out.js'
 import type { Moved } from '../members/moved.js'
-import type { Aspect, Difference, Takes } from '../plan.js'
+import type { Aspect, Difference, PlannedUnit, Takes } from '../plan.js'
 import type { HostFinding } from '../space.js'
 import type { Restarted } from '../stage.js'
 import { unitForExistingMember } from '../unit-differs.js'
@@ -43,6 +45,8 @@ export interface MemberChange {
   readonly findings: readonly HostFinding[]
   /** The text that its unit should have. */
   readonly unit: string
+  /** Set for an adopted member, whose `unit` is our drop-in. */
+  readonly override?: Pick<PlannedUnit, 'config' | 'flags'>
   /** True if the unit on the host differs from `unit`. */
   readonly rewritten: boolean
   readonly notes: readonly string[]
@@ -59,6 +63,18 @@ export interface ChangeContext {
 
 /** Compares one member with `desired`, and groups the differences by how they are fixed. */
 export const memberChange = (
+  desired: Desired,
+  observed: Observed,
+  member: Member,
+  context: ChangeContext,
+): MemberChange => {
+  const [forMember, host] = [desiredFor(desired, member), hostOf(observed, member)]
+  return forMember.layout.adopted && isAdopted(host)
+    ? adoptedChange(forMember, observed, member, host, context.now)
+    : changeInOurLayout(forMember, observed, member, context)
+}
+
+const changeInOurLayout = (
   desired: Desired,
   observed: Observed,
   member: Member,

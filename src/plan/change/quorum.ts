@@ -1,4 +1,4 @@
-import type { Desired } from '../../cluster/desired.js'
+import { type Desired, desiredFor } from '../../cluster/desired.js'
 import { quorumOf, faultTolerance } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -203,7 +203,7 @@ const plannedWork = (
   ]
   const dbSize = observed.cluster?.statuses?.find((status) => status.member === member.name)?.dbSize ?? 0
   return {
-    desired,
+    desired: desiredFor(desired, member),
     observed,
     host,
     works: new Set(works),

@@ -4,7 +4,7 @@
  * "no objection". Every step is checked again against the real hosts before it begins.
  */
 import type { MemberListed } from '../../cluster/answers.js'
-import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import { type Desired, everyoneIn, desiredFor } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { DirectoryFact, HostObserved } from '../../cluster/observed-host.js'
 import type { ClusterObserved, MemberStatus, Observed, UpgradeFacts } from '../../cluster/observed.js'
@@ -13,6 +13,7 @@ import { sameMembers } from '../../cluster/raft-members.js'
 import { parseExecStart } from '../../etcd/parse-unit.js'
 import { isInStore } from '../../etcd/upgrade.js'
 import { withRenewedInPlace } from '../adopted/certificates.js'
+import { isAdopted, withDropIn } from '../adopted/start.js'
 import { listedAt } from '../membership.js'
 import type { ReadyPlan } from '../plan.js'
 import { membersIn, type StageKind } from '../stage.js'
@@ -33,7 +34,14 @@ export const after = (observed: Answering, step: StepWork): Observed => {
   const members = memberListAfter(observed, step)
   const hosts = observed.hosts.map((host) => {
     const member = everyoneIn(step.target).find(({ name }) => name === host.member)
-    return member ? hostAfter(host, { ...step, member, cluster: { ...cluster, members } }) : host
+    return member
+      ? hostAfter(host, {
+          ...step,
+          target: desiredFor(step.target, member),
+          member,
+          cluster: { ...cluster, members },
+        })
+      : host
   })
   const serving = servingAfter(step)
   const certified = certifiedIn(step.stages)
@@ -201,7 +209,9 @@ const withPrivateKey: Effect = (host, { target: { layout } }) => {
 }
 
 const withUnit: Effect = (host, { units }) => {
-  const text = units.find(({ member }) => member === host.member)?.settled ?? ''
+  const planned = units.find(({ member }) => member === host.member)
+  if (planned?.flags && isAdopted(host)) return withDropIn(host, planned)
+  const text = planned?.settled ?? ''
   const unit = { mode: '644', owner: 'root', text }
   return { ...host, service: { ...host.service, loadState: 'loaded', needsReload: false, unit } }
 }
@@ -227,7 +237,10 @@ const withDataAndEnabled: Effect = (host, { target, member, cluster }) => {
 }
 
 /** Runs the member on the files that its host has by now. */
-const withNewProcess: Effect = ({ damaged, locked, addresses, unitHolds, raftSnapshot, ...host }) => ({
+const withNewProcess: Effect = (
+  { damaged, locked, addresses, unitHolds, raftSnapshot, ...host },
+  { target },
+) => ({
   ...host,
   ...(host.environment && { environment: { given: host.environment.given } }),
   userExists: true,
@@ -235,7 +248,9 @@ const withNewProcess: Effect = ({ damaged, locked, addresses, unitHolds, raftSna
   process: {
     pid: host.service.mainPid,
     exeSha256: host.binaries.etcd?.sha256 ?? '',
-    argv: parseExecStart(host.service.unit?.text ?? '') ?? [],
+    // Another tool's line may have variables, which only the process shows.
+    argv:
+      (target.layout.adopted && host.process?.argv) ?? parseExecStart(host.service.unit?.text ?? '') ?? [],
   },
 })
 

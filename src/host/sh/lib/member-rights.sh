@@ -3,7 +3,7 @@
 
 # Sets $drop to the prefix that runs a program as the process's user.
 member_user() {
-  if [ "$uid" = 0 ]; then drop=
+  if [ "$uid" = 0 ] || [ "$uid" = root ]; then drop=
   elif [ -n "$groups" ]; then drop="setpriv --no-new-privs --reuid=$uid --regid=$gid --groups=$groups --"
   else drop="setpriv --no-new-privs --reuid=$uid --regid=$gid --clear-groups --"; fi
 }

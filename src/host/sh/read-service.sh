@@ -1,0 +1,44 @@
+# Reads how systemd starts another tool's service, whether it runs or not. Writes nothing.
+# Arguments: service, unit folder.
+#
+# Prints nothing if the service has no unit file. Otherwise the rows of facts/environment.sh, and:
+# - `unit` PATH TEXT: the unit, then each drop-in, in base64
+# - `rights` USER GROUP UID GID GROUPS: the IDs are empty if the user does not exist
+# - `born` SECONDS: the start of its process
+
+service=$1 units=$2
+. lib/coded.sh
+exec 2>/dev/null
+
+unit='' drops='' user='' group='' more='' pid=0
+while IFS='=' read -r key value; do
+  case $key in
+    FragmentPath) unit=$value ;; DropInPaths) drops=$value ;; MainPID) pid=$value ;;
+    User) user=$value ;; Group) group=$value ;; SupplementaryGroups) more=$value ;;
+  esac
+done <<EOF
+$(systemctl show -p FragmentPath,DropInPaths,MainPID,User,Group,SupplementaryGroups -- "$service.service")
+EOF
+# The files count, even if systemd has not read them yet. A transient unit ends with its process.
+[ ! -f "$units/$service.service" ] || unit=$units/$service.service
+case $unit in /run/systemd/transient/*) exit 0 ;; esac
+[ -f "$unit" ] || exit 0
+{
+  echo "$unit"
+  for file in "$units/$service.service.d"/*.conf $drops; do
+    [ ! -f "$file" ] || printf '%s\t%s\n' "${file##*/}" "$file"
+  done | sort -s -u -t '	' -k 1,1 | cut -f 2
+} | while IFS= read -r file; do
+  printf 'unit\t%s\t' "$file"
+  coded 262144 "$file"
+done
+
+user=${user:-root}
+group=${group:-$(id -gn -- "$user")}
+# shellcheck disable=SC2086 # names of groups
+groups=$({ id -G -- "$user" | tr ' ' '\n'; getent group "$group" $more | cut -d : -f 3; } | sort -un | paste -s -d ,)
+printf 'rights\t%s\t%s\t%s\t%s\t%s\n' "$user" "$group" "$(id -u -- "$user")" "$(getent group "$group" | cut -d : -f 3)" "$groups"
+
+. lib/born.sh
+. facts/environment.sh
+exit 0

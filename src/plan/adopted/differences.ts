@@ -1,0 +1,151 @@
+/**
+ * Compares a member of another tool with the inputs. Only an input that is set can make a difference, and one
+ * drop-in brings the release and the settings.
+ */
+import { type Desired, isGiven } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
+import type { Observed } from '../../cluster/observed.js'
+import { folderOf, overridePaths, unitName } from '../../cluster/places.js'
+import { snapshotTool } from '../../etcd/data.js'
+import { type DropInPlan, planDropIn } from '../../etcd/drop-in.js'
+import { memberFlags } from '../../etcd/flags.js'
+import { foreignDataFindings } from '../change/identity.js'
+import { diffLines } from '../change/unit-diff.js'
+import { sha256 } from '../digest.js'
+import { servedVersion } from '../left-out.js'
+import type { FileChange } from '../plan.js'
+import type { HostFinding } from '../space.js'
+import type { Restarted } from '../stage.js'
+import { adoptedRenewal } from './certificates.js'
+import { layoutFindings, overrideRemarks, weaknessWarnings } from './remarks.js'
+import { type AdoptedMember, pendingEditFindings, startOf } from './start.js'
+
+/** Plans a member's drop-in for the inputs, and for no input at all. */
+const planOverride = (desired: Desired, member: Member, host: AdoptedMember, runs: string) => {
+  const { layout, release, etcd } = desired
+  const start = startOf(host)
+  const present = { folder: folderOf(overridePaths(layout).dropIn), runs }
+  const metricsUrls = () =>
+    memberFlags(desired, member).find(({ name }) => name === 'listen-metrics-urls')?.value
+  const asked = planDropIn(start, {
+    ...present,
+    version: release.version,
+    program: host.binaries.etcd?.version === release.version ? undefined : `${layout.binDir}/etcd`,
+    args: etcd.args,
+    metricsUrls: isGiven(desired, 'metrics-urls') ? metricsUrls() : undefined,
+    localHttpListener: isGiven(desired, 'local-http-listener') ? etcd.localHttpListener : undefined,
+  })
+  return { asked, unasked: planDropIn(start, { ...present, version: runs }) }
+}
+
+const effectOf = ({ changes, findings, program }: DropInPlan): string =>
+  JSON.stringify([changes, findings, program])
+
+/** Returns the reasons for a restart, by the part that it changes. `dropIn` is absent if ours stays. */
+const restartParts = (
+  { layout, release: { version } }: Desired,
+  host: AdoptedMember,
+  runs: string,
+  dropIn: DropInPlan | undefined,
+) => {
+  const installed = host.binaries.etcd?.version
+  const { activeState, subState } = host.service
+  const parts = new Map<Restarted, readonly string[]>()
+  if (installed !== version) parts.set('release', [`${runs || 'etcd'} -> ${version}, in ${layout.binDir}`])
+  if (dropIn?.files) {
+    const changes = dropIn.changes.join(', ') || `it starts ${dropIn.program}`
+    parts.set('unit', [`${overridePaths(layout).dropIn}: ${changes}`])
+  }
+  if (activeState !== 'active') parts.set('process', [`${unitName(layout)} is ${activeState} (${subState})`])
+  else if (installed === version && runs !== version)
+    parts.set('process', [`its program is ${version}, which it does not run yet`])
+  return parts
+}
+
+const dataFindings = ({ layout }: Desired, { hasMemberData }: AdoptedMember): readonly HostFinding[] =>
+  hasMemberData
+    ? []
+    : [
+        {
+          kind: 'data-missing',
+          problem: `holds no member data in ${layout.dataDir}`,
+          next: 'bring its disk back (is it mounted?)',
+        },
+      ]
+
+/** Returns the changes to an adopted member, as a `MemberChange`. `desired` must have that member's layout. */
+export const adoptedChange = (
+  desired: Desired,
+  { cluster, hosts }: Observed,
+  member: Member,
+  host: AdoptedMember,
+  now: Date,
+) => {
+  const { release } = desired
+  const status = cluster?.statuses?.find((one) => one.member === member.name)
+  const version = servedVersion(host, cluster)
+  const { asked, unasked } = planOverride(desired, member, host, version || release.version)
+  const keepsRelease = version === release.version && host.binaries.etcd?.version === version
+  // Edits below our drop-in are no reason for a restart. They come with the next one that an input asks for.
+  const dropIn = keepsRelease && effectOf(asked) === effectOf(unasked) ? undefined : asked
+  const parts = restartParts(desired, host, version, dropIn)
+  const pending = pendingEditFindings(host)
+  const remarks = overrideRemarks(host, version, dropIn ? undefined : unasked)
+  const renewal = adoptedRenewal(desired, host, hosts, now)
+  const tool = snapshotTool(release.version)
+  const about = (text: string): string => `${member.name}: ${text}`
+  return {
+    member,
+    host,
+    down: host.service.activeState !== 'active' || status === undefined,
+    cutOff: false,
+    leads: status?.isLeader ?? false,
+    mendsLinks: undefined,
+    version,
+    parts,
+    correct: [],
+    tools: keepsRelease && !release.kept && !host.binaries[tool] ? [`there is no ${tool}`] : [],
+    renew: renewal.renew,
+    findings: [
+      ...dataFindings(desired, host),
+      ...foreignDataFindings(desired, member, host, cluster),
+      ...layoutFindings(desired, host),
+      ...renewal.findings,
+      ...(dropIn?.findings ?? []),
+      ...(parts.size > 0 ? pending : []),
+    ],
+    unit: dropIn?.files?.dropIn ?? host.adopted.override.unitText ?? '',
+    override: {
+      flags: asked.flags,
+      ...(dropIn?.files?.config !== undefined && { config: dropIn.files.config }),
+    },
+    rewritten: parts.has('unit'),
+    warnings: [
+      ...pending.map(({ problem, next }) => `${problem}; ${next}`),
+      ...remarks.warnings,
+      ...renewal.warnings,
+      ...weaknessWarnings(desired, host),
+    ].map(about),
+    notes: [...remarks.notes, ...renewal.notes].map(about),
+  }
+}
+
+/** Describes how our files beside an adopted unit change. A config file may hold secrets, and is not shown. */
+export const overrideChanges = (
+  { member, adopted }: AdoptedMember,
+  dropIn: string,
+  config?: string,
+): readonly FileChange[] => {
+  const paths = overridePaths(adopted.layout)
+  const { unitText = '', config: copy } = adopted.override
+  const change = (path: string, before: string, after: string) => ({
+    member,
+    path,
+    before: before && sha256(before),
+    after: sha256(after),
+  })
+  return [
+    { ...change(paths.dropIn, unitText, dropIn), diff: diffLines(unitText, dropIn) },
+    ...(config === undefined ? [] : [{ ...change(paths.config, copy?.lines ?? '', config), diff: [] }]),
+  ]
+}

@@ -1,0 +1,120 @@
+/** Plans for clusters that a deploy must not change: those in containers, and those that were not found whole. */
+import { type Desired, everyoneIn, isGiven, KEPT_INPUTS, layoutOf } from '../../cluster/desired.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import { clusterNamed, type Observed } from '../../cluster/observed.js'
+import { lowestVersion } from '../../cluster/version.js'
+import { isTrustedBy } from '../../pki/trust.js'
+import { count } from '../../text.js'
+import { blocked, refusalOfDivergence, refusalOfOtherCluster } from '../blocked.js'
+import { hostOf } from '../evidence.js'
+import { listMismatches } from '../places.js'
+import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
+
+const STILL_WORKS = 'health, backup and defrag work all the same'
+
+const managerOf = (runBy: string): string =>
+  /^the (?:static pod |container kubepods)/.test(runBy)
+    ? 'a static pod, which the kubelet starts from its manifest'
+    : 'a container, which its engine starts from an image'
+
+/** Reports each member that runs in a container, for an operation that would have to stop it. */
+export const containerFindings = ({ hosts }: Pick<Observed, 'hosts'>): readonly Finding[] =>
+  hosts.flatMap(({ member, runBy, process }) =>
+    runBy === undefined
+      ? []
+      : {
+          kind: process ? 'runs-in-container' : 'container-stopped',
+          about: aboutMembers(member),
+          problem: process ? `runs in ${managerOf(runBy)}` : `${runBy} is stopped`,
+          next: process
+            ? `change it with the tool that set it up; ${STILL_WORKS}`
+            : 'keep its data, and start it with the tool that set it up',
+        },
+  )
+
+/** These inputs only help to find and to query a cluster. */
+const LOCATING: readonly string[] = ['bin-dir', 'ca-dir', 'data-dir', 'client-port', 'peer-port']
+
+/** Returns the inputs that ask for a change of a cluster in containers. */
+const inputsThatAsk = (desired: Desired, { hosts, cluster }: Observed): readonly string[] => {
+  const {
+    release,
+    certificates: { caPem },
+  } = desired
+  const isOfOtherCa = ({ files: { serverCertificate: file } }: HostObserved): boolean =>
+    file !== undefined && caPem !== '' && !isTrustedBy(file.text, caPem)
+  const asks = {
+    version: release.version !== '' && cluster?.statuses?.some(({ version }) => version !== release.version),
+    hosts: cluster && listMismatches(desired.members, cluster.members).length > 0,
+    'etcd-args': desired.etcd.args.length > 0,
+    'ca-cert': hosts.some(isOfOtherCa),
+    'force-new-cluster': desired.force,
+    'move-data': desired.moveData,
+    layout: desired.ownLayout,
+  }
+  return [
+    ...Object.entries(asks).flatMap(([input, isAsked]) => (isAsked ? input : [])),
+    ...KEPT_INPUTS.filter((input) => isGiven(desired, input) && !LOCATING.includes(input)),
+  ]
+}
+
+/** Plans nothing for a cluster in containers, or refuses if it needs a change. Undefined for any other. */
+export const planContainers = (
+  asked: Desired,
+  observed: Observed,
+): { readonly plan: Plan; readonly desired: Desired } | undefined => {
+  const { hosts, cluster } = observed
+  const members = containerFindings(observed)
+  if (members.length === 0) return undefined
+  const versions = cluster?.statuses?.map(({ version }) => version) ?? []
+  const inputs = inputsThatAsk(asked, observed).map((input) => ({
+    kind: 'changes-container',
+    about: aboutInput(input),
+    problem: 'asks for a change of the members',
+    next: 'make it match the cluster, or leave it out',
+  }))
+  const refusal = refusalOfOtherCluster(asked, observed) ?? refusalOfDivergence(observed)
+  if (refusal) return { plan: refusal, desired: asked }
+  if (cluster === undefined || inputs.length > 0 || versions.length < hosts.length) {
+    const summary = 'this action neither changes nor starts members in containers'
+    return { plan: blocked(summary, { findings: [...inputs, ...members] }), desired: asked }
+  }
+  const { clusterId } = cluster
+  const summary = `nothing to change: ${clusterNamed(clusterId)} has ${count(hosts.length, 'member')} with etcd ${[...new Set(versions)].join(' and ')}`
+  const warnings = hosts.flatMap(({ member, runBy }) =>
+    runBy
+      ? `${member}: etcd runs in ${managerOf(runBy)}, so deploy changes and renews nothing; ${STILL_WORKS}`
+      : [],
+  )
+  return {
+    plan: { kind: 'ready', stages: [], units: [], clusterId, summary, warnings },
+    desired: { ...asked, release: { ...asked.release, version: lowestVersion(versions), kept: true } },
+  }
+}
+
+/** Refuses to bootstrap in another tool's layout, or to treat data as a member's whose unit was not found. */
+export const refusalOfIncomplete = (desired: Desired, observed: Observed): Plan | undefined => {
+  const hasData = observed.hosts.some(({ hasMemberData }) => hasMemberData)
+  const findings = everyoneIn(desired).flatMap((member) => {
+    const { adopted, hasMemberData } = hostOf(observed, member)
+    const layout = adopted?.layout ?? layoutOf(desired, member)
+    const about = aboutMembers(member.name)
+    if (adopted && !hasData) {
+      const problem = `has ${adopted.units[0]?.path}, and no data in ${layout.dataDir}`
+      const next =
+        'bring its disk back (is it mounted?), or restore a snapshot; for a new cluster, uninstall that service first'
+      return { kind: 'adopted-without-data', about, problem, next }
+    }
+    if (adopted || !layout.adopted || !hasMemberData) return []
+    const problem = `holds data in ${layout.dataDir}, but none of its services advertises ${member.peerUrl}`
+    return {
+      kind: 'adopted-without-unit',
+      about,
+      problem,
+      next: 'correct its address in hosts, or restore its unit',
+    }
+  })
+  return findings.length === 0
+    ? undefined
+    : blocked('the cluster of another tool is not complete', { findings })
+}

@@ -1,0 +1,126 @@
+/** Says what stays as another tool made it, and which input would change it. */
+import { type Desired, isGiven } from '../../cluster/desired.js'
+import { folderOf, overridePaths, unitName } from '../../cluster/places.js'
+import { isDowngrade } from '../../cluster/version.js'
+import type { DropInPlan } from '../../etcd/drop-in.js'
+import { effectiveFlags } from '../../etcd/foreign-start.js'
+import { parseUnit } from '../../etcd/parse-unit.js'
+import { isGuarded } from '../../etcd/unit.js'
+import type { HostFinding } from '../space.js'
+import { type AdoptedMember, startOf } from './start.js'
+
+const unitValue = ({ service }: AdoptedMember, name: string): string =>
+  parseUnit(service.unit?.text ?? '').findLast(({ key }) => key === name)?.value ?? ''
+
+const hasSandbox = (host: AdoptedMember): boolean =>
+  ['strict', 'full'].includes(unitValue(host, 'ProtectSystem'))
+
+/** Reports inputs that contradict the member's layout, which no drop-in changes. */
+export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly HostFinding[] => {
+  const { givenLayout: given = {}, etcd } = desired
+  const { layout, program } = host.adopted
+  const rows = [
+    ['bin-dir', given.binDir, folderOf(program.path)],
+    ['ca-dir', given.caDir, layout.caDir],
+    ['data-dir', given.dataDir, layout.dataDir],
+    [
+      'wal-dir',
+      given.walDir === layout.walDir ? undefined : given.walDir,
+      layout.walDir.replace(/\/wal$/, ''),
+    ],
+    ['service-user', given.serviceUser, layout.serviceUser],
+    [
+      'hardening',
+      isGiven(desired, 'hardening') ? String(etcd.hardening) : undefined,
+      String(hasSandbox(host)),
+    ],
+  ] as const
+  return rows
+    .filter(([, asked, found]) => asked !== undefined && asked !== found)
+    .map(([input, asked, found]) => ({
+      kind: 'needs-own-layout',
+      problem: `another tool has set it up with ${input} ${found || 'none'}, and the inputs ask for ${asked || 'none'}`,
+      next: `leave ${input} out, or set layout to own`,
+    }))
+}
+
+const LOOPBACK = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\]):/
+
+/** Warns of what a member of ours would have and this one lacks, unless an input has decided on it. */
+export const weaknessWarnings = (desired: Desired, host: AdoptedMember): readonly string[] => {
+  const { layout } = host.adopted
+  const flags = effectiveFlags(startOf(host))
+  const valueOf = (flag: string): string => flags.find(({ name }) => name === flag)?.value ?? ''
+  const plain = (flag: string) =>
+    valueOf(flag)
+      .split(',')
+      .filter((url) => url.startsWith('http:'))
+  const local = plain('listen-client-urls').find((url) => LOOPBACK.test(url))
+  const isOpen = [...plain('listen-client-urls'), ...plain('listen-peer-urls')].some(
+    (url) => !LOOPBACK.test(url),
+  )
+  const rows: readonly (readonly [applies: boolean, warning: string])[] = [
+    [
+      !hasSandbox(host) && !isGiven(desired, 'hardening'),
+      `etcd runs as ${layout.serviceUser} without a sandbox; layout: own gives it one`,
+    ],
+    [
+      !isGuarded(host.service.unit?.text ?? '', layout) && valueOf('initial-cluster-state') !== 'existing',
+      'etcd would bootstrap an empty cluster if most members lost their disks; layout: own prevents that',
+    ],
+    [
+      local !== undefined && !isOpen && !isGiven(desired, 'local-http-listener'),
+      `every user of the host can read and write all data at ${local}; local-http-listener: false closes it`,
+    ],
+    [
+      isOpen,
+      'etcd accepts connections from the network without TLS, which no input changes in a running cluster',
+    ],
+    [
+      host.service.unitFileState === 'disabled',
+      `${unitName(layout)} does not start at boot; run systemctl enable ${layout.serviceName} there`,
+    ],
+  ]
+  return rows.flatMap(([applies, warning]) => (applies ? warning : []))
+}
+
+/** The traces of tools that write a member's files again whenever they run. */
+const TOOLS: readonly (readonly [tool: string, trace: RegExp])[] = [
+  ['kubespray', /^EnvironmentFile=-?\/etc\/etcd(?:-events)?\.env$/m],
+  ['kubeasz', /^ExecStart=\/opt\/kube\/bin\/etcd\b/m],
+  ['Ansible', /^#.*\bansible\b/im],
+  ['Puppet', /^#.*\bpuppet\b/im],
+  ['Chef', /^#.*\bchef\b/im],
+  ['Salt', /^#.*\bsalt\b/im],
+]
+
+/** Names the tool that may rewrite the member's files, and says what then happens. */
+const ownerNote = ({ adopted: { units, config } }: AdoptedMember): string => {
+  const path = units[0]?.path ?? ''
+  const text = [...units.map(({ unitText }) => unitText), config?.lines ?? ''].join('\n')
+  const other = /^(?:\/usr)?\/lib\//.test(path) ? 'a package' : 'another tool'
+  const tool = TOOLS.find(([, trace]) => trace.test(text))?.[0] ?? other
+  return `${path} looks like the work of ${tool}, and stays as it is; version and etcd-args go into a drop-in, which outlasts a rewrite of that unit`
+}
+
+/** Reports what our drop-in hides. `unasked` is the drop-in as it would be written now, if it stays. */
+export const overrideRemarks = (host: AdoptedMember, runs: string, unasked: DropInPlan | undefined) => {
+  const { program, layout } = host.adopted
+  const { dropIn } = overridePaths(layout)
+  const isHidden = layout.adopted?.program !== program.path && program.version !== ''
+  const isNewer = isHidden && runs !== '' && isDowngrade([program.version], runs)
+  const hidden = `${program.path} is ${program.version}, and is not used: ${dropIn} starts ${runs || 'another etcd'}`
+  const { changes = [], findings = [] } = unasked ?? {}
+  return {
+    notes: [ownerNote(host), ...(isHidden && !isNewer ? [hidden] : [])],
+    warnings: [
+      ...(isNewer ? [`${hidden}; set version to ${program.version} to follow it`] : []),
+      ...findings.map(({ problem, next }) => `${problem}; ${next}`),
+      ...(changes.length === 0 || findings.length > 0
+        ? []
+        : [
+            `${dropIn} hides later edits of its settings (${changes.join(', ')}); the next change of version or etcd-args applies them`,
+          ]),
+    ],
+  }
+}

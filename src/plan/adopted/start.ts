@@ -1,0 +1,108 @@
+/** Compares how an adopted member runs with how it would start again. */
+import type { AdoptedFact, HostObserved } from '../../cluster/observed-host.js'
+import { folderOf, overridePaths } from '../../cluster/places.js'
+import { flagForVariable, givenVariables, processVariables, type Variable } from '../../etcd/environment.js'
+import { startAfter } from '../../etcd/drop-in.js'
+import { type ForeignStart, startLine } from '../../etcd/foreign-start.js'
+import { flagsIn, isStray } from '../../etcd/settings.js'
+import type { PlannedUnit } from '../plan.js'
+import type { HostFinding } from '../space.js'
+import { ONLY_AT_BOOTSTRAP } from '../unit-differs.js'
+import { joinUnits } from './layout.js'
+
+export type AdoptedMember = HostObserved & { readonly adopted: AdoptedFact }
+
+export const isAdopted = (host: HostObserved): host is AdoptedMember => host.adopted !== undefined
+
+/** Returns everything that decides how systemd starts an adopted member. */
+export const startOf = ({ adopted, environment, process }: AdoptedMember): ForeignStart => {
+  const { dropIn } = overridePaths(adopted.layout)
+  const { unitText, config: copy } = adopted.override
+  const units = [...adopted.units, ...(unitText === undefined ? [] : [{ path: dropIn, unitText }])]
+  return {
+    units: units.map(({ path, unitText: text }) => ({ path, text })),
+    variables: environment ? givenVariables(environment, { without: dropIn }) : [],
+    argv: process?.argv,
+    configs: [adopted.config, copy].flatMap((file) => (file ? { path: file.path, text: file.lines } : [])),
+  }
+}
+
+/** Forecasts an adopted member after it was restarted with a new drop-in. */
+export const withDropIn = (host: AdoptedMember, { settled: unitText, config }: PlannedUnit): HostObserved => {
+  const { adopted, service } = host
+  const paths = overridePaths(adopted.layout)
+  const files = { dropIn: unitText, ...(config !== undefined && { config }) }
+  const { argv = [] } = startAfter(startOf(host), folderOf(paths.dropIn), files)
+  const override = {
+    unitText,
+    ...(config !== undefined && { config: { path: paths.config, lines: config } }),
+  }
+  const unit = { mode: '644', owner: 'root', text: joinUnits([...adopted.units, override]) }
+  return {
+    ...host,
+    adopted: { ...adopted, override },
+    service: { ...service, unit },
+    process: { pid: service.mainPid, exeSha256: '', argv },
+  }
+}
+
+/** Returns the variables whose value in the files differs from that in the process, each with its source. */
+const editedVariables = ({ environment }: HostObserved): readonly string[] => {
+  const now = environment && processVariables(environment)
+  if (environment === undefined || now === undefined) return []
+  const next = givenVariables(environment)
+  const named = (all: readonly Variable[], name: string) => all.find((variable) => variable.name === name)
+  return [...new Set([...now, ...next].map(({ name }) => name))].flatMap((name) => {
+    const flag = flagForVariable(name)
+    const { value = '', source = 'removed' } = named(next, name) ?? {}
+    // systemd expands specifiers such as %H.
+    const isSame = value.includes('%') || value === (named(now, name)?.value ?? '')
+    return isSame || flag === undefined || ONLY_AT_BOOTSTRAP.includes(`--${flag}`)
+      ? []
+      : `${name} (${source})`
+  })
+}
+
+/** Returns the flags whose value in ExecStart= differs from that in the process, each with its file. */
+const editedFlags = (host: AdoptedMember): readonly string[] => {
+  const { path, program, args } = startLine(startOf(host).units)
+  if (host.process === undefined || program === '') return []
+  const now = flagsIn(host.process.argv)
+  const next = new Map<string, string | undefined>(
+    args.flatMap(({ name, value }) => (name === '' ? [] : [[`--${name}`, value] as const])),
+  )
+  // A word such as $DAEMON_ARGS may stand for any flag.
+  const isComplete = args.every(({ name }) => name !== '')
+  return [
+    ...[...next].flatMap(([flag, value]) =>
+      now.get(flag)?.some((one) => one === (value ?? one)) ? [] : flag,
+    ),
+    ...[...now.keys()].filter((flag) => isComplete && !isStray(flag) && !next.has(flag)),
+  ].flatMap((flag) => (ONLY_AT_BOOTSTRAP.includes(flag) ? [] : `${flag} (${path})`))
+}
+
+/** Reports what a restart would bring in although nobody asked for it here. No revert could take it back. */
+export const pendingEditFindings = (host: AdoptedMember): readonly HostFinding[] => {
+  // The files of an unconfirmed change are ours, and are reverted or confirmed first.
+  if (host.unconfirmed) return []
+  const { configChangedSince, config, override, layout } = host.adopted
+  const edited = [
+    ...editedFlags(host),
+    ...editedVariables(host),
+    ...(configChangedSince ? [(override.config ?? config)?.path ?? 'its config file'] : []),
+  ]
+  const missing = (host.environment?.given ?? []).filter(({ kind }) => kind === 'missing')
+  const pending = {
+    kind: 'edited-since-start',
+    problem: `its settings were edited after it started, and a restart would apply them: ${edited.join(', ')}`,
+    next: `check those edits, then run systemctl daemon-reload and systemctl restart ${layout.serviceName}, one member at a time`,
+  }
+  return [
+    ...(edited.length === 0 ? [] : [pending]),
+    ...missing.map(({ file, by }) => ({
+      kind: 'environment-file-missing',
+      problem: `there is no ${file}, which ${by} needs to start it`,
+      next: 'restore that file',
+    })),
+  ]
+}
