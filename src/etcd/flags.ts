@@ -187,10 +187,15 @@ export const gatewayIsOff = ({ etcd }: Pick<Desired, 'etcd'>): boolean =>
 const lastFlag = ({ args }: Desired['etcd'], name: string) => args.findLast((flag) => flag.name === name)
 
 /** Returns the members' database quota in bytes, or undefined if it is negative or not a number. */
-export const databaseQuota = ({ etcd }: Pick<Desired, 'etcd'>): number | undefined => {
+export const databaseQuota = ({
+  etcd,
+  layout,
+}: Pick<Desired, 'etcd'> & Partial<Desired>): number | undefined => {
   const name = 'quota-backend-bytes'
   const kept = (etcd.kept ?? []).flatMap(({ flags }) => flags.filter((flag) => flag.name === name))
-  const [smallest] = kept.map(({ value }) => Number(value)).sort((a, b) => a - b)
+  const [smallest] = layout?.adopted
+    ? [layout.adopted.quotaBytes ?? 0]
+    : kept.map(({ value }) => Number(value)).sort((a, b) => a - b)
   const set = lastFlag(etcd, name) ?? TUNING.find((flag) => flag.name === name)
   const bytes = lastFlag(etcd, name) === undefined && smallest !== undefined ? smallest : Number(set?.value)
   // 0 stands for etcd's own default of 2 GiB (server/storage/quota.go).

@@ -1,6 +1,7 @@
 import type { Desired, Target } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
 import type { Operation } from '../cluster/operations.js'
+import { planContainers, refusalOfIncomplete } from './adopted/not-ours.js'
 import { planBackup } from './backup.js'
 import { blocked, refusalOfDivergence, refusalOfClusterState, refusalOfOtherCluster } from './blocked.js'
 import { planBootstrap } from './bootstrap.js'
@@ -76,7 +77,9 @@ export const planNextStep = (asked: Desired, observed: Observed, options: Option
   return (
     // 1. The operation is backup or defrag: plan that, and leave the members as they are.
     planOtherOperation(question) ??
-    // 2. A member cannot start, for a reason that only a person can fix: refuse.
+    // 2. Members run in containers, or cannot start for a reason that only a person can fix: leave them.
+    leaveContainers(question) ??
+    answer(refusalOfIncomplete(asked, observed)) ??
     answer(refusalIfCannotStart(asked, observed)) ??
     // 3. The quorum is lost and force-new-cluster is set: rebuild the cluster from one member.
     interimStep(planForce(asked, observed)) ??
@@ -136,6 +139,11 @@ const OPERATION_PLANNERS: Readonly<
 const planOtherOperation = ({ asked, observed, now }: Question): PlanFor | undefined => {
   const plan = OPERATION_PLANNERS[asked.operation]?.(asked, observed)
   return plan && finalStep(withAdviceToDeploy(plan, asked, observed, now), asked)
+}
+
+const leaveContainers = ({ asked, observed }: Question): PlanFor | undefined => {
+  const planned = planContainers(asked, observed)
+  return planned && finalStep(planned.plan, planned.desired)
 }
 
 const planNewAddresses = ({ asked, desired, observed, ...options }: Question): PlanFor | undefined => {

@@ -32,7 +32,8 @@ export const judgeRelease = (
     })),
     facts: upgrade,
     to: desired.release.version,
-    flags: first === undefined || later.length > 0 ? [] : memberFlags(desired, first),
+    flags:
+      first === undefined || later.length > 0 || desired.layout.adopted ? [] : memberFlags(desired, first),
   })
 }
 
