@@ -13,6 +13,7 @@ import {
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { checkSnapshot, discardSnapshot, keepSnapshot, prepareSnapshot } from '../../src/host/snapshot.js'
+import { listSnapshots, protectSnapshot, unprotectSnapshots } from '../../src/host/stored-snapshots.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './own-folder.js'
 
@@ -37,7 +38,8 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', 
     const saved = await prepareSnapshot(session, dir, 1)
     writeFileSync(saved, bytes, { mode: 0o666 })
     const checked = await checkSnapshot(session, saved)
-    const deleted = await keepSnapshot(session, { dir, saved, name, prefix: 'etcd-c1-', keep: count })
+    const record = { ...checked, release: '3.6.15', proven: true }
+    const deleted = await keepSnapshot(session, { dir, saved, name, prefix: 'etcd-c1-', keep: count, record })
     return { path: join(dir, name), ...checked, deleted }
   }
 
@@ -51,7 +53,27 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', 
       deleted: [],
     })
     expect([modeOf(dir), modeOf(kept.path)]).toEqual(['700', '600'])
-    expect(readdirSync(dir)).toEqual(['etcd-c1-20260101T000000Z-rev7.db'])
+    const name = 'etcd-c1-20260101T000000Z-rev7.db'
+    expect(readdirSync(dir)).toEqual([`.${name}.info`, name])
+    expect(await listSnapshots(session, dir)).toEqual([
+      { name, size: 544, recordedSize: 544, sha256: kept.sha256, release: '3.6.15', proven: true },
+    ])
+  })
+
+  it('deletes neither the snapshot of an unfinished restore nor its record, until the restore has ended', async () => {
+    const nameOf = (day: number): string => `etcd-c1-2026010${day}T000000Z-rev1.db`
+    const withRecords = (...days: number[]) =>
+      days
+        .map(nameOf)
+        .flatMap((name) => [name, `.${name}.info`])
+        .sort()
+    await keep(folder, nameOf(1), 1)
+    await protectSnapshot(session, folder, nameOf(1))
+    for (const day of [2, 3]) await keep(folder, nameOf(day), 1)
+    await unprotectSnapshots(session, folder)
+    expect(readdirSync(folder).sort()).toEqual(withRecords(1, 3))
+    await keep(folder, nameOf(4), 1)
+    expect(readdirSync(folder).sort()).toEqual(withRecords(4))
   })
 
   it('deletes the oldest of this cluster and nothing else', async () => {
@@ -146,7 +168,10 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', 
         for (const day of old) writeFileSync(join(dir, nameOf(day)), '')
         await keep(dir, nameOf(fresh), count)
         const newest = old.sort((a, b) => b - a).slice(0, count - 1)
-        expect(readdirSync(dir).sort()).toEqual([fresh, ...newest].map(nameOf).sort())
+        expect(readdirSync(dir).sort()).toEqual([
+          `.${nameOf(fresh)}.info`,
+          ...[fresh, ...newest].map(nameOf).sort(),
+        ])
       }),
       { numRuns: 10 },
     )

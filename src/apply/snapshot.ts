@@ -325,7 +325,8 @@ export const takeSnapshot = async (
     )
     const prefix = snapshotPrefix(status.clusterId)
     const name = snapshotName(status.clusterId, now, revision)
-    const deleted = await keepSnapshot(session, { dir, saved, name, prefix, keep })
+    const record = { ...checked, release: status.version, proven: proven !== undefined }
+    const deleted = await keepSnapshot(session, { dir, saved, name, prefix, keep, record })
     return {
       member: session.member,
       path: `${dir}/${name}`,

@@ -1,4 +1,4 @@
-import { type OperationWord, OPERATION_WORDS } from '../cluster/operations.js'
+import { isPlanned, type OperationWord, OPERATION_WORDS } from '../cluster/operations.js'
 import action from '../inputs/action.json'
 import { HIDDEN_INPUTS, type InputName, variableOf, didYouMean, INPUT_NAMES } from '../inputs/table.js'
 import {
@@ -160,8 +160,10 @@ const usageLines = (): readonly string[] => [
   'Usage: etcd-deploy OPERATION [--INPUT VALUE]...',
   '       etcd-deploy init | replay REPORT | completion bash|zsh|fish | help [OPERATION] | version',
   '',
-  'Operations:',
-  ...OPERATION_WORDS.map((name) => `  ${name.padEnd(13)}${EXAMPLES[name].does}`),
+  `Operations (${OPERATION_WORDS.filter(isPlanned).join(', ')} show what they would do):`,
+  ...OPERATION_WORDS.filter((name) => !isPlanned(name)).map(
+    (name) => `  ${name.padEnd(13)}${EXAMPLES[name].does}`,
+  ),
 ]
 
 const introLines = (): readonly string[] => [

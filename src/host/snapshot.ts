@@ -5,6 +5,7 @@ import { Readable, Transform } from 'node:stream'
 import type { ReadableStream } from 'node:stream/web'
 import { folderOf } from '../cluster/places.js'
 import { inMebibytes } from '../cluster/sizes.js'
+import type { StoredSnapshot } from '../cluster/snapshots.js'
 import { errorClause, Failure } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatByteProgress } from '../time/format.js'
@@ -81,6 +82,8 @@ export interface SnapshotToKeep {
   readonly prefix: string
   /** The number of snapshots to keep, including this one; at least 1. */
   readonly keep: number
+  /** The facts that are stored beside it, for `listSnapshots`. */
+  readonly record: Pick<StoredSnapshot, 'release' | 'proven' | 'sha256' | 'size'>
 }
 
 /**
@@ -90,12 +93,19 @@ export interface SnapshotToKeep {
  */
 export const keepSnapshot = async (
   session: HostSession,
-  { dir, saved, name, prefix, keep }: SnapshotToKeep,
+  { dir, saved, name, prefix, keep, record: { release, proven, sha256, size } }: SnapshotToKeep,
 ): Promise<readonly string[]> => {
   const result = await session.run({
     label: 'keep the snapshot',
     script: sh['keep-snapshot'],
-    args: [dir, folderOf(saved), name, prefix, String(Math.max(1, keep))],
+    args: [
+      dir,
+      folderOf(saved),
+      name,
+      prefix,
+      String(Math.max(1, keep)),
+      `release=${release} proven=${proven} sha256=${sha256} size=${size}`,
+    ],
     timeoutMs: LONG_MS,
   })
   mustSucceed(session, 'cannot keep the snapshot', result, {}, 'no member was touched')

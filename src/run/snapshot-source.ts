@@ -1,6 +1,7 @@
 /** Turns `restore-from` into one verified snapshot that can be copied to any host. */
 import { basename } from 'node:path'
 import { withState } from '../apply/context.js'
+import { snapshotSource } from '../apply/snapshot-source.js'
 import {
   ageAt,
   type ChosenSnapshot,
@@ -8,13 +9,7 @@ import {
   type SnapshotFileFacts,
 } from '../cluster/snapshots.js'
 import { ANOTHER_COPY, fileProblem, minorOfDatabase } from '../etcd/snapshot-file.js'
-import {
-  deliverSnapshot,
-  inspectSnapshot,
-  protectSnapshot,
-  readStoredSnapshot,
-  type SnapshotSource,
-} from '../host/stored-snapshots.js'
+import { inspectSnapshot, readStoredSnapshot, type SnapshotSource } from '../host/stored-snapshots.js'
 import { chooseSnapshot, factsInName, type SnapshotWanted } from '../plan/choose-snapshot.js'
 import { describeChosen } from '../report/snapshots.js'
 import {
@@ -24,7 +19,7 @@ import {
   unusableFile,
 } from '../runner/snapshot-file.js'
 import type { HostSession } from '../ssh/port.js'
-import { formatAge, formatByteProgress } from '../time/format.js'
+import { formatAge } from '../time/format.js'
 import type { Run } from './run.js'
 import { filesOn } from './snapshots.js'
 
@@ -64,16 +59,6 @@ const accept = (
   return { name, member, path, sha256, size, hasHash, minor, release, ...factsInName(name) }
 }
 
-/** Passes a snapshot's content through, and shows how much of it has passed. */
-async function* withProgress({ live }: Run, { size }: ChosenSnapshot, chunks: AsyncIterable<Uint8Array>) {
-  let bytes = 0
-  for await (const chunk of chunks) {
-    live.set(`copying the snapshot: ${formatByteProgress((bytes += chunk.length), size)}`)
-    yield chunk
-  }
-  live.clear()
-}
-
 const sourceOnRunner = async (run: Run, asked: RestoreAsked, given: string): Promise<SnapshotSource> => {
   const path = await findSnapshotFile(given)
   const file = { path, identities: run.inputs.secrets.snapshotIdentities, signal: run.signal }
@@ -82,11 +67,7 @@ const sourceOnRunner = async (run: Run, asked: RestoreAsked, given: string): Pro
     await inspectSnapshotFile(file),
     asked,
   )
-  return {
-    snapshot,
-    deliver: (to) => deliverSnapshot(snapshot, to, () => withProgress(run, snapshot, readSnapshotFile(file))),
-    protect: () => Promise.resolve(),
-  }
+  return snapshotSource(snapshot, () => readSnapshotFile(file), run.live)
 }
 
 const sourceOnHosts = async (
@@ -99,12 +80,7 @@ const sourceOnHosts = async (
   const stored = chooseSnapshot(files.flat(), wanted)
   const holder = sessions.find(({ member }) => member === stored.member)!
   const snapshot = accept(stored, await inspectSnapshot(holder, stored), asked)
-  const read = () => withProgress(run, snapshot, readStoredSnapshot(holder, snapshot))
-  return {
-    snapshot,
-    deliver: (to) => deliverSnapshot(snapshot, to, read),
-    protect: () => protectSnapshot(holder, wanted.dir, snapshot.name),
-  }
+  return snapshotSource(snapshot, () => readStoredSnapshot(holder, snapshot), run.live, holder)
 }
 
 /** Opens a source as a part of the run, and reports its snapshot. `state` completes a failure. */

@@ -1,0 +1,87 @@
+import { generateIdentity, identityToRecipient } from 'age-encryption'
+import { describe, expect, it } from 'vitest'
+import { secretTexts } from '../../src/inputs/secrets.js'
+import { fromRecord } from '../../src/inputs/source.js'
+import { deploy, healthByEndpoints, problemsIn, readWith, type Texts } from './setting.js'
+
+const KEY = await generateIdentity()
+const RECIPIENT = await identityToRecipient(KEY)
+const KEY_FILE = `# created: 2026-01-01T00:00:00Z\n# public key: ${RECIPIENT}\n${KEY}\n`
+const NAME = 'etcd-c1-20261224T030000Z-rev42.db'
+const AT_THREE = { kind: 'time', time: '2026-12-24T03:00:00Z' }
+const restore: Texts = { ...deploy, operation: 'restore', 'restore-from': 'latest' }
+
+describe('the inputs of a restore', () => {
+  it.each([
+    ['Latest', { kind: 'latest' }],
+    ['2026-12-24T03:00Z', AT_THREE],
+    ['2026-12-24T03:00:00.123Z', AT_THREE],
+    ['2026-12-24 03:00 UTC', AT_THREE],
+    ['2026-12-24 11:00:00 +0800', AT_THREE],
+    ['2026-12-23T21:30-05:30', AT_THREE],
+    ['20261224T030000Z', AT_THREE],
+    [NAME, { kind: 'name', name: NAME }],
+    [`/var/backups/etcd/${NAME}`, { kind: 'name', name: NAME }],
+    ['package.json', { kind: 'file', path: 'package.json' }],
+  ])('restore-from %s', (text, from) => {
+    expect(readWith({ ...restore, 'restore-from': text }).desired.restore?.from).toEqual(from)
+  })
+
+  it.each<[Texts, string]>([
+    [{ 'restore-from': '' }, 'restore-from is empty'],
+    [{ 'restore-from': '2026-12-24' }, 'is a date without a time of day'],
+    [{ 'restore-from': '2026-12-24T03:00' }, 'has no time zone'],
+    [{ 'restore-from': '2026-02-30T03:00Z' }, 'is not a valid date'],
+    [{ 'restore-from': '2026-13-01T03:00Z' }, 'is not a valid date'],
+    [{ 'restore-from': 's3://bucket/a.db' }, 'is a URL; download the file'],
+    [{ 'restore-from': '../missing/a.db' }, 'is not a file on the runner'],
+    [{ 'restore-from': 'a.db\nb.db' }, 'has more than one line'],
+    [{ 'restore-keys': '[]' }, 'restore-keys has no prefix'],
+    [{ 'restore-overwrite': 'true' }, 'restore-keys has no prefix'],
+    [{ 'restore-keys': '/registry/*' }, 'ends with a star'],
+    [{ confirm: 'yes' }, 'is not a cluster ID'],
+    [{ 'gone-members': 'etcd-192.168.1.1' }, 'is also listed in hosts'],
+    [{ operation: 'destroy' }, 'destroy needs the ID of the cluster'],
+  ])('rejects %j', (texts, rule) => {
+    expect(problemsIn({ ...restore, ...texts })).toEqual([expect.stringContaining(rule)])
+  })
+
+  it.each([
+    ['restore-from', 'belongs in snapshot-identity', KEY],
+    ['snapshot-identity', 'cut off or mistyped', KEY.slice(0, -1)],
+    ['snapshot-identity', 'is the public key', RECIPIENT],
+    ['snapshot-identity', 'has no age identity', 'backup-key.txt'],
+  ])('never shows a key in %s: %s', (input, rule, text) => {
+    const problems = problemsIn({ ...restore, [input]: text }).join()
+    expect(problems).toContain(rule)
+    expect(problems).not.toContain(text)
+  })
+
+  it.each([
+    ['by itself', KEY],
+    ['in its file', KEY_FILE],
+    ['in a file on one line', KEY_FILE.replaceAll('\n', ' ')],
+    ['in base64', btoa(KEY_FILE)],
+  ])('finds and masks an identity %s', (_, text) => {
+    const texts = { ...restore, 'snapshot-identity': text }
+    expect(readWith(texts).secrets.snapshotIdentities).toEqual([KEY])
+    expect(JSON.stringify(readWith(texts))).not.toContain(KEY)
+    expect(secretTexts(fromRecord(texts))).toContain(KEY)
+  })
+
+  it('restores single keys with another operation, which needs no CA', () => {
+    const { desired } = readWith({ ...restore, 'restore-keys': '/a/\n/b/', 'ca-cert': '', 'ca-key': '' })
+    expect(desired).toMatchObject({ operation: 'restore-keys', restore: { keys: ['/a/', '/b/'] } })
+  })
+
+  it('changes no deploy, which names them', () => {
+    const texts = { 'restore-from': 'latest', 'remove-data': 'true', 'max-snapshot-age': '1d' }
+    const { desired, warnings } = readWith({ ...deploy, ...texts })
+    expect(desired).toEqual(readWith(deploy).desired)
+    for (const input of Object.keys(texts)) expect(warnings.join()).toContain(`${input} does nothing here`)
+  })
+
+  it('needs hosts for max-snapshot-age', () => {
+    expect(problemsIn({ ...healthByEndpoints, 'max-snapshot-age': '26h' }).join()).toContain('needs hosts')
+  })
+})

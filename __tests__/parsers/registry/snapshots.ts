@@ -1,0 +1,23 @@
+import { parseListedSnapshots } from '../../../src/host/stored-snapshots.js'
+import { ageIdentitiesIn, parseRestoreFrom } from '../../../src/inputs/restore.js'
+import { newestFirst, storedSnapshot } from '../../../src/plan/choose-snapshot.js'
+import type { Parser } from '../parser.js'
+
+const NAME = 'etcd-cdf818194e3a8c32-20261224T030000Z-rev42.db'
+
+export const SNAPSHOTS: readonly Parser[] = [
+  {
+    name: 'parseListedSnapshots',
+    files: ['host/stored-snapshots.ts', 'plan/choose-snapshot.ts'],
+    read: (text) => newestFirst(parseListedSnapshots(text).map((file) => storedSnapshot('a', '/b', file))),
+    samples: [
+      `20512 ${NAME} release=3.6.15 proven=true sha256=${'a'.repeat(64)} size=20512\n20512 ${NAME} \n`,
+    ],
+  },
+  {
+    name: 'parseRestoreFrom, ageIdentitiesIn',
+    files: ['inputs/restore.ts'],
+    read: (text) => [parseRestoreFrom(text, '/b', () => false), ageIdentitiesIn(text)],
+    samples: ['latest', '2026-12-24 03:00:10.5 +08:00', `/b/${NAME}`, '# created\nAGE-SECRET-KEY-1QQQQ'],
+  },
+]

@@ -1,0 +1,196 @@
+import { Encrypter, generateHybridIdentity, generateIdentity, identityToRecipient } from 'age-encryption'
+import { createHash } from 'node:crypto'
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { gzipSync } from 'node:zlib'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import type { Ci } from '../../src/ci/port.js'
+import { newRun, type NewRun } from '../../src/run/run.js'
+import { prepareSource, type SourceContext } from '../../src/run/snapshot-source.js'
+import { altered, SNAPSHOT } from '../etcd/snapshot.fixture.js'
+import { localSession, SHELLS } from '../host/local-session.js'
+import { ownFolder } from '../host/own-folder.js'
+import { deploy, now, readWith, type Texts } from '../inputs/setting.js'
+
+const digest = (bytes: Uint8Array): Buffer => createHash('sha256').update(bytes).digest()
+const encrypt = async (bytes: Uint8Array, identity: string): Promise<Uint8Array> => {
+  const encrypter = new Encrypter()
+  encrypter.addRecipient(await identityToRecipient(identity))
+  return encrypter.encrypt(bytes)
+}
+
+const [KEY, HYBRID_KEY] = [await generateIdentity(), await generateHybridIdentity()]
+const SEALED = await encrypt(SNAPSHOT, KEY)
+const DATABASE = SNAPSHOT.subarray(0, -32)
+/** More than any buffer between the file and a host holds. */
+const PADDED = Buffer.concat([DATABASE, Buffer.alloc(6 << 20)])
+const BIG = Buffer.concat([PADDED, digest(PADDED)])
+const nameOf = (day: number, cluster = 'c1'): string => `etcd-${cluster}-2026010${day}T000000Z-rev2.db`
+
+let folder: string
+let logged: string[]
+beforeEach(() => {
+  folder = ownFolder('source')
+  logged = []
+})
+afterEach(() => rmSync(folder, { recursive: true, force: true }))
+
+const store = (name: string, bytes: Uint8Array | string): string => {
+  writeFileSync(join(folder, name), bytes)
+  return join(folder, name)
+}
+
+const prepare = (from: string, more: Texts = {}) => {
+  const log = (line: string): void => void logged.push(line)
+  const ci: Partial<Ci> = {
+    info: log,
+    notice: log,
+    warning: log,
+    progress: log,
+    state: () => {},
+    group: (_, work) => work(),
+  }
+  const read = readWith({ ...deploy, operation: 'restore', 'restore-from': from, ...more })
+  const inputs = {
+    ...read,
+    desired: { ...read.desired, snapshot: { ...read.desired.snapshot, dir: folder } },
+  }
+  return prepareSource(newRun({ ci, inputs, startedAt: now, signal: new AbortController().signal } as NewRun))
+}
+
+const BAD_FILES: readonly (readonly [string, Uint8Array | string, string])[] = [
+  ['empty', '', 'it is empty'],
+  ['cut in a page', SNAPSHOT.subarray(0, 9000), `it is cut off after 9000 of ${SNAPSHOT.length} bytes`],
+  ['cut between pages', SNAPSHOT.subarray(0, 8192), 'it is cut off'],
+  ['cut in its digest', SNAPSHOT.subarray(0, -1), 'it is cut off'],
+  ['altered', altered(SNAPSHOT, 9000), 'it was altered or damaged'],
+  ['followed by a line end', Buffer.concat([SNAPSHOT, Buffer.from('\n')]), 'it was altered or damaged'],
+  ['text', 'Snapshot saved at a.db', 'it is not an etcd snapshot'],
+  ['base64', SNAPSHOT.toString('base64'), 'it is encoded as base64'],
+  ['an artifact', 'PK\x03\x04', 'it is a zip archive'],
+  ['an error page', '<?xml version="1.0"?><Error/>', 'probably an error page'],
+]
+
+describe('a file on the runner', async () => {
+  const keys = { 'snapshot-identity': `# created: today\r\n${HYBRID_KEY}\r\n${KEY}\r\n` }
+
+  it.each([
+    ['plain', SNAPSHOT],
+    ['encrypted', SEALED],
+    ['encrypted for a post-quantum key', await encrypt(SNAPSHOT, HYBRID_KEY)],
+    ['compressed', gzipSync(SNAPSHOT)],
+    ['compressed, then encrypted', await encrypt(gzipSync(SNAPSHOT), KEY)],
+    ['encrypted, then compressed', gzipSync(SEALED)],
+  ])('may be %s, whatever its name says', async (_, bytes) => {
+    const path = store(`${nameOf(1)}.age`, bytes)
+    const { snapshot } = await (await prepare(folder, keys))([], { clusterId: '' })
+    const sha256 = digest(SNAPSHOT).toString('hex')
+    expect(snapshot).toMatchObject({
+      path,
+      sha256,
+      minor: '3.5',
+      hasHash: true,
+      time: '2026-01-01T00:00:00Z',
+    })
+    expect(readdirSync(folder)).toHaveLength(1)
+  })
+
+  it.each([
+    ...BAD_FILES,
+    ['for another key', await encrypt(SNAPSHOT, await generateIdentity()), 'encrypted for another key'],
+    ['encrypted and cut', SEALED.subarray(0, -100), 'cannot be decrypted, because it is cut off or altered'],
+    ['encrypted and altered', altered(SEALED, 9000), 'cannot be decrypted'],
+    ['cut, then encrypted', await encrypt(SNAPSHOT.subarray(0, 9000), KEY), 'it is cut off'],
+    ['compressed and cut', gzipSync(SNAPSHOT).subarray(0, -20), 'cannot be decompressed'],
+    ['a compressed archive', gzipSync(`${'\0'.repeat(257)}ustar`), 'it is a tar archive'],
+  ] as const)('is refused if it is %s, even if no digest is required', async (_, bytes, why) => {
+    const preparing = prepare(store('a.db', bytes), { ...keys, 'allow-unhashed-snapshot': 'true' })
+    await expect(preparing).rejects.toThrow(why)
+    await expect(preparing).rejects.toThrow('no host was contacted')
+  })
+
+  it('names the input that is missing', async () => {
+    await expect(prepare(store('a.db', SEALED))).rejects.toThrow('set snapshot-identity')
+    await expect(prepare(store('db', DATABASE))).rejects.toThrow('set allow-unhashed-snapshot: true')
+    await expect(prepare(folder)).rejects.toThrow('it is a folder with 2 entries')
+  })
+
+  it('is accepted without a digest if that is allowed, with a warning', async () => {
+    const choose = await prepare(store('db', PADDED), { 'allow-unhashed-snapshot': 'true' })
+    expect((await choose([], { clusterId: '' })).snapshot).toMatchObject({ hasHash: false, minor: '3.5' })
+    expect(logged).toContain('db has no digest, so damage in it could go unnoticed')
+  })
+})
+
+describe.each(SHELLS)('with hosts under $name', ({ argv }) => {
+  const sessions = ['a', 'b', 'c'].map((member) => ({ ...localSession(argv), member }))
+  const open = async (from: string, context: SourceContext = { clusterId: 'c1' }, more: Texts = {}) =>
+    (await prepare(from, more))(sessions.slice(0, 1), context)
+  const destinations = () => {
+    mkdirSync(join(folder, 'to'))
+    return sessions.map((session) => ({ session, path: join(folder, 'to', session.member) }))
+  }
+
+  it.each(BAD_FILES)('the latest is refused, and not skipped, if it is %s', async (_, bytes, why) => {
+    store(nameOf(1), SNAPSHOT)
+    store(nameOf(2), bytes)
+    await expect(open('latest')).rejects.toThrow(why)
+  })
+
+  it('refuses a whole snapshot that was put in the place of another', async () => {
+    store(nameOf(1), SNAPSHOT)
+    const pinned = { name: nameOf(1), sha256: 'a'.repeat(64) }
+    await expect(open('latest', { clusterId: 'c1', pinned })).rejects.toThrow('it has changed since')
+    store(`.${nameOf(1)}.info`, `sha256=${pinned.sha256}\n`)
+    await expect(open('latest')).rejects.toThrow('it is not the file that was saved under this name')
+  })
+
+  it('chooses the same again after the restore has made a new cluster with newer snapshots', async () => {
+    store(nameOf(1), SNAPSHOT)
+    const { snapshot } = await open('latest')
+    expect(snapshot.minor).toBe('3.5')
+    store(nameOf(3, 'c2'), SNAPSHOT)
+    expect((await open('latest', { clusterId: 'c2' }, { confirm: 'c1' })).snapshot).toEqual(snapshot)
+    store(nameOf(2), SNAPSHOT)
+    expect((await open('latest', { clusterId: 'c2', pinned: snapshot })).snapshot).toEqual(snapshot)
+  })
+
+  it('points out the distance from a time, and another cluster', async () => {
+    store(nameOf(1), SNAPSHOT)
+    await open('2026-01-01T02:05Z')
+    expect(logged).toContain(`${nameOf(1)} was taken 2 h 5 min before 2026-01-01T02:05:00Z`)
+    await open(nameOf(1), { clusterId: 'c2' })
+    expect(logged).toContain(`${nameOf(1)} is from cluster c1, not from cluster c2`)
+  })
+
+  it.each(['the runner', 'a host'])(
+    'copies from %s, and again only where the copy is wrong',
+    async (origin) => {
+      const path = store(nameOf(1), BIG)
+      const source = await open(origin === 'a host' ? 'latest' : path)
+      const to = destinations()
+      await source.deliver(to)
+      const { ctimeMs } = statSync(to[1]!.path)
+      writeFileSync(to[2]!.path, 'half')
+      await source.deliver(to)
+      await source.deliver(to)
+      expect(statSync(to[1]!.path).ctimeMs).toBe(ctimeMs)
+      for (const copy of to)
+        expect([readFileSync(copy.path).equals(BIG), statSync(copy.path).mode & 0o777]).toEqual([true, 0o600])
+    },
+  )
+
+  it.each(['the runner', 'a host'])(
+    'leaves no copy of a file on %s that changed after its check',
+    async (origin) => {
+      const path = store(nameOf(1), BIG)
+      const source = await open(origin === 'a host' ? 'latest' : path)
+      const to = destinations()
+      store(nameOf(1), altered(BIG, 9000))
+      await expect(source.deliver(to)).rejects.toThrow('the copy does not have the SHA-256')
+      rmSync(path)
+      await expect(source.deliver(to)).rejects.toThrow(/no such file|is not there/i)
+      expect(readdirSync(join(folder, 'to'))).toEqual([])
+    },
+  )
+})

@@ -1,0 +1,28 @@
+/** The part of a restore's source that writes to hosts. A plan only delivers to a scratch folder. */
+import { folderOf } from '../cluster/places.js'
+import type { ChosenSnapshot } from '../cluster/snapshots.js'
+import { deliverSnapshot, protectSnapshot, type SnapshotSource } from '../host/stored-snapshots.js'
+import type { HostSession } from '../ssh/port.js'
+import { formatByteProgress } from '../time/format.js'
+import type { Live } from '../time/live.js'
+
+/** Returns the source for a verified snapshot. `holder` is its host, unless it is on the runner. */
+export const snapshotSource = (
+  snapshot: ChosenSnapshot,
+  read: () => AsyncIterable<Uint8Array>,
+  live: Live,
+  holder?: HostSession,
+): SnapshotSource => {
+  async function* readWithProgress() {
+    let bytes = 0
+    for await (const chunk of read()) {
+      live.set(`copying the snapshot: ${formatByteProgress((bytes += chunk.length), snapshot.size)}`)
+      yield chunk
+    }
+  }
+  return {
+    snapshot,
+    deliver: (to) => deliverSnapshot(snapshot, to, readWithProgress).finally(() => live.clear()),
+    protect: async () => holder && protectSnapshot(holder, folderOf(snapshot.path), snapshot.name),
+  }
+}
