@@ -28,8 +28,12 @@ describe('the words of the input operation', () => {
   it('are all told in action.yml, and there is one for each operation', () => {
     const yaml = readFileSync('action.yml', 'utf8')
     for (const word of OPERATION_WORDS) expect(yaml).toContain(`\`${word}\``)
-    expect(new Set(OPERATION_WORDS.map((word) => operationAndMode(word).operation))).toEqual(
-      new Set(Object.keys(OPERATIONS)),
-    )
+    expect(
+      new Set(
+        OPERATION_WORDS.flatMap((word) =>
+          [false, true].map((keys) => operationAndMode(word, keys).operation),
+        ),
+      ),
+    ).toEqual(new Set(Object.keys(OPERATIONS)))
   })
 })

@@ -36,8 +36,11 @@ afterAll(async () => {
 
 const backup = (more: Readonly<Record<string, string>> = {}): Promise<RunResult> =>
   run({ ...inputs, ...more }, at.options)
+/** Lists all files except the records of snapshots that exist. */
 const there = async (dir = DIR): Promise<readonly string[]> =>
-  (await at.lab.on(source, `ls -A ${dir}`)).split('\n').filter((name) => name !== '')
+  (await at.lab.on(source, `ls -A ${dir}`))
+    .split('\n')
+    .filter((name, _, all) => name !== '' && !all.some((other) => name === `.${other}.info`))
 const good = (result: RunResult): RunResult => {
   expect([result.exitCode, result.outputs['failure']], shownLog(result)).toEqual([0, ''])
   return result

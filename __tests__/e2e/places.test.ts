@@ -46,9 +46,12 @@ const operate = async (clusterId: string, etcdctl: LaidOut['etcdctl']): Promise<
   expect(outputs).toMatchObject({ 'cluster-id': clusterId, 'snapshot-revision': revision })
   expect(log).toContain('the test restore had the same data')
   const kept = await onAll(
-    `find /var/backups/etcd -mindepth 1 -printf '%m %u ' -exec sha256sum {} + 2>/dev/null; true`,
+    `find /var/backups/etcd -mindepth 1 ! -name '.*.db.info' -printf '%m %u ' -exec sha256sum {} + 2>/dev/null; true`,
   )
   expect(kept.join('')).toBe(`600 root ${outputs['snapshot-sha256']}  ${outputs['snapshot']}\n`)
+  expect(JSON.parse((await succeed('snapshots')).outputs['snapshots'] ?? '')).toMatchObject([
+    { path: outputs['snapshot'], clusterId, revision, proven: true },
+  ])
 
   await etcdctl('compact', '--physical', revision)
   // etcd counts pages as free only after later writes.

@@ -93,6 +93,7 @@ export const WORKS: Readonly<Record<string, Work>> = {
         name: 'x.db',
         prefix: 'etcd-',
         keep: 1,
+        record: { release: '3.6.15', proven: false, sha256: '', size: 9 },
       }),
   },
   'copying a snapshot': {

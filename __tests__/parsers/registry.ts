@@ -6,6 +6,7 @@ import { HOST } from './registry/host.js'
 import { INPUTS } from './registry/inputs.js'
 import { PKI } from './registry/pki.js'
 import { REPORT } from './registry/report.js'
+import { SNAPSHOTS } from './registry/snapshots.js'
 import { SSH } from './registry/ssh.js'
 import { WHOLE_INPUTS } from './registry/whole-inputs.js'
 
@@ -15,6 +16,7 @@ export const PARSERS: readonly Parser[] = [
   ...FILES,
   ...FACTS_OF_HOSTS,
   ...HOST,
+  ...SNAPSHOTS,
   ...SSH,
   ...PKI,
   ...INPUTS,

@@ -59,7 +59,7 @@ export const judgeDowngrade = (members: readonly MemberVersion[], to: string): U
       ok: false,
       reason: `etcd cannot go back from ${from} to ${target}`,
       path: [],
-      next: 'restore a snapshot that was taken before the upgrade into a new cluster',
+      next: 'restore a snapshot that was taken before the upgrade into a new cluster: see docs/backup.md#restore-a-snapshot',
     }
   }
   if (before !== undefined && before !== target) {

@@ -60,7 +60,7 @@ export const survivorFindings = (
         problem: damaged === undefined ? 'holds no data of that cluster' : `its data is damaged (${damaged})`,
         next: best
           ? `set force-new-cluster to ${best.member}, which has the most recent data`
-          : 'restore a snapshot: see docs/lost-quorum.md',
+          : 'restore a snapshot: see docs/backup.md#restore-a-snapshot',
       },
     ]
   }
@@ -70,7 +70,7 @@ export const survivorFindings = (
         kind: 'member-list-unknown',
         about: aboutMembers(member),
         problem: 'its database does not list the other members, so it is unknown which could come back',
-        next: 'restore a snapshot: see docs/lost-quorum.md',
+        next: 'restore a snapshot: see docs/backup.md#restore-a-snapshot',
       },
     ]
   }
@@ -82,7 +82,7 @@ export const survivorFindings = (
         kind: 'config-file',
         about: aboutMembers(member),
         problem: `reads its settings only from ${file.source}, so it would ignore --force-new-cluster`,
-        next: 'write them as flags into its unit, or restore a snapshot: see docs/lost-quorum.md',
+        next: 'write them as flags into its unit, or restore a snapshot: see docs/backup.md#restore-a-snapshot',
       },
     ]
   }
@@ -100,7 +100,7 @@ export const survivorFindings = (
 
 const ADVICE: Partial<Record<Evidence['kind'], string>> = {
   unlinked:
-    'take a snapshot of it now (etcdctl snapshot save), because its data is lost when the process exits, and restore that: see docs/lost-quorum.md',
+    'take a snapshot of it now (etcdctl snapshot save), because its data is lost when the process exits, and restore that: see docs/backup.md#restore-a-snapshot',
 }
 
 /**
