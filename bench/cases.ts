@@ -118,7 +118,8 @@ export const measureCases = async (setting: Setting, say: () => void): Promise<r
 /** Every tool starts; the floor starts a Node that does nothing, as the action cannot be without one. Whole milliseconds. */
 export const timed = async (work: () => Promise<unknown>): Promise<number> => {
   const start = performance.now()
-  await promisify(execFile)(process.execPath, ['-e', '0'])
+  // The action gets none of our variables either. NODE_EXTRA_CA_CERTS, for one, slows every start.
+  await promisify(execFile)(process.execPath, ['-e', '0'], { env: {} })
   await work()
   return Math.round(performance.now() - start)
 }

@@ -13,7 +13,8 @@ import { renderReportJson } from './report/json.js'
 import type { Outcome } from './report/outcome.js'
 import { makeSecretRegistry, maskableLines, redactAll } from './report/redact.js'
 import { cancelledFailure, isCancelled, watchSignals } from './run/cancel.js'
-import { finish, removeStale, limitAnnotations } from './run/finish.js'
+import { removeStale } from './run/clean-up.js'
+import { finish, limitAnnotations } from './run/finish.js'
 import { perform } from './run/operations.js'
 import { newRun, outcomeOf, type Run } from './run/run.js'
 import { PARTIAL } from './runner/archive.js'
@@ -33,7 +34,7 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   const { stdout, stderr } = process
   // A reader of the log that goes away is no reason to leave a member half changed.
   for (const stream of [stdout, stderr]) stream.on('error', () => undefined)
-  const job = openJob(commandLine)
+  const job = await openJob(commandLine)
   const { system, place, source, startedAt, annotations, ci } = job
   const { run, failure, signal } = await runOperation(job)
   const outcome = outcomeOf({
@@ -58,17 +59,17 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   process.exit()
 }
 
-type Job = ReturnType<typeof openJob>
+type Job = Awaited<ReturnType<typeof openJob>>
 
 /** Opens the log and the inputs of the CI system, and masks every secret before anything is printed. */
-const openJob = (commandLine: CommandLine) => {
+const openJob = async (commandLine: CommandLine) => {
   const startedAt = new Date()
   const { env, stdout, stderr } = process
   const system = detectSystem(env)
   const place = detectPlace(system, env, commandLine.resultsDir)
   const keeper = makeSecretRegistry()
   const annotations = limitAnnotations(
-    openCi(system, {
+    await openCi(system, {
       redact: keeper.redact,
       env,
       stderr,

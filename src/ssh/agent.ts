@@ -1,7 +1,6 @@
 import { connect } from 'node:net'
-import ssh2 from 'ssh2'
 import type { ParsedKey, BaseAgent, Client } from 'ssh2'
-import utils from 'ssh2/lib/protocol/utils.js'
+import { keyParser, protocolUtils, ssh2 } from './library.js'
 import type { UsableKey } from './private-key.js'
 import { fieldReader, keyTypeOf, type SshCertificate, parseCertificate, whyUnusable, field } from './wire.js'
 
@@ -40,7 +39,7 @@ export const agentIdentities = (socketPath: string): Promise<readonly Buffer[]> 
 
 /** Parses a public key for ssh2, and overrides the type or the wire bytes that it reports. */
 export const keyWithOverrides = (key: Buffer, { type = keyTypeOf(key), blob = key }): ParsedKey => {
-  const parsed = ssh2.utils.parseKey(`${keyTypeOf(key)} ${key.toString('base64')}`)
+  const parsed = keyParser().parseKey(`${keyTypeOf(key)} ${key.toString('base64')}`)
   if (parsed instanceof Error) throw parsed
   return Object.create(parsed, { type: { value: type }, getPublicSSH: { value: () => blob } }) as ParsedKey
 }
@@ -54,7 +53,7 @@ export const signByAgent = (socketPath: string, key: Buffer, blob: Buffer, data:
       signature === undefined
         ? reject(error ?? new Error('it did not sign'))
         : resolve(Buffer.from(signature))
-    ssh2.createAgent(socketPath).sign(keyWithOverrides(key, { blob }), data, { hash: 'sha512' }, done)
+    ssh2().createAgent(socketPath).sign(keyWithOverrides(key, { blob }), data, { hash: 'sha512' }, done)
   })
 
 /**
@@ -142,7 +141,7 @@ export const certificateAgent = (
     if (!used || !connected) return done(new Error('there is no such certificate'))
     used.sign(data).then((signature) => sendSigned(connected, used.certificate.key, data, signature), done)
   }
-  return Object.assign(new (ssh2.BaseAgent as unknown as new () => BaseAgent)(), { getIdentities, sign })
+  return Object.assign(new (ssh2().BaseAgent as unknown as new () => BaseAgent)(), { getIdentities, sign })
 }
 
 /** The private fields through which ssh2's `authPK` sends a signature (lib/protocol/Protocol.js). */
@@ -163,7 +162,7 @@ interface Ssh2Internals {
 const sendSigned = (client: Client, key: Buffer, data: Buffer, signature: Buffer): void => {
   const { _protocol: protocol } = client as unknown as Ssh2Internals
   const { write } = protocol._packetRW
-  const converted = utils.convertSignature(signature, keyTypeOf(key)) || signature
+  const converted = protocolUtils().convertSignature(signature, keyTypeOf(key)) || signature
   const request = Buffer.concat([
     data.subarray(4 + fieldReader(data).string().length),
     field(Buffer.concat([field(algorithmNames(key).signature), field(converted)])),
@@ -171,5 +170,5 @@ const sendSigned = (client: Client, key: Buffer, data: Buffer, signature: Buffer
   const packet = write.alloc(request.length)
   packet.set(request, write.allocStart)
   protocol._authsQueue.push('publickey')
-  utils.sendPacket(protocol, write.finalize(packet))
+  protocolUtils().sendPacket(protocol, write.finalize(packet))
 }

@@ -1,4 +1,3 @@
-import { NodeSSH } from 'node-ssh'
 import type { Duplex } from 'node:stream'
 import type { Client } from 'ssh2'
 import type { SshTarget } from '../cluster/member.js'
@@ -8,6 +7,7 @@ import { type Greeting, recordGreeting } from './connect-failure.js'
 import type { Dial } from './dial.js'
 import type { HostKeyPolicy } from './host-key.js'
 import { knownHostsLine } from './known-hosts.js'
+import { nodeSsh } from './library.js'
 import { recordLogin } from './login.js'
 import type { UsableKey } from './private-key.js'
 import { commandStarter, type StartedCommand, offerOnlyKey, signAtOnce } from './session-channel.js'
@@ -191,7 +191,7 @@ const handshake = async (
     return false
   }
 
-  const ssh = new NodeSSH()
+  const ssh = new (nodeSsh().NodeSSH)()
   const login = recordLogin(user, request.credentials, () => ssh.connection)
   const ready = ssh.connect({
     sock,

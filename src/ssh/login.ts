@@ -1,6 +1,6 @@
-import ssh2 from 'ssh2'
 import type { AuthHandlerMiddleware, Client, ParsedKey } from 'ssh2'
 import { certificateAgent, certifiedKeys, type CertifiedKey, type Credentials } from './agent.js'
+import { ssh2 } from './library.js'
 import type { LoginAttempt, LoginEnding } from './trouble.js'
 import { describeCertificate, type SshCertificate, nameOfKey, type KeyName } from './wire.js'
 
@@ -111,9 +111,11 @@ const nameOnly = ({ type, fingerprint }: KeyName): KeyName => ({ type, fingerpri
 /** Lists the keys of an agent for a message. Returns none if the agent does not answer. */
 const agentKeys = (socket: string): Promise<KeyName[]> =>
   new Promise((resolve) => {
-    ssh2.createAgent(socket).getIdentities((error, keys) => {
-      resolve(error || !keys ? [] : (keys as unknown[]).flatMap(nameOfIdentity))
-    })
+    ssh2()
+      .createAgent(socket)
+      .getIdentities((error, keys) => {
+        resolve(error || !keys ? [] : (keys as unknown[]).flatMap(nameOfIdentity))
+      })
   })
 
 /** Returns the type and fingerprint of an agent's identity, in any form that ssh2 delivers. */

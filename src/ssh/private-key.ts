@@ -1,6 +1,6 @@
 import { createPrivateKey, randomBytes, type KeyObject } from 'node:crypto'
-import ssh2 from 'ssh2'
 import type { ParsedKey } from 'ssh2'
+import { keyParser } from './library.js'
 import { field, nameOfKey, type KeyName } from './wire.js'
 
 /**
@@ -125,9 +125,9 @@ const isPublic = (text: string): boolean =>
 /** Parses a key with ssh2, after converting it if it is PKCS#8. */
 const parse = (text: string, passphrase: string): ParsedKey | Error => {
   const pkcs8 = /-----BEGIN (ENCRYPTED )?PRIVATE KEY-----/.test(text)
-  if (!pkcs8) return ssh2.utils.parseKey(text, passphrase === '' ? undefined : passphrase)
+  if (!pkcs8) return keyParser().parseKey(text, passphrase === '' ? undefined : passphrase)
   const converted = fromPkcs8(text, passphrase)
-  return converted === undefined ? new Error('Unsupported key type') : ssh2.utils.parseKey(converted)
+  return converted === undefined ? new Error('Unsupported key type') : keyParser().parseKey(converted)
 }
 
 /** Returns the result for a key that cannot be used. */

@@ -1,0 +1,13 @@
+// All commands are loaded together, so that the bundler can merge their modules, which makes a start faster.
+// Large packages are loaded where they are used.
+import type { CommandLine } from './command-line/words.js'
+import { init } from './init/init.js'
+import { main } from './main.js'
+import { replayFile } from './replay.js'
+
+/** Runs `replay`, `init` or an operation, and sets the exit status. */
+export const runCommand = async (commandLine: CommandLine): Promise<void> => {
+  if (commandLine.asksFor === 'replay') process.exitCode = replayFile(commandLine.about || undefined)
+  else if (commandLine.asksFor === 'init') process.exitCode = await init(commandLine)
+  else await main(commandLine)
+}

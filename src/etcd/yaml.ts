@@ -1,0 +1,5 @@
+import type * as Yaml from 'yaml'
+
+/** Returns the YAML library. It is loaded at its first use, because most runs read no YAML. */
+// eslint-disable-next-line @typescript-eslint/no-require-imports -- import() is asynchronous
+export const yaml = () => require('yaml') as typeof Yaml
