@@ -17,7 +17,7 @@ describe('openCi', () => {
     await rm(folder, { recursive: true })
   })
 
-  const open = (system: System, env: NodeJS.ProcessEnv = {}, isTTY = false): Ci => {
+  const open = (system: System, env: NodeJS.ProcessEnv = {}, isTTY = false): Promise<Ci> => {
     const stdout = {
       isTTY,
       columns: 9,
@@ -44,13 +44,14 @@ describe('openCi', () => {
     ['a terminal that cannot erase too', 'command-line', { TERM: 'dumb' }, true, '*** going on\n'],
     ['a terminal has one line for progress', 'command-line', { TERM: 'xterm' }, true, '\r\x1b[2K*** goin'],
   ]
-  it.each(cases)('%s', (_, system, env, isTTY, log) => {
-    open(system, env, isTTY).progress('hunter22 going on')
+  it.each(cases)('%s', async (_, system, env, isTTY, log) => {
+    const ci = await open(system, env, isTTY)
+    ci.progress('hunter22 going on')
     expect(written).toBe(log)
   })
 
   it('knows the sections and the dotenv form of GitLab', async () => {
-    const ci = open('gitlab')
+    const ci = await open('gitlab')
     await ci.group('A', () => Promise.resolve())
     ci.output('members', '[{"a":1}]')
     expect(written).toContain(':etcd_deploy_1\r\x1b[0KA\n')
@@ -60,7 +61,8 @@ describe('openCi', () => {
   })
 
   it.each(['woodpecker', 'command-line'] as const)('gives %s outputs for a shell', async (system) => {
-    open(system).output('members', '[{"a":1}]')
+    const ci = await open(system)
+    ci.output('members', '[{"a":1}]')
     expect(await readFile(join(folder, 'etcd-deploy.env'), 'utf8')).toBe(
       `ETCD_DEPLOY_OUTPUT_MEMBERS='[{"a":1}]'\n`,
     )
@@ -70,13 +72,15 @@ describe('openCi', () => {
     [{}, ''],
     [{ ETCD_DEPLOY_DEBUG: 'true' }, 'debug: deep\n'],
     [{ CI_DEBUG_TRACE: 'true' }, 'debug: deep\n'],
-  ])('with %j prints of debug lines "%s"', (env, log) => {
-    open('gitlab', env).debug('deep')
+  ])('with %j prints of debug lines "%s"', async (env, log) => {
+    const ci = await open('gitlab', env)
+    ci.debug('deep')
     expect(written).toBe(log)
   })
 
-  it('makes the process fail', () => {
-    open('gitlab').fail('no')
+  it('makes the process fail', async () => {
+    const ci = await open('gitlab')
+    ci.fail('no')
     expect(process.exitCode).toBe(1)
   })
 })

@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { githubCi } from '../../src/ci/github.js'
 import type { Outcome } from '../../src/report/outcome.js'
-import { finish, cleanUpAfterMainStep, removeStale } from '../../src/run/finish.js'
+import { cleanUpAfterMainStep, removeStale } from '../../src/run/clean-up.js'
+import { finish } from '../../src/run/finish.js'
 import { outcome } from '../report/samples.js'
 
 afterEach(() => {

@@ -1,7 +1,6 @@
 import type { Writable } from 'node:stream'
 import { waitAtMost } from '../time/abort.js'
 import { GITLAB, SHELL, fileCi, type FileResults } from './files.js'
-import { githubCi } from './github.js'
 import { gitlabLog, plainLog, type PlainLog, COLOURS, supportsColour, terminalLog } from './log.js'
 import type { System, Ci } from './port.js'
 
@@ -14,11 +13,11 @@ export interface CiSettings {
   readonly folder: string | undefined
 }
 
-/** Returns the port for the given CI system. */
-export const openCi = (system: System, settings: CiSettings): Ci => OPENERS[system](settings)
+/** Returns the port for the given CI system. GitHub's toolkit is loaded only on GitHub. */
+export const openCi = async (system: System, settings: CiSettings): Promise<Ci> => OPENERS[system](settings)
 
-const OPENERS: Readonly<Record<System, (settings: CiSettings) => Ci>> = {
-  github: ({ redact }) => githubCi(redact),
+const OPENERS: Readonly<Record<System, (settings: CiSettings) => Ci | Promise<Ci>>> = {
+  github: async ({ redact }) => (await import(/* webpackMode: "eager" */ './github.js')).githubCi(redact),
   gitlab: (settings) =>
     fileCi(gitlabLog(logSettings(settings)), { ...resultSettings(settings), form: GITLAB }),
   woodpecker: (settings) => fileCi(plainLog(logSettings(settings)), resultSettings(settings)),

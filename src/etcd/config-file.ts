@@ -1,5 +1,6 @@
-import { type Document, isAlias, isMap, isScalar, isSeq, parseAllDocuments, type YAMLMap } from 'yaml'
+import type { Document, YAMLMap } from 'yaml'
 import { withoutEnds } from '../text.js'
+import { yaml } from './yaml.js'
 
 /** One setting as it is written in a command line, an environment or a config file. */
 export interface GivenSetting {
@@ -65,9 +66,9 @@ export const YAML_OPTIONS = {
 /** Returns the settings in a YAML text, or undefined if the text is not a YAML map. */
 const parseSettings = (text: string): Entries | undefined => {
   if (isNestedTooDeeply(text)) return undefined
-  const [document] = parseAllDocuments(text, YAML_OPTIONS)
+  const [document] = yaml().parseAllDocuments(text, YAML_OPTIONS)
   if (document === undefined || !('contents' in document) || document.errors.length > 0) return undefined
-  return isMap(document.contents) ? flattenSettings(document, document.contents) : undefined
+  return yaml().isMap(document.contents) ? flattenSettings(document, document.contents) : undefined
 }
 
 /** This nesting is far deeper than etcd's settings need. */
@@ -96,18 +97,20 @@ export const isNestedTooDeeply = (text: string): boolean => {
  */
 const flattenSettings = (document: Document, map: YAMLMap, group = false): Entries =>
   map.items
-    .map(({ key, value }) => [scalarText(key), isAlias(value) ? value.resolve(document) : value] as const)
+    .map(
+      ({ key, value }) => [scalarText(key), yaml().isAlias(value) ? value.resolve(document) : value] as const,
+    )
     .sort(([one = ''], [other = '']) => (one < other ? -1 : one > other ? 1 : 0))
     .flatMap(([key, value]): Entries => {
       const name = key?.toLowerCase()
       if (name === undefined) return []
-      if (isMap(value)) {
+      if (yaml().isMap(value)) {
         if (group) return []
         return flattenSettings(document, value, true).map(
           ([inner, text]) => [`${name}.${inner}`, text] as const,
         )
       }
-      const text = isSeq(value)
+      const text = yaml().isSeq(value)
         ? value.items.map((item) => scalarText(item) ?? '').join(',')
         : scalarText(value)
       return text === undefined ? [] : [[name, text]]
@@ -115,7 +118,7 @@ const flattenSettings = (document: Document, map: YAMLMap, group = false): Entri
 
 /** Returns the text of a YAML scalar, or undefined for null and for any other node. */
 const scalarText = (node: unknown): string | undefined =>
-  isScalar(node) && typeof node.value === 'string' && !(node.type === 'PLAIN' && NULL.test(node.value))
+  yaml().isScalar(node) && typeof node.value === 'string' && !(node.type === 'PLAIN' && NULL.test(node.value))
     ? node.value
     : undefined
 

@@ -2,10 +2,11 @@
  * Converts between flags and the keys of a config file (etcd server/embed/config.go, 3.4 to 3.7). Most keys
  * are named like their flags, but their values are typed. etcd silently ignores a key that it does not know.
  */
-import { isMap, isScalar, parseAllDocuments, Scalar, YAMLSeq } from 'yaml'
+import type { Scalar, YAMLSeq } from 'yaml'
 import type { EtcdFlag } from '../cluster/desired.js'
 import { configFile, isNestedTooDeeply, YAML_OPTIONS } from './config-file.js'
 import { FLAG_CATALOGUE, isGoFalse } from './flag-catalogue.js'
+import { yaml } from './yaml.js'
 
 const CLIENT = 'client-transport-security'
 const PEER = 'peer-transport-security'
@@ -108,7 +109,7 @@ export const whyNoKey = (flag: EtcdFlag): string | undefined => {
 const plainValue = (flag: EtcdFlag): string =>
   typeOf(flag.name) === 'duration' ? String(nanoseconds(flag.value)) : canonicalValue(flag)
 
-const scalar = (text: string, type: Scalar.Type): Scalar => Object.assign(new Scalar(text), { type })
+const scalar = (text: string, type: Scalar.Type): Scalar => Object.assign(new (yaml().Scalar)(text), { type })
 
 /** Returns the YAML for a flag's value. Strings are quoted, because etcd rejects a number in their place. */
 const nodeFor = (flag: EtcdFlag): Scalar | YAMLSeq => {
@@ -116,7 +117,7 @@ const nodeFor = (flag: EtcdFlag): Scalar | YAMLSeq => {
   if (type === 'string') return scalar(flag.value, 'QUOTE_DOUBLE')
   if (type !== 'list') return scalar(plainValue(flag), 'PLAIN')
   const items = flag.value.split(',').filter((item) => item !== '')
-  return Object.assign(new YAMLSeq(), { items: items.map((item) => scalar(item, 'QUOTE_DOUBLE')) })
+  return Object.assign(new (yaml().YAMLSeq)(), { items: items.map((item) => scalar(item, 'QUOTE_DOUBLE')) })
 }
 
 /**
@@ -129,11 +130,12 @@ export const withSettings = (
   removed: readonly string[] = [],
 ): string | undefined => {
   if (isNestedTooDeeply(text)) return undefined
-  const [document] = parseAllDocuments(text, YAML_OPTIONS)
-  if (document === undefined || document.errors.length > 0 || !isMap(document.contents)) return undefined
+  const [document] = yaml().parseAllDocuments(text, YAML_OPTIONS)
+  if (document === undefined || document.errors.length > 0 || !yaml().isMap(document.contents))
+    return undefined
   const replaced = new Set([...removed, ...set.map(({ name }) => name)].map(keyOf))
   document.contents.items = document.contents.items.filter(
-    ({ key }) => !(isScalar(key) && replaced.has(String(key.value).toLowerCase())),
+    ({ key }) => !(yaml().isScalar(key) && replaced.has(String(key.value).toLowerCase())),
   )
   try {
     for (const flag of set) document.setIn(keyOf(flag.name).split('.'), nodeFor(flag))

@@ -1,7 +1,7 @@
 /** The results of `init`, as texts: the workflow, the key files, and the commands to run next. */
 import { join } from 'node:path'
-import { stringify } from 'yaml'
 import type { SshTarget } from '../cluster/member.js'
+import { yaml } from '../etcd/yaml.js'
 import {
   BY_WORKFLOW,
   defaultOf,
@@ -62,7 +62,7 @@ export const renderWorkflow = ({ uses, runsOn, environment }: InitRequest, input
   }
   const heading =
     '# Deploys the etcd cluster, or updates it to match these inputs. It changes only what differs.'
-  return `${heading}\n${stringify(workflow, { lineWidth: 0, singleQuote: true })}`
+  return `${heading}\n${yaml().stringify(workflow, { lineWidth: 0, singleQuote: true })}`
 }
 
 /** Returns the files for `keys-dir`, with a new SSH key for a new cluster. No given private key is copied. */

@@ -1,4 +1,4 @@
-import { mkdir, writeFile, readdir, rm, stat } from 'node:fs/promises'
+import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { reportName } from '../ci/files.js'
 import type { Ci } from '../ci/port.js'
@@ -10,8 +10,6 @@ import { finalSentence } from '../report/lines.js'
 import type { Outcome } from '../report/outcome.js'
 import { renderOutputs } from '../report/outputs.js'
 import { renderSummary } from '../report/summary.js'
-import { PARTIALS, removePartials } from '../runner/archive.js'
-import type { RunPlace } from './run.js'
 
 /** The destinations of a run's results. */
 export interface Results {
@@ -53,68 +51,6 @@ const writeOrWarn = async <T>(ci: Ci, what: string, write: () => T | Promise<T>)
   } catch (error) {
     ci.warning(`${what} could not be written: ${errorSentence(error)}`)
     return undefined
-  }
-}
-
-/** The name prefix of temporary folders for certificates. They hold no secrets. */
-export const PUBLIC_FOLDER = 'etcd-deploy-public-'
-
-/** The state that the main step saved for the post step. */
-export interface MainStep {
-  /** The last position, such as `during "Plan"`; empty if the run did not begin. */
-  readonly at: string
-  /** The name prefix of its unfinished files in the cache. */
-  readonly partial: string
-  /** True if it reported its outcome. */
-  readonly finished: boolean
-}
-
-/**
- * Removes what a killed main step left on the runner, and warns where it stopped. Hosts need no cleanup:
- * locks end with the connections, and hosts revert unconfirmed changes by themselves.
- */
-export const cleanUpAfterMainStep = async (
-  ci: Pick<Ci, 'info' | 'warning'>,
-  { cacheDir, tempDir }: Pick<RunPlace, 'cacheDir' | 'tempDir'>,
-  { at, partial, finished }: MainStep,
-): Promise<void> => {
-  if (!finished) {
-    ci.warning(
-      `The run was killed ${at || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
-        'connections, at most a minute after the network is lost, and a member whose change was not confirmed is reverted by its ' +
-        'own host. Run it again: it looks at the hosts first and continues from there.',
-    )
-  }
-  const removed = [...(await removePartials(cacheDir, partial)), ...(await removePublicFolders(tempDir))]
-  ci.info(removed.length === 0 ? 'Nothing was left on the runner.' : `Removed ${removed.join(', ')}.`)
-}
-
-/** Removes the temporary certificate folders and returns their names. */
-const removePublicFolders = async (tempDir: string): Promise<readonly string[]> => {
-  const left = (await readdir(tempDir).catch(() => [])).filter((name) => name.startsWith(PUBLIC_FOLDER))
-  for (const name of left) await rm(join(tempDir, name), { recursive: true, force: true })
-  return left
-}
-
-/** No run takes this long, so older files belong to no active run. */
-const STALE_MS = 24 * 3_600_000
-
-/** Removes old temporary files of killed runs, for systems without a post step. Ignores all errors. */
-export const removeStale = async (
-  { cacheDir, tempDir }: Pick<RunPlace, 'cacheDir' | 'tempDir'>,
-  now: Date,
-): Promise<void> => {
-  const kinds = [
-    { folder: cacheDir, prefix: PARTIALS },
-    { folder: tempDir, prefix: PUBLIC_FOLDER },
-  ]
-  for (const { folder, prefix } of kinds) {
-    const names = (await readdir(folder).catch(() => [])).filter((name) => name.startsWith(prefix))
-    for (const path of names.map((name) => join(folder, name))) {
-      const facts = await stat(path).catch(() => undefined)
-      if (facts === undefined || now.getTime() - facts.mtimeMs < STALE_MS) continue
-      await rm(path, { recursive: true, force: true }).catch(() => {})
-    }
   }
 }
 

@@ -12,7 +12,7 @@ import {
   requireTools,
 } from '../runner/etcdctl.js'
 import { withSecretFile } from '../runner/files.js'
-import { PUBLIC_FOLDER } from './finish.js'
+import { PUBLIC_FOLDER } from './clean-up.js'
 import { issueClientCertificates } from './materials.js'
 import type { Run } from './run.js'
 import { withHosts } from './sessions.js'

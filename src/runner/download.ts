@@ -1,4 +1,4 @@
-import { HttpClient } from '@actions/http-client'
+import type { HttpClient } from '@actions/http-client'
 import { createHash } from 'node:crypto'
 import { createWriteStream } from 'node:fs'
 import { readFile } from 'node:fs/promises'
@@ -169,6 +169,7 @@ const tryDownload = async (
   limits: DownloadLimits,
   { onProgress, signal, ifMissing }: DownloadOptions,
 ): Promise<Downloaded> => {
+  const { HttpClient } = await import(/* webpackMode: "eager" */ '@actions/http-client')
   const client = new HttpClient('etcd-deploy', [], {
     allowRetries: false,
     allowRedirects: false,

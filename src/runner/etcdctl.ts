@@ -1,4 +1,4 @@
-import { getExecOutput } from '@actions/exec'
+import type * as Exec from '@actions/exec'
 import { constants } from 'node:fs'
 import { access, stat, mkdir } from 'node:fs/promises'
 import { delimiter, isAbsolute, join } from 'node:path'
@@ -6,6 +6,10 @@ import type { RunEtcdctl } from '../etcd/etcdctl.js'
 import { Failure } from '../failure.js'
 import { visibleLine } from '../text.js'
 import { withPartialFile } from './archive.js'
+
+/** Runs a program with GitHub's toolkit, which is loaded at its first use. */
+const getExecOutput: typeof Exec.getExecOutput = async (...args) =>
+  (await import(/* webpackMode: "eager" */ '@actions/exec')).getExecOutput(...args)
 
 /**
  * The variables that child processes inherit: no inputs, no tokens, and no ETCDCTL_* (fatal next to flags).
