@@ -10,7 +10,6 @@ import { describeHost } from '../host/refusal.js'
 import { judgePair, type PairToJudge } from '../host/scratch.js'
 import { membersIn } from '../plan/stage.js'
 import { formatDuration } from '../time/format.js'
-import { newPairsOf } from './adopted-pairs.js'
 import type { ApplyContext, CertificatePair, HostContext } from './context.js'
 import { etcdBinary, type StoredRelease } from './release.js'
 
@@ -63,17 +62,16 @@ export const judgeKeptPair = async (
   host: HostContext,
   { release, caChanges }: Pick<Setup, 'release'> & { readonly caChanges: boolean },
 ): Promise<void> => {
-  const { desired, observed, plan, say } = context
+  const { desired, observed, plan, materials, say } = context
   const { member, session } = host
   const files = observed.hosts.find((seen) => seen.member === member.name)?.files
   // An earlier stage may have replaced the certificate that was observed.
-  const renewed = membersIn(plan.stages, 'certificates').includes(member.name)
-    ? (await newPairsOf(context, member)).server
-    : undefined
-  const certificatePem = renewed?.certificatePem ?? files?.serverCertificate?.text
+  const certificatePem = membersIn(plan.stages, 'certificates').includes(member.name)
+    ? (await materials.certificateFor(member)).certificatePem
+    : files?.serverCertificate?.text
   if (certificatePem === undefined) return
 
-  const caPem = (layoutOf(desired, member).adopted && files?.ca?.text) ?? desired.certificates.caPem
+  const { caPem } = desired.certificates
   const etcd = `etcd ${desired.release.version}${caChanges ? ' with the new ca-cert' : ''}`
   const after = await tryPair(context, host, { certificatePem }, { release, caPem })
   if (after.kind === 'accepted')

@@ -235,13 +235,13 @@ const throughConfig = (
   start: ForeignStart,
   theirs: StartSettings,
   edits: Edits,
-  { version, copyPath }: { readonly version?: string; readonly copyPath: string },
+  { version, folder }: DropInWish,
 ) => {
   if (theirs.config === undefined) return { onLine: edits }
   const { path, text } = theirs.config
   // etcd parses its flags even though it does not use them. A dropped key needs no copy, because it is ignored.
   const removed = lineFlags(start, theirs.line)
-    .filter((flag) => version !== undefined && isDropped(version, known(flag)))
+    .filter((flag) => isDropped(version, known(flag)))
     .map(({ name }) => name)
   if (text !== undefined && edits.set.length === 0) return { onLine: { ...edits, removed } }
   const copy = text === undefined ? undefined : withSettings(text, edits.set, edits.removed)
@@ -258,7 +258,7 @@ const throughConfig = (
     next: 'make it readable for the member, and write its values without anchors',
   }
   const findings = [...edits.findings, ...keyless, ...(copy === undefined ? [unreadable] : [])]
-  const set = [{ name: 'config-file', value: copyPath }]
+  const set = [{ name: 'config-file', value: `${folder}/${CONFIG_COPY}` }]
   return { onLine: { set, removed, findings }, config: `# Copy of ${path}\n${HEAD}\n${copy ?? ''}` }
 }
 
@@ -273,9 +273,9 @@ const lineFindings = (start: ForeignStart, { line }: StartSettings, { removed }:
     const next = 'put 10- before the name of that file, then run systemctl daemon-reload'
     return [{ kind: 'drop-in-overridden', problem, next }]
   }
-  const isWritten = (name: string) => line.args.some((arg) => arg.name === name && arg.value !== undefined)
+  const written = new Set(line.args.flatMap(({ name, value }) => (value === undefined ? [] : [name])))
   return lineFlags(start, line)
-    .filter(({ name, from }) => removed.includes(name) && (from === 'expansion' || !isWritten(name)))
+    .filter(({ name, from }) => removed.includes(name) && (from === 'expansion' || !written.has(name)))
     .map(({ name }) => ({
       kind: 'flag-from-variable',
       problem: `--${name} must be removed, but comes from a variable in ExecStart= of ${line.path}`,
@@ -347,8 +347,7 @@ export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan =>
   const isAsAsked = edits.set.every(isSet) && edits.removed.length + edits.findings.length === 0
   if (isAsAsked && program === programOf(now) && !start.units.some(isOurFile)) return unchanged
 
-  const copyPath = `${wish.folder}/${CONFIG_COPY}`
-  const { onLine, config } = throughConfig(start, theirs, edits, { ...wish, copyPath })
+  const { onLine, config } = throughConfig(start, theirs, edits, wish)
   const obstacles = [
     ...lineFindings(start, theirs, onLine),
     ...unknownFindings(edits, wish),
@@ -369,20 +368,6 @@ export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan =>
   ]
   const isChange = changes.length > 0 || programOf(next) !== programOf(now)
   return { ...unchanged, findings, changes, ...(isChange && findings.length === 0 && { files }) }
-}
-
-/** Returns a temporary drop-in that sets flags on top of all others. Its name must sort after ours. */
-export const overlayFiles = (
-  start: ForeignStart,
-  set: readonly EtcdFlag[],
-  copyPath: string,
-): DropInFiles | Pick<DropInPlan, 'findings'> => {
-  const now = settingsWith(start, start)
-  const edits = { set, removed: [], findings: [] }
-  const { onLine, config } = throughConfig(start, now, edits, { copyPath })
-  const findings = [...lineFindings(start, now, onLine), ...onLine.findings]
-  if (findings.length > 0) return { findings }
-  return { dropIn: renderDropIn(now, { translated: [] }, onLine), ...(config !== undefined && { config }) }
 }
 
 /** Forecasts a member's start after it was restarted with these files. */

@@ -82,7 +82,7 @@ const requestedChanges = (desired: Desired, pair: FoundPair, others: readonly Ho
 }
 
 /** Checks whether the run's CA signed a pair, or is below the same trusted CA as its signer. */
-const isFromIssuer = ({ certificates: { issuerPem = '', caPem } }: Desired, pair: FoundPair): boolean =>
+const isFromIssuer = ({ certificates: { caPem, issuerPem = caPem } }: Desired, pair: FoundPair): boolean =>
   issuerIn(pair.leaf.pem, issuerPem) !== undefined ||
   certificatesIn(pair.caPem).some(
     ({ pem }) => isTrustedBy(pair.certificate.text, pem) && isTrustedBy(issuerPem + caPem, pem),
@@ -100,10 +100,11 @@ const whyEntangled = ({ certificate, key, leaf }: FoundPair, host: HostObserved)
 }
 
 /** Returns why this run cannot renew a pair, and what to do; undefined if it can. */
-const obstacleTo = (desired: Desired, pair: FoundPair, host: HostObserved) => {
+const obstacleTo = (desired: Desired, pair: FoundPair, host: HostObserved, isAsked: boolean) => {
   const why = whyNotReissuable(pair.leaf) ?? whyEntangled(pair, host)
   if (why !== undefined) return { why: `it ${why}`, next: 'renew it with the tool that issued it' }
-  if (desired.certificates.issuerPem === undefined) {
+  // A plan needs no key to show what an input asks for.
+  if (desired.certificates.issuerPem === undefined && !(isAsked && desired.mode === 'plan')) {
     return { why: 'this run cannot sign', next: 'set ca-key or ca-sign-command' }
   }
   return isFromIssuer(desired, pair)
@@ -162,7 +163,7 @@ const decidePair = (
   const asked = requestedChanges(desired, pair, others)
   const due = reviewTime(pair.leaf, issuerIn(pair.leaf.pem, issuerPem), now, renewBeforeMs)
   const reasons = [...due, ...asked].map((clause) => `${pair.certificate.path} ${clause}`)
-  const obstacle = reasons.length === 0 ? undefined : obstacleTo(desired, pair, host)
+  const obstacle = reasons.length === 0 ? undefined : obstacleTo(desired, pair, host, asked.length > 0)
   const renews = reasons.length > 0 && obstacle === undefined
   const warnings = keyWarnings(desired, pair, !renews && isShared(pair, others))
   const kept = { pairs: [], renew: [], findings: [], warnings }
@@ -195,6 +196,6 @@ export const adoptedRenewal = (
             'another etcd on its host that reads the same files gets the new certificate too, without a restart',
           ]
         : [],
-    warnings: [...new Set(decided.flatMap((one) => one.warnings))].map((text) => `${host.member}: ${text}`),
+    warnings: [...new Set(decided.flatMap((one) => one.warnings))],
   }
 }

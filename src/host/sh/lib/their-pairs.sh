@@ -68,7 +68,8 @@ save_pairs() {
 
 # Puts a file on the workbench, with the attributes of the saved one.
 prepare_file() { # PATH KIND FOLDER
-  workbench "$1" && rm -f -- "$2" && cp -a -- "$state/previous/$pair.$2" "$2" && cat -- "$3/$pair.$2" >"$2" &&
+  workbench "$1" && rm -f -- "$2" && cp -a -- "$state/previous/$pair.$2" "$2" &&
+    { [ "$3" = "$state/previous" ] || cat -- "$3/$pair.$2" >"$2"; } &&
     sync -- "$2"
 }
 # `put_pair FOLDER` installs a pair. etcd reads both files at each handshake, so the renames are adjacent.

@@ -1,0 +1,71 @@
+import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { stagePairsInPlace } from '../../src/host/their-pairs.js'
+import { SHELLS } from './local-session.js'
+import { oneMember } from './one-member.js'
+
+const pem = (label: string, text: string): string => `-----BEGIN ${label}-----\n${text}\n`
+let host: ReturnType<typeof oneMember>
+const sh = (line: string): string => execFileSync('sh', ['-ec', line], { cwd: host.folder, encoding: 'utf8' })
+const attributes = () => sh(`find tls other -printf '%p %y %m %U:%G %l\\n' | sort`)
+const contents = () => sh('find tls other -type f -exec cksum {} + | sort')
+const read = (path: string) => readFileSync(`${host.folder}/${path}`, 'utf8')
+
+const stage = async (): Promise<void> => {
+  await host.stage({})
+  const pairs = (['server', 'peer'] as const).map((role) => ({
+    role,
+    keyPath: `${host.folder}/tls/${role}.key`,
+    certificatePath: `${host.folder}/tls/${role}.crt`,
+    certificatePem: pem('CERTIFICATE', role),
+    privateKeyPem: () => pem('PRIVATE KEY', role),
+  }))
+  const rights = { pid: 0, uid: 1, gid: 1, groups: '', container: '' }
+  await stagePairsInPlace(host.session, { serviceName: 'etcd', rights }, pairs, host.roots)
+}
+const LINK = 'mv tls/peer.key other/key; ln -s ../other/key tls/peer.key'
+
+describe.skipIf(process.getuid?.() !== 0).each(SHELLS)("another tool's pairs under $name", ({ argv }) => {
+  beforeEach(() => {
+    host = oneMember(argv)
+    sh(`chmod 755 .; mkdir -m 755 tls other; cd tls
+      echo '${pem('RSA PRIVATE KEY', 'old')}' | tee server.key >peer.key
+      echo '${pem('CERTIFICATE', 'old')}' | tee server.crt >peer.crt
+      chmod 644 *.crt; chmod 640 server.key; chmod 400 peer.key; chown 0:1 server.key; chown 1:0 peer.key`)
+  })
+  afterEach(() => host.remove())
+
+  test.each([
+    ["behind root's link", LINK],
+    ["in the member's folder", 'chown 1 tls; chmod 2750 tls'],
+    ["behind the member's link to its own folder", `chown 1 tls other; ${LINK}`],
+  ])('are replaced and put back %s, with their owners and modes', async (_, prepare) => {
+    sh(prepare)
+    const before = [attributes(), contents()]
+    await stage()
+    await host.arm()
+    await host.swap()
+    await host.swap()
+    expect([read('tls/peer.key'), read('tls/server.crt')]).toEqual([
+      pem('PRIVATE KEY', 'peer'),
+      pem('CERTIFICATE', 'server'),
+    ])
+    expect(attributes()).toBe(before[0])
+    expect(await host.revert()).toBe('reverted')
+    expect([attributes(), contents()]).toEqual(before)
+  })
+
+  test.each([
+    ['through a link that others than root can change', `chown 1 tls; ${LINK}`],
+    ['is not private', 'chown 1 tls; ln -s ../other tls/.etcd-deploy-etcd; chmod 700 other'],
+    ['the member cannot read', 'chown 0 tls/peer.key'],
+    ['does not hold the expected kind of PEM', 'echo text >tls/peer.key'],
+    ['does not hold the expected kind of PEM', 'cat tls/peer.key >>tls/peer.crt'],
+  ])('are refused and left alone: %s', async (why, prepare) => {
+    sh(prepare)
+    const before = [attributes(), contents()]
+    await expect(stage()).rejects.toThrow(why)
+    expect([attributes(), contents()]).toEqual(before)
+  })
+})

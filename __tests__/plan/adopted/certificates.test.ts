@@ -1,0 +1,144 @@
+import { expect, it } from 'vitest'
+import type { DesiredCertificates, KeptInput } from '../../../src/cluster/desired.js'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
+import { adoptedRenewal, withRenewedInPlace } from '../../../src/plan/adopted/certificates.js'
+import { makeCa } from '../../pki/openssl.js'
+import { expectWording } from '../findings.js'
+import * as w from '../world.js'
+
+const leaf = (usage: string, issuer = w.testCa, names = 'DNS:a,IP:10.0.0.1'): string =>
+  makeCa({
+    key: 'P-256',
+    subject: '/O=them/CN=a',
+    issuer,
+    days: 100,
+    extensions: ['basicConstraints=CA:FALSE', `extendedKeyUsage=${usage}`, `subjectAltName=${names}`],
+  }).certPem
+const [SERVER, PEER] = [leaf('serverAuth'), leaf('serverAuth,clientAuth')]
+
+const hostWith = (
+  peer = PEER,
+  peerCaPem = w.testCa.certPem,
+  keyPath = '/peer.key',
+  mode = '600',
+): HostObserved => {
+  const file = (path: string, text = '') => ({ path, mode, owner: 'etcd', text })
+  return {
+    ...w.runningHost(w.members[0]!),
+    adopted: {
+      layout: w.desired.layout,
+      units: [],
+      program: { path: '', version: '' },
+      override: {},
+      peerCaPem,
+    },
+    files: {
+      ca: file('/ca.crt', w.testCa.certPem),
+      serverCertificate: file('/server.crt', SERVER),
+      serverKey: file('/server.key'),
+      peerCertificate: file('/peer.crt', peer),
+      peerKey: file(keyPath),
+    },
+  }
+}
+
+const decide = (
+  given: Partial<DesiredCertificates>,
+  host = hostWith(),
+  others: HostObserved[] = [],
+  mode: 'plan' | 'do' = 'do',
+) => {
+  const { issuerPem, ...certificates } = w.desired.certificates
+  const leftOut = (['sans', 'subject', 'key', 'mode'] as const)
+    .filter((name) => !(name in given))
+    .map((name): KeptInput => `certificate-${name}`)
+  const desired = { ...w.desired, mode, leftOut, certificates: { ...certificates, ...given } }
+  return adoptedRenewal(desired, host, [host, ...others], new Date())
+}
+const SIGNS = { issuerPem: w.testCa.certPem }
+const DUE = { renewBeforeMs: 200 * 86_400_000 }
+const NOTHING = { pairs: [], renew: [], findings: [], notes: [], warnings: [] }
+const timeless = (texts: readonly string[]) =>
+  texts.map((text) => text.replace(/in \d+ days, at [^,]+/, 'soon'))
+
+it('leaves pairs alone that are not due, even if it could sign', () => expect(decide(SIGNS)).toEqual(NOTHING))
+
+it('only warns of a due pair if it cannot sign', () => {
+  const { warnings, ...rest } = decide(DUE, hostWith(), [], 'plan')
+  expect({ ...rest, warnings: [] }).toEqual(NOTHING)
+  expect(timeless(warnings)).toMatchInlineSnapshot(`
+    [
+      "/server.crt expires soon, and is not renewed, because this run cannot sign; set ca-key or ca-sign-command",
+      "/peer.crt expires soon, and is not renewed, because this run cannot sign; set ca-key or ca-sign-command",
+    ]
+  `)
+})
+
+it('renews due pairs once, each as it is', () => {
+  const same = {
+    subject: [
+      ['O', 'them'],
+      ['CN', 'a'],
+    ],
+    sans: { dns: ['a'], ips: ['10.0.0.1'] },
+    key: 'ecdsa-p256',
+  }
+  expect(decide({ ...SIGNS, ...DUE }).pairs.map(({ request }) => request)).toEqual([
+    { ...same, usages: ['serverAuth'] },
+    { ...same, usages: ['serverAuth', 'clientAuth'] },
+  ])
+  const host = hostWith()
+  expect(decide({ ...SIGNS, ...DUE }, { ...host, files: withRenewedInPlace(host.files) })).toEqual(NOTHING)
+})
+
+it.each<[Partial<DesiredCertificates>, object]>([
+  [{ sans: ['b'] }, { sans: { dns: ['a', 'b'] } }],
+  [{ key: 'rsa-3072' }, { key: 'rsa-3072' }],
+  [{ subject: [['CN', 'b']] }, { subject: [['CN', 'b']] }],
+])('renews for the input %j', (given, request) =>
+  expect(decide({ ...SIGNS, ...given }).pairs).toMatchObject([{ request }, { request }]),
+)
+
+it('plans a requested change without the key', () =>
+  expect(decide({ sans: ['b'] }, hostWith(), [], 'plan').pairs).toHaveLength(2))
+
+it('warns of shared and readable keys, and gives each member its own on request', () => {
+  const host = hostWith(PEER, undefined, undefined, '644')
+  const others = [{ ...host, member: 'other' }]
+  expect(decide(SIGNS, host, others).warnings.slice(0, 2)).toMatchInlineSnapshot(`
+    [
+      "/server.key has mode 0644, which lets every user read it; change that, or set layout to own",
+      "other members have the same key as /server.key; set certificate-mode to per-member to give each its own",
+    ]
+  `)
+  expect(decide({ ...SIGNS, mode: 'per-member' }, host, others).pairs).toHaveLength(2)
+})
+
+it('renews the pairs of two CAs in one run each', () => {
+  const caPem = w.otherCa.certPem
+  const host = hostWith(leaf('serverAuth,clientAuth', w.otherCa), caPem)
+  const first = decide({ ...SIGNS, ...DUE }, host)
+  expect(first).toMatchObject({ pairs: [{ role: 'server' }], findings: [] })
+  expect(timeless(first.warnings)).toMatchInlineSnapshot(`
+    [
+      "/peer.crt expires soon, and is not renewed, because it comes from another CA (CN=other); run again with that CA in ca-cert and ca-key",
+    ]
+  `)
+  expect(decide({ caPem, issuerPem: caPem, ...DUE }, host)).toMatchObject({
+    pairs: [{ role: 'peer' }],
+    findings: [],
+  })
+})
+
+it('refuses a change of the CA, and a requested change that it cannot make', () => {
+  const asked = { ...SIGNS, sans: ['b'] }
+  const refused = [
+    decide({ caPem: w.otherCa.certPem }),
+    decide({ caPem: w.otherCa.certPem + w.testCa.certPem }),
+    decide({ sans: ['b'] }),
+    decide(asked, hostWith(leaf('serverAuth', w.testCa, 'URI:spiffe://a/b'))),
+    decide(asked, hostWith(PEER, undefined, '/peer.crt')),
+  ].map(({ findings }) => findings)
+  expect(refused.map(({ length }) => length)).toEqual([1, 1, 2, 1, 1])
+  return expectWording('adopted-certificates', refused.flat())
+})
