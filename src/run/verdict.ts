@@ -4,7 +4,7 @@ import { healthAdvice, memberToBlame, worksWithOldMembers, healthWarnings } from
 import { type HealthVerdict, problemTexts } from '../cluster/health.js'
 import type { Member } from '../cluster/member.js'
 import { OPERATIONS } from '../cluster/operations.js'
-import { filePaths, layoutOn } from '../cluster/places.js'
+import { type Places, filePaths, layoutOn } from '../cluster/places.js'
 import type { AtOdds } from '../cluster/raft-members.js'
 import { judge, withDataComparison, withRaftMismatches } from '../cluster/verdict.js'
 import { requestTimeoutMs } from '../etcd/etcdctl.js'
@@ -12,6 +12,7 @@ import { databaseQuota } from '../etcd/flags.js'
 import { errorClause, Failure, type FailureFacts } from '../failure.js'
 import { prefetchingEtcdctl, etcdctlOn } from '../host/etcdctl.js'
 import { readPublicFile } from '../host/files.js'
+import { checkMemberFiles } from '../host/find-etcds.js'
 import { type ClientsSeen, readClients, readRunning } from '../host/network.js'
 import { releaseWarning } from '../inputs/etcd.js'
 import { etcdctlAccess } from '../observe/cluster.js'
@@ -49,13 +50,21 @@ export const readCertificates = (
   const paths = filePaths(desired.layout)
   return Promise.all(
     sessions.map(async (session) => {
-      if (session.places) return session.places.pems
+      if (session.places) return currentPems(session, session.places)
       const [certificate, ca] = await Promise.all(
         [paths.serverCertificate, paths.ca].map((path) => readPublicFile(session, path)),
       )
       return { certificate: certificate ?? '', ca: ca ?? '' }
     }),
   )
+}
+
+/** Returns the certificate and CA of a found member. A deploy may have renewed it since the look. */
+const currentPems = async (session: HostSession, { pems, layout, toolkit }: Places): Promise<MemberPems> => {
+  const path = layout && filePaths(layout).serverCertificate
+  if (!path || typeof toolkit === 'string') return pems
+  const [file] = await checkMemberFiles(session, toolkit.process, [{ kind: 'certificate', path }])
+  return { ...pems, certificate: file?.pem ?? '' }
 }
 
 /** Records the days until the first member certificate expires, and warns if a renewal is due. */

@@ -1,5 +1,7 @@
 import { configFile } from '../../../src/etcd/config-file.js'
+import { canonicalValue, flagsInConfig, withSettings } from '../../../src/etcd/config-keys.js'
 import { knownMembers } from '../../../src/etcd/database.js'
+import { planDropIn, readDropIn } from '../../../src/etcd/drop-in.js'
 import { environmentFile } from '../../../src/etcd/environment.js'
 import { redactConfigLines } from '../../../src/etcd/hidden.js'
 import { rejectedPeers } from '../../../src/etcd/last-words.js'
@@ -76,6 +78,37 @@ export const FILES: readonly Parser[] = [
       ['rejected connection certificate is valid for ', 'certificate is valid for ', ''],
       ['rejected connection ', 'IPAddresses [', ''],
       ['rejected connection ', '"a', ''],
+    ],
+  },
+  {
+    name: 'flagsInConfig, withSettings, canonicalValue',
+    files: ['etcd/config-keys.ts'],
+    read: (text) => [
+      flagsInConfig(text),
+      withSettings(text, [{ name: 'max-wals', value: '3' }]),
+      canonicalValue({ name: 'corrupt-check-time', value: text }),
+    ],
+    samples: ['max-wals: &n 2\ncorrupt-check-time: *n\nlog-outputs: [a, b] # c\npre-vote: yes', '1h2.5m'],
+    attacks: [
+      ['', '1', '!'],
+      ['name: ', '[', ''],
+    ],
+  },
+  {
+    name: 'planDropIn, readDropIn',
+    files: ['etcd/drop-in.ts', 'etcd/foreign-start.ts', 'etcd/upgrade-flags.ts'],
+    read: (text) => [
+      readDropIn(text),
+      planDropIn(
+        { units: [{ path: '/etcd.service', text }], variables: [] },
+        { folder: '/d', runs: '3.6.14', version: '3.7.1', program: '/etcd', localHttpListener: true },
+      ),
+    ],
+    samples: [UNIT, BY_HAND, '# program: /etcd\n# etcd-args: "--a=b c"\n'],
+    attacks: [
+      ['[Service]\nExecStart=', '/', 'x'],
+      ['[Service]\nExecStart=/etcd ', '"\\', ''],
+      ['[Service]\nExecStart=/etcd', ' --debug', ''],
     ],
   },
   {

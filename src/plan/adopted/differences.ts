@@ -10,6 +10,7 @@ import { snapshotTool } from '../../etcd/data.js'
 import { type DropInPlan, planDropIn } from '../../etcd/drop-in.js'
 import { memberFlags } from '../../etcd/flags.js'
 import { foreignDataFindings } from '../change/identity.js'
+import { isCutOff } from '../change/links.js'
 import { diffLines } from '../change/unit-diff.js'
 import { sha256 } from '../digest.js'
 import { servedVersion } from '../left-out.js'
@@ -92,20 +93,28 @@ export const adoptedChange = (
   const pending = pendingEditFindings(host)
   const remarks = overrideRemarks(host, version, dropIn ? undefined : unasked)
   const renewal = adoptedRenewal(desired, host, hosts, now)
+  const isActive = host.service.activeState === 'active'
+  // As in our own layout, a new pair brings back a member that waits for its peers, or one without a quorum.
+  const cutOff =
+    renewal.renew.length > 0 &&
+    isCutOff(host, hosts, now) &&
+    (host.process !== undefined || cluster === undefined)
+  if (!isActive && cutOff) parts.delete('process')
+  if (!isActive && !cutOff && renewal.renew.length > 0) parts.set('certificate', renewal.renew)
   const tool = snapshotTool(release.version)
   const about = (text: string): string => `${member.name}: ${text}`
   return {
     member,
     host,
-    down: host.service.activeState !== 'active' || status === undefined,
-    cutOff: false,
+    down: !isActive || status === undefined,
+    cutOff,
     leads: status?.isLeader ?? false,
     mendsLinks: undefined,
     version,
     parts,
     correct: [],
     tools: keepsRelease && !release.kept && !host.binaries[tool] ? [`there is no ${tool}`] : [],
-    renew: renewal.renew,
+    renew: parts.has('certificate') ? [] : renewal.renew,
     findings: [
       ...dataFindings(desired, host),
       ...foreignDataFindings(desired, member, host, cluster),

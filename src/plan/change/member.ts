@@ -1,4 +1,4 @@
-import { type Desired, layoutOf, desiredFor } from '../../cluster/desired.js'
+import { type Desired, desiredFor } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -6,7 +6,6 @@ import type { MendsLinks } from '../../cluster/verdict.js'
 import { atCurrentAddress } from '../../etcd/settings.js'
 import { requestFor } from '../../pki/issue.js'
 import { isTrustedBy } from '../../pki/trust.js'
-import { adoptedRenewal } from '../adopted/certificates.js'
 import { adoptedChange } from '../adopted/differences.js'
 import { isAdopted } from '../adopted/start.js'
 import { differencesOf } from '../differences.js'
@@ -96,12 +95,11 @@ const changeInOurLayout = (
     matchingDetails(differences, 'restart', aspects)
   const liveReasons = (...aspects: readonly Aspect[]): readonly string[] =>
     matchingDetails(differences, 'nothing', aspects)
-  const inPlace = layoutOf(desired, member).adopted && adoptedRenewal(desired, host, observed.hosts, now)
-  const reasons = inPlace?.renew ?? liveReasons('certificate')
+  const reasons = liveReasons('certificate')
   const isRefused =
     reasons.length > 0 &&
     (isCutOff(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host))
-  const renewal = inPlace ?? decideRenewal(desired, host, reasons, { trust, isRefused })
+  const renewal = decideRenewal(desired, host, reasons, { trust, isRefused })
   const cutOff = renewal.renew.length > 0 && isRefused
   // A process that waits for its peers needs no restart once they accept its certificate.
   const waits = cutOff && host.process !== undefined
@@ -149,15 +147,12 @@ const changeInOurLayout = (
     ],
     unit,
     rewritten: differences.some(({ aspect }) => aspect === 'unit'),
-    warnings: [
-      ...(inPlace?.warnings ?? []),
-      ...(restarts
-        ? []
-        : inherited.map(
-            ({ problem, next }) =>
-              `${member.name} would not come back from its next restart: ${problem}; ${next}`,
-          )),
-    ],
+    warnings: restarts
+      ? []
+      : inherited.map(
+          ({ problem, next }) =>
+            `${member.name} would not come back from its next restart: ${problem}; ${next}`,
+        ),
     notes: [...renewal.notes, ...dropInNotes(host)].map((note) => `${member.name}: ${note}`),
   }
 }
