@@ -1,0 +1,12 @@
+# Runs etcdctl with this script's stdin, and cuts off an output that is too long.
+# Arguments: the most bytes to print, seconds, then the program and its arguments.
+
+. lib/etcdctl-environment.sh
+most=$1 seconds=$2
+shift 2
+{
+  # shellcheck disable=SC2086 # word splitting is intended
+  status=$({ { $with_environment timeout -k 1 "$seconds" "$@" 3>&- 4>&-; echo $? >&3; } | head -c "$most" >&4; } 3>&1)
+} 4>&1
+[ "$status" != 124 ] || echo "Error: no answer within $seconds s" >&2
+exit "$status"

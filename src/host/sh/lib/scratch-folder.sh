@@ -1,0 +1,32 @@
+# Functions for a folder that exists only while heartbeats arrive on stdin.
+#
+# `open_scratch FOLDER MODE` creates it, and deletes it when the script ends. The process group $scratch_group
+# is killed before that. A lock shows that the folder is in use, so those left by a power loss are deleted too.
+# `hold_scratch SECONDS` prints `ready`, and returns when stdin ends or is silent for that long.
+
+. lib/private-way.sh
+
+scratch_group=
+close_scratch() {
+  trap '' HUP INT TERM
+  [ -z "$scratch_group" ] || { kill -s KILL -- "-$scratch_group" "$scratch_group"; wait "$scratch_group"; } 2>/dev/null
+  # A dying process may create one more file.
+  cd / && { rm -rf -- "$scratch_folder" 2>/dev/null || { sleep 1 && rm -rf -- "$scratch_folder"; }; }
+}
+open_scratch() {
+  scratch_folder=$1
+  guard "${1%/*}/"
+  for _old in "${1%-*}"-*; do
+    # Another run may not have locked its new folder yet.
+    [ -d "$_old" ] && [ $(($(date +%s) - $(stat -c %Y -- "$_old" || date +%s))) -gt 60 ] || continue
+    { flock -n 9 && rm -rf -- "$_old"; } 9<"$_old"
+  done 2>/dev/null
+  trap close_scratch EXIT
+  trap 'exit 143' HUP INT TERM
+  trap '' PIPE
+  mkdir -m "$2" -- "$1" && exec 9<"$1" && flock -n 9 || exit 23
+}
+hold_scratch() {
+  echo ready
+  while _beat=$(exec 9>&-; exec timeout "$1" head -c 1) && [ -n "$_beat" ]; do :; done
+}

@@ -1,0 +1,7 @@
+# Keeps a temporary folder while heartbeats arrive on stdin.
+# Arguments: seconds without a heartbeat until it is deleted, the folder, its mode.
+
+. lib/scratch-folder.sh
+
+open_scratch "$2" "$3"
+hold_scratch "$1"

@@ -1,0 +1,75 @@
+# Runs etcd on a copy of a snapshot while heartbeats arrive on stdin. It listens only on Unix sockets in a
+# folder that nobody else can enter. The first line of stdin is its certificate and key, in base64.
+# Arguments: seconds without a heartbeat until all is deleted, the folder, the snapshot, etcd, etcdctl, etcdutl
+# or '', seconds for each step, flags for the restore, then the words that run a program in that folder
+# (as-member.sh).
+
+. lib/scratch-folder.sh
+. lib/scratch-etcd.sh
+. lib/database-pages.sh
+
+silence=$1 folder=$2 snapshot=$3 etcd=$4 etcdctl=$5 tool=$6 seconds=$7 flags=$8
+shift 8
+here=/proc/self/cwd said=$folder/said
+stop() { echo "$1"; exit 21; }
+last_words() { { grep -E '^(Error|panic|fatal error)|"level":"(fatal|panic)"| C \| ' "$said" || tail -n 1 -- "$said"; } | head -n 1 | cut -c 1-400; }
+# `begin SECONDS COMMAND...` starts a command in the background. timeout(1) gives it a process group.
+begin() {
+  _most=$1
+  shift
+  # shellcheck disable=SC2086 # word splitting is intended
+  {
+    echo 1000 2>/dev/null >/proc/self/oom_score_adj
+    exec env -i PATH="$PATH" HOME=/ ETCDCTL_API=3 ETCD_UNSAFE_NO_FSYNC=true timeout -k 1 "$_most" $gently "$@"
+  } </dev/null 2>"$said" 9>&- &
+  scratch_group=$!
+}
+step() {
+  begin "$seconds" "$@"
+  wait "$scratch_group"
+  _status=$? scratch_group=
+  return $_status
+}
+
+IFS= read -r pair || exit 21
+guard "${snapshot%/*}/"
+[ -f "$snapshot" ] || stop "$snapshot is not there"
+[ -s "$snapshot" ] || stop 'rejected: the file is empty'
+open_scratch "$folder" 0700
+# The restore holds two copies for a moment, and etcd reserves 128 MiB for its WAL. A member that shares the
+# disk needs as much for its own.
+need=$(($(stat -L -c %s -- "$snapshot") * 2 / 1048576 + 256))
+free=$(df -P -m -- "$folder" | { read -r _ && read -r _ _ _ free _ && echo "$free"; })
+[ "$free" -ge "$need" ] || stop "${folder%/*} has $free MiB free, and $need MiB are needed"
+# The programs run as another user. The folder keeps everybody else away from these files.
+(
+  umask 022
+  mkdir -m 0700 -- "$folder/scratch" && printf %s "$pair" | base64 -d >"$folder/scratch/pair.pem" &&
+    sed '/END CERTIFICATE/q' "$folder/scratch/pair.pem" >"$folder/scratch/ca.pem" && cat -- "$snapshot" >"$folder/snapshot.db"
+) || exit 23
+
+gentle root
+# etcdctl did this job before 3.6, and 3.4 has no etcdutl.
+{ [ -n "$tool" ] && step "$@" "$tool" version >/dev/null; } || tool=$etcdctl
+# shellcheck disable=SC2086 # word splitting is intended
+step "$@" "$tool" snapshot restore /proc/self/fd/6 $flags --data-dir=$here/data >/dev/null || case $? in
+  124 | 137) stop 'the restore ran out of time or memory' ;;
+  126 | 127) stop "$(last_words)" ;;
+  *) stop "rejected: $(last_words)" ;;
+esac
+step "$@" "$tool" --write-out=json snapshot status /proc/self/fd/6 >"$folder/facts" || stop "rejected: $(last_words)"
+database_pages "$folder/snapshot.db" >>"$folder/facts"
+: >"$folder/snapshot.db"
+
+# The time limit ends etcd even if this script is killed.
+begin 21600 "$@" "$etcd" --data-dir=$here/data --quota-backend-bytes=-1 --heartbeat-interval=10 --election-timeout=50 \
+  --listen-peer-urls=unix://peer:0 --listen-client-urls=unixs://client:0 --advertise-client-urls=unixs://client:0 \
+  --enable-grpc-gateway=false --client-cert-auth --cert-file=$here/pair.pem --key-file=$here/pair.pem \
+  --trusted-ca-file=$here/ca.pem >/dev/null
+deadline=$(($(date +%s) + seconds))
+until grep -q -e 'serving client traffic' -e 'serving client requests' "$said"; do
+  kill -0 "$scratch_group" 2>/dev/null || { scratch_group= && stop "rejected: $(last_words)"; }
+  [ "$(date +%s)" -lt $deadline ] || stop "etcd was not ready within $seconds s"
+  sleep 0.05
+done
+hold_scratch "$silence"
