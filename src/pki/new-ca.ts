@@ -1,4 +1,5 @@
 import { createPrivateKey, randomBytes, sign } from 'node:crypto'
+import type { CertificateKey } from '../cluster/desired.js'
 import { signatureScheme } from './authority.js'
 import { keyIdentifierOf, writePem } from './certificate.js'
 import {
@@ -26,11 +27,15 @@ const CA_KEY_USAGE = 0b0000_0110
  * Creates a self-signed CA like the one that docs/secrets.md creates with openssl.
  * Its validity begins a day early, because the clocks of runners and hosts may be behind this machine's.
  */
-export const createCa = async (now: Date): Promise<IssuedCertificate> => {
-  const { publicKey, privateKeyPem } = await generateKey('rsa-3072')
+export const createCa = async (
+  now: Date,
+  commonName = 'etcd-ca',
+  keyType: CertificateKey = 'rsa-3072',
+): Promise<IssuedCertificate> => {
+  const { publicKey, privateKeyPem } = await generateKey(keyType)
   const key = createPrivateKey(privateKeyPem())
   const { digest, algorithm } = signatureScheme(key)
-  const name = encodeName([['CN', 'etcd-ca']])
+  const name = encodeName([['CN', commonName]])
   const inDays = (days: number) => time(new Date(now.getTime() + days * DAY_MS))
   const extensions = sequence(
     sequence(oid(EXTENSION.basicConstraints), boolean(true), octets(encode(sequence(boolean(true))))),
