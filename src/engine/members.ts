@@ -161,16 +161,17 @@ export type Settle = (member: string) => Promise<void>
 
 /**
  * Returns the engine that adds members one at a time. Each is added as a learner, started, and promoted once
- * it has caught up, so the quorum never depends on a member without data.
+ * it has caught up, so the quorum never depends on a member without data. `beforePromotion` must succeed while
+ * it is a learner, so a run that is killed leaves that work to the next one. It may be called again.
  *
  * The engine needs `MEMBER_RULES`. It throws RollFailure; a new run continues from there.
  */
-export const joinWith = (settle: Settle) =>
+export const joinWith = (settle: Settle, beforePromotion?: Settle) =>
   defineEngine<RollResult>(async (work) => {
     const { world } = work
     await oneByOne(work, (turn) =>
       takeTurn(work, turn, async (_, { member }, view) => {
-        const id = await joinMember(work, member, view)
+        const id = await joinMember(work, member, view, beforePromotion)
         work.rolled.push(member)
         const logDeferred = (error: unknown): void =>
           world.say(`${member}: left to the next run: ${errorSentence(error)}`)
@@ -182,7 +183,12 @@ export const joinWith = (settle: Settle) =>
   })
 
 /** Adds, starts, promotes and soaks one member. Returns its ID. */
-const joinMember = async (work: EngineState, member: string, before: ClusterView): Promise<string> => {
+const joinMember = async (
+  work: EngineState,
+  member: string,
+  before: ClusterView,
+  beforePromotion?: Settle,
+): Promise<string> => {
   const { world } = work
   const id = await retryRequest(work, member, {
     phase: 'add',
@@ -199,6 +205,7 @@ const joinMember = async (work: EngineState, member: string, before: ClusterView
     what: 'it could not be promoted to a voter',
     state: STILL_A_LEARNER,
     ask: async () => {
+      await beforePromotion?.(member)
       const through = await chooseCoordinator(work, member)
       await assertCaughtUp(work, member)
       await world.promote(member, id, through)

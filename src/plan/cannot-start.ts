@@ -16,7 +16,7 @@ export const refusalIfCannotStart = (desired: Desired, observed: Observed): Plan
   const hosts = observed.hosts.filter(({ member }) => desired.members.some(({ name }) => name === member))
   const isLost = observed.cluster === undefined && !regainsQuorumAtNewAddress(desired, observed)
   const findings = hosts.flatMap((host): readonly Finding[] => [
-    ...unwritableDataFindings(desired.layout, host),
+    ...unwritableDataFindings(host.adopted?.layout ?? desired.layout, host),
     // With a quorum, now or after one start, the member list can be given the new address.
     ...(isLost ? addressFindings(host) : []),
   ])

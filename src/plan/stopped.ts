@@ -12,7 +12,9 @@ import { checkHost, restartFindings } from './checks.js'
 import { nextStartOf } from './environment.js'
 import { hostOf } from './evidence.js'
 import { type Survivors, hasDataForQuorum, findSurvivors } from './lost-quorum.js'
-import { membershipChange } from './members/seats.js'
+import { unprovenFindings } from './members/adopted.js'
+import { membershipChange, surplusFinding } from './members/seats.js'
+import { hasPeerUrl, listedAt, membershipDifferences } from './membership.js'
 import { conflictsWithMember, runningOthers } from './other-etcds.js'
 import { aboutMembers, type Finding, type Plan } from './plan.js'
 import type { HostFinding } from './space.js'
@@ -114,20 +116,56 @@ const rivalQuorum = (
 
 /** Reports why a member cannot be started with the files that it has. */
 export const startFindings = (
-  desired: Desired,
+  asked: Desired,
   observed: Observed,
   member: Member,
   host: HostObserved,
 ): readonly HostFinding[] => {
+  const desired = withPresentLayout(asked, host)
   const missing = missingFileFindings(desired, host)
   return missing.length > 0
     ? missing
     : [
-        ...identityFindings(desired, member, host, true),
+        ...(host.adopted
+          ? adoptedDataFindings(desired, host)
+          : identityFindings(desired, member, host, true)),
         ...checkHost({ desired, observed, host, works: new Set(['start'] as const) }),
         ...forceFlagFindings(desired, host),
       ]
 }
+
+/** Returns the inputs with the layout that a host has now. A member is started where it is. */
+const withPresentLayout = (desired: Desired, { adopted }: HostObserved): Desired =>
+  adopted ? { ...desired, layout: adopted.layout } : desired
+
+/** Reports an adopted member without its log or database. Its unit would bootstrap a cluster then. */
+const adoptedDataFindings = (
+  { layout }: Desired,
+  { dataOf, dataDir }: HostObserved,
+): readonly HostFinding[] =>
+  dataOf !== undefined && !dataDir.empty
+    ? []
+    : [
+        {
+          kind: 'data-missing',
+          problem: `holds no member data in ${layout.dataDir}`,
+          next: 'bring its disk back (is it mounted?)',
+        },
+      ]
+
+/** Reports voters in an adopted cluster's data that `hosts` lacks, because another cluster may be meant. */
+const unlistedVoterFindings = (
+  desired: Desired,
+  { hosts }: Observed,
+  { holders }: Survivors,
+): readonly Finding[] =>
+  desired.prune || !hosts.some(({ adopted }) => adopted)
+    ? []
+    : (holders[0]?.members ?? [])
+        .filter(
+          (row) => !row.isLearner && !everyoneIn(desired).some(({ peerUrl }) => hasPeerUrl(row, peerUrl)),
+        )
+        .map(surplusFinding)
 
 /** Reports a missing unit or etcd binary. */
 const missingFileFindings = (
@@ -156,7 +194,7 @@ const missingFileFindings = (
 
 /** Reports a `force-new-cluster` setting that was left in place after a repair. */
 const forceFlagFindings = (desired: Desired, host: HostObserved): readonly HostFinding[] => {
-  const start = nextStartOf(desired, host)
+  const start = host.adopted ? undefined : nextStartOf(desired, host)
   // A drop-in may start another command than the unit.
   const settings = start?.replaced ? { ...start, argv: start.replaced.argv } : unitSettings(host)
   const { value = '', source } =
@@ -231,7 +269,7 @@ const judgeStart = (desired: Desired, observed: Observed, now: Date): Judgement 
   if (desired.etcd.clusterState === 'new' || hasConflictingEtcd(desired, observed)) return undefined
   const standing = findSurvivors(desired, observed)
   return standing === undefined
-    ? judgeBeforeReplacement(desired, observed, now)
+    ? (judgeBeforeReplacement(desired, observed, now) ?? judgeAdopted(desired, observed, now))
     : judgeWithoutQuorum(desired, observed, standing, now)
 }
 
@@ -298,7 +336,10 @@ const judgeWithoutQuorum = (
   )
   if (!hasDataForQuorum(standing) || !isAnyStopped) return undefined
   const { clusterId, quorum } = standing
-  const unsafe = unsafeFindings(standing, observed)
+  const unsafe = [
+    ...unsafeFindings(standing, observed),
+    ...unlistedVoterFindings(desired, observed, standing),
+  ]
   if (unsafe.length > 0) return { kind: 'blocked', plan: blocked(NOT_STARTED, { findings: unsafe }) }
   const other = refusalOfOtherCluster(desired, { cluster: { clusterId, members: [] } })
   if (other !== undefined) return { kind: 'blocked', plan: other }
@@ -338,6 +379,31 @@ const judgeBeforeReplacement = (desired: Desired, observed: Observed, now: Date)
   return isReplaced && members.length > 0
     ? { kind: 'start', clusterId: cluster!.clusterId, members, reason }
     : undefined
+}
+
+/**
+ * Chooses the stopped members of another tool's running cluster. One that has failed is left to the rolling
+ * restart, because it may need other files.
+ */
+const judgeAdopted = (desired: Desired, observed: Observed, now: Date): Judgement | undefined => {
+  const { cluster, hosts } = observed
+  if (cluster === undefined || cluster.elsewhere || hosts.some(({ unconfirmed }) => unconfirmed))
+    return undefined
+  const stopped = desired.members.filter((member) => {
+    const { adopted, service } = hostOf(observed, member)
+    const isVoter = listedAt(cluster, member.peerUrl)?.isLearner === false
+    return (
+      adopted &&
+      isVoter &&
+      service.activeState === 'inactive' &&
+      unprovenFindings(observed, [member]).length === 0
+    )
+  })
+  if (stopped.length === 0) return undefined
+  const mismatches = membershipChange(desired, observed)?.findings ?? membershipDifferences(desired, cluster)
+  const members = mismatches.length > 0 ? [] : startableMembers(desired, observed, stopped, now)
+  const reason = 'stopped, with its data; it is started with the files that it has'
+  return members.length > 0 ? { kind: 'start', clusterId: cluster.clusterId, members, reason } : undefined
 }
 
 /**

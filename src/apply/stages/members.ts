@@ -1,11 +1,13 @@
 import { everyoneIn } from '../../cluster/desired.js'
+import { firstStartPaths } from '../../cluster/member-setup.js'
 import type { Member } from '../../cluster/member.js'
-import { type FolderMove, logDirectory } from '../../cluster/places.js'
+import { type FolderMove, layoutOn, logDirectory } from '../../cluster/places.js'
 import { sameRaftMembers, canLoseMembers } from '../../cluster/raft-members.js'
 import { timeForDatabase } from '../../cluster/sizes.js'
 import { joinWith, remove as removeEngine, MEMBER_RULES, moveWith } from '../../engine/members.js'
 import { requestTimeoutMs } from '../../etcd/etcdctl.js'
 import { setAside, forceNewCluster, type DataMove, moveData } from '../../host/data.js'
+import { endFirstStart } from '../../host/entries.js'
 import { putUnit, ensureDirectories } from '../../host/files.js'
 import { restartService, enableAndStart, stopService } from '../../host/service.js'
 import { memberOfRow } from '../../plan/members/moved.js'
@@ -22,6 +24,7 @@ import {
   withState,
 } from '../context.js'
 import { startDiskCheck } from '../disk.js'
+import { setUpMember } from '../member-setup.js'
 import { waitUntilActive } from '../serving.js'
 import { memberListEditor } from '../world.js'
 import { prepare } from './found.js'
@@ -84,11 +87,21 @@ export const join = async (items: readonly StageItems['join'][], context: ApplyC
     const { session, unit } = joining.find(({ member }) => member.name === name)!
     say(`${name} is a member, and votes`)
     // From now on the unit does not start the member without its WAL.
-    await putUnit(session, desired.layout, unit().settled)
+    if (!unit().setup) await putUnit(session, desired.layout, unit().settled)
   }
-  await runEngine(memberTask(context, 'join', { staying, moving }), joinWith(settle), MEMBER_RULES, {
-    asked: [...staying, ...joining.map(({ member }) => member)],
-  })
+  const beforePromotion = async (name: string): Promise<void> => {
+    const { session, unit } = joining.find(({ member }) => member.name === name)!
+    const { setup } = unit()
+    if (setup?.firstStart) await endFirstStart(session, firstStartPaths(setup.layout))
+  }
+  await runEngine(
+    memberTask(context, 'join', { staying, moving }),
+    joinWith(settle, beforePromotion),
+    MEMBER_RULES,
+    {
+      asked: [...staying, ...joining.map(({ member }) => member)],
+    },
+  )
 }
 
 /** Stops and disables the services of removed members, and sets their data aside. Throws Failure. */
@@ -107,7 +120,7 @@ export const retire = async (
 /** Stops and disables the service of a removed member, sets its data aside, and logs where the data is. */
 const clearHost = async (context: ApplyContext, host: HostContext, id: string): Promise<void> => {
   const { desired, startedAt, say } = context
-  const paths = await setAside(host.session, desired.layout, { id, at: startedAt })
+  const paths = await setAside(host.session, layoutOn(host.session, desired.layout), { id, at: startedAt })
   for (const path of paths) say(`${host.member.name}: the data of member ${id} is kept in ${path}`)
   await context.audit(host, `member ${id}, which was removed: service stopped and disabled, data set aside`)
 }
@@ -158,7 +171,10 @@ export const disband = async (
     (host) =>
       logDuration(context, host, 'stopped and disabled', async () => {
         const { id } = disbanding.find((each) => each.host === host)!.item
-        const paths = await setAside(host.session, desired.layout, { id, at: startedAt })
+        const paths = await setAside(host.session, layoutOn(host.session, desired.layout), {
+          id,
+          at: startedAt,
+        })
         for (const path of paths) say(`${host.member.name}: its data is kept in ${path}`)
         await context.audit(
           host,
@@ -174,7 +190,7 @@ export const force = async (items: readonly StageItems['force'][], context: Appl
   const { desired, startedAt, say, notice } = context
   for (const { item, host } of withHosts(context, items)) {
     const members = judgeSnapshotMembers(context, item)
-    const kept = await forceNewCluster(host.session, desired.layout, {
+    const kept = await forceNewCluster(host.session, layoutOn(host.session, desired.layout), {
       id: item.id,
       at: startedAt,
       timeoutMs: desired.health.timeoutMs,
@@ -215,10 +231,20 @@ export const makeReady = async (
     items.flatMap((item) => (item.act === 'clear' ? [item] : [])),
     context,
   )
+  const work = withHosts(context, items)
   await prepare(
-    items.flatMap((item) => (item.act === 'clear' ? [] : [item])),
+    work.flatMap(({ item, host }) => (item.act === 'clear' || host.unit().setup ? [] : [item])),
     context,
   )
+  const setUp = async (host: HostContext): Promise<void> => {
+    const { setup } = host.unit()
+    if (setup)
+      await logDuration(context, host, 'prepared in the layout of the others', () =>
+        setUpMember(context, host, setup),
+      )
+  }
+  const hosts = [...new Set(work.map(({ host }) => host))]
+  await onAllHosts(hosts, 'no member was started by this run', setUp, context.signal)
 }
 
 /** Updates the member list with the peer URLs that these members already serve at. Throws Failure. */

@@ -1,9 +1,11 @@
+import { layoutOn } from '../../cluster/places.js'
 import { thenRunAgain } from '../../engine/stop.js'
 import { Failure, errorSentence } from '../../failure.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
 import { serviceState, type ServiceState, startStopped } from '../../host/service.js'
 import { ask, HEALTH } from '../../observe/ask.js'
 import { etcdctlAccess } from '../../observe/cluster.js'
+import { hostOf } from '../../plan/evidence.js'
 import type { StageItems } from '../../plan/stage.js'
 import { quorumShortfall } from '../../plan/stopped.js'
 import { pause } from '../../time/abort.js'
@@ -37,7 +39,7 @@ export const start = async (items: readonly StageItems['start'][], context: Appl
   await Promise.all(
     starting.map(async (host) => {
       try {
-        await startStopped(host.session, desired.layout.serviceName)
+        await startStopped(host.session, layoutOn(host.session, desired.layout).serviceName)
         void context.audit(host, 'started, because it was stopped')
       } catch (error) {
         signal.throwIfAborted()
@@ -98,7 +100,7 @@ const readStartState = async (
   refused: string | undefined,
 ): Promise<Started> => {
   if (refused !== undefined) return { host, is: 'ended', why: refused }
-  const state = await serviceState(host.session, layout.serviceName)
+  const state = await serviceState(host.session, layoutOn(host.session, layout).serviceName)
   const { activeState, subState, result } = state
   return hasEnded(state)
     ? { host, is: 'ended', why: `systemd reports ${activeState}/${subState}, result ${result || 'unknown'}` }
@@ -111,15 +113,19 @@ const hasEnded = ({ activeState, subState }: ServiceState): boolean =>
 
 /** Returns the hosts whose member serves a read, which proves a quorum. Not every unit reports readiness. */
 const servingHosts = async (
-  { desired, observed }: ApplyContext,
+  { desired, observed, hosts: all }: ApplyContext,
   hosts: readonly HostContext[],
 ): Promise<readonly HostContext[]> => {
   const serve = await Promise.all(
     hosts.map(async ({ member, session }) => {
-      // A host without etcdctl cannot be checked. The next step installs the tool.
-      if (!observed.hosts.some((host) => host.member === member.name && host.binaries.etcdctl)) return true
+      const { binaries, adopted } = hostOf(observed, member)
+      // Our unit is active only with a quorum, and the next step installs the tool.
+      if (!binaries.etcdctl && !adopted) return true
+      const asker = binaries.etcdctl
+        ? session
+        : (all.find((host) => hostOf(observed, host.member).binaries.etcdctl)?.session ?? session)
       const access = etcdctlAccess(desired, member.clientUrl, ANSWER_MS)
-      const answer = await ask({ run: etcdctlOn(session), access }, HEALTH)
+      const answer = await ask({ run: etcdctlOn(asker), access }, HEALTH)
       return answer.ok && answer.value.healthy
     }),
   )

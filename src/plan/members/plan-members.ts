@@ -1,7 +1,8 @@
-import type { Desired } from '../../cluster/desired.js'
+import { type Desired, desiredFor, type EtcdFlag, layoutOf } from '../../cluster/desired.js'
 import { type Member, quorumOf } from '../../cluster/member.js'
 import { type Observed, clusterNamed } from '../../cluster/observed.js'
 import { lowestVersion } from '../../cluster/version.js'
+import { renderUnit } from '../../etcd/unit.js'
 import { droppedCaNames } from '../../pki/trust.js'
 import { count } from '../../text.js'
 import { blocked } from '../blocked.js'
@@ -13,13 +14,26 @@ import { restartFindings } from '../checks.js'
 import { differencesOf } from '../differences.js'
 import { hostOf } from '../evidence.js'
 import { unknownFlagFindings, servedVersion, resolveRelease, type ResolvedRelease } from '../left-out.js'
-import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
+import { aboutInput, aboutMembers, type Finding, type Plan, type PlannedUnit } from '../plan.js'
 import { storageNotes } from '../space.js'
 import { followerFirst } from '../stages/change.js'
-import { NO_WORK } from '../stages/facts.js'
+import { type FoundingHost, NO_WORK } from '../stages/facts.js'
 import { stagesFor } from '../stages/planners.js'
 import { caChangeSteps } from '../waypoints.js'
-import { removedFirst, type MembershipChange, describeMembershipChange, joiningUnits } from './seats.js'
+import {
+  inventoryWarnings,
+  type PlannedSetup,
+  planSetup,
+  setupDifferences,
+  unprovenFindings,
+} from './adopted.js'
+import {
+  removedFirst,
+  type MembershipChange,
+  describeMembershipChange,
+  type Joining,
+  joiningFlags,
+} from './seats.js'
 
 interface ChangeToCheck extends MembershipChange {
   /** Members that serve until the new ones are added, and are removed then. */
@@ -39,12 +53,16 @@ export const memberFindings = (
   return [
     ...findings,
     ...quorumFindings(observed, { joining, leaving }),
-    ...staying.flatMap((member) => stayingFindings(desired, observed, member)),
-    ...(joining.length > 0 ? old.flatMap((member) => trustFindings(desired, observed, member)) : []),
+    ...staying.flatMap((member) => stayingFindings(desiredFor(desired, member), observed, member)),
+    ...(coming.some((member) => !layoutOf(desired, member).adopted)
+      ? old.flatMap((member) => trustFindings(desired, observed, member))
+      : []),
     ...linkFindings({ ...desired, members: old }, observed, new Map()),
     ...restartFindings(desired, observed),
     ...joining.flatMap(({ member, replaces, added }) =>
-      hostFindings(desired, observed, member, { begun: replaces !== undefined || added !== undefined }),
+      hostFindings(desiredFor(desired, member), observed, member, {
+        begun: (replaces ?? added) !== undefined,
+      }),
     ),
     ...reachabilityFindings([...old, ...coming], observed),
     ...nameFindings(coming, leaving),
@@ -188,32 +206,27 @@ export const planMembers = (
   const oldHosts = observed.hosts.filter(({ member }) => old.includes(member))
   const runs = runningRelease(asked, { ...observed, hosts: oldHosts })
   if (!runs.ok) return stop(blocked('version is not set, and the members run different releases', runs))
-  const desired = targetForNewMembers(asked, runs.release.version, oldHosts, now)
-  const findings = memberFindings(desired, observed, { ...change, serving, asked: asked.release.version })
+  const target = targetForNewMembers(asked, runs.release.version, oldHosts, now)
+  const joiners = planJoiners(target, observed, change, now)
+  const layouts = joiners.flatMap(({ member, setup }) =>
+    setup ? [[member.name, setup.layout] as const] : [],
+  )
+  const desired =
+    layouts.length === 0
+      ? target
+      : { ...target, layouts: { ...target.layouts, ...Object.fromEntries(layouts) } }
+  const findings = [
+    ...memberFindings(desired, observed, { ...change, serving, asked: asked.release.version }),
+    ...unprovenFindings(observed, [...staying, ...serving]),
+    ...joiners.flatMap(({ member, findings = [] }) =>
+      findings.map((finding) => ({ about: aboutMembers(member.name), ...finding })),
+    ),
+  ]
   if (findings.length > 0) return stop(blocked('the members cannot be changed now', { findings }))
 
   const cluster = observed.cluster!
-  const out = [
-    ...joining.flatMap(({ replaces }) => replaces?.id ?? []),
-    ...leaving.flatMap(({ id, up }) => (up ? [] : id)),
-  ]
-  const own = joining.flatMap(({ added }) => added ?? [])
-  const units = joiningUnits(
-    desired,
-    cluster.members.filter(({ id }) => !out.includes(id) && !own.includes(id)),
-    joining,
-  )
-  const founding = joining.map(({ member, replaces }, index) => {
-    const seen = hostOf(observed, member)
-    // The replaced member is stopped by then.
-    const host = replaces ? { ...seen, process: undefined } : seen
-    const unit = units[index]!.founding!
-    return {
-      member,
-      host,
-      differences: differencesOf(desired, member, host, { phase: 'founding', unit, now }),
-    }
-  })
+  const founding = joiners.map((joiner) => foundingHost(desired, observed, joiner, now))
+  const warnings = inventoryWarnings(observed, change)
   const leaders = (staying.length > 0 ? staying : serving).map(({ name }) => ({
     member: name,
     leads: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
@@ -225,7 +238,8 @@ export const planMembers = (
     plan: {
       kind: 'ready',
       clusterId: cluster.clusterId,
-      units,
+      units: founding.map(({ unit }) => unit),
+      ...(warnings.length > 0 && { warnings }),
       stages: stagesFor({
         ...NO_WORK,
         desired,
@@ -248,6 +262,47 @@ export const planMembers = (
       ],
     },
   }
+}
+
+/** A joining member with its settings and, in another tool's layout, its setup. */
+type PlannedJoiner = Joining & Partial<PlannedSetup> & { readonly joinFlags: readonly EtcdFlag[] }
+
+const planJoiners = (
+  desired: Desired,
+  observed: Observed,
+  { joining, leaving }: MembershipChange,
+  now: Date,
+): readonly PlannedJoiner[] => {
+  const absent = [
+    ...joining.flatMap(({ replaces, added }) => [replaces?.id, added]),
+    ...leaving.flatMap(({ id, up }) => (up ? [] : id)),
+  ]
+  const present = observed.cluster!.members.filter(({ id }) => !absent.includes(id))
+  return joiningFlags(present, joining).map((joinFlags, turn) => {
+    const joiner = { ...joining[turn]!, joinFlags }
+    return { ...joiner, ...planSetup(desired, observed, { ...joiner, now }) }
+  })
+}
+
+/** Returns the unit of a joining member, and what its host lacks. */
+const foundingHost = (
+  desired: Desired,
+  observed: Observed,
+  { member, replaces, setup, joinFlags }: PlannedJoiner,
+  now: Date,
+): FoundingHost & { readonly unit: PlannedUnit } => {
+  const seen = hostOf(observed, member)
+  // The replaced member is stopped by then.
+  const host = replaces ? { ...seen, process: undefined } : seen
+  if (setup) {
+    const unit = { member: member.name, settled: '', setup }
+    return { member, host, unit, differences: setupDifferences(desired, member, setup) }
+  }
+  const kept = new Map(joinFlags.map(({ name, value }) => [name, value]))
+  const render = (founded: boolean): string => renderUnit(desired, member, { kept, founded })
+  const unit = { member: member.name, founding: render(false), settled: render(true) }
+  const differences = differencesOf(desired, member, host, { phase: 'founding', unit: unit.founding, now })
+  return { member, host, unit, differences }
 }
 
 /**

@@ -1,4 +1,4 @@
-import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import { type Desired, everyoneIn, layoutOf } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../../cluster/observed.js'
@@ -36,7 +36,8 @@ export const findDataMoves = (desired: Desired, observed: Observed): readonly Re
   const to: Directories = { data: desired.layout.dataDir, log: walFolder(desired.layout) }
   const found = desired.members.flatMap((member) => {
     const host = hostOf(observed, member)
-    const from = currentDirectories(host)
+    // Moving the data of another tool's member would write our unit. Its differences name `layout: own`.
+    const from = layoutOf(desired, member).adopted ? undefined : currentDirectories(host)
     if (from === undefined || listedAt(cluster, member.peerUrl) === undefined) return []
     const moves = movesBetween(from, to)
     const waits = host.service.activeState === 'inactive' && hasOwnData(desired, cluster, member, host)

@@ -1,24 +1,16 @@
 import type { MemberListed } from '../../cluster/answers.js'
-import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import { type Desired, desiredFor, type EtcdFlag, everyoneIn } from '../../cluster/desired.js'
 import { type Member, quorumOf, faultTolerance } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { type ClusterObserved, type Observed, clusterNamed } from '../../cluster/observed.js'
 import { unitSettings, effectiveSetting } from '../../etcd/settings.js'
-import { renderUnit } from '../../etcd/unit.js'
 import { count } from '../../text.js'
 import { blocked } from '../blocked.js'
 import { isAhead } from '../change/identity.js'
 import { linksMendedBy } from '../change/links.js'
 import { dormantEvidence, evidenceOf, hostOf } from '../evidence.js'
 import { listedAt } from '../membership.js'
-import {
-  aboutMembers,
-  type Finding,
-  aboutInput,
-  type Plan,
-  type QuorumPlan,
-  type PlannedUnit,
-} from '../plan.js'
+import { aboutMembers, type Finding, aboutInput, type Plan, type QuorumPlan } from '../plan.js'
 import { memberOfRow, type Moved } from './moved.js'
 
 /** A member in `hosts` that must be added to the cluster. */
@@ -56,11 +48,16 @@ export const hostRole = (
   const host = hostOf(observed, member)
   const row = listedAt(cluster, member.peerUrl)
   if (host.hasMemberData) return roleOfHostWithData(host, cluster, member, row)
-  const { kind } = evidenceOf(desired, observed, member)
-  const empty = kind === 'bare' || kind === 'lost'
-  if (!empty || host.process !== undefined || dormantEvidence(desired, observed, member) !== undefined)
+  const own = desiredFor(desired, member)
+  const { kind } = evidenceOf(own, observed, member)
+  // The directories of an adopted member were read from its unit, so its data cannot be elsewhere.
+  const empty = kind === 'bare' || kind === 'lost' || host.adopted !== undefined
+  if (!empty || host.process !== undefined || dormantEvidence(own, observed, member) !== undefined)
     return 'unclear'
-  if (row === undefined) return { member, reason: 'it is not a member yet' }
+  // Another tool's unit leaves a database behind when it fails to start without a log.
+  const leftover = host.adopted &&
+    !host.dataDir.empty && { replaces: { id: UNKNOWN_MEMBER_ID, listed: false, votes: false } }
+  if (row === undefined) return { member, reason: 'it is not a member yet', ...leftover }
   if (row.isLearner && row.name === '') return { member, reason: UNFINISHED, added: row.id }
   const was = row.name === '' ? 'was added and has never started' : 'ran there before'
   return {
@@ -391,27 +388,21 @@ export const withPresentMembersOnly = (
 }
 
 /**
- * Renders the units of joining members, each with the members that exist at its turn. etcd exits if
+ * Returns the settings of joining members, each with the members that exist at its turn. etcd exits if
  * `--initial-cluster` does not match the member list (server/etcdserver/api/membership/cluster.go,
  * ValidateClusterAndAssignIDs). With the state `existing` it never bootstraps a cluster.
  */
-export const joiningUnits = (
-  desired: Desired,
+export const joiningFlags = (
   present: readonly MemberListed[],
   joining: readonly Joining[],
-): readonly PlannedUnit[] =>
-  joining.map(({ member }, turn) => {
+): readonly (readonly EtcdFlag[])[] =>
+  joining.map((_, turn) => {
     const members = [
       ...present.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)),
       ...joining.slice(0, turn + 1).map(({ member: { name, peerUrl } }) => `${name}=${peerUrl}`),
     ]
-    const kept = new Map([
-      ['initial-cluster', members.join(',')],
-      ['initial-cluster-state', 'existing'],
-    ])
-    return {
-      member: member.name,
-      founding: renderUnit(desired, member, { kept, founded: false }),
-      settled: renderUnit(desired, member, { kept, founded: true }),
-    }
+    return [
+      { name: 'initial-cluster', value: members.join(',') },
+      { name: 'initial-cluster-state', value: 'existing' },
+    ]
   })

@@ -32,7 +32,7 @@ export const stoppedMembersToMove = (desired: Desired, observed: Observed): read
   return desired.members.flatMap((member) => {
     const remains = holders.find((entry) => entry.member === member.name)
     const host = hostOf(observed, member)
-    const settings = host.process === undefined ? unitSettings(host) : undefined
+    const settings = host.process === undefined && !host.adopted ? unitSettings(host) : undefined
     if (remains === undefined || settings === undefined || listensAtRequestedUrls(settings, member)) return []
     const { memberId: id } = remains.of
     // The newest data has the best member list.

@@ -1,0 +1,67 @@
+/** Reads and creates the files and folders of another tool's layout, some of which etcd's user may own. */
+import type { PathFact, PathQuestion } from '../cluster/member-setup.js'
+import type { HostSession } from '../ssh/port.js'
+import { fromBase64 } from './etcdctl.js'
+import { mustSucceed } from './refusal.js'
+import sh from './sh.json'
+
+/** Describes those of the paths that exist. Changes nothing. Throws Failure. */
+export const describePaths = async (
+  session: HostSession,
+  questions: readonly PathQuestion[],
+): Promise<readonly PathFact[]> => {
+  const result = await session.run({
+    label: 'look at the files of a member',
+    script: sh['describe-paths'],
+    args: questions.flatMap(({ kind, path }) => [kind, path]),
+    timeoutMs: 60_000,
+    mostBytes: 4 * 1024 * 1024,
+    userData: true,
+  })
+  const lines = mustSucceed(session, 'cannot look at the files of a member', result).stdout.split('\n')
+  return questions.flatMap(({ path }, index) => {
+    const [mode = '', owner = '', group = '', content] = lines[index]?.split('\t') ?? []
+    const isUnsafe = !/^[0-7]{1,4}$/.test(mode)
+    return mode === 'missing' ? [] : { path, mode, owner, group, isUnsafe, content: fromBase64(content) }
+  })
+}
+
+/** A file or folder to create. sh/put-entry.sh explains the kinds. */
+export type EntryToPut = Pick<PathFact, 'path' | 'mode' | 'owner' | 'group'> &
+  (
+    | { readonly kind: 'folder' | 'data' }
+    | { readonly kind: 'program'; readonly source: string }
+    | { readonly kind: 'file'; readonly content: string }
+  )
+
+/** Creates files and folders in this order, each one whole or not at all. Throws Failure. */
+export const putEntries = async (session: HostSession, entries: readonly EntryToPut[]): Promise<void> => {
+  for (const entry of entries) {
+    const { kind, path, mode, owner, group } = entry
+    const stdin = Buffer.from(kind === 'file' ? entry.content : '')
+    const result = await session.run({
+      label: `create ${path}`,
+      script: sh['put-entry'],
+      args: [kind, path, mode, owner, group, kind === 'program' ? entry.source : String(stdin.length)],
+      ...(kind === 'file' && { stdin }),
+      timeoutMs: 60_000,
+    })
+    mustSucceed(session, `cannot create ${path}`, result, {
+      24: { why: 'the transfer was cut off', next: 'run again' },
+    })
+  }
+}
+
+/** Removes the files at `firstStartPaths`, if any. The member keeps running. Throws Failure. */
+export const endFirstStart = async (
+  session: HostSession,
+  { dropIn, settings }: { readonly dropIn: string; readonly settings: string },
+): Promise<void> => {
+  const result = await session.run({
+    label: `remove ${dropIn}`,
+    script: sh['end-first-start'],
+    args: [dropIn, settings],
+    timeoutMs: 60_000,
+  })
+  mustSucceed(session, `cannot remove ${dropIn}`, result)
+}

@@ -1,0 +1,24 @@
+# Describes files and folders of another tool's layout. Writes nothing.
+# Arguments: pairs of `entry`, `program`, `certificate` or `text` and a path.
+# Prints a line for each pair: `missing`, `unsafe`, or MODE OWNER GROUP and the content in base64. The content
+# of a program is its version.
+
+. lib/private-way.sh
+. lib/pin.sh
+. lib/unprivileged.sh
+
+content() { dd if="./$last" iflag=nofollow,nonblock bs=262144 count=1; }
+while [ $# -ge 2 ]; do
+  pin "$2"
+  found=$?
+  if [ $found -eq 29 ] || { [ $found -eq 0 ] && [ -L "./$last" ]; }; then echo unsafe
+  elif [ $found -eq 0 ] && stat --printf='%a\t%U\t%G\t' -- "./$last"; then
+    case $1 in
+      program) unprivileged timeout 20 "./$last" --version </dev/null | sed -n '1s/^etcd Version: //p' ;;
+      certificate) content | sed -n '/^-----BEGIN CERTIFICATE/,/^-----END/p' ;;
+      text) content ;;
+    esac | base64 -w0
+    echo
+  else echo missing; fi
+  shift 2
+done 2>/dev/null

@@ -1,0 +1,47 @@
+# Creates one file or folder of another tool's layout. It gets its owner and mode in a private folder, and is
+# then renamed into place.
+# Arguments: KIND PATH MODE OWNER GROUP DETAIL. The kinds are:
+# - `folder`: an existing one is left as it is.
+# - `data`: an existing folder gets the owner and the mode, because it may be a new disk.
+# - `program`: a copy of the file DETAIL, if that exists. An existing program is left as it is.
+# - `file`: DETAIL bytes from stdin. An existing file is kept as PATH.replaced, unless that name is taken.
+
+set -e
+kind=$1 path=$2 mode=$3 owner=$4 group=$5 detail=$6
+. lib/private-way.sh
+. lib/pin.sh
+
+must_pin() { pin "$1" || { [ $? -ne 29 ] || not_private; echo "${1%/*} is not a directory" >&2; exit 28; }; }
+hand_over() {
+  getent group "$group" >/dev/null || groupadd --system -- "$group"
+  chown -- "$owner:$group" "$1"
+  chmod -- "$mode" "$1"
+}
+must_pin "$path"
+if [ -e "./$last" ] || [ -L "./$last" ]; then
+  case $kind in
+    folder | program) exit 0 ;;
+    data)
+      must_pin "${PWD%/}/$last/."
+      hand_over .
+      exit 0 ;;
+  esac
+fi
+[ "$kind" != program ] || [ -e "$detail" ] || exit 0
+
+# The fixed name lets this run remove what a killed one left.
+temp=${safe%/}/.$last.etcd-deploy-new
+sweep() { if [ -d "$temp" ]; then rmdir -- "$temp"; else rm -f -- "$temp"; fi; }
+trap sweep EXIT
+trap 'exit 143' HUP INT TERM
+sweep
+case $kind in
+  program) cat -- "$detail" >"$temp" ;;
+  file) head -c "$detail" >"$temp"; [ "$(wc -c <"$temp")" -eq "$detail" ] || exit 24 ;;
+  *) mkdir -- "$temp" ;;
+esac
+hand_over "$temp"
+sync -- "$temp"
+[ ! -e "./$last" ] || [ -e "./$last.replaced" ] || mv -T -- "./$last" "./$last.replaced"
+mv -f -T -- "$temp" "./$last"
+sync -- .

@@ -1,0 +1,259 @@
+/**
+ * Derives the places and settings of a new member from a running member of another tool, its model. A second
+ * member shows which names belong only to the model.
+ */
+import {
+  type AdoptedFile,
+  type Desired,
+  type EtcdFlag,
+  everyoneIn,
+  isGiven,
+  type Layout,
+} from '../../cluster/desired.js'
+import { firstStartPaths, type PathQuestion } from '../../cluster/member-setup.js'
+import { isAddress, type Member } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import { folderOf, withoutEndingSlashes } from '../../cluster/places.js'
+import { effectiveFlags, startLine } from '../../etcd/foreign-start.js'
+import { etcdCommand } from '../../etcd/found-start.js'
+import { parseExecStart } from '../../etcd/parse-unit.js'
+import { valuesInEffect } from '../../etcd/rewrite-start.js'
+import { readCertificate } from '../../pki/certificate.js'
+import type { CertificateRequest } from '../../pki/issue.js'
+import { requestLike } from '../../pki/reissue.js'
+import { type AdoptedMember, isAdopted, startOf } from '../adopted/start.js'
+
+export interface Model {
+  readonly member: Member
+  readonly host: AdoptedMember
+  /** Another member; absent in a cluster of one. */
+  readonly second: AdoptedMember | undefined
+}
+
+/** Chooses the first running member in `hosts` that another tool has set up. */
+export const chooseModel = (desired: Desired, hosts: readonly HostObserved[]): Model | undefined => {
+  const [host, second] = hosts
+    .filter(isAdopted)
+    .filter(({ process, hasMemberData }) => process !== undefined && hasMemberData)
+    .filter(({ adopted }) => adopted.layout.serviceName === desired.layout.serviceName)
+    .filter(
+      ({ adopted }) => !adopted.units.some(({ path }) => path === firstStartPaths(adopted.layout).dropIn),
+    )
+  const member = everyoneIn(desired).find(({ name }) => name === host?.member)
+  return host && member && { member, host, second }
+}
+
+/** Returns the settings of a member's next start. One whose value is unknown is empty. */
+export const settingsOf = (host: AdoptedMember): ReadonlyMap<string, string> =>
+  new Map(effectiveFlags(startOf(host)).map(({ name, value = '' }) => [name, value]))
+
+/** Checks whether a unit starts etcd itself, and not a script whose settings are unknown. */
+export const startsEtcd = (host: AdoptedMember): boolean =>
+  startLine(startOf(host).units).program !== '' ||
+  etcdCommand(parseExecStart(host.service.unit?.text ?? '') ?? []) !== undefined
+
+/** Checks whether a member finds its peers by discovery. etcd then rejects `--initial-cluster`. */
+export const usesDiscovery = (host: AdoptedMember): boolean =>
+  effectiveFlags(startOf(host)).some(
+    ({ name, value }) => value !== '' && /^discovery(?:-srv|-endpoints)?$/.test(name),
+  )
+
+/** Returns a name of the model for a new member: beside `peer-b.pem`, `peer-a.pem` becomes `peer-NAME.pem`. */
+export const renamed = (text: string, ofSecond: string, from: Member, to: Member): string => {
+  if (text === ofSecond) return text
+  const own = (['name', 'address'] as const).find(
+    (key) => text.includes(from[key]) && !ofSecond.includes(from[key]),
+  )
+  if (own) return text.replaceAll(from[own], to[own])
+  const [words = [], others = []] = [text, ofSecond].map((one) => one.split(/([^a-z\d])/i))
+  const start = words.findIndex((word, at) => word !== others[at])
+  const end = words.findLastIndex((word, at) => word !== others.at(at - words.length))
+  return start < 0 || end < start
+    ? text
+    : [...words.slice(0, start), to.name, ...words.slice(end + 1)].join('')
+}
+
+const FILE_FLAGS = {
+  ca: 'trusted-ca-file',
+  peerCa: 'peer-trusted-ca-file',
+  serverCertificate: 'cert-file',
+  serverKey: 'key-file',
+  peerCertificate: 'peer-cert-file',
+  peerKey: 'peer-key-file',
+} as const
+type Role = keyof typeof FILE_FLAGS
+const ROLES = Object.keys(FILE_FLAGS) as readonly Role[]
+
+/** Returns a new member's layout. Its data directories are those in which its host was found empty. */
+export const layoutLike = ({ layout: { dataDir, walDir } }: Desired, model: Model, member: Member) => {
+  const { layout } = model.host.adopted
+  const places = layout.adopted!
+  const fileFor = (role: Role): AdoptedFile => {
+    const file = places.files[role]
+    const ofSecond = model.second?.adopted.layout.adopted?.files[role].path ?? ''
+    const folder = `${folderOf(file.path)}/`
+    if (file.path === '' || !ofSecond.startsWith(folder)) return file
+    const name = renamed(file.path.slice(folder.length), ofSecond.slice(folder.length), model.member, member)
+    return { ...file, path: folder + name }
+  }
+  const files = Object.fromEntries(ROLES.map((role) => [role, fileFor(role)])) as typeof places.files
+  const distinct = (all: typeof files): number => new Set(ROLES.map((role) => all[role].path)).size
+  // Members with unrelated file names could give a key the name of its certificate.
+  const adopted = distinct(files) === distinct(places.files) ? { ...places, files } : places
+  return { ...layout, dataDir, walDir, adopted } satisfies Layout
+}
+
+export type LayoutLike = ReturnType<typeof layoutLike>
+
+const ON_EVERY_HOST = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?)$/
+
+/** Returns a list of URLs with a member's address for every host that is not local. */
+const urlsAt = ({ address, peerUrl }: Member, { name, value }: EtcdFlag): string => {
+  // etcd listens only at IP addresses.
+  const own = name.startsWith('listen-') && !isAddress(address) ? '0.0.0.0' : new URL(peerUrl).hostname
+  const urls = value
+    .split(',')
+    .map((url) =>
+      url
+        .trim()
+        .replace(/(?<=^https?:\/\/).+(?=:\d+\/?$)/, (host) => (ON_EVERY_HOST.test(host) ? host : own)),
+    )
+  const portOf = (url: string): string => url.slice(url.lastIndexOf(':'))
+  const everywhere = (url: string) => urls.find((one) => one.endsWith(`//0.0.0.0${portOf(url)}`))
+  return [...new Set(urls.map((url) => everywhere(url) ?? url))].join(',')
+}
+
+/** Returns the settings in which a new member differs from its model, except those for joining. */
+export const ownFlags = (model: Model, member: Member, layout: LayoutLike): readonly EtcdFlag[] => {
+  const settings = settingsOf(model.host)
+  const urls = [...settings].filter(([name]) => /^(?:listen|advertise)-.*-urls$/.test(name))
+  return [
+    { name: 'name', value: member.name },
+    { name: 'initial-advertise-peer-urls', value: member.peerUrl },
+    ...urls.map(([name, value]) => ({ name, value: urlsAt(member, { name, value }) })),
+    { name: 'data-dir', value: layout.dataDir },
+    { name: 'wal-dir', value: layout.walDir },
+    ...ROLES.map((role) => ({ name: FILE_FLAGS[role], value: layout.adopted.files[role].path })),
+  ].filter(({ name, value }) => value !== (settings.get(name) ?? ''))
+}
+
+/** Returns the request for a certificate like the model's, without the names of any other member. */
+export const requestForNew = (
+  desired: Desired,
+  { member: from, host, second }: Model,
+  member: Member,
+  role: 'serverCertificate' | 'peerCertificate',
+): CertificateRequest | undefined => {
+  const [leaf, other] = [host, second].map((one) => readCertificate(one?.files[role]?.text ?? ''))
+  if (leaf === undefined) return undefined
+  const { sans, subject, key } = desired.certificates
+  const taken = everyoneIn(desired).flatMap(({ name, address }) => [name, address])
+  const shared = [...(other ?? leaf).sans.dns, ...(other ?? leaf).sans.ips]
+  const dropped = [...leaf.sans.dns, ...leaf.sans.ips].filter(
+    (name) => taken.includes(name) || !shared.includes(name),
+  )
+  const hasName = leaf.sans.dns.includes(from.name) && /^[a-z][a-z\d.-]*$/i.test(member.name)
+  const add = [member.address, ...(hasName ? [member.name] : []), ...sans]
+  const request = requestLike(leaf, { replace: new Map(dropped.map((name) => [name, ''])), add })
+  const commonName = (text: string): string =>
+    renamed(text, other?.subject.find(([type]) => type === 'CN')?.[1] ?? text, from, member).slice(0, 64)
+  return {
+    ...request,
+    subject: isGiven(desired, 'certificate-subject')
+      ? subject
+      : request.subject.map(([type, value]) => [type, type === 'CN' ? commonName(value) : value]),
+    ...(isGiven(desired, 'certificate-key') && { key }),
+  }
+}
+
+/** Returns the values of a key in a member's units, with the specifiers of its service expanded. */
+const unitValues = ({ service, adopted: { layout } }: AdoptedMember, key: string): readonly string[] => {
+  const [prefix = '', instance = ''] = layout.serviceName.split('@')
+  const specifiers = { n: `${layout.serviceName}.service`, N: layout.serviceName, p: prefix, i: instance }
+  return valuesInEffect(service.unit?.text ?? '', key).map((value) =>
+    value.replace(/%([nNpi])/g, (_, letter: keyof typeof specifiers) => specifiers[letter]),
+  )
+}
+
+const unitPaths = (host: AdoptedMember, key: string): readonly string[] =>
+  unitValues(host, key).map((value) => withoutEndingSlashes(value.replace(/^-/, '')))
+
+/** Returns the paths of a member's environment files, which may be missing. */
+export const environmentPaths = (host: AdoptedMember): readonly string[] => unitPaths(host, 'EnvironmentFile')
+
+/** Returns a member's config files, drop-ins and unit, in that order, with ours among them. */
+export const startFiles = (host: AdoptedMember) => {
+  const { units, configs = [] } = startOf(host)
+  // A distribution installs some drop-ins for all services.
+  return { configs, units: units.filter(({ path }) => !path.includes('/service.d/')).reverse() }
+}
+
+/** Returns further programs and files that a member needs to start. They are not copied. */
+export const prerequisites = (host: AdoptedMember): readonly string[] => {
+  const { program, layout } = host.adopted
+  const commands = ['ExecStartPre', 'ExecStart', 'ExecStartPost'].flatMap((key) =>
+    unitValues(host, key).flatMap((line) => /^[+!]*(\/\S+)/.exec(line)?.[1] ?? []),
+  )
+  const copied: readonly string[] = Object.values(FILE_FLAGS)
+  const files = [...settingsOf(host)]
+    .filter(([name]) => name === 'auth-token' || (name.endsWith('-file') && !copied.includes(name)))
+    .flatMap(([, value]) => value.match(/(?<=^|=)\/[^,]+/g) ?? [])
+  return [...new Set([...commands, ...files])].filter(
+    (path) => path !== program.path && path !== layout.adopted?.program,
+  )
+}
+
+/** Returns the folders in which etcd writes. It creates its WAL directory by a rename inside the parent. */
+export const dataFolders = ({ dataDir, walDir }: Layout): readonly string[] =>
+  walDir === '' ? [dataDir] : [dataDir, folderOf(walDir)]
+
+/** Returns these folders and all of their parents, each parent first. */
+export const withParents = (folders: readonly string[]): readonly string[] => {
+  const chain = (path: string): readonly string[] =>
+    /^\/./.test(path) ? [...chain(folderOf(path)), path] : []
+  return [...new Set(folders.flatMap(chain))]
+}
+
+const copiedPaths = (host: AdoptedMember): readonly string[] => {
+  const { configs, units } = startFiles(host)
+  return [...[...configs, ...units].map(({ path }) => path), ...environmentPaths(host)]
+}
+
+/** Returns the folders for a member's files, except those for its data. */
+export const fileFolders = (host: AdoptedMember): readonly string[] => {
+  const { program, layout } = host.adopted
+  const tls = ROLES.map((role) => layout.adopted?.files[role].path ?? '')
+  const logs = settingsOf(host).get('log-outputs')?.split(',') ?? []
+  return [
+    ...[program.path, ...tls, ...logs, ...copiedPaths(host)].map(folderOf),
+    ...unitPaths(host, 'WorkingDirectory'),
+  ]
+}
+
+const questions = (kind: PathQuestion['kind'], paths: readonly string[]): readonly PathQuestion[] =>
+  [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }))
+
+/** Returns what must be known of each host before a member is set up; nothing if every member has data. */
+export const pathQuestions = (
+  desired: Desired,
+  hosts: readonly HostObserved[],
+): readonly (readonly PathQuestion[])[] => {
+  const joinsOn = ({ member, hasMemberData }: HostObserved) =>
+    desired.members.find(({ name }) => name === member && !hasMemberData)
+  const model = hosts.some(joinsOn) ? chooseModel(desired, hosts) : undefined
+  return hosts.map((host) => {
+    if (model?.host === host) {
+      const folders = withParents([...dataFolders(model.host.adopted.layout), ...fileFolders(model.host)])
+      return questions('entry', [...folders, ...copiedPaths(model.host)])
+    }
+    const member = joinsOn(host)
+    if (!model || !member || host.adopted) return []
+    const { files } = layoutLike(desired, model, member).adopted
+    const pathsOf = (...roles: Role[]) => roles.map((role) => files[role].path)
+    return [
+      ...questions('program', [model.host.adopted.program.path]),
+      ...questions('certificate', pathsOf('ca', 'peerCa', 'serverCertificate', 'peerCertificate')),
+      ...questions('entry', [...pathsOf('serverKey', 'peerKey'), ...prerequisites(model.host)]),
+    ]
+  })
+}
