@@ -11,6 +11,7 @@ const WRITES = [
   'disarm',
   'discardSnapshot',
   'enableAndStart',
+  'endFirstStart',
   'ensureDirectories',
   'ensureUser',
   'forceNewCluster',
@@ -21,6 +22,7 @@ const WRITES = [
   'moveData',
   'prepareSnapshot',
   'pruneReleases',
+  'putEntries',
   'putFiles',
   'putUnit',
   'releaseInstalled',
@@ -41,6 +43,7 @@ const WRITES = [
 /** Those that ask, or leave nothing that lasts. */
 const READS = [
   'prefetchingEtcdctl',
+  'describePaths',
   'etcdctlAtRest',
   'etcdctlOn',
   'fetchFile',

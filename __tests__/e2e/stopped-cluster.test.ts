@@ -45,7 +45,8 @@ describe('three members that are stopped', () => {
     expect(plan.exitCode, shownLog(plan)).toBe(0)
     expect(plan.log).toContain(`start 3 stopped members of cluster ${id}`)
     for (const operation of ['health', 'backup', 'defrag']) {
-      const { exitCode, outputs } = await cluster.go(VERSION, { operation, 'health-timeout': '5s' })
+      const { exitCode, outputs, log } = await cluster.go(VERSION, { operation })
+      expect(log, operation).not.toContain('waiting up to')
       expect(exitCode, operation).toBe(1)
       expect(outputs['failure'], operation).toContain('operation deploy starts')
     }

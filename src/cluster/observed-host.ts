@@ -1,4 +1,5 @@
 import type { AdoptedFile, Layout } from './desired.js'
+import type { PathFact } from './member-setup.js'
 import type { EtcdProcess, FileRole, Places } from './places.js'
 import type { RaftMembersSeen } from './raft-members.js'
 
@@ -267,6 +268,8 @@ export interface HostObserved {
   readonly adopted?: AdoptedFact
   /** The container or static pod that runs the member, which is never changed; absent for a service. */
   readonly runBy?: string
+  /** Files and folders of another tool's layout. They are read only if a member must be set up in it. */
+  readonly paths?: readonly PathFact[]
   /** Name of pid 1: "systemd". */
   readonly init: string
   /** `uname -m`. */

@@ -1,5 +1,5 @@
 import type { Layout } from '../cluster/desired.js'
-import { type FolderMove, logDirectory } from '../cluster/places.js'
+import { type FolderMove, folderOf, logDirectory } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatDuration, fileTimestamp } from '../time/format.js'
 import { linesIn } from './etcdctl.js'
@@ -160,13 +160,13 @@ export interface RemovedMember {
  */
 export const setAside = async (
   session: HostSession,
-  { serviceName, dataDir, walDir }: Layout,
+  { serviceName, dataDir, walDir, adopted }: Layout,
   { id, at }: RemovedMember,
 ): Promise<readonly string[]> => {
   const result = await session.run({
     label: 'set the data of a removed member aside',
     script: sh['set-aside'],
-    args: [serviceName, dataDir, walDir, id, fileTimestamp(at)],
+    args: [serviceName, dataDir, walDir, id, fileTimestamp(at), ...(adopted ? ['adopted'] : [])],
     timeoutMs: 120_000,
   })
   mustSucceed(session, 'cannot set the data of the removed member aside', result)
@@ -186,14 +186,16 @@ const MAX_SECONDS = 2
  */
 export const measureSyncTimes = async (
   session: HostSession,
-  layout: Pick<Layout, 'serviceUser' | 'dataDir' | 'walDir'>,
+  layout: Pick<Layout, 'serviceUser' | 'dataDir' | 'walDir' | 'adopted'>,
 ): Promise<readonly number[]> => {
   const { serviceUser, dataDir, walDir } = layout
   const amount = [String(ENOUGH_WRITES), String(MAX_SECONDS)]
   const result = await session.run({
     label: 'check how fast its disk is',
     script: sh['sync-times'],
-    args: [serviceUser, walDir || dataDir, ...amount],
+    args: layout.adopted
+      ? [serviceUser, folderOf(walDir) || dataDir, ...amount, 'adopted']
+      : [serviceUser, walDir || dataDir, ...amount],
     timeoutMs: 30_000,
   })
   const times = parseSyncTimes(result.stdout)

@@ -176,7 +176,7 @@ export const startStopped = async (session: HostSession, serviceName: string): P
   const result = await session.run({
     label: `start ${serviceName} again`,
     script: sh['start-stopped'],
-    args: [serviceName],
+    args: [serviceName, ...(session.places?.layout?.adopted ? ['adopted'] : [])],
     timeoutMs: 120_000,
   })
   mustSucceed(session, `cannot start the service ${serviceName}`, result)

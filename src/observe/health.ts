@@ -193,6 +193,8 @@ export interface WaitHealthy {
   readonly everyMs: number
   /** Called with the problems at the first unhealthy verdict, and whenever they change. */
   readonly onWaiting: (text: string) => void
+  /** Checks after an unhealthy verdict whether waiting is of no use. */
+  readonly isHopeless?: (verdict: HealthVerdict) => Promise<boolean>
   readonly signal?: AbortSignal | undefined
 }
 
@@ -205,6 +207,7 @@ export const waitHealthy = async ({
   timeoutMs,
   everyMs,
   onWaiting,
+  isHopeless,
   signal,
 }: WaitHealthy): Promise<HealthVerdict> => {
   const end = performance.now() + timeoutMs
@@ -213,6 +216,7 @@ export const waitHealthy = async ({
     signal?.throwIfAborted()
     const verdict = await untilAborted(look(), signal)
     if (verdict.healthy || performance.now() + everyMs > end) return verdict
+    if (await isHopeless?.(verdict)) return verdict
     const text = problemTexts(verdict.problems).join('; ')
     if (text !== reported) onWaiting(text)
     reported = text

@@ -42,7 +42,7 @@ export const hostFindings = (
     ...foreignFindings(desired, member, host),
     ...(begun ? [] : contentFindings(desired, host)),
     ...checkHost({ desired, observed, host, works: bootstrapWork(desired, host) }),
-    ...environmentFindings(desired, member, host),
+    ...(desired.layout.adopted ? [] : environmentFindings(desired, member, host)),
   ].map((finding) => ({ about: aboutMembers(member.name), ...finding }))
 }
 

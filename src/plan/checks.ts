@@ -253,8 +253,8 @@ export const privatePathsCheck: Check = {
   name: 'only root can write to parent directories',
   stops: ['found', 'restart', 'install', 'renew', 'correct', 'backup'],
   find: ({ desired, host: { exposed = [] }, works, snapshotOf }) => {
-    // Root does not work in the data directories of an adopted member that stays.
-    const leavesData = desired.layout.adopted !== undefined && !works.has('found')
+    // Root follows no link in the data directories of an adopted member (sh/lib/pin.sh).
+    const leavesData = desired.layout.adopted !== undefined
     const relevant = exposed
       .filter(({ of }) => !(leavesData && (of === 'data' || of === 'wal')))
       .filter(({ of }) =>

@@ -18,6 +18,7 @@ import {
   withKeptFlags,
   withNewToken,
 } from './left-out.js'
+import { refusalInOtherLayout } from './members/adopted.js'
 import {
   hasOldAddress,
   refusalOfCopies,
@@ -81,6 +82,7 @@ export const planNextStep = (asked: Desired, observed: Observed, options: Option
     leaveContainers(question) ??
     answer(refusalOfIncomplete(asked, observed)) ??
     answer(refusalIfCannotStart(asked, observed)) ??
+    answer(refusalInOtherLayout(asked, observed)) ??
     // 3. The quorum is lost and force-new-cluster is set: rebuild the cluster from one member.
     interimStep(planForce(asked, observed)) ??
     // 4. The cluster is not the expected one, its data has diverged, or a disk was cloned: refuse.

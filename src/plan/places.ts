@@ -105,7 +105,8 @@ export const chooseCluster = (
   }
   const [model] = [...running, ...(state === 'running' ? [] : meant)].flatMap(({ etcds }) => etcds)
   if (model === undefined) {
-    const next = 'start its members, or look at their logs if they do not stay up'
+    const areServices = meant.every(({ etcds }) => etcds.every(({ serviceName }) => serviceName))
+    const next = `start its members${areServices ? ' (operation deploy does that)' : ''}, or look at their logs if they do not stay up`
     return { kind: 'stopped', facts: { what: 'the cluster is stopped', next, each: describeHosts(meant) } }
   }
   return {

@@ -1,6 +1,7 @@
 import type { MemberListed } from '../cluster/answers.js'
 import { type CaStep, type EtcdFlag } from '../cluster/desired.js'
 import { type Member, nameWithAddress } from '../cluster/member.js'
+import type { MemberSetup } from './members/setup.js'
 import { type Stage, membersIn } from './stage.js'
 
 /** The subject of a finding. */
@@ -158,6 +159,8 @@ export interface PlannedUnit {
   readonly config?: string
   /** The flags that the drop-in adds, which the release must accept. */
   readonly flags?: readonly EtcdFlag[]
+  /** Takes the place of the texts for a member that joins in another tool's layout. */
+  readonly setup?: MemberSetup
 }
 
 export interface PlanOptions {

@@ -7,6 +7,7 @@ import type { Observed } from '../cluster/observed.js'
 import type { GivenPlaces, Places } from '../cluster/places.js'
 import { startSettings } from '../etcd/found-start.js'
 import { isOurUnit } from '../etcd/unit.js'
+import { describePaths } from '../host/entries.js'
 import { checkMemberFiles, findEtcds, readService } from '../host/find-etcds.js'
 import { observe } from '../observe/observe.js'
 import {
@@ -16,6 +17,7 @@ import {
   wantedByAdopted,
   wantedConfigs,
 } from '../plan/adopted/layout.js'
+import { pathQuestions } from '../plan/members/model.js'
 import { chooseCluster, peerPortOf, withFoundUrls, withListedNames } from '../plan/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { describeCluster, examineHost, refusal, requireToolkits } from './places.js'
@@ -89,7 +91,17 @@ export const lookAtAdopted = async (
     places && etcds[index]?.running ? { ...session, places } : [],
   )
   requireToolkits(run, running)
-  return found
+  return withPathFacts(found, placeSessions(sessions, found))
+}
+
+/** Adds the facts that are needed to set a member up like the others. */
+const withPathFacts = async (found: Found, sessions: readonly HostSession[]): Promise<Found> => {
+  const { desired, observed } = found
+  const hosts = pathQuestions(desired, observed.hosts).map(async (questions, index) => ({
+    ...observed.hosts[index]!,
+    ...(questions.length > 0 && { paths: await describePaths(sessions[index]!, questions) }),
+  }))
+  return { ...found, observed: { ...observed, hosts: await Promise.all(hosts) } }
 }
 
 const observeAs = async (
@@ -147,8 +159,10 @@ const inputsFor = (
     layout: { serviceName },
     etcd: { clientPort },
   } = describeCluster({ ...desired, members }, model)
+  const survivor = members[desired.members.findIndex(({ name }) => name === desired.force?.member)]
   const located = {
     ...desired,
+    ...(desired.force && survivor && { force: { ...desired.force, member: survivor.name } }),
     members,
     ...(desired.leaving && { leaving: everyone.slice(members.length) }),
     layout: { ...desired.layout, serviceName },

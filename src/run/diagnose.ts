@@ -53,8 +53,8 @@ const diagnoseService = async (run: Run, session: HostSession): Promise<DownMemb
   const { member, places } = session
   const state = await serviceState(session, serviceName)
   if (state.activeState === 'active') return undefined
-  // A deploy does not start a found member, so it gets none of the kinds that advise one.
-  if (places && (places.serviceName === undefined || isStopped(state))) {
+  // A deploy does not start a container, so it gets none of the kinds that advise one.
+  if (places && places.serviceName === undefined) {
     const why = places.owner
       ? `${places.owner} on ${member} is stopped`
       : `${member} has no etcd of this cluster`

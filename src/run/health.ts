@@ -17,6 +17,7 @@ import { issueClientCertificates } from './materials.js'
 import type { Run } from './run.js'
 import { withHosts } from './sessions.js'
 import { checkSnapshotAge } from './snapshots.js'
+import { isClusterStopped } from './stopped.js'
 import {
   probeCommitsFromRunner,
   raftMembershipCheck,
@@ -112,6 +113,7 @@ export const health = (asked: Run): Promise<void> =>
         await withLostQuorumAdvice(run, sessions, () =>
           gateOnHealth(run, probeFromHosts(run, sessions), {
             whileComparing,
+            isStopped: () => isClusterStopped(run, sessions),
             checkRaft: raftMembershipCheck(run, sessions),
           }).finally(async () => {
             noteCertificateDays(run, (await running).certificates)

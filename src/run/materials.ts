@@ -1,6 +1,7 @@
 import { stat } from 'node:fs/promises'
 import { type Issuing, newPairsOf } from '../apply/adopted-pairs.js'
 import type { ApplyContext, CertificatePair, Materials, ReleaseArchive } from '../apply/context.js'
+import { issuePairs } from '../apply/member-setup.js'
 import type { ClientAsked } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import { archOfMachine } from '../etcd/release.js'
@@ -15,7 +16,7 @@ import {
 import type { Issuer } from '../pki/issuer.js'
 import { readSigned } from '../pki/review.js'
 import { otherCasInAll, isTrustedBy } from '../pki/trust.js'
-import type { Stage } from '../plan/stage.js'
+import { membersIn, type Stage } from '../plan/stage.js'
 import { certifiedIn } from '../plan/stages/planners.js'
 import { obtainArchive } from '../runner/archive.js'
 import { writePrivately } from '../runner/files.js'
@@ -76,7 +77,12 @@ export const signAhead = async (
   if (!run.inputs.issuer || members.length === 0) return
   await run.part(`Have the certificates of ${count(members.length, 'member')} signed`, async () => {
     const waiting = context.hosts.filter(({ member }) => members.includes(member.name))
-    const outcomes = await Promise.allSettled(waiting.map(({ member }) => newPairsOf(context, member)))
+    const outcomes = await Promise.allSettled(
+      waiting.map((host) => {
+        const copy = membersIn(stages, 'join').includes(host.member.name) && host.unit().setup?.copy
+        return copy ? issuePairs(context, host, copy) : newPairsOf(context, host.member)
+      }),
+    )
     const failed = outcomes.find((outcome) => outcome.status === 'rejected')
     if (!failed) return run.ci.info(`signed for ${members.join(', ')}`)
     const reason: unknown = failed.reason

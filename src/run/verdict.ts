@@ -169,6 +169,8 @@ export interface GateOptions {
    * throw.
    */
   readonly checkRaft?: (verdict: HealthVerdict) => Promise<readonly AtOdds[]>
+  /** Checks whether the cluster is stopped, which ends the wait. Must not throw. */
+  readonly isStopped?: () => Promise<boolean>
 }
 
 /**
@@ -178,7 +180,7 @@ export interface GateOptions {
 export const gateOnHealth = (
   run: Run,
   probe: HealthProbe,
-  { compared: known, whileComparing, checkRaft }: GateOptions = {},
+  { compared: known, whileComparing, checkRaft, isStopped }: GateOptions = {},
 ): Promise<void> =>
   run.part('Health of every endpoint', async () => {
     const { health, members } = run.inputs.desired
@@ -193,7 +195,12 @@ export const gateOnHealth = (
       clusterId: health.expectClusterId,
     }
     let answers: ClusterAnswers | undefined
+    let stopped = false
     const waited = await waitHealthy({
+      isHopeless: async ({ endpoints }) => {
+        stopped = !endpoints.some(({ healthy }) => healthy) && (await isStopped?.()) === true
+        return stopped
+      },
       look: async () => {
         answers = await probeHealth(limited)
         return judge(answers, expectations)
@@ -217,7 +224,10 @@ export const gateOnHealth = (
     run.progress.verdict = verdict
     for (const line of verdictLines(verdict)) run.ci.info(line)
     logWarnings(run, verdict)
-    if (!verdict.healthy) throw unhealthyFailure(run, verdict)
+    if (!verdict.healthy)
+      throw unhealthyFailure(run, verdict).withFacts(
+        stopped ? { what: 'the cluster is not healthy, because it is stopped' } : {},
+      )
   })
 
 /** Logs the warnings that follow from a verdict, such as a nearly full database or an outdated release. */
@@ -267,7 +277,7 @@ export const withLostQuorumAdvice = async (
   } catch (error) {
     const serves = run.progress.verdict?.endpoints.some(({ healthy }) => healthy) !== false
     if (run.signal.aborted || !(error instanceof Failure) || serves) throw error
-    // The advice is about deploy, which does not work with found places.
+    // The advice needs the members' data, which is not read at found places.
     if (sessions.some(({ places }) => places)) throw error
     throw error.withFacts(await lostQuorumAdvice(run, sessions, error.facts).catch(() => ({})))
   }

@@ -1,10 +1,12 @@
 # Stops and disables a removed member, renames its data, and prints the new paths. The data stays in its
 # directory, so nothing is copied and a mount point stays in place.
-# Arguments: service, data-dir, wal-dir or '', ID of the removed member, timestamp.
+# Arguments: service, data-dir, wal-dir or '', ID of the removed member, timestamp, and `adopted` for another
+# tool's layout, in which wal-dir is the log's own folder.
 
 set -e
-service=$1 data=$2 wal=$3 tail=removed-$4-$5
+service=$1 data=$2 wal=$3 tail=removed-$4-$5 adopted=${6-}
 . lib/private-way.sh
+. lib/pin.sh
 . lib/property.sh
 
 case $(property "$service" LoadState) in
@@ -17,6 +19,7 @@ esac
 aside() {
   found=0
   approach "$1" || found=$?
+  if [ $found -eq 29 ] && [ -n "$adopted" ]; then found=0; pin "$1/." || found=$?; fi
   [ $found -ne 29 ] || not_private
   { [ $found -eq 0 ] && [ -d "./$last" ]; } || return 0
   cd -P "./$last"
@@ -27,4 +30,5 @@ aside() {
   echo "$1/$2.$tail"
 }
 aside "$data" member
-[ -z "$wal" ] || aside "$wal" wal
+[ -z "$wal" ] || [ -n "$adopted" ] || wal=$wal/wal
+[ -z "$wal" ] || aside "${wal%/*}" "${wal##*/}"

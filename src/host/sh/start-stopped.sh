@@ -1,12 +1,12 @@
 # Enables and starts a stopped service; a running one is left alone. Waits up to two seconds until it is
 # ready, and then only until its process exists or systemd has given up.
-# Argument: service.
+# Arguments: service, and `adopted` for another tool's service, which is not enabled.
 
 state=
 . lib/roll.sh
 
 # A failure to enable the service must not keep it stopped. The next observation reports it.
-systemctl enable --quiet --no-reload -- "$1.service" 2>/dev/null
+[ -n "${2-}" ] || systemctl enable --quiet --no-reload -- "$1.service" 2>/dev/null
 [ "$(property "$1" NeedDaemonReload)" != yes ] || systemctl daemon-reload
 seen=$(property "$1" ExecMainStartTimestampMonotonic)
 # systemd does not start a service that failed too often until its counter is reset.

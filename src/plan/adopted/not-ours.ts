@@ -111,7 +111,7 @@ export const refusalOfIncomplete = (desired: Desired, observed: Observed): Plan 
       kind: 'adopted-without-unit',
       about,
       problem,
-      next: 'correct its address in hosts, or restore its unit',
+      next: 'correct its address in hosts, or restore its unit; to change an address, first deploy with the old one and layout set to own',
     }
   })
   return findings.length === 0

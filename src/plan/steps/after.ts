@@ -163,6 +163,11 @@ const hostAfter = (
     membersIn(work.stages, ...kinds).includes(host.member)
   const items = work.stages.flatMap((stage) => stage.items.filter(({ member }) => member === host.member))
   const parts = items.flatMap((item) => ('parts' in item ? item.parts : []))
+  const setup = work.units.find(({ member }) => member === host.member)?.setup
+  if (setup) {
+    const prepared = { ...(setup.copy ? withRelease(host, work) : host), ...setup.foreseen }
+    return withNewProcess(withDataAndEnabled(prepared, work), work)
+  }
   const effects: readonly (readonly [applies: boolean, Effect])[] = [
     [isIn('join', 'tools') || parts.includes('release'), withRelease],
     [isIn('join') || parts.includes('ca'), withCa],
