@@ -1,5 +1,8 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterEach, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it, onTestFinished } from 'vitest'
 import { openAll } from '../../src/ssh/session.js'
 import { parsed } from './keys.js'
 import { failureOf, optionsFor, targetOf } from './open.js'
@@ -104,5 +107,35 @@ describe('openAll', () => {
     )
     expect(failure.message).not.toContain('etcd-1')
     await none(good)
+  })
+})
+
+describe('a first command', () => {
+  const open = async (script: string) => {
+    const folder = await mkdtemp(join(tmpdir(), 'first-command-'))
+    onTestFinished(() => rm(folder, { recursive: true }))
+    const file = join(folder, 'a file')
+    const firstCommand = { label: 'read', script, args: [file], timeoutMs: 9000 }
+    await writeFile(file, 'at login')
+    const server = await serve()
+    const [session] = await openAll(members(server), optionsFor(server, { firstCommand }))
+    onTestFinished(() => session!.close())
+    await writeFile(file, 'later')
+    return async (changed = {}) => (await session!.run({ ...firstCommand, ...changed })).stdout
+  }
+
+  it('is answered from the login, once', async () => {
+    const run = await open('cat "$1"')
+    expect([await run(), await run()]).toEqual(['at login', 'later'])
+  })
+
+  it('answers no other command, and is dropped after one', async () => {
+    const run = await open('cat "$1"')
+    expect([await run({ args: ['/dev/null'] }), await run()]).toEqual(['', 'later'])
+  })
+
+  it.each(['exit 1', 'sleep 60'])('runs again after "%s", which does not fail the login', async (trouble) => {
+    const run = await open(`grep later "$1" || ${trouble}`)
+    expect(await run()).toBe('later\n')
   })
 })

@@ -35,9 +35,25 @@ export const dialDirect: Dial = ({ host, port }, timeoutMs) =>
     })
     socket.once('connect', () => {
       clearTimeout(timer)
-      resolve(socket)
+      resolve(batchWrites(socket))
     })
   })
+
+/**
+ * Makes a stream send all writes of one tick together, and returns it. ssh2 writes each packet in three
+ * pieces, and each would be a system call and a TCP segment.
+ */
+export const batchWrites = <S extends Writable>(stream: S): S => {
+  const write = stream.write.bind(stream)
+  const batched = (...args: Parameters<typeof write>): boolean => {
+    if (stream.writableCorked === 0) {
+      stream.cork()
+      process.nextTick(() => stream.uncork())
+    }
+    return write(...args)
+  }
+  return Object.assign(stream, { write: batched })
+}
 
 /**
  * Returns the code and message of a socket error. For a name with several addresses, the first one counts.

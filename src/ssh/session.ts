@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { SshTarget, Member } from '../cluster/member.js'
 import { Failure, withoutStop, errorSentence } from '../failure.js'
 import { visibleLine } from '../text.js'
@@ -9,7 +10,7 @@ import { exchange, type Exchange, type ExecContext, holdCommand, runCommand } fr
 import { openTcpOver } from './forward.js'
 import { hostKeyPolicy, type HostKeyChecking, type OnAcceptedKey } from './host-key.js'
 import { formatTarget } from './known-hosts.js'
-import { OpenFailure, type HostSession } from './port.js'
+import { OpenFailure, type Command, type CommandResult, type HostSession } from './port.js'
 import { checkPrivateKey } from './private-key.js'
 import { TroubleError } from './trouble.js'
 import { readCertificate } from './wire.js'
@@ -112,16 +113,25 @@ const sudoLines = (output: string): string => {
 const PROOF_MS = 15_000
 
 const LABEL = 'check whether the login runs commands'
+const ROOT_LINE = '0\n'
+
+/** A short command that only reads, has no input, and will be the first one of a session. */
+export type FirstCommand = Omit<Command, 'stdin' | 'stdout' | 'mostBytes'>
 
 /**
  * Checks that a login runs our commands as root, before it is used. Throws Failure that quotes what the host
- * printed instead.
+ * printed instead. Returns the result of `first`, if that has succeeded in the same round trip.
  */
-export const proveLogin = async (context: ExecContext, user: string): Promise<void> => {
-  const outcome = await askUserId(context)
+export const proveLogin = async (
+  context: ExecContext,
+  user: string,
+  first?: FirstCommand,
+): Promise<CommandResult | undefined> => {
+  const outcome = await askUserId(context, first)
   if (outcome.kind === 'answer') {
-    if (outcome.result.stdout.trim() === '0') return
-    throw notRootFailure(context, user, outcome.result.stdout)
+    const { code, stdout, stderr } = outcome.result
+    if (!stdout.startsWith(ROOT_LINE)) throw notRootFailure(context, user, stdout)
+    return first && code === 0 ? { code, stdout: stdout.slice(ROOT_LINE.length), stderr } : undefined
   }
   if (!context.sudo) throw noCommandsFailure(context, user, outcome)
   // A second try without sudo shows whether sudo or the login is at fault.
@@ -134,9 +144,17 @@ export const proveLogin = async (context: ExecContext, user: string): Promise<vo
   })
 }
 
-/** Runs `id -u` on the host. */
-const askUserId = (context: ExecContext): Promise<Exchange> =>
-  exchange(context, { label: LABEL, script: 'id -u', timeoutMs: PROOF_MS })
+/** Runs `id -u` on the host and, only as root, `first`. If that hangs, it is ended before the test is. */
+const askUserId = (context: ExecContext, first?: FirstCommand): Promise<Exchange> =>
+  exchange(context, {
+    label: LABEL,
+    script: 'id -u',
+    timeoutMs: PROOF_MS,
+    ...(first && {
+      script: 'id=$(id -u); echo "$id"; [ "$id" != 0 ] || exec timeout -k 1 2 sh -c "$@"',
+      args: [first.script, 'sh', ...(first.args ?? [])],
+    }),
+  })
 
 /** Returns the failure for a login whose commands run with a user ID other than 0. */
 const notRootFailure = (context: ExecContext, user: string, id: string): Failure =>
@@ -198,7 +216,8 @@ const noCommandsAdvice = (said: string, user: string): string => {
 }
 
 /** The settings that all sessions of a run share. */
-export type SessionRequest = Omit<ConnectRequest, 'target' | 'dial'> & { readonly jumps: JumpChain }
+export type SessionRequest = Omit<ConnectRequest, 'target' | 'dial'> &
+  Pick<OpenOptions, 'firstCommand'> & { readonly jumps: JumpChain }
 
 /** Connects to one member's host through the jump hosts, and tests the login. Throws Failure. */
 export const openSessionOver = async (
@@ -206,23 +225,26 @@ export const openSessionOver = async (
   target: SshTarget,
   request: SessionRequest,
 ): Promise<HostSession> => {
-  const { jumps, ...how } = request
+  const { jumps, firstCommand, ...how } = request
   const name = formatTarget(target)
   const where = `${member} (${name}${jumps.words === '' ? '' : ` ${jumps.words}`})`
   const connection = await connect({ ...how, target, dial: jumps.dial }).catch((error: unknown) => {
     throw connectFailure(error, { what: 'cannot connect over SSH', where, target })
   })
   const context: ExecContext = { connection, where: `${member} (${name})`, sudo: target.user !== 'root' }
-  try {
-    await proveLogin(context, target.user)
-  } catch (error) {
+  let prefetched = await proveLogin(context, target.user, firstCommand).catch(async (error: unknown) => {
     await connection.close()
     throw error
-  }
+  })
   return {
     member,
     target: name,
-    run: (command) => runCommand(context, command),
+    run: async (command) => {
+      const result = prefetched
+      // After the first call, that result could be stale.
+      prefetched = undefined
+      return result && isDeepStrictEqual(command, firstCommand) ? result : runCommand(context, command)
+    },
     hold: (command) => holdCommand(context, command),
     openTcp: (address, port, timeoutMs) => openTcpOver(connection, address, port, timeoutMs),
     close: () => connection.close(),
@@ -255,6 +277,8 @@ export interface OpenOptions {
   readonly onAcceptedKey?: OnAcceptedKey | undefined
   /** The limit for TCP, handshake and login together. The default is 15 s, or 60 s with a proxy command. */
   readonly connectTimeoutMs?: number | undefined
+  /** Runs together with the test of each login, so that the session answers it without a round trip. */
+  readonly firstCommand?: FirstCommand | undefined
   /** ssh2's protocol log; holds no secrets and a lot of noise. */
   readonly debug?: ((line: string) => void) | undefined
 }
@@ -283,7 +307,9 @@ export const openReachable = async (
   const dial = options.proxy ? dialByCommand(options.proxy) : dialDirect
   const jumps = await openJumpChain(options.jumps, { ...how, dial })
   const outcomes = await Promise.allSettled(
-    members.map(({ name, ssh }) => openSessionOver(name, ssh, { ...how, jumps })),
+    members.map(({ name, ssh }) =>
+      openSessionOver(name, ssh, { ...how, jumps, firstCommand: options.firstCommand }),
+    ),
   )
   const sessions = outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []))
   const failures = outcomes.flatMap((outcome) =>

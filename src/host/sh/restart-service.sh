@@ -5,6 +5,8 @@ state=
 
 seen=$(property "$1" ExecMainStartTimestampMonotonic)
 systemctl reset-failed -- "$1.service" 2>/dev/null
+. lib/hang-up.sh
+hang_up_once_closed "$(property "$1" MainPID)"
 # etcd is usually ready within two seconds, which ends the job. An earlier health check would be wasted.
 said=$(timeout 2 systemctl restart -- "$1.service" 2>&1) && exit
 # A job that failed shows in the next health check. "Failed to" means that the job never began.
