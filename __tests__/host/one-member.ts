@@ -8,6 +8,7 @@ import {
   readdirSync,
   readFileSync,
   readlinkSync,
+  renameSync,
   rmSync,
   statSync,
   symlinkSync,
@@ -142,7 +143,9 @@ export const oneMember = (shell: readonly string[]) => {
           // The process has already exited.
         }
       }
-      rmSync(folder, { recursive: true, force: true })
+      // A detached reload may still write to the log, which would fill the folder again.
+      renameSync(folder, `${folder}.gone`)
+      rmSync(`${folder}.gone`, { recursive: true, force: true })
     },
   }
 }

@@ -8,7 +8,7 @@ import {
   overridePaths,
 } from '../cluster/places.js'
 import { Failure } from '../failure.js'
-import type { HostSession } from '../ssh/port.js'
+import type { Command, HostSession } from '../ssh/port.js'
 import { linesIn, fromBase64 } from './etcdctl.js'
 import { mustSucceed, describeHost } from './refusal.js'
 import sh from './sh.json'
@@ -176,22 +176,18 @@ export interface MissingFiles {
   readonly unit: string
 }
 
-/**
- * Finds out which of `paths` are missing on a host, and reads the unit file `unit`. Changes
- * nothing. Rejects if the host cannot be reached.
- */
-export const missingFiles = async (
-  session: HostSession,
-  unit: string,
-  paths: readonly string[],
-): Promise<MissingFiles> => {
-  const { stdout } = await session.run({
-    label: 'look for etcdctl and the certificate',
-    script: sh['missing-files'],
-    args: [unit, ...paths],
-    timeoutMs: 5000,
-    userData: true,
-  })
+/** Returns the command that finds out which of `paths` are missing, and reads the unit file `unit`. */
+export const filesQuery = (unit: string, paths: readonly string[]): Command => ({
+  label: 'look for etcdctl and the certificate',
+  script: sh['missing-files'],
+  args: [unit, ...paths],
+  timeoutMs: 5000,
+  userData: true,
+})
+
+/** Runs a `filesQuery`. Changes nothing. Rejects if the host cannot be reached. */
+export const missingFiles = async (session: HostSession, query: Command): Promise<MissingFiles> => {
+  const { stdout } = await session.run(query)
   const rows = stdout.split('\n').map((line) => line.split('\t'))
   return {
     missing: rows.flatMap(([key, path]) => (key === 'missing' && path ? [path] : [])),

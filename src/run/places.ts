@@ -11,7 +11,7 @@ import { memberList } from '../etcd/etcdctl.js'
 import { parseMemberList, toAnswer } from '../etcd/replies.js'
 import { Failure, type FailureFacts } from '../failure.js'
 import { etcdctlOn } from '../host/etcdctl.js'
-import { type MissingFiles, missingFiles } from '../host/files.js'
+import { filesQuery, type MissingFiles, missingFiles } from '../host/files.js'
 import { checkMemberFiles, findEtcds } from '../host/find-etcds.js'
 import { runAndParse } from '../observe/ask.js'
 import { etcdctlAccess } from '../observe/cluster.js'
@@ -26,7 +26,7 @@ import {
   withListedNames,
 } from '../plan/places.js'
 import { decidePlaces, wantedFiles } from '../plan/toolkit.js'
-import type { HostSession } from '../ssh/port.js'
+import type { Command, HostSession } from '../ssh/port.js'
 import { type Run, runFor } from './run.js'
 
 export interface PlacedRun {
@@ -51,6 +51,13 @@ const NEEDED_FILES = [
   { input: 'ca-dir', key: 'caDir', fileIn: (layout: Layout) => filePaths(layout).serverCertificate },
 ] as const
 
+/** Returns the command that `findMembers` begins with on each host. */
+export const unitQuery = (layout: Layout, unitDir = UNIT_DIR): Command =>
+  filesQuery(unitPath(layout, unitDir), [
+    ...NEEDED_FILES.map(({ fileIn }) => fileIn(layout)),
+    overridePaths(layout, unitDir).dropIn,
+  ])
+
 const missingEverywhere = (layout: Layout, replies: readonly MissingFiles[]) =>
   NEEDED_FILES.filter(({ fileIn }) => replies.every(({ missing }) => missing.includes(fileIn(layout))))
 
@@ -66,9 +73,8 @@ export const findMembers = async (
   const { desired, givenPlaces: given } = run.inputs
   const { dropIn } = overridePaths(desired.layout, unitDir)
   const readUnits = async (layout: Layout) => {
-    const paths = [...NEEDED_FILES.map(({ fileIn }) => fileIn(layout)), dropIn]
     const replies = sessions.map((session) =>
-      missingFiles(session, unitPath(layout, unitDir), paths).then(
+      missingFiles(session, unitQuery(layout, unitDir)).then(
         (reply) => [{ member: memberOn(desired, session), ...reply }],
         // The operation itself reports a host that does not answer.
         () => [],

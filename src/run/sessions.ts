@@ -10,7 +10,7 @@ import { withCancellation, withTranscript } from '../ssh/wrappers.js'
 import { count } from '../text.js'
 import { untilAborted } from '../time/abort.js'
 import { withDiagnosis } from './diagnose.js'
-import { findMembers, withoutPlaces } from './places.js'
+import { findMembers, unitQuery, withoutPlaces } from './places.js'
 import type { Run } from './run.js'
 
 /**
@@ -125,6 +125,7 @@ const sshOptions = ({ ci, inputs: { desired, secrets, commands }, place }: Run):
   knownHosts: desired.ssh.knownHosts,
   hostKeyChecking: desired.ssh.hostKeyChecking,
   jumps: desired.ssh.jumps,
+  firstCommand: OPERATIONS[desired.operation].configuresMembers ? undefined : unitQuery(desired.layout),
   ...(commands.sshProxy !== '' && {
     proxy: {
       command: commands.sshProxy,

@@ -45,12 +45,13 @@ await_restart() {
   done
 }
 # Removes the revert timer and its units. The lock is held, so a revert that just fired is stopped before it
-# begins.
+# begins. With `detached` as $3, systemd's reload is not awaited.
 end_timer() {
   systemctl stop -- "$1.timer" "$1.service" "$1-again.service" 2>/dev/null
   systemctl reset-failed -- "$1.timer" "$1.service" "$1-again.service" 2>/dev/null
   [ -e "$2/$1.service" ] || return 0
   rm -f -- "$2/multi-user.target.wants/$1.service" "$2/$1.service"
   # systemd would otherwise keep the unit loaded, because the service is ordered after it.
-  systemctl daemon-reload
+  [ "${3-}" = detached ] || { systemctl daemon-reload; return; }
+  (exec systemctl daemon-reload) </dev/null >/dev/null 2>&1 8<&- 9>&- &
 }
