@@ -58,27 +58,16 @@ const describeDeployed = async (
 
 it.each<InputTexts>([
   { hosts: '10.0.0.1\n10.0.0.2 name=b\nfd00::3 ssh=root@10.0.0.3:22' },
-  { 'bin-dir': '/opt/e/bin', 'ca-dir': '/opt/e/pki', 'data-dir': '/srv/e', 'wal-dir': '/srv/log' },
-  { 'service-user': 'root', hardening: 'false', 'keep-proxy': 'true' },
-  { 'service-user': 'kv', hardening: 'true', 'keep-proxy': 'false', 'etcd-args': '', 'certificate-sans': '' },
-  { 'client-port': '443', 'peer-port': '7001', 'local-http-listener': 'true' },
-  { 'metrics-urls': 'http://{address}:9379' },
-  { 'metrics-urls': 'http://{address}:9379\nhttp://127.0.0.1:2381' },
-  { 'metrics-urls': 'http://0.0.0.0:2381' },
+  { 'keep-proxy': 'true' },
+  { 'keep-proxy': 'false', 'etcd-args': '' },
   { 'etcd-args': '--quota-backend-bytes=4294967296\n--log-level=warn' },
-  { 'certificate-mode': 'shared', 'certificate-sans': 'lb.example\n10.0.0.9' },
-  { 'certificate-subject': 'O=A\\, B,CN=kv', 'certificate-key': 'ecdsa-p384' },
   { 'certificate-days': '3', 'renew-before': '24h' },
 ])('finds %j again', async (inputs) => {
   expect(await describeDeployed(inputs)).toMatchObject({ inputs, gaps: [] })
 })
 
 it.each([
-  ['--config-file=/etc/etcd.yml', '/etc/etcd.yml'],
-  ['--wal-dir=/srv/log', 'not in a folder called wal'],
-  ['--peer-cert-file=/etc/peer.crt', 'TLS files'],
-  ['--advertise-client-urls=http://10.9.9.9:2379', 'without TLS'],
-  ['--advertise-client-urls=https://10.9.9.9:2379', 'different addresses'],
+  ['--config-file=/etc/etcd.yml', 'does not accept --config-file'],
   ['--force-new-cluster=true', 'does not accept'],
   ['--discovery-password=hunter22', 'may contain a secret'],
   ['--log-outputs=/$${{hunter22}}', 'starts an expression'],
@@ -90,10 +79,10 @@ it.each([
 
 it('follows the majority, and names the member that differs', async () => {
   const found = await describeDeployed({}, (unit, index) =>
-    index === 0 ? unit.replace('User=etcd', 'User=kv') : unit,
+    index === 0 ? unit.replace(/UnsetEnvironment.*/, '') : unit,
   )
-  expect(found.inputs['service-user']).toBe('etcd')
-  expect(found.gaps).toEqual(['etcd-10.0.0.1: service-user differs from that of the other members'])
+  expect(found.inputs['keep-proxy']).toBe('false')
+  expect(found.gaps).toEqual(['etcd-10.0.0.1: keep-proxy differs from that of the other members'])
 })
 
 it('counts as a service only an etcd that systemd has started itself', () => {

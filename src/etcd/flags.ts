@@ -1,14 +1,26 @@
-import type { Desired, EtcdFlag } from '../cluster/desired.js'
+import { type Desired, type EtcdFlag, type Inherited } from '../cluster/desired.js'
 import { type Member, bareHost, isAddress } from '../cluster/member.js'
 import { filePaths, walFolder } from '../cluster/places.js'
 import { Failure } from '../failure.js'
 import { isGoFalse } from './flag-catalogue.js'
+import { isDropped, translateFlag } from './upgrade-flags.js'
+
+/** The port for metrics, unless another cluster on the hosts has it. */
+export const METRICS_PORT = 2381
 
 /**
- * The URL at which every member serves metrics and readiness without TLS, from the first moment of its start.
- * The action reads readiness, peer links and versions there, so `metrics-urls` can only add to it.
+ * Returns the URL at which a member serves metrics and readiness without TLS, from the first moment of its
+ * start. The action reads readiness, peer links and versions there, so `metrics-urls` can only add to it.
  */
-export const METRICS_URL = 'http://127.0.0.1:2381'
+export const metricsUrlAt = (port = METRICS_PORT): string => `http://127.0.0.1:${port}`
+
+export const METRICS_URL = metricsUrlAt()
+
+/** The placeholder for a member's client or peer port in inherited URLs. */
+export const OWN_PORT = '{port}'
+
+/** The flags in which another tool may have given a member more URLs than ours have. */
+export const URL_FLAGS = ['listen-peer-urls', 'listen-client-urls', 'advertise-client-urls'] as const
 
 /** The placeholder for a member's own address in `metrics-urls`. */
 export const OWN_ADDRESS = '{address}'
@@ -33,24 +45,63 @@ export const isWildcardUrl = ({ host }: MetricsUrl): boolean => host === '0.0.0.
 
 export const isLoopback = ({ host }: MetricsUrl): boolean => host.startsWith('127.') || host === '[::1]'
 
-/** Returns a member's `--listen-metrics-urls`: the requested URLs, plus METRICS_URL unless they cover it. */
+/** Checks whether a metrics URL answers at this port of loopback without TLS. */
+export const coversLoopback = (url: string, port = METRICS_PORT): boolean => {
+  const read = readMetricsUrl(url)
+  return (
+    read?.scheme === 'http' &&
+    read.port === port &&
+    (isWildcardUrl(read) || ['127.0.0.1', 'localhost'].includes(read.host))
+  )
+}
+
+/** Returns a member's `--listen-metrics-urls`: the requested URLs, plus our own unless they cover it. */
 export const listenMetricsUrls = ({ etcd }: Pick<Desired, 'etcd'>, { clientUrl }: Member): string => {
   const address = /^https:\/\/(.*):\d+$/.exec(clientUrl)?.[1] ?? ''
   const urls = (etcd.metricsUrls ?? []).map((url) => url.replace(OWN_ADDRESS, address))
-  const port = readMetricsUrl(METRICS_URL)?.port
-  const covered = urls.some((url) => {
-    const read = readMetricsUrl(url)
-    return url === METRICS_URL || (read !== undefined && read.port === port && isWildcardUrl(read))
-  })
-  return [...new Set(covered ? urls : [METRICS_URL, ...urls])].join(',')
+  const covered = urls.some((url) => coversLoopback(url, etcd.metricsPort))
+  return [...new Set(covered ? urls : [metricsUrlAt(etcd.metricsPort), ...urls])].join(',')
 }
 
-/** Returns the ports of all metrics URLs, beginning with that of METRICS_URL. */
+/** Returns the ports of all metrics URLs, beginning with the one that this action reads. */
 export const metricsPorts = ({
   metricsUrls = [],
-}: Pick<Desired['etcd'], 'metricsUrls'>): readonly number[] => [
-  ...new Set([METRICS_URL, ...metricsUrls].flatMap((url) => readMetricsUrl(url)?.port ?? [])),
+  metricsPort = METRICS_PORT,
+}: Pick<Desired['etcd'], 'metricsUrls' | 'metricsPort'>): readonly number[] => [
+  ...new Set([metricsPort, ...metricsUrls.flatMap((url) => readMetricsUrl(url)?.port ?? [])]),
 ]
+
+/**
+ * Returns what a member has from another tool's unit, with the flags that `etcd-args` does not set, in the
+ * form of the release. A flag that has no such form stays, so that the upgrade is refused.
+ */
+export const inheritedBy = (
+  { etcd, release: { version } }: Desired,
+  member: Member,
+): Inherited | undefined => {
+  const inherited = etcd.inherited?.find((one) => one.member === member.name)
+  if (inherited === undefined) return undefined
+  const flags = new Map<string, string>()
+  for (const old of inherited.flags) {
+    for (const { name, value } of (version !== '' &&
+      isDropped(version, old) &&
+      translateFlag(version, old)) || [old]) {
+      flags.set(name, name === 'feature-gates' && flags.has(name) ? `${flags.get(name)},${value}` : value)
+    }
+  }
+  for (const { name } of etcd.args) flags.delete(name)
+  return { ...inherited, flags: [...flags].map(([name, value]) => ({ name, value })) }
+}
+
+/** Returns the inherited value of a flag for URLs, at the address and port of `url`. */
+const inheritedUrls = (
+  inherited: Inherited | undefined,
+  flag: (typeof URL_FLAGS)[number],
+  url: string,
+): string | undefined => {
+  const template = inherited?.urls.find(({ name }) => name === flag)?.value
+  return template?.replaceAll(OWN_ADDRESS, splitUrl(url).hostname).replaceAll(OWN_PORT, splitUrl(url).port)
+}
 
 /** A flag that is set unless `etcd-args` says otherwise. */
 export interface TuningFlag extends EtcdFlag {
@@ -117,10 +168,14 @@ export const memberFlags = (
 ): readonly EtcdFlag[] => {
   const { layout, etcd, members } = desired
   const paths = filePaths(layout)
-  const args = new Map(etcd.args.map(({ name, value }) => [name, value]))
+  const inherited = inheritedBy(desired, member)
+  const args = new Map([...(inherited?.flags ?? []), ...etcd.args].map(({ name, value }) => [name, value]))
   const kept = new Map(keptFlags(desired, member.name).map(({ name, value }) => [name, value]))
   const token = kept.get(TOKEN) ?? etcd.clusterToken
-  const tuning = TUNING.map(({ name, value }) => ({ name, value: args.get(name) ?? kept.get(name) ?? value }))
+  // Our values would change a cluster that has run with etcd's own, for example by compacting its history.
+  const tuning = TUNING.filter(({ name }) => inherited === undefined || args.has(name)).map(
+    ({ name, value }) => ({ name, value: args.get(name) ?? kept.get(name) ?? value }),
+  )
   const tuned = new Set(TUNING.map(({ name }) => name))
   const flags = [
     { name: 'name', value: member.name },
@@ -131,9 +186,16 @@ export const memberFlags = (
     { name: 'trusted-ca-file', value: paths.ca },
     { name: 'peer-trusted-ca-file', value: paths.ca },
     { name: 'initial-advertise-peer-urls', value: member.peerUrl },
-    { name: 'listen-peer-urls', value: listenUrl(member.peerUrl) },
-    { name: 'listen-client-urls', value: listenClientUrls(desired, member) },
-    { name: 'advertise-client-urls', value: member.clientUrl },
+    {
+      name: 'listen-peer-urls',
+      value:
+        inheritedUrls(inherited, 'listen-peer-urls', listenUrl(member.peerUrl)) ?? listenUrl(member.peerUrl),
+    },
+    { name: 'listen-client-urls', value: listenClientUrls(desired, member, inherited) },
+    {
+      name: 'advertise-client-urls',
+      value: inheritedUrls(inherited, 'advertise-client-urls', member.clientUrl) ?? member.clientUrl,
+    },
     ...(token === '' ? [] : [{ name: TOKEN, value: token }]),
     { name: 'initial-cluster', value: members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(',') },
     { name: 'initial-cluster-state', value: 'new' },
@@ -149,10 +211,11 @@ export const memberFlags = (
 }
 
 /** Returns a member's `--listen-client-urls`. Throws Failure if the local HTTP listener would clash. */
-const listenClientUrls = ({ etcd }: Desired, member: Member): string => {
+const listenClientUrls = ({ etcd }: Desired, member: Member, inherited: Inherited | undefined): string => {
   const url = listenUrl(member.clientUrl)
-  if (!etcd.localHttpListener) return url
-  if (url !== member.clientUrl) {
+  const urls = inheritedUrls(inherited, 'listen-client-urls', url) ?? url
+  if (!etcd.localHttpListener) return urls
+  if (url !== member.clientUrl && urls === url) {
     throw new Failure({
       what: 'local-http-listener cannot be combined with a member that is addressed by a DNS name',
       where: member.name,
@@ -160,7 +223,7 @@ const listenClientUrls = ({ etcd }: Desired, member: Member): string => {
       next: 'give that member by its IP address in hosts, or leave local-http-listener off',
     })
   }
-  return `${url},http://127.0.0.1:${etcd.clientPort}`
+  return `${urls},http://127.0.0.1:${etcd.clientPort}`
 }
 
 /**
@@ -183,8 +246,9 @@ const splitUrl = (url: string): { hostname: string; port: string } => {
 export const gatewayIsOff = ({ etcd }: Pick<Desired, 'etcd'>): boolean =>
   isGoFalse(lastFlag(etcd, 'enable-grpc-gateway')?.value ?? '')
 
-/** Returns the last flag with this name in `etcd-args`, which is the one that etcd uses. */
-const lastFlag = ({ args }: Desired['etcd'], name: string) => args.findLast((flag) => flag.name === name)
+/** Returns the flag with this name that etcd uses: the last one in `etcd-args`, or else an inherited one. */
+const lastFlag = ({ args, inherited }: Desired['etcd'], name: string) =>
+  [...(inherited?.[0]?.flags ?? []), ...args].findLast((flag) => flag.name === name)
 
 /** Returns the members' database quota in bytes, or undefined if it is negative or not a number. */
 export const databaseQuota = ({
@@ -196,7 +260,8 @@ export const databaseQuota = ({
   const [smallest] = layout?.adopted
     ? [layout.adopted.quotaBytes ?? 0]
     : kept.map(({ value }) => Number(value)).sort((a, b) => a - b)
-  const set = lastFlag(etcd, name) ?? TUNING.find((flag) => flag.name === name)
+  const set =
+    lastFlag(etcd, name) ?? (etcd.inherited ? { value: '0' } : TUNING.find((flag) => flag.name === name))
   const bytes = lastFlag(etcd, name) === undefined && smallest !== undefined ? smallest : Number(set?.value)
   // 0 stands for etcd's own default of 2 GiB (server/storage/quota.go).
   return Number.isFinite(bytes) && bytes >= 0 ? bytes || 2 * 1024 ** 3 : undefined

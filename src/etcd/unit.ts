@@ -1,8 +1,8 @@
 import type { Layout, Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
-import { logDirectory, toolPath } from '../cluster/places.js'
+import { logDirectory, toolPath, folderOf, UNIT_HEADING } from '../cluster/places.js'
 import { PROXY_VARIABLES } from './environment.js'
-import { memberFlags, type FlagOptions } from './flags.js'
+import { memberFlags, type FlagOptions, inheritedBy } from './flags.js'
 import { quotePath, quoteWord, parseUnit } from './parse-unit.js'
 import { execStart } from './settings.js'
 
@@ -34,7 +34,9 @@ export const sandboxLines = ({ layout, etcd }: Desired): readonly string[] => {
   const paths = [layout.binDir, layout.caDir, layout.dataDir, layout.walDir].filter((path) => path !== '')
   const usesNoneOf = (...roots: string[]) =>
     !paths.some((path) => roots.some((root) => path === root || path.startsWith(`${root}/`)))
-  const writable = [layout.dataDir, layout.walDir].filter((path) => path !== '').map(quoteWord)
+  // etcd creates its first log beside the log's folder.
+  const log = (layout.isLogInWalDir && folderOf(layout.walDir)) || layout.walDir
+  const writable = [layout.dataDir, log].filter((path) => path !== '').map(quoteWord)
   // Only root may bind ports below 1024.
   const capability = Math.min(etcd.clientPort, etcd.peerPort) < 1024 ? 'CAP_NET_BIND_SERVICE' : ''
   return [
@@ -71,10 +73,19 @@ export const sandboxLines = ({ layout, etcd }: Desired): readonly string[] => {
   ]
 }
 
-const HEADING = '# Written by etcd-deploy, which replaces changes made here: change its inputs instead.'
+/** The comment that names the flags which a member has from another tool's unit. */
+export const INHERITED = '# Taken over from another unit. These flags stay unless etcd-args sets them:'
+
+/** Returns the lines that record what a member has from another tool's unit. */
+const inheritedLines = (desired: Desired, member: Member): readonly string[] => {
+  const inherited = inheritedBy(desired, member)
+  return inherited
+    ? [...inherited.lines, [INHERITED, ...inherited.flags.map(({ name }) => name)].join(' ')]
+    : []
+}
 
 /** Checks whether this action has written a unit. */
-export const isOurUnit = (text: string): boolean => text.split('\n').includes(HEADING)
+export const isOurUnit = (text: string): boolean => text.split('\n').includes(UNIT_HEADING)
 
 export interface UnitOptions extends FlagOptions {
   /** The member has a log and must not start without it. False during a bootstrap, a join or a restore. */
@@ -89,7 +100,7 @@ export interface UnitOptions extends FlagOptions {
 export const renderUnit = (desired: Desired, member: Member, options: UnitOptions): string => {
   const { layout, etcd } = desired
   return [
-    HEADING,
+    UNIT_HEADING,
     '[Unit]',
     'Description=Etcd Server',
     'After=network.target',
@@ -102,6 +113,7 @@ export const renderUnit = (desired: Desired, member: Member, options: UnitOption
     'Type=notify',
     ...(layout.serviceUser === 'root' ? [] : [`User=${layout.serviceUser}`, `Group=${layout.serviceUser}`]),
     `WorkingDirectory=${quotePath(layout.dataDir)}`,
+    ...inheritedLines(desired, member),
     execStart.render(toolPath(layout, 'etcd'), memberFlags(desired, member, options)),
     'Restart=always',
     'RestartSec=15',

@@ -1,29 +1,21 @@
 /**
- * The way back from a cluster to its inputs: the reverse of etcd/unit.ts, etcd/flags.ts and pki/issue.ts.
- * Nothing here decides that the inputs are right. `init` asks the planner for that.
+ * Describes a cluster by the inputs that it does not keep by itself when they are left out. Nothing here
+ * decides that the inputs are right. `init` asks the planner for that.
  */
 import type { Desired } from '../cluster/desired.js'
-import { bareHost, type Member, defaultName } from '../cluster/member.js'
+import { type Member, defaultName } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
-import { UNIT_DIR } from '../cluster/places.js'
-import { memberFlags, METRICS_URL, OWN_ADDRESS, TOKEN, TUNING } from '../etcd/flags.js'
-import { findPlaces, directoriesIn } from '../etcd/found-start.js'
+import { memberFlags, TOKEN, TUNING } from '../etcd/flags.js'
+import { findPlaces } from '../etcd/found-start.js'
 import { redactValue } from '../etcd/hidden.js'
 import { judgeFlag } from '../etcd/judge-flag.js'
-import { parseUnit } from '../etcd/parse-unit.js'
-import {
-  configFileOf,
-  execStart,
-  runningSettings,
-  effectiveSetting,
-  type Sources,
-  unitSettings,
-} from '../etcd/settings.js'
-import { inUrl } from '../inputs/parse.js'
+import { mainUrl, readUnit } from '../etcd/read-unit.js'
+import { execStart, runningSettings, effectiveSetting, type Sources, unitSettings } from '../etcd/settings.js'
+import { isOurUnit } from '../etcd/unit.js'
 import { INPUT_NAMES, type InputName } from '../inputs/table.js'
 import { readCertificate } from '../pki/certificate.js'
-import { formatName, sortSans } from '../pki/der.js'
 import { DAY_MS } from '../pki/issue.js'
+import { unitTextOf } from '../plan/own/present.js'
 import { formatTarget } from '../ssh/known-hosts.js'
 import type { InputTexts } from './request.js'
 
@@ -52,7 +44,7 @@ export const otherServices = (hosts: readonly HostObserved[]): readonly string[]
 
 /**
  * Returns the inputs that describe the members on `hosts`, which are in the order of `desired.members`.
- * Certificates are described correctly only once `desired` has the members' own addresses and `ca-dir`.
+ * Certificates are described correctly only once `desired` has the members' `ca-dir`.
  * If members differ, the most common value counts. `login`: the SSH user and port that lines need not name.
  */
 export const describeMembers = (
@@ -92,13 +84,6 @@ export const describeMembers = (
   return { inputs, gaps }
 }
 
-/** Returns the first URL in a setting of etcd, taken apart; undefined if there is none. */
-const firstUrl = (flag: string, settings: Sources) => {
-  const [, scheme, host, port] =
-    /^(https?):\/\/(\[[\da-f:.]+\]|[\w.-]+):(\d+)/i.exec(effectiveSetting(flag, settings).value ?? '') ?? []
-  return host && port ? { isTls: scheme === 'https', address: bareHost(host), port } : undefined
-}
-
 /** Returns a member's line in `hosts`, with the address and name that its etcd has. A given name stays. */
 const hostLine = (
   member: Member,
@@ -106,7 +91,11 @@ const hostLine = (
   login: Omit<Member['ssh'], 'host'>,
 ): string => {
   const settings = (host && serviceSettings(host)) ?? { argv: [], variables: [] }
-  const address = firstUrl('initial-advertise-peer-urls', settings)?.address ?? member.address
+  const address =
+    mainUrl(
+      host && isOurUnit(unitTextOf(host)) ? 'advertise-client-urls' : 'initial-advertise-peer-urls',
+      settings,
+    )?.address ?? member.address
   const foundName = /^[\w.:-]+$/.exec(effectiveSetting('name', settings).value ?? '')?.[0]
   const name = member.name === defaultName(member.address) ? (foundName ?? member.name) : member.name
   const target = formatTarget(member.ssh)
@@ -123,60 +112,19 @@ const describeMember = (
   host: HostObserved,
   settings: Sources,
 ): Description => {
-  const configFile = configFileOf(settings)
-  if (configFile) return { inputs: {}, gaps: [`etcd reads its settings from the file ${configFile.source}`] }
-  const parts = [
-    describePaths(settings),
-    describeUrls(settings),
-    describeExtraFlags(desired, member, settings),
-    describeUnit(host),
-    describeCertificate(desired, member, host),
-  ]
-  return {
-    inputs: parts.reduce<InputTexts>((all, { inputs }) => ({ ...all, ...inputs }), {}),
-    gaps: parts.flatMap(({ gaps }) => gaps),
-  }
-}
-
-const describePaths = (settings: Sources): Description => {
-  const { binDir, caDir, dataDir, walDir, hasOurNames } = directoriesIn(settings)
-  const log = effectiveSetting('wal-dir', settings).value
+  const ca = host.files.ca?.text ? { 'ca-cert': host.files.ca.text } : {}
+  const unit = unitTextOf(host)
+  // Another tool's member keeps all its settings.
+  if (!isOurUnit(unit)) return { inputs: ca, gaps: [] }
+  const { inputs, gaps } = describeExtraFlags(desired, member, settings)
   return {
     inputs: {
-      ...(binDir && { 'bin-dir': binDir }),
-      ...(caDir && { 'ca-dir': caDir }),
-      ...(dataDir && { 'data-dir': dataDir }),
-      ...(walDir !== undefined && { 'wal-dir': walDir }),
+      ...inputs,
+      ...ca,
+      ...describeLifetime(desired, host),
+      'keep-proxy': String(readUnit(unit).keepProxy),
     },
-    gaps: [
-      ...(binDir ? [] : ['the service does not start a program called etcd by its full path']),
-      ...(dataDir ? [] : ['the data directory is not set as a full path']),
-      ...(walDir === undefined ? [`the log is in ${log}, not in a folder called wal`] : []),
-      ...(hasOurNames ? [] : ['the TLS files are not ca.pem, etcd.pem and etcd-key.pem in one directory']),
-    ],
-  }
-}
-
-const describeUrls = (settings: Sources): Description => {
-  const urls = (flag: string): readonly string[] => effectiveSetting(flag, settings).value?.split(',') ?? []
-  const client = firstUrl('advertise-client-urls', settings)
-  const peer = firstUrl('initial-advertise-peer-urls', settings)
-  if (!client || !peer) return { inputs: {}, gaps: ['etcd advertises no address to clients or to peers'] }
-  const metrics = urls('listen-metrics-urls')
-    // The action puts its own URL first by itself.
-    .filter((url, index) => index > 0 || url !== METRICS_URL)
-    .map((url) => url.replace(`//${inUrl(peer.address)}:`, `//${OWN_ADDRESS}:`))
-  return {
-    inputs: {
-      'client-port': client.port,
-      'peer-port': peer.port,
-      'local-http-listener': String(urls('listen-client-urls').includes(`http://127.0.0.1:${client.port}`)),
-      'metrics-urls': metrics.join('\n') || METRICS_URL,
-    },
-    gaps: [
-      ...(client.isTls && peer.isTls ? [] : ['etcd serves clients or peers without TLS']),
-      ...(client.address === peer.address ? [] : ['clients and peers use different addresses']),
-    ],
+    gaps,
   }
 }
 
@@ -191,7 +139,8 @@ const describeExtraFlags = (desired: Desired, member: Member, { argv }: Sources)
     .map(([name, value]) => ({ name, value }))
     .filter(
       ({ name, value }) =>
-        !standard.has(name) || TUNING.some((flag) => flag.name === name && flag.value !== value),
+        !standard.has(name) ||
+        (!desired.etcd.inherited && TUNING.some((flag) => flag.name === name && flag.value !== value)),
     )
   const lines: string[] = []
   const gaps: string[] = []
@@ -206,55 +155,19 @@ const describeExtraFlags = (desired: Desired, member: Member, { argv }: Sources)
   return { inputs: { 'etcd-args': lines.join('\n') }, gaps }
 }
 
-const describeUnit = ({ service }: HostObserved): Description => {
-  if (!service.unit) return { inputs: {}, gaps: [`the unit is not in ${UNIT_DIR}`] }
-  const lines = parseUnit(service.unit.text).filter(({ section }) => section === 'Service')
-  const setting = (name: string): string | undefined => lines.findLast(({ key }) => key === name)?.value
-  return {
-    inputs: {
-      'service-user': setting('User') || 'root',
-      hardening: String(setting('ProtectSystem') === 'strict'),
-      'keep-proxy': String(!setting('UnsetEnvironment')?.includes('HTTPS_PROXY')),
-    },
-    gaps: [],
-  }
-}
-
-const describeCertificate = (
-  { members, certificates }: Desired,
-  member: Member,
-  { files }: HostObserved,
-): Description => {
-  const caPem = files.ca?.text ?? ''
-  const ca = readCertificate(caPem)
+/** Returns the inputs for the lifetime of certificates, if a member's certificate shows it. */
+const describeLifetime = ({ certificates }: Desired, { files }: HostObserved): InputTexts => {
+  const ca = readCertificate(files.ca?.text ?? '')
   const certificate = readCertificate(files.serverCertificate?.text ?? '')
-  if (!ca || !certificate) return { inputs: ca ? { 'ca-cert': caPem } : {}, gaps: [] }
-  const { sans, subject, key, notBefore, notAfter } = certificate
-  const names = canonicalNames([...sans.dns, ...sans.ips])
-  const addresses = canonicalNames(members.map(({ address }) => address))
-  const isShared = members.length > 1 && addresses.every((address) => names.includes(address))
-  const implied = canonicalNames([...(isShared ? addresses : [member.address]), '127.0.0.1', 'localhost'])
-  const days = Math.max(1, Math.round((notAfter.getTime() - notBefore.getTime()) / DAY_MS))
   // A certificate that ends with its CA was cut short, and does not show how many days were asked for.
-  const showsDays = notAfter < ca.notAfter
+  if (!ca || !certificate || certificate.notAfter >= ca.notAfter) return {}
+  const days = Math.max(
+    1,
+    Math.round((certificate.notAfter.getTime() - certificate.notBefore.getTime()) / DAY_MS),
+  )
   return {
-    inputs: {
-      'ca-cert': caPem,
-      'certificate-mode': isShared ? 'shared' : 'per-member',
-      'certificate-subject': formatName(subject.map(([name, value]) => [name, value.replaceAll(',', '\\,')])),
-      'certificate-sans': names.filter((name) => !implied.includes(name)).join('\n'),
-      'certificate-key': key,
-      ...(showsDays && { 'certificate-days': String(days) }),
-      // Short-lived certificates are renewed in the last third of their life.
-      ...(showsDays &&
-        days * DAY_MS <= certificates.renewBeforeMs && { 'renew-before': `${(days * 24) / 3}h` }),
-    },
-    gaps: [],
+    'certificate-days': String(days),
+    // Short-lived certificates are renewed in the last third of their life.
+    ...(days * DAY_MS <= certificates.renewBeforeMs && { 'renew-before': `${(days * 24) / 3}h` }),
   }
-}
-
-/** Returns names and addresses in one spelling, so that they can be compared. */
-const canonicalNames = (names: readonly string[]): readonly string[] => {
-  const { dns, ips } = sortSans(names)
-  return [...dns, ...ips]
 }

@@ -20,6 +20,7 @@ import {
   renderProblem,
   SECRET,
   DEFAULT_PLACES,
+  DEFAULTS,
 } from '../inputs/table.js'
 import { checkPrivateKey } from '../ssh/private-key.js'
 import { ask, type Dialog } from './dialog.js'
@@ -51,7 +52,9 @@ export interface InitRequest {
 
 /** Parses inputs as a run does. Throws Failure with all that is wrong. */
 export const parseInputs = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =>
-  readInputs((name) => (texts[name] ?? defaultOf(name)).trim(), env, new Date(), { secrets: BY_VARIABLE })
+  readInputs((name) => (texts[name] ?? DEFAULTS.get(name) ?? '').trim(), env, new Date(), {
+    secrets: BY_VARIABLE,
+  })
 
 /**
  * Parses inputs while the CA and the host keys may still be unknown.

@@ -4,7 +4,7 @@ import type { SshTarget } from '../cluster/member.js'
 import { yaml } from '../etcd/yaml.js'
 import {
   BY_WORKFLOW,
-  defaultOf,
+  DEFAULTS,
   INPUT_NAMES,
   type InputName,
   SECRET_INPUTS,
@@ -42,8 +42,8 @@ const storedInputs = (inputs: InputTexts): readonly InputName[] => [
 /** Returns a workflow that deploys with these inputs. It omits defaults, and only names secrets. */
 export const renderWorkflow = ({ uses, runsOn, environment }: InitRequest, inputs: InputTexts): string => {
   const literal = INPUT_NAMES.filter((name) => !SECRET_INPUTS.has(name) && name !== 'ssh-known-hosts')
-    .map((name) => [name, inputs[name] ?? defaultOf(name)] as const)
-    .filter(([name, text]) => text !== defaultOf(name))
+    .map((name) => [name, inputs[name] ?? DEFAULTS.get(name)] as const)
+    .filter(([name, text]) => text !== DEFAULTS.get(name))
   const stored = storedInputs(inputs).map(
     (name) =>
       [name, name === 'ssh-known-hosts' ? '${{ vars.SSH_KNOWN_HOSTS }}' : BY_WORKFLOW.example(name)] as const,

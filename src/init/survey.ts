@@ -1,15 +1,15 @@
 import type { Desired } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
-import { configFileOf } from '../etcd/settings.js'
+import { unitName } from '../cluster/places.js'
 import { Failure, withoutStop } from '../failure.js'
 import { readFacts } from '../host/facts.js'
 import type { Inputs } from '../inputs/read.js'
 import { defaultOf } from '../inputs/table.js'
-import { observe } from '../observe/observe.js'
 import { createCa } from '../pki/new-ca.js'
 import { blockedFailure } from '../plan/blocked.js'
 import { makePlan } from '../plan/make-plan.js'
 import type { ReadyPlan } from '../plan/plan.js'
+import { finder } from '../run/look.js'
 import type { HostSession } from '../ssh/port.js'
 import { describeMembers, otherServices, serviceSettings } from './describe.js'
 import { ask, type Dialog } from './dialog.js'
@@ -42,13 +42,9 @@ export const surveyHosts = async (
   const { env, dialog } = around
   const found = await findCluster(given, sessions, around)
   const inputs = found ?? { ...NEW_CLUSTER, ...given, ...(await caForNewCluster(given, around)) }
-  const { desired, warnings } = parseFound(() => parseInputs({ ...inputs, operation: 'plan' }, env))
-  // The members may have turned out to have other names than their sessions.
-  const renamed = sessions.map((session, index) => ({
-    ...session,
-    member: desired.members[index]?.name ?? session.member,
-  }))
-  const observed = await observe(desired, renamed)
+  const parsed = parseFound(() => parseInputs({ ...inputs, operation: 'plan' }, env))
+  const { warnings } = parsed
+  const { desired, observed } = await lookAsDeploy(parsed, sessions, around)
   const plan = makePlan(desired, observed, { now: new Date() })
   if (plan.kind === 'blocked') throw blockedFailure(plan, 'a deploy would be refused')
   for (const warning of new Set([...warnings, ...(plan.warnings ?? [])])) dialog.print(`warning: ${warning}`)
@@ -60,6 +56,10 @@ export const surveyHosts = async (
   }
 }
 
+/** Finds and observes the members as `plan` and `deploy` do. */
+const lookAsDeploy = (inputs: Inputs, sessions: readonly HostSession[], { dialog }: Surroundings) =>
+  finder({ inputs, ci: { warning: (text) => dialog.print(`warning: ${text}`) } }, sessions)()
+
 /** Creates a CA, unless the person brings one. */
 const caForNewCluster = async (given: InputTexts, { keepSecret }: Surroundings): Promise<InputTexts> => {
   if (given['ca-cert'] || given['ca-key'] || given['ca-sign-command']) return {}
@@ -70,13 +70,14 @@ const caForNewCluster = async (given: InputTexts, { keepSecret }: Surroundings):
 
 /**
  * Returns the inputs of the cluster on the hosts, or undefined if no host has an etcd service.
- * Each look shows where the next one must go: the service, then its directories, then its certificates.
+ * Each look shows where the next one must go: the service, then the members' addresses, then the rest.
  */
 const findCluster = async (
   given: InputTexts,
   sessions: readonly HostSession[],
-  { env, dialog }: Surroundings,
+  around: Surroundings,
 ): Promise<InputTexts | undefined> => {
+  const { env, dialog } = around
   const login = {
     user: given['ssh-user'] ?? defaultOf('ssh-user'),
     port: Number(given['ssh-port'] ?? defaultOf('ssh-port')),
@@ -85,40 +86,40 @@ const findCluster = async (
     const { desired } = parseFound(() => parseForLook(texts, env))
     const request = { layout: desired.layout, ports: [desired.etcd.clientPort, desired.etcd.peerPort] }
     const hosts = await Promise.all(sessions.map(async (session) => (await readFacts(session, request)).host))
-    const { inputs, gaps } = describeMembers(desired, hosts, login)
-    const service = desired.layout.serviceName
-    const merged: InputTexts = { ...inputs, ...given, hosts: inputs.hosts ?? '', 'service-name': service }
-    return { hosts, gaps, inputs: merged }
+    return { hosts, lines: describeMembers(desired, hosts, login).inputs.hosts ?? '' }
   }
   const first = await look(given)
-  const service = given['service-name'] ?? (await chooseService(first.hosts, dialog))
-  const atService =
-    service === first.inputs['service-name'] ? first : await look({ ...given, 'service-name': service })
-  if (!atService.hosts.some(serviceSettings)) return undefined
-  // Certificates that were seen so far are from the default directory, and may be another cluster's.
-  const { hosts = '', 'ca-dir': caDir = defaultOf('ca-dir') } = atService.inputs
-  const { inputs, gaps } = await look({ ...given, hosts, 'service-name': service, 'ca-dir': caDir })
-  dialog.print(`Found etcd as ${service}.service.`)
+  const services = servicesOn(first.hosts)
+  const service = given['service-name'] ?? (await chooseService(services, dialog))
+  const atService = { ...given, ...(service && { 'service-name': service }) }
+  const hosts = (await look(atService)).lines
+  const { desired, observed } = await lookAsDeploy(
+    parseFound(() => parseForLook({ ...atService, hosts }, env)),
+    sessions,
+    around,
+  )
+  const member = observed.hosts.find((host) => host.runBy ?? serviceSettings(host))
+  if (member === undefined) return undefined
+  const { inputs, gaps } = describeMembers(desired, observed.hosts, login)
+  dialog.print(`Found etcd as ${member.runBy ?? unitName(desired.layout)}.`)
   if (gaps.length > 0) dialog.print(['No input can describe this:', ...gaps].join('\n  - '))
-  if (atService.hosts.map(serviceSettings).some((settings) => settings && configFileOf(settings))) {
-    throw new Failure({
-      what: 'this action cannot take over an etcd that has a configuration file',
-      next: 'keep managing it with the tool that set it up',
-    })
-  }
-  if (inputs['ca-cert']) return inputs
+  const needed = { ...inputs, ...(services.length > 1 ? atService : given), hosts }
+  if (needed['ca-cert']) return needed
   throw new Failure({
     what: 'the inputs cannot describe this cluster',
-    why: `no host has a CA certificate in ${caDir}/ca.pem`,
+    why: 'no member has a CA certificate',
     next: 'if the cluster uses TLS, pass its CA as --ca-cert @FILE to see what a deploy would do; see docs/from-ansible.md',
   })
 }
 
-/** Returns the name of the etcd service on the hosts, and asks if there are several. */
-const chooseService = async (hosts: readonly HostObserved[], dialog: Dialog): Promise<string> => {
-  const standard = defaultOf('service-name')
-  const names = [...new Set([...(hosts.some(serviceSettings) ? [standard] : []), ...otherServices(hosts)])]
-  if (names.length < 2) return names[0] ?? standard
+/** Returns the names of the etcd services on the hosts. */
+const servicesOn = (hosts: readonly HostObserved[]): readonly string[] => [
+  ...new Set([...(hosts.some(serviceSettings) ? [defaultOf('service-name')] : []), ...otherServices(hosts)]),
+]
+
+/** Returns the only service, if there is any, and asks if there are several. */
+const chooseService = async (names: readonly string[], dialog: Dialog): Promise<string | undefined> => {
+  if (names.length < 2) return names[0]
   return ask(dialog, {
     text: `Which service is the cluster? (${names.join(', ')})`,
     suggested: '',

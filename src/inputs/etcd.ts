@@ -11,6 +11,7 @@ import {
   type MetricsUrl,
   OWN_ADDRESS,
   readMetricsUrl,
+  METRICS_PORT,
 } from '../etcd/flags.js'
 import { judgeFlag } from '../etcd/judge-flag.js'
 import { ARCHITECTURES } from '../etcd/release.js'
@@ -75,8 +76,6 @@ const whyNotForAllMembers = ({ host }: MetricsUrl, members: readonly Member[]): 
     : `has the address of ${owner.name}, where no other member can listen; ${OWN_ADDRESS} stands for the address of each member`
 }
 
-const OUR_PORT = readMetricsUrl(METRICS_URL)?.port
-
 /** Returns a clause if a metrics URL is unusable. `named` is a member that is addressed by a DNS name. */
 const whyCannotListen = (
   url: MetricsUrl,
@@ -94,14 +93,11 @@ const whyCannotListen = (
   if (host !== OWN_ADDRESS && isIP(bareHost(host)) === 0) {
     return `does not contain an IP address, and etcd listens on nothing else; ${OWN_ADDRESS} stands for the address of each member`
   }
-  const ours = port === OUR_PORT && (isWildcardUrl(url) || isLoopback(url))
+  const ours = port === METRICS_PORT && (isWildcardUrl(url) || isLoopback(url))
   return scheme === 'https' && ours
     ? 'uses port 2381 of loopback, where this action reads the state of members without TLS; use another port'
     : undefined
 }
-
-/** The port on which every member serves metrics and readiness. */
-const METRICS_PORT = 2381
 
 /** Reads `client-port` and `peer-port`, which must differ from each other and from the metrics port. */
 export const readPorts = (form: Form): Ports => {

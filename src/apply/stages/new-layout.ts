@@ -1,0 +1,49 @@
+import { parseExecStart } from '../../etcd/parse-unit.js'
+import { ensureDirectories, ensureUser } from '../../host/files.js'
+import { stageHandOver } from '../../host/hand-over.js'
+import { tryFlags } from '../../host/release.js'
+import { hostOf } from '../../plan/evidence.js'
+import { obsoleteFiles } from '../../plan/own/old-unit.js'
+import type { StageItems } from '../../plan/stage.js'
+import { type ApplyContext, type HostContext, onAllHosts } from '../context.js'
+import { etcdBinary } from '../release.js'
+import { prepare } from './found.js'
+
+const UNTOUCHED = 'the members run as before'
+
+/** Fills the places of a new layout on all hosts at once. Throws Failure. */
+export const newPlaces = async (
+  items: readonly StageItems['new-places'][],
+  context: ApplyContext,
+): Promise<void> => {
+  const { layout } = context.desired
+  const hosts = context.hosts.filter(({ member }) => items.some((item) => item.member === member.name))
+  const makeDirectories = async ({ session }: HostContext): Promise<void> => {
+    await ensureUser(session, layout.serviceUser)
+    // The data keeps its owner until its member is stopped.
+    await ensureDirectories(session, { ...layout, dataDir: '', walDir: '' })
+  }
+  await onAllHosts(hosts, UNTOUCHED, makeDirectories, context.signal)
+  await prepare(
+    items.filter(({ act }) => act === 'install-release' || act === 'place-certificates'),
+    context,
+  )
+}
+
+/** Stages the restart of a member into a new layout, once etcd has accepted its flags. Throws Failure. */
+export const stageNewLayout = async (
+  { desired, observed }: ApplyContext,
+  { member, session, unit }: HostContext,
+): Promise<void> => {
+  const { layout, release } = desired
+  const { adopted } = hostOf(observed, member)
+  if (adopted === undefined) throw new Error(`${member.name} has no layout to leave`)
+  const flags = (parseExecStart(unit().settled) ?? []).slice(1)
+  await tryFlags(session, { binary: etcdBinary(layout), version: release.version, flags })
+  await stageHandOver(session, {
+    from: adopted.layout,
+    to: layout,
+    unit: unit().settled,
+    obsolete: obsoleteFiles(adopted, layout),
+  })
+}

@@ -1,0 +1,114 @@
+/** The way back from a member's unit to the inputs that lead to it: the reverse of unit.ts and flags.ts. */
+import type { EtcdFlag, Inherited } from '../cluster/desired.js'
+import { bareHost } from '../cluster/member.js'
+import { withoutEndingSlashes } from '../cluster/places.js'
+import {
+  coversLoopback,
+  METRICS_PORT,
+  metricsUrlAt,
+  OWN_ADDRESS,
+  OWN_PORT,
+  readMetricsUrl,
+  URL_FLAGS,
+} from './flags.js'
+import { directoriesIn } from './found-start.js'
+import { parseExecStart, parseUnit } from './parse-unit.js'
+import { effectiveSetting, type Sources } from './settings.js'
+import { INHERITED } from './unit.js'
+
+const urlsIn = (flag: string, settings: Sources): readonly string[] =>
+  (effectiveSetting(flag, settings).value ?? '')
+    .split(',')
+    .map((url) => url.trim())
+    .filter((url) => url !== '')
+
+/** Returns the first URL in a setting that other hosts can use, or else the first one, taken apart. */
+export const mainUrl = (flag: string, settings: Sources) => {
+  const urls = urlsIn(flag, settings).flatMap((url) => readMetricsUrl(url) ?? [])
+  const url = urls.find(({ host }) => !/^(?:127\.|localhost$|\[::1\]$)/.test(host)) ?? urls[0]
+  return url && { ...url, address: bareHost(url.host) }
+}
+
+const settingsIn = (unitText: string): Sources => ({ argv: parseExecStart(unitText) ?? [], variables: [] })
+
+const serviceLines = (unitText: string) => parseUnit(unitText).filter(({ section }) => section === 'Service')
+
+/** Returns the inputs that a unit shows. Each is undefined if no value of it leads to these settings. */
+export const readUnit = (unitText: string, settings = settingsIn(unitText)) => {
+  const lines = serviceLines(unitText)
+  const line = (name: string): string | undefined => lines.findLast(({ key }) => key === name)?.value
+  const client = mainUrl('advertise-client-urls', settings)
+  // A member that has moved keeps its first advertised peer URL, which etcd no longer reads.
+  const peer = mainUrl('listen-peer-urls', settings) ?? mainUrl('initial-advertise-peer-urls', settings)
+  return {
+    ...directoriesIn(settings),
+    ...readMetrics(settings, client?.host ?? ''),
+    settings,
+    name: effectiveSetting('name', settings).value,
+    address: client?.address,
+    /** The value of `--wal-dir`. */
+    log: withoutEndingSlashes(effectiveSetting('wal-dir', settings).value ?? ''),
+    serviceUser: line('User') || 'root',
+    clientPort: client?.port,
+    peerPort: peer?.port,
+    localHttpListener: urlsIn('listen-client-urls', settings).includes(`http://127.0.0.1:${client?.port}`),
+    hardening: line('ProtectSystem') === 'strict',
+    keepProxy: !line('UnsetEnvironment')?.includes('HTTPS_PROXY'),
+  }
+}
+
+export type UnitInputs = ReturnType<typeof readUnit>
+
+/** Returns the port at which the host can read a member's metrics, and the URLs of `metrics-urls`. */
+const readMetrics = (settings: Sources, host: string) => {
+  const urls = urlsIn('listen-metrics-urls', settings)
+  const ports = urls.flatMap((url) => readMetricsUrl(url)?.port ?? [])
+  const metricsPort = [METRICS_PORT, ...ports].find((port) => urls.some((url) => coversLoopback(url, port)))
+  const metricsUrls = urls
+    // The action puts its own URL first by itself.
+    .filter((url, index) => index > 0 || url !== metricsUrlAt(metricsPort))
+    .map((url) => url.replace(`//${host}:`, `//${OWN_ADDRESS}:`))
+  return { metricsPort, metricsUrls }
+}
+
+/** Settings of systemd that give a process its share of the host. Our unit sets none of them. */
+export const RESOURCE_SETTING =
+  /^(?:Nice|Slice|TasksMax|LimitMEMLOCK|LimitNPROC|(?:CPU|IO|NUMA)\w+|Memory(?:Min|Low|High|Max|SwapMax))$/
+
+/** Returns what a member takes along from a unit: the named flags, its URLs and its share of the host. */
+export const inheritFrom = (
+  unitText: string,
+  names: readonly string[],
+  settings = settingsIn(unitText),
+): Inherited => {
+  const { clientPort, peerPort } = readUnit(unitText, settings)
+  const host = mainUrl('advertise-client-urls', settings)?.host
+  const flags = names.flatMap((name): readonly EtcdFlag[] => {
+    const { value } = effectiveSetting(name, settings)
+    return value === undefined ? [] : [{ name, value }]
+  })
+  const urls = URL_FLAGS.map((name) => {
+    const port = name === 'listen-peer-urls' ? peerPort : clientPort
+    const templates = urlsIn(name, settings)
+      .filter((url) => name !== 'listen-client-urls' || url !== `http://127.0.0.1:${port}`)
+      .map((url) =>
+        url.replace(`//${host}:`, `//${OWN_ADDRESS}:`).replace(new RegExp(`:${port}$`), `:${OWN_PORT}`),
+      )
+    return { name, value: templates.join(',') }
+  })
+  const lines = serviceLines(unitText).filter(({ key }) => RESOURCE_SETTING.test(key))
+  return {
+    flags,
+    urls: urls.filter(({ value }) => value !== ''),
+    lines: lines.map(({ key, value }) => `${key}=${value}`),
+  }
+}
+
+/** Returns what a unit of ours has from the one that it replaced; undefined if it replaced none. */
+export const inheritedIn = (unitText: string): Inherited | undefined => {
+  const names = unitText
+    .split('\n')
+    .find((line) => line.startsWith(INHERITED))
+    ?.slice(INHERITED.length)
+  return names === undefined ? undefined : inheritFrom(unitText, names.trim().split(' '))
+}

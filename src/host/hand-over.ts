@@ -1,0 +1,59 @@
+/** Hands a member over to our unit within an ordinary restart, under its revert timer (sh/lib/hand-over.sh). */
+import type { Layout } from '../cluster/desired.js'
+import { filePaths, unitPath } from '../cluster/places.js'
+import type { HostSession } from '../ssh/port.js'
+import { putFiles } from './files.js'
+import { rollStateDir, ROOTS, stageNext } from './roll.js'
+import sh from './sh.json'
+
+export interface HandOver {
+  readonly from: Pick<Layout, 'serviceName' | 'serviceUser'>
+  readonly to: Layout
+  /** Text of the new unit. */
+  readonly unit: string
+  /** Paths of the units and drop-ins that must no longer start or change the member. */
+  readonly obsolete: readonly string[]
+}
+
+/** Stages a hand-over for the member's next restart. Does not touch the running member. Throws Failure. */
+export const stageHandOver = async (
+  session: HostSession,
+  { from, to, unit, obsolete }: HandOver,
+  roots = ROOTS,
+): Promise<void> => {
+  const file = (name: string, lines: readonly string[]) => ({
+    path: `${rollStateDir(to, roots)}/${name}`,
+    mode: '600',
+    owner: 'root',
+    group: 'root',
+    content: `${lines.join('\n')}\n`,
+  })
+  const places = [roots.unitDir, to.dataDir, to.walDir, filePaths(to).serverKey]
+  await stageNext(session, to, {}, roots)
+  await putFiles(session, [
+    file('next/new-unit', [unit.trimEnd()]),
+    file('next/hand-over', [
+      from.serviceName,
+      from.serviceUser,
+      to.serviceName,
+      to.serviceUser,
+      ...places,
+      ...obsolete,
+    ]),
+    ...(from.serviceName === to.serviceName
+      ? []
+      : [file('renamed', [from.serviceName, unitPath(to, roots.unitDir)])]),
+  ])
+}
+
+/** Returns systemd's rating of a service, such as "9.6 UNSAFE", or "unknown". Never throws. */
+export const readExposure = async (session: HostSession, serviceName: string): Promise<string> => {
+  const command = {
+    label: `rate the sandbox of ${serviceName}`,
+    script: sh.exposure,
+    args: [serviceName],
+    timeoutMs: 15_000,
+  }
+  const result = await session.run(command).catch(() => undefined)
+  return /: (\d{1,2}\.\d [A-Z]{2,12})\b/.exec(result?.stdout ?? '')?.[1] ?? 'unknown'
+}

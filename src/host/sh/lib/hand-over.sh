@@ -1,0 +1,59 @@
+# Hands a member over to a unit with another user, name or origin, and back. It needs lib/roll.sh and the lock.
+# The file `hand-over` has a line each for the former service and user, the new service and user, the unit
+# folder, data-dir, wal-dir and the key. The lines after them are the files that the new unit makes obsolete.
+
+. lib/as-user.sh
+
+read_hand_over() {
+  for _name in old_service old_user new_service new_user units data wal key; do
+    IFS= read -r "${_name?}" || return 1
+  done
+}
+# `give_data FROM TO` follows no link and changes only files of FROM, so that neither user can gain another's.
+# shellcheck disable=SC2154 # read_hand_over sets them
+give_data() {
+  for _folder in "$data" ${wal:+"$wal"}; do
+    # shellcheck disable=SC2086 # word splitting is intended
+    if [ "$1" = "$2" ]; then as_user "$1" && $as chmod 0700 -- "$_folder"; continue; fi
+    approach "$_folder" && cd -P "./$last" && chmod 0700 . && chown -R -P -h --from="$1" -- "$2:" . && sync -f . || return 1
+  done
+}
+# `keep_copy PATH` saves a file in `replaced/`, for people. That folder outlasts the change.
+keep_copy() { [ ! -f "$1" ] || { mkdir -p -- "$state/replaced" && cp -p -- "$1" "$state/replaced/"; }; }
+
+# Stops the member under its former unit, so that two processes never share the data, and installs the new one.
+# shellcheck disable=SC2154 # read_hand_over sets them
+hand_over() {
+  _saved=$state/previous _count=0
+  [ -e "$_saved/swapped" ] && [ -z "$(outcome)" ] && read_hand_over <"$state/next/hand-over" || return 1
+  _obsolete=$(tail -n +9 -- "$state/next/hand-over") _new=$units/$new_service.service
+  guard "$units" "${key%/*}/"
+  while IFS= read -r _path; do
+    [ -f "$_path" ] || continue
+    _count=$((_count + 1))
+    guard "${_path%/*}/"
+    keep_copy "$_path" && cp -p -- "$_path" "$_saved/obsolete-$_count" &&
+      printf 'obsolete-%s\t%s\n' "$_count" "$_path" >>"$_saved/files" || return 1
+  done <<EOF
+$_obsolete
+EOF
+  beside "$_new"
+  keep_copy "$_new" && cp -- "$state/next/new-unit" "$temp" && chmod 0644 -- "$temp" || return 1
+  mv -T -- "$state/next/hand-over" "$_saved/hand-over" && sync -- "$temp" "$_saved"/* "$_saved" || return 1
+
+  systemctl stop -- "$old_service.service" && give_data "$old_user" "$new_user" || return 1
+  chown -h -- "$new_user:" "$key" && chmod 0600 -- "$key" || return 1
+  [ "$old_service" = "$new_service" ] || systemctl disable --quiet --no-reload -- "$old_service.service" || return 1
+  mv -f -T -- "$temp" "$_new" || return 1
+  printf '%s\n' "$_obsolete" | while IFS= read -r _path; do rm -f -- "$_path" || exit; done || return 1
+  # This reloads systemd too.
+  systemctl enable --quiet -- "$new_service.service" && sync -f -- "$units"
+}
+
+# Stops the member and returns its data to the former user. The caller then puts the files back.
+hand_back() {
+  read_hand_over <"$state/previous/hand-over" || return 1
+  [ "$(property "$new_service" LoadState)" = not-found ] || systemctl stop -- "$new_service.service" || return 1
+  [ "$old_service" = "$new_service" ] || rm -f -- "$units/multi-user.target.wants/$new_service.service"
+  give_data "$new_user" "$old_user"
+}

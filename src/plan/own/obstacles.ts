@@ -1,0 +1,189 @@
+/** Finds what keeps a member from getting a new layout. */
+import type { Desired } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import { filePaths, walFolder } from '../../cluster/places.js'
+import { metricsPorts } from '../../etcd/flags.js'
+import { sameCaBundle } from '../../pki/trust.js'
+import { type AdoptedMember, pendingEditFindings } from '../adopted/start.js'
+import { oldMembersIn } from '../members/old.js'
+import { listedAt } from '../membership.js'
+import { ABOUT_CLUSTER, aboutMembers, type Finding } from '../plan.js'
+import type { HostFinding } from '../space.js'
+import { sharedPlaceFindings } from './neighbours.js'
+import { hasOurUnit, localDropIns } from './old-unit.js'
+import { flagsToInherit, maybeSecret } from './present.js'
+
+const findingIf = (applies: boolean, kind: string, problem: string, next: string): readonly HostFinding[] =>
+  applies ? [{ kind, problem, next }] : []
+
+const SEPARATELY =
+  'first deploy without layout, bin-dir, ca-dir, service-user and service-name, then change these in another run'
+
+/** Reports a cluster whose members are not all up, at the URLs of the inputs and on one release. */
+export const clusterObstacles = ({ members }: Desired, observed: Observed): readonly Finding[] => {
+  const { members: listed = [], statuses = [] } = observed.cluster ?? {}
+  const whole = [
+    ...findingIf(
+      oldMembersIn(observed).length > 0,
+      'layout-with-old-members',
+      'its members do not agree on the member list',
+      SEPARATELY,
+    ),
+    ...findingIf(
+      listed.length > members.length,
+      'layout-with-members',
+      'it has members that are not in hosts, or are marked to leave',
+      SEPARATELY,
+    ),
+    ...findingIf(
+      new Set(statuses.map(({ version }) => version)).size > 1,
+      'layout-with-releases',
+      'its members run different releases',
+      SEPARATELY,
+    ),
+  ]
+  return [
+    ...members.flatMap((member) =>
+      seatObstacles(member, observed).map((finding) => ({ about: aboutMembers(member.name), ...finding })),
+    ),
+    ...whole.map((finding) => ({ about: ABOUT_CLUSTER, ...finding })),
+  ]
+}
+
+const seatObstacles = (member: Member, observed: Observed): readonly HostFinding[] => {
+  const { cluster } = observed
+  if (!cluster?.statuses?.some((status) => status.member === member.name))
+    return findingIf(true, 'layout-while-down', 'does not serve as a member of the cluster', SEPARATELY)
+  const row = listedAt(cluster, member.peerUrl)
+  return findingIf(
+    row?.clientUrls.includes(member.clientUrl) !== true || row.name !== member.name,
+    'layout-with-urls',
+    `is not in the member list with this name, ${member.peerUrl} and ${member.clientUrl}`,
+    `this action's layout needs TLS, and one address for peers and clients; to change an address or a port, ${SEPARATELY}`,
+  )
+}
+
+/** Checks whether a member already reads all its TLS files from the places of the new layout. */
+export const keepsTlsFiles = ({ layout }: Desired, { files }: HostObserved): boolean =>
+  Object.entries(filePaths(layout)).every(([role, path]) => files[role as keyof typeof files]?.path === path)
+
+/** Checks whether the CA file at the new place is somebody else's, such as that of Kubernetes. */
+export const hasOtherCa = ({ certificates }: Desired, { files }: HostObserved): boolean =>
+  files.ca !== undefined && !sameCaBundle(files.ca.text, certificates.caPem)
+
+/** Reports what one member would lose, or take from others. `destination` has the facts of its new places. */
+export const memberObstacles = (
+  target: Desired,
+  host: AdoptedMember,
+  destination: HostObserved,
+): readonly HostFinding[] => [
+  ...trustObstacles(target, host, destination),
+  ...dataObstacles(target, host, destination),
+  ...sharedPlaceFindings(target, host, 'any'),
+  ...(hasOurUnit(host.adopted)
+    ? renameObstacles(target, host, destination)
+    : [...pendingEditFindings(host), ...flagObstacles(target, host)]),
+  ...destination.listeners.flatMap(({ port, pid, command }) =>
+    findingIf(
+      metricsPorts(target.etcd).includes(port) && pid !== host.service.mainPid,
+      'metrics-port-in-use',
+      `port ${port} is taken by ${command || 'a process'} (pid ${pid})`,
+      'give that process another port: etcd serves its metrics on this one',
+    ),
+  ),
+]
+
+const trustObstacles = (
+  target: Desired,
+  host: AdoptedMember,
+  destination: HostObserved,
+): readonly HostFinding[] => {
+  const { layout, certificates } = target
+  const { serverCertificate, serverKey } = filePaths(layout)
+  const overwrites = Object.values(host.files).some(
+    (file) => file?.path === serverCertificate || file?.path === serverKey,
+  )
+  return [
+    ...findingIf(
+      ![host.files.ca?.text ?? '', host.adopted.peerCaPem].every((pem) =>
+        sameCaBundle(pem, certificates.caPem),
+      ),
+      'layout-with-other-ca',
+      'does not trust exactly the CAs in ca-cert, for both clients and peers',
+      'set ca-cert to the CA file of the members, and change the CA in another run; separate CAs for clients and peers need the present layout',
+    ),
+    ...findingIf(
+      !keepsTlsFiles(target, host) && (overwrites || hasOtherCa(target, destination)),
+      'ca-dir-in-use',
+      `${layout.caDir} holds TLS files that would be overwritten`,
+      'set ca-dir to a directory of its own',
+    ),
+  ]
+}
+
+const dataObstacles = (
+  { layout }: Desired,
+  { adopted: { layout: now } }: AdoptedMember,
+  { exposed = [] }: HostObserved,
+): readonly HostFinding[] => {
+  const open = exposed.find(({ of }) => of === 'data' || of === 'wal')
+  return [
+    ...findingIf(
+      now.dataDir !== layout.dataDir || now.walDir !== walFolder(layout),
+      'layout-with-directories',
+      `keeps its data or log in another directory than the other members (${[now.dataDir, now.walDir].join(' ').trim()})`,
+      "this action's layout has the same directories on all hosts: move them first, or keep the present layout",
+    ),
+    ...findingIf(
+      open !== undefined && now.serviceUser !== layout.serviceUser,
+      'data-owner-unsafe',
+      `its data cannot be given to ${layout.serviceUser} safely, because users other than root can write to ${open?.path}`,
+      `set service-user to ${now.serviceUser}`,
+    ),
+  ]
+}
+
+const renameObstacles = (
+  { layout }: Desired,
+  { adopted }: AdoptedMember,
+  { service }: HostObserved,
+): readonly HostFinding[] =>
+  adopted.layout.serviceName === layout.serviceName
+    ? []
+    : [
+        ...findingIf(
+          service.loadState !== 'not-found',
+          'service-name-in-use',
+          `already has a unit ${layout.serviceName}.service`,
+          'choose another service-name',
+        ),
+        ...localDropIns(adopted).flatMap(({ path }) =>
+          findingIf(
+            true,
+            'drop-in-left-behind',
+            `${path} would no longer apply to it`,
+            `move it to ${layout.serviceName}.service.d and run systemctl daemon-reload`,
+          ),
+        ),
+      ]
+
+/** Reports settings that cannot simply be copied into our unit, unless `etcd-args` replaces them. */
+const flagObstacles = ({ etcd }: Desired, host: AdoptedMember): readonly HostFinding[] =>
+  flagsToInherit(host)
+    .filter(({ name }) => !etcd.args.some((flag) => flag.name === name))
+    .flatMap(({ name, value, source }) => [
+      ...findingIf(
+        maybeSecret({ name, value }),
+        'setting-not-copied',
+        `${source} sets ${name}, which may be secret, and every user of the host can read a unit`,
+        `set --${name} in etcd-args`,
+      ),
+      ...findingIf(
+        etcd.hardening && /^log-outputs?$/.test(name) && /(?:^|,)\//.test(value ?? ''),
+        'log-file-in-sandbox',
+        `${source} makes it log to a file, which the sandbox does not allow`,
+        `set --${name}=stderr in etcd-args, or hardening to false`,
+      ),
+    ])

@@ -1,0 +1,97 @@
+/** Decides what becomes of the unit and the drop-ins that a member leaves. */
+import type { Desired, Layout } from '../../cluster/desired.js'
+import type { AdoptedFact, FoundService, HostObserved, UnitFile } from '../../cluster/observed-host.js'
+import { overridePaths, STATE_DIR, unitPath } from '../../cluster/places.js'
+import { givenVariables } from '../../etcd/environment.js'
+import { parseUnit } from '../../etcd/parse-unit.js'
+import { readUnit } from '../../etcd/read-unit.js'
+import { isOurUnit } from '../../etcd/unit.js'
+
+/** Checks whether a unit of ours has other programs, certificates or another user than `layout`. */
+export const hasOtherPlaces = (unitText: string, layout: Layout): boolean => {
+  const { binDir, caDir, serviceUser, hasOurNames } = readUnit(unitText)
+  // A unit that was damaged by hand is rewritten by an ordinary restart.
+  const isIntact = isOurUnit(unitText) && hasOurNames && binDir !== undefined
+  return (
+    isIntact && (binDir !== layout.binDir || caDir !== layout.caDir || serviceUser !== layout.serviceUser)
+  )
+}
+
+/** Checks whether a service has our unit, and is not about to get other places or another name. */
+export const staysOurs = ({ layout, ownLayout }: Desired, { units, serviceName }: FoundService): boolean => {
+  const text = units[0]?.unitText ?? ''
+  return (
+    isOurUnit(text) && !(ownLayout && (serviceName !== layout.serviceName || hasOtherPlaces(text, layout)))
+  )
+}
+
+export const hasOurUnit = ({ units }: AdoptedFact): boolean => isOurUnit(units[0]?.unitText ?? '')
+
+/** Checks whether a drop-in says how etcd is started, which is up to our unit from now on. */
+const setsStart = ({ unitText }: UnitFile): boolean =>
+  parseUnit(unitText).some(
+    ({ key, value }) =>
+      /^(?:ExecStart|EnvironmentFile|User|Group|Type|WorkingDirectory)$/.test(key) ||
+      (key === 'Environment' && value.includes('ETCD_')),
+  )
+
+/** Returns the drop-ins that an administrator has installed for only this service. */
+export const localDropIns = ({ units, layout }: AdoptedFact): readonly UnitFile[] =>
+  units.filter(({ path }) => path.startsWith(`${unitPath(layout)}.d/`))
+
+/** Returns the files that are removed when a member gets the unit of `to`. */
+export const obsoleteFiles = (adopted: AdoptedFact, to: Layout): readonly string[] => {
+  const { layout, override } = adopted
+  if (hasOurUnit(adopted)) return layout.serviceName === to.serviceName ? [] : [unitPath(layout)]
+  return [
+    ...localDropIns(adopted)
+      .filter(setsStart)
+      .map(({ path }) => path),
+    ...(override.unitText === undefined ? [] : [overridePaths(layout).dropIn]),
+    ...(override.config === undefined ? [] : [override.config.path]),
+  ]
+}
+
+/** Returns a host's environment and drop-ins as they are without the old unit and its obsolete files. */
+export const withoutOldUnit = (host: HostObserved, adopted: AdoptedFact, to: Layout): HostObserved => {
+  const gone = [...obsoleteFiles(adopted, to), ...(hasOurUnit(adopted) ? [] : [adopted.units[0]?.path])]
+  const given = (host.environment?.given ?? []).filter(
+    ({ file = '', by = '' }) => !gone.includes(file) && !gone.includes(by),
+  )
+  const dropIns = (host.service.dropIns ?? []).filter((path) => !gone.includes(path))
+  return { ...host, environment: { given }, service: { ...host.service, dropIns } }
+}
+
+/** Lines of a unit that our unit replaces with its own, or does not need. */
+const REPLACED =
+  /^(?:User|Group|Environment(?:File)?|NotifyAccess|PermissionsStartOnly|Alias|Conflicts|StartLimit\w+)$/
+
+/** Warns of what another tool's unit had and `unit` lacks, and of what that tool could still do. */
+export const oldUnitWarnings = (
+  host: HostObserved,
+  adopted: AdoptedFact,
+  to: Layout,
+  unit: string,
+): readonly string[] => {
+  if (hasOurUnit(adopted)) return []
+  const files = adopted.units.filter(
+    ({ path }, index) => index === 0 || obsoleteFiles(adopted, to).includes(path),
+  )
+  const keysIn = (text: string) => parseUnit(text).map(({ key }) => key)
+  const variablesOf = ({ environment = { given: [] } }: HostObserved) =>
+    givenVariables(environment).map(({ name }) => name)
+  const kept = [...keysIn(unit), ...variablesOf(withoutOldUnit(host, adopted, to))]
+  const lost = [...files.flatMap(({ unitText }) => keysIn(unitText)), ...variablesOf(host)].filter(
+    (name) => !kept.includes(name) && !REPLACED.test(name) && !name.startsWith('ETCD_'),
+  )
+  return [
+    ...(lost.length === 0
+      ? []
+      : [
+          `its new unit does not set ${[...new Set(lost)].join(', ')}: put what you still need into a drop-in`,
+        ]),
+    adopted.units[0]?.path === unitPath(to)
+      ? `do not run the tool that set it up again, which would overwrite ${unitPath(to)}; the old unit is kept in ${STATE_DIR}/${to.serviceName}/replaced`
+      : `keep the package of ${adopted.units[0]?.path} installed and on hold: upgrading it restarts the member, removing it stops the member, and purging it may delete the data`,
+  ].map((warning) => `${host.member}: ${warning}`)
+}

@@ -1,0 +1,86 @@
+/** Reads what the members have now, in the terms of the inputs. */
+import type { Desired, Inherited } from '../../cluster/desired.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import { toolPath } from '../../cluster/places.js'
+import { effectiveFlags, type FoundFlag } from '../../etcd/foreign-start.js'
+import { redactValue } from '../../etcd/hidden.js'
+import { judgeFlag } from '../../etcd/judge-flag.js'
+import { inheritedIn, inheritFrom, readUnit, type UnitInputs } from '../../etcd/read-unit.js'
+import { isOurUnit } from '../../etcd/unit.js'
+import { type AdoptedMember, isAdopted, startOf } from '../adopted/start.js'
+
+/** A member whose unit is ours, or is about to become ours. */
+export interface Present extends UnitInputs {
+  readonly host: HostObserved
+  readonly isOurs: boolean
+  /** Undefined if this action has set the member up. */
+  readonly inherited: Inherited | undefined
+}
+
+/** Returns the text of a host's unit without its drop-ins; empty if it has none. */
+export const unitTextOf = ({ adopted, service }: HostObserved): string =>
+  adopted?.units[0]?.unitText ?? service.unit?.text ?? ''
+
+/** Flags that are about the old unit: its source of settings, and pairs that our one pair replaces. */
+const LEFT_BEHIND = /^(?:config-file|discovery.*|(?:peer-)?(?:client-(?:cert|key)-file|auto-tls))$/
+
+/** Returns the settings of another tool's member that no input but `etcd-args` could set. */
+export const flagsToInherit = (host: AdoptedMember): readonly FoundFlag[] => {
+  const all = effectiveFlags(startOf(host))
+  const flags = all.map(({ name, value = '' }) => ({ name, value }))
+  return all.filter(
+    ({ name, value = '' }) =>
+      !LEFT_BEHIND.test(name) && judgeFlag('', { name, value }, flags)?.verdict !== 'refused',
+  )
+}
+
+export const maybeSecret = ({ name, value }: Pick<FoundFlag, 'name' | 'value'>): boolean =>
+  value === undefined || redactValue(`--${name}`, value) !== value
+
+/** Describes the member on a host. Returns undefined if it has none, or keeps another tool's unit. */
+export const presentOn = (
+  { ownLayout }: Pick<Desired, 'ownLayout'>,
+  host: HostObserved,
+): Present | undefined => {
+  const text = unitTextOf(host)
+  if (isOurUnit(text)) return { ...readUnit(text), host, isOurs: true, inherited: inheritedIn(text) }
+  if (!ownLayout || !isAdopted(host)) return undefined
+  const { layout } = host.adopted
+  const flags = effectiveFlags(startOf(host)).flatMap(({ name, value }) =>
+    value === undefined ? [] : `--${name}=${value}`,
+  )
+  const settings = { argv: [toolPath(layout, 'etcd'), ...flags], variables: [] }
+  const withDropIns = host.service.unit?.text ?? ''
+  const names = flagsToInherit(host)
+    .filter((flag) => !maybeSecret(flag))
+    .map(({ name }) => name)
+  return {
+    ...readUnit(withDropIns, settings),
+    dataDir: layout.dataDir,
+    log: layout.walDir,
+    serviceUser: layout.serviceUser,
+    host,
+    isOurs: false,
+    inherited: inheritFrom(withDropIns, names, settings),
+  }
+}
+
+/** Describes the members that speak for the cluster. A host whose member was removed still has its unit. */
+export const presentMembers = (
+  desired: Pick<Desired, 'ownLayout'>,
+  hosts: readonly HostObserved[],
+): readonly Present[] => {
+  const all = hosts.flatMap((host) => presentOn(desired, host) ?? [])
+  const inUse = all.filter(
+    ({ host }) => host.process !== undefined || host.service.unitFileState === 'enabled',
+  )
+  return inUse.length > 0 ? inUse : all
+}
+
+/** Returns the value that occurs most often. A tie goes to `usual`, then to the first. */
+export const mostCommon = <T>(values: readonly (T | undefined)[], usual: T): T => {
+  const known = values.filter((value) => value !== undefined)
+  const texts = known.map((value) => JSON.stringify(value))
+  const votes = (value: T): number => texts.filter((text) => text === JSON.stringify(value)).length
+  return known.reduce<T>((best, value) => (votes(value) > votes(best) ? value : best), usual)
+}
