@@ -134,7 +134,7 @@ inputs:
     etcd 提供监控指标的 URL，每行一个，例如 `http://{address}:2381`（替换为各成员自己的地址）或
     `http://0.0.0.0:2381`。`http://127.0.0.1:2381` 始终可用，因为本 action 从那里读取指标；同一批主机上的第二个集群使用另一个端口。`none`：只提供该 URL。不填时，已有集群保持现状，新集群使用 `http://127.0.0.1:2381`。
   keep-proxy: >-
-    `true`：允许 etcd 从 systemd 或 drop-in 继承代理变量（`HTTPS_PROXY` 等），并通过该代理连接其他成员。`false`：由 unit 文件清除这些变量（`UnsetEnvironment=`）。不填时，已有集群保持现状，新集群使用 `false`。
+    `true`：允许 etcd 从 systemd 或 drop-in 继承代理变量（`HTTPS_PROXY` 等），并通过该代理连接其他成员。默认由 unit 文件清除这些变量（`UnsetEnvironment=`）。
   etcd-args: >-
     额外的 etcd 启动参数，每行一个，`--flag=value`。它们会覆盖默认的调优参数（`--snapshot-count=50000`、`--auto-compaction-mode=periodic`、`--auto-compaction-retention=1`、`--max-request-bytes=10485760`、`--quota-backend-bytes=8589934592`）。由其他输入控制的参数、可能使
     etcd 暴露或危及数据的参数，以及该版本不支持的参数都会被拒绝。成员已在使用的有风险的参数可以保留。

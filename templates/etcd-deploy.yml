@@ -198,9 +198,8 @@ spec:
       default: ""
     keep-proxy:
       description: "`true` lets etcd inherit proxy variables (`HTTPS_PROXY` and the like) from systemd or a drop-in, and
-        connect to the other members through that proxy. With `false` the unit removes them (`UnsetEnvironment=`). If
-        omitted, a cluster keeps what it has, and a new one gets `false`."
-      default: ""
+        connect to the other members through that proxy. By default the unit removes them (`UnsetEnvironment=`)."
+      default: "false"
     etcd-args:
       description: Additional etcd flags, one per line, `--flag=value`. They override the default tuning
         (`--snapshot-count=50000`, `--auto-compaction-mode=periodic`, `--auto-compaction-retention=1`,

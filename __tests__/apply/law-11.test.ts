@@ -62,6 +62,7 @@ const READS = [
   'checkMemberFiles',
   'reachFromHost',
   'readClients',
+  'readExposure',
   'readFacts',
   'readMemberRows',
   'readPublicFile',

@@ -94,7 +94,7 @@ const failOverClient = ({ clientUrls, ca, client }: LaidOut) => {
   return { write, close: () => session.destroy() }
 }
 
-const underWrites = async <T>(cluster: LaidOut, work: () => Promise<T>): Promise<T> => {
+export const underWrites = async <T>(cluster: LaidOut, work: () => Promise<T>): Promise<T> => {
   const client = failOverClient(cluster)
   const prefix = `writes/${Date.now()}/`
   const [keys, failed]: [string[], string[]] = [[], []]

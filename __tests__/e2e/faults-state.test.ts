@@ -49,15 +49,13 @@ describe('hosts that others work on, or that hold what is not ours', () => {
     expect(failure).toContain('is in the member list but not in hosts')
   })
 
-  test('cluster-state new and another service name than the one that runs are refused', async () => {
+  test('cluster-state new and another service name with other data at the same ports are refused', async () => {
     const before = await tracesOf(lab, [1, 2, 3])
     const anew = await refused(lab, { ...inputs, 'cluster-state': 'new' }, [])
     expect(anew.failure).toContain('cluster-state is new, but there is a cluster already')
-    const other = await refused(lab, { ...inputs, 'service-name': 'etcd-two' }, [])
+    const other = await refused(lab, { ...inputs, 'service-name': 'etcd-two', 'data-dir': '/srv/two' }, [])
     for (const host of [1, 2, 3]) expect(other.failure).toContain(`- ${nameOf(host)}: `)
-    expect(other.failure).toMatch(
-      /runs an etcd at this member's address \(pid \d+ in etcd.service\) with data in \/var\/lib\/etcd \(leave it running: it is the member itself; set service-name to etcd, /,
-    )
+    expect(other.failure).toContain('runs with --data-dir=/var/lib/etcd, expected /srv/two')
     expect(await tracesOf(lab, [1, 2, 3])).toEqual(before)
   })
 

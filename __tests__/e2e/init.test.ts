@@ -7,9 +7,11 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { parse } from 'yaml'
 import type { Lab } from '../../lab/lab.js'
 import { BUNDLE, run } from '../../lab/runner.js'
+import { KEPT_INPUTS } from '../../src/cluster/desired.js'
 import { quote } from '../../src/ssh/shell.js'
 import { textOf } from '../docs/pages.js'
 import { inputsOf, namesUsed, ourSteps, type Workflow } from '../workflows/workflow.js'
+import { adopt } from './adopted.js'
 import { blankHosts, e2eLab, VERSION } from './lab.js'
 import { passed, shownLog } from './shape.js'
 
@@ -145,7 +147,8 @@ test('without a terminal, from addresses only: finds the inputs whose plan is em
   const inputs = workflowInputs('found.yml')
   const planned = await run({ ...inputs, operation: 'plan' })
   expect(planned.outputs['plan-kind'], shownLog(planned)).toBe('none')
-  expect(inputs).toMatchObject(UNUSUAL)
+  for (const [name, value] of Object.entries(UNUSUAL))
+    expect(inputs[name], name).toBe(KEPT_INPUTS.some((kept) => kept === name) ? undefined : value)
   expect(inputs['expect-cluster-id']).toMatch(/^[\da-f]+$/)
 })
 
@@ -166,12 +169,19 @@ test('shows what no input describes', async () => {
   expect(log).toMatch(/would CHANGE the cluster[^]*LimitNOFILE/)
 })
 
-test('says that it cannot take over a member with a configuration file', async () => {
-  await lab.on(
-    2,
-    "systemctl stop kv; sed -i 's|--name=kv1|--config-file=/etc/kv.yml|' /etc/systemd/system/kv.service",
+test("needs only the hosts for another tool's cluster", async () => {
+  const { clusterId } = await adopt(lab, 'config-file', HOSTS)
+  const { code, log } = await init({
+    workflow: 'theirs.yml',
+    'keys-dir': `${keys}/theirs`,
+    hosts: addresses.join(','),
+    'ssh-private-key': `@${lab.ssh.keyFile}`,
+    'ssh-known-hosts': `@${keys}/known_hosts`,
+  })
+  expect(code, log).toBe(0)
+  expect(log).toContain('its plan is empty')
+  const inputs = Object.entries(workflowInputs('theirs.yml')).filter(
+    ([name]) => !/^ssh-|^ca-(cert|key)/.test(name),
   )
-  const { code, log } = await initAgain('configured.yml')
-  expect(code, log).toBe(1)
-  expect(log).toMatch(/\/etc\/kv\.yml[^]*cannot take over/)
+  expect(Object.fromEntries(inputs)).toEqual({ hosts: addresses.join('\n'), 'expect-cluster-id': clusterId })
 })

@@ -82,7 +82,7 @@ const CHANGES = {
     return () => {
       dir = dir === '' ? '/srv/log' : ''
       const members = [1, 2, 3]
-      const more = { 'move-data': 'true', ...(dir === '' ? {} : { 'wal-dir': dir }) }
+      const more = { 'move-data': 'true', 'wal-dir': dir || 'none' }
       return Promise.resolve({ lines: members.map(address), members, others: members, more })
     }
   },

@@ -93,7 +93,7 @@ describe('logs that get a disk of their own', () => {
       expect.stringMatching(/^snap\nwal\.moved-\d{8}T\d{6}Z$/),
       'snap',
     ])
-    await moved({})
+    await moved({ 'wal-dir': 'none' })
   })
 
   longTest('are put back where a member does not start with them', async () => {

@@ -43,6 +43,7 @@ describe.each([1, 2])('a cluster of %i that moves', (size) => {
     cluster.inputs(VERSION, {
       hosts: [`${to} name=${cluster.name(1)} ssh=${address}`, ...cluster.addresses.slice(1)].join('\n'),
       'certificate-sans': `${address}\n${other}`,
+      'peer-port': '2380',
       ...more,
     })
 

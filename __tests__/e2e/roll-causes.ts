@@ -100,7 +100,7 @@ export const CAUSES: readonly Cause[] = [
   },
   {
     name: 'its certificate is wrong',
-    change: {},
+    change: { 'local-http-listener': 'false' },
     says: {
       first: /^etcd exited with status 1 \(tls: private key does not match public key\)$/,
       middle: /^systemd reports activating\/start, and etcd logged: .*remote error: tls: bad certificate$/,

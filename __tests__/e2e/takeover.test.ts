@@ -132,7 +132,12 @@ describe('a cluster that a playbook has made is taken over as it is', () => {
   })
 
   longTest('the safe form and a newer release come by a roll', async () => {
-    const safe = { ...(await lab.inputs(HOSTS, VERSION)), 'service-user': 'root', soak: '0s' }
+    const safe = {
+      ...(await lab.inputs(HOSTS, VERSION)),
+      hardening: 'true',
+      'local-http-listener': 'false',
+      soak: '0s',
+    }
     const result = await run(safe, cache.options)
     passed(result)
     expect(result.outputs).toMatchObject({ version: VERSION, 'cluster-id': clusterId })

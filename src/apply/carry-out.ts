@@ -8,6 +8,7 @@ import * as defrag from './stages/defrag.js'
 import * as bootstrap from './stages/found.js'
 import { memberRows } from './stages/member-rows.js'
 import * as members from './stages/members.js'
+import { newPlaces } from './stages/new-layout.js'
 import * as raft from './stages/save-snapshots.js'
 import { start } from './stages/start.js'
 
@@ -46,6 +47,7 @@ const EXECUTORS: { readonly [K in StageKind]: Executor<K> } = {
   prepare: bootstrap.prepare,
   found: bootstrap.found,
   guard: bootstrap.guard,
+  'new-places': newPlaces,
   correct: change.correct,
   tools: change.tools,
   certificates: change.certificates,

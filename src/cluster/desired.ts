@@ -61,6 +61,16 @@ export interface KeptFlags {
   readonly flags: readonly EtcdFlag[]
 }
 
+/** The settings that a member has from another tool's unit, and keeps in ours. */
+export interface Inherited {
+  /** They replace our tuning values as a whole, and `etcd-args` overrides each. */
+  readonly flags: readonly EtcdFlag[]
+  /** The flags for listening and advertising, with placeholders for its own address and port. */
+  readonly urls: readonly EtcdFlag[]
+  /** Lines of the section `[Service]`. */
+  readonly lines: readonly string[]
+}
+
 /** The places and names on a host. Paths are absolute, without trailing slash. */
 export interface Layout {
   readonly binDir: string
@@ -71,6 +81,10 @@ export interface Layout {
   /** systemd unit name without `.service`. */
   readonly serviceName: string
   readonly serviceUser: string
+  /** Another tool chose the directories of data and log, so their parents may belong to the service user. */
+  readonly inheritsDirectories?: true
+  /** `walDir` is the log's own folder, as another tool had it. */
+  readonly isLogInWalDir?: true
   /**
    * The places that another tool chose, which replace our rules. `binDir` is then a folder of ours that holds
    * the releases which we installed, and `walDir` is the log's own folder.
@@ -145,6 +159,10 @@ export interface DesiredEtcd {
   readonly clusterToken: string
   /** Flags that the inputs leave out, and that stay as the units have them. Only a `Target` has it. */
   readonly kept?: readonly KeptFlags[]
+  /** Absent unless the members came from another tool. */
+  readonly inherited?: readonly (Inherited & { readonly member: string })[]
+  /** The port of loopback at which this action reads metrics; absent: 2381. */
+  readonly metricsPort?: number
   readonly clusterState: ClusterState
   readonly localHttpListener: boolean
   /** Further URLs for metrics besides loopback. `{address}` stands for each member's own. */
@@ -232,7 +250,6 @@ export const KEPT_INPUTS = [
   'hardening',
   'local-http-listener',
   'metrics-urls',
-  'keep-proxy',
   'certificate-mode',
   'certificate-subject',
   'certificate-sans',

@@ -26,6 +26,8 @@ export interface ForeignEtcdFact extends EtcdStart {
   readonly container?: string
   /** True if somebody started it manually, and not that unit. Absent if the unit did, or it is unknown. */
   readonly byHand?: boolean
+  /** Set if this action has written its unit. */
+  readonly hasOurUnit?: true
 }
 
 /**
@@ -266,6 +268,8 @@ export interface HostObserved {
    * `service.unit` is that unit followed by all drop-ins, including ours.
    */
   readonly adopted?: AdoptedFact
+  /** The facts at the new places of a member that must leave the layout in `adopted`, which may be ours. */
+  readonly destination?: HostObserved
   /** The container or static pod that runs the member, which is never changed; absent for a service. */
   readonly runBy?: string
   /** Files and folders of another tool's layout. They are read only if a member must be set up in it. */

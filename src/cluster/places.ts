@@ -6,6 +6,10 @@ export type { FileRole }
 /** The directory for systemd units that an administrator installs. */
 export const UNIT_DIR = '/etc/systemd/system'
 
+/** The first line of the units that this action writes. */
+export const UNIT_HEADING =
+  '# Written by etcd-deploy, which replaces changes made here: change its inputs instead.'
+
 /** The action's state on a host, with a folder for each service. */
 export const STATE_DIR = '/var/lib/etcd-deploy'
 
@@ -41,12 +45,20 @@ export const toolPath = ({ binDir, adopted }: Pick<Layout, 'binDir' | 'adopted'>
  * set. etcd creates its first WAL in a sibling folder and renames that into place (server/storage/wal/wal.go
  * Create, renameWAL). So the service user must own the parent, and the folder cannot be a mount point.
  */
-export const walFolder = ({ walDir, adopted }: Pick<Layout, 'walDir' | 'adopted'>): string =>
-  walDir === '' || adopted ? walDir : `${walDir}/wal`
+export const walFolder = ({
+  walDir,
+  adopted,
+  isLogInWalDir,
+}: Pick<Layout, 'walDir' | 'adopted' | 'isLogInWalDir'>): string =>
+  walDir === '' || adopted || isLogInWalDir ? walDir : `${walDir}/wal`
 
 /** Returns a member's WAL directory: `--wal-dir`, or etcd's default (server/config/config.go, WALDir). */
 export const logDirectory = (layout: Pick<Layout, 'dataDir' | 'walDir' | 'adopted'>): string =>
   walFolder(layout) || `${layout.dataDir}/member/wal`
+
+/** Checks whether another tool chose the directories of data and log, whichever unit the member has now. */
+export const hasForeignDirectories = (layout: Pick<Layout, 'adopted' | 'inheritsDirectories'>): boolean =>
+  layout.adopted !== undefined || layout.inheritsDirectories === true
 
 /** The current and the new path of a member's folder. */
 export type FolderMove = readonly [from: string, to: string]

@@ -1,5 +1,11 @@
 import type { Layout } from '../cluster/desired.js'
-import { type FolderMove, folderOf, logDirectory } from '../cluster/places.js'
+import {
+  type FolderMove,
+  folderOf,
+  logDirectory,
+  hasForeignDirectories,
+  walFolder,
+} from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatDuration, fileTimestamp } from '../time/format.js'
 import { linesIn } from './etcdctl.js'
@@ -29,7 +35,7 @@ const COPY_MS = 900_000
  */
 export const forceNewCluster = async (
   session: HostSession,
-  { serviceName, serviceUser, dataDir, walDir }: Layout,
+  { serviceName, serviceUser, dataDir, ...layout }: Layout,
   { id, at, timeoutMs, members }: ForceRequest,
 ): Promise<readonly string[]> => {
   const result = await session.run({
@@ -39,10 +45,11 @@ export const forceNewCluster = async (
       serviceName,
       serviceUser,
       dataDir,
-      walDir,
+      walFolder(layout),
       `kept-${id}-${fileTimestamp(at)}`,
       String(Math.ceil(timeoutMs / 1000)),
       members ?? '',
+      ...(layout.inheritsDirectories ? ['inherited'] : []),
     ],
     timeoutMs: COPY_MS + 2 * timeoutMs,
   })
@@ -160,13 +167,15 @@ export interface RemovedMember {
  */
 export const setAside = async (
   session: HostSession,
-  { serviceName, dataDir, walDir, adopted }: Layout,
+  layout: Layout,
   { id, at }: RemovedMember,
 ): Promise<readonly string[]> => {
   const result = await session.run({
     label: 'set the data of a removed member aside',
     script: sh['set-aside'],
-    args: [serviceName, dataDir, walDir, id, fileTimestamp(at), ...(adopted ? ['adopted'] : [])],
+    args: hasForeignDirectories(layout)
+      ? [layout.serviceName, layout.dataDir, walFolder(layout), id, fileTimestamp(at), 'adopted']
+      : [layout.serviceName, layout.dataDir, layout.walDir, id, fileTimestamp(at)],
     timeoutMs: 120_000,
   })
   mustSucceed(session, 'cannot set the data of the removed member aside', result)
@@ -193,8 +202,8 @@ export const measureSyncTimes = async (
   const result = await session.run({
     label: 'check how fast its disk is',
     script: sh['sync-times'],
-    args: layout.adopted
-      ? [serviceUser, folderOf(walDir) || dataDir, ...amount, 'adopted']
+    args: hasForeignDirectories(layout)
+      ? [serviceUser, folderOf(walFolder(layout)) || dataDir, ...amount, 'adopted']
       : [serviceUser, walDir || dataDir, ...amount],
     timeoutMs: 30_000,
   })

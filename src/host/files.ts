@@ -93,7 +93,17 @@ export const correctHost = async (session: HostSession, layout: Layout): Promise
  */
 export const ensureDirectories = async (
   session: HostSession,
-  { binDir, caDir, dataDir, walDir, serviceUser, serviceName, adopted }: Layout,
+  {
+    binDir,
+    caDir,
+    dataDir,
+    walDir,
+    serviceUser,
+    serviceName,
+    adopted,
+    inheritsDirectories,
+    isLogInWalDir,
+  }: Layout,
 ): Promise<readonly string[]> => {
   // Another tool's directories stay as they are.
   const shared = [binDir, adopted ? folderOf(overridePaths({ serviceName }).dropIn) : caDir]
@@ -106,7 +116,9 @@ export const ensureDirectories = async (
     args: [
       serviceUser,
       ...shared.flatMap((path) => ['shared', '755', 'root', path]),
-      ...own.flatMap((path) => ['own', '700', serviceUser, path]),
+      // etcd creates its first log beside the log's folder.
+      ...(isLogInWalDir && folderOf(walDir) !== '' ? ['parent', '700', serviceUser, folderOf(walDir)] : []),
+      ...own.flatMap((path) => [inheritsDirectories ? 'inherited' : 'own', '700', serviceUser, path]),
     ],
     timeoutMs: 30_000,
   })

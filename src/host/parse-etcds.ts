@@ -1,5 +1,5 @@
 import type { DormantEtcdFact, EtcdStart, ForeignEtcdFact, FoundDataFact } from '../cluster/observed-host.js'
-import { SCRATCH } from '../cluster/places.js'
+import { SCRATCH, UNIT_HEADING } from '../cluster/places.js'
 import { withoutEnds } from '../text.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 
@@ -82,7 +82,7 @@ const parseRunningEtcds = (all: RowsByKey): readonly ForeignEtcdFact[] => {
   const states = parseUnitStates(all('unit-show'))
   const startSettings = indexStartSettings(all)
   const root = fromBase64(all('first')[0]?.[0])
-  const etcdUnits = new Set(all('dormant').map(([name = '']) => name))
+  const etcdUnits = new Map(all('dormant').map(([name = '', , text]) => [name, fromBase64(text)]))
   // An exiting process no longer has a command line.
   const rows = all('foreign').filter(([, , line]) => line)
   return rows
@@ -97,6 +97,7 @@ const parseRunningEtcds = (all: RowsByKey): readonly ForeignEtcdFact[] => {
         argv: decodeArgv(line),
         ...startSettings(pid),
         ...(byHand ? { byHand } : {}),
+        ...(etcdUnits.get(owner.unit)?.startsWith(UNIT_HEADING) && { hasOurUnit: true }),
       }
     })
     .filter(({ argv }) => !isOurTemporaryEtcd(argv))

@@ -1,4 +1,5 @@
 import type { ServiceFact } from '../cluster/observed-host.js'
+import { STATE_DIR } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { mustSucceed } from './refusal.js'
 import sh from './sh.json'
@@ -190,7 +191,7 @@ export const restartService = async (session: HostSession, serviceName: string):
   const result = await session.run({
     label: `restart ${serviceName}`,
     script: sh['restart-service'],
-    args: [serviceName],
+    args: [serviceName, `${STATE_DIR}/${serviceName}`],
     timeoutMs: 120_000,
   })
   mustSucceed(session, `cannot restart the service ${serviceName}`, result)

@@ -51,7 +51,6 @@ export const DEFAULT_PLACES: Readonly<Partial<Record<InputName, string>>> = {
   hardening: 'true',
   'local-http-listener': 'false',
   'metrics-urls': 'http://127.0.0.1:2381',
-  'keep-proxy': 'false',
   'certificate-mode': 'per-member',
   'certificate-subject': 'C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd',
   'certificate-key': 'rsa-2048',

@@ -1,6 +1,6 @@
 import { type Agent, request } from 'node:http'
 import { bareHost } from '../cluster/member.js'
-import { METRICS_URL } from '../etcd/flags.js'
+import { METRICS_URL, metricsUrlAt } from '../etcd/flags.js'
 import { forwardedAgent } from '../ssh/forward.js'
 import { OpenFailure, type HostSession } from '../ssh/port.js'
 import { undefinedIfLate } from '../time/abort.js'
@@ -33,9 +33,9 @@ export type AskLoopback = (request: LoopbackRequest) => Promise<LoopbackReply>
 /**
  * Returns an HTTP agent that reaches a member's metrics port through its host, and can keep connections open.
  */
-export const loopbackAgent = (session: Pick<HostSession, 'openTcp' | 'places'>): Agent => {
+export const loopbackAgent = (session: Pick<HostSession, 'openTcp' | 'places' | 'metricsPort'>): Agent => {
   const { places } = session
-  const { hostname, port } = new URL(places?.metricsUrl ?? METRICS_URL)
+  const { hostname, port } = new URL(places?.metricsUrl ?? metricsUrlAt(session.metricsPort))
   return forwardedAgent(places && !places.metricsUrl ? NO_METRICS : session, bareHost(hostname), Number(port))
 }
 
@@ -49,7 +49,7 @@ const NO_METRICS: Pick<HostSession, 'openTcp'> = {
  * takes a few milliseconds, and starts no process on the host.
  */
 export const askLoopback =
-  (session: Pick<HostSession, 'openTcp' | 'places'>): AskLoopback =>
+  (session: Pick<HostSession, 'openTcp' | 'places' | 'metricsPort'>): AskLoopback =>
   async (request) => {
     const agent = loopbackAgent(session)
     try {
@@ -171,7 +171,9 @@ export interface KeptLoopback {
  * connection that fails, or is silent for half of the timeout, proves nothing about the member. The request
  * is then repeated on a new one.
  */
-export const keptLoopback = (session: Pick<HostSession, 'openTcp' | 'places'>): KeptLoopback => {
+export const keptLoopback = (
+  session: Pick<HostSession, 'openTcp' | 'places' | 'metricsPort'>,
+): KeptLoopback => {
   let agent: Agent = loopbackAgent(session)
   const renew = (): void => {
     agent.destroy()
@@ -217,7 +219,7 @@ const AFTER_ACTIVE_PEERS = /^# HELP etcd_network_(?!active_peers )\w+ /m
  * there never was a connection. This holds from 3.4 to 3.7.
  */
 export const readActivePeers = async (
-  session: Pick<HostSession, 'openTcp' | 'places'>,
+  session: Pick<HostSession, 'openTcp' | 'places' | 'metricsPort'>,
   timeoutMs: number,
 ): Promise<readonly string[] | undefined> => (await readMetricsPort(askLoopback(session), timeoutMs)).peers
 

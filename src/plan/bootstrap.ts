@@ -10,6 +10,7 @@ import { environmentFindings, environmentRemarks } from './environment.js'
 import { hostOf } from './evidence.js'
 import { bootstrapMarker, sameMarker } from './marker.js'
 import { conflictsWithMember, runningOthers } from './other-etcds.js'
+import { sharedPlaceFindings } from './own/neighbours.js'
 import { aboutMembers, type Finding, type Plan } from './plan.js'
 import { otherEtcdNotes, riskWarnings } from './risks.js'
 import { type HostFinding, type Work, storageNotes } from './space.js'
@@ -40,6 +41,7 @@ export const hostFindings = (
   return [
     ...portFindings(desired, host),
     ...foreignFindings(desired, member, host),
+    ...sharedPlaceFindings(desired, host, 'ours'),
     ...(begun ? [] : contentFindings(desired, host)),
     ...checkHost({ desired, observed, host, works: bootstrapWork(desired, host) }),
     ...(desired.layout.adopted ? [] : environmentFindings(desired, member, host)),

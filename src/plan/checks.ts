@@ -8,6 +8,7 @@ import type { Desired } from '../cluster/desired.js'
 import { alarmAdvice, describeAlarm } from '../cluster/health.js'
 import type { HostObserved, ExposedFact } from '../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../cluster/observed.js'
+import { hasForeignDirectories } from '../cluster/places.js'
 import { isNearQuota } from '../cluster/sizes.js'
 import { databaseQuota } from '../etcd/flags.js'
 import { archOfMachine } from '../etcd/release.js'
@@ -254,7 +255,7 @@ export const privatePathsCheck: Check = {
   stops: ['found', 'restart', 'install', 'renew', 'correct', 'backup'],
   find: ({ desired, host: { exposed = [] }, works, snapshotOf }) => {
     // Root follows no link in the data directories of an adopted member (sh/lib/pin.sh).
-    const leavesData = desired.layout.adopted !== undefined
+    const leavesData = hasForeignDirectories(desired.layout)
     const relevant = exposed
       .filter(({ of }) => !(leavesData && (of === 'data' || of === 'wal')))
       .filter(({ of }) =>

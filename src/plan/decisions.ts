@@ -39,6 +39,7 @@ import {
 } from './members/relocated.js'
 import { refusalOfBootstrap, membershipChange, withPresentMembersOnly } from './members/seats.js'
 import { planStartElsewhere } from './members/start-elsewhere.js'
+import { planNewLayout } from './own/new-layout.js'
 import { bringsMembersBack, type Plan, type PlanOptions } from './plan.js'
 import { snapshotsMustWait } from './raft-snapshots.js'
 import { judgeSituation } from './situation.js'
@@ -80,6 +81,8 @@ export const planNextStep = (asked: Desired, observed: Observed, options: Option
     planOtherOperation(question) ??
     // 2. Members run in containers, or cannot start for a reason that only a person can fix: leave them.
     leaveContainers(question) ??
+    //    Members must get our layout, or other places in it: that comes before all other changes.
+    interimStep(planNewLayout(withKeptFlags(desired, asked, observed), observed, now)) ??
     answer(refusalOfIncomplete(asked, observed)) ??
     answer(refusalIfCannotStart(asked, observed)) ??
     answer(refusalInOtherLayout(asked, observed)) ??

@@ -4,8 +4,9 @@ import type { Desired, Layout } from '../cluster/desired.js'
 import { bareHost, defaultName, type Member } from '../cluster/member.js'
 import type { EtcdCandidate } from '../cluster/observed-host.js'
 import type { GivenPlaces } from '../cluster/places.js'
-import { directoriesIn, startSettings } from '../etcd/found-start.js'
-import { parseExecStart, parseUnit } from '../etcd/parse-unit.js'
+import { METRICS_PORT } from '../etcd/flags.js'
+import { startSettings } from '../etcd/found-start.js'
+import { readUnit } from '../etcd/read-unit.js'
 import type { FailureFacts } from '../failure.js'
 import { hasPeerUrl } from './membership.js'
 
@@ -39,10 +40,8 @@ export const layoutInUnits = (
   units: readonly { readonly member: Member; readonly unit: string }[],
 ): Layout | 'other' | undefined => {
   const described = units.flatMap(({ member, unit }) => {
-    const start = { owner: '', argv: parseExecStart(unit) ?? [] }
-    const { binDir, caDir, dataDir, walDir, hasOurNames } = directoriesIn({ ...start, variables: [] })
+    const { binDir, caDir, dataDir, walDir, hasOurNames, serviceUser, ...found } = readUnit(unit)
     if (!hasOurNames || binDir === undefined || caDir === undefined) return []
-    const serviceUser = parseUnit(unit).findLast(({ key }) => key === 'User')?.value || 'root'
     return {
       layout: {
         ...layout,
@@ -52,12 +51,14 @@ export const layoutInUnits = (
         walDir: walDir ?? '',
         serviceUser,
       },
-      hasName: hasOwnName(member) || settingOf(start, 'name') === member.name,
+      hasName: hasOwnName(member) || found.name === member.name,
       hasPorts:
-        hasPort(peerUrls(start), etcd.peerPort) &&
-        hasPort(clientUrls(start), etcd.clientPort) &&
+        found.peerPort === etcd.peerPort &&
+        found.clientPort === etcd.clientPort &&
         // The usual metrics port would be that of the host's first cluster.
-        (etcd.peerPort === USUAL_PEER_PORT || settingOf(start, 'listen-metrics-urls') !== ''),
+        (found.metricsPort === undefined
+          ? etcd.peerPort === USUAL_PEER_PORT
+          : found.metricsPort === METRICS_PORT),
     }
   })
   if (described.length === 0) return undefined

@@ -1,5 +1,5 @@
 /** The parts of a member that a restart can change. `address` is its peer URL in the member list. */
-export type Restarted = 'address' | 'release' | 'unit' | 'ca' | 'certificate' | 'process'
+export type Restarted = 'address' | 'release' | 'unit' | 'ca' | 'certificate' | 'process' | 'layout'
 
 /** The work of a stage for one member, with its reason. */
 export interface Item {

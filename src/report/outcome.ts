@@ -59,6 +59,9 @@ export interface ServiceShown {
 
 /** The result of a run, and the only input of every renderer. Holds no secret. */
 export interface Outcome {
+  /** The rating of `systemd-analyze security` for each member that got a new layout. */
+  readonly exposure?:
+    readonly { readonly member: string; readonly before: string; readonly after: string }[] | undefined
   readonly operation: OperationWord
   /** Every endpoint is healthy and everything asked for is done. */
   readonly healthy: boolean

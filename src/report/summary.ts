@@ -29,6 +29,7 @@ export const renderSummary = (outcome: Outcome, maxBytes = MAX_BYTES): string =>
       ...listSection('Warnings', mergeSentences(outcome.warnings)),
       ...listSection('Notes', outcome.verdict?.notes),
       ...listingSection(outcome),
+      ...exposureSection(outcome),
       ...commitLatencySection(outcome),
       ...checksSection(outcome),
       ...(isPlanned(outcome.operation) ? [] : [...planSection(outcome), memberDetails(outcome)]),
@@ -81,6 +82,18 @@ const furtherProblems = ({ verdict, failure, cancelled }: Outcome): readonly str
 /** Renders a list under a heading, or nothing if the list is empty. */
 const listSection = (title: string, items: readonly string[] = []): readonly Piece[] =>
   items.length === 0 ? [] : [block(`### ${title}`), list(items)]
+
+/** Renders how systemd rates the members' units before and after a change of their layout. */
+const exposureSection = ({ exposure }: Outcome): readonly Piece[] =>
+  exposure === undefined
+    ? []
+    : [
+        block('### Exposure by `systemd-analyze security`, 0 is best'),
+        table(
+          ['Member', 'Before', 'After'],
+          exposure.map(({ member, before, after }) => [member, before, after]),
+        ),
+      ]
 
 /** Renders the measurements of `commit-probe`. */
 const commitLatencySection = ({ commitLatencies }: Outcome): readonly Piece[] => {

@@ -6,7 +6,6 @@ import type { AdoptedHost, EtcdCandidate, WantedFile } from '../cluster/observed
 import type { Observed } from '../cluster/observed.js'
 import type { GivenPlaces, Places } from '../cluster/places.js'
 import { startSettings } from '../etcd/found-start.js'
-import { isOurUnit } from '../etcd/unit.js'
 import { describePaths } from '../host/entries.js'
 import { checkMemberFiles, findEtcds, readService } from '../host/find-etcds.js'
 import { observe } from '../observe/observe.js'
@@ -18,10 +17,11 @@ import {
   wantedConfigs,
 } from '../plan/adopted/layout.js'
 import { pathQuestions } from '../plan/members/model.js'
+import { staysOurs } from '../plan/own/old-unit.js'
 import { chooseCluster, peerPortOf, withFoundUrls, withListedNames } from '../plan/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { describeCluster, examineHost, refusal, requireToolkits } from './places.js'
-import { type Run, runFor } from './run.js'
+import { type Looking, runFor } from './run.js'
 
 /** The result of a look. `places` is in the order of `hosts`, without a value for hosts in our layout. */
 export interface Found {
@@ -37,7 +37,12 @@ export const placeSessions = (
 ): readonly HostSession[] =>
   everyoneIn(found.desired).map(({ name }, index) => {
     const places = found.places[index]
-    return { ...sessions[index]!, member: name, ...(places && { places }) }
+    return {
+      ...sessions[index]!,
+      member: name,
+      metricsPort: found.desired.etcd.metricsPort,
+      ...(places && { places }),
+    }
   })
 
 interface FoundHost {
@@ -57,7 +62,7 @@ const isUnaskedEvents = (etcd: EtcdCandidate, { serviceName, peerPort, clientPor
  * undefined if no member is another tool's. Changes nothing. Throws Failure.
  */
 export const lookAtAdopted = async (
-  run: Run,
+  run: Looking,
   sessions: readonly HostSession[],
   given: GivenPlaces,
 ): Promise<Found | undefined> => {
@@ -105,7 +110,7 @@ const withPathFacts = async (found: Found, sessions: readonly HostSession[]): Pr
 }
 
 const observeAs = async (
-  { inputs: { desired } }: Run,
+  { inputs: { desired } }: Looking,
   sessions: readonly HostSession[],
   hosts: readonly FoundHost[],
 ): Promise<Found> => {
@@ -116,7 +121,7 @@ const observeAs = async (
 
 /** Reads the service and the files of one host's member. A blank host and a unit of ours get no places. */
 const examine = async (
-  run: Run,
+  run: Looking,
   session: HostSession,
   member: Member,
   etcd: EtcdCandidate | undefined,
@@ -126,7 +131,7 @@ const examine = async (
   if (etcd.serviceName === undefined)
     return { ...named(etcd), places: (await examineHost(run, session, member, etcd)).places }
   const service = await readService(session, etcd.serviceName)
-  if (service === undefined || isOurUnit(service.units[0]?.unitText ?? '')) return named(etcd)
+  if (service === undefined || staysOurs(run.inputs.desired, service)) return named(etcd)
   const read = async (before: Examined, wanted: readonly WantedFile[]): Promise<Examined> => {
     const rights = etcd.running?.process ?? service.rights
     const files = wanted.length === 0 ? [] : await checkMemberFiles(session, rights, wanted)
@@ -142,7 +147,7 @@ const examine = async (
 
 /** Returns the inputs with the names, URLs, ports and layouts that were found. */
 const inputsFor = (
-  { inputs: { desired, givenPlaces } }: Run,
+  { inputs: { desired, givenPlaces } }: Looking,
   hosts: readonly FoundHost[],
   model: EtcdCandidate,
   listed: readonly MemberListed[],
@@ -165,7 +170,8 @@ const inputsFor = (
     ...(desired.force && survivor && { force: { ...desired.force, member: survivor.name } }),
     members,
     ...(desired.leaving && { leaving: everyone.slice(members.length) }),
-    layout: { ...desired.layout, serviceName },
+    // A given name differs from the found one while the service is being renamed.
+    layout: { ...desired.layout, serviceName: givenPlaces.serviceName ?? serviceName },
     etcd: { ...desired.etcd, clientPort, peerPort: peerPortOf(model) },
   }
   const layouts = hosts.flatMap(({ facts }, index) =>

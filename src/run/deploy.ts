@@ -28,6 +28,7 @@ import { pause } from '../time/abort.js'
 import { createApplyContext } from './context.js'
 import { type Look, withCluster, withNewPlaces } from './look.js'
 import { issueClientCertificates, makeMaterials, signAhead } from './materials.js'
+import { atNewPlaces, rateSandboxes } from './own-layout.js'
 import { type Run, runFor } from './run.js'
 import { finalChecks } from './verdict-end.js'
 import { logConnectedClients } from './verdict.js'
@@ -247,9 +248,12 @@ export const deploy = (asked: Run): Promise<void> =>
       const { run, observed, ...seen } = await lookPatiently(look)
       const title = done === undefined ? 'Plan' : 'Plan the rest'
       const decided = await run.part(title, () => decideAndLogClients(run, seen.sessions, observed, done))
-      const sessions = withNewPlaces(seen.sessions, decided.target)
-      const cleanupSessions = withNewPlaces(seen.cleanupSessions, decided.target)
       const stages = stagesBeforeNextLook(decided.plan.stages)
+      const sessions = withNewPlaces(atNewPlaces(seen.sessions, stages, observed), decided.target)
+      const cleanupSessions = withNewPlaces(
+        atNewPlaces(seen.cleanupSessions, stages, observed),
+        decided.target,
+      )
       const onlyLeftovers = stages.length < decided.plan.stages.length
       mustProgress(stages)
       const untouched = stateBefore(done?.plan)
@@ -260,7 +264,7 @@ export const deploy = (asked: Run): Promise<void> =>
       const hosts = { observed, sessions, cleanupSessions, undone, untouched, verify: end.verify }
       const context = createApplyContext(stepRun, decided.plan, hosts)
       await signAhead(stepRun, stages, context)
-      await carryOut(stages, context)
+      await rateSandboxes(stepRun, { stages, sessions: seen.sessions }, () => carryOut(stages, context))
       if (onlyLeftovers) continue
       if (decided.target.isFinal) {
         await end.close()

@@ -11,12 +11,14 @@ import { Failure } from '../failure.js'
 import { observe } from '../observe/observe.js'
 import { placesOfNew } from '../plan/adopted/layout.js'
 import { searchAfter } from '../plan/adopted/search.js'
+import { withSettledCertificates } from '../plan/own/kept-inputs.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatDuration } from '../time/format.js'
 import { type Found, lookAtAdopted, placeSessions } from './adopted.js'
 import { withDiagnosis } from './diagnose.js'
-import { type Run, runFor } from './run.js'
-import { withHosts, withLocks, withSessions } from './sessions.js'
+import { formerPlaces, lookAtOurs, withDestinations } from './own-layout.js'
+import { type Run, runFor, type Looking } from './run.js'
+import { withHosts, withLocks, withSessions, lockedServices } from './sessions.js'
 
 /** The cluster as it was a moment ago, with the inputs and sessions that match it. */
 export interface Look {
@@ -59,32 +61,36 @@ export const withCluster = (asked: Run, work: ClusterWork): Promise<void> => {
 const TITLE = 'Look at the hosts'
 
 /** Returns a function that finds and observes the members. It begins where it found them the last time. */
-const finder = (asked: Run, sessions: readonly HostSession[]): (() => Promise<Found>) => {
-  let { desired } = asked.inputs
+export const finder = (run: Looking, sessions: readonly HostSession[]): (() => Promise<Found>) => {
+  let asked = run.inputs.desired
+  let desired = asked
   let search: GivenPlaces | undefined
-  const adopted = async () => search && lookAtAdopted(runFor(asked, desired), sessions, search)
+  const adopted = async () => {
+    const found = search && (await lookAtAdopted(runFor(run, desired), sessions, search))
+    if (!found?.desired.ownLayout || !found.observed.hosts.some((host) => host.adopted)) return found
+    const completed = await withDestinations(asked, found, sessions)
+    desired = completed.desired
+    return completed
+  }
   return async () => {
     const again = await adopted()
     if (again) return again
-    const own = await lookAtOurs(desired, sessions)
-    desired = own.desired
-    search = searchAfter(desired, own.observed, asked.inputs.givenPlaces)
+    const own = await lookAtOurs(asked, desired, sessions)
+    const former = formerPlaces(own)
+    desired = former ? { ...own.desired, ownLayout: true } : own.desired
+    search = former ?? searchAfter(desired, own.observed, run.inputs.givenPlaces)
     const found = await adopted()
-    if (found === undefined) search = undefined
-    return found ?? own
+    if (found) return found
+    search = undefined
+    asked = withSettledCertificates(asked, desired)
+    return own
   }
-}
-
-/** Observes the hosts in our layout. */
-const lookAtOurs = async (desired: Desired, sessions: readonly HostSession[]): Promise<Found> => {
-  const placed = { desired, places: [] }
-  return { ...placed, observed: await observe(desired, placeSessions(sessions, placed)) }
 }
 
 type Lockable = Pick<Look, 'run' | 'sessions'>
 
 const lockNames = ({ run, sessions }: Lockable): string =>
-  sessions.map(({ places }) => places?.serviceName ?? run.inputs.desired.layout.serviceName).join()
+  sessions.map((session) => lockedServices(run, session)).join()
 
 /**
  * Runs `work` under the locks of the cluster's service. Its name is a guess until the first look, so a wrong

@@ -27,7 +27,7 @@ import {
 } from '../plan/places.js'
 import { decidePlaces, wantedFiles } from '../plan/toolkit.js'
 import type { Command, HostSession } from '../ssh/port.js'
-import { type Run, runFor } from './run.js'
+import { type Run, runFor, type Looking } from './run.js'
 
 export interface PlacedRun {
   /** The run with the members' real names, URLs and layout. */
@@ -200,7 +200,7 @@ export const describeCluster = (
 
 /** Checks the files of a host's etcd, and returns the session with its places. */
 export const examineHost = async (
-  { inputs: { desired, givenPlaces } }: Run,
+  { inputs: { desired, givenPlaces } }: Looking,
   session: HostSession,
   member: Member,
   etcd: EtcdCandidate | undefined,
@@ -226,7 +226,7 @@ const withSnapshotTool = async (session: PlacedSession): Promise<Places['toolkit
 
 /** Throws Failure unless enough hosts can query their running members: all for `defrag`, otherwise one. */
 export const requireToolkits = (
-  { ci, inputs: { desired } }: Run,
+  { ci, inputs: { desired } }: Looking,
   sessions: readonly PlacedSession[],
 ): void => {
   const each = sessions.flatMap(({ member, places: { process, toolkit } }) =>

@@ -28,6 +28,7 @@ export interface Progress {
   changed: boolean
   plan: Outcome['plan']
   recorded: Outcome['recorded']
+  exposure?: Outcome['exposure']
   /** Undefined until there is a plan that may be carried out. */
   planDigest: string | undefined
   /** The gaps that the canary has measured. */
@@ -72,6 +73,9 @@ export interface Run {
   /** Runs and times one part of the work as a group of the log. Rejects if the run is cancelled. */
   part<T>(title: string, work: () => Promise<T>): Promise<T>
 }
+
+/** The part of a run that finding the members needs. */
+export type Looking = Pick<Run, 'inputs'> & { readonly ci: Pick<Ci, 'warning'> }
 
 export interface NewRun {
   readonly ci: Ci
@@ -137,7 +141,10 @@ export const newRun = ({ ci, inputs, place, startedAt, signal, abort, keepSecret
 }
 
 /** Returns the same run with the target of a step in place of its inputs. */
-export const runFor = (run: Run, desired: Desired): Run => ({ ...run, inputs: { ...run.inputs, desired } })
+export const runFor = <R extends Looking>(run: R, desired: Desired): R => ({
+  ...run,
+  inputs: { ...run.inputs, desired },
+})
 
 export interface RunEnd {
   /** Absent if not even the inputs could be read. */
@@ -169,6 +176,7 @@ export const outcomeOf = ({
   verdict: run?.progress.verdict,
   plan: run?.progress.plan,
   recorded: run?.progress.recorded,
+  exposure: run?.progress.exposure,
   planDigest: run?.progress.planDigest,
   writeGap: run?.progress.writeGap,
   snapshot: run?.progress.snapshot,

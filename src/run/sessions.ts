@@ -139,6 +139,12 @@ const sshOptions = ({ ci, inputs: { desired, secrets, commands }, place }: Run):
     ),
 })
 
+/** Returns the services that a run locks on a host: that of its member, and the one that it is renamed to. */
+export const lockedServices = ({ inputs: { desired } }: Run, { places }: HostSession): readonly string[] => {
+  const { serviceName } = desired.layout
+  return [...new Set([places?.serviceName ?? serviceName, ...(desired.ownLayout ? [serviceName] : [])])]
+}
+
 /**
  * Holds the service's lock on every host during `work`, so that two runs never change one cluster. A lost
  * lock aborts the run like a cancel, because another run may hold it by then.
@@ -154,15 +160,16 @@ export const withLocks = async <T>(
     actor: run.place.actor || 'someone',
     since: run.startedAt.toISOString(),
   }
+  const wanted = sessions.flatMap((session) =>
+    lockedServices(run, session).map((name) => ({ session, name })),
+  )
   const outcomes = await Promise.allSettled(
-    sessions.map((session) =>
-      holdLock(session, { serviceName: session.places?.serviceName ?? serviceName, info }),
-    ),
+    wanted.map(({ session, name }) => holdLock(session, { serviceName: name, info })),
   )
   const locks = outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []))
   let releasing = false
   outcomes.forEach((outcome, index) => {
-    const session = sessions[index]
+    const session = wanted[index]?.session
     if (outcome.status !== 'fulfilled' || !session) return
     void outcome.value.ended.then(() => {
       if (!releasing) run.abort(lostLockFailure(session, serviceName))

@@ -32,6 +32,7 @@ import { judgeKeptPair, judgeNewPair } from '../judge-pair.js'
 import { etcdBinary, sendRelease, installRelease, type StoredRelease } from '../release.js'
 import { correctAndCheckServing } from '../serving.js'
 import { readStatusOn, type Snapshot, takeSnapshot } from '../snapshot.js'
+import { stageNewLayout } from './new-layout.js'
 
 export interface ProofOverSsh {
   readonly desired: Pick<Desired, 'members' | 'etcd'>
@@ -336,6 +337,7 @@ export const staging = (items: readonly Staged[], context: ApplyContext): Promis
 
 /** Prepares the restart of one member, and has the etcd that will run judge its flags and certificate. */
 const stageMember = async ({ parts }: Staged, context: ApplyContext, host: HostContext): Promise<void> => {
+  if (parts.includes('layout')) return stageNewLayout(context, host)
   await ensureDirectories(host.session, context.desired.layout)
   const release = parts.includes('release') ? await sendRelease(context, host) : undefined
   const caChanges = parts.includes('ca')

@@ -11,7 +11,8 @@ shift 8
 
 command -v systemd-run >/dev/null || stop 23 'systemd-run'
 take_lock
-pid=$(property "$service" MainPID)
+running=$(serving "$service" "$state")
+pid=$(property "$running" MainPID)
 guard "$units" "$bin" "$bin/$store"
 guard_files() { while [ $# -ge 2 ]; do guard "${2%/*}/"; shift 2; done; }
 guard_files "$@"
@@ -37,7 +38,7 @@ keep() {
     printf '%s\t%s\n' "$1" "$2" >>"$copy/files" || return 1
     shift 2
   done
-  printf '%s' "$script" >"$copy/revert" && printf '%s\n' "$service" "$bin" "$units" "$(started "$service")" >"$copy/places" || return 1
+  printf '%s' "$script" >"$copy/revert" && printf '%s\n' "$service" "$bin" "$units" "$(started "$running")" >"$copy/places" || return 1
   sync -- "$copy"/* "$copy" && mv -T -- "$copy" "$state/previous" && made=yes && sync -- "$state"
 }
 copy=$state/.previous

@@ -1,11 +1,14 @@
 # Creates directories, and prints a line for each change.
 # Arguments: the service user, then CLAIM MODE OWNER PATH for each directory, parents first. CLAIM is `own`
 # (mode and owner are enforced) or `shared` (others use it too, so an existing one is left as it is).
+# `inherited` is like `own`, but the service user does the work if others than root can write to a parent.
+# `parent` is only created if it is missing.
 
 set -e
 user=$1
 shift
 . lib/private-way.sh
+. lib/as-user.sh
 
 stop() { [ "$1" -ne 29 ] || not_private; echo "cannot create $path: it, or one of its parents, is not a directory" >&2; exit "$1"; }
 say() { [ $made = yes ] || echo "$1"; }
@@ -20,9 +23,20 @@ ahead "$@"
 while [ $# -ge 4 ]; do
   claim=$1 mode=$2 owner=$3 path=$4
   shift 4
-  made=no making=yes
-  approach "$path" || stop $?
+  [ "$claim" != parent ] || [ ! -d "$path" ] || continue
+  made=no making=yes found=0
+  approach "$path" || found=$?
   making=no
+  case $claim,$found in
+    inherited,29 | parent,29)
+      if [ "$user" = root ]; then [ -d "$path" ] || stop 29; continue; fi
+      # shellcheck disable=SC2086 # word splitting is intended
+      { as_user "$user" && $as mkdir -p -- "$path" && $as chmod -- "$mode" "$path"; } || stop 29
+      continue ;;
+    inherited,0 | parent,0) claim=own ;;
+    *,0) ;;
+    *) stop $found ;;
+  esac
   if [ ! -e "./$last" ]; then
     # The directory stays closed until it has its owner.
     mkdir -m 0700 -- "./$last"

@@ -16,4 +16,4 @@ if unconfirmed; then
   [ -z "$line" ] || journal "$line" || :
 fi
 outcome
-[ "$(outcome)" != confirmed ] || { end_timer "$revert" "$units" detached; rm -rf -- "$state/.done" "$state/next"; }
+[ "$(outcome)" != confirmed ] || { end_timer "$revert" "$units" detached; rm -rf -- "$state/.done" "$state/next" "$state/renamed"; }

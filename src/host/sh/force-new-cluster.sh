@@ -1,11 +1,13 @@
 # Copies a member's data and starts it once with force-new-cluster. Then restarts it normally, except on etcd
 # 3.6. Prints the paths of the copies.
-# Arguments: service, service user, data-dir, wal-dir or '', suffix of the copies, seconds for a start, and
-# for etcd 3.6 whether the members in its newest raft snapshot are `right` or `old`, else ''.
+# Arguments: service, service user, data-dir, log folder or '', suffix of the copies, seconds for a start, and
+# for etcd 3.6 whether the members in its newest raft snapshot are `right` or `old`, else ''. Then
+# `inherited` if another tool chose the directories, whose parents may belong to the service user.
 # Exit codes: 21 the copy failed, 22 the member exited, 23 it was not ready in time.
 
-service=$1 user=$2 data=$3 wal=$4 tail=$5 seconds=$6 members=$7 newest=
+service=$1 user=$2 data=$3 wal=$4 tail=$5 seconds=$6 members=$7 inherited=${8-} newest=
 . lib/private-way.sh
+. lib/pin.sh
 . lib/as-user.sh
 
 as_user "$user" || { echo 'the host has neither setpriv nor runuser' >&2; exit 21; }
@@ -36,7 +38,7 @@ systemctl stop -- "$service.service" || exit
 
 # `copy DIRECTORY NAME` copies as the directory's owner, so that a link in it cannot lead to root's files.
 copy() {
-  approach "$1" || { [ $? -ne 29 ] || not_private; return 1; }
+  approach "$1" || { [ $? -eq 29 ] || return 1; { [ -n "$inherited" ] && pin "$1/."; } || not_private; }
   cd -P "./$last" || return
   # shellcheck disable=SC2086 # word splitting is intended
   $as cp -a -T --reflink=auto -- "./$2" "./$2.$tail.part" && sync -f -- "./$2.$tail.part" &&
@@ -44,7 +46,7 @@ copy() {
   $as rm -rf -- "./$2.$tail.part"
   return 1
 }
-copy_all() { copy "$data" member && { [ -z "$wal" ] || copy "$wal" wal; }; }
+copy_all() { copy "$data" member && { [ -z "$wal" ] || copy "${wal%/*}" "${wal##*/}"; }; }
 if ! copy_all; then
   systemctl start --no-block -- "$service.service"
   exit 21

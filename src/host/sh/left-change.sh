@@ -14,5 +14,5 @@ case $before in
     { [ ! -f "$state/next/etcd.pem" ] && [ ! -f "$state/next/pairs" ]; } || [ -f "$state/next/unit" ] ||
       [ -f "$state/next/ca.pem" ] || [ -f "$state/next/release" ] || echo started
     ;;
-  *) [ "$(started "$service")" != "$before" ] || echo same-process ;;
+  *) [ "$(started "$(serving "$service" "$state")")" != "$before" ] || echo same-process ;;
 esac

@@ -1,7 +1,15 @@
-# Restarts a service, and waits until systemd reports on the new process. Argument: service.
+# Restarts a service, and waits until systemd reports on the new process.
+# Arguments: service, state folder.
 
-state=
+state=$2
 . lib/roll.sh
+. lib/hand-over.sh
+
+if [ -f "$state/next/hand-over" ] && unconfirmed; then
+  # A lost connection must not leave the member stopped.
+  trap '' HUP PIPE
+  (take_lock && hand_over) || stop 1 'the member could not be handed over to its new unit'
+fi
 
 seen=$(property "$1" ExecMainStartTimestampMonotonic)
 systemctl reset-failed -- "$1.service" 2>/dev/null

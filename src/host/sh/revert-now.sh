@@ -16,4 +16,4 @@ fi
 take_lock
 end_timer "$revert" "$units"
 outcome
-[ "$(outcome)" != reverted ] || await_restart "$service" "$(tail -n +2 -- "$state/outcome")"
+[ "$(outcome)" != reverted ] || await_restart "$(serving "$service" "$state")" "$(tail -n +2 -- "$state/outcome")"

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Left by etcd-deploy while it changes this member: puts the binaries, unit and certificates that were here before
-# back and restarts the service. The data directory is not touched.
+# back and restarts the service. The data is not touched, except that it gets its former owner back.
 
 # This script is stored on the host as `previous/revert`, and runs without the action. It may be killed at any
 # point and run again, because `previous/` is removed last. A process from before the change is not restarted.
@@ -10,6 +10,7 @@ LC_ALL=C SYSTEMD_COLORS=0 SYSTEMD_PAGER='' PATH=$PATH:/usr/local/sbin:/usr/local
 export LC_ALL SYSTEMD_COLORS SYSTEMD_PAGER PATH
 state=$(cd -- "$(dirname -- "$0")/.." && pwd) || exit 1
 . lib/roll.sh
+. lib/hand-over.sh
 . lib/their-pairs.sh
 
 # Only a run of the action or another revert can hold this lock.
@@ -17,7 +18,7 @@ take_lock revert
 previous=$state/previous
 unconfirmed || exit 0
 { IFS= read -r service; IFS= read -r bin; IFS= read -r units; IFS= read -r running; } <"$previous/places" || stop 1 "cannot read $previous/places"
-tab=$(printf '\t')
+tab=$(printf '\t') changed=$service
 guard "$bin" "$units"
 while IFS=$tab read -r name path; do guard "${path%/*}/"; done <"$previous/files"
 
@@ -27,6 +28,7 @@ same() { [ -f "$1" ] && [ -f "$2" ] && [ "$(identity "$1")" = "$(identity "$2")"
 put_back() {
   # This frees space in case the disk is full.
   rm -rf -- "$state/next"
+  [ ! -f "$previous/hand-over" ] || (hand_back) || stop 1 'cannot give the data back to its former user'
   while IFS=$tab read -r name path; do
     beside "$path"
     rm -f -- "$temp"
@@ -49,6 +51,8 @@ put_back() {
   each_pair "$previous/pairs" put_pair "$previous" || stop 1 'cannot put the key and certificate back'
   sync -- "$bin"
   systemctl daemon-reload
+  service=$(serving "$service" "$state")
+  [ "$service" = "$changed" ] || systemctl enable --quiet -- "$service.service" || stop 1 "cannot enable $service"
   said="the change of $service was not confirmed: what was here before is back"
   # A process from before the change never saw the new files.
   [ "$running" = 0 ] || [ "$(started "$service")" != "$running" ] || return 0
@@ -65,7 +69,7 @@ said='the change was taken back before it had begun' seen=
 sync -- "$state"
 rm -rf -- "$state/.done" "$state/next"
 echo "$said"
-name=etcd-deploy-revert-$service
+name=etcd-deploy-revert-$changed
 systemctl stop -- "$name.timer" 2>/dev/null
 rm -f -- "$units/multi-user.target.wants/$name.service" "$units/$name.service"
 systemctl daemon-reload

@@ -27,7 +27,9 @@ const isTakeOverByInputs = (desired: Desired, hosts: readonly HostObserved[]): b
   const hasOurUser = theirs.every(({ dataDir }) => dataDir.owner === layout.serviceUser)
   const isAsked =
     hosts.some(hasOurUnit) || gives('service-user') || (hasOurUser && gives('bin-dir', 'ca-dir', 'hardening'))
-  return !ownLayout && isAsked && theirs.length > 0 && theirs.every(isAtOurPlaces)
+  return (
+    !ownLayout && !layout.inheritsDirectories && isAsked && theirs.length > 0 && theirs.every(isAtOurPlaces)
+  )
 }
 
 /** Checks whether a given port belongs to another service than the one that was looked at. */

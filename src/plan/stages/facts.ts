@@ -41,6 +41,8 @@ export interface Facts {
   readonly stopped?: readonly Item[]
   /** Members that serve at another address than the member list has. */
   readonly unlisted?: readonly Moved[]
+  /** Members that get a new layout, and what its places lack. */
+  readonly destinations?: readonly FoundingHost[]
   /** Members whose data must move. */
   readonly relocated?: readonly Relocated[]
   /** The member that takes a snapshot, and why; undefined if none is taken. */

@@ -22,9 +22,9 @@ export const fetch: StageRecord<'fetch'> = {
   words: { mark: ' ', action: ({ version }) => `fetch etcd ${version}` },
   writes: false,
   incidental: true,
-  plan: ({ desired, later, founding, membership, changes }) => {
+  plan: ({ desired, later, founding, membership, changes, destinations = [] }) => {
     const getting = [
-      ...[...founding, ...(membership?.founding ?? [])].filter(needsRelease),
+      ...[...founding, ...destinations, ...(membership?.founding ?? [])].filter(needsRelease),
       ...changes.filter(({ parts, tools }) => parts.has('release') || tools.length > 0),
     ]
     // Every member needs the later releases, even if it has the first one already.

@@ -6,6 +6,7 @@ import * as defrag from './defrag.js'
 import type { Facts } from './facts.js'
 import * as bootstrap from './found.js'
 import * as members from './members.js'
+import { newPlaces } from './new-places.js'
 import type { StageRecord } from './record.js'
 import * as raft from './save-snapshots.js'
 
@@ -36,6 +37,7 @@ const CONTENTS = {
     { title: () => 'Rebuild the cluster from one member', stages: [members.disband, members.force] },
     { title: () => 'Fetch the release', stages: [bootstrap.fetch] },
     { title: () => 'Bootstrap the cluster', stages: [bootstrap.prepare, bootstrap.found, bootstrap.guard] },
+    { title: () => 'Prepare the new layout', stages: [newPlaces] },
     { title: () => 'Correct the hosts', stages: [change.correct, change.tools] },
     { title: (n) => `Renew the certificate of ${count(n, 'member')}`, stages: [change.certificates] },
     {

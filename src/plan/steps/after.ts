@@ -15,6 +15,7 @@ import { isInStore } from '../../etcd/upgrade.js'
 import { withRenewedInPlace } from '../adopted/certificates.js'
 import { isAdopted, withDropIn } from '../adopted/start.js'
 import { listedAt } from '../membership.js'
+import { withoutOldUnit } from '../own/old-unit.js'
 import type { ReadyPlan } from '../plan.js'
 import { membersIn, type StageKind } from '../stage.js'
 import { certifiedIn } from '../stages/planners.js'
@@ -169,6 +170,7 @@ const hostAfter = (
     return withNewProcess(withDataAndEnabled(prepared, work), work)
   }
   const effects: readonly (readonly [applies: boolean, Effect])[] = [
+    [parts.includes('layout'), withNewLayout],
     [isIn('join', 'tools') || parts.includes('release'), withRelease],
     [isIn('join') || parts.includes('ca'), withCa],
     [certifiedIn(work.stages).includes(host.member), withNewCertificate],
@@ -182,6 +184,19 @@ const hostAfter = (
   return effects.reduce<HostObserved>(
     (changed, [applies, effect]) => (applies ? effect(changed, work) : changed),
     host,
+  )
+}
+
+/** Replaces the facts of the former places with those of the new ones, once they are filled. */
+const withNewLayout: Effect = ({ adopted, destination, ...host }, work) => {
+  if (!adopted || !destination) return host
+  const { binDir, caDir, binaries, files, exposed = [] } = destination
+  const { layout } = work.target
+  const left = withoutOldUnit(host, adopted, layout)
+  const moved: HostObserved = { ...left, binDir, caDir, binaries, files, exposed }
+  return [withRelease, withCa, withPrivateKey, withUnit, withDataAndEnabled].reduce(
+    (changed, effect) => effect(changed, work),
+    moved,
   )
 }
 

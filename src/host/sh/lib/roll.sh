@@ -33,6 +33,7 @@ unconfirmed() { [ -d "$state/previous" ]; }
 beside() { temp=${1%/*}/.${1##*/}.etcd-deploy-roll; }
 point() { ln -s -f -T -- "$3" "$1/.link-$2" && mv -f -T -- "$1/.link-$2" "$1/$2"; }
 . lib/property.sh
+. lib/serving.sh
 # Prints the monotonic start time of a service's main process, or 0 if none runs.
 started() { case $(property "$1" MainPID) in '' | 0) echo 0 ;; *) property "$1" ExecMainStartTimestampMonotonic ;; esac; }
 # Waits until the restart of service $1 has replaced the process that started at $2, or its job has ended.
