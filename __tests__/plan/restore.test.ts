@@ -1,0 +1,306 @@
+import { describe, expect, it } from 'vitest'
+import type { Desired } from '../../src/cluster/desired.js'
+import type { SnapshotContents } from '../../src/cluster/keys.js'
+import type { HostObserved } from '../../src/cluster/observed-host.js'
+import { type RestorePhase, type RestoreRecord, revisionBump } from '../../src/cluster/restore-record.js'
+import type { ChosenSnapshot } from '../../src/cluster/snapshots.js'
+import { planDigest } from '../../src/plan/digest.js'
+import { makePlan } from '../../src/plan/make-plan.js'
+import type { Finding, Plan } from '../../src/plan/plan.js'
+import { releaseFindings, restoreVersion, unchangeableFindings } from '../../src/plan/restore/hosts.js'
+import {
+  committedRestore,
+  identityFindings,
+  oldRevision,
+  outsiderFindings,
+  outsiders,
+  repeatedRestore,
+  type RestoreScene,
+} from '../../src/plan/restore/old-cluster.js'
+import {
+  formerState,
+  newRecord,
+  planRestOfRestore,
+  planRestore,
+  preflightFindings,
+  withRestoreTarget,
+} from '../../src/plan/restore/restore.js'
+import { expectWording } from './findings.js'
+import * as w from './world.js'
+
+const OLD_ID = w.cluster.clusterId
+const snapshot: ChosenSnapshot = {
+  name: 'etcd.db',
+  member: '',
+  path: 'etcd.db',
+  sha256: 'ab',
+  size: 1024 ** 2,
+  hasHash: true,
+  minor: '3.6',
+  release: '3.6.9',
+  clusterId: OLD_ID,
+  revision: '40',
+  time: new Date(w.now.getTime() - 600_000).toISOString(),
+}
+const contents: SnapshotContents = {
+  revision: '40',
+  compactRevision: '0',
+  keys: 7,
+  hash: '1',
+  sizeBytes: 4096,
+  sizeInUseBytes: 4096,
+  release: '3.6',
+  alarms: [],
+  authEnabled: false,
+  leases: 0,
+  members: w.cluster.members,
+}
+const proven = { snapshot, contents, outsiders: [], loss: [] }
+
+const holding = (clusterId: string) => w.but(w.runningHost, { dataOf: { clusterId, memberId: 'a1' } })
+
+interface Changes {
+  readonly all?: typeof w.bareHost
+  readonly first?: Partial<HostObserved>
+  readonly desired?: Partial<Desired>
+  readonly confirm?: string
+  readonly records?: readonly (RestoreRecord | undefined)[]
+  readonly site?: { readonly fixed?: string[]; readonly closed?: string[] }
+}
+
+const scene = ({
+  all = holding(OLD_ID),
+  first = {},
+  desired,
+  confirm = OLD_ID,
+  records = [],
+  site,
+}: Changes = {}): RestoreScene => ({
+  desired: {
+    ...w.desired,
+    operation: 'restore',
+    certificates: { ...w.desired.certificates, issuerPem: w.testCa.certPem },
+    ...desired,
+  },
+  asked: { from: { kind: 'latest' }, confirm, gone: [], allowUnhashed: false, keys: [], overwrite: false },
+  from: 'latest',
+  observed: w.world(w.hostsOf(w.but(all, first), all, all)),
+  sites: w.names.map((member, index) => ({
+    member,
+    fixed: [],
+    closed: [],
+    leftBytes: 0,
+    ...site,
+    ...(records[index] && { record: records[index] }),
+  })),
+})
+
+const shared = newRecord(scene(), proven, 'token')
+const record = (phase: RestorePhase): RestoreRecord => ({
+  ...shared,
+  phase,
+  suffix: 'removed-1',
+  wasRunning: true,
+})
+const interrupted = (phases: readonly RestorePhase[], more: Changes = {}): RestoreScene =>
+  scene({ all: w.readyHost, records: phases.map(record), ...more })
+const findingsIn = (plan: Plan): readonly Finding[] => (plan.kind === 'blocked' ? plan.findings : [])
+const kindsIn = (plan: Plan): string =>
+  plan.kind === 'ready' ? plan.stages.map(({ kind }) => kind.replace('restore-', '')).join(' ') : plan.summary
+
+describe('the revision of a restore', () => {
+  it.each([
+    ['40', '', '1000000000'],
+    ['40', '7', '1000000000'],
+    ['40', '499999999', '1000000000'],
+    ['40', '999999999', '2000000000'],
+    ['3000000040', '3000000900', '1000000000'],
+    ['1', '9007199254740993', '9007200000000000'],
+  ])('rises from %s over %j by %s', (revision, old, bump) =>
+    expect(revisionBump({ revision, oldRevision: old })).toBe(bump),
+  )
+
+  it('is above that of an earlier restore whose data is lost', () =>
+    expect(oldRevision(interrupted(['done']))).toBe('1000000040'))
+})
+
+describe('the plan of a restore', () => {
+  const PLAIN = 'build stop set-aside prove commit open verify snapshot finish'
+  const WITH_FILES = 'prepare build stop set-aside prove commit install open verify snapshot finish'
+  it.each<[string, Changes, string]>([
+    ['existing members', {}, PLAIN],
+    ['another sandbox', { desired: { etcd: { ...w.desired.etcd, hardening: false } } }, PLAIN],
+    [
+      'another CA',
+      { desired: { certificates: { ...w.desired.certificates, caPem: w.otherCa.certPem } } },
+      PLAIN,
+    ],
+    [
+      'etcd-args',
+      { desired: { etcd: { ...w.desired.etcd, args: [{ name: 'snapshot-count', value: '9' }] } } },
+      WITH_FILES,
+    ],
+    ['blank hosts', { all: w.bareHost, confirm: '' }, `fetch ${WITH_FILES}`],
+  ])('has its stages for %s', (_, changes, stages) => {
+    expect([
+      ...identityFindings(scene(changes)),
+      ...preflightFindings(scene(changes), snapshot, w.now),
+    ]).toEqual([])
+    expect(kindsIn(planRestore(scene(changes), proven, w.now))).toBe(stages)
+  })
+
+  it("keeps the hosts' release, and gives blank hosts the snapshot's", () => {
+    const desired = { release: { ...w.desired.release, version: '' } }
+    expect(
+      [w.runningHost, w.bareHost].map((all) => restoreVersion(scene({ all, desired }), snapshot)),
+    ).toEqual(['3.6.14', '3.6.9'])
+  })
+
+  it('has a digest that depends on the file and the cluster, but not on the loss or the token', () => {
+    const digest = (changes: Changes, more = {}, token = 'a'): string => {
+      const target = withRestoreTarget(scene(changes), { version: '3.6.14', token })
+      return planDigest(planRestore(target, { ...proven, ...more }, w.now), w.desired)
+    }
+    expect(digest({ confirm: '' }, { loss: ['/a: 1 gone'] }, 'b')).toBe(digest({}))
+    expect(digest({}, { snapshot: { ...snapshot, sha256: 'cd' } })).not.toBe(digest({}))
+    expect(digest({ all: holding('beef') })).not.toBe(digest({}))
+  })
+
+  it('says what comes with the snapshot', () => {
+    const all = { ...contents, alarms: ['NOSPACE', 'CORRUPT'], authEnabled: true, leases: 2, members: [] }
+    const plan = planRestore(scene({ confirm: '' }), { ...proven, contents: all }, w.now)
+    expect(plan.kind === 'ready' && [plan.summary, plan.notes, plan.warnings].flat()).toMatchInlineSnapshot()
+  })
+
+  it("minds the snapshot's members only if a blank host was one of them", () => {
+    const blank = scene({ all: w.bareHost, desired: { members: w.members.slice(0, 1) } })
+    expect(outsiders(blank, w.cluster.members).map(({ name }) => name)).toEqual(w.names.slice(1))
+    expect(outsiders(blank, w.cluster.members.slice(1))).toEqual([])
+  })
+})
+
+describe('a restore that ran before', () => {
+  const restored = holding(shared.clusterId)
+  const next = (seen: RestoreScene): string => {
+    const earlier = committedRestore(seen) ?? repeatedRestore(seen)
+    return earlier ? kindsIn(planRestOfRestore(seen, earlier, w.now)) : 'begins'
+  }
+  it.each<[RestorePhase[], Changes, string]>([
+    [['begun'], {}, 'begins'],
+    [['begun', 'begun', 'begun'], {}, 'begins'],
+    [['begun', 'begun', 'committed'], {}, 'commit open verify snapshot finish'],
+    [['open', 'committed', 'open'], {}, 'commit open verify snapshot finish'],
+    [['committed', 'committed'], {}, 'commit open finish'],
+    [['open', 'open', 'open'], { all: restored }, 'open verify snapshot finish'],
+    [['open', 'done', 'open'], { all: restored }, ''],
+    [['done', 'done', 'done'], { all: restored, confirm: shared.clusterId }, 'begins'],
+    [['done', 'done', 'done'], {}, 'begins'],
+  ])('goes on from %j (case %#)', (phases, more, stages) =>
+    expect(next(interrupted(phases, more))).toBe(stages),
+  )
+
+  it('remembers where the old data is, and that its member ran', () =>
+    expect(formerState(interrupted(['begun']), w.names[0]!, { token: 'new', now: w.now })).toEqual({
+      suffix: 'removed-1',
+      wasRunning: true,
+    }))
+})
+
+describe('a restore is refused', () => {
+  const preflight = (changes: Changes) => preflightFindings(scene(changes), snapshot, w.now)
+  const rest = (more: Changes) =>
+    findingsIn(planRestOfRestore(interrupted(['committed'], more), record('committed'), w.now))
+  const { dataDir, files } = w.runningHost(w.members[0]!)
+  const file = { path: '', mode: '', owner: '', group: '' }
+  const layout = {
+    ...w.desired.layout,
+    adopted: {
+      program: '/usr/bin/etcd',
+      serviceGroup: 'etcd',
+      files: {
+        ca: file,
+        peerCa: file,
+        serverCertificate: file,
+        serverKey: file,
+        peerCertificate: file,
+        peerKey: file,
+      },
+    },
+  }
+  const adopted = {
+    layout,
+    units: [],
+    program: { path: '/usr/bin/etcd', version: '' },
+    override: {},
+    peerCaPem: '',
+  }
+  const theirs = { all: w.but(holding(OLD_ID), { adopted }), desired: { layout } }
+  const CASES: [string, readonly Finding[]][] = [
+    ['confirm-missing', identityFindings(scene({ confirm: '' }))],
+    ['confirm-missing', identityFindings(interrupted(['begun'], { confirm: '' }))],
+    ['confirm-mismatch', identityFindings(scene({ confirm: 'beef' }))],
+    [
+      'unexpected-cluster',
+      identityFindings(scene({ desired: { health: { ...w.desired.health, expectClusterId: 'beef' } } })),
+    ],
+    [
+      'several-clusters',
+      identityFindings(scene({ first: { dataOf: { clusterId: 'beef', memberId: '1' } } })),
+    ],
+    ['member-may-return', outsiderFindings(scene().asked, [{ name: 'a', answers: false }])],
+    [
+      'unlisted-member-answers',
+      outsiderFindings({ ...scene().asked, gone: ['a', 'b'] }, [
+        { name: 'a', answers: true },
+        { name: 'b', answers: false },
+      ]),
+    ],
+    ['snapshot-too-new', releaseFindings('3.4.40', { minor: '3.5' })],
+    ['snapshot-too-old', releaseFindings('3.7.1', { minor: '3.5' })],
+    ['release-cannot-bump', releaseFindings('3.5.9', { minor: '' })],
+    ['not-ours-to-change', unchangeableFindings(scene({ first: { runBy: 'the container etcd' } }))],
+    ['change-unconfirmed', unchangeableFindings(scene({ first: { unconfirmed: true } }))],
+    ['restore-keeps-layout', unchangeableFindings(scene({ first: { adopted } }))],
+    [
+      'restore-keeps-places',
+      preflight({ desired: { layout: { ...w.desired.layout, dataDir: '/srv/etcd' } } }),
+    ],
+    [
+      'restore-keeps-release',
+      preflight({ ...theirs, first: { binaries: { etcd: { sha256: '', version: '3.5.30' } } } }),
+    ],
+    ['restore-needs-service', preflight({ ...theirs, all: w.bareHost })],
+    ['not-writable', preflight({ ...theirs, site: { closed: ['/var/lib/etcd'] } })],
+    ['data-not-renamable', preflight({ site: { fixed: ['/var/lib/etcd/member'] } })],
+    ['no-space', preflight({ first: { dataDir: { ...dataDir, availableBytes: 300 * 1024 ** 2 } } })],
+    [
+      'certificate-needed',
+      preflight({
+        first: { files: { ...files, serverKey: undefined } },
+        desired: { certificates: { ...w.desired.certificates, caPem: '' } },
+      }),
+    ],
+    [
+      'snapshot-above-quota',
+      findingsIn(
+        planRestore(scene(), { ...proven, contents: { ...contents, sizeInUseBytes: 9 * 1024 ** 3 } }, w.now),
+      ),
+    ],
+    ['restore-has-other-inputs', rest({ confirm: 'beef' })],
+    ['restore-has-other-inputs', rest({ all: holding('beef') })],
+    [
+      'restore-unfinished',
+      findingsIn(
+        makePlan(w.desired, scene({ all: w.bareHost, first: { restoring: true } }).observed, { now: w.now }),
+      ),
+    ],
+  ]
+  it.each(CASES)('with %s (case %#)', (kind, findings) =>
+    expect([...new Set(findings.map((one) => one.kind))]).toEqual([kind]),
+  )
+  it('in these words', () =>
+    expectWording(
+      'restore',
+      CASES.flatMap(([, findings]) => findings),
+    ))
+})

@@ -1,0 +1,232 @@
+/*
+ * The first start of restored members. They run outside their units and accept only a certificate of this
+ * run, so no client can read or write data that may still be thrown away.
+ */
+import type { Answer, HashKvEntry, StatusEntry } from '../cluster/answers.js'
+import type { SnapshotContents } from '../cluster/keys.js'
+import { isAddress, type Member } from '../cluster/member.js'
+import type { HostObserved } from '../cluster/observed-host.js'
+import { highestKnown } from '../cluster/restore-record.js'
+import { inMebibytes, isNearQuota, timeForDatabase } from '../cluster/sizes.js'
+import { compareMinors } from '../cluster/version.js'
+import { mainComplaint } from '../etcd/last-words.js'
+import {
+  asFields,
+  asNumber,
+  parseEndpointHashKv,
+  parseEndpointStatus,
+  parseExactJson,
+  parseMemberList,
+  toAnswer,
+  unreadableReply,
+} from '../etcd/replies.js'
+import { Failure } from '../failure.js'
+import { askClosed, CLOSED_EXITED, type RestoreHost, whileClosed } from '../host/restore.js'
+import { settingOn } from '../plan/restore/hosts.js'
+import type { SharedRecord } from '../plan/restore/restore.js'
+import { count } from '../text.js'
+import { pause } from '../time/abort.js'
+import type { ApplyContext } from './context.js'
+import { type RestoreSource, withinAll } from './restore-work.js'
+
+export interface ClosedMember extends RestoreHost {
+  readonly member: Member
+  readonly observed: HostObserved
+  readonly programs: { readonly etcd: string; readonly etcdctl: string }
+}
+
+export interface ClosedStart
+  extends Pick<ApplyContext, 'say' | 'signal'>, Pick<RestoreSource, 'contents' | 'quota'> {
+  readonly members: readonly ClosedMember[]
+  readonly record: SharedRecord
+  readonly reference: SnapshotContents
+  /** `health-timeout`. */
+  readonly timeoutMs: number
+}
+
+/** Starts the new members, verifies them, and stops them again. Throws Failure. */
+export const proveClosed = (start: ClosedStart): Promise<void> =>
+  withinAll<ClosedMember, void, void>(
+    start.members,
+    (one, inside) => whileClosed(one, closedCommand(one, start.record.version), inside),
+    async () => {
+      const hashes = await Promise.all(start.members.map((one) => firstHash(start, one)))
+      const statuses = await checkMembers(start)
+      await clearLeftovers(start, statuses)
+      await compareData(start, hashes)
+      await mustAsk(start, start.members[0]!, ['put', PROBE_KEY, 'written'], String)
+      // Each member answers only once it has applied all that came before.
+      await askAll(start, ['del', PROBE_KEY], String)
+      start.say('the new members have a leader and no alarm, and accept writes')
+    },
+  )
+
+const PROBE_KEY = 'etcd-deploy/probe/restore'
+
+/** Returns the command line of a closed member, except for its directories and its listener for clients. */
+const closedCommand = ({ member, observed, programs }: ClosedMember, version: string): readonly string[] => {
+  const { name, address, peerUrl, clientUrl } = member
+  const usual = isAddress(address) ? peerUrl : peerUrl.replace(`//${address}`, '//0.0.0.0')
+  const timing = ['heartbeat-interval', 'election-timeout'].flatMap((flag) => {
+    const value = settingOn(observed, flag) ?? ''
+    return /^\d{1,9}$/.test(value) ? [`--${flag}=${value}`] : []
+  })
+  return [
+    programs.etcd,
+    `--name=${name}`,
+    `--listen-peer-urls=${(observed.adopted && settingOn(observed, 'listen-peer-urls')) || usual}`,
+    `--advertise-client-urls=${clientUrl}`,
+    // A host may reach the others from any of its addresses.
+    `--${compareMinors(version, '3.6.0') < 0 ? 'experimental-' : ''}peer-skip-client-san-verification`,
+    '--enable-grpc-gateway=false',
+    '--quota-backend-bytes=-1',
+    ...timing,
+  ]
+}
+
+const failure = (
+  why: string,
+  where?: string,
+  next = 'look at the disks of the hosts (dmesg), then run again',
+): Failure => new Failure({ what: 'the restored members failed their check', where, why, next })
+
+/** Asks one member. Throws Failure if its etcd has exited. */
+const ask = async <T>(
+  one: ClosedMember,
+  words: readonly string[],
+  parse: (stdout: string) => T,
+  ms: number,
+): Promise<Answer<T>> => {
+  const result = await askClosed(one, [one.programs.etcdctl, ...words], ms)
+  if (result.code !== CLOSED_EXITED) return toAnswer(result, parse)
+  throw failure(
+    `etcd exited: ${mainComplaint(result.stderr) || 'it logged no reason'}`,
+    one.member.name,
+    'fix that, then run again',
+  )
+}
+
+const slowMs = ({ contents }: ClosedStart): number => timeForDatabase(contents.sizeBytes)
+
+const mustAsk = async <T>(
+  start: ClosedStart,
+  one: ClosedMember,
+  words: readonly string[],
+  parse: (stdout: string) => T,
+): Promise<T> => {
+  const answer = await ask(one, words, parse, slowMs(start))
+  if (answer.ok) return answer.value
+  throw failure(`etcdctl ${words.join(' ')}: ${answer.reason}`, one.member.name, 'run again')
+}
+
+const askAll = <T>(
+  start: ClosedStart,
+  words: readonly string[],
+  parse: (stdout: string) => T,
+): Promise<readonly T[]> => Promise.all(start.members.map((one) => mustAsk(start, one, words, parse)))
+
+const firstRow =
+  <T>(parse: (stdout: string) => readonly T[]) =>
+  (stdout: string): T => {
+    const [row] = parse(stdout)
+    if (row === undefined) throw unreadableReply('endpoint', stdout)
+    return row
+  }
+
+const [STATUS, HASH] = [
+  ['endpoint', 'status'],
+  ['endpoint', 'hashkv'],
+]
+const [readStatus, readHash] = [firstRow(parseEndpointStatus), firstRow(parseEndpointHashKv)]
+
+/** Waits until a member serves, which needs a quorum, and hashes its keys before leases can expire. */
+const firstHash = async (start: ClosedStart, one: ClosedMember): Promise<HashKvEntry> => {
+  const end = performance.now() + start.timeoutMs + slowMs(start) - timeForDatabase(0)
+  for (;;) {
+    const status = await ask(one, STATUS, readStatus, 3000)
+    if (status.ok) return mustAsk(start, one, HASH, readHash)
+    if (performance.now() > end)
+      throw failure(
+        `it did not join the others: ${status.reason}`,
+        one.member.name,
+        'check that the peer port is open between the hosts, or raise health-timeout',
+      )
+    await pause(100, start.signal)
+  }
+}
+
+/** Checks the cluster's ID, its member list and its revision. */
+const checkMembers = async (start: ClosedStart): Promise<readonly StatusEntry[]> => {
+  const { members, record } = start
+  const [statuses, list] = await Promise.all([
+    askAll(start, STATUS, readStatus),
+    mustAsk(start, members[0]!, ['member', 'list'], parseMemberList),
+  ])
+  const [listed, found] = [list.members.map(({ id }) => id), statuses.map(({ memberId }) => memberId)].map(
+    (ids) => ids.sort().join(', '),
+  )
+  if (listed !== found) throw failure(`the member list has ${listed}, but the hosts run ${found}`)
+  const old = highestKnown([record.oldRevision, record.revision])
+  for (const [index, { clusterId, revision }] of statuses.entries()) {
+    const { name } = members[index]!.member
+    if (clusterId !== record.clusterId)
+      throw failure(`it belongs to cluster ${clusterId} instead of ${record.clusterId}`, name)
+    if (BigInt(revision) <= BigInt(old))
+      throw failure(`its revision ${revision} is not above the old one, ${old}`, name)
+  }
+  return statuses
+}
+
+/** Ends a downgrade and the alarms that came with the snapshot, and shrinks a database that is full. */
+const clearLeftovers = async (start: ClosedStart, statuses: readonly StatusEntry[]): Promise<void> => {
+  const { members, contents, quota, say } = start
+  if (statuses.some(({ downgradeTo }) => downgradeTo)) {
+    await mustAsk(start, members[0]!, ['downgrade', 'cancel'], String)
+    say('the downgrade that was enabled in the snapshot is cancelled')
+  }
+  const isFull = contents.alarms.includes('NOSPACE') || isNearQuota(contents.sizeBytes, quota)
+  if (!isFull && statuses.every(({ errors }) => errors.length === 0)) return
+  if (isFull) {
+    // Each member has been compacting since its start. This request fails, but only once that is finished
+    // (server/storage/mvcc/kvstore.go, updateCompactRev).
+    await Promise.all(members.map((one) => ask(one, ['compact', '--physical', '1'], String, slowMs(start))))
+    await askAll(start, ['defrag'], String)
+  }
+  await mustAsk(start, members[0]!, ['alarm', 'disarm'], String)
+  const size = Math.max(...(await askAll(start, STATUS, readStatus)).map(({ dbSize }) => dbSize))
+  if (size >= quota)
+    throw failure(
+      `without its history the database still holds ${inMebibytes(size)}, and the quota is ${inMebibytes(quota)}`,
+      undefined,
+      'raise --quota-backend-bytes, then run again',
+    )
+  say(`the database holds ${inMebibytes(size)}, and all alarms are disarmed`)
+}
+
+const readCount = (stdout: string): number => asNumber(asFields(parseExactJson(stdout, 'get'))['count']) ?? 0
+
+/** Compares the members' keys with each other, and with those of the scratch member. */
+const compareData = async (start: ClosedStart, first: readonly HashKvEntry[]): Promise<void> => {
+  const { members, reference, say } = start
+  const restoredAt = first[0]!.compactRevision
+  // This read also waits until each member has caught up with the others.
+  const counts = await askAll(
+    start,
+    ['get', '--from-key', '', '--keys-only', '--limit=1', `--rev=${restoredAt}`],
+    readCount,
+  )
+  // Expired leases may have moved members on, and older releases cannot hash a compacted revision.
+  const at = highestKnown(first.map(({ revision }) => revision))
+  const hashes = at === restoredAt ? first : await askAll(start, [...HASH, `--rev=${at}`], readHash)
+  const isComparable = at === restoredAt && reference.hash !== ''
+  const expected = isComparable ? reference.hash : hashes[0]!.hash
+  for (const [index, { member }] of members.entries()) {
+    const [keys, { hash }] = [counts[index]!, hashes[index]!]
+    if (hash !== expected) throw failure(`its keys hash to ${hash} instead of ${expected}`, member.name)
+    if (keys !== start.contents.keys)
+      throw failure(`it has ${count(keys, 'key')}, and the snapshot has ${start.contents.keys}`, member.name)
+  }
+  say(
+    `every member has the snapshot's ${count(start.contents.keys, 'key')}, and HashKV ${expected} at revision ${at}${isComparable ? ', like the test restore' : ''}`,
+  )
+}

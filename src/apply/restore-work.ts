@@ -1,0 +1,61 @@
+import type { SnapshotContents } from '../cluster/keys.js'
+import type { Member } from '../cluster/member.js'
+import type { RestoreRecord } from '../cluster/restore-record.js'
+import type { SharedRecord } from '../plan/restore/restore.js'
+
+/** The state that the stages of a restore share. */
+export interface RestoreWork {
+  /** Replaced once the revision of the stopped data is known. */
+  record: SharedRecord
+  /** Set once clients may have been stopped by a hook, or have lost their members. */
+  hasBegun: boolean
+  readonly formerState: (member: string) => Pick<RestoreRecord, 'suffix' | 'wasRunning'>
+  readonly hook: (when: 'before' | 'after', member: Member) => Promise<unknown>
+  /** Absent if the restore is committed already. */
+  readonly source?: RestoreSource
+  /** The facts of a scratch member with the same bump as the new data; absent until that is built. */
+  reference?: SnapshotContents
+}
+
+/** The snapshot, and the means to build and verify new data from it. */
+export interface RestoreSource {
+  readonly contents: SnapshotContents
+  /** The smallest quota of the restored members, in bytes. */
+  readonly quota: number
+  /** Keeps backups from deleting the snapshot. */
+  readonly protect: () => Promise<void>
+  /** Copies the snapshot to the host of each member, and returns the paths in their order. */
+  readonly deliver: () => Promise<readonly string[]>
+  /** Reads the snapshot with a bump in a scratch member. `binDir` has our programs on the first host. */
+  readonly examine: (bump: string, binDir: string) => Promise<SnapshotContents>
+  /** Returns a CA, a certificate and a key as PEM, which only the closed members and this run use. */
+  readonly pems: () => readonly string[]
+}
+
+/**
+ * Runs `work` inside one scope for each item. All scopes open at once and close at once, and all are closed
+ * when the promise settles.
+ */
+export const withinAll = async <I, V, T>(
+  items: readonly I[],
+  scope: (item: I, inside: (value: V) => Promise<void>) => Promise<void>,
+  work: (values: readonly V[]) => Promise<T>,
+): Promise<T> => {
+  let close = (): void => {}
+  const closing = new Promise<void>((resolve) => (close = resolve))
+  const scopes: Promise<void>[] = []
+  const open = (item: I) =>
+    new Promise<V>((resolve, reject) => {
+      const inside = (value: V): Promise<void> => {
+        resolve(value)
+        return closing
+      }
+      scopes.push(scope(item, inside).catch(reject))
+    })
+  try {
+    return await work(await Promise.all(items.map(open)))
+  } finally {
+    close()
+    await Promise.all(scopes)
+  }
+}

@@ -1,0 +1,304 @@
+/*
+ * The stages of a restore. The new data keeps a name of its own until every host has recorded the commit, and
+ * no service can start in between. So clients find the old data or the new, whenever a run dies.
+ */
+import { layoutOf } from '../../cluster/desired.js'
+import {
+  FINISH_RESTORE,
+  highestKnown,
+  type RestorePhase,
+  type RestoreRecord,
+  revisionBump,
+} from '../../cluster/restore-record.js'
+import { timeForDatabase } from '../../cluster/sizes.js'
+import { parseSnapshotStatus, snapshotTool } from '../../etcd/data.js'
+import { parseExecStart } from '../../etcd/parse-unit.js'
+import { toAnswer } from '../../etcd/replies.js'
+import { errorSentence, Failure } from '../../failure.js'
+import { ensureDirectories, ensureUser } from '../../host/files.js'
+import { releasePath, tryFlags } from '../../host/release.js'
+import {
+  buildRestoredData,
+  openRestored,
+  putOldDataBack,
+  type RestoreHost,
+  setOldDataAside,
+  stopForRestore,
+  writeRestoreRecord,
+} from '../../host/restore.js'
+import { unprotectSnapshots } from '../../host/stored-snapshots.js'
+import { hostOf } from '../../plan/evidence.js'
+import { type Item, membersIn, type Preparation } from '../../plan/stage.js'
+import { proveClosed } from '../closed-start.js'
+import {
+  type ApplyContext,
+  awaitAll,
+  awaitAllThenThrowFirst,
+  type HostContext,
+  logDuration,
+  withHosts,
+  withState,
+} from '../context.js'
+import { startDiskCheck } from '../disk.js'
+import { judgeNewPair } from '../judge-pair.js'
+import { etcdBinary, sendRelease } from '../release.js'
+import type { RestoreSource, RestoreWork } from '../restore-work.js'
+import { waitUntilActive } from '../serving.js'
+
+type Host = HostContext & RestoreHost
+type Executor = (items: readonly Item[], context: ApplyContext) => Promise<void>
+
+const workOf = ({ restore }: ApplyContext): RestoreWork => {
+  if (restore === undefined) throw new Error('this run is not a restore')
+  return restore
+}
+
+const sourceOf = (context: ApplyContext): RestoreSource => {
+  const { source } = workOf(context)
+  if (source === undefined) throw new Error('this restore has no snapshot')
+  return source
+}
+
+const hostsOf = (context: ApplyContext, items: readonly Item[]): readonly Host[] =>
+  withHosts(context, items).map(({ host }) => ({ ...host, layout: layoutOf(context.desired, host.member) }))
+
+const stays = ({ desired }: ApplyContext, { member }: Host): boolean =>
+  desired.members.some(({ name }) => name === member.name)
+
+const onEach = (
+  { signal }: ApplyContext,
+  hosts: readonly Host[],
+  work: (host: Host, index: number) => Promise<unknown>,
+): Promise<void> =>
+  awaitAll(
+    hosts.map(async (host, index) => void (await work(host, index))),
+    { signal },
+  )
+
+const recordFor = (context: ApplyContext, name: string, phase: RestorePhase): RestoreRecord => {
+  const { record, formerState } = workOf(context)
+  return { ...record, ...formerState(name), phase }
+}
+
+/** Checks whether a host gets something once the restore is committed. */
+const gets = ({ plan }: ApplyContext, { member }: Host, act: Preparation): boolean =>
+  plan.stages.some(
+    (stage) =>
+      stage.kind === 'restore-install' &&
+      stage.items.some((item) => item.member === member.name && item.act === act),
+  )
+
+/** Returns the folder with our programs for the restored member. A new release is still only in the store. */
+const binDirOn = async (context: ApplyContext, host: Host): Promise<string> => {
+  const [{ binDir }, { version }] = [host.layout, context.desired.release]
+  if (!gets(context, host, 'install-release')) return binDir
+  const { sha256 } = await context.materials.archiveFor(host.machine, version)
+  return releasePath({ binDir, version, sha256 })
+}
+
+/** Returns the programs of the restored member. `tool` works on snapshot files. */
+const programsOn = async (context: ApplyContext, host: Host) => {
+  const toolkit = host.session.places?.toolkit
+  if (typeof toolkit === 'object') {
+    const { etcd, etcdctl, etcdutl } = toolkit.programs
+    return { etcd, etcdctl, tool: etcdutl || etcdctl }
+  }
+  const folder = await binDirOn(context, host)
+  return {
+    etcd: `${folder}/etcd`,
+    etcdctl: `${folder}/etcdctl`,
+    tool: `${folder}/${snapshotTool(context.desired.release.version)}`,
+  }
+}
+
+/** Gives hosts what does not affect their old members, and has etcd try the rest. Throws Failure. */
+export const prepare: Executor = (items, context) =>
+  onEach(context, hostsOf(context, items), async (host) => {
+    const { desired, materials } = context
+    const { session, layout, member } = host
+    if (!hostOf(context.observed, member).userExists) await ensureUser(session, layout.serviceUser)
+    await ensureDirectories(session, layout)
+    if (desired.maxFsyncMs !== undefined) await startDiskCheck(context, host)()
+    const release = gets(context, host, 'install-release') ? await sendRelease(context, host) : undefined
+    const flags = (parseExecStart(host.unit().settled) ?? []).slice(1)
+    await tryFlags(session, { binary: etcdBinary(layout, release), version: desired.release.version, flags })
+    if (gets(context, host, 'place-certificates'))
+      await judgeNewPair(context, host, await materials.certificateFor(member), {
+        release,
+        caPem: desired.certificates.caPem,
+      })
+  })
+
+/** Builds the new data on all hosts, and the scratch member that it is compared with. Throws Failure. */
+export const build: Executor = (items, context) => buildOn(context, hostsOf(context, items))
+
+const buildOn = async (context: ApplyContext, hosts: readonly Host[]): Promise<void> => {
+  const [work, { deliver, examine, pems }] = [workOf(context), sourceOf(context)]
+  const { token, snapshot, members } = work.record
+  const bump = revisionBump(work.record)
+  const files = await deliver()
+  const buildOne = async (host: Host, file: string): Promise<void> => {
+    const command = [
+      (await programsOn(context, host)).tool,
+      `--name=${host.member.name}`,
+      `--initial-advertise-peer-urls=${host.member.peerUrl}`,
+      `--initial-cluster=${Object.entries(members)
+        .map((entry) => entry.join('='))
+        .join(',')}`,
+      `--initial-cluster-token=${token}`,
+      `--bump-revision=${bump}`,
+      '--mark-compacted',
+      ...(snapshot.hasHash ? [] : ['--skip-hash-check']),
+    ]
+    await buildRestoredData(host, { file, command, pems, workMs: timeForDatabase(snapshot.size) })
+  }
+  const readReference = async (): Promise<void> => {
+    work.reference = await examine(bump, await binDirOn(context, hosts[0]!))
+  }
+  await awaitAllThenThrowFirst([
+    onEach(context, hosts, (host, index) =>
+      logDuration(context, host, `build the new data, with the revision raised by ${bump}: done`, () =>
+        buildOne(host, files[index]!),
+      ),
+    ),
+    readReference(),
+  ])
+}
+
+/** Runs `before-member` for all, then stops them. Throws Failure. */
+export const stop: Executor = async (items, context) => {
+  const [work, hosts] = [workOf(context), hostsOf(context, items)]
+  await sourceOf(context).protect()
+  work.hasBegun = true
+  for (const { member } of hosts) await work.hook('before', member)
+  const leads = (host: Host): boolean =>
+    context.observed.cluster?.statuses?.some(
+      ({ member, isLeader }) => isLeader && member === host.member.name,
+    ) === true
+  // A stopping leader would wait for a follower that is stopping too (server/etcdserver/server.go, Stop).
+  for (const group of [hosts.filter((host) => !leads(host)), hosts.filter(leads)])
+    await onEach(context, group, (host) =>
+      stopForRestore(host, recordFor(context, host.member.name, 'begun')),
+    )
+}
+
+/** etcd's largest recommended database. The size of a stopped member's is not known. */
+const LARGEST_DATABASE = 8 * 1024 ** 3
+
+/** Renames the old data, and makes sure that the new revision is above all of it. Throws Failure. */
+export const setAside: Executor = async (items, context) => {
+  const [work, hosts] = [workOf(context), hostsOf(context, items)]
+  const built = revisionBump(work.record)
+  await onEach(context, hosts, async (host) => {
+    const { member, layout } = host
+    const record = recordFor(context, member.name, 'begun')
+    const stdout = await setOldDataAside(
+      host,
+      record,
+      (await programsOn(context, host)).tool,
+      timeForDatabase(LARGEST_DATABASE),
+    )
+    const status = toAnswer({ code: 0, stdout, stderr: '' }, parseSnapshotStatus)
+    const revision = status.ok ? status.value.revision : undefined
+    work.record = { ...work.record, oldRevision: highestKnown([work.record.oldRevision, revision]) }
+    if (status.ok || hostOf(context.observed, member).hasMemberData)
+      context.say(
+        `${member.name}: its old data (revision ${revision ?? 'unreadable'}) is kept as ${layout.dataDir}/member.${record.suffix}`,
+      )
+  })
+  if (revisionBump(work.record) !== built)
+    await buildOn(
+      context,
+      hosts.filter((host) => stays(context, host)),
+    )
+}
+
+/** Verifies the new members while no client can reach them. Throws Failure. */
+export const prove: Executor = async (items, context) => {
+  const { say, signal, desired, observed } = context
+  const { record, reference } = workOf(context)
+  if (reference === undefined) throw new Error('the new data was not built')
+  const members = await Promise.all(
+    hostsOf(context, items).map(async (host) => ({
+      ...host,
+      observed: hostOf(observed, host.member),
+      programs: await programsOn(context, host),
+    })),
+  )
+  await proveClosed({
+    ...sourceOf(context),
+    members,
+    record,
+    reference,
+    say,
+    signal,
+    timeoutMs: desired.health.timeoutMs,
+  })
+}
+
+/** Records on all hosts that the new data counts. Throws Failure. */
+export const commit: Executor = (items, context) =>
+  onEach(context, hostsOf(context, items), (host) =>
+    writeRestoreRecord(host, recordFor(context, host.member.name, 'committed')),
+  )
+
+/** Starts the members on the new data, and runs `after-member` for all. Throws Failure. */
+export const open: Executor = async (items, context) => {
+  const [{ record, hook }, hosts] = [workOf(context), hostsOf(context, items)]
+  await onEach(context, hosts, async (host) => {
+    const how = !stays(context, host) ? 'disable' : host.layout.adopted ? 'start' : 'enable'
+    await openRestored(host, recordFor(context, host.member.name, 'open'), how)
+    await context.audit(host, `restored ${record.snapshot.name} as cluster ${record.clusterId}`)
+  })
+  // There is no verdict if members are missing, and the others may then lack a quorum.
+  if (membersIn(context.plan.stages, 'verify').length > 0)
+    await waitUntilActive({ ...context, hosts: hosts.filter((host) => stays(context, host)) }, () => {})
+  for (const { member } of hosts) await hook('after', member)
+}
+
+/** Lets the snapshot be deleted in its turn again, and records the restore as done. Throws Failure. */
+export const finish: Executor = async (items, context) => {
+  const hosts = hostsOf(context, items)
+  await onEach(context, hosts, ({ session }) => unprotectSnapshots(session, context.desired.snapshot.dir))
+  await onEach(context, hosts, (host) =>
+    writeRestoreRecord(host, recordFor(context, host.member.name, 'done')),
+  )
+}
+
+/** Undoes the stages before the commit, also after a cancel. Returns `error` with the state of the hosts. */
+export const putBack = async (context: ApplyContext, error: unknown): Promise<unknown> => {
+  const { desired, cleanupSessions, warn } = context
+  const { hasBegun, hook } = workOf(context)
+  const stuck: string[] = []
+  await Promise.all(
+    cleanupSessions.map((session) => {
+      const { member: name } = session
+      return putOldDataBack(
+        { session, layout: layoutOf(desired, { name }) },
+        recordFor(context, name, 'begun'),
+      ).catch((reason: unknown) => {
+        stuck.push(name)
+        warn(errorSentence(reason))
+      })
+    }),
+  )
+  if (!hasBegun) return withState(error, 'no member was stopped, and no old data was touched')
+  if (stuck.length === 0)
+    await Promise.allSettled(
+      cleanupSessions.map((session) => unprotectSnapshots(session, desired.snapshot.dir)),
+    )
+  for (const { member } of context.hosts)
+    await hook('after', member).catch((reason: unknown) =>
+      warn(`after-member did not complete for ${member.name}: ${errorSentence(reason)}`),
+    )
+  if (stuck.length === 0 || !(error instanceof Failure))
+    return withState(
+      error,
+      'the old data is back in place, and the members that ran before were started again',
+    )
+  return error
+    .withState(
+      `the old data is back in place except on ${stuck.sort().join(', ')}, where etcd may be unable to start`,
+    )
+    .withFacts({ next: FINISH_RESTORE })
+}

@@ -1,0 +1,224 @@
+/** The work of a restore on one host. Each function may run twice, and throws Failure. */
+import type { Layout } from '../cluster/desired.js'
+import { STATE_DIR, walFolder } from '../cluster/places.js'
+import { RESTORE_PHASES, type RestoreRecord, type RestoreSite } from '../cluster/restore-record.js'
+import { Failure } from '../failure.js'
+import type { Command, CommandResult, HostSession } from '../ssh/port.js'
+import { linesIn } from './etcdctl.js'
+import { type FailuresByExitCode, mustSucceed } from './refusal.js'
+import { whileHeld } from './scratch-member.js'
+import sh from './sh.json'
+
+/** A host with the layout of its member. */
+export interface RestoreHost {
+  readonly session: HostSession
+  readonly layout: Layout
+}
+
+/** Returns the arguments of sh/lib/restore.sh. */
+const placeArguments = (layout: Layout): readonly string[] => {
+  const { serviceName, serviceUser, dataDir } = layout
+  const log = walFolder(layout)
+  return [
+    `${STATE_DIR}/${serviceName}`,
+    serviceName,
+    serviceUser,
+    dataDir,
+    log === `${dataDir}/member/wal` ? '' : log,
+  ]
+}
+
+/** systemd waits 90 s for a stop, and a script may first wait a minute for one of a dead run. */
+const STEP_MS = 180_000
+
+/** Runs a script and returns its output. `workMs` is the time for work that grows with the database. */
+const runStep = async (
+  { session, layout }: RestoreHost,
+  { args = [], workMs = 0, ...command }: Omit<Command, 'timeoutMs'> & { readonly workMs?: number },
+  known?: FailuresByExitCode,
+): Promise<string> => {
+  const result = await session.run({
+    ...command,
+    args: [...placeArguments(layout), ...args],
+    timeoutMs: STEP_MS + workMs,
+  })
+  return mustSucceed(session, `cannot ${command.label}`, result, known).stdout
+}
+
+const seconds = (ms: number): string => String(Math.ceil(ms / 1000))
+
+/** The fields of a record that become parts of paths, units and numbers on other hosts. */
+const RECORD_FORMS = {
+  token: /^[0-9a-f]{32}$/,
+  clusterId: /^[0-9a-f]{1,16}$/,
+  oldClusterId: /^[0-9a-f]{0,16}$/,
+  version: /^\d{1,6}\.\d{1,6}\.\d{1,6}$/,
+  revision: /^\d{1,19}$/,
+  oldRevision: /^\d{0,19}$/,
+  suffix: /^removed-[\w-]{1,64}$/,
+}
+
+/** Parses a record. Throws Failure if it is damaged, because a guess could start half a restore. */
+const parseRecord = (member: string, text: string): RestoreRecord => {
+  try {
+    const record = JSON.parse(text) as RestoreRecord
+    const texts = [
+      record.from,
+      record.snapshot.name,
+      record.snapshot.sha256,
+      ...Object.values(record.members),
+    ]
+    const hasForm = ([field, form]: [string, RegExp]) => form.test(record[field as keyof typeof RECORD_FORMS])
+    if (
+      RESTORE_PHASES.includes(record.phase) &&
+      Object.entries(RECORD_FORMS).every(hasForm) &&
+      texts.every((one) => typeof one === 'string')
+    )
+      return record
+  } catch {
+    // It is reported below, like a record with a wrong field.
+  }
+  throw new Failure({
+    what: `the record of an earlier restore in ${STATE_DIR} cannot be read`,
+    where: member,
+    next: 'use the version of the action that wrote it, or see docs/backup.md#an-interrupted-restore',
+  })
+}
+
+/** Parses the output of sh/restore-look.sh. Throws Failure if the record is damaged. */
+export const parseRestoreSite = (member: string, stdout: string): RestoreSite => {
+  const rows = linesIn(stdout).map((line) => line.split('\t'))
+  const values = (name: string) => rows.flatMap(([key, value = '']) => (key === name ? [value] : []))
+  const [record] = values('record')
+  return {
+    member,
+    ...(record !== undefined && { record: parseRecord(member, record) }),
+    fixed: values('fixed'),
+    closed: values('closed'),
+    leftBytes: (Number(values('left')[0]) || 0) * 1024,
+  }
+}
+
+/** Reads the record of the host's latest restore, and what could hinder a new one. */
+export const readRestoreSite = async (host: RestoreHost): Promise<RestoreSite> =>
+  parseRestoreSite(
+    host.session.member,
+    await runStep(host, { label: 'look at the places for a restore', script: sh['restore-look'] }),
+  )
+
+/** Reads the records of the unfinished restores of all services on a host. */
+export const readUnfinishedRestores = async (session: HostSession): Promise<readonly RestoreRecord[]> => {
+  const command = { script: sh['restore-records'], args: [STATE_DIR], timeoutMs: 3000 }
+  const { stdout } = await session.run({ label: 'look for an unfinished restore', ...command })
+  return linesIn(stdout).map((line) => parseRecord(session.member, line))
+}
+
+export interface DataToBuild {
+  /** A copy of the snapshot, in a folder that only root can enter. */
+  readonly file: string
+  /** The tool for `snapshot restore`, and its flags except the directories. */
+  readonly command: readonly string[]
+  /** Returns the CA, the certificate and the key for `whileClosed`, as PEM. */
+  readonly pems: () => readonly string[]
+  readonly workMs: number
+}
+
+/** Builds a member's new data beside the old, which it does not touch. */
+export const buildRestoredData = (
+  host: RestoreHost,
+  { file, command, pems, workMs }: DataToBuild,
+): Promise<unknown> =>
+  runStep(host, {
+    label: 'build the new data',
+    script: sh['restore-build'],
+    args: [file, ...command],
+    stdin: pems()
+      .map((pem) => `${Buffer.from(pem).toString('base64')}\n`)
+      .join(''),
+    workMs,
+  })
+
+/** Writes the first record, and stops the service. It cannot start until it is opened or put back. */
+export const stopForRestore = (host: RestoreHost, record: RestoreRecord): Promise<unknown> =>
+  runStep(host, { label: 'stop the old member', script: sh['restore-stop'], args: [JSON.stringify(record)] })
+
+/** Renames the old data. Returns what `tool` prints as its `snapshot status`; empty if it is unreadable. */
+export const setOldDataAside = (
+  host: RestoreHost,
+  { suffix }: RestoreRecord,
+  tool: string,
+  workMs: number,
+): Promise<string> =>
+  runStep(host, {
+    label: 'set the old data aside',
+    script: sh['restore-set-aside'],
+    args: [suffix, tool, seconds(workMs)],
+    workMs,
+  })
+
+/** Runs etcd on the new data during `work`, closed to clients. The host ends it if the run dies. */
+export const whileClosed = <T>(
+  { session, layout }: RestoreHost,
+  argv: readonly string[],
+  work: () => Promise<T>,
+): Promise<T> => {
+  const command = {
+    script: sh['restore-closed'],
+    args: [...placeArguments(layout), ...argv],
+    timeoutMs: STEP_MS,
+  }
+  return whileHeld(session, { label: 'start the new member without clients', ...command }, work)
+}
+
+/** The exit code of `askClosed` if etcd has exited. stderr then has the end of its log. */
+export const CLOSED_EXITED = 22
+
+/** Runs etcdctl against the member of `whileClosed`. `argv` has no flags for the connection. */
+export const askClosed = (
+  { session, layout }: RestoreHost,
+  argv: readonly string[],
+  timeoutMs: number,
+): Promise<CommandResult> =>
+  session.run({
+    label: `ask the new member: ${argv
+      .slice(1, 3)
+      .filter((word) => /^[a-z]+$/.test(word))
+      .join(' ')}`,
+    script: sh['restore-ask'],
+    args: [...placeArguments(layout), seconds(timeoutMs), ...argv],
+    timeoutMs: timeoutMs + 15_000,
+    userData: true,
+  })
+
+/** Records on a host that the restore is committed or done. */
+export const writeRestoreRecord = (host: RestoreHost, record: RestoreRecord): Promise<unknown> =>
+  runStep(host, {
+    label: `record the restore as ${record.phase}`,
+    script: sh['restore-record'],
+    args: [record.phase === 'done' ? 'restored' : 'restore', JSON.stringify(record)],
+  })
+
+/** Moves the new data into place and starts the service. `disable` is for a host that leaves. */
+export const openRestored = (
+  host: RestoreHost,
+  record: RestoreRecord,
+  how: 'start' | 'enable' | 'disable',
+): Promise<unknown> =>
+  runStep(
+    host,
+    { label: 'start the restored member', script: sh['restore-open'], args: [JSON.stringify(record), how] },
+    {
+      21: {
+        why: `its new data in ${host.layout.dataDir} is missing`,
+        next: 'mount its disk and run again; if the disk is lost, see docs/backup.md#an-interrupted-restore',
+      },
+    },
+  )
+
+/** Deletes the new data, puts the old data back, and starts the member if it was running. */
+export const putOldDataBack = (host: RestoreHost, { suffix, wasRunning }: RestoreRecord): Promise<unknown> =>
+  runStep(host, {
+    label: 'put the old data back',
+    script: sh['restore-put-back'],
+    args: [suffix, wasRunning ? 'start' : ''],
+  })

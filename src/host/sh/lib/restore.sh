@@ -1,0 +1,45 @@
+# The common part of the scripts of a restore. It consumes their first five arguments: the state folder, the
+# service, its user, the data directory, and the WAL directory ('' if it is inside the data directory).
+#
+# The new data is built beside the old, as $new and $new_log. The service user does all work on both, because
+# it controls their paths. While the drop-in $fence exists, systemd refuses to start the service.
+
+state=$1 service=$2 user=$3 data=$4 log=$5
+shift 5
+new=$data/.etcd-deploy-restore new_log=${log:+$log.etcd-deploy-restore}
+fence=/etc/systemd/system/$service.service.d/etcd-deploy-restore.conf
+. lib/private-way.sh
+. lib/as-user.sh
+. lib/property.sh
+. lib/etcdctl-environment.sh
+
+stop() { echo "$2" >&2; exit "$1"; }
+guard "$state" "${fence%/*}"
+[ "$user" != root ] || guard "$data" ${log:+"${log%/*}/"}
+as_user "$user" 2>/dev/null || stop 23 'the host has neither setpriv nor runuser'
+# shellcheck disable=SC2086 # word splitting is intended
+as_owner() { $with_environment $as "$@" 9>&-; }
+# `trust PROGRAM` exits if root would run a program that another user can replace.
+trust() { [ "$user" != root ] || guard "$1"; }
+# Waits for a script that a dead run has left running. The lock's folder comes from lock.sh.
+take_turn() { exec 9>>"/run/etcd-deploy/$service.restore" && flock 9; }
+# `rename FROM TO` does nothing if FROM is missing, and never replaces anything.
+rename() {
+  as_owner test -e "$1" || return 0
+  ! as_owner test -e "$2" || stop 23 "$2 already exists"
+  as_owner mv -T -- "$1" "$2" && as_owner sync -- "${1%/*}/" "${2%/*}/"
+}
+# `write FILE TEXT` replaces a file of root durably.
+write() { printf '%s\n' "$2" >"$1.part" && sync -- "$1.part" && mv -f -T -- "$1.part" "$1" && sync -- "${1%/*}"; }
+discard_new() { [ ! -e "$new" ] && [ ! -e "$new_log" ] || as_owner rm -rf -- "$new" ${new_log:+"$new_log"}; }
+has_unit() { [ "$(property "$service" LoadState)" != not-found ]; }
+remove_fence() {
+  rm -f -- "$fence" "$fence.part"
+  if rmdir -- "${fence%/*}" 2>/dev/null; then sync -- "${fence%/*/*}"; else sync -- "${fence%/*}" 2>/dev/null || :; fi
+  systemctl daemon-reload
+}
+start() {
+  systemctl reset-failed -- "$service.service" 2>/dev/null || :
+  systemctl start --no-block -- "$service.service"
+}
+forget() { rm -f -- "$state/restore" "$state/restore-port" "$state/restore-log" && sync -- "$state"; }

@@ -1,0 +1,30 @@
+# Runs etcd on the new data while heartbeats arrive on stdin. It serves clients only on a free port of
+# 127.0.0.1, and accepts only the certificate that restore-build.sh has left.
+# Arguments: seconds without a heartbeat until it ends, those of lib/restore.sh, etcd, then etcd's flags.
+
+seconds=$1
+shift
+. lib/restore.sh
+. lib/listens.sh
+trust "$1"
+take_turn || exit
+
+# The kernel takes the ports of outgoing connections from above this range.
+while port=$(($(od -An -N2 -tu2 /dev/urandom) % 9000 + 20000)) && listens $port; do :; done
+echo $port >"$state/restore-port" || exit
+for side in '' peer-; do
+  set -- "$@" "--${side}cert-file=$new/certificate.pem" "--${side}key-file=$new/key.pem" "--${side}trusted-ca-file=$new/ca.pem"
+done
+# shellcheck disable=SC2086 # word splitting is intended
+setsid env -i PATH="$PATH" $as "$@" --data-dir="$new" ${log:+"--wal-dir=$new_log"} --client-cert-auth \
+  --listen-client-urls="https://127.0.0.1:$port" </dev/null >"$state/restore-log" 2>&1 9>&- &
+etcd=$!
+# A leader that is asked to stop waits for a successor. etcd has synced all that it acknowledged.
+trap 'kill -s KILL -- $etcd -$etcd 2>/dev/null; wait $etcd' EXIT
+trap 'exit 143' HUP INT TERM PIPE
+until listens $port; do
+  kill -0 $etcd 2>/dev/null || stop 22 "$(tail -c 1000 -- "$state/restore-log")"
+  sleep 0.02
+done
+echo ready
+while beat=$(exec 9>&-; exec timeout "$seconds" head -c 1) && [ -n "$beat" ]; do :; done

@@ -1,0 +1,20 @@
+# Prints the record of the host's latest restore, and what could hinder a new one. Writes nothing.
+# Arguments: those of lib/restore.sh.
+
+. lib/restore.sh
+
+for file in "$state/restore" "$state/restored"; do
+  [ -f "$file" ] || continue
+  printf 'record\t%s\n' "$(head -c 65536 -- "$file")"
+  break
+done
+for folder in "$data/member" ${log:+"$log"}; do
+  if [ -L "$folder" ] || mountpoint -q -- "$folder"; then printf 'fixed\t%s\n' "$folder"; fi
+done
+id -u -- "$user" >/dev/null 2>&1 || exit 0
+for folder in "$data" ${log:+"${log%/*}"}; do
+  near=$folder
+  while [ ! -d "$near/" ]; do near=${near%/*}; done
+  as_owner test -w "$near/" || printf 'closed\t%s\n' "$folder"
+done
+[ ! -d "$new" ] || printf 'left\t%s\n' "$(as_owner du -s -k -- "$new")"

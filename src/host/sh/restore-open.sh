@@ -1,0 +1,26 @@
+# Moves the new data into place, and starts the service without waiting for it.
+# Arguments: those of lib/restore.sh, the record, and `start`, `enable` (start, and at boot too) or `disable`
+# (the host has no new member).
+# Exit code 21: the new data is missing.
+
+set -e
+. lib/restore.sh
+take_turn
+
+[ -f "$state/restore" ] || exit 0
+if [ "$2" = disable ]; then
+  ! has_unit || systemctl disable --quiet --no-reload -- "$service.service"
+else
+  [ -z "$log" ] || rename "$new_log" "$log"
+  rename "$new/member" "$data/member"
+  { as_owner test -f "$data/member/snap/db" && as_owner test -d "${log:-$data/member/wal}"; } || exit 21
+  ! command -v restorecon >/dev/null || as_owner restorecon -R "$data/member" ${log:+"$log"} || :
+  [ "$2" != enable ] || systemctl enable --quiet --no-reload -- "$service.service"
+fi
+discard_new
+# These notes were about the old cluster.
+rm -f -- "$state/bootstrap" "$state/downgrade"
+remove_fence
+[ "$2" = disable ] || start
+write "$state/restored" "$1"
+forget

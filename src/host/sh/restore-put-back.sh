@@ -1,0 +1,16 @@
+# Undoes a restore that is not committed: deletes the new data, and gives the old data its name again.
+# Arguments: those of lib/restore.sh, the suffix of the old data, and `start` if the member was running.
+
+set -e
+. lib/restore.sh
+take_turn
+
+! grep -qs '"phase":"committed"' "$state/restore" || stop 23 'the restore is committed'
+discard_new
+[ -f "$state/restore" ] || exit 0
+[ -z "$log" ] || rename "$log.$1" "$log"
+rename "$data/member.$1" "$data/member"
+remove_fence
+# A member without its log could bootstrap an empty cluster.
+if [ "$2" = start ] && as_owner test -d "${log:-$data/member/wal}"; then start; fi
+forget

@@ -1,0 +1,9 @@
+# Prints the records of all unfinished restores on the host, one a line. Argument: the action's state folder.
+
+. lib/private-way.sh
+
+for file in "$1"/*/restore; do
+  [ -f "$file" ] || continue
+  guard "${file%/*}"
+  head -c 65536 -- "$file"
+done

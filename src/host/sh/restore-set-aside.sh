@@ -1,0 +1,14 @@
+# Renames the data of a stopped member, and prints `snapshot status` of its database if that is readable.
+# Arguments: those of lib/restore.sh, the suffix for the old data, the tool that reads it, seconds for that.
+
+set -e
+. lib/restore.sh
+trust "$2"
+take_turn
+
+[ -f "$fence" ] || stop 23 "$fence is missing"
+database=$data/member/snap/db
+if as_owner test -r "$database"; then as_owner flock -w 5 "$database" true || stop 23 "a process still has $database open"; fi
+rename "$data/member" "$data/member.$1"
+[ -z "$log" ] || rename "$log" "$log.$1"
+as_owner timeout -k 1 "$3" "$2" --write-out=json snapshot status "$data/member.$1/snap/db" 2>/dev/null || :

@@ -1,0 +1,312 @@
+/** Decides which release and files the hosts of a restore get, and checks that they can take the data. */
+import { type Desired, desiredFor, everyoneIn, layoutOf } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import { folderOf, walFolder } from '../../cluster/places.js'
+import { inMebibytes, spaceForScratch } from '../../cluster/sizes.js'
+import type { ChosenSnapshot } from '../../cluster/snapshots.js'
+import { compareMinors, isDowngrade, minorOf, parseVersion } from '../../cluster/version.js'
+import { directoriesIn, startSettings } from '../../etcd/found-start.js'
+import { parseUnit } from '../../etcd/parse-unit.js'
+import { RECOMMENDED } from '../../etcd/release.js'
+import { effectiveSetting, unitSettings } from '../../etcd/settings.js'
+import { BEST_PATCH } from '../../etcd/upgrade-rules.js'
+import { hostFindings, reachabilityFindings } from '../bootstrap.js'
+import { checkHost } from '../checks.js'
+import { differencesOf } from '../differences.js'
+import { dormantEvidence, evidenceOf, hostOf } from '../evidence.js'
+import { othersBeforeBootstrap } from '../other-etcds.js'
+import { aboutInput, aboutMembers, type Aspect, type Finding } from '../plan.js'
+import type { HostFinding } from '../space.js'
+import type { FoundingHost } from '../stages/facts.js'
+import { unitForExistingMember } from '../unit-differs.js'
+import { begunRestore, recordOn, type RestoreScene } from './old-cluster.js'
+
+/** The first patch of each minor whose `snapshot restore` has `--bump-revision` (etcd's changelogs). */
+const BUMPS_SINCE: Readonly<Record<string, string>> = { '3.4': '3.4.27', '3.5': '3.5.10' }
+
+const canBump = (version: string): boolean => !isDowngrade([BUMPS_SINCE[minorOf(version)] ?? ''], version)
+
+/** Returns the release of the restored members: `version`, else the hosts' newest, else the snapshot's. */
+export const restoreVersion = (scene: RestoreScene, { release, minor }: ChosenSnapshot): string => {
+  const { desired, observed } = scene
+  const installed = desired.members
+    .map((member) => hostOf(observed, member))
+    .flatMap(({ service, binaries }) => (service.unit && binaries.etcd?.version) || [])
+  return (
+    desired.release.version ||
+    begunRestore(scene)?.version ||
+    installed.find((version) => !isDowngrade(installed, version)) ||
+    (canBump(release) && release) ||
+    (BEST_PATCH[minor] ?? RECOMMENDED)
+  )
+}
+
+/** Reports a release that must not be started on this snapshot. */
+export const releaseFindings = (
+  version: string,
+  { minor }: Pick<ChosenSnapshot, 'minor'>,
+): readonly Finding[] => {
+  const finding = (kind: string, problem: string, better: string): readonly Finding[] => [
+    {
+      kind,
+      about: aboutInput('version'),
+      problem,
+      next: `restore with etcd ${BEST_PATCH[better] ?? better}`,
+    },
+  ]
+  const ahead = parseVersion(`${minor}.0`) ? compareMinors(version, `${minor}.0`) : 0
+  if (ahead < 0)
+    return finding(
+      'snapshot-too-new',
+      `etcd ${version} is older than the snapshot, which comes from etcd ${minor}`,
+      minor,
+    )
+  if (ahead > 1)
+    return finding(
+      'snapshot-too-old',
+      `etcd ${version} would skip a minor release: the snapshot comes from etcd ${minor}`,
+      minor,
+    )
+  return canBump(version)
+    ? []
+    : finding(
+        'release-cannot-bump',
+        `etcd ${version} cannot raise the revision of a snapshot, so clients would see it go backwards`,
+        minorOf(version),
+      )
+}
+
+/** A member of the restored cluster, with the files that its host lacks. */
+export interface RestoredHost extends FoundingHost {
+  /** The text of the unit that it starts with. */
+  readonly unit: string
+  /** Its CA file is not `ca-cert`, so its TLS files stay as they are. */
+  readonly hasOtherCa: boolean
+  /** The quota of its database in bytes. */
+  readonly quota: number
+}
+
+/** Returns the quota for a value of `--quota-backend-bytes` (server/storage/quota.go). */
+const quotaFor = (value: string | undefined): number =>
+  Number(value) < 0 ? Infinity : Number(value) || 2 * 1024 ** 3
+
+/** Returns the value that a flag has at a member's next start. */
+export const settingOn = (host: HostObserved, flag: string): string | undefined => {
+  const settings = unitSettings(host)
+  return settings && effectiveSetting(flag, settings).value
+}
+
+/**
+ * Compares a host with what its restored member needs. A restore is about data, and often runs with few
+ * inputs. So a unit stays unless the member's name or address changes or `etcd-args` is set, a CA is never
+ * changed, and neither is a file of another tool.
+ */
+export const restoredHost = (
+  { desired, observed }: RestoreScene,
+  member: Member,
+  now: Date,
+): RestoredHost => {
+  const host = hostOf(observed, member)
+  const present = host.service.unit?.text ?? ''
+  const kept = { member, host, unit: present, quota: quotaFor(settingOn(host, 'quota-backend-bytes')) }
+  if (layoutOf(desired, member).adopted) return { ...kept, differences: [], hasOtherCa: false }
+  const keepsUnit =
+    desired.etcd.args.length === 0 &&
+    settingOn(host, 'name') === member.name &&
+    settingOn(host, 'advertise-client-urls') === member.clientUrl &&
+    settingOn(host, 'listen-peer-urls')?.endsWith(`:${desired.etcd.peerPort}`) === true
+  const unit = keepsUnit
+    ? present
+    : unitForExistingMember(desired, member, { ...host, hasMemberData: true }, undefined)
+  const all = differencesOf(
+    desired,
+    member,
+    { ...host, process: undefined },
+    { phase: 'founding', unit, now },
+  )
+  const hasOtherCa =
+    present !== '' && host.files.ca !== undefined && all.some(({ aspect }) => aspect === 'ca')
+  const canRenew = !hasOtherCa && desired.certificates.caPem !== ''
+  const keepsPair = !canRenew && Object.values(host.files).every((file) => file !== undefined)
+  return {
+    ...kept,
+    ...(!keepsUnit && {
+      unit,
+      quota: quotaFor(startSettings({ argv: [], unitText: unit })?.value('quota-backend-bytes')),
+    }),
+    hasOtherCa,
+    differences: all.filter(({ aspect }) => !(keepsPair && TLS_ASPECTS.includes(aspect))),
+  }
+}
+
+const TLS_ASPECTS: readonly Aspect[] = ['ca', 'certificate', 'modes']
+
+/** Reports hosts that need a certificate which this run cannot issue, or the others would not accept. */
+export const certificateFindings = (
+  { certificates, mode }: Desired,
+  hosts: readonly RestoredHost[],
+): readonly Finding[] => {
+  const other = hosts.find(({ hasOtherCa }) => hasOtherCa)
+  const canSign = mode === 'plan' ? certificates.caPem !== '' : certificates.issuerPem !== undefined
+  if (canSign && other === undefined) return []
+  return hosts.flatMap(({ member, differences }) => {
+    const need = differences.find(({ aspect }) => TLS_ASPECTS.includes(aspect))
+    if (need === undefined) return []
+    return {
+      kind: 'certificate-needed',
+      about: aboutMembers(member.name),
+      problem: `needs a new certificate: ${need.detail}`,
+      next: other
+        ? `set ca-cert to the CA file of ${other.member.name}: a restore does not change the CA`
+        : 'set ca-cert, and ca-key or ca-sign-command',
+    }
+  })
+}
+
+const reportIf = (isSo: unknown, kind: string, problem: string, next: string): readonly HostFinding[] =>
+  isSo ? [{ kind, problem, next }] : []
+
+/** Reports members that this action cannot stop and start. It needs no more than the first look. */
+export const unchangeableFindings = ({
+  desired,
+  observed,
+}: Pick<RestoreScene, 'desired' | 'observed'>): readonly Finding[] =>
+  observed.hosts.flatMap(({ member, runBy, adopted, unconfirmed }) =>
+    [
+      ...reportIf(
+        runBy,
+        'not-ours-to-change',
+        `is run by ${runBy}, which this action cannot stop and start`,
+        'restore it with the tool that runs it, restore to other hosts, or use restore-keys',
+      ),
+      ...reportIf(
+        unconfirmed,
+        'change-unconfirmed',
+        'has a change of an earlier deploy that its host is about to revert',
+        'wait for that, or run deploy',
+      ),
+      ...reportIf(
+        adopted && !layoutOf(desired, { name: member }).adopted,
+        'restore-keeps-layout',
+        'has the layout of another tool, which a restore does not change',
+        'leave layout out, and deploy with it afterwards',
+      ),
+    ].map((finding) => ({ about: aboutMembers(member), ...finding })),
+  )
+
+/** Reports everything on the hosts that would make a restore fail half-way. */
+export const siteFindings = (scene: RestoreScene, snapshot: ChosenSnapshot): readonly Finding[] => {
+  const { desired, observed } = scene
+  const ofMember = (member: Member): readonly HostFinding[] => [
+    ...(layoutOf(desired, member).adopted ? adoptedFindings(scene, member) : ownFindings(scene, member)),
+    ...spaceFindings(scene, member, snapshot),
+  ]
+  return [
+    ...everyoneIn(desired).flatMap((member) =>
+      [...folderFindings(scene, member), ...(desired.members.includes(member) ? ofMember(member) : [])].map(
+        (finding) => ({ about: aboutMembers(member.name), ...finding }),
+      ),
+    ),
+    ...reachabilityFindings(desired.members, observed),
+  ]
+}
+
+/** Checks that the old data is where the inputs say, and that it can be renamed. */
+const folderFindings = (
+  { desired, observed, sites }: RestoreScene,
+  member: Member,
+): readonly HostFinding[] => {
+  const [layout, host] = [layoutOf(desired, member), hostOf(observed, member)]
+  const { fixed = [], closed = [] } = sites.find((site) => site.member === member.name) ?? {}
+  const { serviceUser, adopted } = layout
+  const settings = adopted ? undefined : unitSettings(host)
+  const user = parseUnit(host.service.unit?.text ?? '').findLast(({ key }) => key === 'User')?.value || 'root'
+  const found = settings && { ...directoriesIn(settings), serviceUser: user }
+  const inputs = {
+    binDir: 'bin-dir',
+    caDir: 'ca-dir',
+    dataDir: 'data-dir',
+    walDir: 'wal-dir',
+    serviceUser: 'service-user',
+  }
+  const moved = (Object.keys(inputs) as (keyof typeof inputs)[]).filter(
+    (key) => found && found[key] !== layout[key],
+  )
+  return [
+    ...reportIf(
+      moved.length > 0,
+      'restore-keeps-places',
+      `its unit has another ${moved.map((key) => inputs[key]).join(' and ')}, which a restore does not change`,
+      'restore with the values in the unit, and deploy the new ones afterwards',
+    ),
+    ...fixed.map((path) => ({
+      kind: 'data-not-renamable',
+      problem: `${path} is a link or a mount point, so it cannot be set aside`,
+      next: `mount or link that disk at ${folderOf(path)} instead, or restore to other hosts`,
+    })),
+    // A restore creates and corrects the directories of our own layout.
+    ...(host.adopted ? closed : []).map((path) => ({
+      kind: 'not-writable',
+      problem: `the user ${serviceUser} cannot write to ${path}`,
+      next: `mount its disk, or run install -d -m 700 -o ${serviceUser} ${path} there`,
+    })),
+  ]
+}
+
+const ownFindings = (scene: RestoreScene, member: Member): readonly HostFinding[] => {
+  const { desired, observed } = scene
+  const { service, hasMemberData } = hostOf(observed, member)
+  const begun = service.unit !== undefined || recordOn(scene, member.name) !== undefined
+  const findings = hostFindings(desired, observed, member, { begun })
+  if (findings.length > 0 || hasMemberData || begun) return findings
+  const other =
+    dormantEvidence(desired, observed, member, othersBeforeBootstrap) ?? evidenceOf(desired, observed, member)
+  return reportIf(other.kind === 'foreign', 'other-etcd', other.clause, other.next ?? 'choose another host')
+}
+
+const adoptedFindings = ({ desired, observed }: RestoreScene, member: Member): readonly HostFinding[] => {
+  const host = hostOf(observed, member)
+  if (host.adopted === undefined) {
+    return reportIf(
+      true,
+      'restore-needs-service',
+      'has no etcd service, and the other members were set up by another tool',
+      'restore without this host, then add it with deploy',
+    )
+  }
+  const [has, wanted] = [host.binaries.etcd?.version ?? '', desired.release.version]
+  return [
+    ...checkHost({ desired: desiredFor(desired, member), observed, host, works: new Set(['start']) }),
+    ...reportIf(
+      has !== wanted,
+      'restore-keeps-release',
+      `has ${has ? `etcd ${has}` : 'no working etcd'} instead of ${wanted}, and a restore does not change the release of another tool's cluster`,
+      'restore with the release that all members have, and deploy another one before or afterwards',
+    ),
+  ]
+}
+
+/** Checks that the new data fits beside the old. The copy of the snapshot may share its disk. */
+const spaceFindings = (
+  { desired, observed, sites }: RestoreScene,
+  member: Member,
+  { size }: ChosenSnapshot,
+): readonly HostFinding[] => {
+  const [layout, { dataDir, walDir, stateDir }] = [layoutOf(desired, member), hostOf(observed, member)]
+  const left = sites.find((site) => site.member === member.name)?.leftBytes ?? 0
+  const copy = dataDir.mount?.device === stateDir?.mount?.device ? size : 0
+  // The old member needs space for its own WAL until it stops.
+  const forLogs = 2 * spaceForScratch(0)
+  return [
+    { path: layout.dataDir, free: dataDir.availableBytes + left, need: size + copy + forLogs },
+    { path: walFolder(layout), free: walDir?.availableBytes ?? Infinity, need: forLogs },
+  ].flatMap(({ path, free, need }) =>
+    reportIf(
+      free < need,
+      'no-space',
+      `${path} has ${inMebibytes(free)} free, and ${inMebibytes(need)} are needed for the new data beside the old`,
+      'free up space there',
+    ),
+  )
+}

@@ -1,0 +1,173 @@
+/** Decides what a restore would replace, whether it may, and how far an earlier one got. */
+import type { MemberListed } from '../../cluster/answers.js'
+import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import type { Observed } from '../../cluster/observed.js'
+import {
+  FINISH_RESTORE,
+  highestKnown,
+  isUnfinished,
+  type RestoreRecord,
+  type RestoreSite,
+  revisionBump,
+} from '../../cluster/restore-record.js'
+import type { RestoreAsked } from '../../cluster/snapshots.js'
+import { blocked } from '../blocked.js'
+import { hasPeerUrl } from '../membership.js'
+import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
+
+/** The inputs and the hosts, as a restore sees them. */
+export interface RestoreScene {
+  readonly desired: Desired
+  readonly asked: RestoreAsked
+  /** Identifies what `restore-from` asks for. */
+  readonly from: string
+  readonly observed: Observed
+  readonly sites: readonly RestoreSite[]
+}
+
+/** Refuses a deploy to hosts that are in the middle of a restore. */
+export const refusalOfUnfinishedRestore = ({ hosts }: Observed): Plan | undefined => {
+  const names = hosts.filter(({ restoring }) => restoring).map(({ member }) => member)
+  if (names.length === 0) return undefined
+  const problem = 'etcd is stopped, and cannot start until the restore is finished'
+  return blocked('a restore is unfinished', {
+    findings: [{ kind: 'restore-unfinished', about: aboutMembers(...names), problem, next: FINISH_RESTORE }],
+  })
+}
+
+const recordsIn = ({ sites }: RestoreScene): readonly RestoreRecord[] =>
+  sites.flatMap(({ record }) => record ?? [])
+
+/** Returns the record on a member's host, if it has one. */
+export const recordOn = ({ sites }: Pick<RestoreScene, 'sites'>, name: string): RestoreRecord | undefined =>
+  sites.find(({ member }) => member === name)?.record
+
+/** Returns the record of an interrupted restore, from a host that could still put its old data back. */
+export const begunRestore = (scene: RestoreScene): RestoreRecord | undefined =>
+  recordsIn(scene).find(({ phase }) => phase === 'begun')
+
+/** Returns the record of a restore that is committed on some host, and unfinished on some host. */
+export const committedRestore = (scene: RestoreScene): RestoreRecord | undefined => {
+  const records = recordsIn(scene)
+  return records.find(
+    ({ phase, token }) =>
+      phase !== 'begun' && records.some((other) => other.token === token && isUnfinished(other)),
+  )
+}
+
+/** Checks whether the inputs are those of a recorded restore, rather than a request to replace its result. */
+export const asksFor = ({ from, asked: { confirm } }: RestoreScene, record: RestoreRecord): boolean =>
+  record.from === from &&
+  (confirm === '' ||
+    (record.oldClusterId === '' ? confirm !== record.clusterId : confirm === record.oldClusterId))
+
+/** Returns the record of the restore with these inputs, if the hosts still hold the cluster that it made. */
+export const repeatedRestore = (scene: RestoreScene): RestoreRecord | undefined =>
+  begunRestore(scene)
+    ? undefined
+    : recordsIn(scene).find((record) => record.clusterId === oldClusterId(scene) && asksFor(scene, record))
+
+/** Returns the hosts that hold a member, each with the ID of its cluster; empty if that is unreadable. */
+export const holders = (scene: RestoreScene): readonly { readonly member: string; readonly id: string }[] =>
+  scene.observed.hosts.flatMap(({ member, hasMemberData, dataOf, process }) => {
+    const record = recordOn(scene, member)
+    const setAside = record?.phase === 'begun' ? record.oldClusterId : ''
+    return hasMemberData || process || setAside ? [{ member, id: dataOf?.clusterId ?? setAside }] : []
+  })
+
+/** Returns the ID of the cluster that is on the hosts; empty if there is none, or its ID is unreadable. */
+export const oldClusterId = (scene: RestoreScene): string =>
+  scene.observed.cluster?.clusterId ?? holders(scene).find(({ id }) => id !== '')?.id ?? ''
+
+/** Returns the highest revision that these hosts are known to have served; empty if none is known. */
+export const oldRevision = (scene: RestoreScene): string => {
+  const { cluster, remains = [] } = scene.observed
+  return highestKnown([
+    ...[...(cluster?.statuses ?? []), ...remains].map(({ revision }) => revision),
+    // An earlier restore has raised the revision, even if its data is lost by now.
+    ...recordsIn(scene).map((record) =>
+      record.phase === 'begun'
+        ? record.oldRevision
+        : String(BigInt(record.revision) + BigInt(revisionBump(record))),
+    ),
+  ])
+}
+
+/** Reports hosts of several clusters, and a `confirm` or `expect-cluster-id` that does not name theirs. */
+export const identityFindings = (scene: RestoreScene): readonly Finding[] => {
+  const { desired, asked } = scene
+  const [id, holding] = [oldClusterId(scene), holders(scene)]
+  const strangers = holding.filter((holder) => holder.id !== '' && holder.id !== id)
+  if (strangers.length > 0) {
+    return strangers.map((holder) => ({
+      kind: 'several-clusters',
+      about: aboutMembers(holder.member),
+      problem: `holds data of cluster ${holder.id}, and other hosts of cluster ${id}`,
+      next: 'list only the hosts of one cluster in hosts',
+    }))
+  }
+  // A plan needs no confirmation, because it is how people learn the ID.
+  if (holding.length > 0 && asked.confirm === '' && desired.mode === 'do') {
+    return [
+      {
+        kind: 'confirm-missing',
+        about: aboutInput('confirm'),
+        problem: `is not set, but the hosts hold data of ${id ? `cluster ${id}` : 'a cluster whose ID is unreadable'}`,
+        next: `to replace that data, set confirm to ${id || 'the ID that the cluster had'}; for a clone, use hosts without data`,
+      },
+    ]
+  }
+  return Object.entries({ confirm: asked.confirm, 'expect-cluster-id': desired.health.expectClusterId })
+    .filter(([, given]) => given !== '' && id !== '' && given !== id)
+    .map(([input, given]) => ({
+      kind: input === 'confirm' ? 'confirm-mismatch' : 'unexpected-cluster',
+      about: aboutInput(input),
+      problem: `names cluster ${given}, but the data on these hosts belongs to cluster ${id}`,
+      next: `check hosts and ${input}`,
+    }))
+}
+
+/**
+ * Returns the old members that this run cannot stop, because their hosts are not listed. If the hosts do not
+ * know their members, the list in the snapshot counts, unless none of its members was on these hosts.
+ */
+export const outsiders = (
+  scene: RestoreScene,
+  inSnapshot: readonly MemberListed[],
+): readonly MemberListed[] => {
+  const { cluster, remains = [], hosts } = scene.observed
+  const isOnHosts = (row: MemberListed): boolean =>
+    everyoneIn(scene.desired).some(({ peerUrl }) => hasPeerUrl(row, peerUrl)) ||
+    hosts.some(({ dataOf }) => dataOf?.memberId === row.id)
+  const known = [
+    ...(cluster?.members ?? remains.flatMap(({ members }) => members)),
+    ...Object.entries(begunRestore(scene)?.members ?? {}).map(([name, url]) => ({
+      id: '',
+      name,
+      peerUrls: [url],
+      clientUrls: [],
+      isLearner: false,
+    })),
+  ]
+  const rows = known.length === 0 && inSnapshot.some(isOnHosts) ? inSnapshot : known
+  return [...new Map(rows.filter((row) => !isOnHosts(row)).map((row) => [row.peerUrls.join(), row])).values()]
+}
+
+/** An old member whose host is not listed. */
+export interface Outsider {
+  /** Its ID, if it has no name. */
+  readonly name: string
+  /** Something accepts connections at its peer URL. */
+  readonly answers: boolean
+}
+
+/** Reports old members that could go on serving the old data beside the restored cluster. */
+export const outsiderFindings = ({ gone }: RestoreAsked, found: readonly Outsider[]): readonly Finding[] =>
+  found
+    .filter(({ name, answers }) => answers || !gone.includes(name))
+    .map(({ name, answers }) => ({
+      kind: answers ? 'unlisted-member-answers' : 'member-may-return',
+      about: aboutMembers(name),
+      problem: `is an old member whose host is not listed in hosts, and ${answers ? 'something answers at its peer address' : 'it could come back with the old data'}`,
+      next: `add its host to hosts, marked leave if it is not to be a member${answers ? '' : '; if it is permanently lost, name it in gone-members'}`,
+    }))

@@ -1,0 +1,337 @@
+/** Plans a restore, or the rest of one that is committed. */
+import { type Desired, describeCluster, everyoneIn, layoutOf } from '../../cluster/desired.js'
+import type { SnapshotContents } from '../../cluster/keys.js'
+import { isUnfinished, lostRevisions, type RestoreRecord } from '../../cluster/restore-record.js'
+import { inMebibytes } from '../../cluster/sizes.js'
+import type { ChosenSnapshot } from '../../cluster/snapshots.js'
+import { isDowngrade } from '../../cluster/version.js'
+import { computeClusterId, founderId } from '../../etcd/data.js'
+import { count } from '../../text.js'
+import { fileTimestamp } from '../../time/format.js'
+import { blocked } from '../blocked.js'
+import { directoryDifferences } from '../differences.js'
+import { hostOf } from '../evidence.js'
+import { blockNewRisks, unknownFlagFindings, withKeptFlags, withToken } from '../left-out.js'
+import { hasPeerUrl } from '../membership.js'
+import {
+  aboutInput,
+  aboutMembers,
+  type BlockedPlan,
+  type Finding,
+  type Plan,
+  type ReadyPlan,
+} from '../plan.js'
+import { NO_WORK, type RestoreFacts } from '../stages/facts.js'
+import { stagesFor } from '../stages/planners.js'
+import {
+  certificateFindings,
+  releaseFindings,
+  type RestoredHost,
+  restoredHost,
+  siteFindings,
+} from './hosts.js'
+import {
+  asksFor,
+  begunRestore,
+  holders,
+  oldClusterId,
+  oldRevision,
+  type Outsider,
+  outsiderFindings,
+  recordOn,
+  type RestoreScene,
+} from './old-cluster.js'
+
+/** Returns the refusal of a restore, or undefined if there is no finding. */
+export const refusalOfRestore = (findings: readonly Finding[]): BlockedPlan | undefined =>
+  findings.length === 0 ? undefined : blocked('the snapshot cannot be restored now', { findings })
+
+/** Returns the scene with the release and token of the restored cluster in its inputs. */
+export const withRestoreTarget = <S extends RestoreScene>(
+  scene: S,
+  { version, token }: Pick<RestoreRecord, 'version' | 'token'>,
+): S => {
+  const { desired, observed } = scene
+  const kept = withKeptFlags(withToken(desired, desired.etcd.clusterToken || token), desired, observed)
+  return { ...scene, desired: { ...kept, release: { ...desired.release, version } } }
+}
+
+/** Returns the hosts of the restored members. */
+export const restoredHosts = (scene: RestoreScene, now: Date): readonly RestoredHost[] =>
+  scene.desired.members.map((member) => restoredHost(scene, member, now))
+
+/** Reports what is known before the snapshot is sent anywhere. `scene` comes from `withRestoreTarget`. */
+export const preflightFindings = (
+  scene: RestoreScene,
+  snapshot: ChosenSnapshot,
+  now: Date,
+): readonly Finding[] => {
+  const { desired, observed } = scene
+  const risks = blockNewRisks(blocked('', {}), { ...desired, operation: 'deploy' }, observed)
+  return [
+    ...releaseFindings(desired.release.version, snapshot),
+    ...unknownFlagFindings(desired, desired.release.version),
+    ...(risks.kind === 'blocked' && !begunRestore(scene) ? risks.findings : []),
+    ...siteFindings(scene, snapshot),
+    ...certificateFindings(desired, restoredHosts(scene, now)),
+  ]
+}
+
+/** A snapshot that a scratch member has read, and what is known of the old cluster since. */
+export interface ProvenSnapshot {
+  readonly snapshot: ChosenSnapshot
+  readonly contents: SnapshotContents
+  readonly outsiders: readonly Outsider[]
+  /** Lines on the keys that the restore changes. */
+  readonly loss: readonly string[]
+}
+
+/** Plans a restore that has passed `preflightFindings`. Pure. */
+export const planRestore = (scene: RestoreScene, proven: ProvenSnapshot, now: Date): Plan => {
+  const { desired } = scene
+  const { snapshot, contents } = proven
+  const hosts = restoredHosts(scene, now)
+  const refusal = refusalOfRestore([
+    ...outsiderFindings(scene.asked, proven.outsiders),
+    ...quotaFindings(hosts, contents),
+  ])
+  if (refusal) return refusal
+  const everyone = everyoneIn(desired).map(({ name }) => name)
+  const isUnprepared = ({ member, host, differences }: RestoredHost): boolean =>
+    !layoutOf(desired, member).adopted && differences.length + directoryDifferences(desired, host).length > 0
+  const clusterId = oldClusterId(scene)
+  return {
+    ...readyPlan(scene, hosts, {
+      sha256: snapshot.sha256,
+      unprepared: hosts.filter(isUnprepared).map(({ member }) => member.name),
+      building: desired.members.map(({ name }) => name),
+      stopping: everyone,
+      closed: everyone,
+      opening: everyone,
+    }),
+    summary: `restore ${snapshot.name} to ${describeCluster(desired)}${clusterId && `, in place of cluster ${clusterId}`}`,
+    ...(clusterId !== '' && { clusterId }),
+    notes: [...lossNotes(scene, proven, now), ...inputNotes(scene, hosts)],
+    warnings: restoreWarnings(scene, proven),
+  }
+}
+
+/** Without all of its members, the restored cluster gets no verdict and no backup. */
+const readyPlan = (
+  { desired, observed }: RestoreScene,
+  founding: readonly RestoredHost[],
+  restore: RestoreFacts,
+  isWhole = true,
+): Omit<ReadyPlan, 'summary'> => {
+  const backsUp = isWhole && restore.opening.length > 0 && desired.snapshot.when !== 'never'
+  const snapshotOn = backsUp
+    ? { member: desired.members[0]!.name, reason: 'the first backup of the restored cluster' }
+    : undefined
+  return {
+    kind: 'ready',
+    stages: stagesFor({
+      ...NO_WORK,
+      desired,
+      observed,
+      founding,
+      restore,
+      snapshotOn,
+      skipsVerdict: !isWhole,
+    }),
+    units: founding.map(({ member, unit }) => ({ member: member.name, settled: unit })),
+  }
+}
+
+/** A database that was full is always tried, because only dropping its history shows how much is left. */
+const quotaFindings = (
+  hosts: readonly RestoredHost[],
+  { sizeInUseBytes, alarms }: SnapshotContents,
+): readonly Finding[] =>
+  hosts
+    .filter(({ quota }) => sizeInUseBytes >= quota && !alarms.includes('NOSPACE'))
+    .map(({ member, quota }) => ({
+      kind: 'snapshot-above-quota',
+      about: aboutMembers(member.name),
+      problem: `has a quota of ${inMebibytes(quota)}, and the snapshot holds ${inMebibytes(sizeInUseBytes)}`,
+      next: 'raise --quota-backend-bytes',
+    }))
+
+const lossNotes = (
+  scene: RestoreScene,
+  { snapshot, contents: { revision, keys }, loss }: ProvenSnapshot,
+  now: Date,
+): readonly string[] => {
+  const minutes = Math.max(0, Math.round((now.getTime() - Date.parse(snapshot.time)) / 60_000))
+  const lost = lostRevisions({
+    snapshot,
+    revision,
+    oldClusterId: oldClusterId(scene),
+    oldRevision: oldRevision(scene),
+  })
+  const age = snapshot.time && `, and was taken ${count(minutes, 'minute')} ago`
+  return [
+    `the snapshot has ${count(keys, 'key')} at revision ${revision}${age}`,
+    ...onlyIf(
+      holders(scene).length > 0,
+      `all later writes are lost${lost === undefined ? '' : ` (${count(Number(lost), 'revision')} so far)`}, and keys that were deleted since come back`,
+    ),
+    ...loss,
+    'Kubernetes needs the encryption keys of that time, a restart of its controllers, and a check of its nodes: see docs/backup.md#kubernetes',
+  ]
+}
+
+const onlyIf = (isSo: boolean, line: string): readonly string[] => (isSo ? [line] : [])
+
+/** Returns notes on inputs that are missing, or that a restore does not apply. */
+const inputNotes = (scene: RestoreScene, hosts: readonly RestoredHost[]): readonly string[] => {
+  const id = oldClusterId(scene)
+  return [
+    ...onlyIf(
+      begunRestore(scene) !== undefined,
+      'an earlier restore was interrupted before it was committed: this one takes its place',
+    ),
+    ...onlyIf(id !== '' && scene.asked.confirm === '', `the restore needs confirm: ${id}`),
+    ...onlyIf(
+      hosts.some(({ unit, host }) => unit === host.service.unit?.text),
+      'existing members keep their settings: only a deploy changes those',
+    ),
+    ...onlyIf(
+      hosts.some(({ hasOtherCa }) => hasOtherCa),
+      'the members keep their CA, which is not ca-cert: only a deploy changes it',
+    ),
+    'the cluster gets a new ID from a random token: update expect-cluster-id wherever it is set',
+  ]
+}
+
+const restoreWarnings = (scene: RestoreScene, { snapshot, contents }: ProvenSnapshot): readonly string[] => {
+  const { members, release } = scene.desired
+  const isClone = !contents.members.some((row) => members.some(({ peerUrl }) => hasPeerUrl(row, peerUrl)))
+  const unlinked = scene.observed.hosts.filter(({ process, hasMemberData }) => process && !hasMemberData)
+  return [
+    ...onlyIf(
+      isClone,
+      'the snapshot comes from other hosts: this cluster will hold all their secrets, and controllers that use it act on the same real systems; give a clone its own CA',
+    ),
+    ...onlyIf(
+      contents.authEnabled,
+      "authentication is on in the snapshot: users, passwords and roles will be those of that time, and the final check and backup need the role root for the name (CN) in the members' certificates",
+    ),
+    ...onlyIf(
+      contents.leases > 0,
+      `the snapshot has ${count(contents.leases, 'lease')}: keys with a lease vanish after its time, unless a client renews it`,
+    ),
+    ...onlyIf(
+      contents.alarms.includes('NOSPACE'),
+      'the snapshot has the alarm NOSPACE: the new data is compacted and defragmented, and the alarm disarmed',
+    ),
+    ...onlyIf(
+      contents.alarms.includes('CORRUPT'),
+      'the snapshot has the alarm CORRUPT, which is disarmed: it may come from the member whose data was wrong',
+    ),
+    ...onlyIf(
+      isDowngrade([snapshot.release], release.version),
+      `the snapshot comes from etcd ${snapshot.release}, a later patch than ${release.version}`,
+    ),
+    ...unlinked.map(
+      ({ member }) =>
+        `${member} runs on deleted files: its data is lost when it stops, and cannot be put back`,
+    ),
+  ]
+}
+
+/** The part of a record that is the same on all hosts. */
+export type SharedRecord = Omit<RestoreRecord, 'phase' | 'suffix' | 'wasRunning'>
+
+/** Returns the record of a new attempt, still without the digest of its plan. */
+export const newRecord = (
+  scene: RestoreScene,
+  { snapshot, contents }: ProvenSnapshot,
+  token: string,
+): SharedRecord => {
+  const { members, release } = scene.desired
+  return {
+    token,
+    clusterId: computeClusterId(members.map(({ peerUrl }) => founderId([peerUrl], token))),
+    oldClusterId: oldClusterId(scene),
+    from: scene.from,
+    snapshot,
+    digest: '',
+    version: release.version,
+    members: Object.fromEntries(members.map(({ name, peerUrl }) => [name, peerUrl])),
+    revision: contents.revision,
+    oldRevision: oldRevision(scene),
+  }
+}
+
+/** Returns what is needed to put a host back. After an interruption, only its record still knows that. */
+export const formerState = (
+  scene: RestoreScene,
+  name: string,
+  { token, now }: { readonly token: string; readonly now: Date },
+): Pick<RestoreRecord, 'suffix' | 'wasRunning'> => {
+  const record = recordOn(scene, name)
+  if (record && (isUnfinished(record) || record.token === token))
+    return { suffix: record.suffix, wasRunning: record.wasRunning }
+  const { dataOf, service } = hostOf(scene.observed, { name })
+  return {
+    suffix: `removed-${dataOf?.memberId ?? 'unknown'}-${fileTimestamp(now)}`,
+    wasRunning: ['active', 'activating'].includes(service.activeState),
+  }
+}
+
+/** Plans what is left of a committed restore, which needs no snapshot. The plan is empty if it is done. */
+export const planRestOfRestore = (scene: RestoreScene, record: RestoreRecord, now: Date): Plan => {
+  const { desired } = scene
+  const { clusterId, snapshot } = record
+  const own = scene.sites.filter((site) => site.record?.token === record.token)
+  const closed = own.filter((site) => isUnfinished(site.record)).map(({ member }) => member)
+  const isDone = closed.length === 0 && own.some((site) => site.record?.phase === 'done')
+  const hosts = restoredHosts(scene, now).filter(({ member }) => closed.includes(member.name))
+  const findings = isDone
+    ? []
+    : [...otherInputFindings(scene, record, closed), ...certificateFindings(desired, hosts)]
+  if (findings.length > 0) return blocked('an earlier restore must be finished first', { findings })
+  const opening = isDone ? [] : own.map(({ member }) => member)
+  const missing = isDone ? [] : Object.keys(record.members).filter((name) => !opening.includes(name))
+  const restore = { sha256: snapshot.sha256, unprepared: [], building: [], stopping: [], closed, opening }
+  return {
+    ...readyPlan(scene, hosts, restore, missing.length === 0),
+    clusterId,
+    summary: isDone
+      ? `cluster ${clusterId} was already restored from ${snapshot.name}`
+      : `finish the restore of ${snapshot.name} as cluster ${clusterId}`,
+    notes: onlyIf(isDone, `to restore again, which loses all writes since then, set confirm: ${clusterId}`),
+    warnings: missing.map(
+      (name) =>
+        `${name} is not started, because its host is not listed or has lost its disk: replace it with deploy`,
+    ),
+  }
+}
+
+/** Reports inputs that differ from those of the committed restore, and hosts that have gone on without it. */
+const otherInputFindings = (
+  scene: RestoreScene,
+  record: RestoreRecord,
+  closed: readonly string[],
+): readonly Finding[] => {
+  const finding = (input: string, problem: string): Finding => ({
+    kind: 'restore-has-other-inputs',
+    about: aboutInput(input),
+    problem,
+    next: 'run it again with its own inputs; another restore can follow',
+  })
+  const urlOf = ({ members }: Desired, name: string) =>
+    members.find((member) => member.name === name)?.peerUrl
+  const hasOtherHosts =
+    closed.some((name) => urlOf(scene.desired, name) !== record.members[name]) ||
+    holders(scene).some(({ member, id }) => !closed.includes(member) && id !== record.clusterId)
+  const confirm = record.oldClusterId && ` with confirm: ${record.oldClusterId}`
+  return [
+    ...(asksFor(scene, record)
+      ? []
+      : [finding('restore-from', `the earlier restore is of ${record.snapshot.name}${confirm}`)]),
+    ...(hasOtherHosts
+      ? [finding('hosts', `the earlier restore has the members ${Object.keys(record.members).join(', ')}`)]
+      : []),
+  ]
+}

@@ -1,0 +1,127 @@
+import type { Item, StageKind } from '../stage.js'
+import type { Facts, RestoreFacts } from './facts.js'
+import { PREPARATION_WORDS, preparations } from './found.js'
+import type { StageRecord } from './record.js'
+
+declare module '../stage.js' {
+  interface StageItems {
+    readonly 'restore-prepare': Item
+    readonly 'restore-build': Item & { readonly sha256: string }
+    readonly 'restore-stop': Item
+    readonly 'restore-set-aside': Item
+    readonly 'restore-prove': Item
+    readonly 'restore-commit': Item
+    readonly 'restore-install': Item & { readonly act: Preparation }
+    readonly 'restore-open': Item
+    readonly 'restore-finish': Item
+  }
+}
+
+/** If one of these stages fails, the old cluster is put back. */
+export const REVERSIBLE_STAGES: readonly StageKind[] = [
+  'fetch',
+  'restore-prepare',
+  'restore-build',
+  'restore-stop',
+  'restore-set-aside',
+  'restore-prove',
+]
+
+/** Returns a planner that gives each member of a group an item. */
+const forEach =
+  (group: Exclude<keyof RestoreFacts, 'sha256'>, reason: string) =>
+  ({ restore }: Facts): readonly Item[] =>
+    (restore?.[group] ?? []).map((member) => ({ member, reason }))
+
+export const prepare: StageRecord<'restore-prepare'> = {
+  kind: 'restore-prepare',
+  description: 'Creates a missing user and directories, and has etcd try a new release, unit or certificate.',
+  words: { mark: '+', action: 'prepare', noun: 'host' },
+  writes: true,
+  digest: 'nothing',
+  plan: forEach(
+    'unprepared',
+    'the user and directories if missing; new files are checked before anything stops',
+  ),
+}
+
+export const build: StageRecord<'restore-build'> = {
+  kind: 'restore-build',
+  description: "Copies the snapshot to each host, and builds the member's new data beside the old.",
+  words: { mark: '+', action: 'build the new data on', noun: 'host' },
+  writes: true,
+  plan: (facts) =>
+    forEach(
+      'building',
+      'from one file, with a new cluster ID and a revision above all old ones',
+    )(facts).map((item) => ({ ...item, sha256: facts.restore?.sha256 ?? '' })),
+}
+
+export const stop: StageRecord<'restore-stop'> = {
+  kind: 'restore-stop',
+  description:
+    'Records the restore on each host, stops etcd, and keeps it from starting, also after a reboot.',
+  words: { mark: '~', action: 'stop etcd on', noun: 'host' },
+  writes: true,
+  plan: forEach('stopping', 'if it runs; no client is served until the restored members start'),
+}
+
+export const setAside: StageRecord<'restore-set-aside'> = {
+  kind: 'restore-set-aside',
+  description: 'Renames the old data and reads its revision. Builds the new data again if that is too high.',
+  words: { mark: '~', action: 'set old data aside on', noun: 'host' },
+  writes: true,
+  plan: forEach('stopping', 'if there is any, it is renamed to member.removed-..., and never deleted'),
+}
+
+export const prove: StageRecord<'restore-prove'> = {
+  kind: 'restore-prove',
+  description: 'Runs the new members closed to clients, compares their data, clears alarms and writes a key.',
+  words: { mark: ' ', action: 'start without clients, and compare', noun: 'member' },
+  writes: true,
+  plan: forEach('building', 'if anything fails up to here, the old data is put back'),
+}
+
+export const commit: StageRecord<'restore-commit'> = {
+  kind: 'restore-commit',
+  description: 'Records on each host that the new data counts. From here on, a later run only continues.',
+  words: { mark: '~', action: 'commit the restore on', noun: 'host' },
+  writes: true,
+  plan: forEach('closed', 'from here on, the old data is not put back'),
+}
+
+export const install: StageRecord<'restore-install'> = {
+  kind: 'restore-install',
+  description: 'Installs the release, certificates and unit that a restored member lacks.',
+  words: { mark: '+', action: ({ act }) => PREPARATION_WORDS[act], noun: 'host' },
+  writes: true,
+  certifies: ({ act }) => act === 'place-certificates',
+  plan: ({ desired, founding }) =>
+    founding
+      .flatMap((host) => preparations(desired.layout, host))
+      .filter(({ act }) => act !== 'create-user' && act !== 'make-directories'),
+}
+
+export const open: StageRecord<'restore-open'> = {
+  kind: 'restore-open',
+  description: 'Moves the new data into place and starts all members. Disables etcd on hosts that leave.',
+  words: { mark: '+', action: 'switch to the restored cluster on', noun: 'host' },
+  writes: true,
+  affectsMember: true,
+  plan: ({ desired, restore }) =>
+    (restore?.opening ?? []).map((member) => ({
+      member,
+      reason: desired.members.some(({ name }) => name === member)
+        ? 'its member starts, and serves clients'
+        : 'it leaves, so etcd is disabled there',
+    })),
+}
+
+export const finish: StageRecord<'restore-finish'> = {
+  kind: 'restore-finish',
+  description: 'Records the restore as done.',
+  words: { mark: ' ', action: 'record the restore as done on', noun: 'host' },
+  writes: false,
+  closes: true,
+  plan: forEach('opening', 'another run with these inputs changes nothing'),
+}
