@@ -40,6 +40,8 @@ const LONG_ONLY = [
   'members-faults',
   'members-seven',
   'members-slow',
+  'restore-cases',
+  'restore-kill-points',
   'roll-cannot-start',
   'roll-five',
   'roll-lines',

@@ -12,6 +12,8 @@ describe('each script that changes something by its path', () => {
   it('is found', () => expect(scripts.length).toBeGreaterThan(15))
 
   test.each(scripts)('$script looks at the way first, or works as the service user', ({ text }) => {
-    expect(text).toMatch(/\bguard "|\bguard_all "|\btake_lock\b|\bapproach "|\bown_state "|^\$as sh -/m)
+    expect(text).toMatch(
+      /\bguard "|\bguard_all "|\btake_lock\b|\bapproach "|\bown_state "|^\. lib\/restore\.sh$|^\$as sh -/m,
+    )
   })
 })

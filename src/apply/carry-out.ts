@@ -9,6 +9,7 @@ import * as bootstrap from './stages/found.js'
 import { memberRows } from './stages/member-rows.js'
 import * as members from './stages/members.js'
 import { newPlaces } from './stages/new-layout.js'
+import * as restore from './stages/restore.js'
 import * as raft from './stages/save-snapshots.js'
 import { start } from './stages/start.js'
 
@@ -70,6 +71,15 @@ const EXECUTORS: { readonly [K in StageKind]: Executor<K> } = {
   'late-certificates': change.lateCertificates,
   verify: (_, context) => context.verify(),
   confirm: bootstrap.confirm,
+  'restore-prepare': restore.prepare,
+  'restore-build': restore.build,
+  'restore-stop': restore.stop,
+  'restore-set-aside': restore.setAside,
+  'restore-prove': restore.prove,
+  'restore-commit': restore.commit,
+  'restore-install': bootstrap.prepare,
+  'restore-open': restore.open,
+  'restore-finish': restore.finish,
   compact: defrag.compact,
   defragment: defrag.defragment,
   disarm: defrag.disarm,

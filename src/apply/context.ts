@@ -19,6 +19,7 @@ import { type Item, membersIn, type Renewal } from '../plan/stage.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatDuration } from '../time/format.js'
 import type { Live } from '../time/live.js'
+import type { RestoreWork } from './restore-work.js'
 import type { Snapshot } from './snapshot.js'
 
 /** A certificate and its key, as PEM. */
@@ -94,6 +95,8 @@ export interface ApplyContext {
   readonly verify: () => Promise<void>
   /** Encrypts the runner's copy of a snapshot for the recipients in `snapshot-encrypt-to`. */
   readonly seal: Seal
+  /** Only a restore has it. */
+  readonly restore?: RestoreWork
   /** Records results for the report. */
   readonly keep: {
     snapshot(taken: Snapshot): void

@@ -8,7 +8,7 @@ export interface SnapshotContents {
   /** "0" if it was never compacted. */
   readonly compactRevision: string
   readonly keys: number
-  /** HashKV in decimal: at `revision`, or at the raised revision if that was requested. */
+  /** HashKV in decimal: at `revision`, or at the raised one. Empty if an older release has moved on. */
   readonly hash: string
   readonly sizeBytes: number
   readonly sizeInUseBytes: number

@@ -351,6 +351,8 @@ export interface HostObserved {
    * it cancelled it. The downgrade may still be enabled.
    */
   readonly downgradeNote?: true
+  /** True if a restore is unfinished on this host, so that its service cannot start. */
+  readonly restoring?: true
   /**
    * True if a change of this member is neither confirmed nor reverted: a run died, or is still working on it.
    */

@@ -233,6 +233,7 @@ export const parseFacts = (input: FactsText): HostObserved => {
     ...parseEtcds(all),
     bootstrapMarker: output.texts.get('marker'),
     ...(first('unconfirmed') === undefined ? {} : { unconfirmed: true }),
+    ...(first('restoring') === undefined ? {} : { restoring: true as const }),
     ...(first('downgrade') === undefined ? {} : { downgradeNote: true as const }),
     environment: parseEnvironment(all('env')),
   }

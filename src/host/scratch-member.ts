@@ -25,7 +25,7 @@ const newFolder = (parent: string): string =>
   `${parent}/.etcd-deploy-scratch-${randomBytes(8).toString('hex')}`
 
 /** Keeps a script of sh/lib/scratch-folder.sh running during `work`. */
-const whileHeld = async <T>(
+export const whileHeld = async <T>(
   session: HostSession,
   { args = [], stdin: firstLine, ...command }: Command & { readonly stdin?: string },
   work: () => Promise<T>,

@@ -97,7 +97,7 @@ export const examineScratch = async (
   const [leases, { dbSize, dbSizeInUse, errors }] = await Promise.all([leasesIn(keys), statusOf(keys)])
   const [{ hash }, total] = await Promise.all([
     // Older releases refuse to hash at the revision of a compaction, but accept "the newest".
-    hashAt(served).catch(() => hashAt('0')),
+    hashAt(served).catch(() => hashAt('0').then((row) => (row.revision === served ? row : { hash: '' }))),
     countKeys(keys),
   ])
   const contents = {

@@ -189,8 +189,8 @@ const readOfflineData = async (
  * Returns a member's ID if one of its peer URLs accepts a connection from this host, or else nothing. Such a
  * member may still be serving together with others.
  */
-const idIfReachable = async (
-  { session }: SeenHost,
+export const idIfReachable = async (
+  { session }: Pick<SeenHost, 'session'>,
   { id, peerUrls }: MemberListed,
 ): Promise<readonly string[]> => {
   const found = await Promise.all(

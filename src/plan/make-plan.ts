@@ -20,6 +20,7 @@ import {
   type RunStep,
 } from './plan.js'
 import { withoutOurDowngrade } from './raft-snapshots.js'
+import { refusalOfUnfinishedRestore } from './restore/old-cluster.js'
 import { membersIn } from './stage.js'
 import { after } from './steps/after.js'
 
@@ -32,6 +33,9 @@ export const makePlan = (asked: Desired, observed: Observed, options: PlanOption
 /** Returns the plan of a whole run together with the target of its first step. */
 export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): PlanFor => {
   const observed = withoutOurDowngrade(asked, sortObserved(asked, seen))
+  const unfinished = asked.operation === 'deploy' && refusalOfUnfinishedRestore(observed)
+  if (unfinished)
+    return { plan: unfinished, target: { ...asked, waypoints: [], isFinal: true }, logLines: [] }
   const first = planNextStep(asked, observed, options)
   const plan = blockNewRisks(withRecoveryOptions(first.plan, asked, observed), asked, observed)
   if (plan.kind === 'blocked') return { ...first, plan }

@@ -155,7 +155,15 @@ export const describeImpact = (plan: ReadyShown): readonly Answer[] => {
   const restarted = [...itemsOf(plan, 'relocate'), ...itemsOf(plan, 'roll')]
   const defragmented = itemsOf(plan, 'defragment')
   return [
-    { about: 'Restarts', text: restarted.length === 0 ? 'none' : describeOrder(restarted) },
+    {
+      about: 'Restarts',
+      text:
+        membersIn(plan.stages, 'restore-stop').length > 0
+          ? 'all members, at the same time'
+          : restarted.length === 0
+            ? 'none'
+            : describeOrder(restarted),
+    },
     ...(defragmented.length === 0 ? [] : [{ about: 'Defragmented', text: describeOrder(defragmented) }]),
     ...(plan.quorum === undefined ? [] : [{ about: 'Quorum', text: plan.quorum.note }]),
   ]

@@ -208,7 +208,7 @@ const CANARY_STOP_MS = 1200
 const HOOK_MS = 600_000
 
 /** The value of `ETCD_DEPLOY_STEP` for hooks. */
-type Step = 'roll' | 'defrag' | 'join' | 'remove' | 'move'
+type Step = 'roll' | 'defrag' | 'join' | 'remove' | 'move' | 'restore'
 const STEPS: Readonly<Record<NonNullable<RollTask['act']>, Step>> = {
   roll: 'roll',
   renew: 'roll',
@@ -331,7 +331,7 @@ const rollPolicy = ({ inputs: { desired } }: Run): RollPolicy => ({
 })
 
 /** Runs `before-member` or `after-member`, and returns whether that input is set. */
-const runMemberHook = async (
+export const runMemberHook = async (
   run: Run,
   when: 'before' | 'after',
   member: Member,

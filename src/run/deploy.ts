@@ -108,7 +108,7 @@ const printNextStep = ({ ci }: Run, step: RunStep): void => {
 }
 
 /** Prints a plan, and keeps it for the outputs and the report. Returns its digest; empty if it is blocked. */
-const publishPlan = (
+export const publishPlan = (
   { ci, inputs, progress, startedAt }: Run,
   observed: Observed,
   planned: PlanFor,

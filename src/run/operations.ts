@@ -6,6 +6,7 @@ import { createApplyContext } from './context.js'
 import { decide, deploy, plan } from './deploy.js'
 import { health } from './health.js'
 import { lookAtHosts } from './look.js'
+import { restore } from './restore.js'
 import { type Run, runFor } from './run.js'
 import { withHosts } from './sessions.js'
 import { snapshots } from './snapshots.js'
@@ -47,7 +48,7 @@ const WORK: { readonly [O in Operation]: Readonly<Record<Modes[O], Work>> } = {
   backup: { plan: planBackup, do: backup },
   // Defragmentation uses the loop of a deploy, with another plan.
   defrag: { plan, do: deploy },
-  restore: { plan: unavailable, do: unavailable },
+  restore: { plan: restore, do: restore },
   snapshots: { do: snapshots },
   'restore-keys': { plan: unavailable, do: unavailable },
   destroy: { plan: unavailable, do: unavailable },

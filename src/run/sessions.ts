@@ -12,6 +12,7 @@ import { untilAborted } from '../time/abort.js'
 import { withDiagnosis } from './diagnose.js'
 import { findMembers, unitQuery, withoutPlaces } from './places.js'
 import type { Run } from './run.js'
+import { explainUnfinishedRestore } from './unfinished-restore.js'
 
 /**
  * Work with a session to each host, in the order of `hosts`. `sessions` start no command after a cancel.
@@ -216,12 +217,17 @@ export const withHosts = (asked: Run, work: HostWork): Promise<void> => {
   const { operation, mode } = asked.inputs.desired
   const { hosts, locks, configuresMembers } = OPERATIONS[operation]
   const open = hosts === 'all' ? withSessions : withReachable
-  return open(asked, async (opened, openedForCleanup) => {
+  const findAndWork: Work<void> = async (opened, openedForCleanup) => {
     const { run, place } = configuresMembers ? withoutPlaces(asked) : await findMembers(asked, opened)
     const [sessions, cleanupSessions] = [opened.map(place), openedForCleanup.map(place)]
     if (mode === 'plan') return work(run, sessions, cleanupSessions)
     const diagnosed = (): Promise<void> =>
       withDiagnosis(run, sessions, () => work(run, sessions, cleanupSessions))
     return locks ? withLocks(run, sessions, diagnosed) : diagnosed()
-  })
+  }
+  return open(asked, (opened, openedForCleanup) =>
+    findAndWork(opened, openedForCleanup).catch(async (error: unknown) => {
+      throw operation === 'health' ? await explainUnfinishedRestore(asked, opened, error) : error
+    }),
+  )
 }

@@ -11,6 +11,7 @@ import { parseSyncTimes } from '../../../src/host/data.js'
 import { explainExecError } from '../../../src/host/etcdctl.js'
 import { parseEnvironment, parseStorage } from '../../../src/host/parse-facts.js'
 import { commandFailure } from '../../../src/host/refusal.js'
+import { parseRestoreSite } from '../../../src/host/restore.js'
 import { parseServiceState } from '../../../src/host/service.js'
 import { jsonFields } from '../../../src/observe/gateway.js'
 import { parseActivePeers, parseClusterVersion } from '../../../src/observe/loopback.js'
@@ -97,6 +98,17 @@ export const HOST: readonly Parser[] = [
     ],
     most: 256 * 1024,
     share: 0.3,
+  },
+  {
+    name: 'parseRestoreSite',
+    files: ['host/restore.ts'],
+    read: (text) => parseRestoreSite('etcd-1', text),
+    refuses: true,
+    samples: [
+      'fixed\t/var/lib/etcd/member\nleft\t62532\t/var/lib/etcd/.etcd-deploy-restore\n',
+      `record\t{"phase":"begun","token":"${'a'.repeat(32)}","clusterId":"b1","oldClusterId":"","from":"c2","version":"3.5.30",` +
+        '"snapshot":{"name":"etcd.db","sha256":"c2"},"members":{"a":"https://a:2380"},"revision":"21","oldRevision":"","suffix":"removed-1"}\n',
+    ],
   },
   {
     name: 'parseSyncTimes',

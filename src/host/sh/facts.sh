@@ -95,6 +95,7 @@ text certificate "$ca/etcd.pem"
 text marker "$marker"
 [ ! -d "${marker%/*}/previous" ] || say unconfirmed yes
 [ ! -f "$state/downgrade" ] || say downgrade yes
+[ ! -f "$state/restore" ] || say restoring yes
 
 set --
 for label in data wal bin ca unit temp state snapshot; do
@@ -110,7 +111,7 @@ for label in data wal bin ca unit temp state snapshot; do
   for entry in "$path"/* "$path"/.[!.]* "$path"/..?*; do
     { [ -e "$entry" ] || [ -L "$entry" ]; } || continue
     # These entries do not count: the file system's own, and those that this action left or set aside.
-    case ${entry##*/} in lost+found | *.removed-* | *.moved-* | *.kept-* | .etcd-deploy-sync) continue ;; esac
+    case ${entry##*/} in lost+found | *.removed-* | *.moved-* | *.kept-* | *.etcd-deploy-restore | .etcd-deploy-sync) continue ;; esac
     empty=no
     break
   done

@@ -23,6 +23,17 @@ export interface FoundingHost {
   readonly differences: readonly Difference[]
 }
 
+/** The digest of a restore's snapshot, and the names of the members that each part of its work concerns. */
+export interface RestoreFacts {
+  readonly sha256: string
+  readonly unprepared: readonly string[]
+  readonly building: readonly string[]
+  readonly stopping: readonly string[]
+  /** Hosts on which the service cannot start yet. */
+  readonly closed: readonly string[]
+  readonly opening: readonly string[]
+}
+
 /** The facts from which every stage is planned: the target, the observed world, and their differences. */
 export interface Facts {
   readonly desired: Desired
@@ -45,6 +56,8 @@ export interface Facts {
   readonly destinations?: readonly FoundingHost[]
   /** Members whose data must move. */
   readonly relocated?: readonly Relocated[]
+  /** Only a restore has it. */
+  readonly restore?: RestoreFacts
   /** The member that takes a snapshot, and why; undefined if none is taken. */
   readonly snapshotOn: Item | undefined
   /** Undefined if no version changes. */

@@ -8,6 +8,7 @@ import * as bootstrap from './found.js'
 import * as members from './members.js'
 import { newPlaces } from './new-places.js'
 import type { StageRecord } from './record.js'
+import * as restore from './restore.js'
 import * as raft from './save-snapshots.js'
 
 type RecordsByKind<Kinds extends StageKind> = { readonly [K in Kinds]: StageRecord<K> }
@@ -69,7 +70,15 @@ const CONTENTS = {
     { title: () => 'Disarm the alarm NOSPACE', stages: [defrag.disarm] },
     { stages: [change.verify] },
   ],
-  restore: [],
+  restore: [
+    { title: () => 'Fetch the release', stages: [bootstrap.fetch] },
+    { title: () => 'Build the new data', stages: [restore.prepare, restore.build] },
+    { title: () => 'Stop the old cluster', stages: [restore.stop, restore.setAside] },
+    { title: (n) => `Check ${count(n, 'member')} without clients`, stages: [restore.prove] },
+    { title: () => 'Start the restored cluster', stages: [restore.commit, restore.install, restore.open] },
+    { stages: [change.verify] },
+    { title: () => 'Finish the restore', stages: [change.snapshot, restore.finish] },
+  ],
   snapshots: [],
   'restore-keys': [],
   destroy: [],
