@@ -214,6 +214,8 @@ export interface HashSource {
   readonly name: string
   readonly run: RunEtcdctl
   readonly access: EtcdctlAccess
+  /** Brings a large database into its host's memory, which makes the hash much faster. Must not reject. */
+  readonly readAhead?: () => Promise<unknown>
 }
 
 const TRIES = 5
@@ -240,7 +242,7 @@ export const queryKeyHashes = async (
   for (let triesLeft = TRIES, at = revision; ; triesLeft--) {
     const now = at
     const answers = await hashPaced(members, pace, (some) =>
-      Promise.all(some.map((one) => askHash(one, now))),
+      Promise.all(some.map((one) => askHash(one, now, pace))),
     )
     const found = answers.flatMap((answer) => (answer.ok ? [answer.value] : []))
     const allAnswered = found.length === members.length
@@ -264,7 +266,12 @@ const countDistinct = (found: readonly HashKvEntry[], field: 'revision' | 'compa
   new Set(found.map((row) => row[field])).size
 
 /** Requests one member's hash at a revision. */
-const askHash = async ({ run, access }: HashSource, revision: string): Promise<Answer<HashKvEntry>> => {
+const askHash = async (
+  { run, access, readAhead }: HashSource,
+  revision: string,
+  pace: HashPace,
+): Promise<Answer<HashKvEntry>> => {
+  if (pace === 'one by one') await readAhead?.()
   const { argv, timeoutMs } = endpointHashKv({ commandTimeoutMs: COMMAND_TIMEOUT_MS, ...access }, revision)
   return hashKvAnswer(await run(argv, timeoutMs), access.endpoint)
 }

@@ -1,0 +1,23 @@
+import { execSync } from 'node:child_process'
+import { rmSync } from 'node:fs'
+import { totalmem } from 'node:os'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { readAhead } from '../../src/host/read-ahead.js'
+import { localSession, SHELLS } from './local-session.js'
+import { ownFolder } from './own-folder.js'
+
+const DB = 'data/member/snap/db'
+
+describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('reading ahead with $name', ({ argv }) => {
+  it.each([
+    ['reads the database', `echo pages >${DB}`, true],
+    ['skips one that does not fit into memory', `truncate -s ${totalmem()} ${DB}`, false],
+    ['skips a pipe', `mkfifo ${DB}`, false],
+    ['follows no link to a file of root', `echo x >own; chmod 600 own; ln -s "$PWD/own" ${DB}`, false],
+  ])('%s', async (_, create, isRead) => {
+    const cwd = ownFolder('read-ahead-')
+    onTestFinished(() => rmSync(cwd, { recursive: true }))
+    execSync(`mkdir -p data/member/snap; ${create}; chown -hR daemon data`, { cwd })
+    expect(await readAhead(localSession(argv), `${cwd}/data`)).toBe(isRead)
+  })
+})

@@ -1,0 +1,14 @@
+# Reads a member's database into the page cache, if it fits into half of the available memory.
+# Arguments: data-dir, time limit in seconds.
+#
+# The file is read as the owner of data-dir, so that a link in it cannot lead to root's files.
+
+. lib/private-way.sh
+. lib/as-user.sh
+
+approach "$1" && cd -P "./$last" && as_user "$(stat -c %U .)" || exit 21
+kibibytes=$(sed -n 's/^MemAvailable: *\([0-9]*\).*/\1/p' /proc/meminfo)
+# shellcheck disable=SC2016,SC2086 # expanded by that shell; word splitting is intended
+exec timeout "$2" $as sh -c '
+  [ -f "$1" ] && [ "$(stat -L -c %s "$1")" -le "$2" ] && exec dd if="$1" of=/dev/null bs=1M
+' sh member/snap/db $((${kibibytes:-0} * 512))
