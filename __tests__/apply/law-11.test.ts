@@ -69,6 +69,7 @@ const READS = [
   'findEtcds',
   'checkMemberFiles',
   'reachFromHost',
+  'readAhead',
   'readClients',
   'readExposure',
   'readFacts',

@@ -253,6 +253,19 @@ describe('queryKeyHashes', () => {
   const newest = (revision: string): string => (revision === '0' ? '9007199254740993' : revision)
   const same = (endpoint: string, revision: string) => answer(endpoint, newest(revision), '77')
 
+  it.each([
+    ['one by one', ['read a', 'a@5', 'read b', 'b@5']],
+    ['together', ['a@5', 'b@5']],
+  ] as const)('reads ahead only where members are hashed one by one: %s', async (pace, expected) => {
+    const asked: string[] = []
+    const members = ['a', 'b'].map((name) => ({
+      ...member(name, asked, same),
+      readAhead: () => Promise.resolve(asked.push(`read ${name}`)),
+    }))
+    await queryKeyHashes(members, '5', pace)
+    expect(asked).toEqual(expected)
+  })
+
   it('asks for the newest revision that all have, to the last digit, where some have come further', async () => {
     const asked: string[] = []
     const ahead = (endpoint: string, revision: string) =>
