@@ -104,8 +104,14 @@ describe('etcds that others have on the hosts', () => {
     await blankHosts(lab)
   })
 
-  test('a cluster that runs under another unit, by a file, is named and left running', async () => {
-    const failure = await refuse(inputs)
+  test('a cluster without TLS that runs under another unit, by a file, stays as it is', async () => {
+    const result = await run({ ...inputs, version: '', 'archive-sha256': '', 'certificate-key': '' })
+    expect([result.exitCode, result.outputs['changed']], shownLog(result)).toEqual([0, 'false'])
+    expect(result.log).toContain('accepts connections from the network without TLS')
+  })
+
+  test('it is named and left running if the inputs ask for another service', async () => {
+    const failure = await refuse({ ...inputs, 'service-name': 'etcd' })
     expect(failure).toContain('another etcd is on the hosts')
     for (const host of HOSTS) {
       expect(failure).toMatch(
@@ -120,7 +126,7 @@ describe('etcds that others have on the hosts', () => {
   test('the same cluster stopped is found by its units, and its data stay', async () => {
     await all('systemctl stop kv-main')
     const before = await sums('/srv/kv/main')
-    const failure = await refuse(inputs)
+    const failure = await refuse({ ...inputs, 'service-name': 'etcd' })
     for (const host of HOSTS) {
       expect(failure).toContain(
         `- ${nameOf(host)}: holds no data in /var/lib/etcd; and has the unit of an etcd at this member's address (kv-main.service, inactive) with data in /srv/kv/main, which holds a member's data, according to its config file /etc/etcd/main.yml (keep its data`,

@@ -89,12 +89,13 @@ echo '{"process":{"args":["/usr/local/bin/etcd","--data-dir=/data"]},"mounts":[{
 
   test('an etcd at the same address and other ports, which runs or not', async () => {
     await on(byFile(address))
-    const runs = await refused(lab, inputs, [1])
+    const named = { ...inputs, 'service-name': 'etcd' }
+    const runs = await refused(lab, named, [1])
     expect(runs.failure).toMatch(
       /runs an etcd at this member's address \(pid \d+ in etcd-prod\.service\) with data in \/srv\/kv, according to its config file \/etc\/kv\.yml \(leave it running: /,
     )
     await on('systemctl stop etcd-prod')
-    const stopped = await refused(lab, inputs, [1])
+    const stopped = await refused(lab, named, [1])
     expect(stopped.failure).toContain(
       "has the unit of an etcd at this member's address (etcd-prod.service, inactive) with data in /srv/kv, which holds a member's data, according to its config file /etc/kv.yml",
     )
@@ -117,8 +118,19 @@ spec:
     - --initial-advertise-peer-urls=https://${address}:7001
 END`)
     const { failure } = await refused(lab, inputs, [1])
-    expect(failure).toContain(
-      'has the static pod of an etcd (/etc/kubernetes/manifests/etcd.yaml), which is not running, with data in /home/pod-etcd',
+    expect(failure).toContain('the static pod /etc/kubernetes/manifests/etcd.yaml is stopped (keep its data')
+  })
+
+  test("a config file that a user's process names is read only with that user's rights", async () => {
+    const etcd = '/usr/local/bin/etcd --config-file /tmp/mine.yml'
+    await on(`echo 'data-dir: /tmp/mine' >/tmp/mine.yml && echo '${etcd}; true' >/tmp/work && chmod 644 /tmp/mine.yml /tmp/work
+systemd-run --quiet --unit=somebody --uid=daemon sh /tmp/work
+timeout 60 sh -c 'until [ -f /tmp/mine/member/snap/db ]; do sleep 0.1; done'`)
+    const planned = async () => (await run({ ...inputs, operation: 'plan' })).log
+    expect(await planned()).toContain('with data in /tmp/mine,')
+    await on("echo 'data-dir: /only-for-root' >/tmp/mine.yml && chmod 600 /tmp/mine.yml")
+    expect(await planned()).toContain(
+      'with data in its default directory, according to its config file /tmp/mine.yml',
     )
   })
 

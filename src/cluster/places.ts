@@ -145,7 +145,7 @@ export interface Places {
   /** Absent if it serves no metrics that its host can read over plain HTTP. */
   readonly metricsUrl?: string
   /** The certificate that it serves and the CA that it trusts, as PEM; each empty if unknown. */
-  readonly pems: { readonly certificate: string; readonly ca: string }
+  readonly pems: { readonly certificate: string; readonly ca: string; readonly isInContainer?: true }
   /** The toolkit, or a clause that says why the host has none. */
   readonly toolkit: Toolkit | string
   /** The layout that an adopted member has now. Only operations that configure members find it. */

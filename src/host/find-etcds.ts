@@ -21,10 +21,15 @@ export const findEtcds = async (session: HostSession): Promise<readonly EtcdCand
   return parseCandidates(mustSucceed(session, 'cannot look for etcd', result).stdout)
 }
 
+/** Returns a look-up of the rows with a key, each as its further fields. */
+const rowsByKey = (text: string) => {
+  const rows = text.split('\n').map((line) => line.split('\t'))
+  return (key: string) => rows.filter(([first]) => first === key).map((row) => row.slice(1))
+}
+
 /** Parses the output of sh/find-etcds.sh. A running etcd may be listed again with its unit or manifest. */
 export const parseCandidates = (text: string): readonly EtcdCandidate[] => {
-  const rows = text.split('\n').map((line) => line.split('\t'))
-  const all = (key: string) => rows.filter(([first]) => first === key).map((row) => row.slice(1))
+  const all = rowsByKey(text)
   const rootCgroup = fromBase64(all('first')[0]?.[0])
   return [
     ...all('running').flatMap((row) => parseRunning(row, rootCgroup)),
@@ -108,10 +113,12 @@ export const readService = async (
     args: [serviceName, UNIT_DIR],
     ...LIMITS,
   })
-  const rows = mustSucceed(session, `cannot ${label}`, result)
-    .stdout.split('\n')
-    .map((line) => line.split('\t'))
-  const all = (key: string) => rows.filter(([first]) => first === key).map((row) => row.slice(1))
+  return parseService(serviceName, mustSucceed(session, `cannot ${label}`, result).stdout)
+}
+
+/** Parses the output of sh/read-service.sh. */
+export const parseService = (serviceName: string, text: string): FoundService | undefined => {
+  const all = rowsByKey(text)
   const [user, group = '', uid, gid, groups = ''] = all('rights')[0] ?? []
   if (user === undefined) return undefined
   const born = Number(all('born')[0]?.[0])

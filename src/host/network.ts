@@ -1,6 +1,6 @@
 import type { Layout } from '../cluster/desired.js'
 import type { HostObserved, ProcessFact } from '../cluster/observed-host.js'
-import { filePaths } from '../cluster/places.js'
+import { filePaths, unitPath } from '../cluster/places.js'
 import type { HostSession, HeldCommand } from '../ssh/port.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { parseEnvironment } from './parse-facts.js'
@@ -85,6 +85,8 @@ export const reachFromHost = async (session: HostSession, address: string, port:
 export type RunningFacts = Pick<HostObserved, 'member' | 'environment'> & {
   /** Absent if the member does not run. */
   readonly process?: Pick<ProcessFact, 'argv'>
+  /** The first line of its unit in the administrator's folder; empty without one. */
+  readonly heading: string
   /** PEM texts; empty for a missing file. */
   readonly pems: { readonly certificate: string; readonly ca: string }
 }
@@ -97,7 +99,7 @@ export const readRunning = async (
   const { stdout } = await session.run({
     label: 'read what runs',
     script: sh.running,
-    args: [layout.serviceName, filePaths(layout).serverCertificate, filePaths(layout).ca],
+    args: [layout.serviceName, filePaths(layout).serverCertificate, filePaths(layout).ca, unitPath(layout)],
     timeoutMs: 15_000,
     userData: true,
   })
@@ -108,6 +110,7 @@ export const readRunning = async (
     member: session.member,
     ...(argv ? { process: { argv: decodeArgv(argv) } } : {}),
     environment: parseEnvironment(rows.filter(([word]) => word === 'env').map((row) => row.slice(1))),
+    heading: first('heading') ?? '',
     pems: { certificate: fromBase64(first('certificate')), ca: fromBase64(first('ca')) },
   }
 }

@@ -1,5 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { Desired, Target } from '../cluster/desired.js'
+import type { Observed } from '../cluster/observed.js'
+import { sameMembers } from '../cluster/raft-members.js'
 import type { Plan, ReadyPlan } from './plan.js'
 import { membersIn, type Stage } from './stage.js'
 import { STAGES } from './stages/planners.js'
@@ -14,6 +16,32 @@ import { wantedUnit } from './unit-differs.js'
  */
 export const planDigest = (plan: Plan, desired: Desired & Partial<Target>): string =>
   plan.kind === 'blocked' ? '' : sha256(canonicalJson(digestedFacts(plan, desired)))
+
+/**
+ * Returns the digests that the same plan has if other databases are too busy to be read. Such a member gets the
+ * stage `member-rows` as a precaution, which rewrites the member list unchanged, and must not void an approval.
+ */
+export const digestsIfBusy = (
+  plan: ReadyPlan,
+  desired: Desired & Partial<Target>,
+  { upgrade, cluster }: Observed,
+): readonly string[] => {
+  if (!plan.upgrade?.minor || !upgrade?.rows || !cluster) return []
+  const choices = upgrade.rows.reduce<readonly (readonly string[])[]>(
+    (before, { member, rows }) => {
+      const isIncomplete = rows.length > 0 && !sameMembers(rows, cluster.members)
+      return [...(isIncomplete ? [] : before), ...before.map((members) => [...members, member])]
+    },
+    [[]],
+  )
+  const others: readonly Stage[] = plan.stages.filter(({ kind }) => kind !== 'member-rows')
+  const at = others.findIndex(({ kind }) => kind === 'snapshot' || kind === 'staging')
+  return choices.map((members) => {
+    const items = members.map((member) => ({ member, reason: '' }))
+    const stages = items.length === 0 ? others : others.toSpliced(at, 0, { kind: 'member-rows', items })
+    return planDigest({ ...plan, stages }, desired)
+  })
+}
 
 /** Returns the SHA-256 of a text, in lower-case hex. */
 export const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')

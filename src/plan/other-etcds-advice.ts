@@ -48,6 +48,7 @@ type Advice = (desired: Desired, facts: FoundFacts) => string
 const LEAVE = 'leave it running'
 const KEEP = 'keep its data, which may be the only copy of what was written'
 const DOCS = 'see "Hosts that do not fit together" in docs/troubleshooting.md'
+const LET_FIND = 'leave service-name, client-port and peer-port out, so that it is found,'
 const PLAN = 'and run operation plan, which changes nothing and shows what would be changed'
 
 const ADVICE: Readonly<Record<FoundSituation, Advice>> = {
@@ -56,7 +57,7 @@ const ADVICE: Readonly<Record<FoundSituation, Advice>> = {
   'member in a container': () =>
     `${LEAVE}: it is the member itself, and this action cannot manage an etcd in a container; use other hosts`,
   'member by a file': (_, { places }) =>
-    `${LEAVE}: it is the member itself, and this action cannot manage an etcd that uses a config file (${places.configFile}); use other hosts`,
+    `${LEAVE}: it is the member itself, with its settings in ${places.configFile}; ${LET_FIND} ${PLAN}`,
   'member by hand': () =>
     `${LEAVE}: it is the member itself, and this action only manages systemd services; use other hosts`,
   'data in use': () => `${LEAVE}; choose another data-dir and wal-dir, or another host`,
@@ -64,9 +65,7 @@ const ADVICE: Readonly<Record<FoundSituation, Advice>> = {
   'name in use': () => `${LEAVE}; choose another service-name, or another host`,
   'member at rest': (desired, facts) =>
     `${KEEP}; if that is the cluster you mean, start it there (systemctl start ${facts.unit}) and ${
-      facts.places.configFile === ''
-        ? `${inputAdvice(desired, facts)} ${PLAN}`
-        : 'keep managing it with the tool that set it up, because this action cannot manage an etcd that uses a config file'
+      facts.places.configFile === '' ? `${inputAdvice(desired, facts)} ${PLAN}` : `${LET_FIND} ${PLAN}`
     }; otherwise use other hosts`,
   'another at rest': () => `${KEEP}; choose another host, or another data-dir, client-port and peer-port`,
   'static pod at rest': () => `${KEEP}: the kubelet starts it again; use other hosts`,

@@ -79,7 +79,11 @@ export const decidePlaces = (
     dataDir: given.dataDir ?? dataDir,
     quotaBytes: quotaOf(etcd),
     ...(metricsUrl !== undefined && { metricsUrl }),
-    pems: { certificate: pemAt(files, served), ca: pemAt(files, ca) },
+    pems: {
+      certificate: pemAt(files, served),
+      ca: pemAt(files, ca),
+      ...(process.container !== '' && { isInContainer: true }),
+    },
     toolkit:
       typeof programs === 'string'
         ? programs

@@ -5,7 +5,7 @@ import type { Member } from '../cluster/member.js'
 import type { AdoptedHost, EtcdCandidate, WantedFile } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import type { GivenPlaces, Places } from '../cluster/places.js'
-import { startSettings } from '../etcd/found-start.js'
+import { startSettings, startsContainer } from '../etcd/found-start.js'
 import { describePaths } from '../host/entries.js'
 import { checkMemberFiles, findEtcds, readService } from '../host/find-etcds.js'
 import { observe } from '../observe/observe.js'
@@ -128,9 +128,10 @@ const examine = async (
 ): Promise<FoundHost> => {
   if (etcd === undefined) return { member, etcdName: '' }
   const named = (start: EtcdCandidate) => ({ member, etcdName: startSettings(start)?.value('name') ?? '' })
-  if (etcd.serviceName === undefined)
-    return { ...named(etcd), places: (await examineHost(run, session, member, etcd)).places }
-  const service = await readService(session, etcd.serviceName)
+  const { serviceName, ...container } = etcd
+  if (serviceName === undefined || startsContainer(etcd))
+    return { ...named(etcd), places: (await examineHost(run, session, member, container)).places }
+  const service = await readService(session, serviceName)
   if (service === undefined || staysOurs(run.inputs.desired, service)) return named(etcd)
   const read = async (before: Examined, wanted: readonly WantedFile[]): Promise<Examined> => {
     const rights = etcd.running?.process ?? service.rights

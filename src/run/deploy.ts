@@ -14,12 +14,13 @@ import {
 } from '../plan/blocked.js'
 import { staleVersionAdvice } from '../plan/change/upgrade.js'
 import { alarmFindings } from '../plan/checks.js'
-import { planDigest, workFingerprint } from '../plan/digest.js'
+import { planDigest, workFingerprint, digestsIfBusy } from '../plan/digest.js'
 import { hostOf } from '../plan/evidence.js'
 import { firstStep, planRun, type PlanFor } from '../plan/make-plan.js'
 import { allStages, type ReadyPlan, type RunStep, shownPlan, stepsIn } from '../plan/plan.js'
 import { recordFacts } from '../plan/record.js'
 import { stagesBeforeNextLook, type Stage } from '../plan/stage.js'
+import { certifiedIn } from '../plan/stages/planners.js'
 import { compareWithShown } from '../plan/steps/compare.js'
 import { planLines } from '../report/lines.js'
 import { mergeSentences, stageLines } from '../report/steps.js'
@@ -83,7 +84,10 @@ export const decide = (run: Run, observed: Observed, done?: Decision): Decision 
   }
   if (done === undefined) {
     const digest = publishPlan(run, observed, planned)
-    if (asked.mode === 'do') checkExpected(digest, asked.expectPlan)
+    const isApproved = () =>
+      digestsIfBusy(plan, { ...target, etcd: asked.etcd }, observed).includes(asked.expectPlan)
+    if (asked.mode === 'do' && asked.expectPlan !== '' && !isApproved())
+      checkExpected(digest, asked.expectPlan)
     return { ...decision, isPublished: true }
   }
   const step = firstStep(plan, target)
@@ -257,6 +261,7 @@ export const deploy = (asked: Run): Promise<void> =>
       const onlyLeftovers = stages.length < decided.plan.stages.length
       mustProgress(stages)
       const untouched = stateBefore(done?.plan)
+      requireSigner(run, observed, decided.plan, untouched)
       if (decided.isPublished)
         await checkReleases(run, decided.plan, { observed, next: stages, state: untouched })
       const stepRun = runFor(run, decided.target)
@@ -273,6 +278,22 @@ export const deploy = (asked: Run): Promise<void> =>
       done = decided
     }
   })
+
+/**
+ * Throws Failure if a deploy has nothing to sign with. Our own clusters always need it, so that a lost secret
+ * shows long before a certificate is due. Those of other tools need it only for a new certificate.
+ */
+const requireSigner = ({ inputs }: Run, { hosts }: Observed, plan: ReadyPlan, state: string): void => {
+  if (inputs.desired.operation !== 'deploy' || inputs.authority || inputs.issuer) return
+  const isTheirs = !inputs.desired.ownLayout && hosts.some(({ adopted, runBy }) => adopted ?? runBy)
+  if (isTheirs && certifiedIn(allStages(plan)).length === 0) return
+  throw new Failure({
+    what: 'ca-key is empty',
+    why: "deploy needs it to sign the members' certificates",
+    state,
+    next: 'set ca-key or ca-sign-command; if it comes from a secret, check that this job can see it',
+  })
+}
 
 /** Decides on the next step. Before a change of the CA it also logs the connected clients. */
 const decideAndLogClients = async (

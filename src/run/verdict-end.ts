@@ -219,7 +219,8 @@ export const finalChecks = (run: Run, { plan, observed, sessions: all }: Finishe
     noteCertificateDays(
       run,
       (await certificates) ??
-        observed.hosts.map(({ files }) => ({
+        observed.hosts.map(({ files, runBy }) => ({
+          isInContainer: runBy !== undefined,
           certificate: files.serverCertificate?.text ?? '',
           ca: files.ca?.text ?? '',
         })),

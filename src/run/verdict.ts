@@ -9,6 +9,7 @@ import type { AtOdds } from '../cluster/raft-members.js'
 import { judge, withDataComparison, withRaftMismatches } from '../cluster/verdict.js'
 import { requestTimeoutMs } from '../etcd/etcdctl.js'
 import { databaseQuota } from '../etcd/flags.js'
+import { isOurUnit } from '../etcd/unit.js'
 import { errorClause, Failure, type FailureFacts } from '../failure.js'
 import { prefetchingEtcdctl, etcdctlOn } from '../host/etcdctl.js'
 import { readPublicFile } from '../host/files.js'
@@ -40,6 +41,8 @@ import type { Run } from './run.js'
 export interface MemberPems {
   readonly certificate: string
   readonly ca: string
+  /** No deploy renews the certificate of a member in a container. */
+  readonly isInContainer?: boolean
 }
 
 /** Reads each member's certificate and CA file from its host. */
@@ -99,6 +102,8 @@ export const expiryWarning = (
   const [first] = ends.sort((a, b) => a.days - b.days)
   if (first === undefined || first.days * DAY_MS >= renewBeforeMs) return undefined
   const { days, withCa } = first
+  if (pems.some(({ isInContainer }) => isInContainer))
+    return `${withCa ? 'The CA of the members' : 'A certificate'} expires in ${days} days: renew it with the tool that set up the containers.`
   if (withCa && caChange === undefined) {
     return (
       `The CA of the members expires in ${days} days, and their certificates with it: no deploy can renew them, ` +
@@ -339,7 +344,7 @@ export const lookAtRunning = async (
         (host) => ({
           ...host,
           pems: session.places?.pems ?? host.pems,
-          warnings: riskWarnings(desired, host, session.places !== undefined),
+          warnings: riskWarnings(desired, host, !isOurUnit(host.heading)),
           silent: '',
         }),
         (error: unknown) => ({

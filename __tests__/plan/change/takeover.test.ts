@@ -56,7 +56,7 @@ const each = (kind: string): readonly string[] => [1, 2, 3].map((number) => `${k
 const stepsOf = (desired: Desired): readonly string[] =>
   actsOf(planOf(observed, desired)).map((step) => shortly(step).replace('etcd-10.0.0.', ''))
 
-/** What docs/from-ansible.md says that the first plan shows. */
+/** The first plan of a take-over by inputs, without `layout: own`. */
 describe('a cluster that was made as the document says', () => {
   it('is restarted once, expected in its own form: six lines are new in its unit', () => {
     expect(stepsOf(asTheDocument)).toEqual([...each('correct'), ...each('staging'), ...rolls])

@@ -1,6 +1,6 @@
 # Prints a member's certificate, CA, command line and environment. Starts few processes, because every health
 # check runs it.
-# Arguments: service, certificate, CA.
+# Arguments: service, certificate, CA, unit.
 
 pid=''
 for cgroup in /sys/fs/cgroup /sys/fs/cgroup/systemd; do
@@ -11,6 +11,8 @@ case $1 in pid:*) pid=${1#pid:} ;; esac
 [ -n "$pid" ] || pid=$(systemctl show -p MainPID -- "$1.service" 2>/dev/null) || pid=
 pid=${pid#MainPID=} pid=${pid:-0}
 . lib/coded.sh
+# The first line of the unit shows who wrote it.
+[ ! -f "$4" ] || { read -r line <"$4"; printf 'heading\t%s\n' "$line"; }
 [ ! -f "$2" ] || { printf 'certificate\t' && coded 262144 "$2"; }
 [ ! -f "$3" ] || { printf 'ca\t' && coded 262144 "$3"; }
 [ "$pid" -eq 0 ] || { printf 'process\t' && coded 131072 "/proc/$pid/cmdline"; }

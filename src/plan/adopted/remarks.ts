@@ -3,6 +3,7 @@ import { type Desired, isGiven } from '../../cluster/desired.js'
 import { folderOf, overridePaths, unitName } from '../../cluster/places.js'
 import { isDowngrade } from '../../cluster/version.js'
 import type { DropInPlan } from '../../etcd/drop-in.js'
+import { PROXY_VARIABLES } from '../../etcd/environment.js'
 import { effectiveFlags } from '../../etcd/foreign-start.js'
 import { parseUnit } from '../../etcd/parse-unit.js'
 import { isGuarded } from '../../etcd/unit.js'
@@ -18,10 +19,11 @@ const hasSandbox = (host: AdoptedMember): boolean =>
 /** Reports inputs that contradict the member's layout, which no drop-in changes. */
 export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly HostFinding[] => {
   const { givenLayout: given = {}, etcd } = desired
-  const { layout, program } = host.adopted
+  const { layout } = host.adopted
+  const hasProxy = startOf(host).variables.some(
+    ({ name, value }) => value && PROXY_VARIABLES.some((proxy) => proxy === name),
+  )
   const rows = [
-    ['bin-dir', given.binDir, folderOf(program.path)],
-    ['ca-dir', given.caDir, layout.caDir],
     ['data-dir', given.dataDir, layout.dataDir],
     [
       'wal-dir',
@@ -34,6 +36,7 @@ export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly 
       isGiven(desired, 'hardening') ? String(etcd.hardening) : undefined,
       String(hasSandbox(host)),
     ],
+    ['keep-proxy', hasProxy && isGiven(desired, 'keep-proxy') ? String(etcd.keepProxy) : undefined, 'true'],
   ] as const
   return rows
     .filter(([, asked, found]) => asked !== undefined && asked !== found)
@@ -49,6 +52,8 @@ const LOOPBACK = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\]):/
 /** Warns of what a member of ours would have and this one lacks, unless an input has decided on it. */
 export const weaknessWarnings = (desired: Desired, host: AdoptedMember): readonly string[] => {
   const { layout } = host.adopted
+  const theirBinDir = folderOf(host.adopted.program.path)
+  const { binDir = theirBinDir, caDir = layout.caDir } = desired.givenLayout ?? {}
   const flags = effectiveFlags(startOf(host))
   const valueOf = (flag: string): string => flags.find(({ name }) => name === flag)?.value ?? ''
   const plain = (flag: string) =>
@@ -79,6 +84,10 @@ export const weaknessWarnings = (desired: Desired, host: AdoptedMember): readonl
     [
       host.service.unitFileState === 'disabled',
       `${unitName(layout)} does not start at boot; run systemctl enable ${layout.serviceName} there`,
+    ],
+    [
+      binDir !== theirBinDir || caDir !== layout.caDir,
+      'bin-dir and ca-dir are only used to query it; layout: own moves its files there',
     ],
   ]
   return rows.flatMap(([applies, warning]) => (applies ? warning : []))

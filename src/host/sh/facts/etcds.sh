@@ -1,6 +1,6 @@
 # Finds every etcd on the host, running or not, except the process `$pid` and the unit `$unit`. Only lines
-# about paths and URLs are read from settings files, so a path that another user names reveals nothing else of
-# its file. Directories are only checked for what exists.
+# about paths and URLs are read from settings files, and a file that a process names is read with its
+# rights. Directories are only checked for what exists.
 #
 # Rows, with texts in base64; KEY is a PID, NAME, PATH or ID:
 # - `first` CGROUP: PID 1
@@ -20,9 +20,16 @@ found_roots="$units /run/systemd/system /run/systemd/transient /run/systemd/gene
 [ /lib/systemd/system -ef /usr/lib/systemd/system ] || found_roots="$found_roots /lib/systemd/system"
 found_coded() { head -c 16384 | base64 -w0; }
 found_vars() { grep -E '^ETCD_(NAME|DATA_DIR|WAL_DIR|CONFIG_FILE|LISTEN_PEER_URLS|LISTEN_CLIENT_URLS|INITIAL_ADVERTISE_PEER_URLS|ADVERTISE_CLIENT_URLS)=' | head -n 64; }
-found_config() { # KEY PATH
-  [ -n "$2" ] && [ -f "$2" ] || { [ -z "$2" ] || say config "$1" "$2"; return 0; }
-  found_lines=$(head -c 65536 -- "$2" | grep -E "^[[:space:]{]*[\"']?($found_flags)[\"']?[[:space:]]*:" | head -n 64)
+# Prints the prefix that gives a command the rights of a process, because any user can name any file in one.
+found_rights() { # PID
+  awk -v own="$(id -u)" '/^Uid:/ { uid = $2 } /^Gid:/ { gid = $2 } /^Groups:/ { for (i = 2; i <= NF; i++) more = more "," $i }
+    END { if (uid == "") exit 1; if (uid != own) print "setpriv --no-new-privs --reuid=" uid " --regid=" gid " --groups=" gid more " --" }' "/proc/$1/status" ||
+    echo false
+}
+# shellcheck disable=SC2086 # word splitting is intended
+found_config() { # KEY PATH [RIGHTS]
+  [ -n "$2" ] && ${3-} test -f "$2" || { [ -z "$2" ] || say config "$1" "$2"; return 0; }
+  found_lines=$(timeout 5 ${3-} head -c 65536 -- "$2" | grep -E "^[[:space:]{]*[\"']?($found_flags)[\"']?[[:space:]]*:" | head -n 64)
   say config "$1" "$2" "$(printf '%s\n' "$found_lines" | found_coded)"
 }
 found_member() { # DIRECTORY: succeeds if it has the data of a member
@@ -91,7 +98,7 @@ for found in $found_named $found_worded; do
     found_path=$(printf '%s\n' "$found_argv" | found_last)
     [ -n "$found_path" ] || found_path=$(printf '%s\n' "$found_text" | sed -n 's/^ETCD_CONFIG_FILE=//p')
     case $found_path in '' | /*) ;; *) found_path=$found_cwd/$found_path ;; esac
-    found_config "$found" "$found_path"
+    [ -z "$found_path" ] || found_config "$found" "$found_path" "$(found_rights "$found")"
   fi
   say start "$found" "$(printf '%s\n' "$found_text" | found_coded)" "$found_cwd"
 done

@@ -1,0 +1,237 @@
+import { describe, expect, test } from 'vitest'
+import { type Desired, KEPT_INPUTS, type KeptInput } from '../../../src/cluster/desired.js'
+import type { Member } from '../../../src/cluster/member.js'
+import type {
+  CheckedFile,
+  EnvironmentRow,
+  HostObserved,
+  WantedFile,
+} from '../../../src/cluster/observed-host.js'
+import { parseExecStart } from '../../../src/etcd/parse-unit.js'
+import { withAdoptedFacts } from '../../../src/observe/found.js'
+import { describeAdopted, wantedByAdopted, wantedConfigs } from '../../../src/plan/adopted/layout.js'
+import { searchAfter } from '../../../src/plan/adopted/search.js'
+import { digestsIfBusy, planDigest } from '../../../src/plan/digest.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { shownPlan } from '../../../src/plan/plan.js'
+import { recordFacts } from '../../../src/plan/record.js'
+import { findingsOf, readyOf } from '../acts.js'
+import { expectWording, mentioning } from '../findings.js'
+import {
+  bareHost,
+  but,
+  butService,
+  cluster,
+  desired,
+  hostsOf,
+  members,
+  now,
+  publicFile,
+  runningHost,
+  world,
+} from '../world.js'
+
+const RUNS = '3.5.30'
+const LINE = '/usr/bin/etcd --data-dir /srv/kv'
+const OURS = '/opt/etcd-deploy/kv/etcd'
+const DROP_IN = `# program: ${OURS}\n[Service]\nExecStart=\nExecStart=${OURS} --data-dir /srv/kv\n`
+const TLS = ['ETCD_CERT_FILE=/tls/a.crt', 'ETCD_KEY_FILE=/tls/a.key', 'ETCD_TRUSTED_CA_FILE=/tls/ca.crt']
+
+/** A service of another tool. `started` is the line of its process, if the unit has another one by now. */
+interface Service {
+  readonly line?: string
+  readonly started?: string
+  readonly added?: string
+  readonly dropIn?: string
+  readonly config?: string
+  readonly installed?: string
+  readonly isStopped?: true
+  readonly host?: Partial<HostObserved>
+}
+
+const rows = (kind: EnvironmentRow['kind'], texts: readonly string[]): EnvironmentRow[] =>
+  texts.map((text) => ({ kind, text, file: '/etc/default/kv', line: 1, hidden: false }))
+
+const adoptedHost = (member: Member, made: Service): HostObserved => {
+  const { line = LINE, started = line, added = '', dropIn, config = '', installed = RUNS } = made
+  const host = runningHost(member)
+  const argv = parseExecStart(dropIn ?? `[Service]\nExecStart=${started}\n`)!
+  const rights = { pid: 0, uid: 9, gid: 9, groups: '', container: '' }
+  const environment = { given: rows('file', [...TLS, added]), process: rows('process', TLS) }
+  const units = [
+    { path: '/usr/lib/systemd/system/kv.service', unitText: `[Service]\nExecStart=${line}\n` },
+    ...(dropIn ? [{ path: '/etc/systemd/system/kv.service.d/zz-etcd-deploy.conf', unitText: dropIn }] : []),
+  ]
+  const texts: Record<string, string | undefined> = {
+    '/usr/bin/etcd': `etcd Version: ${installed}`,
+    [OURS]: `etcd Version: ${RUNS}`,
+    '/tls/a.crt': host.files.serverCertificate?.text,
+    '/tls/ca.crt': host.files.ca?.text,
+    '/etc/kv.yml': config,
+  }
+  const stat = { mode: '600', owner: 'kv', group: 'kv', modified: 0 }
+  const read = (file: WantedFile): CheckedFile => ({
+    ...file,
+    state: 'ok',
+    pem: texts[file.path] ?? '',
+    stat,
+  })
+  const running = { process: rights, program: argv[0]!, dataDir: '/srv/kv', hasHostNetwork: true }
+  const unread = {
+    etcd: { owner: 'kv.service', argv, ...(!made.isStopped && { running }) },
+    service: { serviceName: 'kv', units, environment, user: 'kv', group: 'kv', rights },
+    files: [],
+  }
+  const configs = wantedConfigs(unread).map(read)
+  const all = [...configs, ...wantedByAdopted({ ...unread, files: configs }, {}).map(read)]
+  const { facts } = describeAdopted(member, { ...unread, files: all }, {})
+  return withAdoptedFacts(
+    { ...host, environment, process: { pid: 7, exeSha256: '', argv }, ...made.host },
+    facts,
+  )
+}
+
+const giving = (...inputs: readonly KeptInput[]) => ({
+  leftOut: KEPT_INPUTS.filter((input) => !inputs.includes(input)),
+})
+const release = (version: string) => ({ release: { ...desired.release, version } })
+const UPGRADE = release('3.5.33')
+
+const situation = (hosts: readonly HostObserved[], inputs: Partial<Desired> = {}) => {
+  const layouts = hosts.flatMap(({ member, adopted }) => (adopted ? [[member, adopted.layout] as const] : []))
+  const statuses = hosts.map(({ member }, index) => ({
+    member,
+    version: RUNS,
+    storageVersion: '',
+    isLeader: index === 0,
+  }))
+  const found = layouts[0] && { layout: layouts[0][1], layouts: Object.fromEntries(layouts) }
+  return [
+    { ...desired, ...giving(), ...release(''), ...found, ...inputs },
+    world(hosts, { cluster: { ...cluster, statuses } }),
+  ] as const
+}
+const three = (made: Service) => members.map((member) => adoptedHost(member, made))
+const planFor = (hosts: readonly HostObserved[], inputs?: Partial<Desired>) =>
+  makePlan(...situation(hosts, inputs), { now })
+
+describe('the layout of a service', () => {
+  test.each<[string, Service, object]>([
+    ['flags and variables', {}, { dataDir: '/srv/kv', caDir: '/tls', adopted: { clientPair: 'server' } }],
+    ['our drop-in', { dropIn: DROP_IN }, { adopted: { program: OURS } }],
+    [
+      'a config file',
+      { line: '/usr/bin/etcd --config-file=/etc/kv.yml', config: 'data-dir: /d\nwal-dir: /log' },
+      { dataDir: '/d', walDir: '/log', caDir: '' },
+    ],
+  ])('follows from %s, whether it runs or not', (_, made, expected) => {
+    const { layout } = adoptedHost(members[0]!, made).adopted!
+    expect(layout).toMatchObject({ serviceName: 'kv', serviceUser: 'kv', ...expected })
+    expect(adoptedHost(members[0]!, { ...made, isStopped: true }).adopted?.layout).toEqual(layout)
+  })
+})
+
+describe('an adopted cluster', () => {
+  const edited = { line: `${LINE} --snapshot-count=7`, started: LINE }
+
+  test.each<[string, Service, string]>([
+    ['no sandbox', {}, 'without a sandbox; layout: own'],
+    ['no guard', {}, 'lost their disks; layout: own'],
+    [
+      'plain HTTP',
+      { line: `${LINE} --listen-client-urls=http://127.0.0.1:2379` },
+      'local-http-listener: false',
+    ],
+    ['a risky flag', { line: `${LINE} --unsafe-no-fsync` }, 'remove it where it is set'],
+    ['an edit that was not applied', edited, 'a restart would apply them: --snapshot-count'],
+    ['a newer program below our drop-in', { dropIn: DROP_IN, installed: '3.5.33' }, 'set version to 3.5.33'],
+    [
+      'another line below our drop-in',
+      { ...edited, dropIn: DROP_IN },
+      'hides later edits of its settings (--snapshot-count: (none) -> 7)',
+    ],
+  ])('with %s gets a warning and no change', (_, made, warning) => {
+    const { stages, warnings } = readyOf(planFor(three(made)))
+    expect(stages).toEqual([])
+    expect(warnings).toContainEqual(mentioning(warning))
+  })
+
+  test.each<[string, Service, string | undefined]>([
+    ['a flag was added', edited, '--snapshot-count'],
+    ['a flag was removed', { started: edited.line }, '--snapshot-count'],
+    ['a variable was added', { added: 'ETCD_FORCE_NEW_CLUSTER=true' }, 'ETCD_FORCE_NEW_CLUSTER'],
+    ['only the bootstrap was edited', { added: 'ETCD_INITIAL_CLUSTER_STATE=existing' }, undefined],
+    ['a variable stands for flags', { line: `${LINE} $ARGS`, started: edited.line }, undefined],
+  ])('is restarted only if it would start as it runs: %s', (_, made, named) => {
+    const problems = findingsOf(planFor(three(made), UPGRADE)).map(({ problem }) => problem)
+    expect(problems).toEqual(named ? members.map(() => mentioning('edited after', named)) : [])
+  })
+
+  test('gets its first release with a drop-in, and later ones without rewriting it', () => {
+    expect(readyOf(planFor(three({}), UPGRADE)).files?.[0]?.diff).toContain(`+ExecStart=${OURS} \\`)
+    const later = readyOf(planFor(three({ dropIn: DROP_IN }), UPGRADE))
+    expect([later.files, later.upgrade?.to]).toEqual([undefined, '3.5.33'])
+  })
+
+  test('keeps the approval of 3.6 if a database is too busy to be read, but not if it is incomplete', () => {
+    const [asked, seen] = situation(three({}), release('3.6.14'))
+    const planWith = (rows: typeof cluster.members) => {
+      const observed = { ...seen, upgrade: { rows: [{ member: members[0]!.name, rows }] } }
+      const plan = readyOf(makePlan(asked, observed, { now }))
+      return { digest: planDigest(plan, asked), accepts: digestsIfBusy(plan, asked, observed) }
+    }
+    const [whole, busy] = [planWith(cluster.members), planWith([])]
+    expect(busy.digest).not.toBe(whole.digest)
+    expect(busy.accepts).toContain(whole.digest)
+    expect(whole.accepts).toContain(busy.digest)
+    expect(planWith(cluster.members.slice(1)).accepts).not.toContain(whole.digest)
+  })
+
+  test('keeps the text of its config file out of plan and report', () => {
+    const hosts = three({
+      line: '/usr/bin/etcd --config-file=/etc/kv.yml',
+      config: 'data-dir: /d\nmy-password: hunter2\n',
+    })
+    const inputs = { etcd: { ...desired.etcd, args: [{ name: 'snapshot-count', value: '7000' }] } }
+    const plan = readyOf(planFor(hosts, inputs))
+    expect(plan.units[0]?.config).toContain('hunter2')
+    expect(JSON.stringify([shownPlan(plan), recordFacts(...situation(hosts, inputs), now)])).not.toContain(
+      'hunter2',
+    )
+  })
+
+  test('is refused in these words', async () => {
+    const pod = { runBy: 'the static pod /etc/kubernetes/manifests/etcd.yaml' }
+    const plans = [
+      planFor(three(edited), UPGRADE),
+      planFor(three({}), { ...giving('service-user', 'hardening'), givenLayout: { serviceUser: 'etcd' } }),
+      planFor(three({ host: { hasMemberData: false } })),
+      planFor([...three({}).slice(0, 2), runningHost(members[2]!)]),
+      planFor(hostsOf(but(runningHost, pod), but(runningHost, pod), but(bareHost, pod)), UPGRADE),
+    ]
+    expect(plans.map(({ kind }) => kind)).toEqual(plans.map(() => 'blocked'))
+    await expectWording('adopted-release', plans.flatMap(findingsOf))
+  })
+})
+
+describe('after the first look, the hosts are searched', () => {
+  const theirs = butService(runningHost, { unit: publicFile(`[Service]\nExecStart=${LINE}\n`) })
+  const elsewhere = but(theirs, { binaries: {} })
+  const beside = { foreignEtcd: [{ pid: 9, unit: 'kv.service', argv: ['etcd'] }] }
+
+  test.each<[string, (typeof bareHost)[], Partial<Desired>, boolean]>([
+    ['blank hosts', [], {}, false],
+    ['our cluster, even beside another', [runningHost, but(bareHost, beside)], {}, false],
+    ["another tool's unit", [theirs], {}, true],
+    ['another service', [but(bareHost, beside)], {}, true],
+    ['a take-over by inputs', [theirs], giving('service-user'), false],
+    ['a take-over that is half done', [runningHost, theirs], {}, false],
+    ['an input that a drop-in fulfils', [theirs], giving('local-http-listener'), true],
+    ['layout: own', [theirs], { ...giving('service-user'), ownLayout: true }, true],
+    ['a member of ours beside one at other places', [runningHost, elsewhere], {}, true],
+  ])('or not: %s', (_, hosts, inputs, isSearched) => {
+    expect(
+      searchAfter({ ...desired, ...giving(), ...inputs }, world(hostsOf(...hosts)), {}) !== undefined,
+    ).toBe(isSearched)
+  })
+})
