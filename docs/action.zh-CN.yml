@@ -68,7 +68,7 @@ inputs:
     `plan` 必填；`health` 检查 https 的 `endpoints` 时也必填。
   ca-key: >-
     Secret。CA 私钥，PEM 格式：PKCS#1、PKCS#8 或 EC，不带口令（也接受 base64 编码）。除非设置了 `ca-sign-command`，否则 `deploy`
-    必填。只保存在 runner 的内存中：不写入磁盘，不发送到主机，不出现在命令行和日志中。
+    必填（其他工具创建的集群只在签发证书时需要）。只保存在 runner 的内存中：不写入磁盘，不发送到主机，不出现在命令行和日志中。
   ca-sign-command: >-
     在 runner 上执行的签发命令，代替 `ca-key`，适用于 Vault、step-ca、AWS Private CA 等。它从标准输入读取证书请求（PEM），须在一分钟内把证书（PEM）打印到标准输出。签发证书的
     CA 必须放在 `ca-cert` 的第一个。

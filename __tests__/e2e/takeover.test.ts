@@ -48,7 +48,7 @@ const asThePlaybook = async (lab: Lab, version: string): Promise<void> => {
   await Promise.all(HOSTS.map((host) => lab.on(host, ready)))
 }
 
-/** docs/from-ansible.md, step by step. */
+/** The inputs with which workflows took a cluster over before there was `layout: own`. */
 describe('a cluster that a playbook has made is taken over as it is', () => {
   let lab: Lab
   let cache: Awaited<ReturnType<typeof makeToolCache>>
@@ -93,6 +93,10 @@ describe('a cluster that a playbook has made is taken over as it is', () => {
   test('one user is not changed for another on data that is there', async () => {
     const result = await refused(lab, { ...inputs, 'service-user': 'etcd' }, HOSTS)
     expect(result.failure).toContain('runs as root, expected etcd, who could not read its data')
+  })
+
+  test('a deploy without ca-key changes nothing', async () => {
+    expect((await refused(lab, { ...inputs, 'ca-key': '' }, HOSTS)).failure).toContain('ca-key is empty')
   })
 
   test('deploy does what the plan said, under writes that all stay, and after it nothing is left to do', async () => {

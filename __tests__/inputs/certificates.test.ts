@@ -37,7 +37,6 @@ const base64 = (text: string): string => Buffer.from(text).toString('base64')
 describe('the CA of a deploy', () => {
   it.each<[string, Texts, string[]]>([
     ['neither is set', { 'ca-cert': '', 'ca-key': '' }, [empty('ca-cert'), empty('ca-key')]],
-    ['the key is not set', { 'ca-key': ' ' }, [empty('ca-key')]],
     ['the certificate is not set', { 'ca-cert': '' }, [empty('ca-cert')]],
     [
       'key of another CA',
@@ -65,6 +64,10 @@ describe('the CA of a deploy', () => {
     ],
   ])('is refused: %s', (_, texts, problems) => {
     expect(problemsIn({ ...deploy, ...texts })).toEqual(problems)
+  })
+
+  it('may lack its key until the hosts show whose cluster it is', () => {
+    expect(problemsIn({ ...deploy, 'ca-key': ' ' })).toEqual([])
   })
 
   it('is refused when it has expired', () => {

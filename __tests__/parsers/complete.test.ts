@@ -23,6 +23,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   'ci/log.ts': 'lines of our own making, anchored, one run of blanks',
   'report/steps.ts': 'sentences of our own making, their names anchored, one run',
   'report/json.ts': 'a file that somebody names at a terminal of their own: it hangs nobody else',
+  'plan/adopted/remarks.ts': 'comment lines of a unit, anchored, one run each',
   'plan/differences.ts': 'a serial number that node:crypto has read',
   'plan/change/links.ts': 'the port of a peer URL: what stands between two colons is gone over once',
   'plan/other-etcds-advice.ts': 'a path, anchored, one run',

@@ -237,7 +237,7 @@ const listenUrl = (url: string): string => {
 
 /** Splits a member's URL into host and port. `new URL` would drop the default port of the scheme. */
 const splitUrl = (url: string): { hostname: string; port: string } => {
-  const match = /^https:\/\/(\[[^\]]+\]|[^:/]+):(\d+)$/.exec(url)
+  const match = /^https?:\/\/(\[[^\]]+\]|[^:/]+):(\d+)$/.exec(url)
   if (!match) throw new Error(`not a member URL: ${url}`)
   return { hostname: match[1] ?? '', port: match[2] ?? '' }
 }

@@ -148,3 +148,7 @@ export const directoriesIn = (settings: Sources) => {
   const ifAbsolute = (dir: string) => (dir.startsWith('/') ? dir : undefined)
   return { binDir, caDir: ifAbsolute(caDir), dataDir: ifAbsolute(path('data-dir')), walDir, hasOurNames }
 }
+
+/** Checks whether a unit runs a container engine, and not etcd itself. */
+export const startsContainer = ({ unitText = '' }: EtcdStart): boolean =>
+  CONTAINER_ENGINES.includes(baseName(parseExecStart(unitText)?.[0] ?? ''))

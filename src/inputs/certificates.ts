@@ -144,8 +144,9 @@ const readCa = (form: Form, { asked, tlsEndpoints, now }: CertificateNeeds): Ca 
     const rule = 'is set together with ca-key; set only the one that signs'
     form.fault('ca-sign-command', { value: signCommand, rule, example: '' })
   }
+  // Another tool's cluster needs the key only for a new certificate, so the plan decides (run/deploy.ts).
   if (key === '' && signCommand === '' && needed && asked?.mode === 'do')
-    form.fault('ca-key', emptySecret(form.secrets, 'ca-key'))
+    form.doubt('ca-key', emptySecret(form.secrets, 'ca-key'))
   if (cert === '') return { caPem: certNeeded ? undefined : '' }
   const withoutKey = signCommand === '' ? checkCaBundle : checkIssuer
   const check = key === '' ? withoutKey(cert, now) : checkAuthority(cert, key, now)

@@ -1,8 +1,9 @@
 import { etcdCommand, findPlaces } from '../../../src/etcd/found-start.js'
 import { redactUnitLines, redactValue, redactWords } from '../../../src/etcd/hidden.js'
-import { parseCandidates } from '../../../src/host/find-etcds.js'
+import { parseCandidates, parseService } from '../../../src/host/find-etcds.js'
 import { parseEtcdVariables } from '../../../src/host/parse-etcds.js'
 import { parseFacts } from '../../../src/host/parse-facts.js'
+import { describeAdopted } from '../../../src/plan/adopted/layout.js'
 import { chooseCluster } from '../../../src/plan/places.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
 import type { Parser } from '../parser.js'
@@ -81,6 +82,19 @@ export const FACTS_OF_HOSTS: readonly Parser[] = [
     files: ['host/find-etcds.ts', 'plan/places.ts'],
     read: (text) => chooseCluster([{ member: desired.members[0]!, etcds: parseCandidates(text) }], {}),
     samples: [`running\t7\t998\t998\t4,5\tservice\thost\t${RUNNING_TEXTS.map(coded).join('\t')}\n`],
+  },
+  {
+    name: 'parseService, readService',
+    files: ['host/find-etcds.ts', 'plan/adopted/layout.ts'],
+    read: (text) => {
+      const service = parseService(
+        'etcd',
+        `unit\t/a\t${coded(text)}\n${text}\nrights\troot\troot\t0\t0\t0\n`,
+      )!
+      return describeAdopted(desired.members[0]!, { etcd: { owner: '', argv: [] }, service, files: [] }, {})
+    },
+    samples: ['[Service]\nExecStart=/usr/bin/etcd --data-dir /srv\nborn\t17\n'],
+    most: 256 * 1024,
   },
   {
     name: 'parseEtcdVariables',
