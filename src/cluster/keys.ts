@@ -147,3 +147,43 @@ export const lossLines = ({ prefixes }: Pick<Loss, 'prefixes'>): string[] =>
 /** Describes a snapshot in a few words: "revision 42, 17 keys, etcd 3.5". */
 export const describeContents = ({ revision, keys, release }: SnapshotContents): string =>
   `revision ${revision}, ${count(keys, 'key')}${release === '' ? '' : `, etcd ${release}`}`
+
+/** A number of keys, with the first names among them. The names are safe to show. */
+export interface KeySample {
+  readonly count: number
+  readonly names: readonly string[]
+}
+
+/**
+ * The state of a snapshot's key in the cluster. `expired`: it would be written, but its lease has ended, so
+ * etcd would have deleted it anyway.
+ */
+export type KeyState = 'same' | 'missing' | 'different' | 'expired'
+
+/** The keys that a snapshot has below one prefix, compared with the cluster. */
+export interface PrefixSurvey extends Readonly<Record<KeyState, KeySample>> {
+  readonly prefix: string
+  /** The number of keys that only the cluster has. */
+  readonly added: number
+  /** The keys to write, in order, each with the revision that it must still have; "0" if it is missing. */
+  readonly writes: ReadonlyMap<Bytes, string>
+  /** The size of these keys and their values. */
+  readonly bytes: number
+  /** The SHA-256 of these keys and revisions, in lower-case hex. */
+  readonly sha256: string
+}
+
+/** The most names that are shown for one group of keys. */
+const MAX_NAMES = 20
+
+/** Lists a sample: "/a, /b and 7 more". */
+export const listSample = ({ count: total, names }: KeySample): string =>
+  names.join(', ') + (total > names.length ? ` and ${total - names.length} more` : '')
+
+/** Returns a sample with one more key. */
+export const withKey = ({ count: total, names }: KeySample, key: Bytes): KeySample => ({
+  count: total + 1,
+  names: names.length < MAX_NAMES ? [...names, showKey(key)] : names,
+})
+
+export const NO_KEYS: KeySample = { count: 0, names: [] }

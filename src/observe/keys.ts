@@ -1,12 +1,19 @@
 /** Reads and compares the keys of a snapshot and of a running cluster. Only one page of each is in memory. */
+import { createHash } from 'node:crypto'
 import { adviceOnRefusal, type Answer, type StatusEntry } from '../cluster/answers.js'
 import {
   ALL_KEYS,
+  type Bytes,
   type KeyRange,
+  type KeyState,
   type Loss,
   lossCounter,
+  NO_KEYS,
+  prefixRange,
+  type PrefixSurvey,
   type SnapshotContents,
   type StoredKey,
+  withKey,
 } from '../cluster/keys.js'
 import { parseSnapshotStatus } from '../etcd/data.js'
 import { knownMembers, readDatabase } from '../etcd/database.js'
@@ -213,4 +220,44 @@ export const lossAgainst = async (
   } catch (error) {
     return { ok: false, reason: errorClause(error) }
   }
+}
+
+/** The two ends of `restore-keys`. */
+export interface KeyStores {
+  readonly snapshot: KeyStore
+  readonly cluster: KeyStore
+}
+
+/** Finds the keys below a prefix that `restore-keys` must write. Keeps no value. Throws Failure. */
+export const surveyPrefix = async (
+  { snapshot, cluster }: KeyStores,
+  prefix: string,
+  overwrite: boolean,
+): Promise<PrefixSurvey> => {
+  let leases: ReadonlySet<string> | undefined
+  const stateOf = async (saved: StoredKey, live: StoredKey | undefined): Promise<KeyState> => {
+    if (saved.value === live?.value) return 'same'
+    if (live && !overwrite) return 'different'
+    if (saved.lease !== '' && !(leases ??= await leasesIn(cluster)).has(saved.lease)) return 'expired'
+    return live ? 'different' : 'missing'
+  }
+  const found = { same: NO_KEYS, missing: NO_KEYS, different: NO_KEYS, expired: NO_KEYS, added: 0, bytes: 0 }
+  const writes = new Map<Bytes, string>()
+  const hash = createHash('sha256')
+  const reading = { ...prefixRange(prefix), withValues: true }
+  for await (const { saved, live } of pairKeys(keysIn(snapshot, reading), keysIn(cluster, reading))) {
+    if (saved === undefined) {
+      found.added++
+      continue
+    }
+    const state = await stateOf(saved, live)
+    found[state] = withKey(found[state], saved.key)
+    if (state !== 'missing' && !(state === 'different' && overwrite)) continue
+    const ifRevision = live?.modRevision ?? '0'
+    writes.set(saved.key, ifRevision)
+    found.bytes += saved.key.length + saved.value.length
+    // The digest is published, so it covers no value: a short one could be guessed from it.
+    hash.update(JSON.stringify([saved.key, ifRevision]))
+  }
+  return { ...found, prefix, writes, sha256: hash.digest('hex') }
 }

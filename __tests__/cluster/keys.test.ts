@@ -1,0 +1,65 @@
+import { describe, expect, it } from 'vitest'
+import {
+  listSample,
+  lossCounter,
+  lossLines,
+  NO_KEYS,
+  prefixRange,
+  showKey,
+  widestPrefixes,
+  withKey,
+} from '../../src/cluster/keys.js'
+
+const bytes = (text: string): string => Buffer.from(text).toString('latin1')
+
+describe('the name of a key', () => {
+  it.each([
+    ['/registry/pods/a', '/registry/pods/a'],
+    [bytes('/商店/ä'), '/商店/ä'],
+    ['a\0\xff\n\x1b[2J', 'a\\x00\\xff\\x0a\\x1b[2J'],
+    [bytes('a\u202eb'), 'a{U+202E}b'],
+    ['::error::x', '{U+003A}:error::x'],
+    ['x'.repeat(5000), `${'x'.repeat(200)}...`],
+  ])('is safe to show (%#)', (key, shown) => expect(showKey(key)).toBe(shown))
+
+  it('is listed only for the first twenty', () => {
+    const sample = [...'abcdefghijklmnopqrstuvwxyz'].reduce(withKey, NO_KEYS)
+    expect(listSample(sample)).toMatch(/^a, b, .*, t and 6 more$/)
+  })
+})
+
+describe('prefixes', () => {
+  it.each([
+    ['/a/', '/a/', '/a0'],
+    ['ÿ', '\xc3\xbf', '\xc3\xc0'],
+  ])('%s is a range of bytes', (prefix, from, to) => expect(prefixRange(prefix)).toEqual({ from, to }))
+
+  it('never overlap', () =>
+    expect(widestPrefixes(['/b/c', '/a/', '/b', '/a/x', '/ab'])).toEqual(['/a/', '/ab', '/b']))
+})
+
+describe('the loss', () => {
+  it('is counted by the first two folders, the largest first', () => {
+    const counter = lossCounter()
+    counter.add('flat', 'back')
+    counter.add('app/a', 'gone')
+    for (const kind of ['back', 'older', 'older', 'gone'] as const)
+      counter.add('/registry/secrets/shop/a', kind)
+    expect(lossLines(counter.result('9'))).toEqual([
+      '/registry/secrets: 1 gone, 2 older, 1 back',
+      'app: 1 gone',
+      'other keys: 1 back',
+    ])
+  })
+
+  it('has twenty lines and exact sums, however many folders there are', () => {
+    const counter = lossCounter()
+    for (let n = 0; n < 12_000; n++) counter.add(`/users/${n}/name`, 'gone')
+    const loss = counter.result('9')
+    expect([loss.gone, loss.prefixes.length, lossLines(loss).at(-1)]).toEqual([
+      12_000,
+      20,
+      'other keys: 11981 gone',
+    ])
+  })
+})

@@ -1,0 +1,105 @@
+import { describe, expect, it } from 'vitest'
+import type { Desired } from '../../src/cluster/desired.js'
+import { NO_KEYS, type PrefixSurvey, withKey } from '../../src/cluster/keys.js'
+import type { ClusterObserved } from '../../src/cluster/observed.js'
+import { planDigest } from '../../src/plan/digest.js'
+import type { Plan } from '../../src/plan/plan.js'
+import { planKeys, refusalOfWrites } from '../../src/plan/restore-keys.js'
+import { planLines } from '../../src/report/lines.js'
+import { running } from './change/worlds.js'
+import { expectWording } from './findings.js'
+import * as w from './world.js'
+
+const seen = running('3.5.30', '3.5.30', '3.5.30')
+const statuses = w.names.map((member) => ({
+  member,
+  version: '3.5.30',
+  storageVersion: '',
+  dbSize: 1 << 20,
+  isLeader: false,
+  raft: { term: '2', index: '40' },
+}))
+const asked = (confirm = ''): Desired => ({
+  ...w.desired,
+  operation: 'restore-keys',
+  restore: {
+    from: { kind: 'latest' },
+    confirm,
+    gone: [],
+    allowUnhashed: false,
+    keys: ['/a/'],
+    overwrite: false,
+  },
+})
+const SURVEY: PrefixSurvey = {
+  prefix: '/a/',
+  same: NO_KEYS,
+  missing: withKey(NO_KEYS, '/a/1'),
+  different: NO_KEYS,
+  expired: NO_KEYS,
+  added: 0,
+  writes: new Map([['/a/1', '0']]),
+  bytes: 10,
+  sha256: 'aa',
+}
+const NOTHING = { missing: NO_KEYS, writes: new Map(), bytes: 0 }
+
+const plan = (
+  survey: Partial<PrefixSurvey> = {},
+  change: Partial<ClusterObserved> = {},
+  confirm = '',
+): Plan => {
+  const observed = { ...seen, cluster: { ...seen.cluster!, statuses, ...change } }
+  const snapshot = { name: 'etcd.db', sha256: 'bb', clusterId: '' }
+  const surveyed = {
+    member: w.names[0]!,
+    snapshot,
+    contents: seen.cluster!,
+    surveys: [{ ...SURVEY, ...survey }],
+  }
+  return refusalOfWrites(asked(confirm), observed) ?? planKeys(asked(), observed, surveyed)
+}
+const kinds = (made: Plan) => [
+  ...new Set((made.kind === 'ready' ? made.stages : made.findings).map(({ kind }) => kind)),
+]
+
+describe('the plan of restore-keys', () => {
+  const own = [plan(NOTHING), plan({ bytes: 5 * 1024 ** 3 }), plan({}, {}, 'c0ffee')] as const
+
+  it.each([
+    ['a missing key', plan(), ['write-keys', 'verify']],
+    ['a member that is down', plan({}, { statuses: statuses.slice(1) }), ['write-keys']],
+    ['equal keys', plan({ ...NOTHING, same: SURVEY.missing }), []],
+    ['no quorum', plan({}, { statuses: [] }), ['member-down']],
+    ['an alarm', plan({}, { alarms: [{ memberId: '', alarm: 'NOSPACE' }] }), ['alarm']],
+    ['a prefix without keys', own[0], ['no-such-keys']],
+    ['more than the quota', own[1], ['keys-exceed-quota']],
+    ['another ID in confirm', own[2], ['confirms-other-cluster']],
+  ])('with %s', (_, made, expected) => expect(kinds(made)).toEqual(expected))
+
+  it('words its findings', () =>
+    expectWording(
+      'restore-keys',
+      own.flatMap((made) => (made.kind === 'blocked' ? made.findings : [])),
+    ))
+
+  it('names the keys', () =>
+    expect(planLines(plan({ different: withKey(NO_KEYS, '/a/2') }))).toMatchInlineSnapshot(`
+    [
+      "restore 1 key from etcd.db into cluster cdf818194e3a8c32, without a restart",
+      "  Restarts: none",
+      "  + restore keys below /a/: 1 missing",
+      "    check all 3 members: every endpoint is healthy, and all hold the same data",
+      "  note: missing keys: /a/1",
+      "  note: values that differ are kept, unless restore-overwrite is true: /a/2",
+    ]
+  `))
+
+  it('has a digest that follows only the keys to write', () => {
+    const [usual, busier, other] = [{}, { added: 7, different: SURVEY.missing }, { sha256: 'cc' }].map(
+      (survey) => planDigest(plan(survey), asked()),
+    )
+    expect(busier).toBe(usual)
+    expect(other).not.toBe(usual)
+  })
+})

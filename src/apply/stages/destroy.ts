@@ -1,0 +1,45 @@
+import { disposeOfData, shutDownMember } from '../../host/destroy.js'
+import type { Item, StageItems } from '../../plan/stage.js'
+import type { Destruction } from '../../plan/stages/destroy.js'
+import { fileTimestamp } from '../../time/format.js'
+import { type ApplyContext, type HostContext, onAllHosts, withHosts } from '../context.js'
+
+/** Works on all hosts at once, and writes the clause that `work` returns to the log and the journal. */
+const onEach = <I extends Item>(
+  items: readonly I[],
+  context: ApplyContext,
+  state: string,
+  work: (item: I, host: HostContext, clusterId: string) => Promise<string>,
+): Promise<void> => {
+  const clusterId = context.desired.destroy?.confirm
+  if (!clusterId) throw new Error('destroy was not confirmed')
+  const hosts = withHosts(context, items).map(({ host }) => host)
+  const report = async (host: HostContext): Promise<void> => {
+    const done = await work(items[hosts.indexOf(host)]!, host, clusterId)
+    context.say(`${host.member.name}: ${done}`)
+    await context.audit(host, `destroy cluster ${clusterId}: ${done}`)
+  }
+  return onAllHosts(hosts, `${state}, and the same inputs continue from there`, report, context.signal)
+}
+
+/** Stops and disables all members. Throws Failure. */
+export const shutDown = (items: readonly StageItems['shut-down'][], context: ApplyContext): Promise<void> =>
+  onEach(
+    items,
+    context,
+    'some members may be stopped, this run has not touched any data',
+    async ({ home }, { session }, id) => {
+      await shutDownMember(session, home, id)
+      return `${home.serviceName}.service is stopped and disabled`
+    },
+  )
+
+/** Sets the data of all members aside, or deletes it. Throws Failure. */
+export const dispose = (items: readonly Destruction[], context: ApplyContext): Promise<void> =>
+  onEach(items, context, 'all members were stopped', async (item, { session }, clusterId) => {
+    const at = context.startedAt
+    await disposeOfData(session, { ...item, clusterId, at })
+    return item.act === 'delete'
+      ? 'its data is deleted'
+      : `any data that it had is kept as ${item.home.dataDir}/member.removed-${clusterId}-${fileTimestamp(at)}`
+  })

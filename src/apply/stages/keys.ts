@@ -1,0 +1,122 @@
+/** Writes keys of a snapshot. Each write is conditional, so it is safe to repeat and never hides a newer one. */
+import { adviceOnRefusal } from '../../cluster/answers.js'
+import { type KeySample, listSample, NO_KEYS, type PrefixSurvey, withKey } from '../../cluster/keys.js'
+import { etcdctlError } from '../../etcd/replies.js'
+import { type GuardedPut, parseWritten, putTransaction } from '../../etcd/transactions.js'
+import { Failure } from '../../failure.js'
+import { keysIn, type KeyStore, type KeyStores } from '../../observe/keys.js'
+import type { KeysToWrite } from '../../plan/stages/keys.js'
+import { count, visibleLine } from '../../text.js'
+import { type ApplyContext, withHosts, withState } from '../context.js'
+
+/** The open snapshot, and the keys that the plan has shown. */
+export interface KeysWork extends KeyStores {
+  readonly surveys: readonly PrefixSurvey[]
+  /** Called with the number of keys written so far. */
+  readonly onWritten: (keys: number) => void
+}
+
+declare module '../context.js' {
+  interface ApplyContext {
+    readonly keys?: KeysWork
+  }
+}
+
+/** By default etcd accepts 128 operations and 1.5 MiB in a request (server/embed/config.go). */
+const MAX_PUTS = 128
+const MAX_BYTES = 512 * 1024
+/** etcdctl sends no more than this, unless it has the flag that raises the limit (client/v3/options.go). */
+const CLIENT_BYTES = 2 * 1024 * 1024
+
+const sizeOf = ({ key, value }: GuardedPut): number => 2 * key.length + value.length + 32
+
+/** Reads the values of the planned keys, and yields them in groups that fit into one transaction. */
+async function* batchesOf(
+  snapshot: KeyStore,
+  { writes }: PrefixSurvey,
+): AsyncGenerator<readonly GuardedPut[]> {
+  const keys = [...writes.keys()]
+  let [batch, bytes] = [[] as GuardedPut[], 0]
+  for await (const saved of keysIn(snapshot, { from: keys[0]!, to: `${keys.at(-1)}\0`, withValues: true })) {
+    const ifRevision = writes.get(saved.key)
+    if (ifRevision === undefined) continue
+    const put = { ...saved, ifRevision }
+    if (batch.length === MAX_PUTS || (batch.length > 0 && bytes + sizeOf(put) > MAX_BYTES)) {
+      yield batch
+      ;[batch, bytes] = [[], 0]
+    }
+    batch.push(put)
+    bytes += sizeOf(put)
+  }
+  yield batch
+}
+
+type Fate = 'written' | 'changed' | 'expired' | 'tooLarge'
+
+/** Tries one transaction. Unless the result is `written`, it wrote nothing. Throws Failure. */
+const attempt = async ({ etcdctl, where }: KeyStore, puts: readonly GuardedPut[]): Promise<Fate> => {
+  const bytes = puts.reduce((sum, put) => sum + sizeOf(put), 0)
+  const flags = bytes > CLIENT_BYTES ? [`--max-request-bytes=${2 * bytes}`] : []
+  const result = await etcdctl(['txn', ...flags], putTransaction(puts))
+  if (result.code === 0) return parseWritten(result.stdout) ? 'written' : 'changed'
+  if (result.stderr.includes('requested lease not found')) return 'expired'
+  if (/too many operations|request is too large|larger than max|unknown flag/.test(result.stderr))
+    return 'tooLarge'
+  const why = visibleLine(etcdctlError(result))
+  const next =
+    adviceOnRefusal(why) ?? 'check the cluster with operation: health, then run again to write the rest'
+  throw new Failure({ what: 'cannot write the keys', where, why, next })
+}
+
+/** Writes a batch. A rejected one is halved until the keys that cause it are found. Throws Failure. */
+const write = async (
+  cluster: KeyStore,
+  puts: readonly GuardedPut[],
+  record: (fate: Fate, puts: readonly GuardedPut[]) => void,
+): Promise<void> => {
+  const fate = await attempt(cluster, puts)
+  if (fate === 'written' || puts.length <= 1) return record(fate, puts)
+  const half = Math.ceil(puts.length / 2)
+  await write(cluster, puts.slice(0, half), record)
+  await write(cluster, puts.slice(half), record)
+}
+
+/** Writes the planned keys, and warns of those that have changed since the plan. Throws Failure. */
+export const writeKeys = async (items: readonly KeysToWrite[], context: ApplyContext): Promise<void> => {
+  if (context.keys === undefined) throw new Error('no snapshot is open')
+  const { snapshot, cluster, surveys, onWritten } = context.keys
+  const planned = surveys.filter(({ prefix }) => items.some((item) => item.prefix === prefix))
+  const total = planned.reduce((sum, { writes }) => sum + writes.size, 0)
+  const fates: Record<Fate, KeySample> = {
+    written: NO_KEYS,
+    changed: NO_KEYS,
+    expired: NO_KEYS,
+    tooLarge: NO_KEYS,
+  }
+  const progress = (): string => `${fates.written.count} of ${count(total, 'key')} restored`
+  const record = (fate: Fate, puts: readonly GuardedPut[]): void => {
+    for (const { key } of puts) fates[fate] = withKey(fates[fate], key)
+    onWritten(fates.written.count)
+    context.live.set(progress())
+  }
+  try {
+    for (const survey of planned)
+      for await (const batch of batchesOf(snapshot, survey)) await write(cluster, batch, record)
+  } catch (error) {
+    throw withState(error, `at least ${progress()}`)
+  }
+  context.say(progress())
+  await context.audit(withHosts(context, items)[0]!.host, progress())
+  const { changed, expired, tooLarge } = fates
+  if (changed.count > 0)
+    context.warn(`keys that were changed during this run are left as they are: ${listSample(changed)}`)
+  if (expired.count > 0)
+    context.warn(`keys whose lease ended during this run are not restored: ${listSample(expired)}`)
+  if (tooLarge.count === 0) return
+  throw new Failure({
+    what: `cannot write ${listSample(tooLarge)}`,
+    why: 'the request is larger than etcd or its etcdctl accepts',
+    state: progress(),
+    next: 'raise --max-request-bytes in etcd-args, then run again; above 2 MiB, etcdctl must have that flag too',
+  })
+}

@@ -1,0 +1,131 @@
+/** The work of `destroy` on a host. A note in the state folder outlives the unit, so a later run can go on. */
+import type { HomeState, MemberHome } from '../cluster/destroy.js'
+import type { EtcdCandidate } from '../cluster/observed-host.js'
+import { STATE_DIR, UNIT_DIR } from '../cluster/places.js'
+import type { HostSession } from '../ssh/port.js'
+import { fileTimestamp } from '../time/format.js'
+import { fromBase64, linesIn } from './etcdctl.js'
+import { mustSucceed } from './refusal.js'
+import sh from './sh.json'
+
+/** Time limit for stopping a member or deleting a large database. */
+const TIMEOUT_MS = 600_000
+
+const homeArguments = ({ serviceName, dataDir, logDir }: MemberHome): readonly string[] => [
+  `${STATE_DIR}/${serviceName}`,
+  UNIT_DIR,
+  serviceName,
+  dataDir,
+  logDir,
+]
+
+/** Returns one text of a note in JSON; empty if the note is damaged. */
+const fieldOf = (note: string, name: keyof MemberHome | 'clusterId'): string => {
+  try {
+    const value = (JSON.parse(note) as Record<string, unknown>)[name]
+    return typeof value === 'string' ? value : ''
+  } catch {
+    return ''
+  }
+}
+
+/** Returns the members that earlier runs have destroyed, as if they were stopped. Throws Failure. */
+export const findDestroyed = async (session: HostSession): Promise<readonly EtcdCandidate[]> => {
+  const label = 'look for destroyed members'
+  const result = await session.run({
+    label,
+    script: sh['destroy-notes'],
+    args: [STATE_DIR],
+    timeoutMs: 30_000,
+  })
+  return linesIn(mustSucceed(session, `cannot ${label}`, result).stdout).map((note) => ({
+    owner: `${fieldOf(note, 'serviceName')}.service (destroyed)`,
+    serviceName: fieldOf(note, 'serviceName'),
+    argv: [
+      'etcd',
+      `--data-dir=${fieldOf(note, 'dataDir')}`,
+      `--wal-dir=${fieldOf(note, 'logDir')}`,
+      `--initial-advertise-peer-urls=${fieldOf(note, 'peerUrls')}`,
+      `--advertise-client-urls=${fieldOf(note, 'clientUrls')}`,
+    ],
+  }))
+}
+
+/** `HomeState` with its unit, log and database still undecoded. */
+export interface HomeReply extends Omit<HomeState, 'isOurUnit' | 'clusterId' | 'memberId' | 'members'> {
+  readonly unitText: string
+  readonly logHead: Buffer
+  readonly pages: readonly string[]
+}
+
+/** Reads the state of a member's service and directories. Changes nothing. Throws Failure. */
+export const inspectHome = async (session: HostSession, home: MemberHome): Promise<HomeReply> => {
+  const label = `look at ${home.serviceName} and its data`
+  const limits = { timeoutMs: 60_000, mostBytes: 4 * 1024 * 1024, userData: true } as const
+  const result = await session.run({
+    label,
+    script: sh['destroy-look'],
+    args: homeArguments(home),
+    ...limits,
+  })
+  const lines = linesIn(mustSucceed(session, `cannot ${label}`, result).stdout)
+  const coded = (name: string) =>
+    lines.flatMap((line) => (line.startsWith(`${name}\t`) ? line.slice(name.length + 1) : []))
+  const texts = (name: string) => coded(name).map(fromBase64)
+  const ids = texts('note').map((note) => fieldOf(note, 'clusterId'))
+  return {
+    unit: texts('unit')[0] ?? '',
+    unitText: texts('unit-text')[0] ?? '',
+    isActive: coded('active').length > 0,
+    isEnabled: coded('enabled').length > 0,
+    hasOurFiles: coded('ours').length > 0,
+    data: texts('data'),
+    setAside: texts('aside'),
+    fixed: texts('fixed'),
+    notedClusterId: ids.find((id) => /^[0-9a-f]{1,16}$/.test(id)) ?? '',
+    logHead: Buffer.from(coded('log')[0] ?? '', 'base64'),
+    pages: lines.filter((line) => /^\d/.test(line)),
+  }
+}
+
+/** Notes that a member is being destroyed, then disables and stops it. Throws Failure. */
+export const shutDownMember = async (
+  session: HostSession,
+  home: MemberHome,
+  clusterId: string,
+): Promise<void> => {
+  const label = 'stop and disable the member'
+  const args = [...homeArguments(home), JSON.stringify({ ...home, clusterId })]
+  mustSucceed(
+    session,
+    `cannot ${label}`,
+    await session.run({ label, script: sh['destroy-stop'], args, timeoutMs: TIMEOUT_MS }),
+  )
+}
+
+export interface Disposal {
+  readonly home: MemberHome
+  readonly clusterId: string
+  readonly act: 'set-aside' | 'delete'
+  readonly isOurUnit: boolean
+  readonly at: Date
+}
+
+/**
+ * Renames a stopped member's data to `member.removed-CLUSTER-TIME`. With `delete`, it then deletes all data
+ * that has this cluster's ID in its name. Moves our unit and drop-ins to the state folder. Throws Failure.
+ */
+export const disposeOfData = async (
+  session: HostSession,
+  { home, clusterId, act, isOurUnit, at }: Disposal,
+): Promise<void> => {
+  const label = act === 'delete' ? 'delete the data' : 'set the data aside'
+  const args = [...homeArguments(home), clusterId, fileTimestamp(at), act, isOurUnit ? 'ours' : '']
+  const result = await session.run({ label, script: sh['destroy-data'], args, timeoutMs: TIMEOUT_MS })
+  mustSucceed(session, `cannot ${label}`, result, {
+    21: {
+      why: `a process uses ${home.dataDir} again`,
+      next: 'stop whatever starts etcd there, then run again',
+    },
+  })
+}

@@ -1,0 +1,34 @@
+# Sets the data of a stopped member aside or deletes it, and takes this action's unit and drop-ins away.
+# Arguments: those of lib/destroy.sh, the cluster's ID, a timestamp, `set-aside` or `delete`, and `ours` if
+# this action has written the unit.
+# Exit code 21: the data is in use.
+
+set -e
+. lib/destroy.sh
+id=$1 when=$2 act=$3 whose=$4
+take_lock
+
+# shellcheck disable=SC2016 # the inner shell expands it
+{ is_stopped && inside "$data" sh -c '[ ! -f "$0" ] || flock -w 5 3 3<"$0"' member/snap/db; } || exit 21
+# The rename comes first, so that half-deleted data is never taken for a member.
+for folder in ${log:+"$log"} "$data/member"; do
+  # shellcheck disable=SC2016 # the inner shell expands it
+  inside "${folder%/*}/" sh -ec '
+    [ ! -e "./$0" ] || { mv -T -- "./$0" "./$0.removed-$1-$2"; sync -- .; }
+    [ "$3" != delete ] || rm -rf --one-file-system -- "./$0.removed-$1"-*' "${folder##*/}" "$id" "$when" "$act"
+done
+# An unfinished restore has built these from a snapshot, and no client has written to them.
+inside "$data" rm -rf --one-file-system -- ./.etcd-deploy-restore
+[ -z "$log" ] || inside "${log%/*}/" rm -rf --one-file-system -- "./${log##*/}.etcd-deploy-restore"
+
+# The files are kept for somebody who wants to start the old data again.
+for file in "$drops"/zz-etcd-deploy.* ${whose:+"$units/$service.service"}; do
+  [ ! -f "$file" ] || mv -f -T -- "$file" "$notes/${file##*/}"
+done
+rm -f -- "$drops/etcd-deploy-restore.conf"
+rmdir -- "$drops" 2>/dev/null || :
+for file in "$state"/* "$state"/.[!.]*; do [ "$file" = "$notes" ] || rm -rf -- "$file"; done
+systemctl daemon-reload
+systemctl reset-failed -- "$service.service" 2>/dev/null || :
+sync -- "$units" "$state"
+rm -f -- "$notes/unfinished"

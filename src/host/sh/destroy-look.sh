@@ -1,0 +1,25 @@
+# Prints the state of a member's service and directories as rows of a name and a text in base64. Rows without
+# a name are pages of its database. Writes nothing. Arguments: those of lib/destroy.sh.
+
+. lib/destroy.sh
+. lib/database-pages.sh
+row() { printf '%s\t%s\n' "$1" "$(head -c 65536 | base64 -w0)"; }
+say() { printf %s "$2" | row "$1"; }
+
+unit=$units/$service.service
+[ -f "$unit" ] || unit=$(property "$service" FragmentPath)
+if [ -f "$unit" ]; then say unit "$unit" && row unit-text <"$unit"; fi
+is_stopped || say active yes
+case $(property "$service" UnitFileState) in enabled*) say enabled yes ;; esac
+for file in "$state"/* "$drops"/zz-etcd-deploy.* "$drops/etcd-deploy-restore.conf" "$notes/unfinished"; do
+  [ ! -e "$file" ] || [ "$file" = "$notes" ] || say ours yes
+done
+for file in "$notes/unfinished" "$state/restore" "$notes/member"; do [ ! -f "$file" ] || row note <"$file"; done
+for folder in "$data/member" ${log:+"$log"}; do
+  [ ! -e "$folder" ] || say data "$folder"
+  if [ -L "$folder" ] || mountpoint -q -- "$folder" || ! inside "${folder%/*}/" test -w . 2>/dev/null; then say fixed "$folder"; fi
+  for old in "$folder".removed-* "$folder".kept-* "$folder".moved-*; do [ ! -e "$old" ] || say aside "$old"; done
+done
+for file in "${log:-$data/member/wal}"/*.wal; do :; done
+[ ! -f "$file" ] || head -c 160 -- "$file" | row log
+database_pages "$data/member/snap/db"

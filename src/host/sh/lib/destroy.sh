@@ -1,0 +1,30 @@
+# The common part of the scripts of `destroy`. It consumes their first five arguments: the state folder, the
+# unit folder, the service, the data directory, and the WAL directory ('' if it is inside the data).
+
+state=$1 units=$2 service=$3 data=$4 log=$5
+shift 5
+drops=$units/$service.service.d notes=$state/destroyed
+. lib/roll.sh
+. lib/as-user.sh
+
+guard "$notes" "$drops"
+# The unit may be gone already.
+user=$(property "$service" User)
+[ "$(property "$service" LoadState)" != not-found ] || user=$(cat -- "$notes/user" 2>/dev/null) || :
+
+# `inside DIRECTORY COMMAND...` runs a command in a directory, if that exists. The service user runs it if
+# others than root control the path to the directory. Returns 29 if that user is root.
+inside() (
+  _found=0 _folder=$1
+  shift
+  approach "$_folder" || _found=$?
+  if [ $_found -eq 29 ]; then
+    { [ "$(id -u -- "${user:-root}")" != 0 ] && as_user "$user"; } || not_private
+    cd /
+    # shellcheck disable=SC2016,SC2086 # the inner shell expands it; word splitting is intended
+    exec $as sh -c '[ ! -d "$0" ] || { cd -- "$0" && exec "$@"; }' "$_folder" "$@" 8>&- 9>&-
+  fi
+  { [ $_found -eq 0 ] && [ -d "./$last" ]; } || exit 0
+  cd -P "./$last" && exec "$@"
+)
+is_stopped() { case $(property "$service" ActiveState) in inactive | failed) ;; *) false ;; esac; }

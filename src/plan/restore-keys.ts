@@ -1,0 +1,157 @@
+/** Plans `restore-keys`: keys of a snapshot are written into the running cluster. */
+import type { Desired } from '../cluster/desired.js'
+import { listSample, type PrefixSurvey, type SnapshotContents } from '../cluster/keys.js'
+import type { Member } from '../cluster/member.js'
+import { clusterNamed, type Observed } from '../cluster/observed.js'
+import { inMebibytes } from '../cluster/sizes.js'
+import type { ChosenSnapshot } from '../cluster/snapshots.js'
+import { count } from '../text.js'
+import { clusterFindings, downFindings, snapshotSources } from './backup.js'
+import { blocked, refusalOfDivergence, refusalOfOtherCluster } from './blocked.js'
+import { alarmFindings } from './checks.js'
+import { aboutInput, aboutMembers, type Finding, type Plan } from './plan.js'
+import { quotaOfMember } from './risks.js'
+import { NO_WORK } from './stages/facts.js'
+import { stagesFor } from './stages/planners.js'
+
+const REFUSED = 'no keys can be restored'
+
+/** Returns the voters that see a leader, in the order of `hosts`. */
+export const writableMembers = (desired: Desired, observed: Observed): readonly Member[] =>
+  observed.cluster ? snapshotSources(desired, observed, observed.cluster).map(({ member }) => member) : []
+
+/** Refuses a cluster that accepts no writes, or is not the one that is meant. */
+export const refusalOfWrites = (desired: Desired, observed: Observed): Plan | undefined => {
+  const { cluster } = observed
+  const refusal = refusalOfOtherCluster(desired, observed) ?? refusalOfDivergence(observed)
+  if (refusal) return refusal
+  if (cluster === undefined || writableMembers(desired, observed).length === 0)
+    return blocked('restore-keys needs a cluster with a quorum', {
+      findings: downFindings(desired, observed),
+    })
+  const findings = [
+    ...confirmFindings(desired.restore?.confirm ?? '', cluster.clusterId),
+    ...clusterFindings(observed, { ...cluster, alarms: [] }, 'restore keys'),
+    ...alarmFindings(cluster),
+  ]
+  return findings.length > 0 ? blocked(REFUSED, { findings }) : undefined
+}
+
+/** Checks that `confirm`, if it is set, names the cluster on the hosts. */
+export const confirmFindings = (confirm: string, clusterId: string): readonly Finding[] =>
+  confirm === '' || confirm === clusterId
+    ? []
+    : [
+        {
+          kind: 'confirms-other-cluster',
+          about: aboutInput('confirm'),
+          problem: `names cluster ${confirm}, but the hosts have cluster ${clusterId}`,
+          next: 'check hosts, and set service-name if they have several clusters',
+        },
+      ]
+
+/** The result of comparing a snapshot with the cluster. */
+export interface KeysSurveyed {
+  /** The member that the keys are written through. */
+  readonly member: string
+  readonly snapshot: Pick<ChosenSnapshot, 'name' | 'sha256' | 'clusterId'>
+  readonly contents: Pick<SnapshotContents, 'members'>
+  readonly surveys: readonly PrefixSurvey[]
+}
+
+/** Plans the writes for a cluster that `refusalOfWrites` has accepted. */
+export const planKeys = (desired: Desired, observed: Observed, surveyed: KeysSurveyed): Plan => {
+  const { member, snapshot, surveys } = surveyed
+  const { clusterId = '', members: listed = [] } = observed.cluster ?? {}
+  const overwrite = desired.restore?.overwrite === true
+  const findings = [
+    ...(surveys.every(isEmpty) ? surveys.map(emptyPrefix) : []),
+    ...overQuota(observed, surveys),
+  ]
+  if (findings.length > 0) return blocked(REFUSED, { findings })
+  const keysToWrite = surveys
+    .filter(({ writes }) => writes.size > 0)
+    .map(({ prefix, missing, writes, sha256 }) => ({
+      member,
+      prefix,
+      snapshot: snapshot.sha256,
+      keys: sha256,
+      reason: `${missing.count} missing${overwrite ? `, ${writes.size - missing.count} with another value` : ''}`,
+    }))
+  const total = surveys.reduce((sum, { writes }) => sum + writes.size, 0)
+  const skipsVerdict = !isWhole(desired, observed)
+  // If the name has a cluster ID, the choice of the snapshot has already warned.
+  const isForeign =
+    snapshot.clusterId === '' &&
+    !surveyed.contents.members.some(({ id }) => listed.some((row) => row.id === id))
+  return {
+    kind: 'ready',
+    stages: stagesFor({ ...NO_WORK, desired, observed, keysToWrite, skipsVerdict }),
+    summary:
+      total === 0
+        ? `no key of ${snapshot.name} needs to be restored into ${clusterNamed(clusterId)}`
+        : `restore ${count(total, 'key')} from ${snapshot.name} into ${clusterNamed(clusterId)}, without a restart`,
+    units: [],
+    clusterId,
+    notes: surveys.flatMap((survey) => notesOn(survey, overwrite)),
+    warnings: [
+      ...(isForeign
+        ? [`${snapshot.name} is probably from another cluster: it has none of this one's members`]
+        : []),
+      ...(skipsVerdict ? ['not every member answers, so the run ends without a health check'] : []),
+      ...surveys.flatMap(warningsOn),
+    ],
+  }
+}
+
+/** Checks whether every member serves. Keys are needed too urgently to wait for one that does not. */
+export const isWhole = (desired: Desired, observed: Observed): boolean => {
+  const { length } = writableMembers(desired, observed)
+  return length === desired.members.length && length === observed.cluster?.members.length
+}
+
+const isEmpty = ({ same, missing, different, expired }: PrefixSurvey): boolean =>
+  same.count + missing.count + different.count + expired.count === 0
+
+const emptyPrefix = ({ prefix }: PrefixSurvey): Finding => ({
+  kind: 'no-such-keys',
+  about: aboutInput('restore-keys'),
+  problem: `the snapshot has no key that begins with ${prefix}`,
+  next: 'check the prefix, or set restore-from to a time before the keys were deleted',
+})
+
+/** The bytes that etcd stores with each key: its revisions, its lease, and the header of its row. */
+const ROW_BYTES = 80
+
+/** Finds the members that the writes could fill. That would stop all writes, also those of other clients. */
+const overQuota = (observed: Observed, surveys: readonly PrefixSurvey[]): readonly Finding[] => {
+  // A value that is slightly larger than a page takes two.
+  const need = 2 * surveys.reduce((sum, { bytes, writes }) => sum + bytes + ROW_BYTES * writes.size, 0)
+  return (observed.cluster?.statuses ?? []).flatMap(({ member, dbSize = 0 }) => {
+    const quota = quotaOfMember(observed, member)
+    if (need === 0 || quota < 0 || dbSize + need < quota) return []
+    return {
+      kind: 'keys-exceed-quota',
+      about: aboutMembers(member),
+      problem: `the keys need up to ${inMebibytes(need)}, and its database has ${inMebibytes(dbSize)} of its quota of ${inMebibytes(quota)}`,
+      next: 'run operation: defrag, raise --quota-backend-bytes in etcd-args, or restore fewer keys',
+    }
+  })
+}
+
+const notesOn = ({ missing, different }: PrefixSurvey, overwrite: boolean): readonly string[] => {
+  const fate = overwrite
+    ? 'values to replace'
+    : 'values that differ are kept, unless restore-overwrite is true'
+  return [
+    ...(missing.count > 0 ? [`missing keys: ${listSample(missing)}`] : []),
+    ...(different.count > 0 ? [`${fate}: ${listSample(different)}`] : []),
+  ]
+}
+
+const warningsOn = (survey: PrefixSurvey): readonly string[] => [
+  ...(isEmpty(survey) ? [emptyPrefix(survey).problem] : []),
+  ...(survey.expired.count > 0
+    ? [`keys whose lease has ended are not restored: ${listSample(survey.expired)}`]
+    : []),
+]

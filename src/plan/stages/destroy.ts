@@ -1,0 +1,50 @@
+import type { MemberHome } from '../../cluster/destroy.js'
+import type { Item } from '../stage.js'
+import type { StageRecord } from './record.js'
+
+/** The end of one member. */
+export interface Destruction extends Item {
+  readonly home: MemberHome
+  readonly act: 'set-aside' | 'delete'
+  readonly isOurUnit: boolean
+}
+
+declare module '../stage.js' {
+  interface StageItems {
+    readonly 'shut-down': Item & { readonly home: MemberHome }
+    readonly dispose: Destruction
+  }
+}
+
+declare module './facts.js' {
+  interface Facts {
+    readonly destructions?: readonly Destruction[]
+  }
+}
+
+export const shutDown: StageRecord<'shut-down'> = {
+  kind: 'shut-down',
+  description: 'Stops and disables all members at once.',
+  words: { mark: '-', action: ({ home }) => `stop and disable ${home.serviceName}.service on`, noun: 'host' },
+  writes: true,
+  plan: ({ destructions = [] }) =>
+    destructions.map(({ member, home }) => ({
+      member,
+      home,
+      reason: 'the cluster serves no client after that',
+    })),
+}
+
+export const dispose: StageRecord<'dispose'> = {
+  kind: 'dispose',
+  description:
+    "Sets the members' data aside, or deletes it with `remove-data`. Removes this action's unit and drop-ins.",
+  words: {
+    mark: '-',
+    action: ({ act, isOurUnit }) =>
+      `${isOurUnit ? 'remove the unit and ' : ''}${act === 'delete' ? 'permanently delete' : 'set aside'} the data of`,
+    noun: 'member',
+  },
+  writes: true,
+  plan: ({ destructions = [] }) => destructions,
+}

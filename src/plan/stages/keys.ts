@@ -1,0 +1,31 @@
+import type { Item } from '../stage.js'
+import type { StageRecord } from './record.js'
+
+/** The keys below one prefix that are written through a member. */
+export interface KeysToWrite extends Item {
+  readonly prefix: string
+  /** The SHA-256 of the snapshot, and that of the keys' names and present revisions. */
+  readonly snapshot: string
+  readonly keys: string
+}
+
+declare module '../stage.js' {
+  interface StageItems {
+    readonly 'write-keys': KeysToWrite
+  }
+}
+
+declare module './facts.js' {
+  interface Facts {
+    readonly keysToWrite?: readonly KeysToWrite[]
+  }
+}
+
+export const writeKeys: StageRecord<'write-keys'> = {
+  kind: 'write-keys',
+  description:
+    'Writes keys of a snapshot into the running cluster, each only if it has not changed since the plan.',
+  words: { mark: '+', action: ({ prefix }) => `restore keys below ${prefix}` },
+  writes: true,
+  plan: ({ keysToWrite = [] }) => keysToWrite,
+}

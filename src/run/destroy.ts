@@ -1,0 +1,115 @@
+/** `destroy` and `plan-destroy`. They need only hosts and a login, and no member has to answer. */
+import { carryOut } from '../apply/carry-out.js'
+import type { MemberHome, MemberToDestroy } from '../cluster/destroy.js'
+import { knownMembers } from '../etcd/database.js'
+import { startSettings } from '../etcd/found-start.js'
+import { isOurUnit } from '../etcd/unit.js'
+import { walIdentity } from '../etcd/wal.js'
+import { findDestroyed, inspectHome } from '../host/destroy.js'
+import { findEtcds } from '../host/find-etcds.js'
+import { blocked, stateBefore } from '../plan/blocked.js'
+import { CANNOT_DESTROY, homeOf, NOTHING_OBSERVED, planDestroy } from '../plan/destroy.js'
+import { chooseCluster } from '../plan/places.js'
+import type { HostSession } from '../ssh/port.js'
+import { createApplyContext } from './context.js'
+import { refusal } from './places.js'
+import { type Run, runFor } from './run.js'
+import { withLocks, withSessions } from './sessions.js'
+import { showPlan } from './show-plan.js'
+
+interface FoundHome {
+  readonly session: HostSession
+  readonly home: MemberHome
+}
+
+/** Shows what is left of the cluster and, unless this is a plan, destroys it. Throws Failure. */
+export const destroy = (asked: Run): Promise<void> => {
+  const { leaving = [], ...given } = asked.inputs.desired
+  const run = runFor(asked, { ...given, members: [...given.members, ...leaving] })
+  return withSessions(run, async (sessions, cleanupSessions) => {
+    const homes = await findHomes(run, sessions)
+    const work = (): Promise<void> => planAndDestroy(run, homes, { sessions, cleanupSessions })
+    return given.mode === 'plan' ? work() : withServicesLocked(run, homes, work)
+  })
+}
+
+/** Finds the cluster that is meant. A destroyed one still counts, so that no other one takes its place. */
+const findHomes = async (run: Run, sessions: readonly HostSession[]): Promise<readonly FoundHome[]> => {
+  const { desired, givenPlaces } = run.inputs
+  const hosts = await run.part('Find the members', () =>
+    Promise.all(
+      sessions.map(async (session, index) => ({
+        member: desired.members[index]!,
+        etcds: (await Promise.all([findEtcds(session), findDestroyed(session)])).flat(),
+      })),
+    ),
+  )
+  if (hosts.every(({ etcds }) => etcds.every((etcd) => startSettings(etcd) === undefined))) return []
+  const choice = chooseCluster(hosts, givenPlaces, 'running or stopped')
+  if (choice.kind !== 'found') throw refusal(choice.facts)
+  const found = sessions.flatMap((session, index) => {
+    const etcd = choice.etcds[index]
+    return etcd ? { session, home: homeOf(session.member, etcd) } : []
+  })
+  const findings = found.flatMap(({ home }) => ('problem' in home ? home : []))
+  if (findings.length > 0) await showPlan(run, NOTHING_OBSERVED, blocked(CANNOT_DESTROY, { findings }))
+  const homes = found.flatMap(({ session, home }) => ('problem' in home ? [] : { session, home }))
+  for (const { session, home } of homes)
+    if ((givenPlaces.dataDir ?? home.dataDir) !== home.dataDir)
+      run.ci.warning(`${session.member}: data-dir is not used, because its service has ${home.dataDir}`)
+  return homes
+}
+
+/** Runs `work` under the lock of each member's service. Other tools may give each its own name. */
+const withServicesLocked = (
+  run: Run,
+  homes: readonly FoundHome[],
+  work: () => Promise<void>,
+): Promise<void> => {
+  const serviceName = homes[0]?.home.serviceName
+  if (serviceName === undefined) return work()
+  const { desired } = run.inputs
+  const sessions = homes.flatMap(({ session, home }) => (home.serviceName === serviceName ? session : []))
+  const others = homes.filter(({ session }) => !sessions.includes(session))
+  const named = runFor(run, { ...desired, layout: { ...desired.layout, serviceName } })
+  return withLocks(named, sessions, () => withServicesLocked(run, others, work))
+}
+
+const lookAtHome = async ({ session, home }: FoundHome): Promise<MemberToDestroy> => {
+  const { unitText, logHead, pages, ...state } = await inspectHome(session, home)
+  const { clusterId = '', memberId = '' } = walIdentity(logHead) ?? {}
+  const { members } = knownMembers(pages, memberId)
+  return {
+    ...state,
+    member: session.member,
+    home,
+    isOurUnit: isOurUnit(unitText),
+    clusterId,
+    memberId,
+    members,
+  }
+}
+
+const unused = (): never => {
+  throw new Error('destroy writes no unit and ends without a verdict')
+}
+
+const planAndDestroy = async (
+  run: Run,
+  homes: readonly FoundHome[],
+  opened: Record<'sessions' | 'cleanupSessions', readonly HostSession[]>,
+): Promise<void> => {
+  const { desired } = run.inputs
+  const found = await run.part('Look at the hosts', () => Promise.all(homes.map(lookAtHome)))
+  const plan = await showPlan(run, NOTHING_OBSERVED, planDestroy(desired, found))
+  if (desired.mode === 'plan') return
+  const step = { ...opened, observed: NOTHING_OBSERVED, undone: [], untouched: stateBefore(), verify: unused }
+  const hosts = desired.members.map((member, index) => ({
+    member,
+    currentMember: member,
+    session: opened.sessions[index]!,
+    machine: '',
+    unit: unused,
+  }))
+  await carryOut(plan.stages, { ...createApplyContext(run, plan, step), hosts })
+}

@@ -1,0 +1,116 @@
+/** `restore` and `plan-restore` with `restore-keys`. The cluster keeps running. */
+import { carryOut } from '../apply/carry-out.js'
+import { withState } from '../apply/context.js'
+import { describeContents, type PrefixSurvey, widestPrefixes } from '../cluster/keys.js'
+import type { Member } from '../cluster/member.js'
+import type { ChosenSnapshot } from '../cluster/snapshots.js'
+import { withScratchFolder } from '../host/scratch-member.js'
+import { etcdctlAccess } from '../observe/cluster.js'
+import { clusterKeys, type KeyStores, surveyPrefix } from '../observe/keys.js'
+import { stateBefore } from '../plan/blocked.js'
+import { isWhole, planKeys, refusalOfWrites, writableMembers } from '../plan/restore-keys.js'
+import type { HostSession } from '../ssh/port.js'
+import { createApplyContext } from './context.js'
+import { type Look, lookAtHosts } from './look.js'
+import { type Run, runFor } from './run.js'
+import { type ScratchMember, withScratchMember } from './scratch.js'
+import { withHosts } from './sessions.js'
+import { showPlan } from './show-plan.js'
+import { prepareSource, type SnapshotSource } from './snapshot-source.js'
+import { finalChecks } from './verdict-end.js'
+
+/** The host that opens the snapshot, and whose member gets the writes. */
+interface Workplace {
+  readonly member: Member
+  readonly session: HostSession
+}
+
+/** Shows the keys that the cluster lacks and, unless this is a plan, writes them. Throws Failure. */
+export const restoreKeys = async (asked: Run): Promise<void> => {
+  const choose = await prepareSource(asked)
+  return withHosts(asked, async (run, sessions, cleanupSessions) => {
+    const { desired } = run.inputs
+    const members = desired.members.filter(({ name }) => sessions.some(({ member }) => member === name))
+    const observed = await lookAtHosts(runFor(run, { ...desired, members }), sessions)
+    const refusal = refusalOfWrites(desired, observed)
+    if (refusal) await showPlan(run, observed, refusal)
+    const source = await choose(sessions, { clusterId: observed.cluster?.clusterId ?? '' })
+    const look = { run, sessions, cleanupSessions, observed }
+    const place = chooseWorkplace(look, source.snapshot)
+    await withOpenSnapshot(run, place, source, (scratch) =>
+      planAndWrite(look, place, source.snapshot, scratch),
+    ).catch((error: unknown) => {
+      throw run.progress.plan === undefined ? withState(error, stateBefore()) : error
+    })
+  })
+}
+
+/** Prefers the host that has the snapshot. The leader plays no part, because the digest must not follow it. */
+const chooseWorkplace = ({ run, sessions, observed }: Look, snapshot: ChosenSnapshot): Workplace => {
+  const places = writableMembers(run.inputs.desired, observed).map((member) => ({
+    member,
+    session: sessions.find((session) => session.member === member.name)!,
+  }))
+  const equipped = places.filter(({ session }) => typeof session.places?.toolkit !== 'string')
+  return equipped.find(({ member }) => member.name === snapshot.member) ?? equipped[0] ?? places[0]!
+}
+
+const withOpenSnapshot = (
+  run: Run,
+  { session }: Workplace,
+  source: SnapshotSource,
+  work: (scratch: ScratchMember) => Promise<void>,
+): Promise<void> => {
+  const { snapshot } = source
+  const open = (path: string): Promise<void> => {
+    run.ci.info(`${session.member}: opening the snapshot in a temporary etcd`)
+    return withScratchMember(run, session, { path, programs: 'installed', skipHash: !snapshot.hasHash }, work)
+  }
+  if (snapshot.member === session.member) return open(snapshot.path)
+  return withScratchFolder(session, async (folder) => {
+    const path = `${folder}/snapshot.db`
+    await run.part('Send the snapshot', () => source.deliver([{ session, path }]))
+    return open(path)
+  })
+}
+
+const surveyAll = (run: Run, stores: KeyStores): Promise<readonly PrefixSurvey[]> =>
+  run.part('Compare the keys', async () => {
+    const { keys = [], overwrite = false } = run.inputs.desired.restore ?? {}
+    const surveys = []
+    for (const prefix of widestPrefixes(keys)) {
+      run.live.set(`comparing the keys below ${prefix}`)
+      surveys.push(await surveyPrefix(stores, prefix, overwrite))
+    }
+    return surveys
+  })
+
+const planAndWrite = async (
+  { run, ...hosts }: Look,
+  { member, session }: Workplace,
+  snapshot: ChosenSnapshot,
+  { contents, keys }: ScratchMember,
+): Promise<void> => {
+  const { desired } = run.inputs
+  const { observed } = hosts
+  run.ci.info(`${snapshot.name}: ${describeContents(contents)}`)
+  const stores = { snapshot: keys, cluster: clusterKeys(session, etcdctlAccess(desired, member.clientUrl)) }
+  const surveys = await surveyAll(run, stores)
+  const differences = surveys.map(({ prefix, added, missing, different }) => ({
+    prefix,
+    onlyInCluster: added,
+    onlyInSnapshot: missing.count,
+    changed: different.count,
+  }))
+  const onWritten = (keysWritten: number): void => {
+    run.progress.restored = { snapshot, revision: contents.revision, differences, keysWritten }
+  }
+  onWritten(0)
+  const surveyed = { member: member.name, snapshot, contents, surveys }
+  const plan = await showPlan(run, observed, planKeys(desired, observed, surveyed))
+  if (desired.mode === 'plan') return
+  const { verify, close } = finalChecks(run, { ...hosts, plan })
+  const context = createApplyContext(run, plan, { ...hosts, undone: [], untouched: stateBefore(), verify })
+  await carryOut(plan.stages, { ...context, keys: { ...stores, surveys, onWritten } })
+  if (isWhole(desired, observed)) await close()
+}
