@@ -36,6 +36,7 @@ const LONG_ONLY = [
   'defrag-big',
   'examples-act',
   'kubernetes',
+  'kubernetes-restore',
   'lost-quorum-five',
   'members-faults',
   'members-seven',

@@ -369,7 +369,7 @@ inputs:
       by `destroy`, and by `restore` if any host has data.
   gone-members:
     description: >-
-      With `force-new-cluster` or `restore`, the names of members whose hosts are permanently lost and not listed in `hosts`.
+      With `force-new-cluster`, `restore` or `destroy`, the names of members whose hosts are permanently lost and not listed in `hosts`.
       If one came back with its data, it could revive the old cluster alongside the new one.
 
   # Results

@@ -313,8 +313,8 @@ spec:
         `force-new-cluster`, by `destroy`, and by `restore` if any host has data.
       default: ""
     gone-members:
-      description: With `force-new-cluster` or `restore`, the names of members whose hosts are permanently lost and not listed
-        in `hosts`. If one came back with its data, it could revive the old cluster alongside the new one.
+      description: With `force-new-cluster`, `restore` or `destroy`, the names of members whose hosts are permanently lost and
+        not listed in `hosts`. If one came back with its data, it could revive the old cluster alongside the new one.
       default: ""
     summary:
       description: "`false` adds no page to the job summary. The log, outputs and JSON report are unaffected."

@@ -31,11 +31,11 @@ describe('the result of', () => {
     ['3 of 3 endpoints healthy, nothing was changed', { restored, changed: false }],
     [
       'cluster c1 was destroyed, and its data was set aside',
-      { operation: 'destroy', destroy: { confirm: 'c1', removeData: false } },
+      { operation: 'destroy', destroy: { confirm: 'c1', gone: [], removeData: false } },
     ],
     [
       'cluster c1 was destroyed, and its data was deleted',
-      { operation: 'destroy', destroy: { confirm: 'c1', removeData: true } },
+      { operation: 'destroy', destroy: { confirm: 'c1', gone: [], removeData: true } },
     ],
   ])('a run: %s', (line, more) => expect(headline(after(more))).toBe(line))
 

@@ -5,7 +5,9 @@ import { waitAtMost } from '../time/abort.js'
 import { type ApplyContext, awaitAllThenThrowFirst } from './context.js'
 import * as change from './stages/change.js'
 import * as defrag from './stages/defrag.js'
+import * as destroy from './stages/destroy.js'
 import * as bootstrap from './stages/found.js'
+import { writeKeys } from './stages/keys.js'
 import { memberRows } from './stages/member-rows.js'
 import * as members from './stages/members.js'
 import { newPlaces } from './stages/new-layout.js'
@@ -80,6 +82,9 @@ const EXECUTORS: { readonly [K in StageKind]: Executor<K> } = {
   'restore-install': bootstrap.prepare,
   'restore-open': restore.open,
   'restore-finish': restore.finish,
+  'write-keys': writeKeys,
+  'shut-down': destroy.shutDown,
+  dispose: destroy.dispose,
   compact: defrag.compact,
   defragment: defrag.defragment,
   disarm: defrag.disarm,

@@ -97,7 +97,8 @@ export const OPERATIONS: Readonly<Record<Operation, OperationNeeds>> = {
     ca: false,
     configuresMembers: false,
     reportsChange: true,
-    judgesHealth: true,
+    // It checks the health only if every member answered before.
+    judgesHealth: false,
   },
   destroy: {
     hosts: 'all',

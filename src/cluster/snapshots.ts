@@ -29,6 +29,8 @@ export interface RestoreAsked {
 export interface DestroyAsked {
   /** The ID of the cluster, in lower-case hex. Empty only in a plan. */
   readonly confirm: string
+  /** Names of members whose hosts are permanently lost. */
+  readonly gone: readonly string[]
   /** The data is deleted instead of set aside. */
   readonly removeData: boolean
 }

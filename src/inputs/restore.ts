@@ -120,13 +120,14 @@ const readRestore = (form: Form, members: readonly Member[]): RestoreAsked | und
   })
 }
 
-const readDestroy = (form: Form, { mode }: Asked): DestroyAsked | undefined => {
+const readDestroy = (form: Form, { mode }: Asked, members: readonly Member[]): DestroyAsked | undefined => {
   if (mode === 'do' && !form.isSet('confirm')) {
     const rule = 'is empty, and destroy needs the ID of the cluster; operation plan-destroy shows it'
     form.fault('confirm', { value: '', rule, example: 'cdf818194e3a8c32' })
   }
   return ifComplete<DestroyAsked>({
     confirm: form.askOr('confirm', parseClusterId, ''),
+    gone: readGoneMembers(form, members),
     removeData: form.ask('remove-data', parseBoolean),
   })
 }
@@ -165,7 +166,7 @@ export const readRecovery = (
       form.warn(`${input} does nothing here: only operation ${user} uses it`)
   }
   const restore = operation === 'restore' && readRestore(form, members)
-  const destroy = operation === 'destroy' && readDestroy(form, asked)
+  const destroy = operation === 'destroy' && readDestroy(form, asked, members)
   const maxSnapshotAgeMs = operation === 'health' && readMaxAge(form)
   return {
     ...(restore && { restore }),

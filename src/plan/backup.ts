@@ -70,7 +70,7 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
  * Returns the voters that see a leader. A learner serves no snapshot
  * (server/etcdserver/api/v3rpc/interceptor.go).
  */
-const snapshotSources = (
+export const snapshotSources = (
   { members }: Desired,
   { hosts }: Observed,
   cluster: ClusterObserved,
@@ -86,7 +86,7 @@ const snapshotSources = (
   })
 
 /** Explains for each member why it cannot serve a snapshot. */
-const downFindings = ({ members }: Desired, { hosts, silent = [] }: Observed): readonly Finding[] =>
+export const downFindings = ({ members }: Desired, { hosts, silent = [] }: Observed): readonly Finding[] =>
   members.map(({ name }) => {
     const state = hosts.find(({ member }) => member === name)?.service.activeState
     const reason = silent.find(({ member }) => member === name)?.reason
@@ -106,7 +106,11 @@ const downFindings = ({ members }: Desired, { hosts, silent = [] }: Observed): r
   })
 
 /** Checks for what blocks a backup on any host: mixed clusters, the alarm CORRUPT, authentication. */
-const clusterFindings = (observed: Observed, cluster: ClusterObserved): readonly Finding[] => [
+export const clusterFindings = (
+  observed: Observed,
+  cluster: ClusterObserved,
+  purpose = 'take a snapshot',
+): readonly Finding[] => [
   ...(cluster.elsewhere ?? []).map(({ member, clusterId }) => ({
     kind: 'several-clusters',
     about: aboutMembers(member),
@@ -114,7 +118,7 @@ const clusterFindings = (observed: Observed, cluster: ClusterObserved): readonly
     next: 'list only the members of one cluster in hosts',
   })),
   ...alarmFindings({ ...cluster, alarms: cluster.alarms?.filter(({ alarm }) => alarm === 'CORRUPT') ?? [] }),
-  ...authenticationFindings(observed, 'take a snapshot'),
+  ...authenticationFindings(observed, purpose),
 ]
 
 /** Checks that the chosen host can store and verify the snapshot. */

@@ -152,6 +152,8 @@ export interface Answer {
  */
 export const describeImpact = (plan: ReadyShown): readonly Answer[] => {
   if (planKind(plan) !== 'change') return []
+  if (membersIn(plan.stages, 'shut-down').length > 0)
+    return [{ about: 'Stops', text: 'all members, permanently' }]
   const restarted = [...itemsOf(plan, 'relocate'), ...itemsOf(plan, 'roll')]
   const defragmented = itemsOf(plan, 'defragment')
   return [

@@ -4,9 +4,11 @@ import { stateBefore } from '../plan/blocked.js'
 import type { HostSession } from '../ssh/port.js'
 import { createApplyContext } from './context.js'
 import { decide, deploy, plan } from './deploy.js'
+import { destroy } from './destroy.js'
 import { health } from './health.js'
 import { lookAtHosts } from './look.js'
 import { restore } from './restore.js'
+import { restoreKeys } from './restore-keys.js'
 import { type Run, runFor } from './run.js'
 import { withHosts } from './sessions.js'
 import { snapshots } from './snapshots.js'
@@ -39,8 +41,6 @@ export const backup = (asked: Run): Promise<void> =>
 
 type Work = (run: Run) => Promise<void>
 
-const unavailable: Work = () => Promise.reject(new Error('this operation is not available yet'))
-
 /** The function for each operation and mode. Their requirements are in cluster/operations.ts. */
 const WORK: { readonly [O in Operation]: Readonly<Record<Modes[O], Work>> } = {
   deploy: { plan, do: deploy },
@@ -50,8 +50,8 @@ const WORK: { readonly [O in Operation]: Readonly<Record<Modes[O], Work>> } = {
   defrag: { plan, do: deploy },
   restore: { plan: restore, do: restore },
   snapshots: { do: snapshots },
-  'restore-keys': { plan: unavailable, do: unavailable },
-  destroy: { plan: unavailable, do: unavailable },
+  'restore-keys': { plan: restoreKeys, do: restoreKeys },
+  destroy: { plan: destroy, do: destroy },
 }
 
 /** Runs the requested operation. Throws Failure unless all of it succeeded. */

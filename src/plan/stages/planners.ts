@@ -3,8 +3,10 @@ import { count } from '../../text.js'
 import type { Stage, StageKind, StageOf } from '../stage.js'
 import * as change from './change.js'
 import * as defrag from './defrag.js'
+import * as destroy from './destroy.js'
 import type { Facts } from './facts.js'
 import * as bootstrap from './found.js'
+import { writeKeys } from './keys.js'
 import * as members from './members.js'
 import { newPlaces } from './new-places.js'
 import type { StageRecord } from './record.js'
@@ -80,8 +82,8 @@ const CONTENTS = {
     { title: () => 'Finish the restore', stages: [change.snapshot, restore.finish] },
   ],
   snapshots: [],
-  'restore-keys': [],
-  destroy: [],
+  'restore-keys': [{ title: () => 'Restore the keys', stages: [writeKeys] }, { stages: [change.verify] }],
+  destroy: [{ title: () => 'Destroy the cluster', stages: [destroy.shutDown, destroy.dispose] }],
 } satisfies Record<Operation, readonly Chapter[]>
 
 /** Returns the chapters of an operation, in order. */
