@@ -9,6 +9,15 @@ import { type Restorable, restorable } from './restoring.js'
 import { passed } from './shape.js'
 import { worldOf } from './world.js'
 
+/** Tries the old member's certificate at the client port, then prints why both closed ports rejected it. */
+const knock = (address: string): string => `cd /var/lib/etcd-deploy/etcd
+ask() { /opt/kube/bin/etcdctl --cert=/etc/kubernetes/ssl/etcd.pem --key=/etc/kubernetes/ssl/etcd-key.pem --insecure-skip-tls-verify --command-timeout=1s --endpoints="https://$1" get x 2>&1; }
+ask ${address}:2379 | grep -m1 'connection refused'
+for at in 127.0.0.1:$(cat restore-port) ${address}:2380; do
+  for try in 1 2 3; do ask $at >/dev/null; grep "rejected connection.*\\"\${at%:*}:" restore-log | grep -m1 certificate && break; done
+done; true`
+const REJECTED = /unknown authority|didn't provide a certificate/
+
 describe('a restore over a running cluster', () => {
   let cluster: Restorable
   beforeAll(async () => {
@@ -37,10 +46,10 @@ describe('a restore over a running cluster', () => {
     await expectRefusal({ confirm: '' }, `set confirm to ${cluster.state.id}`)
     await expectRefusal({ 'expect-plan': 'a'.repeat(64) }, 'not the one that expect-plan names')
     await expectRefusal(
-      { hosts: addresses.slice(0, 2).join('\n'), 'gone-members': cluster.name(3) },
+      { hosts: addresses.slice(0, 1).join('\n'), 'gone-members': cluster.name(3) },
       'something answers at its peer address',
     )
-    const hosts = [...addresses, address(4)].join('\n')
+    const hosts = [...addresses, address(4), address(5)].join('\n')
     await lab.on(4, 'mkdir /var/lib/etcd && mount -t tmpfs -o size=40m,mode=700 tmpfs /var/lib/etcd')
     await expectRefusal({ hosts }, '/var/lib/etcd has 40.0 MiB free')
     await lab.command('cut', '4')
@@ -49,9 +58,15 @@ describe('a restore over a running cluster', () => {
     await cluster.expectNothingLeft()
   })
 
-  test('puts the old cluster back if a new member has other data', async () => {
+  test('lets nobody in, and puts the old cluster back if a new member has other data', async () => {
     const gates = await openGates(cluster.lab, cluster.hosts)
+    const knocks: Promise<string>[] = []
     const act = async () => {
+      gates.decide(async ({ name, host }) => {
+        if (name === 'ask the new member: member list')
+          await (knocks[0] = cluster.lab.on(host, knock(cluster.address(host))))
+        return 'run' as const
+      })
       await cluster.lab.on(
         3,
         "LC_ALL=C sed -i 's|kept/17|kept/71|g' /var/lib/etcd/.etcd-deploy-restore/member/snap/db",
@@ -66,6 +81,9 @@ describe('a restore over a running cluster', () => {
     expect(result.failure).toMatch(
       new RegExp(`^${cluster.name(3)}: .*its keys hash to .*the old data is back in place, and`),
     )
+    const [usual, ...closed] = (await knocks[0]!).trim().split('\n')
+    expect(usual).toContain('connection refused')
+    expect(closed).toEqual([expect.stringMatching(REJECTED), expect.stringMatching(REJECTED)])
     expect(result.log).toContain('| resumed')
     passed(await cluster.go('', { operation: 'health', 'expect-cluster-id': cluster.state.id }))
     expect(await keysOn(cluster, 'later/')).toEqual([3, 3, 3])

@@ -116,7 +116,8 @@ export const readUnfinishedRestores = async (session: HostSession): Promise<read
 export interface DataToBuild {
   /** A copy of the snapshot, in a folder that only root can enter. */
   readonly file: string
-  /** The tool for `snapshot restore`, and its flags except the directories. */
+  readonly token: string
+  /** The tool for `snapshot restore`, and its flags except the directories and the token. */
   readonly command: readonly string[]
   /** Returns the CA, the certificate and the key for `whileClosed`, as PEM. */
   readonly pems: () => readonly string[]
@@ -126,12 +127,12 @@ export interface DataToBuild {
 /** Builds a member's new data beside the old, which it does not touch. */
 export const buildRestoredData = (
   host: RestoreHost,
-  { file, command, pems, workMs }: DataToBuild,
+  { file, token, command, pems, workMs }: DataToBuild,
 ): Promise<unknown> =>
   runStep(host, {
     label: 'build the new data',
     script: sh['restore-build'],
-    args: [file, ...command],
+    args: [file, token, ...command],
     stdin: pems()
       .map((pem) => `${Buffer.from(pem).toString('base64')}\n`)
       .join(''),
@@ -206,10 +207,14 @@ export const openRestored = (
 ): Promise<unknown> =>
   runStep(
     host,
-    { label: 'start the restored member', script: sh['restore-open'], args: [JSON.stringify(record), how] },
+    {
+      label: 'start the restored member',
+      script: sh['restore-open'],
+      args: [JSON.stringify(record), how, record.token],
+    },
     {
       21: {
-        why: `its new data in ${host.layout.dataDir} is missing`,
+        why: `its new data in ${host.layout.dataDir} is missing, or is not the data that was verified`,
         next: 'mount its disk and run again; if the disk is lost, see docs/backup.md#an-interrupted-restore',
       },
     },

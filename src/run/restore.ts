@@ -321,7 +321,7 @@ const withProgress = (error: unknown, { progress }: Run): unknown =>
     ? error.withFacts({
         state: progress.verdict?.healthy
           ? 'the cluster is restored and serves clients'
-          : 'the restore is unfinished: the new data is verified, and the old data is kept aside',
+          : 'the restore is unfinished: any member that runs has the new data, and the old data is kept aside',
         next: error.facts.next ?? FINISH_RESTORE,
       })
     : error

@@ -14,20 +14,13 @@ export const explainUnfinishedRestore = async (
   error: unknown,
 ): Promise<unknown> => {
   if (signal.aborted || !(error instanceof Failure)) return error
-  const { peerPort } = inputs.givenPlaces
-  const isMeant = (url: string): boolean => peerPort === undefined || url.endsWith(`:${peerPort}`)
-  const found = await Promise.all(
-    sessions.map(async (session) =>
-      (await readUnfinishedRestores(session).catch(() => []))
-        .filter(({ members }) => Object.values(members).some(isMeant))
-        .map(
-          ({ snapshot }) =>
-            `${session.member}: etcd cannot start until the restore of ${snapshot.name} is finished`,
-        ),
-    ),
-  )
-  const each = found.flat()
-  return each.length === 0
-    ? error
-    : new Failure({ what: error.facts.what, why: 'a restore is unfinished', next: FINISH_RESTORE, each })
+  const found = await Promise.all(sessions.map((session) => readUnfinishedRestores(session).catch(() => [])))
+  const urls = new Set(found.flat().flatMap(({ members }) => Object.values(members)))
+  if (urls.size === 0) return error
+  const why = `a restore is unfinished, so the members at ${[...urls].join(', ')} may be unable to start`
+  const { what, each = [] } = error.facts
+  // At other ports than those of the inputs, the restore may be that of a second cluster on these hosts.
+  return inputs.desired.members.some(({ peerUrl }) => urls.has(peerUrl))
+    ? new Failure({ what, why, next: FINISH_RESTORE })
+    : error.withFacts({ each: [...each, `${why} (${FINISH_RESTORE})`] })
 }

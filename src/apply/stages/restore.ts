@@ -145,12 +145,11 @@ const buildOn = async (context: ApplyContext, hosts: readonly Host[]): Promise<v
       `--initial-cluster=${Object.entries(members)
         .map((entry) => entry.join('='))
         .join(',')}`,
-      `--initial-cluster-token=${token}`,
       `--bump-revision=${bump}`,
       '--mark-compacted',
       ...(snapshot.hasHash ? [] : ['--skip-hash-check']),
     ]
-    await buildRestoredData(host, { file, command, pems, workMs: timeForDatabase(snapshot.size) })
+    await buildRestoredData(host, { file, token, command, pems, workMs: timeForDatabase(snapshot.size) })
   }
   const readReference = async (): Promise<void> => {
     work.reference = await examine(bump, await binDirOn(context, hosts[0]!))
@@ -246,8 +245,14 @@ export const commit: Executor = (items, context) =>
 export const open: Executor = async (items, context) => {
   const [{ record, hook }, hosts] = [workOf(context), hostsOf(context, items)]
   await onEach(context, hosts, async (host) => {
-    const how = !stays(context, host) ? 'disable' : host.layout.adopted ? 'start' : 'enable'
-    await openRestored(host, recordFor(context, host.member.name, 'open'), how)
+    const opened = recordFor(context, host.member.name, 'open')
+    // Another tool's service that was running may be disabled on purpose.
+    const how = !stays(context, host)
+      ? 'disable'
+      : host.layout.adopted && opened.wasRunning
+        ? 'start'
+        : 'enable'
+    await openRestored(host, opened, how)
     await context.audit(host, `restored ${record.snapshot.name} as cluster ${record.clusterId}`)
   })
   // There is no verdict if members are missing, and the others may then lack a quorum.

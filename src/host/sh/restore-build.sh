@@ -1,17 +1,19 @@
 # Builds a member's new data from a snapshot, beside the old data, which may be in use.
-# Arguments: those of lib/restore.sh, the snapshot in a folder that only root can enter, the tool that
-# restores it, then the flags of that tool.
+# Arguments: those of lib/restore.sh, the snapshot in a folder that only root can enter, the cluster token,
+# the tool that restores it, then the flags of that tool.
 # stdin: CA, certificate and key for the closed start, each as one line of base64.
 
 set -e
 . lib/restore.sh
-snapshot=$1 tool=$2
-shift 2
+snapshot=$1 token=$2 tool=$3
+shift 3
+set -- "$@" --initial-cluster-token="$token"
 guard "${snapshot%/*}"
 trust "$tool"
 { read -r ca && read -r certificate && read -r key; } || stop 24 'the transfer was cut off'
 take_turn
 
+must_not_be_committed
 discard_new
 as_owner mkdir -p -- "$data" ${log:+"${log%/*}/"}
 # The service user cannot enter the snapshot's folder, so it gets the file as a descriptor.
@@ -19,6 +21,7 @@ chmod 0644 -- "$snapshot"
 said=$(as_owner "$tool" snapshot restore /proc/self/fd/6 --data-dir="$new" ${log:+"--wal-dir=$new_log"} "$@" 6<"$snapshot" 2>&1) ||
   stop 22 "$(printf '%s\n' "$said" | tail -n 1)"
 put() { printf '%s\n' "$2" | base64 -d | as_owner tee -- "$new/$1" >/dev/null; }
+as_owner touch -- "$new/$token"
 put ca.pem "$ca"
 put certificate.pem "$certificate"
 put key.pem "$key"

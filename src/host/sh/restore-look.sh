@@ -3,6 +3,8 @@
 
 . lib/restore.sh
 
+# A script of a dead run may be about to change the record.
+[ ! -e "$turn" ] || flock -s -w 10 "$turn" true
 for file in "$state/restore" "$state/restored"; do
   [ -f "$file" ] || continue
   printf 'record\t%s\n' "$(head -c 65536 -- "$file")"

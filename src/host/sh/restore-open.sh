@@ -1,7 +1,7 @@
 # Moves the new data into place, and starts the service without waiting for it.
-# Arguments: those of lib/restore.sh, the record, and `start`, `enable` (start, and at boot too) or `disable`
-# (the host has no new member).
-# Exit code 21: the new data is missing.
+# Arguments: those of lib/restore.sh, the record, `start`, `enable` (start, and at boot too) or `disable`
+# (the host has no new member), and the token of the data that was verified.
+# Exit code 21: the new data is missing, or is that of another attempt.
 
 set -e
 . lib/restore.sh
@@ -11,6 +11,7 @@ take_turn
 if [ "$2" = disable ]; then
   ! has_unit || systemctl disable --quiet --no-reload -- "$service.service"
 else
+  [ ! -e "$new/member" ] || [ -e "$new/$3" ] || exit 21
   [ -z "$log" ] || rename "$new_log" "$log"
   rename "$new/member" "$data/member"
   { as_owner test -f "$data/member/snap/db" && as_owner test -d "${log:-$data/member/wal}"; } || exit 21

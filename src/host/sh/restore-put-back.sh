@@ -5,7 +5,7 @@ set -e
 . lib/restore.sh
 take_turn
 
-! grep -qs '"phase":"committed"' "$state/restore" || stop 23 'the restore is committed'
+must_not_be_committed
 discard_new
 [ -f "$state/restore" ] || exit 0
 [ -z "$log" ] || rename "$log.$1" "$log"

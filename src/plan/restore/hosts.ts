@@ -11,6 +11,7 @@ import { parseUnit } from '../../etcd/parse-unit.js'
 import { RECOMMENDED } from '../../etcd/release.js'
 import { effectiveSetting, unitSettings } from '../../etcd/settings.js'
 import { BEST_PATCH } from '../../etcd/upgrade-rules.js'
+import { readCertificate } from '../../pki/certificate.js'
 import { hostFindings, reachabilityFindings } from '../bootstrap.js'
 import { checkHost } from '../checks.js'
 import { differencesOf } from '../differences.js'
@@ -46,13 +47,19 @@ export const restoreVersion = (scene: RestoreScene, { release, minor }: ChosenSn
 export const releaseFindings = (
   version: string,
   { minor }: Pick<ChosenSnapshot, 'minor'>,
+  isAdopted = false,
 ): readonly Finding[] => {
+  // A restore does not change another tool's release, and a deploy cannot if the cluster is dead.
+  const advice = (release: string): string =>
+    isAdopted
+      ? `replace etcd and its tools on each host with those of ${release} and run again, or restore to blank hosts with version: ${release}`
+      : `set version to ${release}`
   const finding = (kind: string, problem: string, better: string): readonly Finding[] => [
     {
       kind,
       about: aboutInput('version'),
       problem,
-      next: `restore with etcd ${BEST_PATCH[better] ?? better}`,
+      next: advice(BEST_PATCH[better] ?? better),
     },
   ]
   const ahead = parseVersion(`${minor}.0`) ? compareMinors(version, `${minor}.0`) : 0
@@ -111,10 +118,11 @@ export const restoredHost = (
   const present = host.service.unit?.text ?? ''
   const kept = { member, host, unit: present, quota: quotaFor(settingOn(host, 'quota-backend-bytes')) }
   if (layoutOf(desired, member).adopted) return { ...kept, differences: [], hasOtherCa: false }
+  const keepsAddress = settingOn(host, 'advertise-client-urls') === member.clientUrl
   const keepsUnit =
     desired.etcd.args.length === 0 &&
     settingOn(host, 'name') === member.name &&
-    settingOn(host, 'advertise-client-urls') === member.clientUrl &&
+    keepsAddress &&
     settingOn(host, 'listen-peer-urls')?.endsWith(`:${desired.etcd.peerPort}`) === true
   const unit = keepsUnit
     ? present
@@ -128,7 +136,11 @@ export const restoredHost = (
   const hasOtherCa =
     present !== '' && host.files.ca !== undefined && all.some(({ aspect }) => aspect === 'ca')
   const canRenew = !hasOtherCa && desired.certificates.caPem !== ''
-  const keepsPair = !canRenew && Object.values(host.files).every((file) => file !== undefined)
+  const keepsPair =
+    !canRenew &&
+    keepsAddress &&
+    !hasExpired(host, now) &&
+    Object.values(host.files).every((file) => file !== undefined)
   return {
     ...kept,
     ...(!keepsUnit && {
@@ -139,6 +151,12 @@ export const restoredHost = (
     differences: all.filter(({ aspect }) => !(keepsPair && TLS_ASPECTS.includes(aspect))),
   }
 }
+
+/** The closed start has certificates of its own, so it would not notice that the member's have expired. */
+const hasExpired = ({ files }: HostObserved, now: Date): boolean =>
+  [files.serverCertificate, files.peerCertificate].some(
+    (file) => (readCertificate(file?.text ?? '')?.notAfter ?? now) < now,
+  )
 
 const TLS_ASPECTS: readonly Aspect[] = ['ca', 'certificate', 'modes']
 
@@ -196,10 +214,14 @@ export const unchangeableFindings = ({
   )
 
 /** Reports everything on the hosts that would make a restore fail half-way. */
-export const siteFindings = (scene: RestoreScene, snapshot: ChosenSnapshot): readonly Finding[] => {
+export const siteFindings = (
+  scene: RestoreScene,
+  snapshot: ChosenSnapshot,
+  now: Date,
+): readonly Finding[] => {
   const { desired, observed } = scene
   const ofMember = (member: Member): readonly HostFinding[] => [
-    ...(layoutOf(desired, member).adopted ? adoptedFindings(scene, member) : ownFindings(scene, member)),
+    ...(layoutOf(desired, member).adopted ? adoptedFindings(scene, member, now) : ownFindings(scene, member)),
     ...spaceFindings(scene, member, snapshot),
   ]
   return [
@@ -222,7 +244,12 @@ const folderFindings = (
   const { serviceUser, adopted } = layout
   const settings = adopted ? undefined : unitSettings(host)
   const user = parseUnit(host.service.unit?.text ?? '').findLast(({ key }) => key === 'User')?.value || 'root'
-  const found = settings && { ...directoriesIn(settings), serviceUser: user }
+  const found = settings && {
+    ...directoriesIn(settings),
+    walDir: settingOn(host, 'wal-dir') ?? '',
+    serviceUser: user,
+  }
+  const wanted = { ...layout, walDir: walFolder(layout) }
   const inputs = {
     binDir: 'bin-dir',
     caDir: 'ca-dir',
@@ -231,7 +258,7 @@ const folderFindings = (
     serviceUser: 'service-user',
   }
   const moved = (Object.keys(inputs) as (keyof typeof inputs)[]).filter(
-    (key) => found && found[key] !== layout[key],
+    (key) => found && found[key] !== wanted[key],
   )
   return [
     ...reportIf(
@@ -246,7 +273,7 @@ const folderFindings = (
       next: `mount or link that disk at ${folderOf(path)} instead, or restore to other hosts`,
     })),
     // A restore creates and corrects the directories of our own layout.
-    ...(host.adopted ? closed : []).map((path) => ({
+    ...(host.adopted || (host.hasMemberData && layout.inheritsDirectories) ? closed : []).map((path) => ({
       kind: 'not-writable',
       problem: `the user ${serviceUser} cannot write to ${path}`,
       next: `mount its disk, or run install -d -m 700 -o ${serviceUser} ${path} there`,
@@ -265,7 +292,11 @@ const ownFindings = (scene: RestoreScene, member: Member): readonly HostFinding[
   return reportIf(other.kind === 'foreign', 'other-etcd', other.clause, other.next ?? 'choose another host')
 }
 
-const adoptedFindings = ({ desired, observed }: RestoreScene, member: Member): readonly HostFinding[] => {
+const adoptedFindings = (
+  { desired, observed }: RestoreScene,
+  member: Member,
+  now: Date,
+): readonly HostFinding[] => {
   const host = hostOf(observed, member)
   if (host.adopted === undefined) {
     return reportIf(
@@ -279,10 +310,16 @@ const adoptedFindings = ({ desired, observed }: RestoreScene, member: Member): r
   return [
     ...checkHost({ desired: desiredFor(desired, member), observed, host, works: new Set(['start']) }),
     ...reportIf(
+      hasExpired(host, now),
+      'certificate-expired',
+      'its certificate has expired, so the restored members could not connect',
+      'renew it first',
+    ),
+    ...reportIf(
       has !== wanted,
       'restore-keeps-release',
       `has ${has ? `etcd ${has}` : 'no working etcd'} instead of ${wanted}, and a restore does not change the release of another tool's cluster`,
-      'restore with the release that all members have, and deploy another one before or afterwards',
+      'leave version out and deploy it afterwards, or replace etcd and its tools on that host with that release',
     ),
   ]
 }

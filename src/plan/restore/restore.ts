@@ -69,10 +69,14 @@ export const preflightFindings = (
   const { desired, observed } = scene
   const risks = blockNewRisks(blocked('', {}), { ...desired, operation: 'deploy' }, observed)
   return [
-    ...releaseFindings(desired.release.version, snapshot),
+    ...releaseFindings(
+      desired.release.version,
+      snapshot,
+      observed.hosts.some(({ adopted }) => adopted),
+    ),
     ...unknownFlagFindings(desired, desired.release.version),
     ...(risks.kind === 'blocked' && !begunRestore(scene) ? risks.findings : []),
-    ...siteFindings(scene, snapshot),
+    ...siteFindings(scene, snapshot, now),
     ...certificateFindings(desired, restoredHosts(scene, now)),
   ]
 }
@@ -231,6 +235,10 @@ const restoreWarnings = (scene: RestoreScene, { snapshot, contents }: ProvenSnap
     ...onlyIf(
       isDowngrade([snapshot.release], release.version),
       `the snapshot comes from etcd ${snapshot.release}, a later patch than ${release.version}`,
+    ),
+    ...onlyIf(
+      !isClone && holders(scene).length === 0,
+      'no old data shows how far the revision had got: it is raised by a billion or more, but restart all clients if they may have seen a higher one',
     ),
     ...unlinked.map(
       ({ member }) =>

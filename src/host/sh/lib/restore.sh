@@ -8,6 +8,7 @@ state=$1 service=$2 user=$3 data=$4 log=$5
 shift 5
 new=$data/.etcd-deploy-restore new_log=${log:+$log.etcd-deploy-restore}
 fence=/etc/systemd/system/$service.service.d/etcd-deploy-restore.conf
+turn=/run/etcd-deploy/$service.restore
 . lib/private-way.sh
 . lib/as-user.sh
 . lib/property.sh
@@ -22,16 +23,17 @@ as_owner() { $with_environment $as "$@" 9>&-; }
 # `trust PROGRAM` exits if root would run a program that another user can replace.
 trust() { [ "$user" != root ] || guard "$1"; }
 # Waits for a script that a dead run has left running. The lock's folder comes from lock.sh.
-take_turn() { exec 9>>"/run/etcd-deploy/$service.restore" && flock 9; }
+take_turn() { exec 9>>"$turn" && flock 9; }
 # `rename FROM TO` does nothing if FROM is missing, and never replaces anything.
 rename() {
-  as_owner test -e "$1" || return 0
-  ! as_owner test -e "$2" || stop 23 "$2 already exists"
+  [ -e "$1" ] || return 0
+  [ ! -e "$2" ] || stop 23 "$2 already exists"
   as_owner mv -T -- "$1" "$2" && as_owner sync -- "${1%/*}/" "${2%/*}/"
 }
 # `write FILE TEXT` replaces a file of root durably.
 write() { printf '%s\n' "$2" >"$1.part" && sync -- "$1.part" && mv -f -T -- "$1.part" "$1" && sync -- "${1%/*}"; }
 discard_new() { [ ! -e "$new" ] && [ ! -e "$new_log" ] || as_owner rm -rf -- "$new" ${new_log:+"$new_log"}; }
+must_not_be_committed() { ! grep -qs '"phase":"committed"' "$state/restore" || stop 23 'the restore is committed'; }
 has_unit() { [ "$(property "$service" LoadState)" != not-found ]; }
 remove_fence() {
   rm -f -- "$fence" "$fence.part"
