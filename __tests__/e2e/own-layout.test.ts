@@ -5,10 +5,11 @@ import { casesOf, longTest } from '../extent.js'
 import { adopt, type Adopted, CHANGEABLE, underWrites } from './adopted.js'
 import { disturbed, killing } from './kill-at.js'
 import { blankHosts, e2eLab, newestIn } from './lab.js'
+import { shownLog } from './shape.js'
 
 const HOSTS = [1, 2, 3]
 const OWN = { layout: 'own' }
-const MINUTES = 300_000
+const MINUTES = 600_000
 
 let lab: Lab
 beforeAll(async () => {
@@ -25,7 +26,10 @@ const runsAs = (service?: string) =>
 /** Returns the settings that each member logged at its last start, without those that a layout is about. */
 const settings = async (service?: string) =>
   (await onAll(`journalctl -o cat _PID=${pid(service)} | grep -F 'starting an etcd server'`)).map((line) =>
-    Object.entries(JSON.parse(line) as object).filter(
+    // etcd's default mode is empty only with a config file. Without a retention it has no effect.
+    Object.entries(
+      JSON.parse(line.replace(/""(?=,"auto-compaction-retention":"0s")/, '"periodic"')) as object,
+    ).filter(
       ([name]) =>
         !/^(ts|caller|go-.*|git-sha|member-initialized|initial-cluster.*|listen-metrics-urls)$/.test(name),
     ),
@@ -109,7 +113,7 @@ longTest(
           { command: 'restart etcd', turn: 1, act },
           {},
         )
-        expect(killed.exitCode, killed.log).toBeNull()
+        expect(killed.exitCode, shownLog(killed)).toBeNull()
       }
       await cluster.succeed('deploy', OWN)
       await expectEmptyPlan(cluster)

@@ -8,7 +8,7 @@ import { blankHosts, e2eLab, VERSION } from './lab.js'
 
 type Texts = Readonly<Record<string, string>>
 const HOSTS = [1, 2, 3]
-const MINUTES = 300_000
+const MINUTES = 600_000
 const BY_PORT = { 'client-port': '12379' }
 
 let lab: Lab

@@ -1,4 +1,4 @@
-/** Hands a member over to our unit within an ordinary restart, under its revert timer (sh/lib/hand-over.sh). */
+/** Hands a member over to our unit within a restart, under its revert timer (sh/lib/hand-over.sh). */
 import type { Layout } from '../cluster/desired.js'
 import { filePaths, unitPath } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
@@ -47,7 +47,7 @@ export const stageHandOver = async (
 }
 
 /** Returns systemd's rating of a service, such as "9.6 UNSAFE", or "unknown". Never throws. */
-export const readExposure = async (session: HostSession, serviceName: string): Promise<string> => {
+export const rateSandbox = async (session: HostSession, serviceName: string): Promise<string> => {
   const command = {
     label: `rate the sandbox of ${serviceName}`,
     script: sh.exposure,

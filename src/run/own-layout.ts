@@ -5,14 +5,14 @@ import type { Observed } from '../cluster/observed.js'
 import type { GivenPlaces } from '../cluster/places.js'
 import { metricsPorts } from '../etcd/flags.js'
 import { readFacts } from '../host/facts.js'
-import { readExposure } from '../host/hand-over.js'
+import { rateSandbox } from '../host/hand-over.js'
 import { observe } from '../observe/observe.js'
 import { keepLeftOut, needsAnotherLook } from '../plan/own/kept-inputs.js'
 import { portOfRenamed, otherServiceMeant, separateCaDir } from '../plan/own/neighbours.js'
 import { hasOtherCa, keepsTlsFiles } from '../plan/own/obstacles.js'
 import { hasOtherPlaces } from '../plan/own/old-unit.js'
 import { presentMembers } from '../plan/own/present.js'
-import type { Stage } from '../plan/stage.js'
+import { type Stage, handedOver } from '../plan/stage.js'
 import type { HostSession } from '../ssh/port.js'
 import { type Found, placeSessions } from './adopted.js'
 import type { Run } from './run.js'
@@ -106,14 +106,6 @@ const withDestination = async (
   return { ...host, destination, ...(destination.unconfirmed && { unconfirmed: true }) }
 }
 
-/** Returns the names of the members that these stages restart in a new layout. */
-const handedOver = (stages: readonly Stage[]): readonly string[] =>
-  stages.flatMap((stage) =>
-    stage.kind === 'roll'
-      ? stage.items.filter(({ parts }) => parts.includes('layout')).map(({ member }) => member)
-      : [],
-  )
-
 /** Lets the sessions of members that are handed over use the new places, which work before and after that. */
 export const atNewPlaces = (
   sessions: readonly HostSession[],
@@ -138,14 +130,14 @@ export const rateSandboxes = async (
   const rated = sessions.filter(({ member }) => handedOver(stages).includes(member))
   if (rated.length === 0) return work()
   const before = await Promise.all(
-    rated.map((session) => readExposure(session, session.places?.serviceName ?? serviceName)),
+    rated.map((session) => rateSandbox(session, session.places?.serviceName ?? serviceName)),
   )
   await work()
   progress.exposure = await Promise.all(
     rated.map(async (session, index) => ({
       member: session.member,
       before: before[index]!,
-      after: await readExposure(session, serviceName),
+      after: await rateSandbox(session, serviceName),
     })),
   )
   for (const one of progress.exposure)

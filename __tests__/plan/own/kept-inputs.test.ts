@@ -4,6 +4,7 @@ import { parseExecStart } from '../../../src/etcd/parse-unit.js'
 import { issueForRequest, requestFor } from '../../../src/pki/issue.js'
 import { keepLeftOut, needsAnotherLook } from '../../../src/plan/own/kept-inputs.js'
 import { otherServiceMeant, portOfRenamed, sharedPlaceFindings } from '../../../src/plan/own/neighbours.js'
+import { withFoundUrls } from '../../../src/plan/places.js'
 import { wantedUnit } from '../../../src/plan/unit-differs.js'
 import { deploy, readWith, type Texts } from '../../inputs/setting.js'
 import { authorityOf } from '../../pki/members.js'
@@ -72,6 +73,12 @@ describe('inputs that are left out', () => {
 
   it('give a new cluster the defaults', () => expect(keepLeftOut(asked(), w.freshWorld)).toEqual(asked()))
 
+  it('do not take a copied certificate or disk for a shared certificate', async () => {
+    const hosts = await deployed({})
+    for (const copy of [{ ...hosts[1]!, files: hosts[0]!.files }, { ...hosts[0]! }])
+      expectKept(hosts.with(1, copy), {}, {})
+  })
+
   it('follow most members, and not the units of removed ones', async () => {
     const [usual, odd] = await Promise.all([
       deployed({}),
@@ -103,6 +110,7 @@ describe('other clusters of ours on the hosts', () => {
 
   it.each<[Texts, Texts[], string | undefined]>([
     [{}, [SECOND], 'b'],
+    [{}, [{ ...SECOND, 'service-name': 'etcd-events' }], undefined],
     [{}, [SECOND, THIRD], undefined],
     [{}, [SECOND, { 'service-name': 'a' }], 'a'],
     [{ 'client-port': '22379' }, [SECOND, THIRD], 'c'],
@@ -116,6 +124,15 @@ describe('other clusters of ours on the hosts', () => {
     for (const given of [THIRD, { 'service-name': 'c' }])
       expect(portOfRenamed(asked(given), running(SECOND))).toBeUndefined()
   })
+
+  it.each(['https://10.0.0.1:7001', 'https://10.0.0.9:12380'])(
+    'are found where they listen, though they began at %s',
+    (first) => {
+      const argv = [...running(SECOND)[0]!.foreignEtcd[0]!.argv, `--initial-advertise-peer-urls=${first}`]
+      const etcd = { owner: 'b.service', serviceName: 'b', argv }
+      expect(withFoundUrls(w.members[0]!, etcd, etcd).peerUrl).toBe('https://10.0.0.1:12380')
+    },
+  )
 
   it('keep their places for themselves', () => {
     const hosts = running({})

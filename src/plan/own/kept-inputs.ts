@@ -44,12 +44,16 @@ export const keepLeftOut = (asked: Desired, observed: Observed): Desired => {
 }
 
 /**
- * Makes the certificates that were found count for the rest of a run. A later look could mistake the address
- * of a member that the run has removed for an extra name.
+ * Makes the certificates and inherited flags that were found count for the rest of a run. A later look could
+ * mistake a removed member's address for an extra name, or miss a flag that an upgrade overrides for a while.
  */
-export const withSettledCertificates = (asked: Desired, { certificates }: Desired): Desired => ({
+export const withSettledInputs = (
+  asked: Desired,
+  { certificates, etcd: { inherited } }: Desired,
+): Desired => ({
   ...asked,
   certificates,
+  etcd: { ...asked.etcd, ...(inherited && { inherited }) },
   leftOut: (asked.leftOut ?? []).filter((input) => !input.startsWith('certificate-')),
 })
 
@@ -75,8 +79,8 @@ const withKeptUrls = (asked: Desired, { hosts, cluster }: Observed, present: rea
   )
   const atPorts = everyoneIn(asked).map((member) => ({
     ...member,
-    clientUrl: member.clientUrl.replace(/\d+$/, String(clientPort)),
-    peerUrl: member.peerUrl.replace(/\d+$/, String(peerPort)),
+    clientUrl: member.clientUrl.replace(/:\d+$/, `:${clientPort}`),
+    peerUrl: member.peerUrl.replace(/:\d+$/, `:${peerPort}`),
   }))
   const names = atPorts.map((member, index) => {
     // Only the member list has the name of a member whose host was wiped.
@@ -209,7 +213,7 @@ const keptInheritance = (
   present: readonly Present[],
 ): Pick<Desired['etcd'], 'inherited'> => {
   const all = present.flatMap(({ inherited }) => inherited ?? [])
-  if (all[0] === undefined) return {}
+  if (all[0] === undefined || desired.etcd.inherited) return {}
   const usual = mostCommon(all, all[0])
   const isShared = ({ value }: { value: string }): boolean =>
     all.every(({ urls }) => urls.some((url) => url.value === value))
@@ -233,7 +237,14 @@ const keptCertificates = (
   const { certificates } = asked
   // etcd's users and `--peer-cert-allowed-cn` know a member by the pair with which it connects.
   const leaves = present.flatMap(({ host }) => readCertificate(host.files.peerCertificate?.text ?? '') ?? [])
-  const isShared = new Set(leaves.map(({ pem }) => pem)).size < leaves.length
+  // A copy of one member's certificate on another host is a fault, and does not cover that host.
+  const fitting = present.flatMap(({ host, address = '' }) => {
+    const leaf = readCertificate(host.files.peerCertificate?.text ?? '')
+    return leaf && namesIn(leaf).includes(canonical([address])[0] ?? '') ? { pem: leaf.pem, address } : []
+  })
+  const isShared = fitting.some((one) =>
+    fitting.some(({ pem, address }) => pem === one.pem && address !== one.address),
+  )
   const subjects = leaves
     .map(({ subject }) => subject)
     .filter((subject) => subject.length > 0 && checkSubject(subject).length === 0)
@@ -242,7 +253,9 @@ const keptCertificates = (
   const implied = [
     '127.0.0.1',
     'localhost',
-    ...(isShared || isTakenOver || leaves.length < 2 ? memberAddresses(asked, observed, present) : []),
+    ...(isTakenOver || leaves.length < 2 || new Set(leaves.map(({ pem }) => pem)).size < leaves.length
+      ? memberAddresses(asked, observed, present)
+      : []),
   ]
   const names = isTakenOver ? namesOfAny(present) : namesOfMost(leaves)
   return {

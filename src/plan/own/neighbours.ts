@@ -81,10 +81,11 @@ export const otherServiceMeant = (asked: Desired, hosts: readonly HostObserved[]
     ({ process, service, hasMemberData }) =>
       process !== undefined ||
       service.unitFileState === 'enabled' ||
-      (service.unit !== undefined && hasMemberData),
+      (service.unit !== undefined && (hasMemberData || isOurUnit(service.unit.text))),
   )
   if (isGiven(asked, 'service-name') || (isInUse && !isPortGiven)) return undefined
-  const all = candidates(asked, hosts)
+  // Kubernetes keeps events in a second cluster, which is meant only if an input chooses it.
+  const all = candidates(asked, hosts).filter(({ service }) => isPortGiven || !/events/i.test(service))
   const usual = all.filter(({ peerPorts }) => peerPorts.includes(USUAL_PEER_PORT))
   const meant = usual.length > 0 ? usual : all
   const [service, ...others] = new Set(meant.map((etcd) => etcd.service))
@@ -120,7 +121,12 @@ export const freePlaces = (
   yieldsAll: boolean,
 ): FreePlaces => {
   const { layout, etcd } = defaults
-  const neighbours = hosts.flatMap((host) => neighboursOn(defaults, host))
+  // A workflow that does not ask for a second cluster gets the defaults, or is refused.
+  const isNew = hosts.every(({ service }) => service.loadState === 'not-found')
+  const isAsked = hosts.some(({ adopted }) => adopted) || (isNew && layout.serviceName !== 'etcd')
+  const neighbours = hosts
+    .flatMap((host) => neighboursOn(defaults, host))
+    .filter(({ isOurs }) => isOurs || isAsked)
   const isSecond = yieldsAll && neighbours.length > 0
   const place = (key: 'binDir' | 'caDir' | 'dataDir', instead: string): string =>
     isSecond || neighbours.some((other) => `${other[key]}/`.startsWith(`${layout[key]}/`))
@@ -153,7 +159,7 @@ export const freePlaces = (
   }
 }
 
-/** Reports programs and certificates that a member would share with another cluster, of ours or of anybody. */
+/** Reports programs and certificates that a member would share with another cluster. */
 export const sharedPlaceFindings = (
   desired: Desired,
   host: HostObserved,

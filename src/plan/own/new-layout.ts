@@ -1,5 +1,5 @@
 /*
- * Plans the step that gives members a new layout: ours in place of another tool's, or ours with other programs,
+ * Plans a new layout for the members: ours in place of another tool's, or ours with other programs,
  * certificates, user or service name. The new places are filled first. An ordinary rolling restart then hands
  * each member over. Release, members, CA and data stay as they are, and later steps change them.
  */

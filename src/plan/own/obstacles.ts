@@ -5,8 +5,9 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { filePaths, walFolder } from '../../cluster/places.js'
 import { metricsPorts } from '../../etcd/flags.js'
+import { effectiveFlags } from '../../etcd/foreign-start.js'
 import { sameCaBundle } from '../../pki/trust.js'
-import { type AdoptedMember, pendingEditFindings } from '../adopted/start.js'
+import { type AdoptedMember, pendingEditFindings, startOf } from '../adopted/start.js'
 import { oldMembersIn } from '../members/old.js'
 import { listedAt } from '../membership.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding } from '../plan.js'
@@ -84,7 +85,7 @@ export const memberObstacles = (
   ...sharedPlaceFindings(target, host, 'any'),
   ...(hasOurUnit(host.adopted)
     ? renameObstacles(target, host, destination)
-    : [...pendingEditFindings(host), ...flagObstacles(target, host)]),
+    : [...pendingEditFindings(host), ...flagObstacles(target, host), ...listenerObstacles(host)]),
   ...destination.listeners.flatMap(({ port, pid, command }) =>
     findingIf(
       metricsPorts(target.etcd).includes(port) && pid !== host.service.mainPid,
@@ -187,3 +188,14 @@ const flagObstacles = ({ etcd }: Desired, host: AdoptedMember): readonly HostFin
         `set --${name}=stderr in etcd-args, or hardening to false`,
       ),
     ])
+
+/** Reports a separate port for HTTP clients, which our unit cannot keep. */
+const listenerObstacles = (host: AdoptedMember): readonly HostFinding[] =>
+  effectiveFlags(startOf(host)).flatMap(({ name, value, source }) =>
+    findingIf(
+      name === 'listen-client-http-urls' && value !== '',
+      'listener-not-kept',
+      `${source} sets ${name}, which this action's unit does not support`,
+      'point its clients at the client port and remove that setting, or keep the present layout',
+    ),
+  )
