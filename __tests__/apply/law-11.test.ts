@@ -75,7 +75,7 @@ const READS = [
   'reachFromHost',
   'readAhead',
   'readClients',
-  'readExposure',
+  'rateSandbox',
   'readFacts',
   'readMemberRows',
   'readPublicFile',

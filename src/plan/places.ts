@@ -7,6 +7,7 @@ import type { GivenPlaces } from '../cluster/places.js'
 import { METRICS_PORT } from '../etcd/flags.js'
 import { startSettings } from '../etcd/found-start.js'
 import { readUnit } from '../etcd/read-unit.js'
+import { listensAt } from '../etcd/settings.js'
 import type { FailureFacts } from '../failure.js'
 import { hasPeerUrl } from './membership.js'
 
@@ -24,7 +25,17 @@ const urlsIn = (etcd: EtcdCandidate, flag: string): readonly URL[] =>
     .split(',')
     .flatMap((text) => (/^https?:/.test(text.trim()) && URL.canParse(text) ? [new URL(text)] : []))
 
-const peerUrls = (etcd: EtcdCandidate) => urlsIn(etcd, 'initial-advertise-peer-urls')
+/** Returns an etcd's peer URLs. A member of ours that has moved still has its first one in that flag. */
+const peerUrls = (etcd: EtcdCandidate): readonly URL[] => {
+  const advertised = urlsIn(etcd, 'initial-advertise-peer-urls')
+  const settings = { argv: etcd.argv, variables: [] }
+  const { hasOurNames, metricsPort, peerPort } = readUnit('', settings)
+  const isOurs = etcd.serviceName !== undefined && hasOurNames && metricsPort !== undefined
+  const moved = `https://${clientUrls(etcd)[0]?.hostname}:${peerPort}`
+  const hasMoved = isOurs && URL.canParse(moved) && !advertised.some(({ href }) => listensAt(settings, href))
+  return hasMoved ? [new URL(moved)] : advertised
+}
+
 const clientUrls = (etcd: EtcdCandidate) => urlsIn(etcd, 'advertise-client-urls')
 const hostnameOf = ({ peerUrl }: Member): string => new URL(peerUrl).hostname
 const hasPort = (urls: readonly URL[], port: number | undefined): boolean =>

@@ -2,7 +2,7 @@ import type { MemberListed } from '../cluster/answers.js'
 import { type CaStep, type EtcdFlag } from '../cluster/desired.js'
 import { type Member, nameWithAddress } from '../cluster/member.js'
 import type { MemberSetup } from './members/setup.js'
-import { type Stage, membersIn } from './stage.js'
+import { type Stage, membersIn, handedOver } from './stage.js'
 
 /** The subject of a finding. */
 export type About =
@@ -207,6 +207,7 @@ export type PlanKind = (typeof PLAN_KINDS)[number]
 /** Checks whether a step only brings members back that are stopped or rejected. It may have no quorum. */
 export const bringsMembersBack = ({ stages }: Pick<StepPlan, 'stages'>): boolean =>
   membersIn(stages, 'verify').length === 0 &&
+  handedOver(stages).length === 0 &&
   membersIn(stages, 'start', 'certificates', 'tools', 'roll').length > 0
 
 /** Returns the steps of a run, also if there is only one. */

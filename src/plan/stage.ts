@@ -54,6 +54,14 @@ export type Stage = StageOf<StageKind>
 export const membersIn = (stages: readonly Stage[], ...kinds: readonly StageKind[]): readonly string[] =>
   stages.flatMap(({ kind, items }) => (kinds.includes(kind) ? items.map(({ member }) => member) : []))
 
+/** Returns the names of the members that these stages restart in a new layout. */
+export const handedOver = (stages: readonly Stage[]): readonly string[] =>
+  stages.flatMap((stage) =>
+    stage.kind === 'roll'
+      ? stage.items.filter(({ parts }) => parts.includes('layout')).map(({ member }) => member)
+      : [],
+  )
+
 /** Returns the stages to run before the next look. No stage may build on files that may be reverted. */
 export const stagesBeforeNextLook = (stages: readonly Stage[]): readonly Stage[] =>
   stages[0]?.kind === 'revert-leftovers' ? stages.slice(0, 1) : stages

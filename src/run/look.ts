@@ -11,7 +11,7 @@ import { Failure } from '../failure.js'
 import { observe } from '../observe/observe.js'
 import { placesOfNew } from '../plan/adopted/layout.js'
 import { searchAfter } from '../plan/adopted/search.js'
-import { withSettledCertificates } from '../plan/own/kept-inputs.js'
+import { withSettledInputs } from '../plan/own/kept-inputs.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatDuration } from '../time/format.js'
 import { type Found, lookAtAdopted, placeSessions } from './adopted.js'
@@ -82,7 +82,7 @@ export const finder = (run: Looking, sessions: readonly HostSession[]): (() => P
     const found = await adopted()
     if (found) return found
     search = undefined
-    asked = withSettledCertificates(asked, desired)
+    asked = withSettledInputs(asked, desired)
     return own
   }
 }

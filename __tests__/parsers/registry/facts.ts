@@ -1,5 +1,7 @@
 import { etcdCommand, findPlaces } from '../../../src/etcd/found-start.js'
 import { redactUnitLines, redactValue, redactWords } from '../../../src/etcd/hidden.js'
+import { inheritedIn, readUnit } from '../../../src/etcd/read-unit.js'
+import { INHERITED } from '../../../src/etcd/unit.js'
 import { parseCandidates, parseService } from '../../../src/host/find-etcds.js'
 import { parseEtcdVariables } from '../../../src/host/parse-etcds.js'
 import { parseFacts } from '../../../src/host/parse-facts.js'
@@ -142,6 +144,15 @@ export const FACTS_OF_HOSTS: readonly Parser[] = [
     attacks: [
       ['docker run ', '/:@', ''],
       ['[Service]\nExecStart=/usr/bin/etcd --data-dir=', '${A', '}'],
+    ],
+    share: 0.3,
+  },
+  {
+    name: 'readUnit, inheritedIn',
+    files: ['etcd/read-unit.ts'],
+    read: (text) => [readUnit(text), inheritedIn(text)],
+    samples: [
+      `[Service]\nNice=1\n${INHERITED} a\nExecStart=/b/etcd --a=1 --advertise-client-urls=https://[::2]:1 --listen-metrics-urls=http://0.0.0.0:2`,
     ],
     share: 0.3,
   },

@@ -188,7 +188,7 @@ const hostAfter = (
 }
 
 /** Replaces the facts of the former places with those of the new ones, once they are filled. */
-const withNewLayout: Effect = ({ adopted, destination, ...host }, work) => {
+const withNewLayout: Effect = ({ adopted, destination, account, wire, quotaBytes, ...host }, work) => {
   if (!adopted || !destination) return host
   const { binDir, caDir, binaries, files, exposed = [] } = destination
   const { layout } = work.target
