@@ -13,23 +13,22 @@ export type Ask = (path: string, body: object) => Promise<Record<string, unknown
 
 export interface Gateway {
   readonly ask: Ask
+  /** Resolves when the member ends a connection that is idle now. */
+  hungUp(): Promise<void>
   close(): void
 }
 
 const MAX_ANSWER_MS = 1000
 
-/**
- * A client of the member at `address` that shares no code with the action. `keepAlive: false`: a connection for each question, as
- * one that was open before the member restarted would tell of the past.
- */
+/** A client of the member at `address` that shares no code with the action. After `close` it reconnects. */
 export const memberGateway = (
   address: string,
   tls: ClientTls,
-  { keepAlive = true, timeoutMs = MAX_ANSWER_MS } = {},
+  { timeoutMs = MAX_ANSWER_MS } = {},
 ): Gateway => {
   // To read the PEM texts anew, and to offer more curves than one, is most of the work of a new connection.
   const secureContext = createSecureContext({ ...tls, ecdhCurve: 'X25519' })
-  const agent = new Agent({ secureContext, keepAlive, maxSockets: 4 })
+  const agent = new Agent({ secureContext, keepAlive: true, maxSockets: 4 })
   const ask: Ask = (path, body) =>
     new Promise((resolve, reject) => {
       const text = JSON.stringify(body)
@@ -49,7 +48,11 @@ export const memberGateway = (
       call.once('error', reject)
       call.end(text)
     })
-  return { ask, close: () => agent.destroy() }
+  const hungUp = (): Promise<void> =>
+    new Promise((resolve) => {
+      for (const socket of Object.values(agent.freeSockets).flat()) socket?.once('close', () => resolve())
+    })
+  return { ask, hungUp, close: () => agent.destroy() }
 }
 
 export const base64 = (text: string): string => Buffer.from(text).toString('base64')

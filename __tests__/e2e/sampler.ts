@@ -35,14 +35,15 @@ export const startSampler = (
   const samples: Sample[][] = addresses.map(() => [])
   let on = true
   const loops = addresses.map(async (address, index) => {
-    const gateway = memberGateway(address, tls, { keepAlive: false, timeoutMs: answerMs })
+    const gateway = memberGateway(address, tls, { timeoutMs: answerMs })
     while (on) {
       const next = sleep(everyMs)
       const said = await saidBy(gateway.ask).catch(() => undefined)
       samples[index]!.push({ at: performance.now(), said })
-      await next
+      // A restart can be shorter than the pause. A member that stops hangs up, and is then asked at once.
+      await Promise.race([next, gateway.hungUp()])
+      gateway.close()
     }
-    gateway.close()
   })
   return {
     stop: async () => {
