@@ -29,7 +29,7 @@ const expectOnAll = async (line: string, output: string) =>
   expect(await action.onAll(`${line}; true`)).toEqual([output, output, output])
 const SERVICE = 'pgrep -x etcd; find /etc/systemd/system -name "etcd*"'
 const DATA =
-  "find /var/lib/etcd /srv/wal -mindepth 1 -maxdepth 1 -printf '%f\\n' | sed -E 's/-[0-9T]+Z$//' | sort"
+  "find /var/lib/etcd /srv/wal /srv/new -mindepth 1 -maxdepth 1 -printf '%f\\n' | sed -E 's/-[0-9T]+Z$//' | sort"
 
 describe('destroy', () => {
   let confirm: string
@@ -70,19 +70,19 @@ describe('destroy', () => {
     expect((await action.succeed('destroy', { confirm, ...DELETE })).outputs['changed']).toBe('false')
   })
 
-  test('leaves hosts that deploy can use, also with another CA; the old ID does not destroy the new cluster', async () => {
+  test('leaves hosts that deploy can use, also with other settings; the old ID does not destroy the new cluster', async () => {
     const ca = {
       'ca-cert': await readFile(lab.ca.ecdsaCertFile, 'utf8'),
       'ca-key': await readFile(lab.ca.ecdsaKeyFile, 'utf8'),
     }
-    const id = await deploy(ca)
+    const id = await deploy({ ...ca, 'peer-port': '4380', 'data-dir': '/srv/new' })
     expect(await action.refusal('destroy', { confirm, ...DELETE })).toContain(id)
     confirm = id
   })
 
   test('destroys a stopped cluster that has lost a disk and a host', async () => {
     await action.onAll('systemctl kill -s KILL etcd; systemctl stop etcd')
-    await lab.on(1, 'rm -r /var/lib/etcd/member')
+    await lab.on(1, 'rm -r /srv/new/member')
     await resetHosts(lab, [3])
     const [first, second, third] = lab.hosts.map(({ address }) => address)
     await action.succeed('destroy', {

@@ -16,6 +16,15 @@ export const CANNOT_DESTROY = 'the cluster cannot be destroyed'
 /** `destroy` asks no etcd, and has its own look at the hosts. */
 export const NOTHING_OBSERVED: Observed = { hosts: [], links: [], cluster: undefined }
 
+/** Adds destroyed members to a host's etcds, except if the service exists: it may run a new cluster. */
+export const withDestroyed = (
+  present: readonly EtcdCandidate[],
+  destroyed: readonly EtcdCandidate[],
+): readonly EtcdCandidate[] => [
+  ...present,
+  ...destroyed.filter(({ serviceName }) => !present.some((etcd) => etcd.serviceName === serviceName)),
+]
+
 /** Checks for an absolute path without `..`, and without a variable that was not expanded. */
 const isPlainPath = (path: string): boolean => /^\/./.test(path) && !/[$%\p{Cc}]|\/\.\.(?:\/|$)/u.test(path)
 

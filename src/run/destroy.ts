@@ -8,7 +8,7 @@ import { walIdentity } from '../etcd/wal.js'
 import { findDestroyed, inspectHome } from '../host/destroy.js'
 import { findEtcds } from '../host/find-etcds.js'
 import { blocked, stateBefore } from '../plan/blocked.js'
-import { CANNOT_DESTROY, homeOf, NOTHING_OBSERVED, planDestroy } from '../plan/destroy.js'
+import { CANNOT_DESTROY, homeOf, NOTHING_OBSERVED, planDestroy, withDestroyed } from '../plan/destroy.js'
 import { chooseCluster } from '../plan/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { createApplyContext } from './context.js'
@@ -40,7 +40,7 @@ const findHomes = async (run: Run, sessions: readonly HostSession[]): Promise<re
     Promise.all(
       sessions.map(async (session, index) => ({
         member: desired.members[index]!,
-        etcds: (await Promise.all([findEtcds(session), findDestroyed(session)])).flat(),
+        etcds: withDestroyed(...(await Promise.all([findEtcds(session), findDestroyed(session)]))),
       })),
     ),
   )

@@ -14,7 +14,9 @@ case $(property "$service" UnitFileState) in enabled*) say enabled yes ;; esac
 for file in "$state"/* "$drops"/zz-etcd-deploy.* "$drops/etcd-deploy-restore.conf" "$notes/unfinished"; do
   [ ! -e "$file" ] || [ "$file" = "$notes" ] || say ours yes
 done
-for file in "$notes/unfinished" "$state/restore" "$notes/member"; do [ ! -f "$file" ] || row note <"$file"; done
+for file in "$notes/unfinished" "$state/restore"; do [ ! -f "$file" ] || row note <"$file"; done
+# A member that runs or has data is newer than the note of a finished destroy.
+if [ -f "$notes/member" ] && [ ! -e "$data/member" ] && is_stopped; then row note <"$notes/member"; fi
 for folder in "$data/member" ${log:+"$log"}; do
   [ ! -e "$folder" ] || say data "$folder"
   if [ -L "$folder" ] || mountpoint -q -- "$folder" || ! inside "${folder%/*}/" test -w . 2>/dev/null; then say fixed "$folder"; fi
