@@ -90,8 +90,8 @@ inputs:
   ca-key:
     description: >-
       Secret. PEM of the CA's private key: PKCS#1, PKCS#8 or EC, without a passphrase (base64-encoded is also
-      accepted). Required by `deploy` unless `ca-sign-command` is set. It stays in the runner's memory: never on a
-      disk, on a host, on a command line or in a log.
+      accepted). Required by `deploy` unless `ca-sign-command` is set; for another tool's cluster, only to issue a
+      certificate. It stays in the runner's memory: never on a disk, on a host, on a command line or in a log.
   ca-sign-command:
     description: >-
       Command on the runner that signs instead of `ca-key`, for Vault, step-ca, AWS Private CA and the like. It
