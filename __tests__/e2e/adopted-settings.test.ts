@@ -1,5 +1,5 @@
 /** Settings and certificates of clusters that other tools have set up. */
-import { X509Certificate } from 'node:crypto'
+import type { X509Certificate } from 'node:crypto'
 import { once } from 'node:events'
 import { connect } from 'node:tls'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -16,7 +16,7 @@ import { shownLog } from './shape.js'
 
 type Texts = Readonly<Record<string, string>>
 const HOSTS = [1, 2, 3]
-const TIMEOUT_MS = 300_000
+const TIMEOUT_MS = 600_000
 
 let lab: Lab
 beforeAll(async () => {

@@ -2,7 +2,7 @@
  * Changes the program and the settings of another tool's member with one drop-in, and none of its files.
  *
  * The drop-in repeats the unit's ExecStart= and appends flags. It unsets their variables, because etcd exits
- * if both are set. With a config file etcd ignores both, so the drop-in then names a changed copy of the file.
+ * if both are set. With a config file etcd ignores both, so the drop-in names a changed copy of the file.
  * Its comments record what was requested. Each plan derives it again from these and the files below it.
  */
 import type { EtcdFlag } from '../cluster/desired.js'
@@ -208,7 +208,7 @@ const lostSetting = ({ name, source }: FoundFlag, { runs, version }: DropInWish)
     : 'if nothing needs it, remove it there and restart the member',
 })
 
-/** Renders the drop-in. Words that systemd expands stay unless their flag is removed; the last flag counts. */
+/** Renders the drop-in. Words that systemd expands stay unless removed, because the last flag counts. */
 const renderDropIn = ({ line }: StartSettings, requests: Recorded, { set, removed }: Edits): string => {
   const names = set.map(({ name }) => name)
   const kept = line.args.filter(
@@ -239,7 +239,7 @@ const throughConfig = (
 ) => {
   if (theirs.config === undefined) return { onLine: edits }
   const { path, text } = theirs.config
-  // etcd parses its flags even though it does not use them. A dropped key needs no copy, because it is ignored.
+  // etcd parses its flags although it does not use them. A dropped key needs no copy, because it is ignored.
   const removed = lineFlags(start, theirs.line)
     .filter((flag) => isDropped(version, known(flag)))
     .map(({ name }) => name)
