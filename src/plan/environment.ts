@@ -14,7 +14,7 @@ import {
 } from '../etcd/environment.js'
 import { whyVariableIgnored } from '../etcd/judge-flag.js'
 import { parseExecStart } from '../etcd/parse-unit.js'
-import { configFileOf } from '../etcd/settings.js'
+import { configFileOf, effectiveSetting, unitSettings } from '../etcd/settings.js'
 import { readCertificate } from '../pki/certificate.js'
 import { hostOf } from './evidence.js'
 import type { HostFinding } from './space.js'
@@ -90,6 +90,24 @@ export const environmentFindings = (
     ...missingFileFindings(start),
     ...droppedVariableFindings(desired, host, start),
   ]
+}
+
+/** Reports a `force-new-cluster` setting that was left in place after a repair. */
+export const forceFlagFindings = (desired: Desired, host: HostObserved): readonly HostFinding[] => {
+  const start = host.adopted ? undefined : nextStartOf(desired, host)
+  // A drop-in may start another command than the unit.
+  const settings = start?.replaced ? { ...start, argv: start.replaced.argv } : unitSettings(host)
+  const { value = '', source } =
+    settings === undefined ? { source: '' } : effectiveSetting('force-new-cluster', settings)
+  return /^(?:1|t|true)$/i.test(value)
+    ? [
+        {
+          kind: 'force-flag-left',
+          problem: `is started with force-new-cluster (${source}), which removes all other members from the cluster`,
+          next: 'remove that setting there, then run systemctl daemon-reload',
+        },
+      ]
+    : []
 }
 
 const RELOAD = 'then run systemctl daemon-reload'

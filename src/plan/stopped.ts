@@ -3,13 +3,12 @@ import { type Member, quorumOf } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { clusterNamed, type Observed, type OfflineData } from '../cluster/observed.js'
 import { toolPath, unitName } from '../cluster/places.js'
-import { unitSettings, effectiveSetting } from '../etcd/settings.js'
 import { count } from '../text.js'
 import { blocked, refusalOfOtherCluster } from './blocked.js'
 import { identityFindings, foreignDataFindings } from './change/identity.js'
 import { isCutOff } from './change/links.js'
 import { checkHost, restartFindings } from './checks.js'
-import { nextStartOf } from './environment.js'
+import { forceFlagFindings } from './environment.js'
 import { hostOf } from './evidence.js'
 import { type Survivors, hasDataForQuorum, findSurvivors } from './lost-quorum.js'
 import { unprovenFindings } from './members/adopted.js'
@@ -191,24 +190,6 @@ const missingFileFindings = (
       ]
     : []),
 ]
-
-/** Reports a `force-new-cluster` setting that was left in place after a repair. */
-const forceFlagFindings = (desired: Desired, host: HostObserved): readonly HostFinding[] => {
-  const start = host.adopted ? undefined : nextStartOf(desired, host)
-  // A drop-in may start another command than the unit.
-  const settings = start?.replaced ? { ...start, argv: start.replaced.argv } : unitSettings(host)
-  const { value = '', source } =
-    settings === undefined ? { source: '' } : effectiveSetting('force-new-cluster', settings)
-  return /^(?:1|t|true)$/i.test(value)
-    ? [
-        {
-          kind: 'force-flag-left',
-          problem: `is started with force-new-cluster (${source}), which removes all other members from the cluster`,
-          next: 'remove that setting there, then run systemctl daemon-reload',
-        },
-      ]
-    : []
-}
 
 /** Members to start, or why none may be started. */
 type Judgement =

@@ -159,7 +159,7 @@ describe('an adopted cluster', () => {
   test.each<[string, Service, string | undefined]>([
     ['a flag was added', edited, '--snapshot-count'],
     ['a flag was removed', { started: edited.line }, '--snapshot-count'],
-    ['a variable was added', { added: 'ETCD_FORCE_NEW_CLUSTER=true' }, 'ETCD_FORCE_NEW_CLUSTER'],
+    ['a variable was added', { added: 'ETCD_ENABLE_PPROF=true' }, 'ETCD_ENABLE_PPROF'],
     ['only the bootstrap was edited', { added: 'ETCD_INITIAL_CLUSTER_STATE=existing' }, undefined],
     ['a variable stands for flags', { line: `${LINE} $ARGS`, started: edited.line }, undefined],
   ])('is restarted only if it would start as it runs: %s', (_, made, named) => {
@@ -234,4 +234,12 @@ describe('after the first look, the hosts are searched', () => {
       searchAfter({ ...desired, ...giving(), ...inputs }, world(hostsOf(...hosts)), {}) !== undefined,
     ).toBe(isSearched)
   })
+})
+
+test.each<Service>([
+  { line: `${LINE} --force-new-cluster` },
+  { line: '/usr/bin/etcd --config-file=/etc/kv.yml', config: 'data-dir: /srv/kv\nforce-new-cluster: yes' },
+])('a member that still has force-new-cluster from a repair is not restarted (%#)', (made) => {
+  expect(findingsOf(planFor(three(made), UPGRADE)).map(({ kind }) => kind)).toContain('force-flag-left')
+  expect(readyOf(planFor(three(made))).stages).toEqual([])
 })

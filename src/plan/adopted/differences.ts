@@ -13,6 +13,7 @@ import { foreignDataFindings } from '../change/identity.js'
 import { isCutOff } from '../change/links.js'
 import { diffLines } from '../change/unit-diff.js'
 import { sha256 } from '../digest.js'
+import { forceFlagFindings } from '../environment.js'
 import { servedVersion } from '../left-out.js'
 import type { FileChange } from '../plan.js'
 import type { HostFinding } from '../space.js'
@@ -90,7 +91,7 @@ export const adoptedChange = (
   // Edits below our drop-in are no reason for a restart. They come with the next one that an input asks for.
   const dropIn = keepsRelease && effectOf(asked) === effectOf(unasked) ? undefined : asked
   const parts = restartParts(desired, host, version, dropIn)
-  const pending = pendingEditFindings(host)
+  const pending = [...pendingEditFindings(host), ...forceFlagFindings(desired, host)]
   const remarks = overrideRemarks(host, version, dropIn ? undefined : unasked)
   const renewal = adoptedRenewal(desired, host, hosts, now)
   const isActive = host.service.activeState === 'active'
