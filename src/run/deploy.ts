@@ -250,6 +250,7 @@ export const deploy = (asked: Run): Promise<void> =>
     const undone: string[] = []
     for (let done: Decision | undefined; ;) {
       const { run, observed, ...seen } = await lookPatiently(look)
+      requireSigner(run, observed)
       const title = done === undefined ? 'Plan' : 'Plan the rest'
       const decided = await run.part(title, () => decideAndLogClients(run, seen.sessions, observed, done))
       const stages = stagesBeforeNextLook(decided.plan.stages)
@@ -261,7 +262,7 @@ export const deploy = (asked: Run): Promise<void> =>
       const onlyLeftovers = stages.length < decided.plan.stages.length
       mustProgress(stages)
       const untouched = stateBefore(done?.plan)
-      requireSigner(run, observed, decided.plan, untouched)
+      requireSigner(run, observed, allStages(decided.plan))
       if (decided.isPublished)
         await checkReleases(run, decided.plan, { observed, next: stages, state: untouched })
       const stepRun = runFor(run, decided.target)
@@ -283,16 +284,16 @@ export const deploy = (asked: Run): Promise<void> =>
  * Throws Failure if a deploy has nothing to sign with. Our own clusters always need it, so that a lost secret
  * shows long before a certificate is due. Those of other tools need it only for a new certificate.
  */
-const requireSigner = ({ inputs }: Run, { hosts }: Observed, plan: ReadyPlan, state: string): void => {
-  if (inputs.desired.operation !== 'deploy' || inputs.authority || inputs.issuer) return
+const requireSigner = (
+  { inputs, progress }: Run,
+  { hosts }: Observed,
+  stages: readonly Stage[] = [],
+): void => {
   const isTheirs = !inputs.desired.ownLayout && hosts.some(({ adopted, runBy }) => adopted ?? runBy)
-  if (isTheirs && certifiedIn(allStages(plan)).length === 0) return
-  throw new Failure({
-    what: 'ca-key is empty',
-    why: "deploy needs it to sign the members' certificates",
-    state,
-    next: 'set ca-key or ca-sign-command; if it comes from a secret, check that this job can see it',
-  })
+  if (inputs.missingKey === undefined || (isTheirs && certifiedIn(stages).length === 0)) return
+  if (!progress.changed) progress.hasInvalidInput = true
+  const state = progress.changed ? 'the earlier steps are done' : 'nothing was changed on any host'
+  throw new Failure({ what: `1 invalid input; ${state}:\n- ${inputs.missingKey}` })
 }
 
 /** Decides on the next step. Before a change of the CA it also logs the connected clients. */

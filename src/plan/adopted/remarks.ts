@@ -3,7 +3,6 @@ import { type Desired, isGiven } from '../../cluster/desired.js'
 import { folderOf, overridePaths, unitName } from '../../cluster/places.js'
 import { isDowngrade } from '../../cluster/version.js'
 import type { DropInPlan } from '../../etcd/drop-in.js'
-import { PROXY_VARIABLES } from '../../etcd/environment.js'
 import { effectiveFlags } from '../../etcd/foreign-start.js'
 import { parseUnit } from '../../etcd/parse-unit.js'
 import { isGuarded } from '../../etcd/unit.js'
@@ -20,9 +19,6 @@ const hasSandbox = (host: AdoptedMember): boolean =>
 export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly HostFinding[] => {
   const { givenLayout: given = {}, etcd } = desired
   const { layout } = host.adopted
-  const hasProxy = startOf(host).variables.some(
-    ({ name, value }) => value && PROXY_VARIABLES.some((proxy) => proxy === name),
-  )
   const rows = [
     ['data-dir', given.dataDir, layout.dataDir],
     [
@@ -36,7 +32,6 @@ export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly 
       isGiven(desired, 'hardening') ? String(etcd.hardening) : undefined,
       String(hasSandbox(host)),
     ],
-    ['keep-proxy', hasProxy && isGiven(desired, 'keep-proxy') ? String(etcd.keepProxy) : undefined, 'true'],
   ] as const
   return rows
     .filter(([, asked, found]) => asked !== undefined && asked !== found)
