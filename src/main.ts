@@ -50,7 +50,8 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   await finish(ci, redacted, { folder: place.resultsDir, withSummary: wantsSummary(source.read) })
   annotations.end()
   if (commandLine.json) stdout.write(visible(renderReportJson(redacted)))
-  if (run === undefined && system !== 'github' && !commandLine.exitCode) process.exitCode = BAD_INPUT
+  if ((run === undefined || run.progress.hasInvalidInput) && system !== 'github' && !commandLine.exitCode)
+    process.exitCode = BAD_INPUT
   if (commandLine.exitCode && outcome.failure === undefined && plansChange(outcome))
     process.exitCode = CHANGES
   ci.state(STATE.finished, 'true')

@@ -54,6 +54,13 @@ test('checks health with defaults of action.yml, and warns of a variable that me
   expect((await bySourcing(result))['cluster-id']).toBe(clusterId)
 })
 
+test('reports a missing ca-key as an invalid input, once the cluster turns out to be ours', async () => {
+  const words = ['deploy', ...health().slice(2), `--ca-cert=@${lab.ca.certFile}`]
+  const { exitCode, log } = await startElsewhere({ words })
+  expect(exitCode, log).toBe(2)
+  expect(log).toContain('1 invalid input; nothing was changed on any host:\n- ca-key is empty: ')
+})
+
 test('says all that is wrong at once, with status 2, and repeats no secret', async () => {
   const words = [
     '--host',

@@ -41,7 +41,14 @@ import { readGoneMembers, readRecovery } from './restore.js'
 import { gatherSecrets, type Secrets } from './secrets.js'
 import type { ReadInput } from './source.js'
 import { readProxyCommand, checkSshCertificate, readSsh, readSshDefaults, type SshNeeds } from './ssh.js'
-import { didYouMean, good, type SecretWords, inputFailure, type InputProblem } from './table.js'
+import {
+  didYouMean,
+  good,
+  type SecretWords,
+  inputFailure,
+  type InputProblem,
+  renderProblem,
+} from './table.js'
 
 /** Reads which databases are defragmented, and whether a full one may be recovered. */
 export const readDefrag = (form: Form, asked: Asked | undefined): DefragPolicy | undefined => {
@@ -214,6 +221,8 @@ export interface Inputs {
   readonly authority?: Authority
   /** The CA that `ca-sign-command` signs for; absent without it. */
   readonly issuer?: Issuer
+  /** The problem to report if the hosts show that this deploy needs `ca-key`; absent if it can sign. */
+  readonly missingKey?: string
   /** The variable that `version` came from, if it is known to come from one. */
   readonly versionFrom?: string
   /** Sentences the user should see though the run goes on. */
@@ -341,7 +350,9 @@ export const readInputs = (
       ),
     )
   }
+  const missingKey = form.doubts.find(({ input }) => input === 'ca-key')
   return Object.freeze({
+    ...(missingKey && { missingKey: renderProblem(missingKey) }),
     desired: deepFreeze(desired),
     givenPlaces: Object.freeze(givenPlaces(form, desired)),
     secrets: gatherSecrets(form.text, client),
