@@ -1,8 +1,10 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { type Fate, openGates } from '../../lab/gate.js'
 import type { Lab } from '../../lab/lab.js'
-import { FORM_NAMES } from '../../lab/layouts/lay-out.js'
+import { FORM_NAMES, type FormName } from '../../lab/layouts/lay-out.js'
 import { casesOf, longDescribe, longTest } from '../extent.js'
 import { adopt, type Adopted, CHANGEABLE } from './adopted.js'
+import { disturbed, killing } from './kill-at.js'
 import { blankHosts, e2eLab, VERSION } from './lab.js'
 
 const HOSTS = [1, 2, 3, 4]
@@ -16,6 +18,11 @@ beforeAll(async () => {
   four = { hosts, 'ssh-known-hosts': known, 'allow-even-members': 'true' }
 })
 afterAll(() => blankHosts(lab, HOSTS))
+
+const layOut = async (name: FormName): Promise<void> => {
+  await blankHosts(lab, [4])
+  cluster = await adopt(lab, name)
+}
 
 const addressOf = (host: number): string => lab.hosts[host - 1]!.address
 const leaving = (): Record<string, string> => ({ ...four, hosts: `${four['hosts']?.trimEnd()} leave` })
@@ -37,12 +44,10 @@ const loseDisk = async (host: number): Promise<void> => {
   await lab.on(host, `rm -rf ${cluster.form.dataDir} /srv/etcd/log`)
 }
 
-/** Deploys an approved plan under writes, and checks that nothing is left to do. Returns the log. */
+/** Deploys under writes, and checks that nothing is left to do. Returns the log. */
 const change = async (inputs: Record<string, string> = {}): Promise<string> => {
-  const digest = (await cluster.succeed('plan', inputs)).outputs['plan-digest'] ?? ''
-  const { outputs, log } = await cluster.underWrites(() =>
-    cluster.succeed('deploy', { ...inputs, 'expect-plan': digest }),
-  )
+  const { outputs, log } = await cluster.underWrites(() => cluster.succeed('deploy', inputs))
+  expect(log).not.toContain('not in the plan that was shown')
   expect(outputs).toMatchObject({ healthy: 'true', changed: 'true', 'cluster-id': cluster.clusterId })
   const next = await cluster.succeed('plan', inputs)
   expect(next.outputs['plan-kind'], next.log).toBe('none')
@@ -57,15 +62,12 @@ const layoutOn = (host: number): Promise<string> =>
     `systemctl show -p FragmentPath,DropInPaths,EnvironmentFiles,User,Type,UnitFileState ${cluster.form.service}
 pid=$(systemctl show --value -p MainPID ${cluster.form.service}); readlink /proc/$pid/exe
 { cat /proc/$pid/cmdline /proc/$pid/environ | tr '\\0' '\\n'; cat /etc/etcd/prod.yml 2>/dev/null; } | grep -v '^ETCDCTL_\\|etcd-key.pem' |
-  grep -oE '/etc/[^ "]+' | while read -r file; do stat -c '%n %a %U:%G' $file \${file%/*}; done | sed -E 's/member-(node.|etcd-[0-9.]*[0-9])/member/' | sort -u
+  grep -oE '/etc/[^ "]+' | while read -r file; do stat -c '%n %a %U:%G' $file \${file%/*}; done | sed -E 's/member-(node.|etcd[0-9]|etcd-[0-9.]*[0-9])/member/' | sort -u
 stat -c '%a %U:%G' ${cluster.form.dataDir}`,
   )
 
 describe.each(casesOf(CHANGEABLE, CHANGEABLE.indexOf('config-file')))('members in the form %s', (name) => {
-  beforeAll(async () => {
-    await blankHosts(lab, [4])
-    cluster = await adopt(lab, name)
-  })
+  beforeAll(() => layOut(name))
 
   test('a blank host joins in the layout of the others, and leaves again', async () => {
     const before = await processes(1, 2, 3)
@@ -122,8 +124,7 @@ describe.each(casesOf(CHANGEABLE, CHANGEABLE.indexOf('config-file')))('members i
 longDescribe('members in containers', () => {
   for (const name of FORM_NAMES.filter((form) => !CHANGEABLE.includes(form))) {
     test(`are named if they are stopped, and none is added: ${name}`, async () => {
-      await blankHosts(lab, [4])
-      cluster = await adopt(lab, name)
+      await layOut(name)
       expect(await cluster.refusal('deploy', four)).toContain(
         'neither changes nor starts members in containers',
       )
@@ -138,4 +139,116 @@ longDescribe('members in containers', () => {
       await cluster.expectFilesUnchanged()
     })
   }
+})
+
+/** Kills one run at each of these commands in turn, and then lets a run finish. */
+const killAtEach = async (
+  inputs: Record<string, string>,
+  points: Record<string, Exclude<Fate, 'count'>>,
+): Promise<void> => {
+  const gates = await openGates(lab, HOSTS)
+  try {
+    await cluster.underWrites(async () => {
+      for (const [command, fate] of Object.entries(points)) {
+        const point = { command, turn: 1, act: killing({ fate }) }
+        const { exitCode, log } = await disturbed(gates, { ...cluster.inputs, ...inputs }, point, {
+          post: false,
+        })
+        expect([0, 1], `${command}\n${log}`).not.toContain(exitCode)
+      }
+      gates.decide(() => 'run')
+    })
+    await change(inputs)
+    await cluster.expectFilesUnchanged()
+  } finally {
+    await gates.close()
+  }
+}
+
+longDescribe('the next run goes on after a kill', () => {
+  const SET_ASIDE = 'set the data of a removed member aside'
+  const END_FIRST_START = 'remove zzz-etcd-deploy-join.conf'
+
+  test('while a blank host joins and leaves', { timeout: 600_000 }, async () => {
+    await layOut('config-file')
+    await killAtEach(four, {
+      'create node.crt': 'starve',
+      'create etcd-prod.service': 'drop',
+      'start etcd-prod': 'drop',
+      [END_FIRST_START]: 'drop',
+    })
+    expect(await layoutOn(4)).toBe(await layoutOn(1))
+    await killAtEach(leaving(), { [SET_ASIDE]: 'drop' })
+  })
+
+  test('while a member is replaced whose unit names only itself', { timeout: 600_000 }, async () => {
+    await layOut('etcdadm')
+    await loseDisk(1)
+    await killAtEach({}, { [SET_ASIDE]: 'drop', 'start etcd': 'orphan', [END_FIRST_START]: 'orphan' })
+    expect(await layoutOn(1)).toBe(await layoutOn(2))
+  })
+})
+
+longDescribe('further work on members', () => {
+  test('a new member gets the release and settings of the drop-in', { timeout: 600_000 }, async () => {
+    await layOut('kubespray')
+    await cluster.succeed('deploy', { version: '3.5.30', 'etcd-args': '--snapshot-count=4321' })
+    await loseDisk(3)
+    await change({ ...four, hosts: [1, 2, 4].map(addressOf).join('\n'), prune: 'true' })
+    const started = await lab.on(4, 'cd /proc/$(pgrep -x etcd); ./exe --version; cat cmdline')
+    expect(started).toMatch(/Version: 3\.5\.30[^]*--snapshot-count=4321/)
+    await cluster.events?.etcdctl('endpoint', 'health')
+  })
+
+  test('a member is replaced while systemd keeps starting it without data', async () => {
+    await layOut('kubespray')
+    await loseDisk(3)
+    await lab.on(3, '! systemctl start etcd')
+    await cluster.underWrites(() => cluster.succeed('deploy'))
+    expect((await voters())[2]).not.toBe('')
+    await cluster.expectFilesUnchanged()
+  })
+
+  test('one plan adds a member and then changes a setting', { timeout: 600_000 }, async () => {
+    await layOut('by-hand')
+    const inputs = { ...four, 'etcd-args': '--snapshot-count=4321' }
+    const { outputs } = await cluster.succeed('plan', inputs)
+    await change({ ...inputs, 'expect-plan': outputs['plan-digest'] ?? '' })
+    for (const host of HOSTS) await lab.on(host, 'grep -q count=4321 /proc/$(pgrep -x etcd)/cmdline')
+  })
+
+  test(
+    'a lost quorum is never bootstrapped over, and is rebuilt on request',
+    { timeout: 600_000 },
+    async () => {
+      await layOut('etcdadm')
+      await cluster.etcdctl('put', 'key', 'kept')
+      await cluster.stop([1, 3])
+      for (const host of [1, 3]) await lab.on(host, 'rm -r /var/lib/etcd/member')
+      const failure = await cluster.refusal('deploy')
+      expect(failure).toContain('has lost its quorum')
+      await cluster.succeed('deploy', {
+        'force-new-cluster': `etcd-${addressOf(2)}`,
+        confirm: cluster.clusterId,
+      })
+      expect((await voters()).slice(0, 3)).not.toContain('')
+      expect(await cluster.etcdctl('get', 'key', '--print-value-only')).toBe('kept\n')
+      await cluster.expectFilesUnchanged()
+    },
+  )
+
+  test('moves are refused, and name the input that allows them', async () => {
+    await layOut('kubeasz')
+    const moved = (host: number): string => `${addressOf(host)}0 ssh=root@${addressOf(host)}`
+    for (const host of [1, 2, 3]) await lab.on(host, `ip address add ${addressOf(host)}0/24 dev eth0`)
+    for (const inputs of [
+      { 'data-dir': '/srv/moved', 'move-data': 'true' },
+      { hosts: [addressOf(1), addressOf(2), moved(3)].join('\n') },
+      { hosts: [1, 2, 3].map(moved).join('\n') },
+      { 'peer-port': '2480' },
+    ]) {
+      expect.soft(await cluster.refusal('deploy', inputs)).toMatch(/layout (set )?to own/)
+    }
+    await cluster.expectFilesUnchanged()
+  })
 })

@@ -3,7 +3,7 @@ import { firstStartPaths } from '../cluster/member-setup.js'
 import { folderOf } from '../cluster/places.js'
 import { type FirstStart, withValues } from '../etcd/rewrite-start.js'
 import { Failure } from '../failure.js'
-import { describePaths, type EntryToPut, putEntries } from '../host/entries.js'
+import { describePaths, type EntryToPut, putEntries, reloadUnits } from '../host/entries.js'
 import { ensureDirectories, ensureUser, putFiles } from '../host/files.js'
 import type { Copy, MemberSetup, NewFile } from '../plan/members/setup.js'
 import { type ApplyContext, type HostContext, withHosts } from './context.js'
@@ -23,7 +23,16 @@ export const setUpMember = async (
   if (folders.length > 0)
     await startDiskCheck({ ...context, desired: { ...context.desired, layout } }, host)()
   if (firstStart) await putFirstStart(host, setup, firstStart)
-  if (!copy) return
+  if (copy) await putCopy(context, host, setup, copy)
+  await reloadUnits(host.session)
+}
+
+const putCopy = async (
+  context: ApplyContext,
+  host: HostContext,
+  setup: MemberSetup,
+  copy: Copy,
+): Promise<void> => {
   await installRelease(context, host)
   const files = [
     ...copy.caFiles,

@@ -8,10 +8,10 @@ import { parseUnit } from './parse-unit.js'
 export const isPlainValue = (value: string): boolean => /^[\w@:/.,=+[\]-]*$/.test(value)
 
 /** Matches a value, with its opening quote as a group. A quote after an empty value closes an outer word. */
-const VALUE = String.raw`(?:(\\?["'])(?=\S)[^"'\n]*?\2|(?:[^\s"'\\]|(?<=,)\\\n)*)`
+const VALUE = String.raw`(?:(\\?["'])(?=\S)[^"']*?\2|[^\s"'\\]*(?:(?<=,)\\\n(?!-)[^\s"'\\]+)*)`
 
 const flagPattern = (name: string): RegExp =>
-  new RegExp(String.raw`(?<=[\s"'=])(--?${name}(?:=|(?:[ \t]|\\\n)+))${VALUE}`, 'g')
+  new RegExp(String.raw`(?<=[\s"'=])(--?${name}(?:=|[ \t\\][\s\\]*(?<!\\)))${VALUE}`, 'g')
 
 const variablePattern = (name: string): RegExp =>
   new RegExp(String.raw`(?<=^|[\s"'=])(${variableForFlag(name)}=)${VALUE}`, 'g')

@@ -65,3 +65,14 @@ export const endFirstStart = async (
   })
   mustSucceed(session, `cannot remove ${dropIn}`, result)
 }
+
+/** Makes systemd read new units and drop-ins. Restarts nothing. Throws Failure. */
+export const reloadUnits = async (session: HostSession): Promise<void> => {
+  const result = await session.run({
+    label: 'reload systemd',
+    script: sh['reload-units'],
+    args: [],
+    timeoutMs: 60_000,
+  })
+  mustSucceed(session, 'systemctl daemon-reload failed', result)
+}

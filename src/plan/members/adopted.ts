@@ -2,19 +2,29 @@
  * Adds to a change of members what another tool's layout needs. A blank host gets a copy of a member's files.
  * A host with that tool's unit keeps its files, and joins under a drop-in that is removed before it votes.
  */
-import { type Desired, type EtcdFlag, type Layout, layoutOf } from '../../cluster/desired.js'
+import { type Desired, type EtcdFlag, isGiven, type Layout, layoutOf } from '../../cluster/desired.js'
 import { firstStartPaths } from '../../cluster/member-setup.js'
 import { bareHost, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
-import { folderOf } from '../../cluster/places.js'
+import { folderOf, unitName } from '../../cluster/places.js'
 import { minorOf } from '../../cluster/version.js'
 import { isPlainValue, renderFirstStart, valuesInEffect } from '../../etcd/rewrite-start.js'
+import { atCurrentAddress } from '../../etcd/settings.js'
+import { isOurUnit } from '../../etcd/unit.js'
 import { type AdoptedMember, isAdopted, startOf } from '../adopted/start.js'
 import { blocked } from '../blocked.js'
+import { sha256 } from '../digest.js'
 import { hostOf } from '../evidence.js'
 import { listedAt } from '../membership.js'
-import { aboutMembers, type Aspect, type Difference, type Finding, type Plan } from '../plan.js'
+import {
+  aboutMembers,
+  type Aspect,
+  type Difference,
+  type FileChange,
+  type Finding,
+  type Plan,
+} from '../plan.js'
 import type { HostFinding } from '../space.js'
 import { copyFindings, factAt, foreseenWithCopy, isValidFor, ownedLike, planCopy } from './copy.js'
 import {
@@ -152,7 +162,7 @@ const whyUnfit = (
       version === '' || minorOf(version) !== minorOf(release.version),
       `it starts ${version ? `etcd ${version}` : 'no etcd that works'}, and the others run ${release.version}`,
     ],
-    [/^[^%]+$/.test(name) && name !== member.name, `it names the member ${name}`],
+    [!['', member.name].includes(name) && !name.includes('%'), `it names the member ${name}`],
     [/^(?:1|t|true)$/i.test(settings.get('force-new-cluster') ?? ''), 'it sets force-new-cluster'],
     [usesDiscovery(host), 'it finds its peers by discovery'],
     [
@@ -205,6 +215,16 @@ export const setupDifferences = (
   )
 }
 
+/** Returns the digests of a new member's units and config files, so that an approval covers them. */
+export const copiedFiles = ({ name }: Member, setup: MemberSetup | undefined): readonly FileChange[] =>
+  (setup?.copy?.files ?? []).map(({ path, content }) => ({
+    member: name,
+    path,
+    before: '',
+    after: sha256(content),
+    diff: [],
+  }))
+
 /** Reports adopted hosts whose data does not prove that they have the listed member of this cluster. */
 export const unprovenFindings = (observed: Observed, members: readonly Member[]): readonly Finding[] =>
   members.flatMap((member) => {
@@ -254,9 +274,37 @@ const whyNotForceable = ({ adopted, service, exposed = [] }: HostObserved): stri
   return shared && `users other than root can write to ${shared.path}`
 }
 
+const OWN_FIRST = 'deploy with the old address and ports and with layout set to own, then change them'
+const NOT_IN_THEIR_LAYOUT = "this cannot be done in another tool's layout"
+
+/**
+ * Refuses if all of another tool's members run at other URLs than the inputs have, so that none was found.
+ * Inputs that describe their unit take them over instead.
+ */
+const refusalOfMovingAll = (desired: Desired, observed: Observed): Plan | undefined => {
+  if ((['service-user', 'bin-dir', 'ca-dir', 'hardening'] as const).some((input) => isGiven(desired, input)))
+    return undefined
+  const findings = desired.members.flatMap((member) => {
+    const host = hostOf(observed, member)
+    const now = atCurrentAddress(member, host)
+    const isElsewhere =
+      [now.peerUrl, now.clientUrl].every((url) => url.startsWith('https:')) &&
+      (now.peerUrl !== member.peerUrl || now.clientUrl !== member.clientUrl)
+    if (!isElsewhere || isOurUnit(host.service.unit?.text ?? '')) return []
+    const problem = `another tool has set up its ${unitName(desired.layout)} at ${now.peerUrl} and ${now.clientUrl}`
+    return {
+      kind: 'adopted-at-other-urls',
+      about: aboutMembers(member.name),
+      problem,
+      next: `${OWN_FIRST}; for a second cluster, set service-name`,
+    }
+  })
+  return findings.length < desired.members.length ? undefined : blocked(NOT_IN_THEIR_LAYOUT, { findings })
+}
+
 /** Refuses the work on members that needs this action's unit: new addresses, moves, and some rebuilds. */
 export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan | undefined => {
-  if (!observed.hosts.some(isAdopted)) return undefined
+  if (!observed.hosts.some(isAdopted)) return refusalOfMovingAll(desired, observed)
   const moved = findMovedMembers(desired, observed).filter(({ member }) => layoutOf(desired, member).adopted)
   const survivor = observed.remains && observed.hosts.find(({ member }) => member === desired.force?.member)
   const why = survivor && whyNotForceable(survivor)
@@ -265,7 +313,7 @@ export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan
       kind: 'adopted-member-moves',
       about: aboutMembers(member.name),
       problem: `holds the data of ${row.name}, which is listed at ${row.peerUrls.join(', ')}; its address is in the files and certificates of another tool`,
-      next: 'deploy with the old address and layout set to own, then change the address',
+      next: OWN_FIRST,
     })),
     ...(survivor && why
       ? [
@@ -278,7 +326,5 @@ export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan
         ]
       : []),
   ]
-  return findings.length === 0
-    ? undefined
-    : blocked("this cannot be done in another tool's layout", { findings })
+  return findings.length === 0 ? undefined : blocked(NOT_IN_THEIR_LAYOUT, { findings })
 }

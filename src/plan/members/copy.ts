@@ -179,8 +179,10 @@ const whyNoPair = (
   )
   if (sharesKey || [key.path, ca.path].includes(certificate.path))
     return 'one of its TLS files has several purposes'
-  if (issuerPem === undefined) return 'neither ca-key nor ca-sign-command is set'
-  return caPem === '' || isTrustedBy(issuerPem + given, caPem)
+  // A plan is often made in a job that does not have the key.
+  if (issuerPem === undefined && request.desired.mode === 'do')
+    return 'neither ca-key nor ca-sign-command is set'
+  return caPem === '' || isTrustedBy((issuerPem ?? '') + given, caPem)
     ? undefined
     : `${ca.path} does not trust the CA in ca-cert`
 }

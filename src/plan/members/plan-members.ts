@@ -21,6 +21,7 @@ import { type FoundingHost, NO_WORK } from '../stages/facts.js'
 import { stagesFor } from '../stages/planners.js'
 import { caChangeSteps } from '../waypoints.js'
 import {
+  copiedFiles,
   inventoryWarnings,
   type PlannedSetup,
   planSetup,
@@ -226,6 +227,7 @@ export const planMembers = (
 
   const cluster = observed.cluster!
   const founding = joiners.map((joiner) => foundingHost(desired, observed, joiner, now))
+  const files = joiners.flatMap(({ member, setup }) => copiedFiles(member, setup))
   const warnings = inventoryWarnings(observed, change)
   const leaders = (staying.length > 0 ? staying : serving).map(({ name }) => ({
     member: name,
@@ -239,6 +241,7 @@ export const planMembers = (
       kind: 'ready',
       clusterId: cluster.clusterId,
       units: founding.map(({ unit }) => unit),
+      ...(files.length > 0 && { files }),
       ...(warnings.length > 0 && { warnings }),
       stages: stagesFor({
         ...NO_WORK,

@@ -50,8 +50,7 @@ export const hostRole = (
   if (host.hasMemberData) return roleOfHostWithData(host, cluster, member, row)
   const own = desiredFor(desired, member)
   const { kind } = evidenceOf(own, observed, member)
-  // The directories of an adopted member were read from its unit, so its data cannot be elsewhere.
-  const empty = kind === 'bare' || kind === 'lost' || host.adopted !== undefined
+  const empty = kind === 'bare' || kind === 'lost'
   if (!empty || host.process !== undefined || dormantEvidence(own, observed, member) !== undefined)
     return 'unclear'
   // Another tool's unit leaves a database behind when it fails to start without a log.

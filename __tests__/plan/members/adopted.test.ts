@@ -1,0 +1,228 @@
+import { describe, expect, it } from 'vitest'
+import { type Desired, KEPT_INPUTS, type Layout } from '../../../src/cluster/desired.js'
+import type { Member } from '../../../src/cluster/member.js'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
+import type { Observed } from '../../../src/cluster/observed.js'
+import { parseExecStart } from '../../../src/etcd/parse-unit.js'
+import { renamed } from '../../../src/plan/members/model.js'
+import type { Plan } from '../../../src/plan/plan.js'
+import { expectWording, mentioning } from '../findings.js'
+import { type Build, world as withoutQuorum } from '../stopped/worlds.js'
+import * as w from '../world.js'
+import { CLUSTER, planOf, rowOf, rows, toldBy, worldOf } from './worlds.js'
+
+const [first, , third] = w.members as [Member, Member, Member]
+const file = (path: string, mode = '644') => ({ path, mode, owner: 'root', group: 'etcd' })
+const stemOf = (member: Member): string => `/pki/peer-host${w.members.indexOf(member)}`
+
+const layoutFor = (member: Member): Layout => {
+  const [ca, certificate, key] = [
+    file('/pki/ca.crt'),
+    file(`${stemOf(member)}.crt`),
+    file(`${stemOf(member)}.key`),
+  ]
+  const files = {
+    ca,
+    peerCa: ca,
+    serverCertificate: certificate,
+    peerCertificate: certificate,
+    serverKey: key,
+    peerKey: key,
+  }
+  return {
+    ...w.desired.layout,
+    adopted: { program: '/usr/bin/etcd', files, serviceGroup: 'etcd', quotaBytes: 0 },
+  }
+}
+
+/** A running member of another tool. `more` is appended to its unit. */
+const theirs =
+  (more = ''): Build =>
+  (member) => {
+    const unitText = `[Service]\nExecStart=/usr/bin/etcd --name ${member.name} --data-dir /var/lib/etcd \\
+ --initial-advertise-peer-urls ${member.peerUrl} --listen-client-urls ${member.clientUrl},https://127.0.0.1:2379 \\
+ --cert-file ${stemOf(member)}.crt --initial-cluster ${first.name}=${first.peerUrl}${more}\n`
+    const program = { path: '/usr/bin/etcd', version: '3.6.14' }
+    const units = [{ path: '/lib/systemd/system/etcd.service', unitText }]
+    return {
+      ...w.butService(w.runningHost, { unit: w.publicFile(unitText) })(member),
+      process: { pid: 4711, exeSha256: 'aa', argv: parseExecStart(unitText)! },
+      dataOf: { clusterId: CLUSTER, memberId: rows[w.members.indexOf(member)]!.id },
+      adopted: { layout: layoutFor(member), units, program, override: {}, peerCaPem: w.testCa.certPem },
+    }
+  }
+const stopped = (more = '') =>
+  w.but(w.butService(theirs(more), { activeState: 'inactive', mainPid: 0 }), {
+    process: undefined,
+    listeners: [],
+  })
+const lost =
+  (more = '', facts: Partial<HostObserved> = {}): Build =>
+  (member) => {
+    const { dataOf, ...host } = stopped(more)(member)
+    return { ...host, hasMemberData: false, ...facts }
+  }
+const having = (...paths: string[]) =>
+  w.but(w.bareHost, { paths: paths.map((path) => ({ ...file(path), isUnsafe: false, content: '' })) })
+
+const signing = (issuerPem: string) => ({ certificates: { ...w.desired.certificates, issuerPem } })
+const plan = (observed: Observed, more: Partial<Desired> = {}): Plan =>
+  planOf(observed, {
+    layout: layoutFor(first),
+    layouts: Object.fromEntries(
+      observed.hosts.flatMap(({ member, adopted }) => (adopted ? [[member, adopted.layout]] : [])),
+    ),
+    leftOut: KEPT_INPUTS,
+    ...signing(w.testCa.certPem),
+    ...more,
+  })
+const adding = (host: Build = w.bareHost, model = theirs()) =>
+  worldOf(rows.slice(0, 2), model, theirs(), host)
+const listing = (host: Build) => worldOf(rows, theirs(), theirs(), host)
+const ready = (planned: Plan) => (planned.kind === 'ready' ? planned : expect.fail(JSON.stringify(planned)))
+const findings = (planned: Plan) => (planned.kind === 'blocked' ? planned.findings : [])
+const { issuerPem, ...withoutKey } = w.desired.certificates
+
+it.each([
+  ['server.crt', 'server.crt', 'server.crt'],
+  ['member-node1-key.pem', 'member-node2-key.pem', `member-${third.name}-key.pem`],
+  ['a.b.example.pem', 'c.example.pem', `${third.name}.example.pem`],
+  ['10.0.0.1.pem', '10.0.0.2.pem', '10.0.0.3.pem'],
+  [first.name, 'other', third.name],
+])('beside %s and %s, a new member has %s', (text, second, expected) =>
+  expect(renamed(text, second, first, third)).toBe(expected),
+)
+
+describe('a blank host', () => {
+  it("gets the model's unit with its own values, and nothing is left to do", () => {
+    const { units, steps, openEnd } = ready(plan(adding()))
+    const { files, pairs } = units[0]!.setup!.copy!
+    expect([steps, openEnd]).toEqual([undefined, undefined])
+    expect(files.map(({ path }) => path)).toEqual(['/lib/systemd/system/etcd.service'])
+    expect(files[0]!.content.replaceAll('\n', ' ')).toEqual(
+      mentioning(
+        `--name ${third.name}`,
+        `${third.clientUrl},https://127.0.0.1:2379`,
+        `/pki/peer-${third.name}.crt`,
+        `,${third.name}=${third.peerUrl}`,
+        'ETCD_INITIAL_CLUSTER_STATE=existing',
+      ),
+    )
+    expect(pairs).toMatchObject([
+      { key: { mode: '600', owner: 'etcd' }, certificate: { mode: '644', owner: 'root' } },
+    ])
+    expect(pairs[0]!.request.sans.ips.filter((ip) => ip.startsWith('10.'))).toEqual([third.address])
+  })
+
+  it('is planned without the key of the CA', () =>
+    expect(toldBy(plan(adding(), { mode: 'plan', certificates: withoutKey }))).toContain('join: 3'))
+})
+
+it('replaces a lost member under its unit, without a release or a certificate', () => {
+  const planned = ready(plan(listing(lost()), { certificates: withoutKey }))
+  expect(toldBy(planned)).toEqual([
+    'snapshot: 1',
+    'take-out: 3',
+    'make-ready: 3, cleared',
+    'join: 3',
+    'late-save-snapshots: 1 2 3',
+  ])
+  expect(planned.units[0]!.setup).toMatchObject({
+    firstStart: { settings: 'ETCD_INITIAL_CLUSTER_STATE=existing\n' },
+  })
+})
+
+it('says what the other tool does not know', () => {
+  const leaves = { members: w.members.slice(0, 2), leaving: [third] }
+  const plans = [plan(adding()), plan(listing(w.bareHost)), plan(listing(theirs()), leaves)]
+  expect(plans.flatMap((planned) => ready(planned).warnings)).toMatchInlineSnapshot(`
+    [
+      "the tool that set up this cluster does not know etcd-10.0.0.3 (https://10.0.0.3:2380): add it to that tool's inventory and to your clients' endpoints",
+      "etcd-10.0.0.3 gets only etcd's own files: packages, scripts and client certificates of the tool that set up this cluster are missing there",
+      "the tool that set up this cluster may start etcd-10.0.0.3 (https://10.0.0.3:2380) again: remove it from that tool's inventory and from your clients' endpoints",
+    ]
+  `)
+})
+
+it.each([
+  ['one beside a quorum', listing(stopped()), '3'],
+  ['all', withoutQuorum(stopped(), stopped(), stopped()), '1 2 3'],
+  ['those beside one that is active without a quorum', withoutQuorum(theirs(), stopped(), stopped()), '2 3'],
+  ['none without data', withoutQuorum(lost(), stopped(), stopped()), '2 3'],
+])('starts stopped members: %s', (_, observed, started) =>
+  expect(toldBy(plan(observed))).toEqual([`start: ${started}`]),
+)
+
+describe('refusals', () => {
+  const pair = ['crt', 'key'].map((ending) => `/pki/peer-${third.name}.${ending}`)
+  const elsewhere = [rowOf(0), rowOf(1), rowOf(2, { peerUrls: ['https://10.0.9.3:2380'] })]
+  const notFound: Build = (member) => {
+    const { adopted, ...host } = theirs()(member)
+    return host
+  }
+  const atOtherPort = w.members.map((member) => ({ ...member, clientUrl: `https://${member.address}:2479` }))
+  const CASES: readonly (readonly [kind: string, fact: string, Observed, Partial<Desired>?])[] = [
+    ['model-not-copyable', 'discovery', adding(w.bareHost, theirs(' --discovery-srv example.test'))],
+    ['model-not-copyable', '/etc/%H', adding(w.bareHost, theirs('\nEnvironmentFile=/etc/%H'))],
+    ['model-not-copyable', 'script', adding(having('/start'), theirs('\nExecStart=\nExecStart=/start'))],
+    [
+      'prerequisite-missing',
+      '/pki/jwt',
+      adding(w.bareHost, theirs(' --auth-token jwt,priv-key=/pki/jwt,ttl=5m')),
+    ],
+    ['file-in-the-way', '/usr/bin/etcd', adding(having('/usr/bin/etcd'))],
+    ['file-in-the-way', '/pki/ca.crt', adding(having('/pki/ca.crt'))],
+    ['file-in-the-way', pair[0]!, adding(having(...pair))],
+    ['new-pair-not-issuable', 'ca-key', adding(), { certificates: withoutKey }],
+    ['new-pair-not-issuable', 'does not trust', adding(), signing(w.otherCa.certPem)],
+    ['no-model', 'other.service', adding(), { layout: { ...layoutFor(first), serviceName: 'other' } }],
+    [
+      'member-not-proven',
+      CLUSTER,
+      adding(w.bareHost, w.but(theirs(), { dataOf: { clusterId: 'f', memberId: 'f' } })),
+    ],
+    ['unit-unfit-to-join', 'force-new-cluster', listing(lost(' --force-new-cluster'))],
+    [
+      'unit-unfit-to-join',
+      '3.5.16',
+      listing(lost('', { binaries: { etcd: { sha256: '', version: '3.5.16' } } })),
+    ],
+    ['unit-unfit-to-join', 'no member of', adding(lost(' --initial-cluster a=https://10.0.9.1:2380'))],
+    ['disk-not-mounted', '/var/lib', listing(lost('', { unmounted: ['/var/lib'] }))],
+    ['adopted-member-moves', '10.0.9.3', worldOf(elsewhere, theirs(), theirs(), theirs())],
+    [
+      'adopted-not-forceable',
+      'ready',
+      withoutQuorum(stopped(), lost(), lost()),
+      { force: { member: first.name, clusterId: CLUSTER, gone: [] } },
+    ],
+    ['log-missing', 'etcd.service, but no log', withoutQuorum(stopped(), lost(), lost())],
+    ['log-deleted-while-running', 'although it runs', listing(w.but(theirs(), { hasMemberData: false }))],
+    [
+      'adopted-at-other-urls',
+      first.clientUrl,
+      worldOf(rows, notFound, notFound, notFound),
+      { members: atOtherPort, layout: w.desired.layout },
+    ],
+    ['not-in-hosts', 'member list', withoutQuorum(stopped(), stopped()), { members: w.members.slice(0, 2) }],
+    [
+      'force-flag-left',
+      'force-new-cluster',
+      withoutQuorum(stopped(' --force-new-cluster'), stopped(), lost()),
+    ],
+  ]
+
+  it.each(CASES.map((row) => [row[0], row[1], row] as const))('%s: %s', (kind, fact, [, , observed, more]) =>
+    expect(findings(plan(observed, more))).toContainEqual(
+      expect.objectContaining({ kind, problem: mentioning(fact) }),
+    ),
+  )
+
+  it('words each', () =>
+    expectWording(
+      'members-adopted',
+      CASES.flatMap(([kind, , observed, more]) =>
+        findings(plan(observed, more)).filter((one) => one.kind === kind),
+      ),
+    ))
+})
