@@ -34,6 +34,7 @@ const WRITES = [
   'putFiles',
   'putUnit',
   'releaseInstalled',
+  'reloadUnits',
   'removeBootstrapMarker',
   'removeDowngradeNote',
   'restartService',

@@ -14,6 +14,8 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   'pki/review.ts':
     'what a command of the user prints, of which 1 MiB is taken, by the readers of PEM and certificates',
   'host/destroy.ts': 'notes of our own making, which the scripts cut off after 64 KiB',
+  'plan/members/copy.ts': 'the name of an owner and a line of our drop-in, each anchored, one run',
+  'plan/members/model.ts': 'names, URLs and paths with which an etcd runs, each anchored, one run',
   'host/files.ts': 'paths of our own making',
   'host/lock.ts': 'who holds the lock: its script cuts that off after 4096 bytes',
   'host/network.ts': 'the first line of what timeout says: what stands between two colons is gone over once',

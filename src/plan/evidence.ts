@@ -78,7 +78,14 @@ export const evidenceOf = (desired: Desired, observed: Observed, member: Member)
       `holds data in ${dataDir} from an unfinished bootstrap that was started with ${asked}`,
     )
   }
-  const { process } = host
+  const { process, adopted } = host
+  // The directories of an adopted member were read from its unit, so its data cannot be elsewhere.
+  if (adopted) {
+    const clause = `has ${unitName(adopted.layout)}, but no log in ${logDirectory(adopted.layout)}`
+    return host.service.activeState === 'active'
+      ? evidence('unlinked', `${clause}, although it runs`)
+      : evidence('lost', clause)
+  }
   if (
     process !== undefined &&
     !hasOurMarker &&

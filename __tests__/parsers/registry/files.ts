@@ -12,6 +12,7 @@ import {
   quoteProgram,
   splitWords,
 } from '../../../src/etcd/parse-unit.js'
+import { renderFirstStart, withValues } from '../../../src/etcd/rewrite-start.js'
 import { renderUnit } from '../../../src/etcd/unit.js'
 import { lastEntry, membersInSnapshot, membersSwitchedTo, walIdentity } from '../../../src/etcd/wal.js'
 import { extractRaftSnapshot } from '../../../src/host/raft-members.js'
@@ -78,6 +79,20 @@ export const FILES: readonly Parser[] = [
       ['rejected connection certificate is valid for ', 'certificate is valid for ', ''],
       ['rejected connection ', 'IPAddresses [', ''],
       ['rejected connection ', '"a', ''],
+    ],
+  },
+  {
+    name: 'withValues, renderFirstStart',
+    files: ['etcd/rewrite-start.ts'],
+    read: (text) => {
+      const flags = [{ name: 'name', value: 'b' }]
+      return [withValues(text, flags), renderFirstStart({ unitText: text }, flags, '/settings')]
+    },
+    samples: ['[Service]\nEnvironment="ETCD_NAME=a"\nExecStart=/bin/etcd --name \\\n "a" --name=a'],
+    attacks: [
+      [' --name', ' ', ''],
+      ['', ' --name="a', ''],
+      [' --name=', 'a', ''],
     ],
   },
   {
