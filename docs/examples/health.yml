@@ -37,6 +37,8 @@ jobs:
           hosts: ${{ vars.ETCD_HOSTS }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
           ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}
+          # With backup.yml, this also reports backups that have stopped:
+          # max-snapshot-age: 26h
 
       - name: Open, update or close the issue
         if: ${{ !cancelled() }}

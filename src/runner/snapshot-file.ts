@@ -71,7 +71,6 @@ async function* decrypt(source: Chunks, { path, identities }: RunnerFile): Chunk
   const next = 'set snapshot-identity to the identity of a recipient in snapshot-encrypt-to'
   if (identities.length === 0) throw unusableFile(path, { why: 'it is encrypted with age', next })
   const { Decrypter } = await import(/* webpackMode: "eager" */ 'age-encryption')
-  // Node 20's Readable.toWeb counts chunks instead of bytes, and would read the whole file ahead.
   const encrypted = new ReadableStream<Uint8Array>({
     pull: async (controller) => {
       const chunk = await source.next()

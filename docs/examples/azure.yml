@@ -1,0 +1,119 @@
+# Every night: uploads an encrypted snapshot to Azure Blob Storage (container `etcd`). By hand: downloads one, and plans or does a restore (docs/backup.md).
+# The login needs no stored key: give each environment its own managed identity that trusts GitHub's OIDC token for that environment.
+# The one for etcd-backup must be able to upload, and the one for etcd-production to download. Delete old copies with a lifecycle rule.
+#
+# Settings -> Environments, both limited to the default branch:
+#   both             variables ETCD_HOSTS, SSH_KNOWN_HOSTS, AZURE_CLIENT_ID, AZURE_TENANT_ID, AZURE_SUBSCRIPTION_ID, STORAGE_ACCOUNT; secret SSH_PRIVATE_KEY
+#   etcd-backup      variable SNAPSHOT_ENCRYPT_TO (the public key from `age-keygen`)
+#   etcd-production  secrets CA_CERT, CA_KEY, SNAPSHOT_IDENTITY (the file from `age-keygen`), and the required reviewers
+name: etcd snapshots in Azure Blob Storage
+
+on:
+  schedule:
+    - cron: '47 1 * * *'
+  workflow_dispatch:
+    inputs:
+      operation:
+        description: plan-restore only shows what would be lost
+        type: choice
+        options: [plan-restore, restore]
+      name:
+        description: File in the store, such as etcd-cdf818194e3a8c32-20261224T014700Z-rev42.db.age
+        required: true
+        type: string
+      confirm:
+        description: ID of the cluster that is replaced; empty for hosts without data
+        type: string
+
+permissions: {}
+
+jobs:
+  backup:
+    name: Backup
+    if: github.event_name == 'schedule'
+    # A runner that reaches the hosts, with the Azure CLI. GitHub's own (ubuntu-latest) reach public addresses only.
+    runs-on: self-hosted
+    timeout-minutes: 60
+    environment: etcd-backup
+    concurrency:
+      group: etcd-production-backup
+      cancel-in-progress: false
+    permissions:
+      id-token: write # to log in without a stored key
+    steps:
+      - name: Take a snapshot
+        id: etcd
+        uses: your-org/etcd-deploy@main
+        with:
+          operation: backup
+          hosts: ${{ vars.ETCD_HOSTS }}
+          ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
+          ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}
+          snapshot-verify: restore
+          snapshot-download: etcd-backup
+          snapshot-encrypt-to: ${{ vars.SNAPSHOT_ENCRYPT_TO }}
+
+      - name: Log in to Azure
+        uses: azure/login@f5d393ae46f8fde4be8b75f32e3fc50e654ad0ca # v3.0.1
+        with:
+          client-id: ${{ vars.AZURE_CLIENT_ID }}
+          tenant-id: ${{ vars.AZURE_TENANT_ID }}
+          subscription-id: ${{ vars.AZURE_SUBSCRIPTION_ID }}
+
+      - name: Upload it
+        env:
+          ACCOUNT: ${{ vars.STORAGE_ACCOUNT }}
+          FILE: ${{ steps.etcd.outputs.snapshot-file }}
+        run: az storage blob upload --auth-mode login --account-name "$ACCOUNT" --container-name etcd --name "${FILE##*/}" --file "$FILE"
+
+      - name: Leave no copy on the runner
+        if: always()
+        run: rm -rf etcd-backup
+
+  restore:
+    name: Restore
+    if: github.event_name == 'workflow_dispatch'
+    runs-on: self-hosted
+    timeout-minutes: 60
+    environment: etcd-production
+    concurrency:
+      group: etcd-production
+      cancel-in-progress: false
+    permissions:
+      id-token: write # to log in without a stored key
+    steps:
+      - name: Log in to Azure
+        uses: azure/login@f5d393ae46f8fde4be8b75f32e3fc50e654ad0ca # v3.0.1
+        with:
+          client-id: ${{ vars.AZURE_CLIENT_ID }}
+          tenant-id: ${{ vars.AZURE_TENANT_ID }}
+          subscription-id: ${{ vars.AZURE_SUBSCRIPTION_ID }}
+
+      - name: Download the snapshot
+        env:
+          ACCOUNT: ${{ vars.STORAGE_ACCOUNT }}
+          NAME: ${{ inputs.name }}
+        run: |
+          mkdir -p etcd-backup
+          az storage blob download --auth-mode login --account-name "$ACCOUNT" --container-name etcd --name "$NAME" --file "etcd-backup/${NAME##*/}" --output none
+
+      - name: Plan or restore
+        uses: your-org/etcd-deploy@main
+        with:
+          operation: ${{ inputs.operation }}
+          restore-from: etcd-backup
+          snapshot-identity: ${{ secrets.SNAPSHOT_IDENTITY }}
+          confirm: ${{ inputs.confirm }}
+          # The paths of the first deploy. Leave them out for a cluster made by kubeasz.
+          bin-dir: /usr/local/bin
+          ca-dir: /etc/etcd/pki
+          certificate-subject: CN=etcd
+          hosts: ${{ vars.ETCD_HOSTS }}
+          ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
+          ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}
+          ca-cert: ${{ secrets.CA_CERT }}
+          ca-key: ${{ secrets.CA_KEY }}
+
+      - name: Leave no copy on the runner
+        if: always()
+        run: rm -rf etcd-backup

@@ -1,0 +1,117 @@
+# Every night: uploads an encrypted snapshot to Amazon S3. By hand: downloads one, and plans or does a restore (docs/backup.md).
+# The login needs no stored key: give each environment its own IAM role that trusts GitHub's OIDC token for that environment.
+# The one for etcd-backup must be able to upload, and the one for etcd-production to download. Delete old copies with a lifecycle rule.
+#
+# Settings -> Environments, both limited to the default branch:
+#   both             variables ETCD_HOSTS, SSH_KNOWN_HOSTS, AWS_ROLE_ARN, AWS_REGION, BUCKET; secret SSH_PRIVATE_KEY
+#   etcd-backup      variable SNAPSHOT_ENCRYPT_TO (the public key from `age-keygen`)
+#   etcd-production  secrets CA_CERT, CA_KEY, SNAPSHOT_IDENTITY (the file from `age-keygen`), and the required reviewers
+name: etcd snapshots in Amazon S3
+
+on:
+  schedule:
+    - cron: '47 1 * * *'
+  workflow_dispatch:
+    inputs:
+      operation:
+        description: plan-restore only shows what would be lost
+        type: choice
+        options: [plan-restore, restore]
+      name:
+        description: File in the store, such as etcd-cdf818194e3a8c32-20261224T014700Z-rev42.db.age
+        required: true
+        type: string
+      confirm:
+        description: ID of the cluster that is replaced; empty for hosts without data
+        type: string
+
+permissions: {}
+
+jobs:
+  backup:
+    name: Backup
+    if: github.event_name == 'schedule'
+    # A runner that reaches the hosts, with the AWS CLI. GitHub's own (ubuntu-latest) reach public addresses only.
+    runs-on: self-hosted
+    timeout-minutes: 60
+    environment: etcd-backup
+    concurrency:
+      group: etcd-production-backup
+      cancel-in-progress: false
+    permissions:
+      id-token: write # to log in without a stored key
+    steps:
+      - name: Take a snapshot
+        id: etcd
+        uses: your-org/etcd-deploy@main
+        with:
+          operation: backup
+          hosts: ${{ vars.ETCD_HOSTS }}
+          ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
+          ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}
+          snapshot-verify: restore
+          snapshot-download: etcd-backup
+          snapshot-encrypt-to: ${{ vars.SNAPSHOT_ENCRYPT_TO }}
+
+      - name: Log in to AWS
+        uses: aws-actions/configure-aws-credentials@e6de054238d6b7531b4efff3b6587d9aade6a06c # v6.2.3
+        with:
+          role-to-assume: ${{ vars.AWS_ROLE_ARN }}
+          aws-region: ${{ vars.AWS_REGION }}
+
+      - name: Upload it
+        env:
+          BUCKET: ${{ vars.BUCKET }}
+          FILE: ${{ steps.etcd.outputs.snapshot-file }}
+        run: aws s3 cp "$FILE" "s3://$BUCKET/etcd/"
+
+      - name: Leave no copy on the runner
+        if: always()
+        run: rm -rf etcd-backup
+
+  restore:
+    name: Restore
+    if: github.event_name == 'workflow_dispatch'
+    runs-on: self-hosted
+    timeout-minutes: 60
+    environment: etcd-production
+    concurrency:
+      group: etcd-production
+      cancel-in-progress: false
+    permissions:
+      id-token: write # to log in without a stored key
+    steps:
+      - name: Log in to AWS
+        uses: aws-actions/configure-aws-credentials@e6de054238d6b7531b4efff3b6587d9aade6a06c # v6.2.3
+        with:
+          role-to-assume: ${{ vars.AWS_ROLE_ARN }}
+          aws-region: ${{ vars.AWS_REGION }}
+
+      - name: Download the snapshot
+        env:
+          BUCKET: ${{ vars.BUCKET }}
+          NAME: ${{ inputs.name }}
+        run: |
+          mkdir -p etcd-backup
+          aws s3 cp "s3://$BUCKET/etcd/$NAME" etcd-backup/
+
+      - name: Plan or restore
+        uses: your-org/etcd-deploy@main
+        with:
+          operation: ${{ inputs.operation }}
+          restore-from: etcd-backup
+          snapshot-identity: ${{ secrets.SNAPSHOT_IDENTITY }}
+          confirm: ${{ inputs.confirm }}
+          # The paths of the first deploy. Leave them out for a cluster made by kubeasz.
+          bin-dir: /usr/local/bin
+          ca-dir: /etc/etcd/pki
+          certificate-subject: CN=etcd
+          hosts: ${{ vars.ETCD_HOSTS }}
+          ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
+          ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}
+          ca-cert: ${{ secrets.CA_CERT }}
+          ca-key: ${{ secrets.CA_KEY }}
+
+      - name: Leave no copy on the runner
+        if: always()
+        run: rm -rf etcd-backup
