@@ -43,6 +43,7 @@ const LONG_ONLY = [
   'members-slow',
   'restore-cases',
   'restore-kill-points',
+  'restore-big',
   'roll-cannot-start',
   'roll-five',
   'roll-lines',

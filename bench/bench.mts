@@ -14,6 +14,7 @@ import { spread } from './figures.js'
 import { floorOf } from './floor.js'
 import { lastRelease } from './last-release.js'
 import { describeMachine } from './machine.js'
+import { measureRestore } from './restore.js'
 import type { Measured, Result } from './result.js'
 import { regressions, tablesOf } from './tables.js'
 import { readWish } from './wish.js'
@@ -30,7 +31,7 @@ const main = async (): Promise<void> => {
   const hosts = Math.max(
     ...wish.members,
     wish.changes.length > 0 ? 4 : 0,
-    wish.rtts.length > 0 || wish.databaseMb > 0 ? 3 : 0,
+    wish.restore || wish.rtts.length > 0 || wish.databaseMb > 0 ? 3 : 0,
   )
   const lab = await labUp(process.env['BENCH_LAB'] ?? 'bench', hosts)
   const machine = describeMachine(lab.dir, load)
@@ -48,6 +49,8 @@ const main = async (): Promise<void> => {
   }
   say('\nchanges of members ')
   const changes = await measureChanges({ ...common, version: VERSIONS[0], changes: wish.changes }, say)
+  if (wish.restore) say('\nrestore ')
+  const restore = wish.restore && (await measureRestore({ ...common, version: VERSIONS[0] }, say))
   for (const rttMs of wish.rtts) {
     say(`\nround trip ${rttMs} ms `)
     const doors = await delayed(lab, 3, rttMs)
@@ -70,6 +73,7 @@ const main = async (): Promise<void> => {
     measured,
     database,
     changes,
+    ...(restore && { restore }),
     posts: bundles.posts,
   }
   print(result)

@@ -9,6 +9,8 @@ import type { Lab } from '../lab/lab.js'
 export interface Floor {
   /** Uploads and unpacks the archive on all hosts at once; into the folder of the service's binaries where no other is given. */
   upload(archive: string, to?: string): Promise<void>
+  /** Runs a shell line on all hosts at once, with a file as its stdin. */
+  send(file: string, line: string): Promise<void>
   /** Puts back the files that a deploy wrote (`keep` took them along) and starts all members at once. */
   start(): Promise<void>
   /** Takes along the files that a deploy wrote. */
@@ -61,6 +63,7 @@ export const floorOf = (lab: Lab, members: number): Floor => {
     on: async (host, line) => (await ssh(addresses[host - 1] ?? '', line)).toString(),
     upload: (archive, to = '/opt/kube/bin') =>
       everywhere(`mkdir -p ${to} && tar -xzf - -C ${to} --strip-components=1`, { file: archive }),
+    send: (file, line) => everywhere(line, { file }),
     keep: async () => {
       for (const address of addresses) {
         // A unit of a member that has its log refuses to found one. The host keeps its own: ours would find what the hand has changed.

@@ -19,6 +19,8 @@ export interface Result {
   readonly database: readonly BigRoll[]
   /** Absent where that was not measured. */
   readonly changes?: readonly Changed[]
+  /** A restore over three members; absent if it was not measured. */
+  readonly restore?: Pick<Measured, 'ours' | 'floor'>
   /** The post step, after the verdict. */
   readonly posts: readonly number[]
 }

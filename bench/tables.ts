@@ -17,7 +17,7 @@ export const tablesOf = (result: Result): Readonly<Record<TableName, string>> =>
   const direct = result.measured.filter(({ rttMs }) => rttMs === undefined)
   const behind = result.measured.filter(({ rttMs }) => rttMs !== undefined)
   return {
-    floor: floorTable(direct),
+    floor: floorTable(direct, result),
     members: membersTable(direct),
     delay: delayTable(behind),
     database: databaseTable(result.database, 'ours'),
@@ -31,13 +31,16 @@ export type TableName = 'floor' | 'members' | 'delay' | 'database' | 'changes' |
 const filled = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
   rows.length === 0 ? '' : table(head, rows)
 
-const floorTable = (measured: readonly Measured[]): string =>
+const floorTable = (measured: readonly Measured[], { restore }: Result): string =>
   filled(
     ['case', 'members', 'etcd-deploy, s', 'bare tools, s', 'ratio'],
-    measured
+    [
+      ...measured.map((one) => ({ ...one, title: CASES[one.case] })),
+      ...(restore ? [{ ...restore, title: 'restore', members: 3 }] : []),
+    ]
       .filter(({ floor }) => floor.length > 0)
-      .map(({ case: name, members, ours, floor }) => [
-        CASES[name],
+      .map(({ title, members, ours, floor }) => [
+        title,
         String(members),
         seconds(ours),
         seconds(floor),

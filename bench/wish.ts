@@ -6,6 +6,7 @@ export interface Wish {
   readonly members: readonly number[]
   readonly cases: readonly Case[]
   readonly changes: readonly Change[]
+  readonly restore: boolean
   /** Round trips in milliseconds, three members each; none: nothing is delayed. */
   readonly rtts: readonly number[]
   /** Size of the database for the roll that snapshots it; 0: none. */
@@ -39,6 +40,7 @@ export const readWish = (args: readonly string[], env: Environment): Wish => {
   return {
     cases: (Object.keys(CASES) as Case[]).filter(isAsked),
     changes: (Object.keys(CHANGES) as Change[]).filter(isAsked),
+    restore: isAsked('restore'),
     members: [...numbers('BENCH_MEMBERS', long ? '1 3 5 7 9' : '3')].sort((a, b) => a - b),
     rtts: numbers('BENCH_RTT_MS', long ? '0 50 100' : ''),
     databaseMb,

@@ -6,6 +6,7 @@ it('is short unless told', () => {
   expect(readWish([], {})).toEqual({
     cases: ['fresh', 'nothing', 'health', 'roll'],
     changes: ['add', 'remove', 'repair'],
+    restore: true,
     members: [3],
     rtts: [],
     databaseMb: 0,
@@ -25,6 +26,7 @@ it('is long where that is asked for, and what the environment says wins', () => 
   expect(readWish(['--long', '--write'], env)).toEqual({
     cases: ['fresh', 'roll'],
     changes: ['add'],
+    restore: false,
     members: [1, 5],
     rtts: [0, 50, 100],
     databaseMb: 500,

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process'
-import { mkdtemp, readFile, rm, stat } from 'node:fs/promises'
+import { mkdtemp, rm, stat } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
@@ -8,7 +8,7 @@ import { type RunResult, start } from '../../lab/runner.js'
 import { type AtWork, clusterAtWork } from './cluster-at-work.js'
 import { fill } from './fill.js'
 import { VERSION } from './lab.js'
-import { shownLog } from './shape.js'
+import { withPeakMemory } from './peak-memory.js'
 
 const MIB = 1 << 20
 const DATABASE_MIB = 1024
@@ -32,16 +32,7 @@ afterAll(async () => {
 const backup = async (): Promise<{ readonly result: RunResult; readonly peakMib: number }> => {
   const inputs = { ...(await at.inputs('')), operation: 'backup', 'snapshot-keep': '1' }
   const started = await start({ ...inputs, 'snapshot-download': folder }, at.options)
-  let peakMib = 0
-  const look = async (): Promise<void> => {
-    const status = await readFile(`/proc/${started.pid}/status`, 'utf8').catch(() => '')
-    peakMib = Number(/^VmHWM:\s*(\d+) kB$/m.exec(status)?.[1] ?? peakMib * 1024) / 1024
-  }
-  const looking = setInterval(() => void look(), 100)
-  const result = await started.done
-  clearInterval(looking)
-  expect([result.exitCode, result.outputs['failure']], shownLog(result)).toEqual([0, ''])
-  return { result, peakMib }
+  return withPeakMemory(started)
 }
 
 /** The same with the bare tools, and no check of any kind; seconds. */

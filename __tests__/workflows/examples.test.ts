@@ -1,3 +1,4 @@
+import { generateIdentity } from 'age-encryption'
 import { describe, expect, it } from 'vitest'
 import { readAction } from '../../script/action-tables.js'
 import { ACTION_YML, anyHost, ca, defaults, problemsIn, sshKey } from '../inputs/setting.js'
@@ -29,6 +30,11 @@ const SET_UP: Context = {
   'secrets.SSH_PRIVATE_KEY': sshKey,
   'secrets.CA_CERT': ca.certPem,
   'secrets.CA_KEY': ca.keyPem,
+  'secrets.SNAPSHOT_IDENTITY': await generateIdentity(),
+  'inputs.operation': 'restore',
+  'inputs.restore-from': 'latest',
+  'inputs.confirm': 'cdf818194e3a8c32',
+  'steps.restore.outputs.cluster-id': 'cdf818194e3a8c32',
   'inputs.version': '3.6.14',
   'matrix.cluster': 'staging',
   'needs.plan.outputs.digest': 'a'.repeat(64),
@@ -37,15 +43,18 @@ const SET_UP: Context = {
   'steps.approved.outputs.digest': 'a'.repeat(64),
 }
 
+const PINNED = /^(?:actions|aws-actions|google-github-actions|azure)\/[\w-]+@[0-9a-f]{40}$/
+
 describe('the examples', () => {
   it('are those that the documentation names', () => {
-    const names = ['backup', 'defrag', 'deploy', 'fleet', 'health', 'nightly', 'renovate', 'upgrade']
+    const names =
+      'azure backup defrag deploy drill fleet gcs health nightly renovate restore s3 upgrade'.split(' ')
     expect(examples.map(([path]) => path).sort()).toEqual(names.map((name) => `docs/examples/${name}.yml`))
   })
 
   it.each(jobs)('%s gives the action inputs that it has, and all that it needs', (_, job) => {
     const steps = ourSteps(job)
-    expect(steps).toHaveLength(1)
+    expect(steps).toHaveLength(job.environment === 'etcd-drill' ? 3 : 1)
     for (const step of steps) {
       expect(Object.keys(action.inputs)).toEqual(expect.arrayContaining(Object.keys(step.with ?? {})))
       expect(problemsIn({ ...defaults, ...inputsOf(step, SET_UP) })).toEqual([])
@@ -76,15 +85,13 @@ describe('the examples', () => {
   })
 
   it.each(examples)(
-    "%s takes no permission that it does not use, and nobody else's action but GitHub's own, by their hash",
+    "%s takes no permission that it does not use, and nobody else's action but GitHub's and the stores' own, by their hash",
     (_, workflow) => {
       expect(workflow.permissions).toEqual({})
       for (const job of Object.values(workflow.jobs)) expect(job.permissions ?? {}).toEqual(usedBy(job))
       const used = Object.values(workflow.jobs).flatMap((job) => job.steps.flatMap(({ uses }) => uses ?? []))
       expect(used).toContain(OUR_ACTION)
-      expect(
-        used.filter((name) => name !== OUR_ACTION && !/^actions\/[\w-]+@[0-9a-f]{40}$/.test(name)),
-      ).toEqual([])
+      expect(used.filter((name) => name !== OUR_ACTION && !PINNED.test(name))).toEqual([])
     },
   )
 
@@ -96,16 +103,16 @@ describe('the examples', () => {
       const concurrency = job.concurrency ?? workflow.concurrency
       expect(concurrency).toMatchObject({ 'cancel-in-progress': false })
       const changes = ourSteps(job).some((step) =>
-        ['deploy', 'defrag'].includes(step.with?.['operation'] ?? 'deploy'),
+        ['deploy', 'defrag', 'restore'].includes(inputsOf(step, SET_UP)['operation'] ?? 'deploy'),
       )
       // One group for all that may change the cluster, and for nothing else: GitHub keeps only one run waiting.
       const group = concurrency?.group.replace('${{ matrix.cluster }}', 'production')
-      if (changes) expect(group).toBe('etcd-production')
+      if (changes && job.environment !== 'etcd-drill') expect(group).toBe('etcd-production')
       else expect(group).not.toBe('etcd-production')
     },
   )
 
-  it.each(['upgrade', 'renovate'])(
+  it.each(['upgrade', 'renovate', 'restore'])(
     '%s keeps the key of the CA from whatever runs before the approval',
     (name) => {
       expect(namesUsed(example(name).jobs['plan'], 'secrets')).toEqual([
@@ -114,6 +121,12 @@ describe('the examples', () => {
       ])
     },
   )
+
+  it('the drill destroys only a cluster that it has restored to hosts without data', () => {
+    const [restore, , destroy] = ourSteps(example('drill').jobs['drill']!)
+    expect(restore?.with).not.toHaveProperty('confirm')
+    expect(destroy?.if).toBe(`always() && steps.${restore?.id}.outcome == 'success'`)
+  })
 
   it('renovate starts nothing for forks, and runs nothing that a pull request brings', () => {
     const { plan } = example('renovate').jobs
@@ -157,6 +170,10 @@ interface RenovateConfig {
 function usedBy(job: Job): Readonly<Record<string, string>> {
   const commands = JSON.stringify(job.steps)
   return {
+    ...(commands.includes('gh run') ? { actions: 'read' } : {}),
+    ...(/role-to-assume|workload_identity_provider|azure\/login/.test(commands)
+      ? { 'id-token': 'write' }
+      : {}),
     ...(commands.includes('gh issue') ? { issues: 'write' } : {}),
     ...(commands.includes('/contents/') ? { contents: 'read' } : {}),
     ...(commands.includes('/comments')
