@@ -6,6 +6,7 @@ import { layoutOn } from '../cluster/places.js'
 import { type AtOdds, findRaftMismatch } from '../cluster/raft-members.js'
 import { deadLinks, type PeerReport } from '../cluster/verdict.js'
 import { type EtcdctlAccess, type RunEtcdctl, consensusTimeoutMs, requestTimeoutMs } from '../etcd/etcdctl.js'
+import { metricsPorts } from '../etcd/flags.js'
 import { Failure } from '../failure.js'
 import { etcdctlOn } from '../host/etcdctl.js'
 import { etcdctlAccess } from '../observe/cluster.js'
@@ -162,7 +163,7 @@ const reportLinks = (run: Run, replies: readonly PeerReport[], strict: boolean):
   const withoutMetrics = replies.filter(({ peers }) => peers === undefined).map(({ name }) => name)
   if (withoutMetrics.length > 0) {
     run.ci.info(
-      `cannot check whether ${withoutMetrics.join(', ')} can open connections to the other members: no metrics at port 2381`,
+      `cannot check whether ${withoutMetrics.join(', ')} can open connections to the other members: no metrics at port ${metricsPorts(run.inputs.desired.etcd)[0]}`,
     )
   }
   const dead = deadLinks(replies)

@@ -136,7 +136,9 @@ for found_name in $found_names; do
     found_file=$(readlink -f -- "$found_file")
     # An alias, like Debian's etcd2, is reported under the name of its file.
     case ${found_file##*/} in *@.service) ;; *.service) found_name=${found_file##*/} found_stem=${found_name%.service} ;; esac
-    [ "$found_file" != "$unit" ] && { [ "$found_name" != "$service.service" ] || [ ! -f "$unit" ]; } || continue
+    [ "$found_file" != "$unit" ] || continue
+    # Our unit hides a package's unit of the same name.
+    [ "$found_name" != "$service.service" ] || [ ! -f "$unit" ] || continue
   fi
   case $found_name,$found_files in *@*,*) ;; *,*" $found_file "*) continue ;; esac
   found_count=$((found_count + 1)) found_files="$found_files$found_file " found_units="$found_units $found_name"
