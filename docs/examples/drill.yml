@@ -4,7 +4,7 @@
 # The spare hosts hold all production data for a while: protect them as well as production. Give them their own SSH key and CA, and add a
 # second key from `age-keygen` to SNAPSHOT_ENCRYPT_TO in backup.yml.
 # Settings -> Environments -> etcd-drill, limited to the default branch:
-#   variables  ETCD_HOSTS (the spare hosts), SSH_KNOWN_HOSTS
+#   variables  ETCD_HOSTS (the spare hosts), ETCD_VERSION (the release of production), SSH_KNOWN_HOSTS
 #   secrets    SSH_PRIVATE_KEY, CA_CERT, CA_KEY, SNAPSHOT_IDENTITY (the file of that second key)
 name: etcd restore drill
 
@@ -44,6 +44,7 @@ jobs:
           restore-from: etcd-backup
           snapshot-identity: ${{ secrets.SNAPSHOT_IDENTITY }}
           snapshot: never
+          version: ${{ vars.ETCD_VERSION }}
           hosts: ${{ vars.ETCD_HOSTS }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
           ssh-known-hosts: ${{ vars.SSH_KNOWN_HOSTS }}
