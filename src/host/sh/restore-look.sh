@@ -13,7 +13,7 @@ done
 for folder in "$data/member" ${log:+"$log"}; do
   if [ -L "$folder" ] || mountpoint -q -- "$folder"; then printf 'fixed\t%s\n' "$folder"; fi
 done
-id -u -- "$user" >/dev/null 2>&1 || exit 0
+[ "$as" != false ] || exit 0
 for folder in "$data" ${log:+"${log%/*}"}; do
   near=$folder
   while [ ! -d "$near/" ]; do near=${near%/*}; done

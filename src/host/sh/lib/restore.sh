@@ -17,7 +17,9 @@ turn=/run/etcd-deploy/$service.restore
 stop() { echo "$2" >&2; exit "$1"; }
 guard "$state" "${fence%/*}"
 [ "$user" != root ] || guard "$data" ${log:+"${log%/*}/"}
-as_user "$user" 2>/dev/null || stop 23 'the host has neither setpriv nor runuser'
+# A blank host does not have the user yet, and nothing may run in its place.
+as=false
+! id -u -- "$user" >/dev/null 2>&1 || as_user "$user" || stop 23 'the host has neither setpriv nor runuser'
 # shellcheck disable=SC2086 # word splitting is intended
 as_owner() { $with_environment $as "$@" 9>&-; }
 # `trust PROGRAM` exits if root would run a program that another user can replace.
