@@ -10,6 +10,8 @@ import { worldOf } from './world.js'
 
 const HOSTS = [1, 2, 3]
 const DELETE = { 'remove-data': 'true' }
+/** Snapshots must stay even in the action's own folder. */
+const SNAPSHOTS = { 'snapshot-dir': '/var/lib/etcd-deploy/etcd/snapshots' }
 
 let lab: Lab
 let action: WithLogin
@@ -50,7 +52,7 @@ describe('destroy', () => {
   })
 
   test('sets the data aside, and deletes it only with remove-data; a second run changes nothing', async () => {
-    snapshot = (await action.succeed('backup')).outputs['snapshot']!
+    snapshot = (await action.succeed('backup', SNAPSHOTS)).outputs['snapshot']!
     await action.onAll(
       'cd /var/lib/etcd; mkdir member.removed-1 /root/mine; : >/root/mine/file; ln -s /root/mine member/link',
     )
@@ -66,7 +68,9 @@ describe('destroy', () => {
       `${DATA}; ls /root/mine; rmdir /var/lib/etcd/member.removed-1`,
       'member.removed-1\nfile\n',
     )
-    expect((await action.onAll('ls /var/backups/etcd 2>/dev/null; true')).join()).toContain(confirm)
+    expect((await action.onAll(`ls ${SNAPSHOTS['snapshot-dir']} 2>/dev/null; true`)).join()).toContain(
+      confirm,
+    )
     expect((await action.succeed('destroy', { confirm, ...DELETE })).outputs['changed']).toBe('false')
   })
 
@@ -95,7 +99,12 @@ describe('destroy', () => {
   })
 
   longTest('leaves hosts that restore can use, and a repeated drill leaves no more files', async () => {
-    const inputs = { ...(await lab.inputs(HOSTS, VERSION)), 'restore-from': snapshot, snapshot: 'never' }
+    const inputs = {
+      ...(await lab.inputs(HOSTS, VERSION)),
+      ...SNAPSHOTS,
+      'restore-from': snapshot,
+      snapshot: 'never',
+    }
     const drill = async (): Promise<readonly string[]> => {
       const { outputs } = await action.succeed('restore', inputs)
       await action.succeed('destroy', { confirm: outputs['cluster-id']!, ...DELETE })

@@ -22,12 +22,12 @@ inside "$data" rm -rf --one-file-system -- ./.etcd-deploy-restore
 [ -z "$log" ] || inside "${log%/*}/" rm -rf --one-file-system -- "./${log##*/}.etcd-deploy-restore"
 
 # The files are kept for somebody who wants to start the old data again.
-for file in "$drops"/zz-etcd-deploy.* ${whose:+"$units/$service.service"}; do
+for file in "$drops"/zz-etcd-deploy.* "$drops"/zzz-etcd-deploy-join.* ${whose:+"$units/$service.service"}; do
   [ ! -f "$file" ] || mv -f -T -- "$file" "$notes/${file##*/}"
 done
 rm -f -- "$drops/etcd-deploy-restore.conf"
 rmdir -- "$drops" 2>/dev/null || :
-for file in "$state"/* "$state"/.[!.]*; do [ "$file" = "$notes" ] || rm -rf -- "$file"; done
+for name in $state_files; do rm -rf --one-file-system -- "${state:?}/$name"; done
 systemctl daemon-reload
 systemctl reset-failed -- "$service.service" 2>/dev/null || :
 sync -- "$units" "$state"

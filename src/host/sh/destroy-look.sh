@@ -11,8 +11,9 @@ unit=$units/$service.service
 if [ -f "$unit" ]; then say unit "$unit" && row unit-text <"$unit"; fi
 is_stopped || say active yes
 case $(property "$service" UnitFileState) in enabled*) say enabled yes ;; esac
-for file in "$state"/* "$drops"/zz-etcd-deploy.* "$drops/etcd-deploy-restore.conf" "$notes/unfinished"; do
-  [ ! -e "$file" ] || [ "$file" = "$notes" ] || say ours yes
+for name in $state_files; do [ ! -e "$state/$name" ] || say ours yes; done
+for file in "$drops"/zz-etcd-deploy.* "$drops"/zzz-etcd-deploy-join.* "$drops/etcd-deploy-restore.conf" "$notes/unfinished"; do
+  [ ! -e "$file" ] || say ours yes
 done
 for file in "$notes/unfinished" "$state/restore"; do [ ! -f "$file" ] || row note <"$file"; done
 # A member that runs or has data is newer than the note of a finished destroy.
