@@ -46,7 +46,11 @@ describe('a restore over a running cluster', () => {
     await expectRefusal({ confirm: '' }, `set confirm to ${cluster.state.id}`)
     await expectRefusal({ 'expect-plan': 'a'.repeat(64) }, 'not the one that expect-plan names')
     await expectRefusal(
-      { hosts: addresses.slice(0, 1).join('\n'), 'gone-members': cluster.name(3) },
+      {
+        hosts: addresses.slice(0, 2).join('\n'),
+        'allow-even-members': 'true',
+        'gone-members': cluster.name(3),
+      },
       'something answers at its peer address',
     )
     const hosts = [...addresses, address(4), address(5)].join('\n')
