@@ -167,5 +167,10 @@ it('tells a place that is left out from one that is set to its default', () => {
   const empty = readWith({ ...deploy, 'bin-dir': '', 'peer-port': '' })
   expect(typed.givenPlaces).toEqual({ binDir: '/opt/kube/bin', peerPort: 2380 })
   expect(empty.givenPlaces).toEqual({})
-  expect(empty.desired).toEqual(typed.desired)
+  const isTyped = (input: string) => input === 'bin-dir' || input === 'peer-port'
+  expect(empty.desired.leftOut?.filter(isTyped)).toHaveLength(2)
+  expect(typed.desired).toEqual({
+    ...empty.desired,
+    leftOut: empty.desired.leftOut?.filter((input) => !isTyped(input)),
+  })
 })

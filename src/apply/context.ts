@@ -7,10 +7,10 @@ import type { RollRules } from '../engine/work.js'
 import { databaseQuota } from '../etcd/flags.js'
 import { Failure, errorSentence } from '../failure.js'
 import type { Seal } from '../host/snapshot.js'
-import type { CertificateRequest } from '../pki/issue.js'
 import { linksMendedBy } from '../plan/change/links.js'
 import { findMovedMembers } from '../plan/members/moved.js'
 import { oldMembersIn } from '../plan/members/old.js'
+import type { NewPair } from '../plan/members/setup.js'
 import { stoppedMembersToMove } from '../plan/members/start-elsewhere.js'
 import { listedAt } from '../plan/membership.js'
 import { bringsMembersBack, type PlannedUnit, type ReadyPlan } from '../plan/plan.js'
@@ -44,7 +44,7 @@ export interface ReleaseArchive {
 export interface Materials {
   certificateFor(member: Member): Promise<CertificatePair>
   /** Returns a pair for a member in another tool's layout. The same request gets the same pair. */
-  issue(member: Member, request: CertificateRequest): Promise<CertificatePair>
+  issue(member: Member, request: NewPair['request']): Promise<CertificatePair>
   /** Returns the archive of a release (X.Y.Z) for a host whose `uname -m` prints `machine`. */
   archiveFor(machine: string, version: string): Promise<ReleaseArchive>
 }

@@ -108,7 +108,9 @@ export const folderOf = (path: string): string => path.slice(0, path.lastIndexOf
 
 /** The process of a running etcd. Programs and files that it names are used only with its rights. */
 export interface EtcdProcess {
-  /** Matters only in a container. The rights of a service outlast its restarts, and 0 stands for any process. */
+  /**
+   * Matters only in a container. The rights of a service outlast its restarts, and 0 stands for any process.
+   */
   readonly pid: number
   /** Names stand for a user and a group whose IDs are not known yet. */
   readonly uid: number | string

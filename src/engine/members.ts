@@ -161,8 +161,8 @@ export type Settle = (member: string) => Promise<void>
 
 /**
  * Returns the engine that adds members one at a time. Each is added as a learner, started, and promoted once
- * it has caught up, so the quorum never depends on a member without data. `beforePromotion` must succeed while
- * it is a learner, so a run that is killed leaves that work to the next one. It may be called again.
+ * it has caught up, so the quorum never depends on a member without data. `beforePromotion` must succeed
+ * while it is a learner, so a run that is killed leaves that work to the next one. It may be called again.
  *
  * The engine needs `MEMBER_RULES`. It throws RollFailure; a new run continues from there.
  */

@@ -9,7 +9,9 @@ import { asDecimal, asFields, asNumber, asObjects, asString, type Fields } from 
 /** Writes bytes as a string literal of Go. */
 const literal = (bytes: Bytes): string => `"${bytes.replace(/[^ !#-[\]-~]/g, escapedByte)}"`
 
-/** The input has the conditions, the requests if they hold, and the requests if not. A blank line ends each. */
+/**
+ * The input has the conditions, the requests if they hold, and the requests if not. A blank line ends each.
+ */
 const transaction = (conditions: readonly string[], requests: readonly string[]): string =>
   [...conditions, '', ...requests, '', '', ''].join('\n')
 

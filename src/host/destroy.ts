@@ -1,4 +1,6 @@
-/** The work of `destroy` on a host. A note in the state folder outlives the unit, so a later run can go on. */
+/**
+ * The work of `destroy` on a host. A note in the state folder outlives the unit, so a later run can go on.
+ */
 import type { HomeState, MemberHome } from '../cluster/destroy.js'
 import type { EtcdCandidate } from '../cluster/observed-host.js'
 import { STATE_DIR, UNIT_DIR } from '../cluster/places.js'

@@ -182,9 +182,13 @@ export async function* pairKeys(
   }
 }
 
-/** Values are compared in databases up to this size. In larger ones a key counts as older if it was written. */
+/**
+ * Values are compared in databases up to this size. In larger ones a key counts as older if it was written.
+ */
 const MAX_COMPARED_BYTES = 32 * 1024 * 1024
-/** etcd loads the values of a page even if it returns only the keys. A page should cost it about this much. */
+/**
+ * etcd loads the values of a page even if it returns only the keys. A page should cost it about this much.
+ */
 const LOADED_BYTES = 32 * 1024 * 1024
 
 /** Counts the keys that a restore changes, against one member, which needs no quorum. Never rejects. */

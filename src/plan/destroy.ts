@@ -1,4 +1,6 @@
-/** Plans `destroy`. The cluster's ID is read from the members' logs, so a stopped cluster is confirmed too. */
+/**
+ * Plans `destroy`. The cluster's ID is read from the members' logs, so a stopped cluster is confirmed too.
+ */
 import type { Desired } from '../cluster/desired.js'
 import type { MemberHome, MemberToDestroy } from '../cluster/destroy.js'
 import type { EtcdCandidate } from '../cluster/observed-host.js'

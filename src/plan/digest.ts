@@ -1,8 +1,8 @@
-import { createHash } from 'node:crypto'
 import type { Desired, Target } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
 import { sameMembers } from '../cluster/raft-members.js'
 import type { Plan, ReadyPlan } from './plan.js'
+import { sha256 } from './change/unit-diff.js'
 import { membersIn, type Stage } from './stage.js'
 import { STAGES } from './stages/planners.js'
 import { actionsIn } from './steps/compare.js'
@@ -18,8 +18,9 @@ export const planDigest = (plan: Plan, desired: Desired & Partial<Target>): stri
   plan.kind === 'blocked' ? '' : sha256(canonicalJson(digestedFacts(plan, desired)))
 
 /**
- * Returns the digests that the same plan has if other databases are too busy to be read. Such a member gets the
- * stage `member-rows` as a precaution, which rewrites the member list unchanged, and must not void an approval.
+ * Returns the digests that the same plan has if other databases are too busy to be read. Such a member gets
+ * the stage `member-rows` as a precaution, which rewrites the member list unchanged, and must not void an
+ * approval.
  */
 export const digestsIfBusy = (
   plan: ReadyPlan,
@@ -42,9 +43,6 @@ export const digestsIfBusy = (
     return planDigest({ ...plan, stages }, desired)
   })
 }
-
-/** Returns the SHA-256 of a text, in lower-case hex. */
-export const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')
 
 /** Goes up when the same plan gets another digest. */
 const DIGEST_SCHEMA = 2

@@ -1,6 +1,6 @@
 /**
- * Connects to a cluster, locks it and looks at it. The first look uses the inputs, and is the only one if they
- * describe the hosts. Otherwise it shows where to look next.
+ * Connects to a cluster, locks it and looks at it. The first look uses the inputs, and is the only one if
+ * they describe the hosts. Otherwise it shows where to look next.
  */
 import type { Desired } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'

@@ -45,7 +45,9 @@ export const restoreKeys = async (asked: Run): Promise<void> => {
   })
 }
 
-/** Prefers the host that has the snapshot. The leader plays no part, because the digest must not follow it. */
+/**
+ * Prefers the host that has the snapshot. The leader plays no part, because the digest must not follow it.
+ */
 const chooseWorkplace = ({ run, sessions, observed }: Look, snapshot: ChosenSnapshot): Workplace => {
   const places = writableMembers(run.inputs.desired, observed).map((member) => ({
     member,

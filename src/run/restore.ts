@@ -169,7 +169,9 @@ interface Copy {
   readonly path: string
 }
 
-/** Opens the snapshot on the first host with the release that will run it, and compares it with the cluster. */
+/**
+ * Opens the snapshot on the first host with the release that will run it, and compares it with the cluster.
+ */
 const proveSnapshot = async (
   scene: Scene,
   { snapshot, deliver }: SnapshotSource,
@@ -251,7 +253,9 @@ const sourceForStages = async (
   }
 }
 
-/** Creates the CA and the pair for the closed start. With etcd's authentication on, root may do everything. */
+/**
+ * Creates the CA and the pair for the closed start. With etcd's authentication on, root may do everything.
+ */
 const closedCredentials = async (
   run: Run,
   { members, certificates }: Desired,

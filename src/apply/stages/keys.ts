@@ -1,4 +1,6 @@
-/** Writes keys of a snapshot. Each write is conditional, so it is safe to repeat and never hides a newer one. */
+/**
+ * Writes keys of a snapshot. Each write is conditional, so it is safe to repeat and never hides a newer one.
+ */
 import { adviceOnRefusal } from '../../cluster/answers.js'
 import { type KeySample, listSample, NO_KEYS, type PrefixSurvey, withKey } from '../../cluster/keys.js'
 import { etcdctlError } from '../../etcd/replies.js'

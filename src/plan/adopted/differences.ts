@@ -11,8 +11,7 @@ import { type DropInPlan, planDropIn } from '../../etcd/drop-in.js'
 import { memberFlags } from '../../etcd/flags.js'
 import { foreignDataFindings } from '../change/identity.js'
 import { isCutOff } from '../change/links.js'
-import { diffLines } from '../change/unit-diff.js'
-import { sha256 } from '../digest.js'
+import { diffLines, sha256 } from '../change/unit-diff.js'
 import { forceFlagFindings } from '../environment.js'
 import { servedVersion } from '../left-out.js'
 import type { FileChange } from '../plan.js'
@@ -75,7 +74,9 @@ const dataFindings = ({ layout }: Desired, { hasMemberData }: AdoptedMember): re
         },
       ]
 
-/** Returns the changes to an adopted member, as a `MemberChange`. `desired` must have that member's layout. */
+/**
+ * Returns the changes to an adopted member, as a `MemberChange`. `desired` must have that member's layout.
+ */
 export const adoptedChange = (
   desired: Desired,
   { cluster, hosts }: Observed,
@@ -140,7 +141,9 @@ export const adoptedChange = (
   }
 }
 
-/** Describes how our files beside an adopted unit change. A config file may hold secrets, and is not shown. */
+/**
+ * Describes how our files beside an adopted unit change. A config file may hold secrets, and is not shown.
+ */
 export const overrideChanges = (
   { member, adopted }: AdoptedMember,
   dropIn: string,

@@ -1,4 +1,6 @@
-/** Plans for clusters that a deploy must not change: those in containers, and those that were not found whole. */
+/**
+ * Plans for clusters that a deploy must not change: those in containers, and those that were not found whole.
+ */
 import { type Desired, everyoneIn, isGiven, KEPT_INPUTS, layoutOf } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'

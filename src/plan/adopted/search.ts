@@ -1,4 +1,6 @@
-/** Decides from a first look whether the cluster may be another tool's, so that the hosts must be searched. */
+/**
+ * Decides from a first look whether the cluster may be another tool's, so that the hosts must be searched.
+ */
 import { type Desired, everyoneIn, isGiven } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'

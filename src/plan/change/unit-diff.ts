@@ -1,8 +1,8 @@
+import { createHash } from 'node:crypto'
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { unitPath } from '../../cluster/places.js'
 import { redactUnitLines } from '../../etcd/hidden.js'
-import { sha256 } from '../digest.js'
 import type { FileChange } from '../plan.js'
 
 /** Describes how the unit on a host changes when it gets the text `after`. */
@@ -86,3 +86,6 @@ const markLines = (
   }
   return marks
 }
+
+/** Returns the SHA-256 of a text, in lower-case hex. */
+export const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')

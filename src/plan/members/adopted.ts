@@ -14,7 +14,7 @@ import { atCurrentAddress } from '../../etcd/settings.js'
 import { isOurUnit } from '../../etcd/unit.js'
 import { type AdoptedMember, isAdopted, startOf } from '../adopted/start.js'
 import { blocked } from '../blocked.js'
-import { sha256 } from '../digest.js'
+import { sha256 } from '../change/unit-diff.js'
 import { hostOf } from '../evidence.js'
 import { listedAt } from '../membership.js'
 import {
@@ -85,7 +85,9 @@ export const planSetup = (desired: Desired, observed: Observed, joiner: Joiner):
   }
 }
 
-/** Returns the data folders, those in `more` that the model has, and their parents, owned like the model's. */
+/**
+ * Returns the data folders, those in `more` that the model has, and their parents, owned like the model's.
+ */
 const foldersLike = (
   model: Model | undefined,
   layout: Layout,

@@ -58,7 +58,9 @@ export const usesDiscovery = (host: AdoptedMember): boolean =>
     ({ name, value }) => value !== '' && /^discovery(?:-srv|-endpoints)?$/.test(name),
   )
 
-/** Returns a name of the model for a new member: beside `peer-b.pem`, `peer-a.pem` becomes `peer-NAME.pem`. */
+/**
+ * Returns a name of the model for a new member: beside `peer-b.pem`, `peer-a.pem` becomes `peer-NAME.pem`.
+ */
 export const renamed = (text: string, ofSecond: string, from: Member, to: Member): string => {
   if (text === ofSecond) return text
   const own = (['name', 'address'] as const).find(

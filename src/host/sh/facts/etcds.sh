@@ -28,7 +28,8 @@ found_rights() { # PID
 }
 # shellcheck disable=SC2086 # word splitting is intended
 found_config() { # KEY PATH [RIGHTS]
-  [ -n "$2" ] && ${3-} test -f "$2" || { [ -z "$2" ] || say config "$1" "$2"; return 0; }
+  [ -n "$2" ] || return 0
+  ${3-} test -f "$2" || { say config "$1" "$2"; return 0; }
   found_lines=$(timeout 5 ${3-} head -c 65536 -- "$2" | grep -E "^[[:space:]{]*[\"']?($found_flags)[\"']?[[:space:]]*:" | head -n 64)
   say config "$1" "$2" "$(printf '%s\n' "$found_lines" | found_coded)"
 }

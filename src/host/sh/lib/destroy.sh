@@ -1,6 +1,7 @@
 # The common part of the scripts of `destroy`. It consumes their first five arguments: the state folder, the
 # unit folder, the service, the data directory, and the WAL directory ('' if it is inside the data).
 
+# shellcheck disable=SC2034 # not every script needs the directories
 state=$1 units=$2 service=$3 data=$4 log=$5
 shift 5
 drops=$units/$service.service.d notes=$state/destroyed

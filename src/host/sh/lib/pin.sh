@@ -4,6 +4,7 @@
 # kernel confirms that no link led elsewhere. The caller must not follow `./$last`, which may be a link then.
 # `$safe` is the nearest private folder.
 
+# shellcheck disable=SC2034 # the caller reads $safe
 pin() {
   _pinned=0
   approach "$1" || _pinned=$?

@@ -19,6 +19,7 @@ open_scratch() {
   for _old in "${1%-*}"-*; do
     # Another run may not have locked its new folder yet.
     [ -d "$_old" ] && [ $(($(date +%s) - $(stat -c %Y -- "$_old" || date +%s))) -gt 60 ] || continue
+    # shellcheck disable=SC2094 # the folder is opened only for its lock
     { flock -n 9 && rm -rf -- "$_old"; } 9<"$_old"
   done 2>/dev/null
   trap close_scratch EXIT

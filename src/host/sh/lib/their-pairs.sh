@@ -24,8 +24,8 @@ workbench() {
   enter_folder_of "$1" || return 1
   _bench=.etcd-deploy-${state##*/} _parent=$(env pwd -P)
   { [ -d "$_bench" ] || mkdir -m 0700 -- "$_bench"; } && cd -P -- "./$_bench" || return 1
-  [ "$(env pwd -P)" = "${_parent%/}/$_bench" ] && [ "$(stat -c %u -- .)" = "$(id -u)" ] &&
-    case $(stat -c %a -- .) in *700) ;; *) false ;; esac || { echo "$_parent/$_bench is not private" >&2; return 1; }
+  { [ "$(env pwd -P)" = "${_parent%/}/$_bench" ] && [ "$(stat -c %u -- .)" = "$(id -u)" ] &&
+    case $(stat -c %a -- .) in *700) ;; *) false ;; esac; } || { echo "$_parent/$_bench is not private" >&2; return 1; }
 }
 clear_workbench() { workbench "$1" && rm -f -- old key crt && cd -P .. && rmdir -- "$_bench" && sync -- .; }
 
@@ -40,7 +40,8 @@ link_old() {
 }
 
 # `each_pair LIST COMMAND...` runs the command with `$pair`, `$key` and `$crt`, and leaves no workbench behind.
-each_pair() (
+each_pair() (in_each_pair "$@")
+in_each_pair() {
   _list=$1
   shift
   [ -f "$_list" ] || exit 0
@@ -50,7 +51,7 @@ each_pair() (
     { clear_workbench "$key"; clear_workbench "$crt"; } 2>/dev/null
     [ $_status = 0 ] || exit 1
   done <"$_list"
-)
+}
 
 # Saves a file with its owner, mode, ACL and label. The copy from an earlier attempt stays.
 save_file() { # PATH KIND
