@@ -80,7 +80,7 @@ test('drill: restores to the spare host, checks, destroys and reports, and refus
       ([name, text]) => [name, filledIn(text, context)] as const,
     )
     const env = { ...Object.fromEntries(variables), GITHUB_STEP_SUMMARY: '/dev/null' }
-    expect(execFileSync('bash', ['-ec', report.run!], { env, encoding: 'utf8' })).toMatch(
+    expect(execFileSync('bash', ['--norc', '-ec', report.run!], { env, encoding: 'utf8' })).toMatch(
       new RegExp(`^Revision ${backup['snapshot-revision']} was restored in \\d+ s`),
     )
   }
