@@ -2,7 +2,7 @@ import { execSync } from 'node:child_process'
 import { rmSync } from 'node:fs'
 import { totalmem } from 'node:os'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { readAhead } from '../../src/host/read-ahead.js'
+import { preloadDatabase } from '../../src/host/read-ahead.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './own-folder.js'
 
@@ -18,6 +18,6 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('reading ahead with $name
     const cwd = ownFolder('read-ahead-')
     onTestFinished(() => rmSync(cwd, { recursive: true }))
     execSync(`mkdir -p data/member/snap; ${create}; chown -hR daemon data`, { cwd })
-    expect(await readAhead(localSession(argv), `${cwd}/data`)).toBe(isRead)
+    expect(await preloadDatabase(localSession(argv), `${cwd}/data`)).toBe(isRead)
   })
 })

@@ -260,7 +260,7 @@ describe('queryKeyHashes', () => {
     const asked: string[] = []
     const members = ['a', 'b'].map((name) => ({
       ...member(name, asked, same),
-      readAhead: () => Promise.resolve(asked.push(`read ${name}`)),
+      preloadDatabase: () => Promise.resolve(asked.push(`read ${name}`)),
     }))
     await queryKeyHashes(members, '5', pace)
     expect(asked).toEqual(expected)

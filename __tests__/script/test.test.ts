@@ -79,7 +79,7 @@ it('tries every case and every kill point, and plays more rolls, where it may ta
   expect(calls).toMatch(
     /^kill-points roll, long: 1\nkill-points members, long: 1\nkill-points restore, long: 1\nsimulate 100000, long: 1$/m,
   )
-  expect(out.trim().split('\n').at(-1)).toBe('27 passed, 0 failed, 8 skipped')
+  expect(out.trim().split('\n').at(-1)).toBe('28 passed, 0 failed, 8 skipped')
 })
 
 it('shows the files that took longest', () => {

@@ -23,7 +23,7 @@ import { NO_WORDS, type LastWords } from '../etcd/last-words.js'
 import { toAnswer, statusAnswer, parseMemberList } from '../etcd/replies.js'
 import { Failure } from '../failure.js'
 import { etcdctlOn } from '../host/etcdctl.js'
-import { readAhead } from '../host/read-ahead.js'
+import { preloadDatabase } from '../host/read-ahead.js'
 import { armRevert, disarm, revertNow } from '../host/revert.js'
 import { readUnconfirmedChange, swapStaged } from '../host/roll.js'
 import { audit, type AuditEntry, auditLine, enableAndStart, restartService } from '../host/service.js'
@@ -280,7 +280,7 @@ export const sshWorld = ({
           name,
           run: etcdctlOn(sessionOf(name)),
           access: etcdctlAccess(desired, clientUrl),
-          readAhead: () => readAhead(sessionOf(name), layoutOn(sessionOf(name), layout).dataDir),
+          preloadDatabase: () => preloadDatabase(sessionOf(name), layoutOn(sessionOf(name), layout).dataDir),
         })),
         revision,
         pace,

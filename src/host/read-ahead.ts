@@ -9,7 +9,7 @@ const MAX_SECONDS = 60
  * etcd turns the kernel's read-ahead off (go.etcd.io/bbolt bolt_unix.go, MADV_RANDOM). So it hashes a
  * database that is not cached with one disk read for each page, and applies no write during that time.
  */
-export const readAhead = (session: HostSession, dataDir: string): Promise<boolean> =>
+export const preloadDatabase = (session: HostSession, dataDir: string): Promise<boolean> =>
   session
     .run({
       label: 'read the database into memory',

@@ -215,7 +215,7 @@ export interface HashSource {
   readonly run: RunEtcdctl
   readonly access: EtcdctlAccess
   /** Brings a large database into its host's memory, which makes the hash much faster. Must not reject. */
-  readonly readAhead?: () => Promise<unknown>
+  readonly preloadDatabase?: () => Promise<unknown>
 }
 
 const TRIES = 5
@@ -267,11 +267,11 @@ const countDistinct = (found: readonly HashKvEntry[], field: 'revision' | 'compa
 
 /** Requests one member's hash at a revision. */
 const askHash = async (
-  { run, access, readAhead }: HashSource,
+  { run, access, preloadDatabase }: HashSource,
   revision: string,
   pace: HashPace,
 ): Promise<Answer<HashKvEntry>> => {
-  if (pace === 'one by one') await readAhead?.()
+  if (pace === 'one by one') await preloadDatabase?.()
   const { argv, timeoutMs } = endpointHashKv({ commandTimeoutMs: COMMAND_TIMEOUT_MS, ...access }, revision)
   return hashKvAnswer(await run(argv, timeoutMs), access.endpoint)
 }

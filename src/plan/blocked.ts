@@ -1,6 +1,7 @@
 import type { CaStep, Desired } from '../cluster/desired.js'
 import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../cluster/divergence.js'
 import type { Observed } from '../cluster/observed.js'
+import { type Operation, operationWord } from '../cluster/operations.js'
 import { Failure } from '../failure.js'
 import type { Evidence } from './evidence.js'
 import {
@@ -33,10 +34,14 @@ const STATE_AFTER_CA_STEP: Readonly<Record<CaStep, string>> = {
   drop: 'every member trusts only the new CA',
 }
 
-const PLAN_AGAIN = 'run operation plan again, review it, and give its plan-digest'
+const planAgain = (operation: Operation): string =>
+  `run operation ${operationWord({ operation, mode: 'plan' })} again, review it, and give its plan-digest`
 
 /** Throws Failure if `expect-plan` is set and names another digest. */
-export const checkExpected = (digest: string, expected: string): void => {
+export const checkExpected = (
+  digest: string,
+  { operation, expectPlan: expected }: Pick<Desired, 'operation' | 'expectPlan'>,
+): void => {
   if (expected === '' || expected === digest) return
   throw new Failure({
     what: 'the plan is not the one that expect-plan names',
@@ -44,7 +49,7 @@ export const checkExpected = (digest: string, expected: string): void => {
       `this plan has the digest ${digest}, expect-plan is ${expected}: the hosts, the cluster or the inputs have changed since, or a ` +
       'run that stopped half-way has done a part of it',
     state: stateBefore(),
-    next: PLAN_AGAIN,
+    next: planAgain(operation),
   })
 }
 
@@ -53,7 +58,7 @@ export const unapprovedStepFailure = (differences: readonly string[], done: Read
   new Failure({
     what: 'the next step has changes that are not in the plan that expect-plan names',
     state: stateBefore(done),
-    next: PLAN_AGAIN,
+    next: planAgain('deploy'),
     each: differences,
   })
 

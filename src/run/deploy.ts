@@ -86,8 +86,7 @@ export const decide = (run: Run, observed: Observed, done?: Decision): Decision 
     const digest = publishPlan(run, observed, planned)
     const isApproved = () =>
       digestsIfBusy(plan, { ...target, etcd: asked.etcd }, observed).includes(asked.expectPlan)
-    if (asked.mode === 'do' && asked.expectPlan !== '' && !isApproved())
-      checkExpected(digest, asked.expectPlan)
+    if (asked.mode === 'do' && asked.expectPlan !== '' && !isApproved()) checkExpected(digest, asked)
     return { ...decision, isPublished: true }
   }
   const step = firstStep(plan, target)

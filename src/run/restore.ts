@@ -110,7 +110,7 @@ const approve = (scene: Scene, plan: Plan, continued?: SharedRecord) =>
   scene.run.part('Plan', () => {
     const { mode, expectPlan } = scene.desired
     const published = publish(scene, plan)
-    if (mode === 'do' && expectPlan !== continued?.digest) checkExpected(published.digest, expectPlan)
+    if (mode === 'do' && expectPlan !== continued?.digest) checkExpected(published.digest, scene.desired)
     return Promise.resolve({ ...published, digest: expectPlan || published.digest })
   })
 

@@ -15,6 +15,6 @@ export const showPlan = (run: Run, observed: Observed, plan: Plan): Promise<Read
     const digest = publishPlan(run, observed, { plan, target, logLines: [] })
     run.progress.recorded = undefined
     if (plan.kind === 'blocked') throw blockedFailure(plan)
-    if (desired.mode === 'do') checkExpected(digest, desired.expectPlan)
+    if (desired.mode === 'do') checkExpected(digest, desired)
     return Promise.resolve(plan)
   })
