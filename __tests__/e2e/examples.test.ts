@@ -79,7 +79,11 @@ describe('the examples, with the inputs that they give the action', () => {
       ...ONE_JOB.map(([name, id]) => `${name} ${id}`),
       // examples-restore.test.ts runs these.
       ...['s3', 'gcs', 'azure'].flatMap((name) => [`${name} backup`, `${name} restore`]),
-      ...['restore plan', 'restore restore', 'drill drill', 'drill drill', 'drill drill'],
+      'restore plan',
+      'restore restore',
+      'drill drill',
+      'drill drill',
+      'drill drill',
       ...WITH_APPROVAL.flatMap((name) => [`${name} plan`, `${name} deploy`]),
     ]
     expect(steps.sort()).toEqual(tested.sort())

@@ -21,7 +21,7 @@ export const isTrustedBy = (leafPem: string, caPem: string): boolean => {
   for (let left = intermediates.length; current !== undefined && left >= 0; left--) {
     const certificate = current
     if (cas.some((ca) => hasIssued(ca, certificate))) return true
-    current = intermediates.find((ca) => ca !== certificate && hasIssued(ca, certificate))
+    current = intermediates.find((ca) => ca !== certificate && ca.isCa && hasIssued(ca, certificate))
   }
   return false
 }
@@ -35,6 +35,20 @@ export const issuerIn = (leafPem: string, caPem: string): CertificateFacts | und
   const issuers = leaf === undefined ? [] : certificatesIn(caPem).filter((ca) => hasIssued(ca, leaf))
   return issuers.sort((a, b) => b.notAfter.getTime() - a.notAfter.getTime())[0]
 }
+
+/**
+ * Checks whether the run's CA signed a leaf, or is below the same CA of `trustedPem` as its signer. Only such
+ * a leaf may be the model of a new one, because a host can write anything into a certificate of its own.
+ */
+export const isFromSameAuthority = (
+  leafPem: string,
+  { caPem, issuerPem = caPem }: { readonly caPem: string; readonly issuerPem?: string | undefined },
+  trustedPem: string,
+): boolean =>
+  issuerIn(leafPem, issuerPem) !== undefined ||
+  certificatesIn(trustedPem).some(
+    ({ pem }) => isTrustedBy(leafPem, pem) && isTrustedBy(issuerPem + caPem, pem),
+  )
 
 /** Checks whether the first certificate of `pem` is in `bundlePem`. */
 export const bundleHolds = (bundlePem: string, pem: string): boolean => {

@@ -4,14 +4,21 @@ import type { Member } from '../../../src/cluster/member.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { parseExecStart } from '../../../src/etcd/parse-unit.js'
+import { issueForRequest, requestFor } from '../../../src/pki/issue.js'
 import { renamed } from '../../../src/plan/members/model.js'
 import type { Plan } from '../../../src/plan/plan.js'
+import { authorityOf } from '../../pki/members.js'
 import { expectWording, mentioning } from '../findings.js'
 import { type Build, world as withoutQuorum } from '../stopped/worlds.js'
 import * as w from '../world.js'
 import { CLUSTER, planOf, rowOf, rows, toldBy, worldOf } from './worlds.js'
 
 const [first, , third] = w.members as [Member, Member, Member]
+const forged = await issueForRequest(
+  authorityOf(w.otherCa, w.now),
+  requestFor({ ...w.desired, member: first }),
+  { days: 9, now: w.now },
+)
 const file = (path: string, mode = '644') => ({ path, mode, owner: 'root', group: 'etcd' })
 const stemOf = (member: Member): string => `/pki/peer-host${w.members.indexOf(member)}`
 
@@ -175,6 +182,14 @@ describe('refusals', () => {
     ['file-in-the-way', pair[0]!, adding(having(...pair))],
     ['new-pair-not-issuable', 'ca-key', adding(), { certificates: withoutKey }],
     ['new-pair-not-issuable', 'does not trust', adding(), signing(w.otherCa.certPem)],
+    [
+      'new-pair-not-issuable',
+      'is its model',
+      adding(
+        w.bareHost,
+        w.but(theirs(), w.files({ certificate: w.publicFile(forged.certificatePem) })(theirs()(first))),
+      ),
+    ],
     ['no-model', 'other.service', adding(), { layout: { ...layoutFor(first), serviceName: 'other' } }],
     [
       'member-not-proven',

@@ -145,3 +145,25 @@ describe('other clusters of ours on the hosts', () => {
     ])
   })
 })
+
+describe('a certificate that a host has made for itself', () => {
+  const WANTED = {
+    ...QUICK,
+    'certificate-subject': 'O=system:masters,CN=root',
+    'certificate-sans': 'api.example',
+  }
+
+  it('gets neither its subject nor its names signed, even on most hosts', async () => {
+    const desired = asked(WANTED)
+    const { certificatePem } = await issueForRequest(
+      authorityOf(w.otherCa, w.now),
+      requestFor({ ...desired, member: desired.members[0]! }),
+      { days: 9, now: w.now },
+    )
+    const hosts = (await deployed({})).map((host, index) => ({
+      ...host,
+      ...(index < 2 && w.files({ certificate: w.publicFile(certificatePem) })(host)),
+    }))
+    expect(keepLeftOut(asked(), w.world(hosts)).certificates).toEqual(asked(QUICK).certificates)
+  })
+})

@@ -9,7 +9,7 @@ import { formatName } from '../../pki/der.js'
 import type { CertificateRequest } from '../../pki/issue.js'
 import { requestLike, whyNotReissuable } from '../../pki/reissue.js'
 import { reviewContent, reviewTime } from '../../pki/review.js'
-import { issuerIn, isTrustedBy } from '../../pki/trust.js'
+import { isFromSameAuthority, issuerIn, isTrustedBy } from '../../pki/trust.js'
 import type { HostFinding } from '../space.js'
 
 /** The key and certificate of the client port (`server`) or of the peer port. Both may be the same files. */
@@ -81,13 +81,6 @@ const requestedChanges = (desired: Desired, pair: FoundPair, others: readonly Ho
   ]
 }
 
-/** Checks whether the run's CA signed a pair, or is below the same trusted CA as its signer. */
-const isFromIssuer = ({ certificates: { caPem, issuerPem = caPem } }: Desired, pair: FoundPair): boolean =>
-  issuerIn(pair.leaf.pem, issuerPem) !== undefined ||
-  certificatesIn(pair.caPem).some(
-    ({ pem }) => isTrustedBy(pair.certificate.text, pem) && isTrustedBy(issuerPem + caPem, pem),
-  )
-
 /** Returns a clause if a pair's files have further uses that a renewal would break. */
 const whyEntangled = ({ certificate, key, leaf }: FoundPair, host: HostObserved): string | undefined => {
   const { ca, peerCa } = host.adopted?.layout.adopted?.files ?? {}
@@ -107,7 +100,7 @@ const obstacleTo = (desired: Desired, pair: FoundPair, host: HostObserved, isAsk
   if (desired.certificates.issuerPem === undefined && !(isAsked && desired.mode === 'plan')) {
     return { why: 'this run cannot sign', next: 'set ca-key or ca-sign-command' }
   }
-  return isFromIssuer(desired, pair)
+  return isFromSameAuthority(pair.certificate.text, desired.certificates, pair.caPem)
     ? undefined
     : {
         why: `it comes from another CA (${formatName(pair.leaf.issuer)})`,

@@ -10,7 +10,7 @@ import { quoteWord } from '../../etcd/parse-unit.js'
 import { isPlainValue, withValues, withVariables } from '../../etcd/rewrite-start.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { whyNotReissuable } from '../../pki/reissue.js'
-import { daysLeft, isTrustedBy } from '../../pki/trust.js'
+import { daysLeft, isFromSameAuthority, isTrustedBy } from '../../pki/trust.js'
 import { withRenewedInPlace } from '../adopted/certificates.js'
 import type { HostFinding } from '../space.js'
 import {
@@ -182,9 +182,11 @@ const whyNoPair = (
   // A plan is often made in a job that does not have the key.
   if (issuerPem === undefined && request.desired.mode === 'do')
     return 'neither ca-key nor ca-sign-command is set'
-  return caPem === '' || isTrustedBy((issuerPem ?? '') + given, caPem)
+  if (caPem !== '' && !isTrustedBy((issuerPem ?? '') + given, caPem))
+    return `${ca.path} does not trust the CA in ca-cert`
+  return isTrustedBy(pem, given) || isFromSameAuthority(pem, request.desired.certificates, caPem)
     ? undefined
-    : `${ca.path} does not trust the CA in ca-cert`
+    : `the certificate of ${request.model.member.name}, which is its model, does not come from the CA in ca-cert`
 }
 
 const inTheWay = (path: string, why: string): HostFinding => ({

@@ -16,6 +16,7 @@ import { METRICS_PORT, metricsPorts } from '../../etcd/flags.js'
 import { effectiveSetting } from '../../etcd/settings.js'
 import { type CertificateFacts, readCertificate } from '../../pki/certificate.js'
 import { checkSubject, sortSans } from '../../pki/der.js'
+import { isTrustedBy, otherCasInAll } from '../../pki/trust.js'
 import { USUAL_PEER_PORT } from '../places.js'
 import { freePlaces } from './neighbours.js'
 import { mostCommon, type Present, presentMembers } from './present.js'
@@ -228,6 +229,23 @@ const keptInheritance = (
 
 const KEYS: readonly CertificateKey[] = ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384']
 
+/**
+ * Returns the members' certificates of a role that come from `ca-cert`, or from a CA that all members trust.
+ * Otherwise a host could have any subject and name signed, by writing them into a certificate of its own.
+ */
+const genuineLeaves = (
+  { certificates: { caPem } }: Desired,
+  present: readonly Present[],
+  role: 'serverCertificate' | 'peerCertificate',
+): readonly CertificateFacts[] => {
+  const bundles = present.map(({ host }) => host.files.ca?.text ?? '')
+  const trusted = [caPem, ...otherCasInAll(bundles, caPem).map(({ pem }) => pem)].join('\n')
+  return present
+    .map(({ host }) => host.files[role]?.text ?? '')
+    .filter((pem) => isTrustedBy(pem, trusted))
+    .flatMap((pem) => readCertificate(pem) ?? [])
+}
+
 const keptCertificates = (
   asked: Desired,
   observed: Observed,
@@ -236,7 +254,7 @@ const keptCertificates = (
   const keep = chooser(asked)
   const { certificates } = asked
   // etcd's users and `--peer-cert-allowed-cn` know a member by the pair with which it connects.
-  const leaves = present.flatMap(({ host }) => readCertificate(host.files.peerCertificate?.text ?? '') ?? [])
+  const leaves = genuineLeaves(asked, present, 'peerCertificate')
   // A copy of one member's certificate on another host is a fault, and does not cover that host.
   const fitting = present.flatMap(({ host, address = '' }) => {
     const leaf = readCertificate(host.files.peerCertificate?.text ?? '')
@@ -257,7 +275,9 @@ const keptCertificates = (
       ? memberAddresses(asked, observed, present)
       : []),
   ]
-  const names = isTakenOver ? namesOfAny(present) : namesOfMost(leaves)
+  const names = isTakenOver
+    ? namesOfAny([...genuineLeaves(asked, present, 'serverCertificate'), ...leaves])
+    : namesOfMost(leaves)
   return {
     ...certificates,
     mode: keep('certificate-mode', certificates.mode, isShared ? ['shared'] : []),
@@ -286,13 +306,8 @@ const namesOfMost = (leaves: readonly CertificateFacts[]): readonly string[] => 
 }
 
 /** Returns the names in any certificate of any member, because clients may connect by each of them. */
-const namesOfAny = (present: readonly Present[]): readonly string[] =>
-  canonical(
-    present
-      .flatMap(({ host: { files } }) => [files.serverCertificate, files.peerCertificate])
-      .flatMap((file) => readCertificate(file?.text ?? '') ?? [])
-      .flatMap(namesIn),
-  )
+const namesOfAny = (leaves: readonly CertificateFacts[]): readonly string[] =>
+  canonical(leaves.flatMap(namesIn))
 
 /** Returns the addresses that members have or had. */
 const memberAddresses = (
