@@ -153,6 +153,12 @@ describe('outputs for GitLab', () => {
     expect(text).not.toMatch(/V_(?:0|12|22|23)=/)
   })
 
+  it('lose no value to outputs that only other operations fill', () => {
+    const full = Array.from({ length: 20 }, (_, at) => [`v-${at + 10}`, 'x'.repeat(231)] as const)
+    const { text, leftOut } = dotenv(new Map([...full, ['snapshots', '[]'], ['data-age-s', '']]), GITLAB)
+    expect([text.length, leftOut]).toEqual([GITLAB.maxBytes, []])
+  })
+
   it('never are more than that, or longer than a line each', () => {
     const outputs = fc.dictionary(
       fc.stringMatching(/^[a-z][a-z-]{0,20}$/),

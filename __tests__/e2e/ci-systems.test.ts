@@ -122,7 +122,17 @@ const SYSTEMS: Readonly<Record<string, System>> = {
 }
 
 /** Outputs of such a run that have no value: GitLab takes 20 variables, and one that is not there is as empty to a later job. */
-const EMPTY = ['snapshot-sha256', 'snapshot-revision', 'snapshot-file', 'failure']
+const EMPTY = [
+  'snapshot-sha256',
+  'snapshot-revision',
+  'snapshot-file',
+  'snapshots',
+  'restored-revision',
+  'data-age-s',
+  'lost-revisions',
+  'restore-time-s',
+  'failure',
+]
 
 /** Prints the secrets of the run in the forms in which they came, line by line and as one. */
 const blabbing = async (): Promise<string> => {

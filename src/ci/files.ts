@@ -41,6 +41,11 @@ export const dotenv = (
   { quote, maxBytes, maxLines }: DotenvForm,
 ): { readonly text: string; readonly leftOut: readonly string[] } => {
   const lines = new Map([...outputs].map(([name, value]) => [name, dotenvLine(name, quote(oneLine(value)))]))
+  // Lines that say nothing must not take the place, or the bytes, of a value. Most runs list no snapshots.
+  const blank = [...outputs].filter(
+    ([name, value]) => value === '' || (name === 'snapshots' && value === '[]'),
+  )
+  for (const [name] of blank.reverse().slice(0, Math.max(0, lines.size - maxLines))) lines.delete(name)
   const leftOut: string[] = []
   const byLength = [...lines.keys()].sort((a, b) => byteLength(lines.get(b)) - byteLength(lines.get(a)))
   let total = [...lines.values()].reduce((sum, line) => sum + byteLength(line), 0)
