@@ -11,11 +11,18 @@ const onlyAscii = (bundle) => {
   )
 }
 
-/** Lets V8 compile each module when it is loaded. A function right after a parenthesis is compiled at once. */
+/**
+ * Lets V8 compile each package when it is loaded. A function right after a parenthesis is compiled at once.
+ * That stays so for the largest module, the action itself: every run needs it, and would read it twice.
+ */
 const lazyModules = (bundle) => {
   const start = '\n/***/ (function('
   if (!bundle.includes(start)) throw new Error('the bundler no longer wraps modules in (function(')
-  return bundle.replaceAll(start, '\n/***/ (0, function(')
+  const [head, ...modules] = bundle.split(start)
+  const largest = Math.max(...modules.map(({ length }) => length))
+  return (
+    head + modules.map((text) => (text.length === largest ? start : '\n/***/ (0, function(') + text).join('')
+  )
 }
 
 const [path = 'dist/index.js'] = process.argv.slice(2)
