@@ -339,7 +339,7 @@ module.exports = require("util");
 /***/ }),
 
 /***/ 68:
-/***/ (0, function(__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) {
+/***/ (function(__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) {
 
 "use strict";
 
@@ -3744,6 +3744,10 @@ const PREFIX = 'ETCD_DEPLOY_OUTPUT_';
  */
 const dotenv = (outputs, { quote, maxBytes, maxLines }) => {
     const lines = new Map([...outputs].map(([name, value]) => [name, dotenvLine(name, quote(oneLine(value)))]));
+    // Lines that say nothing must not take the place, or the bytes, of a value. Most runs list no snapshots.
+    const blank = [...outputs].filter(([name, value]) => value === '' || (name === 'snapshots' && value === '[]'));
+    for (const [name] of blank.reverse().slice(0, Math.max(0, lines.size - maxLines)))
+        lines.delete(name);
     const leftOut = [];
     const byLength = [...lines.keys()].sort((a, b) => byteLength(lines.get(b)) - byteLength(lines.get(a)));
     let total = [...lines.values()].reduce((sum, line) => sum + byteLength(line), 0);

@@ -51,7 +51,10 @@ describe('log and summary', () => {
         new RegExp(`^::debug::${nameOf(host)}: start etcd with etcd(?: 2380)?: exit 0 after `, 'm'),
       )
       expect(rolled.log).toMatch(
-        new RegExp(`^::debug::${nameOf(host)}: restart etcd with etcd: exit 0 after `, 'm'),
+        new RegExp(
+          `^::debug::${nameOf(host)}: restart etcd with etcd /var/lib/etcd-deploy/etcd: exit 0 after `,
+          'm',
+        ),
       )
     }
     expect(deployed.log).toMatch(/^::debug::etcd-\S+: .*and stdin: exit 0/m)
