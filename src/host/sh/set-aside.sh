@@ -11,7 +11,11 @@ service=$1 data=$2 wal=$3 tail=removed-$4-$5 adopted=${6-}
 
 case $(property "$service" LoadState) in
   not-found) ;;
-  *) systemctl disable --quiet -- "$service.service"; systemctl stop -- "$service.service" ;;
+  *)
+    systemctl disable --quiet -- "$service.service"
+    systemctl stop -- "$service.service"
+    # A removed member exits at each start. With Restart=always its unit may have failed, which alerts people.
+    systemctl reset-failed -- "$service.service" 2>/dev/null || : ;;
 esac
 
 # `aside DIRECTORY NAME` enters the directory and only renames NAME, because the service user could have made
