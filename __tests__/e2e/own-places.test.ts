@@ -152,7 +152,7 @@ longTest(
     const before = await unit('etcd-d', 3)
     await blankHosts(lab, [3])
     await deploy({ 'client-port': '22389' })
-    const lasting = (text: string) => text.replace(/--initial-.*/g, '')
+    const lasting = (text: string) => text.replace(/"?--initial-.*/g, '')
     expect(lasting(await unit('etcd-d', 3))).toBe(lasting(before))
   },
   MINUTES,

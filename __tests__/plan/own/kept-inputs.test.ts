@@ -131,6 +131,8 @@ describe('other clusters of ours on the hosts', () => {
       const argv = [...running(SECOND)[0]!.foreignEtcd[0]!.argv, `--initial-advertise-peer-urls=${first}`]
       const etcd = { owner: 'b.service', serviceName: 'b', argv }
       expect(withFoundUrls(w.members[0]!, etcd, etcd).peerUrl).toBe('https://10.0.0.1:12380')
+      const unit = { ...etcd, argv: [], unitText: `[Service]\nExecStart=${argv.join(' ')}\n` }
+      expect(withFoundUrls(w.members[0]!, unit, unit).peerUrl).toBe('https://10.0.0.1:12380')
     },
   )
 
