@@ -25,7 +25,7 @@ describe('the laws', () => {
 
   it('have the numbers by which tests and simulations name them', () => {
     const numbers = laws.map(([law]) => parseInt(law!, 10))
-    expect(numbers).toEqual([...Array.from({ length: 13 }, (_, at) => at + 1), 15, 16, 17, 18, 19])
+    expect(numbers).toEqual(Array.from({ length: 20 }, (_, at) => at + 1))
   })
 
   it.each(laws)('%s: has tests that are there, or says why it has none', (...cells) => {
