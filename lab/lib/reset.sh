@@ -64,7 +64,8 @@ case $1 in *systemd* | *.service* | *.timer* | *.socket* | *.path* | *.scope*) s
 systemctl reset-failed
 journalctl -q --sync
 journalctl -q --rotate
-rm -f /var/log/journal/*/*@*.journal
+# A journal that was open at a power cut ends with a tilde.
+rm -f /var/log/journal/*/*@*.journal /var/log/journal/*/*@*.journal~
 [ "$3" != --keep ] || [ ! -d /var/cache/kept ] || { mkdir -p "${2%/*}" && mv -T /var/cache/kept "$2"; }
 ' - "$changed" "$kept" "$how" 2>/dev/null || die "host $1 cannot be reset; try wipe"
   host_answers "$1" || host_wait "$1"
