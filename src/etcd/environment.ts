@@ -237,7 +237,7 @@ export const proxyFor = (variables: readonly Variable[], host: Host): Variable |
   if (proxy === undefined) return undefined
   const noProxy = first('NO_PROXY', 'no_proxy')?.value ?? ''
   const isLocal =
-    host.address === 'localhost' || LOOPBACK.some((network) => containsAddress(network, host.address))
+    host.address === 'localhost' || loopbacks().some((network) => containsAddress(network, host.address))
   return isLocal || noProxy.split(',').some((rule) => matchesNoProxy(rule, host)) ? undefined : proxy
 }
 
@@ -250,7 +250,7 @@ const matchesNoProxy = (rule: string, { address, port }: Host): boolean => {
   if (network) {
     // The largest IPv6 networks contain all mapped IPv4 addresses, but Go does not match those.
     const isSix = isIPv6(start) && Number(bits) < MAPPED_BITS
-    return containsAddress(network, address) && !(isSix && containsAddress(IPV4, address))
+    return containsAddress(network, address) && !(isSix && containsAddress(allOfIpv4(), address))
   }
   const [, bracketed, bare, wanted = ''] = HOST_AND_PORT.exec(text) ?? []
   const host = bracketed ?? bare ?? text
@@ -281,5 +281,6 @@ const containsAddress = (network: BlockList, address: string): boolean =>
 
 /** The prefix length of IPv4 addresses in IPv6 form, such as ::ffff:10.0.0.1. */
 const MAPPED_BITS = 96
-const IPV4 = makeNetwork('::ffff:0:0', MAPPED_BITS)!
-const LOOPBACK = [makeNetwork('127.0.0.0', 8)!, makeNetwork('::1')!]
+// These are functions because Node's first check of an IPv6 address takes milliseconds.
+const allOfIpv4 = () => makeNetwork('::ffff:0:0', MAPPED_BITS)!
+const loopbacks = () => [makeNetwork('127.0.0.0', 8)!, makeNetwork('::1')!]
