@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { checkMemberFiles } from '../../src/host/find-etcds.js'
 import { stagePairsInPlace } from '../../src/host/their-pairs.js'
 import { SHELLS } from './local-session.js'
 import { oneMember } from './one-member.js'
@@ -12,6 +13,17 @@ const attributes = () => sh(`find tls other -printf '%p %y %m %U:%G %l\\n' | sor
 const contents = () => sh('find tls other -type f -exec cksum {} + | sort')
 const read = (path: string) => readFileSync(`${host.folder}/${path}`, 'utf8')
 
+const rights = { pid: 0, uid: 1, gid: 1, groups: '', container: '' }
+
+/** Returns what the look before a plan finds in the way of the peer pair. */
+const obstacles = async (): Promise<string> => {
+  const files = await checkMemberFiles(host.session, rights, [
+    { kind: 'key', path: `${host.folder}/tls/peer.key` },
+    { kind: 'certificate', path: `${host.folder}/tls/peer.crt` },
+  ])
+  return files.map(({ obstacle, state }) => obstacle ?? state).join()
+}
+
 const stage = async (): Promise<void> => {
   await host.stage({})
   const pairs = (['server', 'peer'] as const).map((role) => ({
@@ -21,7 +33,6 @@ const stage = async (): Promise<void> => {
     certificatePem: pem('CERTIFICATE', role),
     privateKeyPem: () => pem('PRIVATE KEY', role),
   }))
-  const rights = { pid: 0, uid: 1, gid: 1, groups: '', container: '' }
   await stagePairsInPlace(host.session, { serviceName: 'etcd', rights }, pairs, host.roots)
 }
 const LINK = 'mv tls/peer.key other/key; ln -s ../other/key tls/peer.key'
@@ -43,6 +54,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)("another tool's pairs und
   ])('are replaced and put back %s, with their owners and modes', async (_, prepare) => {
     sh(prepare)
     const before = [attributes(), contents()]
+    expect(await obstacles()).toBe('ok,ok')
     await stage()
     await host.arm()
     await host.swap()
@@ -57,14 +69,15 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)("another tool's pairs und
   })
 
   test.each([
-    ['through a link that others than root can change', `chown 1 tls; ${LINK}`],
-    ['is not private', 'chown 1 tls; ln -s ../other tls/.etcd-deploy-etcd; chmod 700 other'],
-    ['the member cannot read', 'chown 0 tls/peer.key'],
-    ['does not hold the expected kind of PEM', 'echo text >tls/peer.key'],
-    ['does not hold the expected kind of PEM', 'cat tls/peer.key >>tls/peer.crt'],
-  ])('are refused and left alone: %s', async (why, prepare) => {
+    ['through a link that others than root can change', `chown 1 tls; ${LINK}`, 'link,ok'],
+    ['is not private', 'chown 1 tls; ln -s ../other tls/.etcd-deploy-etcd; chmod 700 other', 'ok,ok'],
+    ['the member cannot read', 'chown 0 tls/peer.key', 'missing,ok'],
+    ['does not hold the expected kind of PEM', 'echo text >tls/peer.key', 'content,ok'],
+    ['does not hold the expected kind of PEM', 'cat tls/peer.key >>tls/peer.crt', 'ok,content'],
+  ])('are refused and left alone: %s', async (why, prepare, seen) => {
     sh(prepare)
     const before = [attributes(), contents()]
+    expect(await obstacles()).toBe(seen)
     await expect(stage()).rejects.toThrow(why)
     expect([attributes(), contents()]).toEqual(before)
   })

@@ -95,6 +95,11 @@ export interface FileFact {
 /** A file with its path. */
 export interface PlacedFile extends FileFact {
   readonly path: string
+  /**
+   * Why another tool's file cannot be replaced. `content`: a certificate file holds a key, or a key file none.
+   * `link`: a link that others than root control leads to a folder that is not theirs.
+   */
+  readonly obstacle?: 'content' | 'link'
 }
 
 export interface DirectoryFact {
@@ -392,7 +397,7 @@ export interface WantedFile {
   readonly path: string
 }
 
-export interface CheckedFile extends WantedFile {
+export interface CheckedFile extends WantedFile, Pick<PlacedFile, 'obstacle'> {
   /** `unsafe` is a program that another user could replace. */
   readonly state: 'ok' | 'missing' | 'unsafe'
   /** The certificates in the file, all of a `text`, or the digest and the version of a `release`. */

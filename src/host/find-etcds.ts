@@ -91,12 +91,13 @@ export const checkMemberFiles = async (
   })
   const lines = result.stdout.split('\n')
   return files.map((file, index) => {
-    const [state, pem, mode, owner = '', group = '', modified] = lines[index]?.split('\t') ?? []
+    const [state, pem, mode, owner = '', group = '', modified, obstacle] = lines[index]?.split('\t') ?? []
     return {
       ...file,
       state: state === 'ok' || state === 'unsafe' ? state : 'missing',
       pem: fromBase64(pem),
       ...(mode && { stat: { mode, owner, group, modified: Number(modified) } }),
+      ...((obstacle === 'content' || obstacle === 'link') && { obstacle }),
     }
   })
 }

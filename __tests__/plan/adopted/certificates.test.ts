@@ -142,3 +142,19 @@ it('refuses a change of the CA, and a requested change that it cannot make', () 
   expect(refused.map(({ length }) => length)).toEqual([1, 1, 2, 1, 1])
   return expectWording('adopted-certificates', refused.flat())
 })
+
+it.each([
+  ['peerCertificate', 'content', 'it is in one file with a private key'],
+  ['peerKey', 'content', 'it has no PEM key in /peer.key'],
+  ['peerKey', 'link', 'it depends on a link at /peer.key that others than root can change'],
+] as const)('plans no renewal that the host would refuse: %s, %s', (file, obstacle, why) => {
+  const { files, ...rest } = hostWith()
+  const host = { ...rest, files: { ...files, [file]: { ...files[file], obstacle } } }
+  expect(decide({ ...SIGNS, ...DUE }, host)).toMatchObject({
+    pairs: [{ role: 'server' }],
+    warnings: [expect.stringContaining(why)],
+  })
+  expect(decide({ sans: ['b'] }, host, [], 'plan').findings).toMatchObject([
+    { kind: 'adopted-pair-not-renewable' },
+  ])
+})

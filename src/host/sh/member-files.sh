@@ -1,11 +1,13 @@
 # Checks which programs and TLS files of a running etcd can be used. Writes nothing, and prints no key.
 # Arguments: the five values of lib/member-rights.sh, then pairs of a kind (see WantedFile) and a path.
-# Prints a line for each pair: `missing`, `unsafe`, or `ok` with the text in base64 and MODE OWNER GROUP MTIME.
+# Prints a line for each pair: `missing`, `unsafe`, or `ok` with the text in base64 and MODE OWNER GROUP MTIME
+# OBSTACLE.
 
 pid=$1 uid=$2 gid=$3 groups=$4 container=$5
 shift 5
 . lib/member-rights.sh
 . lib/private-way.sh
+. lib/pin.sh
 member_user
 for helper in ${drop:+setpriv} ${container:+setpriv nsenter unshare}; do
   command -v "$helper" >/dev/null || { echo "$helper" >&2; exit 21; }
@@ -16,6 +18,12 @@ is_safe() {
   owner=$(stat -L -c %u -- "$1")
   if [ "$uid" = 0 ]; then [ "$owner" = 0 ] && approach "$1"
   else [ "$owner" = 0 ] || [ "$owner" = "$uid" ] || [ "$owner" = "$(stat -L -c %u "/proc/$pid/exe")" ]; fi
+}
+# `obstacle KIND PATH` prints why lib/their-pairs.sh would refuse to replace a file, so that a plan knows it.
+obstacle() {
+  [ "$1" != text ] || return 0
+  if member_read "$2" | grep -q -e '-----BEGIN .*PRIVATE KEY'; then held=key; else held=certificate; fi
+  if [ "$held" != "$1" ]; then printf '\tcontent'; elif ! (enter_folder_of "$2"); then printf '\tlink'; fi
 }
 # shellcheck disable=SC2086 # word splitting is intended
 while [ $# -gt 0 ]; do
@@ -30,7 +38,7 @@ while [ $# -gt 0 ]; do
       certificate) member_read "$2" | sed -n '/^-----BEGIN CERTIFICATE/,/^-----END/p' | base64 -w0 ;;
       text) member_read "$2" | base64 -w0 ;;
     esac
-    [ -n "$container" ] || $drop stat -L --printf='\t%a\t%U\t%G\t%Y' -- "$2"
+    [ -n "$container" ] || { $drop stat -L --printf='\t%a\t%U\t%G\t%Y' -- "$2" && obstacle "$1" "$2"; }
     echo
   else echo missing; fi
   shift 2

@@ -81,11 +81,15 @@ const requestedChanges = (desired: Desired, pair: FoundPair, others: readonly Ho
   ]
 }
 
-/** Returns a clause if a pair's files have further uses that a renewal would break. */
+/** Returns a clause if a pair's files cannot be replaced, or have uses that a renewal would break. */
 const whyEntangled = ({ certificate, key, leaf }: FoundPair, host: HostObserved): string | undefined => {
   const { ca, peerCa } = host.adopted?.layout.adopted?.files ?? {}
   if (/\p{Cc}/u.test(certificate.path + key.path)) return 'has a control character in its path'
   if ([key.path, ca?.path, peerCa?.path].includes(certificate.path)) return 'is also its key file or CA file'
+  if (certificate.obstacle === 'content') return 'is in one file with a private key'
+  if (key.obstacle === 'content') return `has no PEM key in ${key.path}`
+  const linked = [certificate, key].find(({ obstacle }) => obstacle === 'link')
+  if (linked) return `depends on a link at ${linked.path} that others than root can change`
   const sharesKey = pairsOf(host).some(
     (other) => other.leaf.pem !== leaf.pem && other.leaf.x509.publicKey.equals(leaf.x509.publicKey),
   )

@@ -223,8 +223,11 @@ export const describeAdopted = (
   const found = decidePlaces(member, asRunning(examined), given, examined.files)
   const layout = layoutFor(examined, found)
   const { files } = layout.adopted
-  const placed = ({ path, mode, owner }: AdoptedFile) =>
-    mode === '' ? undefined : { path, mode, owner, text: fileAt(examined, path, 'certificate')?.pem ?? '' }
+  const placed = ({ path, mode, owner }: AdoptedFile) => {
+    const text = fileAt(examined, path, 'certificate')?.pem ?? ''
+    const obstacle = fileAt(examined, path)?.obstacle
+    return mode === '' ? undefined : { path, mode, owner, text, ...(obstacle && { obstacle }) }
+  }
   return {
     places: {
       ...found,

@@ -5,20 +5,9 @@
 # The folder of a pair often belongs to etcd's user, who can replace any name in it. So root opens no file
 # there. It works in a subfolder of its own, and only links and renames, which follow no symbolic link.
 
+. lib/pin.sh
 pairs_tab=$(printf '\t')
 
-# `enter_folder_of PATH` enters the folder of the file that PATH leads to, and sets `$leaf` to its name. A link
-# that another user controls must lead to a folder of that user.
-enter_folder_of() {
-  if approach "$1"; then leaf=$last; return 0; elif [ $? -ne 29 ]; then return 1; fi
-  _user=$(stat -c %u -- .) _plain=${PWD%/}/$_rest
-  _real=$(readlink -f -- "$_plain") && cd -P -- "${_real%/*}/" || return 1
-  leaf=${_real##*/}
-  [ "$(env pwd -P)/$leaf" = "$_plain" ] || { [ "$_user" != 0 ] && [ "$(stat -c %u -- .)" = "$_user" ]; } || {
-    echo "$1 leads out of $exposed through a link that others than root can change" >&2
-    return 1
-  }
-}
 # `workbench PATH` enters a subfolder beside that file, which only root can use.
 workbench() {
   enter_folder_of "$1" || return 1
