@@ -172,7 +172,7 @@ longTest('keys come back with authentication on, and with a member down', async 
   for (const words of [
     'user add root:word',
     `user add ${user} --no-password`,
-    'role add root',
+    'user grant-role root root',
     `user grant-role ${user} root`,
     'auth enable',
   ])

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { openGates } from '../../lab/gate.js'
+import type { StartedRun } from '../../lab/runner.js'
 import { longTest } from '../extent.js'
 import { disturbed, killing } from './kill-at.js'
 import { OLD } from './lab.js'
@@ -95,6 +96,22 @@ describe('a restore over a running cluster', () => {
     await cluster.expectNothingLeft()
   })
 
+  longTest('puts the old cluster back after a cancel', async () => {
+    const gates = await openGates(cluster.lab, cluster.hosts)
+    const act = async (started: StartedRun) => {
+      started.signal('SIGINT')
+      await started.sees('SIGINT')
+      return 'run' as const
+    }
+    const point = { command: 'set the old data aside', turn: 2, act }
+    const result = await disturbed(gates, await cluster.inputs('', cluster.asking()), point, cluster.options)
+    await gates.close()
+    expect(failed(result).failure).toMatch(/cancel.*the old data is back in place, and/)
+    passed(await cluster.go('', { operation: 'health', 'expect-cluster-id': cluster.state.id }))
+    expect(await keysOn(cluster, 'later/')).toEqual([3, 3, 3])
+    await cluster.expectNothingLeft()
+  })
+
   test('does what its plan showed while a client writes, and only once', async () => {
     const { state, succeed } = cluster
     const hook = 'echo "$ETCD_DEPLOY_STEP"'
@@ -135,6 +152,23 @@ describe('a restore over a running cluster', () => {
     expect((await succeed(asked)).outputs).toMatchObject({ changed: 'false', 'restored-revision': '21' })
     expect((await succeed({})).outputs['changed']).toBe('false')
     expect(await processes(cluster)).toEqual(before)
+  })
+
+  longTest('puts the old data back where it can if a host fails, and goes on once it is back', async () => {
+    const { lab, hosts } = cluster
+    await putKeys(cluster, 'later/', 3)
+    const asked = cluster.asking()
+    const gates = await openGates(lab, hosts)
+    const act = () => lab.command('kill', '3').then(() => 'run' as const)
+    const point = { command: 'ask the new member: member list', turn: 1, act }
+    const result = await disturbed(gates, await cluster.inputs('', asked), point, cluster.options)
+    await lab.command('boot', '3')
+    await gates.close()
+    expect(failed(result).failure).toContain(`the old data is back in place except on ${cluster.name(3)}`)
+    expect(await cluster.ctl('get --keys-only --command-timeout=30s later/3')).toContain('later/3')
+    await cluster.underWrites(() => cluster.succeed(asked))
+    await cluster.expectRestored()
+    await cluster.expectNothingLeft()
   })
 
   test('goes on after a kill and a power loss, and nothing else starts half of it', async () => {

@@ -7,7 +7,7 @@ import { inMebibytes, spaceForScratch } from '../../cluster/sizes.js'
 import type { ChosenSnapshot } from '../../cluster/snapshots.js'
 import { compareMinors, isDowngrade, minorOf, parseVersion } from '../../cluster/version.js'
 import { directoriesIn, startSettings } from '../../etcd/found-start.js'
-import { parseUnit } from '../../etcd/parse-unit.js'
+import { readUnit } from '../../etcd/read-unit.js'
 import { RECOMMENDED } from '../../etcd/release.js'
 import { effectiveSetting, unitSettings } from '../../etcd/settings.js'
 import { BEST_PATCH } from '../../etcd/upgrade-rules.js'
@@ -243,11 +243,10 @@ const folderFindings = (
   const { fixed = [], closed = [] } = sites.find((site) => site.member === member.name) ?? {}
   const { serviceUser, adopted } = layout
   const settings = adopted ? undefined : unitSettings(host)
-  const user = parseUnit(host.service.unit?.text ?? '').findLast(({ key }) => key === 'User')?.value || 'root'
   const found = settings && {
     ...directoriesIn(settings),
     walDir: settingOn(host, 'wal-dir') ?? '',
-    serviceUser: user,
+    serviceUser: readUnit(host.service.unit?.text ?? '').serviceUser,
   }
   const wanted = { ...layout, walDir: walFolder(layout) }
   const inputs = {
