@@ -1146,7 +1146,7 @@ class HttpClient {
         });
     }
 }
-const lowercaseKeys = (obj) => Object.keys(obj).reduce((c, k) => ((c[k.toLowerCase()] = obj[k]), c), {});
+const lowercaseKeys = function (obj) { return ( Object.keys(obj).reduce((c, k) => ((c[k.toLowerCase()] = obj[k]), c), {}) ) };
 //# sourceMappingURL=index.js.map
 
 /***/ })
@@ -3031,7 +3031,7 @@ var platform_awaiter = (undefined && undefined.__awaiter) || function (thisArg, 
 };
 
 
-const getWindowsInfo = () => platform_awaiter(void 0, void 0, void 0, function* () {
+const getWindowsInfo = function () { return ( platform_awaiter(void 0, void 0, void 0, function* () {
     const { stdout: version } = yield exec.getExecOutput('powershell -command "(Get-CimInstance -ClassName Win32_OperatingSystem).Version"', undefined, {
         silent: true
     });
@@ -3042,8 +3042,8 @@ const getWindowsInfo = () => platform_awaiter(void 0, void 0, void 0, function* 
         name: name.trim(),
         version: version.trim()
     };
-});
-const getMacOsInfo = () => platform_awaiter(void 0, void 0, void 0, function* () {
+}) ) };
+const getMacOsInfo = function () { return ( platform_awaiter(void 0, void 0, void 0, function* () {
     var _a, _b, _c, _d;
     const { stdout } = yield exec.getExecOutput('sw_vers', undefined, {
         silent: true
@@ -3054,8 +3054,8 @@ const getMacOsInfo = () => platform_awaiter(void 0, void 0, void 0, function* ()
         name,
         version
     };
-});
-const getLinuxInfo = () => platform_awaiter(void 0, void 0, void 0, function* () {
+}) ) };
+const getLinuxInfo = function () { return ( platform_awaiter(void 0, void 0, void 0, function* () {
     const { stdout } = yield exec.getExecOutput('lsb_release', ['-i', '-r', '-s'], {
         silent: true
     });
@@ -3064,7 +3064,7 @@ const getLinuxInfo = () => platform_awaiter(void 0, void 0, void 0, function* ()
         name,
         version
     };
-});
+}) ) };
 const platform = external_os_namespaceObject.platform();
 const arch = external_os_namespaceObject.arch();
 const isWindows = platform === 'win32';
@@ -3404,7 +3404,7 @@ function getIDToken(aud) {
 //# sourceMappingURL=core.js.map
 ;// CONCATENATED MODULE: ./src/text.ts
 /** Formats a number with its noun: `1 member`, `3 members`. Irregular nouns need `plural`. */
-const count = (number, noun, plural = `${noun}s`) => `${number} ${number === 1 ? noun : plural}`;
+const count = function (number, noun, plural = `${noun}s`) { return ( `${number} ${number === 1 ? noun : plural}` ) };
 /**
  * Characters that control a display or are invisible: controls (C0, DEL, C1), line and paragraph separators,
  * direction marks, other format characters, and lone surrogates.
@@ -3414,14 +3414,14 @@ const INVISIBLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
  * Makes text from a host, hook or server safe to show. Control and invisible characters, except line ends and
  * tabs, become labels like `{U+001B}`. These mean nothing to JSON, HTML, markdown or a CI system. Idempotent.
  */
-const text_visible = (text) => text
+const text_visible = function (text) { return ( text
     .replace(/\r\n/g, '\n')
-    .replace(INVISIBLE, (character) => character === '\n' || character === '\t' ? character : codePointLabel(character));
+    .replace(INVISIBLE, (character) => character === '\n' || character === '\t' ? character : codePointLabel(character)) ) };
 /**
  * Makes foreign text safe to show on one line: line ends become ` / `, tabs become spaces, and long text is
  * truncated.
  */
-const visibleLine = (text, maxLength = 300) => {
+const visibleLine = function (text, maxLength = 300) {
     const lines = text
         // This bounds the work on huge input and leaves enough to show.
         .slice(0, 20 * maxLength)
@@ -3437,27 +3437,27 @@ const visibleLine = (text, maxLength = 300) => {
  * GitHub, Gitea and Forgejo obey `::` after leading blanks and `##[` anywhere (actions/runner
  * src/Runner.Common/ActionCommand.cs). Other systems obey `##vso[` and `##teamcity[`.
  */
-const text_inert = (text) => text_visible(text)
+const text_inert = function (text) { return ( text_visible(text)
     .split('\n')
     .map((line) => line.replace(/^(\s*):(?=:)/u, (_, blanks) => `${blanks}${codePointLabel(':')}`))
     .join('\n')
-    .replace(/##(\w*)\[/g, (_, name) => `##${name}${codePointLabel('[')}`);
+    .replace(/##(\w*)\[/g, (_, name) => `##${name}${codePointLabel('[')}`) ) };
 /** Returns a character's code point as `{U+001B}`. */
-const codePointLabel = (character) => `{U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}}`;
+const codePointLabel = function (character) { return ( `{U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}}` ) };
 /**
  * Trims the characters that match `noise` from both ends. Takes linear time, unlike a pattern such as
  * `[x]+$`.
  */
-const withoutEnds = (text, noise) => withoutTail(withoutHead(text, noise), noise);
+const withoutEnds = function (text, noise) { return ( withoutTail(withoutHead(text, noise), noise) ) };
 /** Trims the characters that match `noise` from the start. */
-const withoutHead = (text, noise) => {
+const withoutHead = function (text, noise) {
     let start = 0;
     while (start < text.length && noise.test(text.charAt(start)))
         start++;
     return text.slice(start);
 };
 /** Trims the characters that match `noise` from the end. */
-const withoutTail = (text, noise) => {
+const withoutTail = function (text, noise) {
     let end = text.length;
     while (end > 0 && noise.test(text.charAt(end - 1)))
         end--;
@@ -3470,7 +3470,7 @@ const EVERY_MS = 10_000;
 /**
  * Passes on the first line and then one every ten seconds, for progress in a log that cannot overwrite lines.
  */
-const throttleLines = (write, now = Date.now) => {
+const throttleLines = function (write, now = Date.now) {
     let last = -Infinity;
     return (line) => {
         if (now() - last < EVERY_MS)
@@ -3479,13 +3479,13 @@ const throttleLines = (write, now = Date.now) => {
         write(line);
     };
 };
-const unstyled = (text) => text;
+const unstyled = function (text) { return ( text ) };
 const PLAIN = { title: unstyled, line: unstyled, warning: unstyled, error: unstyled };
 /**
  * Returns a log of plain lines, for systems without log commands. It redacts secrets and neutralizes control
  * sequences.
  */
-const plainLog = ({ print, printError = print, style = PLAIN, redact, debugging, }) => {
+const plainLog = function ({ print, printError = print, style = PLAIN, redact, debugging, }) {
     const sanitize = (line) => inert(redact(line));
     const info = (line) => print(style.line(sanitize(line)));
     return {
@@ -3506,7 +3506,7 @@ const plainLog = ({ print, printError = print, style = PLAIN, redact, debugging,
     };
 };
 /** Returns a function that wraps text in two ECMA-48 Select Graphic Rendition codes. */
-const ansiStyle = (on, off) => (text) => `\x1b[${on}m${text}\x1b[${off}m`;
+const ansiStyle = function (on, off) { return ( (text) => `\x1b[${on}m${text}\x1b[${off}m` ) };
 const [bold, red, green, yellow] = [ansiStyle(1, 22), ansiStyle(31, 39), ansiStyle(32, 39), ansiStyle(33, 39)];
 /** The colours of indented lines that plans and diffs mark as added, removed or changed. */
 const MARKS = { '+': green, '-': red, '~': yellow };
@@ -3520,7 +3520,7 @@ const COLOURS = {
  * Checks whether to colour a stream, following https://no-color.org and https://force-color.org. An empty
  * variable counts as unset.
  */
-const supportsColour = (stream, env) => {
+const supportsColour = function (stream, env) {
     if (env['NO_COLOR'])
         return false;
     if (env['FORCE_COLOR'])
@@ -3534,7 +3534,7 @@ const ERASE = '\x1b[0K';
  * (https://docs.gitlab.com/ci/jobs/job_logs/#custom-collapsible-sections). GitLab has no command for masking
  * or annotations.
  */
-const gitlabLog = (plain, now = Date.now) => {
+const gitlabLog = function (plain, now = Date.now) {
     let sections = 0;
     const mark = (what, name, title) => plain.print(`${ERASE}section_${what}:${Math.floor(now() / 1000)}:${name}\r${ERASE}${title}`);
     return {
@@ -3559,7 +3559,7 @@ const DEFAULT_COLUMNS = 80;
 /**
  * Returns a log for a terminal. Progress is one line that is updated in place and erased before other output.
  */
-const terminalLog = ({ write, width, ...plain }) => {
+const terminalLog = function ({ write, width, ...plain }) {
     let shown = false;
     const erasingProgress = (print) => (text) => {
         if (shown)
@@ -3590,7 +3590,7 @@ const ANNOTATION_LIMIT = 3500;
  * what they know and not all of them mask. Workflow commands in it are then neutralized: a host's text that
  * stops commands would get later keys printed instead of masked.
  */
-const githubCi = (redact) => {
+const githubCi = function (redact) {
     const sanitize = (text) => text_inert(redact(text));
     /** Wraps an annotation function, so that a text that is too long is first logged in full. */
     const annotation = (say) => (text) => {
@@ -3628,9 +3628,9 @@ const githubCi = (redact) => {
     };
 };
 /** Returns a value that the main step saved for the post step; empty if there is none. */
-const savedState = (name) => getState(name);
+const savedState = function (name) { return ( getState(name) ) };
 /** Truncates a text to the length of an annotation. */
-const shorten = (text) => text.length <= ANNOTATION_LIMIT ? text : `${text.slice(0, ANNOTATION_LIMIT)} ... (the rest is in the log)`;
+const shorten = function (text) { return ( text.length <= ANNOTATION_LIMIT ? text : `${text.slice(0, ANNOTATION_LIMIT)} ... (the rest is in the log)` ) };
 
 ;// CONCATENATED MODULE: ./src/ci/port.ts
 /**
@@ -3648,7 +3648,7 @@ const STATE = {
 /**
  * Detects the CI system by its documented variables. Drone counts as Woodpecker, whose plugins work alike.
  */
-const detectSystem = (env) => {
+const detectSystem = function (env) {
     if (env['GITHUB_ACTIONS'] === 'true')
         return 'github';
     if (env['GITLAB_CI'] === 'true')
@@ -3677,29 +3677,29 @@ class failure_Failure extends Error {
     }
 }
 /** Returns the message of any thrown value. */
-const failure_errorSentence = (error) => error instanceof Error ? error.message : `unexpected failure: ${String(error)}`;
+const failure_errorSentence = function (error) { return ( error instanceof Error ? error.message : `unexpected failure: ${String(error)}` ) };
 /** Removes the final full stop, so that a sentence can be part of another. */
-const withoutStop = (sentence) => sentence.replace(/\.$/, '');
+const withoutStop = function (sentence) { return ( sentence.replace(/\.$/, '') ) };
 /** Returns what failed and why, as a clause for another failure that has its own place, state and advice. */
-const failure_errorClause = (error) => {
+const failure_errorClause = function (error) {
     if (!(error instanceof failure_Failure))
         return withoutStop(failure_errorSentence(error));
     const { what, why } = error.facts;
     return `${what}${why ? `: ${why}` : ''}`;
 };
 /** Returns the reportable facts of any thrown value. */
-const failureFacts = (error) => {
+const failureFacts = function (error) {
     if (!(error instanceof failure_Failure))
         return { what: withoutStop(failure_errorSentence(error)) };
     const { what, where, why, state, next, each, member } = error.facts;
     return { what, where, why, state, next, each, member };
 };
 /** Returns a failure's sentence without the advice and the full stop. */
-const failureHead = ({ what, where, why, state }) => `${where ? `${where}: ` : ''}${what}${why ? `: ${why}` : ''}${state ? `; ${state}` : ''}`;
+const failureHead = function ({ what, where, why, state }) { return ( `${where ? `${where}: ` : ''}${what}${why ? `: ${why}` : ''}${state ? `; ${state}` : ''}` ) };
 /** Returns a failure's list items, with their continuation lines indented. */
-const failureItems = ({ each = [] }) => each.map((text) => text.replaceAll('\n', '\n  '));
+const failureItems = function ({ each = [] }) { return ( each.map((text) => text.replaceAll('\n', '\n  ')) ) };
 /** Returns a failure's whole sentence, followed by a line for each item. */
-const failureLines = (failure) => {
+const failureLines = function (failure) {
     const items = failureItems(failure);
     const { next } = failure;
     return [
@@ -3708,7 +3708,7 @@ const failureLines = (failure) => {
     ];
 };
 /** Returns the complete message of a failure. */
-const failureText = (failure) => failureLines(failure).join('\n');
+const failureText = function (failure) { return ( failureLines(failure).join('\n') ) };
 
 ;// CONCATENATED MODULE: external "node:os"
 var external_node_os_namespaceObject = require("node:os");
@@ -3742,7 +3742,7 @@ const PREFIX = 'ETCD_DEPLOY_OUTPUT_';
  * emptied. If there are too many lines, empty ones are dropped first, then the longest. `leftOut` names the
  * lost values.
  */
-const dotenv = (outputs, { quote, maxBytes, maxLines }) => {
+const dotenv = function (outputs, { quote, maxBytes, maxLines }) {
     const lines = new Map([...outputs].map(([name, value]) => [name, dotenvLine(name, quote(oneLine(value)))]));
     // Lines that say nothing must not take the place, or the bytes, of a value. Most runs list no snapshots.
     const blank = [...outputs].filter(([name, value]) => value === '' || (name === 'snapshots' && value === '[]'));
@@ -3770,10 +3770,10 @@ const dotenv = (outputs, { quote, maxBytes, maxLines }) => {
     }
     return { text: [...lines.values()].join(''), leftOut };
 };
-const dotenvLine = (name, value) => `${PREFIX}${name.toUpperCase().replaceAll('-', '_')}=${value}\n`;
-const byteLength = (line = '') => Buffer.byteLength(line);
+const dotenvLine = function (name, value) { return ( `${PREFIX}${name.toUpperCase().replaceAll('-', '_')}=${value}\n` ) };
+const byteLength = function (line = '') { return ( Buffer.byteLength(line) ) };
 /** Replaces line ends and control characters with spaces: no quoting makes them safe in a dotenv file. */
-const oneLine = (value) => value.replace(/[\p{Cc}\u2028\u2029]+/gu, ' ').trim();
+const oneLine = function (value) { return ( value.replace(/[\p{Cc}\u2028\u2029]+/gu, ' ').trim() ) };
 /** Names of the files in which results are handed over. */
 const FILES = {
     outputs: 'etcd-deploy.env',
@@ -3784,7 +3784,7 @@ const FILES = {
  * Returns a CI port that reports through files and the exit status. It cannot mask, so its input must be
  * redacted. It first removes the files of an earlier run, which could be mistaken for this one's.
  */
-const fileCi = (log, { folder, form, setFailed }) => {
+const fileCi = function (log, { folder, form, setFailed }) {
     if (folder !== undefined)
         removeEarlierResults(folder);
     const outputs = new Map();
@@ -3828,16 +3828,16 @@ const fileCi = (log, { folder, form, setFailed }) => {
     };
 };
 /** Returns the file name of the JSON report, which includes the run's ISO 8601 start time. */
-const reportName = (startedAt) => `etcd-deploy-report-${startedAt.replace(/[^0-9]/g, '')}.json`;
+const reportName = function (startedAt) { return ( `etcd-deploy-report-${startedAt.replace(/[^0-9]/g, '')}.json` ) };
 /**
  * Checks whether a folder has result files that each run overwrites, and that a script may be reading. JSON
  * reports do not count: one may have been copied there for inspection.
  */
-const holdsResults = (folder) => Object.values(FILES).some((name) => (0,external_node_fs_namespaceObject.existsSync)((0,external_node_path_namespaceObject.join)(folder, name)));
+const holdsResults = function (folder) { return ( Object.values(FILES).some((name) => (0,external_node_fs_namespaceObject.existsSync)((0,external_node_path_namespaceObject.join)(folder, name))) ) };
 /** Checks whether a file name is that of a result of any run. */
-const isResult = (name) => Object.values(FILES).includes(name) || /^etcd-deploy-report-\d+\.json$/.test(name);
+const isResult = function (name) { return ( Object.values(FILES).includes(name) || /^etcd-deploy-report-\d+\.json$/.test(name) ) };
 /** Deletes the result files in a folder. Ignores errors. */
-const removeEarlierResults = (folder) => {
+const removeEarlierResults = function (folder) {
     try {
         for (const name of readdirSync(folder).filter(isResult))
             rmSync(join(folder, name), { force: true });
@@ -3855,7 +3855,7 @@ const removeEarlierResults = (folder) => {
  * Derives the run's URL, user and folders from the CI system's environment, the requested results folder and
  * the working directory.
  */
-const detectPlace = (system, env, resultsDir = '', startedIn = process.cwd()) => {
+const detectPlace = function (system, env, resultsDir = '', startedIn = process.cwd()) {
     const agentSocket = env['SSH_AUTH_SOCK'];
     if (system === 'github') {
         // The runner's own folder for the job, which it empties.
@@ -3887,11 +3887,11 @@ const detectPlace = (system, env, resultsDir = '', startedIn = process.cwd()) =>
  * Checks whether a CI system runs the command, and so expects results in the working directory. Jenkins does
  * not set `CI`.
  */
-const isInCi = (system, env) => system !== 'command-line' || Boolean(env['CI'] || env['JENKINS_URL'] || env['BUILD_URL']);
+const isInCi = function (system, env) { return ( system !== 'command-line' || Boolean(env['CI'] || env['JENKINS_URL'] || env['BUILD_URL']) ) };
 /** Returns the first non-empty value of these variables, or an empty string. */
-const firstVariableSet = (env, names) => names.map((name) => env[name] ?? '').find((value) => value !== '') ?? '';
+const firstVariableSet = function (env, names) { return ( names.map((name) => env[name] ?? '').find((value) => value !== '') ?? '' ) };
 /** Returns the URL of the run's page. Forgejo numbers runs per repository, GitHub and Gitea globally. */
-const githubRunUrl = (env) => {
+const githubRunUrl = function (env) {
     const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository } = env;
     const id = env['FORGEJO_ACTIONS'] === 'true' ? env['GITHUB_RUN_NUMBER'] : env['GITHUB_RUN_ID'];
     return server && repository && id ? `${server}/${repository}/actions/runs/${id}` : '';
@@ -3921,7 +3921,7 @@ const ARCH_OF_MACHINE = new Map([
  * Maps the output of `uname -m` to etcd's architecture. Throws Failure, naming the host `where`, if etcd
  * publishes no binaries for it.
  */
-const archOfMachine = (machine, where) => {
+const archOfMachine = function (machine, where) {
     const arch = ARCH_OF_MACHINE.get(machine);
     if (arch)
         return arch;
@@ -3933,7 +3933,7 @@ const archOfMachine = (machine, where) => {
     });
 };
 /** Returns the names and URLs of the archive of release X.Y.Z. `baseUrl` has no trailing slash. */
-const release_releaseArchive = (baseUrl, version, arch) => {
+const release_releaseArchive = function (baseUrl, version, arch) {
     const folder = `etcd-v${version}-linux-${arch}`;
     const fileName = `${folder}.tar.gz`;
     return {
@@ -3944,13 +3944,13 @@ const release_releaseArchive = (baseUrl, version, arch) => {
     };
 };
 /** Returns the SHA-256 (lower-case hex) of an official archive, or undefined if this action has none. */
-const release_pinnedDigest = (version, arch) => Object.hasOwn(PINNED, version) ? PINNED[version]?.[arch] : undefined;
+const release_pinnedDigest = function (version, arch) { return ( Object.hasOwn(PINNED, version) ? PINNED[version]?.[arch] : undefined ) };
 /** The known digests by release, newest first, and by architecture. */
 const PINNED = release_digests_namespaceObject.sc;
 /** Returns the newest release of the same minor that has a known digest for this architecture, if any. */
-const release_newestPinned = (version, arch) => Object.keys(PINNED).find((release) => minorOf(release) === minorOf(version) && release_pinnedDigest(release, arch) !== undefined);
+const release_newestPinned = function (version, arch) { return ( Object.keys(PINNED).find((release) => minorOf(release) === minorOf(version) && release_pinnedDigest(release, arch) !== undefined) ) };
 /** Looks up the digest of a file in a SHA256SUMS text (`<64 hex>  <file>` or `<64 hex> *<file>`). */
-const release_digestInSums = (sums, fileName) => {
+const release_digestInSums = function (sums, fileName) {
     for (const line of sums.split(/\r?\n/)) {
         const match = /^([0-9a-fA-F]{64}) [ *](?:\.\/)?(.+)$/.exec(line.trimEnd());
         if (match?.[2] === fileName)
@@ -3968,17 +3968,17 @@ const RECOMMENDED = '3.6.15';
 
 ;// CONCATENATED MODULE: ./src/time/format.ts
 /** Formats the progress of a transfer: `12.3 of 22.5 MB (54 %)`. */
-const format_formatByteProgress = (bytes, total) => total === undefined || total === 0
+const format_formatByteProgress = function (bytes, total) { return ( total === undefined || total === 0
     ? formatMegabytes(bytes)
-    : `${(bytes / 1e6).toFixed(1)} of ${formatMegabytes(total)} (${Math.floor((100 * bytes) / total)} %)`;
-const formatMegabytes = (bytes) => `${(bytes / 1e6).toFixed(1)} MB`;
+    : `${(bytes / 1e6).toFixed(1)} of ${formatMegabytes(total)} (${Math.floor((100 * bytes) / total)} %)` ) };
+const formatMegabytes = function (bytes) { return ( `${(bytes / 1e6).toFixed(1)} MB` ) };
 /** Formats a time for a file name: 20261219T005007Z. */
-const fileTimestamp = (at) => at.toISOString().replace(/[-:]|\.\d+/g, '');
+const fileTimestamp = function (at) { return ( at.toISOString().replace(/[-:]|\.\d+/g, '') ) };
 /**
  * Adds up numbers with units, such as `1h2.5s`, using the value of each unit in `worth`. Returns undefined
  * for any other text.
  */
-const sumOfUnits = (text, worth) => {
+const sumOfUnits = function (text, worth) {
     if (text === '')
         return undefined;
     // The sticky flag makes each part begin where the previous one ended.
@@ -3994,9 +3994,9 @@ const sumOfUnits = (text, worth) => {
 };
 const UNIT_MS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 /** Parses `30s`, `5m`, `1h30m`, `250ms` or `30d` into milliseconds; undefined if it is not a duration. */
-const parseDuration = (text) => sumOfUnits(text, UNIT_MS);
+const parseDuration = function (text) { return ( sumOfUnits(text, UNIT_MS) ) };
 /** Formats a duration: `340 ms`, `1.2 s`, `2 min 5 s`. */
-const formatDuration = (ms) => {
+const formatDuration = function (ms) {
     if (Math.round(ms) < 1000)
         return `${Math.round(ms)} ms`;
     if (Math.round(ms / 100) < 600)
@@ -4005,9 +4005,9 @@ const formatDuration = (ms) => {
     return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
 };
 /** Formats a time to the second: 2026-12-19T00:50:07Z. */
-const formatTimestamp = (date) => date.toISOString().replace(/\.\d+Z$/, 'Z');
+const formatTimestamp = function (date) { return ( date.toISOString().replace(/\.\d+Z$/, 'Z') ) };
 /** Formats a time span that may be long, with its two largest units: `45 s`, `2 h 5 min`, `3 d`. */
-const formatAge = (ms) => {
+const formatAge = function (ms) {
     const parts = [
         [ms / UNIT_MS.d, 'd'],
         [(ms / UNIT_MS.h) % 24, 'h'],
@@ -4026,7 +4026,7 @@ const live_EVERY_MS = 1000;
  * Creates a `Live` that passes the activities and their duration to `report`. It does not keep the process
  * alive.
  */
-const liveLines = (report, { now = () => performance.now(), everyMs = live_EVERY_MS } = {}) => {
+const liveLines = function (report, { now = () => performance.now(), everyMs = live_EVERY_MS } = {}) {
     const entries = new Map();
     const doing = () => [...entries.values()].map(({ text }) => text).join('; ');
     return {
@@ -4084,7 +4084,7 @@ class Phases {
 }
 const PROGRESS_EVERY_MS = 5000;
 /** Returns a callback that logs the progress of a download every few seconds. */
-const live_progressLines = (fileName, write, now = Date.now) => {
+const live_progressLines = function (fileName, write, now = Date.now) {
     let last = now();
     return (bytes, total) => {
         if (now() - last < PROGRESS_EVERY_MS)
@@ -4109,13 +4109,13 @@ var external_node_timers_promises_namespaceObject = require("node:timers/promise
 const REDIRECTS = (/* unused pure expression or super */ null && ([301, 302, 303, 307, 308]));
 const MAX_REDIRECTS = 5;
 /** Returns a URL without its user and password, for messages. */
-const download_publicUrl = (url) => url.replace(/^([a-z]+:\/\/)[^/@]*@/i, '$1');
+const download_publicUrl = function (url) { return ( url.replace(/^([a-z]+:\/\/)[^/@]*@/i, '$1') ) };
 /**
  * Sends a GET and follows redirects, which http-client itself gets wrong for relative ones. The URL's user
  * and password go only to its own host and port. An abort rejects with the signal's reason, and the client's
  * socket timeout then ends the request.
  */
-const httpGet = async (client, url, signal) => {
+const httpGet = async function (client, url, signal) {
     let address = new URL(url);
     const authorization = basicAuthorization(address);
     const { host } = address;
@@ -4136,7 +4136,7 @@ const httpGet = async (client, url, signal) => {
     }
 };
 /** Sends one GET without following redirects. Rejects as soon as the signal is aborted. */
-const getOnce = async (client, url, headers, signal) => {
+const getOnce = async function (client, url, headers, signal) {
     signal.throwIfAborted();
     const request = client.get(url, headers).then(({ message }) => {
         if (signal.aborted)
@@ -4158,7 +4158,7 @@ const getOnce = async (client, url, headers, signal) => {
     }
 };
 /** Returns the Authorization header for a URL's user and password, or undefined if it has neither. */
-const basicAuthorization = ({ username, password }) => {
+const basicAuthorization = function ({ username, password }) {
     if (username === '' && password === '')
         return undefined;
     const pair = `${decodeURIComponent(username)}:${decodeURIComponent(password)}`;
@@ -4182,7 +4182,7 @@ const DOWNLOAD_LIMITS = {
  * errors, truncation, stalls, 429 and 5xx are retried; other statuses are final. Throws Failure, or the
  * reason of an abort. The caller must remove the file after a failure.
  */
-const download_downloadFile = async (url, path, options) => {
+const download_downloadFile = async function (url, path, options) {
     const limits = { ...DOWNLOAD_LIMITS, ...options.limits };
     for (let attempt = 1;; attempt++) {
         try {
@@ -4211,12 +4211,12 @@ const download_downloadFile = async (url, path, options) => {
     }
 };
 /** Downloads a text of at most 1 MB into `path`, and returns it. */
-const download_downloadText = async (url, path, options) => {
+const download_downloadText = async function (url, path, options) {
     await download_downloadFile(url, path, { ...options, limits: { ...options.limits, maxBytes: 1_000_000 } });
     return readFile(path, 'utf8');
 };
 /** Makes one attempt at a download, within the limits for stalls, speed and size. */
-const tryDownload = async (url, path, limits, { onProgress, signal, ifMissing }) => {
+const tryDownload = async function (url, path, limits, { onProgress, signal, ifMissing }) {
     const { HttpClient } = await Promise.resolve(/* import() eager */).then(__nccwpck_require__.bind(__nccwpck_require__, 68));
     const client = new HttpClient('etcd-deploy', [], {
         allowRetries: false,
@@ -4275,9 +4275,9 @@ const tryDownload = async (url, path, limits, { onProgress, signal, ifMissing })
         client.dispose();
     }
 };
-const tooSlowError = (bytes, { windowMs, minBytes }) => new Error(`the download is too slow: ${bytes} bytes in ${windowMs} ms, and at least ${minBytes} are needed`);
+const tooSlowError = function (bytes, { windowMs, minBytes }) { return ( new Error(`the download is too slow: ${bytes} bytes in ${windowMs} ms, and at least ${minBytes} are needed`) ) };
 /** Throws unless the status is 200: a plain Error if a retry may help, otherwise Failure. */
-const checkStatus = (response, url, ifMissing) => {
+const checkStatus = function (response, url, ifMissing) {
     const status = response.statusCode ?? 0;
     if (status === 200)
         return;
@@ -4293,7 +4293,7 @@ const checkStatus = (response, url, ifMissing) => {
     });
 };
 /** Returns the size of the body that a response announces, or undefined if that is unknown. */
-const contentLength = ({ headers }) => {
+const contentLength = function ({ headers }) {
     // The length of an encoded body is not the size of the file.
     if (headers['content-encoding'])
         return undefined;
@@ -4301,19 +4301,19 @@ const contentLength = ({ headers }) => {
     return length !== undefined && /^\d+$/.test(length) ? Number(length) : undefined;
 };
 /** Checks by its code whether an error comes from the runner's disk rather than the network. */
-const isDiskError = (error) => ['ENOSPC', 'EDQUOT', 'EROFS', 'EACCES', 'EPERM', 'EIO', 'EFBIG', 'ENOENT', 'ENOTDIR'].includes(error.code ?? '');
+const isDiskError = function (error) { return ( ['ENOSPC', 'EDQUOT', 'EROFS', 'EACCES', 'EPERM', 'EIO', 'EFBIG', 'ENOENT', 'ENOTDIR'].includes(error.code ?? '') ) };
 /** Returns the Failure for a download that cannot be written to the runner's disk. */
-const diskFailure = (url, path, cause) => new Failure({
+const diskFailure = function (url, path, cause) { return ( new Failure({
     what: `cannot keep the download of ${download_publicUrl(url)} on the runner`,
     why: `writing ${path} fails with ${cause.code}`,
     next: 'free some space there, or point RUNNER_TOOL_CACHE to another folder',
     cause,
-});
-const tooLargeFailure = (url, bytes) => new Failure({
+}) ) };
+const tooLargeFailure = function (url, bytes) { return ( new Failure({
     what: `cannot download ${download_publicUrl(url)}`,
     why: `it is too large for an etcd release (${bytes} bytes or more)`,
     next: 'check download-base-url',
-});
+}) ) };
 
 ;// CONCATENATED MODULE: ./src/runner/archive.ts
 
@@ -4326,7 +4326,7 @@ const tooLargeFailure = (url, bytes) => new Failure({
 
 
 /** Computes the SHA-256 of a file, in lower-case hex. */
-const sha256OfFile = async (path, signal) => {
+const sha256OfFile = async function (path, signal) {
     const hash = createHash('sha256');
     await pipeline(createReadStream(path), hash, signal ? { signal } : {});
     return hash.digest('hex');
@@ -4334,7 +4334,7 @@ const sha256OfFile = async (path, signal) => {
 /** No etcd release is smaller (the oldest have 9 MB), and no error page is larger. */
 const MIN_ARCHIVE_BYTES = 1_000_000;
 /** Returns why a file cannot be a release archive, judging by its start and size. Undefined if it can be. */
-const whyNoArchive = async (path) => {
+const whyNoArchive = async function (path) {
     const handle = await open(path, 'r');
     try {
         const { size } = await handle.stat();
@@ -4352,9 +4352,9 @@ const whyNoArchive = async (path) => {
     }
 };
 /** Returns the cache folder of an archive. It is named by the digest, so it is never ambiguous. */
-const archiveFolder = (cacheDir, sha256) => join(cacheDir, sha256);
+const archiveFolder = function (cacheDir, sha256) { return ( join(cacheDir, sha256) ) };
 /** Returns the path of the cached file with this digest, if there is one. A damaged file is removed. */
-const findCached = async (cacheDir, sha256, fileName, signal) => {
+const findCached = async function (cacheDir, sha256, fileName, signal) {
     const path = join(archiveFolder(cacheDir, sha256), fileName);
     if (!(await stat(path).catch(() => undefined))?.isFile())
         return undefined;
@@ -4368,7 +4368,7 @@ const archive_PARTIALS = '.partial-';
 /** The prefix of this process's unfinished files in the cache. No other process ever uses it. */
 const PARTIAL = (/* unused pure expression or super */ null && (`${archive_PARTIALS}${randomUUID()}-`));
 /** Removes the unfinished files of an ended process, whose `PARTIAL` was `partial`. Returns their names. */
-const removePartials = async (cacheDir, partial) => {
+const removePartials = async function (cacheDir, partial) {
     // An empty or shorter prefix would match the files of other processes.
     if (!/^\.partial-[0-9a-f-]{36}-$/.test(partial))
         return [];
@@ -4381,7 +4381,7 @@ const removePartials = async (cacheDir, partial) => {
  * Runs `work` with a unique path in the cache, and removes that path afterwards. `keep` renames the file (or
  * the file `inside` that folder) to its final place, so that a cached file is always complete.
  */
-const withPartialFile = async (cacheDir, work) => {
+const withPartialFile = async function (cacheDir, work) {
     await makeFolder(cacheDir);
     const path = join(cacheDir, `${PARTIAL}${randomUUID()}`);
     try {
@@ -4398,7 +4398,7 @@ const withPartialFile = async (cacheDir, work) => {
     }
 };
 /** Creates a private cache folder if it is missing. Throws Failure if that fails. */
-const makeFolder = async (folder) => {
+const makeFolder = async function (folder) {
     try {
         await mkdir(folder, { recursive: true, mode: 0o700 });
     }
@@ -4416,9 +4416,9 @@ const makeFolder = async (folder) => {
  * download. The expected digest is `archive-sha256`, else the pinned one, else that in the mirror's
  * SHA256SUMS (with a warning). Throws Failure, and keeps nothing of a bad download.
  */
-const obtainArchive = async (options) => options.release.archive === '' ? obtainFromMirror(options) : obtainFromRunner(options);
+const obtainArchive = async function (options) { return ( options.release.archive === '' ? obtainFromMirror(options) : obtainFromRunner(options) ) };
 /** Verifies the file that `archive` names. Only warns if no digest is known for it. */
-const obtainFromRunner = async ({ release, arch, warn, signal }) => {
+const obtainFromRunner = async function ({ release, arch, warn, signal }) {
     const path = release.archive.replaceAll('{version}', release.version).replaceAll('{arch}', arch);
     const file = await stat(path).catch(() => undefined);
     if (!file?.isFile()) {
@@ -4447,7 +4447,7 @@ const obtainFromRunner = async ({ release, arch, warn, signal }) => {
     return { path, sha256, origin: 'archive' };
 };
 /** Returns the archive from the cache, or downloads, verifies and caches it. */
-const obtainFromMirror = async (options) => {
+const obtainFromMirror = async function (options) {
     const { release, arch, cacheDir, signal, onProgress, limits } = options;
     const { fileName, url } = releaseArchive(release.downloadBaseUrl, release.version, arch);
     const expected = knownDigest(release, arch) ?? (await fetchMirrorDigest(options));
@@ -4471,7 +4471,7 @@ const obtainFromMirror = async (options) => {
     });
 };
 /** Returns the expected digest from `archive-sha256`, else the pinned one, else undefined. */
-const knownDigest = ({ version, archiveSha256 }, arch) => {
+const knownDigest = function ({ version, archiveSha256 }, arch) {
     const given = archiveSha256.find((digest) => (digest.version === '' || digest.version === version) && (digest.arch === '' || digest.arch === arch));
     if (given !== undefined)
         return { sha256: given.sha256, source: 'archive-sha256' };
@@ -4481,7 +4481,7 @@ const knownDigest = ({ version, archiveSha256 }, arch) => {
         : { sha256: pinned, source: `the digest pinned for etcd ${version} on ${arch}` };
 };
 /** Fetches an archive's digest from the mirror's SHA256SUMS, and warns that it cannot detect a forgery. */
-const fetchMirrorDigest = async ({ release, arch, warn, ...options }) => {
+const fetchMirrorDigest = async function ({ release, arch, warn, ...options }) {
     const { fileName, sumsUrl } = releaseArchive(release.downloadBaseUrl, release.version, arch);
     const address = publicUrl(sumsUrl);
     const known = newestPinned(release.version, arch);
@@ -4504,13 +4504,13 @@ const fetchMirrorDigest = async ({ release, arch, warn, ...options }) => {
     return { sha256, source: address };
 };
 /** Returns the Failure for an archive whose SHA-256 is not the expected one. */
-const digestFailure = (what, sha256, expected, why) => new Failure({
+const digestFailure = function (what, sha256, expected, why) { return ( new Failure({
     what: `${what} is not the release it should be`,
     why: `${why === undefined ? '' : `${why}; `}its SHA-256 is ${sha256}, expected ${expected.sha256} (${expected.source})`,
     state: 'it is not used',
     next: 'check where it comes from; for an archive that you built, set archive-sha256 to its digest (a digest ' +
         'is for one release and architecture: write several as lines of X.Y.Z/ARCH DIGEST)',
-});
+}) ) };
 
 ;// CONCATENATED MODULE: ./src/run/clean-up.ts
 // The post step bundles this file. It must not import the reports, which would bring the planner along.
@@ -4523,7 +4523,7 @@ const PUBLIC_FOLDER = 'etcd-deploy-public-';
  * Removes what a killed main step left on the runner, and warns where it stopped. Hosts need no cleanup:
  * locks end with the connections, and hosts revert unconfirmed changes by themselves.
  */
-const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { at, partial, finished }) => {
+const cleanUpAfterMainStep = async function (ci, { cacheDir, tempDir }, { at, partial, finished }) {
     if (!finished) {
         ci.warning(`The run was killed ${at || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
             'connections, at most a minute after the network is lost, and a member whose change was not confirmed is reverted by its ' +
@@ -4533,7 +4533,7 @@ const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { at, partial, fi
     ci.info(removed.length === 0 ? 'Nothing was left on the runner.' : `Removed ${removed.join(', ')}.`);
 };
 /** Removes the temporary certificate folders and returns their names. */
-const removePublicFolders = async (tempDir) => {
+const removePublicFolders = async function (tempDir) {
     const left = (await (0,promises_namespaceObject.readdir)(tempDir).catch(() => [])).filter((name) => name.startsWith(PUBLIC_FOLDER));
     for (const name of left)
         await (0,promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(tempDir, name), { recursive: true, force: true });
@@ -4542,7 +4542,7 @@ const removePublicFolders = async (tempDir) => {
 /** No run takes this long, so older files belong to no active run. */
 const STALE_MS = (/* unused pure expression or super */ null && (24 * 3_600_000));
 /** Removes old temporary files of killed runs, for systems without a post step. Ignores all errors. */
-const removeStale = async ({ cacheDir, tempDir }, now) => {
+const removeStale = async function ({ cacheDir, tempDir }, now) {
     const kinds = [
         { folder: cacheDir, prefix: PARTIALS },
         { folder: tempDir, prefix: PUBLIC_FOLDER },
@@ -4568,7 +4568,7 @@ const removeStale = async ({ cacheDir, tempDir }, now) => {
  * Runs the post step, a separate program on GitHub and compatible systems. It cleans up the runner and
  * reports where a killed main step stopped. It reads no input, knows no secret and never fails the job.
  */
-const post = async () => {
+const post = async function () {
     const ci = githubCi((text) => text);
     try {
         await cleanUpAfterMainStep(ci, detectPlace('github', process.env), {

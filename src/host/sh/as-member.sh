@@ -43,7 +43,9 @@ fi
 
 guard "$folder"
 file=$folder/snapshot.db
-{ mkdir -p -- "$folder/scratch" && chown -- "$owner" "$folder/scratch" && cd -- "$folder/scratch"; } || stop "cannot create $folder/scratch"
+# The folder itself is never created here: if the run has died, it may be deleted already.
+mkdir -- "$folder/scratch" 2>/dev/null
+{ chown -- "$owner" "$folder/scratch" && cd -- "$folder/scratch"; } || stop "cannot create $folder/scratch"
 [ ! -f "$file" ] || exec "$@" 6<"$file"
 "$@" || exit
 # The file is checked only where the program can no longer replace it.

@@ -1,0 +1,23 @@
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { memberPrefix } from '../../src/host/as-member.js'
+
+test.skipIf(process.getuid?.() !== 0)(
+  'a command that outlives its run does not bring back its temporary folder',
+  () => {
+    const parent = mkdtempSync(join(tmpdir(), 'etcd-deploy-late-'))
+    onTestFinished(() => rmSync(parent, { recursive: true }))
+    const toolkit = {
+      process: { pid: 0, uid: 0, gid: 0, groups: '', container: '' },
+      programs: { etcd: '', etcdctl: '', etcdutl: '' },
+    }
+    const { stderr } = spawnSync('env', [...memberPrefix(toolkit, `${parent}/gone`), 'true'], {
+      encoding: 'utf8',
+    })
+    expect(readdirSync(parent)).toEqual([])
+    expect(stderr).toContain(`cannot create ${parent}/gone/scratch`)
+  },
+)
