@@ -1,14 +1,13 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { readdirSync, rmSync } from 'node:fs'
 import { expect, onTestFinished, test } from 'vitest'
 import { memberPrefix } from '../../src/host/as-member.js'
+import { ownFolder } from './own-folder.js'
 
 test.skipIf(process.getuid?.() !== 0)(
   'a command that outlives its run does not bring back its temporary folder',
   () => {
-    const parent = mkdtempSync(join(tmpdir(), 'etcd-deploy-late-'))
+    const parent = ownFolder('late-')
     onTestFinished(() => rmSync(parent, { recursive: true }))
     const toolkit = {
       process: { pid: 0, uid: 0, gid: 0, groups: '', container: '' },
