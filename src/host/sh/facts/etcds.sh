@@ -189,9 +189,15 @@ for found in /etc/kubernetes/manifests/*.yaml /etc/kubernetes/manifests/*.yml /e
 done
 
 # Stopped containers. Docker and Podman keep their configuration, whose mounts lead to the data on the host.
-found_docker=$(sed -nE 's/.*"data-root"[[:space:]]*:[[:space:]]*"(\/[^"]+)".*/\1/p' /etc/docker/daemon.json)
-found_files=$(grep -ls etcd /var/lib/docker/containers/*/config.v2.json /var/snap/docker/common/var-lib-docker/containers/*/config.v2.json \
-  "${found_docker:-/var/lib/docker}"/containers/*/config.v2.json /var/lib/containers/storage/*-containers/*/userdata/config.json | sort -u | head -n 64)
+found_docker='' found_files=''
+[ ! -f /etc/docker/daemon.json ] ||
+  found_docker=$(sed -nE 's/.*"data-root"[[:space:]]*:[[:space:]]*"(\/[^"]+)".*/\1/p' /etc/docker/daemon.json)
+found_configs() { # FILES, or patterns that match none: most hosts have no container, and start no process here.
+  while [ $# -gt 0 ] && [ ! -f "$1" ]; do shift; done
+  [ $# -eq 0 ] || found_files=$(grep -ls etcd "$@" | sort -u | head -n 64)
+}
+found_configs /var/lib/docker/containers/*/config.v2.json /var/snap/docker/common/var-lib-docker/containers/*/config.v2.json \
+  "${found_docker:-/var/lib/docker}"/containers/*/config.v2.json /var/lib/containers/storage/*-containers/*/userdata/config.json
 while IFS= read -r found_file; do
   found_id=${found_file%/userdata/config.json} found_id=${found_id%/config.v2.json} found_id=${found_id##*/}
   case $found_id,$found_cgroups in ,* | *,*"$found_id"*) continue ;; esac

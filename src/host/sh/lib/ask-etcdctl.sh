@@ -31,6 +31,7 @@ ask_first() {
 # Runs all commands in parallel, because starting etcdctl takes longer than its answer. Rows stay in order.
 ask_all() {
   [ $# -gt 0 ] || return 0
+  [ $# -gt $((2 + $2)) ] || { ask_first "$@"; return 0; }
   ask_first "$@" | {
     shift $((2 + $2))
     rows=$(ask_all "$@")
