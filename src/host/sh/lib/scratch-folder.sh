@@ -17,8 +17,9 @@ open_scratch() {
   scratch_folder=$1
   guard "${1%/*}/"
   for _old in "${1%-*}"-*; do
-    # Another run may not have locked its new folder yet.
-    [ -d "$_old" ] && [ $(($(date +%s) - $(stat -c %Y -- "$_old" || date +%s))) -gt 60 ] || continue
+    [ -d "$_old" ] || continue
+    # Another run may not have locked its new folder yet, which is empty until then.
+    [ -n "$(ls -A -- "$_old")" ] || [ $(($(date +%s) - $(stat -c %Y -- "$_old" || date +%s))) -gt 60 ] || continue
     # shellcheck disable=SC2094 # the folder is opened only for its lock
     { flock -n 9 && rm -rf -- "$_old"; } 9<"$_old"
   done 2>/dev/null
