@@ -177,6 +177,7 @@ longTest('keys come back with authentication on, and with a member down', async 
     'auth enable',
   ])
     await ctl(words)
+  await ctl(`put /shop/edited/a ${SECRET}`)
   await action.succeed('backup')
   await ctl('del /shop/edited/a')
   await cluster.lab.on(3, 'systemctl stop etcd')
