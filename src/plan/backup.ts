@@ -14,6 +14,9 @@ import { followerFirst } from './stages/change.js'
 import { NO_WORK } from './stages/facts.js'
 import { stagesFor } from './stages/planners.js'
 
+const REFUSED = 'no snapshot can be taken'
+const PURPOSE = 'take a snapshot'
+
 /** A member whose snapshot can be taken. */
 interface SnapshotSource {
   readonly member: Member
@@ -37,12 +40,15 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
   const upToDate = sources.filter(({ member }) => !old.some((entry) => entry.member === member.name))
   const source = followerFirst(upToDate) ?? followerFirst(sources)
   if (cluster === undefined || source === undefined) {
+    // Some releases deny the status to a certificate without the role root, so that no member seems to be up.
+    const denied = authenticationFindings(observed, PURPOSE)
+    if (denied.length > 0) return blocked(REFUSED, { findings: denied })
     return blocked('there is no healthy member to take a snapshot from', {
       findings: downFindings(desired, observed),
     })
   }
   const findings = [...clusterFindings(observed, cluster), ...hostFindings(desired, observed, source)]
-  if (findings.length > 0) return blocked('no snapshot can be taken', { findings })
+  if (findings.length > 0) return blocked(REFUSED, { findings })
   const { name } = source.member
   const snapshotOn = {
     member: name,
@@ -109,7 +115,7 @@ export const downFindings = ({ members }: Desired, { hosts, silent = [] }: Obser
 export const clusterFindings = (
   observed: Observed,
   cluster: ClusterObserved,
-  purpose = 'take a snapshot',
+  purpose = PURPOSE,
 ): readonly Finding[] => [
   ...(cluster.elsewhere ?? []).map(({ member, clusterId }) => ({
     kind: 'several-clusters',

@@ -8,13 +8,14 @@ import type { ChosenSnapshot } from '../cluster/snapshots.js'
 import { count } from '../text.js'
 import { clusterFindings, downFindings, snapshotSources } from './backup.js'
 import { blocked, refusalOfDivergence, refusalOfOtherCluster } from './blocked.js'
-import { alarmFindings } from './checks.js'
+import { alarmFindings, authenticationFindings } from './checks.js'
 import { aboutInput, aboutMembers, type Finding, type Plan } from './plan.js'
 import { quotaOfMember } from './risks.js'
 import { NO_WORK } from './stages/facts.js'
 import { stagesFor } from './stages/planners.js'
 
 const REFUSED = 'no keys can be restored'
+const PURPOSE = 'restore keys'
 
 /** Returns the voters that see a leader, in the order of `hosts`. */
 export const writableMembers = (desired: Desired, observed: Observed): readonly Member[] =>
@@ -25,13 +26,16 @@ export const refusalOfWrites = (desired: Desired, observed: Observed): Plan | un
   const { cluster } = observed
   const refusal = refusalOfOtherCluster(desired, observed) ?? refusalOfDivergence(observed)
   if (refusal) return refusal
-  if (cluster === undefined || writableMembers(desired, observed).length === 0)
+  if (cluster === undefined || writableMembers(desired, observed).length === 0) {
+    const denied = authenticationFindings(observed, PURPOSE)
+    if (denied.length > 0) return blocked(REFUSED, { findings: denied })
     return blocked('restore-keys needs a cluster with a quorum', {
       findings: downFindings(desired, observed),
     })
+  }
   const findings = [
     ...confirmFindings(desired.restore?.confirm ?? '', cluster.clusterId),
-    ...clusterFindings(observed, { ...cluster, alarms: [] }, 'restore keys'),
+    ...clusterFindings(observed, { ...cluster, alarms: [] }, PURPOSE),
     ...alarmFindings(cluster),
   ]
   return findings.length > 0 ? blocked(REFUSED, { findings }) : undefined
