@@ -3,6 +3,7 @@ import type { Desired } from '../../src/cluster/desired.js'
 import { NO_KEYS, type PrefixSurvey, withKey } from '../../src/cluster/keys.js'
 import type { ClusterObserved } from '../../src/cluster/observed.js'
 import { planBackup } from '../../src/plan/backup.js'
+import { planDefrag } from '../../src/plan/defrag.js'
 import { planDigest } from '../../src/plan/digest.js'
 import type { Plan } from '../../src/plan/plan.js'
 import { planKeys, refusalOfWrites } from '../../src/plan/restore-keys.js'
@@ -78,10 +79,14 @@ describe('the plan of restore-keys', () => {
     ['another ID in confirm', own[2], ['confirms-other-cluster']],
   ])('with %s', (_, made, expected) => expect(kinds(made)).toEqual(expected))
 
-  it('takes a member that rejects the certificate for up, as a backup does', () => {
+  it('takes a member that rejects the certificate for up, as backup and defrag do', () => {
     const silent = w.names.map((member) => ({ member, reason: 'etcdserver: permission denied' }))
     const observed = { ...seen, silent, cluster: { ...seen.cluster!, statuses: [] } }
-    for (const made of [refusalOfWrites(asked(), observed)!, planBackup(w.desired, observed)])
+    for (const made of [
+      refusalOfWrites(asked(), observed)!,
+      planBackup(w.desired, observed),
+      planDefrag(w.desired, observed),
+    ])
       expect(kinds(made)).toEqual(['authentication'])
   })
 

@@ -22,6 +22,9 @@ export const defragFindings = (
   members: readonly string[],
 ): readonly Finding[] => {
   const { cluster } = observed
+  const denied = authenticationFindings(observed, 'defragment members')
+  // Members that deny their status would be reported as down.
+  if (denied.length > 0 && !cluster?.statuses?.length) return denied
   if (cluster === undefined) {
     const next = 'look at the services on the hosts (operation: health shows more), or check hosts'
     return [
@@ -44,7 +47,7 @@ export const defragFindings = (
       problem: says,
       next: OLD_MEMBERS_ADVICE,
     })),
-    ...authenticationFindings(observed, 'defragment members'),
+    ...denied,
     ...fullFindings(desired, observed),
     ...alarmFindings({
       ...cluster,
