@@ -1,4 +1,5 @@
-// Rewrites a bundle so that Node starts it faster. Its meaning and its line numbers stay the same.
+// Rewrites a bundle so that Node starts it faster. The action's own code keeps its names and its layout.
+import { transformSync } from 'esbuild'
 import { readFileSync, writeFileSync } from 'node:fs'
 import ts from 'typescript'
 
@@ -26,6 +27,8 @@ const lazyModules = (bundle) => {
   )
 }
 
+const parse = (bundle) => ts.createSourceFile('bundle.js', bundle, ts.ScriptTarget.Latest, true)
+
 /** Checks for `this`, `arguments` or `new.target`, which mean something else in an arrow function. */
 const usesOuterCall = (node) =>
   node.kind === ts.SyntaxKind.ThisKeyword ||
@@ -48,21 +51,58 @@ const namedArrows = (node, depth = 0) => {
  * function until it is called, whereas it parses every arrow function in full.
  */
 const plainFunctions = (bundle) => {
-  const source = ts.createSourceFile('bundle.js', bundle, ts.ScriptTarget.Latest, true)
   let result = ''
   let at = 0
-  for (const arrow of namedArrows(source)) {
+  for (const arrow of namedArrows(parse(bundle))) {
     const { parameters, equalsGreaterThanToken: sign, body, end } = arrow
     const head = parameters.pos - 1
     // Without the semicolon, a parenthesis on the next line would call the function.
     if (bundle[head] !== '(' || bundle[end] !== ';' || usesOuterCall(arrow)) continue
     const rest = bundle.slice(sign.end, end)
-    result += `${bundle.slice(at, head)}function ${bundle.slice(head, sign.pos)}`
+    result += `${bundle.slice(at, head).replace(/async$/, 'async ')}function ${bundle.slice(head, sign.pos)}`
     result += ts.isBlock(body) ? rest : ` { return (${rest} ) }`
     at = end
   }
   return result + bundle.slice(at)
 }
 
+/** The bundler's own marks, which show where code comes from, and legal notices. */
+const KEPT_COMMENT = /^\/\*(?:\*+\/|!)|MODULE: |copyright|licen[cs]e/i
+
+/** Removes the comments that have lines of their own. Node would read them at every start. */
+const withoutComments = (bundle) => {
+  let result = ''
+  let at = 0
+  const visit = (node) => {
+    for (const { pos, end } of ts.getLeadingCommentRanges(bundle, node.pos) ?? []) {
+      const line = bundle.lastIndexOf('\n', pos) + 1
+      const standsAlone = bundle.slice(line, pos).trim() === '' && bundle[end] === '\n'
+      if (pos < at || !standsAlone || KEPT_COMMENT.test(bundle.slice(pos, end))) continue
+      result += bundle.slice(at, line)
+      at = end + 1
+    }
+    ts.forEachChild(node, visit)
+  }
+  visit(parse(bundle))
+  return result + bundle.slice(at)
+}
+
+const MODULE = /(?<=\n\/\*{3}\/ \()function\([^]*?\n\/\*{3}\/ \}(?=\))/g
+
+/** Minifies each module that has only code of packages. The lock file says what is in them. */
+const smallPackages = (bundle) =>
+  bundle.replace(MODULE, (module) => {
+    // An ES module that was merged with no other has no path, and may be ours.
+    if (module.includes('MODULE: ./src/') || module.includes('/* harmony export */')) return module
+    const { code } = transformSync(`_=${module}`, { minify: true, target: 'node20' })
+    if (!/^_=function\([^]*\};\n$/.test(code)) throw new Error(`esbuild has added code: ${code.slice(0, 80)}`)
+    return code.slice('_='.length, -';\n'.length)
+  })
+
+const STEPS = [plainFunctions, smallPackages, withoutComments, onlyAscii, lazyModules]
+
 const [path = 'dist/index.js'] = process.argv.slice(2)
-writeFileSync(path, lazyModules(plainFunctions(onlyAscii(readFileSync(path, 'utf8')))))
+writeFileSync(
+  path,
+  STEPS.reduce((bundle, step) => step(bundle), readFileSync(path, 'utf8')),
+)

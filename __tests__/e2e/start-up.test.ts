@@ -5,13 +5,13 @@ import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { BUNDLE } from '../../lab/runner.js'
 
-/** A function of each large package. V8's coverage lists it once its module has been loaded. */
+/** A method of each large package, whose name survives minifying. V8's coverage lists it once its module has been loaded. */
 const SIGNS = {
   ssh: 'openssh_noMoreSessions',
-  core: 'exportVariable',
-  exec: 'argStringToArray',
+  core: 'addCodeBlock',
+  exec: '_getSpawnArgs',
   http: 'requestRawWithCallback',
-  yaml: 'parseAllDocuments',
+  yaml: 'atIndentedComment',
 }
 
 /** Runs the bundle, and returns the packages that it loaded. */

@@ -37,8 +37,9 @@ export const parseAddress = (text: string): Parsed<Address> => {
       )
 }
 
-/** Formats an address or a name for a URL, which needs IPv6 in brackets. */
-export const inUrl = (address: string): string => (isIPv6(address) ? `[${address}]` : address)
+/** Formats an address or a name for a URL, which needs IPv6 in brackets. Node's own check is slow to start. */
+export const inUrl = (address: string): string =>
+  address.includes(':') && isIPv6(address) ? `[${address}]` : address
 
 const compressIpv6 = (ipv6: string): string => new URL(`http://[${ipv6}]`).hostname.slice(1, -1)
 
