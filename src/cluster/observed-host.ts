@@ -96,7 +96,7 @@ export interface FileFact {
 export interface PlacedFile extends FileFact {
   readonly path: string
   /**
-   * Why another tool's file cannot be replaced. `content`: a certificate file holds a key, or a key file none.
+   * Why an adopted file cannot be replaced. `content`: a certificate file holds a key, or a key file none.
    * `link`: a link that others than root control leads to a folder that is not theirs.
    */
   readonly obstacle?: 'content' | 'link'

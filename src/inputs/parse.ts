@@ -37,7 +37,7 @@ export const parseAddress = (text: string): Parsed<Address> => {
       )
 }
 
-/** Formats an address or a name for a URL, which needs IPv6 in brackets. Node's own check is slow to start. */
+/** Formats an address or a name for a URL, which needs IPv6 in brackets. `isIPv6` is slow to start. */
 export const inUrl = (address: string): string =>
   address.includes(':') && isIPv6(address) ? `[${address}]` : address
 
