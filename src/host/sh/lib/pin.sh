@@ -9,7 +9,7 @@ pin() {
   _pinned=0
   approach "$1" || _pinned=$?
   safe=$PWD
-  [ $_pinned -eq 29 ] || return $_pinned
+  [ "$_pinned" -eq 29 ] || return "$_pinned"
   safe=${exposed%/*}/ last=${1##*/}
   cd -P -- "${1%/*}/" 2>/dev/null || return 28
   [ "$(env pwd -P)" = "${1%/*}" ] || return 29
