@@ -159,6 +159,32 @@ describe('a member in the middle of a change', () => {
     )
   })
 
+  test('has systemd reload once in a turn, which also finds a unit that was moved back', async () => {
+    const unit = '/etc/systemd/system/etcd.service'
+    const reloads = async () =>
+      Number(await lab.on(1, `journalctl --sync; journalctl -q _PID=1 -o cat | grep -c '^Reloading\\.'`))
+    await lab.on(
+      1,
+      `sed -i.old 's/^Description=.*/Description=edited/' ${unit} && systemctl daemon-reload && mv ${unit}.old ${unit}`,
+    )
+    const before = await reloads()
+    await stage(1)
+    await world.arm(name(1), 60)
+    await world.swap(name(1))
+    expect(await lab.on(1, 'systemctl show -p Description etcd')).not.toContain('edited')
+    await world.disarm(name(1))
+    await expect.poll(() => traces(1), { timeout: 5000 }).toBe('outcome\n')
+    expect(await reloads()).toBe(before + 1)
+  })
+
+  test('leaves no unit loaded if somebody else had systemd reload meanwhile', async () => {
+    await stage(1)
+    await world.arm(name(1), 60)
+    await lab.on(1, 'systemctl daemon-reload')
+    await world.disarm(name(1))
+    await expect.poll(() => traces(1), { timeout: 5000 }).toBe('outcome\n')
+  })
+
   test('goes back at once when asked, twice, and when timer and run come together', async () => {
     await stage(2)
     await world.arm(name(2), 60)

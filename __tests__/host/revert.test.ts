@@ -178,6 +178,13 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     expect(existsSync(join(host.systemd.units, 'etcd-deploy-revert-etcd.service'))).toBe(false)
   })
 
+  test('sets the timer where systemd finds a new unit only by a reload', async () => {
+    writeFileSync(join(host.systemd.units, 'coarse-times'), '')
+    await host.stage()
+    await host.arm()
+    expect(existsSync(join(host.systemd.units, 'etcd-deploy-revert-etcd.timer.pid'))).toBe(true)
+  })
+
   test('restarts no process that runs since before the change, and one that was restarted since', async () => {
     put(join(host.systemd.units, 'started'), '100\n')
     const before = host.world()

@@ -23,11 +23,13 @@ export const stubSystemd = (folder: string): { path: string; units: string; log:
 verb=$1; shift
 names=; for word; do case $word in -*) ;; *) names="$names $word" ;; esac; done
 case $verb in
-  daemon-reload) echo "$words" >>"$log" ;;
+  daemon-reload) echo "$words" >>"$log"; ls "$units" >"$log.loaded" ;;
   restart) echo "$words" >>"$log"; echo "$$" >"$units/started" ;;
   # A service runs once there is a file that says since when.
   show) case $words in
       *MainPID*) [ -f "$units/started" ] && echo MainPID=1 || echo MainPID=0 ;;
+    esac
+    case $words in
       *Monotonic*) echo "ExecMainStartTimestampMonotonic=$(cat "$units/started" 2>/dev/null || echo 0)" ;;
     esac ;;
   is-active) for name in $names; do [ -f "$units/$name.pid" ] && kill -0 "$(cat "$units/$name.pid")" || exit 3; done ;;
@@ -54,6 +56,7 @@ if [ -z "$seconds" ]; then
   exit 0
 fi
 [ -f "$units/$unit.service" ] && [ ! -e "$units/fail-run" ] || { echo 'Failed to start' >&2; exit 1; }
+[ ! -e "$units/coarse-times" ] || grep -qx "$unit.service" "$log.loaded" || { echo 'Not loaded' >&2; exit 1; }
 ( sleep "$seconds"; rm -f "$units/$unit.timer.pid"; exec systemctl start "$unit.service" ) >/dev/null 2>&1 </dev/null &
 echo $! >"$units/$unit.timer.pid"
 `,

@@ -55,6 +55,8 @@ export const waitFor = async (
   { until, steadyMs, closely, onCancel = 'stop', onPass }: WaitOptions,
 ): Promise<WaitResult> => {
   const { world, policy } = work
+  // Even without a soak, the two looks are a poll apart: a member that cannot dial a peer seems connected to
+  // it until its next dial fails.
   const samples = steadyMs === undefined ? 1 : 2
   let passes = 0
   let view: ClusterView | undefined

@@ -12,7 +12,7 @@ shift 8
 command -v systemd-run >/dev/null || stop 23 'systemd-run'
 take_lock
 running=$(serving "$service" "$state")
-pid=$(property "$running" MainPID)
+main_process "$running"
 guard "$units" "$bin" "$bin/$store"
 guard_files() { while [ $# -ge 2 ]; do guard "${2%/*}/"; shift 2; done; }
 guard_files "$@"
@@ -38,19 +38,24 @@ keep() {
     printf '%s\t%s\n' "$1" "$2" >>"$copy/files" || return 1
     shift 2
   done
-  printf '%s' "$script" >"$copy/revert" && printf '%s\n' "$service" "$bin" "$units" "$(started "$running")" >"$copy/places" || return 1
+  printf '%s' "$script" >"$copy/revert" && printf '%s\n' "$service" "$bin" "$units" "$since" >"$copy/places" || return 1
   sync -- "$copy"/* "$copy" && mv -T -- "$copy" "$state/previous" && made=yes && sync -- "$state"
 }
 copy=$state/.previous
 if unconfirmed; then
-  # The saved files stay: a revert must restore the state before the first unconfirmed change.
   [ "$(outcome)" != reverting ] || stop 21 ''
   rm -f -- "$state/outcome"
-else
-  keep "$@" || undo 24
 fi
-
 end_timer "$revert" "$units"
+
+# The restart must use the unit that is on disk. The reload comes before the revert unit is written, so that
+# no target holds on to that one, and systemd can forget it without another reload.
+systemctl daemon-reload &
+reloading=$!
+# Files that are already saved stay: a revert must restore the state before the first unconfirmed change.
+unconfirmed || keep "$@" || undo 24
+wait $reloading || undo 22
+
 # A second unit retries until the revert succeeds, so that etcd waits only for the first tries at boot.
 again="systemd-run --quiet --unit=$revert-again --property=SyslogIdentifier=etcd-deploy"
 again="$again /bin/sh -c \"while [ -e $state/previous/revert ]; do sleep 5; /bin/sh $state/previous/revert; done\""
@@ -72,6 +77,10 @@ UNIT
     ln -s -f -T -- "$units/$revert.service" "$units/multi-user.target.wants/$revert.service" &&
     sync -- "$units/$revert.service" "$units" "$units/multi-user.target.wants"
 } || undo 24
-systemctl daemon-reload || undo 22
-systemd-run --quiet --on-active="$seconds" --timer-property=AccuracySec=100ms --unit="$revert" || undo 22
+start_timer() { systemd-run --quiet --on-active="$seconds" --timer-property=AccuracySec=100ms --unit="$revert"; }
+# systemd finds a new unit by the time of its folder, which a file system with coarse times may not change.
+start_timer 2>/dev/null || {
+  systemctl reset-failed -- "$revert.timer" 2>/dev/null
+  systemctl daemon-reload && start_timer
+} || undo 22
 echo "$pid"

@@ -11,12 +11,12 @@ if [ -f "$state/next/hand-over" ] && unconfirmed; then
   (take_lock && hand_over) || stop 1 'the member could not be handed over to its new unit'
 fi
 
-seen=$(property "$1" ExecMainStartTimestampMonotonic)
+main_process "$1"
 systemctl reset-failed -- "$1.service" 2>/dev/null
 . lib/hang-up.sh
-hang_up_once_closed "$(property "$1" MainPID)"
+hang_up_once_closed "$pid"
 # etcd is usually ready within two seconds, which ends the job. An earlier health check would be wasted.
 said=$(timeout 2 systemctl restart -- "$1.service" 2>&1) && exit
 # A job that failed shows in the next health check. "Failed to" means that the job never began.
 case $said in *'Failed to '*) stop 1 "$said" ;; esac
-await_restart "$1" "$seen"
+await_restart "$1" "$last_start"

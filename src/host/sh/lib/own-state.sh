@@ -3,6 +3,7 @@
 
 own_state() {
   guard "$1"
+  [ "$(stat --printf='%A ' -- "${1%/*}" "$1" 2>/dev/null)" != 'drwx------ drwx------ ' ] || return 0
   ( umask 077; mkdir -p -- "$1" ) || return 1
   for _folder in "${1%/*}" "$1"; do
     [ "$(stat -c %a -- "$_folder")" = 700 ] || chmod 0700 -- "$_folder" || return 1

@@ -32,11 +32,12 @@ ahead() {
   for _way; do
     while case $_way in */) ;; *) false ;; esac; do _way=${_way%/}; done
     while case $_way in /?*) ;; *) false ;; esac; do
-      set -- "$@" "$_way"
+      case $private_ways in *"|//$_way//"*) ;; *) set -- "$@" "$_way" ;; esac
       _way=${_way%/*}
     done
   done
   shift $_given
+  [ $# -gt 0 ] || return 0
   # The slash preserves a space at the end of a name.
   _seen=$(stat -c '%u %A %a %n/' -- / "$@" 2>/dev/null) || :
   while read -r _owner _kind _mode _way; do

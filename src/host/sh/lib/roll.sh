@@ -34,8 +34,18 @@ beside() { temp=${1%/*}/.${1##*/}.etcd-deploy-roll; }
 point() { ln -s -f -T -- "$3" "$1/.link-$2" && mv -f -T -- "$1/.link-$2" "$1/$2"; }
 . lib/property.sh
 . lib/serving.sh
+# Sets $pid and $since to the PID and the monotonic start time of a service's main process, or to 0 if none
+# runs. $last_start is that time even if the process has ended.
+main_process() {
+  pid=0 last_start=''
+  for _row in $(systemctl show -p MainPID,ExecMainStartTimestampMonotonic -- "$1.service"); do
+    case $_row in MainPID=?*) pid=${_row#*=} ;; ExecMain*) last_start=${_row#*=} ;; esac
+  done
+  since=$last_start
+  [ "$pid" != 0 ] || since=0
+}
 # Prints the monotonic start time of a service's main process, or 0 if none runs.
-started() { case $(property "$1" MainPID) in '' | 0) echo 0 ;; *) property "$1" ExecMainStartTimestampMonotonic ;; esac; }
+started() { main_process "$1"; echo "$since"; }
 # Waits until the restart of service $1 has replaced the process that started at $2, or its job has ended.
 await_restart() {
   tries=0
@@ -52,7 +62,8 @@ end_timer() {
   systemctl reset-failed -- "$1.timer" "$1.service" "$1-again.service" 2>/dev/null
   [ -e "$2/$1.service" ] || return 0
   rm -f -- "$2/multi-user.target.wants/$1.service" "$2/$1.service"
-  # systemd would otherwise keep the unit loaded, because the service is ordered after it.
-  [ "${3-}" = detached ] || { systemctl daemon-reload; return; }
-  (exec systemctl daemon-reload) </dev/null >/dev/null 2>&1 8<&- 9>&- &
+  [ "${3-}" = detached ] || { forget_unit "$1"; return; }
+  (exec </dev/null >/dev/null 2>&1 8<&- 9>&-; forget_unit "$1") &
 }
+# Has systemd drop a deleted service. It keeps one that a target wanted at the last reload.
+forget_unit() { [ "$(property "$1" LoadState)" = not-found ] || systemctl daemon-reload; }
