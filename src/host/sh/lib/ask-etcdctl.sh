@@ -15,9 +15,9 @@ ask_first() {
   {
     complaint=$(
       {
-        ctl_output=$(eval "$with_environment timeout -k 1 $seconds $words" 2>&3)
+        ctl_output=$(eval "exec $with_environment timeout -k 1 $seconds $words" 2>&3)
         status=$?
-        printf 'etcdctl\t%s\t%s\t' "$status" "$(printf '%s' "$ctl_output" | base64 -w0)" >&4
+        { printf 'etcdctl\t%s\t' "$status"; printf '%s' "$ctl_output" | base64 -w0; printf '\t'; } >&4
         exit "$status"
       } 3>&1
     )

@@ -1,0 +1,64 @@
+# Prints the member's files, its directories with their file systems, and the identity of its data.
+
+# `text LABEL PATH` prints a file in base64, at most 256 KiB: no valid file of these kinds is larger.
+text() {
+  [ -f "$2" ] || return 0
+  size=${stats#*"$tab$2$tab"} size=${size#*"$tab"} size=${size%%"$end"*}
+  printf 'text\t%s\t' "$1"
+  # The usual case needs only one process.
+  if [ "$size" -le 262144 ] 2>/dev/null; then base64 -w0 -- "$2"; echo; else coded 262144 "$2"; fi
+}
+
+stats=$(
+  stat -L --printf='stat\t%a\t%U\t%F\t%n\t%Z\t%s\n' -- "$unit" "$ca/ca.pem" "$ca/etcd.pem" "$ca/etcd-key.pem" "$marker" \
+    "$data" "$wal" "$bin" "$ca" "$units" "$temp" "$state" "$snapshot" 2>/dev/null
+)
+printf '%s\n' "$stats"
+text unit "$unit"
+text ca "$ca/ca.pem"
+text certificate "$ca/etcd.pem"
+text marker "$marker"
+[ ! -d "${marker%/*}/previous" ] || say unconfirmed yes
+[ ! -f "$state/downgrade" ] || say downgrade yes
+[ ! -f "$state/restore" ] || say restoring yes
+
+set --
+for label in data wal bin ca unit temp state snapshot; do
+  case $label in
+    data) path=$data ;; wal) path=$wal ;; bin) path=$bin ;; ca) path=$ca ;; unit) path=$units ;; temp) path=$temp ;;
+    state) path=$state ;; snapshot) path=$snapshot ;;
+  esac
+  [ -n "$path" ] || continue
+  near=$path
+  while [ ! -d "$near" ]; do near=${near%/*}; [ -n "$near" ] || near=/; done
+  writable=no empty=yes
+  [ ! -w "$near" ] || writable=yes
+  for entry in "$path"/* "$path"/.[!.]* "$path"/..?*; do
+    { [ -e "$entry" ] || [ -L "$entry" ]; } || continue
+    # These entries do not count: the file system's own, and those that this action left or set aside.
+    case ${entry##*/} in lost+found | *.removed-* | *.moved-* | *.kept-* | *.etcd-deploy-restore | .etcd-deploy-sync) continue ;; esac
+    empty=no
+    break
+  done
+  say dir "$label" "$writable" "$empty"
+  mount_of "$label" 9<"$near"
+  set -- "$@" "$near"
+done
+. facts/storage.sh
+. facts/unmounted.sh
+
+# Our members use a folder inside wal-dir. One set up by others may have its WAL in wal-dir itself.
+set -- "$data"/member/wal/*.wal
+[ -z "$wal" ] || set -- "$wal"/wal/*.wal "$wal"/*.wal "$@"
+for file; do
+  [ -e "$file" ] || continue
+  say data yes
+  # The head of the WAL has the member ID and the cluster ID.
+  printf 'log\t'
+  coded 160 "$file"
+  break
+done
+# The names are TERM-INDEX.snap with fixed widths, so the newest sorts last.
+for file in "$data"/member/snap/*-*.snap; do newest=${file##*/}; done
+say snap "$newest"
+raft_snapshot "$data"
