@@ -19,15 +19,41 @@ describe('the looks of a roll', () => {
     for (const name of ['looks', 'asked'] as const) {
       expect(nine[name] - five[name], name).toBe(4 * each(name))
     }
-    // One before its restart, some until it is healthy, and one that ends its turn and begins the next. Those at the ends of the roll ask
+    // One before its restart, and some until it is healthy, the last of which also begins the next turn. Those at the ends of the roll ask
     // every host, all others its own alone.
-    expect(each('looks')).toBeLessThanOrEqual(5)
+    expect(each('looks')).toBeLessThanOrEqual(4)
     expect(each('asked')).toBeLessThanOrEqual(7)
   })
 
   it('are not shared across a hook, in which anything may happen', async () => {
     const [without, beside] = [await counted(3), await counted(3, true)]
     expect(beside.looks).toBeGreaterThanOrEqual(without.looks + 2 * 3 - 1)
+  })
+
+  it.each([
+    ['disarm', 0, ['arm', 'moveLeader', 'look']],
+    ['disarm', 600, ['look', 'look', 'look']],
+    ['hashKv', 0, ['arm']],
+    ['hashKv', 600, ['look']],
+  ] as const)(
+    'after a call of %s that takes %i ms are repeated only if it was slow',
+    async (call, ms, next) => {
+      const { go, run, cluster } = setUp(['good', 'good', 'good'], '3.5.30', false)
+      const slowly = async (first: string, second: never) => {
+        cluster.advance(ms)
+        return run.world[call](first, second)
+      }
+      await go({ [call]: slowly })
+      const names = run.done.map(({ name }) => name).filter((name) => name !== 'hook')
+      expect(names.filter((_, at) => names[at - 1] === call)).toEqual(next)
+    },
+  )
+
+  it('are never shared with the one before a restart', async () => {
+    const { go, run } = setUp(['good', 'good', 'good'], '3.5.30', false)
+    await go()
+    const before = run.done.filter((_, at) => run.done[at + 1]?.name === 'restart')
+    expect(before.map(({ name }) => name)).toEqual(['look', 'look', 'look'])
   })
 
   it('are two good ones at least before a member is confirmed, even without a soak', async () => {

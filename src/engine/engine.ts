@@ -25,6 +25,7 @@ import {
   type RollRules,
   type EngineState,
   judgeAllExcept,
+  keepingLook,
   unhealthyMembers,
   remainingMembers,
   look,
@@ -127,7 +128,8 @@ export const compareData = async (
         return false
       }
       const pace = hashPaceFor(view.members.flatMap(({ status }) => status ?? []))
-      const verdict = judgeHashes(await world.hashKv(newestRevision(view), pace), view)
+      const hashes = await keepingLook(work, () => world.hashKv(newestRevision(view), pace))
+      const verdict = judgeHashes(hashes, view)
       if (verdict.ok) return true
       why = describeRefusal(verdict)
       if (verdict.final) {

@@ -20,7 +20,9 @@ import { waitFor, type WaitResult, whyUnhealthy } from './wait.js'
 import {
   judgeAllExcept,
   judgeSteady,
+  keepingLook,
   memberRequirements,
+  noteConfirmed,
   enterPhase,
   servingVoters,
   remainingMembers,
@@ -228,7 +230,8 @@ const gateAndConfirm = async (
   if (!waited.verdict.ok) throw await revertAndExplain(work, pending, revertReason(waited, policy.timeoutMs))
 
   enterPhase(work, member, 'confirm')
-  const outcome = await confirm(work, pending, `rolled, serves ${targetVersion(work, member)}`)
+  const send = () => confirm(work, pending, `rolled, serves ${targetVersion(work, member)}`)
+  const outcome = await (isLast ? send() : keepingLook(work, send))
   if (outcome === 'reverted') {
     throw rollFailure(work, {
       what: 'its host reverted it before it could be confirmed',
@@ -247,7 +250,7 @@ const gateAndConfirm = async (
       state: `unless the confirmation reached it, its host reverts it on its own ${describeTimeLeft(pending.armedUntil - world.now())}`,
     })
   }
-  if (!isLast) return
+  if (!isLast) return noteConfirmed(work, member)
   const wait = { until: world.now() + policy.timeoutMs, steadyMs: policy.soakMs }
   const soaked = await waitFor(work, judge, { ...common, ...wait })
   if (!soaked.verdict.ok && !soaked.cancelled) {

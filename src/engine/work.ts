@@ -196,6 +196,29 @@ export const look = async (work: EngineState, closely?: readonly string[]): Prom
   return work.cachedLook
 }
 
+/** The longest call, in milliseconds, after which the look before it still counts. */
+const BRIEF_MS = 500
+
+/**
+ * Makes a call that leaves the members running as they are, and keeps the last look if the call was brief.
+ * Every look loads every member. The one right before a restart is never saved this way.
+ */
+export const keepingLook = async <T>(work: EngineState, call: () => Promise<T>): Promise<T> => {
+  const { cachedLook, world } = work
+  const began = world.now()
+  const result = await call()
+  if (world.now() - began <= BRIEF_MS) work.cachedLook = cachedLook
+  return result
+}
+
+/** Notes in the last look, if it was kept, that a member's revert timer has been stopped since. */
+export const noteConfirmed = (work: EngineState, member: string): void => {
+  if (!work.cachedLook) return
+  const { view } = work.cachedLook
+  const members = view.members.map((seen) => (seen.name === member ? { ...seen, armed: false } : seen))
+  work.cachedLook = { ...work.cachedLook, view: { ...view, members } }
+}
+
 /** Checks whether a look has queried all the hosts that are requested now. */
 const coversHosts = ({ closely: seen }: Look, closely: readonly string[] | undefined): boolean =>
   seen === undefined || (closely?.every((name) => seen.includes(name)) ?? false)
