@@ -4,6 +4,7 @@ import { resolve } from 'node:path'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import {
   type Canary,
+  canaryInterval,
   type CanaryOptions,
   currentFigures,
   newGaps,
@@ -259,3 +260,13 @@ describe('write gaps', () => {
     expect(currentFigures(gaps, 950).longestMs).toBe(500)
   })
 })
+
+it.each([
+  [1, undefined, 25],
+  [3, undefined, 25],
+  [5, undefined, 42],
+  [9, undefined, 75],
+  [9, 2000, 25],
+])('with %i members and max-write-gap %s, a write follows after %i ms', (size, maxWriteGapMs, ms) =>
+  expect(canaryInterval({ members: Array(size), roll: { maxWriteGapMs } } as never)).toBe(ms),
+)

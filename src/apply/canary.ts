@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { authenticationRefusal } from '../cluster/answers.js'
+import type { Desired } from '../cluster/desired.js'
 import type { WriteGap } from '../engine/port.js'
 import { errorSentence, withoutStop } from '../failure.js'
 import { isLeaseGone, type LeasedWriter } from '../observe/gateway.js'
@@ -191,6 +192,15 @@ export const currentFigures = ({ lastAt, longestMs, failed }: WriteGaps, now: nu
   failed,
 })
 
+const EVERY_MS = 25
+
+/**
+ * Returns the time between two writes. Every member stores each write, so it grows with the members beyond
+ * three, which keeps the load the same. A gap that can stop the run is always measured at the finest pace.
+ */
+export const canaryInterval = ({ members, roll }: Pick<Desired, 'members' | 'roll'>): number =>
+  roll.maxWriteGapMs === undefined ? Math.round(EVERY_MS * Math.max(1, members.length / 3)) : EVERY_MS
+
 export interface CanaryOptions {
   /**
    * The endpoints in the order they are tried, at least one. All must use the same notation for lease IDs.
@@ -230,7 +240,7 @@ export type CanaryStart =
  */
 export const startCanary = async ({
   endpoints,
-  everyMs = 25,
+  everyMs = EVERY_MS,
   tryMs = 1000,
   leaseSeconds = 60,
 }: CanaryOptions): Promise<CanaryStart> => {

@@ -1,4 +1,10 @@
-import { startCanary, type Canary, type CanaryStart, type CanaryEndpoint } from '../apply/canary.js'
+import {
+  canaryInterval,
+  startCanary,
+  type Canary,
+  type CanaryStart,
+  type CanaryEndpoint,
+} from '../apply/canary.js'
 import type { ApplyContext } from '../apply/context.js'
 import { sshWorld } from '../apply/world.js'
 import { everyoneIn } from '../cluster/desired.js'
@@ -59,7 +65,7 @@ export const beginCanary = async (
   if (members.length === 0) return undefined
   const first: CanaryStart = gatewayIsOff(run.inputs.desired)
     ? { kind: 'unusable', reason: 'the inputs switch off the JSON gateway' }
-    : await startGatewayCanary(members, tls)
+    : await startGatewayCanary(members, tls, canaryInterval(run.inputs.desired))
   if (first.kind !== 'unusable') return canaryOrLogReason(run, first)
   run.ci.info(
     `The canary writes with etcdctl on the hosts, ${1000 / BY_ETCDCTL.everyMs} times a second at most, so its gaps are coarse: ${first.reason}`,
@@ -71,6 +77,7 @@ export const beginCanary = async (
 const startGatewayCanary = async (
   members: readonly MemberSession[],
   tls: ForwardedTls | undefined,
+  everyMs: number,
 ): Promise<CanaryStart> => {
   if (!tls)
     return {
@@ -85,7 +92,7 @@ const startGatewayCanary = async (
       close: () => agent.destroy(),
     }
   })
-  return startCanary({ endpoints })
+  return startCanary({ endpoints, everyMs })
 }
 
 /** Starts a canary that writes with etcdctl on the hosts. */
