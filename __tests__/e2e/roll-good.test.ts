@@ -2,6 +2,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { run } from '../../lab/runner.js'
 import { type AtWork, clusterAtWork } from './cluster-at-work.js'
 import { longTest } from '../extent.js'
 import { OLD, VERSION } from './lab.js'
@@ -112,6 +113,27 @@ describe('three members at work', () => {
     expect(await cluster.versions()).toEqual([VERSION, VERSION, VERSION])
     expect(watched.restarted).toHaveLength(3)
     await cluster.expectClean()
+  })
+
+  test('are asked for their health once at the end, and not for a hash that they have just given', async () => {
+    const commands = async (changed: string) => {
+      const inputs = await cluster.inputs(VERSION, { soak: '0s' })
+      const { log, outputs } = await run(inputs, { ...cluster.options, env: { RUNNER_DEBUG: '1' } })
+      expect(outputs).toMatchObject({ changed, healthy: 'true' })
+      const end = log.slice(log.indexOf('::group::Health of every endpoint'))
+      const count = (text: string, words: string) => text.split(words).length - 1
+      return { health: count(log, ` endpoint health`), hashesAtTheEnd: count(end, ' endpoint hashkv') }
+    }
+    expect(await commands('false')).toEqual({ health: 1, hashesAtTheEnd: 0 })
+    await cluster.lab.on(
+      2,
+      'sed -i s/snapshot-count=50000/snapshot-count=40000/ /etc/systemd/system/etcd.service; systemctl daemon-reload; systemctl restart etcd',
+    )
+    await cluster.lab.on(
+      2,
+      'sed -i s/snapshot-count=40000/snapshot-count=50000/ /etc/systemd/system/etcd.service',
+    )
+    expect(await commands('true')).toMatchObject({ hashesAtTheEnd: 0 })
   })
 
   longTest(

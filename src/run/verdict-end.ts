@@ -1,5 +1,7 @@
 import { Agent as HttpAgent } from 'node:http'
 import { Agent as HttpsAgent } from 'node:https'
+import { setImmediate } from 'node:timers/promises'
+import type { ClusterAnswers } from '../cluster/answers.js'
 import type { HealthVerdict, EndpointHealth } from '../cluster/health.js'
 import type { Observed } from '../cluster/observed.js'
 import { layoutOn } from '../cluster/places.js'
@@ -11,7 +13,7 @@ import { Failure } from '../failure.js'
 import { etcdctlOn } from '../host/etcdctl.js'
 import { etcdctlAccess } from '../observe/cluster.js'
 import { commitProbe, type CommitProbe } from '../observe/commit-probe.js'
-import { observedComparison } from '../observe/data.js'
+import { type DataCompared, observedComparison } from '../observe/data.js'
 import { memberAgent, memberSessions } from '../observe/gateway.js'
 import { readActivePeers } from '../observe/loopback.js'
 import { askRaftMembers } from '../observe/raft-members.js'
@@ -23,7 +25,7 @@ import { pause } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
 import { clientTls, readMemberCas } from './client-tls.js'
 import type { Run } from './run.js'
-import { noteCertificateDays, readCertificates, gateOnHealth, probeFromHosts } from './verdict.js'
+import { askAhead, noteCertificateDays, readCertificates, gateOnHealth, probeFromHosts } from './verdict.js'
 
 /**
  * Returns a check that finds the members whose raft disagrees with the member list. It never rejects: a
@@ -184,7 +186,38 @@ const reportLinks = (run: Run, replies: readonly PeerReport[], strict: boolean):
   })
 }
 
+/** Returns the result of the comparison that ended this step's rolling restart; undefined if none did. */
+const rollComparison = ({ progress }: Run, { stages }: ReadyPlan): DataCompared | undefined => {
+  const last = progress.spans.at(-1)
+  return stages.some(({ kind }) => kind === 'roll') && last?.phase === 'compare data' && last.ok
+    ? {}
+    : undefined
+}
+
+/**
+ * Starts the final health check of a deploy that will probably change nothing, so that the hosts answer while
+ * the runner plans. Starts nothing unless every member serves the requested release.
+ */
+export const checkWhilePlanning = async (
+  run: Run,
+  sessions: readonly HostSession[],
+  { cluster, hosts }: Observed,
+): Promise<Pick<FinishedPlan, 'askedAhead'>> => {
+  const { operation, members, release } = run.inputs.desired
+  const serving = cluster?.statuses?.filter(({ version }) => ['', version].includes(release.version)) ?? []
+  const isComplete = [serving, hosts, cluster?.members].every((list) => list?.length === members.length)
+  if (operation !== 'deploy' || !isComplete) return {}
+  const askedAhead = askAhead(run, sessions)
+  // Nothing awaits the answers if the plan has stages.
+  askedAhead.catch(() => undefined)
+  // Planning blocks the event loop, so the command must be sent first.
+  await setImmediate()
+  return { askedAhead }
+}
+
 export interface FinishedPlan {
+  /** The answers of a health check that began before the planning. Only an empty plan uses them. */
+  readonly askedAhead?: Promise<ClusterAnswers>
   readonly plan: ReadyPlan
   readonly observed: Observed
   readonly sessions: readonly HostSession[]
@@ -194,7 +227,7 @@ export interface FinishedPlan {
  * Returns the last two steps of a deploy. `verify` checks the health, and is a stage of every plan that
  * changes something. `close` runs it for an empty plan, then records certificate expiry and commit latency.
  */
-export const finalChecks = (run: Run, { plan, observed, sessions: all }: FinishedPlan) => {
+export const finalChecks = (run: Run, { plan, observed, sessions: all, askedAhead }: FinishedPlan) => {
   const sessions = all.filter(({ member }) => run.inputs.desired.members.some(({ name }) => name === member))
   // Both are slow and independent of the verdict, so they are read while the data is compared.
   let replies: ReturnType<typeof readPeerLinks> | undefined
@@ -203,7 +236,9 @@ export const finalChecks = (run: Run, { plan, observed, sessions: all }: Finishe
   const verify = async (): Promise<void> => {
     await gateOnHealth(run, probeFromHosts(run, sessions), {
       checkRaft: raftMembershipCheck(run, sessions),
-      compared: plan.stages.length === 0 ? observedComparison(observed) : undefined,
+      ...(plan.stages.length === 0
+        ? { first: askedAhead, compared: observedComparison(observed) }
+        : { compared: rollComparison(run, plan) }),
       whileComparing: ({ endpoints }) => {
         if (plan.stages.length === 0) return
         replies = readPeerLinks(endpoints, sessions)

@@ -164,7 +164,22 @@ const LOOK_EVERY_MS = 250
  */
 const commandTimeoutMs = (timeoutMs: number): number => Math.min(5000, Math.max(2000, timeoutMs))
 
+/** Returns the probe with the time limit of one query. */
+const withTimeLimit = ({ inputs: { desired } }: Run, probe: HealthProbe): HealthProbe => ({
+  ...probe,
+  accessTo: (endpoint) => ({
+    commandTimeoutMs: commandTimeoutMs(desired.health.timeoutMs),
+    ...probe.accessTo(endpoint),
+  }),
+})
+
+/** Starts the queries of a health check from the hosts, for `GateOptions.first`. */
+export const askAhead = (run: Run, sessions: readonly HostSession[]): Promise<ClusterAnswers> =>
+  probeHealth(withTimeLimit(run, probeFromHosts(run, sessions)))
+
 export interface GateOptions {
+  /** The answers for the first check, if they were asked for a moment ago and nothing has changed since. */
+  readonly first?: Promise<ClusterAnswers> | undefined
   /** The result of a data comparison earlier in this run, if nothing has changed since. */
   readonly compared?: DataCompared | undefined
   /** Called after the wait, to start other queries while the data is compared. Must not throw. */
@@ -185,15 +200,11 @@ export interface GateOptions {
 export const gateOnHealth = (
   run: Run,
   probe: HealthProbe,
-  { compared: known, whileComparing, checkRaft, isStopped }: GateOptions = {},
+  { first, compared: known, whileComparing, checkRaft, isStopped }: GateOptions = {},
 ): Promise<void> =>
   run.part('Health of every endpoint', async () => {
     const { health, members } = run.inputs.desired
-    const limits = { commandTimeoutMs: commandTimeoutMs(health.timeoutMs) }
-    const limited = {
-      ...probe,
-      accessTo: (endpoint: string) => ({ ...limits, ...probe.accessTo(endpoint) }),
-    }
+    const limited = withTimeLimit(run, probe)
     const expectations = {
       members: members.length > 0 ? members : undefined,
       maxLatencyMs: health.maxLatencyMs,
@@ -207,7 +218,7 @@ export const gateOnHealth = (
         return stopped
       },
       look: async () => {
-        answers = await probeHealth(limited)
+        answers = await (first && !answers ? first : probeHealth(limited))
         return judge(answers, expectations)
       },
       timeoutMs: health.timeoutMs,
