@@ -159,22 +159,47 @@ describe('a member in the middle of a change', () => {
     )
   })
 
-  test('has systemd reload once in a turn, which also finds a unit that was moved back', async () => {
-    const unit = '/etc/systemd/system/etcd.service'
+  const UNIT = '/etc/systemd/system/etcd.service'
+  const DROP_IN = `${UNIT}.d/lab.conf`
+  const described = (text: string) => `printf '[Unit]\\nDescription=${text}\\n' >${DROP_IN}`
+  test.each([
+    ['a unit that it has read', 0, 'true'],
+    [
+      'a unit that was edited',
+      1,
+      `sed -i 's/^Description=.*/Description=stale/' ${UNIT} && systemctl daemon-reload && cp /tmp/unit ${UNIT}`,
+    ],
+    [
+      'an older unit that was moved back',
+      1,
+      `sed -i 's/^Description=.*/Description=stale/' ${UNIT} && systemctl daemon-reload && touch -d yesterday /tmp/unit && mv /tmp/unit ${UNIT}`,
+    ],
+    ['a drop-in that it has read', 0, `${described('read')} && systemctl daemon-reload`],
+    [
+      'a drop-in with an older time',
+      1,
+      `${described('stale')} && systemctl daemon-reload && ${described('older')} && touch -d yesterday ${DROP_IN}`,
+    ],
+    ['a drop-in that was removed', 1, `${described('stale')} && systemctl daemon-reload && rm ${DROP_IN}`],
+  ])('with %s, has systemd reload %i times in a turn', async (_, times, change) => {
     const reloads = async () =>
       Number(await lab.on(1, `journalctl --sync; journalctl -q _PID=1 -o cat | grep -c '^Reloading\\.'`))
     await lab.on(
       1,
-      `sed -i.old 's/^Description=.*/Description=edited/' ${unit} && systemctl daemon-reload && mv ${unit}.old ${unit}`,
+      `mkdir ${UNIT}.d && cp ${UNIT} /tmp/unit && touch ${UNIT} && systemctl daemon-reload && ${change}`,
     )
-    const before = await reloads()
-    await stage(1)
-    await world.arm(name(1), 60)
-    await world.swap(name(1))
-    expect(await lab.on(1, 'systemctl show -p Description etcd')).not.toContain('edited')
-    await world.disarm(name(1))
-    await expect.poll(() => traces(1), { timeout: 5000 }).toBe('outcome\n')
-    expect(await reloads()).toBe(before + 1)
+    try {
+      const before = await reloads()
+      await stage(1)
+      await world.arm(name(1), 60)
+      await world.swap(name(1))
+      expect(await lab.on(1, 'systemctl show -p Description etcd')).not.toContain('stale')
+      await world.disarm(name(1))
+      await expect.poll(() => traces(1), { timeout: 5000 }).toBe('outcome\n')
+      expect(await reloads()).toBe(before + times)
+    } finally {
+      await lab.on(1, `rm -rf ${UNIT}.d /tmp/unit && systemctl daemon-reload`)
+    }
   })
 
   test('leaves no unit loaded if somebody else had systemd reload meanwhile', async () => {

@@ -41,6 +41,20 @@ keep() {
   printf '%s' "$script" >"$copy/revert" && printf '%s\n' "$service" "$bin" "$units" "$since" >"$copy/places" || return 1
   sync -- "$copy"/* "$copy" && mv -T -- "$copy" "$state/previous" && made=yes && sync -- "$state"
 }
+# Succeeds if systemd has certainly read the files of a service as they are now. It only compares times of
+# modification, so it would miss a file that was moved or copied in with an older one.
+is_loaded() (
+  shown=$(systemctl show -p NeedDaemonReload,FragmentPath,DropInPaths -- "$1.service") || exit
+  case $shown in *NeedDaemonReload=no*) ;; *) exit 1 ;; esac
+  set -f
+  set --
+  for word in $shown; do
+    case $word in NeedDaemonReload=* | DropInPaths=) ;; *) set -- "$@" "${word#*Path*=}" ;; esac
+  done
+  ages=$(stat -L -c '%Z-%Y' -- "$@" 2>/dev/null) || exit
+  # shellcheck disable=SC2004 # the text is a subtraction
+  for age in $ages; do [ $(($age)) -le 1 ] || exit; done
+)
 copy=$state/.previous
 if unconfirmed; then
   [ "$(outcome)" != reverting ] || stop 21 ''
@@ -50,7 +64,7 @@ end_timer "$revert" "$units"
 
 # The restart must use the unit that is on disk. The reload comes before the revert unit is written, so that
 # no target holds on to that one, and systemd can forget it without another reload.
-systemctl daemon-reload &
+is_loaded "$service" || systemctl daemon-reload &
 reloading=$!
 # Files that are already saved stay: a revert must restore the state before the first unconfirmed change.
 unconfirmed || keep "$@" || undo 24
