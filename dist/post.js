@@ -2361,7 +2361,7 @@ const tooLargeFailure = function (url, bytes) { return ( new Failure({
 
 const sha256OfFile = async function (path, signal) {
     const hash = createHash('sha256');
-    await pipeline(createReadStream(path), hash, signal ? { signal } : {});
+    await pipeline(createReadStream(path, { highWaterMark: 1 << 20 }), hash, signal ? { signal } : {});
     return hash.digest('hex');
 };
 const MIN_ARCHIVE_BYTES = 1_000_000;

@@ -16,8 +16,9 @@ const program = (name: string, lines: string): void => {
   writeFileSync(join(folder, name), `#!/bin/sh\n${lines}\n`)
   chmodSync(join(folder, name), 0o755)
 }
-/** Listens where etcd would, until it is told to end. */
+/** Logs and listens where etcd would, until it is told to end. */
 const LISTEN = `for flag; do case $flag in --listen-client-urls=*) port=\${flag##*:} ;; --key-file=*) key=\${flag#*=} ;; esac; done
+echo starting
 exec '${process.execPath}' -e 'require("net").createServer().listen(process.argv[1], "127.0.0.1")' "$port"`
 
 // The key is handed to another user, which only root can do.

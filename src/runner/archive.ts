@@ -12,7 +12,7 @@ import { downloadFile, downloadText, type DownloadLimits, publicUrl } from './do
 /** Computes the SHA-256 of a file, in lower-case hex. */
 export const sha256OfFile = async (path: string, signal?: AbortSignal): Promise<string> => {
   const hash = createHash('sha256')
-  await pipeline(createReadStream(path), hash, signal ? { signal } : {})
+  await pipeline(createReadStream(path, { highWaterMark: 1 << 20 }), hash, signal ? { signal } : {})
   return hash.digest('hex')
 }
 

@@ -39,7 +39,8 @@ fi
 [ "$written" = yes ] || exit 23
 
 # Archives of different builders differ only in their top folder. The documentation is not needed.
-tar -xzf "$work/archive" -C "$work/release" --strip-components=1 --no-same-owner --exclude='*.md' || exit 23
+# GNU tar copies 10 KiB at a time, unless it is told to take what a pipe holds.
+TAR_OPTIONS=--record-size=65536 tar -xzf "$work/archive" -C "$work/release" --strip-components=1 --no-same-owner --exclude='*.md' || exit 23
 rm -f -- "$work/archive"
 for name in etcd etcdctl; do
   [ -f "$work/release/$name" ] && [ ! -L "$work/release/$name" ] || stop 24 "$name"

@@ -30,7 +30,8 @@ start_scratch() {
     } </dev/null >"$_said" 2>&1 &
     scratch_etcd=$!
     _waited=0
-    while ! listens $port && kill -0 $scratch_etcd 2>/dev/null && [ $_waited -lt 500 ]; do _waited=$((_waited + 1)); sleep 0.02; done
+    # etcd logs before it listens, and the log is cheaper to check than the port.
+    while ! { [ -s "$_said" ] && listens $port; } && kill -0 $scratch_etcd 2>/dev/null && [ $_waited -lt 500 ]; do _waited=$((_waited + 1)); sleep 0.02; done
     kill -0 $scratch_etcd 2>/dev/null && listens $port && return
     _tries=$((_tries + 1))
     # Another process may have taken the port. A retry is safe: etcd listens before it touches its data.
