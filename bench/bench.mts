@@ -13,7 +13,7 @@ import { delayed, straight } from './doors.js'
 import { spread } from './figures.js'
 import { floorOf } from './floor.js'
 import { lastRelease } from './last-release.js'
-import { describeMachine } from './machine.js'
+import { describeMachine, watchStolenTime } from './machine.js'
 import { measureRestore } from './restore.js'
 import type { Measured, Result } from './result.js'
 import { regressions, tablesOf } from './tables.js'
@@ -35,6 +35,7 @@ const main = async (): Promise<void> => {
   )
   const lab = await labUp(process.env['BENCH_LAB'] ?? 'bench', hosts)
   const machine = describeMachine(lab.dir, load)
+  const stolen = watchStolenTime()
   const toolCache = await mkdtemp(join(tmpdir(), 'etcd-deploy-bench-'))
   process.env['E2E_TOOL_CACHE'] = toolCache
   const bundles = bundlesOf(other.dist)
@@ -67,7 +68,7 @@ const main = async (): Promise<void> => {
 
   const result: Result = {
     date: new Date().toISOString().slice(0, 10),
-    machine,
+    machine: { ...machine, stolen: stolen() },
     versions: VERSIONS,
     rounds: wish.rounds,
     measured,
@@ -101,6 +102,7 @@ const otherBundle = async (against: string): Promise<{ dist?: string; remove?: (
 
 const print = (result: Result): void => {
   console.log(`Processor: ${result.machine.processor}. Disk: ${result.machine.disk}.`)
+  console.log(`Other virtual machines took ${result.machine.stolen} % of the processor time.`)
   console.log(`etcd ${result.versions.join(' and ')}, ${result.rounds} rounds: median (least-most)\n`)
   for (const text of Object.values(tablesOf(result))) if (text !== '') console.log(`${text}\n`)
   console.log(`post step, after the verdict: ${spread(result.posts)} ms`)

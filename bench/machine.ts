@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { closeSync, fdatasyncSync, openSync, rmSync, writeSync } from 'node:fs'
+import { closeSync, fdatasyncSync, openSync, readFileSync, rmSync, writeSync } from 'node:fs'
 import { availableParallelism, cpus, totalmem } from 'node:os'
 import { join } from 'node:path'
 import { median } from './figures.js'
@@ -14,6 +14,23 @@ export const describeMachine = (folder: string, load: number): Result['machine']
   load: Math.round(load * 10) / 10,
   node: process.version.slice(1),
 })
+
+/** Returns a function that gives the percentage of the wanted processor time that was stolen since now. */
+export const watchStolenTime = (): (() => number) => {
+  const before = processorTimes()
+  return () => {
+    const { used, stolen } = processorTimes()
+    const [usedSince, stolenSince] = [used - before.used, stolen - before.stolen]
+    return Math.round((100 * stolenSince) / Math.max(1, usedSince + stolenSince))
+  }
+}
+
+/** Reads the ticks of all processors since boot (proc(5), /proc/stat). */
+const processorTimes = (): { used: number; stolen: number } => {
+  const fields = readFileSync('/proc/stat', 'utf8').split(/\s+/, 9).map(Number)
+  const [, user = 0, nice = 0, system = 0, , , irq = 0, softirq = 0, stolen = 0] = fields
+  return { used: user + nice + system + irq + softirq, stolen }
+}
 
 const output = (program: string, ...args: readonly string[]): string =>
   spawnSync(program, args, { encoding: 'utf8' }).stdout.trim()

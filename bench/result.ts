@@ -10,6 +10,8 @@ export interface Result {
     readonly memoryGib: number
     /** Load average of the minute before: what else the machine was busy with. */
     readonly load: number
+    /** Percent of the wanted processor time that the hypervisor gave to other machines during the run. */
+    readonly stolen?: number
     readonly node: string
   }
   /** Rolled from one to the other and back. */

@@ -35,7 +35,7 @@ export const readWish = (args: readonly string[], env: Environment): Wish => {
         return Number(word)
       })
   const [rounds = 0] = numbers('BENCH_ROUNDS', '5')
-  const [databaseMb = 0] = numbers('BENCH_DATABASE_MB', long ? '500' : '0')
+  const [databaseMb = 0] = numbers('BENCH_DATABASE_MB', long ? '2000' : '0')
   const isAsked = (name: string): boolean => (env['BENCH_CASES'] ?? name).includes(name)
   return {
     cases: (Object.keys(CASES) as Case[]).filter(isAsked),

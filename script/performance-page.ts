@@ -46,7 +46,8 @@ const setup = ({ date, machine, versions, rounds }: Result): string =>
   `Measured on ${date}: one machine, ${machine.cores} cores and ${machine.memoryGib} GiB shared by the runner and all hosts, ` +
   `Node ${machine.node}, etcd ${versions.join(' and ')}. Rounds of each case: ${rounds}. ` +
   (machine.processor ? `Processor: ${machine.processor}. Disk: ${machine.disk}. ` : '') +
-  `Load average of the minute before: ${machine.load}${machine.load > 1 ? ' (the machine was also doing other work)' : ''}.`
+  `Load average of the minute before: ${machine.load}${machine.load > 1 ? ' (the machine was also doing other work)' : ''}.` +
+  (machine.stolen ? ` Other virtual machines took ${machine.stolen} % of the processor time.` : '')
 
 /** Seconds of each case by the number of members. */
 export const membersChart = ({ measured }: Result): string =>

@@ -29,7 +29,7 @@ it('is long where that is asked for, and what the environment says wins', () => 
     restore: false,
     members: [1, 5],
     rtts: [0, 50, 100],
-    databaseMb: 500,
+    databaseMb: 2000,
     rounds: 2,
     against: '/other',
     write: true,
