@@ -19,6 +19,7 @@ import { readActivePeers } from '../observe/loopback.js'
 import { askRaftMembers } from '../observe/raft-members.js'
 import { touchesMembers } from '../plan/plan-kind.js'
 import { type ReadyPlan } from '../plan/plan.js'
+import { certifiedIn } from '../plan/stages/planners.js'
 import { commitLines } from '../report/lines.js'
 import type { HostSession } from '../ssh/port.js'
 import { pause } from '../time/abort.js'
@@ -228,7 +229,9 @@ export interface FinishedPlan {
  * changes something. `close` runs it for an empty plan, then records certificate expiry and commit latency.
  */
 export const finalChecks = (run: Run, { plan, observed, sessions: all, askedAhead }: FinishedPlan) => {
-  const sessions = all.filter(({ member }) => run.inputs.desired.members.some(({ name }) => name === member))
+  const isMember = ({ member }: { readonly member: string }): boolean =>
+    run.inputs.desired.members.some(({ name }) => name === member)
+  const sessions = all.filter(isMember)
   // Both are slow and independent of the verdict, so they are read while the data is compared.
   let replies: ReturnType<typeof readPeerLinks> | undefined
   let certificates: ReturnType<typeof readCertificates> | undefined
@@ -242,6 +245,7 @@ export const finalChecks = (run: Run, { plan, observed, sessions: all, askedAhea
       whileComparing: ({ endpoints }) => {
         if (plan.stages.length === 0) return
         replies = readPeerLinks(endpoints, sessions)
+        if (certifiedIn(plan.stages).length === 0) return
         certificates = readCertificates(run, sessions)
         // `close` gets the error. If the verdict fails, nothing awaits this promise.
         certificates.catch(() => undefined)
@@ -255,7 +259,7 @@ export const finalChecks = (run: Run, { plan, observed, sessions: all, askedAhea
     noteCertificateDays(
       run,
       (await certificates) ??
-        observed.hosts.map(({ files, runBy }) => ({
+        observed.hosts.filter(isMember).map(({ files, runBy }) => ({
           isInContainer: runBy !== undefined,
           certificate: files.serverCertificate?.text ?? '',
           ca: files.ca?.text ?? '',
