@@ -1,6 +1,6 @@
-import { spawnSync } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { chmodSync, mkdirSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
+import { chmodSync, mkdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, createServer } from 'node:net'
 import { userInfo } from 'node:os'
 import { join } from 'node:path'
@@ -28,7 +28,7 @@ const layout = (walDir = '') => ({
   serviceUser: userInfo().username,
 })
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex')
-const put = (path: string, text: string, mode = 0o644): void => {
+const put = (path: string, text: string | Buffer, mode = 0o644): void => {
   mkdirSync(join(path, '..'), { recursive: true })
   writeFileSync(path, text)
   chmodSync(path, mode)
@@ -161,6 +161,21 @@ describe.each(SHELLS)('readFacts under $name', ({ argv }) => {
   })
 
   it.each([
+    ['a copy of the installed binary', '/bin/sleep', /^-$/],
+    ['another binary', '/bin/cat', /^[0-9a-f]{64}$/],
+  ])('tells a process that runs %s, though no digest was recorded', async (_, installed, digest) => {
+    const { size, ctime } = recordRelease(readFileSync(installed))
+    writeFileSync(join(folder, 'bin/.etcd/v1/.manifest'), `etcd - 3.5.16 ${size} ${ctime}\n`)
+    const child = spawn('/bin/sleep', ['30'])
+    const facts = await readFacts(session, {
+      layout: { ...layout(), serviceName: `pid:${child.pid}` },
+      ports: [],
+    }).finally(() => child.kill())
+    expect(facts.binaries.etcd).toEqual({ sha256: '-', version: '3.5.16' })
+    expect(facts.process?.exeSha256).toMatch(digest)
+  })
+
+  it.each([
     ['in the data directory', 'data/member/wal', '', true],
     ['in wal-dir', 'wal', 'wal', true],
     ['in the folder inside wal-dir', 'wal/wal', 'wal', true],
@@ -234,9 +249,9 @@ describe.each(SHELLS)('readFacts under $name', ({ argv }) => {
 })
 
 /** A release in the store of `bin`, linked to; gives what its manifest has to say of etcd. */
-const recordRelease = (): { size: number; ctime: string } => {
+const recordRelease = (program: string | Buffer = '#!/bin/sh\necho 1\n'): { size: number; ctime: string } => {
   const path = join(folder, 'bin/.etcd/v1/etcd')
-  put(path, '#!/bin/sh\necho 1\n', 0o755)
+  put(path, program, 0o755)
   symlinkSync('.etcd/v1/etcd', join(folder, 'bin/etcd'))
   const { size, ctimeNs } = statSync(path, { bigint: true })
   return {

@@ -100,6 +100,15 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
     expect(lstatSync(join(binDir, 'etcd')).ino).toBe(before)
   })
 
+  it.each([
+    [false, /^etcd - 3\.5\.16 /],
+    [true, /^etcd [0-9a-f]{64} 3\.5\.16 /],
+  ])("records etcd's own digest if that is asked for: %s", async (recordsDigest, line) => {
+    const wanted = { ...complete('3.5.16'), recordsDigest }
+    await uploadArchive(session, wanted)
+    expect(readFileSync(join(binDir, '.etcd', release(wanted), '.manifest'), 'utf8')).toMatch(line)
+  })
+
   it.runIf(process.getuid?.() === 0).each([0o700, 0o755])(
     'runs what nobody has vouched for without rights, wherever it lies (mode %o above it)',
     async (mode) => {

@@ -36,9 +36,16 @@ export const sendRelease = async (
         member.name,
       )
     onBytes(0)
-    await uploadArchive(session, { ...place, archive: path, size, arch, timeoutMs, onBytes }).finally(() =>
-      live.clear(member.name),
-    )
+    const recordsDigest = layout.adopted !== undefined
+    await uploadArchive(session, {
+      ...place,
+      archive: path,
+      size,
+      arch,
+      timeoutMs,
+      recordsDigest,
+      onBytes,
+    }).finally(() => live.clear(member.name))
     say(`${member.name}: etcd ${release.version} sent, ${formatByteProgress(size, size)}`)
   }
   return { version: release.version, sha256 }

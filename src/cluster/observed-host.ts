@@ -153,7 +153,7 @@ export interface ServiceFact {
 /** The running main process of the service, so that drift is found in what runs, not only in files. */
 export interface ProcessFact {
   readonly pid: number
-  /** SHA-256 of `/proc/PID/exe`. */
+  /** SHA-256 of `/proc/PID/exe`. If that equals the etcd in `bin-dir`, it is that one's `sha256`. */
   readonly exeSha256: string
   readonly argv: readonly string[]
   /**
@@ -163,7 +163,7 @@ export interface ProcessFact {
 }
 
 export interface BinaryFact {
-  /** The digest of etcd, to compare the running process with; `-` for etcdctl and etcdutl. */
+  /** The digest of etcd, to compare the running process with; `-` if it was not recorded. */
   readonly sha256: string
   /** X.Y.Z as the binary itself prints it; empty if it does not run. */
   readonly version: string

@@ -30,6 +30,11 @@ export interface ReleaseArchive extends ReleasePlace {
   readonly arch: string
   /** Time limit, which must be enough to send `size` bytes. */
   readonly timeoutMs: number
+  /**
+   * Records the digest of etcd itself. Only another tool's member needs it, whose unit may name a program
+   * outside the store: elsewhere a running process is compared with the file in `bin-dir` on the host.
+   */
+  readonly recordsDigest?: boolean
   /** Called every second with the number of bytes sent so far. */
   readonly onBytes?: (bytes: number) => void
 }
@@ -71,7 +76,14 @@ export const uploadArchive = async (session: HostSession, release: ReleaseArchiv
     .run({
       label: `send etcd ${version}`,
       script: sh['upload-release'],
-      args: [`${release.binDir}/${STORE}`, releasePath(release), sha256, String(size), version],
+      args: [
+        `${release.binDir}/${STORE}`,
+        releasePath(release),
+        sha256,
+        String(size),
+        version,
+        release.recordsDigest ? 'yes' : 'no',
+      ],
       stdin: file,
       timeoutMs: release.timeoutMs,
     })

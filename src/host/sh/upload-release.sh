@@ -1,12 +1,12 @@
 # Verifies the archive on stdin, and unpacks it into the release store.
-# Arguments: store, folder of the release, digest, size, version.
+# Arguments: store, folder of the release, digest, size, version, and `yes` to record etcd's own digest.
 
 . lib/private-way.sh
 . lib/intact.sh
 . lib/sha256.sh
 . lib/unprivileged.sh
 
-store=$1 release=$2 digest=$3 size=$4 version=$5
+store=$1 release=$2 digest=$3 size=$4 version=$5 hashing=$6
 work=$store/.upload-$$ aside=''
 stop() { echo "$2" >&2; exit "$1"; }
 guard "$store" "$release"
@@ -20,7 +20,7 @@ record() {
   for name in etcd etcdctl etcdutl; do
     [ -f "$1/$name" ] || continue
     sum=-
-    [ "$name" != etcd ] || sum=$(sha256 <"$1/$name") || return 1
+    [ "$name,$hashing" != etcd,yes ] || sum=$(sha256 <"$1/$name") || return 1
     printf '%s %s %s %s\n' "$name" "${sum%% *}" "$version" "$(stat -c '%s %.9Z' -- "$1/$name")" || return 1
   done >"$work/manifest" && sync -- "$work/manifest" "$1"/* && mv -f -T -- "$work/manifest" "$1/.manifest" && sync -- "$1"
 }
@@ -52,7 +52,7 @@ for name in etcd etcdctl etcdutl; do
   mv -- "$work/release/$name" "$work/new/$name" &&
     chown root:root -- "$work/new/$name" && chmod 0755 -- "$work/new/$name" || exit 23
 done
-# The files are synced in the background while etcd is tested and hashed.
+# The files are synced in the background while etcd is tested.
 sync -- "$work/new"/* </dev/null >/dev/null 2>&1 &
 # Prints the architecture in an ELF header. For a foreign binary, the shell would only report a syntax error.
 machine() { od -An -tx1 -j18 -N2 "$1" 2>/dev/null | tr -d ' \n'; }

@@ -9,6 +9,8 @@ if [ -n "$name" ] && [ -e "/proc/$pid/exe" ]; then
   coded 131072 "/proc/$pid/cmdline"
   if [ "/proc/$pid/exe" -ef "$bin/etcd" ]; then say exe same; else
     sum=$(sha256sum <"/proc/$pid/exe")
+    # The manifest may have no digest to compare it with.
+    [ "$sum" != "$(sha256sum 2>/dev/null <"$bin/etcd")" ] || sum=same
     say exe "${sum%% *}"
   fi
 . lib/born.sh

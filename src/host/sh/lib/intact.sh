@@ -1,6 +1,5 @@
 # `intact FOLDER` succeeds if an unpacked release is unchanged since it was verified. Lines of its manifest
-# are NAME SHA256 VERSION SIZE CTIME. The tools have - as their digest: only etcd is compared with a running
-# process.
+# are NAME SHA256 VERSION SIZE CTIME. A digest that was not recorded is -.
 
 # Size and ctime are enough: the ctime cannot be set by hand, and hashing 60 MB is slow.
 intact() {
