@@ -133,7 +133,7 @@ describe('three members at work', () => {
       2,
       'sed -i s/snapshot-count=40000/snapshot-count=50000/ /etc/systemd/system/etcd.service',
     )
-    expect(await commands('true')).toMatchObject({ hashesAtTheEnd: 0 })
+    expect(await commands('true')).toEqual({ health: 1, hashesAtTheEnd: 0 })
   })
 
   longTest(

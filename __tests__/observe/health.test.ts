@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import type { HealthVerdict } from '../../src/cluster/health.js'
 import type { EtcdctlAccess, EtcdctlResult, RunEtcdctl } from '../../src/etcd/etcdctl.js'
-import { probeHealth, waitHealthy } from '../../src/observe/health.js'
+import { probeHealth, waitHealthy, withReadsAhead } from '../../src/observe/health.js'
 
 const URLS = ['https://10.0.0.1:2379', 'https://10.0.0.2:2379', 'https://10.0.0.3:2379']
 const endpoints = URLS.map((endpoint, index) => ({ endpoint, name: `etcd-${index + 1}` }))
@@ -178,5 +178,24 @@ describe('waitHealthy', () => {
     await expect(wait([verdict('no')], 60_000, AbortSignal.abort(new Error('cancelled')))).rejects.toThrow(
       'cancelled',
     )
+  })
+})
+
+describe('withReadsAhead', () => {
+  it('asks at once only what writes nothing, and none of that again', async () => {
+    const { run, asked } = place('healthy', 'healthy', 'healthy')
+    const probe = withReadsAhead({ endpoints, from: [run], accessTo })
+    expect(asked).toEqual(['endpoint status 1 2 3', 'member list 1'])
+    const answers = await probeHealth(probe)
+    expect(asked.slice(2)).toEqual(['endpoint health 1 2 3'])
+    expect(answers).toEqual(await probeHealth({ endpoints, from: [run], accessTo }))
+  })
+
+  it('asks again what was lost on the way', async () => {
+    const { run } = place('healthy', 'healthy', 'healthy')
+    let calls = 0
+    const shaky: RunEtcdctl = (argv, timeoutMs) => (calls++ < 2 ? lost : run)(argv, timeoutMs)
+    const answers = await probeHealth(withReadsAhead({ endpoints, from: [shaky], accessTo }))
+    expect(answers).toEqual(await probeHealth({ endpoints, from: [run], accessTo }))
   })
 })

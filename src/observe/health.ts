@@ -56,6 +56,22 @@ export const probeHealth = async ({
   return views.reduce((best, view) => (scoreView(view) > scoreView(best) ? view : best))
 }
 
+/**
+ * Starts the queries for status and member list now, and returns a probe for one check that uses their
+ * answers. Health is left to that check: `endpoint health` lists the alarms, which adds an entry to the log.
+ */
+export const withReadsAhead = ({ endpoints, from, accessTo }: HealthProbe): HealthProbe => {
+  const [run, ...further] = from
+  if (!run) return { endpoints, from, accessTo }
+  const [, ...reads] = commandsIfHealthy(endpoints, accessTo)
+  const ahead = new Map(
+    reads.map(({ argv, timeoutMs }) => [argv.join('\0'), run(argv, timeoutMs).catch(() => undefined)]),
+  )
+  const first: RunEtcdctl = async (argv, timeoutMs) =>
+    (await ahead.get(argv.join('\0'))) ?? run(argv, timeoutMs)
+  return { endpoints, from: [first, ...further], accessTo }
+}
+
 /** Returns the commands that askFrom runs, in order, if every endpoint is healthy. */
 const commandsIfHealthy = (
   endpoints: HealthProbe['endpoints'],

@@ -31,7 +31,7 @@ import { type Look, withCluster, withNewPlaces } from './look.js'
 import { issueClientCertificates, makeMaterials, signAhead } from './materials.js'
 import { atNewPlaces, rateSandboxes } from './own-layout.js'
 import { type Run, runFor } from './run.js'
-import { checkWhilePlanning, finalChecks } from './verdict-end.js'
+import { finalChecks, readWhilePlanning } from './verdict-end.js'
 import { logConnectedClients } from './verdict.js'
 
 /**
@@ -250,7 +250,7 @@ export const deploy = (asked: Run): Promise<void> =>
     for (let done: Decision | undefined; ;) {
       const { run, observed, ...seen } = await lookPatiently(look)
       requireSigner(run, observed)
-      const ahead = await checkWhilePlanning(run, seen.sessions, observed)
+      const earlyProbe = await readWhilePlanning(run, seen.sessions, observed)
       const title = done === undefined ? 'Plan' : 'Plan the rest'
       const decided = await run.part(title, () => decideAndLogClients(run, seen.sessions, observed, done))
       const stages = stagesBeforeNextLook(decided.plan.stages)
@@ -266,7 +266,7 @@ export const deploy = (asked: Run): Promise<void> =>
       if (decided.isPublished)
         await checkReleases(run, decided.plan, { observed, next: stages, state: untouched })
       const stepRun = runFor(run, decided.target)
-      const end = finalChecks(stepRun, { plan: decided.plan, observed, sessions, ...ahead })
+      const end = finalChecks(stepRun, { plan: decided.plan, observed, sessions, earlyProbe })
       const hosts = { observed, sessions, cleanupSessions, undone, untouched, verify: end.verify }
       const context = createApplyContext(stepRun, decided.plan, hosts)
       await signAhead(stepRun, stages, context)

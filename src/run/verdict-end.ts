@@ -1,7 +1,6 @@
 import { Agent as HttpAgent } from 'node:http'
 import { Agent as HttpsAgent } from 'node:https'
 import { setImmediate } from 'node:timers/promises'
-import type { ClusterAnswers } from '../cluster/answers.js'
 import type { HealthVerdict, EndpointHealth } from '../cluster/health.js'
 import type { Observed } from '../cluster/observed.js'
 import { layoutOn } from '../cluster/places.js'
@@ -15,6 +14,7 @@ import { etcdctlAccess } from '../observe/cluster.js'
 import { commitProbe, type CommitProbe } from '../observe/commit-probe.js'
 import { type DataCompared, observedComparison } from '../observe/data.js'
 import { memberAgent, memberSessions } from '../observe/gateway.js'
+import type { HealthProbe } from '../observe/health.js'
 import { readActivePeers } from '../observe/loopback.js'
 import { askRaftMembers } from '../observe/raft-members.js'
 import { touchesMembers } from '../plan/plan-kind.js'
@@ -26,7 +26,7 @@ import { pause } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
 import { clientTls, readMemberCas } from './client-tls.js'
 import type { Run } from './run.js'
-import { askAhead, noteCertificateDays, readCertificates, gateOnHealth, probeFromHosts } from './verdict.js'
+import { noteCertificateDays, readAhead, readCertificates, gateOnHealth, probeFromHosts } from './verdict.js'
 
 /**
  * Returns a check that finds the members whose raft disagrees with the member list. It never rejects: a
@@ -196,29 +196,27 @@ const rollComparison = ({ progress }: Run, { stages }: ReadyPlan): DataCompared 
 }
 
 /**
- * Starts the final health check of a deploy that will probably change nothing, so that the hosts answer while
- * the runner plans. Starts nothing unless every member serves the requested release.
+ * Starts the reads for the final health check of a deploy that will probably change nothing, so that the
+ * hosts answer while the runner plans. Starts nothing unless every member serves the requested release.
  */
-export const checkWhilePlanning = async (
+export const readWhilePlanning = async (
   run: Run,
   sessions: readonly HostSession[],
   { cluster, hosts }: Observed,
-): Promise<Pick<FinishedPlan, 'askedAhead'>> => {
+): Promise<HealthProbe | undefined> => {
   const { operation, members, release } = run.inputs.desired
   const serving = cluster?.statuses?.filter(({ version }) => ['', version].includes(release.version)) ?? []
   const isComplete = [serving, hosts, cluster?.members].every((list) => list?.length === members.length)
-  if (operation !== 'deploy' || !isComplete) return {}
-  const askedAhead = askAhead(run, sessions)
-  // Nothing awaits the answers if the plan has stages.
-  askedAhead.catch(() => undefined)
-  // Planning blocks the event loop, so the command must be sent first.
+  if (operation !== 'deploy' || !isComplete) return undefined
+  const probe = readAhead(run, sessions)
+  // Planning blocks the event loop, so the commands must be sent first.
   await setImmediate()
-  return { askedAhead }
+  return probe
 }
 
 export interface FinishedPlan {
-  /** The answers of a health check that began before the planning. Only an empty plan uses them. */
-  readonly askedAhead?: Promise<ClusterAnswers>
+  /** The result of `readWhilePlanning`. Only an empty plan uses it. */
+  readonly earlyProbe?: HealthProbe | undefined
   readonly plan: ReadyPlan
   readonly observed: Observed
   readonly sessions: readonly HostSession[]
@@ -228,7 +226,7 @@ export interface FinishedPlan {
  * Returns the last two steps of a deploy. `verify` checks the health, and is a stage of every plan that
  * changes something. `close` runs it for an empty plan, then records certificate expiry and commit latency.
  */
-export const finalChecks = (run: Run, { plan, observed, sessions: all, askedAhead }: FinishedPlan) => {
+export const finalChecks = (run: Run, { plan, observed, sessions: all, earlyProbe }: FinishedPlan) => {
   const isMember = ({ member }: { readonly member: string }): boolean =>
     run.inputs.desired.members.some(({ name }) => name === member)
   const sessions = all.filter(isMember)
@@ -240,7 +238,7 @@ export const finalChecks = (run: Run, { plan, observed, sessions: all, askedAhea
     await gateOnHealth(run, probeFromHosts(run, sessions), {
       checkRaft: raftMembershipCheck(run, sessions),
       ...(plan.stages.length === 0
-        ? { first: askedAhead, compared: observedComparison(observed) }
+        ? { first: earlyProbe, compared: observedComparison(observed) }
         : { compared: rollComparison(run, plan) }),
       whileComparing: ({ endpoints }) => {
         if (plan.stages.length === 0) return

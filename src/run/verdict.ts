@@ -24,6 +24,7 @@ import {
   type HealthProbe,
   probeHealth,
   waitHealthy,
+  withReadsAhead,
 } from '../observe/health.js'
 import { observe } from '../observe/observe.js'
 import { daysLeft, expiresSoon, issuerIn } from '../pki/trust.js'
@@ -173,13 +174,13 @@ const withTimeLimit = ({ inputs: { desired } }: Run, probe: HealthProbe): Health
   }),
 })
 
-/** Starts the queries of a health check from the hosts, for `GateOptions.first`. */
-export const askAhead = (run: Run, sessions: readonly HostSession[]): Promise<ClusterAnswers> =>
-  probeHealth(withTimeLimit(run, probeFromHosts(run, sessions)))
+/** Starts the reads of a health check from the hosts, and returns the probe for `GateOptions.first`. */
+export const readAhead = (run: Run, sessions: readonly HostSession[]): HealthProbe =>
+  withReadsAhead(withTimeLimit(run, probeFromHosts(run, sessions)))
 
 export interface GateOptions {
-  /** The answers for the first check, if they were asked for a moment ago and nothing has changed since. */
-  readonly first?: Promise<ClusterAnswers> | undefined
+  /** The probe for the first check, if its reads began a moment ago and nothing has changed since. */
+  readonly first?: HealthProbe | undefined
   /** The result of a data comparison earlier in this run, if nothing has changed since. */
   readonly compared?: DataCompared | undefined
   /** Called after the wait, to start other queries while the data is compared. Must not throw. */
@@ -218,7 +219,7 @@ export const gateOnHealth = (
         return stopped
       },
       look: async () => {
-        answers = await (first && !answers ? first : probeHealth(limited))
+        answers = await probeHealth(first && !answers ? first : limited)
         return judge(answers, expectations)
       },
       timeoutMs: health.timeoutMs,
