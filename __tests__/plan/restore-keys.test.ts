@@ -8,8 +8,9 @@ import { planDigest } from '../../src/plan/digest.js'
 import type { Plan } from '../../src/plan/plan.js'
 import { planKeys, refusalOfWrites } from '../../src/plan/restore-keys.js'
 import { planLines } from '../../src/report/lines.js'
+import { findingsOf } from './acts.js'
 import { running } from './change/worlds.js'
-import { expectWording } from './findings.js'
+import { expectWording, finding } from './findings.js'
 import * as w from './world.js'
 
 const seen = running('3.5.30', '3.5.30', '3.5.30')
@@ -88,6 +89,27 @@ describe('the plan of restore-keys', () => {
       planDefrag(w.desired, observed),
     ])
       expect(kinds(made)).toEqual(['authentication'])
+  })
+
+  it.each([
+    ['no member list', undefined],
+    ['a member list', { ...seen.cluster!, statuses: [] }],
+  ])('names a member that is down beside those that reject the certificate, with %s', (_, cluster) => {
+    const silent = w.names.map((member, index) => ({
+      member,
+      reason: index === 0 ? 'context deadline exceeded' : 'etcdserver: permission denied',
+    }))
+    const observed = { ...seen, silent, cluster }
+    for (const made of [
+      refusalOfWrites(asked(), observed)!,
+      planBackup(w.desired, observed),
+      planDefrag(w.desired, observed),
+    ])
+      expect(findingsOf(made)).toEqual([
+        finding('authentication', w.names[1]!),
+        finding('authentication', w.names[2]!),
+        finding('member-down', w.names[0]!, 'context deadline exceeded'),
+      ])
   })
 
   it('words its findings', () =>

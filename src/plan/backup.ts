@@ -6,7 +6,7 @@ import { clusterNamed, type ClusterObserved, type MemberStatus, type Observed } 
 import { OLD_MEMBERS_ADVICE } from '../cluster/raft-members.js'
 import { blocked, refusalOfDivergence, refusalOfOtherCluster } from './blocked.js'
 import { snapshotToolFindings } from './change/upgrade.js'
-import { alarmFindings, authenticationFindings, checkHost } from './checks.js'
+import { alarmFindings, authenticationFindings, checkHost, deniesAccess } from './checks.js'
 import { oldMembersIn } from './members/old.js'
 import { listedAt } from './membership.js'
 import { aboutMembers, type Finding, type Plan } from './plan.js'
@@ -40,12 +40,8 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
   const upToDate = sources.filter(({ member }) => !old.some((entry) => entry.member === member.name))
   const source = followerFirst(upToDate) ?? followerFirst(sources)
   if (cluster === undefined || source === undefined) {
-    // Some releases deny the status to a certificate without the role root, so that no member seems to be up.
-    const denied = authenticationFindings(observed, PURPOSE)
-    if (denied.length > 0) return blocked(REFUSED, { findings: denied })
-    return blocked('there is no healthy member to take a snapshot from', {
-      findings: downFindings(desired, observed),
-    })
+    const ifDown = 'there is no healthy member to take a snapshot from'
+    return refusalWithoutSource(desired, observed, { purpose: PURPOSE, ifDenied: REFUSED, ifDown })
   }
   const findings = [...clusterFindings(observed, cluster), ...hostFindings(desired, observed, source)]
   if (findings.length > 0) return blocked(REFUSED, { findings })
@@ -91,25 +87,36 @@ export const snapshotSources = (
       : [{ member, host, status, leads: status.isLeader }]
   })
 
-/** Explains for each member why it cannot serve a snapshot. */
-export const downFindings = ({ members }: Desired, { hosts, silent = [] }: Observed): readonly Finding[] =>
-  members.map(({ name }) => {
-    const state = hosts.find(({ member }) => member === name)?.service.activeState
-    const reason = silent.find(({ member }) => member === name)?.reason
-    const problem =
-      state === undefined
-        ? 'its host could not be reached'
-        : state === 'active'
-          ? `does not answer, or sees no leader${reason === undefined ? '' : `: ${reason}`}`
-          : `its service is ${state}`
-    return {
-      kind: 'member-down',
-      about: aboutMembers(name),
-      problem,
-      next: 'bring it back first',
-      down: state !== undefined,
-    }
-  })
+/** Refuses an operation that no member can serve. Each member either rejects our certificate or is down. */
+export const refusalWithoutSource = (
+  { members }: Desired,
+  observed: Observed,
+  { purpose, ifDenied, ifDown }: Readonly<Record<'purpose' | 'ifDenied' | 'ifDown', string>>,
+): Plan => {
+  const denied = authenticationFindings(observed, purpose)
+  const down = members.flatMap(({ name }) =>
+    deniesAccess(observed, name) ? [] : downFinding(observed, name),
+  )
+  return blocked(denied.length > 0 ? ifDenied : ifDown, { findings: [...denied, ...down] })
+}
+
+const downFinding = ({ hosts, silent = [] }: Observed, name: string): Finding => {
+  const state = hosts.find(({ member }) => member === name)?.service.activeState
+  const reason = silent.find(({ member }) => member === name)?.reason
+  const problem =
+    state === undefined
+      ? 'its host could not be reached'
+      : state === 'active'
+        ? `does not answer, or sees no leader${reason === undefined ? '' : `: ${reason}`}`
+        : `its service is ${state}`
+  return {
+    kind: 'member-down',
+    about: aboutMembers(name),
+    problem,
+    next: 'bring it back first',
+    down: state !== undefined,
+  }
+}
 
 /** Checks for what blocks a backup on any host: mixed clusters, the alarm CORRUPT, authentication. */
 export const clusterFindings = (

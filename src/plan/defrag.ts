@@ -5,7 +5,7 @@ import { OLD_MEMBERS_ADVICE } from '../cluster/raft-members.js'
 import { spaceForDefragment, inMebibytes } from '../cluster/sizes.js'
 import { count } from '../text.js'
 import { blocked, refusalOfDivergence, refusalOfClusterState } from './blocked.js'
-import { alarmFindings, authenticationFindings } from './checks.js'
+import { alarmFindings, authenticationFindings, deniesAccess } from './checks.js'
 import { oldMembersIn } from './members/old.js'
 import { membershipDifferences } from './membership.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan, type QuorumPlan } from './plan.js'
@@ -23,14 +23,10 @@ export const defragFindings = (
 ): readonly Finding[] => {
   const { cluster } = observed
   const denied = authenticationFindings(observed, 'defragment members')
-  // Members that deny their status would be reported as down.
-  if (denied.length > 0 && !cluster?.statuses?.length) return denied
   if (cluster === undefined) {
     const next = 'look at the services on the hosts (operation: health shows more), or check hosts'
-    return [
-      { kind: 'no-member-answers', about: ABOUT_CLUSTER, problem: 'no member answers', next },
-      ...silentFindings(desired, observed),
-    ]
+    const mute = { kind: 'no-member-answers', about: ABOUT_CLUSTER, problem: 'no member answers', next }
+    return [...(denied.length > 0 ? denied : [mute]), ...silentFindings(desired, observed)]
   }
   return [
     ...membershipDifferences(desired, cluster).map(({ kind, about, detail }) => ({
@@ -39,6 +35,7 @@ export const defragFindings = (
       problem: detail,
       next: 'list exactly the members of the cluster in hosts: no member is defragmented while another one may be down',
     })),
+    ...denied,
     ...silentFindings(desired, observed),
     // While a member rewrites its database, the others must be able to work without it.
     ...oldMembersIn(observed).map(({ member, says }) => ({
@@ -47,7 +44,6 @@ export const defragFindings = (
       problem: says,
       next: OLD_MEMBERS_ADVICE,
     })),
-    ...denied,
     ...fullFindings(desired, observed),
     ...alarmFindings({
       ...cluster,
@@ -76,13 +72,14 @@ const fullFindings = ({ defrag }: Desired, observed: Observed): readonly Finding
   })
 }
 
-/** Reports members that returned no status. */
+/** Reports members that returned no status, except those that only reject our certificate. */
 const silentFindings = (
   { members }: Desired,
   { cluster, silent = [], hosts }: Observed,
 ): readonly Finding[] =>
   members
     .filter(({ name }) => !cluster?.statuses?.some(({ member }) => member === name))
+    .filter(({ name }) => !deniesAccess({ silent }, name))
     .map(({ name }) => {
       const state = hosts.find(({ member }) => member === name)?.service.activeState ?? 'unknown'
       const why = silent.find(({ member }) => member === name)?.reason

@@ -6,9 +6,9 @@ import { clusterNamed, type Observed } from '../cluster/observed.js'
 import { inMebibytes } from '../cluster/sizes.js'
 import type { ChosenSnapshot } from '../cluster/snapshots.js'
 import { count } from '../text.js'
-import { clusterFindings, downFindings, snapshotSources } from './backup.js'
+import { clusterFindings, refusalWithoutSource, snapshotSources } from './backup.js'
 import { blocked, refusalOfDivergence, refusalOfOtherCluster } from './blocked.js'
-import { alarmFindings, authenticationFindings } from './checks.js'
+import { alarmFindings } from './checks.js'
 import { aboutInput, aboutMembers, type Finding, type Plan } from './plan.js'
 import { quotaOfMember } from './risks.js'
 import { NO_WORK } from './stages/facts.js'
@@ -27,11 +27,8 @@ export const refusalOfWrites = (desired: Desired, observed: Observed): Plan | un
   const refusal = refusalOfOtherCluster(desired, observed) ?? refusalOfDivergence(observed)
   if (refusal) return refusal
   if (cluster === undefined || writableMembers(desired, observed).length === 0) {
-    const denied = authenticationFindings(observed, PURPOSE)
-    if (denied.length > 0) return blocked(REFUSED, { findings: denied })
-    return blocked('restore-keys needs a cluster with a quorum', {
-      findings: downFindings(desired, observed),
-    })
+    const ifDown = 'restore-keys needs a cluster with a quorum'
+    return refusalWithoutSource(desired, observed, { purpose: PURPOSE, ifDenied: REFUSED, ifDown })
   }
   const findings = [
     ...confirmFindings(desired.restore?.confirm ?? '', cluster.clusterId),
