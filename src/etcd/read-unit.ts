@@ -29,7 +29,11 @@ export const mainUrl = (flag: string, settings: Sources) => {
   return url && { ...url, address: bareHost(url.host) }
 }
 
-const settingsIn = (unitText: string): Sources => ({ argv: parseExecStart(unitText) ?? [], variables: [] })
+/** Returns the settings in a unit's command line. */
+export const settingsIn = (unitText: string): Sources => ({
+  argv: parseExecStart(unitText) ?? [],
+  variables: [],
+})
 
 const serviceLines = (unitText: string) => parseUnit(unitText).filter(({ section }) => section === 'Service')
 

@@ -6,8 +6,7 @@ import type { EtcdCandidate } from '../cluster/observed-host.js'
 import type { GivenPlaces } from '../cluster/places.js'
 import { METRICS_PORT } from '../etcd/flags.js'
 import { startSettings } from '../etcd/found-start.js'
-import { parseExecStart } from '../etcd/parse-unit.js'
-import { readUnit } from '../etcd/read-unit.js'
+import { readUnit, settingsIn } from '../etcd/read-unit.js'
 import { listensAt } from '../etcd/settings.js'
 import type { FailureFacts } from '../failure.js'
 import { hasPeerUrl } from './membership.js'
@@ -29,8 +28,7 @@ const urlsIn = (etcd: EtcdCandidate, flag: string): readonly URL[] =>
 /** Returns an etcd's peer URLs. A member of ours that has moved still has its first one in that flag. */
 const peerUrls = (etcd: EtcdCandidate): readonly URL[] => {
   const advertised = urlsIn(etcd, 'initial-advertise-peer-urls')
-  const argv = etcd.argv.length > 0 ? etcd.argv : (parseExecStart(etcd.unitText ?? '') ?? [])
-  const settings = { argv, variables: [] }
+  const settings = etcd.argv.length > 0 ? { argv: etcd.argv, variables: [] } : settingsIn(etcd.unitText ?? '')
   const { hasOurNames, metricsPort, peerPort } = readUnit('', settings)
   const isOurs = etcd.serviceName !== undefined && hasOurNames && metricsPort !== undefined
   const moved = `https://${clientUrls(etcd)[0]?.hostname}:${peerPort}`
