@@ -17,10 +17,11 @@ const rights = { pid: 0, uid: 1, gid: 1, groups: '', container: '' }
 
 /** Returns what the look before a plan finds in the way of the peer pair. */
 const obstacles = async (): Promise<string> => {
-  const files = await checkMemberFiles(host.session, rights, [
+  const wanted = [
     { kind: 'key', path: `${host.folder}/tls/peer.key` },
     { kind: 'certificate', path: `${host.folder}/tls/peer.crt` },
-  ])
+  ] as const
+  const files = await checkMemberFiles(host.session, rights, wanted, 'etcd')
   return files.map(({ obstacle, state }) => obstacle ?? state).join()
 }
 
@@ -35,6 +36,7 @@ const stage = async (): Promise<void> => {
   }))
   await stagePairsInPlace(host.session, { serviceName: 'etcd', rights }, pairs, host.roots)
 }
+const BENCH = 'tls/.etcd-deploy-etcd'
 const LINK = 'mv tls/peer.key other/key; ln -s ../other/key tls/peer.key'
 
 describe.skipIf(process.getuid?.() !== 0).each(SHELLS)("another tool's pairs under $name", ({ argv }) => {
@@ -68,9 +70,19 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)("another tool's pairs und
     expect([attributes(), contents()]).toEqual(before)
   })
 
+  test('are staged in the folder that an interrupted run has left', async () => {
+    sh(`mkdir -m 700 ${BENCH}; ln tls/peer.key ${BENCH}/old`)
+    expect(await obstacles()).toBe('ok,ok')
+    await stage()
+    expect(attributes()).not.toContain(BENCH)
+  })
+
   test.each([
     ['through a link that others than root can change', `chown 1 tls; ${LINK}`, 'link,ok'],
-    ['is not private', 'chown 1 tls; ln -s ../other tls/.etcd-deploy-etcd; chmod 700 other', 'ok,ok'],
+    ['is not private', `chown 1 tls; ln -s ../other ${BENCH}; chmod 700 other`, 'name-taken,name-taken'],
+    ['is not private', `mkdir -m 700 ${BENCH}; chown 1 ${BENCH}`, 'name-taken,name-taken'],
+    ['is not private', `mkdir -m 750 ${BENCH}`, 'name-taken,name-taken'],
+    ['File exists', `ln -s nowhere ${BENCH}`, 'name-taken,name-taken'],
     ['the member cannot read', 'chown 0 tls/peer.key', 'missing,ok'],
     ['does not hold the expected kind of PEM', 'echo text >tls/peer.key', 'content,ok'],
     ['does not hold the expected kind of PEM', 'cat tls/peer.key >>tls/peer.crt', 'ok,content'],

@@ -97,9 +97,10 @@ export interface PlacedFile extends FileFact {
   readonly path: string
   /**
    * Why an adopted file cannot be replaced. `content`: a certificate file holds a key, or a key file none.
-   * `link`: a link that others than root control leads to a folder that is not theirs.
+   * `link`: a link that others than root control leads to a folder that is not theirs. `name-taken`: beside
+   * the file, something else has the name of the folder that the replacement needs.
    */
-  readonly obstacle?: 'content' | 'link'
+  readonly obstacle?: 'content' | 'link' | 'name-taken'
 }
 
 export interface DirectoryFact {

@@ -74,16 +74,20 @@ const parseRunning = (row: readonly string[], rootCgroup: string): readonly Etcd
   ]
 }
 
-/** Checks which files a running etcd can use, and reads its certificates. Changes nothing. Throws Failure. */
+/**
+ * Checks which files a running etcd can use, and reads its certificates. With `serviceName`, also finds what
+ * would keep its keys and certificates from being replaced. Changes nothing. Throws Failure.
+ */
 export const checkMemberFiles = async (
   session: HostSession,
   process: EtcdProcess,
   files: readonly WantedFile[],
+  serviceName = '',
 ): Promise<readonly CheckedFile[]> => {
   const result = await session.run({
     label: 'look for the programs and certificates of etcd',
     script: sh['member-files'],
-    args: [...processArguments(process), ...files.flatMap(({ kind, path }) => [kind, path])],
+    args: [...processArguments(process), serviceName, ...files.flatMap(({ kind, path }) => [kind, path])],
     ...LIMITS,
   })
   mustSucceed(session, 'cannot work with the rights of its etcd', result, {
@@ -97,7 +101,7 @@ export const checkMemberFiles = async (
       state: state === 'ok' || state === 'unsafe' ? state : 'missing',
       pem: fromBase64(pem),
       ...(mode && { stat: { mode, owner, group, modified: Number(modified) } }),
-      ...((obstacle === 'content' || obstacle === 'link') && { obstacle }),
+      ...((obstacle === 'content' || obstacle === 'link' || obstacle === 'name-taken') && { obstacle }),
     }
   })
 }

@@ -135,7 +135,7 @@ const examine = async (
   if (service === undefined || staysOurs(run.inputs.desired, service)) return named(etcd)
   const read = async (before: Examined, wanted: readonly WantedFile[]): Promise<Examined> => {
     const rights = etcd.running?.process ?? service.rights
-    const files = wanted.length === 0 ? [] : await checkMemberFiles(session, rights, wanted)
+    const files = wanted.length === 0 ? [] : await checkMemberFiles(session, rights, wanted, serviceName)
     return { ...before, files: [...before.files, ...files] }
   }
   // With `layout: own` the inputs say where the files must go, and not where they are.

@@ -147,6 +147,7 @@ it.each([
   ['peerCertificate', 'content', 'it is in one file with a private key'],
   ['peerKey', 'content', 'it has no PEM key in /peer.key'],
   ['peerKey', 'link', 'it depends on a link at /peer.key that others than root can change'],
+  ['peerKey', 'name-taken', 'is not a private folder of root; remove it'],
 ] as const)('plans no renewal that the host would refuse: %s, %s', (file, obstacle, why) => {
   const { files, ...rest } = hostWith()
   const host = { ...rest, files: { ...files, [file]: { ...files[file], obstacle } } }

@@ -1,11 +1,13 @@
 # Checks which programs and TLS files of a running etcd can be used. Writes nothing, and prints no key.
-# Arguments: the five values of lib/member-rights.sh, then pairs of a kind (see WantedFile) and a path.
+# Arguments: the five values of lib/member-rights.sh, the service whose pairs may be replaced (empty: none), then
+# pairs of a kind (see WantedFile) and a path.
 # Prints a line for each pair: `missing`, `unsafe`, or `ok` with the text in base64 and MODE OWNER GROUP MTIME
 # OBSTACLE.
 
-pid=$1 uid=$2 gid=$3 groups=$4 container=$5
-shift 5
+pid=$1 uid=$2 gid=$3 groups=$4 container=$5 service=$6
+shift 6
 . lib/member-rights.sh
+. lib/pair-rules.sh
 . lib/private-way.sh
 . lib/pin.sh
 member_user
@@ -21,9 +23,12 @@ is_safe() {
 }
 # `obstacle KIND PATH` prints why lib/their-pairs.sh would refuse to replace a file, so that a plan knows it.
 obstacle() {
-  [ "$1" != text ] || return 0
-  if member_read "$2" | grep -q -e '-----BEGIN .*PRIVATE KEY'; then held=key; else held=certificate; fi
-  if [ "$held" != "$1" ]; then printf '\tcontent'; elif ! (enter_folder_of "$2"); then printf '\tlink'; fi
+  [ -n "$service" ] && [ "$1" != text ] || return 0
+  if member_read "$2" | holds_key; then held=key; else held=certificate; fi
+  bench=$bench_prefix$service
+  if [ "$held" != "$1" ]; then printf '\tcontent'
+  elif ! enter_folder_of "$2"; then printf '\tlink'
+  elif { [ -e "$bench" ] || [ -L "$bench" ]; } && ! is_own_folder "$bench"; then printf '\tname-taken'; fi
 }
 # shellcheck disable=SC2086 # word splitting is intended
 while [ $# -gt 0 ]; do
@@ -38,7 +43,7 @@ while [ $# -gt 0 ]; do
       certificate) member_read "$2" | sed -n '/^-----BEGIN CERTIFICATE/,/^-----END/p' | base64 -w0 ;;
       text) member_read "$2" | base64 -w0 ;;
     esac
-    [ -n "$container" ] || { $drop stat -L --printf='\t%a\t%U\t%G\t%Y' -- "$2" && obstacle "$1" "$2"; }
+    [ -n "$container" ] || { $drop stat -L --printf='\t%a\t%U\t%G\t%Y' -- "$2" && (obstacle "$1" "$2"); }
     echo
   else echo missing; fi
   shift 2

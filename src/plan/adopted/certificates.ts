@@ -100,6 +100,11 @@ const whyEntangled = ({ certificate, key, leaf }: FoundPair, host: HostObserved)
 const obstacleTo = (desired: Desired, pair: FoundPair, host: HostObserved, isAsked: boolean) => {
   const why = whyNotReissuable(pair.leaf) ?? whyEntangled(pair, host)
   if (why !== undefined) return { why: `it ${why}`, next: 'renew it with the tool that issued it' }
+  const blocked = [pair.certificate, pair.key].find(({ obstacle }) => obstacle === 'name-taken')
+  if (blocked) {
+    const name = `.etcd-deploy-${desired.layout.serviceName}`
+    return { why: `${name} beside ${blocked.path} is not a private folder of root`, next: 'remove it' }
+  }
   // A plan needs no key to show what an input asks for.
   if (desired.certificates.issuerPem === undefined && !(isAsked && desired.mode === 'plan')) {
     return { why: 'this run cannot sign', next: 'set ca-key or ca-sign-command' }

@@ -5,23 +5,23 @@
 # The folder of a pair often belongs to etcd's user, who can replace any name in it. So root opens no file
 # there. It works in a subfolder of its own, and only links and renames, which follow no symbolic link.
 
+. lib/pair-rules.sh
 . lib/pin.sh
 pairs_tab=$(printf '\t')
 
 # `workbench PATH` enters a subfolder beside that file, which only root can use.
 workbench() {
   enter_folder_of "$1" || return 1
-  _bench=.etcd-deploy-${state##*/} _parent=$(env pwd -P)
+  _bench=$bench_prefix${state##*/} _parent=$(env pwd -P)
   { [ -d "$_bench" ] || mkdir -m 0700 -- "$_bench"; } && cd -P -- "./$_bench" || return 1
-  { [ "$(env pwd -P)" = "${_parent%/}/$_bench" ] && [ "$(stat -c %u -- .)" = "$(id -u)" ] &&
-    case $(stat -c %a -- .) in *700) ;; *) false ;; esac; } || { echo "$_parent/$_bench is not private" >&2; return 1; }
+  { [ "$(env pwd -P)" = "${_parent%/}/$_bench" ] && is_own_folder .; } || { echo "$_parent/$_bench is not private" >&2; return 1; }
 }
 clear_workbench() { workbench "$1" && rm -f -- old key crt && cd -P .. && rmdir -- "$_bench" && sync -- .; }
 
 # `link_old PATH KIND` enters the workbench, where `old` is then the file. It must hold PEM of only that kind.
 link_old() {
   workbench "$1" && rm -f -- old && ln -T -- "../$leaf" old && [ ! -L old ] && [ -f old ] || return 1
-  if grep -q -e '-----BEGIN .*PRIVATE KEY' old; then [ "$2" = key ]
+  if holds_key <old; then [ "$2" = key ]
   else [ "$2" = crt ] && grep -q -e '-----BEGIN CERTIFICATE' old; fi || {
     echo "$1 does not hold the expected kind of PEM" >&2
     return 1
