@@ -19,12 +19,13 @@ export interface Gateway {
 }
 
 const MAX_ANSWER_MS = 1000
+export const CLIENT_PORT = 2379
 
 /** A client of the member at `address` that shares no code with the action. After `close` it reconnects. */
 export const memberGateway = (
   address: string,
   tls: ClientTls,
-  { timeoutMs = MAX_ANSWER_MS } = {},
+  { timeoutMs = MAX_ANSWER_MS, port = CLIENT_PORT } = {},
 ): Gateway => {
   // To read the PEM texts anew, and to offer more curves than one, is most of the work of a new connection.
   const secureContext = createSecureContext({ ...tls, ecdhCurve: 'X25519' })
@@ -33,7 +34,7 @@ export const memberGateway = (
     new Promise((resolve, reject) => {
       const text = JSON.stringify(body)
       const call = request(
-        { host: address, port: 2379, path, method: 'POST', agent, signal: AbortSignal.timeout(timeoutMs) },
+        { host: address, port, path, method: 'POST', agent, signal: AbortSignal.timeout(timeoutMs) },
         (response) => {
           let answer = ''
           response.setEncoding('utf8').on('data', (piece: string) => (answer += piece))

@@ -1,5 +1,6 @@
+import { setMaxListeners } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type Ask, type ClientTls, memberGateway } from './member-gateway.js'
+import { type Ask, CLIENT_PORT, type ClientTls, memberGateway } from './member-gateway.js'
 
 /** What a member says of itself, without asking the others. */
 export interface Said {
@@ -26,28 +27,40 @@ export interface Sampler {
 /** Whoever is down refuses at once; a member of a busy machine is slow, and not down. */
 const MAX_ANSWER_MS = 20_000
 
+/** The pause after no answer. A member counts as down until it is asked again, and by then the next one may have been stopped. */
+const DOWN_EVERY_MS = 50
+
+interface Sampling {
+  readonly everyMs: number
+  readonly answerMs?: number | undefined
+  readonly port?: number
+}
+
 /** Asks every member again and again, each by itself and over a new connection each time, until it is stopped. */
 export const startSampler = (
   addresses: readonly string[],
   tls: ClientTls,
-  { everyMs, answerMs = MAX_ANSWER_MS }: { readonly everyMs: number; readonly answerMs?: number | undefined },
+  { everyMs, answerMs = MAX_ANSWER_MS, port = CLIENT_PORT }: Sampling,
 ): Sampler => {
   const samples: Sample[][] = addresses.map(() => [])
-  let on = true
+  const stopping = new AbortController()
+  // Each pause that is cut short still listens for the stop until its time is over.
+  setMaxListeners(0, stopping.signal)
+  const pause = (ms: number) => sleep(ms, undefined, { signal: stopping.signal }).catch(() => undefined)
   const loops = addresses.map(async (address, index) => {
-    const gateway = memberGateway(address, tls, { timeoutMs: answerMs })
-    while (on) {
-      const next = sleep(everyMs)
+    const gateway = memberGateway(address, tls, { timeoutMs: answerMs, port })
+    while (!stopping.signal.aborted) {
+      const next = pause(everyMs)
       const said = await saidBy(gateway.ask).catch(() => undefined)
       samples[index]!.push({ at: performance.now(), said })
       // A restart can be shorter than the pause. A member that stops hangs up, and is then asked at once.
-      await Promise.race([next, gateway.hungUp()])
+      await Promise.race([next, said ? gateway.hungUp() : pause(DOWN_EVERY_MS)])
       gateway.close()
     }
   })
   return {
     stop: async () => {
-      on = false
+      stopping.abort()
       await Promise.all(loops)
       return samples
     },
