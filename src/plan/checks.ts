@@ -132,8 +132,8 @@ export const authenticationFindings = (
 }
 
 /**
- * Checks whether a member is silent only because it rejects our certificate, and so is not down. Some releases
- * deny even their status to a certificate without the role root.
+ * Checks whether a member is silent only because it rejects our certificate, and so is not down. Some
+ * releases deny even their status to a certificate without the role root.
  */
 export const deniesAccess = ({ silent = [] }: Pick<Observed, 'silent'>, name: string): boolean =>
   silent.some(({ member, reason }) => member === name && authenticationRefusal(reason) !== undefined)
