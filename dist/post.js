@@ -2,35 +2,1163 @@
 /******/ 	var __webpack_modules__ = ({
 
 /***/ 770:
-/***/ (0, function(e,o,n){e.exports=n(218)}),
+/***/ (function(module, __unused_webpack_exports, __nccwpck_require__) {
+
+module.exports = __nccwpck_require__(218);
+
+
+/***/ }),
 
 /***/ 218:
-/***/ (0, function(L,m,d){"use strict";var q,B=d(278),N=d(756),S=d(611),E=d(692),C=d(434),D=d(613),x=d(23);m.httpOverHttp=A,m.httpsOverHttp=H,m.httpOverHttps=R,m.httpsOverHttps=T;function A(t){var e=new l(t);return e.request=S.request,e}function H(t){var e=new l(t);return e.request=S.request,e.createSocket=k,e.defaultPort=443,e}function R(t){var e=new l(t);return e.request=E.request,e}function T(t){var e=new l(t);return e.request=E.request,e.createSocket=k,e.defaultPort=443,e}function l(t){var e=this;e.options=t||{},e.proxyOptions=e.options.proxy||{},e.maxSockets=e.options.maxSockets||S.Agent.defaultMaxSockets,e.requests=[],e.sockets=[],e.on("free",function(r,a,o,n){for(var s=b(a,o,n),f=0,v=e.requests.length;f<v;++f){var h=e.requests[f];if(h.host===s.host&&h.port===s.port){e.requests.splice(f,1),h.request.onSocket(r);return}}r.destroy(),e.removeSocket(r)})}x.inherits(l,C.EventEmitter),l.prototype.addRequest=function(e,u,r,a){var o=this,n=O({request:e},o.options,b(u,r,a));if(o.sockets.length>=this.maxSockets){o.requests.push(n);return}o.createSocket(n,function(s){s.on("free",f),s.on("close",v),s.on("agentRemove",v),e.onSocket(s);function f(){o.emit("free",s,n)}function v(h){o.removeSocket(s),s.removeListener("free",f),s.removeListener("close",v),s.removeListener("agentRemove",v)}})},l.prototype.createSocket=function(e,u){var r=this,a={};r.sockets.push(a);var o=O({},r.proxyOptions,{method:"CONNECT",path:e.host+":"+e.port,agent:!1,headers:{host:e.host+":"+e.port}});e.localAddress&&(o.localAddress=e.localAddress),o.proxyAuth&&(o.headers=o.headers||{},o.headers["Proxy-Authorization"]="Basic "+new Buffer(o.proxyAuth).toString("base64")),p("making CONNECT request");var n=r.request(o);n.useChunkedEncodingByDefault=!1,n.once("response",s),n.once("upgrade",f),n.once("connect",v),n.once("error",h),n.end();function s(c){c.upgrade=!0}function f(c,i,y){process.nextTick(function(){v(c,i,y)})}function v(c,i,y){if(n.removeAllListeners(),i.removeAllListeners(),c.statusCode!==200){p("tunneling socket could not be established, statusCode=%d",c.statusCode),i.destroy();var g=new Error("tunneling socket could not be established, statusCode="+c.statusCode);g.code="ECONNRESET",e.request.emit("error",g),r.removeSocket(a);return}if(y.length>0){p("got illegal response body from proxy"),i.destroy();var g=new Error("got illegal response body from proxy");g.code="ECONNRESET",e.request.emit("error",g),r.removeSocket(a);return}return p("tunneling connection has established"),r.sockets[r.sockets.indexOf(a)]=i,u(i)}function h(c){n.removeAllListeners(),p(`tunneling socket could not be established, cause=%s
-`,c.message,c.stack);var i=new Error("tunneling socket could not be established, cause="+c.message);i.code="ECONNRESET",e.request.emit("error",i),r.removeSocket(a)}},l.prototype.removeSocket=function(e){var u=this.sockets.indexOf(e);if(u!==-1){this.sockets.splice(u,1);var r=this.requests.shift();r&&this.createSocket(r,function(a){r.request.onSocket(a)})}};function k(t,e){var u=this;l.prototype.createSocket.call(u,t,function(r){var a=t.request.getHeader("host"),o=O({},u.options,{socket:r,servername:a?a.replace(/:.*$/,""):t.host}),n=N.connect(0,o);u.sockets[u.sockets.indexOf(r)]=n,e(n)})}function b(t,e,u){return typeof t=="string"?{host:t,port:e,localAddress:u}:t}function O(t){for(var e=1,u=arguments.length;e<u;++e){var r=arguments[e];if(typeof r=="object")for(var a=Object.keys(r),o=0,n=a.length;o<n;++o){var s=a[o];r[s]!==void 0&&(t[s]=r[s])}}return t}var p;process.env.NODE_DEBUG&&/\btunnel\b/.test(process.env.NODE_DEBUG)?p=function(){var t=Array.prototype.slice.call(arguments);typeof t[0]=="string"?t[0]="TUNNEL: "+t[0]:t.unshift("TUNNEL:"),console.error.apply(console,t)}:p=function(){},q=p}),
+/***/ (function(__unused_webpack_module, exports, __nccwpck_require__) {
+
+"use strict";
+var __webpack_unused_export__;
+
+
+var net = __nccwpck_require__(278);
+var tls = __nccwpck_require__(756);
+var http = __nccwpck_require__(611);
+var https = __nccwpck_require__(692);
+var events = __nccwpck_require__(434);
+var assert = __nccwpck_require__(613);
+var util = __nccwpck_require__(23);
+
+
+exports.httpOverHttp = httpOverHttp;
+exports.httpsOverHttp = httpsOverHttp;
+exports.httpOverHttps = httpOverHttps;
+exports.httpsOverHttps = httpsOverHttps;
+
+
+function httpOverHttp(options) {
+  var agent = new TunnelingAgent(options);
+  agent.request = http.request;
+  return agent;
+}
+
+function httpsOverHttp(options) {
+  var agent = new TunnelingAgent(options);
+  agent.request = http.request;
+  agent.createSocket = createSecureSocket;
+  agent.defaultPort = 443;
+  return agent;
+}
+
+function httpOverHttps(options) {
+  var agent = new TunnelingAgent(options);
+  agent.request = https.request;
+  return agent;
+}
+
+function httpsOverHttps(options) {
+  var agent = new TunnelingAgent(options);
+  agent.request = https.request;
+  agent.createSocket = createSecureSocket;
+  agent.defaultPort = 443;
+  return agent;
+}
+
+
+function TunnelingAgent(options) {
+  var self = this;
+  self.options = options || {};
+  self.proxyOptions = self.options.proxy || {};
+  self.maxSockets = self.options.maxSockets || http.Agent.defaultMaxSockets;
+  self.requests = [];
+  self.sockets = [];
+
+  self.on('free', function onFree(socket, host, port, localAddress) {
+    var options = toOptions(host, port, localAddress);
+    for (var i = 0, len = self.requests.length; i < len; ++i) {
+      var pending = self.requests[i];
+      if (pending.host === options.host && pending.port === options.port) {
+        // Detect the request to connect same origin server,
+        // reuse the connection.
+        self.requests.splice(i, 1);
+        pending.request.onSocket(socket);
+        return;
+      }
+    }
+    socket.destroy();
+    self.removeSocket(socket);
+  });
+}
+util.inherits(TunnelingAgent, events.EventEmitter);
+
+TunnelingAgent.prototype.addRequest = function addRequest(req, host, port, localAddress) {
+  var self = this;
+  var options = mergeOptions({request: req}, self.options, toOptions(host, port, localAddress));
+
+  if (self.sockets.length >= this.maxSockets) {
+    // We are over limit so we'll add it to the queue.
+    self.requests.push(options);
+    return;
+  }
+
+  // If we are under maxSockets create a new one.
+  self.createSocket(options, function(socket) {
+    socket.on('free', onFree);
+    socket.on('close', onCloseOrRemove);
+    socket.on('agentRemove', onCloseOrRemove);
+    req.onSocket(socket);
+
+    function onFree() {
+      self.emit('free', socket, options);
+    }
+
+    function onCloseOrRemove(err) {
+      self.removeSocket(socket);
+      socket.removeListener('free', onFree);
+      socket.removeListener('close', onCloseOrRemove);
+      socket.removeListener('agentRemove', onCloseOrRemove);
+    }
+  });
+};
+
+TunnelingAgent.prototype.createSocket = function createSocket(options, cb) {
+  var self = this;
+  var placeholder = {};
+  self.sockets.push(placeholder);
+
+  var connectOptions = mergeOptions({}, self.proxyOptions, {
+    method: 'CONNECT',
+    path: options.host + ':' + options.port,
+    agent: false,
+    headers: {
+      host: options.host + ':' + options.port
+    }
+  });
+  if (options.localAddress) {
+    connectOptions.localAddress = options.localAddress;
+  }
+  if (connectOptions.proxyAuth) {
+    connectOptions.headers = connectOptions.headers || {};
+    connectOptions.headers['Proxy-Authorization'] = 'Basic ' +
+        new Buffer(connectOptions.proxyAuth).toString('base64');
+  }
+
+  debug('making CONNECT request');
+  var connectReq = self.request(connectOptions);
+  connectReq.useChunkedEncodingByDefault = false; // for v0.6
+  connectReq.once('response', onResponse); // for v0.6
+  connectReq.once('upgrade', onUpgrade);   // for v0.6
+  connectReq.once('connect', onConnect);   // for v0.7 or later
+  connectReq.once('error', onError);
+  connectReq.end();
+
+  function onResponse(res) {
+    // Very hacky. This is necessary to avoid http-parser leaks.
+    res.upgrade = true;
+  }
+
+  function onUpgrade(res, socket, head) {
+    // Hacky.
+    process.nextTick(function() {
+      onConnect(res, socket, head);
+    });
+  }
+
+  function onConnect(res, socket, head) {
+    connectReq.removeAllListeners();
+    socket.removeAllListeners();
+
+    if (res.statusCode !== 200) {
+      debug('tunneling socket could not be established, statusCode=%d',
+        res.statusCode);
+      socket.destroy();
+      var error = new Error('tunneling socket could not be established, ' +
+        'statusCode=' + res.statusCode);
+      error.code = 'ECONNRESET';
+      options.request.emit('error', error);
+      self.removeSocket(placeholder);
+      return;
+    }
+    if (head.length > 0) {
+      debug('got illegal response body from proxy');
+      socket.destroy();
+      var error = new Error('got illegal response body from proxy');
+      error.code = 'ECONNRESET';
+      options.request.emit('error', error);
+      self.removeSocket(placeholder);
+      return;
+    }
+    debug('tunneling connection has established');
+    self.sockets[self.sockets.indexOf(placeholder)] = socket;
+    return cb(socket);
+  }
+
+  function onError(cause) {
+    connectReq.removeAllListeners();
+
+    debug('tunneling socket could not be established, cause=%s\n',
+          cause.message, cause.stack);
+    var error = new Error('tunneling socket could not be established, ' +
+                          'cause=' + cause.message);
+    error.code = 'ECONNRESET';
+    options.request.emit('error', error);
+    self.removeSocket(placeholder);
+  }
+};
+
+TunnelingAgent.prototype.removeSocket = function removeSocket(socket) {
+  var pos = this.sockets.indexOf(socket)
+  if (pos === -1) {
+    return;
+  }
+  this.sockets.splice(pos, 1);
+
+  var pending = this.requests.shift();
+  if (pending) {
+    // If we have pending requests and a socket gets closed a new one
+    // needs to be created to take over in the pool for the one that closed.
+    this.createSocket(pending, function(socket) {
+      pending.request.onSocket(socket);
+    });
+  }
+};
+
+function createSecureSocket(options, cb) {
+  var self = this;
+  TunnelingAgent.prototype.createSocket.call(self, options, function(socket) {
+    var hostHeader = options.request.getHeader('host');
+    var tlsOptions = mergeOptions({}, self.options, {
+      socket: socket,
+      servername: hostHeader ? hostHeader.replace(/:.*$/, '') : options.host
+    });
+
+    // 0 is dummy port for v0.6
+    var secureSocket = tls.connect(0, tlsOptions);
+    self.sockets[self.sockets.indexOf(socket)] = secureSocket;
+    cb(secureSocket);
+  });
+}
+
+
+function toOptions(host, port, localAddress) {
+  if (typeof host === 'string') { // since v0.10
+    return {
+      host: host,
+      port: port,
+      localAddress: localAddress
+    };
+  }
+  return host; // for v0.11 or later
+}
+
+function mergeOptions(target) {
+  for (var i = 1, len = arguments.length; i < len; ++i) {
+    var overrides = arguments[i];
+    if (typeof overrides === 'object') {
+      var keys = Object.keys(overrides);
+      for (var j = 0, keyLen = keys.length; j < keyLen; ++j) {
+        var k = keys[j];
+        if (overrides[k] !== undefined) {
+          target[k] = overrides[k];
+        }
+      }
+    }
+  }
+  return target;
+}
+
+
+var debug;
+if (process.env.NODE_DEBUG && /\btunnel\b/.test(process.env.NODE_DEBUG)) {
+  debug = function() {
+    var args = Array.prototype.slice.call(arguments);
+    if (typeof args[0] === 'string') {
+      args[0] = 'TUNNEL: ' + args[0];
+    } else {
+      args.unshift('TUNNEL:');
+    }
+    console.error.apply(console, args);
+  }
+} else {
+  debug = function() {};
+}
+__webpack_unused_export__ = debug; // for test
+
+
+/***/ }),
 
 /***/ 613:
-/***/ (0, function(e){"use strict";e.exports=require("assert")}),
+/***/ (function(module) {
+
+"use strict";
+module.exports = require("assert");
+
+/***/ }),
 
 /***/ 434:
-/***/ (0, function(e){"use strict";e.exports=require("events")}),
+/***/ (function(module) {
+
+"use strict";
+module.exports = require("events");
+
+/***/ }),
 
 /***/ 611:
-/***/ (0, function(t){"use strict";t.exports=require("http")}),
+/***/ (function(module) {
+
+"use strict";
+module.exports = require("http");
+
+/***/ }),
 
 /***/ 692:
-/***/ (0, function(t){"use strict";t.exports=require("https")}),
+/***/ (function(module) {
+
+"use strict";
+module.exports = require("https");
+
+/***/ }),
 
 /***/ 278:
-/***/ (0, function(e){"use strict";e.exports=require("net")}),
+/***/ (function(module) {
+
+"use strict";
+module.exports = require("net");
+
+/***/ }),
 
 /***/ 756:
-/***/ (0, function(t){"use strict";t.exports=require("tls")}),
+/***/ (function(module) {
+
+"use strict";
+module.exports = require("tls");
+
+/***/ }),
 
 /***/ 23:
-/***/ (0, function(t){"use strict";t.exports=require("util")}),
+/***/ (function(module) {
 
-/***/ 68:
-/***/ (function(L,S,y){"use strict";y.d(S,{HttpClient:function(){return J}});var v=y(611),b=y.t(v,2),x=y(692),U=y.t(x,2);function T(r){const s=r.protocol==="https:";if(E(r))return;const e=s?process.env.https_proxy||process.env.HTTPS_PROXY:process.env.http_proxy||process.env.HTTP_PROXY;if(e)try{return new O(e)}catch{if(!e.startsWith("http://")&&!e.startsWith("https://"))return new O(`http://${e}`)}else return}function E(r){if(!r.hostname)return!1;const s=r.hostname;if(k(s))return!0;const e=process.env.no_proxy||process.env.NO_PROXY||"";if(!e)return!1;let t;r.port?t=Number(r.port):r.protocol==="http:"?t=80:r.protocol==="https:"&&(t=443);const n=[r.hostname.toUpperCase()];typeof t=="number"&&n.push(`${n[0]}:${t}`);for(const i of e.split(",").map(o=>o.trim().toUpperCase()).filter(o=>o))if(i==="*"||n.some(o=>o===i||o.endsWith(`.${i}`)||i.startsWith(".")&&o.endsWith(`${i}`)))return!0;return!1}function k(r){const s=r.toLowerCase();return s==="localhost"||s.startsWith("127.")||s.startsWith("[::1]")||s.startsWith("[0:0:0:0:0:0:0:1]")}class O extends URL{constructor(s,e){super(s,e),this._decodedUsername=decodeURIComponent(super.username),this._decodedPassword=decodeURIComponent(super.password)}get username(){return this._decodedUsername}get password(){return this._decodedPassword}}var R=y(770),D=new Proxy({},{get:()=>{throw new Error("undici is not in this bundle")}}),l=function(r,s,e,t){function n(i){return i instanceof e?i:new e(function(o){o(i)})}return new(e||(e=Promise))(function(i,o){function u(h){try{a(t.next(h))}catch(p){o(p)}}function c(h){try{a(t.throw(h))}catch(p){o(p)}}function a(h){h.done?i(h.value):n(h.value).then(u,c)}a((t=t.apply(r,s||[])).next())})},d;(function(r){r[r.OK=200]="OK",r[r.MultipleChoices=300]="MultipleChoices",r[r.MovedPermanently=301]="MovedPermanently",r[r.ResourceMoved=302]="ResourceMoved",r[r.SeeOther=303]="SeeOther",r[r.NotModified=304]="NotModified",r[r.UseProxy=305]="UseProxy",r[r.SwitchProxy=306]="SwitchProxy",r[r.TemporaryRedirect=307]="TemporaryRedirect",r[r.PermanentRedirect=308]="PermanentRedirect",r[r.BadRequest=400]="BadRequest",r[r.Unauthorized=401]="Unauthorized",r[r.PaymentRequired=402]="PaymentRequired",r[r.Forbidden=403]="Forbidden",r[r.NotFound=404]="NotFound",r[r.MethodNotAllowed=405]="MethodNotAllowed",r[r.NotAcceptable=406]="NotAcceptable",r[r.ProxyAuthenticationRequired=407]="ProxyAuthenticationRequired",r[r.RequestTimeout=408]="RequestTimeout",r[r.Conflict=409]="Conflict",r[r.Gone=410]="Gone",r[r.TooManyRequests=429]="TooManyRequests",r[r.InternalServerError=500]="InternalServerError",r[r.NotImplemented=501]="NotImplemented",r[r.BadGateway=502]="BadGateway",r[r.ServiceUnavailable=503]="ServiceUnavailable",r[r.GatewayTimeout=504]="GatewayTimeout"})(d||(d={}));var f;(function(r){r.Accept="accept",r.ContentType="content-type"})(f||(f={}));var g;(function(r){r.ApplicationJson="application/json"})(g||(g={}));function $(r){const s=pm.getProxyUrl(new URL(r));return s?s.href:""}const q=[d.MovedPermanently,d.ResourceMoved,d.SeeOther,d.TemporaryRedirect,d.PermanentRedirect],N=[d.BadGateway,d.ServiceUnavailable,d.GatewayTimeout],B=["OPTIONS","GET","DELETE","HEAD"],M=10,j=5;class A extends Error{constructor(s,e){super(s),this.name="HttpClientError",this.statusCode=e,Object.setPrototypeOf(this,A.prototype)}}class I{constructor(s){this.message=s}readBody(){return l(this,void 0,void 0,function*(){return new Promise(s=>l(this,void 0,void 0,function*(){let e=Buffer.alloc(0);this.message.on("data",t=>{e=Buffer.concat([e,t])}),this.message.on("end",()=>{s(e.toString())})}))})}readBodyBuffer(){return l(this,void 0,void 0,function*(){return new Promise(s=>l(this,void 0,void 0,function*(){const e=[];this.message.on("data",t=>{e.push(t)}),this.message.on("end",()=>{s(Buffer.concat(e))})}))})}}function W(r){return new URL(r).protocol==="https:"}class J{constructor(s,e,t){this._ignoreSslError=!1,this._allowRedirects=!0,this._allowRedirectDowngrade=!1,this._maxRedirects=50,this._allowRetries=!1,this._maxRetries=1,this._keepAlive=!1,this._disposed=!1,this.userAgent=this._getUserAgentWithOrchestrationId(s),this.handlers=e||[],this.requestOptions=t,t&&(t.ignoreSslError!=null&&(this._ignoreSslError=t.ignoreSslError),this._socketTimeout=t.socketTimeout,t.allowRedirects!=null&&(this._allowRedirects=t.allowRedirects),t.allowRedirectDowngrade!=null&&(this._allowRedirectDowngrade=t.allowRedirectDowngrade),t.maxRedirects!=null&&(this._maxRedirects=Math.max(t.maxRedirects,0)),t.keepAlive!=null&&(this._keepAlive=t.keepAlive),t.allowRetries!=null&&(this._allowRetries=t.allowRetries),t.maxRetries!=null&&(this._maxRetries=t.maxRetries))}options(s,e){return l(this,void 0,void 0,function*(){return this.request("OPTIONS",s,null,e||{})})}get(s,e){return l(this,void 0,void 0,function*(){return this.request("GET",s,null,e||{})})}del(s,e){return l(this,void 0,void 0,function*(){return this.request("DELETE",s,null,e||{})})}post(s,e,t){return l(this,void 0,void 0,function*(){return this.request("POST",s,e,t||{})})}patch(s,e,t){return l(this,void 0,void 0,function*(){return this.request("PATCH",s,e,t||{})})}put(s,e,t){return l(this,void 0,void 0,function*(){return this.request("PUT",s,e,t||{})})}head(s,e){return l(this,void 0,void 0,function*(){return this.request("HEAD",s,null,e||{})})}sendStream(s,e,t,n){return l(this,void 0,void 0,function*(){return this.request(s,e,t,n)})}getJson(s){return l(this,arguments,void 0,function*(e,t={}){t[f.Accept]=this._getExistingOrDefaultHeader(t,f.Accept,g.ApplicationJson);const n=yield this.get(e,t);return this._processResponse(n,this.requestOptions)})}postJson(s,e){return l(this,arguments,void 0,function*(t,n,i={}){const o=JSON.stringify(n,null,2);i[f.Accept]=this._getExistingOrDefaultHeader(i,f.Accept,g.ApplicationJson),i[f.ContentType]=this._getExistingOrDefaultContentTypeHeader(i,g.ApplicationJson);const u=yield this.post(t,o,i);return this._processResponse(u,this.requestOptions)})}putJson(s,e){return l(this,arguments,void 0,function*(t,n,i={}){const o=JSON.stringify(n,null,2);i[f.Accept]=this._getExistingOrDefaultHeader(i,f.Accept,g.ApplicationJson),i[f.ContentType]=this._getExistingOrDefaultContentTypeHeader(i,g.ApplicationJson);const u=yield this.put(t,o,i);return this._processResponse(u,this.requestOptions)})}patchJson(s,e){return l(this,arguments,void 0,function*(t,n,i={}){const o=JSON.stringify(n,null,2);i[f.Accept]=this._getExistingOrDefaultHeader(i,f.Accept,g.ApplicationJson),i[f.ContentType]=this._getExistingOrDefaultContentTypeHeader(i,g.ApplicationJson);const u=yield this.patch(t,o,i);return this._processResponse(u,this.requestOptions)})}request(s,e,t,n){return l(this,void 0,void 0,function*(){if(this._disposed)throw new Error("Client has already been disposed.");const i=new URL(e);let o=this._prepareRequest(s,i,n);const u=this._allowRetries&&B.includes(s)?this._maxRetries+1:1;let c=0,a;do{if(a=yield this.requestRaw(o,t),a&&a.message&&a.message.statusCode===d.Unauthorized){let p;for(const m of this.handlers)if(m.canHandleAuthentication(a)){p=m;break}return p?p.handleAuthentication(this,o,t):a}let h=this._maxRedirects;for(;a.message.statusCode&&q.includes(a.message.statusCode)&&this._allowRedirects&&h>0;){const p=a.message.headers.location;if(!p)break;const m=new URL(p);if(i.protocol==="https:"&&i.protocol!==m.protocol&&!this._allowRedirectDowngrade)throw new Error("Redirect from HTTPS to HTTP protocol. This downgrade is not allowed for security reasons. If you want to allow this behavior, set the allowRedirectDowngrade option to true.");if(yield a.readBody(),m.hostname!==i.hostname)for(const P in n)P.toLowerCase()==="authorization"&&delete n[P];o=this._prepareRequest(s,m,n),a=yield this.requestRaw(o,t),h--}if(!a.message.statusCode||!N.includes(a.message.statusCode))return a;c+=1,c<u&&(yield a.readBody(),yield this._performExponentialBackoff(c))}while(c<u);return a})}dispose(){this._agent&&this._agent.destroy(),this._disposed=!0}requestRaw(s,e){return l(this,void 0,void 0,function*(){return new Promise((t,n)=>{function i(o,u){o?n(o):u?t(u):n(new Error("Unknown error"))}this.requestRawWithCallback(s,e,i)})})}requestRawWithCallback(s,e,t){typeof e=="string"&&(s.options.headers||(s.options.headers={}),s.options.headers["Content-Length"]=Buffer.byteLength(e,"utf8"));let n=!1;function i(c,a){n||(n=!0,t(c,a))}const o=s.httpModule.request(s.options,c=>{const a=new I(c);i(void 0,a)});let u;o.on("socket",c=>{u=c}),o.setTimeout(this._socketTimeout||3*6e4,()=>{u&&u.end(),i(new Error(`Request timeout: ${s.options.path}`))}),o.on("error",function(c){i(c)}),e&&typeof e=="string"&&o.write(e,"utf8"),e&&typeof e!="string"?(e.on("close",function(){o.end()}),e.pipe(o)):o.end()}getAgent(s){const e=new URL(s);return this._getAgent(e)}getAgentDispatcher(s){const e=new URL(s),t=T(e);if(t&&t.hostname)return this._getProxyAgentDispatcher(e,t)}_prepareRequest(s,e,t){const n={};n.parsedUrl=e;const i=n.parsedUrl.protocol==="https:";n.httpModule=i?U:b;const o=i?443:80;if(n.options={},n.options.host=n.parsedUrl.hostname,n.options.port=n.parsedUrl.port?parseInt(n.parsedUrl.port):o,n.options.path=(n.parsedUrl.pathname||"")+(n.parsedUrl.search||""),n.options.method=s,n.options.headers=this._mergeHeaders(t),this.userAgent!=null&&(n.options.headers["user-agent"]=this.userAgent),n.options.agent=this._getAgent(n.parsedUrl),this.handlers)for(const u of this.handlers)u.prepareRequest(n.options);return n}_mergeHeaders(s){return this.requestOptions&&this.requestOptions.headers?Object.assign({},w(this.requestOptions.headers),w(s||{})):w(s||{})}_getExistingOrDefaultHeader(s,e,t){let n;if(this.requestOptions&&this.requestOptions.headers){const o=w(this.requestOptions.headers)[e];o&&(n=typeof o=="number"?o.toString():o)}const i=s[e];return i!==void 0?typeof i=="number"?i.toString():i:n!==void 0?n:t}_getExistingOrDefaultContentTypeHeader(s,e){let t;if(this.requestOptions&&this.requestOptions.headers){const i=w(this.requestOptions.headers)[f.ContentType];i&&(typeof i=="number"?t=String(i):Array.isArray(i)?t=i.join(", "):t=i)}const n=s[f.ContentType];return n!==void 0?typeof n=="number"?String(n):Array.isArray(n)?n.join(", "):n:t!==void 0?t:e}_getAgent(s){let e;const t=T(s),n=t&&t.hostname;if(this._keepAlive&&n&&(e=this._proxyAgent),n||(e=this._agent),e)return e;const i=s.protocol==="https:";let o=100;if(this.requestOptions&&(o=this.requestOptions.maxSockets||v.globalAgent.maxSockets),t&&t.hostname){const u={maxSockets:o,keepAlive:this._keepAlive,proxy:Object.assign(Object.assign({},(t.username||t.password)&&{proxyAuth:`${t.username}:${t.password}`}),{host:t.hostname,port:t.port})};let c;const a=t.protocol==="https:";i?c=a?R.httpsOverHttps:R.httpsOverHttp:c=a?R.httpOverHttps:R.httpOverHttp,e=c(u),this._proxyAgent=e}if(!e){const u={keepAlive:this._keepAlive,maxSockets:o};e=i?new x.Agent(u):new v.Agent(u),this._agent=e}return i&&this._ignoreSslError&&(e.options=Object.assign(e.options||{},{rejectUnauthorized:!1})),e}_getProxyAgentDispatcher(s,e){let t;if(this._keepAlive&&(t=this._proxyAgentDispatcher),t)return t;const n=s.protocol==="https:";return t=new D.ProxyAgent(Object.assign({uri:e.href,pipelining:this._keepAlive?1:0},(e.username||e.password)&&{token:`Basic ${Buffer.from(`${e.username}:${e.password}`).toString("base64")}`})),this._proxyAgentDispatcher=t,n&&this._ignoreSslError&&(t.options=Object.assign(t.options.requestTls||{},{rejectUnauthorized:!1})),t}_getUserAgentWithOrchestrationId(s){const e=s||"actions/http-client",t=process.env.ACTIONS_ORCHESTRATION_ID;if(t){const n=t.replace(/[^a-z0-9_.-]/gi,"_");return`${e} actions_orchestration_id/${n}`}return e}_performExponentialBackoff(s){return l(this,void 0,void 0,function*(){s=Math.min(M,s);const e=j*Math.pow(2,s);return new Promise(t=>setTimeout(()=>t(),e))})}_processResponse(s,e){return l(this,void 0,void 0,function*(){return new Promise((t,n)=>l(this,void 0,void 0,function*(){const i=s.message.statusCode||0,o={statusCode:i,result:null,headers:{}};i===d.NotFound&&t(o);function u(h,p){if(typeof p=="string"){const m=new Date(p);if(!isNaN(m.valueOf()))return m}return p}let c,a;try{a=yield s.readBody(),a&&a.length>0&&(e&&e.deserializeDates?c=JSON.parse(a,u):c=JSON.parse(a),o.result=c),o.headers=s.message.headers}catch{}if(i>299){let h;c&&c.message?h=c.message:a&&a.length>0?h=a:h=`Failed request: (${i})`;const p=new A(h,i);p.result=o.result,n(p)}else t(o)}))})}}const w=function(r){return Object.keys(r).reduce((s,e)=>(s[e.toLowerCase()]=r[e],s),{})}})
+"use strict";
+module.exports = require("util");
+
+/***/ }),
+
+/***/ 495:
+/***/ (function(__unused_webpack___webpack_module__, __webpack_exports__, __nccwpck_require__) {
+
+"use strict";
+
+// EXPORTS
+__nccwpck_require__.d(__webpack_exports__, {
+  HttpClient: function() { return /* binding */ HttpClient; }
+});
+
+// UNUSED EXPORTS: Headers, HttpClientError, HttpClientResponse, HttpCodes, MediaTypes, getProxyUrl, isHttps
+
+// EXTERNAL MODULE: external "http"
+var external_http_ = __nccwpck_require__(611);
+var external_http_namespaceObject = /*#__PURE__*/__nccwpck_require__.t(external_http_, 2);
+// EXTERNAL MODULE: external "https"
+var external_https_ = __nccwpck_require__(692);
+var external_https_namespaceObject = /*#__PURE__*/__nccwpck_require__.t(external_https_, 2);
+;// CONCATENATED MODULE: ./node_modules/@actions/http-client/lib/proxy.js
+function getProxyUrl(reqUrl) {
+    const usingSsl = reqUrl.protocol === 'https:';
+    if (checkBypass(reqUrl)) {
+        return undefined;
+    }
+    const proxyVar = (() => {
+        if (usingSsl) {
+            return process.env['https_proxy'] || process.env['HTTPS_PROXY'];
+        }
+        else {
+            return process.env['http_proxy'] || process.env['HTTP_PROXY'];
+        }
+    })();
+    if (proxyVar) {
+        try {
+            return new DecodedURL(proxyVar);
+        }
+        catch (_a) {
+            if (!proxyVar.startsWith('http://') && !proxyVar.startsWith('https://'))
+                return new DecodedURL(`http://${proxyVar}`);
+        }
+    }
+    else {
+        return undefined;
+    }
+}
+function checkBypass(reqUrl) {
+    if (!reqUrl.hostname) {
+        return false;
+    }
+    const reqHost = reqUrl.hostname;
+    if (isLoopbackAddress(reqHost)) {
+        return true;
+    }
+    const noProxy = process.env['no_proxy'] || process.env['NO_PROXY'] || '';
+    if (!noProxy) {
+        return false;
+    }
+    // Determine the request port
+    let reqPort;
+    if (reqUrl.port) {
+        reqPort = Number(reqUrl.port);
+    }
+    else if (reqUrl.protocol === 'http:') {
+        reqPort = 80;
+    }
+    else if (reqUrl.protocol === 'https:') {
+        reqPort = 443;
+    }
+    // Format the request hostname and hostname with port
+    const upperReqHosts = [reqUrl.hostname.toUpperCase()];
+    if (typeof reqPort === 'number') {
+        upperReqHosts.push(`${upperReqHosts[0]}:${reqPort}`);
+    }
+    // Compare request host against noproxy
+    for (const upperNoProxyItem of noProxy
+        .split(',')
+        .map(x => x.trim().toUpperCase())
+        .filter(x => x)) {
+        if (upperNoProxyItem === '*' ||
+            upperReqHosts.some(x => x === upperNoProxyItem ||
+                x.endsWith(`.${upperNoProxyItem}`) ||
+                (upperNoProxyItem.startsWith('.') &&
+                    x.endsWith(`${upperNoProxyItem}`)))) {
+            return true;
+        }
+    }
+    return false;
+}
+function isLoopbackAddress(host) {
+    const hostLower = host.toLowerCase();
+    return (hostLower === 'localhost' ||
+        hostLower.startsWith('127.') ||
+        hostLower.startsWith('[::1]') ||
+        hostLower.startsWith('[0:0:0:0:0:0:0:1]'));
+}
+class DecodedURL extends URL {
+    constructor(url, base) {
+        super(url, base);
+        this._decodedUsername = decodeURIComponent(super.username);
+        this._decodedPassword = decodeURIComponent(super.password);
+    }
+    get username() {
+        return this._decodedUsername;
+    }
+    get password() {
+        return this._decodedPassword;
+    }
+}
+//# sourceMappingURL=proxy.js.map
+// EXTERNAL MODULE: ./node_modules/tunnel/index.js
+var tunnel = __nccwpck_require__(770);
+;// CONCATENATED MODULE: ./src/runner/no-undici.ts
+/**
+ * Stands in for the package undici in the bundle (`paths` in tsconfig.json). GitHub's packages load it at
+ * every start, but use it only in `getAgentDispatcher`, which nothing here calls. It is a megabyte of code.
+ */
+class ProxyAgent {
+    constructor() {
+        throw new Error('undici is not in this bundle');
+    }
+}
+
+;// CONCATENATED MODULE: ./node_modules/@actions/http-client/lib/index.js
+/* eslint-disable @typescript-eslint/no-explicit-any */
+var __awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arguments, P, generator) {
+    function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
+    return new (P || (P = Promise))(function (resolve, reject) {
+        function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
+        function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
+        function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
+        step((generator = generator.apply(thisArg, _arguments || [])).next());
+    });
+};
+
+
+
+
+
+var HttpCodes;
+(function (HttpCodes) {
+    HttpCodes[HttpCodes["OK"] = 200] = "OK";
+    HttpCodes[HttpCodes["MultipleChoices"] = 300] = "MultipleChoices";
+    HttpCodes[HttpCodes["MovedPermanently"] = 301] = "MovedPermanently";
+    HttpCodes[HttpCodes["ResourceMoved"] = 302] = "ResourceMoved";
+    HttpCodes[HttpCodes["SeeOther"] = 303] = "SeeOther";
+    HttpCodes[HttpCodes["NotModified"] = 304] = "NotModified";
+    HttpCodes[HttpCodes["UseProxy"] = 305] = "UseProxy";
+    HttpCodes[HttpCodes["SwitchProxy"] = 306] = "SwitchProxy";
+    HttpCodes[HttpCodes["TemporaryRedirect"] = 307] = "TemporaryRedirect";
+    HttpCodes[HttpCodes["PermanentRedirect"] = 308] = "PermanentRedirect";
+    HttpCodes[HttpCodes["BadRequest"] = 400] = "BadRequest";
+    HttpCodes[HttpCodes["Unauthorized"] = 401] = "Unauthorized";
+    HttpCodes[HttpCodes["PaymentRequired"] = 402] = "PaymentRequired";
+    HttpCodes[HttpCodes["Forbidden"] = 403] = "Forbidden";
+    HttpCodes[HttpCodes["NotFound"] = 404] = "NotFound";
+    HttpCodes[HttpCodes["MethodNotAllowed"] = 405] = "MethodNotAllowed";
+    HttpCodes[HttpCodes["NotAcceptable"] = 406] = "NotAcceptable";
+    HttpCodes[HttpCodes["ProxyAuthenticationRequired"] = 407] = "ProxyAuthenticationRequired";
+    HttpCodes[HttpCodes["RequestTimeout"] = 408] = "RequestTimeout";
+    HttpCodes[HttpCodes["Conflict"] = 409] = "Conflict";
+    HttpCodes[HttpCodes["Gone"] = 410] = "Gone";
+    HttpCodes[HttpCodes["TooManyRequests"] = 429] = "TooManyRequests";
+    HttpCodes[HttpCodes["InternalServerError"] = 500] = "InternalServerError";
+    HttpCodes[HttpCodes["NotImplemented"] = 501] = "NotImplemented";
+    HttpCodes[HttpCodes["BadGateway"] = 502] = "BadGateway";
+    HttpCodes[HttpCodes["ServiceUnavailable"] = 503] = "ServiceUnavailable";
+    HttpCodes[HttpCodes["GatewayTimeout"] = 504] = "GatewayTimeout";
+})(HttpCodes || (HttpCodes = {}));
+var Headers;
+(function (Headers) {
+    Headers["Accept"] = "accept";
+    Headers["ContentType"] = "content-type";
+})(Headers || (Headers = {}));
+var MediaTypes;
+(function (MediaTypes) {
+    MediaTypes["ApplicationJson"] = "application/json";
+})(MediaTypes || (MediaTypes = {}));
+/**
+ * Returns the proxy URL, depending upon the supplied url and proxy environment variables.
+ * @param serverUrl  The server URL where the request will be sent. For example, https://api.github.com
+ */
+function lib_getProxyUrl(serverUrl) {
+    const proxyUrl = pm.getProxyUrl(new URL(serverUrl));
+    return proxyUrl ? proxyUrl.href : '';
+}
+const HttpRedirectCodes = [
+    HttpCodes.MovedPermanently,
+    HttpCodes.ResourceMoved,
+    HttpCodes.SeeOther,
+    HttpCodes.TemporaryRedirect,
+    HttpCodes.PermanentRedirect
+];
+const HttpResponseRetryCodes = [
+    HttpCodes.BadGateway,
+    HttpCodes.ServiceUnavailable,
+    HttpCodes.GatewayTimeout
+];
+const RetryableHttpVerbs = ['OPTIONS', 'GET', 'DELETE', 'HEAD'];
+const ExponentialBackoffCeiling = 10;
+const ExponentialBackoffTimeSlice = 5;
+class HttpClientError extends Error {
+    constructor(message, statusCode) {
+        super(message);
+        this.name = 'HttpClientError';
+        this.statusCode = statusCode;
+        Object.setPrototypeOf(this, HttpClientError.prototype);
+    }
+}
+class HttpClientResponse {
+    constructor(message) {
+        this.message = message;
+    }
+    readBody() {
+        return __awaiter(this, void 0, void 0, function* () {
+            return new Promise((resolve) => __awaiter(this, void 0, void 0, function* () {
+                let output = Buffer.alloc(0);
+                this.message.on('data', (chunk) => {
+                    output = Buffer.concat([output, chunk]);
+                });
+                this.message.on('end', () => {
+                    resolve(output.toString());
+                });
+            }));
+        });
+    }
+    readBodyBuffer() {
+        return __awaiter(this, void 0, void 0, function* () {
+            return new Promise((resolve) => __awaiter(this, void 0, void 0, function* () {
+                const chunks = [];
+                this.message.on('data', (chunk) => {
+                    chunks.push(chunk);
+                });
+                this.message.on('end', () => {
+                    resolve(Buffer.concat(chunks));
+                });
+            }));
+        });
+    }
+}
+function isHttps(requestUrl) {
+    const parsedUrl = new URL(requestUrl);
+    return parsedUrl.protocol === 'https:';
+}
+class HttpClient {
+    constructor(userAgent, handlers, requestOptions) {
+        this._ignoreSslError = false;
+        this._allowRedirects = true;
+        this._allowRedirectDowngrade = false;
+        this._maxRedirects = 50;
+        this._allowRetries = false;
+        this._maxRetries = 1;
+        this._keepAlive = false;
+        this._disposed = false;
+        this.userAgent = this._getUserAgentWithOrchestrationId(userAgent);
+        this.handlers = handlers || [];
+        this.requestOptions = requestOptions;
+        if (requestOptions) {
+            if (requestOptions.ignoreSslError != null) {
+                this._ignoreSslError = requestOptions.ignoreSslError;
+            }
+            this._socketTimeout = requestOptions.socketTimeout;
+            if (requestOptions.allowRedirects != null) {
+                this._allowRedirects = requestOptions.allowRedirects;
+            }
+            if (requestOptions.allowRedirectDowngrade != null) {
+                this._allowRedirectDowngrade = requestOptions.allowRedirectDowngrade;
+            }
+            if (requestOptions.maxRedirects != null) {
+                this._maxRedirects = Math.max(requestOptions.maxRedirects, 0);
+            }
+            if (requestOptions.keepAlive != null) {
+                this._keepAlive = requestOptions.keepAlive;
+            }
+            if (requestOptions.allowRetries != null) {
+                this._allowRetries = requestOptions.allowRetries;
+            }
+            if (requestOptions.maxRetries != null) {
+                this._maxRetries = requestOptions.maxRetries;
+            }
+        }
+    }
+    options(requestUrl, additionalHeaders) {
+        return __awaiter(this, void 0, void 0, function* () {
+            return this.request('OPTIONS', requestUrl, null, additionalHeaders || {});
+        });
+    }
+    get(requestUrl, additionalHeaders) {
+        return __awaiter(this, void 0, void 0, function* () {
+            return this.request('GET', requestUrl, null, additionalHeaders || {});
+        });
+    }
+    del(requestUrl, additionalHeaders) {
+        return __awaiter(this, void 0, void 0, function* () {
+            return this.request('DELETE', requestUrl, null, additionalHeaders || {});
+        });
+    }
+    post(requestUrl, data, additionalHeaders) {
+        return __awaiter(this, void 0, void 0, function* () {
+            return this.request('POST', requestUrl, data, additionalHeaders || {});
+        });
+    }
+    patch(requestUrl, data, additionalHeaders) {
+        return __awaiter(this, void 0, void 0, function* () {
+            return this.request('PATCH', requestUrl, data, additionalHeaders || {});
+        });
+    }
+    put(requestUrl, data, additionalHeaders) {
+        return __awaiter(this, void 0, void 0, function* () {
+            return this.request('PUT', requestUrl, data, additionalHeaders || {});
+        });
+    }
+    head(requestUrl, additionalHeaders) {
+        return __awaiter(this, void 0, void 0, function* () {
+            return this.request('HEAD', requestUrl, null, additionalHeaders || {});
+        });
+    }
+    sendStream(verb, requestUrl, stream, additionalHeaders) {
+        return __awaiter(this, void 0, void 0, function* () {
+            return this.request(verb, requestUrl, stream, additionalHeaders);
+        });
+    }
+    /**
+     * Gets a typed object from an endpoint
+     * Be aware that not found returns a null.  Other errors (4xx, 5xx) reject the promise
+     */
+    getJson(requestUrl_1) {
+        return __awaiter(this, arguments, void 0, function* (requestUrl, additionalHeaders = {}) {
+            additionalHeaders[Headers.Accept] = this._getExistingOrDefaultHeader(additionalHeaders, Headers.Accept, MediaTypes.ApplicationJson);
+            const res = yield this.get(requestUrl, additionalHeaders);
+            return this._processResponse(res, this.requestOptions);
+        });
+    }
+    postJson(requestUrl_1, obj_1) {
+        return __awaiter(this, arguments, void 0, function* (requestUrl, obj, additionalHeaders = {}) {
+            const data = JSON.stringify(obj, null, 2);
+            additionalHeaders[Headers.Accept] = this._getExistingOrDefaultHeader(additionalHeaders, Headers.Accept, MediaTypes.ApplicationJson);
+            additionalHeaders[Headers.ContentType] =
+                this._getExistingOrDefaultContentTypeHeader(additionalHeaders, MediaTypes.ApplicationJson);
+            const res = yield this.post(requestUrl, data, additionalHeaders);
+            return this._processResponse(res, this.requestOptions);
+        });
+    }
+    putJson(requestUrl_1, obj_1) {
+        return __awaiter(this, arguments, void 0, function* (requestUrl, obj, additionalHeaders = {}) {
+            const data = JSON.stringify(obj, null, 2);
+            additionalHeaders[Headers.Accept] = this._getExistingOrDefaultHeader(additionalHeaders, Headers.Accept, MediaTypes.ApplicationJson);
+            additionalHeaders[Headers.ContentType] =
+                this._getExistingOrDefaultContentTypeHeader(additionalHeaders, MediaTypes.ApplicationJson);
+            const res = yield this.put(requestUrl, data, additionalHeaders);
+            return this._processResponse(res, this.requestOptions);
+        });
+    }
+    patchJson(requestUrl_1, obj_1) {
+        return __awaiter(this, arguments, void 0, function* (requestUrl, obj, additionalHeaders = {}) {
+            const data = JSON.stringify(obj, null, 2);
+            additionalHeaders[Headers.Accept] = this._getExistingOrDefaultHeader(additionalHeaders, Headers.Accept, MediaTypes.ApplicationJson);
+            additionalHeaders[Headers.ContentType] =
+                this._getExistingOrDefaultContentTypeHeader(additionalHeaders, MediaTypes.ApplicationJson);
+            const res = yield this.patch(requestUrl, data, additionalHeaders);
+            return this._processResponse(res, this.requestOptions);
+        });
+    }
+    /**
+     * Makes a raw http request.
+     * All other methods such as get, post, patch, and request ultimately call this.
+     * Prefer get, del, post and patch
+     */
+    request(verb, requestUrl, data, headers) {
+        return __awaiter(this, void 0, void 0, function* () {
+            if (this._disposed) {
+                throw new Error('Client has already been disposed.');
+            }
+            const parsedUrl = new URL(requestUrl);
+            let info = this._prepareRequest(verb, parsedUrl, headers);
+            // Only perform retries on reads since writes may not be idempotent.
+            const maxTries = this._allowRetries && RetryableHttpVerbs.includes(verb)
+                ? this._maxRetries + 1
+                : 1;
+            let numTries = 0;
+            let response;
+            do {
+                response = yield this.requestRaw(info, data);
+                // Check if it's an authentication challenge
+                if (response &&
+                    response.message &&
+                    response.message.statusCode === HttpCodes.Unauthorized) {
+                    let authenticationHandler;
+                    for (const handler of this.handlers) {
+                        if (handler.canHandleAuthentication(response)) {
+                            authenticationHandler = handler;
+                            break;
+                        }
+                    }
+                    if (authenticationHandler) {
+                        return authenticationHandler.handleAuthentication(this, info, data);
+                    }
+                    else {
+                        // We have received an unauthorized response but have no handlers to handle it.
+                        // Let the response return to the caller.
+                        return response;
+                    }
+                }
+                let redirectsRemaining = this._maxRedirects;
+                while (response.message.statusCode &&
+                    HttpRedirectCodes.includes(response.message.statusCode) &&
+                    this._allowRedirects &&
+                    redirectsRemaining > 0) {
+                    const redirectUrl = response.message.headers['location'];
+                    if (!redirectUrl) {
+                        // if there's no location to redirect to, we won't
+                        break;
+                    }
+                    const parsedRedirectUrl = new URL(redirectUrl);
+                    if (parsedUrl.protocol === 'https:' &&
+                        parsedUrl.protocol !== parsedRedirectUrl.protocol &&
+                        !this._allowRedirectDowngrade) {
+                        throw new Error('Redirect from HTTPS to HTTP protocol. This downgrade is not allowed for security reasons. If you want to allow this behavior, set the allowRedirectDowngrade option to true.');
+                    }
+                    // we need to finish reading the response before reassigning response
+                    // which will leak the open socket.
+                    yield response.readBody();
+                    // strip authorization header if redirected to a different hostname
+                    if (parsedRedirectUrl.hostname !== parsedUrl.hostname) {
+                        for (const header in headers) {
+                            // header names are case insensitive
+                            if (header.toLowerCase() === 'authorization') {
+                                delete headers[header];
+                            }
+                        }
+                    }
+                    // let's make the request with the new redirectUrl
+                    info = this._prepareRequest(verb, parsedRedirectUrl, headers);
+                    response = yield this.requestRaw(info, data);
+                    redirectsRemaining--;
+                }
+                if (!response.message.statusCode ||
+                    !HttpResponseRetryCodes.includes(response.message.statusCode)) {
+                    // If not a retry code, return immediately instead of retrying
+                    return response;
+                }
+                numTries += 1;
+                if (numTries < maxTries) {
+                    yield response.readBody();
+                    yield this._performExponentialBackoff(numTries);
+                }
+            } while (numTries < maxTries);
+            return response;
+        });
+    }
+    /**
+     * Needs to be called if keepAlive is set to true in request options.
+     */
+    dispose() {
+        if (this._agent) {
+            this._agent.destroy();
+        }
+        this._disposed = true;
+    }
+    /**
+     * Raw request.
+     * @param info
+     * @param data
+     */
+    requestRaw(info, data) {
+        return __awaiter(this, void 0, void 0, function* () {
+            return new Promise((resolve, reject) => {
+                function callbackForResult(err, res) {
+                    if (err) {
+                        reject(err);
+                    }
+                    else if (!res) {
+                        // If `err` is not passed, then `res` must be passed.
+                        reject(new Error('Unknown error'));
+                    }
+                    else {
+                        resolve(res);
+                    }
+                }
+                this.requestRawWithCallback(info, data, callbackForResult);
+            });
+        });
+    }
+    /**
+     * Raw request with callback.
+     * @param info
+     * @param data
+     * @param onResult
+     */
+    requestRawWithCallback(info, data, onResult) {
+        if (typeof data === 'string') {
+            if (!info.options.headers) {
+                info.options.headers = {};
+            }
+            info.options.headers['Content-Length'] = Buffer.byteLength(data, 'utf8');
+        }
+        let callbackCalled = false;
+        function handleResult(err, res) {
+            if (!callbackCalled) {
+                callbackCalled = true;
+                onResult(err, res);
+            }
+        }
+        const req = info.httpModule.request(info.options, (msg) => {
+            const res = new HttpClientResponse(msg);
+            handleResult(undefined, res);
+        });
+        let socket;
+        req.on('socket', sock => {
+            socket = sock;
+        });
+        // If we ever get disconnected, we want the socket to timeout eventually
+        req.setTimeout(this._socketTimeout || 3 * 60000, () => {
+            if (socket) {
+                socket.end();
+            }
+            handleResult(new Error(`Request timeout: ${info.options.path}`));
+        });
+        req.on('error', function (err) {
+            // err has statusCode property
+            // res should have headers
+            handleResult(err);
+        });
+        if (data && typeof data === 'string') {
+            req.write(data, 'utf8');
+        }
+        if (data && typeof data !== 'string') {
+            data.on('close', function () {
+                req.end();
+            });
+            data.pipe(req);
+        }
+        else {
+            req.end();
+        }
+    }
+    /**
+     * Gets an http agent. This function is useful when you need an http agent that handles
+     * routing through a proxy server - depending upon the url and proxy environment variables.
+     * @param serverUrl  The server URL where the request will be sent. For example, https://api.github.com
+     */
+    getAgent(serverUrl) {
+        const parsedUrl = new URL(serverUrl);
+        return this._getAgent(parsedUrl);
+    }
+    getAgentDispatcher(serverUrl) {
+        const parsedUrl = new URL(serverUrl);
+        const proxyUrl = getProxyUrl(parsedUrl);
+        const useProxy = proxyUrl && proxyUrl.hostname;
+        if (!useProxy) {
+            return;
+        }
+        return this._getProxyAgentDispatcher(parsedUrl, proxyUrl);
+    }
+    _prepareRequest(method, requestUrl, headers) {
+        const info = {};
+        info.parsedUrl = requestUrl;
+        const usingSsl = info.parsedUrl.protocol === 'https:';
+        info.httpModule = usingSsl ? external_https_namespaceObject : external_http_namespaceObject;
+        const defaultPort = usingSsl ? 443 : 80;
+        info.options = {};
+        info.options.host = info.parsedUrl.hostname;
+        info.options.port = info.parsedUrl.port
+            ? parseInt(info.parsedUrl.port)
+            : defaultPort;
+        info.options.path =
+            (info.parsedUrl.pathname || '') + (info.parsedUrl.search || '');
+        info.options.method = method;
+        info.options.headers = this._mergeHeaders(headers);
+        if (this.userAgent != null) {
+            info.options.headers['user-agent'] = this.userAgent;
+        }
+        info.options.agent = this._getAgent(info.parsedUrl);
+        // gives handlers an opportunity to participate
+        if (this.handlers) {
+            for (const handler of this.handlers) {
+                handler.prepareRequest(info.options);
+            }
+        }
+        return info;
+    }
+    _mergeHeaders(headers) {
+        if (this.requestOptions && this.requestOptions.headers) {
+            return Object.assign({}, lowercaseKeys(this.requestOptions.headers), lowercaseKeys(headers || {}));
+        }
+        return lowercaseKeys(headers || {});
+    }
+    /**
+     * Gets an existing header value or returns a default.
+     * Handles converting number header values to strings since HTTP headers must be strings.
+     * Note: This returns string | string[] since some headers can have multiple values.
+     * For headers that must always be a single string (like Content-Type), use the
+     * specialized _getExistingOrDefaultContentTypeHeader method instead.
+     */
+    _getExistingOrDefaultHeader(additionalHeaders, header, _default) {
+        let clientHeader;
+        if (this.requestOptions && this.requestOptions.headers) {
+            const headerValue = lowercaseKeys(this.requestOptions.headers)[header];
+            if (headerValue) {
+                clientHeader =
+                    typeof headerValue === 'number' ? headerValue.toString() : headerValue;
+            }
+        }
+        const additionalValue = additionalHeaders[header];
+        if (additionalValue !== undefined) {
+            return typeof additionalValue === 'number'
+                ? additionalValue.toString()
+                : additionalValue;
+        }
+        if (clientHeader !== undefined) {
+            return clientHeader;
+        }
+        return _default;
+    }
+    /**
+     * Specialized version of _getExistingOrDefaultHeader for Content-Type header.
+     * Always returns a single string (not an array) since Content-Type should be a single value.
+     * Converts arrays to comma-separated strings and numbers to strings to ensure type safety.
+     * This was split from _getExistingOrDefaultHeader to provide stricter typing for callers
+     * that assign the result to places expecting a string (e.g., additionalHeaders[Headers.ContentType]).
+     */
+    _getExistingOrDefaultContentTypeHeader(additionalHeaders, _default) {
+        let clientHeader;
+        if (this.requestOptions && this.requestOptions.headers) {
+            const headerValue = lowercaseKeys(this.requestOptions.headers)[Headers.ContentType];
+            if (headerValue) {
+                if (typeof headerValue === 'number') {
+                    clientHeader = String(headerValue);
+                }
+                else if (Array.isArray(headerValue)) {
+                    clientHeader = headerValue.join(', ');
+                }
+                else {
+                    clientHeader = headerValue;
+                }
+            }
+        }
+        const additionalValue = additionalHeaders[Headers.ContentType];
+        // Return the first non-undefined value, converting numbers or arrays to strings if necessary
+        if (additionalValue !== undefined) {
+            if (typeof additionalValue === 'number') {
+                return String(additionalValue);
+            }
+            else if (Array.isArray(additionalValue)) {
+                return additionalValue.join(', ');
+            }
+            else {
+                return additionalValue;
+            }
+        }
+        if (clientHeader !== undefined) {
+            return clientHeader;
+        }
+        return _default;
+    }
+    _getAgent(parsedUrl) {
+        let agent;
+        const proxyUrl = getProxyUrl(parsedUrl);
+        const useProxy = proxyUrl && proxyUrl.hostname;
+        if (this._keepAlive && useProxy) {
+            agent = this._proxyAgent;
+        }
+        if (!useProxy) {
+            agent = this._agent;
+        }
+        // if agent is already assigned use that agent.
+        if (agent) {
+            return agent;
+        }
+        const usingSsl = parsedUrl.protocol === 'https:';
+        let maxSockets = 100;
+        if (this.requestOptions) {
+            maxSockets = this.requestOptions.maxSockets || external_http_.globalAgent.maxSockets;
+        }
+        // This is `useProxy` again, but we need to check `proxyURl` directly for TypeScripts's flow analysis.
+        if (proxyUrl && proxyUrl.hostname) {
+            const agentOptions = {
+                maxSockets,
+                keepAlive: this._keepAlive,
+                proxy: Object.assign(Object.assign({}, ((proxyUrl.username || proxyUrl.password) && {
+                    proxyAuth: `${proxyUrl.username}:${proxyUrl.password}`
+                })), { host: proxyUrl.hostname, port: proxyUrl.port })
+            };
+            let tunnelAgent;
+            const overHttps = proxyUrl.protocol === 'https:';
+            if (usingSsl) {
+                tunnelAgent = overHttps ? tunnel.httpsOverHttps : tunnel.httpsOverHttp;
+            }
+            else {
+                tunnelAgent = overHttps ? tunnel.httpOverHttps : tunnel.httpOverHttp;
+            }
+            agent = tunnelAgent(agentOptions);
+            this._proxyAgent = agent;
+        }
+        // if tunneling agent isn't assigned create a new agent
+        if (!agent) {
+            const options = { keepAlive: this._keepAlive, maxSockets };
+            agent = usingSsl ? new external_https_.Agent(options) : new external_http_.Agent(options);
+            this._agent = agent;
+        }
+        if (usingSsl && this._ignoreSslError) {
+            // we don't want to set NODE_TLS_REJECT_UNAUTHORIZED=0 since that will affect request for entire process
+            // http.RequestOptions doesn't expose a way to modify RequestOptions.agent.options
+            // we have to cast it to any and change it directly
+            agent.options = Object.assign(agent.options || {}, {
+                rejectUnauthorized: false
+            });
+        }
+        return agent;
+    }
+    _getProxyAgentDispatcher(parsedUrl, proxyUrl) {
+        let proxyAgent;
+        if (this._keepAlive) {
+            proxyAgent = this._proxyAgentDispatcher;
+        }
+        // if agent is already assigned use that agent.
+        if (proxyAgent) {
+            return proxyAgent;
+        }
+        const usingSsl = parsedUrl.protocol === 'https:';
+        proxyAgent = new ProxyAgent(Object.assign({ uri: proxyUrl.href, pipelining: !this._keepAlive ? 0 : 1 }, ((proxyUrl.username || proxyUrl.password) && {
+            token: `Basic ${Buffer.from(`${proxyUrl.username}:${proxyUrl.password}`).toString('base64')}`
+        })));
+        this._proxyAgentDispatcher = proxyAgent;
+        if (usingSsl && this._ignoreSslError) {
+            // we don't want to set NODE_TLS_REJECT_UNAUTHORIZED=0 since that will affect request for entire process
+            // http.RequestOptions doesn't expose a way to modify RequestOptions.agent.options
+            // we have to cast it to any and change it directly
+            proxyAgent.options = Object.assign(proxyAgent.options.requestTls || {}, {
+                rejectUnauthorized: false
+            });
+        }
+        return proxyAgent;
+    }
+    _getUserAgentWithOrchestrationId(userAgent) {
+        const baseUserAgent = userAgent || 'actions/http-client';
+        const orchId = process.env['ACTIONS_ORCHESTRATION_ID'];
+        if (orchId) {
+            // Sanitize the orchestration ID to ensure it contains only valid characters
+            // Valid characters: 0-9, a-z, _, -, .
+            const sanitizedId = orchId.replace(/[^a-z0-9_.-]/gi, '_');
+            return `${baseUserAgent} actions_orchestration_id/${sanitizedId}`;
+        }
+        return baseUserAgent;
+    }
+    _performExponentialBackoff(retryNumber) {
+        return __awaiter(this, void 0, void 0, function* () {
+            retryNumber = Math.min(ExponentialBackoffCeiling, retryNumber);
+            const ms = ExponentialBackoffTimeSlice * Math.pow(2, retryNumber);
+            return new Promise(resolve => setTimeout(() => resolve(), ms));
+        });
+    }
+    _processResponse(res, options) {
+        return __awaiter(this, void 0, void 0, function* () {
+            return new Promise((resolve, reject) => __awaiter(this, void 0, void 0, function* () {
+                const statusCode = res.message.statusCode || 0;
+                const response = {
+                    statusCode,
+                    result: null,
+                    headers: {}
+                };
+                // not found leads to null obj returned
+                if (statusCode === HttpCodes.NotFound) {
+                    resolve(response);
+                }
+                // get the result from the body
+                function dateTimeDeserializer(key, value) {
+                    if (typeof value === 'string') {
+                        const a = new Date(value);
+                        if (!isNaN(a.valueOf())) {
+                            return a;
+                        }
+                    }
+                    return value;
+                }
+                let obj;
+                let contents;
+                try {
+                    contents = yield res.readBody();
+                    if (contents && contents.length > 0) {
+                        if (options && options.deserializeDates) {
+                            obj = JSON.parse(contents, dateTimeDeserializer);
+                        }
+                        else {
+                            obj = JSON.parse(contents);
+                        }
+                        response.result = obj;
+                    }
+                    response.headers = res.message.headers;
+                }
+                catch (err) {
+                    // Invalid resource (contents not json);  leaving result obj null
+                }
+                // note that 3xx redirects are handled by the http layer.
+                if (statusCode > 299) {
+                    let msg;
+                    // if exception/error in body, attempt to get better error
+                    if (obj && obj.message) {
+                        msg = obj.message;
+                    }
+                    else if (contents && contents.length > 0) {
+                        // it may be the case that the exception is in the body message as string
+                        msg = contents;
+                    }
+                    else {
+                        msg = `Failed request: (${statusCode})`;
+                    }
+                    const err = new HttpClientError(msg, statusCode);
+                    err.result = response.result;
+                    reject(err);
+                }
+                else {
+                    resolve(response);
+                }
+            }));
+        });
+    }
+}
+const lowercaseKeys = (obj) => Object.keys(obj).reduce((c, k) => ((c[k.toLowerCase()] = obj[k]), c), {});
+//# sourceMappingURL=index.js.map
+
+/***/ })
 
 /******/ 	});
 /************************************************************************/
@@ -128,12 +1256,19 @@
 /******/ 	
 /************************************************************************/
 var __webpack_exports__ = {};
+// This entry need to be wrapped in an IIFE because it need to be in strict mode.
 !function() {
 "use strict";
 
 ;// CONCATENATED MODULE: external "os"
 var external_os_namespaceObject = require("os");
 ;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/utils.js
+// We use any as a valid input type
+/* eslint-disable @typescript-eslint/no-explicit-any */
+/**
+ * Sanitizes an input into a string so it can be passed into issueCommand safely
+ * @param input input to sanitize into a string
+ */
 function utils_toCommandValue(input) {
     if (input === null || input === undefined) {
         return '';
@@ -143,6 +1278,12 @@ function utils_toCommandValue(input) {
     }
     return JSON.stringify(input);
 }
+/**
+ *
+ * @param annotationProperties
+ * @returns The command properties to send with the actual annotation command
+ * See IssueCommandProperties: https://github.com/actions/runner/blob/main/src/Runner.Worker/ActionCommandManager.cs#L646
+ */
 function toCommandProperties(annotationProperties) {
     if (!Object.keys(annotationProperties).length) {
         return {};
@@ -156,9 +1297,43 @@ function toCommandProperties(annotationProperties) {
         endColumn: annotationProperties.endColumn
     };
 }
+//# sourceMappingURL=utils.js.map
 ;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/command.js
 
 
+/**
+ * Issues a command to the GitHub Actions runner
+ *
+ * @param command - The command name to issue
+ * @param properties - Additional properties for the command (key-value pairs)
+ * @param message - The message to include with the command
+ * @remarks
+ * This function outputs a specially formatted string to stdout that the Actions
+ * runner interprets as a command. These commands can control workflow behavior,
+ * set outputs, create annotations, mask values, and more.
+ *
+ * Command Format:
+ *   ::name key=value,key=value::message
+ *
+ * @example
+ * ```typescript
+ * // Issue a warning annotation
+ * issueCommand('warning', {}, 'This is a warning message');
+ * // Output: ::warning::This is a warning message
+ *
+ * // Set an environment variable
+ * issueCommand('set-env', { name: 'MY_VAR' }, 'some value');
+ * // Output: ::set-env name=MY_VAR::some value
+ *
+ * // Add a secret mask
+ * issueCommand('add-mask', {}, 'secretValue123');
+ * // Output: ::add-mask::secretValue123
+ * ```
+ *
+ * @internal
+ * This is an internal utility function that powers the public API functions
+ * such as setSecret, warning, error, and exportVariable.
+ */
 function command_issueCommand(command, properties, message) {
     const cmd = new Command(command, properties, message);
     process.stdout.write(cmd.toString() + external_os_namespaceObject.EOL);
@@ -214,11 +1389,15 @@ function escapeProperty(s) {
         .replace(/:/g, '%3A')
         .replace(/,/g, '%2C');
 }
+//# sourceMappingURL=command.js.map
 ;// CONCATENATED MODULE: external "crypto"
 var external_crypto_namespaceObject = require("crypto");
 ;// CONCATENATED MODULE: external "fs"
 var external_fs_namespaceObject = require("fs");
 ;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/file-command.js
+// For internal use, subject to change.
+// We use any as a valid input type
+/* eslint-disable @typescript-eslint/no-explicit-any */
 
 
 
@@ -238,6 +1417,9 @@ function file_command_issueFileCommand(command, message) {
 function file_command_prepareKeyValueMessage(key, value) {
     const delimiter = `ghadelimiter_${external_crypto_namespaceObject.randomUUID()}`;
     const convertedValue = utils_toCommandValue(value);
+    // These should realistically never happen, but just in case someone finds a
+    // way to exploit uuid generation let's not allow keys or values that contain
+    // the delimiter.
     if (key.includes(delimiter)) {
         throw new Error(`Unexpected input: name should not contain the delimiter "${delimiter}"`);
     }
@@ -246,10 +1428,11 @@ function file_command_prepareKeyValueMessage(key, value) {
     }
     return `${key}<<${delimiter}${external_os_namespaceObject.EOL}${convertedValue}${external_os_namespaceObject.EOL}${delimiter}`;
 }
+//# sourceMappingURL=file-command.js.map
 ;// CONCATENATED MODULE: external "path"
 var external_path_namespaceObject = require("path");
 // EXTERNAL MODULE: ./node_modules/@actions/http-client/lib/index.js + 2 modules
-var lib = __nccwpck_require__(68);
+var lib = __nccwpck_require__(495);
 ;// CONCATENATED MODULE: ./node_modules/@actions/http-client/lib/auth.js
 var __awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arguments, P, generator) {
     function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
@@ -271,6 +1454,7 @@ class BasicCredentialHandler {
         }
         options.headers['Authorization'] = `Basic ${Buffer.from(`${this.username}:${this.password}`).toString('base64')}`;
     }
+    // This handler cannot handle 401
     canHandleAuthentication() {
         return false;
     }
@@ -284,12 +1468,15 @@ class auth_BearerCredentialHandler {
     constructor(token) {
         this.token = token;
     }
+    // currently implements pre-authorization
+    // TODO: support preAuth = false where it hooks on 401
     prepareRequest(options) {
         if (!options.headers) {
             throw Error('The request has no headers');
         }
         options.headers['Authorization'] = `Bearer ${this.token}`;
     }
+    // This handler cannot handle 401
     canHandleAuthentication() {
         return false;
     }
@@ -303,12 +1490,15 @@ class PersonalAccessTokenCredentialHandler {
     constructor(token) {
         this.token = token;
     }
+    // currently implements pre-authorization
+    // TODO: support preAuth = false where it hooks on 401
     prepareRequest(options) {
         if (!options.headers) {
             throw Error('The request has no headers');
         }
         options.headers['Authorization'] = `Basic ${Buffer.from(`PAT:${this.token}`).toString('base64')}`;
     }
+    // This handler cannot handle 401
     canHandleAuthentication() {
         return false;
     }
@@ -318,6 +1508,7 @@ class PersonalAccessTokenCredentialHandler {
         });
     }
 }
+//# sourceMappingURL=auth.js.map
 ;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/oidc-utils.js
 var oidc_utils_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arguments, P, generator) {
     function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
@@ -374,6 +1565,7 @@ class oidc_utils_OidcClient {
     static getIDToken(audience) {
         return oidc_utils_awaiter(this, void 0, void 0, function* () {
             try {
+                // New ID Token is requested from action service
                 let id_token_url = oidc_utils_OidcClient.getIDTokenUrl();
                 if (audience) {
                     const encodedAudience = encodeURIComponent(audience);
@@ -390,6 +1582,7 @@ class oidc_utils_OidcClient {
         });
     }
 }
+//# sourceMappingURL=oidc-utils.js.map
 ;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/summary.js
 var summary_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arguments, P, generator) {
     function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
@@ -409,6 +1602,12 @@ class Summary {
     constructor() {
         this._buffer = '';
     }
+    /**
+     * Finds the summary file path from the environment, rejects if env var is not found or file does not exist
+     * Also checks r/w permissions.
+     *
+     * @returns step summary file path
+     */
     filePath() {
         return summary_awaiter(this, void 0, void 0, function* () {
             if (this._filePath) {
@@ -428,6 +1627,15 @@ class Summary {
             return this._filePath;
         });
     }
+    /**
+     * Wraps content in an HTML tag, adding any HTML attributes
+     *
+     * @param {string} tag HTML tag to wrap
+     * @param {string | null} content content within the tag
+     * @param {[attribute: string]: string} attrs key-value list of HTML attributes to add
+     *
+     * @returns {string} content wrapped in HTML element
+     */
     wrap(tag, content, attrs = {}) {
         const htmlAttrs = Object.entries(attrs)
             .map(([key, value]) => ` ${key}="${value}"`)
@@ -437,6 +1645,13 @@ class Summary {
         }
         return `<${tag}${htmlAttrs}>${content}</${tag}>`;
     }
+    /**
+     * Writes text in the buffer to the summary buffer file and empties buffer. Will append by default.
+     *
+     * @param {SummaryWriteOptions} [options] (optional) options for write operation
+     *
+     * @returns {Promise<Summary>} summary instance
+     */
     write(options) {
         return summary_awaiter(this, void 0, void 0, function* () {
             const overwrite = !!(options === null || options === void 0 ? void 0 : options.overwrite);
@@ -446,39 +1661,95 @@ class Summary {
             return this.emptyBuffer();
         });
     }
+    /**
+     * Clears the summary buffer and wipes the summary file
+     *
+     * @returns {Summary} summary instance
+     */
     clear() {
         return summary_awaiter(this, void 0, void 0, function* () {
             return this.emptyBuffer().write({ overwrite: true });
         });
     }
+    /**
+     * Returns the current summary buffer as a string
+     *
+     * @returns {string} string of summary buffer
+     */
     stringify() {
         return this._buffer;
     }
+    /**
+     * If the summary buffer is empty
+     *
+     * @returns {boolen} true if the buffer is empty
+     */
     isEmptyBuffer() {
         return this._buffer.length === 0;
     }
+    /**
+     * Resets the summary buffer without writing to summary file
+     *
+     * @returns {Summary} summary instance
+     */
     emptyBuffer() {
         this._buffer = '';
         return this;
     }
+    /**
+     * Adds raw text to the summary buffer
+     *
+     * @param {string} text content to add
+     * @param {boolean} [addEOL=false] (optional) append an EOL to the raw text (default: false)
+     *
+     * @returns {Summary} summary instance
+     */
     addRaw(text, addEOL = false) {
         this._buffer += text;
         return addEOL ? this.addEOL() : this;
     }
+    /**
+     * Adds the operating system-specific end-of-line marker to the buffer
+     *
+     * @returns {Summary} summary instance
+     */
     addEOL() {
         return this.addRaw(external_os_namespaceObject.EOL);
     }
+    /**
+     * Adds an HTML codeblock to the summary buffer
+     *
+     * @param {string} code content to render within fenced code block
+     * @param {string} lang (optional) language to syntax highlight code
+     *
+     * @returns {Summary} summary instance
+     */
     addCodeBlock(code, lang) {
         const attrs = Object.assign({}, (lang && { lang }));
         const element = this.wrap('pre', this.wrap('code', code), attrs);
         return this.addRaw(element).addEOL();
     }
+    /**
+     * Adds an HTML list to the summary buffer
+     *
+     * @param {string[]} items list of items to render
+     * @param {boolean} [ordered=false] (optional) if the rendered list should be ordered or not (default: false)
+     *
+     * @returns {Summary} summary instance
+     */
     addList(items, ordered = false) {
         const tag = ordered ? 'ol' : 'ul';
         const listItems = items.map(item => this.wrap('li', item)).join('');
         const element = this.wrap(tag, listItems);
         return this.addRaw(element).addEOL();
     }
+    /**
+     * Adds an HTML table to the summary buffer
+     *
+     * @param {SummaryTableCell[]} rows table rows
+     *
+     * @returns {Summary} summary instance
+     */
     addTable(rows) {
         const tableBody = rows
             .map(row => {
@@ -499,16 +1770,41 @@ class Summary {
         const element = this.wrap('table', tableBody);
         return this.addRaw(element).addEOL();
     }
+    /**
+     * Adds a collapsable HTML details element to the summary buffer
+     *
+     * @param {string} label text for the closed state
+     * @param {string} content collapsable content
+     *
+     * @returns {Summary} summary instance
+     */
     addDetails(label, content) {
         const element = this.wrap('details', this.wrap('summary', label) + content);
         return this.addRaw(element).addEOL();
     }
+    /**
+     * Adds an HTML image tag to the summary buffer
+     *
+     * @param {string} src path to the image you to embed
+     * @param {string} alt text description of the image
+     * @param {SummaryImageOptions} options (optional) addition image attributes
+     *
+     * @returns {Summary} summary instance
+     */
     addImage(src, alt, options) {
         const { width, height } = options || {};
         const attrs = Object.assign(Object.assign({}, (width && { width })), (height && { height }));
         const element = this.wrap('img', null, Object.assign({ src, alt }, attrs));
         return this.addRaw(element).addEOL();
     }
+    /**
+     * Adds an HTML section heading element
+     *
+     * @param {string} text heading text
+     * @param {number | string} [level=1] (optional) the heading level, default: 1
+     *
+     * @returns {Summary} summary instance
+     */
     addHeading(text, level) {
         const tag = `h${level}`;
         const allowedTag = ['h1', 'h2', 'h3', 'h4', 'h5', 'h6'].includes(tag)
@@ -517,38 +1813,91 @@ class Summary {
         const element = this.wrap(allowedTag, text);
         return this.addRaw(element).addEOL();
     }
+    /**
+     * Adds an HTML thematic break (<hr>) to the summary buffer
+     *
+     * @returns {Summary} summary instance
+     */
     addSeparator() {
         const element = this.wrap('hr', null);
         return this.addRaw(element).addEOL();
     }
+    /**
+     * Adds an HTML line break (<br>) to the summary buffer
+     *
+     * @returns {Summary} summary instance
+     */
     addBreak() {
         const element = this.wrap('br', null);
         return this.addRaw(element).addEOL();
     }
+    /**
+     * Adds an HTML blockquote to the summary buffer
+     *
+     * @param {string} text quote text
+     * @param {string} cite (optional) citation url
+     *
+     * @returns {Summary} summary instance
+     */
     addQuote(text, cite) {
         const attrs = Object.assign({}, (cite && { cite }));
         const element = this.wrap('blockquote', text, attrs);
         return this.addRaw(element).addEOL();
     }
+    /**
+     * Adds an HTML anchor tag to the summary buffer
+     *
+     * @param {string} text link text/content
+     * @param {string} href hyperlink
+     *
+     * @returns {Summary} summary instance
+     */
     addLink(text, href) {
         const element = this.wrap('a', text, { href });
         return this.addRaw(element).addEOL();
     }
 }
 const _summary = new Summary();
+/**
+ * @deprecated use `core.summary`
+ */
 const markdownSummary = (/* unused pure expression or super */ null && (_summary));
 const summary = _summary;
+//# sourceMappingURL=summary.js.map
 ;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/path-utils.js
 
+/**
+ * toPosixPath converts the given path to the posix form. On Windows, \\ will be
+ * replaced with /.
+ *
+ * @param pth. Path to transform.
+ * @return string Posix path.
+ */
 function toPosixPath(pth) {
     return pth.replace(/[\\]/g, '/');
 }
+/**
+ * toWin32Path converts the given path to the win32 form. On Linux, / will be
+ * replaced with \\.
+ *
+ * @param pth. Path to transform.
+ * @return string Win32 path.
+ */
 function toWin32Path(pth) {
     return pth.replace(/[/]/g, '\\');
 }
+/**
+ * toPlatformPath converts the given path to a platform-specific path. It does
+ * this by replacing instances of / and \ with the platform-specific path
+ * separator.
+ *
+ * @param pth The path to platformize.
+ * @return string The platform-specific path.
+ */
 function toPlatformPath(pth) {
     return pth.replace(/[/\\]/g, path.sep);
 }
+//# sourceMappingURL=path-utils.js.map
 ;// CONCATENATED MODULE: external "string_decoder"
 var external_string_decoder_namespaceObject = require("string_decoder");
 // EXTERNAL MODULE: external "events"
@@ -570,16 +1919,31 @@ var io_util_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _
 
 
 const { chmod, copyFile, lstat, mkdir: io_util_mkdir, open: io_util_open, readdir: io_util_readdir, rename: io_util_rename, rm: io_util_rm, rmdir, stat: io_util_stat, symlink, unlink } = external_fs_namespaceObject.promises;
+// export const {open} = 'fs'
 const IS_WINDOWS = process.platform === 'win32';
+/**
+ * Custom implementation of readlink to ensure Windows junctions
+ * maintain trailing backslash for backward compatibility with Node.js < 24
+ *
+ * In Node.js 20, Windows junctions (directory symlinks) always returned paths
+ * with trailing backslashes. Node.js 24 removed this behavior, which breaks
+ * code that relied on this format for path operations.
+ *
+ * This implementation restores the Node 20 behavior by adding a trailing
+ * backslash to all junction results on Windows.
+ */
 function readlink(fsPath) {
     return io_util_awaiter(this, void 0, void 0, function* () {
         const result = yield fs.promises.readlink(fsPath);
+        // On Windows, restore Node 20 behavior: add trailing backslash to all results
+        // since junctions on Windows are always directory links
         if (IS_WINDOWS && !result.endsWith('\\')) {
             return `${result}\\`;
         }
         return result;
     });
 }
+// See https://github.com/nodejs/node/blob/d0153aee367422d0858105abec186da4dff0a0c5/deps/uv/include/uv/win.h#L691
 const UV_FS_O_EXLOCK = 0x10000000;
 const READONLY = external_fs_namespaceObject.constants.O_RDONLY;
 function exists(fsPath) {
@@ -602,6 +1966,10 @@ function isDirectory(fsPath_1) {
         return stats.isDirectory();
     });
 }
+/**
+ * On OSX/Linux, true if path starts with '/'. On Windows, true for paths like:
+ * \, \hello, \\hello\share, C:, and C:\hello (and corresponding alternate separator cases).
+ */
 function isRooted(p) {
     p = normalizeSeparators(p);
     if (!p) {
@@ -613,19 +1981,28 @@ function isRooted(p) {
     }
     return p.startsWith('/');
 }
+/**
+ * Best effort attempt to determine whether a file exists and is executable.
+ * @param filePath    file path to check
+ * @param extensions  additional file extensions to try
+ * @return if file exists and is executable, returns the file path. otherwise empty string.
+ */
 function tryGetExecutablePath(filePath, extensions) {
     return io_util_awaiter(this, void 0, void 0, function* () {
         let stats = undefined;
         try {
+            // test file exists
             stats = yield io_util_stat(filePath);
         }
         catch (err) {
             if (err.code !== 'ENOENT') {
+                // eslint-disable-next-line no-console
                 console.log(`Unexpected error attempting to determine if executable file exists '${filePath}': ${err}`);
             }
         }
         if (stats && stats.isFile()) {
             if (IS_WINDOWS) {
+                // on Windows, test for valid extension
                 const upperExt = external_path_namespaceObject.extname(filePath).toUpperCase();
                 if (extensions.some(validExt => validExt.toUpperCase() === upperExt)) {
                     return filePath;
@@ -637,6 +2014,7 @@ function tryGetExecutablePath(filePath, extensions) {
                 }
             }
         }
+        // try each extension
         const originalFilePath = filePath;
         for (const extension of extensions) {
             filePath = originalFilePath + extension;
@@ -646,11 +2024,13 @@ function tryGetExecutablePath(filePath, extensions) {
             }
             catch (err) {
                 if (err.code !== 'ENOENT') {
+                    // eslint-disable-next-line no-console
                     console.log(`Unexpected error attempting to determine if executable file exists '${filePath}': ${err}`);
                 }
             }
             if (stats && stats.isFile()) {
                 if (IS_WINDOWS) {
+                    // preserve the case of the actual file (since an extension was appended)
                     try {
                         const directory = external_path_namespaceObject.dirname(filePath);
                         const upperName = external_path_namespaceObject.basename(filePath).toUpperCase();
@@ -662,6 +2042,7 @@ function tryGetExecutablePath(filePath, extensions) {
                         }
                     }
                     catch (err) {
+                        // eslint-disable-next-line no-console
                         console.log(`Unexpected error attempting to determine the actual case of the file '${filePath}': ${err}`);
                     }
                     return filePath;
@@ -679,11 +2060,17 @@ function tryGetExecutablePath(filePath, extensions) {
 function normalizeSeparators(p) {
     p = p || '';
     if (IS_WINDOWS) {
+        // convert slashes on Windows
         p = p.replace(/\//g, '\\');
+        // remove redundant slashes
         return p.replace(/\\\\+/g, '\\');
     }
+    // remove redundant slashes
     return p.replace(/\/\/+/g, '/');
 }
+// on Mac/Linux, test the execute bit
+//     R   W  X  R  W X R W X
+//   256 128 64 32 16 8 4 2 1
 function isUnixExecutable(stats) {
     return ((stats.mode & 1) > 0 ||
         ((stats.mode & 8) > 0 &&
@@ -693,10 +2080,12 @@ function isUnixExecutable(stats) {
             process.getuid !== undefined &&
             stats.uid === process.getuid()));
 }
+// Get the path of cmd.exe in windows
 function getCmdPath() {
     var _a;
     return (_a = process.env['COMSPEC']) !== null && _a !== void 0 ? _a : `cmd.exe`;
 }
+//# sourceMappingURL=io-util.js.map
 ;// CONCATENATED MODULE: ./node_modules/@actions/io/lib/io.js
 var io_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arguments, P, generator) {
     function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
@@ -710,13 +2099,23 @@ var io_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _argum
 
 
 
+/**
+ * Copies a file or folder.
+ * Based off of shelljs - https://github.com/shelljs/shelljs/blob/9237f66c52e5daa40458f94f9565e18e8132f5a6/src/cp.js
+ *
+ * @param     source    source path
+ * @param     dest      destination path
+ * @param     options   optional. See CopyOptions.
+ */
 function cp(source_1, dest_1) {
     return io_awaiter(this, arguments, void 0, function* (source, dest, options = {}) {
         const { force, recursive, copySourceDirectory } = readCopyOptions(options);
         const destStat = (yield ioUtil.exists(dest)) ? yield ioUtil.stat(dest) : null;
+        // Dest is an existing file, but not forcing
         if (destStat && destStat.isFile() && !force) {
             return;
         }
+        // If dest is an existing directory, should copy inside.
         const newDest = destStat && destStat.isDirectory() && copySourceDirectory
             ? path.join(dest, path.basename(source))
             : dest;
@@ -734,17 +2133,26 @@ function cp(source_1, dest_1) {
         }
         else {
             if (path.relative(source, newDest) === '') {
+                // a file cannot be copied to itself
                 throw new Error(`'${newDest}' and '${source}' are the same file`);
             }
             yield io_copyFile(source, newDest, force);
         }
     });
 }
+/**
+ * Moves a path.
+ *
+ * @param     source    source path
+ * @param     dest      destination path
+ * @param     options   optional. See MoveOptions.
+ */
 function mv(source_1, dest_1) {
     return io_awaiter(this, arguments, void 0, function* (source, dest, options = {}) {
         if (yield ioUtil.exists(dest)) {
             let destExists = true;
             if (yield ioUtil.isDirectory(dest)) {
+                // If dest is directory copy src into dest
                 dest = path.join(dest, path.basename(source));
                 destExists = yield ioUtil.exists(dest);
             }
@@ -761,14 +2169,22 @@ function mv(source_1, dest_1) {
         yield ioUtil.rename(source, dest);
     });
 }
+/**
+ * Remove a path recursively with force
+ *
+ * @param inputPath path to remove
+ */
 function rmRF(inputPath) {
     return io_awaiter(this, void 0, void 0, function* () {
         if (ioUtil.IS_WINDOWS) {
+            // Check for invalid characters
+            // https://docs.microsoft.com/en-us/windows/win32/fileio/naming-a-file
             if (/[*"<>|]/.test(inputPath)) {
                 throw new Error('File path must not contain `*`, `"`, `<`, `>` or `|` on Windows');
             }
         }
         try {
+            // note if path does not exist, error is silent
             yield ioUtil.rm(inputPath, {
                 force: true,
                 maxRetries: 3,
@@ -781,17 +2197,33 @@ function rmRF(inputPath) {
         }
     });
 }
+/**
+ * Make a directory.  Creates the full path with folders in between
+ * Will throw if it fails
+ *
+ * @param   fsPath        path to create
+ * @returns Promise<void>
+ */
 function mkdirP(fsPath) {
     return io_awaiter(this, void 0, void 0, function* () {
         ok(fsPath, 'a path argument must be provided');
         yield ioUtil.mkdir(fsPath, { recursive: true });
     });
 }
+/**
+ * Returns path of a tool had the tool actually been invoked.  Resolves via paths.
+ * If you check and the tool does not exist, it will throw.
+ *
+ * @param     tool              name of the tool
+ * @param     check             whether to check if tool exists
+ * @returns   Promise<string>   path to tool
+ */
 function which(tool, check) {
     return io_awaiter(this, void 0, void 0, function* () {
         if (!tool) {
             throw new Error("parameter 'tool' is required");
         }
+        // recursive when check=true
         if (check) {
             const result = yield which(tool, false);
             if (!result) {
@@ -811,11 +2243,17 @@ function which(tool, check) {
         return '';
     });
 }
+/**
+ * Returns a list of all occurrences of the given tool on the system path.
+ *
+ * @returns   Promise<string[]>  the paths of the tool
+ */
 function findInPath(tool) {
     return io_awaiter(this, void 0, void 0, function* () {
         if (!tool) {
             throw new Error("parameter 'tool' is required");
         }
+        // build the list of extensions to try
         const extensions = [];
         if (IS_WINDOWS && process.env['PATHEXT']) {
             for (const extension of process.env['PATHEXT'].split(external_path_namespaceObject.delimiter)) {
@@ -824,6 +2262,7 @@ function findInPath(tool) {
                 }
             }
         }
+        // if it's rooted, return it if exists. otherwise return empty.
         if (isRooted(tool)) {
             const filePath = yield tryGetExecutablePath(tool, extensions);
             if (filePath) {
@@ -831,9 +2270,16 @@ function findInPath(tool) {
             }
             return [];
         }
+        // if any path separators, return empty
         if (tool.includes(external_path_namespaceObject.sep)) {
             return [];
         }
+        // build the list of directories
+        //
+        // Note, technically "where" checks the current directory on Windows. From a toolkit perspective,
+        // it feels like we should not do this. Checking the current directory seems like more of a use
+        // case of a shell, and the which() function exposed by the toolkit should strive for consistency
+        // across platforms.
         const directories = [];
         if (process.env.PATH) {
             for (const p of process.env.PATH.split(external_path_namespaceObject.delimiter)) {
@@ -842,6 +2288,7 @@ function findInPath(tool) {
                 }
             }
         }
+        // find all matches
         const matches = [];
         for (const directory of directories) {
             const filePath = yield tryGetExecutablePath(external_path_namespaceObject.join(directory, tool), extensions);
@@ -862,6 +2309,7 @@ function readCopyOptions(options) {
 }
 function cpDirRecursive(sourceDir, destDir, currentDepth, force) {
     return io_awaiter(this, void 0, void 0, function* () {
+        // Ensure there is not a run away recursive copy
         if (currentDepth >= 255)
             return;
         currentDepth++;
@@ -872,29 +2320,35 @@ function cpDirRecursive(sourceDir, destDir, currentDepth, force) {
             const destFile = `${destDir}/${fileName}`;
             const srcFileStat = yield ioUtil.lstat(srcFile);
             if (srcFileStat.isDirectory()) {
+                // Recurse
                 yield cpDirRecursive(srcFile, destFile, currentDepth, force);
             }
             else {
                 yield io_copyFile(srcFile, destFile, force);
             }
         }
+        // Change the mode for the newly created directory
         yield ioUtil.chmod(destDir, (yield ioUtil.stat(sourceDir)).mode);
     });
 }
+// Buffered file copy
 function io_copyFile(srcFile, destFile, force) {
     return io_awaiter(this, void 0, void 0, function* () {
         if ((yield ioUtil.lstat(srcFile)).isSymbolicLink()) {
+            // unlink/re-link it
             try {
                 yield ioUtil.lstat(destFile);
                 yield ioUtil.unlink(destFile);
             }
             catch (e) {
+                // Try to override file permission
                 if (e.code === 'EPERM') {
                     yield ioUtil.chmod(destFile, '0666');
                     yield ioUtil.unlink(destFile);
                 }
                 // other errors = it doesn't exist, no work to do
             }
+            // Copy over symlink
             const symlinkFull = yield ioUtil.readlink(srcFile);
             yield ioUtil.symlink(symlinkFull, destFile, ioUtil.IS_WINDOWS ? 'junction' : null);
         }
@@ -903,6 +2357,7 @@ function io_copyFile(srcFile, destFile, force) {
         }
     });
 }
+//# sourceMappingURL=io.js.map
 ;// CONCATENATED MODULE: external "timers"
 var external_timers_namespaceObject = require("timers");
 ;// CONCATENATED MODULE: ./node_modules/@actions/exec/lib/toolrunner.js
@@ -922,7 +2377,11 @@ var toolrunner_awaiter = (undefined && undefined.__awaiter) || function (thisArg
 
 
 
+/* eslint-disable @typescript-eslint/unbound-method */
 const toolrunner_IS_WINDOWS = process.platform === 'win32';
+/*
+ * Class for running command line tools. Handles quoting and arg parsing in a platform agnostic way.
+ */
 class ToolRunner extends external_events_.EventEmitter {
     constructor(toolPath, args, options) {
         super();
@@ -943,6 +2402,7 @@ class ToolRunner extends external_events_.EventEmitter {
         const args = this._getSpawnArgs(options);
         let cmd = noPrefix ? '' : '[command]'; // omit prefix when piped to a second tool
         if (toolrunner_IS_WINDOWS) {
+            // Windows + cmd file
             if (this._isCmdFile()) {
                 cmd += toolPath;
                 for (const a of args) {
@@ -965,6 +2425,9 @@ class ToolRunner extends external_events_.EventEmitter {
             }
         }
         else {
+            // OSX/Linux - this can likely be improved with some form of quoting.
+            // creating processes on Unix is fundamentally different than Windows.
+            // on Unix, execvp() takes an arg array.
             cmd += toolPath;
             for (const a of args) {
                 cmd += ` ${a}`;
@@ -979,12 +2442,14 @@ class ToolRunner extends external_events_.EventEmitter {
             while (n > -1) {
                 const line = s.substring(0, n);
                 onLine(line);
+                // the rest of the string ...
                 s = s.substring(n + external_os_namespaceObject.EOL.length);
                 n = s.indexOf(external_os_namespaceObject.EOL);
             }
             return s;
         }
         catch (err) {
+            // streaming lines to console is best effort.  Don't fail a build.
             this._debug(`error processing line. Failed with error ${err}`);
             return '';
         }
@@ -1022,12 +2487,21 @@ class ToolRunner extends external_events_.EventEmitter {
             this._endsWith(upperToolPath, '.BAT'));
     }
     _windowsQuoteCmdArg(arg) {
+        // for .exe, apply the normal quoting rules that libuv applies
         if (!this._isCmdFile()) {
             return this._uvQuoteCmdArg(arg);
         }
+        // otherwise apply quoting rules specific to the cmd.exe command line parser.
+        // the libuv rules are generic and are not designed specifically for cmd.exe
+        // command line parser.
+        //
+        // for a detailed description of the cmd.exe command line parser, refer to
+        // http://stackoverflow.com/questions/4094699/how-does-the-windows-command-interpreter-cmd-exe-parse-scripts/7970912#7970912
+        // need quotes for empty arg
         if (!arg) {
             return '""';
         }
+        // determine whether the arg needs to be quoted
         const cmdSpecialChars = [
             ' ',
             '\t',
@@ -1059,12 +2533,61 @@ class ToolRunner extends external_events_.EventEmitter {
                 break;
             }
         }
+        // short-circuit if quotes not needed
         if (!needsQuotes) {
             return arg;
         }
+        // the following quoting rules are very similar to the rules that by libuv applies.
+        //
+        // 1) wrap the string in quotes
+        //
+        // 2) double-up quotes - i.e. " => ""
+        //
+        //    this is different from the libuv quoting rules. libuv replaces " with \", which unfortunately
+        //    doesn't work well with a cmd.exe command line.
+        //
+        //    note, replacing " with "" also works well if the arg is passed to a downstream .NET console app.
+        //    for example, the command line:
+        //          foo.exe "myarg:""my val"""
+        //    is parsed by a .NET console app into an arg array:
+        //          [ "myarg:\"my val\"" ]
+        //    which is the same end result when applying libuv quoting rules. although the actual
+        //    command line from libuv quoting rules would look like:
+        //          foo.exe "myarg:\"my val\""
+        //
+        // 3) double-up slashes that precede a quote,
+        //    e.g.  hello \world    => "hello \world"
+        //          hello\"world    => "hello\\""world"
+        //          hello\\"world   => "hello\\\\""world"
+        //          hello world\    => "hello world\\"
+        //
+        //    technically this is not required for a cmd.exe command line, or the batch argument parser.
+        //    the reasons for including this as a .cmd quoting rule are:
+        //
+        //    a) this is optimized for the scenario where the argument is passed from the .cmd file to an
+        //       external program. many programs (e.g. .NET console apps) rely on the slash-doubling rule.
+        //
+        //    b) it's what we've been doing previously (by deferring to node default behavior) and we
+        //       haven't heard any complaints about that aspect.
+        //
+        // note, a weakness of the quoting rules chosen here, is that % is not escaped. in fact, % cannot be
+        // escaped when used on the command line directly - even though within a .cmd file % can be escaped
+        // by using %%.
+        //
+        // the saving grace is, on the command line, %var% is left as-is if var is not defined. this contrasts
+        // the line parsing rules within a .cmd file, where if var is not defined it is replaced with nothing.
+        //
+        // one option that was explored was replacing % with ^% - i.e. %var% => ^%var^%. this hack would
+        // often work, since it is unlikely that var^ would exist, and the ^ character is removed when the
+        // variable is used. the problem, however, is that ^ is not removed when %* is used to pass the args
+        // to an external program.
+        //
+        // an unexplored potential solution for the % escaping problem, is to create a wrapper .cmd file.
+        // % can be escaped within a .cmd file.
         let reverse = '"';
         let quoteHit = true;
         for (let i = arg.length; i > 0; i--) {
+            // walk the string in reverse
             reverse += arg[i - 1];
             if (quoteHit && arg[i - 1] === '\\') {
                 reverse += '\\'; // double the slash
@@ -1081,23 +2604,66 @@ class ToolRunner extends external_events_.EventEmitter {
         return reverse.split('').reverse().join('');
     }
     _uvQuoteCmdArg(arg) {
+        // Tool runner wraps child_process.spawn() and needs to apply the same quoting as
+        // Node in certain cases where the undocumented spawn option windowsVerbatimArguments
+        // is used.
+        //
+        // Since this function is a port of quote_cmd_arg from Node 4.x (technically, lib UV,
+        // see https://github.com/nodejs/node/blob/v4.x/deps/uv/src/win/process.c for details),
         // pasting copyright notice from Node within this function:
+        //
         //      Copyright Joyent, Inc. and other Node contributors. All rights reserved.
+        //
+        //      Permission is hereby granted, free of charge, to any person obtaining a copy
+        //      of this software and associated documentation files (the "Software"), to
+        //      deal in the Software without restriction, including without limitation the
         //      rights to use, copy, modify, merge, publish, distribute, sublicense, and/or
+        //      sell copies of the Software, and to permit persons to whom the Software is
+        //      furnished to do so, subject to the following conditions:
+        //
         //      The above copyright notice and this permission notice shall be included in
+        //      all copies or substantial portions of the Software.
+        //
+        //      THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+        //      IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+        //      FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
         //      AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+        //      LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING
+        //      FROM, OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS
+        //      IN THE SOFTWARE.
         if (!arg) {
+            // Need double quotation for empty argument
             return '""';
         }
         if (!arg.includes(' ') && !arg.includes('\t') && !arg.includes('"')) {
+            // No quotation needed
             return arg;
         }
         if (!arg.includes('"') && !arg.includes('\\')) {
+            // No embedded double quotes or backslashes, so I can just wrap
+            // quote marks around the whole thing.
             return `"${arg}"`;
         }
+        // Expected input/output:
+        //   input : hello"world
+        //   output: "hello\"world"
+        //   input : hello""world
+        //   output: "hello\"\"world"
+        //   input : hello\world
+        //   output: hello\world
+        //   input : hello\\world
+        //   output: hello\\world
+        //   input : hello\"world
+        //   output: "hello\\\"world"
+        //   input : hello\\"world
+        //   output: "hello\\\\\"world"
+        //   input : hello world\
+        //   output: "hello world\\" - note the comment in libuv actually reads "hello world\"
+        //                             but it appears the comment is wrong, it should be "hello world\\"
         let reverse = '"';
         let quoteHit = true;
         for (let i = arg.length; i > 0; i--) {
+            // walk the string in reverse
             reverse += arg[i - 1];
             if (quoteHit && arg[i - 1] === '\\') {
                 reverse += '\\';
@@ -1140,13 +2706,26 @@ class ToolRunner extends external_events_.EventEmitter {
         }
         return result;
     }
+    /**
+     * Exec a tool.
+     * Output will be streamed to the live console.
+     * Returns promise with return code
+     *
+     * @param     tool     path to tool to exec
+     * @param     options  optional exec options.  See ExecOptions
+     * @returns   number
+     */
     exec() {
         return toolrunner_awaiter(this, void 0, void 0, function* () {
+            // root the tool path if it is unrooted and contains relative pathing
             if (!isRooted(this.toolPath) &&
                 (this.toolPath.includes('/') ||
                     (toolrunner_IS_WINDOWS && this.toolPath.includes('\\')))) {
+                // prefer options.cwd if it is specified, however options.cwd may also need to be rooted
                 this.toolPath = external_path_namespaceObject.resolve(process.cwd(), this.options.cwd || process.cwd(), this.toolPath);
             }
+            // if the tool is only a file name, then resolve it from the PATH
+            // otherwise verify it exists (add extension on Windows if necessary)
             this.toolPath = yield which(this.toolPath, true);
             return new Promise((resolve, reject) => toolrunner_awaiter(this, void 0, void 0, function* () {
                 this._debug(`exec tool: ${this.toolPath}`);
@@ -1249,12 +2828,19 @@ class ToolRunner extends external_events_.EventEmitter {
         });
     }
 }
+/**
+ * Convert an arg string to an array of args. Handles escaping
+ *
+ * @param    argString   string of arguments
+ * @returns  string[]    array of arguments
+ */
 function argStringToArray(argString) {
     const args = [];
     let inQuotes = false;
     let escaped = false;
     let arg = '';
     function append(c) {
+        // we only escape double quotes.
         if (escaped && c !== '"') {
             arg += '\\';
         }
@@ -1329,6 +2915,7 @@ class ExecState extends external_events_.EventEmitter {
         this.emit('debug', message);
     }
     _setResult() {
+        // determine whether there is an error
         let error;
         if (this.processExited) {
             if (this.processError) {
@@ -1341,6 +2928,7 @@ class ExecState extends external_events_.EventEmitter {
                 error = new Error(`The process '${this.toolPath}' failed because one or more lines were written to the STDERR stream`);
             }
         }
+        // clear the timeout
         if (this.timeout) {
             clearTimeout(this.timeout);
             this.timeout = null;
@@ -1359,6 +2947,7 @@ class ExecState extends external_events_.EventEmitter {
         state._setResult();
     }
 }
+//# sourceMappingURL=toolrunner.js.map
 ;// CONCATENATED MODULE: ./node_modules/@actions/exec/lib/exec.js
 var exec_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arguments, P, generator) {
     function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
@@ -1371,23 +2960,45 @@ var exec_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arg
 };
 
 
+/**
+ * Exec a command.
+ * Output will be streamed to the live console.
+ * Returns promise with return code
+ *
+ * @param     commandLine        command to execute (can include additional args). Must be correctly escaped.
+ * @param     args               optional arguments for tool. Escaping is handled by the lib.
+ * @param     options            optional exec options.  See ExecOptions
+ * @returns   Promise<number>    exit code
+ */
 function exec_exec(commandLine, args, options) {
     return exec_awaiter(this, void 0, void 0, function* () {
         const commandArgs = tr.argStringToArray(commandLine);
         if (commandArgs.length === 0) {
             throw new Error(`Parameter 'commandLine' cannot be null or empty.`);
         }
+        // Path to tool to execute should be first arg
         const toolPath = commandArgs[0];
         args = commandArgs.slice(1).concat(args || []);
         const runner = new tr.ToolRunner(toolPath, args, options);
         return runner.exec();
     });
 }
+/**
+ * Exec a command and get the output.
+ * Output will be streamed to the live console.
+ * Returns promise with the exit code and collected stdout and stderr
+ *
+ * @param     commandLine           command to execute (can include additional args). Must be correctly escaped.
+ * @param     args                  optional arguments for tool. Escaping is handled by the lib.
+ * @param     options               optional exec options.  See ExecOptions
+ * @returns   Promise<ExecOutput>   exit code, stdout, and stderr
+ */
 function getExecOutput(commandLine, args, options) {
     return exec_awaiter(this, void 0, void 0, function* () {
         var _a, _b;
         let stdout = '';
         let stderr = '';
+        //Using string decoder covers the case where a mult-byte character is split
         const stdoutDecoder = new StringDecoder('utf8');
         const stderrDecoder = new StringDecoder('utf8');
         const originalStdoutListener = (_a = options === null || options === void 0 ? void 0 : options.listeners) === null || _a === void 0 ? void 0 : _a.stdout;
@@ -1406,6 +3017,7 @@ function getExecOutput(commandLine, args, options) {
         };
         const listeners = Object.assign(Object.assign({}, options === null || options === void 0 ? void 0 : options.listeners), { stdout: stdOutListener, stderr: stdErrListener });
         const exitCode = yield exec_exec(commandLine, args, Object.assign(Object.assign({}, options), { listeners }));
+        //flush any remaining characters
         stdout += stdoutDecoder.end();
         stderr += stderrDecoder.end();
         return {
@@ -1415,6 +3027,7 @@ function getExecOutput(commandLine, args, options) {
         };
     });
 }
+//# sourceMappingURL=exec.js.map
 ;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/platform.js
 var platform_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arguments, P, generator) {
     function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
@@ -1427,7 +3040,7 @@ var platform_awaiter = (undefined && undefined.__awaiter) || function (thisArg, 
 };
 
 
-const getWindowsInfo = function () { return ( platform_awaiter(void 0, void 0, void 0, function* () {
+const getWindowsInfo = () => platform_awaiter(void 0, void 0, void 0, function* () {
     const { stdout: version } = yield exec.getExecOutput('powershell -command "(Get-CimInstance -ClassName Win32_OperatingSystem).Version"', undefined, {
         silent: true
     });
@@ -1438,8 +3051,8 @@ const getWindowsInfo = function () { return ( platform_awaiter(void 0, void 0, v
         name: name.trim(),
         version: version.trim()
     };
-}) ) };
-const getMacOsInfo = function () { return ( platform_awaiter(void 0, void 0, void 0, function* () {
+});
+const getMacOsInfo = () => platform_awaiter(void 0, void 0, void 0, function* () {
     var _a, _b, _c, _d;
     const { stdout } = yield exec.getExecOutput('sw_vers', undefined, {
         silent: true
@@ -1450,8 +3063,8 @@ const getMacOsInfo = function () { return ( platform_awaiter(void 0, void 0, voi
         name,
         version
     };
-}) ) };
-const getLinuxInfo = function () { return ( platform_awaiter(void 0, void 0, void 0, function* () {
+});
+const getLinuxInfo = () => platform_awaiter(void 0, void 0, void 0, function* () {
     const { stdout } = yield exec.getExecOutput('lsb_release', ['-i', '-r', '-s'], {
         silent: true
     });
@@ -1460,7 +3073,7 @@ const getLinuxInfo = function () { return ( platform_awaiter(void 0, void 0, voi
         name,
         version
     };
-}) ) };
+});
 const platform = external_os_namespaceObject.platform();
 const arch = external_os_namespaceObject.arch();
 const isWindows = platform === 'win32';
@@ -1479,6 +3092,7 @@ function getDetails() {
             isLinux });
     });
 }
+//# sourceMappingURL=platform.js.map
 ;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/core.js
 var core_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arguments, P, generator) {
     function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
@@ -1495,11 +3109,29 @@ var core_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arg
 
 
 
+/**
+ * The code to exit an action
+ */
 var ExitCode;
 (function (ExitCode) {
+    /**
+     * A code indicating that the action was successful
+     */
     ExitCode[ExitCode["Success"] = 0] = "Success";
+    /**
+     * A code indicating that the action was a failure
+     */
     ExitCode[ExitCode["Failure"] = 1] = "Failure";
 })(ExitCode || (ExitCode = {}));
+//-----------------------------------------------------------------------
+// Variables
+//-----------------------------------------------------------------------
+/**
+ * Sets env variable for this action and future actions in the job
+ * @param name the name of the variable to set
+ * @param val the value of the variable. Non-string values will be converted to a string via JSON.stringify
+ */
+// eslint-disable-next-line @typescript-eslint/no-explicit-any
 function exportVariable(name, val) {
     const convertedVal = toCommandValue(val);
     process.env[name] = convertedVal;
@@ -1509,9 +3141,42 @@ function exportVariable(name, val) {
     }
     issueCommand('set-env', { name }, convertedVal);
 }
+/**
+ * Registers a secret which will get masked from logs
+ *
+ * @param secret - Value of the secret to be masked
+ * @remarks
+ * This function instructs the Actions runner to mask the specified value in any
+ * logs produced during the workflow run. Once registered, the secret value will
+ * be replaced with asterisks (***) whenever it appears in console output, logs,
+ * or error messages.
+ *
+ * This is useful for protecting sensitive information such as:
+ * - API keys
+ * - Access tokens
+ * - Authentication credentials
+ * - URL parameters containing signatures (SAS tokens)
+ *
+ * Note that masking only affects future logs; any previous appearances of the
+ * secret in logs before calling this function will remain unmasked.
+ *
+ * @example
+ * ```typescript
+ * // Register an API token as a secret
+ * const apiToken = "abc123xyz456";
+ * setSecret(apiToken);
+ *
+ * // Now any logs containing this value will show *** instead
+ * console.log(`Using token: ${apiToken}`); // Outputs: "Using token: ***"
+ * ```
+ */
 function core_setSecret(secret) {
     command_issueCommand('add-mask', {}, secret);
 }
+/**
+ * Prepends inputPath to the PATH (for this action and future actions)
+ * @param inputPath
+ */
 function addPath(inputPath) {
     const filePath = process.env['GITHUB_PATH'] || '';
     if (filePath) {
@@ -1522,6 +3187,15 @@ function addPath(inputPath) {
     }
     process.env['PATH'] = `${inputPath}${path.delimiter}${process.env['PATH']}`;
 }
+/**
+ * Gets the value of an input.
+ * Unless trimWhitespace is set to false in InputOptions, the value is also trimmed.
+ * Returns an empty string if the value is not defined.
+ *
+ * @param     name     name of the input to get
+ * @param     options  optional. See InputOptions.
+ * @returns   string
+ */
 function getInput(name, options) {
     const val = process.env[`INPUT_${name.replace(/ /g, '_').toUpperCase()}`] || '';
     if (options && options.required && !val) {
@@ -1532,6 +3206,14 @@ function getInput(name, options) {
     }
     return val.trim();
 }
+/**
+ * Gets the values of an multiline input.  Each value is also trimmed.
+ *
+ * @param     name     name of the input to get
+ * @param     options  optional. See InputOptions.
+ * @returns   string[]
+ *
+ */
 function getMultilineInput(name, options) {
     const inputs = getInput(name, options)
         .split('\n')
@@ -1541,6 +3223,16 @@ function getMultilineInput(name, options) {
     }
     return inputs.map(input => input.trim());
 }
+/**
+ * Gets the input value of the boolean type in the YAML 1.2 "core schema" specification.
+ * Support boolean input list: `true | True | TRUE | false | False | FALSE` .
+ * The return value is also in boolean type.
+ * ref: https://yaml.org/spec/1.2/spec.html#id2804923
+ *
+ * @param     name     name of the input to get
+ * @param     options  optional. See InputOptions.
+ * @returns   boolean
+ */
 function getBooleanInput(name, options) {
     const trueValue = ['true', 'True', 'TRUE'];
     const falseValue = ['false', 'False', 'FALSE'];
@@ -1552,6 +3244,13 @@ function getBooleanInput(name, options) {
     throw new TypeError(`Input does not meet YAML 1.2 "Core Schema" specification: ${name}\n` +
         `Support boolean input list: \`true | True | TRUE | false | False | FALSE\``);
 }
+/**
+ * Sets the value of an output.
+ *
+ * @param     name     name of the output to set
+ * @param     value    value to store. Non-string values will be converted to a string via JSON.stringify
+ */
+// eslint-disable-next-line @typescript-eslint/no-explicit-any
 function setOutput(name, value) {
     const filePath = process.env['GITHUB_OUTPUT'] || '';
     if (filePath) {
@@ -1560,37 +3259,97 @@ function setOutput(name, value) {
     process.stdout.write(external_os_namespaceObject.EOL);
     command_issueCommand('set-output', { name }, utils_toCommandValue(value));
 }
+/**
+ * Enables or disables the echoing of commands into stdout for the rest of the step.
+ * Echoing is disabled by default if ACTIONS_STEP_DEBUG is not set.
+ *
+ */
 function setCommandEcho(enabled) {
     issue('echo', enabled ? 'on' : 'off');
 }
+//-----------------------------------------------------------------------
+// Results
+//-----------------------------------------------------------------------
+/**
+ * Sets the action status to failed.
+ * When the action exits it will be with an exit code of 1
+ * @param message add error issue message
+ */
 function setFailed(message) {
     process.exitCode = ExitCode.Failure;
     error(message);
 }
+//-----------------------------------------------------------------------
+// Logging Commands
+//-----------------------------------------------------------------------
+/**
+ * Gets whether Actions Step Debug is on or not
+ */
 function isDebug() {
     return process.env['RUNNER_DEBUG'] === '1';
 }
+/**
+ * Writes debug message to user log
+ * @param message debug message
+ */
 function core_debug(message) {
     command_issueCommand('debug', {}, message);
 }
+/**
+ * Adds an error issue
+ * @param message error issue message. Errors will be converted to string via toString()
+ * @param properties optional properties to add to the annotation.
+ */
 function error(message, properties = {}) {
     command_issueCommand('error', toCommandProperties(properties), message instanceof Error ? message.toString() : message);
 }
+/**
+ * Adds a warning issue
+ * @param message warning issue message. Errors will be converted to string via toString()
+ * @param properties optional properties to add to the annotation.
+ */
 function warning(message, properties = {}) {
     command_issueCommand('warning', toCommandProperties(properties), message instanceof Error ? message.toString() : message);
 }
+/**
+ * Adds a notice issue
+ * @param message notice issue message. Errors will be converted to string via toString()
+ * @param properties optional properties to add to the annotation.
+ */
 function notice(message, properties = {}) {
     command_issueCommand('notice', toCommandProperties(properties), message instanceof Error ? message.toString() : message);
 }
+/**
+ * Writes info to log with console.log.
+ * @param message info message
+ */
 function info(message) {
     process.stdout.write(message + external_os_namespaceObject.EOL);
 }
+/**
+ * Begin an output group.
+ *
+ * Output until the next `groupEnd` will be foldable in this group
+ *
+ * @param name The name of the output group
+ */
 function startGroup(name) {
     command_issue('group', name);
 }
+/**
+ * End an output group.
+ */
 function endGroup() {
     command_issue('endgroup');
 }
+/**
+ * Wrap an asynchronous function call in a group.
+ *
+ * Returns the same type as the function itself.
+ *
+ * @param name The name of the group
+ * @param fn The function to wrap in the group
+ */
 function group(name, fn) {
     return core_awaiter(this, void 0, void 0, function* () {
         startGroup(name);
@@ -1604,6 +3363,16 @@ function group(name, fn) {
         return result;
     });
 }
+//-----------------------------------------------------------------------
+// Wrapper action state
+//-----------------------------------------------------------------------
+/**
+ * Saves state for current action, the state can only be retrieved by this action's post job execution.
+ *
+ * @param     name     name of the state to store
+ * @param     value    value to store. Non-string values will be converted to a string via JSON.stringify
+ */
+// eslint-disable-next-line @typescript-eslint/no-explicit-any
 function saveState(name, value) {
     const filePath = process.env['GITHUB_STATE'] || '';
     if (filePath) {
@@ -1611,6 +3380,12 @@ function saveState(name, value) {
     }
     command_issueCommand('save-state', { name }, utils_toCommandValue(value));
 }
+/**
+ * Gets the value of an state set by this action's main execution.
+ *
+ * @param     name     name of the state to get
+ * @returns   string
+ */
 function getState(name) {
     return process.env[`STATE_${name}`] || '';
 }
@@ -1619,17 +3394,43 @@ function getIDToken(aud) {
         return yield OidcClient.getIDToken(aud);
     });
 }
+/**
+ * Summary exports
+ */
 
+/**
+ * @deprecated use core.summary
+ */
 
+/**
+ * Path exports
+ */
 
+/**
+ * Platform utilities exports
+ */
 
+//# sourceMappingURL=core.js.map
 ;// CONCATENATED MODULE: ./src/text.ts
-const count = function (number, noun, plural = `${noun}s`) { return ( `${number} ${number === 1 ? noun : plural}` ) };
+/** Formats a number with its noun: `1 member`, `3 members`. Irregular nouns need `plural`. */
+const count = (number, noun, plural = `${noun}s`) => `${number} ${number === 1 ? noun : plural}`;
+/**
+ * Characters that control a display or are invisible: controls (C0, DEL, C1), line and paragraph separators,
+ * direction marks, other format characters, and lone surrogates.
+ */
 const INVISIBLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
-const text_visible = function (text) { return ( text
+/**
+ * Makes text from a host, hook or server safe to show. Control and invisible characters, except line ends and
+ * tabs, become labels like `{U+001B}`. These mean nothing to JSON, HTML, markdown or a CI system. Idempotent.
+ */
+const text_visible = (text) => text
     .replace(/\r\n/g, '\n')
-    .replace(INVISIBLE, (character) => character === '\n' || character === '\t' ? character : codePointLabel(character)) ) };
-const visibleLine = function (text, maxLength = 300) {
+    .replace(INVISIBLE, (character) => character === '\n' || character === '\t' ? character : codePointLabel(character));
+/**
+ * Makes foreign text safe to show on one line: line ends become ` / `, tabs become spaces, and long text is
+ * truncated.
+ */
+const visibleLine = (text, maxLength = 300) => {
     const lines = text
         // This bounds the work on huge input and leaves enough to show.
         .slice(0, 20 * maxLength)
@@ -1640,20 +3441,32 @@ const visibleLine = function (text, maxLength = 300) {
     const characters = [...line];
     return characters.length <= maxLength ? line : `${characters.slice(0, maxLength).join('')}...`;
 };
-const text_inert = function (text) { return ( text_visible(text)
+/**
+ * Makes text safe for a CI log: applies `visible` and breaks up log commands in the same way. Runners of
+ * GitHub, Gitea and Forgejo obey `::` after leading blanks and `##[` anywhere (actions/runner
+ * src/Runner.Common/ActionCommand.cs). Other systems obey `##vso[` and `##teamcity[`.
+ */
+const text_inert = (text) => text_visible(text)
     .split('\n')
     .map((line) => line.replace(/^(\s*):(?=:)/u, (_, blanks) => `${blanks}${codePointLabel(':')}`))
     .join('\n')
-    .replace(/##(\w*)\[/g, (_, name) => `##${name}${codePointLabel('[')}`) ) };
-const codePointLabel = function (character) { return ( `{U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}}` ) };
-const withoutEnds = function (text, noise) { return ( withoutTail(withoutHead(text, noise), noise) ) };
-const withoutHead = function (text, noise) {
+    .replace(/##(\w*)\[/g, (_, name) => `##${name}${codePointLabel('[')}`);
+/** Returns a character's code point as `{U+001B}`. */
+const codePointLabel = (character) => `{U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}}`;
+/**
+ * Trims the characters that match `noise` from both ends. Takes linear time, unlike a pattern such as
+ * `[x]+$`.
+ */
+const withoutEnds = (text, noise) => withoutTail(withoutHead(text, noise), noise);
+/** Trims the characters that match `noise` from the start. */
+const withoutHead = (text, noise) => {
     let start = 0;
     while (start < text.length && noise.test(text.charAt(start)))
         start++;
     return text.slice(start);
 };
-const withoutTail = function (text, noise) {
+/** Trims the characters that match `noise` from the end. */
+const withoutTail = (text, noise) => {
     let end = text.length;
     while (end > 0 && noise.test(text.charAt(end - 1)))
         end--;
@@ -1663,7 +3476,10 @@ const withoutTail = function (text, noise) {
 ;// CONCATENATED MODULE: ./src/ci/log.ts
 
 const EVERY_MS = 10_000;
-const throttleLines = function (write, now = Date.now) {
+/**
+ * Passes on the first line and then one every ten seconds, for progress in a log that cannot overwrite lines.
+ */
+const throttleLines = (write, now = Date.now) => {
     let last = -Infinity;
     return (line) => {
         if (now() - last < EVERY_MS)
@@ -1672,9 +3488,13 @@ const throttleLines = function (write, now = Date.now) {
         write(line);
     };
 };
-const unstyled = function (text) { return ( text ) };
+const unstyled = (text) => text;
 const PLAIN = { title: unstyled, line: unstyled, warning: unstyled, error: unstyled };
-const plainLog = function ({ print, printError = print, style = PLAIN, redact, debugging, }) {
+/**
+ * Returns a log of plain lines, for systems without log commands. It redacts secrets and neutralizes control
+ * sequences.
+ */
+const plainLog = ({ print, printError = print, style = PLAIN, redact, debugging, }) => {
     const sanitize = (line) => inert(redact(line));
     const info = (line) => print(style.line(sanitize(line)));
     return {
@@ -1694,8 +3514,10 @@ const plainLog = function ({ print, printError = print, style = PLAIN, redact, d
         error: (sentence) => printError(style.error(sanitize(`error: ${sentence}`))),
     };
 };
-const ansiStyle = function (on, off) { return ( (text) => `\x1b[${on}m${text}\x1b[${off}m` ) };
+/** Returns a function that wraps text in two ECMA-48 Select Graphic Rendition codes. */
+const ansiStyle = (on, off) => (text) => `\x1b[${on}m${text}\x1b[${off}m`;
 const [bold, red, green, yellow] = [ansiStyle(1, 22), ansiStyle(31, 39), ansiStyle(32, 39), ansiStyle(33, 39)];
+/** The colours of indented lines that plans and diffs mark as added, removed or changed. */
 const MARKS = { '+': green, '-': red, '~': yellow };
 const COLOURS = {
     title: bold,
@@ -1703,15 +3525,25 @@ const COLOURS = {
     warning: yellow,
     error: (text) => bold(red(text)),
 };
-const supportsColour = function (stream, env) {
+/**
+ * Checks whether to colour a stream, following https://no-color.org and https://force-color.org. An empty
+ * variable counts as unset.
+ */
+const supportsColour = (stream, env) => {
     if (env['NO_COLOR'])
         return false;
     if (env['FORCE_COLOR'])
         return env['FORCE_COLOR'] !== '0';
     return stream.isTTY === true && env['TERM'] !== 'dumb';
 };
+/** Erases to the end of the line, so that GitLab's markers are not shown where they are not understood. */
 const ERASE = '\x1b[0K';
-const gitlabLog = function (plain, now = Date.now) {
+/**
+ * Returns a GitLab job log, whose groups are collapsible sections
+ * (https://docs.gitlab.com/ci/jobs/job_logs/#custom-collapsible-sections). GitLab has no command for masking
+ * or annotations.
+ */
+const gitlabLog = (plain, now = Date.now) => {
     let sections = 0;
     const mark = (what, name, title) => plain.print(`${ERASE}section_${what}:${Math.floor(now() / 1000)}:${name}\r${ERASE}${title}`);
     return {
@@ -1729,9 +3561,14 @@ const gitlabLog = function (plain, now = Date.now) {
         },
     };
 };
+/** Moves to the start of the line and erases it. */
 const ERASE_LINE = '\r\x1b[2K';
+/** The width of a terminal that does not report one. */
 const DEFAULT_COLUMNS = 80;
-const terminalLog = function ({ write, width, ...plain }) {
+/**
+ * Returns a log for a terminal. Progress is one line that is updated in place and erased before other output.
+ */
+const terminalLog = ({ write, width, ...plain }) => {
     let shown = false;
     const erasingProgress = (print) => (text) => {
         if (shown)
@@ -1743,6 +3580,7 @@ const terminalLog = function ({ write, width, ...plain }) {
     return {
         ...plainLog({ ...plain, print: erasingProgress(print), printError: erasingProgress(printError) }),
         progress: (line) => {
+            // A line that wraps could not be erased completely.
             const [first = ''] = inert(plain.redact(line)).split('\n');
             write(`${ERASE_LINE}${[...first].slice(0, (width() || DEFAULT_COLUMNS) - 1).join('')}`);
             shown = true;
@@ -1754,9 +3592,16 @@ const terminalLog = function ({ write, width, ...plain }) {
 
 
 
+/** The length limit of an annotation, in characters. GitHub truncates long ones. */
 const ANNOTATION_LIMIT = 3500;
-const githubCi = function (redact) {
+/**
+ * Returns the port for GitHub Actions, Gitea and Forgejo. Every line is redacted, because runners mask only
+ * what they know and not all of them mask. Workflow commands in it are then neutralized: a host's text that
+ * stops commands would get later keys printed instead of masked.
+ */
+const githubCi = (redact) => {
     const sanitize = (text) => text_inert(redact(text));
+    /** Wraps an annotation function, so that a text that is too long is first logged in full. */
     const annotation = (say) => (text) => {
         const whole = sanitize(text);
         if (whole.length > ANNOTATION_LIMIT)
@@ -1782,23 +3627,37 @@ const githubCi = function (redact) {
             }
         },
         summary: async (markdown) => {
+            // A runner without a summary page sets no file; that is no reason to fail.
             if (process.env['GITHUB_STEP_SUMMARY'])
                 await summary.addRaw(text_visible(markdown), true).write();
         },
+        // GitHub shows no such report by itself.
         testReport: () => Promise.resolve(),
         fail: annotation(setFailed),
     };
 };
-const savedState = function (name) { return ( getState(name) ) };
-const shorten = function (text) { return ( text.length <= ANNOTATION_LIMIT ? text : `${text.slice(0, ANNOTATION_LIMIT)} ... (the rest is in the log)` ) };
+/** Returns a value that the main step saved for the post step; empty if there is none. */
+const savedState = (name) => getState(name);
+/** Truncates a text to the length of an annotation. */
+const shorten = (text) => text.length <= ANNOTATION_LIMIT ? text : `${text.slice(0, ANNOTATION_LIMIT)} ... (the rest is in the log)`;
 
 ;// CONCATENATED MODULE: ./src/ci/port.ts
+/**
+ * The values that the main step saves for the post step. The runner stores them in a file, so none may be a
+ * secret.
+ */
 const STATE = {
+    /** The position of the run: `during "Plan"`. */
     at: 'at',
+    /** The name prefix of this run's unfinished files in the cache. */
     partial: 'partial',
+    /** Set once the outcome is reported. */
     finished: 'finished',
 };
-const detectSystem = function (env) {
+/**
+ * Detects the CI system by its documented variables. Drone counts as Woodpecker, whose plugins work alike.
+ */
+const detectSystem = (env) => {
     if (env['GITHUB_ACTIONS'] === 'true')
         return 'github';
     if (env['GITLAB_CI'] === 'true')
@@ -1809,6 +3668,7 @@ const detectSystem = function (env) {
 };
 
 ;// CONCATENATED MODULE: ./src/failure.ts
+/** An expected failure, carrying its facts; its message is one readable sentence. Never holds a secret. */
 class failure_Failure extends Error {
     facts;
     constructor(facts) {
@@ -1816,30 +3676,39 @@ class failure_Failure extends Error {
         this.name = 'Failure';
         this.facts = facts;
     }
+    /** Returns a copy with some facts replaced, such as a cause that was found later. */
     withFacts(more) {
         return new failure_Failure({ ...this.facts, ...more });
     }
+    /** Returns a copy with a state that only the caller knows, appended to any existing one. */
     withState(state) {
         return new failure_Failure({ ...this.facts, state: this.facts.state ? `${this.facts.state}, ${state}` : state });
     }
 }
-const failure_errorSentence = function (error) { return ( error instanceof Error ? error.message : `unexpected failure: ${String(error)}` ) };
-const withoutStop = function (sentence) { return ( sentence.replace(/\.$/, '') ) };
-const failure_errorClause = function (error) {
+/** Returns the message of any thrown value. */
+const failure_errorSentence = (error) => error instanceof Error ? error.message : `unexpected failure: ${String(error)}`;
+/** Removes the final full stop, so that a sentence can be part of another. */
+const withoutStop = (sentence) => sentence.replace(/\.$/, '');
+/** Returns what failed and why, as a clause for another failure that has its own place, state and advice. */
+const failure_errorClause = (error) => {
     if (!(error instanceof failure_Failure))
         return withoutStop(failure_errorSentence(error));
     const { what, why } = error.facts;
     return `${what}${why ? `: ${why}` : ''}`;
 };
-const failureFacts = function (error) {
+/** Returns the reportable facts of any thrown value. */
+const failureFacts = (error) => {
     if (!(error instanceof failure_Failure))
         return { what: withoutStop(failure_errorSentence(error)) };
     const { what, where, why, state, next, each, member } = error.facts;
     return { what, where, why, state, next, each, member };
 };
-const failureHead = function ({ what, where, why, state }) { return ( `${where ? `${where}: ` : ''}${what}${why ? `: ${why}` : ''}${state ? `; ${state}` : ''}` ) };
-const failureItems = function ({ each = [] }) { return ( each.map((text) => text.replaceAll('\n', '\n  ')) ) };
-const failureLines = function (failure) {
+/** Returns a failure's sentence without the advice and the full stop. */
+const failureHead = ({ what, where, why, state }) => `${where ? `${where}: ` : ''}${what}${why ? `: ${why}` : ''}${state ? `; ${state}` : ''}`;
+/** Returns a failure's list items, with their continuation lines indented. */
+const failureItems = ({ each = [] }) => each.map((text) => text.replaceAll('\n', '\n  '));
+/** Returns a failure's whole sentence, followed by a line for each item. */
+const failureLines = (failure) => {
     const items = failureItems(failure);
     const { next } = failure;
     return [
@@ -1847,7 +3716,8 @@ const failureLines = function (failure) {
         ...items.map((text) => `- ${text}`),
     ];
 };
-const failureText = function (failure) { return ( failureLines(failure).join('\n') ) };
+/** Returns the complete message of a failure. */
+const failureText = (failure) => failureLines(failure).join('\n');
 
 ;// CONCATENATED MODULE: external "node:os"
 var external_node_os_namespaceObject = require("node:os");
@@ -1860,15 +3730,30 @@ var external_node_fs_namespaceObject = require("node:fs");
 
 
 
+/** The dialect for `. ./etcd-deploy.env` in a shell. */
 const SHELL = {
     quote: (value) => (/^[\w.:/@%+,-]*$/.test(value) ? value : `'${value.replaceAll("'", "'\\''")}'`),
     maxBytes: Infinity,
     maxLines: Infinity,
 };
+/**
+ * GitLab's dialect, which has no quotes. A larger file, or one with more variables, fails the job. 20 is the
+ * default of a self-managed instance:
+ * https://docs.gitlab.com/ci/yaml/artifacts_reports/#artifactsreportsdotenv
+ */
 const GITLAB = { quote: (value) => value, maxBytes: 5 * 1024, maxLines: 20 };
+/**
+ * The prefix differs from that of inputs, so that a later job does not take an inherited output for an input.
+ */
 const PREFIX = 'ETCD_DEPLOY_OUTPUT_';
-const dotenv = function (outputs, { quote, maxBytes, maxLines }) {
+/**
+ * Formats outputs as lines `ETCD_DEPLOY_OUTPUT_NAME=value`. If the file is too large, the longest values are
+ * emptied. If there are too many lines, empty ones are dropped first, then the longest. `leftOut` names the
+ * lost values.
+ */
+const dotenv = (outputs, { quote, maxBytes, maxLines }) => {
     const lines = new Map([...outputs].map(([name, value]) => [name, dotenvLine(name, quote(oneLine(value)))]));
+    // Lines that say nothing must not take the place, or the bytes, of a value. Most runs list no snapshots.
     const blank = [...outputs].filter(([name, value]) => value === '' || (name === 'snapshots' && value === '[]'));
     for (const [name] of blank.reverse().slice(0, Math.max(0, lines.size - maxLines)))
         lines.delete(name);
@@ -1894,15 +3779,21 @@ const dotenv = function (outputs, { quote, maxBytes, maxLines }) {
     }
     return { text: [...lines.values()].join(''), leftOut };
 };
-const dotenvLine = function (name, value) { return ( `${PREFIX}${name.toUpperCase().replaceAll('-', '_')}=${value}\n` ) };
-const byteLength = function (line = '') { return ( Buffer.byteLength(line) ) };
-const oneLine = function (value) { return ( value.replace(/[\p{Cc}\u2028\u2029]+/gu, ' ').trim() ) };
+const dotenvLine = (name, value) => `${PREFIX}${name.toUpperCase().replaceAll('-', '_')}=${value}\n`;
+const byteLength = (line = '') => Buffer.byteLength(line);
+/** Replaces line ends and control characters with spaces: no quoting makes them safe in a dotenv file. */
+const oneLine = (value) => value.replace(/[\p{Cc}\u2028\u2029]+/gu, ' ').trim();
+/** Names of the files in which results are handed over. */
 const FILES = {
     outputs: 'etcd-deploy.env',
     summary: 'etcd-deploy-summary.md',
     testReport: 'etcd-deploy-junit.xml',
 };
-const fileCi = function (log, { folder, form, setFailed }) {
+/**
+ * Returns a CI port that reports through files and the exit status. It cannot mask, so its input must be
+ * redacted. It first removes the files of an earlier run, which could be mistaken for this one's.
+ */
+const fileCi = (log, { folder, form, setFailed }) => {
     if (folder !== undefined)
         removeEarlierResults(folder);
     const outputs = new Map();
@@ -1932,9 +3823,11 @@ const fileCi = function (log, { folder, form, setFailed }) {
                 write(FILES.outputs, text);
             }
             catch (error) {
+                // This error must not hide the result of the run.
                 logOnce('', () => log.warning(`the outputs could not be written: ${errorSentence(error)}`));
             }
         },
+        // `async` turns a write error into a rejection, as callers expect.
         summary: async (markdown) => write(FILES.summary, markdown),
         testReport: async (junit) => write(FILES.testReport, junit),
         fail: (sentence) => {
@@ -1943,10 +3836,17 @@ const fileCi = function (log, { folder, form, setFailed }) {
         },
     };
 };
-const reportName = function (startedAt) { return ( `etcd-deploy-report-${startedAt.replace(/[^0-9]/g, '')}.json` ) };
-const holdsResults = function (folder) { return ( Object.values(FILES).some((name) => (0,external_node_fs_namespaceObject.existsSync)((0,external_node_path_namespaceObject.join)(folder, name))) ) };
-const isResult = function (name) { return ( Object.values(FILES).includes(name) || /^etcd-deploy-report-\d+\.json$/.test(name) ) };
-const removeEarlierResults = function (folder) {
+/** Returns the file name of the JSON report, which includes the run's ISO 8601 start time. */
+const reportName = (startedAt) => `etcd-deploy-report-${startedAt.replace(/[^0-9]/g, '')}.json`;
+/**
+ * Checks whether a folder has result files that each run overwrites, and that a script may be reading. JSON
+ * reports do not count: one may have been copied there for inspection.
+ */
+const holdsResults = (folder) => Object.values(FILES).some((name) => (0,external_node_fs_namespaceObject.existsSync)((0,external_node_path_namespaceObject.join)(folder, name)));
+/** Checks whether a file name is that of a result of any run. */
+const isResult = (name) => Object.values(FILES).includes(name) || /^etcd-deploy-report-\d+\.json$/.test(name);
+/** Deletes the result files in a folder. Ignores errors. */
+const removeEarlierResults = (folder) => {
     try {
         for (const name of readdirSync(folder).filter(isResult))
             rmSync(join(folder, name), { force: true });
@@ -1960,14 +3860,20 @@ const removeEarlierResults = function (folder) {
 
 
 
-const detectPlace = function (system, env, resultsDir = '', startedIn = process.cwd()) {
+/**
+ * Derives the run's URL, user and folders from the CI system's environment, the requested results folder and
+ * the working directory.
+ */
+const detectPlace = (system, env, resultsDir = '', startedIn = process.cwd()) => {
     const agentSocket = env['SSH_AUTH_SOCK'];
     if (system === 'github') {
+        // The runner's own folder for the job, which it empties.
         const tempDir = env['RUNNER_TEMP'] || (0,external_node_path_namespaceObject.join)((0,external_node_os_namespaceObject.tmpdir)(), 'etcd-deploy');
         const cacheDir = (0,external_node_path_namespaceObject.join)(env['RUNNER_TOOL_CACHE'] || tempDir, 'etcd-deploy');
         const actor = env['GITHUB_ACTOR'] ?? '';
         return { runUrl: githubRunUrl(env), actor, agentSocket, cacheDir, tempDir, resultsDir: tempDir };
     }
+    // The cache is in the user's home, because another user could create a predictable folder in /tmp first.
     const cacheDir = (0,external_node_path_namespaceObject.join)(env['XDG_CACHE_HOME'] || (0,external_node_path_namespaceObject.join)(env['HOME'] || (0,external_node_os_namespaceObject.homedir)(), '.cache'), 'etcd-deploy');
     return {
         runUrl: firstVariableSet(env, ['CI_JOB_URL', 'CI_PIPELINE_URL', 'DRONE_BUILD_LINK', 'BUILD_URL']),
@@ -1986,9 +3892,15 @@ const detectPlace = function (system, env, resultsDir = '', startedIn = process.
             (isInCi(system, env) || holdsResults(startedIn) ? startedIn : undefined),
     };
 };
-const isInCi = function (system, env) { return ( system !== 'command-line' || Boolean(env['CI'] || env['JENKINS_URL'] || env['BUILD_URL']) ) };
-const firstVariableSet = function (env, names) { return ( names.map((name) => env[name] ?? '').find((value) => value !== '') ?? '' ) };
-const githubRunUrl = function (env) {
+/**
+ * Checks whether a CI system runs the command, and so expects results in the working directory. Jenkins does
+ * not set `CI`.
+ */
+const isInCi = (system, env) => system !== 'command-line' || Boolean(env['CI'] || env['JENKINS_URL'] || env['BUILD_URL']);
+/** Returns the first non-empty value of these variables, or an empty string. */
+const firstVariableSet = (env, names) => names.map((name) => env[name] ?? '').find((value) => value !== '') ?? '';
+/** Returns the URL of the run's page. Forgejo numbers runs per repository, GitHub and Gitea globally. */
+const githubRunUrl = (env) => {
     const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository } = env;
     const id = env['FORGEJO_ACTIONS'] === 'true' ? env['GITHUB_RUN_NUMBER'] : env['GITHUB_RUN_ID'];
     return server && repository && id ? `${server}/${repository}/actions/runs/${id}` : '';
@@ -2006,6 +3918,7 @@ var release_digests_namespaceObject = /*#__PURE__*/JSON.parse('{"sc":{"3.7.3":{"
 
 
 
+/** All architectures, in etcd's own order (etcd scripts/build-release.sh). */
 const ARCHITECTURES = (/* unused pure expression or super */ null && (['amd64', 'arm64', 'ppc64le', 's390x']));
 const ARCH_OF_MACHINE = new Map([
     ['x86_64', 'amd64'],
@@ -2013,7 +3926,11 @@ const ARCH_OF_MACHINE = new Map([
     ['ppc64le', 'ppc64le'],
     ['s390x', 's390x'],
 ]);
-const archOfMachine = function (machine, where) {
+/**
+ * Maps the output of `uname -m` to etcd's architecture. Throws Failure, naming the host `where`, if etcd
+ * publishes no binaries for it.
+ */
+const archOfMachine = (machine, where) => {
     const arch = ARCH_OF_MACHINE.get(machine);
     if (arch)
         return arch;
@@ -2024,7 +3941,8 @@ const archOfMachine = function (machine, where) {
         next: 'use a host of one of these types',
     });
 };
-const release_releaseArchive = function (baseUrl, version, arch) {
+/** Returns the names and URLs of the archive of release X.Y.Z. `baseUrl` has no trailing slash. */
+const release_releaseArchive = (baseUrl, version, arch) => {
     const folder = `etcd-v${version}-linux-${arch}`;
     const fileName = `${folder}.tar.gz`;
     return {
@@ -2034,10 +3952,14 @@ const release_releaseArchive = function (baseUrl, version, arch) {
         sumsUrl: `${baseUrl}/v${version}/SHA256SUMS`,
     };
 };
-const release_pinnedDigest = function (version, arch) { return ( Object.hasOwn(PINNED, version) ? PINNED[version]?.[arch] : undefined ) };
+/** Returns the SHA-256 (lower-case hex) of an official archive, or undefined if this action has none. */
+const release_pinnedDigest = (version, arch) => Object.hasOwn(PINNED, version) ? PINNED[version]?.[arch] : undefined;
+/** The known digests by release, newest first, and by architecture. */
 const PINNED = release_digests_namespaceObject.sc;
-const release_newestPinned = function (version, arch) { return ( Object.keys(PINNED).find((release) => minorOf(release) === minorOf(version) && release_pinnedDigest(release, arch) !== undefined) ) };
-const release_digestInSums = function (sums, fileName) {
+/** Returns the newest release of the same minor that has a known digest for this architecture, if any. */
+const release_newestPinned = (version, arch) => Object.keys(PINNED).find((release) => minorOf(release) === minorOf(version) && release_pinnedDigest(release, arch) !== undefined);
+/** Looks up the digest of a file in a SHA256SUMS text (`<64 hex>  <file>` or `<64 hex> *<file>`). */
+const release_digestInSums = (sums, fileName) => {
     for (const line of sums.split(/\r?\n/)) {
         const match = /^([0-9a-fA-F]{64}) [ *](?:\.\/)?(.+)$/.exec(line.trimEnd());
         if (match?.[2] === fileName)
@@ -2045,17 +3967,30 @@ const release_digestInSums = function (sums, fileName) {
     }
     return undefined;
 };
+/**
+ * The release for a new cluster if `version` is not set: BEST_PATCH of a minor that other projects have run
+ * for a while. An existing cluster is never upgraded to it unasked, so a newer action may raise it. 3.6.17
+ * would also refuse `--force-new-cluster` on a log that lacks entries, but its digest for arm64 is not known
+ * (December 2026).
+ */
 const RECOMMENDED = '3.6.15';
 
 ;// CONCATENATED MODULE: ./src/time/format.ts
-const format_formatByteProgress = function (bytes, total) { return ( total === undefined || total === 0
+/** Formats the progress of a transfer: `12.3 of 22.5 MB (54 %)`. */
+const format_formatByteProgress = (bytes, total) => total === undefined || total === 0
     ? formatMegabytes(bytes)
-    : `${(bytes / 1e6).toFixed(1)} of ${formatMegabytes(total)} (${Math.floor((100 * bytes) / total)} %)` ) };
-const formatMegabytes = function (bytes) { return ( `${(bytes / 1e6).toFixed(1)} MB` ) };
-const fileTimestamp = function (at) { return ( at.toISOString().replace(/[-:]|\.\d+/g, '') ) };
-const sumOfUnits = function (text, worth) {
+    : `${(bytes / 1e6).toFixed(1)} of ${formatMegabytes(total)} (${Math.floor((100 * bytes) / total)} %)`;
+const formatMegabytes = (bytes) => `${(bytes / 1e6).toFixed(1)} MB`;
+/** Formats a time for a file name: 20261219T005007Z. */
+const fileTimestamp = (at) => at.toISOString().replace(/[-:]|\.\d+/g, '');
+/**
+ * Adds up numbers with units, such as `1h2.5s`, using the value of each unit in `worth`. Returns undefined
+ * for any other text.
+ */
+const sumOfUnits = (text, worth) => {
     if (text === '')
         return undefined;
+    // The sticky flag makes each part begin where the previous one ended.
     const part = /(\d+(?:\.\d+)?)([a-z\u00b5\u03bc]{1,2})(?=\d|$)/y;
     let total = 0;
     while (part.lastIndex < text.length) {
@@ -2067,8 +4002,10 @@ const sumOfUnits = function (text, worth) {
     return total;
 };
 const UNIT_MS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
-const parseDuration = function (text) { return ( sumOfUnits(text, UNIT_MS) ) };
-const formatDuration = function (ms) {
+/** Parses `30s`, `5m`, `1h30m`, `250ms` or `30d` into milliseconds; undefined if it is not a duration. */
+const parseDuration = (text) => sumOfUnits(text, UNIT_MS);
+/** Formats a duration: `340 ms`, `1.2 s`, `2 min 5 s`. */
+const formatDuration = (ms) => {
     if (Math.round(ms) < 1000)
         return `${Math.round(ms)} ms`;
     if (Math.round(ms / 100) < 600)
@@ -2076,8 +4013,10 @@ const formatDuration = function (ms) {
     const seconds = Math.round(ms / 1000);
     return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
 };
-const formatTimestamp = function (date) { return ( date.toISOString().replace(/\.\d+Z$/, 'Z') ) };
-const formatAge = function (ms) {
+/** Formats a time to the second: 2026-12-19T00:50:07Z. */
+const formatTimestamp = (date) => date.toISOString().replace(/\.\d+Z$/, 'Z');
+/** Formats a time span that may be long, with its two largest units: `45 s`, `2 h 5 min`, `3 d`. */
+const formatAge = (ms) => {
     const parts = [
         [ms / UNIT_MS.d, 'd'],
         [(ms / UNIT_MS.h) % 24, 'h'],
@@ -2092,7 +4031,11 @@ const formatAge = function (ms) {
 ;// CONCATENATED MODULE: ./src/time/live.ts
 
 const live_EVERY_MS = 1000;
-const liveLines = function (report, { now = () => performance.now(), everyMs = live_EVERY_MS } = {}) {
+/**
+ * Creates a `Live` that passes the activities and their duration to `report`. It does not keep the process
+ * alive.
+ */
+const liveLines = (report, { now = () => performance.now(), everyMs = live_EVERY_MS } = {}) => {
     const entries = new Map();
     const doing = () => [...entries.values()].map(({ text }) => text).join('; ');
     return {
@@ -2125,8 +4068,10 @@ const liveLines = function (report, { now = () => performance.now(), everyMs = l
         },
     };
 };
+/** Times the parts of a run, also those that fail. */
 class Phases {
     #done = [];
+    /** Runs `work`, records its duration and passes that to `report`. */
     async time(label, work, report) {
         const from = Math.round(performance.now());
         let ok = false;
@@ -2141,12 +4086,14 @@ class Phases {
             report(ms);
         }
     }
+    /** The finished parts, in the order they ended. */
     get done() {
         return this.#done;
     }
 }
 const PROGRESS_EVERY_MS = 5000;
-const live_progressLines = function (fileName, write, now = Date.now) {
+/** Returns a callback that logs the progress of a download every few seconds. */
+const live_progressLines = (fileName, write, now = Date.now) => {
     let last = now();
     return (bytes, total) => {
         if (now() - last < PROGRESS_EVERY_MS)
@@ -2170,8 +4117,14 @@ var external_node_timers_promises_namespaceObject = require("node:timers/promise
 
 const REDIRECTS = (/* unused pure expression or super */ null && ([301, 302, 303, 307, 308]));
 const MAX_REDIRECTS = 5;
-const download_publicUrl = function (url) { return ( url.replace(/^([a-z]+:\/\/)[^/@]*@/i, '$1') ) };
-const httpGet = async function (client, url, signal) {
+/** Returns a URL without its user and password, for messages. */
+const download_publicUrl = (url) => url.replace(/^([a-z]+:\/\/)[^/@]*@/i, '$1');
+/**
+ * Sends a GET and follows redirects, which http-client itself gets wrong for relative ones. The URL's user
+ * and password go only to its own host and port. An abort rejects with the signal's reason, and the client's
+ * socket timeout then ends the request.
+ */
+const httpGet = async (client, url, signal) => {
     let address = new URL(url);
     const authorization = basicAuthorization(address);
     const { host } = address;
@@ -2191,7 +4144,8 @@ const httpGet = async function (client, url, signal) {
         address = next;
     }
 };
-const getOnce = async function (client, url, headers, signal) {
+/** Sends one GET without following redirects. Rejects as soon as the signal is aborted. */
+const getOnce = async (client, url, headers, signal) => {
     signal.throwIfAborted();
     const request = client.get(url, headers).then(({ message }) => {
         if (signal.aborted)
@@ -2208,15 +4162,22 @@ const getOnce = async function (client, url, headers, signal) {
     }
     finally {
         signal.removeEventListener('abort', onAbort);
+        // Nothing awaits the request after an abort.
         request.catch(() => undefined);
     }
 };
-const basicAuthorization = function ({ username, password }) {
+/** Returns the Authorization header for a URL's user and password, or undefined if it has neither. */
+const basicAuthorization = ({ username, password }) => {
     if (username === '' && password === '')
         return undefined;
     const pair = `${decodeURIComponent(username)}:${decodeURIComponent(password)}`;
     return `Basic ${Buffer.from(pair).toString('base64')}`;
 };
+/**
+ * The default limits allow slow links: at 256 kbit/s the 24 MB of a release take 13 min. A quarter of that
+ * speed (8 kB/s) for a whole minute is a failure. An archive would then take an hour, and a trickling server
+ * would never finish.
+ */
 const DOWNLOAD_LIMITS = {
     stallMs: 20_000,
     windowMs: 60_000,
@@ -2225,7 +4186,12 @@ const DOWNLOAD_LIMITS = {
     backoffMs: 1000,
     maxBytes: 512 * 1024 * 1024,
 };
-const download_downloadFile = async function (url, path, options) {
+/**
+ * Downloads a URL into a file and hashes it, using the environment's proxy (HTTPS_PROXY, NO_PROXY). Network
+ * errors, truncation, stalls, 429 and 5xx are retried; other statuses are final. Throws Failure, or the
+ * reason of an abort. The caller must remove the file after a failure.
+ */
+const download_downloadFile = async (url, path, options) => {
     const limits = { ...DOWNLOAD_LIMITS, ...options.limits };
     for (let attempt = 1;; attempt++) {
         try {
@@ -2253,15 +4219,18 @@ const download_downloadFile = async function (url, path, options) {
         }
     }
 };
-const download_downloadText = async function (url, path, options) {
+/** Downloads a text of at most 1 MB into `path`, and returns it. */
+const download_downloadText = async (url, path, options) => {
     await download_downloadFile(url, path, { ...options, limits: { ...options.limits, maxBytes: 1_000_000 } });
     return readFile(path, 'utf8');
 };
-const tryDownload = async function (url, path, limits, { onProgress, signal, ifMissing }) {
-    const { HttpClient } = await Promise.resolve(/* import() eager */).then(__nccwpck_require__.bind(__nccwpck_require__, 68));
+/** Makes one attempt at a download, within the limits for stalls, speed and size. */
+const tryDownload = async (url, path, limits, { onProgress, signal, ifMissing }) => {
+    const { HttpClient } = await Promise.resolve(/* import() eager */).then(__nccwpck_require__.bind(__nccwpck_require__, 495));
     const client = new HttpClient('etcd-deploy', [], {
         allowRetries: false,
         allowRedirects: false,
+        // This only ends requests after an abort. The timer below detects stalls, with a better message.
         socketTimeout: 2 * limits.stallMs,
     });
     const stall = new AbortController();
@@ -2298,6 +4267,7 @@ const tryDownload = async function (url, path, limits, { onProgress, signal, ifM
             await pipeline(response, meter, createWriteStream(path, { mode: 0o600 }), { signal: stop });
         }
         catch (error) {
+            // Node.js reports a body that ends before its Content-Length only as "aborted".
             if (error.code !== 'ECONNRESET')
                 throw error;
             const all = total ?? 'an unknown number of';
@@ -2314,8 +4284,9 @@ const tryDownload = async function (url, path, limits, { onProgress, signal, ifM
         client.dispose();
     }
 };
-const tooSlowError = function (bytes, { windowMs, minBytes }) { return ( new Error(`the download is too slow: ${bytes} bytes in ${windowMs} ms, and at least ${minBytes} are needed`) ) };
-const checkStatus = function (response, url, ifMissing) {
+const tooSlowError = (bytes, { windowMs, minBytes }) => new Error(`the download is too slow: ${bytes} bytes in ${windowMs} ms, and at least ${minBytes} are needed`);
+/** Throws unless the status is 200: a plain Error if a retry may help, otherwise Failure. */
+const checkStatus = (response, url, ifMissing) => {
     const status = response.statusCode ?? 0;
     if (status === 200)
         return;
@@ -2330,24 +4301,28 @@ const checkStatus = function (response, url, ifMissing) {
             : 'check download-base-url, and that the runner may read it',
     });
 };
-const contentLength = function ({ headers }) {
+/** Returns the size of the body that a response announces, or undefined if that is unknown. */
+const contentLength = ({ headers }) => {
+    // The length of an encoded body is not the size of the file.
     if (headers['content-encoding'])
         return undefined;
     const length = headers['content-length'];
     return length !== undefined && /^\d+$/.test(length) ? Number(length) : undefined;
 };
-const isDiskError = function (error) { return ( ['ENOSPC', 'EDQUOT', 'EROFS', 'EACCES', 'EPERM', 'EIO', 'EFBIG', 'ENOENT', 'ENOTDIR'].includes(error.code ?? '') ) };
-const diskFailure = function (url, path, cause) { return ( new Failure({
+/** Checks by its code whether an error comes from the runner's disk rather than the network. */
+const isDiskError = (error) => ['ENOSPC', 'EDQUOT', 'EROFS', 'EACCES', 'EPERM', 'EIO', 'EFBIG', 'ENOENT', 'ENOTDIR'].includes(error.code ?? '');
+/** Returns the Failure for a download that cannot be written to the runner's disk. */
+const diskFailure = (url, path, cause) => new Failure({
     what: `cannot keep the download of ${download_publicUrl(url)} on the runner`,
     why: `writing ${path} fails with ${cause.code}`,
     next: 'free some space there, or point RUNNER_TOOL_CACHE to another folder',
     cause,
-}) ) };
-const tooLargeFailure = function (url, bytes) { return ( new Failure({
+});
+const tooLargeFailure = (url, bytes) => new Failure({
     what: `cannot download ${download_publicUrl(url)}`,
     why: `it is too large for an etcd release (${bytes} bytes or more)`,
     next: 'check download-base-url',
-}) ) };
+});
 
 ;// CONCATENATED MODULE: ./src/runner/archive.ts
 
@@ -2359,13 +4334,16 @@ const tooLargeFailure = function (url, bytes) { return ( new Failure({
 
 
 
-const sha256OfFile = async function (path, signal) {
+/** Computes the SHA-256 of a file, in lower-case hex. */
+const sha256OfFile = async (path, signal) => {
     const hash = createHash('sha256');
     await pipeline(createReadStream(path, { highWaterMark: 1 << 20 }), hash, signal ? { signal } : {});
     return hash.digest('hex');
 };
+/** No etcd release is smaller (the oldest have 9 MB), and no error page is larger. */
 const MIN_ARCHIVE_BYTES = 1_000_000;
-const whyNoArchive = async function (path) {
+/** Returns why a file cannot be a release archive, judging by its start and size. Undefined if it can be. */
+const whyNoArchive = async (path) => {
     const handle = await open(path, 'r');
     try {
         const { size } = await handle.stat();
@@ -2382,8 +4360,10 @@ const whyNoArchive = async function (path) {
         await handle.close();
     }
 };
-const archiveFolder = function (cacheDir, sha256) { return ( join(cacheDir, sha256) ) };
-const findCached = async function (cacheDir, sha256, fileName, signal) {
+/** Returns the cache folder of an archive. It is named by the digest, so it is never ambiguous. */
+const archiveFolder = (cacheDir, sha256) => join(cacheDir, sha256);
+/** Returns the path of the cached file with this digest, if there is one. A damaged file is removed. */
+const findCached = async (cacheDir, sha256, fileName, signal) => {
     const path = join(archiveFolder(cacheDir, sha256), fileName);
     if (!(await stat(path).catch(() => undefined))?.isFile())
         return undefined;
@@ -2392,9 +4372,13 @@ const findCached = async function (cacheDir, sha256, fileName, signal) {
     await rm(path, { force: true });
     return undefined;
 };
+/** The prefix of all unfinished files in the cache. */
 const archive_PARTIALS = '.partial-';
+/** The prefix of this process's unfinished files in the cache. No other process ever uses it. */
 const PARTIAL = (/* unused pure expression or super */ null && (`${archive_PARTIALS}${randomUUID()}-`));
-const removePartials = async function (cacheDir, partial) {
+/** Removes the unfinished files of an ended process, whose `PARTIAL` was `partial`. Returns their names. */
+const removePartials = async (cacheDir, partial) => {
+    // An empty or shorter prefix would match the files of other processes.
     if (!/^\.partial-[0-9a-f-]{36}-$/.test(partial))
         return [];
     const left = (await (0,promises_namespaceObject.readdir)(cacheDir).catch(() => [])).filter((name) => name.startsWith(partial));
@@ -2402,7 +4386,11 @@ const removePartials = async function (cacheDir, partial) {
         await (0,promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(cacheDir, name), { recursive: true, force: true });
     return left;
 };
-const withPartialFile = async function (cacheDir, work) {
+/**
+ * Runs `work` with a unique path in the cache, and removes that path afterwards. `keep` renames the file (or
+ * the file `inside` that folder) to its final place, so that a cached file is always complete.
+ */
+const withPartialFile = async (cacheDir, work) => {
     await makeFolder(cacheDir);
     const path = join(cacheDir, `${PARTIAL}${randomUUID()}`);
     try {
@@ -2418,7 +4406,8 @@ const withPartialFile = async function (cacheDir, work) {
         await rm(path, { recursive: true, force: true });
     }
 };
-const makeFolder = async function (folder) {
+/** Creates a private cache folder if it is missing. Throws Failure if that fails. */
+const makeFolder = async (folder) => {
     try {
         await mkdir(folder, { recursive: true, mode: 0o700 });
     }
@@ -2431,8 +4420,14 @@ const makeFolder = async function (folder) {
         });
     }
 };
-const obtainArchive = async function (options) { return ( options.release.archive === '' ? obtainFromMirror(options) : obtainFromRunner(options) ) };
-const obtainFromRunner = async function ({ release, arch, warn, signal }) {
+/**
+ * Provides the verified release archive for one architecture on the runner: from `archive`, the cache or a
+ * download. The expected digest is `archive-sha256`, else the pinned one, else that in the mirror's
+ * SHA256SUMS (with a warning). Throws Failure, and keeps nothing of a bad download.
+ */
+const obtainArchive = async (options) => options.release.archive === '' ? obtainFromMirror(options) : obtainFromRunner(options);
+/** Verifies the file that `archive` names. Only warns if no digest is known for it. */
+const obtainFromRunner = async ({ release, arch, warn, signal }) => {
     const path = release.archive.replaceAll('{version}', release.version).replaceAll('{arch}', arch);
     const file = await stat(path).catch(() => undefined);
     if (!file?.isFile()) {
@@ -2460,7 +4455,8 @@ const obtainFromRunner = async function ({ release, arch, warn, signal }) {
     }
     return { path, sha256, origin: 'archive' };
 };
-const obtainFromMirror = async function (options) {
+/** Returns the archive from the cache, or downloads, verifies and caches it. */
+const obtainFromMirror = async (options) => {
     const { release, arch, cacheDir, signal, onProgress, limits } = options;
     const { fileName, url } = releaseArchive(release.downloadBaseUrl, release.version, arch);
     const expected = knownDigest(release, arch) ?? (await fetchMirrorDigest(options));
@@ -2483,7 +4479,8 @@ const obtainFromMirror = async function (options) {
         return { path: await keep(sha256, fileName), sha256, origin: 'download' };
     });
 };
-const knownDigest = function ({ version, archiveSha256 }, arch) {
+/** Returns the expected digest from `archive-sha256`, else the pinned one, else undefined. */
+const knownDigest = ({ version, archiveSha256 }, arch) => {
     const given = archiveSha256.find((digest) => (digest.version === '' || digest.version === version) && (digest.arch === '' || digest.arch === arch));
     if (given !== undefined)
         return { sha256: given.sha256, source: 'archive-sha256' };
@@ -2492,7 +4489,8 @@ const knownDigest = function ({ version, archiveSha256 }, arch) {
         ? undefined
         : { sha256: pinned, source: `the digest pinned for etcd ${version} on ${arch}` };
 };
-const fetchMirrorDigest = async function ({ release, arch, warn, ...options }) {
+/** Fetches an archive's digest from the mirror's SHA256SUMS, and warns that it cannot detect a forgery. */
+const fetchMirrorDigest = async ({ release, arch, warn, ...options }) => {
     const { fileName, sumsUrl } = releaseArchive(release.downloadBaseUrl, release.version, arch);
     const address = publicUrl(sumsUrl);
     const known = newestPinned(release.version, arch);
@@ -2500,6 +4498,7 @@ const fetchMirrorDigest = async function ({ release, arch, warn, ...options }) {
     const next = `give the digest as archive-sha256${known === undefined ? '' : `, or use etcd ${known}, whose digest is known`}; ` +
         `or check that version is right and that etcd ${release.version} is there for ${arch}`;
     const sums = await withPartialFile(options.cacheDir, (partial) => downloadText(sumsUrl, partial, { limits: options.limits, signal: options.signal, ifMissing: next })).catch((error) => {
+        // The user asked for a release, so the message must explain why this file is needed.
         throw error instanceof Failure
             ? error.withFacts({ what, why: `this action has none, and ${errorClause(error)}` })
             : error;
@@ -2513,20 +4512,27 @@ const fetchMirrorDigest = async function ({ release, arch, warn, ...options }) {
         `To be sure, set archive-sha256${known === undefined ? '' : `, or use etcd ${known}, whose digest is known`}.`);
     return { sha256, source: address };
 };
-const digestFailure = function (what, sha256, expected, why) { return ( new Failure({
+/** Returns the Failure for an archive whose SHA-256 is not the expected one. */
+const digestFailure = (what, sha256, expected, why) => new Failure({
     what: `${what} is not the release it should be`,
     why: `${why === undefined ? '' : `${why}; `}its SHA-256 is ${sha256}, expected ${expected.sha256} (${expected.source})`,
     state: 'it is not used',
     next: 'check where it comes from; for an archive that you built, set archive-sha256 to its digest (a digest ' +
         'is for one release and architecture: write several as lines of X.Y.Z/ARCH DIGEST)',
-}) ) };
+});
 
 ;// CONCATENATED MODULE: ./src/run/clean-up.ts
+// The post step bundles this file. It must not import the reports, which would bring the planner along.
 
 
 
+/** The name prefix of temporary folders for certificates. They hold no secrets. */
 const PUBLIC_FOLDER = 'etcd-deploy-public-';
-const cleanUpAfterMainStep = async function (ci, { cacheDir, tempDir }, { at, partial, finished }) {
+/**
+ * Removes what a killed main step left on the runner, and warns where it stopped. Hosts need no cleanup:
+ * locks end with the connections, and hosts revert unconfirmed changes by themselves.
+ */
+const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { at, partial, finished }) => {
     if (!finished) {
         ci.warning(`The run was killed ${at || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
             'connections, at most a minute after the network is lost, and a member whose change was not confirmed is reverted by its ' +
@@ -2535,14 +4541,17 @@ const cleanUpAfterMainStep = async function (ci, { cacheDir, tempDir }, { at, pa
     const removed = [...(await removePartials(cacheDir, partial)), ...(await removePublicFolders(tempDir))];
     ci.info(removed.length === 0 ? 'Nothing was left on the runner.' : `Removed ${removed.join(', ')}.`);
 };
-const removePublicFolders = async function (tempDir) {
+/** Removes the temporary certificate folders and returns their names. */
+const removePublicFolders = async (tempDir) => {
     const left = (await (0,promises_namespaceObject.readdir)(tempDir).catch(() => [])).filter((name) => name.startsWith(PUBLIC_FOLDER));
     for (const name of left)
         await (0,promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(tempDir, name), { recursive: true, force: true });
     return left;
 };
+/** No run takes this long, so older files belong to no active run. */
 const STALE_MS = (/* unused pure expression or super */ null && (24 * 3_600_000));
-const removeStale = async function ({ cacheDir, tempDir }, now) {
+/** Removes old temporary files of killed runs, for systems without a post step. Ignores all errors. */
+const removeStale = async ({ cacheDir, tempDir }, now) => {
     const kinds = [
         { folder: cacheDir, prefix: PARTIALS },
         { folder: tempDir, prefix: PUBLIC_FOLDER },
@@ -2564,7 +4573,11 @@ const removeStale = async function ({ cacheDir, tempDir }, now) {
 
 
 
-const post = async function () {
+/**
+ * Runs the post step, a separate program on GitHub and compatible systems. It cleans up the runner and
+ * reports where a killed main step stopped. It reads no input, knows no secret and never fails the job.
+ */
+const post = async () => {
     const ci = githubCi((text) => text);
     try {
         await cleanUpAfterMainStep(ci, detectPlace('github', process.env), {
