@@ -5,7 +5,7 @@ branding:
   icon: database
   color: blue
 
-# Every default is here and nowhere else. npm run docs makes docs/inputs.md from this file, and docs/inputs.zh-CN.md with the
+# Every default is here and nowhere else. script/generate makes docs/inputs.md from this file, and docs/inputs.zh-CN.md with the
 # Chinese texts in docs/action.zh-CN.yml.
 inputs:
   # What to do, and where

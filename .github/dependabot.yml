@@ -1,6 +1,6 @@
 version: 2
 updates:
-  # What runs in people's jobs comes one by one; dist/ is built again (npm run bundle) before such a change lands.
+  # What runs in people's jobs comes one by one; dist/ is built again (script/build) before such a change lands.
   - package-ecosystem: npm
     directory: /
     schedule:

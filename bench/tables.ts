@@ -1,4 +1,4 @@
-import { table } from '../script/between.js'
+import { table } from '../script/generators/between.js'
 import { count } from '../src/text.js'
 import type { Bundle } from './bundles.js'
 import { isRegression, median, ratios, slope, spread, verdict } from './figures.js'

@@ -1,4 +1,4 @@
-# The texts of action.yml in Chinese, by the same names. npm run docs makes docs/inputs.zh-CN.md from both: defaults, order and
+# The texts of action.yml in Chinese, by the same names. script/generate makes docs/inputs.zh-CN.md from both: defaults, order and
 # groups come from action.yml. What is missing here is shown in English, and a test fails. A text may be here before its input is.
 heads:
   inputs: [输入, 默认值, 说明]

@@ -1,4 +1,4 @@
-# Made from action.yml by npm run docs. How to use it: docs/other-ci.md
+# Made from action.yml by script/generate. How to use it: docs/other-ci.md
 # Not inputs, but CI/CD variables of the project, masked (as base64 of the file) or of type File:
 #   ETCD_DEPLOY_SSH_PRIVATE_KEY (secret)
 #   ETCD_DEPLOY_SSH_PASSPHRASE (secret)

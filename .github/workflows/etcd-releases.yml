@@ -36,7 +36,7 @@ jobs:
         run: |
           script/setup fast
           status=0
-          npx tsx script/digests.mts >"$RUNNER_TEMP/report.md" || status=$?
+          script/generate digests >"$RUNNER_TEMP/report.md" || status=$?
           { echo 'report<<END_OF_REPORT'; cat "$RUNNER_TEMP/report.md"; echo END_OF_REPORT; } >>"$GITHUB_OUTPUT"
           exit "$status"
 

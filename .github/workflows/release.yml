@@ -36,7 +36,7 @@ jobs:
       - name: The tag is the version of package.json and CHANGELOG.md has it
         run: |
           script/setup fast
-          npx tsx script/release.ts "$GITHUB_REF_NAME"
+          script/release "$GITHUB_REF_NAME"
       - name: Lint, types, unit tests, dist check, workflows, end-to-end tests
         run: script/test
 
@@ -83,7 +83,7 @@ jobs:
       - name: dist/ is what this commit builds
         run: |
           script/setup fast
-          npm run check-dist
+          script/build --check
       - name: Attest what runs in people's jobs
         uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
         with:
@@ -95,7 +95,7 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
-          npx tsx script/release.ts "$GITHUB_REF_NAME" >"$RUNNER_TEMP/notes.md"
+          script/release "$GITHUB_REF_NAME" >"$RUNNER_TEMP/notes.md"
           gh release create "$GITHUB_REF_NAME" --verify-tag --title "$GITHUB_REF_NAME" --notes-file "$RUNNER_TEMP/notes.md"
           [ "$(gh release view "$GITHUB_REF_NAME" --json isImmutable --jq .isImmutable)" = true ] || {
             echo '::error::the release is not immutable: switch release immutability on, delete the release, run this again'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Measured, Result } from '../../bench/result.js'
 import { regressions, tablesOf } from '../../bench/tables.js'
-import { delayChart, membersChart, withPerformance } from '../../script/performance-page.js'
+import { delayChart, membersChart, withPerformance } from '../../script/generators/performance-page.js'
 
 const one = (more: Partial<Measured>): Measured => ({
   case: 'nothing',
@@ -111,7 +111,7 @@ it('names the cases that have become slower', () => {
 })
 
 describe('the page', () => {
-  const made = 'made from docs/performance.json by npm run docs'
+  const made = 'made from docs/performance.json by script/generate'
   const names = ['setup', 'floor', 'members', 'delay', 'changes', 'database']
   const page = names.map((name) => `<!-- ${name}: ${made} -->\n<!-- /${name} -->\n`).join('')
 

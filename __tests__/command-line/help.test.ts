@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
-import { readAction, readGroups } from '../../script/action-tables.js'
+import { readAction, readGroups } from '../../script/generators/action-tables.js'
 import { OPERATION_WORDS } from '../../src/cluster/operations.js'
 import { helpText, answerWithoutRun } from '../../src/command-line/help.js'
 import { COMMANDS, INIT_FLAGS, readWords } from '../../src/command-line/words.js'

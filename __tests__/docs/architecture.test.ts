@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { withContents } from '../../script/contents-table.js'
+import { withContents } from '../../script/generators/contents-table.js'
 import { STAGES } from '../../src/plan/stages/planners.js'
 import { claimsOf, testsIn } from './claims.js'
 import { projectFiles, textOf } from './pages.js'

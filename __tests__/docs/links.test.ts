@@ -1,6 +1,6 @@
 import { posix } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { readPage, slugOf, type Page } from '../../script/markdown.js'
+import { readPage, slugOf, type Page } from './markdown.js'
 import { projectFiles, projectPages, textOf } from './pages.js'
 
 /** Links of a page that lead nowhere: to a file that is not in the project, or to a heading that is not in its page. */

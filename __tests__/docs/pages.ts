@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { type Page, readPage } from '../../script/markdown.js'
+import { type Page, readPage } from './markdown.js'
 
 const ROOT = resolve(import.meta.dirname, '../..')
 

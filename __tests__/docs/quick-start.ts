@@ -1,5 +1,5 @@
 import { parse } from 'yaml'
-import { readPage } from '../../script/markdown.js'
+import { readPage } from './markdown.js'
 import type { Job, Workflow } from '../workflows/workflow.js'
 import { textOf } from './pages.js'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { parseAllDocuments } from 'yaml'
-import { readAction } from '../../script/action-tables.js'
+import { readAction } from '../../script/generators/action-tables.js'
 import { projectPages, textOf } from './pages.js'
 
 const USES = 'your-org/etcd-deploy@main'

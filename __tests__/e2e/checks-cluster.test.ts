@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { Lab } from '../../lab/lab.js'
 import { run, type RunResult } from '../../lab/runner.js'
-import { readPage } from '../../script/markdown.js'
+import { readPage } from '../docs/markdown.js'
 import { textOf, withDefaultPaths } from '../docs/pages.js'
 import { longTest } from '../extent.js'
 import { e2eLab, resetHosts, VERSION } from './lab.js'

@@ -1,6 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import { describe, expect, test } from 'vitest'
-import { between, table } from '../../script/between.js'
+import { between, table } from '../../script/generators/between.js'
 import { ca, knownHost } from '../inputs/setting.js'
 import { startElsewhere } from './elsewhere.js'
 import { cell } from './mistakes.js'

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { readPage } from '../../script/markdown.js'
+import { readPage } from '../docs/markdown.js'
 import { textOf, withDefaultPaths } from '../docs/pages.js'
 import { type AtWork, clusterAtWork } from './cluster-at-work.js'
 import { VERSION } from './lab.js'

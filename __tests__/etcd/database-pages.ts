@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { shellScript } from '../../script/shell-json.js'
+import { shellScript } from '../../script/generators/shell-json.js'
 
 const SCRIPT = shellScript('. lib/database-pages.sh\ndatabase_pages "$1"\n')
 

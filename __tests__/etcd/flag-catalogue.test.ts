@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { archivesHere, flagsOf } from '../../script/binary-flags.js'
+import { archivesHere, flagsOf } from '../../script/generators/binary-flags.js'
 import { minorOf } from '../../src/cluster/version.js'
 import { FLAG_CATALOGUE } from '../../src/etcd/flag-catalogue.js'
 import {

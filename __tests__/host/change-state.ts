@@ -1,4 +1,4 @@
-import { shellScript } from '../../script/shell-json.js'
+import { shellScript } from '../../script/generators/shell-json.js'
 import type { Layout } from '../../src/cluster/desired.js'
 import { rollStateDir, ROOTS } from '../../src/host/roll.js'
 import type { HostSession } from '../../src/ssh/port.js'

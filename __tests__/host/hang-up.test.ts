@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { shellScript } from '../../script/shell-json.js'
+import { shellScript } from '../../script/generators/shell-json.js'
 import { SHELLS } from './local-session.js'
 
 /** Starts watching, and lets the process close its files. `cat` ends with the watcher, which inherits 7. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readAction } from '../../script/action-tables.js'
+import { readAction } from '../../script/generators/action-tables.js'
 import { OPERATION_WORDS } from '../../src/cluster/operations.js'
 import { Failure } from '../../src/failure.js'
 import { readInputs, wantsSummary } from '../../src/inputs/read.js'

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { readAction } from '../../script/action-tables.js'
+import { readAction } from '../../script/generators/action-tables.js'
 import { Failure } from '../../src/failure.js'
 import { type Inputs, readInputs, type RunnerEnvironment } from '../../src/inputs/read.js'
 import { fromRecord } from '../../src/inputs/source.js'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { readAction, readGroups, readTranslation, withTables } from '../../script/action-tables.js'
+import { readAction, readGroups, readTranslation, withTables } from '../../script/generators/action-tables.js'
 
 const file = (name: string): string => readFileSync(new URL(`../../${name}`, import.meta.url), 'utf8')
 const yaml = file('action.yml')
@@ -49,7 +49,7 @@ describe('docs/action.zh-CN.yml', () => {
 
 describe('the tables', () => {
   const page =
-    '<!-- inputs: made from action.yml by npm run docs -->\n<!-- /inputs -->\n<!-- outputs: made from action.yml by npm run docs -->\n<!-- /outputs -->'
+    '<!-- inputs: made from action.yml by script/generate -->\n<!-- /inputs -->\n<!-- outputs: made from action.yml by script/generate -->\n<!-- /outputs -->'
   const action = [
     'inputs:',
     '  # One',

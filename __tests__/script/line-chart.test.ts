@@ -1,6 +1,6 @@
 import { SaxesParser } from 'saxes'
 import { expect, it, test } from 'vitest'
-import { COLOURS, type Line, lineChart, TEXT, ticksUpTo } from '../../script/line-chart.js'
+import { COLOURS, type Line, lineChart, TEXT, ticksUpTo } from '../../script/generators/line-chart.js'
 
 const point = (x: number, y: number) => ({ x, y, least: y - 1, most: y + 1 })
 const lines: Line[] = [

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parse, parseAllDocuments } from 'yaml'
-import { actionJson } from '../../script/action-json.js'
-import { gitlabTemplate } from '../../script/gitlab-template.js'
-import { node24Action } from '../../script/node24.js'
-import { readAction } from '../../script/action-tables.js'
+import { actionJson } from '../../script/generators/action-json.js'
+import { gitlabTemplate } from '../../script/generators/gitlab-template.js'
+import { node24Action } from '../../script/generators/node24.js'
+import { readAction } from '../../script/generators/action-tables.js'
 import { SECRET_INPUTS, variableOf } from '../../src/inputs/table.js'
 
 const file = (name: string): string => readFileSync(new URL(`../../${name}`, import.meta.url), 'utf8')

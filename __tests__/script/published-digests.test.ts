@@ -9,7 +9,7 @@ import {
   type DigestTable,
   type Publisher,
   updateTable,
-} from '../../script/published-digests.js'
+} from '../../script/generators/published-digests.js'
 import { ARCHITECTURES } from '../../src/etcd/release.js'
 import { BEST_PATCH } from '../../src/etcd/upgrade-rules.js'
 import { type Handler, withFolder, withServer } from '../runner/mirror.fixture.js'

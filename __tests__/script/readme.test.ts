@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { Result } from '../../bench/result.js'
-import { readAction } from '../../script/action-tables.js'
-import { withHeadline } from '../../script/performance-page.js'
+import { readAction } from '../../script/generators/action-tables.js'
+import { withHeadline } from '../../script/generators/performance-page.js'
 
 const file = (name: string): string => readFileSync(new URL(`../../${name}`, import.meta.url), 'utf8')
 

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, test } from 'vitest'
-import { shellJson, shellScript } from '../../script/shell-json.js'
+import { shellJson, shellScript } from '../../script/generators/shell-json.js'
 import sh from '../../src/host/sh.json'
 import { SHELLS } from '../host/local-session.js'
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { withUpgradePaths, withUpgradeRules } from '../../script/upgrade-tables.js'
+import { withUpgradePaths, withUpgradeRules } from '../../script/generators/upgrade-tables.js'
 import { HOPS, BEST_PATCH } from '../../src/etcd/upgrade-rules.js'
 
 const text = (path: string): string => readFileSync(new URL(`../../docs/${path}`, import.meta.url), 'utf8')

@@ -1,6 +1,6 @@
 import { generateIdentity } from 'age-encryption'
 import { describe, expect, it } from 'vitest'
-import { readAction } from '../../script/action-tables.js'
+import { readAction } from '../../script/generators/action-tables.js'
 import { ACTION_YML, anyHost, ca, defaults, problemsIn, sshKey } from '../inputs/setting.js'
 import {
   type Context,

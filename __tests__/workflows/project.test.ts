@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { releaseNotes } from '../../script/release-notes.js'
+import { releaseNotes } from '../../script/lib/release-notes.js'
 import { textOf, workflowsIn } from './workflow.js'
 
 const workflows = Object.entries(workflowsIn('.github/workflows/'))

@@ -3,7 +3,7 @@ import type table from './flag-table.json'
 
 /*
  * One record for each of etcd's flags. The releases that have a flag are not repeated here: they are in
- * flag-table.json, which script/flag-table.ts generates from the binaries. The compiler asks for a record
+ * flag-table.json, which `script/generate flags` makes from the binaries. The compiler asks for a record
  * when that table gains a flag.
  */
 

@@ -4,7 +4,7 @@ import { flagForVariable } from './environment.js'
 import { FLAG_CATALOGUE, type FlagRule, matchingRules } from './flag-catalogue.js'
 import table from './flag-table.json'
 
-/** For each flag and minor, the first release in the table that has it. script/flag-table.ts generates it. */
+/** For each flag and minor, the first release in the table that has it, from `script/generate flags`. */
 const FLAGS: Readonly<Record<string, Readonly<Record<string, string>>>> = table.flags
 
 /** Every flag of every release in the generated table. */

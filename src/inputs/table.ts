@@ -4,7 +4,7 @@ import action from './action.json'
 
 export type InputName = keyof typeof action.names
 
-/** The names of all inputs, in the order of action.yml. `npm run docs` generates action.json from it. */
+/** The names of all inputs, in the order of action.yml. `script/generate` makes action.json from it. */
 export const INPUT_NAMES = Object.keys(action.names) as readonly InputName[]
 
 /** Inputs whose text is never shown, not even in part and not even when it is wrong. */

@@ -1,4 +1,4 @@
-import { table } from '../../../script/between.js'
+import { table } from '../../../script/generators/between.js'
 import { quorumOf } from '../../../src/cluster/member.js'
 import { type Answer, answerTo, inWords } from './answers.js'
 import { HOST_STATES, REAL, STATE_NAMES, type StateName } from './hosts.js'
@@ -128,7 +128,7 @@ export const statesPage = (): string => `# What \`deploy\` does in every state
 
 \`deploy\` also repairs a cluster. From any state it either makes the cluster match the inputs, or stops, and says why and what to do.
 
-\`npm run docs:states\` makes this page by asking the planner about every state and every pair of states. The numbers say [why it stops](#why-it-stops).
+\`script/generate states\` makes this page by asking the planner about every state and every pair of states. The numbers say [why it stops](#why-it-stops).
 
 <!-- prettier-ignore-start -->
 

@@ -19,9 +19,13 @@ const pairs = (others: number): readonly Hosts[] =>
   ).filter(isPossible)
 
 describe('every state of one host, and every pair of them', () => {
-  it('is answered as docs/develop/states.md has it (npm run docs:states)', { timeout: 300_000 }, async () => {
-    await expect(statesPage()).toMatchFileSnapshot(PAGE)
-  })
+  it(
+    'is answered as docs/develop/states.md has it (script/generate states)',
+    { timeout: 300_000 },
+    async () => {
+      await expect(statesPage()).toMatchFileSnapshot(PAGE)
+    },
+  )
 
   it.each([1, 3])(
     'leaves the %i others alone, and whoever has data of another cluster',

@@ -1,7 +1,7 @@
 # The start of every script. src/ssh/shell.ts sets the environment and frames the answer, but the login's
 # umask would be inherited.
 #
-# `npm run docs` turns the scripts into sh.json, each with this head and its includes. Comment lines are
+# `script/generate` turns the scripts into sh.json, each with this head and its includes. Comment lines are
 # dropped, because every byte is sent. ShellCheck reads the scripts, and the tests run them under dash and
 # bash.
 set -u

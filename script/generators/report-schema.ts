@@ -11,7 +11,7 @@ import {
   type SubNodeParser,
   ts,
 } from 'ts-json-schema-generator'
-import { STAGES } from '../src/plan/stages/planners.js'
+import { STAGES } from '../../src/plan/stages/planners.js'
 
 /** JSON Schema of the report, from the type that it is written by. Fields may be added to it: what reads it lets pass what it does not know. */
 export const reportSchema = (): string => {

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
-import type { Result } from '../bench/result.js'
+import type { Result } from '../../bench/result.js'
 import { actionJson } from './action-json.js'
 import { readTranslation, withTables } from './action-tables.js'
 import { withContents } from './contents-table.js'
@@ -49,7 +49,7 @@ for (const [path, make] of Object.entries(MADE)) {
   if (fresh === present) {
     console.log(`${path}: up to date`)
   } else if (process.argv.includes('--check')) {
-    console.error(`${path} is not up to date: run npm run docs`)
+    console.error(`${path} is not up to date: run script/generate`)
     process.exitCode = 1
   } else {
     mkdirSync(dirname(path), { recursive: true })

@@ -67,7 +67,7 @@ export const withTables = (page: string, yaml: string, translation: Translation 
     page,
   )
 
-const MADE = 'made from action.yml by npm run docs'
+const MADE = 'made from action.yml by script/generate'
 
 const tablesOf = (section: Section, yaml: string, { heads, titles, ...texts }: Translation): string => {
   const described = readAction(yaml)[section]

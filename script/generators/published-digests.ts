@@ -2,9 +2,9 @@ import { execFile } from 'node:child_process'
 import { readFile, writeFile } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
-import { compareVersions, minorOf, parseVersion } from '../src/cluster/version.js'
-import { ARCHITECTURES, digestInSums, releaseArchive } from '../src/etcd/release.js'
-import { BEST_PATCH } from '../src/etcd/upgrade-rules.js'
+import { compareVersions, minorOf, parseVersion } from '../../src/cluster/version.js'
+import { ARCHITECTURES, digestInSums, releaseArchive } from '../../src/etcd/release.js'
+import { BEST_PATCH } from '../../src/etcd/upgrade-rules.js'
 
 /** src/etcd/release-digests.json */
 export interface DigestTable {
@@ -41,7 +41,7 @@ export interface Compared {
 }
 
 const SOURCE =
-  'SHA256SUMS of each release, as etcd publishes it at github.com/etcd-io/etcd/releases; script/digests.mts compares all, and refuses a digest that has changed. Never computed from an archive here'
+  'SHA256SUMS of each release, as etcd publishes it at github.com/etcd-io/etcd/releases; script/generate digests compares all, and refuses a digest that has changed. Never computed from an archive here'
 
 /**
  * Compares the pinned digests with what etcd publishes, and adds those that are missing: of releases since, and of further architectures.
@@ -153,14 +153,14 @@ Whoever deploys them with this action is refused the changed archive.
 const proposal = (added: readonly (readonly [string, Readonly<Record<string, string>>])[]): string =>
   `etcd publishes digests that src/etcd/release-digests.json does not have. All that it has are still the published ones.
 
-1. Run \`npx tsx script/digests.mts\` on your own machine. It reads them once more, over another network, and writes the table. They have to be these:
+1. Run \`script/generate digests\` on your own machine. It reads them once more, over another network, and writes the table. They have to be these:
 
    \`\`\`
 ${added.flatMap(([release, digests]) => Object.entries(digests).map(([arch, digest]) => `   ${release} ${arch} ${digest}`)).join('\n')}
    \`\`\`
 
 2. ${advance(added.map(([release]) => release))}
-3. Run \`npm run docs\`, \`npm run bundle\` and the tests, and open a pull request.
+3. Run \`script/generate\`, \`script/build\` and the tests, and open a pull request.
 `
 
 /** What else there is to think of where a minor has a newer release than the one that the action stops at. */

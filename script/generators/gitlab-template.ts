@@ -1,5 +1,5 @@
 import { stringify } from 'yaml'
-import { HIDDEN_INPUTS, SECRET_INPUTS, type InputName, variableOf } from '../src/inputs/table.js'
+import { HIDDEN_INPUTS, SECRET_INPUTS, type InputName, variableOf } from '../../src/inputs/table.js'
 import { type Described, readAction } from './action-tables.js'
 
 /** Inputs of a job in GitLab that no other system has. `image` has no default: it has to be given. */
@@ -37,7 +37,7 @@ export const gitlabTemplate = (yaml: string): string => {
     return `    ${variableOf(name)}: ${HOOKS.includes(name) ? `{ value: ${value}, expand: false }` : value}`
   })
   return [
-    '# Made from action.yml by npm run docs. How to use it: docs/other-ci.md',
+    '# Made from action.yml by script/generate. How to use it: docs/other-ci.md',
     '# Not inputs, but CI/CD variables of the project, masked (as base64 of the file) or of type File:',
     ...FROM_VARIABLES.map((name) => `#   ${variableOf(name)}${HIDDEN_INPUTS.has(name) ? ' (secret)' : ''}`),
     stringify({ spec }, { lineWidth: 120 }).trimEnd(),

@@ -1,10 +1,10 @@
-import { median } from '../bench/figures.js'
-import { type Case, CASES, type Measured, type Result } from '../bench/result.js'
-import { tablesOf } from '../bench/tables.js'
+import { median } from '../../bench/figures.js'
+import { type Case, CASES, type Measured, type Result } from '../../bench/result.js'
+import { tablesOf } from '../../bench/tables.js'
 import { between } from './between.js'
 import { type Line, lineChart } from './line-chart.js'
 
-const MADE = 'made from docs/performance.json by npm run docs'
+const MADE = 'made from docs/performance.json by script/generate'
 
 /** The page on performance with what was measured between its markers. Throws where a marker is missing. */
 export const withPerformance = (page: string, result: Result): string => {

@@ -1,8 +1,8 @@
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type Lab, labUp } from '../lab/lab.js'
-import { run, type RunResult } from '../lab/runner.js'
-import { RECOMMENDED } from '../src/etcd/release.js'
+import { type Lab, labUp } from '../../lab/lab.js'
+import { run, type RunResult } from '../../lab/runner.js'
+import { RECOMMENDED } from '../../src/etcd/release.js'
 import { drawPage } from './draw-page.js'
 
 const FROM = '3.5.33'
@@ -10,7 +10,7 @@ const TO = RECOMMENDED
 /** The width of a README on GitHub, in pixels. */
 const README_WIDTH = 830
 const HOSTS = [1, 2, 3]
-const FOLDER = join(import.meta.dirname, '../docs/pictures')
+const FOLDER = join(import.meta.dirname, '../../docs/pictures')
 
 /** Draws the summary page of a run in both themes. Throws if the run did not end with `exitCode`. */
 const draw = async (name: string, result: RunResult, exitCode: 0 | 1, width?: number): Promise<void> => {
@@ -24,7 +24,7 @@ const draw = async (name: string, result: RunResult, exitCode: 0 | 1, width?: nu
 
 /** Returns inputs with which the second member cannot start, because another program has its port. */
 const inputsWithPortTaken = async (lab: Lab): Promise<Record<string, string>> => {
-  const command = `${join(import.meta.dirname, '../lab/lab')} --lab ${lab.lab}`
+  const command = `${join(import.meta.dirname, '../../lab/lab')} --lab ${lab.lab}`
   const cases = HOSTS.map(
     (host) => `etcd-${lab.hosts[host - 1]?.address}) ${command} occupy ${host} 2379 127.0.0.1 ;;`,
   )

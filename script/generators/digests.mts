@@ -1,7 +1,7 @@
 import { ETCD, updateTable } from './published-digests.js'
 
 /**
- * Compares src/etcd/release-digests.json with the digests that etcd publishes, and adds the new ones (npx tsx script/digests.mts). Prints
+ * Compares src/etcd/release-digests.json with the digests that etcd publishes, and adds the new ones (script/generate digests). Prints
  * what is to be done, and nothing where nothing is; fails, and writes nothing, where a pinned digest is no longer the published one.
  */
 const PATH = 'src/etcd/release-digests.json'

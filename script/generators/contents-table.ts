@@ -1,8 +1,8 @@
-import { type Operation, OPERATIONS } from '../src/cluster/operations.js'
-import { stageKindsOf, STAGES } from '../src/plan/stages/planners.js'
+import { type Operation, OPERATIONS } from '../../src/cluster/operations.js'
+import { stageKindsOf, STAGES } from '../../src/plan/stages/planners.js'
 import { between, table } from './between.js'
 
-const MADE = 'made from src/plan by npm run docs'
+const MADE = 'made from src/plan by script/generate'
 
 /** Returns the architecture page with its table of stages generated from the records. */
 export const withContents = (page: string): string => between(page, 'contents', MADE, stageTable())

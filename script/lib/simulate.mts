@@ -1,6 +1,6 @@
 import fc from 'fast-check'
-import { scenarios, type Scenario } from '../__tests__/simulation/scenario.js'
-import { simulate } from '../__tests__/simulation/simulate.js'
+import { scenarios, type Scenario } from '../../__tests__/simulation/scenario.js'
+import { simulate } from '../../__tests__/simulation/simulate.js'
 
 const [first = '100000', ...rest] = process.argv.slice(2)
 const count = Number(first)

@@ -2,8 +2,8 @@ import { fork } from 'node:child_process'
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import { fuzz, shared } from '../__tests__/parsers/fuzz.js'
-import { PARSERS } from '../__tests__/parsers/registry.js'
+import { fuzz, shared } from '../../__tests__/parsers/fuzz.js'
+import { PARSERS } from '../../__tests__/parsers/registry.js'
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
