@@ -3685,6 +3685,10 @@ class failure_Failure extends Error {
         return new failure_Failure({ ...this.facts, state: this.facts.state ? `${this.facts.state}, ${state}` : state });
     }
 }
+/** Returns the `kinds` of a failure that is caused by these findings or health problems. */
+const kindsOf = (causes) => [
+    ...new Set(causes.map(({ kind }) => kind)),
+];
 /** Returns the message of any thrown value. */
 const failure_errorSentence = (error) => error instanceof Error ? error.message : `unexpected failure: ${String(error)}`;
 /** Removes the final full stop, so that a sentence can be part of another. */
@@ -3700,8 +3704,8 @@ const failure_errorClause = (error) => {
 const failureFacts = (error) => {
     if (!(error instanceof failure_Failure))
         return { what: withoutStop(failure_errorSentence(error)) };
-    const { what, where, why, state, next, each, member } = error.facts;
-    return { what, where, why, state, next, each, member };
+    const { what, where, why, state, next, each, kinds, member } = error.facts;
+    return { what, where, why, state, next, each, kinds, member };
 };
 /** Returns a failure's sentence without the advice and the full stop. */
 const failureHead = ({ what, where, why, state }) => `${where ? `${where}: ` : ''}${what}${why ? `: ${why}` : ''}${state ? `; ${state}` : ''}`;

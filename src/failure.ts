@@ -12,6 +12,8 @@ export interface FailureFacts {
   readonly next?: string | undefined
   /** The items, if several things failed. Each gets its own line. */
   readonly each?: readonly string[] | undefined
+  /** The kinds of the findings or health problems behind it, each once. They stay when sentences change. */
+  readonly kinds?: readonly string[] | undefined
   /** Name of the member whose service status and journal help to understand it. */
   readonly member?: string | undefined
   /**
@@ -42,6 +44,11 @@ export class Failure extends Error {
   }
 }
 
+/** Returns the `kinds` of a failure that is caused by these findings or health problems. */
+export const kindsOf = (causes: readonly { readonly kind: string }[]): readonly string[] => [
+  ...new Set(causes.map(({ kind }) => kind)),
+]
+
 /** Returns the message of any thrown value. */
 export const errorSentence = (error: unknown): string =>
   error instanceof Error ? error.message : `unexpected failure: ${String(error)}`
@@ -57,13 +64,13 @@ export const errorClause = (error: unknown): string => {
 }
 
 /** The facts of a failure that are shown and reported. */
-export type ReportedFailure = Omit<FailureFacts, 'cause' | 'isTold'>
+export type ReportedFailure = Omit<FailureFacts, 'cause' | 'isDiagnosed'>
 
 /** Returns the reportable facts of any thrown value. */
 export const failureFacts = (error: unknown): ReportedFailure => {
   if (!(error instanceof Failure)) return { what: withoutStop(errorSentence(error)) }
-  const { what, where, why, state, next, each, member } = error.facts
-  return { what, where, why, state, next, each, member }
+  const { what, where, why, state, next, each, kinds, member } = error.facts
+  return { what, where, why, state, next, each, kinds, member }
 }
 
 /** Returns a failure's sentence without the advice and the full stop. */

@@ -61,6 +61,21 @@ describe('replay', () => {
     }
   })
 
+  it('makes that of an earlier version once more, whose findings have no kind', () => {
+    const observed = changed({
+      1: (host) => ({
+        ...unit('Restart=always', 'Restart=no')(host),
+        dataDir: { ...host.dataDir, availableBytes: 1 },
+      }),
+    })
+    const report = JSON.parse(reportOf(observed)) as {
+      plan: { findings: { kind?: string }[] }
+    }
+    expect(report.plan.findings.map(({ kind }) => kind)).toEqual(['no-space'])
+    delete report.plan.findings[0]!.kind
+    expect(replay(JSON.stringify(report)).same).toBe(true)
+  })
+
   it('makes that of a way over several minors once more', () => {
     const { same, lines } = replay(reportOf(running('3.4.23', '3.4.23', '3.4.23')))
     expect(lines.join('\n')).toMatch(/then, in the same run: bring it from 3\.5\.33 to 3\.6\.14/)

@@ -2,7 +2,7 @@ import type { CaStep, Desired } from '../cluster/desired.js'
 import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../cluster/divergence.js'
 import type { Observed } from '../cluster/observed.js'
 import { type Operation, operationWord } from '../cluster/operations.js'
-import { Failure } from '../failure.js'
+import { Failure, kindsOf } from '../failure.js'
 import type { Evidence } from './evidence.js'
 import {
   type ReadyPlan,
@@ -78,6 +78,7 @@ export const blockedFailure = (plan: BlockedPlan, state = stateBefore()): Failur
     state,
     next: plan.differences.length > 0 ? FINISH_FIRST : 'fix the problems listed here, then run again',
     each: [...plan.differences.map(describeDifference), ...plan.findings.map(describeFinding)],
+    kinds: kindsOf(plan.findings),
     member: firstMemberName(plan.findings.find(({ down }) => down === true)?.about),
   })
 

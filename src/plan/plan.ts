@@ -19,7 +19,7 @@ export type About =
 
 /** A problem that must be fixed before the first change. All findings are reported together. */
 export interface Finding {
-  /** The stable kebab-case name of the rule that found it. Tests use it; the report does not have it. */
+  /** The stable kebab-case name of the rule that found it. It stays the same when the sentences change. */
   readonly kind: string
   readonly about: About
   /** The problem, one clause. */

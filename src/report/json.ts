@@ -59,11 +59,13 @@ export interface LaterLeg {
 
 /** A problem that must be fixed before the first change. */
 export type FindingDocument = Omit<Finding, 'about' | 'kind'> & {
+  /** The stable kebab-case name of the rule that found it. Only reports of earlier versions lack it. */
+  readonly kind?: string
   /** Member name, or what else it is about: several names, `the cluster`, an input. */
   readonly member: string
 }
 
-const findingJson = ({ about, kind, ...finding }: Finding): FindingDocument => ({
+const findingJson = ({ about, ...finding }: Finding): FindingDocument => ({
   member: subjectName(about),
   ...finding,
 })
@@ -224,7 +226,7 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
   const { observed, now, hides } = recorded
   const asked = recordedInputs(recorded)
   const made = planRun(asked, observed, { now: new Date(now) })
-  const [was, is] = [plan, planJson(shownPlan(made.plan))].map(throughJson)
+  const [was, is] = [plan, comparableTo(plan, planJson(shownPlan(made.plan)))].map(throughJson)
   const again = planDigest(made.plan, { ...made.target, etcd: asked.etcd })
   const differences = differencesOf(was, is, 'plan')
   const same = differences.length === 0
@@ -240,6 +242,12 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
     ],
   }
 }
+
+/** Leaves out the kinds of findings if the report is of an earlier version, which had none. */
+const comparableTo = (reported: PlanDocument | null, made: PlanDocument): PlanDocument =>
+  reported?.findings.some(({ kind }) => kind === undefined)
+    ? { ...made, findings: made.findings.map(({ kind, ...finding }) => finding) }
+    : made
 
 type Report = ReportDocument & { readonly recorded: Recorded }
 

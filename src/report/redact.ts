@@ -75,7 +75,7 @@ export interface Redaction {
 const MIN_LENGTH_IN_NAMES = 12
 
 /** Fields with fixed values that renderers branch on. They never contain a secret. */
-const ENUM_FIELDS: ReadonlySet<string> = new Set(['kind', 'operation', 'phase', 'parts', 'act'])
+const ENUM_FIELDS: ReadonlySet<string> = new Set(['kind', 'kinds', 'operation', 'phase', 'parts', 'act'])
 
 /** Fields that hold names, addresses, paths or numbers as text. */
 const IDENTIFIER_FIELDS: ReadonlySet<string> = new Set(

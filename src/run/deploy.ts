@@ -3,7 +3,7 @@ import { carryOut } from '../apply/carry-out.js'
 import { withState } from '../apply/context.js'
 import type { Target } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
-import { Failure } from '../failure.js'
+import { Failure, kindsOf } from '../failure.js'
 import { releaseWarning } from '../inputs/etcd.js'
 import {
   describeFinding,
@@ -47,6 +47,7 @@ export const mustBeWithoutAlarms = ({ cluster }: Observed, { stages }: Pick<Read
     state: 'nothing was changed on any host',
     next: 'fix the problems listed here, then run again',
     each: findings.map(describeFinding),
+    kinds: kindsOf(findings),
   })
 }
 

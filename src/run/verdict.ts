@@ -10,7 +10,7 @@ import { judge, withDataComparison, withRaftMismatches } from '../cluster/verdic
 import { requestTimeoutMs } from '../etcd/etcdctl.js'
 import { databaseQuota } from '../etcd/flags.js'
 import { isOurUnit } from '../etcd/unit.js'
-import { errorClause, Failure, type FailureFacts } from '../failure.js'
+import { errorClause, Failure, type FailureFacts, kindsOf } from '../failure.js'
 import { prefetchingEtcdctl, etcdctlOn } from '../host/etcdctl.js'
 import { readPublicFile } from '../host/files.js'
 import { checkMemberFiles } from '../host/find-etcds.js'
@@ -277,6 +277,7 @@ const unhealthyFailure = ({ inputs: { desired } }: Run, verdict: HealthVerdict):
           ? `${healthyCount}; while members disagree on who votes, acknowledged writes can be lost`
           : healthyCount,
     next: healthAdvice(verdict, { askedFrom: desired.endpoints.length > 0 ? 'runner' : 'hosts' }),
+    kinds: kindsOf(problems),
     member: memberToBlame(verdict),
   })
 }
@@ -306,7 +307,7 @@ export const withLostQuorumAdvice = async (
 const lostQuorumAdvice = async (
   { inputs: { desired }, startedAt }: Run,
   sessions: readonly HostSession[],
-  { each = [] }: FailureFacts,
+  { each = [], kinds = [] }: FailureFacts,
 ): Promise<Partial<FailureFacts>> => {
   const members = desired.members.filter(({ name }) => sessions.some(({ member }) => member === name))
   const observed = await observe({ ...desired, members }, sessions)
@@ -314,8 +315,9 @@ const lostQuorumAdvice = async (
   if (started.length > 0) {
     return { next: `operation deploy starts ${started.join(', ')} with the data that is there` }
   }
-  const options = recoveryOptions(desired, observed).map(describeFinding)
-  return options.length === 0 ? {} : { each: [...each, ...options] }
+  const options = recoveryOptions(desired, observed)
+  if (options.length === 0) return {}
+  return { each: [...each, ...options.map(describeFinding)], kinds: [...kinds, ...kindsOf(options)] }
 }
 
 /**
