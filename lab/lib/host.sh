@@ -21,6 +21,9 @@ host_disk() {
     done
     echo "$(gateway_address) machine"
   } >"$root/etc/hosts"
+  # The base has a copy of the machine's, whose name server would be asked for every name that a test makes up.
+  rm -f "$root/etc/resolv.conf"
+  echo 'nameserver 127.0.0.1' >"$root/etc/resolv.conf"
   install -m 600 "$dir"/ssh/ssh_host_*_key "$root/etc/ssh/"
   install -m 644 "$dir"/ssh/ssh_host_*_key.pub "$root/etc/ssh/"
   install -m 600 "$LAB_DIR/ssh/authorized_keys" "$root/root/.ssh/authorized_keys"
