@@ -1,40 +1,64 @@
 import { availableParallelism } from 'node:os'
-import { defineConfig } from 'vitest/config'
-import { longestFirst } from './__tests__/longest-first.js'
+import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
+import { LABS } from './__tests__/e2e/support/global-setup.js'
+import { IS_LONG_RUN } from './__tests__/long.js'
+import { LongestFirst } from './__tests__/longest-first.js'
 
-/** Files that take ten seconds and more, the longest first. */
-const LONGEST = [
-  'host/revert',
-  'host/lock-others',
-  'parsers/growth',
-  'host/lock',
-  'host/planted-links',
-  'simulation/roll',
-  'host/release',
-  'ssh/run',
-  'host/roll',
-  'inputs/secrets',
-  'simulation/members',
-  'host/data-stays',
-  'plan/states/states',
-  'host/facts',
-]
+const tags = [{ name: 'long', description: 'Only script/test --long tries it.', skip: !IS_LONG_RUN }]
 
-/** The fast part: no root, no hosts, no network beyond loopback. */
-export default defineConfig({
+/** Tests that need no hosts, and no network beyond loopback. */
+const withoutHosts = (
+  name: string,
+  include: string,
+  exclude: string[] = [],
+): TestProjectInlineConfiguration => ({
   test: {
-    include: ['__tests__/**/*.test.ts'],
-    exclude: ['__tests__/e2e/**', 'node_modules/**'],
+    name,
+    tags,
+    include: [include],
+    exclude,
     // No test mocks a module or leaves anything behind in its process, so files share what was imported: to import it costs more than most tests.
     isolate: false,
     setupFiles: ['__tests__/seed.ts', '__tests__/after-each-file.ts'],
     // Shells and servers are waited for much of the time; on two cores vitest itself would have one worker.
     maxWorkers: Math.max(3, availableParallelism()),
-    sequence: { sequencer: longestFirst(LONGEST) },
     // A bound for what hangs, not for what is slow: real shells take their time on a busy machine.
     testTimeout: 60_000,
     hookTimeout: 60_000,
     // Programs speak the language of whoever runs the tests, and shells complain of one that is not installed.
     env: { LC_ALL: 'C' },
+  },
+})
+
+/** The built bundle against real hosts from lab/. Needs root. */
+const onHosts = (name: string, include: string, exclude: string[] = []): TestProjectInlineConfiguration => ({
+  test: {
+    name,
+    tags,
+    include: [include],
+    exclude,
+    globalSetup: ['__tests__/e2e/support/global-setup.ts'],
+    // One lab a worker; with a lab of your own (E2E_LAB) one file after the other.
+    maxWorkers: process.env['E2E_LAB'] === undefined ? LABS : 1,
+    sequence: { groupOrder: 1 },
+    // Bounds for what hangs, not for what is slow: the machine may be busy, and a wait that is over goes on at once.
+    testTimeout: 900_000,
+    hookTimeout: 900_000,
+  },
+})
+
+export default defineConfig({
+  test: {
+    sequence: { sequencer: LongestFirst },
+    projects: [
+      withoutHosts('unit', '__tests__/**/*.test.ts', ['__tests__/{e2e,slow}/**']),
+      withoutHosts('slow', '__tests__/slow/**/*.test.ts'),
+      onHosts('smoke', '__tests__/e2e/smoke/*.test.ts'),
+      onHosts('e2e', '__tests__/e2e/**/*.test.ts', ['__tests__/e2e/{smoke,kill-points}/**']),
+      // Hours each, and so only where script/kill-points asks for them.
+      ...(process.env['E2E_KILL_POINTS'] === undefined
+        ? []
+        : [onHosts('kill-points', '__tests__/e2e/kill-points/*.test.ts')]),
+    ],
   },
 })

@@ -9,7 +9,7 @@ const member = names[0]!
 const ACCEPTED = { stdout: 'accepted\n' }
 const REJECTED = { stderr: 'x509: invalid certificate policies\n' }
 
-/** Stages one member, whose scratch etcd gives these answers in turn. e2e/kept-certificate uses a real one. */
+/** Stages one member, whose scratch etcd gives these answers in turn. e2e/tls-health/kept-certificate uses a real one. */
 const stage = async (
   parts: readonly Restarted[],
   answers: readonly Answer[],

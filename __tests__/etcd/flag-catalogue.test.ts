@@ -11,7 +11,7 @@ import {
   whyNoFlag,
 } from '../../src/etcd/judge-flag.js'
 import { BEST_PATCH } from '../../src/etcd/upgrade-rules.js'
-import { casesOf } from '../extent.js'
+import { casesOf } from '../long.js'
 
 const sorted = (names: Iterable<string>): readonly string[] => [...names].sort()
 

@@ -2,11 +2,11 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../src/cluster/desired.js'
 import { Failure } from '../../src/failure.js'
-import { LONG } from '../extent.js'
+import { IS_LONG_RUN } from '../long.js'
 import { ca, defaults, knownHost, readWith, type Texts } from './setting.js'
 import { anySpelling } from './spellings.js'
 
-const RUNS = LONG ? 5000 : 100
+const RUNS = IS_LONG_RUN ? 5000 : 100
 const SEED = 20_261_224
 
 const AGE = [

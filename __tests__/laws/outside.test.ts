@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import type { Sample } from '../e2e/sampler.js'
-import type { Acknowledged, Written } from '../e2e/writers.js'
+import type { Sample } from '../e2e/support/sampler.js'
+import type { Acknowledged, Written } from '../e2e/support/writers.js'
 import { brokenLaws, type Seen } from './outside.js'
 
 const MEMBERS = [0, 1, 2]

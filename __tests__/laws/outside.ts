@@ -1,6 +1,6 @@
 import type { RunResult } from '../../lab/runner.js'
-import type { Sample } from '../e2e/sampler.js'
-import type { Acknowledged, Written } from '../e2e/writers.js'
+import type { Sample } from '../e2e/support/sampler.js'
+import type { Acknowledged, Written } from '../e2e/support/writers.js'
 
 /** What was seen from outside while something was done to a cluster. Members are told apart by their place, from 0. */
 export interface Outside {

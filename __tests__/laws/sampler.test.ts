@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { startSampler } from '../e2e/sampler.js'
+import { startSampler } from '../e2e/support/sampler.js'
 import { makeCa } from '../pki/openssl.js'
 
 const STATUS = { header: { cluster_id: '1', member_id: '2', revision: '3' }, version: '3.6.14' }

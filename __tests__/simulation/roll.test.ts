@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { LONG } from '../extent.js'
+import { IS_LONG_RUN } from '../long.js'
 import { QUIET, type Scenario, scenarios } from './scenario.js'
 import { simulate } from './simulate.js'
 
-const ROLLS = LONG ? 5_000 : 2_000
+const ROLLS = IS_LONG_RUN ? 5_000 : 2_000
 /** The same ones each time, so that a change that breaks a law is to blame; `script/simulate` tries new ones. */
 const SEED = 20_261_123
 

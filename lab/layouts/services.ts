@@ -1,6 +1,6 @@
 /** The forms in which systemd runs etcd. */
 import { stringify } from 'yaml'
-import { documentUnit, unitText } from '../../__tests__/e2e/document.js'
+import { documentUnit, unitText } from '../../__tests__/e2e/support/document.js'
 import type { LabHost } from '../lab.js'
 import { type Pair, SERVER_AND_CLIENT } from './authority.js'
 import {

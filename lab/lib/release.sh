@@ -18,11 +18,14 @@ release_list() {
 }
 
 # A version with `?` behind it is had where that is possible, and done without where it is not. What could not be had is not
-# tried again for some hours: each try costs minutes.
+# tried again for some hours, as each try costs minutes; unless compiling was left out, which a later call may allow.
 release_want() {
   ! release_is_settled "$1" || return 0
   case $1 in
-    *\?) (release_ensure "${1%?}") || { touch "$(release_mark "$1")" && say "etcd ${1%?}: done without"; } ;;
+    *\?) (release_ensure "${1%?}") || {
+      [ -n "$NO_COMPILE" ] || touch "$(release_mark "$1")"
+      say "etcd ${1%?}: done without"
+    } ;;
     *) release_ensure "$1" ;;
   esac
 }
@@ -103,6 +106,7 @@ release_from_debian() {
 
 release_from_go() {
   local version=$1 work=$2
+  [ -z "$NO_COMPILE" ] || { echo "--no-compile was given"; return 1; }
   command -v go >/dev/null || { echo "there is no go on PATH"; return 1; }
   mkdir -p "$work/module" "$work/bin"
   (

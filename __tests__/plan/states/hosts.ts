@@ -138,16 +138,16 @@ export const STATE_NAMES = Object.keys(HOST_STATES) as readonly StateName[]
 
 /** The test that has a host in that state on real hosts, in `__tests__/e2e`; absent: the planner alone is asked. */
 export const REAL: Partial<Record<StateName, string>> = {
-  bare: 'members',
-  healthy: 'deploy',
-  stopped: 'roll-disturbed',
-  wiped: 'members',
-  removed: 'members',
-  foreign: 'faults-state',
-  copied: 'states',
-  learner: 'members-killed',
-  older: 'roll-good',
-  expired: 'renewal',
-  otherCa: 'states',
-  unreachable: 'members',
+  bare: 'members/members',
+  healthy: 'bootstrap/deploy',
+  stopped: 'roll/roll-disturbed',
+  wiped: 'members/members',
+  removed: 'members/members',
+  foreign: 'access/faults-state',
+  copied: 'members/states',
+  learner: 'members/members-killed',
+  older: 'roll/roll-good',
+  expired: 'tls-health/renewal',
+  otherCa: 'members/states',
+  unreachable: 'members/members',
 }

@@ -1,0 +1,258 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { type Fate, openGates } from '../../../lab/gate.js'
+import type { Lab } from '../../../lab/lab.js'
+import { FORM_NAMES, type FormName } from '../../../lab/layouts/lay-out.js'
+import { casesOf } from '../../long.js'
+import { adopt, type Adopted, CHANGEABLE } from '../support/adopted.js'
+import { disturbed, killing } from '../support/kill-at.js'
+import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
+
+const HOSTS = [1, 2, 3, 4]
+
+let lab: Lab
+let cluster: Adopted
+let four: Record<string, string>
+beforeAll(async () => {
+  lab = await e2eLab(HOSTS.length)
+  const { hosts = '', 'ssh-known-hosts': known = '' } = await lab.inputs(HOSTS, VERSION)
+  four = { hosts, 'ssh-known-hosts': known, 'allow-even-members': 'true' }
+})
+afterAll(() => blankHosts(lab, HOSTS))
+
+const layOut = async (name: FormName): Promise<void> => {
+  await blankHosts(lab, [4])
+  cluster = await adopt(lab, name)
+}
+
+const addressOf = (host: number): string => lab.hosts[host - 1]!.address
+const leaving = (): Record<string, string> => ({ ...four, hosts: `${four['hosts']?.trimEnd()} leave` })
+const systemctl = (host: number, words: string) => lab.on(host, `systemctl ${words} ${cluster.form.service}`)
+const processes = (...hosts: number[]) => Promise.all(hosts.map((host) => systemctl(host, 'show -p MainPID')))
+
+/** Returns the ID of the started voter on each host; empty if it has none. */
+const voters = async (): Promise<readonly string[]> => {
+  const rows = (await cluster.etcdctl('member', 'list'))
+    .split('\n')
+    .filter((row) => /, started, .*false$/.test(row))
+  return HOSTS.map((host) => rows.find((row) => row.includes(`//${addressOf(host)}:`))?.split(',')[0] ?? '')
+}
+
+/** Stops a member that does not lead, and deletes its data. */
+const loseDisk = async (host: number): Promise<void> => {
+  await cluster.etcdctl('move-leader', (await voters())[host === 2 ? 0 : 1]!)
+  await systemctl(host, 'stop')
+  await lab.on(host, `rm -rf ${cluster.form.dataDir} /srv/etcd/log`)
+}
+
+/** Deploys under writes, and checks that nothing is left to do. Returns the log. */
+const change = async (inputs: Record<string, string> = {}): Promise<string> => {
+  const { outputs, log } = await cluster.underWrites(() => cluster.succeed('deploy', inputs))
+  expect(log).not.toContain('not in the plan that was shown')
+  expect(outputs).toMatchObject({ healthy: 'true', changed: 'true', 'cluster-id': cluster.clusterId })
+  const next = await cluster.succeed('plan', inputs)
+  expect(next.outputs['plan-kind'], next.log).toBe('none')
+  expect(next.log).not.toMatch(/were edited|hides later edits/)
+  return log
+}
+
+/** Describes how a host runs its member, with the owners and modes of its files. */
+const layoutOn = (host: number): Promise<string> =>
+  lab.on(
+    host,
+    `systemctl show -p FragmentPath,DropInPaths,EnvironmentFiles,User,Type,UnitFileState ${cluster.form.service}
+pid=$(systemctl show --value -p MainPID ${cluster.form.service}); readlink /proc/$pid/exe
+{ cat /proc/$pid/cmdline /proc/$pid/environ | tr '\\0' '\\n'; cat /etc/etcd/prod.yml 2>/dev/null; } | grep -v '^ETCDCTL_\\|etcd-key.pem' |
+  grep -oE '/etc/[^ "]+' | while read -r file; do stat -c '%n %a %U:%G' $file \${file%/*}; done | sed -E 's/member-(node.|etcd[0-9]|etcd-[0-9.]*[0-9])/member/' | sort -u
+stat -c '%a %U:%G' ${cluster.form.dataDir}`,
+  )
+
+describe.each(casesOf(CHANGEABLE, CHANGEABLE.indexOf('config-file')))('members in the form %s', (name) => {
+  beforeAll(() => layOut(name))
+
+  test('a blank host joins in the layout of the others, and leaves again', async () => {
+    const before = await processes(1, 2, 3)
+    expect(await change(four)).toContain("add it to that tool's inventory")
+    expect(await voters()).not.toContain('')
+    expect(await layoutOn(4)).toBe(await layoutOn(1))
+
+    expect(await change(leaving())).toContain("remove it from that tool's inventory")
+    expect((await voters())[3]).toBe('')
+    expect(await systemctl(4, 'show --value -p ActiveState,UnitFileState')).toBe('inactive\ndisabled\n')
+    expect(await lab.on(4, `ls ${cluster.form.dataDir}; [ ! -e /srv/etcd/log ]`)).toMatch(
+      /^member\.removed-\S+\n$/,
+    )
+    expect(await processes(1, 2, 3)).toEqual(before)
+    await cluster.expectFilesUnchanged()
+  })
+
+  test('a member that lost its disk is replaced under the unit that would bootstrap', async () => {
+    const [old, ...others] = await voters()
+    const layout = await layoutOn(1)
+    await loseDisk(1)
+    await change()
+    const [now, ...same] = await voters()
+    expect(['', old]).not.toContain(now)
+    expect(same).toEqual(others)
+    expect(await layoutOn(1)).toBe(layout)
+    await cluster.expectFilesUnchanged()
+  })
+
+  test.each(casesOf([[1, 2, 3], [2, 3], [3]], 0).map((hosts) => [hosts]))(
+    'the stopped members %j are started as they are',
+    async (hosts) => {
+      const before = await voters()
+      for (const host of hosts) await systemctl(host, 'stop')
+      const { log, outputs } = await cluster.succeed('deploy')
+      expect(log).toContain(`start ${hosts.length} stopped member`)
+      expect(outputs).toMatchObject({ healthy: 'true', 'cluster-id': cluster.clusterId })
+      expect(await voters()).toEqual(before)
+      await cluster.expectFilesUnchanged()
+    },
+  )
+
+  test(
+    'a host that was installed again gets its member back, with its name',
+    { tags: ['long'] },
+    async () => {
+      const names = async () => (await cluster.etcdctl('member', 'list')).match(/started, [^,]+/g)?.sort()
+      const before = await names()
+      await loseDisk(3)
+      await blankHosts(lab, [3])
+      await change()
+      expect(await names()).toEqual(before)
+      expect(await layoutOn(3)).toBe(await layoutOn(2))
+    },
+  )
+})
+
+describe('members in containers', { tags: ['long'] }, () => {
+  for (const name of FORM_NAMES.filter((form) => !CHANGEABLE.includes(form))) {
+    test(`are named if they are stopped, and none is added: ${name}`, async () => {
+      await layOut(name)
+      expect(await cluster.refusal('deploy', four)).toContain(
+        'neither changes nor starts members in containers',
+      )
+      for (const hosts of [[3], [1, 2, 3]]) {
+        await cluster.stop(hosts)
+        const failure = await cluster.refusal('deploy')
+        expect(failure).toMatch(/the (static pod|container) \S+ is stopped/)
+      }
+      for (const host of HOSTS)
+        await lab.on(host, '! pgrep -x etcd && [ ! -e /etc/systemd/system/etcd.service ]')
+      await cluster.start()
+      await cluster.expectFilesUnchanged()
+    })
+  }
+})
+
+/** Kills one run at each of these commands in turn, and then lets a run finish. */
+const killAtEach = async (
+  inputs: Record<string, string>,
+  points: Record<string, Exclude<Fate, 'count'>>,
+): Promise<void> => {
+  const gates = await openGates(lab, HOSTS)
+  try {
+    await cluster.underWrites(async () => {
+      for (const [command, fate] of Object.entries(points)) {
+        const point = { command, turn: 1, act: killing({ fate }) }
+        const { exitCode, log } = await disturbed(gates, { ...cluster.inputs, ...inputs }, point, {
+          post: false,
+        })
+        expect([0, 1], `${command}\n${log}`).not.toContain(exitCode)
+      }
+      gates.decide(() => 'run')
+    })
+    await change(inputs)
+    await cluster.expectFilesUnchanged()
+  } finally {
+    await gates.close()
+  }
+}
+
+describe('the next run goes on after a kill', { tags: ['long'] }, () => {
+  const SET_ASIDE = 'set the data of a removed member aside'
+  const END_FIRST_START = 'remove zzz-etcd-deploy-join.conf'
+
+  test('while a blank host joins and leaves', { timeout: 600_000 }, async () => {
+    await layOut('config-file')
+    await killAtEach(four, {
+      'create node.crt': 'starve',
+      'create etcd-prod.service': 'drop',
+      'start etcd-prod': 'drop',
+      [END_FIRST_START]: 'drop',
+    })
+    expect(await layoutOn(4)).toBe(await layoutOn(1))
+    await killAtEach(leaving(), { [SET_ASIDE]: 'drop' })
+  })
+
+  test('while a member is replaced whose unit names only itself', { timeout: 600_000 }, async () => {
+    await layOut('etcdadm')
+    await loseDisk(1)
+    await killAtEach({}, { [SET_ASIDE]: 'drop', 'start etcd': 'orphan', [END_FIRST_START]: 'orphan' })
+    expect(await layoutOn(1)).toBe(await layoutOn(2))
+  })
+})
+
+describe('further work on members', { tags: ['long'] }, () => {
+  test('a new member gets the release and settings of the drop-in', { timeout: 600_000 }, async () => {
+    await layOut('kubespray')
+    await cluster.succeed('deploy', { version: '3.5.30', 'etcd-args': '--snapshot-count=4321' })
+    await loseDisk(3)
+    await change({ ...four, hosts: [1, 2, 4].map(addressOf).join('\n'), prune: 'true' })
+    const started = await lab.on(4, 'cd /proc/$(pgrep -x etcd); ./exe --version; cat cmdline')
+    expect(started).toMatch(/Version: 3\.5\.30[^]*--snapshot-count=4321/)
+    await cluster.events?.etcdctl('endpoint', 'health')
+  })
+
+  test('a member is replaced while systemd keeps starting it without data', async () => {
+    await layOut('kubespray')
+    await loseDisk(3)
+    await lab.on(3, '! systemctl start etcd')
+    await cluster.underWrites(() => cluster.succeed('deploy'))
+    expect((await voters())[2]).not.toBe('')
+    await cluster.expectFilesUnchanged()
+  })
+
+  test('one plan adds a member and then changes a setting', { timeout: 600_000 }, async () => {
+    await layOut('by-hand')
+    const inputs = { ...four, 'etcd-args': '--snapshot-count=4321' }
+    const { outputs } = await cluster.succeed('plan', inputs)
+    await change({ ...inputs, 'expect-plan': outputs['plan-digest'] ?? '' })
+    for (const host of HOSTS) await lab.on(host, 'grep -q count=4321 /proc/$(pgrep -x etcd)/cmdline')
+  })
+
+  test(
+    'a lost quorum is never bootstrapped over, and is rebuilt on request',
+    { timeout: 600_000 },
+    async () => {
+      await layOut('etcdadm')
+      await cluster.etcdctl('put', 'key', 'kept')
+      await cluster.stop([1, 3])
+      for (const host of [1, 3]) await lab.on(host, 'rm -r /var/lib/etcd/member')
+      const failure = await cluster.refusal('deploy')
+      expect(failure).toContain('has lost its quorum')
+      await cluster.succeed('deploy', {
+        'force-new-cluster': `etcd-${addressOf(2)}`,
+        confirm: cluster.clusterId,
+      })
+      expect((await voters()).slice(0, 3)).not.toContain('')
+      expect(await cluster.etcdctl('get', 'key', '--print-value-only')).toBe('kept\n')
+      await cluster.expectFilesUnchanged()
+    },
+  )
+
+  test('moves are refused, and name the input that allows them', async () => {
+    await layOut('kubeasz')
+    const moved = (host: number): string => `${addressOf(host)}0 ssh=root@${addressOf(host)}`
+    for (const host of [1, 2, 3]) await lab.on(host, `ip address add ${addressOf(host)}0/24 dev eth0`)
+    for (const inputs of [
+      { 'data-dir': '/srv/moved', 'move-data': 'true' },
+      { hosts: [addressOf(1), addressOf(2), moved(3)].join('\n') },
+      { hosts: [1, 2, 3].map(moved).join('\n') },
+      { 'peer-port': '2480' },
+    ]) {
+      expect.soft(await cluster.refusal('deploy', inputs)).toMatch(/layout (set )?to own/)
+    }
+    await cluster.expectFilesUnchanged()
+  })
+})

@@ -1,0 +1,145 @@
+import { copyFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import type { Lab } from '../../../lab/lab.js'
+import { run } from '../../../lab/runner.js'
+import { blankHosts, e2eLab, resetHosts, VERSION } from '../support/lab.js'
+import { refused } from '../support/refusal.js'
+import { shownLog } from '../support/shape.js'
+
+const INSTALL = `mkdir -p /usr/local/bin /srv
+tar -xzf /root/etcd.tar.gz -C /usr/local/bin --strip-components=1 --no-same-owner --wildcards '*/etcd' '*/etcdctl'`
+
+/** Of a member that was healthy once, at the ports that clients know. */
+const DATA = `systemd-run --quiet --unit=was-here /usr/local/bin/etcd --data-dir=/srv/was-here
+timeout 60 sh -c 'until /usr/local/bin/etcdctl put a b; do sleep 0.2; done' && systemctl stop was-here`
+
+/** What Docker keeps of a container, in its words and its order, as far as it tells of an etcd. */
+const dockers = (
+  id: string,
+  name: string,
+  source: string,
+): string => `mkdir -p /var/lib/docker/containers/${id}
+cat >/var/lib/docker/containers/${id}/config.v2.json <<'END'
+{"State":{"Running":false,"Pid":0,"ExitCode":0},"ID":"${id}","Path":"/opt/bitnami/scripts/etcd/entrypoint.sh","Args":["/opt/bitnami/scripts/etcd/run.sh"],"Config":{"Hostname":"a","Env":["ETCD_NAME=a","ETCD_DATA_DIR=/bitnami/etcd/data","ETCD_LISTEN_CLIENT_URLS=http://0.0.0.0:2379","ETCD_ROOT_PASSWORD=secret"],"Image":"bitnami/etcd:3.5"},"Name":"/${name}","MountPoints":{"/bitnami/etcd":{"Source":"${source}","Destination":"/bitnami/etcd","RW":true,"Name":"etcd_data"}}}
+END`
+
+const ID = '4f1c9a'.repeat(10)
+
+/** A member of its own, which tells all from a file and listens at ports that nobody would look at. */
+const byFile = (address: string): string => `cat >/etc/kv.yml <<END
+name: db-1
+data-dir: /srv/kv
+listen-peer-urls: http://${address}:12380
+initial-advertise-peer-urls: http://${address}:12380
+listen-client-urls: http://${address}:12379
+advertise-client-urls: http://${address}:12379
+initial-cluster: db-1=http://${address}:12380
+END
+cat >/etc/systemd/system/etcd-prod.service <<END
+[Service]
+Type=notify
+ExecStart=/usr/local/bin/etcd --config-file /etc/kv.yml
+END
+systemctl daemon-reload && systemctl start etcd-prod`
+
+describe('no cluster is founded over', () => {
+  let lab: Lab
+  let inputs: Record<string, string>
+  let address: string
+  const on = (line: string): Promise<string> => lab.on(1, line)
+
+  beforeAll(async () => {
+    lab = await e2eLab()
+    await blankHosts(lab, [1])
+    inputs = await lab.inputs([1], VERSION)
+    address = lab.hosts[0]!.address
+  })
+  beforeEach(async () => {
+    await resetHosts(lab, [1])
+    await copyFile(lab.mirror.archives[VERSION]!.file, join(lab.dir, 'hosts/1/root/root/etcd.tar.gz'))
+    await on(INSTALL)
+  })
+  afterAll(() => blankHosts(lab, [1]))
+
+  test.each([
+    ['a volume', '/var/lib/docker/volumes/etcd_data/_data', '/data'],
+    ['a folder of the host', '/home/db/etcd', ''],
+  ])('a stopped container of Docker, which has its data in %s', async (_, source, below) => {
+    await on(
+      `${DATA}\nmkdir -p ${source} && cp -aT /srv/was-here ${source}${below} && rm -r /srv/was-here\n${dockers(ID, 'etcd1', source)}`,
+    )
+    const { failure, log } = await refused(lab, inputs, [1])
+    expect(failure).toContain(
+      `holds no data in /var/lib/etcd; and has the container of an etcd (etcd1), which is not running, with data in ${source}${below}, which holds a member's data (keep its data`,
+    )
+    expect(failure).toContain('start its container again (etcd1)')
+    expect(log).not.toContain('secret')
+  })
+
+  test('a stopped container of Podman', async () => {
+    const config = '/var/lib/containers/storage/overlay-containers/77ab/userdata'
+    await on(`${DATA}\nmkdir -p ${config} && mv /srv/was-here /home/pod-data
+echo '{"process":{"args":["/usr/local/bin/etcd","--data-dir=/data"]},"mounts":[{"destination":"/data","type":"bind","source":"/home/pod-data"}]}' >${config}/config.json`)
+    const { failure } = await refused(lab, inputs, [1])
+    expect(failure).toContain(
+      'has the container of an etcd (77ab), which is not running, with data in /home/pod-data, which',
+    )
+  })
+
+  test('an etcd at the same address and other ports, which runs or not', async () => {
+    await on(byFile(address))
+    const named = { ...inputs, 'service-name': 'etcd' }
+    const runs = await refused(lab, named, [1])
+    expect(runs.failure).toMatch(
+      /runs an etcd at this member's address \(pid \d+ in etcd-prod\.service\) with data in \/srv\/kv, according to its config file \/etc\/kv\.yml \(leave it running: /,
+    )
+    await on('systemctl stop etcd-prod')
+    const stopped = await refused(lab, named, [1])
+    expect(stopped.failure).toContain(
+      "has the unit of an etcd at this member's address (etcd-prod.service, inactive) with data in /srv/kv, which holds a member's data, according to its config file /etc/kv.yml",
+    )
+    // Whoever wants another one beside it says so.
+    const beside = { 'service-name': 'etcd-two', 'client-port': '22379', 'peer-port': '22380' }
+    const plan = await run({ ...inputs, ...beside, operation: 'plan' })
+    expect(plan.exitCode, shownLog(plan)).toBe(0)
+    expect(shownLog(plan)).toContain('also here: etcd-prod.service')
+  })
+
+  test('a static pod at other ports, while its kubelet is stopped', async () => {
+    await on(`${DATA}\nmkdir -p /etc/kubernetes/manifests && mv /srv/was-here /home/pod-etcd
+cat >/etc/kubernetes/manifests/etcd.yaml <<END
+spec:
+  containers:
+  - command:
+    - etcd
+    - --data-dir=/home/pod-etcd
+    - --listen-client-urls=https://${address}:4001
+    - --initial-advertise-peer-urls=https://${address}:7001
+END`)
+    const { failure } = await refused(lab, inputs, [1])
+    expect(failure).toContain('the static pod /etc/kubernetes/manifests/etcd.yaml is stopped (keep its data')
+  })
+
+  test("a config file that a user's process names is read only with that user's rights", async () => {
+    const etcd = '/usr/local/bin/etcd --config-file /tmp/mine.yml'
+    await on(`echo 'data-dir: /tmp/mine' >/tmp/mine.yml && echo '${etcd}; true' >/tmp/work && chmod 644 /tmp/mine.yml /tmp/work
+systemd-run --quiet --unit=somebody --uid=daemon sh /tmp/work
+timeout 60 sh -c 'until [ -f /tmp/mine/member/snap/db ]; do sleep 0.1; done'`)
+    const planned = async () => (await run({ ...inputs, operation: 'plan' })).log
+    expect(await planned()).toContain('with data in /tmp/mine,')
+    await on("echo 'data-dir: /only-for-root' >/tmp/mine.yml && chmod 600 /tmp/mine.yml")
+    expect(await planned()).toContain(
+      'with data in its default directory, according to its config file /tmp/mine.yml',
+    )
+  })
+
+  test('but a process of any user that is only called etcd stops nothing', async () => {
+    await on(`cp /bin/sleep /tmp/etcd && echo '/tmp/etcd 600' >/tmp/work && chmod 755 /tmp/etcd /tmp/work
+systemd-run --quiet --unit=somebody --uid=daemon sh /tmp/work && timeout 20 sh -c 'until pgrep -x etcd; do sleep 0.1; done'`)
+    const plan = await run({ ...inputs, operation: 'plan' })
+    expect(plan.exitCode, shownLog(plan)).toBe(0)
+    expect(shownLog(plan)).toContain('bootstrap 1 member with etcd ')
+    expect(await on('systemctl is-active somebody')).toBe('active\n')
+  })
+})

@@ -1,0 +1,147 @@
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { openGates } from '../../../lab/gate.js'
+import type { Lab } from '../../../lab/lab.js'
+import { casesOf } from '../../long.js'
+import { adopt, type Adopted, CHANGEABLE, underWrites } from '../support/adopted.js'
+import { disturbed, killing } from '../support/kill-at.js'
+import { blankHosts, e2eLab, newestIn } from '../support/lab.js'
+import { shownLog } from '../support/shape.js'
+
+const HOSTS = [1, 2, 3]
+const OWN = { layout: 'own' }
+const MINUTES = 600_000
+
+let lab: Lab
+beforeAll(async () => {
+  lab = await e2eLab(HOSTS.length)
+})
+afterAll(() => blankHosts(lab, HOSTS))
+
+const onAll = (line: string) => Promise.all(HOSTS.map(async (host) => (await lab.on(host, line)).trim()))
+const thrice = (text: string) => HOSTS.map(() => text)
+const pid = (service = 'etcd') => `$(systemctl show -p MainPID --value ${service})`
+const runsAs = (service?: string) =>
+  onAll(`ps -o user=,args= -p ${pid(service)} | tr -s ' ' | cut -d ' ' -f 1,2`)
+
+/** Returns the settings that each member logged at its last start, without those that a layout is about. */
+const settings = async (service?: string) =>
+  (await onAll(`journalctl -o cat _PID=${pid(service)} | grep -F 'starting an etcd server'`)).map((line) =>
+    // etcd's default mode is empty only with a config file. Without a retention it has no effect.
+    Object.entries(
+      JSON.parse(line.replace(/""(?=,"auto-compaction-retention":"0s")/, '"periodic"')) as object,
+    ).filter(
+      ([name]) =>
+        !/^(ts|caller|go-.*|git-sha|member-initialized|initial-cluster.*|listen-metrics-urls)$/.test(name),
+    ),
+  )
+
+const expectEmptyPlan = async (cluster: Adopted, more: Record<string, string> = {}): Promise<void> =>
+  expect((await cluster.succeed('plan', more)).log).toContain('the plan changes nothing')
+
+test.each(casesOf(CHANGEABLE, CHANGEABLE.indexOf('kubespray')))(
+  '%s gets our layout, and keeps its settings',
+  async (name) => {
+    const cluster = await adopt(lab, name)
+    const { service } = cluster.form
+    const kept = () =>
+      Promise.all([settings(service), cluster.etcdctl('member', 'list'), onAll(`echo ${pid('etcd-events')}`)])
+    const before = await kept()
+    const digest = (await cluster.succeed('plan', OWN)).outputs['plan-digest']!
+    await cluster.expectFilesUnchanged()
+
+    const { log, summary, outputs } = await cluster.underWrites(() =>
+      cluster.succeed('deploy', { ...OWN, 'expect-plan': digest }),
+    )
+    expect(outputs).toMatchObject({ changed: 'true', healthy: 'true', 'cluster-id': cluster.clusterId })
+    expect(log.match(/systemd-analyze security: 9\.\d UNSAFE before, 1\.\d OK after/g)).toHaveLength(3)
+    expect(summary).toMatch(/9\\?\.\d UNSAFE \| 1\\?\.\d OK/)
+    expect(await runsAs(service)).toEqual(thrice('etcd /opt/kube/bin/etcd'))
+    expect(await kept()).toEqual(before)
+    await Promise.all([expectEmptyPlan(cluster), expectEmptyPlan(cluster, OWN), cluster.succeed('backup')])
+    if (name === 'debian') expect(await onAll('systemctl start etcd2; pgrep -cx etcd')).toEqual(thrice('1'))
+    if (name === 'kubespray')
+      expect(await lab.on(1, 'openssl x509 -noout -text -in /etc/kubernetes/ssl/etcd.pem')).toContain(
+        'DNS:etcd.kube-system.svc',
+      )
+  },
+  MINUTES,
+)
+
+test(
+  "both of kubespray's clusters become ours, and one is upgraded with its inherited flags",
+  { tags: ['long'], timeout: MINUTES },
+  async () => {
+    const cluster = await adopt(lab, 'kubespray')
+    const events = { 'peer-port': '2382' }
+    await underWrites({ ...cluster, ...cluster.events }, () =>
+      cluster.underWrites(async () => {
+        await cluster.succeed('deploy', { ...OWN, ...events })
+        const pids = await onAll(`echo ${pid('etcd-events')}`)
+        await cluster.succeed('deploy', { ...OWN, version: newestIn(lab) })
+        expect(await onAll(`echo ${pid('etcd-events')}`)).toEqual(pids)
+      }),
+    )
+    expect(await runsAs('etcd-events')).toEqual(thrice('etcd /opt/etcd-deploy/etcd-events/bin/etcd'))
+    expect(await runsAs()).toEqual(thrice('etcd /opt/kube/bin/etcd'))
+    for (const more of [{}, events, { 'service-name': 'etcd-events' }]) await expectEmptyPlan(cluster, more)
+  },
+)
+
+test(
+  'a member that does not start gets its unit, drop-in and owner back, and a killed run is continued',
+  { tags: ['long'], timeout: MINUTES },
+  async () => {
+    const cluster = await adopt(lab, 'etcdadm')
+    await cluster.succeed('deploy', { 'etcd-args': '--snapshot-count=12345' })
+    const state = () => onAll('systemctl cat etcd; find /var/lib/etcd ! -user root')
+    const before = await state()
+    await cluster.underWrites(async () => {
+      const failure = await cluster.refusal('deploy', {
+        ...OWN,
+        'etcd-args': '--log-outputs=stderr,/var/log/etcd.log',
+      })
+      expect(failure).toMatch(/reverted/)
+      expect(await state()).toEqual(before)
+      expect(await runsAs()).toEqual(thrice('root /opt/bin/etcd'))
+      await cluster.expectFilesUnchanged()
+
+      const gates = await openGates(lab, HOSTS)
+      for (const fate of ['drop', 'orphan'] as const) {
+        const act = killing({ fate })
+        const killed = await disturbed(
+          gates,
+          { ...cluster.inputs, ...OWN },
+          { command: 'restart etcd', turn: 1, act },
+          {},
+        )
+        expect(killed.exitCode, shownLog(killed)).toBeNull()
+      }
+      await cluster.succeed('deploy', OWN)
+      await expectEmptyPlan(cluster)
+      await gates.close()
+    })
+    expect(await onAll('systemctl cat etcd | grep -c -e "^# /" -e snapshot-count=12345')).toEqual(thrice('2'))
+  },
+)
+
+for (const name of ['debian', 'config-file'] as const) {
+  test(
+    `the directories of ${name} serve for a replacement and a restore, and can be left`,
+    { tags: ['long'], timeout: MINUTES },
+    async () => {
+      const cluster = await adopt(lab, name)
+      await cluster.succeed('deploy', OWN)
+      const before = await settings(cluster.form.service)
+      await blankHosts(lab, [3])
+      await cluster.succeed('deploy')
+      expect(await settings(cluster.form.service)).toEqual(before)
+      await cluster.succeed('backup')
+      await cluster.succeed('restore', { 'restore-from': 'latest', confirm: cluster.clusterId })
+      await cluster.underWrites(() =>
+        cluster.succeed('deploy', { 'data-dir': '/srv/moved', 'wal-dir': 'none', 'move-data': 'true' }),
+      )
+      expect(await onAll('ls /srv/moved/member')).toEqual(thrice('snap\nwal'))
+      await expectEmptyPlan(cluster)
+    },
+  )
+}

@@ -1,0 +1,154 @@
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { openGates } from '../../../lab/gate.js'
+import type { Lab } from '../../../lab/lab.js'
+import { adopt, type Adopted, underWrites } from '../support/adopted.js'
+import { disturbed, killing } from '../support/kill-at.js'
+import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
+
+type Texts = Readonly<Record<string, string>>
+const HOSTS = [1, 2, 3]
+const MINUTES = 600_000
+const BY_PORT = { 'client-port': '12379' }
+
+let lab: Lab
+/** Another tool's cluster at the usual places and ports. */
+let first: Adopted
+let closeGates = async (): Promise<void> => {}
+let firstPids: readonly string[]
+
+const onAll = (line: string) => Promise.all(HOSTS.map(async (host) => (await lab.on(host, line)).trim()))
+const pids = (service: string) => onAll(`systemctl show -p MainPID --value ${service}`)
+const unit = (service: string, host = 1) => lab.on(host, `cat /etc/systemd/system/${service}.service`)
+const deploy = (more: Texts) => first.succeed('deploy', more)
+const expectEmptyPlan = async (more: Texts): Promise<void> =>
+  expect((await first.succeed('plan', more)).log).toContain('the plan changes nothing')
+
+/** Does `work` while a client writes to the second cluster. */
+const whileWriting = <T>(work: () => Promise<T>): Promise<T> => {
+  const clientUrls = first.clientUrls.map((url) => url.replace(':2379', ':12379'))
+  const etcdctl = (...args: readonly string[]) => first.etcdctl(`--endpoints=${clientUrls.join()}`, ...args)
+  return underWrites({ ...first, clientUrls, etcdctl }, work)
+}
+
+beforeAll(async () => {
+  lab = await e2eLab(HOSTS.length)
+  first = await adopt(lab, 'kubeasz')
+  firstPids = await pids('etcd')
+})
+afterAll(() => blankHosts(lab, HOSTS).then(closeGates))
+
+test(
+  'a second cluster gets places of its own, and keeps what is no longer given',
+  async () => {
+    await deploy({
+      ...BY_PORT,
+      version: VERSION,
+      'service-name': 'etcd-b',
+      'peer-port': '12380',
+      'wal-dir': '/srv/wal',
+      hardening: 'false',
+      'metrics-urls': 'http://127.0.0.1:9379',
+      'certificate-subject': 'CN=b',
+      'certificate-sans': 'b.example',
+      'certificate-key': 'ecdsa-p256',
+    })
+    expect(await unit('etcd-b')).toMatch(
+      /\/opt\/etcd-deploy\/etcd-b\/bin\/etcd .*\/etc\/etcd-deploy\/etcd-b\/ca.pem .*=\/var\/lib\/etcd-b /s,
+    )
+    await Promise.all([BY_PORT, { 'service-name': 'etcd-b' }].map(expectEmptyPlan))
+  },
+  MINUTES,
+)
+
+const ELSEWHERE = {
+  'service-name': 'etcd-c',
+  'service-user': 'other',
+  'ca-dir': '/etc/c',
+  'bin-dir': '/opt/c',
+}
+
+test(
+  'a change of places is reverted if it fails, if its run is killed, and after a power loss',
+  { tags: ['long'], timeout: MINUTES },
+  async () => {
+    const state = () =>
+      onAll(
+        'systemctl cat etcd-b; systemctl is-enabled etcd-b; systemctl is-active etcd-b; ls /etc/systemd/system; find /var/lib/etcd-b /srv/wal ! -user etcd',
+      )
+    const before = await state()
+    const moving = { ...BY_PORT, ...ELSEWHERE }
+    await whileWriting(async () => {
+      expect(
+        await first.refusal('deploy', { ...moving, 'etcd-args': '--log-outputs=stderr,/var/log/etcd.log' }),
+      ).toMatch(/reverted/)
+      expect(await state()).toEqual(before)
+      const gates = await openGates(lab, HOSTS)
+      closeGates = () => gates.close()
+      const kill = (command: string) =>
+        disturbed(
+          gates,
+          { ...first.inputs, ...moving },
+          { command, turn: 1, act: killing({ fate: 'drop' }) },
+          {},
+        )
+      expect((await kill('confirm the change')).exitCode).toBeNull()
+      const host = String((await pids('etcd-b')).indexOf('0') + 1)
+      await lab.command('kill', host)
+      await lab.command('boot', host)
+      await expect.poll(() => state().catch(String), { timeout: 60_000, interval: 1000 }).toEqual(before)
+      expect((await kill('restart etcd-c')).exitCode).toBeNull()
+    })
+    firstPids = await pids('etcd')
+  },
+)
+
+test(
+  'its name, user, programs and certificates change in one rolling restart',
+  async () => {
+    await whileWriting(() => deploy({ ...BY_PORT, ...ELSEWHERE, 'metrics-urls': 'none' }))
+    expect(await unit('etcd-c')).toMatch(
+      /User=other.*=\/opt\/c\/etcd .*=\/etc\/c\/ca.pem .*=\/srv\/wal\/wal .*metrics-urls=http:\/\/127.0.0.1:2381\n/s,
+    )
+    expect(await lab.on(2, 'openssl x509 -noout -text -in /etc/c/etcd.pem')).toMatch(
+      /Subject: CN ?= ?b\n.*DNS:b.example/s,
+    )
+    expect(await onAll('find /etc/systemd/system -name "*etcd-b*"; systemctl is-enabled etcd-c')).toEqual(
+      HOSTS.map(() => 'enabled'),
+    )
+    await expectEmptyPlan(BY_PORT)
+    expect(await pids('etcd')).toEqual(firstPids)
+    await first.expectFilesUnchanged()
+  },
+  MINUTES,
+)
+
+test(
+  'two clusters of ours are changed at the same time, each with its own metrics',
+  { tags: ['long'], timeout: MINUTES },
+  async () => {
+    const third = { 'service-name': 'etcd-d' }
+    const ports = { ...third, 'client-port': '22379', 'peer-port': '22380', version: VERSION }
+    expect(await first.refusal('plan', { ...ports, 'ca-dir': '/etc/c' })).toContain(
+      '/etc/c is used by etcd-c',
+    )
+    await deploy(ports)
+    expect(await unit('etcd-d')).toContain('--listen-metrics-urls=http://127.0.0.1:22381\n')
+    await whileWriting(() =>
+      Promise.all([
+        deploy({ 'service-name': 'etcd-c', 'service-user': 'etcd' }),
+        deploy({ ...third, 'peer-port': '22390', 'client-port': '22389' }),
+      ]),
+    )
+    await expectEmptyPlan({ 'peer-port': '22390' })
+    for (const more of [third, BY_PORT])
+      expect((await first.succeed('health', more)).log).not.toMatch(/no live connection|cannot check/)
+  },
+)
+
+test('a new member gets what the others have', { tags: ['long'], timeout: MINUTES }, async () => {
+  const before = await unit('etcd-d', 3)
+  await blankHosts(lab, [3])
+  await deploy({ 'client-port': '22389' })
+  const lasting = (text: string) => text.replace(/"?--initial-.*/g, '')
+  expect(lasting(await unit('etcd-d', 3))).toBe(lasting(before))
+})

@@ -1,0 +1,174 @@
+import { existsSync } from 'node:fs'
+import { mkdir, mkdtemp, readFile, rm, utimes } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { beforeAll, expect, test } from 'vitest'
+import type { Lab } from '../../../lab/lab.js'
+import { run } from '../../../lab/runner.js'
+import { bySourcing, type Start, startElsewhere } from '../support/elsewhere.js'
+import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
+import { passed } from '../support/shape.js'
+
+const HOST = 5
+
+let lab: Lab
+let clusterId: string
+
+beforeAll(async () => {
+  lab = await e2eLab()
+  await resetHosts(lab, [HOST])
+  const deployed = await run(await lab.inputs([HOST], VERSION))
+  passed(deployed)
+  clusterId = deployed.outputs['cluster-id'] ?? ''
+})
+
+/** Words that check health over SSH. */
+const health = (): string[] => [
+  '--operation',
+  'health',
+  '--hosts',
+  lab.hosts[HOST - 1]?.address ?? '',
+  `--ssh-known-hosts=@${lab.ssh.knownHostsFile}`,
+  `--ssh-private-key=@${lab.ssh.keyFile}`,
+]
+
+test('helps, and tells its version', async () => {
+  const help = await startElsewhere({ words: ['--help'] })
+  expect(help.exitCode).toBe(0)
+  expect(help.log).toContain('Usage: etcd-deploy OPERATION [--INPUT VALUE]...')
+  expect(help.log).toContain('  --renew-before VALUE   (default: 30d)')
+  const version = await startElsewhere({ words: ['--version'] })
+  const { version: expected } = JSON.parse(
+    await readFile(new URL('../../../package.json', import.meta.url), 'utf8'),
+  ) as {
+    version: string
+  }
+  expect([version.exitCode, version.log]).toEqual([0, `${expected}\n`])
+  expect([help.files, version.files]).toEqual([{}, {}])
+})
+
+test('checks health with defaults of action.yml, and warns of a variable that means nothing', async () => {
+  const result = await startElsewhere({ words: health(), env: { ETCD_DEPLOY_HEALTH_TIMOUT: '1s' } })
+  expect(result.exitCode, result.log).toBe(0)
+  expect(result.log).toContain('warning: ETCD_DEPLOY_HEALTH_TIMOUT matches no input')
+  expect((await bySourcing(result))['cluster-id']).toBe(clusterId)
+})
+
+test('reports a missing ca-key as an invalid input, once the cluster turns out to be ours', async () => {
+  const words = ['deploy', ...health().slice(2), `--ca-cert=@${lab.ca.certFile}`]
+  const { exitCode, log } = await startElsewhere({ words })
+  expect(exitCode, log).toBe(2)
+  expect(log).toContain('1 invalid input; nothing was changed on any host:\n- ca-key is empty: ')
+})
+
+test('says all that is wrong at once, with status 2, and repeats no secret', async () => {
+  const words = [
+    '--host',
+    'a',
+    '--ca-key',
+    'hunter22',
+    '--ssh-port=x',
+    '--hosts=@/nothing',
+    'stray-hunter33',
+    '--soak',
+  ]
+  const { exitCode, log, files } = await startElsewhere({ words })
+  expect(exitCode).toBe(2)
+  for (const problem of [
+    'ca-key (secret) must not be given on the command line',
+    '--host is not an input: did you mean --hosts?',
+    '--soak has no value',
+    '--hosts names a file that cannot be read: /nothing: ENOENT',
+    'the command line has a word that is neither a flag',
+    'ssh-port "x" is not a port',
+  ])
+    expect(log).toContain(`\n- ${problem}`)
+  expect([log, ...Object.values(files)].join('\n')).not.toMatch(/hunter/)
+  expect(files['etcd-deploy-junit.xml']).toContain('<failure')
+})
+
+test('says so where a plugin has a setting that is none', async () => {
+  const env = { CI: 'woodpecker', PLUGIN_OPERATION: 'health', PLUGIN_HOST: '10.0.0.1' }
+  const { exitCode, log } = await startElsewhere({ env })
+  expect(exitCode).toBe(2)
+  expect(log).toContain('- host is not a setting of this plugin')
+})
+
+test('stops at the first signal, and tells where', async () => {
+  const words = [...health(), '--max-latency=1ms', '--commit-probe=10000', '--health-timeout=60s']
+  let sent = false
+  const { exitCode, log, files } = await startElsewhere({
+    words,
+    onText: (text, signal) => {
+      if (sent || (!text.includes('== Commit latency') && !text.includes('waiting up to'))) return
+      sent = true
+      signal('SIGINT')
+    },
+  })
+  expect(exitCode).toBe(1)
+  expect(log).toContain('error: the run was cancelled: by SIGINT, during "')
+  expect(files['etcd-deploy-summary.md']).toContain('the run was cancelled')
+})
+
+test('leaves results where it is told to, and clears away what a killed run left long ago', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-results-'))
+  const stale = join(folder, 'cache', 'etcd-deploy', '.partial-of-a-killed-run')
+  await mkdir(stale, { recursive: true })
+  const dayAgo = new Date(Date.now() - 25 * 3_600_000)
+  await utimes(stale, dayAgo, dayAgo)
+  const env = { ETCD_DEPLOY_RESULTS_DIR: join(folder, 'results'), XDG_CACHE_HOME: join(folder, 'cache') }
+  const result = await startElsewhere({ words: health(), env })
+  expect(result.exitCode, result.log).toBe(0)
+  expect(result.files).toEqual({})
+  expect(await readFile(join(folder, 'results', 'etcd-deploy.env'), 'utf8')).toContain('_HEALTHY=true\n')
+  expect(existsSync(stale)).toBe(false)
+  await rm(folder, { recursive: true })
+})
+
+/** The same for a person: the operation first, the keys of hosts where ssh has them. */
+const asPerson = async (...words: string[]): Promise<Start> => ({
+  words: [
+    'health',
+    '--hosts',
+    lab.hosts[HOST - 1]?.address ?? '',
+    `--ssh-private-key=@${lab.ssh.keyFile}`,
+    ...words,
+  ],
+  before: { '.ssh/known_hosts': `|not a line\n${await readFile(lab.ssh.knownHostsFile, 'utf8')}` },
+  env: { CI: '' },
+})
+
+test('works on a terminal, in colour, without known_hosts of its own, and leaves no file', async () => {
+  const { exitCode, log, files } = await startElsewhere({ ...(await asPerson()), terminal: true })
+  expect(exitCode, log).toBe(0)
+  expect(log).toContain('\u001b[1m== Health of every endpoint\u001b[22m')
+  expect(log).toMatch(/Host keys are checked against \S+\/\.ssh\/known_hosts\./)
+  expect(files).toEqual({})
+})
+
+test('--json: the report alone on standard output', async () => {
+  const { exitCode, stdout, stderr } = await startElsewhere(await asPerson('--json'))
+  expect(exitCode, stderr).toBe(0)
+  expect(JSON.parse(stdout)).toMatchObject({ operation: 'health', healthy: true })
+  expect(stderr).toContain('== Health of every endpoint')
+})
+
+test('--exit-code: 0 where a plan has nothing to do, 2 where it changes something, 1 where it cannot be made', async () => {
+  const { words = [], ...start } = await asPerson(`--ca-cert=@${lab.ca.certFile}`, '--exit-code')
+  const plan = (...more: string[]) =>
+    startElsewhere({ ...start, words: ['plan', ...words.slice(1), ...more] })
+  const inputs = await lab.inputs([HOST], VERSION)
+  const same = Object.entries(inputs)
+    .filter(([name]) =>
+      /^(?:version|download-base-url|archive|archive-sha256|service-name|certificate-key)$/.test(name),
+    )
+    .map(([name, value]) => `--${name}=${value}`)
+  const none = await plan(...same)
+  expect(none.exitCode, none.log).toBe(0)
+  const some = await plan(...same, '--etcd-args=--snapshot-count=40000', '--allow-downtime')
+  expect(some.exitCode, some.log).toBe(2)
+  expect(some.stderr).not.toContain('error: ')
+  const bad = await plan('--soak=x')
+  expect(bad.exitCode, bad.log).toBe(1)
+  expect(bad.stderr).toContain('error: ')
+})

@@ -1,0 +1,187 @@
+import { execFile, spawn } from 'node:child_process'
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { delimiter, join } from 'node:path'
+import { promisify } from 'node:util'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { parse } from 'yaml'
+import type { Lab } from '../../../lab/lab.js'
+import { BUNDLE, run } from '../../../lab/runner.js'
+import { KEPT_INPUTS } from '../../../src/cluster/desired.js'
+import { quote } from '../../../src/ssh/shell.js'
+import { textOf } from '../../docs/pages.js'
+import { inputsOf, namesUsed, ourSteps, type Workflow } from '../../workflows/workflow.js'
+import { adopt } from '../support/adopted.js'
+import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
+import { passed, shownLog } from '../support/shape.js'
+
+const HOSTS = [1, 2, 3]
+/** Inputs that are not the defaults, and that the second `init` must find on the hosts. */
+const UNUSUAL = {
+  'service-name': 'kv',
+  'service-user': 'kv',
+  'data-dir': '/srv/kv',
+  'wal-dir': '/srv/kv-log',
+  'client-port': '12379',
+  'peer-port': '12380',
+  'certificate-key': 'ecdsa-p256',
+  'certificate-sans': '192.0.2.7',
+  'certificate-days': '90',
+  'etcd-args': '--snapshot-count=20000\n--log-level=warn',
+}
+
+const home = mkdtempSync(join(tmpdir(), 'etcd-deploy-init-'))
+const repository = join(home, 'repository')
+const keys = join(home, 'my keys')
+const env = {
+  PATH: [join(home, 'bin'), process.env['PATH']].join(delimiter),
+  HOME: home,
+  TERM: 'xterm',
+  STUB_GH: join(home, 'github'),
+  GH_REPO: 'owner/repo',
+}
+let lab: Lab
+let addresses: readonly string[]
+
+beforeAll(async () => {
+  lab = await e2eLab()
+  await blankHosts(lab, HOSTS)
+  addresses = HOSTS.map((host) => lab.hosts[host - 1]!.address)
+  for (const folder of ['repository/.git', 'bin']) mkdirSync(join(home, folder), { recursive: true })
+  writeFileSync(join(home, 'bin/gh'), textOf('__tests__/docs/stub-gh.sh'), { mode: 0o755 })
+})
+afterAll(async () => {
+  await Promise.all(HOSTS.map((host) => lab.on(host, 'sed -i "/ etcd-deploy$/d" /root/.ssh/authorized_keys')))
+  rmSync(home, { recursive: true })
+})
+
+/** Runs `init`. With `answers` it gets a pseudo-terminal, and each one is typed when its question appears. */
+const init = (flags: Readonly<Record<string, string>>, answers?: [question: string, answer: string][]) =>
+  new Promise<{ code: number | null; log: string }>((resolve) => {
+    const words = Object.entries(flags).map(([name, value]) => `--${name}=${value}`)
+    const line = `exec ${[process.execPath, BUNDLE, 'init', ...words].map(quote).join(' ')}`
+    const options = { cwd: repository, env }
+    const child = answers
+      ? spawn('script', ['-qec', line, '/dev/null'], options)
+      : spawn('sh', ['-c', line], options)
+    let log = ''
+    let answeredAt = 0
+    const hear = (chunk: Buffer): void => {
+      log += chunk.toString().replaceAll('\r', '')
+      if (!answers?.[0] || !log.includes(answers[0][0], answeredAt)) return
+      answeredAt = log.length
+      child.stdin.write(answers.shift()![1])
+    }
+    child.stdout.on('data', hear)
+    child.stderr.on('data', hear)
+    child.on('close', (code) => resolve({ code, log }))
+  })
+
+/** Returns the inputs of a written workflow, with the secrets that `gh` has stored. */
+const workflowInputs = (path: string) => {
+  const job = (parse(readFileSync(join(repository, path), 'utf8')) as Workflow).jobs['etcd']!
+  const stored = (name: string): string =>
+    readFileSync(join(env.STUB_GH, job.environment!, name.replace(/^vars\./, 'variables.')), 'utf8')
+  const names = [...namesUsed(job, 'secrets'), ...namesUsed(job, 'vars')]
+  return inputsOf(ourSteps(job)[0]!, Object.fromEntries(names.map((name) => [name, stored(name)])))
+}
+
+const initAgain = (workflow: string, hosts = addresses) =>
+  init({
+    workflow,
+    hosts: hosts.join(','),
+    'ssh-private-key': `@${keys}/etcd-deploy`,
+    'ssh-known-hosts': `@${keys}/known_hosts`,
+  })
+
+test('hides a passphrase, and ends at Ctrl-C', async () => {
+  const flags = {
+    hosts: addresses[0]!,
+    'ssh-user': 'root',
+    'ssh-private-key': `@${lab.ssh.encryptedKeyFile}`,
+  }
+  const { code, log } = await init(flags, [
+    ['Passphrase', `${lab.ssh.passphrase}\r`],
+    ['this action', '\x03'],
+  ])
+  expect(code, log).toBe(130)
+  expect(log).not.toContain(lab.ssh.passphrase)
+})
+
+test('at a terminal, for blank hosts: its commands and its workflow end in a healthy cluster', async () => {
+  const lent = await lab.inputs(HOSTS, VERSION)
+  const release = {
+    version: VERSION,
+    'download-base-url': lent['download-base-url']!,
+    'archive-sha256': lent['archive-sha256']!,
+  }
+  const files = () =>
+    lab.on(1, "find /etc /opt /root /srv /usr/local /var/lib -name systemd -prune -o -printf '%p %T@\\n'")
+  const before = await files()
+  const { code, log } = await init({ ...UNUSUAL, ...release }, [
+    ['Addresses', `${addresses.map((address, index) => `${address} name=kv${index}`).join(', ')}\r`],
+    ['SSH user', '\r'],
+    ['private key', `${lab.ssh.keyFile}\r`],
+    ['this action', '\r'],
+    ['runner', '\r'],
+    ['environment', '\r'],
+    ['Workflow file', '\r'],
+    ['Folder for keys', '~/my keys\r'],
+    ['(yes/no)', 'yes\r'],
+  ])
+  expect(code, log).toBe(0)
+  expect(await files()).toBe(before)
+  expect(log).toContain((await lab.on(2, 'ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub')).split(' ')[1])
+  for (const name of ['ca-key.pem', 'etcd-deploy']) {
+    expect(statSync(join(keys, name)).mode & 0o777).toBe(0o600)
+    expect(log).not.toContain(readFileSync(join(keys, name), 'utf8').split('\n')[4])
+  }
+  await promisify(execFile)('sh', ['-ec', log.match(/^ {5}\S.*/gm)!.join('\n')], { cwd: repository, env })
+  passed(await run(workflowInputs('.github/workflows/etcd.yml')))
+})
+
+test('without a terminal, from addresses only: finds the inputs whose plan is empty', async () => {
+  const { code, log } = await initAgain('found.yml')
+  expect(code, log).toBe(0)
+  expect(log).toContain('its plan is empty')
+  const inputs = workflowInputs('found.yml')
+  const planned = await run({ ...inputs, operation: 'plan' })
+  expect(planned.outputs['plan-kind'], shownLog(planned)).toBe('none')
+  for (const [name, value] of Object.entries(UNUSUAL))
+    expect(inputs[name], name).toBe(KEPT_INPUTS.some((kept) => kept === name) ? undefined : value)
+  expect(inputs['expect-cluster-id']).toMatch(/^[\da-f]+$/)
+})
+
+test('writes nothing if a deploy would be refused', async () => {
+  const { code, log } = await initAgain('part.yml', addresses.slice(0, 1))
+  expect(code, log).toBe(1)
+  expect(log).toContain('kv2')
+  expect(existsSync(join(repository, 'part.yml'))).toBe(false)
+})
+
+test('shows what no input describes', async () => {
+  await lab.on(
+    2,
+    "sed -i 's/^LimitNOFILE=.*/LimitNOFILE=4096/' /etc/systemd/system/kv.service; systemctl daemon-reload",
+  )
+  const { code, log } = await initAgain('edited.yml')
+  expect(code, log).toBe(0)
+  expect(log).toMatch(/would CHANGE the cluster[^]*LimitNOFILE/)
+})
+
+test("needs only the hosts for another tool's cluster", async () => {
+  const { clusterId } = await adopt(lab, 'config-file', HOSTS)
+  const { code, log } = await init({
+    workflow: 'theirs.yml',
+    'keys-dir': `${keys}/theirs`,
+    hosts: addresses.join(','),
+    'ssh-private-key': `@${lab.ssh.keyFile}`,
+    'ssh-known-hosts': `@${keys}/known_hosts`,
+  })
+  expect(code, log).toBe(0)
+  expect(log).toContain('its plan is empty')
+  const inputs = Object.entries(workflowInputs('theirs.yml')).filter(
+    ([name]) => !/^ssh-|^ca-(cert|key)/.test(name),
+  )
+  expect(Object.fromEntries(inputs)).toEqual({ hosts: addresses.join('\n'), 'expect-cluster-id': clusterId })
+})

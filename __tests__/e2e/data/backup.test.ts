@@ -1,0 +1,225 @@
+import { createHash } from 'node:crypto'
+import { mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { Decrypter, generateIdentity, identityToRecipient } from 'age-encryption'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { run, type RunResult, start } from '../../../lab/runner.js'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { VERSION } from '../support/lab.js'
+import { fromBase64 } from '../support/member-gateway.js'
+import { etcdctl } from '../support/roll-faults.js'
+import { shownLog } from '../support/shape.js'
+import { startWriter } from '../support/writers.js'
+
+const DIR = '/var/backups/etcd'
+
+let at: AtWork
+let folder: string
+/** The member that gives snapshots: the first that follows. */
+let source: number
+let inputs: Record<string, string>
+let starts: readonly number[]
+
+beforeAll(async () => {
+  at = await clusterAtWork(3, VERSION)
+  folder = await mkdtemp(join(tmpdir(), 'etcd-backup-'))
+  source = (await at.leaderNow()) === 1 ? 2 : 1
+  starts = await at.starts()
+  // Nothing of the CA is needed.
+  inputs = { ...(await at.inputs('')), operation: 'backup', 'ca-cert': '', 'ca-key': '' }
+})
+afterAll(async () => {
+  await rm(folder, { recursive: true, force: true })
+  await at.leave()
+})
+
+const backup = (more: Readonly<Record<string, string>> = {}): Promise<RunResult> =>
+  run({ ...inputs, ...more }, at.options)
+/** Lists all files except the records of snapshots that exist. */
+const there = async (dir = DIR): Promise<readonly string[]> =>
+  (await at.lab.on(source, `ls -A ${dir}`))
+    .split('\n')
+    .filter((name, _, all) => name !== '' && !all.some((other) => name === `.${other}.info`))
+const good = (result: RunResult): RunResult => {
+  expect([result.exitCode, result.outputs['failure']], shownLog(result)).toEqual([0, ''])
+  return result
+}
+const digest = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex')
+
+interface Kvs {
+  readonly kvs: readonly { readonly key: string; readonly mod_revision: number }[]
+}
+
+/** What somebody who restores it finds in it, by the name of each key. */
+const restored = async (path: string): Promise<ReadonlyMap<string, bigint>> => {
+  const text = await at.lab.on(
+    source,
+    `cd $(mktemp -d) && /opt/kube/bin/etcdutl snapshot restore ${path} --data-dir=d >said 2>&1 || { cat said; exit 1; }
+    /opt/kube/bin/etcd --data-dir=d --listen-client-urls=http://127.0.0.1:7379 --advertise-client-urls=http://127.0.0.1:7379 --listen-peer-urls=http://127.0.0.1:0 >said 2>&1 &
+    until /opt/kube/bin/etcdctl --endpoints=http://127.0.0.1:7379 -w json get '' --from-key 2>/dev/null; do sleep 0.1; done; kill $!; wait; rm -rf "$PWD"`,
+  )
+  return new Map(
+    (JSON.parse(text) as Kvs).kvs.map(({ key, mod_revision: at }) => [fromBase64(key), BigInt(at)]),
+  )
+}
+
+test('under a running writer, it holds every key up to its revision, proven by a scratch member, and no member notices', async () => {
+  const writer = startWriter({ prefix: 'w/', addresses: at.addresses, tls: at.client, everyMs: 5 })
+  const result = good(await backup({ 'snapshot-verify': 'restore', 'snapshot-download': folder }))
+  const { acknowledged, failed } = await writer.stop()
+  const { snapshot: path = '', ...told } = result.outputs
+  const revision = BigInt(told['snapshot-revision'] ?? '')
+  expect(path).toMatch(new RegExp(`^${DIR}/etcd-${told['cluster-id']}-\\d{8}T\\d{6}Z-rev${revision}\\.db$`))
+  expect(shownLog(result)).toContain(`had the same data as ${at.name(source)} at revision ${revision}`)
+  expect([told['healthy'], told['changed'], told['plan-kind']]).toEqual(['', 'true', 'change'])
+
+  const held = await restored(path)
+  const expected = acknowledged.filter((write) => write.revision <= revision)
+  expect(expected.length).toBeGreaterThan(10)
+  expect(expected.length).toBeLessThan(acknowledged.length)
+  expect(expected.filter((write) => held.get(write.key) !== write.revision)).toEqual([])
+  expect(failed).toEqual([])
+
+  const copy = told['snapshot-file'] ?? ''
+  expect((await stat(copy)).mode & 0o777).toBe(0o600)
+  expect(digest(await readFile(copy))).toBe(told['snapshot-sha256'])
+  expect(await at.lab.on(source, `sha256sum <${path} | cut -c1-64; stat -c '%a %U' ${path}`)).toBe(
+    `${told['snapshot-sha256']}\n600 root\n`,
+  )
+  expect(await there()).toHaveLength(1)
+  expect((await at.lab.on(source, 'pgrep -c -x etcd')).trim()).toBe('1')
+  expect(await at.starts()).toEqual(starts)
+})
+
+test('the newest stay, and files of others; a copy is encrypted, and lies nowhere in clear', async () => {
+  await at.lab.on(source, `touch ${DIR}/mine.db`)
+  const before = (await there()).filter((name) => name !== 'mine.db')
+  good(await backup({ 'snapshot-keep': '2' }))
+  const identity = await generateIdentity()
+  const own = join(folder, 'sealed')
+  const result = good(
+    await backup({
+      'snapshot-keep': '2',
+      'snapshot-download': own,
+      'snapshot-encrypt-to': await identityToRecipient(identity),
+    }),
+  )
+  const left = await there()
+  expect(left).toHaveLength(3)
+  expect(left).not.toContain(before[0])
+  expect(left).toContain('mine.db')
+  const { 'snapshot-file': copy = '', 'snapshot-sha256': sha256 } = result.outputs
+  expect(await readdir(own)).toEqual([copy.slice(own.length + 1)])
+  expect(copy).toMatch(/\.db\.age$/)
+  const decrypter = new Decrypter()
+  decrypter.addIdentity(identity)
+  expect(digest(await decrypter.decrypt(await readFile(copy)))).toBe(sha256)
+})
+
+/** Puts a program in the place of one of etcd's, which does `line` when it is asked for `words`, with their last one in $last. */
+const meddle = async (tool: string, words: string, line: string): Promise<() => Promise<unknown>> => {
+  const [path, real] = [`/opt/kube/bin/${tool}`, `/opt/kube/bin/real-${tool}`]
+  await at.lab.on(
+    source,
+    `mv ${path} ${real} && cat >${path} <<'END' && chmod 755 ${path}
+#!/bin/sh
+for last; do :; done
+real() { ${real} "$@"; }
+case " $* " in *" ${words} "*) ${line} ;; *) real "$@" ;; esac
+END`,
+  )
+  return () => at.lab.on(source, `mv -f ${real} ${path}`)
+}
+
+test.each([
+  [
+    'cut off',
+    'real "$@" && truncate -s -4096 "$last"',
+    /the file does not match the digest that etcd sent with it/,
+  ],
+  [
+    'altered',
+    'real "$@" && printf x | dd of="$last" bs=1 seek=9000 conv=notrunc 2>/dev/null',
+    /the file does not match the digest that etcd sent with it/,
+  ],
+  [
+    'not written, as the disk has filled up',
+    'head -c 1G /dev/zero >/var/small/filler; real "$@"',
+    /no space left on device.*no partial file was left behind; free some space/,
+  ],
+])('one that is %s is refused, and leaves nothing behind', async (_, line, words) => {
+  await at.lab.command('tmpfs', String(source), '/var/small', '128M')
+  const repair = await meddle('etcdctl', 'snapshot save', line)
+  const result = await backup({ 'snapshot-dir': '/var/small' }).finally(repair)
+  expect(result.exitCode).toBe(1)
+  expect(result.outputs['failure']).toMatch(words)
+  expect((await there('/var/small')).filter((name) => name !== 'filler')).toEqual([])
+  await at.lab.on(source, 'umount /var/small')
+})
+
+test('one of another time is refused; one whose newest change was deleted and compacted away is good', async () => {
+  const ctl = etcdctl(at.lab, source)
+  const refused = async (age: 'older' | 'newer', words: RegExp): Promise<void> => {
+    const before = await there()
+    const repair = await meddle('etcdctl', 'snapshot save', `real "$@" && cat /root/${age}.db >"$last"`)
+    const result = await backup().finally(repair)
+    expect([result.exitCode, result.outputs['failure']]).toEqual([1, expect.stringMatching(words)])
+    expect(await there()).toEqual(before)
+  }
+  await at.lab.on(source, `${ctl} put gone 1; ${ctl} del gone; ${ctl} snapshot save /root/older.db`)
+  const newest = good(await backup()).outputs['snapshot-revision'] ?? ''
+  await at.lab.on(source, `${ctl} compact --physical ${newest}`)
+  for (const verify of ['digest', 'restore']) {
+    const { outputs } = good(await backup({ 'snapshot-verify': verify }))
+    expect(Number(outputs['snapshot-revision'])).toBeLessThanOrEqual(Number(newest))
+  }
+  // etcd's own way to a cluster that is ahead of the one that it comes from, and the digest that it would send with it.
+  await at.lab.on(
+    source,
+    `${ctl} put later 1; cd /root; /opt/kube/bin/etcdutl snapshot restore older.db --data-dir=ahead --bump-revision=1000000 --mark-compacted
+    cd ahead/member/snap; { cat db; env printf "$(sha256sum db | cut -c1-64 | sed 's/../\\\\x&/g')"; } >/root/newer.db`,
+  )
+  await refused('older', /it ends at revision \d+, but its member was already at \d+/)
+  await refused('newer', /the snapshot has revision 1\d{6}, but its member is only at/)
+  // Here a good one may end earlier too: what is in it decides.
+  await at.lab.on(
+    source,
+    `${ctl} compact --physical $(${ctl} put later 2 -w json | grep -o '"revision":[0-9]*' | cut -d: -f2)`,
+  )
+  await refused(
+    'older',
+    /test restore of the snapshot failed: the restored data ends at revision \d+, but its member is at \d+/,
+  )
+})
+
+test('room is looked for before anything is written, as the plan says too', async () => {
+  await at.lab.command('tmpfs', String(source), '/var/small', '32M')
+  const room = /\/var\/small has 3\d MiB free, and \d+ MiB are needed/
+  for (const operation of ['plan-backup', 'backup']) {
+    const result = await backup({ operation, 'snapshot-dir': '/var/small' })
+    expect([result.exitCode, result.outputs['failure']]).toEqual([1, expect.stringMatching(room)])
+    expect(result.outputs['changed']).toBe('false')
+  }
+  expect(await there('/var/small')).toEqual([])
+})
+
+test('a scratch member goes with its run, also where that is killed', async () => {
+  const before = await there()
+  const repair = await meddle('etcdutl', 'snapshot restore', 'touch /tmp/restoring; sleep 3; real "$@"')
+  const started = await start({ ...inputs, 'snapshot-verify': 'restore' }, { ...at.options, post: false })
+  await expect.poll(() => at.lab.on(source, 'ls /tmp'), { timeout: 30_000 }).toContain('restoring')
+  started.signal('SIGKILL')
+  await started.done
+  await expect
+    .poll(() => at.lab.on(source, `pgrep -c -x etcd; ls -d ${DIR}/.*/scratch 2>/dev/null; true`), {
+      timeout: 60_000,
+    })
+    .toBe('1\n')
+  await repair()
+  // What it had saved is swept by the next one.
+  good(await backup())
+  expect((await there()).filter((name) => name.startsWith('.'))).toEqual([])
+  expect(before.length).toBeGreaterThan(0)
+  expect(await at.starts()).toEqual(starts)
+})

@@ -1,0 +1,50 @@
+/** @module-tag long */
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { brokenLaws } from '../../laws/outside.js'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { fill } from '../support/fill.js'
+import { VERSION } from '../support/lab.js'
+import { etcdctl } from '../support/roll-faults.js'
+import { watch } from '../support/roll-watch.js'
+import { passed } from '../support/shape.js'
+
+const DATABASE_MIB = 600
+const MIB = 1024 * 1024
+
+let cluster: AtWork
+const sizes = async (): Promise<readonly number[]> =>
+  (await cluster.onAll('stat -c %s /var/lib/etcd/member/snap/db')).map(Number)
+
+beforeAll(async () => {
+  cluster = await clusterAtWork(3, VERSION)
+  await fill(cluster.addresses[0]!, cluster.client, DATABASE_MIB)
+}, 1_200_000)
+afterAll(() => cluster?.leave())
+
+test('600 MiB of which half is unused are written anew under load, the leader last', async () => {
+  // A disk that has just taken the database is slow for a while.
+  const tool = `${etcdctl(cluster.lab, 1)} --command-timeout=120s`
+  await cluster.lab.on(
+    1,
+    `for first in 1 2 3; do ${tool} del --prefix bench-fill/$first; done; ` +
+      `rev=$(${tool} endpoint status -w json | grep -o '"revision":[0-9]*' | grep -o '[0-9]*'); ${tool} compact --physical "$rev"; ${tool} put small x`,
+  )
+  const before = await sizes()
+  for (const size of before) expect(size).toBeGreaterThan(500 * MIB)
+  const leader = cluster.name(await cluster.leaderNow())
+  const watched = await watch(cluster, () => cluster.go(VERSION, { operation: 'defrag' }), {
+    patienceMs: 30_000,
+  })
+  const { result, free, restarted } = watched
+  passed(result)
+  const after = await sizes()
+  const inMib = (all: readonly number[]): string => all.map((size) => Math.round(size / MIB)).join(', ')
+  console.log(
+    `${inMib(before)} MiB became ${inMib(after)} MiB in ${(result.tookMs / 1000).toFixed(1)} s; longest gap ` +
+      `${Math.round(free.longestGap.ms)} ms of ${free.acknowledged.length} writes, ${free.failed.length} failed`,
+  )
+  expect(brokenLaws(watched)).toEqual([])
+  expect([free.failed, restarted]).toEqual([[], []])
+  for (const size of after) expect(size).toBeLessThan(0.6 * DATABASE_MIB * MIB)
+  expect(result.report).toMatchObject({ defragmented: [{}, {}, { member: leader }] })
+})

@@ -1,0 +1,121 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { brokenLaws, brokenSafety } from '../../laws/outside.js'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { VERSION } from '../support/lab.js'
+import { failed } from '../support/refusal.js'
+import { watch } from '../support/roll-watch.js'
+import { passed } from '../support/shape.js'
+import type { RunResult } from '../../../lab/runner.js'
+
+const HOSTS = [1, 2, 3]
+const MIB = 1024 * 1024
+/** So that few writes are enough. */
+const THRESHOLD = { 'defrag-threshold': '40% 10MiB' }
+const QUOTA = 64 * MIB
+const PATIENT = { answerMs: 5000, patienceMs: 120_000 }
+
+let cluster: AtWork
+const etcdctl = (host: number): string =>
+  `/opt/kube/bin/etcdctl --endpoints=https://${cluster.addresses[host - 1]}:2379 --cacert=/etc/kubernetes/ssl/ca.pem --cert=/etc/kubernetes/ssl/etcd.pem --key=/etc/kubernetes/ssl/etcd-key.pem`
+const sizes = async (): Promise<readonly number[]> =>
+  (await cluster.onAll('stat -c %s /var/lib/etcd/member/snap/db')).map(Number)
+/** What of each database holds something. etcd counts a page as free once something was written after that. */
+const inUse = (): Promise<readonly number[]> =>
+  Promise.all(
+    HOSTS.map(async (host) => {
+      const told = await cluster.lab.on(
+        host,
+        `${etcdctl(host)} put small/${host} x >/dev/null; sleep 0.2; ${etcdctl(host)} endpoint status -w json`,
+      )
+      return Number(/"dbSizeInUse":(\d+)/.exec(told)?.[1])
+    }),
+  )
+/** Writes 30 MB, deletes and compacts them: the room in the file stays taken. */
+const fragment = async (): Promise<void> => {
+  await cluster.lab.on(
+    1,
+    `head -c 1000000 /dev/zero | tr '\\0' x >/run/value; for at in $(seq 30); do ${etcdctl(1)} put fill/$at </run/value >/dev/null; done; ` +
+      `${etcdctl(1)} del --prefix fill/ >/dev/null; rev=$(${etcdctl(1)} endpoint status -w json | grep -o '"revision":[0-9]*' | grep -o '[0-9]*'); ` +
+      `${etcdctl(1)} compact "$rev"`,
+  )
+  // Each member does it in its own time.
+  await expect.poll(async () => Math.max(...(await inUse())), { timeout: 60_000 }).toBeLessThan(5 * MIB)
+}
+const defrag = (more: Readonly<Record<string, string>> = {}): Promise<RunResult> =>
+  cluster.go(VERSION, { operation: 'defrag', ...THRESHOLD, ...more })
+/** The same, which has to pass. */
+const done = async (more?: Readonly<Record<string, string>>): Promise<RunResult> => {
+  const result = await defrag(more)
+  passed(result)
+  return result
+}
+
+/** One cluster of three members, whose databases are mostly air. */
+describe('databases with unused room', () => {
+  beforeAll(async () => {
+    cluster = await clusterAtWork(HOSTS.length, VERSION, { 'etcd-args': `--quota-backend-bytes=${QUOTA}` })
+  })
+  afterAll(() => cluster.leave())
+
+  test('are left alone where little is unused, and nothing is changed', async () => {
+    const result = await done()
+    expect(result.outputs['changed']).toBe('false')
+    expect(result.outputs['plan-kind']).toBe('none')
+    for (const host of HOSTS) expect(result.log).toContain(`${cluster.name(host)} is left alone: `)
+  })
+
+  test('are written anew one after the other, the leader last, and no write is lost', async () => {
+    await fragment()
+    const before = await sizes()
+    for (const size of before) expect(size).toBeGreaterThan(25 * MIB)
+    const plan = await defrag({ operation: 'plan-defrag' })
+    expect(plan.exitCode).toBe(0)
+    expect(plan.outputs['plan-summary']).toMatch(/^defragment 3 of 3 members of cluster \w+, one at a time$/)
+    expect(await sizes()).toEqual(before)
+
+    const leader = cluster.name(await cluster.leaderNow())
+    const watched = await watch(cluster, () => defrag({ 'expect-plan': plan.outputs['plan-digest'] ?? '' }), {
+      patienceMs: 10_000,
+    })
+    const { result, free, restarted } = watched
+    passed(result)
+    expect(brokenLaws(watched)).toEqual([])
+    expect(free.failed).toEqual([])
+    expect(restarted).toEqual([])
+    for (const size of await sizes()) expect(size).toBeLessThan(20 * MIB)
+    const told = [...result.log.matchAll(/^(\S+): its database went from [\d.]+ MiB to [\d.]+ MiB$/gm)]
+    expect(told).toHaveLength(3)
+    expect(told.at(-1)?.[1]).toBe(leader)
+    expect(result.outputs['changed']).toBe('true')
+    expect(Number(result.outputs['max-write-gap-ms'])).toBeGreaterThan(0)
+    expect(result.summary).toMatch(/defragmented: [\d.]+ MiB → [\d.]+ MiB/)
+    expect(result.report).toMatchObject({ defragmented: [{}, {}, { member: leader }] })
+    await cluster.expectClean()
+  })
+  test('are recovered where they are full, under load, once that is asked for; no key is lost', async () => {
+    await cluster.lab.on(
+      1,
+      `timeout 120 sh -c 'until ${etcdctl(1)} alarm list | grep NOSPACE; do ${etcdctl(1)} put k </run/value >/dev/null 2>&1 || true; done'`,
+    )
+    const before = await sizes()
+    const refusal = failed(await defrag())
+    expect(refusal.failure).toMatch(
+      /its database is full: [\d.]+ MiB of a quota of 64\.0 MiB.*run defrag with recover-space: true/s,
+    )
+    expect(refusal.outputs['changed']).toBe('false')
+    expect(await sizes()).toEqual(before)
+    const recover = { 'recover-space': 'true' }
+    const plan = await defrag({ ...recover, operation: 'plan-defrag' })
+    expect(plan.exitCode, plan.log).toBe(0)
+    expect(plan.log).toMatch(/- compact the history of .*: to revision \d+, the newest one/)
+
+    const watched = await watch(cluster, () => defrag(recover), PATIENT)
+    passed(watched.result)
+    expect(watched.result.log).toContain('a key was written: the cluster accepts writes again')
+    expect(brokenSafety(watched)).toEqual([])
+    expect(watched.free.failed).toEqual([])
+    expect(watched.free.acknowledged.length).toBeGreaterThan(0)
+    for (const size of await sizes()) expect(size).toBeLessThan(QUOTA / 2)
+    await cluster.expectClean()
+  })
+})

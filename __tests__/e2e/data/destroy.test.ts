@@ -1,0 +1,138 @@
+import { readFile } from 'node:fs/promises'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { openGates } from '../../../lab/gate.js'
+import type { Lab } from '../../../lab/lab.js'
+import { disturbed, killing } from '../support/kill-at.js'
+import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
+import { type Texts, withLogin, type WithLogin } from './with-login.js'
+import { worldOf } from '../support/world.js'
+
+const HOSTS = [1, 2, 3]
+const DELETE = { 'remove-data': 'true' }
+/** Snapshots must stay even in the action's own folder. */
+const SNAPSHOTS = { 'snapshot-dir': '/var/lib/etcd-deploy/etcd/snapshots' }
+
+let lab: Lab
+let action: WithLogin
+beforeAll(async () => {
+  lab = await e2eLab()
+  await resetHosts(lab, HOSTS)
+  action = await withLogin(lab, HOSTS)
+})
+afterAll(() => resetHosts(lab, HOSTS))
+
+const deploy = async (more: Texts = {}): Promise<string> => {
+  const { outputs } = await action.succeed('deploy', { ...(await lab.inputs(HOSTS, VERSION)), ...more })
+  expect(outputs['plan-kind']).toBe('bootstrap')
+  return outputs['cluster-id']!
+}
+const expectOnAll = async (line: string, output: string) =>
+  expect(await action.onAll(`${line}; true`)).toEqual([output, output, output])
+const SERVICE = 'pgrep -x etcd; find /etc/systemd/system -name "etcd*"'
+const DATA =
+  "find /var/lib/etcd /srv/wal /srv/new -mindepth 1 -maxdepth 1 -printf '%f\\n' | sed -E 's/-[0-9T]+Z$//' | sort"
+
+describe('destroy', () => {
+  let confirm: string
+  let snapshot: string
+
+  test('changes nothing in a plan, with another ID, or without all members', async () => {
+    confirm = await deploy({ 'wal-dir': '/srv/wal' })
+    const before = await worldOf(lab, HOSTS)
+    const plan = await action.succeed('plan-destroy')
+    expect(plan.log).toContain(`confirm: ${confirm}`)
+    expect(await action.refusal('destroy', { confirm: 'c0ffee', ...DELETE })).toContain(confirm)
+    expect(await action.refusal('destroy', { confirm, hosts: lab.hosts[0]!.address })).toContain(
+      'is not in hosts',
+    )
+    const approved = { confirm, 'expect-plan': plan.outputs['plan-digest']! }
+    expect(await action.refusal('destroy', { ...approved, ...DELETE })).toContain('expect-plan')
+    expect(await worldOf(lab, HOSTS)).toEqual(before)
+  })
+
+  test('sets the data aside, and deletes it only with remove-data; a second run changes nothing', async () => {
+    snapshot = (await action.succeed('backup', SNAPSHOTS)).outputs['snapshot']!
+    await action.onAll(
+      'cd /var/lib/etcd; mkdir member.removed-1 /root/mine; : >/root/mine/file; ln -s /root/mine member/link',
+    )
+    const { outputs } = await action.succeed('plan-destroy')
+    const done = await action.succeed('destroy', { confirm, 'expect-plan': outputs['plan-digest']! })
+    expect(done.outputs['changed']).toBe('true')
+    await expectOnAll(SERVICE, '')
+    await expectOnAll(DATA, `member.removed-1\nmember.removed-${confirm}\nwal.removed-${confirm}\n`)
+    expect((await action.succeed('destroy', { confirm })).outputs['changed']).toBe('false')
+
+    await action.succeed('destroy', { confirm, ...DELETE })
+    await expectOnAll(
+      `${DATA}; ls /root/mine; rmdir /var/lib/etcd/member.removed-1`,
+      'member.removed-1\nfile\n',
+    )
+    expect((await action.onAll(`ls ${SNAPSHOTS['snapshot-dir']} 2>/dev/null; true`)).join()).toContain(
+      confirm,
+    )
+    expect((await action.succeed('destroy', { confirm, ...DELETE })).outputs['changed']).toBe('false')
+  })
+
+  test('leaves hosts that deploy can use, also with other settings; the old ID does not destroy the new cluster', async () => {
+    const ca = {
+      'ca-cert': await readFile(lab.ca.ecdsaCertFile, 'utf8'),
+      'ca-key': await readFile(lab.ca.ecdsaKeyFile, 'utf8'),
+    }
+    const id = await deploy({ ...ca, 'peer-port': '4380', 'data-dir': '/srv/new' })
+    expect(await action.refusal('destroy', { confirm, ...DELETE })).toContain(id)
+    confirm = id
+  })
+
+  test('destroys a stopped cluster that has lost a disk and a host', async () => {
+    await action.onAll('systemctl kill -s KILL etcd; systemctl stop etcd')
+    await lab.on(1, 'rm -r /srv/new/member')
+    await resetHosts(lab, [3])
+    const [first, second, third] = lab.hosts.map(({ address }) => address)
+    await action.succeed('destroy', {
+      confirm,
+      ...DELETE,
+      hosts: `${first}\n${second}`,
+      'gone-members': `etcd-${third}`,
+    })
+    await expectOnAll(`${SERVICE}; ${DATA}`, '')
+  })
+
+  test(
+    'leaves hosts that restore can use, and a repeated drill leaves no more files',
+    { tags: ['long'] },
+    async () => {
+      const inputs = {
+        ...(await lab.inputs(HOSTS, VERSION)),
+        ...SNAPSHOTS,
+        'restore-from': snapshot,
+        snapshot: 'never',
+      }
+      const drill = async (): Promise<readonly string[]> => {
+        const { outputs } = await action.succeed('restore', inputs)
+        await action.succeed('destroy', { confirm: outputs['cluster-id']!, ...DELETE })
+        await expectOnAll(`${SERVICE}; ${DATA}`, '')
+        return action.onAll("find /var/lib /var/backups /opt /etc -path '*etcd*' | sort")
+      }
+      expect(await drill()).toEqual(await drill())
+    },
+  )
+
+  test('is completed by the next run, wherever it was killed', { tags: ['long'] }, async () => {
+    const gates = await openGates(lab, HOSTS)
+    for (const command of ['stop and disable the member', 'delete the data'])
+      for (const fate of ['drop', 'orphan'] as const) {
+        const inputs = { ...action.login, operation: 'destroy', confirm: await deploy(), ...DELETE }
+        const killed = await disturbed(
+          gates,
+          inputs,
+          { command, turn: 2, act: killing({ fate }) },
+          { post: false },
+        )
+        expect(killed.signal).toBe('SIGKILL')
+        await action.succeed('destroy', inputs)
+        await expectOnAll(`${SERVICE}; ${DATA}`, '')
+      }
+    await gates.close()
+    await resetHosts(lab, HOSTS)
+  })
+})

@@ -1,0 +1,115 @@
+import { generateIdentity, identityToRecipient } from 'age-encryption'
+import { execFileSync } from 'node:child_process'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { run, type RunResult } from '../../../lab/runner.js'
+import { casesOf } from '../../long.js'
+import { type Context, example, filledIn, inputsOf, ourSteps, type Step } from '../../workflows/workflow.js'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { contextOf, exampleSettings } from '../support/example-settings.js'
+import { VERSION } from '../support/lab.js'
+import { failed } from '../support/refusal.js'
+import { etcdctl, passed, shownLog } from '../support/shape.js'
+import { readBack } from '../support/writers.js'
+
+const IDENTITY = await generateIdentity()
+const KEYS = {
+  'secrets.SNAPSHOT_IDENTITY': IDENTITY,
+  'vars.SNAPSHOT_ENCRYPT_TO': await identityToRecipient(IDENTITY),
+}
+const [PRODUCTION, SPARE] = [1, 2]
+const PATHS = { binDir: '/usr/local/bin', caDir: '/etc/etcd/pki' }
+
+let at: AtWork
+/** Stands for the artifact or the store, which brings the folder etcd-backup from one job to the next. */
+let store: string
+
+beforeAll(async () => {
+  const inputs = { 'bin-dir': PATHS.binDir, 'ca-dir': PATHS.caDir, 'certificate-subject': 'CN=etcd' }
+  at = await clusterAtWork(1, VERSION, inputs)
+  store = await mkdtemp(join(tmpdir(), 'etcd-store-'))
+})
+afterAll(async () => {
+  await rm(store, { recursive: true, force: true })
+  await at.leave()
+})
+
+const stepsOf = (name: string, job: string): readonly Step[] => ourSteps(example(name).jobs[job]!)
+
+const runStep = async (step: Step | undefined, host: number, more: Context = {}): Promise<RunResult> => {
+  const settings = await exampleSettings(at.lab, [host], VERSION)
+  const inputs = Object.entries(inputsOf(step!, { ...contextOf(settings), ...KEYS, ...more }))
+  const inStore = inputs.map(([name, text]) => [name, text === 'etcd-backup' ? store : text] as const)
+  return run({ ...settings.defaults, ...Object.fromEntries(inStore) }, at.options)
+}
+
+const outputsOf = (result: RunResult): RunResult['outputs'] => {
+  expect(result.exitCode, shownLog(result)).toBe(0)
+  return result.outputs
+}
+
+const put = (value: string) =>
+  at.lab.on(PRODUCTION, `${etcdctl({ ...PATHS, url: `https://${at.addresses[0]}:2379` })} put k/ ${value}`)
+const valueOn = async (host: number) =>
+  (await readBack(at.lab.hosts[host - 1]!.address, at.client, 'k/')).get('k/')?.value
+
+/** Runs an example's backup while the key has `value`, and overwrites the key afterwards. */
+const backUp = async (name: string, value: string): Promise<RunResult['outputs']> => {
+  await rm(store, { recursive: true })
+  await put(value)
+  const outputs = outputsOf(await runStep(stepsOf(name, 'backup')[0], PRODUCTION))
+  await put('later')
+  return outputs
+}
+
+test('drill: restores to the spare host, checks, destroys and reports, and refuses the production host', async () => {
+  const backup = await backUp('backup', 'drill')
+  const [restore, check, destroy] = stepsOf('drill', 'drill')
+  const report = example('drill').jobs['drill']!.steps.find(({ name }) => name?.startsWith('Report'))!
+  for (const week of casesOf(['first week', 'second week'], 0)) {
+    const outputs = Object.entries(outputsOf(await runStep(restore, SPARE)))
+    const context = Object.fromEntries(outputs.map(([name, text]) => [`steps.restore.outputs.${name}`, text]))
+    expect(await valueOn(SPARE), week).toBe('drill')
+    passed(await runStep(check, SPARE))
+    outputsOf(await runStep(destroy, SPARE, context))
+    const left = `pgrep -x etcd; find /var/lib/etcd* /var/lib/.etcd* /var/backups -name db -o -name '*.db' -o -name '*.wal'`
+    expect(await at.lab.on(SPARE, `${left} 2>/dev/null; true`)).toBe('')
+    const variables = Object.entries(report.env!).map(
+      ([name, text]) => [name, filledIn(text, context)] as const,
+    )
+    const env = { ...Object.fromEntries(variables), GITHUB_STEP_SUMMARY: '/dev/null' }
+    expect(execFileSync('bash', ['--norc', '-ec', report.run!], { env, encoding: 'utf8' })).toMatch(
+      new RegExp(`^Revision ${backup['snapshot-revision']} was restored in \\d+ s`),
+    )
+  }
+  expect(failed(await runStep(restore, PRODUCTION)).outputs['changed']).toBe('false')
+  expect(await valueOn(PRODUCTION)).toBe('later')
+})
+
+test('restore: the approval survives writes, but not a newer snapshot', { tags: ['long'] }, async () => {
+  const { 'cluster-id': confirm = '' } = await backUp('backup', 'first')
+  const asked = { 'inputs.restore-from': 'latest', 'inputs.confirm': confirm }
+  const approve = async (): Promise<Context> => {
+    const planned = outputsOf(await runStep(stepsOf('restore', 'plan')[0], PRODUCTION, asked))
+    return { ...asked, 'needs.plan.outputs.digest': planned['plan-digest']! }
+  }
+  const [restore] = stepsOf('restore', 'restore')
+  const outdated = await approve()
+  await backUp('backup', 'second')
+  expect(failed(await runStep(restore, PRODUCTION, outdated)).failure).toContain('expect-plan')
+  const approved = await approve()
+  await put('even-later')
+  passed(await runStep(restore, PRODUCTION, approved))
+  expect(await valueOn(PRODUCTION)).toBe('second')
+})
+
+for (const name of ['s3', 'gcs', 'azure']) {
+  test(`${name}: restores the file that it has uploaded`, { tags: ['long'] }, async () => {
+    const { 'cluster-id': confirm = '' } = await backUp(name, name)
+    const asked = { 'inputs.operation': 'restore', 'inputs.confirm': confirm }
+    passed(await runStep(stepsOf(name, 'restore')[0], PRODUCTION, asked))
+    expect(await valueOn(PRODUCTION)).toBe(name)
+  })
+}

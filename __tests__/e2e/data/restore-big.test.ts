@@ -1,0 +1,67 @@
+/** @module-tag long */
+import { generateIdentity, identityToRecipient } from 'age-encryption'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { start } from '../../../lab/runner.js'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { fill } from '../support/fill.js'
+import { resetHosts, VERSION } from '../support/lab.js'
+import { withPeakMemory } from './peak-memory.js'
+import { etcdctl } from '../support/roll-faults.js'
+
+const DATABASE_MIB = 1024
+/** A run that needs this much more memory than a deploy holds data that it should pass on. */
+const GROWTH_MIB = 200
+const HOSTS = [1, 2, 3]
+
+let at: AtWork
+let folder: string
+
+beforeAll(async () => {
+  at = await clusterAtWork(1, VERSION)
+  folder = await mkdtemp(join(tmpdir(), 'etcd-restore-'))
+})
+afterAll(async () => {
+  await rm(folder, { recursive: true, force: true })
+  await resetHosts(at.lab, HOSTS)
+  await at.leave()
+})
+
+const measure = async (hosts: readonly number[], more: Readonly<Record<string, string>>) => {
+  const inputs = { ...(await at.lab.inputs(hosts, VERSION)), ...more }
+  const { result, peakMib } = await withPeakMemory(await start(inputs, at.options))
+  console.log(
+    `${more['operation']}: ${(result.tookMs / 1000).toFixed(1)} s, at most ${peakMib.toFixed(0)} MiB`,
+  )
+  return peakMib
+}
+
+test(
+  '1 GiB is encrypted to the runner and restored to three hosts, in constant memory',
+  { timeout: 1_800_000 },
+  async () => {
+    const identity = await generateIdentity()
+    const usual = await measure([1], { operation: 'deploy' })
+    await fill(at.addresses[0]!, at.client, DATABASE_MIB)
+    const recipient = await identityToRecipient(identity)
+    const backup = await measure([1], {
+      operation: 'backup',
+      'snapshot-download': folder,
+      'snapshot-encrypt-to': recipient,
+    })
+    await resetHosts(at.lab, [1])
+    const restore = await measure(HOSTS, {
+      operation: 'restore',
+      'restore-from': folder,
+      'snapshot-identity': identity,
+      snapshot: 'never',
+    })
+    for (const host of HOSTS) {
+      const count = `${etcdctl(at.lab, host)} get bench-fill/ --prefix --count-only -w fields`
+      expect(await at.lab.on(host, count)).toContain(`"Count" : ${DATABASE_MIB}\n`)
+    }
+    expect(Math.max(backup, restore) - usual).toBeLessThan(GROWTH_MIB)
+  },
+)

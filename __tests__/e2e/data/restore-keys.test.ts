@@ -1,0 +1,192 @@
+import { createHash, randomBytes, X509Certificate } from 'node:crypto'
+import { mkdtemp, rename, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { type Gates, openGates } from '../../../lab/gate.js'
+import { type RunResult, start, type StartedRun } from '../../../lab/runner.js'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { VERSION } from '../support/lab.js'
+import { base64, type Gateway, memberGateway } from '../support/member-gateway.js'
+import { etcdctl } from '../support/roll-faults.js'
+import { passed } from '../support/shape.js'
+import { type Texts, withLogin, type WithLogin } from './with-login.js'
+
+const SECRET = 'a-value-that-nobody-may-see'
+const EVERY_BYTE = Buffer.from(Array.from({ length: 256 }, (_, byte) => byte))
+const LEFT_OVER = 'ls -A /var/lib | grep scratch; pgrep -a -u 65533; true'
+
+let cluster: AtWork
+let action: WithLogin
+let gateway: Gateway
+let gates: Gates | undefined
+let folder: string
+beforeAll(async () => {
+  cluster = await clusterAtWork(3, VERSION)
+  action = await withLogin(cluster.lab, cluster.hosts)
+  gateway = memberGateway(cluster.addresses[0]!, cluster.client, { timeoutMs: 60_000 })
+  folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-keys-'))
+})
+afterAll(async () => {
+  gateway?.close()
+  await gates?.close()
+  await rm(folder, { recursive: true, force: true })
+  await cluster?.leave()
+})
+
+const coded = (bytes: string | Buffer): string => Buffer.from(bytes).toString('base64')
+const put = (key: string | Buffer, value: string | Buffer, lease = '0') =>
+  gateway.ask('/v3/kv/put', { key: coded(key), value: coded(value), lease })
+const putMany = async (prefix: string, number: number, bytes = 20): Promise<void> => {
+  for (let from = 0; from < number; from += 100) {
+    const row = (n: number) => ({ key: base64(`${prefix}${from + n}`), value: coded(randomBytes(bytes)) })
+    await gateway.ask('/v3/kv/txn', {
+      success: Array.from({ length: 100 }, (_, n) => ({ request_put: row(n) })),
+    })
+  }
+}
+const below = (prefix: string) => ({ key: base64(prefix), range_end: base64(prefix.replace(/\/$/, '0')) })
+const remove = (prefix: string) => gateway.ask('/v3/kv/deleterange', below(prefix))
+/** Returns each key with its lease and the digest of its value. */
+const stored = async (prefix: string): Promise<string[]> => {
+  const { kvs = [] } = await gateway.ask('/v3/kv/range', below(prefix))
+  return (kvs as Texts[]).map(
+    ({ key, value = '', lease }) => `${key} ${lease} ${createHash('sha256').update(value).digest('hex')}`,
+  )
+}
+const ctl = (words: string) => cluster.lab.on(1, `${etcdctl(cluster.lab, 1)} ${words}`)
+const asking = (prefixes: string, more: Texts = {}): Texts => ({
+  'restore-from': 'latest',
+  'restore-keys': prefixes,
+  ...more,
+})
+
+/** Runs a restore, and calls `act` before the `turn`-th transaction of the stage that writes. */
+const disturbed = async (
+  inputs: Texts,
+  turn: number,
+  act: (run: StartedRun) => unknown,
+): Promise<RunResult> => {
+  gates ??= await openGates(cluster.lab, cluster.hosts)
+  const started = await start({ ...action.login, operation: 'restore', ...inputs })
+  let turns = 0
+  gates.decide(async ({ name }) => {
+    if (name.includes('txn') && started.log().includes('Restore the keys') && ++turns === turn)
+      await act(started)
+    return 'run' as const
+  })
+  return started.done.finally(() => gates?.decide(() => 'run'))
+}
+
+test('deleted keys come back as the plan showed, newer values stay, and no value is shown', async () => {
+  await putMany('/shop/lost/', 300)
+  await put(Buffer.concat([Buffer.from('/shop/lost/'), EVERY_BYTE]), EVERY_BYTE)
+  await put('/shop/lost/\n::error::forged', SECRET)
+  await put('/shop/lost/empty', '')
+  await put('/shop/lost/large', randomBytes(600_000))
+  for (const ID of ['9007199254740993', '2']) await gateway.ask('/v3/lease/grant', { ID, TTL: '3000' })
+  await put('/shop/lost/leased', 'x', '9007199254740993')
+  await put('/shop/lock', 'x', '2')
+  for (const key of ['/shop/edited/a', '/shop/edited/b', '/other/a']) await put(key, SECRET)
+  const before = await stored('/shop/lost/')
+  await action.succeed('backup')
+  await Promise.all([remove('/shop/lost/'), remove('/other/'), gateway.ask('/v3/lease/revoke', { ID: '2' })])
+  for (const key of ['/shop/edited/a', '/shop/edited/b', '/shop/edited/new']) await put(key, 'newer')
+  const edited = await stored('/shop/edited/')
+
+  const inputs = asking('/shop/\n/shop/lost/')
+  const plan = await action.succeed('plan-restore', inputs)
+  expect(plan.outputs['plan-summary']).toContain('restore 305 keys')
+  expect(plan.warnings.join()).toContain('not restored: /shop/lock')
+  expect(await stored('/shop/lost/')).toEqual([])
+  expect(await action.onAll(LEFT_OVER)).toEqual(['', '', ''])
+
+  const approved = { ...inputs, 'expect-plan': plan.outputs['plan-digest']! }
+  expect(await action.refusal('restore', { ...approved, 'restore-overwrite': 'true' })).toContain(
+    'expect-plan',
+  )
+  const done = await action.succeed('restore', approved, { env: { RUNNER_DEBUG: '1' } })
+  expect(done.outputs).toMatchObject({ changed: 'true', healthy: 'true' })
+  expect(await stored('/shop/')).toEqual([...edited, ...before])
+  expect(await stored('/other/')).toEqual([])
+  expect([...plan.errors, ...done.errors]).toEqual([])
+  for (const form of [SECRET, base64(SECRET)]) expect(JSON.stringify([plan, done])).not.toContain(form)
+  expect((await action.succeed('restore', inputs)).outputs['changed']).toBe('false')
+})
+
+test('a value that is written during the run is never replaced, not even with restore-overwrite', async () => {
+  const result = await disturbed(asking('/shop/edited/\n/other/', { 'restore-overwrite': 'true' }), 1, () =>
+    Promise.all([put('/shop/edited/b', 'newest'), put('/other/a', 'newest')]),
+  )
+  passed(result)
+  expect(result.warnings.join()).toContain('left as they are: /other/a, /shop/edited/b')
+  expect(await ctl('get --print-value-only /other/ /shop/edited0')).toBe(`newest\n${SECRET}\nnewest\nnewer\n`)
+})
+
+test('a killed run leaves nothing on the hosts, and the next one writes the rest', async () => {
+  const before = await stored('/shop/lost/')
+  await remove('/shop/lost/')
+  const killed = await disturbed(asking('/shop/lost/'), 4, (run) => run.signal('SIGKILL'))
+  expect(killed.signal).toBe('SIGKILL')
+  await expect.poll(() => action.onAll(LEFT_OVER), { timeout: 30_000 }).toEqual(['', '', ''])
+  expect([128, 256]).toContain((await stored('/shop/lost/')).length)
+  await action.succeed('restore', asking('/shop/lost/'))
+  expect(await stored('/shop/lost/')).toEqual(before)
+})
+
+test(
+  '20,000 keys and values of a megabyte come back from a file on the runner',
+  { tags: ['long'] },
+  async () => {
+    await putMany('/many/small/', 20_000, 200)
+    for (let n = 0; n < 14; n++) await put(`/many/large/${n}`, randomBytes(1 << 20))
+    const before = await stored('/many/')
+    const file = join(folder, 'many.db')
+    await rename(
+      (await action.succeed('backup', { 'snapshot-download': folder })).outputs['snapshot-file']!,
+      file,
+    )
+    await remove('/many/')
+    const { tookMs } = await action.succeed('restore', asking('/many/', { 'restore-from': file }))
+    console.log(`${before.length} keys in ${Math.round(tookMs / 1000)} s`)
+    expect(await stored('/many/')).toEqual(before)
+  },
+)
+
+test('another cluster gets the keys, within its limits and its quota', { tags: ['long'] }, async () => {
+  const { lab } = cluster
+  const other = await withLogin(lab, [4])
+  const limits = '--max-txn-ops=50\n--max-request-bytes=200000\n--quota-backend-bytes=30000000'
+  await other.succeed('deploy', { ...(await lab.inputs([4], VERSION)), 'etcd-args': limits })
+  const from = { 'restore-from': join(folder, 'many.db') }
+  expect(await other.refusal('plan-restore', asking('/many/', from))).toContain('of its quota')
+  const { outputs, warnings } = await (
+    await start({ ...other.login, operation: 'restore', ...asking('/shop/lost/', from) })
+  ).done
+  expect(outputs['failure']).toMatch(/cannot write \/shop\/lost\/large: .* 303 of 304 keys restored/)
+  expect(warnings.join()).toContain('probably from another cluster')
+  await lab.command('reset', '4')
+})
+
+test('keys come back with authentication on, and with a member down', { tags: ['long'] }, async () => {
+  const user = /CN ?= ?([\w.-]+)/.exec(
+    new X509Certificate(await cluster.lab.on(1, 'cat /etc/kubernetes/ssl/etcd.pem')).subject,
+  )![1]!
+  for (const words of [
+    'user add root:word',
+    `user add ${user} --no-password`,
+    'user grant-role root root',
+    `user grant-role ${user} root`,
+    'auth enable',
+  ])
+    await ctl(words)
+  await ctl(`put /shop/edited/a ${SECRET}`)
+  await action.succeed('backup')
+  await ctl('del /shop/edited/a')
+  await cluster.lab.on(3, 'systemctl stop etcd')
+  const { warnings } = await action.succeed('restore', asking('/shop/edited/a'))
+  expect(warnings.join()).toContain('without a health check')
+  expect(await ctl('get --print-value-only /shop/edited/a')).toBe(`${SECRET}\n`)
+  await ctl(`user revoke-role ${user} root`)
+  expect(await action.refusal('plan-restore', asking('/shop/'))).toContain('grant-role')
+})

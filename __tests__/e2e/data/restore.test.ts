@@ -1,0 +1,209 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { openGates } from '../../../lab/gate.js'
+import type { StartedRun } from '../../../lab/runner.js'
+import { disturbed, killing } from '../support/kill-at.js'
+import { OLD } from '../support/lab.js'
+import { keysOn, processes, putKeys } from '../support/lost-disks.js'
+import { failed } from '../support/refusal.js'
+import { type Restorable, restorable } from '../support/restoring.js'
+import { passed } from '../support/shape.js'
+import { worldOf } from '../support/world.js'
+
+/** Tries the old member's certificate at the client port, then prints why both closed ports rejected it. */
+const knock = (address: string): string => `cd /var/lib/etcd-deploy/etcd
+ask() { /opt/kube/bin/etcdctl --cert=/etc/kubernetes/ssl/etcd.pem --key=/etc/kubernetes/ssl/etcd-key.pem --insecure-skip-tls-verify --command-timeout=1s --endpoints="https://$1" get x 2>&1; }
+ask ${address}:2379 | grep -m1 'connection refused'
+for at in 127.0.0.1:$(cat restore-port) ${address}:2380; do
+  for try in 1 2 3; do ask $at >/dev/null; grep "rejected connection.*\\"\${at%:*}:" restore-log | grep -m1 certificate && break; done
+done; true`
+const REJECTED = /unknown authority|didn't provide a certificate/
+
+describe('a restore over a running cluster', () => {
+  let cluster: Restorable
+  beforeAll(async () => {
+    cluster = await restorable()
+    await putKeys(cluster, 'later/', 3)
+    await cluster.ctl('del kept/1')
+  })
+  afterAll(() => cluster?.leave())
+
+  const expectRefusal = async (more: Record<string, string>, reason: string | RegExp): Promise<void> => {
+    const before = await worldOf(cluster.lab, cluster.hosts)
+    const { failure, outputs } = failed(await cluster.go('', cluster.asking(more)))
+    expect(failure).toMatch(reason)
+    expect(failure).toContain('nothing was changed on any host')
+    expect(outputs['changed']).toBe('false')
+    expect(await worldOf(cluster.lab, cluster.hosts)).toEqual(before)
+  }
+
+  test('is refused with a wrong confirm, and with an older minor', async () => {
+    await expectRefusal({ confirm: 'c0ffee' }, `belongs to cluster ${cluster.state.id}`)
+    await expectRefusal({ version: OLD }, `etcd ${OLD} is older than the snapshot, which comes from etcd 3.5`)
+  })
+
+  test('is refused without confirm, a host, space, or the approved plan', { tags: ['long'] }, async () => {
+    const { lab, addresses, address } = cluster
+    await expectRefusal({ confirm: '' }, `set confirm to ${cluster.state.id}`)
+    await expectRefusal({ 'expect-plan': 'a'.repeat(64) }, 'not the one that expect-plan names')
+    await expectRefusal(
+      {
+        hosts: addresses.slice(0, 2).join('\n'),
+        'allow-even-members': 'true',
+        'gone-members': cluster.name(3),
+      },
+      'something answers at its peer address',
+    )
+    const hosts = [...addresses, address(4), address(5)].join('\n')
+    await lab.on(4, 'mkdir /var/lib/etcd && mount -t tmpfs -o size=40m,mode=700 tmpfs /var/lib/etcd')
+    await expectRefusal({ hosts }, '/var/lib/etcd has 40.0 MiB free')
+    await lab.command('cut', '4')
+    await expectRefusal({ hosts }, new RegExp(`${address(4)}.*cannot connect`))
+    await lab.command('mend', '4')
+    await cluster.expectNothingLeft()
+  })
+
+  test('lets nobody in, and puts the old cluster back if a new member has other data', async () => {
+    const gates = await openGates(cluster.lab, cluster.hosts)
+    const knocks: Promise<string>[] = []
+    const act = async () => {
+      gates.decide(async ({ name, host }) => {
+        if (name === 'ask the new member: member list')
+          await (knocks[0] = cluster.lab.on(host, knock(cluster.address(host))))
+        return 'run' as const
+      })
+      await cluster.lab.on(
+        3,
+        "LC_ALL=C sed -i 's|kept/17|kept/71|g' /var/lib/etcd/.etcd-deploy-restore/member/snap/db",
+      )
+      return 'run' as const
+    }
+    const inputs = await cluster.inputs('', cluster.asking({ 'after-member': 'echo resumed' }))
+    const result = failed(
+      await disturbed(gates, inputs, { command: 'stop the old member', turn: 1, act }, cluster.options),
+    )
+    await gates.close()
+    expect(result.failure).toMatch(
+      new RegExp(`^${cluster.name(3)}: .*its keys hash to .*the old data is back in place, and`),
+    )
+    const [usual, ...closed] = (await knocks[0]!).trim().split('\n')
+    expect(usual).toContain('connection refused')
+    expect(closed).toEqual([expect.stringMatching(REJECTED), expect.stringMatching(REJECTED)])
+    expect(result.log).toContain('| resumed')
+    passed(await cluster.go('', { operation: 'health', 'expect-cluster-id': cluster.state.id }))
+    expect(await keysOn(cluster, 'later/')).toEqual([3, 3, 3])
+    expect(await cluster.onAll('ls -A /var/lib/etcd')).toEqual(['member', 'member', 'member'])
+    await cluster.expectNothingLeft()
+  })
+
+  test('puts the old cluster back after a cancel', { tags: ['long'] }, async () => {
+    const gates = await openGates(cluster.lab, cluster.hosts)
+    const act = async (started: StartedRun) => {
+      started.signal('SIGINT')
+      await started.sees('SIGINT')
+      return 'run' as const
+    }
+    const point = { command: 'set the old data aside', turn: 2, act }
+    const result = await disturbed(gates, await cluster.inputs('', cluster.asking()), point, cluster.options)
+    await gates.close()
+    expect(failed(result).failure).toMatch(/cancel.*the old data is back in place, and/)
+    passed(await cluster.go('', { operation: 'health', 'expect-cluster-id': cluster.state.id }))
+    expect(await keysOn(cluster, 'later/')).toEqual([3, 3, 3])
+    await cluster.expectNothingLeft()
+  })
+
+  test('does what its plan showed while a client writes, and only once', async () => {
+    const { state, succeed } = cluster
+    const hook = 'echo "$ETCD_DEPLOY_STEP"'
+    const asked = {
+      ...cluster.asking({
+        'restore-from': 'latest',
+        'before-member': hook,
+        'after-member': hook,
+        'ca-cert': '',
+        'ca-key': '',
+      }),
+    }
+    const gapMs = await cluster.underWrites(async () => {
+      const plan = await cluster.go('', { ...asked, operation: 'plan-restore', confirm: '' })
+      expect(plan.exitCode, plan.log).toBe(0)
+      for (const line of [`needs confirm: ${state.id}`, '3 gone', '1 back']) expect(plan.log).toContain(line)
+      asked['expect-plan'] = plan.outputs['plan-digest']!
+      const { outputs, log } = await succeed(asked)
+      if (process.env['E2E_SAY']) console.log(log)
+      expect(outputs).toMatchObject({ changed: 'true', 'restored-revision': '21' })
+      expect(Number(outputs['lost-revisions'])).toBeGreaterThan(Number(plan.outputs['lost-revisions']))
+      expect(outputs['snapshot']).toContain(`etcd-${state.id}-`)
+      expect(log).toMatch(
+        /before-member \S+ \| restore[^]*at revision 1000000021, like the test restore[^]*after-member \S+ \| restore/,
+      )
+    })
+    console.log(`no write for ${Math.round(gapMs)} ms`)
+    expect(state.id).not.toBe(asked['confirm'])
+    await cluster.expectRestored()
+    expect(await cluster.ctl('watch --rev=25 kept/1 2>&1 || true')).toContain(
+      'required revision has been compacted',
+    )
+    expect(
+      await cluster.onAll('grep -ac later/3 /var/lib/etcd/member.removed-*/snap/db >/dev/null && echo kept'),
+    ).toEqual(['kept', 'kept', 'kept'])
+    await cluster.expectNothingLeft()
+    const before = await processes(cluster)
+    expect((await succeed(asked)).outputs).toMatchObject({ changed: 'false', 'restored-revision': '21' })
+    expect((await succeed({})).outputs['changed']).toBe('false')
+    expect(await processes(cluster)).toEqual(before)
+  })
+
+  test(
+    'puts the old data back where it can if a host fails, and goes on once it is back',
+    { tags: ['long'] },
+    async () => {
+      const { lab, hosts } = cluster
+      await putKeys(cluster, 'later/', 3)
+      const asked = cluster.asking()
+      const gates = await openGates(lab, hosts)
+      const act = () => lab.command('kill', '3').then(() => 'run' as const)
+      const point = { command: 'ask the new member: member list', turn: 1, act }
+      const result = await disturbed(gates, await cluster.inputs('', asked), point, cluster.options)
+      await lab.command('boot', '3')
+      await gates.close()
+      expect(failed(result).failure).toContain(`the old data is back in place except on ${cluster.name(3)}`)
+      expect(await cluster.ctl('get --keys-only --command-timeout=30s later/3')).toContain('later/3')
+      await cluster.underWrites(() => cluster.succeed(asked))
+      await cluster.expectRestored()
+      await cluster.expectNothingLeft()
+    },
+  )
+
+  test('goes on after a kill and a power loss, and nothing else starts half of it', async () => {
+    const { lab, hosts } = cluster
+    await putKeys(cluster, 'later/', 3)
+    const asked = cluster.asking()
+    const killAt = async (command: string): Promise<void> => {
+      const gates = await openGates(lab, hosts)
+      const point = { command, turn: 2, act: killing({ fate: 'drop' }) }
+      const ended = await disturbed(gates, await cluster.inputs('', asked), point, {
+        ...cluster.options,
+        post: false,
+      })
+      await gates.close()
+      expect(ended.signal, ended.log).toBe('SIGKILL')
+    }
+    await cluster.underWrites(async () => {
+      await killAt('set the old data aside')
+      for (const command of ['kill', 'boot']) await lab.command(command, '1', '2', '3')
+      expect(await cluster.onAll('systemctl start etcd 2>/dev/null; pgrep -x etcd; true')).toEqual([
+        '',
+        '',
+        '',
+      ])
+      for (const operation of ['deploy', 'health'])
+        expect(failed(await cluster.go('', { operation, 'health-timeout': '1s' })).failure).toContain(
+          'a restore is unfinished',
+        )
+      await killAt('start the restored member')
+      expect((await cluster.succeed(asked)).log).toContain('finish the restore of')
+    })
+    await cluster.expectRestored()
+    await cluster.expectNothingLeft()
+  })
+})

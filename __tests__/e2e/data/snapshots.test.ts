@@ -1,0 +1,62 @@
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { RunResult } from '../../../lab/runner.js'
+import type { StoredSnapshot } from '../../../src/cluster/snapshots.js'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { VERSION } from '../support/lab.js'
+import { failed, tracesOf } from '../support/refusal.js'
+import { passed, shownLog } from '../support/shape.js'
+
+let at: AtWork
+beforeAll(async () => {
+  at = await clusterAtWork(3, VERSION)
+})
+afterAll(() => at.leave())
+
+const go = (operation: string, more: Readonly<Record<string, string>> = {}): Promise<RunResult> =>
+  at.go('', { operation, 'ca-cert': '', 'ca-key': '', ...more })
+
+const listed = (result: RunResult): readonly StoredSnapshot[] => {
+  expect(result.exitCode, shownLog(result)).toBe(0)
+  return JSON.parse(result.outputs['snapshots'] ?? '') as StoredSnapshot[]
+}
+
+test('health fails until there is a recent snapshot', async () => {
+  expect(listed(await go('snapshots'))).toEqual([])
+  const limit = { 'max-snapshot-age': '26h' }
+  expect(failed(await go('health', limit)).failure).toContain('no complete one was found')
+  const { outputs } = await go('backup', { 'snapshot-verify': 'restore' })
+  const health = await go('health', limit)
+  passed(health)
+  expect(listed(health)).toMatchObject([
+    {
+      path: outputs['snapshot'],
+      clusterId: outputs['cluster-id'],
+      revision: outputs['snapshot-revision'],
+      sha256: outputs['snapshot-sha256'],
+      release: VERSION,
+      proven: true,
+    },
+  ])
+  expect(failed(await go('health', { 'max-snapshot-age': '1ms' })).failure).toContain(
+    'old, and max-snapshot-age is',
+  )
+})
+
+test('snapshots are listed while the cluster is dead and a host does not answer, and nothing is changed', async () => {
+  await go('backup', { hosts: at.addresses.toReversed().join('\n') })
+  await at.onAll('systemctl kill -s KILL etcd; systemctl stop etcd')
+  const before = await tracesOf(at.lab, at.hosts)
+  const all = await go('snapshots')
+  const [newer, older] = listed(all)
+  expect([newer?.proven, older?.proven]).toEqual([false, true])
+  for (const text of [all.log, all.summary]) expect(text).toContain(older!.name)
+
+  const hosts = at.addresses.map((address) =>
+    `etcd-${address}` === newer!.member ? `${address} ssh=${address}:9` : address,
+  )
+  const some = await go('snapshots', { hosts: hosts.join('\n'), 'ssh-host-key-checking': 'accept-new' })
+  expect(listed(some)).toEqual([older])
+  expect(some.log).toContain('only 2 of 3 hosts read, 1 snapshot found')
+  expect(some.warnings.join()).toContain(newer!.member)
+  expect(await tracesOf(at.lab, at.hosts)).toEqual(before)
+})

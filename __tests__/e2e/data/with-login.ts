@@ -1,0 +1,31 @@
+import { expect } from 'vitest'
+import type { Lab } from '../../../lab/lab.js'
+import { run, type RunResult, type StartOptions } from '../../../lab/runner.js'
+import { VERSION } from '../support/lab.js'
+import { shownLog } from '../support/shape.js'
+
+export type Texts = Readonly<Record<string, string>>
+export type WithLogin = Awaited<ReturnType<typeof withLogin>>
+
+/** Runs operations with only hosts and a login. */
+export const withLogin = async (lab: Lab, hosts: readonly number[]) => {
+  const all = Object.entries(await lab.inputs(hosts, VERSION))
+  const login = Object.fromEntries(all.filter(([name]) => name === 'hosts' || name.startsWith('ssh-')))
+  const runTo = async (exitCode: number, inputs: Texts, options?: StartOptions): Promise<RunResult> => {
+    const result = await run({ ...login, ...inputs }, options)
+    expect(result.exitCode, shownLog(result)).toBe(exitCode)
+    return result
+  }
+  return {
+    login,
+    succeed: (operation: string, more: Texts = {}, options?: StartOptions) =>
+      runTo(0, { ...more, operation }, options),
+    /** Returns the message of an operation that must fail without a change. */
+    refusal: async (operation: string, more: Texts = {}): Promise<string> => {
+      const { outputs } = await runTo(1, { ...more, operation })
+      expect(outputs['changed']).toBe('false')
+      return outputs['failure'] ?? ''
+    },
+    onAll: (line: string) => Promise.all(hosts.map((host) => lab.on(host, line))),
+  }
+}

@@ -1,0 +1,49 @@
+import { afterAll, beforeEach, describe, expect, test } from 'vitest'
+import { run } from '../../../lab/runner.js'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { VERSION } from '../support/lab.js'
+import { putKeys } from '../support/lost-disks.js'
+import { etcdctl } from '../support/roll-faults.js'
+import { passed, shownLog } from '../support/shape.js'
+import { readBack } from '../support/writers.js'
+
+/** Its host has no line in `hosts` any more, so that no session leads there: what etcd and the other members say of it has to do. */
+describe('a member that serves and is exchanged for another host, with prune alone', () => {
+  let cluster: AtWork
+
+  beforeEach(async () => {
+    cluster = await clusterAtWork(3, VERSION)
+    await putKeys(cluster, 'old/', 20)
+  })
+  afterAll(() => cluster?.leave())
+
+  const exchanged = async (): Promise<void> => {
+    const { lab, options, client } = cluster
+    const hosts = [1, 2, 4].map((host) => lab.hosts[host - 1]!.address)
+    const inputs = await cluster.inputs(VERSION, { hosts: hosts.join('\n'), prune: 'true' })
+    const result = await run(inputs, options)
+    passed(result)
+    expect(result.outputs['failed-writes'], shownLog(result)).toBe('0')
+    const rows = (await lab.on(1, `${etcdctl(lab, 1)} member list`)).trim().split('\n')
+    expect(rows.map((row) => row.split(', ').filter((_, at) => [1, 2, 5].includes(at))).sort()).toEqual(
+      hosts.map((address) => ['started', `etcd-${address}`, 'false']).sort(),
+    )
+    for (const address of hosts) expect((await readBack(address, client, 'old/')).size).toBe(20)
+    expect((await run(inputs, options)).outputs).toMatchObject({ changed: 'false', 'plan-kind': 'none' })
+  }
+
+  test('stays until the new one votes, and goes then', exchanged)
+
+  test('also where it serves clients on its own host alone', async () => {
+    await cluster.lab.on(
+      3,
+      'sed -i "s|--listen-client-urls=[^ ]*|--listen-client-urls=https://127.0.0.1:2379|" /etc/systemd/system/etcd.service && systemctl daemon-reload && systemctl restart etcd',
+    )
+    await exchanged()
+  })
+
+  test('and one that is off goes first', async () => {
+    await cluster.lab.on(3, 'systemctl stop etcd')
+    await exchanged()
+  })
+})

@@ -1,0 +1,107 @@
+/** @module-tag long */
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { type Fate, openGates } from '../../../lab/gate.js'
+import { run, type RunResult, start } from '../../../lab/runner.js'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { labCommand, VERSION } from '../support/lab.js'
+import { etcdctl } from '../support/roll-faults.js'
+import { passed, shownLog } from '../support/shape.js'
+
+let cluster: AtWork
+const address = (host: number): string => cluster.lab.hosts[host - 1]!.address
+const WITH = (): string => [1, 2, 3, 4].map(address).join('\n')
+const WITHOUT = (): string => `${WITH()} leave`
+
+const inputs = async (hosts: string, more: Readonly<Record<string, string>> = {}) =>
+  cluster.inputs(VERSION, { hosts, 'allow-even-members': 'true', 'health-timeout': '15s', ...more })
+const go = async (hosts: string, more?: Readonly<Record<string, string>>): Promise<RunResult> =>
+  run(await inputs(hosts, more), cluster.options)
+
+/** Something happens to a host while the run is about to change a member. */
+const meanwhile = (host: number, line: string): Readonly<Record<string, string>> => ({
+  'before-member': `${labCommand(cluster.lab)} exec ${host} -- sh -c '${line}'`,
+})
+
+const memberNames = async (): Promise<readonly string[]> => {
+  const rows = (await cluster.lab.on(1, `${etcdctl(cluster.lab, 1)} member list`)).trim().split('\n')
+  return rows.filter((row) => row.endsWith('false')).map((row) => row.split(', ')[2] ?? '')
+}
+
+/** The next run, with nothing in its way, makes the members those that were asked for. */
+const converges = async (hosts: string, members: number): Promise<void> => {
+  passed(await go(hosts))
+  expect(await memberNames()).toHaveLength(members)
+  expect((await go(hosts)).outputs).toMatchObject({ changed: 'false', healthy: 'true' })
+}
+
+const blackhole = (): string =>
+  `ip route replace blackhole ${address(1)}; ip route replace blackhole ${address(2)}`
+
+describe('a member that is to come, or to go', () => {
+  beforeAll(async () => {
+    cluster = await clusterAtWork(3, VERSION)
+  })
+  afterAll(() => cluster?.leave())
+
+  test('does not where its host cannot reach the others, or its clock is off', async () => {
+    await cluster.lab.command('clock', '4', '+3h')
+    await cluster.lab.on(4, blackhole())
+    const { log, outputs } = await go(WITH())
+    await cluster.lab.command('clock', '4', '0')
+    await cluster.lab.on(4, 'ip route flush type blackhole')
+    expect(outputs).toMatchObject({ changed: 'false', 'plan-kind': 'blocked' })
+    expect(log).toContain(`cannot reach https://${address(1)}:2380`)
+    expect(log).toContain('its clock is 180 min 0 s ahead')
+    expect(await memberNames()).toHaveLength(3)
+  })
+
+  test('has no vote where it is cut off once it was added, and gets it in the next run', async () => {
+    const failed = await go(WITH(), meanwhile(4, `${blackhole()}; ip route replace blackhole ${address(3)}`))
+    await cluster.lab.on(4, 'ip route flush type blackhole')
+    expect(failed.outputs['failure'], shownLog(failed)).toContain('still a learner without a vote')
+    expect(await memberNames()).toHaveLength(3)
+    await converges(WITH(), 4)
+  })
+
+  test('has no vote where the quorum is lost before it gets one, and gets it once the others are back', async () => {
+    passed(await go(WITHOUT()))
+    const gates = await openGates(cluster.lab, [1, 2, 3])
+    gates.decide(async ({ name }): Promise<Fate> => {
+      if (!name.startsWith('run etcdctl member promote')) return 'run'
+      gates.decide(() => 'run')
+      await Promise.all(
+        [2, 3].map((host) => cluster.lab.on(host, 'systemctl kill -s KILL etcd; systemctl stop etcd')),
+      )
+      return 'run'
+    })
+    const failed = await go(WITH()).finally(() => gates.close())
+    for (const host of [2, 3]) await cluster.lab.on(host, 'systemctl start --no-block etcd')
+    expect(failed.outputs['failure'], shownLog(failed)).toContain('it could not be promoted to a voter')
+    await converges(WITH(), 4)
+  })
+
+  test('waits where another one is stopped meanwhile', async () => {
+    const failed = await go(WITHOUT(), meanwhile(2, 'systemctl stop etcd'))
+    await cluster.lab.on(2, 'systemctl start etcd')
+    expect(failed.outputs['failure'], shownLog(failed)).toContain(`etcd-${address(4)} was not touched`)
+    expect(await memberNames()).toHaveLength(4)
+    await converges(WITHOUT(), 3)
+  })
+
+  test('waits where another one is removed by hand meanwhile, which the next run brings back', async () => {
+    const id = `$(${etcdctl(cluster.lab, 1)} member list | grep -F ${address(3)}: | cut -d, -f1)`
+    const failed = await go(WITH(), meanwhile(1, `${etcdctl(cluster.lab, 1)} member remove ${id}`))
+    expect(failed.outputs['failure'], shownLog(failed)).toContain('it is no longer in the member list')
+    await converges(WITH(), 4)
+  })
+
+  test('is left to the run that has begun with it', async () => {
+    const first = await start(await inputs(WITHOUT(), { 'before-member': 'sleep 8' }), cluster.options)
+    await first.sees('Remove 1 member')
+    const second = await go(WITHOUT())
+    expect(second.outputs, shownLog(second)).toMatchObject({ changed: 'false' })
+    expect(second.outputs['failure']).toContain('another run')
+    passed(await first.done)
+    expect(await memberNames()).toHaveLength(3)
+  })
+})

@@ -1,0 +1,63 @@
+import { cp } from 'node:fs/promises'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { VERSION } from '../support/lab.js'
+import { expiredPair } from '../support/openssl.js'
+import { passed } from '../support/shape.js'
+
+const SSL = '/etc/kubernetes/ssl'
+
+/** States of docs/develop/states.md that no other test has on real hosts, each mended by the same deploy as ever. */
+describe('a member of three', () => {
+  let cluster: AtWork
+
+  beforeAll(async () => {
+    cluster = await clusterAtWork(3, VERSION)
+  })
+  afterAll(() => cluster?.leave())
+
+  const isWhole = async (): Promise<string> => {
+    const result = await cluster.go(VERSION)
+    passed(result)
+    expect(await cluster.versions()).toEqual([VERSION, VERSION, VERSION])
+    expect((await cluster.go(VERSION)).outputs['changed']).toBe('false')
+    return result.log
+  }
+
+  test('that has files of another CA gets those of the others', async () => {
+    const names = `subjectAltName=IP:${cluster.addresses[2]},IP:127.0.0.1,DNS:localhost`
+    await cluster.lab.on(
+      3,
+      `cd ${SSL} && openssl req -x509 -newkey rsa:2048 -nodes -days 30 -subj /CN=other -addext ${names} ` +
+        '-keyout new-key.pem -out ca.pem 2>/dev/null && cat new-key.pem >etcd-key.pem && rm new-key.pem && ' +
+        'cat ca.pem >etcd.pem && systemctl restart --no-block etcd && sleep 1',
+    )
+    await isWhole()
+  })
+
+  test('that has an expired certificate gets another one before an empty disk beside it is filled', async () => {
+    const { certificate, key } = await expiredPair(cluster.lab, cluster.addresses[1]!)
+    await cluster.lab.on(2, `echo '${key}' >${SSL}/etcd-key.pem; echo '${certificate}' >${SSL}/etcd.pem`)
+    await cluster.lab.on(3, 'systemctl stop etcd; rm -r /var/lib/etcd/member')
+    // Its disk may be another one now.
+    expect(await isWhole()).toMatch(/: its disk takes [\d.]+ ms \(p50\), [\d.]+ ms \(p99\) for a write/)
+  })
+
+  test('that was given the data of another one is not started with them, and replaced once they are gone', async () => {
+    const { lab, addresses } = cluster
+    await lab.on(3, 'systemctl stop etcd; rm -r /var/lib/etcd/member')
+    await lab.on(2, 'systemctl stop etcd')
+    const dataOn = (host: number): string => join(lab.dir, `hosts/${host}/root/var/lib/etcd/member`)
+    await cp(dataOn(2), dataOn(3), { recursive: true })
+    await lab.on(3, 'chown -R etcd: /var/lib/etcd/member')
+    await lab.on(2, 'systemctl start etcd')
+    const refused = await cluster.go(VERSION)
+    expect(refused.outputs['failure']).toContain(
+      `holds a copy of the data of ${cluster.name(2)}, which is at https://${addresses[1]}:2380`,
+    )
+    expect(refused.outputs['changed']).toBe('false')
+    await lab.on(3, 'mv /var/lib/etcd/member /root/copy')
+    await isWhole()
+  })
+})

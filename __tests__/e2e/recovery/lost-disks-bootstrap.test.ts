@@ -1,0 +1,126 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
+import { type Gates, openGates } from '../../../lab/gate.js'
+import type { Lab } from '../../../lab/lab.js'
+import { run, start } from '../../../lab/runner.js'
+import { casesOf } from '../../long.js'
+import { e2eLab, resetHosts } from '../support/lab.js'
+import { GUARD } from '../support/lost-disks.js'
+import { refused } from '../support/refusal.js'
+import { makeToolCache, passed } from '../support/shape.js'
+
+const HOSTS = [1, 2, 3]
+const VERSION = '3.5.16'
+
+describe('a runner that dies at the end of a bootstrap', () => {
+  let lab: Lab
+  let gates: Gates
+  let inputs: Record<string, string>
+  let cache: Awaited<ReturnType<typeof makeToolCache>>
+
+  beforeAll(async () => {
+    lab = await e2eLab()
+    cache = await makeToolCache()
+    inputs = { ...(await lab.inputs(HOSTS, VERSION)), soak: '0s' }
+  })
+  afterEach(() => gates?.close())
+  afterAll(() => cache?.remove())
+
+  const onEach = (hosts: readonly number[], line: string): Promise<readonly string[]> =>
+    Promise.all(hosts.map(async (host) => (await lab.on(host, line)).trim()))
+  const onAll = (line: string): Promise<readonly string[]> => onEach(HOSTS, line)
+  const STATE =
+    'grep -c ^AssertPathExists= /etc/systemd/system/etcd.service; ls /var/lib/etcd-deploy/etcd | grep -c bootstrap; true'
+  const [BEGUN, GUARDED, DONE] = ['0\n1', '1\n1', '1\n0']
+
+  /** Returns after a minute where they never are: what is left then says so. */
+  const othersAre = async (wanted: string): Promise<void> => {
+    const until = Date.now() + 60_000
+    while ((await onEach([1, 3], STATE)).some((state) => state !== wanted) && Date.now() < until)
+      await sleep(200)
+  }
+
+  /** Kills the run at this command on host 2, or on any, which then never comes there, while hosts 1 and 3 are as far as this. */
+  const killAt = async (command: RegExp, others: string, on?: 'any'): Promise<void> => {
+    await resetHosts(lab)
+    gates = await openGates(lab, HOSTS)
+    const started = await start(inputs, { ...cache.options, post: false })
+    gates.decide(async ({ host, name }) => {
+      if ((host !== 2 && on !== 'any') || !command.test(name)) return 'run'
+      await othersAre(others)
+      started.signal('SIGKILL')
+      return 'drop'
+    })
+    expect((await started.done).signal).toBe('SIGKILL')
+    gates.decide(() => 'run')
+  }
+
+  /** Kills the run once it has started one member alone, which waits for the others. */
+  const killWithoutQuorum = async (): Promise<void> => {
+    await resetHosts(lab)
+    gates = await openGates(lab, HOSTS)
+    const started = await start(inputs, { ...cache.options, post: false })
+    gates.decide(async ({ host, name }) => {
+      if (!/^start etcd/.test(name) || host === 1) return 'run'
+      await lab.on(1, 'timeout 60 sh -c "until [ -e /var/lib/etcd/member/wal ]; do sleep 0.2; done"')
+      started.signal('SIGKILL')
+      return 'drop'
+    })
+    expect((await started.done).signal).toBe('SIGKILL')
+    gates.decide(() => 'run')
+  }
+
+  test('a cluster that never had a quorum is founded once more where its data were put away', async () => {
+    await killWithoutQuorum()
+    expect(await onAll(STATE)).toEqual([BEGUN, BEGUN, BEGUN])
+    await onAll('systemctl stop etcd; mv /var/lib/etcd/member /root/ || true')
+    passed(await run(inputs, cache.options))
+    expect(await onAll(STATE)).toEqual([DONE, DONE, DONE])
+  })
+
+  test('one that had, and that nobody saw healthy, is not founded again by a majority without its disks', async () => {
+    await killAt(/endpoint health/, GUARDED, 'any')
+    expect(await onAll(STATE)).toEqual([GUARDED, GUARDED, GUARDED])
+    await onAll('systemctl stop etcd')
+    await onEach([1, 2], 'mv /var/lib/etcd/member /root/')
+    const { failure } = await refused(lab, inputs, HOSTS)
+    expect(failure).toContain('no new cluster is bootstrapped in its place')
+    await onEach([1, 2], 'mv /root/member /var/lib/etcd/')
+    passed(await run(inputs, cache.options))
+    expect(await onAll(STATE)).toEqual([DONE, DONE, DONE])
+  })
+
+  test.each(
+    casesOf<[string, RegExp, string, string[]]>(
+      [
+        ['before a unit asks for its log', /have systemd read it/, GUARDED, [GUARDED, BEGUN, GUARDED]],
+        ['before a note is taken away', /^remove/, DONE, [DONE, GUARDED, DONE]],
+      ],
+      0,
+    ),
+  )('leaves to the next run what is missing: %s', async (_, command, others, left) => {
+    await killAt(command, others)
+    expect(await onAll(STATE)).toEqual(left)
+    const processes = await onAll('systemctl show -p MainPID,ExecMainStartTimestampMonotonic etcd')
+    passed(await run(inputs, cache.options))
+    expect(await onAll(STATE)).toEqual([DONE, DONE, DONE])
+    expect(await onAll('grep ^Assert /etc/systemd/system/etcd.service')).toEqual([GUARD, GUARD, GUARD])
+    expect(await onAll('systemctl show -p MainPID,ExecMainStartTimestampMonotonic etcd')).toEqual(processes)
+    const again = await run(inputs, cache.options)
+    passed(again)
+    expect(again.outputs['changed']).toBe('false')
+  })
+
+  test('no new cluster is founded where all disks are gone', async () => {
+    await onAll('systemctl stop etcd; mv /var/lib/etcd/member /root/')
+    const { failure } = await refused(lab, inputs, HOSTS)
+    expect(failure).toContain(
+      'the cluster existed before, but no host has its data; no new cluster is bootstrapped in its place',
+    )
+    await onAll('mv /root/member /var/lib/etcd/; systemctl start --no-block etcd')
+    await onAll('timeout 60 sh -c "until systemctl is-active -q etcd; do sleep 0.2; done"')
+    const back = await run(inputs, cache.options)
+    passed(back)
+    expect(back.outputs['changed']).toBe('false')
+  })
+})

@@ -1,0 +1,73 @@
+/** @module-tag long */
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { type Gates, openGates } from '../../../lab/gate.js'
+import { run, start } from '../../../lab/runner.js'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { VERSION } from '../support/lab.js'
+import { putKeys } from '../support/lost-disks.js'
+import { passed } from '../support/shape.js'
+import { readBack } from '../support/writers.js'
+
+/** Members 1 and 2 are left, and 2 has less; the disks of 3 and 4 are lost, and host 5 is gone with its data. Host 4 is given up as well. */
+describe('a cluster of five of which two are left', () => {
+  let cluster: AtWork
+  let gates: Gates
+  let inputs: Record<string, string>
+
+  beforeAll(async () => {
+    cluster = await clusterAtWork(5, VERSION)
+    const { lab, onAll } = cluster
+    const id = (await cluster.go(VERSION)).outputs['cluster-id'] ?? ''
+    await putKeys(cluster, 'kept/', 20)
+    await lab.on(2, 'systemctl stop etcd')
+    await putKeys(cluster, 'kept/late/', 20)
+    await onAll('systemctl stop etcd')
+    for (const host of [3, 4]) await lab.on(host, 'rm -r /var/lib/etcd/member')
+    for (const host of [1, 2]) await lab.on(host, 'systemctl start --no-block etcd')
+    inputs = await cluster.inputs(VERSION, {
+      hosts: cluster.addresses.slice(0, 3).join('\n'),
+      'force-new-cluster': cluster.name(1),
+      confirm: id,
+      'gone-members': [4, 5].map(cluster.name).join(', '),
+    })
+    gates = await openGates(lab, [1, 2, 3])
+  })
+  afterAll(async () => {
+    await gates?.close()
+    await cluster?.leave()
+  })
+
+  test('is forced for the one that has most, and once it is said who is gone', async () => {
+    const refused = async (more: Readonly<Record<string, string>>): Promise<string> =>
+      (await run({ ...inputs, ...more }, cluster.options)).outputs['failure'] ?? ''
+    expect(await refused({ 'force-new-cluster': cluster.name(2) })).toMatch(
+      new RegExp(`${cluster.name(2)}: holds older data \\(log up to .* than ${cluster.name(1)} \\(log up to`),
+    )
+    const unnamed = await refused({ 'gone-members': cluster.name(4) })
+    expect(unnamed).toContain(`${cluster.name(5)}: is a member, and its host is not listed in hosts`)
+    expect(unnamed).not.toContain(`${cluster.name(4)}: is a member`)
+  })
+
+  test('is whole again though the run is killed in the middle, and whoever comes back late is no member', async () => {
+    const started = await start(inputs, { ...cluster.options, post: false })
+    gates.decide(async ({ name }) => {
+      if (!name.startsWith('rebuild the cluster from this member')) return 'run'
+      gates.decide(() => 'run')
+      started.signal('SIGKILL')
+      await started.done
+      return 'orphan'
+    })
+    expect((await started.done).signal).toBe('SIGKILL')
+    passed(await run(inputs, cluster.options))
+    const keysOf = async (host: number): Promise<number> =>
+      (await readBack(cluster.addresses[host - 1]!, cluster.client, 'kept/')).size
+    expect(await Promise.all([1, 2, 3].map(keysOf))).toEqual([40, 40, 40])
+    expect(await cluster.lab.on(2, 'ls /var/lib/etcd')).toMatch(/^member\nmember\.removed-[0-9a-f]+-\S+\n$/)
+
+    await cluster.lab.on(5, 'systemctl start --no-block etcd; sleep 3')
+    const again = await run(inputs, cluster.options)
+    passed(again)
+    expect(again.outputs['changed']).toBe('false')
+    expect(JSON.parse(again.outputs['members'] ?? '[]')).toHaveLength(3)
+  })
+})

@@ -1,0 +1,166 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { run } from '../../../lab/runner.js'
+import { casesOf } from '../../long.js'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { VERSION } from '../support/lab.js'
+import { keysOn, putKeys } from '../support/lost-disks.js'
+import { expiredPair } from '../support/openssl.js'
+import { failed, refused, tracesOf } from '../support/refusal.js'
+import { passed, shownLog } from '../support/shape.js'
+
+const SSL = '/etc/kubernetes/ssl'
+const KEYS = 'kept/'
+const STOP = 'systemctl stop etcd'
+const LOSE_DISK = `${STOP}; rm -r /var/lib/etcd/member`
+
+let cluster: AtWork
+
+/** Stops all members, each by its own line, before any is looked at. */
+const stopAll = (line = STOP): Promise<readonly string[]> => cluster.onAll(line)
+
+/** A deploy has started the members: they have their data, start at boot, and there is nothing left to do. */
+const expectBack = async (id = ''): Promise<void> => {
+  expect(await keysOn(cluster, KEYS)).toEqual(cluster.hosts.map(() => 20))
+  expect(await cluster.onAll('systemctl is-enabled etcd')).toEqual(cluster.hosts.map(() => 'enabled'))
+  const again = await cluster.go(VERSION)
+  passed(again)
+  expect(again.outputs['changed']).toBe('false')
+  if (id !== '') expect(again.outputs['cluster-id']).toBe(id)
+}
+
+describe('three members that are stopped', () => {
+  let id = ''
+
+  beforeAll(async () => {
+    cluster = await clusterAtWork(3, VERSION)
+    await putKeys(cluster, KEYS, 20)
+    id = (await cluster.go(VERSION)).outputs['cluster-id'] ?? ''
+  })
+  afterAll(() => cluster?.leave())
+
+  test('are started by a deploy alone: plan shows it, and health, backup and defrag say so', async () => {
+    await stopAll('systemctl disable --now etcd')
+    const before = await tracesOf(cluster.lab, cluster.hosts)
+    const plan = await cluster.go(VERSION, { operation: 'plan' })
+    expect(plan.exitCode, shownLog(plan)).toBe(0)
+    expect(plan.log).toContain(`start 3 stopped members of cluster ${id}`)
+    for (const operation of ['health', 'backup', 'defrag']) {
+      const { exitCode, outputs, log } = await cluster.go(VERSION, { operation })
+      expect(log, operation).not.toContain('waiting up to')
+      expect(exitCode, operation).toBe(1)
+      expect(outputs['failure'], operation).toContain('operation deploy starts')
+    }
+    expect(await tracesOf(cluster.lab, cluster.hosts)).toEqual(before)
+    const result = await cluster.go(VERSION)
+    passed(result)
+    expect(result.outputs['changed']).toBe('true')
+    console.log(`started: ${(result.tookMs / 1000).toFixed(1)} s`)
+    await expectBack(id)
+  })
+
+  test('and failed are started, and the rest of the run follows', async () => {
+    await stopAll('systemctl kill -s KILL etcd; systemctl stop etcd; systemctl is-active etcd || true')
+    const result = await cluster.go(VERSION, { 'etcd-args': '--snapshot-count=20000' })
+    passed(result)
+    expect(await cluster.onAll('tr "\\0" "\\n" </proc/$(pidof etcd)/cmdline | grep snapshot-count')).toEqual(
+      cluster.hosts.map(() => '--snapshot-count=20000'),
+    )
+    passed(await cluster.go(VERSION))
+    await expectBack(id)
+  })
+
+  test('with expired certificates get new ones, and are started with them', async () => {
+    await stopAll()
+    for (const host of cluster.hosts) {
+      const { certificate, key } = await expiredPair(cluster.lab, cluster.addresses[host - 1]!)
+      await cluster.lab.on(host, `echo '${key}' >${SSL}/etcd-key.pem; echo '${certificate}' >${SSL}/etcd.pem`)
+    }
+    passed(await cluster.go(VERSION))
+    await expectBack(id)
+  })
+
+  test('of which one has lost its disk: the others are started, and that one is replaced', async () => {
+    await stopAll()
+    await cluster.lab.on(3, 'rm -r /var/lib/etcd/member')
+    passed(await cluster.go(VERSION))
+    await expectBack(id)
+  })
+
+  test('of which one is masked: the others are started, and it is said what to do', async () => {
+    const unit = '/etc/systemd/system/etcd.service'
+    await stopAll()
+    await cluster.lab.on(3, `mv ${unit} /root/; ln -s /dev/null ${unit}; systemctl daemon-reload`)
+    const { failure } = failed(await cluster.go(VERSION))
+    expect(failure).toContain(`${cluster.name(3)}: etcd.service is masked (run systemctl unmask etcd there`)
+    expect(await cluster.onAll('systemctl is-active etcd || true')).toEqual(['active', 'active', 'inactive'])
+    await cluster.lab.on(3, `systemctl unmask etcd; mv /root/etcd.service ${unit}; systemctl daemon-reload`)
+    passed(await cluster.go(VERSION))
+    await expectBack(id)
+  })
+
+  test('with data of two clusters stay as they are', async () => {
+    await stopAll()
+    await cluster.lab.on(
+      3,
+      'mv /var/lib/etcd/member /root/own; ' +
+        'setpriv --reuid=etcd --regid=etcd --clear-groups /opt/kube/bin/etcd --data-dir=/var/lib/etcd --initial-cluster-token=other >/dev/null 2>&1 & ' +
+        'timeout 60 sh -c "until ls /var/lib/etcd/member/wal/*.wal; do sleep 0.2; done" 2>/dev/null; kill $!; wait',
+    )
+    const { failure } = await refused(cluster.lab, await cluster.inputs(VERSION), cluster.hosts)
+    expect(failure).toMatch(
+      new RegExp(`${cluster.name(3)}: has data of a different cluster, cluster [0-9a-f]+, and`),
+    )
+    await cluster.lab.on(3, 'rm -r /var/lib/etcd/member; mv /root/own /var/lib/etcd/member')
+    passed(await cluster.go(VERSION))
+    await expectBack(id)
+  })
+
+  test('of which one host is gone: nothing is done while it is in hosts, and the others are started without it', async () => {
+    await stopAll()
+    await cluster.lab.command('kill', '3')
+    const { failure } = await refused(cluster.lab, await cluster.inputs(VERSION), [1, 2])
+    expect(failure).toContain(cluster.name(3))
+    const hosts = cluster.addresses.slice(0, 2).join('\n')
+    const result = await run(
+      await cluster.inputs(VERSION, {
+        hosts,
+        prune: 'true',
+        'allow-even-members': 'true',
+      }),
+      cluster.options,
+    )
+    passed(result)
+    expect(result.outputs['cluster-id']).toBe(id)
+    expect(result.log).toContain(`start 2 stopped members of cluster ${id}`)
+    await cluster.lab.command('boot', '3')
+  })
+})
+
+describe.each(casesOf([1, 2, 5], 0, 2))('a cluster of %d', (size) => {
+  beforeAll(async () => {
+    cluster = await clusterAtWork(size, VERSION)
+    await putKeys(cluster, KEYS, 20)
+  })
+  afterAll(() => cluster?.leave())
+
+  test('is started once all members are stopped', async () => {
+    await stopAll()
+    passed(await cluster.go(VERSION))
+    await expectBack()
+  })
+
+  if (size === 5) {
+    test('is started where a majority is stopped and the others wait for it', async () => {
+      for (const host of [1, 2, 3]) await cluster.lab.on(host, STOP)
+      passed(await cluster.go(VERSION))
+      await expectBack()
+    })
+
+    test('has a stopped member started before one that has lost its disk is replaced', async () => {
+      await cluster.lab.on(1, STOP)
+      await cluster.lab.on(2, LOSE_DISK)
+      passed(await cluster.go(VERSION))
+      await expectBack()
+    })
+  }
+})

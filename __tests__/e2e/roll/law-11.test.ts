@@ -1,0 +1,103 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { type Gates, openGates } from '../../../lab/gate.js'
+import type { Lab } from '../../../lab/lab.js'
+import { run } from '../../../lab/runner.js'
+import type { StageKind } from '../../../src/plan/stage.js'
+import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
+
+/** Commands that leave nothing that lasts, but for lines in the journal. */
+const LOOKS =
+  /^(look |read |lock |check |have etcd |write a line into the journal|run etcdctl (member list|endpoint)|run etcdutl snapshot status)/
+
+/** The stages that each command may belong to. What is in neither list is a write that nobody has thought of. */
+const WRITES: Readonly<Record<string, readonly StageKind[]>> = {
+  'create user etcd': ['prepare'],
+  'create etcd': ['prepare'],
+  'create directories': ['prepare', 'correct', 'snapshot', 'staging'],
+  'write bootstrap': ['prepare'],
+  'remove bootstrap': ['confirm'],
+  'write etcd.service': ['prepare'],
+  'write etcd.service and have systemd read it': ['guard', 'correct'],
+  'write ca.pem, etcd-key.pem, etcd.pem': ['prepare'],
+  'send etcd': ['prepare', 'staging', 'tools'],
+  'switch to etcd': ['prepare', 'tools'],
+  'start etcd': ['found'],
+  'correct modes, owners and the start at boot': ['correct'],
+  'prepare a snapshot': ['snapshot'],
+  'run etcdctl snapshot save': ['snapshot'],
+  'keep the snapshot': ['snapshot'],
+  'prepare the change of the member': ['certificates', 'staging'],
+  'write etcd-key.pem, etcd.pem': ['certificates', 'staging'],
+  'write unit, release': ['staging'],
+  'set the timer that reverts a failed change': ['certificates', 'roll'],
+  'put the new files of the member in place': ['certificates', 'roll'],
+  'restart etcd': ['roll'],
+  'confirm the change': ['certificates', 'roll'],
+  'delete older releases': ['prune'],
+  // The canary's key, where the gateway is too slow for it: its lease takes it away.
+  'run etcdctl lease grant': ['certificates', 'roll'],
+  'run etcdctl put': ['certificates', 'roll'],
+  'run etcdctl lease revoke': ['certificates', 'roll'],
+}
+
+describe('law 11: every change on a host is in a stage of the plan that was shown', () => {
+  let lab: Lab
+  let gates: Gates
+  const ran = new Set<string>()
+  const more = { version: '3.5.16', 'allow-downtime': 'true', soak: '0s' }
+
+  beforeAll(async () => {
+    lab = await e2eLab()
+    await blankHosts(lab, [1])
+    gates = await openGates(lab, [1])
+    gates.decide(({ name }) => {
+      ran.add(name)
+      return 'run'
+    })
+  })
+  afterAll(async () => {
+    await gates?.close()
+    await blankHosts(lab, [1])
+  })
+
+  /** Deploys, and gives the kinds of stages shown, with the commands that write and are in none of them. */
+  const deploy = async (inputs: Readonly<Record<string, string>>) => {
+    ran.clear()
+    Object.assign(more, inputs)
+    const { exitCode, log, outputs } = await run({ ...(await lab.inputs([1], more['version'])), ...more })
+    expect(exitCode, log).toBe(0)
+    const { stages } = JSON.parse(outputs['plan'] ?? '') as {
+      readonly stages: readonly { kind: StageKind }[]
+    }
+    const shown = stages.map(({ kind }) => kind)
+    const writes = [...ran].filter((name) => !LOOKS.test(name))
+    const outside = writes.filter((name) => !WRITES[name]?.some((kind) => shown.includes(kind)))
+    return { shown, outside, writes: writes.length }
+  }
+
+  test('a bootstrap, and a run with nothing to change', async () => {
+    expect(await deploy({})).toMatchObject({
+      shown: expect.arrayContaining(['prepare', 'found']),
+      outside: [],
+    })
+    expect(await deploy({})).toEqual({ shown: [], outside: [], writes: 0 })
+  })
+
+  test('a correction', async () => {
+    await lab.on(1, 'chmod 644 /etc/kubernetes/ssl/etcd-key.pem; systemctl disable etcd')
+    expect(await deploy({})).toMatchObject({ shown: ['correct', 'verify'], outside: [] })
+  })
+
+  test('a renewal', async () => {
+    const asked = { 'certificate-sans': 'etcd.example' }
+    expect(await deploy(asked)).toMatchObject({ shown: ['certificates', 'verify'], outside: [] })
+  })
+
+  test('a roll with all its parts', async () => {
+    const asked = { version: VERSION, 'etcd-args': '--heartbeat-interval=120', snapshot: 'always' }
+    expect(await deploy(asked)).toMatchObject({
+      shown: expect.arrayContaining(['snapshot', 'staging', 'roll', 'prune']),
+      outside: [],
+    })
+  })
+})

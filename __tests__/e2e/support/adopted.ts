@@ -1,0 +1,118 @@
+/** Support for tests of clusters that other tools have set up. */
+import { type ClientHttp2Session, connect } from 'node:http2'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { expect } from 'vitest'
+import type { Lab } from '../../../lab/lab.js'
+import { FORM_NAMES, type FormName, FORMS, type LaidOut, layOut } from '../../../lab/layouts/lay-out.js'
+import { run, type RunResult } from '../../../lab/runner.js'
+import { blankHosts, VERSION } from './lab.js'
+import { shownLog } from './shape.js'
+
+type Texts = Readonly<Record<string, string>>
+
+/** The forms that systemd runs, which a deploy may change. */
+export const CHANGEABLE = FORM_NAMES.filter((name) => FORMS[name].service !== undefined)
+
+export interface Adopted extends LaidOut {
+  /** Hosts, login, the CA, the lab's mirror and `soak: 0s`. */
+  readonly inputs: Texts
+  /** Runs an operation that must succeed. */
+  succeed(operation: string, more?: Texts): Promise<RunResult>
+  /** Runs an operation that must fail, and returns its message. */
+  refusal(operation: string, more?: Texts): Promise<string>
+  /** Does `work` while a client writes. No write may fail, and none may be lost. */
+  underWrites<T>(work: () => Promise<T>): Promise<T>
+  /** Checks that the other tool's files are as it has laid them out. */
+  expectFilesUnchanged(): Promise<void>
+}
+
+/** Blanks the hosts, and lays a form out on them. */
+export const adopt = async (
+  lab: Lab,
+  name: FormName,
+  hosts: readonly number[] = [1, 2, 3],
+): Promise<Adopted> => {
+  await blankHosts(lab, hosts)
+  const cluster = await layOut(lab, name, hosts)
+  const files = await cluster.fingerprint()
+  const login = Object.entries(await lab.inputs(hosts, VERSION)).filter(
+    ([input]) => !/^(version|operation|archive-|ca-|certificate-)/.test(input),
+  )
+  const digests = Object.entries(lab.mirror.archives).map(([version, { sha256 }]) => `${version} ${sha256}`)
+  const inputs = {
+    ...Object.fromEntries(login),
+    'archive-sha256': digests.join('\n'),
+    'ca-cert': cluster.ca.certificate,
+    'ca-key': cluster.ca.key,
+    soak: '0s',
+  }
+  const runTo = async (exitCode: number, operation: string, more: Texts = {}): Promise<RunResult> => {
+    const result = await run({ ...inputs, operation, ...more })
+    expect(result.exitCode, shownLog(result)).toBe(exitCode)
+    return result
+  }
+  return {
+    ...cluster,
+    inputs,
+    succeed: (operation, more) => runTo(0, operation, more),
+    refusal: async (operation, more) => (await runTo(1, operation, more)).outputs['failure'] ?? '',
+    underWrites: (work) => underWrites(cluster, work),
+    expectFilesUnchanged: async () => expect(await cluster.fingerprint()).toBe(files),
+  }
+}
+
+/** Writes a short key over gRPC: the JSON gateway fails if the server's certificate is not also a client's. */
+const put = (session: ClientHttp2Session, key: string): Promise<boolean> =>
+  new Promise((resolve) => {
+    const call = session.request(
+      {
+        ':method': 'POST',
+        ':path': '/etcdserverpb.KV/Put',
+        'content-type': 'application/grpc',
+        te: 'trailers',
+      },
+      { signal: AbortSignal.timeout(3000) },
+    )
+    call.on('trailers', (trailers: Texts) => resolve(trailers['grpc-status'] === '0'))
+    for (const end of ['error', 'close']) call.on(end, () => resolve(false))
+    // The frame has a length, and then the key as field 1 of a PutRequest.
+    call.resume().end(Buffer.from([0, 0, 0, 0, key.length + 2, 0x0a, key.length, ...Buffer.from(key)]))
+  })
+
+/** Returns a client that stays with one member until a write fails there, and then tries each of the others. */
+const failOverClient = ({ clientUrls, ca, client }: LaidOut) => {
+  const tls = { ca: ca.certificate, cert: client.certificate, key: client.key }
+  let connections = 0
+  const next = () => connect(clientUrls[connections++ % clientUrls.length]!, tls).on('error', () => {})
+  let session = next()
+  const write = async (key: string, tries = clientUrls.length): Promise<boolean> => {
+    if (await put(session, key).catch(() => false)) return true
+    session.destroy()
+    session = next()
+    return tries > 1 && write(key, tries - 1)
+  }
+  return { write, close: () => session.destroy() }
+}
+
+export const underWrites = async <T>(cluster: LaidOut, work: () => Promise<T>): Promise<T> => {
+  const client = failOverClient(cluster)
+  const prefix = `writes/${Date.now()}/`
+  const [keys, failed]: [string[], string[]] = [[], []]
+  const ended = new AbortController()
+  const writing = (async () => {
+    for (; !ended.signal.aborted; await sleep(50)) {
+      const key = `${prefix}${keys.length}`
+      keys.push(key)
+      if (!(await client.write(key))) failed.push(key)
+    }
+    client.close()
+  })()
+  const result = await work().finally(() => {
+    ended.abort()
+    return writing
+  })
+  expect(failed).toEqual([])
+  const stored = await cluster.etcdctl('get', '--prefix', '--keys-only', prefix)
+  expect(stored.split('\n').filter(Boolean)).toEqual(keys.sort())
+  return result
+}

@@ -1,0 +1,26 @@
+/** Why a run was refused or found unhealthy, by the names that stay when a sentence is reworded. */
+import { expect } from 'vitest'
+import type { RunResult } from '../../../lab/runner.js'
+import type { FindingDocument, ReportDocument } from '../../../src/report/json.js'
+
+export const reportOf = ({ report }: RunResult): ReportDocument => report as ReportDocument
+
+/** The kinds of the findings or health problems that a run failed for, each once; empty if it has none. */
+export const kindsOf = (result: RunResult): readonly string[] => reportOf(result).failed?.kinds ?? []
+
+/** The findings that block a run's plan. */
+export const findingsOf = (result: RunResult): readonly FindingDocument[] =>
+  reportOf(result).plan?.findings ?? []
+
+/**
+ * Matches an entry of `findingsOf` by its kind, its subject if that is given, and facts such as a path or
+ * the name of an input, each of which must be in its problem or its remedy.
+ */
+export const finding = (kind: string, member?: string, ...facts: readonly string[]): unknown =>
+  expect.toSatisfy(
+    (found: FindingDocument) =>
+      found.kind === kind &&
+      (member ?? found.member) === found.member &&
+      facts.every((fact) => `${found.problem} ${found.next}`.includes(fact)),
+    `a finding ${[kind, member, ...facts].filter(Boolean).join(', ')}`,
+  )

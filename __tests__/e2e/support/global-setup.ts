@@ -1,0 +1,21 @@
+import { execFileSync } from 'node:child_process'
+import { resolve } from 'node:path'
+import type { TestProject } from 'vitest/node'
+import { labNames, RELEASES, SMOKE_RELEASES } from './lab.js'
+
+const LAB = resolve(import.meta.dirname, '../../../lab/lab')
+
+/** So many files run side by side, each in its own lab: most tests wait for something most of the time. */
+export const LABS = 3
+
+/** Fetches all that the labs need before the first test, so that no test's time is spent on it. */
+export const setup = ({ name }: TestProject): void => {
+  const wanted = name === 'smoke' ? [SMOKE_RELEASES.join(' '), '--no-compile'] : [RELEASES.join(' ')]
+  execFileSync(LAB, ['setup', '--versions', ...wanted], { stdio: 'inherit' })
+}
+
+/** Takes all labs down again, unless somebody works with one of their own. */
+export const teardown = (): void => {
+  if (process.env['E2E_LAB'] !== undefined) return
+  for (const name of labNames(LABS)) execFileSync(LAB, ['--lab', name, 'down'], { stdio: 'inherit' })
+}

@@ -1,0 +1,58 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Fate, Gates } from '../../../lab/gate.js'
+import { type RunResult, start, type StartedRun, type StartOptions } from '../../../lab/runner.js'
+import type { KillPoint, Recorded } from './roll-kill-points.js'
+
+/** All commands that hosts get while `work` runs, which has to go well. */
+export const recorded = async (
+  gates: Gates,
+  work: () => Promise<RunResult>,
+): Promise<readonly Recorded[]> => {
+  const found: { name: string; bytes: number; host: number }[] = []
+  gates.decide(
+    ({ name, host }) => {
+      found.push({ name, host, bytes: 0 })
+      return 'count'
+    },
+    ({ name, host }, bytes) => {
+      const entry = found.find((one) => one.name === name && one.host === host && one.bytes === 0)
+      if (entry) entry.bytes = bytes
+    },
+  )
+  const result = await work()
+  gates.decide(() => 'run')
+  if (result.exitCode !== 0) throw new Error(result.outputs['failure'])
+  return found
+}
+
+/** What a run is disturbed at: the `turn`-th command of that name, counted from 1. All others run. */
+export interface Disturbance {
+  readonly command: string
+  readonly turn: number
+  readonly act: (started: StartedRun, host: number) => Fate | Promise<Fate>
+}
+
+/** Begins a run, and lets `act` loose on it; resolves when it has ended. */
+export const disturbed = async (
+  gates: Gates,
+  inputs: Readonly<Record<string, string>>,
+  { command, turn, act }: Disturbance,
+  options: StartOptions,
+): Promise<RunResult> => {
+  const started = await start(inputs, options)
+  let turns = 0
+  gates.decide(({ name, host }) => (name === command && ++turns === turn ? act(started, host) : 'run'))
+  return started.done
+}
+
+/** What kills the runner at a point. */
+export const killing =
+  ({ fate, afterMs }: Pick<KillPoint, 'fate' | 'afterMs'>): Disturbance['act'] =>
+  async (started) => {
+    const kill = (): void => started.signal('SIGKILL')
+    if (afterMs === undefined) {
+      kill()
+      await started.done
+    } else void sleep(afterMs).then(kill)
+    return fate
+  }

@@ -1,0 +1,34 @@
+import { execFileSync, spawnSync } from 'node:child_process'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join, resolve } from 'node:path'
+import type { StartOptions } from '../../../lab/runner.js'
+
+const ROOT = resolve(import.meta.dirname, '../../..')
+
+/** git on this repository, whoever owns it: the tests are root, and a checkout often is its user's. */
+const git = (...args: readonly string[]): readonly string[] => ['-C', ROOT, '-c', 'safe.directory=*', ...args]
+
+/** Does this checkout have the commit? One that was made with little of its history does not. */
+export const hasCommit = (revision: string): boolean =>
+  spawnSync('git', git('cat-file', '-e', `${revision}^{commit}`)).status === 0
+
+/** The action as it was released with a commit: its `action.yml`, GitLab component and committed bundle. */
+export const olderAction = async (
+  revision: string,
+): Promise<{
+  readonly folder: string
+  readonly options: Required<Pick<StartOptions, 'action' | 'dist'>>
+  readonly remove: () => Promise<void>
+}> => {
+  const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-older-'))
+  const archive = execFileSync('git', git('archive', revision, 'action.yml', 'dist', 'templates'), {
+    maxBuffer: 64 << 20,
+  })
+  execFileSync('tar', ['-x', '-C', folder], { input: archive })
+  return {
+    folder,
+    options: { action: join(folder, 'action.yml'), dist: join(folder, 'dist') },
+    remove: () => rm(folder, { recursive: true, force: true }),
+  }
+}

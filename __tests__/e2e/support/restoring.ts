@@ -1,0 +1,85 @@
+/** Support for tests of `restore`. */
+import { expect } from 'vitest'
+import type { RunResult } from '../../../lab/runner.js'
+import { type AtWork, clusterAtWork } from './cluster-at-work.js'
+import { VERSION } from './lab.js'
+import { putKeys } from './lost-disks.js'
+import { etcdctl } from './roll-faults.js'
+import { passed } from './shape.js'
+import { readBack, startWriter } from './writers.js'
+
+type Texts = Readonly<Record<string, string>>
+
+/** Prints what a restore must not leave on a host. */
+const LEFT_OVER =
+  'ls -d /var/lib/etcd/.etcd-deploy* /var/lib/.etcd-deploy* /var/lib/etcd-deploy/etcd/restore /var/lib/etcd-deploy/etcd/restore-* ' +
+  '/etc/systemd/system/etcd.service.d 2>/dev/null; pgrep -ax etcd | grep quota-backend-bytes=-1; true'
+
+export type Restorable = Awaited<ReturnType<typeof restorable>>
+
+/** Deploys three members, writes keys below `kept/`, and takes a snapshot. */
+export const restorable = async (version = VERSION, always: Texts = {}) => {
+  const cluster: AtWork = await clusterAtWork(3, version, { 'snapshot-keep': '1000', ...always })
+  const { lab, client } = cluster
+  const address = (host: number): string => lab.hosts[host - 1]!.address
+  await putKeys(cluster, 'kept/', 20)
+  const kept = await readBack(address(1), client, 'kept/')
+  const digests = Object.entries(lab.mirror.archives).map(([release, { sha256 }]) => `${release} ${sha256}`)
+  const state = { id: '', snapshot: '' }
+  const succeed = async (inputs: Texts): Promise<RunResult> => {
+    const result = await cluster.go('', { 'archive-sha256': digests.join('\n'), ...inputs })
+    passed(result)
+    state.id = result.outputs['cluster-id'] || state.id
+    return result
+  }
+  const backUp = async (more: Texts = {}): Promise<void> => {
+    const { outputs } = await cluster.go('', { operation: 'backup', ...more })
+    expect(outputs['failure']).toBe('')
+    state.snapshot = outputs['snapshot']!.split('/').at(-1)!
+    state.id = state.snapshot.split('-')[1]!
+  }
+  await backUp()
+  return {
+    ...cluster,
+    state,
+    address,
+    succeed,
+    backUp,
+    /** Returns the inputs that restore the snapshot over the present cluster. */
+    asking: (more: Texts = {}): Texts => ({
+      operation: 'restore',
+      'restore-from': state.snapshot,
+      confirm: state.id,
+      ...more,
+    }),
+    ctl: (words: string, host = 1) => lab.on(host, `${etcdctl(lab, host)} ${words}`),
+    expectNothingLeft: () =>
+      expect.poll(() => cluster.onAll(LEFT_OVER), { timeout: 10_000 }).toEqual(['', '', '']),
+    /** Checks that members have the snapshot's keys with their revisions, and none below `later/`. */
+    expectRestored: async (hosts = cluster.hosts): Promise<void> => {
+      for (const host of hosts) {
+        expect(await readBack(address(host), client, 'kept/')).toEqual(kept)
+        expect((await readBack(address(host), client, 'later/')).size).toBe(0)
+      }
+    },
+    /**
+     * Does `work` while a client writes. Its revisions must only rise, with one leap if it has seen the old
+     * cluster. All writes after the leap must be there, and none from before. Returns its longest gap in ms.
+     */
+    underWrites: async (work: () => Promise<unknown>): Promise<number> => {
+      const prefix = `writes/${Date.now()}/`
+      const writer = startWriter({ prefix, addresses: cluster.addresses, tls: client, everyMs: 100 })
+      await work().finally(writer.stop)
+      const { acknowledged, longestGap } = await writer.stop()
+      const steps = acknowledged
+        .slice(1)
+        .map(({ revision }, index) => revision - acknowledged[index]!.revision)
+      expect(steps.filter((step) => step <= 0n)).toEqual([])
+      const leap = steps.findIndex((step) => step > 100_000_000n) + 1
+      const stored = await readBack(address(1), client, prefix)
+      expect(stored.size).toBeGreaterThan(0)
+      expect(acknowledged.filter(({ key }) => stored.has(key))).toEqual(acknowledged.slice(leap))
+      return longestGap.ms
+    },
+  }
+}

@@ -1,0 +1,198 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type Gates, openGates } from '../../../lab/gate.js'
+import type { Lab } from '../../../lab/lab.js'
+import { run, type RunResult, type StartOptions } from '../../../lab/runner.js'
+import { brokenSafety } from '../../laws/outside.js'
+import { resetHosts, VERSION } from './lab.js'
+import { outsideClient } from './cluster-at-work.js'
+import { type Disturbance, disturbed, killing, recorded } from './kill-at.js'
+import { etcdctl } from './roll-faults.js'
+import { changes, type KillPoint, type Recorded } from './roll-kill-points.js'
+import { attend, type Patience } from './roll-watch.js'
+import { makeToolCache, passed } from './shape.js'
+
+/** The two states between which the victims are rolled: release and flag differ, so that a roll has all its parts. */
+const TARGETS = [
+  { version: '3.5.16', flag: '--heartbeat-interval=100' },
+  { version: VERSION, flag: '--heartbeat-interval=120' },
+] as const
+type Target = (typeof TARGETS)[number]
+
+/** How a run got over a point that it did not come to: it was not killed. A change has to be in every run, a look may be needed in some only. */
+export const notReached = (point: Pick<KillPoint, 'command'>, endured: Endured): Endured =>
+  changes(point)
+    ? { ...endured, problems: ['the run ended before it came to this point', ...endured.problems] }
+    : { ...endured, spared: true }
+
+const HEALTH_TIMEOUT_S = 10
+/** The host's own timer: health-timeout, soak, and the minute that the engine leaves besides. */
+const TIMER_S = HEALTH_TIMEOUT_S + 60
+/** For the restart of a member that was reverted, on a busy machine. */
+const RESTART_S = 20
+
+/** How a cluster got over something that was done to its roll. */
+export interface Endured {
+  /** Seconds until the hosts were well by themselves; undefined where the next run began at once. */
+  readonly healedAfterS: number | undefined
+  /** What is not as it should be; empty: all is. */
+  readonly problems: readonly string[]
+  /** Nothing was done to it, as it had no need of the look that this was to happen in. */
+  readonly spared?: true
+}
+
+/** Three members that are rolled to and fro while others write to them. */
+export interface Victims {
+  readonly hosts: readonly number[]
+  record(): Promise<readonly Recorded[]>
+  /** Begins the next roll and lets `act` loose on it; resolves when it has ended. Inside of `endure`. */
+  disturb(disturbance: Disturbance, options?: StartOptions): Promise<RunResult>
+  /**
+   * Does something to a roll, lets the hosts heal by themselves or does not, and runs it once more, which has to make all that is left
+   * as asked. What is thrown by `work` is thrown after all that, so that the next roll begins at a whole cluster.
+   */
+  endure(work: () => Promise<unknown>, next: KillPoint['next']): Promise<Endured>
+  kill(point: KillPoint): Promise<Endured>
+  close(): Promise<void>
+}
+
+/** On blank hosts, with a cache of the runner's own. */
+export const makeVictims = async (
+  lab: Lab,
+  hosts: readonly number[],
+  patience: Partial<Patience> = {},
+): Promise<Victims> => {
+  await resetHosts(lab, hosts)
+  const { options, remove } = await makeToolCache()
+  const addresses = hosts.map((host) => lab.hosts[host - 1]!.address)
+  const client = await outsideClient(lab)
+  const inputs = async () => ({
+    ...(await lab.inputs(hosts, target.version)),
+    'etcd-args': target.flag,
+    'health-timeout': `${HEALTH_TIMEOUT_S}s`,
+    soak: '0s',
+    snapshot: 'always',
+    'snapshot-keep': '1',
+  })
+  const onAll = (line: string | ((host: number) => string)): Promise<readonly string[]> =>
+    Promise.all(hosts.map((host) => lab.on(host, typeof line === 'string' ? line : line(host))))
+  let target: Target = TARGETS[0]
+  const gates: Gates = await openGates(lab, hosts)
+  const deploy = async (): Promise<void> => passed(await run(await inputs(), options))
+  await deploy()
+
+  const isAsAsked = async (): Promise<boolean> =>
+    (
+      await onAll(
+        `readlink /proc/$(systemctl show -P MainPID etcd)/exe; tr '\\0' '\\n' </proc/$(systemctl show -P MainPID etcd)/cmdline`,
+      )
+    ).every((seen) => seen.includes(`/v${target.version}-`) && seen.includes(target.flag))
+  /** From now on the other one is asked for, whose release has to be sent again. */
+  const turnAround = async (): Promise<void> => {
+    // Where the roll before was not finished, the other release may still run: its files must stay.
+    if (!(await isAsAsked())) await deploy()
+    target = TARGETS.find((other) => other !== target)!
+    await onAll(`rm -rf /opt/kube/bin/.etcd/v${target.version}-*`)
+  }
+  const told = (said: readonly string[]): readonly string[] =>
+    said.flatMap((text, at) =>
+      text === '' ? [] : [`host ${hosts[at]}: ${text.trim().replaceAll('\n', ', ')}`],
+    )
+  const unwell = async (): Promise<readonly string[]> =>
+    told(await onAll((host) => `${WELL}\n${etcdctl(lab, host)} get x >/dev/null || echo serves no reads`))
+  const left = async (): Promise<readonly string[]> => told(await onAll(LEFT))
+
+  /** The complaints that are left after so long, and how many seconds it took until there were none. */
+  const until = async (look: () => Promise<readonly string[]>, seconds: number) => {
+    const began = performance.now()
+    for (;;) {
+      const seen = await look().catch((error: unknown) => [String(error)])
+      const took = (performance.now() - began) / 1000
+      if (seen.length === 0 || took > seconds) return { seen, took }
+      // Each look costs the hosts some processes, and timers take a minute.
+      await sleep(took < 3 ? 200 : 2000)
+    }
+  }
+
+  const goOn = async (next: KillPoint['next']): Promise<Endured> => {
+    const problems: string[] = []
+    let healedAfterS: number | undefined
+    if (next === 'healed') {
+      const { seen, took } = await until(unwell, TIMER_S + RESTART_S)
+      healedAfterS = took
+      problems.push(...seen.map((said) => `not healed: ${said}`))
+    }
+    const unconfirmed = (await onAll(`ls -d ${STATE}/previous 2>/dev/null || :`)).join('') !== ''
+    const isDue = unconfirmed || !(await isAsAsked())
+    const again = await run(await inputs(), options)
+    const { changed, healthy, failure } = again.outputs
+    if (again.exitCode !== 0 || healthy !== 'true') problems.push(`the next run failed: ${failure}`)
+    else if (changed !== String(isDue)) problems.push(`the next run says changed=${changed}`)
+    if (!(await isAsAsked())) problems.push('not all members are as asked after the next run')
+    const after = await until(async () => [...(await unwell()), ...(await left())], 10)
+    problems.push(...after.seen.map((said) => `after the next run: ${said}`))
+    return { healedAfterS, problems }
+  }
+
+  const disturb: Victims['disturb'] = async (disturbance, more = {}) =>
+    disturbed(gates, await inputs(), disturbance, { ...options, ...more })
+
+  const endure: Victims['endure'] = async (work, next) => {
+    await turnAround()
+    const { result, ...seen } = await attend(
+      { addresses, client },
+      async () => {
+        const [worked] = await Promise.allSettled([work()])
+        gates.decide(() => 'run')
+        const endured = await goOn(next)
+        if (worked.status === 'rejected') throw worked.reason
+        return endured
+      },
+      patience,
+    )
+    return { ...result, problems: [...result.problems, ...brokenSafety(seen)] }
+  }
+
+  return {
+    hosts,
+    disturb,
+    endure,
+    record: async () => {
+      await turnAround()
+      return recorded(gates, async () => run(await inputs(), options))
+    },
+    kill: async (at) => {
+      const { command, turn, next, ...point } = at
+      let died = false
+      const endured = await endure(async () => {
+        const disturbance = { command, turn, act: killing(point) }
+        died = (await disturb(disturbance, { post: false })).signal === 'SIGKILL'
+      }, next)
+      return died ? endured : notReached(at, endured)
+    },
+    close: async () => {
+      await gates.close()
+      await remove()
+    },
+  }
+}
+
+const STATE = '/var/lib/etcd-deploy/etcd'
+
+/** Prints what is not well on a host, nothing where all is: no change in hand, no lock, and what runs is what the files say. */
+const WELL = `
+[ ! -e ${STATE}/previous ] || echo a change is unconfirmed
+! systemctl is-active -q etcd-deploy-revert-etcd.timer etcd-deploy-revert-etcd.service || echo its timer is armed
+for lock in /run/etcd-deploy-etcd.lock /run/etcd-deploy/etcd.lock; do
+  [ ! -e $lock ] || flock -n $lock true || echo it is locked
+done
+[ "$(systemctl is-active etcd)" = active ] || echo etcd is "$(systemctl is-active etcd)"
+[ "$(readlink /proc/$(systemctl show -P MainPID etcd)/exe)" = "$(readlink -f /opt/kube/bin/etcd)" ] || echo another binary runs
+flag=$(grep -o -e '--heartbeat-interval=[0-9]*' /etc/systemd/system/etcd.service)
+tr '\\0' ' ' </proc/$(systemctl show -P MainPID etcd)/cmdline | grep -q -e "$flag" || echo another unit runs`
+
+/** Prints what a roll may not leave on a host. */
+export const LEFT = `
+ls -A ${STATE} | grep -vx outcome
+find /etc/systemd/system /run/systemd/system /etc/kubernetes/ssl /opt/kube/bin /var/backups/etcd -name '*etcd-deploy*' -o -name '.upload-*' -o -name '.link-*'
+systemctl list-units --all --no-legend 'etcd-deploy*'
+true`

@@ -1,0 +1,143 @@
+import { mkdtemp, readFile, rm, stat } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { type RunResult, start } from '../../../lab/runner.js'
+import { brokenSafety } from '../../laws/outside.js'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { VERSION } from '../support/lab.js'
+import type { ClientTls } from '../support/member-gateway.js'
+import { failed } from '../support/refusal.js'
+import { attend, expectUndisturbed, watch } from '../support/roll-watch.js'
+import { passed, shownLog } from '../support/shape.js'
+import { startWriter, type Writer } from '../support/writers.js'
+
+const CA_FILE = '/etc/kubernetes/ssl/ca.pem'
+/** On a busy machine a slow answer does not tell that a member is down. */
+const PATIENCE = { answerMs: 4000 }
+const FINISH = { 'ca-rotation': 'finish' }
+/** Said by a hook that only rolls have, once the first member is confirmed. */
+const ONE_ROLLED = 'one member is rolled'
+
+let cluster: AtWork
+let folder: string
+/** PEM. */
+let old = ''
+let young = ''
+let asked: Readonly<Record<string, string>>
+/** The pair that the action issues, which trusts both CAs. */
+let issued: ClientTls
+
+const go = (more: Readonly<Record<string, string>> = {}): Promise<RunResult> =>
+  cluster.go(VERSION, { ...asked, ...more })
+
+/** Kills a run as soon as it has said this. */
+const killedAt = async (text: string, more: Readonly<Record<string, string>> = {}): Promise<void> => {
+  const inputs = await cluster.inputs(VERSION, { ...asked, 'after-member': `echo ${ONE_ROLLED}`, ...more })
+  const started = await start(inputs, { ...cluster.options, post: false })
+  await started.sees(text)
+  started.signal('SIGKILL')
+  expect((await started.done).signal).toBe('SIGKILL')
+}
+
+const writes = (name: string, tls: ClientTls): Writer =>
+  startWriter({ ...PATIENCE, prefix: `clients/${name}/`, addresses: cluster.addresses, tls, everyMs: 100 })
+
+/** How many CAs the file of each host holds, and the name of the one that its certificate comes from. */
+const authorities = (): Promise<readonly string[]> =>
+  cluster.onAll(
+    `n=$(grep -c BEGIN ${CA_FILE}); openssl x509 -in /etc/kubernetes/ssl/etcd.pem -noout -issuer | sed "s/^.*CN *= */$n /"`,
+  )
+
+beforeAll(async () => {
+  cluster = await clusterAtWork(3, VERSION)
+  folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-clients-'))
+  const { ca } = cluster.lab
+  old = await readFile(ca.certFile, 'utf8')
+  young = await readFile(ca.ecdsaCertFile, 'utf8')
+  asked = { 'ca-cert': young, 'ca-key': await readFile(ca.ecdsaKeyFile, 'utf8') }
+})
+afterAll(async () => {
+  await rm(folder, { recursive: true, force: true })
+  await cluster?.leave()
+})
+
+test('a change in one step, as where one host has the new CA alone, is refused with the reason', async () => {
+  const place = (pem: string): Promise<string> =>
+    cluster.lab.on(1, `echo ${Buffer.from(pem).toString('base64')} | base64 -d >${CA_FILE}`)
+  await place(young)
+  const { failure } = failed(await go(FINISH))
+  expect(failure).toMatch(
+    /its certificate comes from a CA that is not in ca-cert: members .* would reject it/,
+  )
+  await place(old)
+})
+
+test('members come to trust both, in two runs as the first is killed, and no client of the old CA notices', async () => {
+  const watched = await watch(
+    cluster,
+    async () => {
+      await killedAt(ONE_ROLLED)
+      return go({ 'client-certificates': `backup=${join(folder, 'backup')}` })
+    },
+    PATIENCE,
+  )
+  // It is not known who led between the two runs.
+  expectUndisturbed('both CAs trusted', { ...watched, leader: -1 })
+  const { result } = watched
+  expect(result.warnings.join('\n')).toMatch(/the change of the CA pauses once .* set ca-rotation to finish/)
+  // The writers of this test.
+  expect(result.log).toMatch(/^Clients connected now.*\n {2}etcd-\S+: 10\.231\.\d+\.1$/m)
+  expect(await authorities()).toEqual(cluster.hosts.map(() => expect.stringMatching(/^2 lab \S+$/)))
+
+  const [ca, cert, key] = await Promise.all(
+    ['ca.crt', 'client.crt', 'client.key'].map(async (file) => {
+      const path = join(folder, 'backup', file)
+      expect((await stat(path)).mode & 0o777).toBe(0o600)
+      return readFile(path, 'utf8')
+    }),
+  )
+  expect(shownLog(result)).not.toContain(key!.split('\n')[2])
+  expect(ca).toBe(young + old)
+  issued = { ca: ca!, cert: cert!, key: key! }
+})
+
+test('while it pauses, nothing is changed, and health and defragmentation work with the new CA', async () => {
+  const before = await cluster.starts()
+  const again = await go()
+  passed(again)
+  expect(again.outputs).toMatchObject({ changed: 'false', 'plan-kind': 'none' })
+  const health = await go({ operation: 'health', 'commit-probe': '3' })
+  passed(health)
+  expect(health.log).not.toContain('measured with etcdctl')
+  const defragmented = await go({ operation: 'defrag', 'defrag-threshold': '0%' })
+  passed(defragmented)
+  expect(defragmented.log).not.toContain('The canary writes with etcdctl')
+  expect(await cluster.starts()).toEqual(before)
+})
+
+test('it is finished under load, though killed in both legs, and a client that trusts both is always served', async () => {
+  const [ofOld, ofNew] = [writes('old', cluster.client), writes('new', { ...issued, ca: young })]
+  const work = async (): Promise<RunResult> => {
+    await killedAt('its new certificate is served, accepted and confirmed', FINISH)
+    const planned = await go({ ...FINISH, operation: 'plan' })
+    expect(planned.log).toMatch(/then, in the same run: restart all 3 members, .* to trust only the new CA/)
+    await killedAt(ONE_ROLLED, { ...FINISH, 'expect-plan': planned.outputs['plan-digest'] ?? '' })
+    return go(FINISH)
+  }
+  const attended = await attend({ addresses: cluster.addresses, client: issued }, work, PATIENCE)
+  const [withOld, withNew] = [await ofOld.stop(), await ofNew.stop()]
+  const told = [attended.free, withOld, withNew].map((by) => `${by.acknowledged.length}/${by.failed.length}`)
+  console.log(`writes done/failed of the clients with both CAs, the old, the new: ${told.join(', ')}`)
+  passed(attended.result)
+  expect(attended.free.failed).toEqual([])
+  expect(attended.free.acknowledged.length).toBeGreaterThan(50)
+  expect(brokenSafety(attended)).toEqual([])
+  // One is served until its CA is gone, the other from when members have certificates of its CA.
+  expect(withOld.acknowledged.length).toBeGreaterThan(0)
+  expect(withOld.failed.at(-1)).toMatch(/certificate/i)
+  expect(withNew.failed[0]).toMatch(/certificate/i)
+  expect(withNew.acknowledged.length).toBeGreaterThan(0)
+  expect(await authorities()).toEqual(cluster.hosts.map(() => expect.stringMatching(/^1 lab \S+ ecdsa$/)))
+  expect((await go()).outputs).toMatchObject({ changed: 'false', 'plan-kind': 'none' })
+})

@@ -1,0 +1,72 @@
+import { access, mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { Lab } from '../../../lab/lab.js'
+import { run } from '../../../lab/runner.js'
+import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
+import { certificateText } from '../support/openssl.js'
+import { refused } from '../support/refusal.js'
+import { deployTwice, makeToolCache, passed, settled } from '../support/shape.js'
+import { worldOf } from '../support/world.js'
+
+const CERTIFICATE = 'cat /etc/kubernetes/ssl/etcd.pem'
+const PROCESS = 'systemctl show -p MainPID -p ExecMainStartTimestampMonotonic etcd'
+
+let lab: Lab
+let cache: Awaited<ReturnType<typeof makeToolCache>>
+let folder: string
+/** For one member, without the key of the CA. */
+let inputs: Record<string, string>
+/** openssl in the place of a signer elsewhere; `more`: what it does otherwise than it is asked. */
+const signer = (more = ''): string =>
+  `openssl x509 -req -CA ${lab.ca.certFile} -CAkey ${lab.ca.keyFile} -set_serial 0x$(openssl rand -hex 16) ` +
+  `-days "$ETCD_DEPLOY_CERTIFICATE_DAYS" -copy_extensions copyall ${more}`
+
+beforeAll(async () => {
+  lab = await e2eLab()
+  cache = await makeToolCache()
+  folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-signer-'))
+  await resetHosts(lab)
+  inputs = { ...(await lab.inputs([1], VERSION)), 'ca-key': '', 'certificate-days': '300' }
+})
+afterAll(async () => {
+  await cache?.remove()
+  await rm(folder, { recursive: true, force: true })
+})
+
+const FAULTY = [
+  ['denies', () => 'echo "permission denied" >&2; exit 2', /exit status 2; it said: permission denied/],
+  ['signs for a day', () => signer('-days 1'), /the certificate expires in \d days?, .*renew-before/],
+  ['gives nothing', () => 'cat >/dev/null', /it printed no certificate in PEM/],
+] as const
+
+test.each(FAULTY)(
+  'a signer that %s stops a bootstrap before anything is changed',
+  async (_, command, says) => {
+    const { failure } = await refused(lab, { ...inputs, 'ca-sign-command': command() }, [1])
+    expect(failure).toMatch(says)
+    expect(failure).toContain('nothing was changed on any host')
+  },
+)
+
+test('a plan has nothing signed; a deploy founds and renews with what was signed elsewhere', async () => {
+  const called = join(folder, 'called')
+  const given = { ...inputs, 'ca-sign-command': `touch ${called}; ${signer()}` }
+  expect((await run({ ...given, operation: 'plan' }, cache.options)).outputs['plan-kind']).toBe('bootstrap')
+  await expect(access(called)).rejects.toThrow()
+
+  await deployTwice({ lab, hosts: [1], inputs: given, options: cache.options })
+  await access(called)
+  const process = await lab.on(1, PROCESS)
+
+  const renewed = { ...given, 'certificate-sans': 'etcd.example.com' }
+  const [[, denies, says]] = FAULTY
+  expect((await refused(lab, { ...renewed, 'ca-sign-command': denies() }, [1])).failure).toMatch(says)
+  passed(await run(renewed, cache.options))
+  expect(await certificateText(await lab.on(1, CERTIFICATE), lab.ca.certFile)).toContain(
+    'DNS:etcd.example.com',
+  )
+  expect(await lab.on(1, PROCESS)).toBe(process)
+  await settled({ lab, hosts: [1], inputs: renewed, options: cache.options }, await worldOf(lab, [1]))
+})

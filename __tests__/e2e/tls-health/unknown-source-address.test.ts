@@ -1,0 +1,78 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { VERSION } from '../support/lab.js'
+import { processes } from '../support/lost-disks.js'
+import { passed, shownLog } from '../support/shape.js'
+
+/** Has a host make its connections to the others from a second address that it gets, as with a virtual one, or one that DHCP has given it. */
+const connectingFrom = (source: string, others: readonly string[]): string =>
+  [
+    `ip addr add ${source}/24 dev eth0`,
+    ...others.map((to) => `ip route replace ${to} dev eth0 src ${source}`),
+  ].join(' && ')
+
+/** Waits until the process that runs now has said this so many times. */
+const untilSaid = (what: string, times: number): string =>
+  `timeout 120 sh -c 'until [ $(journalctl -q --output=cat _PID=$(systemctl show -P MainPID etcd) | grep -c "${what}") -ge ${times} ]; do sleep 0.3; done'`
+
+describe('a member that connects from an address which its certificate lacks', () => {
+  let cluster: AtWork
+  const sourceOf = (address: string, more: number): string =>
+    address.replace(/\d+$/, (last) => String(Number(last) + more))
+  let source: string
+
+  beforeAll(async () => {
+    cluster = await clusterAtWork(3, VERSION)
+    const [address = '', ...others] = cluster.addresses
+    source = sourceOf(address, 100)
+    await cluster.lab.on(1, `${connectingFrom(source, others)} && systemctl restart etcd`)
+    // Connections that the others have made to it count for a few seconds.
+    await cluster.lab.on(1, untilSaid('peer became inactive', others.length))
+  })
+  afterAll(() => cluster?.leave())
+
+  test('is told which one, as its own journal does not have it', async () => {
+    const { name } = cluster
+    const result = await cluster.go(VERSION, { 'etcd-args': '--snapshot-count=9000' })
+    expect(result.exitCode, shownLog(result)).toBe(1)
+    const { failure } = result.outputs
+    expect(failure).toContain(`${name(1)}: connects to the other members from ${source}`)
+    expect(failure).toContain(`add ${source} to certificate-sans`)
+  })
+
+  test('gets a certificate that has it first of all, without a restart', async () => {
+    const before = await processes(cluster)
+    const asked = { 'certificate-sans': source }
+    passed(await cluster.go(VERSION, asked))
+    expect(await processes(cluster)).toEqual(before)
+    expect((await cluster.go(VERSION, asked)).outputs).toMatchObject({
+      changed: 'false',
+      'plan-kind': 'none',
+    })
+  })
+
+  test('does so also where that is so of all, and there is no quorum', async () => {
+    const { lab, hosts, addresses, name } = cluster
+    const sources = addresses.map((address) => sourceOf(address, 150))
+    for (const host of hosts) {
+      const others = addresses.filter((_, index) => index !== host - 1)
+      await lab.on(host, connectingFrom(sources[host - 1]!, others))
+    }
+    await cluster.onAll('systemctl restart --no-block etcd')
+    await cluster.onAll(
+      `timeout 120 sh -c 'until [ $(systemctl show -P ActiveState etcd) = activating ]; do sleep 0.3; done'; ${untilSaid('rejected connection', 2)}`,
+    )
+    const refused = await cluster.go(VERSION, { 'certificate-sans': source })
+    for (const host of hosts) {
+      expect(refused.outputs['failure']).toContain(
+        `${name(host)}: connects to the other members from ${sources[host - 1]}`,
+      )
+    }
+    const asked = { 'certificate-sans': [source, ...sources].join('\n') }
+    passed(await cluster.go(VERSION, asked))
+    expect((await cluster.go(VERSION, asked)).outputs).toMatchObject({
+      changed: 'false',
+      'plan-kind': 'none',
+    })
+  })
+})

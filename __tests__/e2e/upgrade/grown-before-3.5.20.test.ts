@@ -1,0 +1,132 @@
+import { execFile } from 'node:child_process'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { LATEST, missingIn, VERSION } from '../support/lab.js'
+import { keysOn, putKeys } from '../support/lost-disks.js'
+import { etcdctl } from '../support/roll-faults.js'
+import { passed, shownLog } from '../support/shape.js'
+
+/** Up to 3.5.19 etcd leaves members that were learners once as such in its database, and 3.6 starts with what is there. */
+const OLD = '3.5.16'
+const [SOUND, NEWEST] = LATEST
+
+/** The member list as each member tells it, without the ids. */
+const lists = ({ lab, hosts }: AtWork): Promise<readonly string[]> =>
+  Promise.all(
+    hosts.map(async (host) =>
+      (await lab.on(host, `${etcdctl(lab, host)} member list | cut -d' ' -f2- | sort`)).trim(),
+    ),
+  )
+
+/** Each member with its name and client URL, and none of them a learner. */
+const complete = ({ hosts, addresses, name }: AtWork): readonly string[] => {
+  const rows = addresses.map(
+    (address, index) =>
+      `started, ${name(index + 1)}, https://${address}:2380, https://${address}:2379, false`,
+  )
+  return hosts.map(() => [...rows].sort().join('\n'))
+}
+
+describe('a cluster that was grown on an old 3.5', () => {
+  let cluster: AtWork
+  let missing: readonly string[]
+  const archives = (): string =>
+    Object.entries(cluster.lab.mirror.archives)
+      .map(([version, { sha256 }]) => `${version} ${sha256}`)
+      .join('\n')
+  const go = (version: string, more: Readonly<Record<string, string>> = {}) =>
+    cluster.go(version, { 'archive-sha256': archives(), ...more })
+
+  const grow = async (): Promise<void> => {
+    cluster = await clusterAtWork(3, OLD, {}, 1)
+    missing = missingIn(cluster.lab, [SOUND, NEWEST])
+    await putKeys(cluster, 'kept/', 20)
+  }
+  afterAll(() => cluster?.leave())
+
+  describe('from the release that it grew on', () => {
+    beforeAll(grow)
+
+    test('goes to 3.6 in one run, and every member knows all others', async (context) => {
+      if (missing.length > 0) return context.skip()
+      const result = await go(NEWEST)
+      passed(result)
+      expect(result.outputs['failed-writes'], shownLog(result)).toBe('0')
+      expect(result.log).toContain('its database now lists all members correctly')
+      expect(await lists(cluster)).toEqual(complete(cluster))
+      expect(await keysOn(cluster, 'kept/')).toEqual([20, 20, 20])
+      expect((await go(NEWEST)).outputs).toMatchObject({ changed: 'false', 'plan-kind': 'none' })
+    })
+  })
+
+  /** Starts the member that was restarted last on 3.6 by hand, as an earlier release of ours did: it has the fewest names in its database. */
+  const startLastOnNewest = async (): Promise<number> => {
+    const starts = await cluster.starts()
+    const last = starts.indexOf(Math.max(...starts)) + 1
+    const { file } = cluster.lab.mirror.archives[NEWEST]!
+    const root = join(cluster.lab.dir, `hosts/${last}/root/root`)
+    await promisify(execFile)('tar', ['-xzf', file, '-C', root, '--strip-components=1', '--no-same-owner'])
+    await cluster.lab.on(
+      last,
+      'systemctl stop etcd; rm /opt/kube/bin/etcd; install -m 755 /root/etcd /opt/kube/bin/etcd; systemctl start etcd || true',
+    )
+    return last
+  }
+  const isBroughtToTheEnd = async (): Promise<void> => {
+    const planned = await go(NEWEST, { operation: 'plan' })
+    expect(planned.exitCode, shownLog(planned)).toBe(0)
+    const result = await go(NEWEST)
+    passed(result)
+    expect(result.outputs['failed-writes'], shownLog(result)).toBe('0')
+    expect(await lists(cluster)).toEqual(complete(cluster))
+    expect(await keysOn(cluster, 'kept/')).toEqual([20, 20, 20])
+  }
+
+  describe('and left between two minors', () => {
+    beforeAll(async () => {
+      await grow()
+      if (missing.length > 0) return
+      // With a raft snapshot that is newer than the members, or 3.6 would not start at all.
+      passed(await go(SOUND, { 'etcd-args': '--snapshot-count=10' }))
+      await putKeys(cluster, 'kept/', 20)
+      const last = await startLastOnNewest()
+      const told = await lists(cluster)
+      expect(told[last - 1]!.match(/^unstarted/gm)).toHaveLength(2)
+    })
+
+    test('is brought to the end by the next run', async (context) => {
+      if (missing.length > 0) return context.skip()
+      await isBroughtToTheEnd()
+    })
+  })
+
+  describe('and has a member that does not start on 3.6', { tags: ['long'] }, () => {
+    beforeAll(async () => {
+      await grow()
+      if (missing.length > 0) return
+      passed(await go(SOUND))
+      const last = await startLastOnNewest()
+      expect(await cluster.lab.on(last, 'journalctl -u etcd')).toContain(
+        'too many learner members in cluster',
+      )
+    })
+
+    test('is brought to the end by way of the release that the others serve', async (context) => {
+      if (missing.length > 0) return context.skip()
+      await isBroughtToTheEnd()
+    })
+  })
+
+  describe('and was on a later 3.5 since', { tags: ['long'] }, () => {
+    beforeAll(grow)
+
+    test('goes to 3.6 as well', async (context) => {
+      if (missing.length > 0) return context.skip()
+      passed(await go(VERSION))
+      passed(await go(NEWEST))
+      expect(await lists(cluster)).toEqual(complete(cluster))
+    })
+  })
+})

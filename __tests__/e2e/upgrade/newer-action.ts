@@ -1,0 +1,33 @@
+import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { BUNDLE } from '../../../lab/runner.js'
+
+/** One text of a table in the bundle that a later release has otherwise. */
+export interface TableChange {
+  readonly from: string
+  readonly to: string
+}
+
+/** This action as a later release of it could be: the same code with other tables. Throws where the bundle has no such text, or several. */
+export const newerAction = async (
+  changes: readonly TableChange[],
+): Promise<{ readonly dist: string; readonly remove: () => Promise<void> }> => {
+  const dist = await mkdtemp(join(tmpdir(), 'etcd-deploy-newer-'))
+  const remove = () => rm(dist, { recursive: true, force: true })
+  try {
+    await cp(dirname(BUNDLE), dist, { recursive: true })
+    const program = join(dist, 'index.js')
+    let text = await readFile(program, 'utf8')
+    for (const { from, to } of changes) {
+      const parts = text.split(from)
+      if (parts.length !== 2) throw new Error(`the bundle has ${parts.length - 1} times ${from}`)
+      text = parts.join(to)
+    }
+    await writeFile(program, text)
+    return { dist, remove }
+  } catch (error) {
+    await remove()
+    throw error
+  }
+}

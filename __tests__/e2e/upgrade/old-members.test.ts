@@ -1,0 +1,76 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { e2eLab, LATEST, missingIn, resetHosts } from '../support/lab.js'
+import { health, keysOn, putKeys } from '../support/lost-disks.js'
+import { bringBackOldMembers, leadBy, restartInTurn, votersByRaft } from './old-members.js'
+import { failed } from '../support/refusal.js'
+import { passed } from '../support/shape.js'
+
+const [, VERSION] = LATEST
+const missing = missingIn(await e2eLab(), [VERSION])
+
+describe.skipIf(missing.length > 0)('a member of etcd 3.6 that came back with old members', () => {
+  let cluster: AtWork
+  beforeAll(async () => {
+    cluster = await clusterAtWork(3, VERSION)
+    await bringBackOldMembers(cluster)
+  })
+  afterAll(() => cluster?.leave())
+
+  test('answers as all others do, and is named by health', async () => {
+    const [old, ...others] = await votersByRaft(cluster)
+    expect(others).toEqual([others[0], others[0]])
+    expect(old).not.toBe(others[0])
+    const { failure } = failed(await health(cluster, VERSION))
+    expect(failure).toContain(`${cluster.name(1)} works with old members: it leaves out ${cluster.name(3)}`)
+    expect(failure).toContain('run deploy, which repairs it')
+  })
+
+  test('is repaired by deploy, which does nothing else before, also while it leads', async () => {
+    await putKeys(cluster, 'kept/', 20, 2)
+    await leadBy(cluster, 1)
+    const before = await cluster.starts()
+    const plan = await cluster.go(VERSION, { operation: 'plan' })
+    expect(plan.outputs['plan-summary']).toMatch(/: replace \S+, which works with old members$/)
+    expect(plan.outputs['plan-summary']).toContain(`replace ${cluster.name(1)},`)
+    const deployed = await cluster.go(VERSION)
+    passed(deployed)
+    expect(deployed.outputs['failed-writes']).toBe('0')
+    const [first, ...others] = await cluster.starts()
+    expect(first).toBeGreaterThan(before[0]!)
+    expect(others).toEqual(before.slice(1))
+    expect(await keysOn(cluster, 'kept/')).toEqual([20, 20, 20])
+    passed(await health(cluster, VERSION))
+  })
+
+  test('stays so through three restarts of all, whoever leads', async () => {
+    for (let round = 1; round <= 3; round++) {
+      await restartInTurn(cluster)
+      for (const host of cluster.hosts) {
+        await leadBy(cluster, host)
+        await putKeys(cluster, `round${round}/${host}/`, 1, host)
+      }
+      const voters = await votersByRaft(cluster)
+      expect(new Set(voters).size, `after round ${round}`).toBe(1)
+      expect(voters[0]?.split(' ')).toHaveLength(3)
+    }
+    expect(await keysOn(cluster, 'round')).toEqual([9, 9, 9])
+    passed(await health(cluster, VERSION))
+  })
+
+  test('can be made the cluster again if the disks of all others are lost', { tags: ['long'] }, async () => {
+    const { lab, hosts, name, onAll } = cluster
+    await resetHosts(lab)
+    passed(await cluster.go(VERSION))
+    await bringBackOldMembers(cluster)
+    await putKeys(cluster, 'last/', 20)
+    const id = (await health(cluster, VERSION)).outputs['cluster-id'] ?? ''
+    await onAll('systemctl stop etcd')
+    for (const host of [2, 3]) await lab.on(host, 'rm -rf /var/lib/etcd/member')
+    await lab.on(1, 'systemctl start --no-block etcd')
+    passed(await cluster.go(VERSION, { 'force-new-cluster': name(1), confirm: id }))
+    await restartInTurn(cluster)
+    expect(await keysOn(cluster, 'last/')).toEqual(hosts.map(() => 20))
+    passed(await health(cluster, VERSION))
+  })
+})

@@ -1,0 +1,67 @@
+import type { AtWork } from '../support/cluster-at-work.js'
+import { UNGUARDED } from '../support/lost-disks.js'
+import { etcdctl } from '../support/roll-faults.js'
+
+/** What its etcd has said since it was started last. */
+const SINCE_START = 'journalctl -q -o cat _SYSTEMD_INVOCATION_ID=$(systemctl show -P InvocationID etcd)'
+const UNIT = '/etc/systemd/system/etcd.service'
+const until = (line: string): string => `timeout 60 sh -c 'until ${line}; do sleep 0.3; done' >/dev/null 2>&1`
+
+/**
+ * Has the member on host 1 of three work with the members from before a change, as etcd 3.6 can after restarts. All that it takes: a founder that
+ * started late, more than 1 MB of writes, a member that was replaced, and two restarts.
+ */
+export const bringBackOldMembers = async (cluster: AtWork): Promise<void> => {
+  const { lab, onAll, name } = cluster
+  await onAll(`systemctl stop etcd; rm -rf /var/lib/etcd/member; ${UNGUARDED}`)
+  for (const host of [1, 2]) await lab.on(host, 'systemctl start --no-block etcd')
+  await lab.on(3, 'sleep 2.5; systemctl start etcd')
+  // From then on the older version in the log looks like a downgrade.
+  await onAll(until(`${SINCE_START} | grep -q "updated cluster version.*3[.]6"`))
+  await lab.on(
+    1,
+    `for i in $(seq 30); do head -c 50000 /dev/zero | tr '\\0' x | ${etcdctl(lab, 1)} put big || exit; done`,
+  )
+  await replaceByHand(cluster, 3)
+  for (let times = 0; times < 2; times++) {
+    await lab.on(1, `systemctl restart etcd; ${until(`${etcdctl(lab, 1)} endpoint health`)}`)
+  }
+  await lab.on(1, until(`${etcdctl(lab, 1)} member list | grep -q ${name(3)}`))
+}
+
+/** As the manual of etcd has it: the member goes, and another one comes to its host. */
+const replaceByHand = async ({ lab, name, addresses }: AtWork, host: number): Promise<void> => {
+  const ctl = etcdctl(lab, 1)
+  const url = `https://${addresses[host - 1]}:2380`
+  const idOf = `$(${ctl} member list | grep ${url} | cut -d, -f1)`
+  await lab.on(host, 'systemctl stop etcd; rm -rf /var/lib/etcd/member')
+  await lab.on(1, `id=${idOf}; ${until(`${ctl} member remove '$id'`)}`)
+  await lab.on(1, until(`${ctl} member add ${name(host)} --learner --peer-urls=${url}`))
+  await lab.on(
+    host,
+    `sed -i s/--initial-cluster-state=new/--initial-cluster-state=existing/ ${UNIT}; systemctl daemon-reload; systemctl start --no-block etcd`,
+  )
+  await lab.on(1, `id=${idOf}; ${until(`${ctl} member promote '$id'`)}`)
+}
+
+/** The members that each one works with, as raft has told since it was started last: decimal ids in order. */
+export const votersByRaft = async ({ onAll }: AtWork): Promise<readonly string[]> =>
+  onAll(
+    `${SINCE_START} | grep -o 'switched to configuration voters=([0-9 ]*)' | tail -1 | grep -o '[0-9]*' | sort | xargs`,
+  )
+
+/** Restarts all members, one after the other. */
+export const restartInTurn = async ({ lab, hosts }: AtWork): Promise<void> => {
+  for (const host of hosts) {
+    await lab.on(host, `systemctl restart etcd; ${until(`${etcdctl(lab, host)} endpoint health`)}`)
+  }
+}
+
+/** Gives the leadership to the member on this host. */
+export const leadBy = async (cluster: AtWork, host: number): Promise<void> => {
+  const { lab, name } = cluster
+  const leader = await cluster.leaderNow()
+  if (leader === host) return
+  const move = `${etcdctl(lab, leader)} move-leader $(${etcdctl(lab, leader)} member list | grep ${name(host)} | cut -d, -f1)`
+  await lab.on(leader, until(move))
+}

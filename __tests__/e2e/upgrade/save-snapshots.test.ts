@@ -1,0 +1,130 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { type Gates, openGates } from '../../../lab/gate.js'
+import type { RunResult } from '../../../lab/runner.js'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { e2eLab, LATEST, missingIn } from '../support/lab.js'
+import { disturbed, killing } from '../support/kill-at.js'
+import { etcdctl } from '../support/roll-faults.js'
+import { passed, shownLog } from '../support/shape.js'
+
+const [, VERSION] = LATEST
+const EVEN = { 'allow-even-members': 'true' }
+/** The first look for a saved snapshot: the downgrade is enabled by then, and is not cancelled before that look is over. */
+const WAITING = { command: 'read its newest raft snapshot', turn: 1 }
+const missing = missingIn(await e2eLab(), [VERSION])
+
+describe.skipIf(missing.length > 0)('raft snapshots of etcd 3.6, with authentication', () => {
+  let cluster: AtWork
+  let gates: Gates
+
+  const on = (line: string): Promise<string> => cluster.lab.on(1, `${etcdctl(cluster.lab, 1)} ${line}`)
+  const hosts = (...numbers: readonly number[]): { readonly hosts: string } => ({
+    hosts: numbers.map((number) => cluster.lab.hosts[number - 1]!.address).join('\n'),
+  })
+  interface Status {
+    readonly storageVersion?: string
+    readonly downgradeInfo?: { readonly enabled?: boolean; readonly targetVersion?: string }
+  }
+  const status = async (): Promise<Status> => {
+    const [row] = JSON.parse(await on('endpoint status -w json')) as { readonly Status: Status }[]
+    return row!.Status
+  }
+  const storageVersion = async (): Promise<string | undefined> => (await status()).storageVersion
+  /** The version that etcd was told to go back to; empty: it was not. */
+  const downgrade = async (): Promise<string> => {
+    const { enabled = false, targetVersion = '' } = (await status()).downgradeInfo ?? {}
+    return enabled ? targetVersion : ''
+  }
+  const notes = (): Promise<string> =>
+    cluster.lab.on(1, 'ls /var/lib/etcd-deploy/etcd | grep downgrade || true')
+  const removeByHand = async (host: number): Promise<void> => {
+    const rows = (await on('member list')).split('\n')
+    const [id] = rows.find((row) => row.includes(cluster.name(host)))!.split(',')
+    // etcd refuses it for some seconds after a start.
+    await expect.poll(() => on(`member remove ${id}`), { timeout: 30_000 }).toContain('removed')
+  }
+  const isSettled = async (result: RunResult, members: { readonly hosts: string }): Promise<void> => {
+    passed(result)
+    expect([await downgrade(), await notes()]).toEqual(['', ''])
+    const again = await cluster.go(VERSION, members)
+    expect(again.outputs, shownLog(again)).toMatchObject({ changed: 'false', 'plan-kind': 'none' })
+  }
+
+  beforeAll(async () => {
+    cluster = await clusterAtWork(3, VERSION, EVEN)
+    await on('user add root:pw')
+    await on('user grant-role root root')
+    await on('user add etcd:pw')
+    await on('user grant-role etcd root')
+    await on('auth enable')
+    gates = await openGates(cluster.lab, cluster.hosts)
+  })
+  afterAll(async () => {
+    await gates?.close()
+    await cluster?.leave()
+  })
+
+  test('are saved without a restart if members were changed by hand', async () => {
+    await removeByHand(3)
+    const before = await cluster.starts()
+    const planned = await cluster.go(VERSION, { ...hosts(1, 2), operation: 'plan' })
+    expect(planned.outputs['plan-summary'], shownLog(planned)).toContain('save a raft snapshot of 2 members')
+    const result = await cluster.go(VERSION, {
+      ...hosts(1, 2),
+      'expect-plan': planned.outputs['plan-digest'] ?? '',
+    })
+    await isSettled(result, hosts(1, 2))
+    expect((await cluster.starts()).slice(0, 2)).toEqual(before.slice(0, 2))
+  })
+
+  test('are saved after a member was added, and a later run cancels what a killed one has left enabled', async () => {
+    const started = await disturbed(
+      gates,
+      await cluster.inputs(VERSION, hosts(1, 2, 3)),
+      { ...WAITING, act: killing({ fate: 'orphan' }) },
+      { ...cluster.options, post: false },
+    )
+    expect(started.signal, shownLog(started)).toBe('SIGKILL')
+    gates.decide(() => 'run')
+    expect([await downgrade(), await notes()]).toEqual(['3.5.0', 'downgrade\n'])
+
+    const next = await cluster.go(VERSION, hosts(1, 2, 3))
+    expect(next.log).toContain('the downgrade that an earlier run had left enabled is cancelled')
+    await isSettled(next, hosts(1, 2, 3))
+  })
+
+  test('are no reason to leave a downgrade enabled when a run is cancelled meanwhile', async () => {
+    const leaving = { hosts: `${hosts(1, 2).hosts}\n${hosts(3).hosts} leave` }
+    const cancelled = await disturbed(
+      gates,
+      await cluster.inputs(VERSION, leaving),
+      {
+        ...WAITING,
+        act: (run) => {
+          run.signal('SIGINT')
+          return 'run'
+        },
+      },
+      cluster.options,
+    )
+    gates.decide(() => 'run')
+    expect(cancelled.outputs['failure'], shownLog(cancelled)).toContain('the run was cancelled')
+    expect([await downgrade(), await notes()]).toEqual(['', ''])
+    await isSettled(await cluster.go(VERSION, leaving), leaving)
+  })
+
+  test('wait while somebody else has a downgrade enabled, which stays, and are saved once it is cancelled', async () => {
+    await on('downgrade enable 3.5.0')
+    await expect.poll(storageVersion, { timeout: 30_000 }).toBe('3.5.0')
+    await removeByHand(2)
+    const waits = await cluster.go(VERSION, hosts(1))
+    passed(waits)
+    expect(waits.log).toContain('has a downgrade to 3.5 enabled, which must end first')
+    expect(await downgrade()).toBe('3.5.0')
+
+    await on('downgrade cancel')
+    const saved = await cluster.go(VERSION, hosts(1))
+    expect(saved.log).toContain('every member has saved a raft snapshot')
+    await isSettled(saved, hosts(1))
+  })
+})

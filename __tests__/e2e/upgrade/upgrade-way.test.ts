@@ -1,0 +1,106 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { start } from '../../../lab/runner.js'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { LATEST, missingIn, OLD, resetHosts } from '../support/lab.js'
+import { failed } from '../support/refusal.js'
+import { expectUndisturbed, watch } from '../support/roll-watch.js'
+import { passed } from '../support/shape.js'
+
+const [BETWEEN, ASKED, NEWEST] = LATEST
+
+let cluster: AtWork
+let missing: readonly string[]
+
+/** Of all releases that the lab's mirror has, as it packs them itself. */
+const digests = (): string =>
+  Object.entries(cluster.lab.mirror.archives)
+    .map(([version, { sha256 }]) => `${version} ${sha256}`)
+    .join('\n')
+const inputs = (version: string, more: Readonly<Record<string, string>> = {}) =>
+  cluster.inputs(version, { 'archive-sha256': digests(), ...more })
+
+describe('three members of 3.4 at work', () => {
+  beforeAll(async () => {
+    cluster = await clusterAtWork(3, OLD)
+    missing = missingIn(cluster.lab, LATEST)
+  })
+  afterAll(() => cluster?.leave())
+
+  test('stay as they are where the way cannot be gone to its end', async (context) => {
+    if (missing.length > 0) return context.skip()
+    const before = await cluster.starts()
+    const refused = async (more: Readonly<Record<string, string>>): Promise<string> =>
+      failed(await cluster.go(ASKED, { 'archive-sha256': digests(), ...more })).failure
+    expect(await refused({ 'etcd-args': '--feature-gates=InitialCorruptCheck=true' })).toContain(
+      `--feature-gates is not known to etcd ${BETWEEN}`,
+    )
+    // The second release is looked for before the first one is used.
+    const wrong = digests().replace(new RegExp(`^${ASKED} .*$`, 'm'), `${ASKED} ${'ab'.repeat(32)}`)
+    expect(await refused({ 'archive-sha256': wrong })).toMatch(
+      /is not the release it should be.*nothing was changed on any host/,
+    )
+    expect(await cluster.starts()).toEqual(before)
+  })
+
+  test('go two minors ahead in one run that was approved as a whole, and no write fails or is lost', async (context) => {
+    if (missing.length > 0) return context.skip()
+    const planned = await cluster.go(ASKED, { 'archive-sha256': digests(), operation: 'plan' })
+    expect(planned.errors).toEqual([])
+    expect(planned.log).toMatch(
+      new RegExp(`then, in the same run: bring it from ${BETWEEN} to ${ASKED}`.replaceAll('.', '\\.')),
+    )
+    const watched = await watch(cluster, () =>
+      cluster.go(ASKED, {
+        'archive-sha256': digests(),
+        'expect-plan': planned.outputs['plan-digest'] ?? '',
+      }),
+    )
+    passed(watched.result)
+    // Who led when it began is known, who led between the legs is not.
+    expectUndisturbed(`${OLD} -> ${ASKED}`, { ...watched, leader: -1 })
+    expect(watched.result.outputs).toMatchObject({
+      'plan-digest': planned.outputs['plan-digest'],
+      version: ASKED,
+    })
+    const journals = await cluster.onAll('journalctl -q -t etcd-deploy -o cat')
+    for (const journal of journals) {
+      expect(journal).toContain(`rolled, serves ${BETWEEN}`)
+      expect(journal).toContain(`rolled, serves ${ASKED}`)
+    }
+    expect(await cluster.onAll("grep -o 'snapshot-count=[0-9]*' /etc/systemd/system/etcd.service")).toEqual(
+      cluster.hosts.map(() => 'snapshot-count=50000'),
+    )
+    await cluster.expectClean()
+  })
+})
+
+describe('a run that is killed between two minors', { tags: ['long'] }, () => {
+  test('is gone on with by the next one, from there', async (context) => {
+    if (missing.length > 0) return context.skip()
+    await resetHosts(cluster.lab, [4])
+    const asked = async (version: string, more: Readonly<Record<string, string>> = {}) => ({
+      ...(await inputs(version, more)),
+      hosts: cluster.lab.hosts[3]!.address,
+      'allow-downtime': 'true',
+    })
+    const go = async (version: string, more?: Readonly<Record<string, string>>) =>
+      (await start(await asked(version, more), cluster.options)).done
+    passed(await go(OLD))
+    const planned = await go(NEWEST, { operation: 'plan' })
+    const approved = { 'expect-plan': planned.outputs['plan-digest'] ?? '' }
+    const killed = await start(await asked(NEWEST, approved), { ...cluster.options, post: false })
+    await killed.sees('Plan the rest')
+    killed.signal('SIGKILL')
+    await killed.done
+    const serves = () => cluster.lab.on(4, 'readlink /proc/$(pidof etcd)/exe')
+    expect(await serves()).toContain(`/v${BETWEEN}-`)
+
+    expect(failed(await go(NEWEST, approved)).failure).toMatch(
+      /a run that stopped half-way has done a part of it.*run operation plan again/,
+    )
+    const again = await go(NEWEST)
+    passed(again)
+    expect(again.log).not.toContain(`fetch etcd ${BETWEEN}`)
+    expect(await serves()).toContain(`/v${NEWEST}-`)
+  })
+})

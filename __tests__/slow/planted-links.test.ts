@@ -1,0 +1,85 @@
+import { execFileSync } from 'node:child_process'
+import { chmodSync, chownSync, mkdirSync, renameSync, symlinkSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { correctHost } from '../../src/host/files.js'
+import { discardSnapshot } from '../../src/host/snapshot.js'
+import { type Host, hostFor, saved, snapshots, WORKS } from '../host/works.js'
+
+/** A user that every system has and that is not root. */
+const SOMEBODY = 1
+
+/**
+ * All that is in a directory of root's, itself included: names, kinds, modes, owners, contents' times and
+ * sizes.
+ */
+const look = (path: string): string =>
+  execFileSync('find', [path, '-printf', '%P %y %m %u %g %s %T@ %l\n'], { encoding: 'utf8' })
+    .split('\n')
+    .sort()
+    .join('\n')
+
+const SHELL = ['sh']
+let host: Host
+
+describe.skipIf(process.getuid?.() !== 0)('a directory that somebody else may exchange', () => {
+  beforeEach(async ({ task }) => {
+    host = await hostFor(SHELL, task.name)
+  })
+  afterEach(() => host.remove())
+
+  test.each(Object.entries(WORKS))(
+    '%s: a link in its place is not followed',
+    async (_name, { where, go }) => {
+      const path = where(host)
+      // The directory is still root's, but now behind a link that another user has planted.
+      const real = join(host.folder, 'of-root')
+      renameSync(path, real)
+      const trap = join(host.folder, 'trap')
+      mkdirSync(trap)
+      symlinkSync(real, join(trap, 'link'))
+      chownSync(trap, SOMEBODY, SOMEBODY)
+      symlinkSync('trap/link', join(host.folder, 'way'))
+      symlinkSync(join(host.folder, 'way'), path)
+      const before = look(real)
+      await expect(go(host)).rejects.toThrow(
+        /trap is drwxr-xr-x, owner daemon: others than root could exchange/,
+      )
+      expect(look(real)).toBe(before)
+    },
+  )
+
+  const own = Object.entries(WORKS).filter(([name]) => !/making (?:dataDir|walDir)/.test(name))
+  test.each(own)(
+    '%s: it is not worked in where it belongs to somebody else',
+    async (_name, { where, go }) => {
+      const path = where(host)
+      chownSync(path, SOMEBODY, SOMEBODY)
+      const before = look(path)
+      await expect(go(host)).rejects.toThrow(`${path} is d`)
+      expect(look(path)).toBe(before)
+    },
+  )
+
+  test('removing a broken snapshot says nothing, and follows no link', async () => {
+    const real = join(host.folder, 'of-root')
+    renameSync(snapshots(host), real)
+    symlinkSync(real, snapshots(host))
+    chownSync(host.folder, SOMEBODY, SOMEBODY)
+    const before = look(real)
+    await discardSnapshot(host.session, saved(host))
+    expect(look(real)).toBe(before)
+  })
+
+  test('a key that is a link is corrected where root has put the key, and the link stays', async () => {
+    const key = join(host.layout.caDir, 'etcd-key.pem')
+    const real = join(host.folder, 'real-key')
+    renameSync(key, real)
+    symlinkSync(real, key)
+    chmodSync(real, 0o644)
+    // Here is no systemd, which comes last.
+    await correctHost(host.session, host.layout).catch(() => undefined)
+    expect(look(real)).toMatch(/ f 600 daemon /)
+    expect(look(key)).toMatch(/ l 777 root /)
+  })
+})
