@@ -1,0 +1,55 @@
+import { readdirSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import { folderOf, ROWS, SHARDS, shardsFor } from '../../script/lib/shards.js'
+import { projectFiles } from '../docs/pages.js'
+import { pathOf } from '../workflows/workflow.js'
+
+describe('the shards', () => {
+  it('are all the folders of tests on hosts that no other command runs', () => {
+    const others = ['smoke', 'kill-points', 'support']
+    const entries = readdirSync(pathOf('__tests__/e2e')).filter((name) => !others.includes(name))
+    expect([...entries.map((name) => `__tests__/e2e/${name}/`), '__tests__/slow/'].sort()).toEqual(
+      SHARDS.map(folderOf).sort(),
+    )
+  })
+
+  it('have no row for paths that are gone', () => {
+    const files = projectFiles()
+    expect(ROWS.filter(([paths]) => !files.some((file) => paths.test(file)))).toEqual([])
+  })
+
+  it('try every source file on hosts', () => {
+    const sources = projectFiles().filter((file) => /^src\/.*\.(ts|sh)$/.test(file))
+    expect(sources.length).toBeGreaterThan(300)
+    expect(sources.filter((file) => shardsFor([file]).every((shard) => shard === 'slow'))).toEqual([])
+  })
+
+  it.each([
+    [[], []],
+    [
+      ['src/plan/defrag.ts', 'dist/index.js', 'CHANGELOG.md'],
+      ['data', 'slow'],
+    ],
+    [
+      ['src/host/sh/restore-stop.sh', 'src/host/sh.json'],
+      ['data', 'slow'],
+    ],
+    [['src/apply/stages/save-snapshots.ts'], ['data', 'slow', 'upgrade']],
+    [
+      ['src/pki/issue.ts', 'src/runner/download.ts'],
+      ['access', 'slow', 'tls-health'],
+    ],
+    [['action.yml'], ['bootstrap', 'compat']],
+    [['docs/backup.md'], ['recovery']],
+    [['docs/hosts.md', '__tests__/plan/checks.test.ts'], []],
+    [['__tests__/e2e/roll/cancel.test.ts'], ['roll']],
+    [['__tests__/simulation/scenario.ts'], ['slow']],
+    [['src/engine/defragment.ts'], SHARDS],
+    [['src/run/deploy.ts'], SHARDS],
+    [['__tests__/e2e/support/lab.ts'], SHARDS],
+    [['lab/lib/host.sh'], SHARDS],
+    [['package-lock.json'], SHARDS],
+  ])('for %j are %j', (paths, shards) => {
+    expect(shardsFor(paths)).toEqual(shards)
+  })
+})

@@ -1,0 +1,43 @@
+import { describe, expect, it } from 'vitest'
+import { NOTHING, type Part, summaryOf } from '../../script/lib/summary.js'
+
+const part = (ok: boolean, results?: object): Part => ({
+  name: 'unit',
+  seconds: 61,
+  ok,
+  results: results && { ...NOTHING, ...results },
+})
+
+describe('the summary of script/test', () => {
+  it.each([
+    [
+      'adds up the parts',
+      [part(true), part(true, { passed: 9, skipped: 20 }), part(true, { passed: 2 })],
+      '11 passed, 0 failed, 20 skipped',
+      true,
+    ],
+    ['fails with a test', [part(false, { passed: 7, failed: 2 })], '7 passed, 2 failed, 0 skipped', false],
+    [
+      'fails with a suite that was not set up',
+      [part(false, { skipped: 30 })],
+      '0 passed, 1 failed, 30 skipped',
+      false,
+    ],
+    ['fails with a part that counted nothing', [part(false)], '0 passed, 1 failed, 0 skipped', false],
+    [
+      'fails if many tests were skipped',
+      [part(true, { skipped: 21 })],
+      '0 passed, 1 failed, 21 skipped',
+      false,
+    ],
+  ])('%s', (_, parts, last, ok) => {
+    const summary = summaryOf(parts)
+    expect([summary.text.split('\n').at(-1), summary.ok]).toEqual([last, ok])
+  })
+
+  it('repeats the failures, for whoever has only the end of the log', () => {
+    expect(summaryOf([part(false, { failed: 1, failures: ['a.test.ts > b: c'] })]).text).toContain(
+      'a.test.ts > b: c',
+    )
+  })
+})

@@ -1,0 +1,69 @@
+/** The tests that script/test leaves out are in shards. This file says which there are, and which a change needs. */
+
+/** Each is a folder of `__tests__/e2e/`, but for `slow`, which needs no hosts. */
+export const SHARDS = [
+  'access',
+  'adopted',
+  'bootstrap',
+  'compat',
+  'data',
+  'lab',
+  'members',
+  'recovery',
+  'roll',
+  'slow',
+  'tls-health',
+  'upgrade',
+] as const
+export type Shard = (typeof SHARDS)[number]
+
+export const folderOf = (shard: Shard): string =>
+  shard === 'slow' ? '__tests__/slow/' : `__tests__/e2e/${shard}/`
+
+/**
+ * Paths, and the shards that a change to them needs. Rows add up, and a path without a row needs all shards.
+ * vitest cannot work this out from imports, because these tests run the bundle.
+ */
+export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])[] = [
+  // What every run goes through. Its own row keeps a narrower one from matching alone.
+  [/^src\/(engine|ssh|host\/sh\/(lib|facts))\//, SHARDS],
+  [/^src\/.*(restore|snapshot|keys|scratch|destroy|defrag|backup)/, ['data']],
+  [/^src\/(plan\/(adopted|own)\/|.*(places|etcds)|etcd\/(drop-in|.*-start|config-))/, ['adopted', 'data']],
+  [/^src\/(plan\/members\/|apply\/stages\/members\.ts)/, ['members', 'recovery', 'adopted']],
+  [/^src\/(plan\/(stopped|lost-quorum|force|evidence|situation)|apply\/stages\/start)\.ts/, ['recovery']],
+  [
+    /^src\/(plan\/change\/|(host\/(roll|revert)|apply\/stages\/change)\.ts)/,
+    ['roll', 'upgrade', 'tls-health'],
+  ],
+  [/^src\/(.*(raft|save-snapshots)|etcd\/upgrade)/, ['upgrade']],
+  [/^src\/(pki\/|observe\/|cluster\/(health|verdict)|run\/verdict)/, ['tls-health']],
+  [
+    /^(src\/(inputs|command-line|ci|init|report)\/|action\.yml|node24\/|templates\/)/,
+    ['bootstrap', 'compat'],
+  ],
+  [/^src\/runner\//, ['access']],
+
+  // Pages and examples whose commands are run on hosts.
+  [/^(README\.md|docs\/secrets\.md|docs\/examples\/|__tests__\/(docs|workflows)\/)/, ['bootstrap']],
+  [/^docs\/secrets\.md/, ['tls-health']],
+  [/^docs\/examples\//, ['data']],
+  [/^docs\/backup\.md/, ['recovery']],
+  [/^docs\/authentication\.md/, ['roll']],
+
+  ...SHARDS.map((shard) => [new RegExp(`^${folderOf(shard)}`), [shard]] as const),
+  // The fixtures of unit tests are also those of the slow ones.
+  [/^__tests__\/(?!e2e\/|laws\/).*\/.*(?<!\.test\.ts)$/, ['slow']],
+  // What script/test checks by itself, or no test runs. The bundle and sh.json follow their sources.
+  [/^__tests__\/((?!e2e\/).*\.test\.ts|e2e\/(smoke|kill-points)\/.*|seconds\.json)$/, []],
+  [/^(dist|docs|bench|script\/generators|\.github)\/|^src\/host\/sh\.json$|\.md$/, []],
+]
+
+/** Returns the shards that a change to these files needs. Every change to the source needs `slow`. */
+export const shardsFor = (paths: readonly string[]): readonly Shard[] => {
+  const needed = paths.flatMap((path) => {
+    const rows = ROWS.filter(([pattern]) => pattern.test(path))
+    if (rows.length === 0) return SHARDS
+    return [...rows.flatMap(([, shards]) => shards), ...(path.startsWith('src/') ? ['slow'] : [])]
+  })
+  return SHARDS.filter((shard) => needed.includes(shard))
+}
