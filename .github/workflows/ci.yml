@@ -1,3 +1,4 @@
+# A pull request runs the shards that its changes need, a push to main all of them, and the weekly run their long cases too.
 name: CI
 
 on:
@@ -15,11 +16,10 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  long:
-    name: Every case and every kill point
-    if: github.event_name == 'schedule'
+  lint:
+    name: Lint, types, generated files and dist
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
+    timeout-minutes: 15
     permissions:
       contents: read # to check out
     steps:
@@ -31,14 +31,14 @@ jobs:
         uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: 20
-      - name: All tests, those of hours too
-        run: script/test --long
+          cache: npm
+      - name: Lint
+        run: script/lint
 
   test:
-    if: github.event_name != 'schedule'
-    name: Everything, on real hosts, Node ${{ matrix.node }}
+    name: Unit tests and every operation, Node ${{ matrix.node }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 30
     permissions:
       contents: read # to check out
     strategy:
@@ -50,9 +50,113 @@ jobs:
         uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+          fetch-depth: 0
+      - name: Set up
+        uses: ./.github/actions/set-up
+        with:
+          node: ${{ matrix.node }}
+      - name: Test
+        run: script/test
+
+  choose:
+    name: Choose the shards
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: read # to check out
+    outputs:
+      shards: ${{ steps.list.outputs.shards }}
+    steps:
+      - name: Check out
+        uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+          fetch-depth: 0
       - name: Set up Node
         uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: ${{ matrix.node }}
-      - name: Lint, types, unit tests (what needs root as root too), dist check, workflows, scripts for hosts, end-to-end tests
-        run: script/test
+          node-version: 20
+          cache: npm
+      - name: List them
+        id: list
+        env:
+          BASE: ${{ github.event.pull_request.base.sha }}
+        run: |
+          if [ -n "$BASE" ]; then set -- --changed "$BASE"; else set -- --full; fi
+          shards=$(script/test --list "$@")
+          echo "shards=$shards" >>"$GITHUB_OUTPUT"
+
+  shard:
+    name: Shard ${{ matrix.shard }}
+    needs: choose
+    if: needs.choose.outputs.shards != '[]'
+    runs-on: ubuntu-24.04
+    timeout-minutes: ${{ github.event_name == 'schedule' && 240 || 40 }}
+    permissions:
+      contents: read # to check out
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: ${{ fromJSON(needs.choose.outputs.shards) }}
+    steps:
+      - name: Check out
+        uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+          fetch-depth: 0 # older releases are taken from the history
+      - name: Set up
+        uses: ./.github/actions/set-up
+        with:
+          full: true
+      - name: Test
+        env:
+          TIER: ${{ github.event_name == 'schedule' && '--long' || '--full' }}
+          SHARD: ${{ matrix.shard }}
+        run: script/test "$TIER" "$SHARD"
+
+  kill-points:
+    name: Every kill point, ${{ matrix.kind }}
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    permissions:
+      contents: read # to check out
+    strategy:
+      fail-fast: false
+      matrix:
+        kind: [roll, members, restore]
+    steps:
+      - name: Check out
+        uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - name: Set up
+        uses: ./.github/actions/set-up
+        with:
+          full: true
+      - name: Kill the runner at each point
+        env:
+          KIND: ${{ matrix.kind }}
+        run: script/kill-points "$KIND"
+
+  simulation:
+    name: Simulated rolls
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    permissions:
+      contents: read # to check out
+    steps:
+      - name: Check out
+        uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - name: Set up Node
+        uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 20
+          cache: npm
+      - name: Play 100,000 rolls
+        run: |
+          script/setup fast
+          script/simulate 100000

@@ -17,7 +17,7 @@ jobs:
   test:
     name: Check
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 120
     permissions:
       contents: read # to check out
     steps:
@@ -37,8 +37,10 @@ jobs:
         run: |
           script/setup fast
           script/release "$GITHUB_REF_NAME"
-      - name: Lint, types, unit tests, dist check, workflows, end-to-end tests
+      - name: Lint, unit tests and every operation
         run: script/test
+      - name: All shards
+        run: script/test --full
 
   bench:
     name: Benchmark

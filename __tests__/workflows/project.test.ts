@@ -4,6 +4,8 @@ import { releaseNotes } from '../../script/lib/release-notes.js'
 import { textOf, workflowsIn } from './workflow.js'
 
 const workflows = Object.entries(workflowsIn('.github/workflows/'))
+/** Files with steps: the workflows, and the action that some of them share. */
+const paths = [...workflows.map(([path]) => path), '.github/actions/set-up/action.yml']
 const jobs = workflows.flatMap(([path, { jobs: all }]) =>
   Object.entries(all).map(([id, job]) => [`${path} ${id}`, job] as const),
 )
@@ -13,17 +15,17 @@ describe("the project's own workflows", () => {
     expect(workflow.permissions).toEqual({})
   })
 
-  it.each(workflows)('%s pins each action by commit, and says which release that is', (path) => {
+  it.each(paths)('%s pins each action by commit, and says which release that is', (path) => {
     const uses = textOf(path)
       .split('\n')
-      .filter((line) => /^\s*(- )?uses:/.test(line))
+      .filter((line) => /^\s*(- )?uses: (?!\.\/)/.test(line))
     expect(uses.length).toBeGreaterThan(0)
     for (const line of uses) expect(line).toMatch(/uses: [\w-]+\/[\w/-]+@[0-9a-f]{40} # v\d+\.\d+\.\d+$/)
   })
 
   it('names one commit for each action', () => {
-    const pins = workflows.flatMap(
-      ([path]) => textOf(path).match(/[\w-]+\/[\w-]+(?:\/[\w-]+)?@[0-9a-f]{40}/g) ?? [],
+    const pins = paths.flatMap(
+      (path) => textOf(path).match(/[\w-]+\/[\w-]+(?:\/[\w-]+)?@[0-9a-f]{40}/g) ?? [],
     )
     const commits = pins.map((pin) =>
       [pin.split('/').slice(0, 2).join('/').split('@')[0], pin.split('@')[1]].join(' '),
@@ -32,10 +34,17 @@ describe("the project's own workflows", () => {
   })
 
   it.each(jobs)('%s ends by itself, and leaves no token in the checkout', (_, job) => {
-    expect(job['timeout-minutes']).toBeGreaterThan(0)
+    expect(job['timeout-minutes']).toBeTruthy()
     for (const step of job.steps.filter(({ uses }) => uses?.startsWith('actions/checkout@')))
       expect(step.with?.['persist-credentials']).toBe(false)
   })
+
+  it.each(jobs.filter(([, { steps }]) => steps.some(({ run }) => run?.includes('script/test'))))(
+    '%s checks out the whole history, which has the older releases',
+    (_, { steps }) => {
+      expect(steps.find(({ uses }) => uses?.startsWith('actions/checkout@'))?.with?.['fetch-depth']).toBe(0)
+    },
+  )
 
   it('gives write access to the contents only where a reviewer has agreed', () => {
     const writers = jobs.filter(([, job]) => job.permissions?.['contents'] === 'write')
