@@ -2,8 +2,9 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type Fate, openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
 import { FORM_NAMES, type FormName } from '../../../lab/layouts/lay-out.js'
-import { casesOf } from '../../long.js'
+import { longUnless } from '../../long.js'
 import { adopt, type Adopted, CHANGEABLE } from '../support/adopted.js'
+import { finding, findingsOf, kindsOf } from '../support/findings.js'
 import { disturbed, killing } from '../support/kill-at.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 
@@ -66,16 +67,16 @@ pid=$(systemctl show --value -p MainPID ${cluster.form.service}); readlink /proc
 stat -c '%a %U:%G' ${cluster.form.dataDir}`,
   )
 
-describe.each(casesOf(CHANGEABLE, CHANGEABLE.indexOf('config-file')))('members in the form %s', (name) => {
+const testMembers = (name: FormName): void => {
   beforeAll(() => layOut(name))
 
   test('a blank host joins in the layout of the others, and leaves again', async () => {
     const before = await processes(1, 2, 3)
-    expect(await change(four)).toContain("add it to that tool's inventory")
+    expect(await change(four)).toContain("to that tool's inventory")
     expect(await voters()).not.toContain('')
     expect(await layoutOn(4)).toBe(await layoutOn(1))
 
-    expect(await change(leaving())).toContain("remove it from that tool's inventory")
+    expect(await change(leaving())).toContain("from that tool's inventory")
     expect((await voters())[3]).toBe('')
     expect(await systemctl(4, 'show --value -p ActiveState,UnitFileState')).toBe('inactive\ndisabled\n')
     expect(await lab.on(4, `ls ${cluster.form.dataDir}; [ ! -e /srv/etcd/log ]`)).toMatch(
@@ -97,18 +98,21 @@ describe.each(casesOf(CHANGEABLE, CHANGEABLE.indexOf('config-file')))('members i
     await cluster.expectFilesUnchanged()
   })
 
-  test.each(casesOf([[1, 2, 3], [2, 3], [3]], 0).map((hosts) => [hosts]))(
-    'the stopped members %j are started as they are',
-    async (hosts) => {
-      const before = await voters()
-      for (const host of hosts) await systemctl(host, 'stop')
-      const { log, outputs } = await cluster.succeed('deploy')
-      expect(log).toContain(`start ${hosts.length} stopped member`)
-      expect(outputs).toMatchObject({ healthy: 'true', 'cluster-id': cluster.clusterId })
-      expect(await voters()).toEqual(before)
-      await cluster.expectFilesUnchanged()
-    },
-  )
+  for (const hosts of [[1, 2, 3], [2, 3], [3]]) {
+    test(
+      `the stopped members ${hosts.join(', ')} are started as they are`,
+      longUnless(hosts.length === 3),
+      async () => {
+        const before = await voters()
+        for (const host of hosts) await systemctl(host, 'stop')
+        const { log, outputs } = await cluster.succeed('deploy')
+        expect(log).toContain(`start ${hosts.length} stopped member`)
+        expect(outputs).toMatchObject({ healthy: 'true', 'cluster-id': cluster.clusterId })
+        expect(await voters()).toEqual(before)
+        await cluster.expectFilesUnchanged()
+      },
+    )
+  }
 
   test(
     'a host that was installed again gets its member back, with its name',
@@ -123,19 +127,21 @@ describe.each(casesOf(CHANGEABLE, CHANGEABLE.indexOf('config-file')))('members i
       expect(await layoutOn(3)).toBe(await layoutOn(2))
     },
   )
-})
+}
+
+for (const name of CHANGEABLE)
+  describe(`members in the form ${name}`, longUnless(name === 'config-file'), () => testMembers(name))
 
 describe('members in containers', { tags: ['long'] }, () => {
   for (const name of FORM_NAMES.filter((form) => !CHANGEABLE.includes(form))) {
     test(`are named if they are stopped, and none is added: ${name}`, async () => {
       await layOut(name)
-      expect(await cluster.refusal('deploy', four)).toContain(
-        'neither changes nor starts members in containers',
+      expect(findingsOf(await cluster.refusal('deploy', four))).toContainEqual(
+        finding('changes-container', 'hosts'),
       )
       for (const hosts of [[3], [1, 2, 3]]) {
         await cluster.stop(hosts)
-        const failure = await cluster.refusal('deploy')
-        expect(failure).toMatch(/the (static pod|container) \S+ is stopped/)
+        expect(kindsOf(await cluster.refusal('deploy'))).toContain('container-stopped')
       }
       for (const host of HOSTS)
         await lab.on(host, '! pgrep -x etcd && [ ! -e /etc/systemd/system/etcd.service ]')
@@ -229,8 +235,7 @@ describe('further work on members', { tags: ['long'] }, () => {
       await cluster.etcdctl('put', 'key', 'kept')
       await cluster.stop([1, 3])
       for (const host of [1, 3]) await lab.on(host, 'rm -r /var/lib/etcd/member')
-      const failure = await cluster.refusal('deploy')
-      expect(failure).toContain('has lost its quorum')
+      expect(kindsOf(await cluster.refusal('deploy'))).toContain('option-bring-members-back')
       await cluster.succeed('deploy', {
         'force-new-cluster': `etcd-${addressOf(2)}`,
         confirm: cluster.clusterId,
@@ -245,13 +250,16 @@ describe('further work on members', { tags: ['long'] }, () => {
     await layOut('kubeasz')
     const moved = (host: number): string => `${addressOf(host)}0 ssh=root@${addressOf(host)}`
     for (const host of [1, 2, 3]) await lab.on(host, `ip address add ${addressOf(host)}0/24 dev eth0`)
-    for (const inputs of [
-      { 'data-dir': '/srv/moved', 'move-data': 'true' },
-      { hosts: [addressOf(1), addressOf(2), moved(3)].join('\n') },
-      { hosts: [1, 2, 3].map(moved).join('\n') },
-      { 'peer-port': '2480' },
-    ]) {
-      expect.soft(await cluster.refusal('deploy', inputs)).toMatch(/layout (set )?to own/)
+    const moves: [kind: string, inputs: Record<string, string>][] = [
+      ['needs-own-layout', { 'data-dir': '/srv/moved', 'move-data': 'true' }],
+      ['adopted-member-moves', { hosts: [addressOf(1), addressOf(2), moved(3)].join('\n') }],
+      ['adopted-at-other-urls', { hosts: [1, 2, 3].map(moved).join('\n') }],
+      ['adopted-at-other-urls', { 'peer-port': '2480' }],
+    ]
+    for (const [kind, inputs] of moves) {
+      expect
+        .soft(findingsOf(await cluster.refusal('deploy', inputs)))
+        .toContainEqual(finding(kind, undefined, 'layout', 'to own'))
     }
     await cluster.expectFilesUnchanged()
   })

@@ -2,8 +2,9 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
 import { FORM_NAMES, type FormName, FORMS, LAYOUT_VERSION } from '../../../lab/layouts/lay-out.js'
-import { casesOf } from '../../long.js'
+import { longUnless } from '../../long.js'
 import { adopt, type Adopted } from '../support/adopted.js'
+import { finding, findingsOf, kindsOf } from '../support/findings.js'
 import { disturbed, killing } from '../support/kill-at.js'
 import { blankHosts, e2eLab, LATEST, missingIn, VERSION } from '../support/lab.js'
 
@@ -60,9 +61,9 @@ const testReleases = (name: FormName, service: string): void => {
   if (file) {
     test('an edit that was never applied stops the roll', async () => {
       await lab.on(2, `cp -p ${file} /root/before; sed -i '${sed}' ${file}; touch -d '5 seconds' ${file}`)
-      const failure = await cluster.refusal('deploy', { version: VERSION })
+      const refusal = await cluster.refusal('deploy', { version: VERSION })
       await lab.on(2, `cp -p /root/before ${file}; systemctl daemon-reload`)
-      expect(failure).toMatch(new RegExp(`edited after it started.*${file}`))
+      expect(findingsOf(refusal)).toContainEqual(finding('edited-since-start', undefined, file))
       expect(await dropIns()).toEqual([])
     })
   }
@@ -108,9 +109,7 @@ const testReleases = (name: FormName, service: string): void => {
   )
 }
 
-const USUAL = [FORM_NAMES.indexOf('kubespray'), FORM_NAMES.indexOf('static-pod')]
-
-describe.each(casesOf(FORM_NAMES, ...USUAL))('the form %s', (name) => {
+const testForm = (name: FormName): void => {
   const { service } = FORMS[name]
   beforeAll(async () => {
     cluster = await adopt(lab, name)
@@ -135,11 +134,11 @@ describe.each(casesOf(FORM_NAMES, ...USUAL))('the form %s', (name) => {
   if (service) testReleases(name, service)
   else {
     test('it is neither changed nor, once stopped, bootstrapped over', async () => {
-      expect(await cluster.refusal('deploy', { version: VERSION })).toContain(
-        'change it with the tool that set it up',
+      expect(findingsOf(await cluster.refusal('deploy', { version: VERSION }))).toEqual(
+        expect.arrayContaining([finding('changes-container', 'version'), finding('runs-in-container')]),
       )
       await cluster.stop()
-      expect(await cluster.refusal('deploy')).toMatch(/the (static pod|container) \S+ is stopped/)
+      expect(kindsOf(await cluster.refusal('deploy'))).toContain('container-stopped')
     })
   }
 
@@ -151,7 +150,10 @@ describe.each(casesOf(FORM_NAMES, ...USUAL))('the form %s', (name) => {
         const main = await pidsOf('etcd')
         await lab.on(1, 'systemctl restart etcd-events')
         expect(await versions(cluster.events)).toEqual(all(LAYOUT_VERSION))
-        await lab.on(1, 'systemd-run -q --unit=holder flock /run/etcd-deploy/etcd.lock sleep 600')
+        await lab.on(
+          1,
+          'mkdir -p -m 700 /run/etcd-deploy; systemd-run -q --unit=holder flock /run/etcd-deploy/etcd.lock sleep 600',
+        )
         await cluster.succeed('deploy', { 'peer-port': '2382', version: VERSION })
         expect(await versions(cluster.events)).toEqual(all(VERSION))
         expect(await pidsOf('etcd')).toEqual(main)
@@ -159,4 +161,9 @@ describe.each(casesOf(FORM_NAMES, ...USUAL))('the form %s', (name) => {
       },
     )
   }
-})
+}
+
+const USUAL: readonly FormName[] = ['kubespray', 'static-pod']
+
+for (const name of FORM_NAMES)
+  describe(`the form ${name}`, longUnless(USUAL.includes(name)), () => testForm(name))

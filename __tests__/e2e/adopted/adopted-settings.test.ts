@@ -8,9 +8,10 @@ import { checkAuthority } from '../../../src/pki/authority.js'
 import { readCertificate } from '../../../src/pki/certificate.js'
 import { issueCertificate } from '../../../src/pki/issue.js'
 import { requestLike } from '../../../src/pki/reissue.js'
-import { casesOf } from '../../long.js'
+import { longUnless } from '../../long.js'
 import { makeCa } from '../../pki/openssl.js'
 import { adopt, type Adopted, CHANGEABLE } from '../support/adopted.js'
+import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { blankHosts, e2eLab } from '../support/lab.js'
 import { shownLog } from '../support/shape.js'
 
@@ -57,9 +58,9 @@ const content = ({ subject, subjectAltName, keyUsage, publicKey }: X509Certifica
 ]
 
 const expectEmptyPlan = async (cluster: Adopted, more: Texts = {}): Promise<string> => {
-  const log = shownLog(await cluster.succeed('plan', more))
-  expect(log).toContain('nothing to change')
-  return log
+  const plan = await cluster.succeed('plan', more)
+  expect(plan.outputs['plan-kind'], shownLog(plan)).toBe('none')
+  return shownLog(plan)
 }
 
 /** Checks the settings that each running etcd has logged at its start. */
@@ -115,35 +116,39 @@ const apartFromPairs = async (cluster: Adopted, name: string): Promise<string[]>
 
 const SETTINGS = { 'etcd-args': '--snapshot-count=12345\n--experimental-corrupt-check-time=90m' }
 
-test.each(casesOf(CHANGEABLE, 4, 5))(
-  '%s gets a setting and new certificates, and nothing else changes',
-  async (name) => {
-    const cluster = await adopt(lab, name)
-    const { log } = await cluster.underWrites(() => cluster.succeed('deploy', SETTINGS))
-    expect(log).toMatch(/--snapshot-count: (\d+|\(none\)) -> 12345/)
-    await expectInEffect(cluster, '"snapshot-count":12345', '"corrupt-check-time-interval":"1h30m0s"')
-    await cluster.expectFilesUnchanged()
-    // The config file has this token.
-    expect(log).not.toContain('db-prod')
-    expect(await onAll("find /etc/systemd/system -name '*.yml' -perm /o=r")).toEqual(['', '', ''])
+for (const name of CHANGEABLE) {
+  test(
+    `${name} gets a setting and new certificates, and nothing else changes`,
+    { ...longUnless(name === 'config-file' || name === 'by-hand'), timeout: TIMEOUT_MS },
+    async () => {
+      const cluster = await adopt(lab, name)
+      const { log } = await cluster.underWrites(() => cluster.succeed('deploy', SETTINGS))
+      expect(log).toMatch(/--snapshot-count: (\d+|\(none\)) -> 12345/)
+      await expectInEffect(cluster, '"snapshot-count":12345', '"corrupt-check-time-interval":"1h30m0s"')
+      await cluster.expectFilesUnchanged()
+      // The config file has this token.
+      expect(log).not.toContain('db-prod')
+      expect(await onAll("find /etc/systemd/system -name '*.yml' -perm /o=r")).toEqual(['', '', ''])
 
-    const original = await allServed(cluster)
-    await expireIn(WEEK_MS, cluster.ca, CERTIFICATES[name]!)
-    expect(await expectEmptyPlan(cluster, { 'ca-key': '' })).toMatch(/expires in 6 days.*set ca-key/)
-    const state = async () => [await apartFromPairs(cluster, name), await onAll('pgrep -x etcd')]
-    const before = await state()
-    const signing = { 'ca-key': cluster.ca.key }
-    const { outputs } = await cluster.underWrites(() => cluster.succeed('deploy', signing))
-    expect(Number(outputs['certificate-days-left'])).toBeGreaterThan(30)
-    const renewed = await allServed(cluster)
-    expect(renewed.map(content)).toEqual(original.map(content))
-    expect(renewed.filter(({ publicKey }, index) => publicKey.equals(original[index]!.publicKey))).toEqual([])
-    expect(await state()).toEqual(before)
-    await cluster.events?.etcdctl('endpoint', 'health')
-    expect(await expectEmptyPlan(cluster, { ...signing, ...SETTINGS })).not.toContain('expires in')
-  },
-  TIMEOUT_MS,
-)
+      const original = await allServed(cluster)
+      await expireIn(WEEK_MS, cluster.ca, CERTIFICATES[name]!)
+      expect(await expectEmptyPlan(cluster, { 'ca-key': '' })).toMatch(/expires in 6 days.*set ca-key/)
+      const state = async () => [await apartFromPairs(cluster, name), await onAll('pgrep -x etcd')]
+      const before = await state()
+      const signing = { 'ca-key': cluster.ca.key }
+      const { outputs } = await cluster.underWrites(() => cluster.succeed('deploy', signing))
+      expect(Number(outputs['certificate-days-left'])).toBeGreaterThan(30)
+      const renewed = await allServed(cluster)
+      expect(renewed.map(content)).toEqual(original.map(content))
+      expect(renewed.filter(({ publicKey }, index) => publicKey.equals(original[index]!.publicKey))).toEqual(
+        [],
+      )
+      expect(await state()).toEqual(before)
+      await cluster.events?.etcdctl('endpoint', 'health')
+      expect(await expectEmptyPlan(cluster, { ...signing, ...SETTINGS })).not.toContain('expires in')
+    },
+  )
+}
 
 test(
   'expired certificates are renewed, also on a member that is stopped',
@@ -172,11 +177,12 @@ test(
     expect((await onAll('pgrep -ax etcd')).join()).not.toContain('http://127.0.0.1:2379')
     const state = async () => [serials(await allServed(cluster)), await onAll('pgrep -x etcd')]
     const before = await state()
-    const failure = await cluster.refusal('deploy', {
+    const refusal = await cluster.refusal('deploy', {
       'ca-key': cluster.ca.key,
       'certificate-subject': 'CN=other',
     })
-    expect(failure).toContain('its new certificate is rejected')
+    expect(refusal.failure).toContain('certificate is rejected')
+    expect(reportOf(refusal).roll).toMatchObject({ rolled: [], reverted: reportOf(refusal).failed?.where })
     expect(await state()).toEqual(before)
     await cluster.expectFilesUnchanged()
     await expectEmptyPlan(cluster)
@@ -190,7 +196,9 @@ test(
     const cluster = await adopt(lab, 'etcdadm')
     const { certPem, keyPem } = makeCa({ subject: '/CN=peers' })
     const peers = { 'ca-cert': certPem, 'ca-key': keyPem }
-    expect(await cluster.refusal('plan', peers)).toContain('does not trust CN=peers')
+    expect(findingsOf(await cluster.refusal('plan', peers))).toContainEqual(
+      finding('adopted-ca-differs', undefined, 'CN=peers'),
+    )
     await cluster.stop()
     await expireIn(WEEK_MS, cluster.ca, () => ['/etc/etcd/pki/server.crt'])
     await expireIn(WEEK_MS, { certificate: certPem, key: keyPem }, () => ['/etc/etcd/pki/peer.crt'])

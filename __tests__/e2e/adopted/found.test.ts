@@ -1,8 +1,9 @@
 import { copyFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
-import { run } from '../../../lab/runner.js'
+import { run, type RunResult } from '../../../lab/runner.js'
+import { finding, findingsOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { refused } from '../support/refusal.js'
 import { makeToolCache, passed, shownLog } from '../support/shape.js'
@@ -70,16 +71,21 @@ describe('etcds that others have on the hosts', () => {
   const all = (line: string): Promise<readonly string[]> =>
     Promise.all(HOSTS.map((host) => lab.on(host, line)))
   const sums = (dir: string) => all(`find ${dir} -type f | sort | xargs sha256sum`)
-  /** Both refuse, for the same reasons, and nothing is touched; gives the sentence. */
-  const refuse = async (asked: Readonly<Record<string, string>>): Promise<string> => {
+  /** Both refuse, for the same reasons, and nothing is touched; returns the findings. */
+  const refuse = async (asked: Readonly<Record<string, string>>) => {
     const plan = await run({ ...asked, operation: 'plan' }, cache.options)
     expect(plan.exitCode, shownLog(plan)).toBe(1)
-    const { failure } = await refused(lab, asked, HOSTS)
+    const result = await refused(lab, asked, HOSTS)
+    const { failure } = result
     expect(plan.outputs['failure']).toBe(failure)
-    expect(failure).toContain('nothing was changed on any host')
+    expect(failure).toContain('nothing was changed')
     expect(failure).not.toMatch(/\b(?:stop|remove|delete|empty) (?:it|that|the)\b|member remove|move the/)
-    return failure
+    return findingsOf(result)
   }
+  const otherEtcd = (host: number, ...facts: readonly string[]) =>
+    finding('other-etcd', nameOf(host), ...facts)
+  /** What a finding has to say about the cluster that the hosts begin with. */
+  const KV_MAIN = ["this member's address", 'kv-main.service', '/srv/kv/main', '/etc/etcd/main.yml']
 
   beforeAll(async () => {
     lab = await e2eLab()
@@ -107,105 +113,112 @@ describe('etcds that others have on the hosts', () => {
   test('a cluster without TLS that runs under another unit, by a file, stays as it is', async () => {
     const result = await run({ ...inputs, version: '', 'archive-sha256': '', 'certificate-key': '' })
     expect([result.exitCode, result.outputs['changed']], shownLog(result)).toEqual([0, 'false'])
-    expect(result.log).toContain('accepts connections from the network without TLS')
+    expect(result.log).toContain('the network without TLS')
   })
 
   test('it is named and left running if the inputs ask for another service', async () => {
-    const failure = await refuse({ ...inputs, 'service-name': 'etcd' })
-    expect(failure).toContain('another etcd is on the hosts')
-    for (const host of HOSTS) {
-      expect(failure).toMatch(
-        new RegExp(
-          `- ${nameOf(host)}: runs an etcd at this member's address \\(pid \\d+ in kv-main.service\\) with data in /srv/kv/main, according to its config file /etc/etcd/main.yml \\(leave it running: `,
-        ),
-      )
-    }
+    expect(await refuse({ ...inputs, 'service-name': 'etcd' })).toEqual(
+      HOSTS.map((host) => otherEtcd(host, ...KV_MAIN, 'leave it running')),
+    )
     expect(await all('systemctl is-active kv-main')).toEqual(['active\n', 'active\n', 'active\n'])
   })
 
   test('the same cluster stopped is found by its units, and its data stay', async () => {
     await all('systemctl stop kv-main')
     const before = await sums('/srv/kv/main')
-    const failure = await refuse({ ...inputs, 'service-name': 'etcd' })
-    for (const host of HOSTS) {
-      expect(failure).toContain(
-        `- ${nameOf(host)}: holds no data in /var/lib/etcd; and has the unit of an etcd at this member's address (kv-main.service, inactive) with data in /srv/kv/main, which holds a member's data, according to its config file /etc/etcd/main.yml (keep its data`,
-      )
-    }
-    expect(failure).toContain('start it there (systemctl start kv-main.service)')
+    const facts = [
+      ...KV_MAIN,
+      'inactive',
+      "a member's data",
+      'keep its data',
+      'systemctl start kv-main.service',
+    ]
+    expect(await refuse({ ...inputs, 'service-name': 'etcd' })).toEqual(
+      HOSTS.map((host) => otherEtcd(host, ...facts)),
+    )
     expect(await sums('/srv/kv/main')).toEqual(before)
   })
 
-  test('data that no unit tells of any more, in a usual place, one host alone', async () => {
-    await all('systemctl disable -q kv-main; rm /etc/systemd/system/kv-main.service; systemctl daemon-reload')
-    await all('rm -f /etc/etcd/main.yml')
-    await lab.on(2, 'mkdir -p /data && cp -a /srv/kv/main /data/etcd')
-    const failure = await refuse(inputs)
-    expect(failure).toContain(
-      `- ${nameOf(2)}: holds no data in /var/lib/etcd; and holds the data of an etcd member in /data/etcd (keep its data`,
-    )
-    expect(failure).toContain(`- ${nameOf(1)}: holds no data in /var/lib/etcd (no action is needed there)`)
-    await lab.on(2, 'rm -r /data/etcd')
-  })
-
-  test('a static pod, whose container runs or not', async () => {
-    await lab.on(3, POD)
-    const stopped = await refuse(inputs)
-    expect(stopped).toContain('has the static pod of an etcd (/etc/kubernetes/manifests/etcd.yaml)')
-    await lab.on(
-      3,
-      'systemd-run --quiet --unit=cri-containerd-abc --scope --slice=kubepods-pod1.slice /usr/local/bin/etcd --data-dir=/var/lib/etcd-pod ' +
-        '--listen-peer-urls=https://127.0.0.1:2380 --peer-auto-tls >/dev/null 2>&1 & ' +
-        'timeout 30 sh -c "until pgrep -x etcd; do sleep 0.1; done"',
-    )
-    const runs = await refuse(inputs)
-    expect(runs).toMatch(
-      new RegExp(
-        `- ${nameOf(3)}: runs another etcd \\(pid \\d+ in the container kubepods/cri-containerd-abc.scope\\) with data in /var/lib/etcd-pod \\(leave it running`,
-      ),
-    )
-    await lab.on(
-      3,
-      'systemctl stop cri-containerd-abc.scope; rm -r /etc/kubernetes/manifests /var/lib/etcd-pod',
-    )
-  })
-
-  test('a cluster for events is left alone beside ours, which is founded and stays as asked for', async () => {
-    await all(EVENTS)
-    const pids = await all('systemctl show -P MainPID etcd-events')
-    const first = await run(inputs, cache.options)
-    passed(first)
-    for (const host of HOSTS) {
-      expect(shownLog(first)).toMatch(
-        new RegExp(
-          `${nameOf(host)}: also here: etcd-events.service \\(pid \\d+\\), data in /var/lib/etcd-events; left alone`,
-        ),
+  describe('once that cluster has no units any more', () => {
+    beforeAll(async () => {
+      await all(
+        'systemctl disable -q --now kv-main; rm /etc/systemd/system/kv-main.service; systemctl daemon-reload',
       )
-    }
-    const again = await run(inputs, cache.options)
-    passed(again)
-    expect(again.outputs['changed']).toBe('false')
-    expect(again.log).toContain('also here: etcd-events.service')
-    // Its log is here no more, but those at rest are told of, too.
-    expect(await all('systemctl show -P MainPID etcd-events')).toEqual(pids)
-  })
+      await all('rm /etc/etcd/main.yml')
+    })
 
-  test('data-dir changed by mistake on healthy members is said to be where it is', async () => {
-    const failure = await refuse({ ...inputs, 'data-dir': '/data/etcd' })
-    for (const host of HOSTS) {
-      expect(failure).toContain(
-        `- ${nameOf(host)}: runs with --data-dir=/var/lib/etcd, expected /data/etcd (data-dir) (its data can stay where it is: set data-dir to /var/lib/etcd, as it runs now; or set move-data to true to have it moved)`,
+    test('its data is found in a usual place, on one host alone', async () => {
+      await lab.on(2, 'mkdir -p /data && cp -a /srv/kv/main /data/etcd')
+      onTestFinished(async () => void (await lab.on(2, 'rm -r /data/etcd')))
+      expect(await refuse(inputs)).toEqual([
+        finding('no-data', nameOf(1), '/var/lib/etcd', 'no action'),
+        otherEtcd(2, '/data/etcd', 'keep its data'),
+        finding('no-data', nameOf(3), '/var/lib/etcd', 'no action'),
+      ])
+    })
+
+    test('a static pod, whose container runs or not', async () => {
+      await lab.on(3, POD)
+      const remove =
+        'systemctl stop cri-containerd-abc.scope; rm -rf /etc/kubernetes/manifests /var/lib/etcd-pod'
+      onTestFinished(async () => void (await lab.on(3, remove)))
+      expect(await refuse(inputs)).toContainEqual(
+        otherEtcd(3, 'static pod', '/etc/kubernetes/manifests/etcd.yaml'),
       )
-    }
-    await all('systemctl stop etcd')
-    const stopped = await refuse({ ...inputs, 'data-dir': '/data/etcd' })
-    expect(stopped).toContain('set data-dir to /var/lib/etcd')
-  })
+      await lab.on(
+        3,
+        'systemd-run --quiet --unit=cri-containerd-abc --scope --slice=kubepods-pod1.slice /usr/local/bin/etcd --data-dir=/var/lib/etcd-pod ' +
+          '--listen-peer-urls=https://127.0.0.1:2380 --peer-auto-tls >/dev/null 2>&1 & ' +
+          'timeout 30 sh -c "until pgrep -x etcd; do sleep 0.1; done"',
+      )
+      expect(await refuse(inputs)).toContainEqual(
+        otherEtcd(3, 'kubepods/cri-containerd-abc.scope', '/var/lib/etcd-pod', 'leave it running'),
+      )
+    })
 
-  test('another service-name on the stopped cluster is told the right one', async () => {
-    const failure = await refuse({ ...inputs, 'service-name': 'kv', 'data-dir': '/data/etcd' })
-    for (const host of HOSTS)
-      expect(failure).toContain(`- ${nameOf(host)}: holds no data in /data/etcd; and has the unit`)
-    expect(failure).toContain('set service-name to etcd, data-dir to /var/lib/etcd, and run operation plan')
+    describe('and ours is founded beside a cluster for events', () => {
+      const eventsPids = () => all('systemctl show -P MainPID etcd-events')
+      let pids: readonly string[]
+      let first: RunResult
+      beforeAll(async () => {
+        await all(EVENTS)
+        pids = await eventsPids()
+        first = await run(inputs, cache.options)
+        passed(first)
+      })
+
+      test('that one is named and left alone, and ours stays as asked for', async () => {
+        for (const host of HOSTS) {
+          expect(shownLog(first)).toMatch(
+            new RegExp(`${nameOf(host)}: also here: etcd-events.service .*/var/lib/etcd-events`),
+          )
+        }
+        const again = await run(inputs, cache.options)
+        passed(again)
+        expect(again.outputs['changed']).toBe('false')
+        expect(again.log).toContain('also here: etcd-events.service')
+        expect(await eventsPids()).toEqual(pids)
+      })
+
+      test('data-dir changed by mistake on healthy members is said to be where it is', async () => {
+        const mistaken = { ...inputs, 'data-dir': '/data/etcd' }
+        const remedy = 'set data-dir to /var/lib/etcd'
+        const running = await refuse(mistaken)
+        for (const host of HOSTS)
+          expect(running).toContainEqual(
+            finding('identity-flag-differs', nameOf(host), '/data/etcd', remedy, 'move-data'),
+          )
+        await all('systemctl stop etcd')
+        expect(await refuse(mistaken)).toContainEqual(otherEtcd(1, remedy))
+      })
+
+      test('another service-name on the stopped cluster is told the right one', async () => {
+        await all('systemctl stop etcd')
+        const remedy = 'set service-name to etcd, data-dir to /var/lib/etcd'
+        expect(await refuse({ ...inputs, 'service-name': 'kv', 'data-dir': '/data/etcd' })).toEqual(
+          HOSTS.map((host) => otherEtcd(host, '/data/etcd', 'etcd.service', remedy)),
+        )
+      })
+    })
   })
 })

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
+import { finding, findingsOf } from '../support/findings.js'
 import { blankHosts, e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { refused } from '../support/refusal.js'
 import { shownLog } from '../support/shape.js'
@@ -48,6 +49,7 @@ describe('no cluster is founded over', () => {
   let inputs: Record<string, string>
   let address: string
   const on = (line: string): Promise<string> => lab.on(1, line)
+  const otherEtcd = (...facts: readonly string[]) => finding('other-etcd', `etcd-${address}`, ...facts)
 
   beforeAll(async () => {
     lab = await e2eLab()
@@ -69,21 +71,25 @@ describe('no cluster is founded over', () => {
     await on(
       `${DATA}\nmkdir -p ${source} && cp -aT /srv/was-here ${source}${below} && rm -r /srv/was-here\n${dockers(ID, 'etcd1', source)}`,
     )
-    const { failure, log } = await refused(lab, inputs, [1])
-    expect(failure).toContain(
-      `holds no data in /var/lib/etcd; and has the container of an etcd (etcd1), which is not running, with data in ${source}${below}, which holds a member's data (keep its data`,
+    const result = await refused(lab, inputs, [1])
+    expect(findingsOf(result)).toContainEqual(
+      otherEtcd(
+        '(etcd1)',
+        `data in ${source}${below},`,
+        "a member's data",
+        'keep its data',
+        'start its container',
+      ),
     )
-    expect(failure).toContain('start its container again (etcd1)')
-    expect(log).not.toContain('secret')
+    expect(result.log).not.toContain('secret')
   })
 
   test('a stopped container of Podman', async () => {
     const config = '/var/lib/containers/storage/overlay-containers/77ab/userdata'
     await on(`${DATA}\nmkdir -p ${config} && mv /srv/was-here /home/pod-data
 echo '{"process":{"args":["/usr/local/bin/etcd","--data-dir=/data"]},"mounts":[{"destination":"/data","type":"bind","source":"/home/pod-data"}]}' >${config}/config.json`)
-    const { failure } = await refused(lab, inputs, [1])
-    expect(failure).toContain(
-      'has the container of an etcd (77ab), which is not running, with data in /home/pod-data, which',
+    expect(findingsOf(await refused(lab, inputs, [1]))).toContainEqual(
+      otherEtcd('container', '(77ab)', 'data in /home/pod-data,'),
     )
   })
 
@@ -91,14 +97,11 @@ echo '{"process":{"args":["/usr/local/bin/etcd","--data-dir=/data"]},"mounts":[{
     await on(byFile(address))
     const named = { ...inputs, 'service-name': 'etcd' }
     const runs = await refused(lab, named, [1])
-    expect(runs.failure).toMatch(
-      /runs an etcd at this member's address \(pid \d+ in etcd-prod\.service\) with data in \/srv\/kv, according to its config file \/etc\/kv\.yml \(leave it running: /,
-    )
+    const facts = ["this member's address", 'etcd-prod.service', '/srv/kv,', '/etc/kv.yml']
+    expect(findingsOf(runs)).toContainEqual(otherEtcd(...facts, 'leave it running'))
     await on('systemctl stop etcd-prod')
     const stopped = await refused(lab, named, [1])
-    expect(stopped.failure).toContain(
-      "has the unit of an etcd at this member's address (etcd-prod.service, inactive) with data in /srv/kv, which holds a member's data, according to its config file /etc/kv.yml",
-    )
+    expect(findingsOf(stopped)).toContainEqual(otherEtcd(...facts, 'inactive', "a member's data"))
     // Whoever wants another one beside it says so.
     const beside = { 'service-name': 'etcd-two', 'client-port': '22379', 'peer-port': '22380' }
     const plan = await run({ ...inputs, ...beside, operation: 'plan' })
@@ -117,8 +120,9 @@ spec:
     - --listen-client-urls=https://${address}:4001
     - --initial-advertise-peer-urls=https://${address}:7001
 END`)
-    const { failure } = await refused(lab, inputs, [1])
-    expect(failure).toContain('the static pod /etc/kubernetes/manifests/etcd.yaml is stopped (keep its data')
+    expect(findingsOf(await refused(lab, inputs, [1]))).toContainEqual(
+      finding('container-stopped', undefined, '/etc/kubernetes/manifests/etcd.yaml', 'keep its data'),
+    )
   })
 
   test("a config file that a user's process names is read only with that user's rights", async () => {
@@ -129,9 +133,9 @@ timeout 60 sh -c 'until [ -f /tmp/mine/member/snap/db ]; do sleep 0.1; done'`)
     const planned = async () => (await run({ ...inputs, operation: 'plan' })).log
     expect(await planned()).toContain('with data in /tmp/mine,')
     await on("echo 'data-dir: /only-for-root' >/tmp/mine.yml && chmod 600 /tmp/mine.yml")
-    expect(await planned()).toContain(
-      'with data in its default directory, according to its config file /tmp/mine.yml',
-    )
+    const log = await planned()
+    expect(log).toMatch(/its default directory.*\/tmp\/mine\.yml/)
+    expect(log).not.toContain('/only-for-root')
   })
 
   test('but a process of any user that is only called etcd stops nothing', async () => {
@@ -139,7 +143,7 @@ timeout 60 sh -c 'until [ -f /tmp/mine/member/snap/db ]; do sleep 0.1; done'`)
 systemd-run --quiet --unit=somebody --uid=daemon sh /tmp/work && timeout 20 sh -c 'until pgrep -x etcd; do sleep 0.1; done'`)
     const plan = await run({ ...inputs, operation: 'plan' })
     expect(plan.exitCode, shownLog(plan)).toBe(0)
-    expect(shownLog(plan)).toContain('bootstrap 1 member with etcd ')
+    expect(plan.outputs['plan-kind']).toBe('bootstrap')
     expect(await on('systemctl is-active somebody')).toBe('active\n')
   })
 })

@@ -1,8 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
-import { casesOf } from '../../long.js'
+import { longUnless } from '../../long.js'
 import { adopt, type Adopted, CHANGEABLE, underWrites } from '../support/adopted.js'
+import { reportOf } from '../support/findings.js'
 import { disturbed, killing } from '../support/kill-at.js'
 import { blankHosts, e2eLab, newestIn } from '../support/lab.js'
 import { shownLog } from '../support/shape.js'
@@ -36,36 +37,42 @@ const settings = async (service?: string) =>
   )
 
 const expectEmptyPlan = async (cluster: Adopted, more: Record<string, string> = {}): Promise<void> =>
-  expect((await cluster.succeed('plan', more)).log).toContain('the plan changes nothing')
+  expect((await cluster.succeed('plan', more)).outputs['plan-kind']).toBe('none')
 
-test.each(casesOf(CHANGEABLE, CHANGEABLE.indexOf('kubespray')))(
-  '%s gets our layout, and keeps its settings',
-  async (name) => {
-    const cluster = await adopt(lab, name)
-    const { service } = cluster.form
-    const kept = () =>
-      Promise.all([settings(service), cluster.etcdctl('member', 'list'), onAll(`echo ${pid('etcd-events')}`)])
-    const before = await kept()
-    const digest = (await cluster.succeed('plan', OWN)).outputs['plan-digest']!
-    await cluster.expectFilesUnchanged()
+for (const name of CHANGEABLE) {
+  test(
+    `${name} gets our layout, and keeps its settings`,
+    { ...longUnless(name === 'kubespray'), timeout: MINUTES },
+    async () => {
+      const cluster = await adopt(lab, name)
+      const { service } = cluster.form
+      const kept = () =>
+        Promise.all([
+          settings(service),
+          cluster.etcdctl('member', 'list'),
+          onAll(`echo ${pid('etcd-events')}`),
+        ])
+      const before = await kept()
+      const digest = (await cluster.succeed('plan', OWN)).outputs['plan-digest']!
+      await cluster.expectFilesUnchanged()
 
-    const { log, summary, outputs } = await cluster.underWrites(() =>
-      cluster.succeed('deploy', { ...OWN, 'expect-plan': digest }),
-    )
-    expect(outputs).toMatchObject({ changed: 'true', healthy: 'true', 'cluster-id': cluster.clusterId })
-    expect(log.match(/systemd-analyze security: 9\.\d UNSAFE before, 1\.\d OK after/g)).toHaveLength(3)
-    expect(summary).toMatch(/9\\?\.\d UNSAFE \| 1\\?\.\d OK/)
-    expect(await runsAs(service)).toEqual(thrice('etcd /opt/kube/bin/etcd'))
-    expect(await kept()).toEqual(before)
-    await Promise.all([expectEmptyPlan(cluster), expectEmptyPlan(cluster, OWN), cluster.succeed('backup')])
-    if (name === 'debian') expect(await onAll('systemctl start etcd2; pgrep -cx etcd')).toEqual(thrice('1'))
-    if (name === 'kubespray')
-      expect(await lab.on(1, 'openssl x509 -noout -text -in /etc/kubernetes/ssl/etcd.pem')).toContain(
-        'DNS:etcd.kube-system.svc',
+      const { log, summary, outputs } = await cluster.underWrites(() =>
+        cluster.succeed('deploy', { ...OWN, 'expect-plan': digest }),
       )
-  },
-  MINUTES,
-)
+      expect(outputs).toMatchObject({ changed: 'true', healthy: 'true', 'cluster-id': cluster.clusterId })
+      expect(log.match(/9\.\d UNSAFE before, 1\.\d OK after/g)).toHaveLength(3)
+      expect(summary).toMatch(/9\\?\.\d UNSAFE \| 1\\?\.\d OK/)
+      expect(await runsAs(service)).toEqual(thrice('etcd /opt/kube/bin/etcd'))
+      expect(await kept()).toEqual(before)
+      await Promise.all([expectEmptyPlan(cluster), expectEmptyPlan(cluster, OWN), cluster.succeed('backup')])
+      if (name === 'debian') expect(await onAll('systemctl start etcd2; pgrep -cx etcd')).toEqual(thrice('1'))
+      if (name === 'kubespray')
+        expect(await lab.on(1, 'openssl x509 -noout -text -in /etc/kubernetes/ssl/etcd.pem')).toContain(
+          'DNS:etcd.kube-system.svc',
+        )
+    },
+  )
+}
 
 test(
   "both of kubespray's clusters become ours, and one is upgraded with its inherited flags",
@@ -96,11 +103,11 @@ test(
     const state = () => onAll('systemctl cat etcd; find /var/lib/etcd ! -user root')
     const before = await state()
     await cluster.underWrites(async () => {
-      const failure = await cluster.refusal('deploy', {
+      const refusal = await cluster.refusal('deploy', {
         ...OWN,
         'etcd-args': '--log-outputs=stderr,/var/log/etcd.log',
       })
-      expect(failure).toMatch(/reverted/)
+      expect(reportOf(refusal).roll?.reverted).toBeDefined()
       expect(await state()).toEqual(before)
       expect(await runsAs()).toEqual(thrice('root /opt/bin/etcd'))
       await cluster.expectFilesUnchanged()

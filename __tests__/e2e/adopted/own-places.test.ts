@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
 import { adopt, type Adopted, underWrites } from '../support/adopted.js'
+import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { disturbed, killing } from '../support/kill-at.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 
@@ -21,7 +22,7 @@ const pids = (service: string) => onAll(`systemctl show -p MainPID --value ${ser
 const unit = (service: string, host = 1) => lab.on(host, `cat /etc/systemd/system/${service}.service`)
 const deploy = (more: Texts) => first.succeed('deploy', more)
 const expectEmptyPlan = async (more: Texts): Promise<void> =>
-  expect((await first.succeed('plan', more)).log).toContain('the plan changes nothing')
+  expect((await first.succeed('plan', more)).outputs['plan-kind']).toBe('none')
 
 /** Does `work` while a client writes to the second cluster. */
 const whileWriting = <T>(work: () => Promise<T>): Promise<T> => {
@@ -34,28 +35,29 @@ beforeAll(async () => {
   lab = await e2eLab(HOSTS.length)
   first = await adopt(lab, 'kubeasz')
   firstPids = await pids('etcd')
+  await deploy({
+    ...BY_PORT,
+    version: VERSION,
+    'service-name': 'etcd-b',
+    'peer-port': '12380',
+    'wal-dir': '/srv/wal',
+    hardening: 'false',
+    'metrics-urls': 'http://127.0.0.1:9379',
+    'certificate-subject': 'CN=b',
+    'certificate-sans': 'b.example',
+    'certificate-key': 'ecdsa-p256',
+  })
 })
 afterAll(() => blankHosts(lab, HOSTS).then(closeGates))
 
 test(
   'a second cluster gets places of its own, and keeps what is no longer given',
   async () => {
-    await deploy({
-      ...BY_PORT,
-      version: VERSION,
-      'service-name': 'etcd-b',
-      'peer-port': '12380',
-      'wal-dir': '/srv/wal',
-      hardening: 'false',
-      'metrics-urls': 'http://127.0.0.1:9379',
-      'certificate-subject': 'CN=b',
-      'certificate-sans': 'b.example',
-      'certificate-key': 'ecdsa-p256',
-    })
     expect(await unit('etcd-b')).toMatch(
       /\/opt\/etcd-deploy\/etcd-b\/bin\/etcd .*\/etc\/etcd-deploy\/etcd-b\/ca.pem .*=\/var\/lib\/etcd-b /s,
     )
     await Promise.all([BY_PORT, { 'service-name': 'etcd-b' }].map(expectEmptyPlan))
+    expect(await pids('etcd')).toEqual(firstPids)
   },
   MINUTES,
 )
@@ -66,6 +68,7 @@ const ELSEWHERE = {
   'ca-dir': '/etc/c',
   'bin-dir': '/opt/c',
 }
+const moveElsewhere = () => deploy({ ...BY_PORT, ...ELSEWHERE, 'metrics-urls': 'none' })
 
 test(
   'a change of places is reverted if it fails, if its run is killed, and after a power loss',
@@ -78,9 +81,11 @@ test(
     const before = await state()
     const moving = { ...BY_PORT, ...ELSEWHERE }
     await whileWriting(async () => {
-      expect(
-        await first.refusal('deploy', { ...moving, 'etcd-args': '--log-outputs=stderr,/var/log/etcd.log' }),
-      ).toMatch(/reverted/)
+      const refusal = await first.refusal('deploy', {
+        ...moving,
+        'etcd-args': '--log-outputs=stderr,/var/log/etcd.log',
+      })
+      expect(reportOf(refusal).roll?.reverted).toBeDefined()
       expect(await state()).toEqual(before)
       const gates = await openGates(lab, HOSTS)
       closeGates = () => gates.close()
@@ -98,14 +103,14 @@ test(
       await expect.poll(() => state().catch(String), { timeout: 60_000, interval: 1000 }).toEqual(before)
       expect((await kill('restart etcd-c')).exitCode).toBeNull()
     })
-    firstPids = await pids('etcd')
   },
 )
 
 test(
   'its name, user, programs and certificates change in one rolling restart',
   async () => {
-    await whileWriting(() => deploy({ ...BY_PORT, ...ELSEWHERE, 'metrics-urls': 'none' }))
+    const before = await pids('etcd')
+    await whileWriting(moveElsewhere)
     expect(await unit('etcd-c')).toMatch(
       /User=other.*=\/opt\/c\/etcd .*=\/etc\/c\/ca.pem .*=\/srv\/wal\/wal .*metrics-urls=http:\/\/127.0.0.1:2381\n/s,
     )
@@ -116,20 +121,21 @@ test(
       HOSTS.map(() => 'enabled'),
     )
     await expectEmptyPlan(BY_PORT)
-    expect(await pids('etcd')).toEqual(firstPids)
+    expect(await pids('etcd')).toEqual(before)
     await first.expectFilesUnchanged()
   },
   MINUTES,
 )
 
 test(
-  'two clusters of ours are changed at the same time, each with its own metrics',
+  'two clusters of ours are changed at the same time, each with its own metrics, and a new member gets what the others have',
   { tags: ['long'], timeout: MINUTES },
   async () => {
+    await moveElsewhere()
     const third = { 'service-name': 'etcd-d' }
     const ports = { ...third, 'client-port': '22379', 'peer-port': '22380', version: VERSION }
-    expect(await first.refusal('plan', { ...ports, 'ca-dir': '/etc/c' })).toContain(
-      '/etc/c is used by etcd-c',
+    expect(findingsOf(await first.refusal('plan', { ...ports, 'ca-dir': '/etc/c' }))).toContainEqual(
+      finding('place-of-other-cluster', undefined, '/etc/c', 'etcd-c', 'ca-dir'),
     )
     await deploy(ports)
     expect(await unit('etcd-d')).toContain('--listen-metrics-urls=http://127.0.0.1:22381\n')
@@ -142,13 +148,11 @@ test(
     await expectEmptyPlan({ 'peer-port': '22390' })
     for (const more of [third, BY_PORT])
       expect((await first.succeed('health', more)).log).not.toMatch(/no live connection|cannot check/)
+
+    const before = await unit('etcd-d', 3)
+    await blankHosts(lab, [3])
+    await deploy({ 'client-port': '22389' })
+    const lasting = (text: string) => text.replace(/"?--initial-.*/g, '')
+    expect(lasting(await unit('etcd-d', 3))).toBe(lasting(before))
   },
 )
-
-test('a new member gets what the others have', { tags: ['long'], timeout: MINUTES }, async () => {
-  const before = await unit('etcd-d', 3)
-  await blankHosts(lab, [3])
-  await deploy({ 'client-port': '22389' })
-  const lasting = (text: string) => text.replace(/"?--initial-.*/g, '')
-  expect(lasting(await unit('etcd-d', 3))).toBe(lasting(before))
-})

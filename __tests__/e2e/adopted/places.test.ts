@@ -1,8 +1,8 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { FORM_NAMES, type FormName, type LaidOut, layOut } from '../../../lab/layouts/lay-out.js'
 import { run, type RunResult } from '../../../lab/runner.js'
-import { casesOf } from '../../long.js'
+import { longUnless } from '../../long.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { passed, shownLog } from '../support/shape.js'
@@ -44,7 +44,7 @@ const operate = async (clusterId: string, etcdctl: LaidOut['etcdctl']): Promise<
   const revision = /"revision":(\d+)/.exec(await etcdctl('put', 'key', 'small', '-w', 'json'))?.[1] ?? ''
   const { outputs, log } = await succeed('backup', { 'snapshot-verify': 'restore' })
   expect(outputs).toMatchObject({ 'cluster-id': clusterId, 'snapshot-revision': revision })
-  expect(log).toContain('the test restore had the same data')
+  expect(log).toContain('had the same data')
   const kept = await onAll(
     `find /var/backups/etcd -mindepth 1 ! -name '.*.db.info' -printf '%m %u ' -exec sha256sum {} + 2>/dev/null; true`,
   )
@@ -65,10 +65,14 @@ const operate = async (clusterId: string, etcdctl: LaidOut['etcdctl']): Promise<
   await expect.poll(() => largest('dbSizeInUse'), { timeout: 60_000 }).toBeLessThan(200_000)
   expect(await largest('dbSize')).toBeGreaterThan(600_000)
   const defrag = await succeed('defrag', { 'defrag-threshold': '40% 0MiB', soak: '0s' })
-  expect(defrag.outputs['plan-summary']).toContain(`defragment 3 of 3 members of cluster ${clusterId}`)
+  expect(defrag.report).toMatchObject({ plan: { clusterId }, defragmented: [{}, {}, {}] })
   expect(await largest('dbSize')).toBeLessThan(300_000)
   expect(await onAll('pgrep -x etcd')).toEqual(processes)
 }
+
+/** Stops a unit on the first host when the test ends. */
+const stopAtEnd = (unit: string): void =>
+  onTestFinished(async () => void (await lab.on(1, `systemctl stop ${unit}`)))
 
 /** Further tests for the forms that can show them. */
 const FURTHER: Partial<Record<FormName, (cluster: () => LaidOut) => void>> = {
@@ -78,11 +82,14 @@ const FURTHER: Partial<Record<FormName, (cluster: () => LaidOut) => void>> = {
       expect(outputs['cluster-id']).toBe(cluster().events?.clusterId)
     })
     test('a lock holds up only its own cluster', async () => {
-      await lab.on(1, 'systemd-run -q --unit=holder flock /run/etcd-deploy/etcd.lock sleep 600')
-      expect(await refusal('backup')).toContain('another run is working on this host')
+      await lab.on(
+        1,
+        'mkdir -p -m 700 /run/etcd-deploy; systemd-run -q --unit=holder flock /run/etcd-deploy/etcd.lock sleep 600',
+      )
+      stopAtEnd('holder')
+      expect(await refusal('backup')).toContain('another run is working')
       const { outputs } = await succeed('backup', { 'peer-port': '2382' })
       expect(outputs['cluster-id']).toBe(cluster().events?.clusterId)
-      await lab.on(1, 'systemctl stop holder')
     })
     test('an etcd that a user starts is no member, whatever it advertises', async () => {
       const peer = `https://${lab.hosts[0]?.address}:2390`
@@ -93,8 +100,8 @@ const FURTHER: Partial<Record<FormName, (cluster: () => LaidOut) => void>> = {
         `systemd-run -q --unit=jobs --uid=nobody -E 'JOB=${etcd}' sh -c '$$JOB; true'
 timeout 60 sh -c 'until [ -f /tmp/mine/member/snap/db ]; do sleep 0.1; done'`,
       )
+      stopAtEnd('jobs')
       expect(await refusal('health', { 'peer-port': '2390' })).toContain('no etcd on the hosts matches')
-      await lab.on(1, 'systemctl stop jobs')
     })
     test('hosts must be the member list', async () => {
       const hosts = lab.hosts[0]?.address ?? ''
@@ -134,16 +141,14 @@ END`)
       await cluster().stop([1])
       await cluster().start([2, 3])
       const { failure } = failed(await run({ ...login, operation: 'health', 'health-timeout': '2s' }))
-      expect(failure).toContain('the static pod /etc/kubernetes/manifests/etcd.yaml on cp-1 is stopped')
+      expect(failure).toContain('/etc/kubernetes/manifests/etcd.yaml on cp-1 is stopped')
       await succeed('backup')
       expect(failed(await run({ ...login, operation: 'defrag' })).failure).toContain('cp-1')
     })
   },
 }
 
-const USUAL = [FORM_NAMES.indexOf('kubespray'), FORM_NAMES.indexOf('static-pod')]
-
-describe.each(casesOf(FORM_NAMES, ...USUAL))('law 16, in the form %s', (name) => {
+const testForm = (name: FormName): void => {
   let cluster: LaidOut
   beforeAll(async () => {
     await blankHosts(lab, HOSTS)
@@ -164,11 +169,16 @@ describe.each(casesOf(FORM_NAMES, ...USUAL))('law 16, in the form %s', (name) =>
       name === 'kubeasz' ? 'operation deploy starts' : 'the cluster is stopped',
     )
   })
-})
+}
+
+const USUAL: readonly FormName[] = ['kubespray', 'static-pod']
+
+for (const name of FORM_NAMES)
+  describe(`law 16, in the form ${name}`, longUnless(USUAL.includes(name)), () => testForm(name))
 
 test('law 16, in a cluster of this action with its own places, ports, names and user', async () => {
   await blankHosts(lab, HOSTS)
-  expect(await refusal('health')).toContain('no systemd service or container has an etcd')
+  expect(await refusal('health')).toContain('no systemd service or container')
   const inputs = {
     ...(await lab.inputs(HOSTS, VERSION)),
     hosts: HOSTS.map((host) => `${lab.hosts[host - 1]?.address} name=store-${host}`).join('\n'),

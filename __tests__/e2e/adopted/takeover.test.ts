@@ -5,6 +5,7 @@ import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { outsideClient } from '../support/cluster-at-work.js'
 import { documentUnit, unitText } from '../support/document.js'
+import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { blankHosts, e2eLab, OLD, VERSION } from '../support/lab.js'
 import { sharedCertificate } from '../support/openssl.js'
 import { refused } from '../support/refusal.js'
@@ -54,6 +55,7 @@ describe('a cluster that a playbook has made is taken over as it is', () => {
   let inputs: Record<string, string>
   let plan: RunResult
   let clusterId: string
+  let unplanned: readonly string[]
 
   beforeAll(async () => {
     lab = await e2eLab()
@@ -67,31 +69,34 @@ describe('a cluster that a playbook has made is taken over as it is', () => {
       hardening: 'false',
       soak: '0s',
     }
+    unplanned = await worldOf(lab, HOSTS)
+    plan = await run({ ...inputs, 'ca-key': '', operation: 'plan' }, cache.options)
+    expect(plan.exitCode, shownLog(plan)).toBe(0)
+    clusterId = reportOf(plan).plan?.clusterId ?? 'not told'
   })
   afterAll(() => cache?.remove())
 
   test('the plan names what is not as asked, and touches nothing', async () => {
-    const before = await worldOf(lab, HOSTS)
-    plan = await run({ ...inputs, 'ca-key': '', operation: 'plan' }, cache.options)
-    expect(plan.exitCode, shownLog(plan)).toBe(0)
-    const summary = /^change cluster ([0-9a-f]+): restart 3 of 3 members, one at a time, /m.exec(plan.log)
-    clusterId = summary?.[1] ?? 'not told'
+    expect(reportOf(plan).plan?.stages.find(({ kind }) => kind === 'roll')?.items).toHaveLength(3)
     // What is the same on all hosts is said once.
-    expect(
-      plan.log.split(`correct all 3 hosts: ${PKI}/etcd-key.pem has mode 0644, expected 0600`),
-    ).toHaveLength(2)
-    expect(plan.log).toMatch(
-      new RegExp(
-        'restart all 3 members, one at a time \\(unit\\): its unit differs: \\[Unit\\] AssertPathExists: \\(none\\) -> /var/lib/etcd/member/wal, TimeoutStartSec: \\(none\\) -> infinity, UnsetEnvironment: \\(none\\) -> [A-Za-z_ ]+, --client-cert-auth: \\(none\\) -> true, ' +
-          '--peer-client-cert-auth: \\(none\\) -> true, --listen-metrics-urls: \\(none\\) -> http://127.0.0.1:2381',
-      ),
-    )
-    expect(await worldOf(lab, HOSTS)).toEqual(before)
+    expect(plan.log.split(`${PKI}/etcd-key.pem has mode 0644, expected 0600`)).toHaveLength(2)
+    for (const difference of [
+      'AssertPathExists: (none) -> /var/lib/etcd/member/wal',
+      'TimeoutStartSec: (none) -> infinity',
+      'UnsetEnvironment: (none) -> ',
+      '--client-cert-auth: (none) -> true',
+      '--peer-client-cert-auth: (none) -> true',
+      '--listen-metrics-urls: (none) -> http://127.0.0.1:2381',
+    ])
+      expect(plan.log).toContain(difference)
+    expect(await worldOf(lab, HOSTS)).toEqual(unplanned)
   })
 
   test('one user is not changed for another on data that is there', async () => {
     const result = await refused(lab, { ...inputs, 'service-user': 'etcd' }, HOSTS)
-    expect(result.failure).toContain('runs as root, expected etcd, who could not read its data')
+    expect(findingsOf(result)).toContainEqual(
+      finding('service-user-differs', undefined, 'service-user to root'),
+    )
   })
 
   test('a deploy without ca-key changes nothing', async () => {
@@ -111,10 +116,9 @@ describe('a cluster that a playbook has made is taken over as it is', () => {
     })
     const asPlanned = { ...inputs, 'expect-plan': plan.outputs['plan-digest'] ?? '' }
     const [ended] = await Promise.allSettled([run(asPlanned, cache.options)])
-    const { acknowledged, failed, longestGap } = await writer.stop()
+    const { acknowledged, failed } = await writer.stop()
     if (ended.status === 'rejected') throw ended.reason
     const deployed = ended.value
-    console.log(`taken over: longest gap ${Math.round(longestGap.ms)} ms ${longestGap.why}`)
     expect(failed, shownLog(deployed)).toEqual([])
     expect(acknowledged.length).toBeGreaterThan(20)
     for (const address of addresses) {
@@ -126,26 +130,30 @@ describe('a cluster that a playbook has made is taken over as it is', () => {
     await settled({ lab, hosts: HOSTS, inputs, options: cache.options }, await worldOf(lab, HOSTS))
   })
 
-  test('a certificate for each member comes without a restart', { tags: ['long'] }, async () => {
-    const pids = await Promise.all(HOSTS.map((host) => lab.on(host, 'pidof etcd')))
-    passed(await run({ ...inputs, 'certificate-mode': 'per-member' }, cache.options))
-    const pems = await Promise.all(HOSTS.map((host) => lab.on(host, `cat ${PKI}/etcd.pem`)))
-    expect(new Set(pems).size).toBe(3)
-    expect(await Promise.all(HOSTS.map((host) => lab.on(host, 'pidof etcd')))).toEqual(pids)
-  })
+  describe('and then', { tags: ['long'] }, () => {
+    beforeAll(async () => passed(await run(inputs, cache.options)))
 
-  test('the safe form and a newer release come by a roll', { tags: ['long'] }, async () => {
-    const safe = {
-      ...(await lab.inputs(HOSTS, VERSION)),
-      hardening: 'true',
-      'local-http-listener': 'false',
-      soak: '0s',
-    }
-    const result = await run(safe, cache.options)
-    passed(result)
-    expect(result.outputs).toMatchObject({ version: VERSION, 'cluster-id': clusterId })
-    for (const host of HOSTS)
-      expect((await runningArgv(lab, host)).join(' ')).not.toContain('http://127.0.0.1:2379')
-    await settled({ lab, hosts: HOSTS, inputs: safe, options: cache.options }, await worldOf(lab, HOSTS))
+    test('a certificate for each member comes without a restart', async () => {
+      const pids = await Promise.all(HOSTS.map((host) => lab.on(host, 'pidof etcd')))
+      passed(await run({ ...inputs, 'certificate-mode': 'per-member' }, cache.options))
+      const pems = await Promise.all(HOSTS.map((host) => lab.on(host, `cat ${PKI}/etcd.pem`)))
+      expect(new Set(pems).size).toBe(3)
+      expect(await Promise.all(HOSTS.map((host) => lab.on(host, 'pidof etcd')))).toEqual(pids)
+    })
+
+    test('the safe form and a newer release come by a roll', async () => {
+      const safe = {
+        ...(await lab.inputs(HOSTS, VERSION)),
+        hardening: 'true',
+        'local-http-listener': 'false',
+        soak: '0s',
+      }
+      const result = await run(safe, cache.options)
+      passed(result)
+      expect(result.outputs).toMatchObject({ version: VERSION, 'cluster-id': clusterId })
+      for (const host of HOSTS)
+        expect((await runningArgv(lab, host)).join(' ')).not.toContain('http://127.0.0.1:2379')
+      await settled({ lab, hosts: HOSTS, inputs: safe, options: cache.options }, await worldOf(lab, HOSTS))
+    })
   })
 })

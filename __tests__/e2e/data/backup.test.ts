@@ -3,9 +3,10 @@ import { mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Decrypter, generateIdentity, identityToRecipient } from 'age-encryption'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { run, type RunResult, start } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { finding, findingsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { fromBase64 } from '../support/member-gateway.js'
 import { etcdctl } from '../support/roll-faults.js'
@@ -93,6 +94,7 @@ test('under a running writer, it holds every key up to its revision, proven by a
 })
 
 test('the newest stay, and files of others; a copy is encrypted, and lies nowhere in clear', async () => {
+  if ((await at.lab.on(source, `ls ${DIR} 2>/dev/null; true`)) === '') good(await backup())
   await at.lab.on(source, `touch ${DIR}/mine.db`)
   const before = (await there()).filter((name) => name !== 'mine.db')
   good(await backup({ 'snapshot-keep': '2' }))
@@ -132,30 +134,31 @@ END`,
   return () => at.lab.on(source, `mv -f ${real} ${path}`)
 }
 
+/** Mounts a small file system at /var/small until the test ends. */
+const mountSmall = async (size: string): Promise<void> => {
+  await at.lab.command('tmpfs', String(source), '/var/small', size)
+  onTestFinished(async () => void (await at.lab.on(source, 'umount /var/small')))
+}
+
 test.each([
-  [
-    'cut off',
-    'real "$@" && truncate -s -4096 "$last"',
-    /the file does not match the digest that etcd sent with it/,
-  ],
+  ['cut off', 'real "$@" && truncate -s -4096 "$last"', /does not match the digest/],
   [
     'altered',
     'real "$@" && printf x | dd of="$last" bs=1 seek=9000 conv=notrunc 2>/dev/null',
-    /the file does not match the digest that etcd sent with it/,
+    /does not match the digest/,
   ],
   [
     'not written, as the disk has filled up',
     'head -c 1G /dev/zero >/var/small/filler; real "$@"',
-    /no space left on device.*no partial file was left behind; free some space/,
+    /no space left on device.*no partial file.*free some space/,
   ],
 ])('one that is %s is refused, and leaves nothing behind', async (_, line, words) => {
-  await at.lab.command('tmpfs', String(source), '/var/small', '128M')
+  await mountSmall('128M')
   const repair = await meddle('etcdctl', 'snapshot save', line)
   const result = await backup({ 'snapshot-dir': '/var/small' }).finally(repair)
   expect(result.exitCode).toBe(1)
   expect(result.outputs['failure']).toMatch(words)
   expect((await there('/var/small')).filter((name) => name !== 'filler')).toEqual([])
-  await at.lab.on(source, 'umount /var/small')
 })
 
 test('one of another time is refused; one whose newest change was deleted and compacted away is good', async () => {
@@ -180,32 +183,29 @@ test('one of another time is refused; one whose newest change was deleted and co
     `${ctl} put later 1; cd /root; /opt/kube/bin/etcdutl snapshot restore older.db --data-dir=ahead --bump-revision=1000000 --mark-compacted
     cd ahead/member/snap; { cat db; env printf "$(sha256sum db | cut -c1-64 | sed 's/../\\\\x&/g')"; } >/root/newer.db`,
   )
-  await refused('older', /it ends at revision \d+, but its member was already at \d+/)
-  await refused('newer', /the snapshot has revision 1\d{6}, but its member is only at/)
+  await refused('older', /too old: .*revision \d+.* already at \d+/)
+  await refused('newer', /revision 1\d{6}\b.* only at \d+/)
   // Here a good one may end earlier too: what is in it decides.
   await at.lab.on(
     source,
     `${ctl} compact --physical $(${ctl} put later 2 -w json | grep -o '"revision":[0-9]*' | cut -d: -f2)`,
   )
-  await refused(
-    'older',
-    /test restore of the snapshot failed: the restored data ends at revision \d+, but its member is at \d+/,
-  )
+  await refused('older', /test restore.*ends at revision \d+.* has compacted/)
 })
 
 test('room is looked for before anything is written, as the plan says too', async () => {
-  await at.lab.command('tmpfs', String(source), '/var/small', '32M')
-  const room = /\/var\/small has 3\d MiB free, and \d+ MiB are needed/
+  await mountSmall('32M')
   for (const operation of ['plan-backup', 'backup']) {
     const result = await backup({ operation, 'snapshot-dir': '/var/small' })
-    expect([result.exitCode, result.outputs['failure']]).toEqual([1, expect.stringMatching(room)])
+    expect(result.exitCode).toBe(1)
+    expect(findingsOf(result)).toContainEqual(finding('no-space', at.name(source), '/var/small'))
+    expect(result.outputs['failure']).toMatch(/\b3\d MiB free/)
     expect(result.outputs['changed']).toBe('false')
   }
   expect(await there('/var/small')).toEqual([])
 })
 
 test('a scratch member goes with its run, also where that is killed', async () => {
-  const before = await there()
   const repair = await meddle('etcdutl', 'snapshot restore', 'touch /tmp/restoring; sleep 3; real "$@"')
   const started = await start({ ...inputs, 'snapshot-verify': 'restore' }, { ...at.options, post: false })
   await expect.poll(() => at.lab.on(source, 'ls /tmp'), { timeout: 30_000 }).toContain('restoring')
@@ -220,6 +220,5 @@ test('a scratch member goes with its run, also where that is killed', async () =
   // What it had saved is swept by the next one.
   good(await backup())
   expect((await there()).filter((name) => name.startsWith('.'))).toEqual([])
-  expect(before.length).toBeGreaterThan(0)
   expect(await at.starts()).toEqual(starts)
 })

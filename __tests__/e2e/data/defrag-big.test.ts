@@ -38,11 +38,6 @@ test('600 MiB of which half is unused are written anew under load, the leader la
   const { result, free, restarted } = watched
   passed(result)
   const after = await sizes()
-  const inMib = (all: readonly number[]): string => all.map((size) => Math.round(size / MIB)).join(', ')
-  console.log(
-    `${inMib(before)} MiB became ${inMib(after)} MiB in ${(result.tookMs / 1000).toFixed(1)} s; longest gap ` +
-      `${Math.round(free.longestGap.ms)} ms of ${free.acknowledged.length} writes, ${free.failed.length} failed`,
-  )
   expect(brokenLaws(watched)).toEqual([])
   expect([free.failed, restarted]).toEqual([[], []])
   for (const size of after) expect(size).toBeLessThan(0.6 * DATABASE_MIB * MIB)

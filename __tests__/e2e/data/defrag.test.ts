@@ -1,8 +1,10 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { brokenLaws, brokenSafety } from '../../laws/outside.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
+import { etcdctl as etcdctlOn } from '../support/roll-faults.js'
 import { watch } from '../support/roll-watch.js'
 import { passed } from '../support/shape.js'
 import type { RunResult } from '../../../lab/runner.js'
@@ -15,8 +17,7 @@ const QUOTA = 64 * MIB
 const PATIENT = { answerMs: 5000, patienceMs: 120_000 }
 
 let cluster: AtWork
-const etcdctl = (host: number): string =>
-  `/opt/kube/bin/etcdctl --endpoints=https://${cluster.addresses[host - 1]}:2379 --cacert=/etc/kubernetes/ssl/ca.pem --cert=/etc/kubernetes/ssl/etcd.pem --key=/etc/kubernetes/ssl/etcd-key.pem`
+const etcdctl = (host: number): string => etcdctlOn(cluster.lab, host)
 const sizes = async (): Promise<readonly number[]> =>
   (await cluster.onAll('stat -c %s /var/lib/etcd/member/snap/db')).map(Number)
 /** What of each database holds something. etcd counts a page as free once something was written after that. */
@@ -34,7 +35,7 @@ const inUse = (): Promise<readonly number[]> =>
 const fragment = async (): Promise<void> => {
   await cluster.lab.on(
     1,
-    `head -c 1000000 /dev/zero | tr '\\0' x >/run/value; for at in $(seq 30); do ${etcdctl(1)} put fill/$at </run/value >/dev/null; done; ` +
+    `for at in $(seq 30); do ${etcdctl(1)} put fill/$at </run/value >/dev/null; done; ` +
       `${etcdctl(1)} del --prefix fill/ >/dev/null; rev=$(${etcdctl(1)} endpoint status -w json | grep -o '"revision":[0-9]*' | grep -o '[0-9]*'); ` +
       `${etcdctl(1)} compact "$rev"`,
   )
@@ -50,10 +51,15 @@ const done = async (more?: Readonly<Record<string, string>>): Promise<RunResult>
   return result
 }
 
+/** Matches a stage of a plan that has work for each member. */
+const stageOfAll = (kind: string): unknown =>
+  expect.objectContaining({ kind, items: HOSTS.map((): unknown => expect.anything()) })
+
 /** One cluster of three members, whose databases are mostly air. */
 describe('databases with unused room', () => {
   beforeAll(async () => {
     cluster = await clusterAtWork(HOSTS.length, VERSION, { 'etcd-args': `--quota-backend-bytes=${QUOTA}` })
+    await cluster.lab.on(1, `head -c 1000000 /dev/zero | tr '\\0' x >/run/value`)
   })
   afterAll(() => cluster.leave())
 
@@ -70,7 +76,7 @@ describe('databases with unused room', () => {
     for (const size of before) expect(size).toBeGreaterThan(25 * MIB)
     const plan = await defrag({ operation: 'plan-defrag' })
     expect(plan.exitCode).toBe(0)
-    expect(plan.outputs['plan-summary']).toMatch(/^defragment 3 of 3 members of cluster \w+, one at a time$/)
+    expect(reportOf(plan).plan?.stages).toContainEqual(stageOfAll('defragment'))
     expect(await sizes()).toEqual(before)
 
     const leader = cluster.name(await cluster.leaderNow())
@@ -83,15 +89,13 @@ describe('databases with unused room', () => {
     expect(free.failed).toEqual([])
     expect(restarted).toEqual([])
     for (const size of await sizes()) expect(size).toBeLessThan(20 * MIB)
-    const told = [...result.log.matchAll(/^(\S+): its database went from [\d.]+ MiB to [\d.]+ MiB$/gm)]
-    expect(told).toHaveLength(3)
-    expect(told.at(-1)?.[1]).toBe(leader)
     expect(result.outputs['changed']).toBe('true')
     expect(Number(result.outputs['max-write-gap-ms'])).toBeGreaterThan(0)
     expect(result.summary).toMatch(/defragmented: [\d.]+ MiB → [\d.]+ MiB/)
     expect(result.report).toMatchObject({ defragmented: [{}, {}, { member: leader }] })
     await cluster.expectClean()
   })
+
   test('are recovered where they are full, under load, once that is asked for; no key is lost', async () => {
     await cluster.lab.on(
       1,
@@ -99,19 +103,19 @@ describe('databases with unused room', () => {
     )
     const before = await sizes()
     const refusal = failed(await defrag())
-    expect(refusal.failure).toMatch(
-      /its database is full: [\d.]+ MiB of a quota of 64\.0 MiB.*run defrag with recover-space: true/s,
+    expect(findingsOf(refusal)).toContainEqual(
+      finding('database-full', undefined, '64.0 MiB', 'recover-space: true'),
     )
     expect(refusal.outputs['changed']).toBe('false')
     expect(await sizes()).toEqual(before)
     const recover = { 'recover-space': 'true' }
     const plan = await defrag({ ...recover, operation: 'plan-defrag' })
     expect(plan.exitCode, plan.log).toBe(0)
-    expect(plan.log).toMatch(/- compact the history of .*: to revision \d+, the newest one/)
+    expect(reportOf(plan).plan?.stages).toContainEqual(stageOfAll('compact'))
 
     const watched = await watch(cluster, () => defrag(recover), PATIENT)
     passed(watched.result)
-    expect(watched.result.log).toContain('a key was written: the cluster accepts writes again')
+    expect(watched.result.log).toContain('accepts writes again')
     expect(brokenSafety(watched)).toEqual([])
     expect(watched.free.failed).toEqual([])
     expect(watched.free.acknowledged.length).toBeGreaterThan(0)

@@ -1,11 +1,12 @@
 import { readFile } from 'node:fs/promises'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
+import { finding, findingsOf, kindsOf } from '../support/findings.js'
 import { disturbed, killing } from '../support/kill-at.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
-import { type Texts, withLogin, type WithLogin } from './with-login.js'
 import { worldOf } from '../support/world.js'
+import { type Texts, withLogin, type WithLogin } from './with-login.js'
 
 const HOSTS = [1, 2, 3]
 const DELETE = { 'remove-data': 'true' }
@@ -16,7 +17,6 @@ let lab: Lab
 let action: WithLogin
 beforeAll(async () => {
   lab = await e2eLab()
-  await resetHosts(lab, HOSTS)
   action = await withLogin(lab, HOSTS)
 })
 afterAll(() => resetHosts(lab, HOSTS))
@@ -32,26 +32,33 @@ const SERVICE = 'pgrep -x etcd; find /etc/systemd/system -name "etcd*"'
 const DATA =
   "find /var/lib/etcd /srv/wal /srv/new -mindepth 1 -maxdepth 1 -printf '%f\\n' | sed -E 's/-[0-9T]+Z$//' | sort"
 
+/** Checks that destroy refuses the ID `given`, and names the cluster's own. */
+const expectIdRefused = async (given: string, own: string): Promise<void> =>
+  expect(findingsOf(await action.refusal('destroy', { confirm: given, ...DELETE }))).toContainEqual(
+    finding('confirms-other-cluster', 'confirm', given, own),
+  )
+
 describe('destroy', () => {
   let confirm: string
-  let snapshot: string
+  beforeAll(async () => {
+    await resetHosts(lab, HOSTS)
+    confirm = await deploy({ 'wal-dir': '/srv/wal' })
+  })
 
   test('changes nothing in a plan, with another ID, or without all members', async () => {
-    confirm = await deploy({ 'wal-dir': '/srv/wal' })
     const before = await worldOf(lab, HOSTS)
     const plan = await action.succeed('plan-destroy')
     expect(plan.log).toContain(`confirm: ${confirm}`)
-    expect(await action.refusal('destroy', { confirm: 'c0ffee', ...DELETE })).toContain(confirm)
-    expect(await action.refusal('destroy', { confirm, hosts: lab.hosts[0]!.address })).toContain(
-      'is not in hosts',
-    )
+    await expectIdRefused('c0ffee', confirm)
+    const alone = await action.refusal('destroy', { confirm, hosts: lab.hosts[0]!.address })
+    expect(kindsOf(alone)).toContain('destroy-unlisted')
     const approved = { confirm, 'expect-plan': plan.outputs['plan-digest']! }
-    expect(await action.refusal('destroy', { ...approved, ...DELETE })).toContain('expect-plan')
+    expect((await action.refusal('destroy', { ...approved, ...DELETE })).failure).toContain('expect-plan')
     expect(await worldOf(lab, HOSTS)).toEqual(before)
   })
 
-  test('sets the data aside, and deletes it only with remove-data; a second run changes nothing', async () => {
-    snapshot = (await action.succeed('backup', SNAPSHOTS)).outputs['snapshot']!
+  test('sets the data aside, deletes it only with remove-data, and frees the hosts for a new cluster, which it destroys even when that is broken', async () => {
+    await action.succeed('backup', SNAPSHOTS)
     await action.onAll(
       'cd /var/lib/etcd; mkdir member.removed-1 /root/mine; : >/root/mine/file; ln -s /root/mine member/link',
     )
@@ -71,53 +78,53 @@ describe('destroy', () => {
       confirm,
     )
     expect((await action.succeed('destroy', { confirm, ...DELETE })).outputs['changed']).toBe('false')
-  })
 
-  test('leaves hosts that deploy can use, also with other settings; the old ID does not destroy the new cluster', async () => {
+    // The new cluster has other settings, and the old ID does not destroy it.
     const ca = {
       'ca-cert': await readFile(lab.ca.ecdsaCertFile, 'utf8'),
       'ca-key': await readFile(lab.ca.ecdsaKeyFile, 'utf8'),
     }
     const id = await deploy({ ...ca, 'peer-port': '4380', 'data-dir': '/srv/new' })
-    expect(await action.refusal('destroy', { confirm, ...DELETE })).toContain(id)
-    confirm = id
-  })
+    await expectIdRefused(confirm, id)
 
-  test('destroys a stopped cluster that has lost a disk and a host', async () => {
+    // It is stopped, and has lost a disk and a host.
     await action.onAll('systemctl kill -s KILL etcd; systemctl stop etcd')
     await lab.on(1, 'rm -r /srv/new/member')
     await resetHosts(lab, [3])
     const [first, second, third] = lab.hosts.map(({ address }) => address)
     await action.succeed('destroy', {
-      confirm,
+      confirm: id,
       ...DELETE,
       hosts: `${first}\n${second}`,
       'gone-members': `etcd-${third}`,
     })
     await expectOnAll(`${SERVICE}; ${DATA}`, '')
   })
+})
 
-  test(
-    'leaves hosts that restore can use, and a repeated drill leaves no more files',
-    { tags: ['long'] },
-    async () => {
-      const inputs = {
-        ...(await lab.inputs(HOSTS, VERSION)),
-        ...SNAPSHOTS,
-        'restore-from': snapshot,
-        snapshot: 'never',
-      }
-      const drill = async (): Promise<readonly string[]> => {
-        const { outputs } = await action.succeed('restore', inputs)
-        await action.succeed('destroy', { confirm: outputs['cluster-id']!, ...DELETE })
-        await expectOnAll(`${SERVICE}; ${DATA}`, '')
-        return action.onAll("find /var/lib /var/backups /opt /etc -path '*etcd*' | sort")
-      }
-      expect(await drill()).toEqual(await drill())
-    },
-  )
+describe('destroy, repeatedly', { tags: ['long'] }, () => {
+  beforeEach(() => resetHosts(lab, HOSTS))
 
-  test('is completed by the next run, wherever it was killed', { tags: ['long'] }, async () => {
+  test('leaves hosts that restore can use, and a repeated drill leaves no more files', async () => {
+    const confirm = await deploy()
+    const snapshot = (await action.succeed('backup', SNAPSHOTS)).outputs['snapshot']!
+    await action.succeed('destroy', { confirm, ...DELETE })
+    const inputs = {
+      ...(await lab.inputs(HOSTS, VERSION)),
+      ...SNAPSHOTS,
+      'restore-from': snapshot,
+      snapshot: 'never',
+    }
+    const drill = async (): Promise<readonly string[]> => {
+      const { outputs } = await action.succeed('restore', inputs)
+      await action.succeed('destroy', { confirm: outputs['cluster-id']!, ...DELETE })
+      await expectOnAll(`${SERVICE}; ${DATA}`, '')
+      return action.onAll("find /var/lib /var/backups /opt /etc -path '*etcd*' | sort")
+    }
+    expect(await drill()).toEqual(await drill())
+  })
+
+  test('is completed by the next run, wherever it was killed', async () => {
     const gates = await openGates(lab, HOSTS)
     for (const command of ['stop and disable the member', 'delete the data'])
       for (const fate of ['drop', 'orphan'] as const) {
@@ -133,6 +140,5 @@ describe('destroy', () => {
         await expectOnAll(`${SERVICE}; ${DATA}`, '')
       }
     await gates.close()
-    await resetHosts(lab, HOSTS)
   })
 })

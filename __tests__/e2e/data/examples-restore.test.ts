@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { run, type RunResult } from '../../../lab/runner.js'
-import { casesOf } from '../../long.js'
+import { IS_LONG_RUN } from '../../long.js'
 import { type Context, example, filledIn, inputsOf, ourSteps, type Step } from '../../workflows/workflow.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { contextOf, exampleSettings } from '../support/example-settings.js'
@@ -20,6 +20,8 @@ const KEYS = {
   'vars.SNAPSHOT_ENCRYPT_TO': await identityToRecipient(IDENTITY),
 }
 const [PRODUCTION, SPARE] = [1, 2]
+/** The drill of a later week finds the spare host as the one before has left it. */
+const WEEKS = IS_LONG_RUN ? 2 : 1
 const PATHS = { binDir: '/usr/local/bin', caDir: '/etc/etcd/pki' }
 
 let at: AtWork
@@ -57,7 +59,7 @@ const valueOn = async (host: number) =>
 
 /** Runs an example's backup while the key has `value`, and overwrites the key afterwards. */
 const backUp = async (name: string, value: string): Promise<RunResult['outputs']> => {
-  await rm(store, { recursive: true })
+  await rm(store, { recursive: true, force: true })
   await put(value)
   const outputs = outputsOf(await runStep(stepsOf(name, 'backup')[0], PRODUCTION))
   await put('later')
@@ -68,10 +70,10 @@ test('drill: restores to the spare host, checks, destroys and reports, and refus
   const backup = await backUp('backup', 'drill')
   const [restore, check, destroy] = stepsOf('drill', 'drill')
   const report = example('drill').jobs['drill']!.steps.find(({ name }) => name?.startsWith('Report'))!
-  for (const week of casesOf(['first week', 'second week'], 0)) {
+  for (let week = 1; week <= WEEKS; week++) {
     const outputs = Object.entries(outputsOf(await runStep(restore, SPARE)))
     const context = Object.fromEntries(outputs.map(([name, text]) => [`steps.restore.outputs.${name}`, text]))
-    expect(await valueOn(SPARE), week).toBe('drill')
+    expect(await valueOn(SPARE), `week ${week}`).toBe('drill')
     passed(await runStep(check, SPARE))
     outputsOf(await runStep(destroy, SPARE, context))
     const left = `pgrep -x etcd; find /var/lib/etcd* /var/lib/.etcd* /var/backups -name db -o -name '*.db' -o -name '*.wal'`

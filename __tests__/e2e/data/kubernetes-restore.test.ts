@@ -82,6 +82,5 @@ describe.skipIf('missing' in tool)('a running Kubernetes API server', () => {
     expect((await call('GET', 'configmaps/edited')).data.value).toBe('saved')
     await call('POST', 'configmaps', object('next', 'x'))
     await watch.until('next').finally(() => watch.stop())
-    console.log(`resourceVersion ${version} became ${after.version}`)
   })
 })

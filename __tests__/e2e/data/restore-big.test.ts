@@ -31,11 +31,7 @@ afterAll(async () => {
 
 const measure = async (hosts: readonly number[], more: Readonly<Record<string, string>>) => {
   const inputs = { ...(await at.lab.inputs(hosts, VERSION)), ...more }
-  const { result, peakMib } = await withPeakMemory(await start(inputs, at.options))
-  console.log(
-    `${more['operation']}: ${(result.tookMs / 1000).toFixed(1)} s, at most ${peakMib.toFixed(0)} MiB`,
-  )
-  return peakMib
+  return (await withPeakMemory(await start(inputs, at.options))).peakMib
 }
 
 test(

@@ -2,6 +2,7 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
+import { finding, findingsOf } from '../support/findings.js'
 import { BEST_OF_35, newestIn, resetHosts, VERSION } from '../support/lab.js'
 import { putKeys } from '../support/lost-disks.js'
 import { failed } from '../support/refusal.js'
@@ -48,7 +49,7 @@ describe('a restore', { timeout: 600_000 }, () => {
       version: BEST_OF_35,
     })
     const source = cluster.state.id
-    expect((await cluster.succeed(clone)).warnings.join()).toContain('give a clone its own CA')
+    expect((await cluster.succeed(clone)).warnings.join()).toContain('its own CA')
     await expectEmptyPlan(clone)
     await expectEmptyPlan({ hosts: lines(4) })
     await expectEmptyPlan({ 'expect-cluster-id': source })
@@ -65,8 +66,9 @@ describe('a restore', { timeout: 600_000 }, () => {
     await cluster.expectRestored([1, 2, 3, 4, 5])
     await resetHosts(cluster.lab, [5])
     const hosts = `${lines(1, 2, 3, 4)} leave`
-    expect(failed(await cluster.go('', cluster.asking({ ...from, hosts }))).failure).toContain(
-      'name it in gone-members',
+    const refusal = failed(await cluster.go('', cluster.asking({ ...from, hosts })))
+    expect(findingsOf(refusal)).toContainEqual(
+      finding('member-may-return', `etcd-${lines(5)}`, 'gone-members'),
     )
     await cluster.underWrites(() =>
       cluster.succeed(cluster.asking({ ...from, hosts, 'gone-members': `etcd-${lines(5)}` })),
@@ -122,9 +124,7 @@ describe('a restore', { timeout: 600_000 }, () => {
     await cluster.backUp()
     await lab.on(1, "systemctl stop 'run-*.service'")
     await ctl('auth disable')
-    expect((await cluster.succeed(cluster.asking())).warnings.join()).toContain(
-      'authentication is on in the snapshot',
-    )
+    expect((await cluster.succeed(cluster.asking())).warnings.join()).toContain('authentication is on')
     expect(await ctl('auth status')).toContain('Status: true')
     expect(await ctl('get kept/20')).toBe('kept/20\nkept\n')
     await expect.poll(() => ctl('get leased'), { timeout: 15_000 }).toBe('')

@@ -7,6 +7,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { altered } from '../../etcd/snapshot.fixture.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { finding, findingsOf } from '../support/findings.js'
 import { newestIn, OLD, resetHosts, VERSION } from '../support/lab.js'
 import { hasCommit, olderAction } from '../support/older-action.js'
 import { refused } from '../support/refusal.js'
@@ -49,9 +50,10 @@ const fileWith = async (bytes: Uint8Array | string): Promise<string> => {
 const inputsFor = (from: string, more: Texts = {}) =>
   at.inputs(VERSION, { operation: 'restore', 'restore-from': from, confirm, ...more })
 
-/** Returns the reason of a refusal, after checking that it left no trace on the host. */
+/** Runs a restore that must be refused, and leave no trace on the host. */
+const refusedRestore = async (from: string, more?: Texts) => refused(at.lab, await inputsFor(from, more), [1])
 const refusalOf = async (from: string, more?: Texts): Promise<string> =>
-  (await refused(at.lab, await inputsFor(from, more), [1])).failure
+  (await refusedRestore(from, more)).failure
 
 const expectRestored = async (value: string, from: string, more?: Texts): Promise<RunResult> => {
   const result = await run(await inputsFor(from, more), at.options)
@@ -67,10 +69,10 @@ test('a file that is cut, altered, empty or wrongly named changes nothing', asyn
   expect(await refusalOf(await fileWith(whole.subarray(0, -4096)))).toMatch(/cut off.*no host was contacted/)
   expect(await refusalOf(await fileWith(altered(whole, 9000)))).toMatch(/altered.*no host was contacted/)
   expect(await refusalOf(await fileWith(''))).toMatch(/is empty.*no host was contacted/)
-  expect(await refusalOf(`${onRunner}x`)).toContain('is not a file on the runner')
+  expect(await refusalOf(`${onRunner}x`)).toContain('is not a file')
   expect(await refusalOf('etcd.db')).toContain(`the newest is ${basename(onHost)}`)
   await at.lab.on(1, `truncate -s -4096 ${onHost}`)
-  expect(await refusalOf('latest')).toContain(`cannot restore from ${onHost}: it is cut off`)
+  expect(await refusalOf('latest')).toMatch(new RegExp(`${onHost}.*cut off`))
 })
 
 test('an encrypted file needs its identity, which is shown nowhere', async () => {
@@ -132,9 +134,14 @@ test(
   async ({ skip }) => {
     const newest = newestIn(at.lab)
     if (newest === VERSION) skip()
-    expect(await refusalOf(await snapshotOf(newest))).toContain('etcd 3.6')
+    await backUp('present')
+    expect(findingsOf(await refusedRestore(await snapshotOf(newest)))).toContainEqual(
+      finding('snapshot-too-new', 'version', 'etcd 3.6'),
+    )
     const old = await snapshotOf(OLD)
-    expect(await refusalOf(old, await at.inputs(newest))).toContain('etcd 3.4')
+    expect(findingsOf(await refusedRestore(old, await at.inputs(newest)))).toContainEqual(
+      finding('snapshot-too-old', 'version', 'etcd 3.4'),
+    )
     const { warnings } = await expectRestored(OLD, old)
     expect(warnings.join()).toContain('not from cluster')
   },

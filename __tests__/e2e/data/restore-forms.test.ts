@@ -1,8 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
-import { FORM_NAMES } from '../../../lab/layouts/lay-out.js'
-import { casesOf } from '../../long.js'
+import { FORM_NAMES, type FormName } from '../../../lab/layouts/lay-out.js'
+import { longUnless } from '../../long.js'
 import { adopt, type Adopted, CHANGEABLE } from '../support/adopted.js'
+import { kindsOf } from '../support/findings.js'
 import { blankHosts, e2eLab } from '../support/lab.js'
 import { type Texts, withLogin, type WithLogin } from './with-login.js'
 
@@ -17,7 +18,7 @@ beforeAll(async () => {
 })
 afterAll(() => blankHosts(lab, HOSTS))
 
-describe.each(casesOf(FORM_NAMES, FORM_NAMES.indexOf('kubespray')))('a cluster in the form %s', (name) => {
+const testForm = (name: FormName): void => {
   let cluster: Adopted
   let confirm: string
   let snapshot: string
@@ -44,10 +45,9 @@ describe.each(casesOf(FORM_NAMES, FORM_NAMES.indexOf('kubespray')))('a cluster i
 
   if (!CHANGEABLE.includes(name)) {
     test('is neither restored as a whole nor destroyed', async () => {
-      expect(await cluster.refusal('restore', { 'restore-from': snapshot, confirm })).toMatch(
-        /container|static pod/,
-      )
-      expect(await action.refusal('destroy', { confirm })).toContain('which this action never changes')
+      const restore = await cluster.refusal('restore', { 'restore-from': snapshot, confirm })
+      expect(kindsOf(restore)).toContain('not-ours-to-change')
+      expect(kindsOf(await action.refusal('destroy', { confirm }))).toContain('destroy-container')
       await cluster.expectFilesUnchanged()
     })
     return
@@ -102,5 +102,11 @@ describe.each(casesOf(FORM_NAMES, FORM_NAMES.indexOf('kubespray')))('a cluster i
     await action.onAll(`systemctl -q --no-reload disable ${service}`)
   })
 
-  test('is restored after it was destroyed', { tags: ['long'] }, () => restore({}))
-})
+  test('is restored after it was destroyed', { tags: ['long'] }, async () => {
+    await action.succeed('destroy', { confirm, 'remove-data': 'true' })
+    await restore({})
+  })
+}
+
+for (const name of FORM_NAMES)
+  describe(`a cluster in the form ${name}`, longUnless(name === 'kubespray'), () => testForm(name))

@@ -2,10 +2,11 @@ import { createHash, randomBytes, X509Certificate } from 'node:crypto'
 import { mkdtemp, rename, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type Gates, openGates } from '../../../lab/gate.js'
 import { type RunResult, start, type StartedRun } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { finding, findingsOf, kindsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { base64, type Gateway, memberGateway } from '../support/member-gateway.js'
 import { etcdctl } from '../support/roll-faults.js'
@@ -14,6 +15,8 @@ import { type Texts, withLogin, type WithLogin } from './with-login.js'
 
 const SECRET = 'a-value-that-nobody-may-see'
 const EVERY_BYTE = Buffer.from(Array.from({ length: 256 }, (_, byte) => byte))
+/** An ID that a JavaScript number cannot hold. */
+const LONG_LEASE = '9007199254740993'
 const LEFT_OVER = 'ls -A /var/lib | grep scratch; pgrep -a -u 65533; true'
 
 let cluster: AtWork
@@ -78,20 +81,35 @@ const disturbed = async (
   return started.done.finally(() => gates?.decide(() => 'run'))
 }
 
-test('deleted keys come back as the plan showed, newer values stay, and no value is shown', async () => {
+/** Writes 305 keys below /shop/lost/, among them the most awkward ones. */
+const putLost = async (): Promise<void> => {
   await putMany('/shop/lost/', 300)
   await put(Buffer.concat([Buffer.from('/shop/lost/'), EVERY_BYTE]), EVERY_BYTE)
   await put('/shop/lost/\n::error::forged', SECRET)
   await put('/shop/lost/empty', '')
   await put('/shop/lost/large', randomBytes(600_000))
-  for (const ID of ['9007199254740993', '2']) await gateway.ask('/v3/lease/grant', { ID, TTL: '3000' })
-  await put('/shop/lost/leased', 'x', '9007199254740993')
+  await put('/shop/lost/leased', 'x', LONG_LEASE)
+}
+
+/** Deletes and edits keys that the snapshot has, and adds one. */
+const editKeys = async (): Promise<void> => {
+  await remove('/other/')
+  for (const key of ['/shop/edited/a', '/shop/edited/b', '/shop/edited/new']) await put(key, 'newer')
+}
+
+/** What the first snapshot has below /shop/lost/. */
+let saved: readonly string[]
+beforeAll(async () => {
+  for (const ID of [LONG_LEASE, '2']) await gateway.ask('/v3/lease/grant', { ID, TTL: '3000' })
+  await putLost()
   await put('/shop/lock', 'x', '2')
   for (const key of ['/shop/edited/a', '/shop/edited/b', '/other/a']) await put(key, SECRET)
-  const before = await stored('/shop/lost/')
+  saved = await stored('/shop/lost/')
   await action.succeed('backup')
-  await Promise.all([remove('/shop/lost/'), remove('/other/'), gateway.ask('/v3/lease/revoke', { ID: '2' })])
-  for (const key of ['/shop/edited/a', '/shop/edited/b', '/shop/edited/new']) await put(key, 'newer')
+})
+
+test('deleted keys come back as the plan showed, newer values stay, and no value is shown', async () => {
+  await Promise.all([remove('/shop/lost/'), gateway.ask('/v3/lease/revoke', { ID: '2' }), editKeys()])
   const edited = await stored('/shop/edited/')
 
   const inputs = asking('/shop/\n/shop/lost/')
@@ -102,12 +120,12 @@ test('deleted keys come back as the plan showed, newer values stay, and no value
   expect(await action.onAll(LEFT_OVER)).toEqual(['', '', ''])
 
   const approved = { ...inputs, 'expect-plan': plan.outputs['plan-digest']! }
-  expect(await action.refusal('restore', { ...approved, 'restore-overwrite': 'true' })).toContain(
+  expect((await action.refusal('restore', { ...approved, 'restore-overwrite': 'true' })).failure).toContain(
     'expect-plan',
   )
   const done = await action.succeed('restore', approved, { env: { RUNNER_DEBUG: '1' } })
   expect(done.outputs).toMatchObject({ changed: 'true', healthy: 'true' })
-  expect(await stored('/shop/')).toEqual([...edited, ...before])
+  expect(await stored('/shop/')).toEqual([...edited, ...saved])
   expect(await stored('/other/')).toEqual([])
   expect([...plan.errors, ...done.errors]).toEqual([])
   for (const form of [SECRET, base64(SECRET)]) expect(JSON.stringify([plan, done])).not.toContain(form)
@@ -115,6 +133,7 @@ test('deleted keys come back as the plan showed, newer values stay, and no value
 })
 
 test('a value that is written during the run is never replaced, not even with restore-overwrite', async () => {
+  await editKeys()
   const result = await disturbed(asking('/shop/edited/\n/other/', { 'restore-overwrite': 'true' }), 1, () =>
     Promise.all([put('/shop/edited/b', 'newest'), put('/other/a', 'newest')]),
   )
@@ -124,48 +143,50 @@ test('a value that is written during the run is never replaced, not even with re
 })
 
 test('a killed run leaves nothing on the hosts, and the next one writes the rest', async () => {
-  const before = await stored('/shop/lost/')
   await remove('/shop/lost/')
   const killed = await disturbed(asking('/shop/lost/'), 4, (run) => run.signal('SIGKILL'))
   expect(killed.signal).toBe('SIGKILL')
   await expect.poll(() => action.onAll(LEFT_OVER), { timeout: 30_000 }).toEqual(['', '', ''])
   expect([128, 256]).toContain((await stored('/shop/lost/')).length)
   await action.succeed('restore', asking('/shop/lost/'))
-  expect(await stored('/shop/lost/')).toEqual(before)
+  expect(await stored('/shop/lost/')).toEqual(saved)
 })
 
-test(
-  '20,000 keys and values of a megabyte come back from a file on the runner',
-  { tags: ['long'] },
-  async () => {
+describe('from a large file on the runner', { tags: ['long'] }, () => {
+  let from: Texts
+  beforeAll(async () => {
+    await putLost()
     await putMany('/many/small/', 20_000, 200)
     for (let n = 0; n < 14; n++) await put(`/many/large/${n}`, randomBytes(1 << 20))
-    const before = await stored('/many/')
+    const { outputs } = await action.succeed('backup', { 'snapshot-download': folder })
+    // The usual name would tell which cluster the snapshot is from.
     const file = join(folder, 'many.db')
-    await rename(
-      (await action.succeed('backup', { 'snapshot-download': folder })).outputs['snapshot-file']!,
-      file,
-    )
-    await remove('/many/')
-    const { tookMs } = await action.succeed('restore', asking('/many/', { 'restore-from': file }))
-    console.log(`${before.length} keys in ${Math.round(tookMs / 1000)} s`)
-    expect(await stored('/many/')).toEqual(before)
-  },
-)
+    await rename(outputs['snapshot-file']!, file)
+    from = { 'restore-from': file }
+  })
 
-test('another cluster gets the keys, within its limits and its quota', { tags: ['long'] }, async () => {
-  const { lab } = cluster
-  const other = await withLogin(lab, [4])
-  const limits = '--max-txn-ops=50\n--max-request-bytes=200000\n--quota-backend-bytes=30000000'
-  await other.succeed('deploy', { ...(await lab.inputs([4], VERSION)), 'etcd-args': limits })
-  const from = { 'restore-from': join(folder, 'many.db') }
-  expect(await other.refusal('plan-restore', asking('/many/', from))).toContain('of its quota')
-  const { outputs, warnings } = await (
-    await start({ ...other.login, operation: 'restore', ...asking('/shop/lost/', from) })
-  ).done
-  expect(outputs['failure']).toMatch(/cannot write \/shop\/lost\/large: .* 303 of 304 keys restored/)
-  expect(warnings.join()).toContain('probably from another cluster')
-  await lab.command('reset', '4')
+  test('20,000 keys and values of a megabyte come back', async () => {
+    const before = await stored('/many/')
+    await remove('/many/')
+    await action.succeed('restore', asking('/many/', from))
+    expect(await stored('/many/')).toEqual(before)
+  })
+
+  test('another cluster gets the keys, within its limits and its quota', async () => {
+    const { lab } = cluster
+    const other = await withLogin(lab, [4])
+    const limits = '--max-txn-ops=50\n--max-request-bytes=200000\n--quota-backend-bytes=30000000'
+    await other.succeed('deploy', { ...(await lab.inputs([4], VERSION)), 'etcd-args': limits })
+    expect(kindsOf(await other.refusal('plan-restore', asking('/many/', from)))).toContain(
+      'keys-exceed-quota',
+    )
+    const { outputs, warnings } = await (
+      await start({ ...other.login, operation: 'restore', ...asking('/shop/lost/', from) })
+    ).done
+    expect(outputs['failure']).toMatch(/cannot write \/shop\/lost\/large: .* 303 of 304 keys restored/)
+    expect(warnings.join()).toContain('probably from another cluster')
+    await lab.command('reset', '4')
+  })
 })
 
 test('keys come back with authentication on, and with a member down', { tags: ['long'] }, async () => {
@@ -188,5 +209,7 @@ test('keys come back with authentication on, and with a member down', { tags: ['
   expect(warnings.join()).toContain('without a health check')
   expect(await ctl('get --print-value-only /shop/edited/a')).toBe(`${SECRET}\n`)
   await ctl(`user revoke-role ${user} root`)
-  expect(await action.refusal('plan-restore', asking('/shop/'))).toContain('grant-role')
+  expect(findingsOf(await action.refusal('plan-restore', asking('/shop/')))).toContainEqual(
+    finding('authentication', undefined, 'grant-role'),
+  )
 })

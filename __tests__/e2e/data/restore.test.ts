@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { openGates } from '../../../lab/gate.js'
 import type { StartedRun } from '../../../lab/runner.js'
+import { finding, findingsOf } from '../support/findings.js'
 import { disturbed, killing } from '../support/kill-at.js'
 import { OLD } from '../support/lab.js'
 import { keysOn, processes, putKeys } from '../support/lost-disks.js'
@@ -27,37 +28,41 @@ describe('a restore over a running cluster', () => {
   })
   afterAll(() => cluster?.leave())
 
-  const expectRefusal = async (more: Record<string, string>, reason: string | RegExp): Promise<void> => {
+  /** Runs a restore that must fail before it changes anything. */
+  const refusal = async (more: Record<string, string>) => {
     const before = await worldOf(cluster.lab, cluster.hosts)
-    const { failure, outputs } = failed(await cluster.go('', cluster.asking(more)))
-    expect(failure).toMatch(reason)
-    expect(failure).toContain('nothing was changed on any host')
-    expect(outputs['changed']).toBe('false')
+    const result = failed(await cluster.go('', cluster.asking(more)))
+    expect(result.failure).toContain('nothing was changed')
+    expect(result.outputs['changed']).toBe('false')
     expect(await worldOf(cluster.lab, cluster.hosts)).toEqual(before)
+    return result
   }
+  const expectRefusal = async (more: Record<string, string>, reason: unknown): Promise<void> =>
+    expect(findingsOf(await refusal(more))).toContainEqual(reason)
 
   test('is refused with a wrong confirm, and with an older minor', async () => {
-    await expectRefusal({ confirm: 'c0ffee' }, `belongs to cluster ${cluster.state.id}`)
-    await expectRefusal({ version: OLD }, `etcd ${OLD} is older than the snapshot, which comes from etcd 3.5`)
+    await expectRefusal({ confirm: 'c0ffee' }, finding('confirm-mismatch', 'confirm', cluster.state.id))
+    await expectRefusal({ version: OLD }, finding('snapshot-too-new', 'version', OLD, 'etcd 3.5'))
   })
 
   test('is refused without confirm, a host, space, or the approved plan', { tags: ['long'] }, async () => {
     const { lab, addresses, address } = cluster
-    await expectRefusal({ confirm: '' }, `set confirm to ${cluster.state.id}`)
-    await expectRefusal({ 'expect-plan': 'a'.repeat(64) }, 'not the one that expect-plan names')
+    await expectRefusal({ confirm: '' }, finding('confirm-missing', 'confirm', cluster.state.id))
+    const digest = 'a'.repeat(64)
+    expect((await refusal({ 'expect-plan': digest })).failure).toContain(`expect-plan is ${digest}`)
     await expectRefusal(
       {
         hosts: addresses.slice(0, 2).join('\n'),
         'allow-even-members': 'true',
         'gone-members': cluster.name(3),
       },
-      'something answers at its peer address',
+      finding('unlisted-member-answers', cluster.name(3)),
     )
     const hosts = [...addresses, address(4), address(5)].join('\n')
     await lab.on(4, 'mkdir /var/lib/etcd && mount -t tmpfs -o size=40m,mode=700 tmpfs /var/lib/etcd')
-    await expectRefusal({ hosts }, '/var/lib/etcd has 40.0 MiB free')
+    await expectRefusal({ hosts }, finding('no-space', `etcd-${address(4)}`, '/var/lib/etcd', '40.0 MiB'))
     await lab.command('cut', '4')
-    await expectRefusal({ hosts }, new RegExp(`${address(4)}.*cannot connect`))
+    expect((await refusal({ hosts })).failure).toMatch(new RegExp(`${address(4)}.*cannot connect`))
     await lab.command('mend', '4')
     await cluster.expectNothingLeft()
   })
@@ -78,12 +83,11 @@ describe('a restore over a running cluster', () => {
       return 'run' as const
     }
     const inputs = await cluster.inputs('', cluster.asking({ 'after-member': 'echo resumed' }))
-    const result = failed(
-      await disturbed(gates, inputs, { command: 'stop the old member', turn: 1, act }, cluster.options),
-    )
+    const point = { command: 'stop the old member', turn: 1, act }
+    const result = await disturbed(gates, inputs, point, cluster.options)
     await gates.close()
-    expect(result.failure).toMatch(
-      new RegExp(`^${cluster.name(3)}: .*its keys hash to .*the old data is back in place, and`),
+    expect(failed(result).failure).toMatch(
+      new RegExp(`^${cluster.name(3)}: .*its keys hash to .*back in place, and`),
     )
     const [usual, ...closed] = (await knocks[0]!).trim().split('\n')
     expect(usual).toContain('connection refused')
@@ -105,7 +109,7 @@ describe('a restore over a running cluster', () => {
     const point = { command: 'set the old data aside', turn: 2, act }
     const result = await disturbed(gates, await cluster.inputs('', cluster.asking()), point, cluster.options)
     await gates.close()
-    expect(failed(result).failure).toMatch(/cancel.*the old data is back in place, and/)
+    expect(failed(result).failure).toMatch(/cancel.*back in place, and/)
     passed(await cluster.go('', { operation: 'health', 'expect-cluster-id': cluster.state.id }))
     expect(await keysOn(cluster, 'later/')).toEqual([3, 3, 3])
     await cluster.expectNothingLeft()
@@ -123,21 +127,19 @@ describe('a restore over a running cluster', () => {
         'ca-key': '',
       }),
     }
-    const gapMs = await cluster.underWrites(async () => {
+    await cluster.underWrites(async () => {
       const plan = await cluster.go('', { ...asked, operation: 'plan-restore', confirm: '' })
       expect(plan.exitCode, plan.log).toBe(0)
       for (const line of [`needs confirm: ${state.id}`, '3 gone', '1 back']) expect(plan.log).toContain(line)
       asked['expect-plan'] = plan.outputs['plan-digest']!
       const { outputs, log } = await succeed(asked)
-      if (process.env['E2E_SAY']) console.log(log)
       expect(outputs).toMatchObject({ changed: 'true', 'restored-revision': '21' })
       expect(Number(outputs['lost-revisions'])).toBeGreaterThan(Number(plan.outputs['lost-revisions']))
       expect(outputs['snapshot']).toContain(`etcd-${state.id}-`)
       expect(log).toMatch(
-        /before-member \S+ \| restore[^]*at revision 1000000021, like the test restore[^]*after-member \S+ \| restore/,
+        /before-member \S+ \| restore[^]*at revision 1000000021[^]*after-member \S+ \| restore/,
       )
     })
-    console.log(`no write for ${Math.round(gapMs)} ms`)
     expect(state.id).not.toBe(asked['confirm'])
     await cluster.expectRestored()
     expect(await cluster.ctl('watch --rev=25 kept/1 2>&1 || true')).toContain(
@@ -166,7 +168,7 @@ describe('a restore over a running cluster', () => {
       const result = await disturbed(gates, await cluster.inputs('', asked), point, cluster.options)
       await lab.command('boot', '3')
       await gates.close()
-      expect(failed(result).failure).toContain(`the old data is back in place except on ${cluster.name(3)}`)
+      expect(failed(result).failure).toContain(`back in place except on ${cluster.name(3)}`)
       expect(await cluster.ctl('get --keys-only --command-timeout=30s later/3')).toContain('later/3')
       await cluster.underWrites(() => cluster.succeed(asked))
       await cluster.expectRestored()

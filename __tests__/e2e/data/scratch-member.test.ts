@@ -1,5 +1,5 @@
 import { readFile, stat } from 'node:fs/promises'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { ALL_KEYS, lossLines } from '../../../src/cluster/keys.js'
 import { parseWritten, putTransaction } from '../../../src/etcd/transactions.js'
@@ -19,7 +19,7 @@ import {
 import { createCa } from '../../../src/pki/new-ca.js'
 import type { HostSession } from '../../../src/ssh/port.js'
 import { openSession } from '../../../src/ssh/session.js'
-import { casesOf } from '../../long.js'
+import { longUnless } from '../../long.js'
 import { blankHosts, e2eLab, LATEST, missingIn, OLD, VERSION } from '../support/lab.js'
 
 const EVERY_BYTE = String.fromCharCode(...Array.from({ length: 256 }, (_, byte) => byte))
@@ -60,92 +60,95 @@ const open = async <T>(
   return withScratchEtcd(session, request, async (etcd) => work(await examineScratch(session, etcd)))
 }
 
-describe.each(casesOf([VERSION, OLD, '3.5.16', LATEST[1], LATEST[2]], 0))('etcd %s', (version) => {
-  test('a snapshot with authentication is read on a blank host, by nobody else, and nothing stays', async ({
-    skip,
-    onTestFinished,
-  }) => {
-    if (missingIn(lab, [version]).length > 0) skip()
-    await blankHosts(lab, [1])
-    const session = await connect()
-    onTestFinished(() => session.close())
-    const { file: archive, sha256 } = lab.mirror.archives[version]!
-    const { size } = await stat(archive)
-    const release = {
-      binDir: '/opt/new/bin',
-      version,
-      sha256,
-      archive,
-      size,
-      arch: 'amd64',
-      timeoutMs: 120_000,
-    }
-    await withScratchRelease(session, release, (folder) => onHost(`cp -a ${folder} /srv/bin`))
-    await onHost(
-      `systemd-run -q --unit=source -p Type=notify /srv/bin/etcd --data-dir=/srv/data --heartbeat-interval=10 --election-timeout=50`,
-    )
-    const saved = [
-      [EVERY_BYTE, EVERY_BYTE],
-      ['--flag', ''],
-      ...Array.from({ length: 100 }, (_, n) => [`/registry/pods/${100 + n}`, 'old']),
-    ] as [string, string][]
-    const puts = saved.map(([key, value]) => ({ key, value, lease: '', ifRevision: '0' }))
-    const put = async () =>
-      parseWritten((await clusterKeys(session, ACCESS).etcdctl(['txn'], putTransaction(puts))).stdout)
-    expect([await put(), await put()]).toEqual([true, false])
-    const hashed = await onHost(`etcdctl lease grant 600; etcdctl endpoint hashkv -w json
+for (const version of [VERSION, OLD, '3.5.16', LATEST[1], LATEST[2]]) {
+  test(
+    `etcd ${version}: a snapshot with authentication is read on a blank host, by nobody else, and nothing stays`,
+    longUnless(version === VERSION),
+    async ({ skip, onTestFinished }) => {
+      if (missingIn(lab, [version]).length > 0) skip()
+      await blankHosts(lab, [1])
+      const session = await connect()
+      onTestFinished(() => session.close())
+      const { file: archive, sha256 } = lab.mirror.archives[version]!
+      const { size } = await stat(archive)
+      const release = {
+        binDir: '/opt/new/bin',
+        version,
+        sha256,
+        archive,
+        size,
+        arch: 'amd64',
+        timeoutMs: 120_000,
+      }
+      await withScratchRelease(session, release, (folder) => onHost(`cp -a ${folder} /srv/bin`))
+      await onHost(
+        `systemd-run -q --unit=source -p Type=notify /srv/bin/etcd --data-dir=/srv/data --heartbeat-interval=10 --election-timeout=50`,
+      )
+      const saved = [
+        [EVERY_BYTE, EVERY_BYTE],
+        ['--flag', ''],
+        ...Array.from({ length: 100 }, (_, n) => [`/registry/pods/${100 + n}`, 'old']),
+      ] as [string, string][]
+      const puts = saved.map(([key, value]) => ({ key, value, lease: '', ifRevision: '0' }))
+      const put = async () =>
+        parseWritten((await clusterKeys(session, ACCESS).etcdctl(['txn'], putTransaction(puts))).stdout)
+      expect([await put(), await put()]).toEqual([true, false])
+      const hashed = await onHost(`etcdctl lease grant 600; etcdctl endpoint hashkv -w json
 etcdctl user add root:word; etcdctl auth enable; etcdctl --user root:word snapshot save /root/good.db
 etcdctl --user root:word auth disable
 etcdctl del --prefix /registry/pods/19; etcdctl put /registry/pods/100 new; etcdctl put /registry/secrets/a/b new`)
 
-    const listening = () => onHost(`cat /proc/net/tcp /proc/net/tcp6 | grep -c ' 0A '`)
-    const ports = await listening()
-    await open(session, {}, async (member) => {
-      expect(member.contents).toMatchObject({
-        revision: '2',
-        keys: 102,
-        hash: /"hash":(\d+)/.exec(hashed)?.[1],
-        release: version.slice(0, 3),
-        alarms: [],
-        authEnabled: true,
-        leases: 1,
-        members: [{ id: '8e9e05c52164694d' }],
+      const listening = () => onHost(`cat /proc/net/tcp /proc/net/tcp6 | grep -c ' 0A '`)
+      const ports = await listening()
+      await open(session, {}, async (member) => {
+        expect(member.contents).toMatchObject({
+          revision: '2',
+          keys: 102,
+          hash: /"hash":(\d+)/.exec(hashed)?.[1],
+          release: version.slice(0, 3),
+          alarms: [],
+          authEnabled: true,
+          leases: 1,
+          members: [{ id: '8e9e05c52164694d' }],
+        })
+        const found = []
+        for await (const { key, value } of keysIn(member.keys, { ...ALL_KEYS, withValues: true }))
+          found.push([key, value])
+        expect(found).toEqual(saved)
+        const loss = await lossAgainst(member, session, ACCESS)
+        expect(loss.ok ? [loss.value.liveRevision, ...lossLines(loss.value)] : loss).toEqual([
+          '5',
+          '/registry/pods: 1 older, 10 back',
+          '/registry/secrets: 1 gone',
+        ])
+        expect(await listening()).toBe(ports)
+        expect(
+          await onHost(`stat -c '%U %a' /var/lib/.etcd-deploy-scratch-*; pgrep -c -u 65533 -x etcd`),
+        ).toBe('root 700\n1\n')
       })
-      const found = []
-      for await (const { key, value } of keysIn(member.keys, { ...ALL_KEYS, withValues: true }))
-        found.push([key, value])
-      expect(found).toEqual(saved)
-      const loss = await lossAgainst(member, session, ACCESS)
-      expect(loss.ok ? [loss.value.liveRevision, ...lossLines(loss.value)] : loss).toEqual([
-        '5',
-        '/registry/pods: 1 older, 10 back',
-        '/registry/secrets: 1 gone',
-      ])
-      expect(await listening()).toBe(ports)
-      expect(await onHost(`stat -c '%U %a' /var/lib/.etcd-deploy-scratch-*; pgrep -c -u 65533 -x etcd`)).toBe(
-        'root 700\n1\n',
-      )
-    })
-    expect(await leftovers()).toBe('')
+      expect(await leftovers()).toBe('')
 
-    // The last two folders are what a power loss leaves.
-    await onHost(`cd /root; head -c 9000 good.db >cut.db; head -c -32 good.db >bare.db; : >empty.db
+      // The last two folders are what a power loss leaves.
+      await onHost(`cd /root; head -c 9000 good.db >cut.db; head -c -32 good.db >bare.db; : >empty.db
 sed s/pods/pads/ good.db >altered.db
 mkdir /var/lib/.etcd-deploy-scratch-0; touch -d '1 hour ago' /var/lib/.etcd-deploy-scratch-0
 mkdir /var/lib/.etcd-deploy-scratch-1; cp good.db /var/lib/.etcd-deploy-scratch-1`)
-    for (const name of ['cut', 'bare', 'empty', 'altered'])
-      await expect(open(session, { path: `/root/${name}.db` }, () => name)).rejects.toThrow('etcd rejects it')
-    expect(await leftovers()).toBe('')
+      for (const name of ['cut', 'bare', 'empty', 'altered'])
+        await expect(open(session, { path: `/root/${name}.db` }, () => name)).rejects.toThrow(
+          'etcd rejects it',
+        )
+      expect(await leftovers()).toBe('')
 
-    const bump = version === OLD ? 0 : 1000
-    await open(
-      session,
-      { path: '/root/bare.db', skipHash: true, bump: String(bump) },
-      async ({ contents, keys }) => {
-        expect([contents.revision, contents.keys, keys.revision]).toEqual(['2', 102, String(2 + bump)])
-        await session.close()
-        await expect.poll(leftovers, { timeout: 30_000 }).toBe('')
-      },
-    )
-  })
-})
+      const bump = version === OLD ? 0 : 1000
+      await open(
+        session,
+        { path: '/root/bare.db', skipHash: true, bump: String(bump) },
+        async ({ contents, keys }) => {
+          expect([contents.revision, contents.keys, keys.revision]).toEqual(['2', 102, String(2 + bump)])
+          await session.close()
+          await expect.poll(leftovers, { timeout: 30_000 }).toBe('')
+        },
+      )
+    },
+  )
+}

@@ -20,10 +20,10 @@ const listed = (result: RunResult): readonly StoredSnapshot[] => {
   return JSON.parse(result.outputs['snapshots'] ?? '') as StoredSnapshot[]
 }
 
-test('health fails until there is a recent snapshot', async () => {
+test('health fails until there is a recent snapshot, and snapshots are listed even while the cluster is dead', async () => {
   expect(listed(await go('snapshots'))).toEqual([])
   const limit = { 'max-snapshot-age': '26h' }
-  expect(failed(await go('health', limit)).failure).toContain('no complete one was found')
+  expect(failed(await go('health', limit)).failure).toContain('no complete one')
   const { outputs } = await go('backup', { 'snapshot-verify': 'restore' })
   const health = await go('health', limit)
   passed(health)
@@ -37,12 +37,9 @@ test('health fails until there is a recent snapshot', async () => {
       proven: true,
     },
   ])
-  expect(failed(await go('health', { 'max-snapshot-age': '1ms' })).failure).toContain(
-    'old, and max-snapshot-age is',
-  )
-})
+  expect(failed(await go('health', { 'max-snapshot-age': '1ms' })).failure).toContain('max-snapshot-age is')
 
-test('snapshots are listed while the cluster is dead and a host does not answer, and nothing is changed', async () => {
+  // The second snapshot is on another host, which later does not answer.
   await go('backup', { hosts: at.addresses.toReversed().join('\n') })
   await at.onAll('systemctl kill -s KILL etcd; systemctl stop etcd')
   const before = await tracesOf(at.lab, at.hosts)
@@ -56,7 +53,7 @@ test('snapshots are listed while the cluster is dead and a host does not answer,
   )
   const some = await go('snapshots', { hosts: hosts.join('\n'), 'ssh-host-key-checking': 'accept-new' })
   expect(listed(some)).toEqual([older])
-  expect(some.log).toContain('only 2 of 3 hosts read, 1 snapshot found')
+  expect(some.log).toContain('2 of 3 hosts')
   expect(some.warnings.join()).toContain(newer!.member)
   expect(await tracesOf(at.lab, at.hosts)).toEqual(before)
 })

@@ -20,11 +20,11 @@ export const withLogin = async (lab: Lab, hosts: readonly number[]) => {
     login,
     succeed: (operation: string, more: Texts = {}, options?: StartOptions) =>
       runTo(0, { ...more, operation }, options),
-    /** Returns the message of an operation that must fail without a change. */
-    refusal: async (operation: string, more: Texts = {}): Promise<string> => {
-      const { outputs } = await runTo(1, { ...more, operation })
-      expect(outputs['changed']).toBe('false')
-      return outputs['failure'] ?? ''
+    /** Runs an operation that must fail without a change, and returns the result with its message. */
+    refusal: async (operation: string, more: Texts = {}) => {
+      const result = await runTo(1, { ...more, operation })
+      expect(result.outputs['changed']).toBe('false')
+      return { ...result, failure: result.outputs['failure'] ?? '' }
     },
     onAll: (line: string) => Promise.all(hosts.map((host) => lab.on(host, line))),
   }

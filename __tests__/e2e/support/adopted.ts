@@ -18,8 +18,8 @@ export interface Adopted extends LaidOut {
   readonly inputs: Texts
   /** Runs an operation that must succeed. */
   succeed(operation: string, more?: Texts): Promise<RunResult>
-  /** Runs an operation that must fail, and returns its message. */
-  refusal(operation: string, more?: Texts): Promise<string>
+  /** Runs an operation that must fail, and returns the result with its message. */
+  refusal(operation: string, more?: Texts): Promise<RunResult & { readonly failure: string }>
   /** Does `work` while a client writes. No write may fail, and none may be lost. */
   underWrites<T>(work: () => Promise<T>): Promise<T>
   /** Checks that the other tool's files are as it has laid them out. */
@@ -55,7 +55,10 @@ export const adopt = async (
     ...cluster,
     inputs,
     succeed: (operation, more) => runTo(0, operation, more),
-    refusal: async (operation, more) => (await runTo(1, operation, more)).outputs['failure'] ?? '',
+    refusal: async (operation, more) => {
+      const result = await runTo(1, operation, more)
+      return { ...result, failure: result.outputs['failure'] ?? '' }
+    },
     underWrites: (work) => underWrites(cluster, work),
     expectFilesUnchanged: async () => expect(await cluster.fingerprint()).toBe(files),
   }

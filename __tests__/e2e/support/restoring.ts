@@ -64,13 +64,13 @@ export const restorable = async (version = VERSION, always: Texts = {}) => {
     },
     /**
      * Does `work` while a client writes. Its revisions must only rise, with one leap if it has seen the old
-     * cluster. All writes after the leap must be there, and none from before. Returns its longest gap in ms.
+     * cluster. All writes after the leap must be there, and none from before.
      */
-    underWrites: async (work: () => Promise<unknown>): Promise<number> => {
+    underWrites: async (work: () => Promise<unknown>): Promise<void> => {
       const prefix = `writes/${Date.now()}/`
       const writer = startWriter({ prefix, addresses: cluster.addresses, tls: client, everyMs: 100 })
       await work().finally(writer.stop)
-      const { acknowledged, longestGap } = await writer.stop()
+      const { acknowledged } = await writer.stop()
       const steps = acknowledged
         .slice(1)
         .map(({ revision }, index) => revision - acknowledged[index]!.revision)
@@ -79,7 +79,6 @@ export const restorable = async (version = VERSION, always: Texts = {}) => {
       const stored = await readBack(address(1), client, prefix)
       expect(stored.size).toBeGreaterThan(0)
       expect(acknowledged.filter(({ key }) => stored.has(key))).toEqual(acknowledged.slice(leap))
-      return longestGap.ms
     },
   }
 }
