@@ -1,4 +1,4 @@
-import { afterAll, beforeEach, describe, expect, test } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { run } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { VERSION } from '../support/lab.js'
@@ -15,7 +15,7 @@ describe('a member that serves and is exchanged for another host, with prune alo
     cluster = await clusterAtWork(3, VERSION)
     await putKeys(cluster, 'old/', 20)
   })
-  afterAll(() => cluster?.leave())
+  afterEach(() => cluster?.leave())
 
   const exchanged = async (): Promise<void> => {
     const { lab, options, client } = cluster

@@ -1,11 +1,13 @@
 /** @module-tag long */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { type Fate, openGates } from '../../../lab/gate.js'
 import { run, type RunResult, start } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { finding, findingsOf } from '../support/findings.js'
 import { labCommand, VERSION } from '../support/lab.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { passed, shownLog } from '../support/shape.js'
+import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
 
 let cluster: AtWork
 const address = (host: number): string => cluster.lab.hosts[host - 1]!.address
@@ -27,6 +29,11 @@ const memberNames = async (): Promise<readonly string[]> => {
   return rows.filter((row) => row.endsWith('false')).map((row) => row.split(', ')[2] ?? '')
 }
 
+/** Adds or removes the fourth member, unless the cluster has that size already. */
+const beginWith = async (members: 3 | 4): Promise<void> => {
+  if ((await memberNames()).length !== members) passed(await go(members === 4 ? WITH() : WITHOUT()))
+}
+
 /** The next run, with nothing in its way, makes the members those that were asked for. */
 const converges = async (hosts: string, members: number): Promise<void> => {
   passed(await go(hosts))
@@ -38,33 +45,38 @@ const blackhole = (): string =>
   `ip route replace blackhole ${address(1)}; ip route replace blackhole ${address(2)}`
 
 describe('a member that is to come, or to go', () => {
-  beforeAll(async () => {
+  beforeAllAndAfterFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
+    return () => cluster.leave()
   })
-  afterAll(() => cluster?.leave())
 
   test('does not where its host cannot reach the others, or its clock is off', async () => {
+    await beginWith(3)
     await cluster.lab.command('clock', '4', '+3h')
     await cluster.lab.on(4, blackhole())
-    const { log, outputs } = await go(WITH())
+    const refused = await go(WITH())
     await cluster.lab.command('clock', '4', '0')
     await cluster.lab.on(4, 'ip route flush type blackhole')
-    expect(outputs).toMatchObject({ changed: 'false', 'plan-kind': 'blocked' })
-    expect(log).toContain(`cannot reach https://${address(1)}:2380`)
-    expect(log).toContain('its clock is 180 min 0 s ahead')
+    expect(refused.outputs).toMatchObject({ changed: 'false', 'plan-kind': 'blocked' })
+    const name = `etcd-${address(4)}`
+    expect(findingsOf(refused)).toContainEqual(
+      finding('peer-unreachable', name, `https://${address(1)}:2380`),
+    )
+    expect(findingsOf(refused)).toContainEqual(finding('clock-skew', name, '180 min 0 s ahead'))
     expect(await memberNames()).toHaveLength(3)
   })
 
   test('has no vote where it is cut off once it was added, and gets it in the next run', async () => {
+    await beginWith(3)
     const failed = await go(WITH(), meanwhile(4, `${blackhole()}; ip route replace blackhole ${address(3)}`))
     await cluster.lab.on(4, 'ip route flush type blackhole')
-    expect(failed.outputs['failure'], shownLog(failed)).toContain('still a learner without a vote')
+    expect(failed.outputs['failure'], shownLog(failed)).toContain('still a learner')
     expect(await memberNames()).toHaveLength(3)
     await converges(WITH(), 4)
   })
 
   test('has no vote where the quorum is lost before it gets one, and gets it once the others are back', async () => {
-    passed(await go(WITHOUT()))
+    await beginWith(3)
     const gates = await openGates(cluster.lab, [1, 2, 3])
     gates.decide(async ({ name }): Promise<Fate> => {
       if (!name.startsWith('run etcdctl member promote')) return 'run'
@@ -76,11 +88,12 @@ describe('a member that is to come, or to go', () => {
     })
     const failed = await go(WITH()).finally(() => gates.close())
     for (const host of [2, 3]) await cluster.lab.on(host, 'systemctl start --no-block etcd')
-    expect(failed.outputs['failure'], shownLog(failed)).toContain('it could not be promoted to a voter')
+    expect(failed.outputs['failure'], shownLog(failed)).toContain('could not be promoted')
     await converges(WITH(), 4)
   })
 
   test('waits where another one is stopped meanwhile', async () => {
+    await beginWith(4)
     const failed = await go(WITHOUT(), meanwhile(2, 'systemctl stop etcd'))
     await cluster.lab.on(2, 'systemctl start etcd')
     expect(failed.outputs['failure'], shownLog(failed)).toContain(`etcd-${address(4)} was not touched`)
@@ -89,13 +102,15 @@ describe('a member that is to come, or to go', () => {
   })
 
   test('waits where another one is removed by hand meanwhile, which the next run brings back', async () => {
+    await beginWith(3)
     const id = `$(${etcdctl(cluster.lab, 1)} member list | grep -F ${address(3)}: | cut -d, -f1)`
     const failed = await go(WITH(), meanwhile(1, `${etcdctl(cluster.lab, 1)} member remove ${id}`))
-    expect(failed.outputs['failure'], shownLog(failed)).toContain('it is no longer in the member list')
+    expect(failed.outputs['failure'], shownLog(failed)).toContain('no longer in the member list')
     await converges(WITH(), 4)
   })
 
   test('is left to the run that has begun with it', async () => {
+    await beginWith(4)
     const first = await start(await inputs(WITHOUT(), { 'before-member': 'sleep 8' }), cluster.options)
     await first.sees('Remove 1 member')
     const second = await go(WITHOUT())

@@ -1,10 +1,12 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { run } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { resetHosts, VERSION } from '../support/lab.js'
 import { keysOn, putKeys } from '../support/lost-disks.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { passed, shownLog } from '../support/shape.js'
+import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
 import { readBack } from '../support/writers.js'
 
 describe('members that get other addresses', () => {
@@ -12,27 +14,35 @@ describe('members that get other addresses', () => {
   /** Each host has its new address beside the old one. */
   let moved: readonly string[]
 
-  beforeAll(async () => {
+  beforeAllAndAfterFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     moved = cluster.addresses.map((address) => address.replace(/\d+$/, (last) => String(Number(last) + 100)))
     for (const host of cluster.hosts)
       await cluster.lab.on(host, `ip addr replace ${moved[host - 1]}/24 dev eth0`)
     await putKeys(cluster, 'old/', 20)
+    return () => cluster.leave()
   })
-  afterAll(() => cluster?.leave())
+
+  const movedHosts = (): string =>
+    moved
+      .map((address, index) => `${address} name=${cluster.name(index + 1)} ssh=${cluster.addresses[index]}`)
+      .join('\n')
+  const movedInputs = (): Promise<Record<string, string>> =>
+    cluster.inputs(VERSION, { hosts: movedHosts(), 'certificate-sans': cluster.addresses.join('\n') })
 
   test('get them one at a time, in one run, and no write fails', async () => {
     const { lab, addresses, client, options, name } = cluster
-    const hosts = moved.map((address, index) => `${address} name=${name(index + 1)} ssh=${addresses[index]}`)
-    const asked = { hosts: hosts.join('\n') }
-    const refused = await cluster.go(VERSION, asked)
-    expect(refused.outputs['failure']).toContain(`add ${addresses[0]} to certificate-sans`)
-    const inputs = await cluster.inputs(VERSION, { ...asked, 'certificate-sans': addresses.join('\n') })
+    expect(findingsOf(await cluster.go(VERSION, { hosts: movedHosts() }))).toContainEqual(
+      finding(
+        'old-address-not-in-certificate',
+        `${name(1)} (${moved[0]})`,
+        addresses[0]!,
+        'certificate-sans',
+      ),
+    )
+    const inputs = await movedInputs()
     const result = await run(inputs, options)
     passed(result)
-    console.log(
-      `3 addresses: ${(result.tookMs / 1000).toFixed(1)} s, longest gap ${result.outputs['max-write-gap-ms']} ms`,
-    )
     expect(result.outputs['failed-writes'], shownLog(result)).toBe('0')
     const listed = await lab.on(1, `${etcdctl(lab, 1).replace(addresses[0]!, moved[0]!)} member list`)
     for (const address of moved)
@@ -46,6 +56,7 @@ describe('members that get other addresses', () => {
     { tags: ['long'] },
     async () => {
       const { lab, addresses, options, name } = cluster
+      passed(await run(await movedInputs(), options))
       await lab.on(3, `systemctl stop etcd; ip addr del ${moved[2]}/24 dev eth0`)
       const now = [moved[0]!, moved[1]!, addresses[2]!]
       const hosts = now.map((address, index) => `${address} name=${name(index + 1)} ssh=${addresses[index]}`)
@@ -68,27 +79,24 @@ describe('logs that get a disk of their own', () => {
   let cluster: AtWork
   const LOG = '/mnt/fast/etcd'
 
-  beforeAll(async () => {
+  beforeAllAndAfterFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     await putKeys(cluster, 'old/', 20)
     await cluster.lab.command('tmpfs', '2', '/mnt/fast', '400m')
+    return () => cluster.leave()
   })
-  afterAll(() => cluster?.leave())
 
   const moved = async (more: Readonly<Record<string, string>>): Promise<void> => {
     const result = await cluster.go(VERSION, { 'move-data': 'true', ...more })
     passed(result)
-    console.log(
-      `3 logs: ${(result.tookMs / 1000).toFixed(1)} s, longest gap ${result.outputs['max-write-gap-ms']} ms`,
-    )
     expect(result.outputs['failed-writes'], shownLog(result)).toBe('0')
     expect((await cluster.go(VERSION, more)).outputs).toMatchObject({ changed: 'false', 'plan-kind': 'none' })
     expect(await keysOn(cluster, 'old/')).toEqual([20, 20, 20])
   }
 
   test('are moved there, and back, one member at a time, and no write fails', async () => {
-    expect((await cluster.go(VERSION, { 'wal-dir': LOG })).outputs['failure']).toContain(
-      'set move-data to true',
+    expect(findingsOf(await cluster.go(VERSION, { 'wal-dir': LOG }))).toContainEqual(
+      finding('identity-flag-differs', cluster.name(1), '--wal-dir', LOG, 'move-data'),
     )
     await moved({ 'wal-dir': LOG })
     expect(await cluster.onAll(`ls ${LOG}/wal/*.wal >/dev/null && ls /var/lib/etcd/member`)).toEqual([
@@ -104,7 +112,7 @@ describe('logs that get a disk of their own', () => {
     // What etcd takes for a log, and is none, is in the way of the third one alone.
     await lab.on(3, 'mkdir -p /srv/log/wal && chown -R etcd: /srv/log && chmod 700 /srv/log')
     const result = await cluster.go(VERSION, { 'move-data': 'true', 'wal-dir': '/srv/log' })
-    expect(result.outputs['failure']).toContain('its data is in the old directory, and it serves from there')
+    expect(reportOf(result).failed?.state).toContain('in the old directory')
     expect(await lab.on(3, 'systemctl is-active etcd; ls /var/lib/etcd/member')).toBe('active\nsnap\nwal\n')
     await lab.on(3, 'rmdir /srv/log/wal')
     await moved({ 'wal-dir': '/srv/log' })

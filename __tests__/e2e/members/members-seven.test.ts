@@ -40,12 +40,10 @@ test('members grow to seven and shrink to three, and no write fails', { timeout:
     const by = stay.filter((host) => before.includes(host) && host !== dead).map(address)
     const seen = await attend({ addresses: by, client }, () => run(inputs, options), { answerMs: 2000 })
     const { free, result } = seen
-    const gap = `${Math.round(free.longestGap.ms)} ms of ${free.acknowledged.length} writes`
-    console.log(`${what}: ${(result.tookMs / 1000).toFixed(1)} s, longest gap ${gap}`)
     passed(result)
-    expect(result.outputs['members']).toContain(address(stay.at(-1)!))
+    expect(result.outputs['members'], what).toContain(address(stay.at(-1)!))
     expect(free.failed, shownLog(result)).toEqual([])
-    expect(brokenSafety(seen)).toEqual([])
+    expect(brokenSafety(seen), what).toEqual([])
     before = stay
   }
 })

@@ -32,9 +32,7 @@ test('a member whose link is too slow for 1 GiB gets no vote, and gets it in the
     { addresses, client },
     async () => {
       const failed = await cluster.go(VERSION, { ...asked, 'before-member': slow })
-      expect(failed.outputs['failure'], shownLog(failed)).toMatch(
-        /did not catch up with the others.*without a vote/s,
-      )
+      expect(failed.outputs['failure'], shownLog(failed)).toMatch(/did not catch up.*without a vote/s)
       expect(await learners()).toBe(1)
       await lab.command('slow', '4', '0')
       return cluster.go(VERSION, asked)

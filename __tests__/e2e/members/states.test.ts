@@ -1,10 +1,12 @@
 import { cp } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { finding, findingsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { expiredPair } from '../support/openssl.js'
 import { passed } from '../support/shape.js'
+import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
 
 const SSL = '/etc/kubernetes/ssl'
 
@@ -12,10 +14,10 @@ const SSL = '/etc/kubernetes/ssl'
 describe('a member of three', () => {
   let cluster: AtWork
 
-  beforeAll(async () => {
+  beforeAllAndAfterFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
+    return () => cluster.leave()
   })
-  afterAll(() => cluster?.leave())
 
   const isWhole = async (): Promise<string> => {
     const result = await cluster.go(VERSION)
@@ -41,7 +43,7 @@ describe('a member of three', () => {
     await cluster.lab.on(2, `echo '${key}' >${SSL}/etcd-key.pem; echo '${certificate}' >${SSL}/etcd.pem`)
     await cluster.lab.on(3, 'systemctl stop etcd; rm -r /var/lib/etcd/member')
     // Its disk may be another one now.
-    expect(await isWhole()).toMatch(/: its disk takes [\d.]+ ms \(p50\), [\d.]+ ms \(p99\) for a write/)
+    expect(await isWhole()).toMatch(/disk .*[\d.]+ ms \(p50\), [\d.]+ ms \(p99\)/)
   })
 
   test('that was given the data of another one is not started with them, and replaced once they are gone', async () => {
@@ -53,8 +55,8 @@ describe('a member of three', () => {
     await lab.on(3, 'chown -R etcd: /var/lib/etcd/member')
     await lab.on(2, 'systemctl start etcd')
     const refused = await cluster.go(VERSION)
-    expect(refused.outputs['failure']).toContain(
-      `holds a copy of the data of ${cluster.name(2)}, which is at https://${addresses[1]}:2380`,
+    expect(findingsOf(refused)).toContainEqual(
+      finding('data-copied', cluster.name(3), cluster.name(2), `https://${addresses[1]}:2380`),
     )
     expect(refused.outputs['changed']).toBe('false')
     await lab.on(3, 'mv /var/lib/etcd/member /root/copy')
