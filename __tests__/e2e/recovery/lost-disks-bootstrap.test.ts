@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { type Gates, openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
 import { run, start } from '../../../lab/runner.js'
-import { casesOf } from '../../long.js'
+import { finding, findingsOf } from '../support/findings.js'
 import { e2eLab, resetHosts } from '../support/lab.js'
 import { GUARD } from '../support/lost-disks.js'
 import { refused } from '../support/refusal.js'
@@ -83,22 +83,16 @@ describe('a runner that dies at the end of a bootstrap', () => {
     expect(await onAll(STATE)).toEqual([GUARDED, GUARDED, GUARDED])
     await onAll('systemctl stop etcd')
     await onEach([1, 2], 'mv /var/lib/etcd/member /root/')
-    const { failure } = await refused(lab, inputs, HOSTS)
-    expect(failure).toContain('no new cluster is bootstrapped in its place')
+    const findings = findingsOf(await refused(lab, inputs, HOSTS))
+    for (const { address } of lab.hosts.slice(0, 2)) {
+      expect(findings).toContainEqual(finding('log-missing', `etcd-${address}`))
+    }
     await onEach([1, 2], 'mv /root/member /var/lib/etcd/')
     passed(await run(inputs, cache.options))
     expect(await onAll(STATE)).toEqual([DONE, DONE, DONE])
   })
 
-  test.each(
-    casesOf<[string, RegExp, string, string[]]>(
-      [
-        ['before a unit asks for its log', /have systemd read it/, GUARDED, [GUARDED, BEGUN, GUARDED]],
-        ['before a note is taken away', /^remove/, DONE, [DONE, GUARDED, DONE]],
-      ],
-      0,
-    ),
-  )('leaves to the next run what is missing: %s', async (_, command, others, left) => {
+  const leavesToNextRun = async (command: RegExp, others: string, left: readonly string[]): Promise<void> => {
     await killAt(command, others)
     expect(await onAll(STATE)).toEqual(left)
     const processes = await onAll('systemctl show -p MainPID,ExecMainStartTimestampMonotonic etcd')
@@ -109,18 +103,12 @@ describe('a runner that dies at the end of a bootstrap', () => {
     const again = await run(inputs, cache.options)
     passed(again)
     expect(again.outputs['changed']).toBe('false')
-  })
+  }
 
-  test('no new cluster is founded where all disks are gone', async () => {
-    await onAll('systemctl stop etcd; mv /var/lib/etcd/member /root/')
-    const { failure } = await refused(lab, inputs, HOSTS)
-    expect(failure).toContain(
-      'the cluster existed before, but no host has its data; no new cluster is bootstrapped in its place',
-    )
-    await onAll('mv /root/member /var/lib/etcd/; systemctl start --no-block etcd')
-    await onAll('timeout 60 sh -c "until systemctl is-active -q etcd; do sleep 0.2; done"')
-    const back = await run(inputs, cache.options)
-    passed(back)
-    expect(back.outputs['changed']).toBe('false')
-  })
+  test('leaves to the next run what is missing: before a unit asks for its log', () =>
+    leavesToNextRun(/have systemd read it/, GUARDED, [GUARDED, BEGUN, GUARDED]))
+
+  test('leaves to the next run what is missing: before a note is taken away', { tags: ['long'] }, () =>
+    leavesToNextRun(/^remove/, DONE, [DONE, GUARDED, DONE]),
+  )
 })

@@ -1,5 +1,6 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { finding, findingsOf, kindsOf } from '../support/findings.js'
 import {
   bringBack,
   health,
@@ -12,6 +13,7 @@ import {
 } from '../support/lost-disks.js'
 import { failed } from '../support/refusal.js'
 import { passed, shownLog } from '../support/shape.js'
+import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
 
 const VERSION = '3.5.16'
 const UNIT = '/etc/systemd/system/etcd.service'
@@ -24,7 +26,7 @@ describe('a majority that lost its disks and founded an empty cluster with the i
   let cluster: AtWork
   let before: string
 
-  beforeAll(async () => {
+  beforeAllAndAfterFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     const { lab, onAll } = cluster
     await onAll(UNGUARDED)
@@ -40,30 +42,25 @@ describe('a majority that lost its disks and founded an empty cluster with the i
     // It takes writes like any other, more than the old one ever had.
     await putKeys(cluster, 'new/', 200, 2)
     before = await lab.on(1, DATA)
+    return () => cluster.leave()
   })
-  afterAll(() => cluster?.leave())
 
   test('is not joined by the member that still holds the data of the old one', async () => {
     const { lab, name } = cluster
-    const failure = await refusedAlike(cluster, VERSION)
-    expect(failure).toMatch(
-      new RegExp(
-        `- ${name(1)}: holds data in /var/lib/etcd, but its entry in the member list, member [0-9a-f]+ of cluster [0-9a-f]+, has never started: ` +
-          'the members that answer bootstrapped that cluster again, without this data \\(keep /var/lib/etcd as it is: it may be the only copy ' +
-          'of what was written, and this action will not start etcd on it; decide first whether you need this data',
-      ),
+    expect(findingsOf(await refusedAlike(cluster, VERSION))).toContainEqual(
+      finding('data-of-unstarted-member', name(1), 'keep /var/lib/etcd'),
     )
     const ill = failed(await health(cluster, VERSION))
-    expect(ill.failure).toContain('advertises no client URL')
+    expect(kindsOf(ill)).toContain('members')
+    expect(ill.failure).toContain('no client URL')
     expect(await lab.on(1, 'systemctl is-active etcd || true')).toBe('inactive\n')
     expect(await lab.on(1, DATA)).toBe(before)
   })
 
   test('is not started beside that member either, once all are stopped', async () => {
     await cluster.onAll('systemctl stop etcd')
-    const failure = await refusedAlike(cluster, VERSION)
-    expect(failure).toContain(
-      `- ${cluster.name(1)}: has data, but according to most other members it has never started`,
+    expect(findingsOf(await refusedAlike(cluster, VERSION))).toContainEqual(
+      finding('data-of-unstarted-member', cluster.name(1)),
     )
   })
 
@@ -79,7 +76,7 @@ describe('a majority that lost its disks and founded an empty cluster with the i
 describe('one member that lost its disk', { tags: ['long'] }, () => {
   let cluster: AtWork
 
-  beforeAll(async () => {
+  beforeAllAndAfterFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     await putKeys(cluster, 'old/', 60)
     await cluster.lab.on(3, 'rm -rf /var/lib/etcd/member; kill -9 $(pidof etcd)')
@@ -88,17 +85,15 @@ describe('one member that lost its disk', { tags: ['long'] }, () => {
       3,
       'timeout 60 sh -c \'until [ "$(systemctl show -P AssertResult etcd)" = no ]; do sleep 0.2; done\'',
     )
+    return () => cluster.leave()
   })
-  afterAll(() => cluster?.leave())
 
   test('stays down until a deploy gives its place to one that begins empty, and leaves the others alone', async () => {
     const { name } = cluster
     const others = (await processes(cluster)).slice(0, 2)
     expect(await refusedStart(cluster, 3)).toBe('inactive no 0 ')
     const ill = failed(await health(cluster, VERSION))
-    expect(ill.failure).toContain(
-      `systemd refuses to start etcd.service on ${name(3)} without /var/lib/etcd/member/wal`,
-    )
+    expect(ill.failure).toContain(`${name(3)} without /var/lib/etcd/member/wal`)
     const result = await cluster.go(VERSION)
     passed(result)
     expect(result.outputs['plan-summary']).toContain(`replace ${name(3)}`)

@@ -1,11 +1,13 @@
 /** @module-tag long */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { type Gates, openGates } from '../../../lab/gate.js'
 import { run, start } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { finding, findingsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { putKeys } from '../support/lost-disks.js'
 import { passed } from '../support/shape.js'
+import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
 import { readBack } from '../support/writers.js'
 
 /** Members 1 and 2 are left, and 2 has less; the disks of 3 and 4 are lost, and host 5 is gone with its data. Host 4 is given up as well. */
@@ -14,7 +16,7 @@ describe('a cluster of five of which two are left', () => {
   let gates: Gates
   let inputs: Record<string, string>
 
-  beforeAll(async () => {
+  beforeAllAndAfterFailure(async () => {
     cluster = await clusterAtWork(5, VERSION)
     const { lab, onAll } = cluster
     const id = (await cluster.go(VERSION)).outputs['cluster-id'] ?? ''
@@ -31,21 +33,21 @@ describe('a cluster of five of which two are left', () => {
       'gone-members': [4, 5].map(cluster.name).join(', '),
     })
     gates = await openGates(lab, [1, 2, 3])
-  })
-  afterAll(async () => {
-    await gates?.close()
-    await cluster?.leave()
+    return async () => {
+      await gates.close()
+      await cluster.leave()
+    }
   })
 
   test('is forced for the one that has most, and once it is said who is gone', async () => {
-    const refused = async (more: Readonly<Record<string, string>>): Promise<string> =>
-      (await run({ ...inputs, ...more }, cluster.options)).outputs['failure'] ?? ''
-    expect(await refused({ 'force-new-cluster': cluster.name(2) })).toMatch(
-      new RegExp(`${cluster.name(2)}: holds older data \\(log up to .* than ${cluster.name(1)} \\(log up to`),
+    const refused = async (more: Readonly<Record<string, string>>) =>
+      findingsOf(await run({ ...inputs, ...more }, cluster.options))
+    expect(await refused({ 'force-new-cluster': cluster.name(2) })).toContainEqual(
+      finding('survivor-not-newest', cluster.name(2), cluster.name(1)),
     )
     const unnamed = await refused({ 'gone-members': cluster.name(4) })
-    expect(unnamed).toContain(`${cluster.name(5)}: is a member, and its host is not listed in hosts`)
-    expect(unnamed).not.toContain(`${cluster.name(4)}: is a member`)
+    expect(unnamed).toContainEqual(finding('member-may-return', cluster.name(5)))
+    expect(unnamed).not.toContainEqual(finding('member-may-return', cluster.name(4)))
   })
 
   test('is whole again though the run is killed in the middle, and whoever comes back late is no member', async () => {

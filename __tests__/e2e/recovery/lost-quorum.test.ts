@@ -1,11 +1,14 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
+import type { RunResult } from '../../../lab/runner.js'
 import { readPage } from '../../docs/markdown.js'
 import { textOf, withDefaultPaths } from '../../docs/pages.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { finding, findingsOf, kindsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { health, loseDisks, putKeys, refusedAlike, settledDown } from '../support/lost-disks.js'
 import { failed } from '../support/refusal.js'
 import { passed } from '../support/shape.js'
+import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
 import { readBack } from '../support/writers.js'
 
 /** The host on which a file is. */
@@ -18,60 +21,62 @@ describe('a cluster whose quorum is lost for good', () => {
   let before: ReadonlyMap<string, unknown>
   const keysOf = (host: number): Promise<ReadonlyMap<string, unknown>> =>
     readBack(cluster.addresses[host - 1]!, cluster.client, 'kept/')
+  const force = (host: number, confirm: string): Promise<RunResult> =>
+    cluster.go(VERSION, { 'force-new-cluster': cluster.name(host), confirm })
 
-  beforeAll(async () => {
+  beforeAllAndAfterFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     await putKeys(cluster, 'kept/', 60)
     before = await keysOf(1)
     id = (await cluster.go(VERSION)).outputs['cluster-id'] ?? ''
     await loseDisks(cluster, [2, 3])
     await settledDown(cluster, [1], [2, 3])
+    return () => cluster.leave()
   })
-  afterAll(() => cluster?.leave())
 
   test('is told what is left, and each way out with what it takes', async () => {
-    const [one, two, three] = [1, 2, 3].map(cluster.name)
-    const says = [
-      'the cluster: has lost its quorum of 2; no write is lost if 1 more member comes back with its data',
-      `first option: bring back the disk or host of ${two} or ${three}`,
-      `deploy with force-new-cluster: ${one} and confirm: ${id}; see docs/lost-quorum.md`,
-    ]
-    const failure = await refusedAlike(cluster, VERSION)
-    for (const text of says) expect(failure).toContain(text)
-    expect(failure).toMatch(
-      new RegExp(`${one}: holds the most recent data \\(log up to term \\d+, index \\d+; revision 6\\d\\)`),
+    const { name } = cluster
+    const toBringBack = ['quorum of 2', '1 more member', `${name(2)} or ${name(3)}`]
+    const toForce = [`force-new-cluster: ${name(1)}`, `confirm: ${id}`, 'docs/lost-quorum.md']
+    const refusal = await refusedAlike(cluster, VERSION)
+    expect(findingsOf(refusal)).toContainEqual(
+      finding('option-bring-members-back', 'the cluster', ...toBringBack),
     )
+    expect(findingsOf(refusal)).toContainEqual(finding('option-force-new-cluster', name(1), ...toForce))
+    expect(refusal.outputs['failure']).toMatch(/term \d+, index \d+; revision 6\d\b/)
     const ill = failed(await health(cluster, VERSION))
-    for (const text of says) expect(ill.failure).toContain(text)
+    expect(kindsOf(ill)).toEqual(
+      expect.arrayContaining(['option-bring-members-back', 'option-force-new-cluster']),
+    )
+    for (const fact of [...toBringBack, ...toForce]) expect(ill.failure).toContain(fact)
   })
 
   test('is not forced for a member that holds nothing, nor under the id of another one', async () => {
-    const force = async (member: number, confirm: string): Promise<string> =>
-      (await cluster.go(VERSION, { 'force-new-cluster': cluster.name(member), confirm })).outputs[
-        'failure'
-      ] ?? ''
-    expect(await force(2, id)).toContain(
-      `set force-new-cluster to ${cluster.name(1)}, which has the most recent data`,
+    expect(findingsOf(await force(2, id))).toContainEqual(
+      finding('data-missing', cluster.name(2), 'force-new-cluster', cluster.name(1)),
     )
-    expect(await force(1, 'c0ffee')).toContain('confirm: names cluster c0ffee')
+    expect(findingsOf(await force(1, 'c0ffee'))).toContainEqual(
+      finding('confirm-mismatch', 'confirm', 'c0ffee', id),
+    )
   })
 
   test('is whole again by way of the member that is left, with every write that it had', async () => {
-    const asked = { 'force-new-cluster': cluster.name(1), confirm: id }
-    const result = await cluster.go(VERSION, asked)
+    const result = await force(1, id)
     passed(result)
-    console.log(`forced, and two members joined: ${(result.tookMs / 1000).toFixed(1)} s`)
     expect(result.outputs['cluster-id']).toBe(id)
     expect(before.size).toBe(60)
     for (const host of cluster.hosts) expect(await keysOf(host)).toEqual(before)
     const list = await cluster.lab.on(1, 'ls /var/lib/etcd; ls /run/systemd/system | grep etcd || true')
     expect(list).toMatch(/^member\nmember\.kept-[0-9a-f]+-\d{8}T\d{6}Z\n$/)
-    const again = await cluster.go(VERSION, asked)
+    const again = await force(1, id)
     passed(again)
     expect(again.outputs['changed']).toBe('false')
   })
 
   test('comes back from a snapshot as its page says', async () => {
+    // A snapshot needs a cluster that serves.
+    const states = await cluster.onAll('systemctl is-active etcd || true')
+    if (states.includes('inactive')) passed(await force(1, id))
     const { snapshot = '' } = (await cluster.go(VERSION, { operation: 'backup' })).outputs
     const where = await holderOf(cluster, snapshot)
     await cluster.onAll(

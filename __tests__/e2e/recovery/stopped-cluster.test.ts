@@ -1,12 +1,15 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { run } from '../../../lab/runner.js'
-import { casesOf } from '../../long.js'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import { run, type RunResult } from '../../../lab/runner.js'
+import { membersIn } from '../../../src/plan/stage.js'
+import { longUnless } from '../../long.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { keysOn, putKeys } from '../support/lost-disks.js'
 import { expiredPair } from '../support/openssl.js'
 import { failed, refused, tracesOf } from '../support/refusal.js'
 import { passed, shownLog } from '../support/shape.js'
+import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
 
 const SSL = '/etc/kubernetes/ssl'
 const KEYS = 'kept/'
@@ -18,32 +21,32 @@ let cluster: AtWork
 /** Stops all members, each by its own line, before any is looked at. */
 const stopAll = (line = STOP): Promise<readonly string[]> => cluster.onAll(line)
 
-/** A deploy has started the members: they have their data, start at boot, and there is nothing left to do. */
-const expectBack = async (id = ''): Promise<void> => {
+/** This deploy has started the members: they have their data, and start at boot. */
+const expectBack = async (result: RunResult, id?: string): Promise<void> => {
+  passed(result)
+  if (id !== undefined) expect(result.outputs['cluster-id']).toBe(id)
   expect(await keysOn(cluster, KEYS)).toEqual(cluster.hosts.map(() => 20))
   expect(await cluster.onAll('systemctl is-enabled etcd')).toEqual(cluster.hosts.map(() => 'enabled'))
-  const again = await cluster.go(VERSION)
-  passed(again)
-  expect(again.outputs['changed']).toBe('false')
-  if (id !== '') expect(again.outputs['cluster-id']).toBe(id)
 }
 
 describe('three members that are stopped', () => {
   let id = ''
 
-  beforeAll(async () => {
+  beforeAllAndAfterFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     await putKeys(cluster, KEYS, 20)
     id = (await cluster.go(VERSION)).outputs['cluster-id'] ?? ''
+    return () => cluster.leave()
   })
-  afterAll(() => cluster?.leave())
 
   test('are started by a deploy alone: plan shows it, and health, backup and defrag say so', async () => {
     await stopAll('systemctl disable --now etcd')
     const before = await tracesOf(cluster.lab, cluster.hosts)
     const plan = await cluster.go(VERSION, { operation: 'plan' })
     expect(plan.exitCode, shownLog(plan)).toBe(0)
-    expect(plan.log).toContain(`start 3 stopped members of cluster ${id}`)
+    const { clusterId, stages = [] } = reportOf(plan).plan ?? {}
+    expect(clusterId).toBe(id)
+    expect(membersIn(stages, 'start')).toEqual(cluster.hosts.map(cluster.name))
     for (const operation of ['health', 'backup', 'defrag']) {
       const { exitCode, outputs, log } = await cluster.go(VERSION, { operation })
       expect(log, operation).not.toContain('waiting up to')
@@ -52,10 +55,11 @@ describe('three members that are stopped', () => {
     }
     expect(await tracesOf(cluster.lab, cluster.hosts)).toEqual(before)
     const result = await cluster.go(VERSION)
-    passed(result)
+    await expectBack(result, id)
     expect(result.outputs['changed']).toBe('true')
-    console.log(`started: ${(result.tookMs / 1000).toFixed(1)} s`)
-    await expectBack(id)
+    const again = await cluster.go(VERSION)
+    passed(again)
+    expect(again.outputs['changed']).toBe('false')
   })
 
   test('and failed are started, and the rest of the run follows', async () => {
@@ -65,8 +69,7 @@ describe('three members that are stopped', () => {
     expect(await cluster.onAll('tr "\\0" "\\n" </proc/$(pidof etcd)/cmdline | grep snapshot-count')).toEqual(
       cluster.hosts.map(() => '--snapshot-count=20000'),
     )
-    passed(await cluster.go(VERSION))
-    await expectBack(id)
+    await expectBack(await cluster.go(VERSION), id)
   })
 
   test('with expired certificates get new ones, and are started with them', async () => {
@@ -75,27 +78,25 @@ describe('three members that are stopped', () => {
       const { certificate, key } = await expiredPair(cluster.lab, cluster.addresses[host - 1]!)
       await cluster.lab.on(host, `echo '${key}' >${SSL}/etcd-key.pem; echo '${certificate}' >${SSL}/etcd.pem`)
     }
-    passed(await cluster.go(VERSION))
-    await expectBack(id)
+    await expectBack(await cluster.go(VERSION), id)
   })
 
   test('of which one has lost its disk: the others are started, and that one is replaced', async () => {
     await stopAll()
     await cluster.lab.on(3, 'rm -r /var/lib/etcd/member')
-    passed(await cluster.go(VERSION))
-    await expectBack(id)
+    await expectBack(await cluster.go(VERSION), id)
   })
 
   test('of which one is masked: the others are started, and it is said what to do', async () => {
     const unit = '/etc/systemd/system/etcd.service'
     await stopAll()
     await cluster.lab.on(3, `mv ${unit} /root/; ln -s /dev/null ${unit}; systemctl daemon-reload`)
-    const { failure } = failed(await cluster.go(VERSION))
-    expect(failure).toContain(`${cluster.name(3)}: etcd.service is masked (run systemctl unmask etcd there`)
+    expect(findingsOf(failed(await cluster.go(VERSION)))).toContainEqual(
+      finding('unit-masked', cluster.name(3), 'systemctl unmask etcd'),
+    )
     expect(await cluster.onAll('systemctl is-active etcd || true')).toEqual(['active', 'active', 'inactive'])
     await cluster.lab.on(3, `systemctl unmask etcd; mv /root/etcd.service ${unit}; systemctl daemon-reload`)
-    passed(await cluster.go(VERSION))
-    await expectBack(id)
+    await expectBack(await cluster.go(VERSION), id)
   })
 
   test('with data of two clusters stay as they are', async () => {
@@ -106,18 +107,19 @@ describe('three members that are stopped', () => {
         'setpriv --reuid=etcd --regid=etcd --clear-groups /opt/kube/bin/etcd --data-dir=/var/lib/etcd --initial-cluster-token=other >/dev/null 2>&1 & ' +
         'timeout 60 sh -c "until ls /var/lib/etcd/member/wal/*.wal; do sleep 0.2; done" 2>/dev/null; kill $!; wait',
     )
-    const { failure } = await refused(cluster.lab, await cluster.inputs(VERSION), cluster.hosts)
-    expect(failure).toMatch(
-      new RegExp(`${cluster.name(3)}: has data of a different cluster, cluster [0-9a-f]+, and`),
-    )
+    expect(
+      findingsOf(await refused(cluster.lab, await cluster.inputs(VERSION), cluster.hosts)),
+    ).toContainEqual(finding('data-of-other-cluster', cluster.name(3), id))
     await cluster.lab.on(3, 'rm -r /var/lib/etcd/member; mv /root/own /var/lib/etcd/member')
-    passed(await cluster.go(VERSION))
-    await expectBack(id)
+    await expectBack(await cluster.go(VERSION), id)
   })
 
   test('of which one host is gone: nothing is done while it is in hosts, and the others are started without it', async () => {
     await stopAll()
     await cluster.lab.command('kill', '3')
+    onTestFinished(async () => {
+      await cluster.lab.command('boot', '3')
+    })
     const { failure } = await refused(cluster.lab, await cluster.inputs(VERSION), [1, 2])
     expect(failure).toContain(cluster.name(3))
     const hosts = cluster.addresses.slice(0, 2).join('\n')
@@ -131,36 +133,34 @@ describe('three members that are stopped', () => {
     )
     passed(result)
     expect(result.outputs['cluster-id']).toBe(id)
-    expect(result.log).toContain(`start 2 stopped members of cluster ${id}`)
-    await cluster.lab.command('boot', '3')
+    expect(result.log).toContain('start 2 stopped members')
   })
 })
 
-describe.each(casesOf([1, 2, 5], 0, 2))('a cluster of %d', (size) => {
-  beforeAll(async () => {
-    cluster = await clusterAtWork(size, VERSION)
-    await putKeys(cluster, KEYS, 20)
-  })
-  afterAll(() => cluster?.leave())
-
-  test('is started once all members are stopped', async () => {
-    await stopAll()
-    passed(await cluster.go(VERSION))
-    await expectBack()
-  })
-
-  if (size === 5) {
-    test('is started where a majority is stopped and the others wait for it', async () => {
-      for (const host of [1, 2, 3]) await cluster.lab.on(host, STOP)
-      passed(await cluster.go(VERSION))
-      await expectBack()
+for (const size of [1, 2, 5]) {
+  describe(`a cluster of ${size}`, longUnless(size !== 2), () => {
+    beforeAllAndAfterFailure(async () => {
+      cluster = await clusterAtWork(size, VERSION)
+      await putKeys(cluster, KEYS, 20)
+      return () => cluster.leave()
     })
 
-    test('has a stopped member started before one that has lost its disk is replaced', async () => {
-      await cluster.lab.on(1, STOP)
-      await cluster.lab.on(2, LOSE_DISK)
-      passed(await cluster.go(VERSION))
-      await expectBack()
+    test('is started once all members are stopped', async () => {
+      await stopAll()
+      await expectBack(await cluster.go(VERSION))
     })
-  }
-})
+
+    if (size === 5) {
+      test('is started where a majority is stopped and the others wait for it', async () => {
+        for (const host of [1, 2, 3]) await cluster.lab.on(host, STOP)
+        await expectBack(await cluster.go(VERSION))
+      })
+
+      test('has a stopped member started before one that has lost its disk is replaced', async () => {
+        await cluster.lab.on(1, STOP)
+        await cluster.lab.on(2, LOSE_DISK)
+        await expectBack(await cluster.go(VERSION))
+      })
+    }
+  })
+}

@@ -1,76 +1,84 @@
 import { copyFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { run } from '../../../lab/runner.js'
+import { membersIn } from '../../../src/plan/stage.js'
+import type { FindingDocument } from '../../../src/report/json.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { keysOn, loseDisks, putKeys, settledDown } from '../support/lost-disks.js'
 import { failed, tracesOf } from '../support/refusal.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { passed } from '../support/shape.js'
+import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
 
 /** A release that never writes a member's row a second time: promoted learners stay learners there. */
 const OLD_ROWS = '3.5.16'
 
 const RUNNING = 'timeout 60 sh -c "until systemctl is-active -q etcd; do sleep 0.2; done"'
 
-/** What a run with these inputs is refused with; no host is touched. */
+/** Returns the findings that a run with these inputs is refused for. It must touch no host. */
 const refusal = async (
   cluster: AtWork,
   version: string,
   more: Readonly<Record<string, string>>,
-): Promise<string> => {
+): Promise<readonly FindingDocument[]> => {
   const before = await tracesOf(cluster.lab, cluster.hosts)
-  const { failure } = failed(await cluster.go(version, more))
+  const result = failed(await cluster.go(version, more))
   expect(await tracesOf(cluster.lab, cluster.hosts)).toEqual(before)
-  return failure
+  return findingsOf(result)
 }
 
 describe('a stopped cluster that has grown on an old 3.5', () => {
   let cluster: AtWork
   let force: Readonly<Record<string, string>>
 
-  beforeAll(async () => {
+  beforeAllAndAfterFailure(async () => {
     cluster = await clusterAtWork(3, OLD_ROWS, {}, 1)
     const grown = await cluster.go(OLD_ROWS)
     passed(grown)
     await putKeys(cluster, 'kept/', 20)
     force = { 'force-new-cluster': cluster.name(1), confirm: grown.outputs['cluster-id'] ?? '' }
     await cluster.onAll('systemctl stop etcd')
+    return () => cluster.leave()
   })
-  afterAll(() => cluster?.leave())
 
   test('is not given up for one of its members while a majority has its data', async () => {
-    expect(await refusal(cluster, OLD_ROWS, force)).toContain('and 2 of them are a quorum')
+    expect(await refusal(cluster, OLD_ROWS, force)).toContainEqual(
+      finding('force-not-needed', undefined, '2 of them'),
+    )
   })
 
   test('is not given up either where the hosts of the others are left out', async () => {
-    const failure = await refusal(cluster, OLD_ROWS, { ...force, hosts: cluster.addresses[0]! })
+    const findings = await refusal(cluster, OLD_ROWS, { ...force, hosts: cluster.addresses[0]! })
     for (const address of cluster.addresses.slice(1)) {
-      expect(failure).toContain(
-        `${address}: is a member, and its host is not listed in hosts: it could come back with its data`,
+      expect(findings).toContainEqual(
+        expect.objectContaining({ kind: 'member-may-return', member: expect.stringContaining(address) }),
       )
     }
   })
 
-  test('is told what is left of it once two disks are lost', async () => {
+  test('is told what is left once two disks are lost, and is rebuilt from that, also after etcd has failed to start', async () => {
     await cluster.onAll('systemctl start --no-block etcd')
     await cluster.onAll(RUNNING)
     await loseDisks(cluster, [2, 3])
     await settledDown(cluster, [1], [2, 3])
-    const failure = await refusal(cluster, OLD_ROWS, {})
-    expect(failure).toContain('has lost its quorum of 2; no write is lost if 1 more member comes back')
-    expect(failure).toContain(`deploy with force-new-cluster: ${cluster.name(1)}`)
-  })
+    const findings = await refusal(cluster, OLD_ROWS, {})
+    expect(findings).toContainEqual(
+      finding('option-bring-members-back', 'the cluster', 'quorum of 2', '1 more member'),
+    )
+    expect(findings).toContainEqual(
+      finding('option-force-new-cluster', cluster.name(1), `force-new-cluster: ${cluster.name(1)}`),
+    )
 
-  test('says what etcd said where the one that is left does not start, and is gone on with', async () => {
     const folder = '/etc/systemd/system/etcd.service.d'
     await cluster.lab.on(
       1,
       `mkdir ${folder}; printf '[Service]\\nEnvironment=ETCD_MAX_WALS=many\\n' >${folder}/wrong.conf; systemctl daemon-reload`,
     )
     const { failure } = failed(await cluster.go(OLD_ROWS, force))
-    expect(failure).toContain('etcd did not start as a single-member cluster')
+    expect(failure).toContain('did not start as')
     expect(failure).toContain('many')
     await cluster.lab.on(1, `rm -r ${folder}; systemctl daemon-reload`)
     passed(await cluster.go(OLD_ROWS, force))
@@ -81,7 +89,7 @@ describe('a stopped cluster that has grown on an old 3.5', () => {
 describe('a cluster that was restored from a snapshot on all hosts', () => {
   let cluster: AtWork
 
-  beforeAll(async () => {
+  beforeAllAndAfterFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     const { lab, hosts, addresses, name, onAll } = cluster
     await putKeys(cluster, 'kept/', 20)
@@ -98,20 +106,26 @@ describe('a cluster that was restored from a snapshot on all hosts', () => {
           'mv /var/lib/etcd/new/member /var/lib/etcd/ && rmdir /var/lib/etcd/new',
       )
     }
+    return () => cluster.leave()
   })
-  afterAll(() => cluster?.leave())
 
   test('is told what gives the data to etcd, before anything else', async () => {
     const { lab, hosts, name } = cluster
     await lab.on(1, 'chown -R etcd: /var/lib/etcd')
     for (const more of [{}, { 'force-new-cluster': name(1), confirm: 'c0ffee' }]) {
-      const failure = await refusal(cluster, VERSION, more)
+      const findings = await refusal(cluster, VERSION, more)
       for (const host of hosts.slice(1)) {
-        expect(failure).toContain(
-          `${name(host)}: /var/lib/etcd/member belongs to root, and etcd runs as etcd, who cannot write there (run chown -R etcd: /var/lib/etcd there)`,
+        expect(findings).toContainEqual(
+          finding(
+            'data-not-writable',
+            name(host),
+            '/var/lib/etcd/member',
+            'root',
+            'chown -R etcd: /var/lib/etcd',
+          ),
         )
       }
-      expect(failure).not.toContain(`${name(1)}:`)
+      expect(findings.map(({ member }) => member)).not.toContain(name(1))
     }
   })
 
@@ -124,8 +138,12 @@ describe('a cluster that was restored from a snapshot on all hosts', () => {
     expect(await keysOn(cluster, 'kept/')).toEqual([20, 20, 20])
     await onAll('systemctl stop etcd')
     const force = { 'force-new-cluster': name(1), confirm: again.outputs['cluster-id'] ?? '' }
-    expect(await refusal(cluster, VERSION, force)).toContain('and 2 of them are a quorum')
-    expect((await cluster.go(VERSION, { operation: 'plan' })).log).not.toContain('quorum of 4')
+    expect(await refusal(cluster, VERSION, force)).toContainEqual(
+      finding('force-not-needed', undefined, '2 of them'),
+    )
+    // With the members of before the restore counted too, these three would be no quorum.
+    const { plan } = reportOf(await cluster.go(VERSION, { operation: 'plan' }))
+    expect(membersIn(plan?.stages ?? [], 'start')).toEqual(cluster.hosts.map(name))
   })
 })
 
@@ -138,7 +156,7 @@ describe('a cluster whose hosts all have other addresses', () => {
       cluster.hosts.map((host) => cluster.lab.on(host, `ip addr ${what} ${of[host - 1]}/24 dev eth0`)),
     )
 
-  beforeAll(async () => {
+  beforeAllAndAfterFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     const { addresses, name } = cluster
     moved = addresses.map((of) => of.replace(/\d+$/, (last) => String(Number(last) + 100)))
@@ -154,19 +172,19 @@ describe('a cluster whose hosts all have other addresses', () => {
     // The network drops the second address of a network with the first one, unless it is told otherwise.
     await address('add', moved).catch(() => undefined)
     await cluster.onAll('timeout 20 systemctl restart etcd || true')
+    return () => cluster.leave()
   })
-  afterAll(() => cluster?.leave())
 
   test('is told so, and nobody is disarmed for one that could not start either', async () => {
     const { addresses, name } = cluster
     for (const more of [{}, { 'force-new-cluster': name(1), confirm: 'c0ffee' }]) {
       // systemd starts them again and again meanwhile, which leaves traces.
-      const { failure, outputs } = failed(await cluster.go(VERSION, { ...inputs, ...more }))
-      expect(outputs['changed']).toBe('false')
+      const result = failed(await cluster.go(VERSION, { ...inputs, ...more }))
+      expect(result.outputs['changed']).toBe('false')
       expect(await cluster.onAll('ls /var/lib/etcd')).toEqual(addresses.map(() => 'member'))
       for (const [index, of] of addresses.entries()) {
-        expect(failure).toContain(
-          `${name(index + 1)}: its member listens on ${of}, which its host does not have any more (it has ${moved[index]}`,
+        expect(findingsOf(result)).toContainEqual(
+          finding('address-lost', name(index + 1), `${of}/`, moved[index]!),
         )
       }
     }

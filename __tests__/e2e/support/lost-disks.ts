@@ -72,15 +72,15 @@ export const refusedStart = (cluster: AtWork, host: number): Promise<string> =>
     'for of in ActiveState AssertResult MainPID; do systemctl show -P $of etcd; done | tr "\\n" " "; ls /var/lib/etcd',
   )
 
-/** What deploy is refused with, touching nothing; a plan is, in the same words. */
-export const refusedAlike = async (cluster: AtWork, version: string): Promise<string> => {
+/** Returns a deploy that is refused and touches nothing. A plan must be refused in the same words. */
+export const refusedAlike = async (cluster: AtWork, version: string): Promise<RunResult> => {
   const inputs = await cluster.inputs(version)
   const before = await tracesOf(cluster.lab, cluster.hosts)
   const plan = await run({ ...inputs, operation: 'plan' }, cluster.options)
   expect(await tracesOf(cluster.lab, cluster.hosts)).toEqual(before)
-  const { failure } = await refused(cluster.lab, inputs, cluster.hosts)
-  expect([plan.exitCode, plan.outputs['failure']]).toEqual([1, failure])
-  return failure
+  const deployed = await refused(cluster.lab, inputs, cluster.hosts)
+  expect([plan.exitCode, plan.outputs['failure']]).toEqual([1, deployed.failure])
+  return deployed
 }
 
 export const health = async (cluster: AtWork, version: string): Promise<RunResult> =>
