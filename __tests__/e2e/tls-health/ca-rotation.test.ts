@@ -1,15 +1,17 @@
 import { mkdtemp, readFile, rm, stat } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { type RunResult, start } from '../../../lab/runner.js'
 import { brokenSafety } from '../../laws/outside.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { kindsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import type { ClientTls } from '../support/member-gateway.js'
 import { failed } from '../support/refusal.js'
 import { attend, expectUndisturbed, watch } from '../support/roll-watch.js'
 import { passed, shownLog } from '../support/shape.js'
+import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
 import { startWriter, type Writer } from '../support/writers.js'
 
 const CA_FILE = '/etc/kubernetes/ssl/ca.pem'
@@ -25,8 +27,6 @@ let folder: string
 let old = ''
 let young = ''
 let asked: Readonly<Record<string, string>>
-/** The pair that the action issues, which trusts both CAs. */
-let issued: ClientTls
 
 const go = (more: Readonly<Record<string, string>> = {}): Promise<RunResult> =>
   cluster.go(VERSION, { ...asked, ...more })
@@ -49,31 +49,32 @@ const authorities = (): Promise<readonly string[]> =>
     `n=$(grep -c BEGIN ${CA_FILE}); openssl x509 -in /etc/kubernetes/ssl/etcd.pem -noout -issuer | sed "s/^.*CN *= */$n /"`,
   )
 
-beforeAll(async () => {
+beforeAllAndAfterFailure(async () => {
   cluster = await clusterAtWork(3, VERSION)
   folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-clients-'))
   const { ca } = cluster.lab
   old = await readFile(ca.certFile, 'utf8')
   young = await readFile(ca.ecdsaCertFile, 'utf8')
   asked = { 'ca-cert': young, 'ca-key': await readFile(ca.ecdsaKeyFile, 'utf8') }
-})
-afterAll(async () => {
-  await rm(folder, { recursive: true, force: true })
-  await cluster?.leave()
+  return async () => {
+    await rm(folder, { recursive: true, force: true })
+    await cluster.leave()
+  }
 })
 
 test('a change in one step, as where one host has the new CA alone, is refused with the reason', async () => {
   const place = (pem: string): Promise<string> =>
     cluster.lab.on(1, `echo ${Buffer.from(pem).toString('base64')} | base64 -d >${CA_FILE}`)
   await place(young)
-  const { failure } = failed(await go(FINISH))
-  expect(failure).toMatch(
-    /its certificate comes from a CA that is not in ca-cert: members .* would reject it/,
-  )
+  expect(kindsOf(failed(await go(FINISH)))).toContain('ca-still-in-use')
   await place(old)
 })
 
-test('members come to trust both, in two runs as the first is killed, and no client of the old CA notices', async () => {
+/**
+ * Members come to trust both CAs, in two runs as the first is killed, and no client of the old CA notices.
+ * Returns the pair that the action issues, which trusts both.
+ */
+const trustBoth = async (): Promise<ClientTls> => {
   const watched = await watch(
     cluster,
     async () => {
@@ -85,7 +86,7 @@ test('members come to trust both, in two runs as the first is killed, and no cli
   // It is not known who led between the two runs.
   expectUndisturbed('both CAs trusted', { ...watched, leader: -1 })
   const { result } = watched
-  expect(result.warnings.join('\n')).toMatch(/the change of the CA pauses once .* set ca-rotation to finish/)
+  expect(result.warnings.join('\n')).toMatch(/pauses .*ca-rotation to finish/)
   // The writers of this test.
   expect(result.log).toMatch(/^Clients connected now.*\n {2}etcd-\S+: 10\.231\.\d+\.1$/m)
   expect(await authorities()).toEqual(cluster.hosts.map(() => expect.stringMatching(/^2 lab \S+$/)))
@@ -99,10 +100,11 @@ test('members come to trust both, in two runs as the first is killed, and no cli
   )
   expect(shownLog(result)).not.toContain(key!.split('\n')[2])
   expect(ca).toBe(young + old)
-  issued = { ca: ca!, cert: cert!, key: key! }
-})
+  return { ca: ca!, cert: cert!, key: key! }
+}
 
-test('while it pauses, nothing is changed, and health and defragmentation work with the new CA', async () => {
+/** While the change pauses, a deploy changes nothing, and health and defragmentation work with the new CA. */
+const expectPause = async (): Promise<void> => {
   const before = await cluster.starts()
   const again = await go()
   passed(again)
@@ -112,23 +114,24 @@ test('while it pauses, nothing is changed, and health and defragmentation work w
   expect(health.log).not.toContain('measured with etcdctl')
   const defragmented = await go({ operation: 'defrag', 'defrag-threshold': '0%' })
   passed(defragmented)
-  expect(defragmented.log).not.toContain('The canary writes with etcdctl')
+  expect(defragmented.log).not.toContain('writes with etcdctl')
   expect(await cluster.starts()).toEqual(before)
-})
+}
 
-test('it is finished under load, though killed in both legs, and a client that trusts both is always served', async () => {
+/** The change is finished under load, though killed in both legs, and `issued` is always served. */
+const finishUnderLoad = async (issued: ClientTls): Promise<void> => {
   const [ofOld, ofNew] = [writes('old', cluster.client), writes('new', { ...issued, ca: young })]
   const work = async (): Promise<RunResult> => {
-    await killedAt('its new certificate is served, accepted and confirmed', FINISH)
+    await killedAt('accepted and confirmed', FINISH)
     const planned = await go({ ...FINISH, operation: 'plan' })
-    expect(planned.log).toMatch(/then, in the same run: restart all 3 members, .* to trust only the new CA/)
+    expect(reportOf(planned).plan?.steps?.slice(1)).toContainEqual(
+      expect.objectContaining({ caStep: 'drop' }),
+    )
     await killedAt(ONE_ROLLED, { ...FINISH, 'expect-plan': planned.outputs['plan-digest'] ?? '' })
     return go(FINISH)
   }
   const attended = await attend({ addresses: cluster.addresses, client: issued }, work, PATIENCE)
   const [withOld, withNew] = [await ofOld.stop(), await ofNew.stop()]
-  const told = [attended.free, withOld, withNew].map((by) => `${by.acknowledged.length}/${by.failed.length}`)
-  console.log(`writes done/failed of the clients with both CAs, the old, the new: ${told.join(', ')}`)
   passed(attended.result)
   expect(attended.free.failed).toEqual([])
   expect(attended.free.acknowledged.length).toBeGreaterThan(50)
@@ -140,4 +143,10 @@ test('it is finished under load, though killed in both legs, and a client that t
   expect(withNew.acknowledged.length).toBeGreaterThan(0)
   expect(await authorities()).toEqual(cluster.hosts.map(() => expect.stringMatching(/^1 lab \S+ ecdsa$/)))
   expect((await go()).outputs).toMatchObject({ changed: 'false', 'plan-kind': 'none' })
+}
+
+test('the CA is changed with a pause, under load and though runs are killed, and no client that trusts both notices', async () => {
+  const issued = await trustBoth()
+  await expectPause()
+  await finishUnderLoad(issued)
 })

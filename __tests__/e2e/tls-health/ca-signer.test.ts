@@ -8,6 +8,7 @@ import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { certificateText } from '../support/openssl.js'
 import { refused } from '../support/refusal.js'
 import { deployTwice, makeToolCache, passed, settled } from '../support/shape.js'
+import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
 import { worldOf } from '../support/world.js'
 
 const CERTIFICATE = 'cat /etc/kubernetes/ssl/etcd.pem'
@@ -27,8 +28,11 @@ beforeAll(async () => {
   lab = await e2eLab()
   cache = await makeToolCache()
   folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-signer-'))
-  await resetHosts(lab)
   inputs = { ...(await lab.inputs([1], VERSION)), 'ca-key': '', 'certificate-days': '300' }
+})
+beforeAllAndAfterFailure(async () => {
+  await resetHosts(lab)
+  return () => Promise.resolve()
 })
 afterAll(async () => {
   await cache?.remove()
@@ -36,9 +40,9 @@ afterAll(async () => {
 })
 
 const FAULTY = [
-  ['denies', () => 'echo "permission denied" >&2; exit 2', /exit status 2; it said: permission denied/],
-  ['signs for a day', () => signer('-days 1'), /the certificate expires in \d days?, .*renew-before/],
-  ['gives nothing', () => 'cat >/dev/null', /it printed no certificate in PEM/],
+  ['denies', () => 'echo "permission denied" >&2; exit 2', /exit status 2.*permission denied/],
+  ['signs for a day', () => signer('-days 1'), /expires in \d days?, .*renew-before/],
+  ['gives nothing', () => 'cat >/dev/null', /no certificate in PEM/],
 ] as const
 
 test.each(FAULTY)(
@@ -46,7 +50,7 @@ test.each(FAULTY)(
   async (_, command, says) => {
     const { failure } = await refused(lab, { ...inputs, 'ca-sign-command': command() }, [1])
     expect(failure).toMatch(says)
-    expect(failure).toContain('nothing was changed on any host')
+    expect(failure).toContain('nothing was changed')
   },
 )
 

@@ -1,5 +1,5 @@
 import { generateKeyPairSync } from 'node:crypto'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
 import { writePem } from '../../../src/pki/certificate.js'
@@ -8,6 +8,7 @@ import { makeCa, type TestCa } from '../../pki/openssl.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { failed, refused, tracesOf } from '../support/refusal.js'
 import { passed } from '../support/shape.js'
+import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
 
 const HOSTS = [1, 2, 3]
 const USUAL = ['basicConstraints=critical,CA:TRUE', 'keyUsage=critical,keyCertSign']
@@ -56,23 +57,23 @@ describe('a CA from which etcd would take no certificate', () => {
     [
       "name constraints that lack the hosts' addresses",
       () => permitting('IP:203.0.113.0/255.255.255.0', 'IP:127.0.0.0/255.0.0.0'),
-      /ca-cert \(secret\) may not sign for .*CN=limited permits only 203\.0\.113\.0\/24, 127\.0\.0\.0\/8 \(name constraints\)/,
+      /ca-cert .*CN=limited .*203\.0\.113\.0\/24, 127\.0\.0\.0\/8 .*name constraints/,
     ],
     [
       'name constraints that lack localhost',
       () => permitting('DNS:example.com'),
-      /ca-cert \(secret\) may not sign for localhost, .*CN=limited permits only example\.com/,
+      /ca-cert .*sign for localhost, .*CN=limited .*example\.com/,
     ],
-    ['explicit EC parameters', explicitCurve, /CN=explicit has an EC key that spells out its curve/],
+    ['explicit EC parameters', explicitCurve, /CN=explicit .*spells out its curve/],
     [
       'an extension that is there twice',
       () => asTestCa(craft({ extensions: [EXT.ca(), EXT.certSign, EXT.ca()] })),
-      /CN=ca has the extension basicConstraints twice, which Go does not read/,
+      /CN=ca .*basicConstraints twice/,
     ],
     [
       'a negative serial number',
       () => asTestCa(craft({ serial: Buffer.from('0201ff', 'hex') })),
-      /has a negative serial number/,
+      /negative serial number/,
     ],
   ])('is refused before any connection: %s', async (_, makeOne, sentence) => {
     const before = await connections()
@@ -105,7 +106,7 @@ const expectRejectedByEtcd = async (more: Record<string, string>, reason: RegExp
 }
 
 describe('a flaw that only the etcd on the host finds stops a bootstrap', () => {
-  afterAll(() => resetHosts(lab))
+  afterEach(() => resetHosts(lab, HOSTS))
 
   test('a CA that Go cannot parse', () =>
     expectRejectedByEtcd(given(unreadableForGo()), /x509: .*PrintableString/))
@@ -119,10 +120,11 @@ describe('a flaw that only the etcd on the host finds stops a bootstrap', () => 
 describe('a running cluster whose CA has name constraints', () => {
   let ca: Record<string, string>
 
-  beforeAll(async () => {
+  beforeAllAndAfterFailure(async () => {
     const addresses = HOSTS.map((host) => `IP:${lab.hosts[host - 1]?.address}/255.255.255.255`)
     ca = given(permitting(...addresses, 'IP:127.0.0.0/255.0.0.0', 'DNS:localhost', 'DNS:.etcd.test'))
     passed(await run({ ...inputs, ...ca }))
+    return () => resetHosts(lab, HOSTS)
   })
 
   test('keeps its certificates when one more name is asked for that the CA may not sign for', async () => {
@@ -132,8 +134,8 @@ describe('a running cluster whose CA has name constraints', () => {
       const result = await run({ ...more, operation })
       const failure = result.outputs['failure']
       expect(result.exitCode).toBe(1)
-      expect(failure).toContain('may not sign for etcd.example.com')
-      expect(failure).toContain('remove etcd.example.com from certificate-sans')
+      expect(failure).toContain('sign for etcd.example.com')
+      expect(failure).toContain('etcd.example.com from certificate-sans')
     }
     expect(await tracesOf(lab, HOSTS)).toEqual(before)
     passed(await run({ ...inputs, ...ca, operation: 'health' }))

@@ -2,7 +2,8 @@ import { beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { outsideClient } from '../support/cluster-at-work.js'
-import { casesOf, IS_LONG_RUN } from '../../long.js'
+import { IS_LONG_RUN, longUnless } from '../../long.js'
+import { kindsOf, reportOf } from '../support/findings.js'
 import { e2eLab, missingIn, newestIn, OLD, resetHosts, VERSION } from '../support/lab.js'
 import { base64, type ClientTls, memberGateway } from '../support/member-gateway.js'
 import { clientCertificate } from '../support/openssl.js'
@@ -20,8 +21,6 @@ const MAX_TURNS = 60
 const FOUNDED = 2
 /** Of making two lives that have had no other. */
 const MAX_TRIES = 5
-const SAYS = /the members hold different data[:;][^]*etcd-\d/
-const HOW_TO_GO_ON = /do not restart, remove or replace any member: take a snapshot of each of them first/
 
 let lab: Lab
 let cache: Awaited<ReturnType<typeof makeToolCache>>
@@ -123,27 +122,26 @@ const refound = async (): Promise<boolean> => {
   return true
 }
 
-/** One member at least is named, and nobody is told to end any of them. */
-const saysSo = (text: string): void => {
-  expect(text).toMatch(SAYS)
-  expect(text).toMatch(HOW_TO_GO_ON)
-  expect(HOSTS.filter((host) => text.includes(nameOf(host)))).not.toEqual([])
+/** The run has failed for a problem of this kind. It names one member at least, and advises snapshots first. */
+const expectDiverged = (result: RunResult, kind: 'data' | 'data-diverged'): void => {
+  expect(result.exitCode, shownLog(result)).toBe(1)
+  expect(kindsOf(result)).toContain(kind)
+  const failure = result.outputs['failure'] ?? ''
+  expect(failure).toMatch(/do not restart.*snapshot of each/)
+  expect(HOSTS.filter((host) => failure.includes(nameOf(host)))).not.toEqual([])
 }
 
-test.each(
-  casesOf<[string, () => string]>(
-    [
-      ['of today', () => VERSION],
-      ['the newest', () => newestIn(lab)],
-      ['the oldest', () => OLD],
-    ],
-    1,
-  ),
-)(
-  'two lives in one cluster, %s: each operation says so and fails, and nothing is touched',
-  async (_name, release) => {
+const RELEASES: readonly (readonly [name: string, release: () => string])[] = [
+  ['of today', () => VERSION],
+  ['the newest', () => newestIn(lab)],
+  ['the oldest', () => OLD],
+]
+
+for (const [name, release] of RELEASES) {
+  const title = `two lives in one cluster, ${name}: each operation says so and fails, and nothing is touched`
+  test(title, longUnless(name === 'the newest'), async ({ skip }) => {
     const version = release()
-    if (missingIn(lab, [version]).length > 0) return
+    skip(missingIn(lab, [version]).length > 0, `the mirror does not have ${version}`)
     let cluster = await deployed(version)
     passed(await go(cluster.overSsh))
     for (let left = MAX_TRIES; !(await refound()); left--) {
@@ -154,27 +152,22 @@ test.each(
     const before = await worldOf(lab, HOSTS)
 
     const health = failed(await go(overSsh))
-    saysSo(health.failure)
-    expect(health.failure).toContain('3 of 3 endpoints are healthy, each with its own copy')
-    expect(health.summary).toContain('the members hold different data')
-
-    const there = failed(await go(fromRunner))
-    saysSo(there.failure)
+    expectDiverged(health, 'data')
+    expect(reportOf(health).verdict?.endpoints.map(({ healthy }) => healthy)).toEqual([true, true, true])
+    expect(health.summary).toContain('different data')
+    expectDiverged(failed(await go(fromRunner)), 'data')
 
     const same = failed(await go(inputs))
-    saysSo(same.failure)
-    expect(same.failure).toContain('nothing was changed on any host')
+    expectDiverged(same, 'data-diverged')
     expect(same.outputs['changed']).toBe('false')
 
     const change = { ...inputs, 'etcd-args': '--snapshot-count=20000' }
-    saysSo(failed(await go(change)).failure)
-    const plan = await go({ ...change, operation: 'plan' })
-    expect(plan.exitCode, shownLog(plan)).toBe(1)
-    saysSo(plan.outputs['failure'] ?? '')
+    expectDiverged(failed(await go(change)), 'data-diverged')
+    expectDiverged(await go({ ...change, operation: 'plan' }), 'data-diverged')
 
     expect(await worldOf(lab, HOSTS)).toEqual(before)
-  },
-)
+  })
+}
 
 test('under writes a healthy cluster stays healthy, each time', async () => {
   const { overSsh, fromRunner, inputs } = await deployed(VERSION)

@@ -8,6 +8,7 @@ import { promisify } from 'node:util'
 import { beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
+import { kindsOf, reportOf } from '../support/findings.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { clientCertificate } from '../support/openssl.js'
 import { pathWithout } from './path-without.js'
@@ -75,7 +76,8 @@ test('straight from the runner, with etcdctl out of the release and real commits
   const result = await health(HOSTS, { 'commit-probe': '20' })
   await sampler.stop()
   passed(result)
-  expect(result.log).toContain(`no etcdctl on PATH: using the one from etcd ${VERSION}`)
+  expect(result.log).toContain('no etcdctl on PATH')
+  expect(result.log).toContain(`from etcd ${VERSION}`)
   for (const host of HOSTS) expect(result.log).toContain(`${urlOf(host)} is healthy: successfully committed`)
   expect(result.log).not.toContain('SSH')
   expect(result.outputs['cluster-id']).toBe(big.outputs['cluster-id'])
@@ -105,6 +107,8 @@ test('with the etcdctl that is on PATH', async () => {
 })
 
 test('an etcdctl that somebody has put beside the archive of an earlier job is not run', async () => {
+  // This is the earlier job.
+  passed(await health([1]))
   const folder = cache.options.env?.['RUNNER_TOOL_CACHE'] ?? ''
   const names = (await readdir(folder, { recursive: true })).filter((name) => basename(name) === 'etcdctl')
   expect(names).toHaveLength(1)
@@ -139,8 +143,8 @@ test('an etcdctl on PATH that cannot run here is passed over', async () => {
     await writeFile(join(folder, 'etcdctl'), '\x7fELF of another machine', { mode: 0o755 })
     const result = await health([1], {}, `${folder}${delimiter}${path}`)
     passed(result)
-    expect(result.log).toMatch(/etcdctl cannot be used \("etcdctl version" ended with exit status [1-9]/)
-    expect(result.log).toContain(`using the one from etcd ${VERSION}`)
+    expect(result.log).toMatch(/etcdctl cannot be used .*exit status [1-9]/)
+    expect(result.log).toContain(`from etcd ${VERSION}`)
   } finally {
     await rm(folder, { recursive: true, force: true })
   }
@@ -183,8 +187,8 @@ const freePort = async (): Promise<number> => {
 
 test('endpoints of two clusters are told apart', async () => {
   const result = failed(await health([...HOSTS, 4]))
-  expect(result.failure).toContain('the endpoints do not belong to one cluster')
-  expect(result.failure).not.toContain('leader')
+  expect(kindsOf(result)).toContain('cluster')
+  expect(kindsOf(result)).not.toContain('leader')
   for (const { outputs } of [big, small]) expect(result.failure).toContain(outputs['cluster-id'])
   expect(result.outputs['cluster-id']).toBe('')
   expect(result.log).toContain(`${urlOf(4)} is healthy: `)
@@ -197,14 +201,15 @@ test('a client certificate of another CA is refused by etcd, and the sentence sa
   )
   for (const host of HOSTS) expect(result.failure).toContain(`${urlOf(host)} is unhealthy`)
   expect(result.failure).toMatch(/unknown certificate authority|connection reset by peer/)
-  expect(result.failure).toContain('check that ca-cert, client-cert and client-key belong to this cluster')
+  expect(kindsOf(result)).toContain('tls')
+  expect(reportOf(result).next).toMatch(/ca-cert.*client-cert.*client-key/)
 })
 
 test('without a JSON gateway, commits are measured with etcdctl, and the log says why', async () => {
   const overSsh = { ...(await lab.inputs([4], VERSION)), operation: 'health', 'commit-probe': '3' }
   for (const result of [await health([4], { 'commit-probe': '3' }), await run(overSsh, cache.options)]) {
     passed(result)
-    expect(result.log).toMatch(/measured with etcdctl, .*its JSON gateway is switched off/)
+    expect(result.log).toMatch(/measured with etcdctl, .*JSON gateway .*off/)
     expect(Object.keys(JSON.parse(result.outputs['commit-latencies'] ?? '') as object)).toEqual([urlOf(4)])
   }
 })
@@ -215,9 +220,11 @@ test('authentication switched on: health needs a user for the certificate, with 
   try {
     const refused = failed(await health([4]))
     expect(refused.failure).toContain('etcdserver: user name not found')
-    expect(refused.failure).toContain('authentication is switched on in this cluster')
+    expect(kindsOf(refused)).toContain('authentication')
     await lab.on(4, `${at} --user=root:pw user add monitor --no-password`)
-    expect(failed(await health([4])).failure).toContain('must exist and have the role root')
+    const withoutRole = failed(await health([4]))
+    expect(kindsOf(withoutRole)).toContain('authentication')
+    expect(reportOf(withoutRole).next).toContain('role root')
     await lab.on(4, `${at} --user=root:pw user grant-role monitor root`)
     passed(await health([4], { 'commit-probe': '3' }))
   } finally {
@@ -232,7 +239,8 @@ test('an alarm fails the job, which says what it means and what to do', async ()
     `head -c 300000 /dev/zero | tr '\\0' x >/tmp/value; timeout 60 sh -c 'until ${at} alarm list | grep NOSPACE; do ${at} put fill </tmp/value || true; done' 2>&1`,
   )
   const result = failed(await health([4], { 'health-timeout': '10s' }))
-  expect(result.failure).toContain('has raised the alarm NOSPACE')
-  expect(result.failure).toContain('then alarm disarm')
+  expect(kindsOf(result)).toContain('alarm')
+  expect(reportOf(result).failed?.why).toContain('NOSPACE')
+  expect(reportOf(result).next).toContain('alarm disarm')
   expect(result.summary).toContain('alarm NOSPACE')
 })

@@ -3,6 +3,7 @@ import { promisify } from 'node:util'
 import { afterEach, beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
+import { kindsOf, reportOf } from '../support/findings.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { clientCertificate } from '../support/openssl.js'
 import { failed } from '../support/refusal.js'
@@ -12,6 +13,7 @@ const HOSTS = [1, 2, 3]
 
 let lab: Lab
 let cache: Awaited<ReturnType<typeof makeToolCache>>
+let toDeploy: Record<string, string>
 /** Nothing of the CA: over SSH, health needs none of it. */
 let overSsh: Record<string, string>
 let fromRunner: Record<string, string>
@@ -22,6 +24,7 @@ beforeAll(async () => {
   cache = await makeToolCache()
   await resetHosts(lab, HOSTS)
   const inputs = await lab.inputs(HOSTS, VERSION)
+  toDeploy = { ...inputs, soak: '0s' }
   deployed = await run(inputs, cache.options)
   passed(deployed)
   const timeout = { 'health-timeout': '1s' }
@@ -88,17 +91,20 @@ test('over SSH, with nothing of the CA: all healthy, nothing changed', async () 
   expect(Number(result.outputs['certificate-days-left'])).toBeGreaterThan(3000)
 })
 
-test('a stopped member fails the job, which names it and shows its journal', async () => {
+test('a stopped member fails the job, which names it and shows its journal; a deploy starts it, as advised', async () => {
   await lab.on(2, 'systemctl stop etcd')
   repair = () => lab.on(2, 'systemctl start etcd')
   const result = failed(await health(overSsh))
   expectLines(result, 2)
-  expect(result.failure).toContain(`${nameOf(2)} (${urlOf(2)}) is unhealthy`)
-  expect(result.failure).toMatch(
-    new RegExp(`etcd.service on ${nameOf(2)} is stopped since \\w+ \\d{4}-\\d\\d-\\d\\d [\\d:]+ `),
-  )
-  expect(result.failure).toContain('operation deploy starts it')
-  expect(result.failure).toContain('2 of 3 endpoints are healthy')
+  expect(kindsOf(result)).toContain('down')
+  expect(reportOf(result).failed).toMatchObject({
+    member: nameOf(2),
+    why: expect.stringMatching(
+      new RegExp(`${nameOf(2)} is stopped since \\w+ \\d{4}-\\d\\d-\\d\\d [\\d:]+ `),
+    ),
+    state: expect.stringContaining('2 of 3'),
+    next: expect.stringMatching(new RegExp(`deploy starts it .*systemctl start etcd on ${nameOf(2)}`)),
+  })
   expect(result.failure).not.toContain(nameOf(1))
   expect(result.log).toContain(`systemctl status etcd on ${nameOf(2)}:`)
   expect(result.log).toMatch(/\| .*Stopped etcd\.service/)
@@ -118,6 +124,8 @@ test('a stopped member fails the job, which names it and shows its journal', asy
   expect(there.failure).toMatch(/connection refused|context deadline exceeded/)
   expect(Object.keys(there.outputs)).toEqual(Object.keys(deployed.outputs))
   expect(rowsOf(there).map(({ name }) => name)).toEqual([nameOf(1), '', nameOf(3)])
+
+  passed(await run(toDeploy, cache.options))
 })
 
 test('a host that is cut off fails the job; the others have their lines', async () => {
@@ -130,7 +138,8 @@ test('a host that is cut off fails the job; the others have their lines', async 
   }
   const result = failed(await health(overSsh))
   expectLines(result, 3)
-  expect(result.failure).toContain(`${nameOf(3)} (${urlOf(3)}) is unhealthy`)
+  expect(kindsOf(result)).toContain('down')
+  expect(reportOf(result).failed?.why).toContain(`${nameOf(3)} (${urlOf(3)})`)
   expect(result.warnings.join('\n')).toContain(
     `${nameOf(3)} (root@${addressOf(3)}:22): cannot connect over SSH`,
   )
@@ -143,15 +152,15 @@ test('a host whose sshd alone is down is healthy, with a warning', async () => {
   passed(result)
   expectLines(result, 0)
   expect(result.warnings.join('\n')).toMatch(
-    new RegExp(`${nameOf(1)} .*connection refused.* Its endpoint is checked from the other hosts`),
+    new RegExp(`${nameOf(1)} .*connection refused.*from the other hosts`),
   )
 })
 
 test('an endpoint slower than max-latency fails the job', async () => {
   // A TLS handshake alone takes longer than that.
   const result = failed(await health({ ...overSsh, 'max-latency': '1ms' }))
-  expect(result.failure).toMatch(/etcd-\S+ \(https:\S+\) took [0-9.]+ms, longer than the limit of 1ms/)
-  expect(result.failure).toContain('3 of 3 endpoints are healthy')
+  expect(kindsOf(result)).toContain('latency')
+  expect(reportOf(result).failed?.why).toMatch(/etcd-\S+ \(https:\S+\) .*[0-9.]+ms, .* 1ms/)
   expectLines(result, 0)
   passed(await health({ ...overSsh, 'max-latency': '1m' }))
 })
@@ -166,6 +175,7 @@ test('a learner that never started fails the job, which names it', async () => {
     const result = failed(await health(inputs))
     expect(result.failure).toContain(id)
     expect(result.failure).toContain(peer)
+    expect(kindsOf(result)).toContain('members')
     expect(result.failure).toMatch(/learner|never started/)
     expectLines(result, 0)
   }

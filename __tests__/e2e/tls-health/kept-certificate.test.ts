@@ -1,10 +1,12 @@
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
 import { fileWith, makeCa, openssl } from '../../pki/openssl.js'
+import { reportOf } from '../support/findings.js'
 import { e2eLab, OLD, resetHosts, VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { passed } from '../support/shape.js'
+import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
 
 const HOSTS = [1, 2, 3]
 const CERTIFICATE = '/etc/kubernetes/ssl/etcd.pem'
@@ -47,21 +49,23 @@ const running = (): Promise<readonly string[]> =>
 /** Runs a deploy that must fail at the certificate of host 3 and restart nothing. Returns its failure. */
 const rejected = async (change: Record<string, string>): Promise<string> => {
   const before = await running()
-  const { failure } = failed(await run({ ...inputs, ...change }))
+  const result = failed(await run({ ...inputs, ...change }))
   expect(await running()).toEqual(before)
-  expect(failure).toContain("rejects the member's current certificate")
-  expect(failure).toContain(lab.hosts[2]!.address)
-  return failure
+  expect(reportOf(result).failed).toMatchObject({
+    what: expect.stringMatching(/rejects .*current certificate/),
+    where: expect.stringContaining(lab.hosts[2]!.address),
+  })
+  return result.failure
 }
 
-beforeAll(async () => {
+beforeAllAndAfterFailure(async () => {
   lab = await e2eLab()
   await resetHosts(lab)
   inputs = await inputsFor(OLD)
   passed(await run(inputs))
   await placeOddCertificate()
+  return () => resetHosts(lab)
 })
-afterAll(() => resetHosts(lab))
 
 test('a certificate that only the new CA file rejects stops the run before any restart', async () => {
   const { certPem } = makeCa({
@@ -85,5 +89,5 @@ test('a certificate that only the new release rejects does too, and the advice w
   passed(await run({ ...inputs, ...reissued }))
   const upgraded = await run({ ...upgrade, ...reissued })
   passed(upgraded)
-  expect(upgraded.log.match(/accepts the member's current certificate/g)).toHaveLength(HOSTS.length)
+  expect(upgraded.log.match(/accepts .*current certificate, checked/g)).toHaveLength(HOSTS.length)
 })

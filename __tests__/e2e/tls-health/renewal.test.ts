@@ -1,15 +1,17 @@
 import { readFile } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { start } from '../../../lab/runner.js'
+import { membersIn } from '../../../src/plan/stage.js'
 import { downtimes } from '../../laws/outside.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
-import { casesOf } from '../../long.js'
+import { reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { expiredPair } from '../support/openssl.js'
 import { failed } from '../support/refusal.js'
 import { expectUndisturbed, watch } from '../support/roll-watch.js'
 import { passed } from '../support/shape.js'
+import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
 
 const HOSTS = [1, 2, 3]
 const SSL = '/etc/kubernetes/ssl'
@@ -47,11 +49,9 @@ const expectBack = async (processes: readonly string[] | undefined): Promise<voi
 }
 
 describe('certificates of three members', () => {
-  beforeAll(async () => {
+  beforeAllAndAfterFailure(async () => {
     cluster = await clusterAtWork(HOSTS.length, VERSION)
-  })
-  afterAll(async () => {
-    await cluster?.leave()
+    return () => cluster.leave()
   })
 
   test('are renewed one after the other, the leader last, while others write, and no process is restarted', async () => {
@@ -85,13 +85,16 @@ describe('certificates of three members', () => {
     const processes = await cluster.onAll(PROCESS)
     const planned = await cluster.go(VERSION, { operation: 'plan' })
     expect(planned.errors).toEqual([])
-    expect(planned.log).toContain('the cluster has no quorum until these members are back')
+    const { first, stages = [] } = reportOf(planned).plan ?? {}
+    expect(first, 'the plan only brings members back').toBe(true)
+    expect([...membersIn(stages, 'certificates')].sort()).toEqual(HOSTS.map(cluster.name).sort())
     passed(await cluster.go(VERSION))
     await expectBack(processes)
   })
 
-  test.each(casesOf([[[2]], [HOSTS]]))(
+  test.each([[[2]], [HOSTS]])(
     'that are no pairs with their keys, on hosts %j, are renewed without a restart',
+    { tags: ['long'] },
     async (hosts) => {
       const processes = await cluster.onAll(PROCESS)
       const { key } = await expiredPair(cluster.lab, cluster.addresses[0]!)
@@ -109,17 +112,16 @@ describe('certificates of three members', () => {
     await expectBack(undefined)
   })
 
-  test.each(
-    casesOf([
-      ['new certificate staged', 0],
-      ['its new certificate is served, accepted and confirmed', 0],
-      ['its new certificate is served, accepted and confirmed', 900],
-    ] as const),
-  )(
+  test.each([
+    ['new certificate staged', 0],
+    ['accepted and confirmed', 0],
+    ['accepted and confirmed', 900],
+  ] as const)(
     'are left half-way where the run is killed (%s, and %d ms), and the next run continues from there',
+    { tags: ['long'] },
     async (text, afterMs) => {
       const processes = await cluster.onAll(PROCESS)
-      const sans = { 'certificate-sans': `${text.length}-${afterMs}.example.com`, soak: '2s' }
+      const sans = { 'certificate-sans': `${text.replaceAll(' ', '-')}-${afterMs}.example.com`, soak: '2s' }
       const started = await start(await cluster.inputs(VERSION, sans), { ...cluster.options, post: false })
       await started.sees(text)
       await sleep(afterMs)
@@ -149,18 +151,15 @@ describe('certificates of three members', () => {
     const before = await cluster.onAll(SERIAL)
     const leader = await cluster.leaderNow()
     const key = { ...bundle, 'ca-key': await readFile(cluster.lab.ca.ecdsaKeyFile, 'utf8') }
-    const { failure, log } = failed(await cluster.go(VERSION, key))
-    const [first, ...others] = [1, 2].filter((host) =>
-      failure.includes(
-        `${cluster.name(host)}: its new certificate is rejected: a new connection for it as a peer of ${cluster.name(3)} failed`,
-      ),
-    )
-    expect(others).toEqual([])
+    const result = failed(await cluster.go(VERSION, key))
+    const { where, what, why, state } = reportOf(result).failed ?? {}
+    expect(what).toContain('certificate is rejected')
+    expect(why).toContain(`peer of ${cluster.name(3)}`)
     // Nobody keeps another one from leading by the time that the run looks.
-    expect((await cluster.leaderNow()) === leader ? [leader === 1 ? 2 : 1] : [1, 2]).toContain(first)
-    expect(failure).toContain('it was reverted and is healthy')
-    expect(failure).toMatch(/no certificate was replaced, not touched: /)
-    expect(log).not.toContain('confirmed\n')
+    const mayBeFirst = (await cluster.leaderNow()) === leader ? [leader === 1 ? 2 : 1] : [1, 2]
+    expect(mayBeFirst.map(cluster.name)).toContain(where)
+    expect(state).toMatch(/reverted and is healthy.*not touched: /)
+    expect(result.log).not.toContain('confirmed\n')
     expect(await cluster.onAll(SERIAL)).toEqual(before)
     await expectBack(processes)
 

@@ -1,8 +1,10 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { finding, findingsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { processes } from '../support/lost-disks.js'
 import { passed, shownLog } from '../support/shape.js'
+import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
 
 /** Has a host make its connections to the others from a second address that it gets, as with a virtual one, or one that DHCP has given it. */
 const connectingFrom = (source: string, others: readonly string[]): string =>
@@ -21,23 +23,23 @@ describe('a member that connects from an address which its certificate lacks', (
     address.replace(/\d+$/, (last) => String(Number(last) + more))
   let source: string
 
-  beforeAll(async () => {
+  beforeAllAndAfterFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     const [address = '', ...others] = cluster.addresses
     source = sourceOf(address, 100)
     await cluster.lab.on(1, `${connectingFrom(source, others)} && systemctl restart etcd`)
     // Connections that the others have made to it count for a few seconds.
     await cluster.lab.on(1, untilSaid('peer became inactive', others.length))
+    return () => cluster.leave()
   })
-  afterAll(() => cluster?.leave())
 
   test('is told which one, as its own journal does not have it', async () => {
     const { name } = cluster
     const result = await cluster.go(VERSION, { 'etcd-args': '--snapshot-count=9000' })
     expect(result.exitCode, shownLog(result)).toBe(1)
-    const { failure } = result.outputs
-    expect(failure).toContain(`${name(1)}: connects to the other members from ${source}`)
-    expect(failure).toContain(`add ${source} to certificate-sans`)
+    expect(findingsOf(result)).toContainEqual(
+      finding('source-address-rejected', name(1), source, 'certificate-sans'),
+    )
   })
 
   test('gets a certificate that has it first of all, without a restart', async () => {
@@ -53,6 +55,8 @@ describe('a member that connects from an address which its certificate lacks', (
 
   test('does so also where that is so of all, and there is no quorum', async () => {
     const { lab, hosts, addresses, name } = cluster
+    // The cluster is whole before it loses its quorum.
+    passed(await cluster.go(VERSION, { 'certificate-sans': source }))
     const sources = addresses.map((address) => sourceOf(address, 150))
     for (const host of hosts) {
       const others = addresses.filter((_, index) => index !== host - 1)
@@ -64,8 +68,8 @@ describe('a member that connects from an address which its certificate lacks', (
     )
     const refused = await cluster.go(VERSION, { 'certificate-sans': source })
     for (const host of hosts) {
-      expect(refused.outputs['failure']).toContain(
-        `${name(host)}: connects to the other members from ${sources[host - 1]}`,
+      expect(findingsOf(refused)).toContainEqual(
+        finding('source-address-rejected', name(host), sources[host - 1]!),
       )
     }
     const asked = { 'certificate-sans': [source, ...sources].join('\n') }
