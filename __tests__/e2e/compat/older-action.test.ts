@@ -1,12 +1,15 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
-import { run, type RunResult, start } from '../../../lab/runner.js'
+import { run, start } from '../../../lab/runner.js'
+import { longUnless } from '../../long.js'
+import { reportOf } from '../support/findings.js'
 import { e2eLab, newestIn, resetHosts, VERSION } from '../support/lab.js'
-import { hasCommit, olderAction } from '../support/older-action.js'
+import { olderAction, RELEASED, type Released } from '../support/older-action.js'
 import { makeToolCache, passed, shownLog } from '../support/shape.js'
 import { worldOf } from '../support/world.js'
 
-const HOSTS = [1, 2, 3]
+const ONE = [1]
+const THREE = [1, 2, 3]
 const FOUNDED = '3.5.16'
 
 /** Stages that neither restart a member nor change what its next start brings. */
@@ -26,95 +29,121 @@ const SETTINGS: Readonly<Record<string, string>> = {
   'etcd-args': '--heartbeat-interval=200\n--snapshot-count=20000',
 }
 
-const RELEASES = [
-  { name: 'the first release', revision: '69df501' },
-  { name: 'the last release', revision: 'a1e477f' },
-]
+/**
+ * The hosts of the clusters that are tried every time. One member shows which files a release has written,
+ * at a fraction of the cost, so each form has three members only once. A long run tries three everywhere.
+ */
+const USUAL: Readonly<Record<Released, Readonly<Record<'defaults' | 'settings', readonly number[]>>>> = {
+  '69df501': { defaults: THREE, settings: ONE },
+  a1e477f: { defaults: ONE, settings: THREE },
+  ddedb33a: { defaults: ONE, settings: ONE },
+}
 
-describe.each(RELEASES)('a cluster that $name has made ($revision)', ({ revision }) => {
-  const missing = !hasCommit(revision)
-  let lab: Lab
-  let cache: Awaited<ReturnType<typeof makeToolCache>>
+interface Cluster {
+  readonly hosts: readonly number[]
+  readonly inputs: Readonly<Record<string, string>>
+}
+
+let lab: Lab
+let cache: Awaited<ReturnType<typeof makeToolCache>>
+
+beforeAll(async () => {
+  lab = await e2eLab()
+  cache = await makeToolCache()
+})
+afterAll(() => cache?.remove())
+
+const worldOfCluster = ({ hosts, inputs }: Cluster): Promise<readonly string[]> =>
+  worldOf(lab, hosts, { service: inputs['service-name'] ?? 'etcd' })
+
+/** Today's plan has corrections at the most, and leaves the hosts as they are. */
+const expectNoRestartPlanned = async (cluster: Cluster): Promise<void> => {
+  const before = await worldOfCluster(cluster)
+  const plan = await run({ ...cluster.inputs, operation: 'plan' }, cache.options)
+  expect(plan.exitCode, shownLog(plan)).toBe(0)
+  expect(await worldOfCluster(cluster)).toEqual(before)
+  const others = reportOf(plan).plan?.stages.filter(({ kind }) => !CORRECTIONS.includes(kind))
+  expect(others, shownLog(plan)).toEqual([])
+}
+
+/** Today's action corrects it at the most, without a restart, and has nothing left to do then. */
+const expectToStay = async (cluster: Cluster): Promise<void> => {
+  const processes = async () =>
+    (await worldOfCluster(cluster)).map((world) => world.slice(world.lastIndexOf('MainPID=')))
+  const running = await processes()
+  await expectNoRestartPlanned(cluster)
+  passed(await run(cluster.inputs, cache.options))
+  expect(await processes()).toEqual(running)
+  const again = await run({ ...cluster.inputs, operation: 'plan' }, cache.options)
+  expect(again.outputs['plan-kind'], shownLog(again)).toBe('none')
+}
+
+const withVersion = async ({ hosts, inputs }: Cluster, version: string): Promise<Cluster> => ({
+  hosts,
+  inputs: { ...inputs, ...(await lab.inputs(hosts, version)) },
+})
+
+describe.each(RELEASED)('a cluster that the release %s has made', (revision) => {
   let older: Awaited<ReturnType<typeof olderAction>>
 
   beforeAll(async () => {
-    if (missing) return
-    lab = await e2eLab()
-    cache = await makeToolCache()
     older = await olderAction(revision)
   })
-  afterAll(async () => {
-    await older?.remove()
-    await cache?.remove()
-  })
+  afterAll(() => older?.remove())
 
-  const byOlder = (inputs: Readonly<Record<string, string>>): Promise<RunResult> =>
-    run(inputs, { ...cache.options, ...older.options })
-
-  /** Today's action corrects it at the most, without a restart, and has nothing left to do then. */
-  const staysAsItIs = async (inputs: Readonly<Record<string, string>>, service = 'etcd'): Promise<void> => {
-    const places = { service }
-    const processes = async () =>
-      (await worldOf(lab, HOSTS, places)).map((world) => world.slice(world.lastIndexOf('MainPID=')))
-    const [before, running] = [await worldOf(lab, HOSTS, places), await processes()]
-    const plan = await run({ ...inputs, operation: 'plan' }, cache.options)
-    expect(plan.exitCode, shownLog(plan)).toBe(0)
-    expect(await worldOf(lab, HOSTS, places)).toEqual(before)
-    const { stages } = JSON.parse(plan.outputs['plan'] ?? '') as { stages: readonly { kind: string }[] }
-    expect(
-      stages.filter(({ kind }) => !CORRECTIONS.includes(kind)),
-      shownLog(plan),
-    ).toEqual([])
-    passed(await run(inputs, cache.options))
-    expect(await processes()).toEqual(running)
-    const again = await run({ ...inputs, operation: 'plan' }, cache.options)
-    expect(again.outputs['plan-kind'], shownLog(again)).toBe('none')
+  const deployByOlder = async ({ hosts, inputs }: Cluster): Promise<void> => {
+    const downtime = { 'allow-downtime': String(hosts.length === 1) }
+    const result = await run({ ...inputs, ...downtime }, { ...cache.options, ...older.options })
+    expect(result.exitCode, shownLog(result)).toBe(0)
   }
 
-  const found = async (
-    version: string,
-    more: Readonly<Record<string, string>> = {},
-  ): Promise<Record<string, string>> => {
-    await resetHosts(lab)
-    const inputs = { ...(await lab.inputs(HOSTS, version)), soak: '0s', ...more }
-    const founded = await byOlder(inputs)
-    expect(founded.exitCode, shownLog(founded)).toBe(0)
-    return inputs
+  const found = async (hosts: readonly number[], version: string, more = {}): Promise<Cluster> => {
+    await resetHosts(lab, THREE)
+    const cluster = { hosts, inputs: { ...(await lab.inputs(hosts, version)), soak: '0s', ...more } }
+    await deployByOlder(cluster)
+    return cluster
   }
 
-  test.skipIf(missing)('needs no restart', async () => {
-    await staysAsItIs(await found(FOUNDED))
-  })
+  const { defaults, settings } = USUAL[revision]
 
-  test.skipIf(missing)('needs none after it was upgraded by that release', async () => {
-    const upgraded = { ...(await found(FOUNDED)), ...(await lab.inputs(HOSTS, VERSION)) }
-    const rolled = await byOlder(upgraded)
-    expect(rolled.exitCode, shownLog(rolled)).toBe(0)
-    await staysAsItIs(upgraded)
-  })
+  for (const hosts of new Set([defaults, THREE])) {
+    test(
+      `of ${hosts.length} needs no restart, also after that release has upgraded it`,
+      longUnless(hosts === defaults),
+      async () => {
+        const cluster = await found(hosts, FOUNDED)
+        await expectNoRestartPlanned(cluster)
+        const upgraded = await withVersion(cluster, VERSION)
+        await deployByOlder(upgraded)
+        await expectToStay(upgraded)
+      },
+    )
+  }
 
-  test.skipIf(missing)('needs none if it has many settings', async () => {
-    await staysAsItIs(await found(newestIn(lab), SETTINGS), SETTINGS['service-name'])
-  })
+  for (const hosts of new Set([settings, THREE])) {
+    test(
+      `of ${hosts.length} needs no restart if it has many settings`,
+      longUnless(hosts === settings),
+      async () => {
+        await expectToStay(await found(hosts, newestIn(lab), SETTINGS))
+      },
+    )
+  }
 
   test(
     'is brought to its end if a run of that release died in the middle of an upgrade',
     { tags: ['long'] },
-    async (context) => {
-      if (missing) return context.skip()
-      const upgraded = {
-        ...(await found(FOUNDED)),
-        ...(await lab.inputs(HOSTS, VERSION)),
-        'after-member': 'echo one member is rolled',
-      }
-      const begun = await start(upgraded, { ...cache.options, ...older.options, post: false })
+    async () => {
+      const hook = { 'after-member': 'echo one member is rolled' }
+      const upgraded = await withVersion(await found(THREE, FOUNDED, hook), VERSION)
+      const begun = await start(upgraded.inputs, { ...cache.options, ...older.options, post: false })
       await begun.sees('one member is rolled')
       begun.signal('SIGKILL')
       await begun.done
-      const result = await run(upgraded, cache.options)
+      const result = await run(upgraded.inputs, cache.options)
       passed(result)
       expect(result.outputs['version']).toBe(VERSION)
-      await staysAsItIs(upgraded)
+      await expectToStay(upgraded)
     },
   )
 })

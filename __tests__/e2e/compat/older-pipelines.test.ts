@@ -5,10 +5,10 @@ import { parseAllDocuments } from 'yaml'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
 import { variableOf } from '../../../src/inputs/table.js'
-import { casesOf } from '../../long.js'
+import { longUnless } from '../../long.js'
 import { asGitlab, bySourcing, type ElsewhereResult, startElsewhere } from '../support/elsewhere.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
-import { hasCommit, olderAction } from '../support/older-action.js'
+import { olderAction, RELEASED } from '../support/older-action.js'
 
 // One pipeline runs twice on a blank host: with the release that it was written for, and with today's.
 
@@ -101,24 +101,32 @@ const fieldsIn = (value: unknown, path = ''): string[] => {
   return Object.entries(value).flatMap(([name, inner]) => fieldsIn(inner, `${path}.${name}`))
 }
 
-const CASES = ['a1e477f', '69df501'].flatMap((revision) =>
-  Object.keys(SYSTEMS).map((system) => ({ revision, system })),
-)
+const resultsToday = new Map<string, ReadonlyMap<string, Result>>()
 
-test.for(casesOf(CASES, 0))(
-  'a $system written for $revision has the same results today',
-  async ({ revision, system }, { skip }) => {
-    if (!hasCommit(revision)) skip()
+/** Runs the pipeline with today's release, once for each system: all older releases are compared with that. */
+const runToday = async (lab: Lab, system: string): Promise<ReadonlyMap<string, Result>> => {
+  const results =
+    resultsToday.get(system) ?? new Map(await runPipeline(lab, (inputs) => SYSTEMS[system]!(TODAY, inputs)))
+  resultsToday.set(system, results)
+  return results
+}
+
+const CASES = RELEASED.flatMap((revision) => Object.keys(SYSTEMS).map((system) => ({ revision, system })))
+
+for (const { revision, system } of CASES) {
+  // The report's schema and the digests of plans are promised from a1e477f on.
+  const isPromised = revision !== '69df501'
+  const options = longUnless(isPromised && system === 'workflow')
+
+  test(`a ${system} written for ${revision} has the same results today`, options, async () => {
     const lab = await e2eLab()
     const older = await olderAction(revision)
     onTestFinished(older.remove)
     const before = await runPipeline(lab, (inputs) => SYSTEMS[system]!(older.folder, inputs))
-    const today = new Map(await runPipeline(lab, (inputs) => SYSTEMS[system]!(TODAY, inputs)))
+    const today = await runToday(lab, system)
 
     const failed = before.filter(([, { exitCode }]) => exitCode !== 0).map(([job]) => job)
     expect(failed).toEqual(['unapproved', 'invalid', 'unhealthy'])
-    // The report's schema and the digests of plans are promised from a1e477f on.
-    const isPromised = revision === 'a1e477f'
     const compared = isPromised ? [...STEADY, 'plan-kind', 'plan-digest'] : STEADY
     for (const [job, then] of before) {
       const now = today.get(job)!
@@ -130,5 +138,5 @@ test.for(casesOf(CASES, 0))(
       const lost = fieldsIn(then.report).filter((field) => !fields.has(field))
       expect.soft(lost, `report of ${job}`).toEqual([])
     }
-  },
-)
+  })
+}

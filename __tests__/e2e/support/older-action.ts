@@ -6,6 +6,10 @@ import type { StartOptions } from '../../../lab/runner.js'
 
 const ROOT = resolve(import.meta.dirname, '../../..')
 
+/** The commits that were released, oldest first. Today's action keeps its promises to the users of each. */
+export const RELEASED = ['69df501', 'a1e477f', 'ddedb33a'] as const
+export type Released = (typeof RELEASED)[number]
+
 /** git on this repository, whoever owns it: the tests are root, and a checkout often is its user's. */
 const git = (...args: readonly string[]): readonly string[] => ['-C', ROOT, '-c', 'safe.directory=*', ...args]
 
@@ -13,7 +17,10 @@ const git = (...args: readonly string[]): readonly string[] => ['-C', ROOT, '-c'
 export const hasCommit = (revision: string): boolean =>
   spawnSync('git', git('cat-file', '-e', `${revision}^{commit}`)).status === 0
 
-/** The action as it was released with a commit: its `action.yml`, GitLab component and committed bundle. */
+/**
+ * The action as it was released with a commit: its `action.yml`, GitLab component and committed bundle.
+ * Throws if this checkout lacks the commit.
+ */
 export const olderAction = async (
   revision: string,
 ): Promise<{
@@ -21,6 +28,8 @@ export const olderAction = async (
   readonly options: Required<Pick<StartOptions, 'action' | 'dist'>>
   readonly remove: () => Promise<void>
 }> => {
+  if (!hasCommit(revision))
+    throw new Error(`this checkout lacks the commit ${revision}: fetch the history (git fetch --unshallow)`)
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-older-'))
   const archive = execFileSync('git', git('archive', revision, 'action.yml', 'dist', 'templates'), {
     maxBuffer: 64 << 20,
