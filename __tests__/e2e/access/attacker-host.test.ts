@@ -1,11 +1,12 @@
 import { readFile } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
-import { run, start } from '../../../lab/runner.js'
+import { run, type RunResult, start } from '../../../lab/runner.js'
 import { lastStartJournal, serviceJournal } from '../../../src/host/service.js'
 import { openAll } from '../../../src/ssh/session.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
+import { finding, findingsOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { failed, refused } from '../support/refusal.js'
 import { makeToolCache, passed } from '../support/shape.js'
@@ -43,12 +44,14 @@ const keepAs = (user: string, name: string, line: string): Promise<string> =>
   )
 const until = (line: string, timeout = 60_000): Promise<void> =>
   expect.poll(() => lab.on(1, `${line} && echo yes || true`), { timeout, interval: 200 }).toContain('yes')
-const bothRefused = async (host: number, more: Readonly<Record<string, string>>): Promise<string> => {
+const bothRefused = async (host: number, more: Readonly<Record<string, string>>): Promise<RunResult> => {
   const deploy = await refused(lab, await inputs(host, more), [1, 2])
   const plan = await run(await inputs(host, { ...more, operation: 'plan' }), cache.options)
   expect([plan.exitCode, plan.outputs['failure']]).toEqual([1, deploy.failure])
-  return deploy.failure
+  return deploy
 }
+const unsafe = (host: number, ...facts: readonly string[]): unknown =>
+  finding('unsafe-directory', `etcd-${lab.hosts[host - 1]!.address}`, ...facts)
 
 beforeAll(async () => {
   lab = await e2eLab()
@@ -71,7 +74,7 @@ test('etcd cannot exchange its own directories, and where it could they are refu
     'ssh-known-hosts': 'nobody ssh-ed25519 AAAA',
   })
   expect(failed(await run(nested, cache.options)).failure).toContain(
-    'wal-dir "/srv/etcd/data/wal" is inside data-dir, where the service user could replace it with a link',
+    'wal-dir "/srv/etcd/data/wal" is inside data-dir',
   )
 })
 
@@ -80,15 +83,18 @@ test('a bootstrap does not give a directory of the system to etcd by way of a li
   await lab.on(2, 'chown etcd: /srv/etcd; chgrp mallory /srv/log; chmod 775 /srv/log')
   await as('etcd', 'ln -s /etc/systemd/system /srv/etcd/data', 2)
   await as('mallory', 'ln -s /etc/ssh /srv/log/wal', 2)
-  const failure = await bothRefused(2, {})
-  expect(failure).toContain(
-    '/srv/etcd, on the path to data-dir /srv/etcd/data, is drwxr-xr-x, owner etcd: users other than root can write there',
+  const findings = findingsOf(await bothRefused(2, {}))
+  expect(findings).toContainEqual(
+    unsafe(2, '/srv/etcd,', 'data-dir /srv/etcd/data', 'drwxr-xr-x, owner etcd'),
   )
-  expect(failure).toContain('/srv/log, on the path to wal-dir /srv/log/wal, is drwxrwxr-x, owner root')
+  expect(findings).toContainEqual(unsafe(2, '/srv/log,', 'wal-dir /srv/log/wal', 'drwxrwxr-x, owner root'))
 })
 
 test('a running member is not rolled by ways that others can change, and what is advised does it no harm', async () => {
   const before = await started()
+  // If this test fails half-way, the others still find directories that only root can change.
+  const opened = '/srv/etcd /srv/log /opt/kube /etc/kubernetes/ssl /var/lib/etcd-deploy /var/backups/etcd'
+  onTestFinished(async () => void (await lab.on(1, `chmod go-w ${opened}; chown root ${opened}`)))
   await lab.on(
     1,
     'chown etcd: /srv/etcd; chmod 1777 /srv/log; chgrp mallory /opt/kube; chmod 2775 /opt/kube; chown mallory /etc/kubernetes/ssl; ' +
@@ -97,16 +103,17 @@ test('a running member is not rolled by ways that others can change, and what is
   )
   await as('mallory', 'ln -s /etc/systemd/system /var/backups/etcd/.etcd-deploy-snapshot-1')
   const more = { ...change(), snapshot: 'always' }
-  const failure = await bothRefused(1, more)
-  for (const said of [
-    '/srv/etcd, on the path to data-dir /srv/etcd/data, is drwxr-xr-x, owner etcd',
-    '/srv/log, on the path to wal-dir /srv/log/wal, is drwxrwxrwt, owner root',
-    '/opt/kube, on the path to bin-dir /opt/kube/bin, is drwxrwsr-x, owner root',
-    'ca-dir /etc/kubernetes/ssl is drwxr-xr-x, owner mallory',
-    "/var/lib/etcd-deploy, on the path to the action's state directory, is",
-    'snapshot-dir /var/backups/etcd is drwxr-xr-x, owner mallory',
+  const result = await bothRefused(1, more)
+  for (const facts of [
+    ['/srv/etcd,', 'data-dir /srv/etcd/data', 'drwxr-xr-x, owner etcd'],
+    ['/srv/log,', 'wal-dir /srv/log/wal', 'drwxrwxrwt, owner root'],
+    ['/opt/kube,', 'bin-dir /opt/kube/bin', 'drwxrwsr-x, owner root'],
+    ['ca-dir /etc/kubernetes/ssl', 'drwxr-xr-x, owner mallory'],
+    ['/var/lib/etcd-deploy,', 'state directory'],
+    ['snapshot-dir /var/backups/etcd', 'drwxr-xr-x, owner mallory'],
   ])
-    expect(failure).toContain(said)
+    expect(findingsOf(result)).toContainEqual(unsafe(1, ...facts))
+  const failure = result.outputs['failure'] ?? ''
   const advised = [...failure.matchAll(/chmod a\+x,go-w (\S+) && chown root \1/g)].map(([line]) => line)
   expect(advised).toHaveLength(5)
   for (const line of advised) await lab.on(1, line)

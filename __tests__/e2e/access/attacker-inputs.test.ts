@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import { beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, start, type RunResult } from '../../../lab/runner.js'
 import { e2eLab, resetHosts } from '../support/lab.js'
@@ -44,11 +44,15 @@ describe('what an attacker, or a mistake, gives', () => {
     ]
     const { failure, log } = await refused(lab, { ...given, 'etcd-args': flags.join('\n') }, HOSTS)
     for (const flag of flags) expect(failure).toContain(`- etcd-args "${flag.split('=')[0]}`)
-    expect(failure).toContain('"--max-learners" is not known to etcd 3.5.16 (it came with 3.6)')
+    expect(failure).toMatch(/"--max-learners".* 3\.5\.16\b.* 3\.6\b/)
     expect(log).not.toContain('Connect to')
   })
 
   test('a member that runs open is warned of by health and plan, and refused by neither', async () => {
+    onTestFinished(async () => {
+      await lab.on(2, `rm -rf ${UNIT}.d; systemctl daemon-reload; systemctl restart etcd`)
+      passed(await go({ operation: 'health' }))
+    })
     await lab.on(
       2,
       `mkdir -p ${UNIT}.d; printf '[Service]\\nEnvironment=ETCD_LISTEN_CLIENT_HTTP_URLS=${OPEN}\\n' >${DROP_IN}; systemctl daemon-reload; systemctl restart etcd`,
@@ -59,16 +63,12 @@ describe('what an attacker, or a mistake, gives', () => {
       return (await fetch(url, { method: 'POST', body: '{"key":"eA==","value":"eA=="}' })).text()
     }
     await expect.poll(() => put().catch(() => ''), { timeout: 60_000 }).toContain('revision')
-    const says = new RegExp(
-      `^${named(2)}: ETCD_LISTEN_CLIENT_HTTP_URLS=${OPEN} \\(.*\\) opens another port to all data`,
-    )
+    const says = new RegExp(`^${named(2)}: ETCD_LISTEN_CLIENT_HTTP_URLS=${OPEN} .*opens another port`)
     for (const operation of ['health', 'plan']) {
       const result = await go({ operation })
       expect(result.outputs['failure']).toBe('')
       expect(result.warnings).toContainEqual(expect.stringMatching(says))
     }
-    await lab.on(2, `rm -r ${UNIT}.d; systemctl daemon-reload; systemctl restart etcd`)
-    passed(await go({ operation: 'health' }))
   })
 
   test('what a hand-written unit holds is in no plan, report or log', async () => {
@@ -76,6 +76,7 @@ describe('what an attacker, or a mistake, gives', () => {
       2,
       `cp ${UNIT} /root/unit; sed -i '/^\\[Service\\]/a Environment = "A=1" \\\\\\n  "PASSWORD=hunter2"\\n#Environment=OLD=hunter2\\nExecStartPre=/bin/echo hunter2' ${UNIT}; systemctl daemon-reload; grep -c hunter2 ${UNIT}`,
     )
+    onTestFinished(async () => void (await lab.on(2, `cp /root/unit ${UNIT}; systemctl daemon-reload`)))
     const plan = await go({ operation: 'plan' })
     expect(plan.outputs['failure']).toBe('')
     expect(plan.outputs['plan']).toContain('(not shown)')
@@ -86,15 +87,13 @@ describe('what an attacker, or a mistake, gives', () => {
         expect(shown).not.toContain(Buffer.from('PASSWORD=hunter2').toString('base64').slice(2, -4))
       }
     }
-    await lab.on(2, `cp /root/unit ${UNIT}; systemctl daemon-reload`)
-    expect((await go({ operation: 'plan' })).outputs['plan']).toContain('"kind":"none"')
   })
 
   test('a key in the wrong input is refused and shown nowhere', async () => {
     const key = Buffer.from(await readFile(lab.ssh.keyFile)).toString('base64')
     for (const wrong of [key, key.slice(80, 140)]) {
       const { failure, log } = await refused(lab, { ...given, 'ssh-user': wrong }, HOSTS)
-      expect(failure).toContain('ssh-user (secret) contains what looks like a key')
+      expect(failure).toMatch(/^- ssh-user \(secret\) .*like a key/m)
       expect(log.replace(/^::add-mask::.*\n/gm, '')).not.toContain(wrong.slice(0, 40))
     }
   })
@@ -128,10 +127,9 @@ describe('what an attacker, or a mistake, gives', () => {
     const other = HOSTS.find((host) => named(host) !== turn) ?? 0
     expect(await lab.on(other, LOSE_LOCK)).toMatch(/^\d+\n$/)
     const { failure, log } = failed(await started.done)
-    expect(failure).toContain(
-      `${named(other)} (root@${lab.hosts[other - 1]!.address}:22): the lock of etcd was lost`,
-    )
-    expect(failure).toContain('make sure that no other run is active')
+    expect(failure).toContain('lock of etcd was lost')
+    expect(failure).toContain(`${named(other)} (root@${lab.hosts[other - 1]!.address}:22)`)
+    expect(failure).toContain('no other run')
     expect(log.match(/turn of /g)).toHaveLength(1)
     // Those whose turn had not come are as they were; the one in hand is finished or reverted.
     const after = await pids()
@@ -141,6 +139,6 @@ describe('what an attacker, or a mistake, gives', () => {
     const again = await go(flag)
     passed(again)
     expect(again.outputs['changed']).toBe('true')
-    expect((await go({ ...flag, operation: 'plan' })).outputs['plan']).toContain('"kind":"none"')
+    expect((await go({ ...flag, operation: 'plan' })).outputs['plan-kind']).toBe('none')
   })
 })

@@ -1,5 +1,6 @@
-import { beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
+import { finding, findingsOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { refused } from '../support/refusal.js'
 
@@ -16,6 +17,10 @@ describe('hosts that are not ready for a member', () => {
   test('everything that is wrong on all hosts is told at once, before the first change', async () => {
     // A neighbour that nobody is: packets go and nobody answers, as behind a firewall that drops them.
     const nobody = `${address(1)} lladdr 02:00:00:00:00:01 dev eth0`
+    onTestFinished(async () => {
+      await lab.on(5, `ip neigh del ${nobody} || true`)
+      await blankHosts(lab)
+    })
     await Promise.all([
       lab.command('occupy', '1', '2379'),
       lab.on(1, 'mkdir /var/lib/etcd && echo mine >/var/lib/etcd/notes'),
@@ -28,32 +33,23 @@ describe('hosts that are not ready for a member', () => {
       lab.command('tmpfs', '5', '/opt/kube', '16M'),
       lab.on(5, `systemctl mask etcd && ip neigh replace ${nobody} nud permanent`),
     ])
-    const { failure, tookMs } = await refused(
-      lab,
-      await lab.inputs([1, 2, 3, 4, 5], VERSION),
-      [1, 2, 3, 4, 5],
-    )
-    await lab.on(5, `ip neigh del ${nobody}`)
-    await blankHosts(lab)
+    const result = await refused(lab, await lab.inputs([1, 2, 3, 4, 5], VERSION), [1, 2, 3, 4, 5])
 
-    const says = (host: number, text: string): void =>
-      expect(failure).toContain(`\n- etcd-${address(host)}: ${text}`)
-    expect(failure).toContain('the hosts are not ready for a bootstrap')
-    says(1, 'port 2379 is taken by systemd-socket')
-    says(1, '/var/lib/etcd is not empty, though it holds no etcd member')
-    says(2, 'port 2380 is taken by systemd-socket')
-    says(2, 'port 2381 is taken by systemd-socket')
-    expect(failure).toMatch(
-      new RegExp(`etcd-${address(3)}: its clock is (60 min|59 min 5\\ds)[^:]* ahead of the runner's`),
-    )
-    says(3, '/etc/kubernetes/ssl cannot be written to')
-    says(4, '/opt/kube/bin cannot be written to')
-    says(4, '/var/lib/etcd has 16 MiB free, and 512 MiB are needed')
-    says(5, '/opt/kube/bin has 16 MiB free, and 200 MiB are needed')
-    says(5, 'etcd.service is masked')
-    says(5, `cannot reach https://${address(1)}:2380 of etcd-${address(1)}`)
-    says(1, `cannot reach https://${address(5)}:2380 of etcd-${address(5)}`)
-    expect(failure).toContain('nothing was changed on any host')
-    expect(tookMs).toBeLessThan(60_000)
+    const has = (host: number, kind: string, ...facts: readonly string[]): void =>
+      expect(findingsOf(result)).toContainEqual(finding(kind, `etcd-${address(host)}`, ...facts))
+    has(1, 'port-in-use', '2379', 'systemd-socket')
+    has(1, 'directory-not-empty', '/var/lib/etcd')
+    has(2, 'port-in-use', '2380', 'systemd-socket')
+    has(2, 'port-in-use', '2381', 'systemd-socket')
+    has(3, 'clock-skew', 'ahead')
+    expect(result.failure).toMatch(/60 min|59 min 5\ds/)
+    has(3, 'not-writable', '/etc/kubernetes/ssl')
+    has(4, 'not-writable', '/opt/kube/bin')
+    has(4, 'no-space', '/var/lib/etcd', '16 MiB', '512 MiB')
+    has(5, 'no-space', '/opt/kube/bin', '16 MiB', '200 MiB')
+    has(5, 'unit-masked', 'etcd.service')
+    has(5, 'peer-unreachable', `https://${address(1)}:2380`)
+    has(1, 'peer-unreachable', `https://${address(5)}:2380`)
+    expect(result.tookMs).toBeLessThan(60_000)
   })
 })

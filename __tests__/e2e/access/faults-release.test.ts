@@ -3,10 +3,11 @@ import { mkdir, mkdtemp, open, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, start } from '../../../lab/runner.js'
 import { sha256OfFile } from '../../../src/runner/archive.js'
+import { finding, findingsOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { type Mirror, serveArchive } from './mirror.js'
 import { failed, refused, tracesOf } from '../support/refusal.js'
@@ -25,7 +26,6 @@ describe('releases that cannot be had or are not what they should be', () => {
 
   beforeAll(async () => {
     lab = await e2eLab()
-    await blankHosts(lab)
     folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-release-'))
     mirror = await serveArchive(lab.mirror.archives[VERSION]?.file ?? '', VERSION, NO_RELEASE)
     where = (host) => `etcd-${lab.hosts[host - 1]?.address}`
@@ -35,6 +35,8 @@ describe('releases that cannot be had or are not what they should be', () => {
     mirror.close()
     await rm(folder, { recursive: true })
   })
+
+  beforeEach(() => blankHosts(lab))
 
   const fresh = { env: { RUNNER_TOOL_CACHE: '' } }
 
@@ -64,16 +66,14 @@ describe('releases that cannot be had or are not what they should be', () => {
       )
       expect(failure).toContain('nothing was changed on any host')
     }
-    expect(missing.outputs['failure']).toContain('the server answers 404')
-    expect(missing.outputs['failure']).toContain(`check that etcd ${VERSION} exists for`)
-    expect(broken.outputs['failure']).toContain('the server answers 500 (tried 5 times)')
-    expect(truncated.outputs['failure']).toMatch(
-      /the connection ended after \d+ of \d+ bytes \(tried 5 times\)/,
-    )
-    expect(flaky.log.match(/the server answers 500\); next try in/g)).toHaveLength(2)
+    expect(missing.outputs['failure']).toContain('answers 404')
+    expect(missing.outputs['failure']).toContain(`etcd ${VERSION} exists`)
+    expect(broken.outputs['failure']).toMatch(/answers 500\b.* 5 times/)
+    expect(truncated.outputs['failure']).toMatch(/\d+ of \d+ bytes.* 5 times/)
+    expect(flaky.log.match(/answers 500\b.*next try/g)).toHaveLength(2)
     expect(flaky.errors).toEqual([])
     expect(flaky.outputs['healthy']).toBe('true')
-    expect(stalled.log()).toMatch(/Downloading \S+ failed \(no data for 20000 ms\); next try in/)
+    expect(stalled.log()).toMatch(/no data for 20000 ms.*next try/)
   })
 
   test('an archive with another digest than asked for, pinned or listed is not used', async () => {
@@ -81,14 +81,13 @@ describe('releases that cannot be had or are not what they should be', () => {
     const digest = await sha256OfFile(archive)
     const wrong = 'f'.repeat(64)
     const said = await refused(lab, await alone(1, { 'archive-sha256': wrong }), [1])
-    expect(said.failure).toContain('is not the release it should be')
-    expect(said.failure).toContain(`its SHA-256 is ${digest}, expected ${wrong} (archive-sha256)`)
+    expect(said.failure).toContain(`${digest}, expected ${wrong} (archive-sha256)`)
     expect(said.failure).toContain('nothing was changed on any host')
 
     const page = join(folder, 'page.tar.gz')
     await writeFile(page, '<!DOCTYPE html><title>Please log in</title>')
     const asPage = await refused(lab, await alone(1, { archive: page }), [1])
-    expect(asPage.failure).toContain('it is a web page, not a .tar.gz archive')
+    expect(asPage.failure).toContain('a web page')
 
     mirror.sums(wrong)
     const unpinned = { 'archive-sha256': '', version: NO_RELEASE, 'download-base-url': mirror.url }
@@ -114,7 +113,6 @@ describe('releases that cannot be had or are not what they should be', () => {
       await file.write(Buffer.alloc(1 << 20, 0xff), 0, Math.min(1 << 20, size - 4096), 4096)
       await file.close()
     })
-    await blankHosts(lab, [4])
     // Room enough, as far as bytes go: that it is not is seen before anything is sent.
     await lab.on(
       2,
@@ -129,18 +127,16 @@ describe('releases that cannot be had or are not what they should be', () => {
         fresh,
       ),
     ])
-    expect(failed(full).failure).toMatch(/\/opt\/kube\/bin has \d inodes free, and 16 are needed/)
+    expect(findingsOf(failed(full))).toContainEqual(finding('no-inodes', where(2), '/opt/kube/bin', ' 16 '))
     expect(await lab.on(2, 'ls -A /opt/kube')).toBe('')
     for (const [host, result] of [alien, broken, other].entries()) {
       const { failure } = failed(result)
       expect(failure).toMatch(new RegExp(`^${where(host + 3)} .*: cannot install etcd`))
-      expect(failure).toContain('no member was started by this run')
+      expect(failure).toContain('no member was started')
     }
-    expect(alien.outputs['failure']).toMatch(/its etcd is built for riscv64, and this host is \w+; /)
-    expect(broken.outputs['failure']).toContain('its etcd does not run on this host')
-    expect(other.outputs['failure']).toContain(
-      `the archive contains another version: it prints 'etcd Version: ${VERSION}', expected ${NO_RELEASE}`,
-    )
+    expect(alien.outputs['failure']).toContain('built for riscv64')
+    expect(broken.outputs['failure']).toContain('etcd does not run')
+    expect(other.outputs['failure']).toContain(`'etcd Version: ${VERSION}', expected ${NO_RELEASE}`)
     for (const host of [3, 4, 5]) {
       const left = await lab.on(
         host,

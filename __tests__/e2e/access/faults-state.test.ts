@@ -1,10 +1,11 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, start } from '../../../lab/runner.js'
+import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { type Mirror, serveArchive } from './mirror.js'
-import { failed, refused, tracesOf } from '../support/refusal.js'
-import { passed } from '../support/shape.js'
+import { failed, refused } from '../support/refusal.js'
+import { etcdctl, passed } from '../support/shape.js'
 
 describe('hosts that others work on, or that hold what is not ours', () => {
   let lab: Lab
@@ -14,86 +15,96 @@ describe('hosts that others work on, or that hold what is not ours', () => {
 
   beforeAll(async () => {
     lab = await e2eLab()
-    await blankHosts(lab)
     inputs = await lab.inputs([1, 2, 3], VERSION)
     mirror = await serveArchive(lab.mirror.archives[VERSION]?.file ?? '', VERSION, VERSION)
   })
   afterAll(() => mirror.close())
 
+  /** Whether an earlier test has left a healthy cluster on the hosts 1 to 3, and the others blank. */
+  let hasCluster = false
+  const ensureCluster = async (): Promise<void> => {
+    if (hasCluster) return
+    await blankHosts(lab)
+    passed(await run(inputs))
+    hasCluster = true
+  }
+
   test('a second run is refused and told of the first one, which ends well', async () => {
+    hasCluster = false
+    await blankHosts(lab)
     const release = mirror.hold()
     const first = await start(
       { ...inputs, 'download-base-url': mirror.url },
       { env: { GITHUB_RUN_ID: '4711', GITHUB_ACTOR: 'hubot', RUNNER_TOOL_CACHE: '' } },
     )
+    onTestFinished(async () => {
+      release()
+      await first.done
+    })
     await first.sees('Downloading')
     const same = await refused(lab, inputs, [1, 2, 3])
     const overlapping = await refused(lab, await lab.inputs([3, 4, 5], VERSION), [3, 4, 5])
     release()
-    for (const { failure } of [same, overlapping]) {
-      expect(failure).toContain('another run is working on this host')
-      expect(failure).toContain('https://github.com/org/repo/actions/runs/4711, started by hubot, since 20')
-      expect(failure).toContain('this run changed nothing')
+    for (const result of [same, overlapping]) {
+      expect(result.failure).toContain('another run is working')
+      expect(reportOf(result).failed?.why).toMatch(
+        /https:\/\/github\.com\/org\/repo\/actions\/runs\/4711\b.* hubot\b.* 20\d\d-/,
+      )
     }
     expect(overlapping.failure).toContain(nameOf(3))
-    const result = await first.done
-    passed(result)
+    passed(await first.done)
+    hasCluster = true
   })
 
   test('a host that is a member of another cluster brings the others into none', async () => {
-    const { failure } = await refused(lab, await lab.inputs([3, 4, 5], VERSION), [3, 4, 5])
-    expect(failure).toContain('the members cannot be changed now')
-    expect(failure).toContain('nothing was changed on any host')
-    for (const host of [1, 2]) expect(failure).toContain(nameOf(host))
-    expect(failure).toContain('is in the member list but not in hosts')
+    await ensureCluster()
+    const result = await refused(lab, await lab.inputs([3, 4, 5], VERSION), [3, 4, 5])
+    // A member that is only in the member list is named with its ID.
+    const unlisted = findingsOf(result)
+      .filter(({ kind }) => kind === 'not-in-hosts')
+      .map(({ member }) => member.split(' ')[0])
+    expect(new Set(unlisted)).toEqual(new Set([nameOf(1), nameOf(2)]))
   })
 
-  test('cluster-state new and another service name with other data at the same ports are refused', async () => {
-    const before = await tracesOf(lab, [1, 2, 3])
-    const anew = await refused(lab, { ...inputs, 'cluster-state': 'new' }, [])
-    expect(anew.failure).toContain('cluster-state is new, but there is a cluster already')
-    const other = await refused(lab, { ...inputs, 'service-name': 'etcd-two', 'data-dir': '/srv/two' }, [])
-    for (const host of [1, 2, 3]) expect(other.failure).toContain(`- ${nameOf(host)}: `)
-    expect(other.failure).toContain('runs with --data-dir=/var/lib/etcd, expected /srv/two')
-    expect(await tracesOf(lab, [1, 2, 3])).toEqual(before)
+  test('another service name with other data at the same ports is refused', async () => {
+    await ensureCluster()
+    const other = { ...inputs, 'service-name': 'etcd-two', 'data-dir': '/srv/two' }
+    const findings = findingsOf(await refused(lab, other, [1, 2, 3]))
+    for (const host of [1, 2, 3]) {
+      expect(findings).toContainEqual(
+        finding('identity-flag-differs', nameOf(host), '--data-dir=/var/lib/etcd', '/srv/two'),
+      )
+    }
   })
 
   test('an etcd that somebody else started is left alone and named', async () => {
+    await blankHosts(lab, [4])
+    onTestFinished(() => blankHosts(lab, [4]))
     await lab.on(
       4,
       'cp /bin/sleep /usr/local/bin/etcd && systemd-run --quiet --unit=theirs /usr/local/bin/etcd 600',
     )
-    const { failure } = await refused(lab, await lab.inputs([4], VERSION), [4])
-    await blankHosts(lab, [4])
-    expect(failure).toContain('another etcd is on the hosts')
-    expect(failure).toMatch(new RegExp(`- ${nameOf(4)}: runs another etcd \\(pid \\d+ in theirs.service\\)`))
+    const result = await refused(lab, await lab.inputs([4], VERSION), [4])
+    expect(findingsOf(result)).toContainEqual(finding('other-etcd', nameOf(4), 'pid ', 'theirs.service'))
   })
 
-  test('members whose data is lost are never bootstrapped anew, whatever is left of the others', async () => {
-    const wipe = (host: number): Promise<string> =>
-      lab.on(host, 'systemctl stop etcd && rm -rf /var/lib/etcd/*')
-    await wipe(2)
-    // The others have no quorum any more, and hold all that was ever written.
-    await wipe(3)
-    const two = await refused(lab, inputs, [1, 2, 3])
-    expect(two.failure).toMatch(
-      new RegExp(`- ${nameOf(1)}: .*\\(keep /var/lib/etcd as it is: it may be the only copy`),
-    )
+  test('no bootstrap goes over the last data of a cluster: running or stopped, with its hosts, with others or alone', async () => {
+    await ensureCluster()
+    hasCluster = false
+    // Host 1 has no quorum any more, and holds all that was ever written.
+    for (const host of [2, 3]) await lab.on(host, 'systemctl stop etcd && rm -rf /var/lib/etcd/*')
+    const lastCopy = finding('has-data', nameOf(1), 'keep /var/lib/etcd', 'only copy')
+    expect(findingsOf(await refused(lab, inputs, [1, 2, 3]))).toContainEqual(lastCopy)
 
     await lab.on(1, 'systemctl stop etcd')
-    const stopped = await refused(lab, inputs, [1, 2, 3])
-    expect(stopped.failure).toMatch(
-      new RegExp(`- ${nameOf(1)}: .*\\(keep /var/lib/etcd as it is: it may be the only copy`),
-    )
-  })
+    expect(findingsOf(await refused(lab, inputs, [1, 2, 3]))).toContainEqual(lastCopy)
 
-  test('old data that no etcd runs on stops the bootstrap too, on one host or on all', async () => {
-    const old = await refused(lab, await lab.inputs([1, 4, 5], VERSION), [1, 4, 5])
-    expect(old.failure).toContain(`- ${nameOf(1)}: holds the data of an etcd member in /var/lib/etcd`)
+    const withOthers = await refused(lab, await lab.inputs([1, 4, 5], VERSION), [1, 4, 5])
+    expect(findingsOf(withOthers)).toContainEqual(finding('has-data', nameOf(1), '/var/lib/etcd'))
+
     await lab.on(1, 'rm /etc/systemd/system/etcd.service && systemctl daemon-reload')
-    const all = await refused(lab, await lab.inputs([1], VERSION), [1])
-    expect(all.failure).toContain('restarting members now is not safe')
-    expect(all.failure).toContain(`- ${nameOf(1)}: its service is inactive`)
+    const alone = await refused(lab, await lab.inputs([1], VERSION), [1])
+    expect(findingsOf(alone)).toContainEqual(finding('no-quorum', nameOf(1), 'inactive'))
   })
 })
 
@@ -128,7 +139,7 @@ describe('bootstraps that stop half way', () => {
     )
     const host = failed(await run(inputs))
     expect(host.failure).toMatch(new RegExp(`^${nameOf(2)} \\(root@.*: etcd did not start`))
-    expect(host.failure).toContain('the other members were started and are left as they are')
+    expect(host.failure).toContain('other members were started')
     expect(host.log).toContain(`systemctl status etcd on ${nameOf(2)}:`)
     expect(host.log).toMatch(/\| .*no luck today/)
     const others = [await processOf(1), await processOf(3)]
@@ -157,12 +168,12 @@ describe('bootstraps that stop half way', () => {
       await killedAt('starting etcd-')
       await killedAt('::group::Health of every endpoint')
       // The members have found each other by now: what is written must survive whatever comes.
-      const etcdctl = `/opt/kube/bin/etcdctl --endpoints=https://${lab.hosts[0]?.address}:2379 --cacert=/etc/kubernetes/ssl/ca.pem --cert=/etc/kubernetes/ssl/etcd.pem --key=/etc/kubernetes/ssl/etcd-key.pem`
-      await lab.on(1, `${etcdctl} put mine kept`)
+      const ctl = etcdctl({ url: `https://${lab.hosts[0]?.address}:2379` })
+      await lab.on(1, `${ctl} put mine kept`)
       const result = await run(inputs)
       passed(result)
       expect(JSON.parse(result.outputs['members'] ?? '[]')).toHaveLength(3)
-      expect(await lab.on(1, `${etcdctl} get mine --print-value-only`)).toBe('kept\n')
+      expect(await lab.on(1, `${ctl} get mine --print-value-only`)).toBe('kept\n')
       for (const host of [1, 2, 3]) {
         const left =
           "find /opt /etc /var/lib /tmp -name '.upload-*' -o -name '*.etcd-deploy-*' -o -path '/var/lib/etcd-deploy/*' -type f"

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
-import { run } from '../../../lab/runner.js'
+import { run, type RunResult } from '../../../lab/runner.js'
+import { reportOf } from '../support/findings.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { makeToolCache, passed } from '../support/shape.js'
@@ -12,6 +13,8 @@ const FROM = '3.5.16'
 let lab: Lab
 let cache: Awaited<ReturnType<typeof makeToolCache>>
 let inputs: Record<string, string>
+/** The plan for the blank hosts. */
+let planned: RunResult
 
 /** Each host prints in another way: files of the shell, the user's environment, a process that goes on printing; host 3 is reached by sudo. */
 const NOISE: readonly (readonly [host: number, line: string])[] = [
@@ -42,6 +45,8 @@ beforeAll(async () => {
   const base = await lab.inputs(HOSTS, FROM)
   const [one = '', two = '', three = ''] = HOSTS.map((host) => lab.hosts[host - 1]?.address)
   inputs = { ...base, hosts: `${one}\n${two}\n${three} ssh=deployer@${three}:22` }
+  planned = await go({ operation: 'plan' })
+  passed(await go())
 })
 afterAll(async () => {
   await resetHosts(lab, HOSTS)
@@ -55,23 +60,21 @@ const started = async (): Promise<readonly string[]> =>
   Promise.all(HOSTS.map((host) => lab.on(host, 'systemctl show -p MainPID etcd')))
 
 test('a cluster is planned, made, found as it is and healthy through logins that print', async () => {
-  const planned = await go({ operation: 'plan' })
   expect(planned.errors).toEqual([])
-  expect(planned.log).toContain('bootstrap 3 members')
-  passed(await go())
+  expect(planned.outputs['plan-kind']).toBe('bootstrap')
   const again = await go({ operation: 'plan' })
   expect(again.errors).toEqual([])
-  expect(again.outputs).toMatchObject({ changed: 'false' })
+  expect(again.outputs).toMatchObject({ changed: 'false', 'plan-kind': 'none' })
   expect(again.log).not.toContain('no cluster answers')
-  const { outputs, log } = await go({ operation: 'health' })
-  expect(outputs).toMatchObject({ healthy: 'true', failure: '' })
-  expect(log).toContain('3 of 3 endpoints healthy')
+  const health = await go({ operation: 'health' })
+  passed(health)
+  expect(reportOf(health).verdict?.endpoints.map(({ healthy }) => healthy)).toEqual([true, true, true])
 })
 
 test('a change that fails is taken back there, and said to be', async () => {
   const before = await started()
   const result = failed(await go({ 'etcd-args': '--log-level=loud' }))
-  expect(result.failure).toContain('it was reverted and is healthy')
+  expect(result.failure).toContain('reverted and is healthy')
   const after = await started()
   expect(after.filter((pid, index) => pid !== before[index])).toHaveLength(1)
 })

@@ -56,9 +56,7 @@ const sshd = (...lines: readonly string[]): Promise<string> =>
 describe('a login is refused', () => {
   test('for want of a second factor', async () => {
     await sshd('AuthenticationMethods publickey,keyboard-interactive', 'KbdInteractiveAuthentication yes')
-    expect((await refusal('ops')).facts.why).toMatch(
-      /the server accepted the key \(.*\), and the server also requires keyboard-interactive/,
-    )
+    expect((await refusal('ops')).facts.why).toMatch(/accepted the key .*requires keyboard-interactive/)
   })
 
   test('while the host boots, and in a maintenance', async () => {
@@ -66,7 +64,7 @@ describe('a login is refused', () => {
     await sshd('Banner /etc/issue.net')
     const { why, next } = (await refusal('ops')).facts
     await lab.on(1, 'rm -f /run/nologin')
-    expect(why).toContain('the account may not log in now; the host said: Maintenance until noon')
+    expect(why).toMatch(/may not log in.*Maintenance until noon/)
     expect(why).not.toContain('Back at noon')
     expect(next).toContain('/run/nologin')
   })
@@ -74,7 +72,7 @@ describe('a login is refused', () => {
   test('as the account has expired', async () => {
     await lab.on(1, 'chage -E 1 ops')
     const { why, next } = (await refusal('ops')).facts
-    expect(why).toMatch(/the host said: Your account has expired/)
+    expect(why).toMatch(/Your account has expired/)
     expect(next).toContain('chage -E -1 ops')
   })
 
@@ -92,7 +90,7 @@ describe('a login is refused', () => {
       await call('ssh-add', ['-q', lab.ssh.keyFile], { env: { ...process.env, SSH_AUTH_SOCK: agentSocket } })
       await sshd('MaxAuthTries 2')
       const { why, next } = (await refusal('root', { auth: { agentSocket } })).facts
-      expect(why).toMatch(/too many wrong keys: the ssh-agent has 4 \(/)
+      expect(why).toMatch(/too many wrong keys.* 4 \(/)
       expect(next).toContain('set ssh-private-key')
     } finally {
       agent.kill()
@@ -105,7 +103,7 @@ describe('a login runs no commands', () => {
   test('as its password has expired', async () => {
     await lab.on(1, 'echo ops:secret | chpasswd && chage -d 0 ops')
     const { what, why, next } = (await refusal('ops')).facts
-    expect(what).toBe('the login works, but runs no commands')
+    expect(what).toContain('runs no commands')
     expect(why).toMatch(/password has expired|password change required/i)
     expect(next).toContain('chage -M -1 -d 1 ops')
   })
@@ -117,7 +115,7 @@ describe('a login runs no commands', () => {
         sshd(
           'ForceCommand echo "Please login as the user \\"ops\\" rather than the user \\"root\\"."; exit 142',
         ),
-      /^.*exit status 142 and no answer; the host said: Please login as the user "ops"/,
+      /exit status 142 .*Please login as the user "ops"/,
       /^set ssh-user to ops/,
     ],
     [
@@ -135,13 +133,13 @@ describe('a login runs no commands', () => {
     [
       'a startup file that ends it',
       () => lab.on(1, 'usermod -s /bin/bash ops; echo "echo go away; exit 3" >/home/ops/.bashrc'),
-      /exit status 3 and no answer; the host said: go away/,
+      /exit status 3 .*go away/,
       /startup files/,
     ],
   ] as const)('but %s', async (_name, prepare, why, next) => {
     await prepare()
     const { facts } = await refusal('ops')
-    expect(facts.what).toBe('the login works, but runs no commands')
+    expect(facts.what).toContain('runs no commands')
     expect(facts.why).toMatch(why)
     expect(facts.next).toMatch(next)
   })

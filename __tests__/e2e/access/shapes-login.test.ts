@@ -112,8 +112,8 @@ test('accept-new takes the keys it does not know, says which, and gives the line
     await lab.on(1, 'ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub'),
   )?.[0]
   expect(known).toContain(`${addressOf(1)} ${key}`)
-  const warning = result.warnings.find((text) => text.includes(`accepted host key ${fingerprint}`))
-  expect(warning).toContain(`put this line into ssh-known-hosts: ${addressOf(1)} ${key}`)
+  const warning = result.warnings.find((text) => text.includes(`host key ${fingerprint}`))
+  expect(warning).toContain(`ssh-known-hosts: ${addressOf(1)} ${key}`)
   expect(warning).toMatch(/^10\.[0-9.]+: accepted host key/)
 })
 

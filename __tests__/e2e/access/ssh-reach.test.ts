@@ -43,8 +43,15 @@ const by = (kind: SshKeyKind, more?: readonly string[]) => {
   const { privateKey, certificate } = ca.sign(kind, more)
   return { 'ssh-private-key': privateKey, 'ssh-certificate': certificate }
 }
-const health = (more: Readonly<Record<string, string>>, env: Readonly<Record<string, string>> = {}) =>
-  run({ ...inputs, operation: 'health', ...more }, { env: { ...cache.options.env, ...env } })
+/** Whether an earlier test has left a member on host 1. */
+let hasMember = false
+
+/** Checks the health of the member on host 1, which is made first if there is none. */
+const health = async (more: Readonly<Record<string, string>>, env: Readonly<Record<string, string>> = {}) => {
+  if (!hasMember) passed(await run(inputs, cache.options))
+  hasMember = true
+  return run({ ...inputs, operation: 'health', ...more }, { env: { ...cache.options.env, ...env } })
+}
 
 test('by certificate, through a command that reaches a host which the runner does not', async () => {
   const gateway = `ssh -i ${lab.ssh.keyFile} -o UserKnownHostsFile=${lab.ssh.knownHostsFile} -W %h:%p root@${addressOf(4)}`
@@ -57,6 +64,7 @@ test('by certificate, through a command that reaches a host which the runner doe
       options: cache.options,
       reset: false,
     })
+    hasMember = true
   } finally {
     await lab.on(1, `ip route del blackhole ${lab.bridge}/32`)
   }
@@ -91,10 +99,14 @@ test('by a certificate that is in the agent alone, without its plain key', async
 
 test('a certificate that sshd refuses is told with what it says', async () => {
   const { outputs } = await health(by('ed25519', ['-n', 'ops']))
-  expect(outputs['failure']).toMatch(
-    /login as root was refused: the certificate was not accepted \("a test" for ops, by the CA SHA256:[^)]*\); nor was the key without it/,
-  )
-  expect(outputs['failure']).toContain('have the certificate signed for root')
+  for (const fact of [
+    'certificate was not accepted',
+    '"a test" for ops',
+    'CA SHA256:',
+    'key without it',
+    'signed for root',
+  ])
+    expect(outputs['failure']).toContain(fact)
 })
 
 test('a command that never answers ends with a run that is cancelled', async () => {
