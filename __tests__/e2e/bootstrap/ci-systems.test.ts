@@ -5,7 +5,7 @@ import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
 import { HIDDEN_INPUTS, type InputName, variableOf } from '../../../src/inputs/table.js'
 import { OUTPUT_NAMES } from '../../../src/report/outputs.js'
-import { casesOf } from '../../long.js'
+import { longUnless } from '../../long.js'
 import {
   asGitlab,
   bySourcing,
@@ -147,42 +147,53 @@ const blabbing = async (): Promise<string> => {
   return `cat ${both}; tr '\\n' '|' <${both}; base64 -w0 ${key}; echo; echo said all`
 }
 
-/** Woodpecker hands settings over as Drone does. */
-describe.each(casesOf(Object.entries(SYSTEMS), 0, 2, 3))('%s', (name, { start, outputsOf, page }) => {
-  test('rolls a member, and hands over outputs, summary and test report without a secret', async () => {
-    const turn = 30_000 + Object.keys(SYSTEMS).indexOf(name)
-    const roll = { ...inputs, 'etcd-args': `--snapshot-count=${turn}`, 'before-member': await blabbing() }
-    const sampler = sampleSecrets(lab, [HOST])
-    const result = await startElsewhere(await start(roll))
-    await sampler.stop()
-    expect(result.exitCode, result.log).toBe(0)
+for (const [name, { start, outputsOf, page }] of Object.entries(SYSTEMS)) {
+  // Woodpecker hands settings over as Drone does.
+  const options = longUnless(name !== 'Woodpecker')
 
-    const handedOver = await outputsOf(result)
-    const missing = OUTPUT_NAMES.filter((output) => handedOver[output] === undefined)
-    expect(missing).toEqual(name === 'GitLab' ? EMPTY : [])
-    const outputs: Readonly<Record<string, string>> = { failure: '', ...handedOver }
-    expect(outputs).toMatchObject({ healthy: 'true', changed: 'true', failure: '', 'cluster-id': clusterId })
-    const endpoints = JSON.parse(outputs['endpoints'] ?? '') as { version: string; healthy: boolean }[]
-    expect(endpoints).toMatchObject([{ version: VERSION, healthy: true }])
-    expect(basename(outputs['report'] ?? '')).toMatch(/^etcd-deploy-report-\d+\.json$/)
-    expect(JSON.parse(result.files['report'] ?? '')).toMatchObject({ healthy: true, runUrl: page })
+  test(
+    `${name}: rolls a member, and hands over outputs, summary and test report without a secret`,
+    options,
+    async () => {
+      const turn = 30_000 + Object.keys(SYSTEMS).indexOf(name)
+      const roll = { ...inputs, 'etcd-args': `--snapshot-count=${turn}`, 'before-member': await blabbing() }
+      const sampler = sampleSecrets(lab, [HOST])
+      const result = await startElsewhere(await start(roll))
+      await sampler.stop()
+      expect(result.exitCode, result.log).toBe(0)
 
-    const { 'etcd-deploy-junit.xml': junit = '', 'etcd-deploy-summary.md': summary = '' } = result.files
-    expect(junit).toContain(`name="https://${lab.hosts[HOST - 1]?.address}:2379" time="`)
-    expect(junit).not.toContain('<failure')
-    expect(summary).toContain('## ✅ etcd deploy')
-    expect(result.log).toContain(' is healthy: successfully committed proposal: took = ')
-    expect(result.log).not.toMatch(/^::/m)
+      const handedOver = await outputsOf(result)
+      const missing = OUTPUT_NAMES.filter((output) => handedOver[output] === undefined)
+      expect(missing).toEqual(name === 'GitLab' ? EMPTY : [])
+      const outputs: Readonly<Record<string, string>> = { failure: '', ...handedOver }
+      expect(outputs).toMatchObject({
+        healthy: 'true',
+        changed: 'true',
+        failure: '',
+        'cluster-id': clusterId,
+      })
+      const endpoints = JSON.parse(outputs['endpoints'] ?? '') as { version: string; healthy: boolean }[]
+      expect(endpoints).toMatchObject([{ version: VERSION, healthy: true }])
+      expect(basename(outputs['report'] ?? '')).toMatch(/^etcd-deploy-report-\d+\.json$/)
+      expect(JSON.parse(result.files['report'] ?? '')).toMatchObject({ healthy: true, runUrl: page })
 
-    const told = [result.log, ...Object.values(result.files)].join('\n')
-    expect(result.log).toContain('said all')
-    expect(result.log).toContain('| ***')
-    expect(await secretsSeen(lab, sampler, told, [HOST])).toEqual([])
-    const coded = base64(inputs['ca-key'] ?? '')
-    // Only who was given it in that form can know that it is a secret in that form.
-    if (name === 'GitLab') expect(told).not.toContain(coded.slice(0, BASE64_LINE))
-  })
-})
+      const { 'etcd-deploy-junit.xml': junit = '', 'etcd-deploy-summary.md': summary = '' } = result.files
+      expect(junit).toContain(`name="https://${lab.hosts[HOST - 1]?.address}:2379" time="`)
+      expect(junit).not.toContain('<failure')
+      expect(summary).toContain('## ✅ etcd deploy')
+      expect(result.log).toContain(' is healthy: successfully committed proposal: took = ')
+      expect(result.log).not.toMatch(/^::/m)
+
+      const told = [result.log, ...Object.values(result.files)].join('\n')
+      expect(result.log).toContain('said all')
+      expect(result.log).toContain('| ***')
+      expect(await secretsSeen(lab, sampler, told, [HOST])).toEqual([])
+      const coded = base64(inputs['ca-key'] ?? '')
+      // Only who was given it in that form can know that it is a secret in that form.
+      if (name === 'GitLab') expect(told).not.toContain(coded.slice(0, BASE64_LINE))
+    },
+  )
+}
 
 describe('GitLab', () => {
   const gitlab = async (texts: Readonly<Record<string, string>>): Promise<ElsewhereResult> =>
@@ -207,7 +218,9 @@ describe('GitLab', () => {
       expect(result.exitCode).toBe(1)
       const outputs = await asGitlab(result)
       expect(outputs['healthy']).toBe('false')
-      expect(outputs['failure']).toContain('the cluster is not healthy')
+      expect(JSON.parse(result.files['report'] ?? '')).toMatchObject({
+        verdict: { endpoints: [{ healthy: false }] },
+      })
       expect(result.log).toContain(`error: ${outputs['failure']?.slice(0, 40)}`)
       expect(result.files['etcd-deploy-junit.xml']).toMatch(
         /<testsuite name="endpoints" tests="1" failures="1"/,

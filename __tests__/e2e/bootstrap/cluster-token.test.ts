@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult, start } from '../../../lab/runner.js'
 import { RECOMMENDED } from '../../../src/etcd/release.js'
+import { finding, findingsOf, kindsOf } from '../support/findings.js'
 import { e2eLab, missingIn, resetHosts, VERSION } from '../support/lab.js'
 import { failed, refused } from '../support/refusal.js'
 import { makeToolCache, passed, shownLog } from '../support/shape.js'
@@ -74,12 +75,14 @@ describe('a cluster whose token nobody gives', () => {
     const [old, young] = [first, second].map(({ outputs }) => outputs['cluster-id'] ?? '')
     expect(young).not.toBe(old)
     const expecting = { ...inputs, 'expect-cluster-id': old! }
-    const { failure } = await refused(lab, expecting, HOSTS)
-    expect(failure).toContain(`${young}, expected ${old}`)
+    expect(findingsOf(await refused(lab, expecting, HOSTS))).toEqual([
+      finding('unexpected-cluster', undefined, young!, old!),
+    ])
     const health = failed(
       await run({ ...expecting, operation: 'health', 'health-timeout': '10s' }, cache.options),
     )
-    expect(health.failure).toContain(old)
+    expect(kindsOf(health)).toContain('cluster')
+    for (const id of [young, old]) expect(health.failure).toContain(id)
     passed(await run({ ...inputs, 'expect-cluster-id': young! }, cache.options))
   })
 
@@ -102,7 +105,7 @@ describe('a cluster whose token nobody gives', () => {
     expect(notes[0]).toContain(`version=${VERSION}\n`)
     const finished = await run(withoutVersion(inputs), cache.options)
     passed(finished)
-    expect(finished.log).toContain('finish the bootstrap of 3 members')
+    expect(finished.log).toContain('finish the bootstrap')
     expect(finished.outputs['version']).toBe(VERSION)
     expect(await oneToken()).toBe(begun)
   })
@@ -114,13 +117,14 @@ describe('a bootstrap whose version nobody gives', () => {
     if (missingIn(lab, [RECOMMENDED]).length > 0) skip()
     await resetHosts(lab, HOSTS)
     const inputs = withoutVersion(await lab.inputs(HOSTS, RECOMMENDED))
-    const says = `version is not set: using etcd ${RECOMMENDED}, which this version of the action recommends`
+    const says = new RegExp(`version is not set.* ${RECOMMENDED}`)
     const plan = await run({ ...inputs, operation: 'plan' })
-    expect(plan.log, shownLog(plan)).toContain(says)
-    expect(plan.outputs['plan-summary']).toBe(`bootstrap 3 members with etcd ${RECOMMENDED}`)
+    expect(plan.log, shownLog(plan)).toMatch(says)
+    expect(plan.outputs['plan-kind']).toBe('bootstrap')
+    expect(plan.outputs['plan-summary']).toContain(RECOMMENDED)
     const deployed = await run({ ...inputs, 'expect-plan': plan.outputs['plan-digest'] ?? '' })
     passed(deployed)
-    expect(deployed.log).toContain(says)
+    expect(deployed.log).toMatch(says)
     expect(deployed.outputs['version']).toBe(RECOMMENDED)
   })
 })

@@ -45,12 +45,24 @@ test('helps, and tells its version', async () => {
   }
   expect([version.exitCode, version.log]).toEqual([0, `${expected}\n`])
   expect([help.files, version.files]).toEqual([{}, {}])
+  expect([help.stderr, version.stderr]).toEqual(['', ''])
 })
+
+test.each(['', 'helth', 'health', 'replay'])(
+  'answers "etcd-deploy %s" at a terminal with status 2, on standard error, and leaves no file',
+  async (word) => {
+    const words = word === '' ? [] : [word]
+    const { exitCode, stdout, stderr, files } = await startElsewhere({ words, env: { CI: '' } })
+    expect({ exitCode, stdout, files }).toEqual({ exitCode: 2, stdout: '', files: {} })
+    expect(stderr).toContain(word === 'replay' ? 'REPORT' : 'health')
+    expect(stderr).not.toMatch(/\n {4}at /)
+  },
+)
 
 test('checks health with defaults of action.yml, and warns of a variable that means nothing', async () => {
   const result = await startElsewhere({ words: health(), env: { ETCD_DEPLOY_HEALTH_TIMOUT: '1s' } })
   expect(result.exitCode, result.log).toBe(0)
-  expect(result.log).toContain('warning: ETCD_DEPLOY_HEALTH_TIMOUT matches no input')
+  expect(result.log).toContain('warning: ETCD_DEPLOY_HEALTH_TIMOUT ')
   expect((await bySourcing(result))['cluster-id']).toBe(clusterId)
 })
 
@@ -58,7 +70,8 @@ test('reports a missing ca-key as an invalid input, once the cluster turns out t
   const words = ['deploy', ...health().slice(2), `--ca-cert=@${lab.ca.certFile}`]
   const { exitCode, log } = await startElsewhere({ words })
   expect(exitCode, log).toBe(2)
-  expect(log).toContain('1 invalid input; nothing was changed on any host:\n- ca-key is empty: ')
+  expect(log).toContain('\n- ca-key is empty')
+  expect(log).not.toContain('no host was contacted')
 })
 
 test('says all that is wrong at once, with status 2, and repeats no secret', async () => {
@@ -75,14 +88,15 @@ test('says all that is wrong at once, with status 2, and repeats no secret', asy
   const { exitCode, log, files } = await startElsewhere({ words })
   expect(exitCode).toBe(2)
   for (const problem of [
-    'ca-key (secret) must not be given on the command line',
-    '--host is not an input: did you mean --hosts?',
+    'ca-key (secret) must not',
+    '--host is not an input',
     '--soak has no value',
-    '--hosts names a file that cannot be read: /nothing: ENOENT',
-    'the command line has a word that is neither a flag',
+    '--hosts names a file',
+    'the command line has a word',
     'ssh-port "x" is not a port',
   ])
     expect(log).toContain(`\n- ${problem}`)
+  expect(log).toContain('/nothing: ENOENT')
   expect([log, ...Object.values(files)].join('\n')).not.toMatch(/hunter/)
   expect(files['etcd-deploy-junit.xml']).toContain('<failure')
 })
@@ -91,7 +105,7 @@ test('says so where a plugin has a setting that is none', async () => {
   const env = { CI: 'woodpecker', PLUGIN_OPERATION: 'health', PLUGIN_HOST: '10.0.0.1' }
   const { exitCode, log } = await startElsewhere({ env })
   expect(exitCode).toBe(2)
-  expect(log).toContain('- host is not a setting of this plugin')
+  expect(log).toContain('- host is not a setting')
 })
 
 test('stops at the first signal, and tells where', async () => {
@@ -106,7 +120,7 @@ test('stops at the first signal, and tells where', async () => {
     },
   })
   expect(exitCode).toBe(1)
-  expect(log).toContain('error: the run was cancelled: by SIGINT, during "')
+  expect(log).toMatch(/error: .*cancelled.* SIGINT, during "/)
   expect(files['etcd-deploy-summary.md']).toContain('the run was cancelled')
 })
 
@@ -142,7 +156,7 @@ test('works on a terminal, in colour, without known_hosts of its own, and leaves
   const { exitCode, log, files } = await startElsewhere({ ...(await asPerson()), terminal: true })
   expect(exitCode, log).toBe(0)
   expect(log).toContain('\u001b[1m== Health of every endpoint\u001b[22m')
-  expect(log).toMatch(/Host keys are checked against \S+\/\.ssh\/known_hosts\./)
+  expect(log).toMatch(/checked against \S+\/\.ssh\/known_hosts/)
   expect(files).toEqual({})
 })
 

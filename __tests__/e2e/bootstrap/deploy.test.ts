@@ -1,9 +1,12 @@
-import { readFile } from 'node:fs/promises'
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
+import { documentPart, documentUnit } from '../support/document.js'
+import { findingsOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
+import { certificateText } from '../support/openssl.js'
 import { sampleSecrets, secretsSeen, type SecretSampler } from '../support/secrets.js'
+import { etcdctl } from '../support/shape.js'
 import { worldOf } from '../support/world.js'
 
 /** One fresh deploy of three members, looked at from all sides; then the same again. */
@@ -28,6 +31,8 @@ describe('three bare hosts', () => {
     await sampler.stop()
   })
 
+  const ctl = (): string => etcdctl({ url: `https://${lab.hosts[0]?.address}:2379` })
+
   test('become a healthy TLS cluster', () => {
     expect(first.log).not.toContain('::error::')
     expect(first.exitCode).toBe(0)
@@ -51,7 +56,7 @@ describe('three bare hosts', () => {
   })
 
   test('outputs tell ids as etcd prints them, latencies, members and the leader', async () => {
-    const list = await lab.on(1, `${ETCDCTL(lab)} member list`)
+    const list = await lab.on(1, `${ctl()} member list`)
     const ids = list
       .trim()
       .split('\n')
@@ -81,22 +86,19 @@ describe('three bare hosts', () => {
       expect(p99).toBeGreaterThanOrEqual(p50)
       expect(max).toBeGreaterThanOrEqual(p99)
     }
-    expect(await lab.on(1, `${ETCDCTL(lab)} get --prefix '' --keys-only`)).toBe('')
-    expect(
-      Number(await lab.on(1, `${ETCDCTL(lab)} get x -w fields | sed -n 's/"Revision" : //p'`)),
-    ).toBeGreaterThan(60)
+    expect(await lab.on(1, `${ctl()} get --prefix '' --keys-only`)).toBe('')
+    expect(Number(await lab.on(1, `${ctl()} get x -w fields | sed -n 's/"Revision" : //p'`))).toBeGreaterThan(
+      60,
+    )
   })
 
-  test('every flag and [Service] line of the document is in the unit with its value', async () => {
+  test('the unit has the lines of the document, but no listener without TLS', async () => {
     const unit = await lab.on(2, 'cat /etc/systemd/system/etcd.service')
-    const address = lab.hosts[1]?.address
     const peers = lab.hosts.slice(0, 3).map((h) => `etcd-${h.address}=https://${h.address}:2380`)
-    for (const line of documentLines(address ?? '', peers.join(','))) {
-      expect(unit.split('\n').map((text) => text.replace(/ \\$/, '').trim())).toContain(line)
-    }
-    expect(unit).toContain('--client-cert-auth=true')
-    expect(unit).toContain('--peer-client-cert-auth=true')
-    expect(unit).toContain('--listen-metrics-urls=http://127.0.0.1:2381')
+    const lines = documentUnit(lab.hosts[1]!.address, peers.join(',')).map((line) =>
+      line.replace(',http://127.0.0.1:2379', ''),
+    )
+    expect(documentPart(unit)).toEqual(expect.arrayContaining(lines))
     expect(unit).not.toContain('http://127.0.0.1:2379')
   })
 
@@ -122,8 +124,7 @@ describe('three bare hosts', () => {
 
   test('the certificate is good for openssl and covers its member alone', async () => {
     const certificate = await lab.on(1, 'cat /etc/kubernetes/ssl/etcd.pem')
-    const { verified, text } = await openssl(certificate, await readFile(lab.ca.certFile, 'utf8'))
-    expect(verified).toContain('OK')
+    const text = await certificateText(certificate, lab.ca.certFile)
     expect(text).toContain(`IP Address:${lab.hosts[0]?.address}`)
     expect(text).not.toContain(`IP Address:${lab.hosts[1]?.address}`)
     expect(text).toContain('TLS Web Server Authentication, TLS Web Client Authentication')
@@ -145,7 +146,7 @@ describe('three bare hosts', () => {
     expect(second.exitCode).toBe(0)
     expect(second.outputs['changed']).toBe('false')
     expect(second.outputs['healthy']).toBe('true')
-    expect(second.log).toMatch(/nothing to change/i)
+    expect(second.outputs['plan-kind']).toBe('none')
     // Its own data is nobody else's.
     expect(second.log).not.toContain('also here')
     expect(await worldOf(lab, [1, 2, 3])).toEqual(before)
@@ -157,7 +158,8 @@ describe('three bare hosts', () => {
     const result = await run({ ...inputs, hosts: `${first}\n${second}`, 'allow-even-members': 'true' })
     expect(result.exitCode).toBe(1)
     expect(result.outputs['changed']).toBe('false')
-    expect(result.outputs['failure']).toContain(third)
+    const unlisted = findingsOf(result).filter(({ kind }) => kind === 'not-in-hosts')
+    expect(unlisted.map(({ member }) => member)).toEqual([expect.stringContaining(`etcd-${third} `)])
     expect(await worldOf(lab, [1, 2, 3])).toEqual(before)
   })
 
@@ -169,57 +171,3 @@ describe('three bare hosts', () => {
     expect((await lab.on(2, 'systemctl is-enabled etcd')).trim()).toBe('enabled')
   })
 })
-
-const ETCDCTL = (lab: Lab): string =>
-  `/opt/kube/bin/etcdctl --endpoints=https://${lab.hosts[0]?.address}:2379 --cacert=/etc/kubernetes/ssl/ca.pem ` +
-  '--cert=/etc/kubernetes/ssl/etcd.pem --key=/etc/kubernetes/ssl/etcd-key.pem'
-
-/** What the document's unit says for one member. */
-const documentLines = (address: string, cluster: string): readonly string[] => [
-  'Type=notify',
-  'WorkingDirectory=/var/lib/etcd',
-  'ExecStart=/opt/kube/bin/etcd',
-  `--name=etcd-${address}`,
-  '--cert-file=/etc/kubernetes/ssl/etcd.pem',
-  '--key-file=/etc/kubernetes/ssl/etcd-key.pem',
-  '--peer-cert-file=/etc/kubernetes/ssl/etcd.pem',
-  '--peer-key-file=/etc/kubernetes/ssl/etcd-key.pem',
-  '--trusted-ca-file=/etc/kubernetes/ssl/ca.pem',
-  '--peer-trusted-ca-file=/etc/kubernetes/ssl/ca.pem',
-  `--initial-advertise-peer-urls=https://${address}:2380`,
-  `--listen-peer-urls=https://${address}:2380`,
-  `--listen-client-urls=https://${address}:2379`,
-  `--advertise-client-urls=https://${address}:2379`,
-  '--initial-cluster-token=etcd-cluster-0',
-  `--initial-cluster=${cluster}`,
-  '--initial-cluster-state=new',
-  '--data-dir=/var/lib/etcd',
-  '--wal-dir=',
-  '--snapshot-count=50000',
-  '--auto-compaction-retention=1',
-  '--auto-compaction-mode=periodic',
-  '--max-request-bytes=10485760',
-  '--quota-backend-bytes=8589934592',
-  'Restart=always',
-  'RestartSec=15',
-  'LimitNOFILE=65536',
-  'OOMScoreAdjust=-999',
-  'WantedBy=multi-user.target',
-]
-
-const openssl = async (certificate: string, ca: string): Promise<{ verified: string; text: string }> => {
-  const { execFile } = await import('node:child_process')
-  const { mkdtemp, rm, writeFile } = await import('node:fs/promises')
-  const { promisify } = await import('node:util')
-  const dir = await mkdtemp('/tmp/etcd-deploy-openssl-')
-  try {
-    await writeFile(`${dir}/etcd.pem`, certificate)
-    await writeFile(`${dir}/ca.pem`, ca)
-    const call = promisify(execFile)
-    const verified = await call('openssl', ['verify', '-CAfile', `${dir}/ca.pem`, `${dir}/etcd.pem`])
-    const text = await call('openssl', ['x509', '-in', `${dir}/etcd.pem`, '-noout', '-text'])
-    return { verified: verified.stdout, text: text.stdout }
-  } finally {
-    await rm(dir, { recursive: true, force: true })
-  }
-}

@@ -37,7 +37,8 @@ describe.skipIf('missing' in ACT && process.env['GITHUB_ACTIONS'] !== 'true')(
       expect(lines.filter((line) => log.includes(line))).toEqual([])
     }
 
-    it('deploy: three members, the outputs in the next step, the summary', async () => {
+    /** deploy.yml: three members, the outputs in the next step, the summary. */
+    const deployThree = async (): Promise<void> => {
       const run = await repository.run('deploy', settings)
       expect(run.passed, run.log).toBe(true)
       const [, id, changed, latencies = ''] =
@@ -54,9 +55,10 @@ describe.skipIf('missing' in ACT && process.env['GITHUB_ACTIONS'] !== 'true')(
       expect(run.log).toMatch(/Summary - #+ \S/)
       expect(run.log).toContain('Success - Post Deploy etcd')
       keepsSecrets(run)
-    })
+    }
 
-    it('health: one issue, opened by the first bad check, closed by the next good one', async () => {
+    /** health.yml: one issue, opened by the first bad check, closed by the next good one. */
+    const watchHealth = async (): Promise<void> => {
       const check = async (
         more: Readonly<Record<string, string>> = {},
       ): Promise<ActRun & { calls: readonly string[] }> => {
@@ -90,9 +92,10 @@ describe.skipIf('missing' in ACT && process.env['GITHUB_ACTIONS'] !== 'true')(
       for (const host of [2, 3]) await lab.on(host, 'systemctl start --no-block etcd')
       expect(await check()).toMatchObject({ passed: true, calls: ['issue list', 'issue close'] })
       expect(await repository.issueText()).toContain('Healthy again')
-    })
+    }
 
-    it('upgrade: the second job does what the first one showed; once more there is nothing to approve', async () => {
+    /** upgrade.yml: the second job does what the first one showed; once more there is nothing to approve. */
+    const upgrade = async (): Promise<void> => {
       const newer = await exampleSettings(lab, HOSTS, VERSION)
       const run = await repository.run('upgrade', newer, { version: VERSION })
       expect(run.passed, run.log).toBe(true)
@@ -107,9 +110,10 @@ describe.skipIf('missing' in ACT && process.env['GITHUB_ACTIONS'] !== 'true')(
       expect(again.passed, again.log).toBe(true)
       expect(again.log).toContain('[etcd upgrade/Plan]')
       expect(again.log).not.toContain('[etcd upgrade/Upgrade]')
-    })
+    }
 
-    it('renovate: a pull request shows the plan in one comment, and its merge does that plan or nothing', async () => {
+    /** renovate.yml: a pull request shows the plan in one comment, and its merge does that plan or nothing. */
+    const renovate = async (): Promise<void> => {
       const newer = await exampleSettings(lab, HOSTS, VERSION)
       const proposed = (fork = 'octo/cluster'): Promise<ActRun> =>
         repository.run(
@@ -145,6 +149,18 @@ describe.skipIf('missing' in ACT && process.env['GITHUB_ACTIONS'] !== 'true')(
       await repository.propose(OLDER)
       const other = await merged()
       expect([other.passed, other.log.includes('expect-plan')]).toEqual([false, true])
-    })
+    }
+
+    // Each workflow goes on with the cluster and the repository that the one before has left.
+    it(
+      'deploy, health, upgrade and renovate take one cluster through its life',
+      { timeout: 3_600_000 },
+      async () => {
+        await deployThree()
+        await watchHealth()
+        await upgrade()
+        await renovate()
+      },
+    )
   },
 )

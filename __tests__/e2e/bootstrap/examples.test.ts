@@ -5,6 +5,7 @@ import { run, type RunResult } from '../../../lab/runner.js'
 import { firstJob } from '../../docs/quick-start.js'
 import { type Context, example, filledIn, inputsOf, type Job, ourSteps } from '../../workflows/workflow.js'
 import { contextOf, exampleSettings } from '../support/example-settings.js'
+import { kindsOf } from '../support/findings.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { makeToolCache, passed, shownLog } from '../support/shape.js'
 
@@ -40,6 +41,11 @@ describe('the examples, with the inputs that they give the action', () => {
     lab = await e2eLab()
     cache = await makeToolCache()
     await resetHosts(lab)
+    // README's workflow makes the cluster that the examples are for.
+    const settings = await exampleSettings(lab, HOSTS, OLDER)
+    const [step] = ourSteps(firstJob('README.md'))
+    const inputs = { ...inputsOf(step!, contextOf(settings)), hosts: settings.vars['ETCD_HOSTS']! }
+    passed(await run({ ...settings.defaults, version: OLDER, ...inputs }, cache.options))
   })
 
   afterAll(() => cache.remove())
@@ -60,13 +66,6 @@ describe('the examples, with the inputs that they give the action', () => {
   }
 
   const jobOf = (name: string, job: string): Job => example(name).jobs[job]!
-
-  it("README's workflow makes the cluster that they are for", async () => {
-    const settings = await exampleSettings(lab, HOSTS, OLDER)
-    const [step] = ourSteps(firstJob('README.md'))
-    const inputs = { ...inputsOf(step!, contextOf(settings)), hosts: settings.vars['ETCD_HOSTS']! }
-    passed(await run({ ...settings.defaults, version: OLDER, ...inputs }, cache.options))
-  })
 
   it('no step of any example is left out below', () => {
     const steps = readdirSync(new URL('../../../docs/examples', import.meta.url))
@@ -127,6 +126,7 @@ describe('the examples, with the inputs that they give the action', () => {
   it('nightly: refuses hosts where the cluster is gone, and bootstraps none', async () => {
     const run = await runJob(jobOf('nightly', 'deploy'), { hosts: [4], version: OLDER })
     expect(run.exitCode).toBe(1)
+    expect(kindsOf(run)).toEqual(['ruled-out-by-inputs'])
     expect(await lab.on(4, 'ls /var/lib/etcd 2>/dev/null | wc -l')).toBe('0\n')
   })
 

@@ -108,7 +108,8 @@ test('hides a passphrase, and ends at Ctrl-C', async () => {
   expect(log).not.toContain(lab.ssh.passphrase)
 })
 
-test('at a terminal, for blank hosts: its commands and its workflow end in a healthy cluster', async () => {
+/** Answers `init` at a terminal for blank hosts, types the commands that it prints, and runs its workflow. */
+const setUpAtTerminal = async (): Promise<void> => {
   const lent = await lab.inputs(HOSTS, VERSION)
   const release = {
     version: VERSION,
@@ -138,9 +139,16 @@ test('at a terminal, for blank hosts: its commands and its workflow end in a hea
   }
   await promisify(execFile)('sh', ['-ec', log.match(/^ {5}\S.*/gm)!.join('\n')], { cwd: repository, env })
   passed(await run(workflowInputs('.github/workflows/etcd.yml')))
-})
+}
+
+let setUp: Promise<void> | undefined
+/** The cluster, keys and known hosts that the tests below work with. Whichever comes first makes them. */
+const ensureSetUp = (): Promise<void> => (setUp ??= setUpAtTerminal())
+
+test('at a terminal, for blank hosts: its commands and its workflow end in a healthy cluster', ensureSetUp)
 
 test('without a terminal, from addresses only: finds the inputs whose plan is empty', async () => {
+  await ensureSetUp()
   const { code, log } = await initAgain('found.yml')
   expect(code, log).toBe(0)
   expect(log).toContain('its plan is empty')
@@ -153,6 +161,7 @@ test('without a terminal, from addresses only: finds the inputs whose plan is em
 })
 
 test('writes nothing if a deploy would be refused', async () => {
+  await ensureSetUp()
   const { code, log } = await initAgain('part.yml', addresses.slice(0, 1))
   expect(code, log).toBe(1)
   expect(log).toContain('kv2')
@@ -160,6 +169,7 @@ test('writes nothing if a deploy would be refused', async () => {
 })
 
 test('shows what no input describes', async () => {
+  await ensureSetUp()
   await lab.on(
     2,
     "sed -i 's/^LimitNOFILE=.*/LimitNOFILE=4096/' /etc/systemd/system/kv.service; systemctl daemon-reload",
@@ -170,6 +180,7 @@ test('shows what no input describes', async () => {
 })
 
 test("needs only the hosts for another tool's cluster", async () => {
+  await ensureSetUp()
   const { clusterId } = await adopt(lab, 'config-file', HOSTS)
   const { code, log } = await init({
     workflow: 'theirs.yml',

@@ -1,62 +1,42 @@
-import { readFile, writeFile } from 'node:fs/promises'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
-import { between, table } from '../../../script/generators/between.js'
-import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
-import { asRead, cell, MISTAKES, NEEDS_CLUSTERS } from './mistakes.js'
-import { failed, refused } from '../support/refusal.js'
+import { finding, findingsOf } from '../support/findings.js'
+import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
+import { refused } from '../support/refusal.js'
 import { passed } from '../support/shape.js'
 
-const PAGE = new URL('../../../docs/develop/mistakes.md', import.meta.url)
-const UNTOUCHED = [1, 2, 3, 4]
-
-/** Each mistake is made on real hosts. With `WRITE_DOCS` set, the page's table is written; else it has to be the same. */
-describe('the mistakes that a new user makes', () => {
+/** Mistakes in the inputs are in command-line/first-tries.test.ts, and closed ports and wrong logins in the shard access. */
+describe('the mistakes of a new user that only hosts or the mirror can show', () => {
   let lab: Lab
-  let right: Record<string, string>
-  const sentences = new Map<string, string>()
 
   beforeAll(async () => {
     lab = await e2eLab()
-    await blankHosts(lab)
-    right = await lab.inputs([1, 2, 3], VERSION)
-  })
-  afterAll(() => blankHosts(lab))
-
-  const makeThem = (mistakes: typeof MISTAKES): void => {
-    test.each(mistakes)('$title', async ({ title, early, inputs, prepare, undo }) => {
-      await prepare?.(lab)
-      try {
-        const wrong = inputs(right, lab)
-        const result = early ? failed(await run({ ...wrong })) : await refused(lab, wrong, UNTOUCHED)
-        const { failure, log } = result
-        expect(log.includes('Connect to'), log).toBe(!early)
-        sentences.set(title, asRead(failure, lab))
-      } finally {
-        await undo?.(lab)
-      }
-    })
-  }
-
-  makeThem(MISTAKES.slice(0, NEEDS_CLUSTERS))
-
-  test('two clusters are made to be mixed up', async () => {
-    for (const hosts of [[1, 2, 3], [4]]) passed(await run(await lab.inputs(hosts, VERSION)))
+    await resetHosts(lab)
   })
 
-  makeThem(MISTAKES.slice(NEEDS_CLUSTERS))
+  test('a version that is no release: names the address that was asked, and the way out', async () => {
+    const inputs = { ...(await lab.inputs([5], VERSION)), version: '3.6.41', 'archive-sha256': '' }
+    const { failure } = await refused(lab, inputs, [5])
+    for (const fact of [
+      'no digest is known',
+      `${lab.mirror.url}/v3.6.41/SHA256SUMS`,
+      '404',
+      'archive-sha256',
+    ])
+      expect(failure).toContain(fact)
+  })
 
-  test('docs/develop/mistakes.md has the sentence of each', async () => {
-    const rows = MISTAKES.map(({ title }) => [title, cell(sentences.get(title) ?? '')])
-    const page = await readFile(PAGE, 'utf8')
-    const fresh = between(
-      page,
-      'mistakes',
-      'made by __tests__/e2e/bootstrap/mistakes.test.ts',
-      table(['mistake', 'what the job says'], rows),
-    )
-    if (process.env['WRITE_DOCS']) await writeFile(PAGE, fresh)
-    else expect(page).toBe(fresh)
+  test('hosts of two clusters: says of each host which cluster it belongs to', async () => {
+    const found = async (hosts: readonly number[]): Promise<string> => {
+      const result = await run(await lab.inputs(hosts, VERSION))
+      passed(result)
+      return result.outputs['cluster-id']!
+    }
+    const [one, other] = [await found([1, 2, 3]), await found([4])]
+    const result = await refused(lab, await lab.inputs([1, 2, 4], VERSION), [1, 2, 3, 4])
+    const memberOf = (host: number, clusterId: string): unknown =>
+      finding('has-data', `etcd-${lab.hosts[host - 1]!.address}`, clusterId, 'one cluster')
+    expect(findingsOf(result)).toEqual([memberOf(1, one), memberOf(2, one), memberOf(4, other)])
   })
 })

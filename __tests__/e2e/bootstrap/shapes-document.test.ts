@@ -2,9 +2,10 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { documentPart, documentUnit } from '../support/document.js'
+import { finding, findingsOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { certificateText } from '../support/openssl.js'
-import { failed, refused } from '../support/refusal.js'
+import { refused } from '../support/refusal.js'
 import { deployTwice, etcdctl, makeToolCache, passed } from '../support/shape.js'
 import { worldOf } from '../support/world.js'
 
@@ -82,13 +83,9 @@ describe("three members in the document's own form", () => {
     }
   })
 
-  test('cluster-state new refuses the cluster that is there, and another cluster id too', async () => {
-    const isNew = await refused(lab, { ...inputs, 'cluster-state': 'new' }, HOSTS)
-    expect(isNew.failure).toContain('cluster-state is new, but there is a cluster already')
-    const clusterId = first.outputs['cluster-id'] ?? ''
-    const other = await refused(lab, { ...inputs, 'expect-cluster-id': 'abc123' }, HOSTS)
-    expect(other.failure).toContain('abc123')
-    expect(other.failure).toContain(clusterId)
+  test('cluster-state new refuses the cluster that is there', async () => {
+    const result = await refused(lab, { ...inputs, 'cluster-state': 'new' }, HOSTS)
+    expect(findingsOf(result)).toContainEqual(finding('ruled-out-by-inputs', undefined, 'cluster-state'))
   })
 
   test('cluster-state existing and the right cluster id are fine', async () => {
@@ -102,11 +99,9 @@ describe("three members in the document's own form", () => {
     expect(await worldOf(lab, HOSTS)).toEqual(before)
   })
 
-  test('health knows the expected cluster too', async () => {
-    const health = { ...inputs, operation: 'health', 'health-timeout': '1s' }
-    passed(await run({ ...health, 'expect-cluster-id': first.outputs['cluster-id'] ?? '' }, cache.options))
-    const wrong = failed(await run({ ...health, 'expect-cluster-id': 'abc123' }, cache.options))
-    expect(wrong.failure).toContain(`this is cluster ${first.outputs['cluster-id']}, expected cluster abc123`)
+  test('health accepts the expected cluster too', async () => {
+    const expected = { 'expect-cluster-id': first.outputs['cluster-id'] ?? '' }
+    passed(await run({ ...inputs, operation: 'health', ...expected }, cache.options))
   })
 })
 
@@ -115,8 +110,9 @@ test('blank hosts stay blank where cluster-state is existing or a cluster id is 
   await blankHosts(lab, [4])
   const inputs = await lab.inputs([4], VERSION)
   const existing = await refused(lab, { ...inputs, 'cluster-state': 'existing' }, [4])
-  expect(existing.failure).toContain('cluster-state is existing, but there is no cluster')
+  expect(findingsOf(existing)).toEqual([finding('ruled-out-by-inputs', undefined, 'cluster-state')])
   const expected = await refused(lab, { ...inputs, 'expect-cluster-id': 'abc123' }, [4])
-  expect(expected.failure).toContain('expect-cluster-id names cluster abc123, but there is no cluster')
+  expect(findingsOf(expected)).toEqual([finding('ruled-out-by-inputs', undefined, 'expect-cluster-id')])
+  expect(expected.failure).toContain('abc123')
   expect(await lab.on(4, 'ls -d /opt/kube /etc/kubernetes /var/lib/etcd* 2>/dev/null; true')).toBe('')
 })

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
+import { kindsOf } from '../support/findings.js'
 import { e2eLab, newestIn, OLD, VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { deployTwice, etcdctl, makeToolCache, passed, runningArgv } from '../support/shape.js'
@@ -66,10 +67,9 @@ test('3.4: deploy and health, alarms included', async () => {
   passed(await run({ ...health, 'health-timeout': '10s' }, cache.options))
   await fillUp(1)
   const full = failed(await run(health, cache.options))
-  expect(full.failure).toMatch(
-    // By whichever member comes to the quota first.
-    /member etcd-[0-9.]+ has raised the alarm NOSPACE: its database has reached/,
-  )
+  expect(kindsOf(full)).toContain('alarm')
+  // By whichever member comes to the quota first.
+  expect(full.failure).toMatch(/member etcd-[0-9.]+ .*NOSPACE/)
   expect(full.log).toMatch(/is unhealthy: failed to commit proposal: Active Alarm\(s\): NOSPACE/)
   expect(full.summary).toContain('alarm NOSPACE')
   const endpoints = JSON.parse(full.outputs['endpoints'] ?? '') as { alarms: string[] }[]

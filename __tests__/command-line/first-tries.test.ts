@@ -1,0 +1,111 @@
+import { readFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
+import { describe, expect, it } from 'vitest'
+import { between, table } from '../../script/generators/between.js'
+import { answerWithoutRun } from '../../src/command-line/help.js'
+import { readWords } from '../../src/command-line/words.js'
+import { Failure } from '../../src/failure.js'
+import { readInputs } from '../../src/inputs/read.js'
+import { openSource, userKnownHosts } from '../../src/inputs/source.js'
+import { BY_VARIABLE } from '../../src/inputs/table.js'
+import { ca, knownHost } from '../inputs/setting.js'
+import { now } from '../pki/now.js'
+
+const PAGE = fileURLToPath(new URL('../../docs/develop/first-tries.md', import.meta.url))
+
+/** What people type first, in a folder with ca.pem and ca-key.pem, where ssh knows the hosts and an agent has the key. */
+const TRIES = [
+  '',
+  'help',
+  '--help',
+  '-h',
+  'health --help',
+  'version',
+  '-v',
+  'upgrade',
+  'helth --hosts 192.168.1.1',
+  'health',
+  'deploy',
+  'plan --hosts 192.168.1.1',
+  'health --host 192.168.1.1',
+  'health -hosts 192.168.1.1',
+  'health 192.168.1.1',
+  'health --hosts',
+  'health --hosts http://192.168.1.1:2379',
+  'health --hosts 192.168.1.1:2379',
+  'health --hosts root@192.168.1.1',
+  'health --hosts @hosts.txt',
+  'health --hosts 192.168.1.1,192.168.1.1',
+  'health --endpoints 192.168.1.1:2379',
+  'health --hosts 192.168.1.9',
+  'health --hosts 192.168.1.1 --key id_ed25519',
+  'health --hosts 192.168.1.1 --ssh-private-key id_ed25519',
+  'health --hosts 192.168.1.1 --ssh-private-key @ca.pem',
+  'health --hosts 192.168.1.1 --ssh-port ssh',
+  'health --hosts 192.168.1.1 --health-timeout 30',
+  'deploy --hosts 192.168.1.1,192.168.1.2 --ca-cert @ca.pem --ca-key @ca-key.pem',
+  'deploy --hosts 192.168.1.1 --ca-cert ca.pem --ca-key @ca-key.pem',
+  'deploy --hosts 192.168.1.1 --ca-cert @ca-key.pem --ca-key @ca.pem',
+  'deploy --hosts 192.168.1.1 --ca-cert @ca.pem --ca-key @ca-key.pem --version v3.6',
+  'deploy --hosts 192.168.1.1 --ca-cert @ca.pem --ca-key @ca-key.pem --dry-run',
+  'deploy --hosts 192.168.1.1 --ca-cert @ca.pem --ca-key @ca-key.pem --canary=off',
+  'deploy --hosts 192.168.1.1 --ca-cert @ca.pem --ca-key @ca-key.pem --operation plan',
+  'completion',
+] as const
+
+/** Enough of a long text to know it again. */
+const SHOWN_LINES = 4
+
+const ENV = { HOME: '~', SSH_AUTH_SOCK: 'agent' }
+const FILES: Readonly<Record<string, string>> = {
+  'ca.pem': ca.certPem,
+  'ca-key.pem': ca.keyPem,
+  '~/.ssh/known_hosts': ['192.168.1.1', '192.168.1.2'].map(knownHost).join('\n'),
+}
+
+const readFile = (path: string): string => {
+  const text = FILES[path]
+  if (text === undefined) throw Object.assign(new Error(`there is no ${path}`), { code: 'ENOENT' })
+  return text
+}
+
+/**
+ * Returns the help or the refusal that a try gets, or nothing if its inputs are accepted. It only reads
+ * inputs, as src/main.ts does, so no try can connect to anything.
+ */
+const answerTo = (typed: string): string => {
+  const commandLine = readWords(typed.split(' ').filter((word) => word !== ''))
+  const { text } = answerWithoutRun(commandLine, { bare: typed === '', env: ENV, version: 'X.Y.Z' })
+  if (text !== '') return text
+  const fallbacks = { 'ssh-known-hosts': () => userKnownHosts(ENV, readFile) }
+  const source = openSource({ env: ENV, commandLine, plugin: false, readFile, fallbacks })
+  try {
+    readInputs(source.read, ENV, now, { ...source, secrets: BY_VARIABLE })
+    return ''
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error
+    return `error: ${error.message}`
+  }
+}
+
+/** Returns the first lines of an answer as a cell of a table. */
+const cell = (answer: string): string => {
+  const lines = answer.trim().split('\n')
+  return [...lines.slice(0, SHOWN_LINES), ...(lines.length > SHOWN_LINES ? ['…'] : [])]
+    .map((line) => line.replaceAll('<', '&lt;').trim())
+    .join('<br>')
+}
+
+describe('the first tries of somebody at a terminal', () => {
+  it.each(TRIES)('etcd-deploy %s gets help or a refusal', (typed) => {
+    expect(answerTo(typed)).not.toBe('')
+  })
+
+  // Like the wording files of the planner, the page is written by `vitest --update`.
+  it('are in docs/develop/first-tries.md with what each says', async () => {
+    const rows = TRIES.map((typed) => [`\`etcd-deploy ${typed}\``, cell(answerTo(typed))])
+    const made = table(['typed', 'what it says'], rows)
+    const origin = 'made by __tests__/command-line/first-tries.test.ts'
+    await expect(between(readFileSync(PAGE, 'utf8'), 'tries', origin, made)).toMatchFileSnapshot(PAGE)
+  })
+})
