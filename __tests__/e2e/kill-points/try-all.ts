@@ -1,7 +1,19 @@
 import { existsSync } from 'node:fs'
 import { appendFile, readFile } from 'node:fs/promises'
 import { type KillPoint, killPoints, oneOfEachKind, pointName } from '../support/roll-kill-points.js'
-import type { Endured, Victims } from '../support/roll-kill.js'
+import { type Endured, lineOf, type Victims } from '../support/roll-kill.js'
+
+/** Points whose name matches are tried. `script/kill-points` sets this variable and the next two. */
+const FILTER = new RegExp(process.env['E2E_KILL_POINTS'] ?? '')
+/** Has a line for each point. Those that went well are not tried again. */
+const RESULTS_FILE = process.env['E2E_KILL_RESULTS'] ?? ''
+/** No point is begun after so long. */
+const MINUTES = Number(process.env['E2E_KILL_MINUTES'])
+
+/** The options of a test that tries all points, which takes hours. */
+export const UNHURRIED = { timeout: 24 * 3600_000 }
+
+const say = (line: string): void => void process.stdout.write(`${line}\n`)
 
 /** One line of the results. */
 interface Tried extends Endured {
@@ -13,29 +25,15 @@ export interface Enumeration {
   readonly clusters: readonly Pick<Victims, 'record' | 'kill'>[]
   /** What is done to them, before the name of each point; absent: a roll. */
   readonly of?: string
-  /** Points whose name it matches are tried. */
-  readonly filter: RegExp
-  /** A line for each point; those in it that went well are not tried again. */
-  readonly resultsFile: string
-  /** No point is begun after so long. */
-  readonly minutes: number
-  readonly say: (line: string) => void
 }
 
 /** Tries all points, says how each went, and how many there were. Gives what is not as it should be. */
-export const tryAll = async ({
-  clusters,
-  of,
-  filter,
-  resultsFile,
-  minutes,
-  say,
-}: Enumeration): Promise<readonly string[]> => {
+export const tryAll = async ({ clusters, of }: Enumeration): Promise<readonly string[]> => {
   const nameOf = (point: KillPoint): string => `${of === undefined ? '' : `${of}: `}${pointName(point)}`
-  const end = Date.now() + minutes * 60_000
+  const end = Date.now() + MINUTES * 60_000
   const all = killPoints(await clusters[0]!.record())
-  const results = existsSync(resultsFile)
-    ? (await readFile(resultsFile, 'utf8'))
+  const results = existsSync(RESULTS_FILE)
+    ? (await readFile(RESULTS_FILE, 'utf8'))
         .split('\n')
         .filter((line) => line !== '')
         .map((line) => JSON.parse(line) as Tried)
@@ -43,7 +41,7 @@ export const tryAll = async ({
   const tried = new Map(results.map((result) => [result.point, result]))
   const isDue = (point: KillPoint): boolean => {
     const name = nameOf(point)
-    return filter.test(name) && tried.get(name)?.problems.length !== 0
+    return FILTER.test(name) && tried.get(name)?.problems.length !== 0
   }
   // One of each kind first: what is wrong shows sooner.
   const queue = [...new Set([...oneOfEachKind(all), ...all])].filter(isDue)
@@ -52,13 +50,13 @@ export const tryAll = async ({
     for (let point = queue.shift(); point && Date.now() < end; point = queue.shift()) {
       const result = { point: nameOf(point), ...(await victims.kill(point)) }
       tried.set(result.point, result)
-      await appendFile(resultsFile, `${JSON.stringify(result)}\n`)
-      say(lineOf(result))
+      await appendFile(RESULTS_FILE, `${JSON.stringify(result)}\n`)
+      say(lineOf(result.point, result))
     }
   }
   await Promise.all(clusters.map(work))
   const done = all.flatMap((point) => tried.get(nameOf(point)) ?? [])
-  for (const [at, result] of done.entries()) say(`${at + 1}. ${lineOf(result)}`)
+  for (const [at, result] of done.entries()) say(`${at + 1}. ${lineOf(result.point, result)}`)
   const bad = done.flatMap(({ point, problems }) => problems.map((problem) => `${point}: ${problem}`))
   const healed = done.filter(({ healedAfterS }) => healedAfterS !== undefined)
   const converged = done.filter(({ problems }) => problems.length === 0)
@@ -72,13 +70,3 @@ export const tryAll = async ({
   )
   return bad
 }
-
-/** How the hosts got over one point: "NAME: healed after 71.2 s, converged", or all that is not as it should be. */
-export const lineOf = ({ point, healedAfterS, problems, spared }: Tried): string =>
-  `${point}: ${[
-    spared ? 'not killed, as it had no need of that look' : '',
-    healedAfterS === undefined ? '' : `healed after ${healedAfterS.toFixed(1)} s`,
-    ...(problems.length === 0 ? ['converged'] : problems),
-  ]
-    .filter((clause) => clause !== '')
-    .join(', ')}`

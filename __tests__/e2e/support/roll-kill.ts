@@ -40,6 +40,16 @@ export interface Endured {
   readonly spared?: true
 }
 
+/** How the hosts got over one point: "NAME: healed after 71.2 s, converged", or all that is not as it should be. */
+export const lineOf = (point: string, { healedAfterS, problems, spared }: Endured): string =>
+  `${point}: ${[
+    spared ? 'not killed, as it had no need of that look' : '',
+    healedAfterS === undefined ? '' : `healed after ${healedAfterS.toFixed(1)} s`,
+    ...(problems.length === 0 ? ['converged'] : problems),
+  ]
+    .filter((clause) => clause !== '')
+    .join(', ')}`
+
 /** Three members that are rolled to and fro while others write to them. */
 export interface Victims {
   readonly hosts: readonly number[]
