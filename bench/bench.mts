@@ -83,7 +83,7 @@ const main = async (): Promise<void> => {
   if (slower.length > 0) process.exitCode = 1
   if (!wish.write) return
   await writeFile(KEPT, `${JSON.stringify(result, null, 1)}\n`)
-  execFileSync('npm', ['run', 'docs'], { stdio: 'inherit' })
+  execFileSync('script/generate', { stdio: 'inherit' })
 }
 
 /** Returns the folder of the bundle to compare with. Throws if `against` is neither a folder nor a commit. */
