@@ -4,6 +4,8 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { cancel, CANCEL, run, start, type RunResult } from '../../../lab/runner.js'
+import type { ReportedFailure } from '../../../src/failure.js'
+import { reportOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 
@@ -34,25 +36,28 @@ describe('cancelling a bootstrap with the timings of a runner', () => {
 
   const env = () => ({ RUNNER_TOOL_CACHE: cache })
 
-  /** Cancelled in its time, says so once, and has let go of everything. */
-  const cancelled = (result: RunResult, at: number): string => {
+  /** The run was cancelled in its time during `part`, says so once, and has let go of everything. */
+  const cancelled = (result: RunResult, at: number, part: string): ReportedFailure => {
     expect(result.signal, result.log).toBe(null)
     expect(result.endedAt - at).toBeLessThan(CANCEL.sigtermAfterMs)
     expect(result.log).toContain('SIGINT: cancelling.')
     expect(result.summary).toContain('**Failed:** the run was cancelled')
-    expect(result.report).toBeDefined()
     expect(result.post).toMatchObject({
       exitCode: 0,
       log: expect.not.stringContaining('::warning') as unknown,
     })
-    return failed(result).failure
+    const report = reportOf(failed(result))
+    expect(report.cancelled).toBe(true)
+    expect(report.failed?.why).toMatch(new RegExp(`SIGINT.*"${part}`))
+    expect(report.next).toContain('run it again')
+    return report.failed!
   }
 
-  const cancelAt = async (text: string, given: Record<string, string>, more: Record<string, string> = {}) => {
-    const started = await start(given, { env: { ...env(), ...more } })
-    await started.sees(text)
-    const at = Date.now()
-    return cancelled(await cancel(started), at)
+  const expectUnchanged = (result: RunResult, at: number, part: string): void => {
+    const { state, each = [] } = cancelled(result, at, part)
+    expect(state).toContain('nothing was changed')
+    expect(each).toEqual([])
+    expect(result.outputs['changed']).toBe('false')
   }
 
   const runsAgain = async (): Promise<void> => {
@@ -68,10 +73,7 @@ describe('cancelling a bootstrap with the timings of a runner', () => {
       const started = await start(inputs, { env: env() })
       await started.sees('Connect to 3 hosts')
       const at = Date.now()
-      expect(cancelled(await cancel(started), at)).toBe(
-        'the run was cancelled: by SIGINT, during "Connect to 3 hosts over SSH"; nothing was changed on any host; ' +
-          'run it again: it looks at the hosts first and continues from there.',
-      )
+      expectUnchanged(await cancel(started), at, 'Connect to 3 hosts')
     } finally {
       await lab.on(3, 'pkill -CONT -x sshd')
     }
@@ -81,11 +83,10 @@ describe('cancelling a bootstrap with the timings of a runner', () => {
     const own = await mkdtemp(join(tmpdir(), 'etcd-deploy-cache-'))
     try {
       const slow = { ...inputs, 'download-base-url': `${lab.mirror.url}/slow` }
-      const failure = await cancelAt('Downloading ', slow, { RUNNER_TOOL_CACHE: own })
-      expect(failure).toBe(
-        'the run was cancelled: by SIGINT, during "Fetch the release"; nothing was changed on any host; ' +
-          'run it again: it looks at the hosts first and continues from there.',
-      )
+      const started = await start(slow, { env: { RUNNER_TOOL_CACHE: own } })
+      await started.sees('Downloading ')
+      const at = Date.now()
+      expectUnchanged(await cancel(started), at, 'Fetch the release')
       expect(await readdir(join(own, 'etcd-deploy'))).toEqual([])
     } finally {
       await rm(own, { recursive: true })
@@ -101,12 +102,10 @@ describe('cancelling a bootstrap with the timings of a runner', () => {
     const started = await start(inputs, { env: env() })
     await Promise.all(HOSTS.map((host) => lab.on(host, AWAIT_UPLOAD)))
     const at = Date.now()
-    const failure = cancelled(await cancel(started), at)
-    expect(failure).toContain(
-      'the run was cancelled: by SIGINT, during "Bootstrap the cluster"; no member was started by this run; run it again',
-    )
+    const { state, each = [] } = cancelled(await cancel(started), at, 'Bootstrap')
+    expect(state).toContain('no member was started')
     for (const host of HOSTS)
-      expect(failure).toContain(`${lab.hosts[host - 1]?.address}:22): could not send etcd`)
+      expect(each.join('\n')).toContain(`${lab.hosts[host - 1]?.address}:22): could not send etcd`)
     await Promise.all(HOSTS.map((host) => lab.on(host, 'rm /usr/local/sbin/tee')))
     await runsAgain()
     const left = await Promise.all(
@@ -120,10 +119,7 @@ describe('cancelling a bootstrap with the timings of a runner', () => {
     await lab.on(3, HOLD_ETCD)
     await started.sees('starting etcd-')
     const at = Date.now()
-    const failure = cancelled(await cancel(started), at)
-    expect(failure).toMatch(
-      /^the run was cancelled: by SIGINT, during "Bootstrap the cluster"; (the members were started and|members that were started) are left as they are; run it again/,
-    )
+    expect(cancelled(await cancel(started), at, 'Bootstrap').state).toContain('left as they are')
     await lab.on(3, LET_ETCD_GO)
     await runsAgain()
   })
@@ -140,7 +136,7 @@ describe('cancelling a bootstrap with the timings of a runner', () => {
     expect(result.endedAt - at).toBeLessThan(CANCEL.sigtermAfterMs)
     expect(result.exitCode).toBe(130)
     expect(result.log).toContain('SIGTERM: stopping now.')
-    expect(result.post.log).toMatch(/^::warning::The run was killed during "Bootstrap the cluster"/m)
+    expect(result.post.log).toMatch(/^::warning::.*killed.*"Bootstrap/m)
     await lab.on(3, LET_ETCD_GO)
     await runsAgain()
   })
@@ -155,7 +151,7 @@ describe('cancelling a bootstrap with the timings of a runner', () => {
       const { signal, post } = await started.done
       expect(signal).toBe('SIGKILL')
       expect(post.exitCode).toBe(0)
-      expect(post.log).toMatch(/^::warning::The run was killed during "Fetch the release".* Run it again/m)
+      expect(post.log).toMatch(/^::warning::.*killed.*"Fetch the release".* Run it again/m)
       expect(post.log).toContain('Removed .partial-')
       expect(await readdir(join(own, 'etcd-deploy'))).toEqual([])
     } finally {

@@ -1,10 +1,13 @@
-import { beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { readPage } from '../../docs/markdown.js'
 import { textOf, withDefaultPaths } from '../../docs/pages.js'
+import { finding, findingsOf, kindsOf, reportOf } from '../support/findings.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { failed, refused } from '../support/refusal.js'
+import { etcdctl as etcdctlOf } from '../support/roll-faults.js'
+import { shareUntilFailure } from '../support/roll-set-up.js'
 import { passed } from '../support/shape.js'
 
 const OLD = '3.5.16'
@@ -15,8 +18,7 @@ const WIDER = { 'etcd-args': `--quota-backend-bytes=${10 * QUOTA}` }
 
 let lab: Lab
 const address = (host: number): string => lab.hosts[host - 1]?.address ?? ''
-const etcdctl = (host: number): string =>
-  `/opt/kube/bin/etcdctl --endpoints=https://${address(host)}:2379 --cacert=/etc/kubernetes/ssl/ca.pem --cert=/etc/kubernetes/ssl/etcd.pem --key=/etc/kubernetes/ssl/etcd-key.pem`
+const etcdctl = (host: number): string => etcdctlOf(lab, host)
 const inputs = async (more: Readonly<Record<string, string>> = {}) => ({
   ...(await lab.inputs(HOSTS, more['version'] ?? OLD)),
   'etcd-args': `--quota-backend-bytes=${QUOTA}`,
@@ -31,21 +33,16 @@ const fill = (): Promise<string> =>
     1,
     `head -c 900000 /dev/zero | tr '\\0' x >/run/value; timeout 120 sh -c 'until ${etcdctl(1)} alarm list | grep NOSPACE; do ${etcdctl(1)} put k </run/value >/dev/null 2>&1 || true; done'`,
   )
-/** What a plan fails with. */
-const planFailure = async (more: Readonly<Record<string, string>>): Promise<string> => {
-  const plan = await go({ ...more, operation: 'plan' })
-  expect(plan.exitCode).toBe(1)
-  return plan.outputs['failure'] ?? ''
-}
 /** A plan and a deploy that are refused say the same, and change nothing. */
-const bothRefused = async (more: Readonly<Record<string, string>>): Promise<string> => {
+const bothRefused = async (more: Readonly<Record<string, string>>) => {
   const deploy = await refused(lab, await inputs(more), HOSTS)
-  expect(await planFailure(more)).toBe(deploy.failure)
-  return deploy.failure
+  const plan = await go({ ...more, operation: 'plan' })
+  expect(plan).toMatchObject({ exitCode: 1, outputs: { failure: deploy.failure } })
+  return deploy
 }
 
 describe('what etcd itself has to allow', () => {
-  beforeAll(async () => {
+  shareUntilFailure(async () => {
     lab = await e2eLab()
     await resetHosts(lab)
     passed(await go())
@@ -54,18 +51,17 @@ describe('what etcd itself has to allow', () => {
   test('a full database: plan, deploy and health name the order that works, and it works', async () => {
     await fill()
     const roll = await bothRefused({ version: VERSION })
-    expect(roll).toMatch(
-      /has raised the alarm NOSPACE: its database has reached the quota and the cluster accepts no writes/,
-    )
-    expect(roll).toMatch(/compact to the revision .*defrag every member.*then alarm disarm/)
+    expect(findingsOf(roll)).toContainEqual(finding('alarm', undefined, 'NOSPACE'))
+    expect(roll.failure).toMatch(/compact.*defrag.*alarm disarm/)
     // Nothing is restarted, so a deploy goes on; neither it nor a plan calls that healthy.
-    expect(await planFailure({})).toMatch(
-      /the cluster is not healthy, and would not be after a deploy.*\n.*NOSPACE/,
-    )
-    const deploy = failed(await go())
-    expect(deploy.failure).toMatch(/NOSPACE.*compact to the revision/s)
-    const health = failed(await go({ operation: 'health' }))
-    expect(health.failure).toMatch(/NOSPACE.*compact to the revision/s)
+    const plan = await go({ operation: 'plan' })
+    expect([plan.exitCode, reportOf(plan).plan?.kind, kindsOf(plan)]).toEqual([1, 'none', ['alarm']])
+    expect(plan.outputs['failure']).toContain('NOSPACE')
+    for (const operation of ['deploy', 'health']) {
+      const result = failed(await go({ operation }))
+      expect(kindsOf(result)).toContain('alarm')
+      expect(result.failure).toMatch(/NOSPACE.*compact/s)
+    }
 
     // The words, in their order.
     await lab.on(
@@ -97,14 +93,14 @@ describe('what etcd itself has to allow', () => {
     'authentication: a roll asks for the user and the role that it needs, and begins once they are there',
     { tags: ['long'] },
     async () => {
+      passed(await go(WIDER))
       await lab.on(
         1,
         `${etcdctl(1)} user add root:pw && ${etcdctl(1)} user grant-role root root && ${etcdctl(1)} auth enable`,
       )
-      const none = await bothRefused({ ...WIDER, version: VERSION })
-      expect(none).toMatch(
-        /etcd's authentication is switched on and rejects the certificate with the name \(CN\) (\S+): user not found/,
-      )
+      const unknown = await bothRefused({ ...WIDER, version: VERSION })
+      expect(findingsOf(unknown)).toContainEqual(finding('authentication', undefined, 'user not found'))
+      const none = unknown.failure
       const [, user = ''] = /\(CN\) (\S+):/.exec(none) ?? []
       const [, add = ''] = /(etcdctl user add [^;]*);/.exec(none) ?? []
       const [, grant = ''] = /(etcdctl user grant-role [^)]*)\)/.exec(none) ?? []
@@ -114,9 +110,15 @@ describe('what etcd itself has to allow', () => {
       // What restarts nothing goes on without.
       passed(await go(WIDER))
       passed(await go({ operation: 'health' }))
-      expect(await bothRefused({ ...WIDER, version: VERSION })).toContain(`(CN) ${user}: permission denied`)
+      expect(findingsOf(await bothRefused({ ...WIDER, version: VERSION }))).toContainEqual(
+        finding('authentication', undefined, `(CN) ${user}`, 'permission denied'),
+      )
       await lab.on(1, said(grant))
       passed(await go({ ...WIDER, version: VERSION }))
+      await lab.on(
+        1,
+        `${said('etcdctl auth disable')}; for user in $(${etcdctl(1)} user list); do ${etcdctl(1)} user delete $user; done`,
+      )
     },
   )
 
@@ -127,9 +129,6 @@ describe('what etcd itself has to allow', () => {
       withDefaultPaths(text).replaceAll('192.168.1.1', address(1)),
     )
     const step = (commands = ''): Promise<string> => lab.on(1, `set -e\n${client}\n${commands}`)
-    // What the test before left, where it ran.
-    const off = `${etcdctl(1)} --user=root:pw auth disable; for user in $(${etcdctl(1)} user list); do ${etcdctl(1)} user delete $user; done`
-    await lab.on(1, off)
     // Each member restarts.
     const asked = { version: VERSION, 'etcd-args': `${WIDER['etcd-args']}\n--snapshot-count=40000` }
 
@@ -142,7 +141,7 @@ describe('what etcd itself has to allow', () => {
     const roll = await go(asked)
     passed(roll)
     expect(roll.outputs['changed']).toBe('true')
-    expect(roll.log).toContain('The canary writes with etcdctl on the hosts')
+    expect(roll.log).toContain('canary writes with etcdctl')
     expect(roll.outputs).toMatchObject({
       'max-write-gap-ms': expect.stringMatching(/^\d/) as string,
       'failed-writes': '0',

@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
-import { run } from '../../../lab/runner.js'
+import { run, type RunResult } from '../../../lab/runner.js'
+import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { blankHosts, e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { refused } from '../support/refusal.js'
 import { passed } from '../support/shape.js'
@@ -16,13 +17,13 @@ const inputs = async (more: Readonly<Record<string, string>> = {}) => ({
   ...more,
 })
 /** Everything but the digests' and the runner's own: a plan and a deploy that are refused say the same. */
-const bothRefused = async (more: Readonly<Record<string, string>>): Promise<string> => {
+const bothRefused = async (more: Readonly<Record<string, string>>): Promise<RunResult> => {
   const deploy = await refused(lab, await inputs(more), HOSTS)
   const plan = await run(await inputs({ ...more, operation: 'plan' }))
   expect(plan.exitCode).toBe(1)
   const timeless = (text: string): string => text.replace(/\d+ min \d+ s|\d+ h [\d msin]*|\d+ MiB free/g, '#')
   expect(timeless(plan.outputs['failure'] ?? '')).toBe(timeless(deploy.failure))
-  return deploy.failure
+  return deploy
 }
 const noexec = (host: number): Promise<string> =>
   lab.on(
@@ -38,7 +39,7 @@ describe('a running cluster', () => {
     passed(await run(await inputs()))
   })
 
-  test('is not rolled where a member could not be started again, nothing is stopped, and plan says the same', async () => {
+  test('is neither rolled nor renewed while a member could not be started again, and is once that is put right', async () => {
     await Promise.all([
       noexec(1),
       lab.on(
@@ -48,35 +49,31 @@ describe('a running cluster', () => {
       lab.on(2, 'sed -i /^etcd:/d /etc/group /etc/gshadow'),
       lab.command('clock', '3', '+3h'),
     ])
-    const failure = await bothRefused({ version: VERSION })
-    const says = (host: number, text: string): void =>
-      expect(failure).toContain(`\n- ${member(host)}: ${text}`)
-    expect(failure).toContain('the hosts are not ready for this change; nothing was changed on any host')
-    says(1, '/opt/kube/bin is on a file system that is mounted noexec (/opt/kube/bin)')
-    says(2, 'there is a user etcd, but no group etcd')
-    expect(failure).toMatch(
-      new RegExp(`${member(2)}: /var/lib/etcd has [23] MiB free, and 192 MiB are needed: at each start`),
+    const roll = await bothRefused({ version: VERSION })
+    expect(findingsOf(roll)).toEqual(
+      expect.arrayContaining([
+        finding('noexec', member(1), '/opt/kube/bin'),
+        finding('group-missing', member(2), 'groupadd --system etcd'),
+        finding('no-space', member(2), '/var/lib/etcd', '192 MiB'),
+        finding('clock-skew', member(3), 'ahead'),
+      ]),
     )
-    expect(failure).toMatch(new RegExp(`${member(3)}: its clock is \\S+ .*ahead of the runner's`))
-    expect(failure).not.toMatch(/architecture|permission denied, even/)
-  })
+    expect(roll.outputs['failure']).toMatch(/\/var\/lib\/etcd has [23] MiB/)
+    expect(roll.outputs['failure']).not.toMatch(/architecture|permission denied, even/)
 
-  test('with nothing to change goes on, and is told what a restart would meet', async () => {
+    // A run with nothing to change goes on, and is told what a restart would meet.
     // Where no program can be started from bin-dir, its release is put there anew, and that cannot be.
     await lab.on(1, 'umount /opt/kube/bin')
     const result = await run(await inputs())
     passed(result)
-    expect(result.log).toContain('the plan changes nothing')
+    expect(reportOf(result).plan?.kind).toBe('none')
     expect(result.log).toContain(`${member(2)}: /var/lib/etcd has`)
-    expect(result.log).toMatch(/which would block a restart of its member/)
-  })
+    expect(result.log).toMatch(/would block a restart/)
 
-  test('gets no certificate that a host would judge by a clock that is off', async () => {
+    // No certificate is issued that a host would judge by a clock that is off.
     const names = { 'certificate-sans': 'etcd.example' }
-    expect(await bothRefused(names)).toMatch(new RegExp(`${member(3)}: its clock is`))
-  })
+    expect(findingsOf(await bothRefused(names))).toContainEqual(finding('clock-skew', member(3)))
 
-  test('is rolled once what was named is put right, as it was told', async () => {
     await lab.on(2, 'rm /var/lib/etcd/ballast && groupadd --system etcd')
     await lab.command('clock', '3', '+0s')
     passed(await run(await inputs({ version: VERSION })))
@@ -93,10 +90,13 @@ describe('fresh hosts', () => {
       3,
       'useradd --system --user-group owner && useradd --system --user-group --non-unique --uid "$(id -u owner)" etcd',
     )
-    const failure = await bothRefused({})
-    expect(failure).toContain(`${member(1)}: /opt/kube/bin is on a file system that is mounted noexec`)
-    expect(failure).toContain(`${member(2)}: there is a user etcd, but no group etcd`)
-    expect(failure).toContain(`${member(3)}: the users etcd and owner have the same UID`)
+    expect(findingsOf(await bothRefused({}))).toEqual(
+      expect.arrayContaining([
+        finding('noexec', member(1), '/opt/kube/bin'),
+        finding('group-missing', member(2), 'groupadd --system etcd'),
+        finding('uid-shared', member(3), 'etcd and owner'),
+      ]),
+    )
     await blankHosts(lab)
   })
 })

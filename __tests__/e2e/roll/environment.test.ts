@@ -1,5 +1,5 @@
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
-import { casesOf } from '../../long.js'
+import { afterEach, describe, expect, test } from 'vitest'
+import { longUnless } from '../../long.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import {
   cutOneWay,
@@ -11,8 +11,10 @@ import {
   removeDropIns,
   takeFromAll,
 } from './environment.js'
+import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { resetHosts } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
+import { shareUntilFailure } from '../support/roll-set-up.js'
 import { passed } from '../support/shape.js'
 
 const VERSION = '3.5.30'
@@ -29,10 +31,13 @@ const rolling = () => ({ 'etcd-args': `--snapshot-count=${10_000 + 100 * roll++}
 /** A member that was started before another one is back opens its connections to that one a moment later. */
 const expectAllUp = (): Promise<void> => expect.poll(() => linksUp(cluster), { timeout: 30_000 }).toBe(ALL_UP)
 
-beforeAll(async () => {
-  cluster = await clusterAtWork(3, VERSION)
-})
-afterAll(() => cluster?.leave())
+shareUntilFailure(
+  async () => {
+    cluster = await clusterAtWork(3, VERSION)
+    current = {}
+  },
+  () => cluster.leave(),
+)
 
 describe('a proxy that is set for the whole host', () => {
   afterEach(() => takeFromAll(cluster))
@@ -72,93 +77,94 @@ describe('a proxy that is set for the whole host', () => {
       await expect.poll(() => linksUp(cluster), { timeout: 60_000 }).toBeLessThan(ALL_UP)
       const health = await cluster.go(VERSION, { ...current, operation: 'health' })
       passed(health)
-      expect(health.warnings.join('\n')).toMatch(/has no live connection of its own to etcd-/)
+      expect(health.warnings.join('\n')).toMatch(/no live connection.* etcd-/)
       current = {}
       const repaired = await cluster.go(VERSION)
       passed(repaired)
-      expect(repaired.log).toContain(
-        'runs with HTTPS_PROXY=http://10.255.255.1:3128, and has no live connection',
-      )
+      expect(repaired.log).toMatch(/HTTPS_PROXY=http:\/\/10\.255\.255\.1:3128.*no live connection/)
       expect(repaired.log).not.toContain('proxy-password')
       await expectAllUp()
     },
   )
 })
 
-describe('what a drop-in sets', () => {
-  afterEach(() => removeDropIns(cluster, '/etc/systemd/system/service.d/test.conf'))
+const FOR_ALL_SERVICES = '/etc/systemd/system/service.d/test.conf'
 
-  test.each(
-    casesOf<[string, string, string, RegExp]>(
-      [
-        [
-          'a variable',
-          'Environment=ETCD_SNAPSHOT_COUNT=5',
-          DROP_IN,
-          /ETCD_SNAPSHOT_COUNT=5 is set in \S+50-test.conf, line 2, .*flag --snapshot-count/,
-        ],
-        [
-          'an equal one in a file',
-          'EnvironmentFile=-/etc/default/etcd-test',
-          DROP_IN,
-          /ETCD_CLIENT_CERT_AUTH=true is set in \/etc\/default\/etcd-test, line 1, .*flag --client-cert-auth/,
-        ],
-        [
-          'one for all services',
-          'Environment="ETCD_NAME=x y"',
-          '/etc/systemd/system/service.d/test.conf',
-          /ETCD_NAME=x y is set in \/etc\/systemd\/system\/service.d\/test.conf, line 2/,
-        ],
-        [
-          'a config file',
-          'Environment=ETCD_CONFIG_FILE=/etc/etcd.yml',
-          DROP_IN,
-          /ETCD_CONFIG_FILE makes etcd read all settings from \/etc\/etcd.yml/,
-        ],
-        [
-          'a file that is not there',
-          'EnvironmentFile=/etc/default/gone',
-          DROP_IN,
-          /there is no \/etc\/default\/gone, which \S+50-test.conf, line 2 names/,
-        ],
-        [
-          'another command',
-          'ExecStart=\\nExecStart=/opt/kube/bin/etcd --data-dir=/elsewhere',
-          DROP_IN,
-          /a drop-in overrides the command in its unit \(\S+50-test.conf, line 3\)/,
-        ],
-      ],
-      5,
-    ),
-  )('%s: no member is stopped for it, and the plan says so too', async (_name, lines, path, said) => {
-    await cluster.lab.on(2, 'echo ETCD_CLIENT_CERT_AUTH=true >/etc/default/etcd-test')
-    await dropIn(cluster, 2, lines, path)
-    const before = await cluster.starts()
-    const inputs = rolling()
-    const planned = await cluster.go(VERSION, { ...inputs, operation: 'plan' })
-    const deployed = failed(await cluster.go(VERSION, inputs))
-    expect(planned.outputs['failure']).toMatch(said)
-    expect(deployed.failure).toBe(planned.outputs['failure'])
-    expect(deployed.outputs['changed']).toBe('false')
-    expect(await cluster.starts()).toEqual(before)
-    // Nothing asks for a restart: the cluster is left as it is, and the next start is warned of.
-    const unasked = await cluster.go(VERSION, { ...current, operation: 'plan' })
-    expect(unasked.exitCode).toBe(0)
-    expect(unasked.warnings.join('\n')).toContain(
-      `${cluster.name(2)} would not come back from its next restart: `,
+/** Drop-ins with which etcd would not start as asked, and the finding that each one causes. */
+const DROP_INS = [
+  {
+    name: 'a variable',
+    lines: 'Environment=ETCD_SNAPSHOT_COUNT=5',
+    kind: 'variable-conflicts-with-flag',
+    facts: ['ETCD_SNAPSHOT_COUNT=5', `${DROP_IN}, line 2`, '--snapshot-count'],
+  },
+  {
+    name: 'an equal one in a file',
+    lines: 'EnvironmentFile=-/etc/default/etcd-test',
+    kind: 'variable-conflicts-with-flag',
+    facts: ['ETCD_CLIENT_CERT_AUTH=true', '/etc/default/etcd-test, line 1', '--client-cert-auth'],
+  },
+  {
+    name: 'one for all services',
+    lines: 'Environment="ETCD_NAME=x y"',
+    path: FOR_ALL_SERVICES,
+    kind: 'variable-conflicts-with-flag',
+    facts: ['ETCD_NAME=x y', `${FOR_ALL_SERVICES}, line 2`],
+  },
+  {
+    name: 'a config file',
+    lines: 'Environment=ETCD_CONFIG_FILE=/etc/etcd.yml',
+    kind: 'config-file-variable',
+    facts: ['ETCD_CONFIG_FILE', '/etc/etcd.yml'],
+  },
+  {
+    name: 'a file that is not there',
+    lines: 'EnvironmentFile=/etc/default/gone',
+    kind: 'environment-file-missing',
+    facts: ['/etc/default/gone', `${DROP_IN}, line 2`],
+  },
+  {
+    name: 'another command',
+    lines: 'ExecStart=\\nExecStart=/opt/kube/bin/etcd --data-dir=/elsewhere',
+    kind: 'drop-in-replaces-command',
+    facts: [`${DROP_IN}, line 3`],
+  },
+]
+
+describe('what a drop-in sets', () => {
+  afterEach(() => removeDropIns(cluster, FOR_ALL_SERVICES))
+
+  for (const { name, lines, path, kind, facts } of DROP_INS)
+    test(
+      `${name}: no member is stopped for it, and the plan says so too`,
+      longUnless(name === 'another command'),
+      async () => {
+        await cluster.lab.on(2, 'echo ETCD_CLIENT_CERT_AUTH=true >/etc/default/etcd-test')
+        await dropIn(cluster, 2, lines, path)
+        const before = await cluster.starts()
+        const inputs = rolling()
+        const planned = await cluster.go(VERSION, { ...inputs, operation: 'plan' })
+        const deployed = failed(await cluster.go(VERSION, inputs))
+        expect(findingsOf(planned)).toContainEqual(finding(kind, cluster.name(2), ...facts))
+        expect(deployed.failure).toBe(planned.outputs['failure'])
+        expect(deployed.outputs['changed']).toBe('false')
+        expect(await cluster.starts()).toEqual(before)
+        // Nothing asks for a restart: the cluster is left as it is, and the next start is warned of.
+        const unasked = await cluster.go(VERSION, { ...current, operation: 'plan' })
+        expect(unasked.exitCode).toBe(0)
+        expect(unasked.warnings.join('\n')).toContain(`${cluster.name(2)} would not come back`)
+      },
     )
-  })
 
   test('timings of one member alone are said', async () => {
     await dropIn(cluster, 3, 'Environment=ETCD_HEARTBEAT_INTERVAL=250 ETCD_ELECTION_TIMEOUT=2500')
     await cluster.lab.on(3, 'systemctl restart etcd')
     const planned = await cluster.go(VERSION, { ...current, operation: 'plan' })
     expect(planned.exitCode).toBe(0)
-    expect(planned.log).toContain('nothing to change: ')
-    expect(planned.warnings.join('\n')).toContain(
-      `the members do not run with the same ETCD_HEARTBEAT_INTERVAL: ${cluster.name(1)} without it, ${cluster.name(2)} without it, ` +
-        `${cluster.name(3)} 250 (the environment of its process)`,
-    )
+    expect(reportOf(planned).plan?.kind).toBe('none')
+    const warning = planned.warnings.find((text) => text.includes('ETCD_HEARTBEAT_INTERVAL'))
+    for (const fact of [`${cluster.name(1)} without`, `${cluster.name(2)} without`, `${cluster.name(3)} 250`])
+      expect(warning).toContain(fact)
     await removeDropIns(cluster)
     await cluster.lab.on(3, 'systemctl restart etcd')
   })
@@ -172,19 +178,17 @@ describe('a member that cannot open connections to another one', () => {
     const before = await cluster.starts()
     try {
       const inputs = { ...rolling(), 'health-timeout': '12s' }
-      const { failure } = failed(await cluster.go(VERSION, inputs))
-      expect(failure).toContain(`it has no live connection of its own to ${cluster.name(second)}`)
+      const stopped = reportOf(failed(await cluster.go(VERSION, inputs))).failed
+      expect(stopped?.why).toMatch(new RegExp(`no live connection.* ${cluster.name(second)}`))
       const after = await cluster.starts()
       const [rolled = 0, ...others] = cluster.hosts.filter((host) => after[host - 1] !== before[host - 1])
       expect(others).toEqual([])
       // Nobody keeps another one from leading by the time that the run looks.
       expect((await cluster.leaderNow()) === leader ? [first] : cluster.hosts).toContain(rolled)
-      expect(failure).toMatch(new RegExp(`^${cluster.name(rolled)}: .*it has no live connection`))
+      expect(stopped?.where).toBe(cluster.name(rolled))
       expect(await cluster.versions()).toEqual([VERSION, VERSION, VERSION])
       const next = await cluster.go(VERSION, { ...inputs, operation: 'plan' })
-      expect(next.outputs['failure']).toContain(
-        `has no live connection of its own to ${cluster.name(second)}`,
-      )
+      expect(findingsOf(next)).toContainEqual(finding('peer-link-missing', undefined, cluster.name(second)))
       expect(await cluster.starts()).toEqual(after)
     } finally {
       await mendOneWay(cluster, first, second)

@@ -2,13 +2,14 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test, type TestContext } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { RunResult } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { type ApiServer, startApiServer, type Storage } from '../support/kube-apiserver.js'
 import { listObjects, startLoad, startWatch, type Target } from '../support/kubernetes-client.js'
 import { newestIn, VERSION } from '../support/lab.js'
 import { withOldMembers } from '../support/raft-members.js'
+import { shareUntilFailure } from '../support/roll-set-up.js'
 import { passed, shownLog } from '../support/shape.js'
 import { findTool } from '../support/tools.js'
 
@@ -22,8 +23,8 @@ let storage: Storage
 let folder: string
 let version: string
 /** Hosts of the members as they are now, and what every run has since the CA was changed. */
-let members: readonly number[] = [1, 2, 3]
-let always: Readonly<Record<string, string>> = {}
+let members: readonly number[]
+let always: Readonly<Record<string, string>>
 
 const target: Target = () => api.target
 const addressOf = (host: number): string => cluster.lab.hosts[host - 1]!.address
@@ -43,70 +44,58 @@ const unnoticed = async (what: string, work: () => Promise<RunResult>): Promise<
   const watch = await startWatch(target)
   const load = startLoad(target, `${what.toLowerCase().replaceAll(' ', '-')}-`)
   const [worked] = await Promise.allSettled([work()])
-  const { calls, created, failed, longestGapMs, retried } = await load.stop()
+  const { created, failed } = await load.stop()
   const told = await watch.until(created.at(-1) ?? '').catch(String)
   await watch.stop()
   if (worked.status === 'rejected') throw worked.reason
   const result = worked.value
-  console.log(
-    `${what}: ${(result.tookMs / 1000).toFixed(1)} s, ${calls} calls, ${retried.length} retried, ${failed.length} failed, ` +
-      `longest gap between two writes ${Math.round(longestGapMs)} ms, ${watch.seen().length} events of ${created.length}` +
-      retried.map((why) => `\n  ${why}`).join(''),
-  )
   passed(result)
   expect(created.length).toBeGreaterThan(20)
   expect(
     { failed, told, lists: watch.lists(), oldMembers: await withOldMembers(cluster.lab, members) },
-    `${shownLog(result)}\n${api.said()}`,
+    `${what}\n${shownLog(result)}\n${api.said()}`,
   ).toEqual({ failed: [], told: undefined, lists: 0, oldMembers: [] })
   expect(watch.seen()).toEqual(created)
 }
 
 describe.skipIf(missing)(missing ? `${TITLE} is changed (skipped: ${missing})` : TITLE, () => {
-  beforeAll(async () => {
-    cluster = await clusterAtWork(3, VERSION)
-    version = newestIn(cluster.lab)
-    folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-client-'))
-    storage = { addresses: cluster.addresses, tls: cluster.client }
-    api = await startApiServer('path' in tool ? tool.path : '', storage)
-  })
-  afterAll(async () => {
-    await api?.stop()
-    await rm(folder, { recursive: true, force: true })
-    await cluster?.leave()
-  })
-
-  const step = (what: string, work: () => Promise<RunResult>) => (context: TestContext) =>
-    version === VERSION ? context.skip('there is no newer etcd on this machine') : unnoticed(what, work)
-
-  test(
-    'is upgraded across a minor, notices nothing',
-    step('upgrade', () => go()),
+  shareUntilFailure(
+    async () => {
+      cluster = await clusterAtWork(3, VERSION)
+      members = cluster.hosts
+      always = {}
+      version = newestIn(cluster.lab)
+      folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-client-'))
+      storage = { addresses: cluster.addresses, tls: cluster.client }
+      api = await startApiServer('path' in tool ? tool.path : '', storage)
+    },
+    async () => {
+      await api.stop()
+      await rm(folder, { recursive: true, force: true })
+      await cluster.leave()
+    },
   )
 
-  test(
-    'gets another host for one of three, notices nothing',
-    step('replaced host', async () => {
+  test('is upgraded, gets another host, is rolled and changes its CA, notices nothing', async ({ skip }) => {
+    skip(version === VERSION, 'there is no newer etcd on this machine')
+    await unnoticed('upgrade', () => go())
+
+    await unnoticed('replaced host', async () => {
       members = [1, 2, 4]
       const result = await go({ hosts: [...members.map(addressOf), `${addressOf(3)} leave`].join('\n') })
       await exchangeApiServer({ addresses: members.map(addressOf) })
       return result
-    }),
-  )
+    })
 
-  for (const turn of [1, 2]) {
-    test(
-      `is rolled, notices nothing (${turn})`,
-      step(`roll ${turn}`, () => {
+    for (const turn of [1, 2]) {
+      await unnoticed(`roll ${turn}`, () => {
         always = { ...always, 'etcd-args': `--max-wals=${10 + turn}` }
         return go()
-      }),
-    )
-  }
+      })
+    }
 
-  test(
-    'changes its CA, notices nothing if it gets a new pair in between',
-    step('other CA', async () => {
+    // The API server gets a pair from the new CA between the two runs.
+    await unnoticed('other CA', async () => {
       const { ca } = cluster.lab
       const [cert, key] = [await readFile(ca.ecdsaCertFile, 'utf8'), await readFile(ca.ecdsaKeyFile, 'utf8')]
       always = { ...always, 'ca-cert': cert, 'ca-key': key }
@@ -115,10 +104,11 @@ describe.skipIf(missing)(missing ? `${TITLE} is changed (skipped: ${missing})` :
       const tls = { ca: await read('ca.crt'), cert: await read('client.crt'), key: await read('client.key') }
       await exchangeApiServer({ tls })
       return go({ 'ca-rotation': 'finish' })
-    }),
-  )
+    })
+  })
 
   test('is restored from a snapshot, has the objects of then, and its watches go on', async () => {
+    passed(await go())
     const before = (await listObjects(target)).names
     const { snapshot = '' } = (await go({ operation: 'backup' })).outputs
     const watch = await startWatch(target)
@@ -145,14 +135,12 @@ describe.skipIf(missing)(missing ? `${TITLE} is changed (skipped: ${missing})` :
       chown -R etcd: /var/lib/etcd
       systemctl enable --now etcd`,
     )
-    const result = await go()
-    passed(result)
+    passed(await go())
 
     const names = async () => (await listObjects(target).catch(() => undefined))?.names
     await expect.poll(names, { timeout: 60_000 }).toEqual(before)
     await expect.poll(() => watch.lists(), { timeout: 60_000 }).toBeGreaterThan(0)
     await watch.stop()
-    console.log(`restored: the deploy took ${(result.tookMs / 1000).toFixed(1)} s; ${before.length} objects`)
     await unnoticed('roll after the restore', () => go({ 'etcd-args': '--max-wals=20' }))
   })
 })

@@ -75,27 +75,21 @@ describe('law 11: every change on a host is in a stage of the plan that was show
     return { shown, outside, writes: writes.length }
   }
 
-  test('a bootstrap, and a run with nothing to change', async () => {
+  test('in a bootstrap, a run with nothing to change, a correction, a renewal and a roll', async () => {
     expect(await deploy({})).toMatchObject({
       shown: expect.arrayContaining(['prepare', 'found']),
       outside: [],
     })
     expect(await deploy({})).toEqual({ shown: [], outside: [], writes: 0 })
-  })
 
-  test('a correction', async () => {
     await lab.on(1, 'chmod 644 /etc/kubernetes/ssl/etcd-key.pem; systemctl disable etcd')
     expect(await deploy({})).toMatchObject({ shown: ['correct', 'verify'], outside: [] })
-  })
 
-  test('a renewal', async () => {
-    const asked = { 'certificate-sans': 'etcd.example' }
-    expect(await deploy(asked)).toMatchObject({ shown: ['certificates', 'verify'], outside: [] })
-  })
+    const renewal = { 'certificate-sans': 'etcd.example' }
+    expect(await deploy(renewal)).toMatchObject({ shown: ['certificates', 'verify'], outside: [] })
 
-  test('a roll with all its parts', async () => {
-    const asked = { version: VERSION, 'etcd-args': '--heartbeat-interval=120', snapshot: 'always' }
-    expect(await deploy(asked)).toMatchObject({
+    const wholeRoll = { version: VERSION, 'etcd-args': '--heartbeat-interval=120', snapshot: 'always' }
+    expect(await deploy(wholeRoll)).toMatchObject({
       shown: expect.arrayContaining(['snapshot', 'staging', 'roll', 'prune']),
       outside: [],
     })

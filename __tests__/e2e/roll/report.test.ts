@@ -9,7 +9,7 @@ import { schemaFaults } from '../../report/schema.js'
 import { type ElsewhereResult, startElsewhere } from '../support/elsewhere.js'
 import { e2eLab, blankHosts, VERSION } from '../support/lab.js'
 import { sampleSecrets, secretsSeen } from '../support/secrets.js'
-import { shownLog } from '../support/shape.js'
+import { passed } from '../support/shape.js'
 
 const HOSTS = [1, 2, 3]
 const FROM = '3.5.16'
@@ -39,10 +39,7 @@ describe('log and summary', () => {
     rolled = await run({ ...(await lab.inputs(HOSTS, VERSION)), soak: '2s' }, { env: { RUNNER_DEBUG: '1' } })
     await sampler.stop()
     found = await secretsSeen(lab, sampler, deployed.log + rolled.log, HOSTS)
-  })
-
-  test('both runs did what they were asked', () => {
-    for (const result of [deployed, rolled]) expect(result.exitCode, shownLog(result)).toBe(0)
+    for (const result of [deployed, rolled]) passed(result)
   })
 
   test('debug output is a transcript of the commands on each host, without a secret', () => {
@@ -131,7 +128,7 @@ describe('log and summary', () => {
       const { plan } = report as { plan: { summary: string } }
       const { log, exitCode } = await replayed(report)
       expect(log).toContain(`${plan.summary}\n`)
-      expect(log).toContain('\nThe plan is the same as in the report.\n')
+      expect(log).toContain('plan is the same')
       expect(log).not.toContain('The digest of the report is')
       expect(exitCode).toBe(0)
     }
@@ -139,11 +136,6 @@ describe('log and summary', () => {
       ...(rolled.report as object),
       plan: (deployed.report as { plan: unknown }).plan,
     })
-    expect([exitCode, log]).toEqual([
-      1,
-      expect.stringContaining(
-        'The plan differs from the one in the report:\n  plan.kind: was "bootstrap", is "roll"',
-      ),
-    ])
+    expect([exitCode, log]).toEqual([1, expect.stringContaining('plan.kind: was "bootstrap", is "roll"')])
   })
 })

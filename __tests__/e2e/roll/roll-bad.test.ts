@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
 import { VERSION } from '../support/lab.js'
@@ -16,13 +16,14 @@ import {
   rollable,
   servesOn,
 } from '../support/roll-faults.js'
+import { shareUntilFailure } from '../support/roll-set-up.js'
 
 let cluster: Rollable
 let lab: Lab
 let base: Record<string, string>
 
 describe('a member that cannot start as asked is reverted, and those after it are not touched', () => {
-  beforeAll(async () => {
+  shareUntilFailure(async () => {
     cluster = await rollable()
     lab = cluster.lab
     base = await cluster.inputs(FROM)
@@ -31,11 +32,11 @@ describe('a member that cannot start as asked is reverted, and those after it ar
   test('the first one: a value that only etcd itself refuses', async () => {
     const before = await mainPids(lab)
     const result = failed(await run({ ...base, 'etcd-args': '--log-level=loud' }))
-    const { member, what, state, rolled, untouched } = saidOf(cluster, result.failure)
-    expect(what).toBe(
-      'it did not become healthy after its restart: etcd exited with status 2 (panic: unrecognized level: "loud")',
-    )
-    expect(state).toBe(`it was reverted and is healthy with ${FROM}`)
+    const { member, what, why, state, rolled, reverted, untouched } = saidOf(cluster, result)
+    expect(what).toContain('did not become healthy')
+    expect(why).toMatch(/status 2 .*panic: unrecognized level: "loud"/)
+    expect(reverted).toBe(member)
+    expect(state).toContain(`is healthy with ${FROM}`)
     expect(rolled).toEqual([])
     expect(untouched).toEqual(HOSTS.filter((host) => host !== member))
     expect(await changedSince(lab, before)).toEqual([member])
@@ -59,11 +60,10 @@ describe('a member that cannot start as asked is reverted, and those after it ar
       ),
     }
     const result = failed(await run(inputs))
-    const { member, what, state, rolled, untouched } = saidOf(cluster, result.failure)
-    expect(what).toMatch(
-      /^its new files could not be put in place: the release \S+ is missing, or has changed since it was verified$/,
-    )
-    expect(state).toBe(`it was reverted and is healthy with ${FROM}`)
+    const { member, why, state, rolled, reverted, untouched } = saidOf(cluster, result)
+    expect(why).toMatch(new RegExp(`${VERSION}.*has changed since`))
+    expect(reverted).toBe(member)
+    expect(state).toContain(`is healthy with ${FROM}`)
     expect([rolled.length, untouched]).toEqual([2, []])
     expect(await changedSince(lab, before)).toEqual(HOSTS.filter((host) => host !== member))
     expect(result.outputs['snapshot']).toMatch(/^\/var\/backups\/etcd\/etcd-.*\.db$/)
@@ -74,11 +74,10 @@ describe('a member that cannot start as asked is reverted, and those after it ar
 
   test('someone adds a member in the middle: the rest is left alone', { tags: ['long'] }, async () => {
     const before = await mainPids(lab)
-    base = await cluster.inputs(VERSION)
     const add = (host: number) =>
       `${etcdctl(lab, host)} member add other --learner --peer-urls=https://${lab.bridge}:2380`
     const inputs = {
-      ...base,
+      ...(await cluster.inputs(VERSION)),
       'etcd-args': '--heartbeat-interval=120',
       // etcd takes no new member while one has been connected for less than 5 s.
       'before-member': atTurn(
@@ -88,14 +87,12 @@ describe('a member that cannot start as asked is reverted, and those after it ar
           `${command} exec ${host} -- timeout 30 sh -c 'until ${add(host)} 2>/dev/null; do sleep 0.3; done'`,
       ),
     }
-    const { failure } = failed(await run(inputs))
-    expect(failure).toMatch(/ was not touched: .*(is a learner|was added but has never started)/)
-    const rolled = await changedSince(lab, before)
+    const { what, why, rolled, untouched } = saidOf(cluster, failed(await run(inputs)))
+    expect(what).toContain('was not touched')
+    expect(why).toMatch(/is a learner|has never started/)
     expect(rolled).toHaveLength(1)
-    const untouched = HOSTS.filter((host) => !rolled.includes(host)).map(cluster.name)
-    expect(failure).toContain(
-      `; updated and confirmed: ${rolled.map(cluster.name).join()}, not touched: ${untouched.join(', ')}; `,
-    )
+    expect(await changedSince(lab, before)).toEqual(rolled)
+    expect(untouched).toEqual(HOSTS.filter((host) => !rolled.includes(host)))
     await lab.on(
       1,
       `${etcdctl(lab, 1)} member remove $(${etcdctl(lab, 1)} member list | sed -n 's/, unstarted.*//p')`,

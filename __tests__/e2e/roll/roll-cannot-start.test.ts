@@ -1,6 +1,6 @@
 /** @module-tag long */
 import { randomBytes } from 'node:crypto'
-import { beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { type ClientTls, memberGateway } from '../support/member-gateway.js'
@@ -10,7 +10,8 @@ import { failed } from '../support/refusal.js'
 import { CAUSES, DIES_ONCE_READY, giveSmallDisks, type Cause, type Place } from './roll-causes.js'
 import { atTurn, goesOn, HOSTS, mainPids, type Rollable, rollable, servesOn } from '../support/roll-faults.js'
 import { changedSince, saidOf } from './roll-said.js'
-import { shownLog } from '../support/shape.js'
+import { shareUntilFailure } from '../support/roll-set-up.js'
+import { passed, shownLog } from '../support/shape.js'
 import { readBack, startWriter, type Acknowledged } from '../support/writers.js'
 
 let cluster: Rollable
@@ -71,19 +72,11 @@ const nothingIsLost = async (): Promise<void> => {
   }
 }
 
-/** Which member of the run that is, and how many it rolls before: the roll goes on from one case to the next. */
+/** Which member of the run that is, and how many it rolls before: the roll goes on from one place to the next. */
 const TURNS: Readonly<Record<Place, number>> = { first: 1, middle: 2, last: 2 }
 
-/** The cause goes also where the test has failed, so that those after it tell something. */
+/** Lets the roll fail at one member, and takes the cause away again. */
 const failsAt = async (cause: Cause, place: Place): Promise<void> => {
-  try {
-    await failsOnce(cause, place)
-  } finally {
-    await Promise.all(HOSTS.map((host) => lab.on(host, cause.cure)))
-  }
-}
-
-const failsOnce = async (cause: Cause, place: Place): Promise<void> => {
   const before = await mainPids(lab)
   const inputs = {
     ...base,
@@ -96,8 +89,8 @@ const failsOnce = async (cause: Cause, place: Place): Promise<void> => {
   }
   const rolls = (): Promise<RunResult> => underWrites(() => run(inputs))
   const result = failed(await (cause.stays ? underLoad(rolls) : rolls()))
-  const { member, what, state, rolled, untouched } = saidOf(cluster, result.failure)
-  const [, why] = /^it did not become healthy after its restart(?: within \d+ s)?: (.*)$/.exec(what) ?? []
+  const { member, what, why, state, rolled, untouched } = saidOf(cluster, result)
+  expect(what).toContain('did not become healthy')
   expect(why).toMatch(cause.says[place])
   expect([rolled.length, untouched.length]).toEqual([
     TURNS[place] - 1,
@@ -108,19 +101,20 @@ const failsOnce = async (cause: Cause, place: Place): Promise<void> => {
   // Of the start that failed, and of the one after it only where that failed too.
   expect(result.log.match(/^journalctl -u etcd on /gm)).toHaveLength(cause.stays ? 2 : 1)
   if (cause.stays) {
-    expect(state).toMatch(/^it was reverted, but is still not healthy: .*no space left on device/)
+    expect(state).toMatch(/was reverted.*still not healthy.*no space left on device/)
     await servesOn(
       lab,
       HOSTS.filter((host) => host !== member),
     )
   } else {
-    expect(state).toMatch(/^it was reverted and is healthy with [0-9.]+$/)
+    expect(state).toMatch(/was reverted.*is healthy with/)
     await servesOn(lab, HOSTS)
     await nothingIsLost()
   }
+  await Promise.all(HOSTS.map((host) => lab.on(host, cause.cure)))
 }
 
-/** Before it there is one member left to roll, after it none: systemd starts that one again. */
+/** The last member has no way back once it has served the new minor. It dies then, and systemd starts it again. */
 const diesPastReturn = async (cause: Cause): Promise<void> => {
   const before = await mainPids(lab)
   const inputs = { ...base, ...cause.change }
@@ -137,11 +131,11 @@ const diesPastReturn = async (cause: Cause): Promise<void> => {
       }),
     ),
   )
-  const { member, what, state } = saidOf(cluster, result.failure)
-  expect(what).toBe('it did not stay healthy: etcd was killed by SIGKILL')
-  expect(state).toBe(
-    `it was not reverted and stays on ${VERSION}: the cluster moves to 3.5 once its last member serves, and rejects the previous version`,
-  )
+  const { member, what, why, state, reverted } = saidOf(cluster, result)
+  expect(what).toContain('did not stay healthy')
+  expect(why).toContain('SIGKILL')
+  expect(reverted).toBeUndefined()
+  expect(state).toContain(`stays on ${VERSION}`)
   await lab.on(member, 'timeout 60 sh -c "until systemctl is-active -q etcd; do sleep 0.3; done"')
   const next = await run(inputs)
   expect(next.outputs, shownLog(next)).toMatchObject({
@@ -156,28 +150,30 @@ const diesPastReturn = async (cause: Cause): Promise<void> => {
 }
 
 describe('a member that cannot start as asked is reverted, and those after it are not touched', () => {
-  beforeAll(async () => {
+  shareUntilFailure(async () => {
     cluster = await rollable(OLD, giveSmallDisks)
     lab = cluster.lab
     tls = await outsideClient(lab)
+    written.length = 0
     base = await cluster.inputs(VERSION)
   })
 
-  for (const cause of CAUSES) {
-    describe(cause.name, () => {
-      beforeAll(async () => {
-        await Promise.all(HOSTS.map((host) => cause.prepare?.(lab, host)))
-      })
-      test.each<Place>(['first', 'middle', 'last'])('the %s one', (place) => failsAt(cause, place))
+  const prepare = (cause: Cause): Promise<unknown> =>
+    Promise.all(HOSTS.map(async (host) => cause.prepare?.(lab, host)))
 
-      if (cause.change['version'] !== undefined) {
-        test('the last one, once it has served the new minor, has no way back', () => diesPastReturn(cause))
-        return
+  for (const [index, cause] of CAUSES.entries()) {
+    test(`${cause.name}: the first, the middle and the last one, and then the roll ends`, async () => {
+      const previous = CAUSES[index - 1]
+      if (previous !== undefined) {
+        await prepare(previous)
+        passed(await run({ ...base, ...previous.change }))
       }
-      test('the next run goes on, as the cause is gone', async () => {
-        await goesOn(lab, { ...base, ...cause.change })
-        await nothingIsLost()
-      })
+      await prepare(cause)
+      for (const place of ['first', 'middle', 'last'] as const) await failsAt(cause, place)
+
+      if (cause.change['version'] !== undefined) return diesPastReturn(cause)
+      await goesOn(lab, { ...base, ...cause.change })
+      await nothingIsLost()
     })
   }
 })

@@ -103,7 +103,7 @@ export const CAUSES: readonly Cause[] = [
     change: { 'local-http-listener': 'false' },
     says: {
       first: /^etcd exited with status 1 \(tls: private key does not match public key\)$/,
-      middle: /^systemd reports activating\/start, and etcd logged: .*remote error: tls: bad certificate$/,
+      middle: /activating\/start.*remote error: tls: bad certificate$/,
       last: /^etcd exited with status 1 \(tls: private key does not match public key\)$/,
     },
     prepare: putForeign,

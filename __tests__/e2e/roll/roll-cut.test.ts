@@ -1,11 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { Fate } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
-import { casesOf } from '../../long.js'
+import { longUnless } from '../../long.js'
 import { e2eLab } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { makeVictims, type Victims } from '../support/roll-kill.js'
+import { shareUntilFailure } from '../support/roll-set-up.js'
 
 const HOSTS = [1, 2, 3]
 const ARM = 'set the timer that reverts a failed change'
@@ -17,67 +18,66 @@ describe('a roll that loses the network to one host', () => {
   let lab: Lab
   let victims: Victims
 
-  beforeAll(async () => {
-    lab = await e2eLab()
-    victims = await makeVictims(lab, HOSTS)
-  })
-  afterAll(async () => {
-    await lab?.command('mend', ...HOSTS.map(String))
-    await victims?.close()
-  })
+  shareUntilFailure(
+    async () => {
+      lab = await e2eLab()
+      victims = await makeVictims(lab, HOSTS)
+    },
+    async () => {
+      await lab.command('mend', ...HOSTS.map(String))
+      await victims.close()
+    },
+  )
 
-  test.each(
-    casesOf(
-      [
-        ['before its timer is set', ARM],
-        ['when its files are to be replaced', SWAP],
-        ['while it restarts', RESTART],
-        ['before it is confirmed', CONFIRM],
-      ],
-      2,
-    ),
-  )('to the second member %s, until its timer has fired: it is reverted there', async (_, command) => {
-    const endured = await victims.endure(async () => {
-      let host = 0
-      const act = async (_started: unknown, its: number): Promise<Fate> => {
-        host = its
-        await lab.command('cut', String(its))
-        return 'run'
-      }
-      const result = failed(await victims.disturb({ command, turn: 2, act }))
-      console.log(
-        `cut at "${command}", ended after ${(result.tookMs / 1000).toFixed(1)} s: ${result.failure}`,
-      )
-      expect(result.failure).toContain(lab.hosts[host - 1]!.address)
-      await expect
-        .poll(() => lab.on(host, 'ls -A /var/lib/etcd-deploy/etcd'), { timeout: 100_000, interval: 500 })
-        .not.toContain('previous')
-      await lab.command('mend', String(host))
-    }, 'healed')
-    expect(endured.problems).toEqual([])
-  })
+  for (const [when, command] of [
+    ['before its timer is set', ARM],
+    ['when its files are to be replaced', SWAP],
+    ['while it restarts', RESTART],
+    ['before it is confirmed', CONFIRM],
+  ] as const)
+    test(
+      `to the second member ${when}, until its timer has fired: it is reverted there`,
+      longUnless(command === RESTART),
+      async () => {
+        const endured = await victims.endure(async () => {
+          let host = 0
+          const act = async (_started: unknown, its: number): Promise<Fate> => {
+            host = its
+            await lab.command('cut', String(its))
+            return 'run'
+          }
+          const result = failed(await victims.disturb({ command, turn: 2, act }))
+          expect(result.failure).toContain(lab.hosts[host - 1]!.address)
+          await expect
+            .poll(() => lab.on(host, 'ls -A /var/lib/etcd-deploy/etcd'), { timeout: 100_000, interval: 500 })
+            .not.toContain('previous')
+          await lab.command('mend', String(host))
+        }, 'healed')
+        expect(endured.problems).toEqual([])
+      },
+    )
 
-  test.each(
-    casesOf(
-      [
-        ['before its timer is set', ARM],
-        ['when it is to be restarted', RESTART],
-        ['before it is confirmed', CONFIRM],
-      ],
-      2,
-    ),
-  )('to the second member %s for a moment: the roll goes on', async (_, command) => {
-    const endured = await victims.endure(async () => {
-      const act = async (_started: unknown, its: number): Promise<Fate> => {
-        await lab.command('cut', String(its))
-        void sleep(2500).then(() => lab.command('mend', String(its)))
-        return 'run'
-      }
-      const result = await victims.disturb({ command, turn: 2, act })
-      expect(result.outputs).toMatchObject({ failure: '', healthy: 'true', changed: 'true' })
-    }, 'at once')
-    expect(endured.problems).toEqual([])
-  })
+  for (const [when, command] of [
+    ['before its timer is set', ARM],
+    ['when it is to be restarted', RESTART],
+    ['before it is confirmed', CONFIRM],
+  ] as const)
+    test(
+      `to the second member ${when} for a moment: the roll goes on`,
+      longUnless(command === CONFIRM),
+      async () => {
+        const endured = await victims.endure(async () => {
+          const act = async (_started: unknown, its: number): Promise<Fate> => {
+            await lab.command('cut', String(its))
+            void sleep(2500).then(() => lab.command('mend', String(its)))
+            return 'run'
+          }
+          const result = await victims.disturb({ command, turn: 2, act })
+          expect(result.outputs).toMatchObject({ failure: '', healthy: 'true', changed: 'true' })
+        }, 'at once')
+        expect(endured.problems).toEqual([])
+      },
+    )
 
   test(
     'to another member while the second one restarts: that one is reverted, and no other is begun',
@@ -90,10 +90,7 @@ describe('a roll that loses the network to one host', () => {
           await lab.command('cut', String(other))
           return 'run'
         }
-        const result = failed(await victims.disturb({ command: RESTART, turn: 2, act }))
-        console.log(
-          `cut of another one, ended after ${(result.tookMs / 1000).toFixed(1)} s: ${result.failure}`,
-        )
+        failed(await victims.disturb({ command: RESTART, turn: 2, act }))
         await lab.command('mend', String(other))
       }, 'healed')
       expect(endured.problems.filter((problem) => !problem.includes('were down at the same time'))).toEqual(

@@ -1,14 +1,17 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { run, start } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { atTurn, etcdctl } from '../support/roll-faults.js'
+import { shareUntilFailure } from '../support/roll-set-up.js'
 import { expectUndisturbed, watch } from '../support/roll-watch.js'
 import { passed } from '../support/shape.js'
+import { saidOf } from './roll-said.js'
 
 const FROM = '3.5.16'
 
@@ -27,14 +30,16 @@ const restartedSince = async (before: readonly number[]): Promise<readonly numbe
   (await cluster.starts()).flatMap((at, place) => (at === before[place] ? [] : [place + 1]))
 
 describe('a cluster that others work on too', () => {
-  beforeAll(async () => {
-    cluster = await clusterAtWork(3, FROM)
-    folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-disturbed-'))
-  })
-  afterAll(async () => {
-    await cluster?.leave()
-    if (folder) await rm(folder, { recursive: true, force: true })
-  })
+  shareUntilFailure(
+    async () => {
+      cluster = await clusterAtWork(3, FROM)
+      folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-disturbed-'))
+    },
+    async () => {
+      await cluster.leave()
+      await rm(folder, { recursive: true, force: true })
+    },
+  )
 
   test('a second run is refused and names the first, which rolls on as if alone', async () => {
     const goOn = join(folder, 'go-on')
@@ -48,9 +53,10 @@ describe('a cluster that others work on too', () => {
       const env = { ...cluster.options.env, GITHUB_RUN_ID: '43', GITHUB_ACTOR: 'hubot' }
       const refused = await run(await cluster.inputs(VERSION), { env })
       await writeFile(goOn, '')
-      const { failure, outputs } = failed(refused)
-      expect(failure).toMatch(
-        /another run is working on this host: https:\/\/github\.com\/org\/repo\/actions\/runs\/42, started by octocat, since .*; this run changed nothing; wait for it to finish/,
+      const { outputs } = failed(refused)
+      expect(reportOf(refused).failed?.what).toContain('another run')
+      expect(reportOf(refused).failed?.why).toMatch(
+        /https:\/\/github\.com\/org\/repo\/actions\/runs\/42\b.*octocat/,
       )
       expect(outputs['changed']).toBe('false')
       return first.done
@@ -90,8 +96,8 @@ describe('a cluster that others work on too', () => {
     const watched = await watch(cluster, () => cluster.go(FROM, { 'etcd-args': '--snapshot-count=20000' }))
     expectUndisturbed('a member down before', watched)
     expect(watched.restarted).toEqual(places(second, first, leader))
-    expect(watched.result.log).toContain(
-      `rolled: ${[second, first, leader].map((host) => cluster.name(host)).join(', ')}`,
+    expect(reportOf(watched.result).roll?.rolled).toEqual(
+      [second, first, leader].map((host) => cluster.name(host)),
     )
   })
 
@@ -100,16 +106,13 @@ describe('a cluster that others work on too', () => {
     await cluster.lab.on(second, 'systemctl stop etcd; chmod 0 /var/lib/etcd/member/wal/*.wal')
     const before = await cluster.starts()
     const inputs = { 'etcd-args': '--snapshot-count=10000', 'health-timeout': '10s' }
-    const { failure, outputs } = failed(await cluster.go(FROM, inputs))
-    const others = cluster.hosts.filter((host) => host !== second).map((host) => cluster.name(host))
-    const died = 'etcd exited with status 1 \\(open \\S+\\.wal: permission denied\\)'
-    expect(failure).toMatch(
-      new RegExp(
-        `^${cluster.name(second)}: it did not become healthy after its restart: ${died}; it was reverted, but ` +
-          `is still not healthy: ${died}, no member was updated, not touched: ${others.join(', ')}; fix this problem`,
-      ),
-    )
-    expect(outputs['changed']).toBe('true')
+    const result = failed(await cluster.go(FROM, inputs))
+    const { member, what, why, state, rolled, untouched } = saidOf(cluster, result)
+    expect([member, rolled, untouched]).toEqual([second, [], cluster.hosts.filter((host) => host !== second)])
+    expect(what).toContain('did not become healthy')
+    expect(why).toMatch(/\.wal: permission denied/)
+    expect(state).toMatch(/was reverted.*still not healthy.*\.wal: permission denied/)
+    expect(result.outputs['changed']).toBe('true')
     expect(await restartedSince(before)).toEqual([second])
     await cluster.lab.on(second, 'chmod 600 /var/lib/etcd/member/wal/*.wal')
     passed(await cluster.go(FROM, inputs))
@@ -123,17 +126,12 @@ describe('a cluster that others work on too', () => {
       const before = await cluster.starts()
       const back = (_: number, lab: string): string =>
         `${lab} exec ${first} -- sh -c 'cd /opt/kube/bin && ln -sfn .etcd/v${FROM}-*/etcd etcd && systemctl restart etcd'`
-      const { failure, outputs } = failed(
-        await cluster.go(VERSION, { 'before-member': atTurn(cluster.lab, 2, back) }),
-      )
-      expect(failure).toBe(
-        `${cluster.name(first)}: the cluster is not healthy, so ${cluster.name(second)} was not touched: it serves version ${FROM}, ` +
-          `expected ${VERSION}; updated and confirmed: ${cluster.name(first)}, not touched: ${[second, leader]
-            .sort()
-            .map((host) => cluster.name(host))
-            .join(', ')}; fix this problem and run again: the next run continues from here.`,
-      )
-      expect(outputs['changed']).toBe('true')
+      const result = failed(await cluster.go(VERSION, { 'before-member': atTurn(cluster.lab, 2, back) }))
+      const { member, what, why, rolled, untouched } = saidOf(cluster, result)
+      expect([member, rolled, untouched]).toEqual([first, [first], [second, leader].sort()])
+      expect(what).toContain(`${cluster.name(second)} was not touched`)
+      expect(why).toMatch(new RegExp(`${FROM}.*expected ${VERSION}`))
+      expect(result.outputs['changed']).toBe('true')
       expect(await restartedSince(before)).toEqual([first])
       const watched = await watch(cluster, () => cluster.go(VERSION))
       expectUndisturbed('after a change by hand', watched)

@@ -29,23 +29,17 @@ describe('five members at work', () => {
   })
   afterAll(() => cluster?.leave())
 
-  test('are upgraded by a minor', async () => {
-    const { result } = await rolled(`${OLD} -> ${MIDDLE}`, MIDDLE)
-    expect(result.log).toContain('5 voters, 1 down at a time, quorum 3 held')
-  })
+  test('are upgraded by a minor and a patch, get another flag, and learn of a second CA', async () => {
+    const minor = await rolled(`${OLD} -> ${MIDDLE}`, MIDDLE)
+    expect(minor.result.log).toMatch(/5 voters, 1 down.*quorum 3/)
 
-  test('are upgraded by a patch', async () => {
     await rolled(`${MIDDLE} -> ${VERSION}`, VERSION)
-  })
 
-  test('get another flag', async () => {
     const { result } = await rolled('a flag', VERSION, FLAGS)
     expect(result.outputs['snapshot']).toBe('')
     for (const host of cluster.hosts)
       expect(await runningArgv(cluster.lab, host)).toContain(FLAGS['etcd-args'])
-  })
 
-  test('learn of a second CA, and nothing is left over', async () => {
     const { certFile, ecdsaCertFile } = cluster.lab.ca
     const bundle = await Promise.all([certFile, ecdsaCertFile].map((file) => readFile(file, 'utf8')))
     await rolled('a CA bundle', VERSION, { ...FLAGS, 'ca-cert': bundle.join('') })

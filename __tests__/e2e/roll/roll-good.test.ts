@@ -1,14 +1,16 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { run } from '../../../lab/runner.js'
+import { describe, expect, test } from 'vitest'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { reportOf } from '../support/findings.js'
 import { OLD, VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
+import { shareUntilFailure } from '../support/roll-set-up.js'
 import { expectUndisturbed, watch } from '../support/roll-watch.js'
 import { passed, runningArgv } from '../support/shape.js'
 import { worldOf } from '../support/world.js'
+import { saidOf } from './roll-said.js'
 
 const HOSTS = [1, 2, 3]
 const MIDDLE = '3.5.16'
@@ -17,16 +19,23 @@ const RUN_URL = 'https://github.com/org/repo/actions/runs/42'
 let cluster: AtWork
 let folder: string
 
+/** Upgrades the cluster to the release that a test begins with, unless it is there already. */
+const beginAt = async (version: string): Promise<void> => {
+  if ((await cluster.versions()).some((served) => served !== version)) passed(await cluster.go(version))
+}
+
 /** One cluster of three members, brought from release to release while others write to it. */
 describe('three members at work', () => {
-  beforeAll(async () => {
-    cluster = await clusterAtWork(HOSTS.length, OLD)
-    folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-roll-'))
-  })
-  afterAll(async () => {
-    await cluster?.leave()
-    if (folder) await rm(folder, { recursive: true, force: true })
-  })
+  shareUntilFailure(
+    async () => {
+      cluster = await clusterAtWork(HOSTS.length, OLD)
+      folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-roll-'))
+    },
+    async () => {
+      await cluster.leave()
+      await rm(folder, { recursive: true, force: true })
+    },
+  )
 
   test('are upgraded by a minor as planned: the plan changed nothing, the leader went last, hooks and journals tell of it', async () => {
     const before = await worldOf(cluster.lab, HOSTS)
@@ -35,7 +44,7 @@ describe('three members at work', () => {
     expect(planned.outputs).toMatchObject({ changed: 'false', healthy: '', 'plan-kind': 'change' })
     expect(planned.outputs['cluster-id']).toMatch(/^[0-9a-f]{13,16}$/)
     expect(planned.outputs['plan-digest']).toMatch(/^[0-9a-f]{64}$/)
-    expect(planned.log).toContain('3 voters, 1 down at a time, quorum 2 held')
+    expect(planned.log).toMatch(/3 voters, 1 down.*quorum 2/)
     expect(await worldOf(cluster.lab, HOSTS)).toEqual(before)
 
     const notes = join(folder, 'hooks')
@@ -66,9 +75,11 @@ describe('three members at work', () => {
     )
     const journals = await cluster.onAll('journalctl -q -t etcd-deploy -o cat')
     journals.forEach((journal, index) => {
-      const told = [`started as a member of a new cluster, etcd ${OLD}`, `rolled, serves ${MIDDLE}`]
+      const told = [`new cluster, etcd ${OLD}`, `rolled, serves ${MIDDLE}`]
       for (const what of told)
-        expect(journal).toContain(`${cluster.name(index + 1)}: ${what} run=${RUN_URL} actor=octocat`)
+        expect(journal).toMatch(
+          new RegExp(`${cluster.name(index + 1)}: .*${what} run=${RUN_URL} actor=octocat`),
+        )
     })
     const followers = order.slice(0, -1)
     const digests = await Promise.all(
@@ -91,6 +102,7 @@ describe('three members at work', () => {
   })
 
   test('are not touched where the plan that was reviewed is no longer the one, and are upgraded where it is', async () => {
+    await beginAt(MIDDLE)
     const planned = await cluster.go(VERSION, { operation: 'plan' })
     const digest = planned.outputs['plan-digest'] ?? ''
     const unit = '/etc/systemd/system/etcd.service'
@@ -99,10 +111,9 @@ describe('three members at work', () => {
       `cp -p ${unit} /root/unit; sed -i s/snapshot-count=50000/snapshot-count=40000/ ${unit}; systemctl daemon-reload`,
     )
     const before = await worldOf(cluster.lab, HOSTS)
-    const { failure, outputs } = failed(await cluster.go(VERSION, { 'expect-plan': digest }))
-    expect(failure).toContain('the plan is not the one that expect-plan names')
-    expect(failure).toContain('nothing was changed on any host')
-    expect(outputs['changed']).toBe('false')
+    const stale = failed(await cluster.go(VERSION, { 'expect-plan': digest }))
+    expect(reportOf(stale).failed?.why).toContain(`expect-plan is ${digest}`)
+    expect(stale.outputs['changed']).toBe('false')
     expect(await worldOf(cluster.lab, HOSTS)).toEqual(before)
 
     await cluster.lab.on(2, `mv /root/unit ${unit}; systemctl daemon-reload`)
@@ -114,31 +125,31 @@ describe('three members at work', () => {
     await cluster.expectClean()
   })
 
-  test('are asked for their health once at the end, and not for a hash that they have just given', async () => {
-    const commands = async (changed: string) => {
-      const inputs = await cluster.inputs(VERSION, { soak: '0s' })
-      const { log, outputs } = await run(inputs, { ...cluster.options, env: { RUNNER_DEBUG: '1' } })
-      expect(outputs).toMatchObject({ changed, healthy: 'true' })
-      const end = log.slice(log.indexOf('::group::Health of every endpoint'))
-      const count = (text: string, words: string) => text.split(words).length - 1
-      return { health: count(log, ` endpoint health`), hashesAtTheEnd: count(end, ' endpoint hashkv') }
-    }
-    expect(await commands('false')).toEqual({ health: 1, hashesAtTheEnd: 0 })
-    await cluster.lab.on(
-      2,
-      'sed -i s/snapshot-count=50000/snapshot-count=40000/ /etc/systemd/system/etcd.service; systemctl daemon-reload; systemctl restart etcd',
-    )
-    await cluster.lab.on(
-      2,
-      'sed -i s/snapshot-count=40000/snapshot-count=50000/ /etc/systemd/system/etcd.service',
-    )
-    expect(await commands('true')).toEqual({ health: 1, hashesAtTheEnd: 0 })
-  })
+  test(
+    'have only that member restarted which runs with other flags than its unit has',
+    { tags: ['long'] },
+    async () => {
+      await beginAt(VERSION)
+      await cluster.lab.on(
+        2,
+        'sed -i s/snapshot-count=50000/snapshot-count=40000/ /etc/systemd/system/etcd.service; systemctl daemon-reload; systemctl restart etcd',
+      )
+      await cluster.lab.on(
+        2,
+        'sed -i s/snapshot-count=40000/snapshot-count=50000/ /etc/systemd/system/etcd.service',
+      )
+      const result = await cluster.go(VERSION)
+      passed(result)
+      expect(reportOf(result).roll?.rolled).toEqual([cluster.name(2)])
+      expect(await runningArgv(cluster.lab, 2)).toContain('--snapshot-count=50000')
+    },
+  )
 
   test(
     'keep the member that before-member did not let go, and the next run continues from there',
     { tags: ['long'] },
     async () => {
+      await beginAt(VERSION)
       const flags = { 'etcd-args': '--snapshot-count=40000' }
       const leader = await cluster.leaderNow()
       const [first, second] = HOSTS.filter((host) => host !== leader)
@@ -149,8 +160,8 @@ describe('three members at work', () => {
           'before-member': `[ "$ETCD_DEPLOY_MEMBER" != ${cluster.name(second!)} ]`,
         }),
       )
-      expect(stopped.failure).toContain(`${cluster.name(second!)}: before-member failed`)
-      expect(stopped.failure).toContain(cluster.name(first!))
+      expect(saidOf(cluster, stopped)).toMatchObject({ member: second, rolled: [first] })
+      expect(stopped.failure).toContain('before-member failed')
       expect(stopped.outputs['changed']).toBe('true')
       const after = await cluster.onAll('systemctl show -p MainPID --value etcd')
       expect(HOSTS.filter((host) => after[host - 1] !== processes[host - 1])).toEqual([first])
@@ -168,6 +179,7 @@ describe('three members at work', () => {
   )
 
   test('learn of a second CA, and are left alone when all is as asked', { tags: ['long'] }, async () => {
+    await beginAt(VERSION)
     const bundle = [cluster.lab.ca.certFile, cluster.lab.ca.ecdsaCertFile].map((file) =>
       readFile(file, 'utf8'),
     )

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import type { RollWorld } from '../../../src/engine/port.js'
 import { lastWords } from '../../../src/etcd/last-words.js'
@@ -9,6 +9,7 @@ import type { HostSession } from '../../../src/ssh/port.js'
 import { changeState } from '../../host/change-state.js'
 import { VERSION } from '../support/lab.js'
 import { DEPLOYED as OLD, threeMembers, type ThreeMembers } from './three-members.js'
+import { shareUntilFailure } from '../support/roll-set-up.js'
 
 const HOSTS = [1, 2, 3]
 
@@ -45,14 +46,14 @@ const dataBefore = (host: number): Promise<string> => lab.on(host, 'stat -c %i /
 
 /** What the hosts do by themselves, tried on the three members of a real cluster. */
 describe('a member in the middle of a change', () => {
-  beforeAll(async () => {
-    members = await threeMembers()
-    lab = members.lab
-    use(await members.connect(HOSTS))
-  })
-  afterAll(async () => {
-    await Promise.all((sessions ?? []).map((open) => open.close()))
-  })
+  shareUntilFailure(
+    async () => {
+      members = await threeMembers()
+      lab = members.lab
+      use(await members.connect(HOSTS))
+    },
+    () => Promise.all(sessions.map((open) => open.close())),
+  )
 
   // journald does not know of every process that ends at once which start of the service it was.
   test('is heard to the last word, however short it lived', async () => {
@@ -68,11 +69,8 @@ describe('a member in the middle of a change', () => {
     }
   })
 
-  test('is seen as it is, quickly', async () => {
-    await world.look()
-    const began = performance.now()
+  test('is seen as it is', async () => {
     const view = await world.look()
-    console.log(`a look at three members took ${Math.round(performance.now() - began)} ms`)
     expect(view.members.map((member) => member.name)).toEqual(HOSTS.map(name))
     for (const member of view.members) {
       expect(member).toMatchObject({
@@ -137,9 +135,7 @@ describe('a member in the middle of a change', () => {
     expect((await world.look()).members[0]?.armed).toBe(false)
     await expect.poll(() => traces(1), { timeout: 5000 }).toBe('outcome\n')
     expect(await dataBefore(1)).toBe(wal)
-    expect(await lab.on(1, 'journalctl -q -t etcd-deploy -o cat')).toContain(
-      'the change of etcd was not confirmed: what was here before is back, and the service restarts',
-    )
+    expect(await lab.on(1, 'journalctl -q -t etcd-deploy -o cat')).toContain('was not confirmed')
     expect(await world.disarm(name(1))).toBe('reverted')
   })
 
@@ -211,16 +207,17 @@ describe('a member in the middle of a change', () => {
   })
 
   test('goes back at once when asked, twice, and when timer and run come together', async () => {
+    const [first] = await versions()
     await stage(2)
     await world.arm(name(2), 60)
     await world.swap(name(2))
     await world.restart(name(2))
-    await untilServing([VERSION, VERSION, OLD], 10_000)
+    await untilServing([first, VERSION, OLD], 10_000)
     await world.revert(name(2))
     const after = (await world.look()).members[1]
     expect(['activating', 'active']).toContain(after?.activeState)
     expect([undefined, OLD]).toContain(after?.status?.version)
-    await untilServing([VERSION, OLD, OLD], 10_000)
+    await untilServing([first, OLD, OLD], 10_000)
     const { mainPid } = (await world.look()).members[1]!
     await world.revert(name(2))
     expect((await world.look()).members[1]?.mainPid).toBe(mainPid)
@@ -231,7 +228,7 @@ describe('a member in the middle of a change', () => {
     await world.restart(name(2))
     await sleep(900)
     await Promise.all([world.revert(name(2)), world.revert(name(2))])
-    await untilServing([VERSION, OLD, OLD], 10_000)
+    await untilServing([first, OLD, OLD], 10_000)
     await expect.poll(() => traces(2), { timeout: 5000 }).toBe('outcome\n')
     expect(await lab.on(2, `journalctl -q -t etcd-deploy -o cat | grep -c 'was not confirmed'`)).toBe('2\n')
   })
@@ -247,16 +244,17 @@ describe('a member in the middle of a change', () => {
   })
 
   test('is back before its etcd starts where the host lost power with the change unconfirmed', async () => {
+    const [first] = await versions()
     await stage(3)
     await world.arm(name(3), 300)
     await world.swap(name(3))
     await lab.command('kill', '3')
-    const down = [VERSION, OLD, undefined]
+    const down = [first, OLD, undefined]
     await untilServing(down, 10_000)
     expect((await world.look()).listed).toHaveLength(3)
     await lab.command('boot', '3')
     use([session(1), session(2), ...(await members.connect([3]))])
-    await untilServing([VERSION, OLD, OLD], 15_000)
+    await untilServing([first, OLD, OLD], 15_000)
     expect(await changeState(session(3), members.desired.layout)).toBe('reverted')
     await expect.poll(() => traces(3), { timeout: 5000 }).toBe('outcome\n')
   })

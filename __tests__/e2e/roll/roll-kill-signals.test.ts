@@ -1,12 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { Fate } from '../../../lab/gate.js'
 import { CANCEL, cancel, type RunResult, type StartedRun } from '../../../lab/runner.js'
 import type { Lab } from '../../../lab/lab.js'
-import { casesOf } from '../../long.js'
+import { longUnless } from '../../long.js'
+import { reportOf } from '../support/findings.js'
 import { e2eLab } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { makeVictims, type Victims } from '../support/roll-kill.js'
+import { shareUntilFailure } from '../support/roll-set-up.js'
 import { shownLog } from '../support/shape.js'
 
 const HOSTS = [1, 2, 3]
@@ -22,13 +24,13 @@ describe('a roll that is cancelled inside the step of its second member', () => 
   let lab: Lab
   let victims: Victims
 
-  beforeAll(async () => {
-    lab = await e2eLab()
-    victims = await makeVictims(lab, HOSTS)
-  })
-  afterAll(async () => {
-    await victims?.close()
-  })
+  shareUntilFailure(
+    async () => {
+      lab = await e2eLab()
+      victims = await makeVictims(lab, HOSTS)
+    },
+    () => victims.close(),
+  )
 
   const pids = (): Promise<readonly string[]> =>
     Promise.all(HOSTS.map(async (host) => (await lab.on(host, 'pidof etcd || true')).trim()))
@@ -69,50 +71,48 @@ describe('a roll that is cancelled inside the step of its second member', () => 
     return { result, tookMs: result.endedAt - at, host, restarted }
   }
 
-  test.each(
-    casesOf<[string, string, number]>(
-      [
-        ['when its timer is to be set', 'set the timer that reverts a failed change', 0],
-        ['when its files are replaced', 'put the new files of the member in place', 0],
-        ['when it restarts', 'restart etcd', 0],
-        ['while it becomes healthy', 'restart etcd', 400],
-        ['when it is confirmed', 'confirm the change', 0],
-      ],
-      3,
-    ),
-  )(
-    '%s: that one is finished or reverted, the third is not begun, all is released',
-    async (_, command, afterMs) => {
-      let tries = 0
-      let isOverdue = true
-      const once = async (): Promise<void> => {
-        const { result, tookMs, host, restarted } = await signalled(command, afterMs, cancel)
-        const { failure } = failed(result)
-        console.log(`SIGINT at "${command}" + ${afterMs} ms: ended after ${tookMs} ms: ${failure}`)
-        expect(result.signal).toBe(null)
-        expect(failure).toMatch(/^the run was cancelled: by SIGINT, during "Roll 3 members"; /)
-        expect(failure).toMatch(/run it again: it looks at the hosts first and continues from there/)
-        expect(restarted.length).toBeLessThan(3)
-        isOverdue = failure.includes('not everything could be stopped and released')
-        if (isOverdue) {
-          // True in any case: it says what it left, and endure shows that the next run makes all of it as asked.
-          expect(failure, shownLog(result)).toMatch(/still in progress: .*\S.*a member whose change was not/s)
-          expect(tookMs, shownLog(result)).toBeLessThan(CANCEL.sigkillAfterMs)
-          return
+  for (const [when, command, afterMs] of [
+    ['when its timer is to be set', 'set the timer that reverts a failed change', 0],
+    ['when its files are replaced', 'put the new files of the member in place', 0],
+    ['when it restarts', 'restart etcd', 0],
+    ['while it becomes healthy', 'restart etcd', 400],
+    ['when it is confirmed', 'confirm the change', 0],
+  ] as const)
+    test(
+      `${when}: that one is finished or reverted, the third is not begun, all is released`,
+      longUnless(when === 'while it becomes healthy'),
+      async () => {
+        let tries = 0
+        let isOverdue = true
+        const once = async (): Promise<void> => {
+          const { result, tookMs, host, restarted } = await signalled(command, afterMs, cancel)
+          const { failure } = failed(result)
+          expect(result.signal).toBe(null)
+          const report = reportOf(result)
+          expect(report.cancelled).toBe(true)
+          expect(report.failed?.why).toMatch(/SIGINT.*"Roll 3 members"/)
+          expect(report.next).toContain('run it again')
+          expect(restarted.length).toBeLessThan(3)
+          isOverdue = failure.includes('not everything could be')
+          if (isOverdue) {
+            // True in any case: it says what it left, and endure shows that the next run makes all of it as asked.
+            expect(failure, shownLog(result)).toMatch(/still in progress: \S.*change was not/s)
+            expect(tookMs, shownLog(result)).toBeLessThan(CANCEL.sigkillAfterMs)
+            return
+          }
+          expect(tookMs, shownLog(result)).toBeLessThan(CANCEL.sigtermAfterMs)
+          expect(failure, shownLog(result)).toMatch(/it was reverted|updated and confirmed: \S+, \S+/)
+          expect(result.post).toMatchObject({
+            exitCode: 0,
+            log: expect.not.stringContaining('::warning') as unknown,
+          })
+          expect(await locked()).toEqual(['', '', ''])
+          expect(await lab.on(host, 'ls -A /var/lib/etcd-deploy/etcd')).toBe('outcome\n')
         }
-        expect(tookMs, shownLog(result)).toBeLessThan(CANCEL.sigtermAfterMs)
-        expect(failure, shownLog(result)).toMatch(/it was reverted|updated and confirmed: \S+, \S+/)
-        expect(result.post).toMatchObject({
-          exitCode: 0,
-          log: expect.not.stringContaining('::warning') as unknown,
-        })
-        expect(await locked()).toEqual(['', '', ''])
-        expect(await lab.on(host, 'ls -A /var/lib/etcd-deploy/etcd')).toBe('outcome\n')
-      }
-      while (isOverdue && tries++ < TRIES)
-        expect((await victims.endure(once, 'at once')).problems).toEqual([])
-    },
-  )
+        while (isOverdue && tries++ < TRIES)
+          expect((await victims.endure(once, 'at once')).problems).toEqual([])
+      },
+    )
 
   test(
     'and once more at once: it ends, the post step says so, and the next run settles what is left',
@@ -124,10 +124,9 @@ describe('a roll that is cancelled inside the step of its second member', () => 
           await started.sees('SIGINT: cancelling.')
           started.signal('SIGTERM')
         })
-        console.log(`a second signal: ended after ${tookMs} ms`)
         expect(result.exitCode, shownLog(result)).toBe(130)
         expect(tookMs).toBeLessThan(CANCEL.sigtermAfterMs)
-        expect(result.post.log).toMatch(/^::warning::The run was killed during "Roll 3 members"/m)
+        expect(result.post.log).toMatch(/^::warning::.*killed.*"Roll 3 members"/m)
       }, 'at once')
       expect(endured.problems).toEqual([])
     },

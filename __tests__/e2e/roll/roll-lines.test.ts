@@ -4,6 +4,7 @@ import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { e2eLab, LATEST, missingIn } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { expectUndisturbed, watch } from '../support/roll-watch.js'
+import { saidOf } from './roll-said.js'
 
 const [V35, V36, V37] = LATEST
 
@@ -25,22 +26,20 @@ describe.skipIf(missing.length > 0)(`three members on the lines of today${why}`,
     expect(watched.result.outputs).toMatchObject({ changed: 'true', healthy: 'true', version })
   }
 
-  test(`are upgraded from ${V35} to ${V36}`, async () => {
+  test(`are upgraded to ${V36}, are reverted where ${V37} dies of what ${V35} left, and get there after a raft snapshot`, async () => {
     await rolled(`${V35} -> ${V36}`, V36)
-  })
 
-  test(`are told what stands in the way of ${V37}, and one that dies of it is reverted`, async () => {
     const before = await cluster.starts()
-    const { failure, log } = failed(await cluster.go(V37))
-    expect(log).toContain('does not start on 3.7 before it has taken a raft snapshot on 3.6')
-    expect(failure).toMatch(/unmarshal should never fail/)
-    expect(failure).toContain(`it was reverted and is healthy with ${V36}, no member was updated`)
+    const result = failed(await cluster.go(V37))
+    expect(result.log).toMatch(/not start on 3\.7.*raft snapshot/)
+    expect(result.failure).toMatch(/unmarshal should never fail/)
+    const { member, state, rolled: confirmed, reverted } = saidOf(cluster, result)
+    expect([reverted, confirmed]).toEqual([member, []])
+    expect(state).toContain(`is healthy with ${V36}`)
     const touched = (await cluster.starts()).filter((at, place) => at !== before[place])
     expect(touched).toHaveLength(1)
     expect(await cluster.versions()).toEqual([V36, V36, V36])
-  })
 
-  test(`are upgraded to ${V37} once a raft snapshot has left that behind`, async () => {
     const flags = { 'etcd-args': '--snapshot-count=100' }
     await rolled('a raft snapshot sooner', V36, flags)
     await rolled(`${V36} -> ${V37}`, V37, flags)

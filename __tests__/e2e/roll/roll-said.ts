@@ -1,35 +1,35 @@
 import { expect } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
+import type { RunResult } from '../../../lab/runner.js'
+import { reportOf } from '../support/findings.js'
 import { HOSTS, mainPids, type Rollable } from '../support/roll-faults.js'
 
-/** What the sentence of a roll that failed says of the members, as numbers of hosts. */
+/** What the report of a roll that failed says of the members, as numbers of hosts. */
 export interface Said {
+  /** The member that the roll stopped at. */
   readonly member: number
-  /** What failed. */
   readonly what: string
-  /** What became of that member: "it was reverted and is healthy with 3.5.16". */
+  readonly why: string
+  /** What became of that member and of the others. */
   readonly state: string
   readonly rolled: readonly number[]
+  readonly reverted: number | undefined
   readonly untouched: readonly number[]
 }
 
-const SENTENCE =
-  /^(etcd-[0-9.]+): (.*?); (it was (?:not )?reverted.*?), (updated and confirmed: .*|no member was updated.*); fix this problem and run again: the next run continues from here\.$/
-
-export const saidOf = ({ name }: Rollable, failure: string): Said => {
-  const said = SENTENCE.exec(failure)
-  expect(said, failure).not.toBeNull()
-  const [, member = '', what = '', state = '', rest = ''] = said ?? []
-  const hostsIn = (names: string): readonly number[] =>
-    HOSTS.filter((host) => names.split(', ').includes(name(host)))
-  const after = (words: string): readonly number[] =>
-    hostsIn(new RegExp(`${words}: ((?:etcd-[0-9.]+(?:, )?)+)`).exec(rest)?.[1] ?? '')
+export const saidOf = ({ name }: Pick<Rollable, 'name'>, result: RunResult): Said => {
+  const { failed, failure, roll } = reportOf(result)
+  expect(roll, `no roll has begun: ${failure}`).not.toBeNull()
+  const hostsIn = (names: readonly (string | undefined)[] = []): readonly number[] =>
+    HOSTS.filter((host) => names.includes(name(host)))
   return {
-    member: hostsIn(member)[0] ?? 0,
-    what,
-    state,
-    rolled: after('updated and confirmed'),
-    untouched: after('not touched'),
+    member: hostsIn([failed?.where])[0] ?? 0,
+    what: failed?.what ?? '',
+    why: failed?.why ?? '',
+    state: failed?.state ?? '',
+    rolled: hostsIn(roll?.rolled),
+    reverted: hostsIn([roll?.reverted])[0],
+    untouched: hostsIn(roll?.untouched),
   }
 }
 

@@ -1,6 +1,7 @@
 /** @module-tag long */
 import { describe, expect, test } from 'vitest'
 import { run, type RunResult } from '../../../lab/runner.js'
+import { reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { etcdctl, FROM, mainPids, rollable, servesOn } from '../support/roll-faults.js'
 import { passed } from '../support/shape.js'
@@ -16,7 +17,7 @@ describe('a cluster whose JSON gateway is switched off', () => {
       const leader = await leaderOf()
       const result = await run({ ...(await inputs(version)), 'etcd-args': flags })
       passed(result)
-      const rolled = /^rolled: (.*)$/m.exec(result.log)?.[1]?.split(', ')
+      const rolled = reportOf(result).roll?.rolled
       expect(rolled).toHaveLength(3)
       expect(rolled?.at(-1)).toBe(leader)
       const after = await mainPids(lab)
@@ -35,9 +36,9 @@ describe('a cluster whose JSON gateway is switched off', () => {
       return seen.join('')
     }
     const off = await rolls(FROM, OFF)
-    expect(off.log).toMatch(/^The canary writes with etcdctl .*: the inputs switch off the JSON gateway$/m)
+    expect(off.log).toMatch(/canary writes with etcdctl.*inputs switch off/)
     const on = await rolls(VERSION, ON)
-    expect(on.log).toMatch(/^The canary writes with etcdctl .*: its JSON gateway is switched off/m)
+    expect(on.log).toMatch(/canary writes with etcdctl.*is switched off/)
     const again = await run({ ...(await inputs(VERSION)), 'etcd-args': ON })
     passed(again)
     expect(again.outputs['changed']).toBe('false')

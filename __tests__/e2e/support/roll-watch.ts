@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import type { RunResult } from '../../../lab/runner.js'
-import { brokenLaws, downtimes, type Outside, type Seen } from '../../laws/outside.js'
+import { brokenLaws, type Outside, type Seen } from '../../laws/outside.js'
 import type { AtWork } from './cluster-at-work.js'
 import { startSampler } from './sampler.js'
 import { shownLog } from './shape.js'
@@ -79,18 +79,7 @@ export const watch = async (
   }
 }
 
-/** What has to hold of every roll that went well, seen from outside. Prints the gaps. */
+/** What has to hold of every roll that went well, seen from outside. `what` names the roll if it does not. */
 export const expectUndisturbed = (what: string, watched: Watched): void => {
-  const { result, free, pinned, samples, restarted } = watched
-  const longest = samples.flatMap(downtimes).map(({ from, to }) => to - from)
-  console.log(
-    `${what}: longest gap ${Math.round(free.longestGap.ms)} ms for the writer outside (${free.acknowledged.length} writes${
-      free.longestGap.why && `; ${free.longestGap.why}`
-    }), ` +
-      `${Math.round(Number(result.outputs['max-write-gap-ms']))} ms for the canary; ` +
-      `${pinned.map(({ failed }) => failed.length).join(', ')} failed writes of those with one member; ` +
-      `${restarted.length} restarts, one member at most ${Math.round(Math.max(0, ...longest))} ms without an answer, ` +
-      `of ${samples.flat().length}; the run took ${(result.tookMs / 1000).toFixed(1)} s`,
-  )
-  expect(brokenLaws(watched), shownLog(result)).toEqual([])
+  expect(brokenLaws(watched), `${what}\n${shownLog(watched.result)}`).toEqual([])
 }
