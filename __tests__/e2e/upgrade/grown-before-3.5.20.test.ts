@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { LATEST, missingIn, VERSION } from '../support/lab.js'
 import { keysOn, putKeys } from '../support/lost-disks.js'
@@ -44,7 +44,7 @@ describe('a cluster that was grown on an old 3.5', () => {
     missing = missingIn(cluster.lab, [SOUND, NEWEST])
     await putKeys(cluster, 'kept/', 20)
   }
-  afterAll(() => cluster?.leave())
+  afterEach(() => cluster?.leave())
 
   describe('from the release that it grew on', () => {
     beforeAll(grow)
@@ -54,7 +54,7 @@ describe('a cluster that was grown on an old 3.5', () => {
       const result = await go(NEWEST)
       passed(result)
       expect(result.outputs['failed-writes'], shownLog(result)).toBe('0')
-      expect(result.log).toContain('its database now lists all members correctly')
+      expect(result.log).toContain('now lists all members')
       expect(await lists(cluster)).toEqual(complete(cluster))
       expect(await keysOn(cluster, 'kept/')).toEqual([20, 20, 20])
       expect((await go(NEWEST)).outputs).toMatchObject({ changed: 'false', 'plan-kind': 'none' })

@@ -1,7 +1,7 @@
-import { afterAll, beforeAll, describe, expect, test, type TestContext } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 import { brokenSafety, type Outside } from '../../laws/outside.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
-import { newestIn, VERSION } from '../support/lab.js'
+import { e2eLab, newestIn, VERSION } from '../support/lab.js'
 import { base64, memberGateway } from '../support/member-gateway.js'
 import { everyoneLeads, withOldMembers } from '../support/raft-members.js'
 import { attend } from '../support/roll-watch.js'
@@ -18,8 +18,8 @@ const BIG_WRITES = { count: 34, bytes: 50_000 }
 let cluster: AtWork
 let newest: string
 /** Hosts of the members as they are now. */
-let members: readonly number[] = [1, 2, 3]
-const written: Outside['free']['acknowledged'][number][] = []
+let members: readonly number[]
+let written: Outside['free']['acknowledged'][number][]
 
 const addressOf = (host: number): string => cluster.lab.hosts[host - 1]!.address
 
@@ -28,12 +28,10 @@ const addressOf = (host: number): string => cluster.lab.hosts[host - 1]!.address
  * lead.
  */
 const step = async (
-  context: TestContext,
   what: string,
   hosts: readonly number[],
   more: Readonly<Record<string, string>> = {},
 ): Promise<void> => {
-  if (newest === VERSION) return context.skip()
   const leave = members.filter((host) => !hosts.includes(host)).map((host) => `${addressOf(host)} leave`)
   const lines = [...hosts.map(addressOf), ...leave].join('\n')
   const { client } = cluster
@@ -42,49 +40,54 @@ const step = async (
     async () => {
       const result = await cluster.go(newest, { hosts: lines, ...more })
       // First, as it tells why a run failed, or why members do not answer.
-      expect(await withOldMembers(cluster.lab, hosts), shownLog(result)).toEqual([])
+      expect(await withOldMembers(cluster.lab, hosts), `${what}\n${shownLog(result)}`).toEqual([])
       return result
     },
     PATIENCE,
   )
   members = hosts
   const { result, free } = seen
-  console.log(
-    `${what}: ${(result.tookMs / 1000).toFixed(1)} s, longest gap ${Math.round(free.longestGap.ms)} ms of ${free.acknowledged.length} writes ${free.longestGap.why}`,
-  )
   passed(result)
-  expect(free.failed).toEqual([])
+  expect(free.failed, what).toEqual([])
   written.push(...free.acknowledged)
   const kept = await Promise.all(members.map((host) => readBack(addressOf(host), client, 'writers/')))
-  expect(brokenSafety({ ...seen, free: { ...free, acknowledged: written }, kept })).toEqual([])
+  expect(brokenSafety({ ...seen, free: { ...free, acknowledged: written }, kept }), what).toEqual([])
   await everyoneLeads(cluster.lab, members, client)
 }
 
-const rolls = (turn: number) => async (context: TestContext) =>
-  step(context, `roll ${turn}`, members, { 'etcd-args': `--max-wals=${10 + turn}` })
+const upgradeAndReplace = async (): Promise<void> => {
+  await step('upgrade', members)
+  const { ask, close } = memberGateway(addressOf(1), cluster.client, { timeoutMs: 20_000 })
+  const value = base64('x'.repeat(BIG_WRITES.bytes))
+  for (let count = 0; count < BIG_WRITES.count; count++)
+    await ask('/v3/kv/put', { key: base64('big'), value })
+  close()
+  await step('replace a host', [1, 2, 4])
+}
 
-describe('members that were upgraded to 3.6 and changed since', () => {
-  beforeAll(async () => {
+const roll = async (times: number): Promise<void> => {
+  for (let turn = 1; turn <= times; turn++)
+    await step(`roll ${turn}`, members, { 'etcd-args': `--max-wals=${10 + turn}` })
+}
+
+describe('members that were upgraded to 3.6 work with the members in the list', () => {
+  beforeEach(async ({ skip }) => {
+    newest = newestIn(await e2eLab())
+    skip(newest === VERSION, 'there is no etcd 3.6 on this machine')
     cluster = await clusterAtWork(3, VERSION)
-    newest = newestIn(cluster.lab)
-  })
-  afterAll(() => cluster?.leave())
-
-  test('work with the members in the list after the upgrade', async (context) => {
-    await step(context, 'upgrade', members)
-    const { ask, close } = memberGateway(addressOf(1), cluster.client, { timeoutMs: 20_000 })
-    const value = base64('x'.repeat(BIG_WRITES.bytes))
-    for (let count = 0; count < BIG_WRITES.count; count++)
-      await ask('/v3/kv/put', { key: base64('big'), value })
-    close()
+    members = cluster.hosts
+    written = []
+    return cluster.leave
   })
 
-  test('do so after one was replaced', (context) => step(context, 'replace a host', [1, 2, 4]))
-  test('do so after they have become five', { tags: ['long'] }, (context) =>
-    step(context, 'grow to five', [1, 2, 3, 4, 5]),
-  )
-  test('do so after a roll', rolls(1))
-  test('do so after a second roll', rolls(2))
-  test('do so after a third roll', { tags: ['long'] }, rolls(3))
-  test('do so after a fourth roll', { tags: ['long'] }, rolls(4))
+  test('after one was replaced, and after each of two rolls', async () => {
+    await upgradeAndReplace()
+    await roll(2)
+  })
+
+  test('after they have become five, and after each of four rolls', { tags: ['long'] }, async () => {
+    await upgradeAndReplace()
+    await step('grow to five', [1, 2, 3, 4, 5])
+    await roll(4)
+  })
 })

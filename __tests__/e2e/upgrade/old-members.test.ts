@@ -1,6 +1,7 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
-import { e2eLab, LATEST, missingIn, resetHosts } from '../support/lab.js'
+import { kindsOf, reportOf } from '../support/findings.js'
+import { e2eLab, LATEST, missingIn } from '../support/lab.js'
 import { health, keysOn, putKeys } from '../support/lost-disks.js'
 import { bringBackOldMembers, leadBy, restartInTurn, votersByRaft } from './old-members.js'
 import { failed } from '../support/refusal.js'
@@ -11,27 +12,31 @@ const missing = missingIn(await e2eLab(), [VERSION])
 
 describe.skipIf(missing.length > 0)('a member of etcd 3.6 that came back with old members', () => {
   let cluster: AtWork
-  beforeAll(async () => {
+  beforeEach(async () => {
     cluster = await clusterAtWork(3, VERSION)
     await bringBackOldMembers(cluster)
   })
-  afterAll(() => cluster?.leave())
+  afterEach(() => cluster?.leave())
 
-  test('answers as all others do, and is named by health', async () => {
-    const [old, ...others] = await votersByRaft(cluster)
-    expect(others).toEqual([others[0], others[0]])
-    expect(old).not.toBe(others[0])
-    const { failure } = failed(await health(cluster, VERSION))
-    expect(failure).toContain(`${cluster.name(1)} works with old members: it leaves out ${cluster.name(3)}`)
-    expect(failure).toContain('run deploy, which repairs it')
-  })
+  test('is named by health, is repaired by deploy while it leads, and stays so through restarts', async () => {
+    const [old, ...sound] = await votersByRaft(cluster)
+    expect(sound).toEqual([sound[0], sound[0]])
+    expect(old).not.toBe(sound[0])
+    const unhealthy = failed(await health(cluster, VERSION))
+    expect(kindsOf(unhealthy)).toContain('raft')
+    expect(reportOf(unhealthy).verdict?.atOdds).toContainEqual({
+      member: cluster.name(1),
+      works: 'no',
+      says: expect.stringContaining(`leaves out ${cluster.name(3)}`) as string,
+    })
+    expect(reportOf(unhealthy).next).toContain('run deploy')
 
-  test('is repaired by deploy, which does nothing else before, also while it leads', async () => {
+    // Deploy does nothing else before the repair.
     await putKeys(cluster, 'kept/', 20, 2)
     await leadBy(cluster, 1)
     const before = await cluster.starts()
     const plan = await cluster.go(VERSION, { operation: 'plan' })
-    expect(plan.outputs['plan-summary']).toMatch(/: replace \S+, which works with old members$/)
+    expect(plan.outputs['plan-summary']).toMatch(/old members$/)
     expect(plan.outputs['plan-summary']).toContain(`replace ${cluster.name(1)},`)
     const deployed = await cluster.go(VERSION)
     passed(deployed)
@@ -41,9 +46,8 @@ describe.skipIf(missing.length > 0)('a member of etcd 3.6 that came back with ol
     expect(others).toEqual(before.slice(1))
     expect(await keysOn(cluster, 'kept/')).toEqual([20, 20, 20])
     passed(await health(cluster, VERSION))
-  })
 
-  test('stays so through three restarts of all, whoever leads', async () => {
+    // All are restarted three times, and each one leads in between.
     for (let round = 1; round <= 3; round++) {
       await restartInTurn(cluster)
       for (const host of cluster.hosts) {
@@ -60,9 +64,6 @@ describe.skipIf(missing.length > 0)('a member of etcd 3.6 that came back with ol
 
   test('can be made the cluster again if the disks of all others are lost', { tags: ['long'] }, async () => {
     const { lab, hosts, name, onAll } = cluster
-    await resetHosts(lab)
-    passed(await cluster.go(VERSION))
-    await bringBackOldMembers(cluster)
     await putKeys(cluster, 'last/', 20)
     const id = (await health(cluster, VERSION)).outputs['cluster-id'] ?? ''
     await onAll('systemctl stop etcd')

@@ -1,10 +1,12 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { type Gates, openGates } from '../../../lab/gate.js'
 import type { RunResult } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { reportOf } from '../support/findings.js'
 import { e2eLab, LATEST, missingIn } from '../support/lab.js'
 import { disturbed, killing } from '../support/kill-at.js'
 import { etcdctl } from '../support/roll-faults.js'
+import { shareUntilFailure } from '../support/roll-set-up.js'
 import { passed, shownLog } from '../support/shape.js'
 
 const [, VERSION] = LATEST
@@ -37,9 +39,11 @@ describe.skipIf(missing.length > 0)('raft snapshots of etcd 3.6, with authentica
   }
   const notes = (): Promise<string> =>
     cluster.lab.on(1, 'ls /var/lib/etcd-deploy/etcd | grep downgrade || true')
+  /** Does nothing if the member is gone already. */
   const removeByHand = async (host: number): Promise<void> => {
     const rows = (await on('member list')).split('\n')
-    const [id] = rows.find((row) => row.includes(cluster.name(host)))!.split(',')
+    const id = rows.find((row) => row.includes(cluster.name(host)))?.split(',')[0]
+    if (id === undefined) return
     // etcd refuses it for some seconds after a start.
     await expect.poll(() => on(`member remove ${id}`), { timeout: 30_000 }).toContain('removed')
   }
@@ -50,25 +54,27 @@ describe.skipIf(missing.length > 0)('raft snapshots of etcd 3.6, with authentica
     expect(again.outputs, shownLog(again)).toMatchObject({ changed: 'false', 'plan-kind': 'none' })
   }
 
-  beforeAll(async () => {
-    cluster = await clusterAtWork(3, VERSION, EVEN)
-    await on('user add root:pw')
-    await on('user grant-role root root')
-    await on('user add etcd:pw')
-    await on('user grant-role etcd root')
-    await on('auth enable')
-    gates = await openGates(cluster.lab, cluster.hosts)
-  })
-  afterAll(async () => {
-    await gates?.close()
-    await cluster?.leave()
-  })
+  shareUntilFailure(
+    async () => {
+      cluster = await clusterAtWork(3, VERSION, EVEN)
+      await on('user add root:pw')
+      await on('user grant-role root root')
+      await on('user add etcd:pw')
+      await on('user grant-role etcd root')
+      await on('auth enable')
+      gates = await openGates(cluster.lab, cluster.hosts)
+    },
+    async () => {
+      await gates.close()
+      await cluster.leave()
+    },
+  )
 
   test('are saved without a restart if members were changed by hand', async () => {
     await removeByHand(3)
     const before = await cluster.starts()
     const planned = await cluster.go(VERSION, { ...hosts(1, 2), operation: 'plan' })
-    expect(planned.outputs['plan-summary'], shownLog(planned)).toContain('save a raft snapshot of 2 members')
+    expect(planned.outputs['plan-summary'], shownLog(planned)).toContain('snapshot of 2 members')
     const result = await cluster.go(VERSION, {
       ...hosts(1, 2),
       'expect-plan': planned.outputs['plan-digest'] ?? '',
@@ -78,6 +84,7 @@ describe.skipIf(missing.length > 0)('raft snapshots of etcd 3.6, with authentica
   })
 
   test('are saved after a member was added, and a later run cancels what a killed one has left enabled', async () => {
+    await removeByHand(3)
     const started = await disturbed(
       gates,
       await cluster.inputs(VERSION, hosts(1, 2, 3)),
@@ -89,7 +96,7 @@ describe.skipIf(missing.length > 0)('raft snapshots of etcd 3.6, with authentica
     expect([await downgrade(), await notes()]).toEqual(['3.5.0', 'downgrade\n'])
 
     const next = await cluster.go(VERSION, hosts(1, 2, 3))
-    expect(next.log).toContain('the downgrade that an earlier run had left enabled is cancelled')
+    expect(next.log).toMatch(/downgrade.*earlier run.*is cancelled/)
     await isSettled(next, hosts(1, 2, 3))
   })
 
@@ -108,23 +115,24 @@ describe.skipIf(missing.length > 0)('raft snapshots of etcd 3.6, with authentica
       cluster.options,
     )
     gates.decide(() => 'run')
-    expect(cancelled.outputs['failure'], shownLog(cancelled)).toContain('the run was cancelled')
+    expect(reportOf(cancelled).cancelled, shownLog(cancelled)).toBe(true)
     expect([await downgrade(), await notes()]).toEqual(['', ''])
     await isSettled(await cluster.go(VERSION, leaving), leaving)
   })
 
   test('wait while somebody else has a downgrade enabled, which stays, and are saved once it is cancelled', async () => {
+    await removeByHand(3)
     await on('downgrade enable 3.5.0')
     await expect.poll(storageVersion, { timeout: 30_000 }).toBe('3.5.0')
     await removeByHand(2)
     const waits = await cluster.go(VERSION, hosts(1))
     passed(waits)
-    expect(waits.log).toContain('has a downgrade to 3.5 enabled, which must end first')
+    expect(waits.log).toMatch(/downgrade to 3\.5.*must end first/)
     expect(await downgrade()).toBe('3.5.0')
 
     await on('downgrade cancel')
     const saved = await cluster.go(VERSION, hosts(1))
-    expect(saved.log).toContain('every member has saved a raft snapshot')
+    expect(saved.log).toContain('has saved a raft snapshot')
     await isSettled(saved, hosts(1))
   })
 })

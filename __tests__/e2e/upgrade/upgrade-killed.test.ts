@@ -102,10 +102,6 @@ test(`two minors in one approved run that is killed ${MOMENTS.length} times: the
     return (await start(await inputs(), cluster.options)).done
   })
   passed(seen.result)
-  console.log(
-    `killed ${MOMENTS.length} times, and gone on with as often: ${seen.free.acknowledged.length} writes, ${seen.free.failed.length} failed, ` +
-      `longest gap ${Math.round(seen.free.longestGap.ms)} ms`,
-  )
   expect(await cluster.versions()).toEqual(cluster.hosts.map(() => ASKED))
   expect(seen.free.failed).toEqual([])
   expect(brokenSafety(seen)).toEqual([])

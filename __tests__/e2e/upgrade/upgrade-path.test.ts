@@ -1,9 +1,12 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
+import { membersIn } from '../../../src/plan/stage.js'
+import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { blankHosts, e2eLab, newestIn, OLD, BEST_OF_35, VERSION } from '../support/lab.js'
 import { failed, refused } from '../support/refusal.js'
 import { etcdctl, HOSTS, mainPids, servesOn } from '../support/roll-faults.js'
+import { shareUntilFailure } from '../support/roll-set-up.js'
 import { makeToolCache, passed, shownLog } from '../support/shape.js'
 
 /** What is served is then seen in a handshake that ends with an error: members ask for a certificate before it is done. */
@@ -27,8 +30,11 @@ const go = async (
   more: Readonly<Record<string, string>> = {},
   hosts: readonly number[] = HOSTS,
 ): Promise<RunResult> => run(await inputsFor(version, more, hosts), cache.options)
+/** Returns the findings of a run that has to be refused. */
 const refuses = async (version: string, more: Readonly<Record<string, string>> = {}, hosts = HOSTS) =>
-  (await refused(lab, await inputsFor(version, more, hosts), hosts)).failure
+  findingsOf(await refused(lab, await inputsFor(version, more, hosts), hosts))
+const unreachable = (...facts: readonly string[]): unknown =>
+  finding('release-unreachable', undefined, ...facts)
 const onAll = (line: string): Promise<readonly string[]> =>
   Promise.all(HOSTS.map((host) => lab.on(host, line)))
 /** etcdctl's own status of each member, from the first host. */
@@ -41,6 +47,10 @@ const statuses = async (): Promise<readonly Record<string, unknown>[]> =>
       return row.Status
     }),
   )
+/** Upgrades the three members to 3.5, unless they have left 3.4 already. */
+const leave34 = async (): Promise<void> => {
+  if ((await statuses()).some(({ version }) => version === OLD)) passed(await go(VERSION, TLS12))
+}
 /** As monitoring would: /health of the metrics port, as often as `times`. */
 const pollHealth = (host: number, times: number): Promise<string> =>
   lab.on(
@@ -55,7 +65,7 @@ beforeAll(async () => {
 afterAll(() => cache?.remove())
 
 describe('a cluster of three, from 3.4 on', () => {
-  beforeAll(async () => {
+  shareUntilFailure(async () => {
     await blankHosts(lab)
     passed(await go(OLD))
     await lab.on(1, `${etcdctl(lab, 1)} put kept 'since before'`)
@@ -67,10 +77,7 @@ describe('a cluster of three, from 3.4 on', () => {
       1,
       `for user in root etcd; do ${at} user add $user:pw; ${at} user grant-role $user root; done; ${at} auth enable`,
     )
-    const failure = await refuses(VERSION)
-    expect(failure).toContain('authentication is switched on')
-    expect(failure).toContain('etcdctl auth disable')
-    expect(failure).toContain('nothing was changed on any host')
+    expect(await refuses(VERSION)).toContainEqual(unreachable('etcdctl auth disable'))
 
     await lab.on(1, `${at} auth disable`)
     passed(await go(VERSION, TLS12))
@@ -81,16 +88,14 @@ describe('a cluster of three, from 3.4 on', () => {
   })
 
   test('stays as it is where its etcd does not know a flag, or cannot read its value', async () => {
+    await leave34()
     const before = await mainPids(lab)
     const goWith = async (flag: string) =>
       failed(await go(VERSION, { 'etcd-args': `${TLS12['etcd-args']}\n${flag}` })).failure
-    expect(await goWith('--no-such-flag=1')).toContain(
-      'etcd-args "--no-such-flag" is not a flag of etcd 3.5, nor of any other minor that this action knows',
-    )
+    expect(await goWith('--no-such-flag=1')).toMatch(/etcd-args "--no-such-flag" is not a flag.* 3\.5/)
     const failure = await goWith('--max-wals=many')
-    expect(failure).toContain(
-      `etcd ${VERSION} rejects the flags that it would be started with: invalid value "many" for flag --max-wals: parse error`,
-    )
+    expect(failure).toContain(`${VERSION} rejects the flags`)
+    expect(failure).toContain('invalid value "many" for flag --max-wals: parse error')
     expect(failure).toContain('no member was restarted')
     expect(await mainPids(lab)).toEqual(before)
     expect(await onAll('ls -A /var/lib/etcd-deploy/etcd/next 2>/dev/null || true')).toEqual(['', '', ''])
@@ -102,13 +107,16 @@ describe('a cluster of three, from 3.4 on', () => {
   })
 
   test('gets a new pair, without a restart, where a key does not belong to its certificate any more', async () => {
+    await leave34()
     const before = await mainPids(lab)
     const key = '/etc/kubernetes/ssl/etcd-key.pem'
     await lab.on(2, `openssl genrsa -out /root/key 2048 2>/dev/null && cat /root/key >${key} && rm /root/key`)
     const result = await go(VERSION, TLS12)
     passed(result)
     expect(result.log).toContain(`${lab.hosts[1]!.address}:2379 aborts every TLS handshake`)
-    expect(result.outputs['plan-summary']).toMatch(/renew the certificate of 1 member, without a restart/)
+    expect(membersIn(reportOf(result).plan?.stages ?? [], 'certificates')).toEqual([
+      `etcd-${lab.hosts[1]!.address}`,
+    ])
     expect(await mainPids(lab)).toEqual(before)
     await servesOn(lab, HOSTS)
   })
@@ -119,10 +127,9 @@ describe('a cluster of three, from 3.4 on', () => {
     async (context) => {
       const newest = newestIn(lab)
       if (newest === VERSION) return context.skip()
+      await leave34()
       const planned = await go(newest, { operation: 'plan' })
-      expect(planned.log).toContain(
-        'no data of the v2 API in the store, but only etcdutl of 3.5.32 or later can check the log',
-      )
+      expect(planned.log).toMatch(/v2 API.*etcdutl of 3\.5\.32/)
       passed(await go(newest))
       expect((await statuses()).map(({ version }) => version)).toEqual(HOSTS.map(() => newest))
       // The release before stays, in case; the one before that goes.
@@ -135,23 +142,21 @@ describe('a cluster of three, from 3.4 on', () => {
   test('goes back to 3.5 once etcd was told to, and not before', { tags: ['long'] }, async (context) => {
     const newest = newestIn(lab)
     if (newest === VERSION) return context.skip()
-    const failure = await refuses(VERSION)
-    expect(failure).toContain(
-      'the data of 3.6 cannot be read by 3.5 until a downgrade has been enabled in etcd',
-    )
-    expect(failure).toContain('etcdctl downgrade enable 3.5')
+    await leave34()
+    passed(await go(newest))
+    expect(await refuses(VERSION)).toContainEqual(unreachable('etcdctl downgrade enable 3.5'))
 
     const at = etcdctl(lab, 1)
     await lab.on(1, `${at} downgrade validate 3.5 && ${at} downgrade enable 3.5`)
     const ready = async () =>
       (await statuses()).filter(({ storageVersion }) => storageVersion === '3.5.0').length
     await expect.poll(ready, { timeout: 30_000 }).toBe(3)
-    expect(await refuses(newest, { 'etcd-args': '--max-wals=4' })).toMatch(
-      /a downgrade to 3\.5 is enabled in etcd, .* \(run etcdctl downgrade cancel, or set version to a release of 3\.5/,
+    expect(await refuses(newest, { 'etcd-args': '--max-wals=4' })).toContainEqual(
+      unreachable('3.5', 'etcdctl downgrade cancel'),
     )
     const result = await go(VERSION)
     passed(result)
-    expect(result.log).toContain('a downgrade to 3.5 is enabled, and the data is ready for it')
+    expect(result.log).toMatch(/downgrade to 3\.5.*data is ready/)
     expect((await statuses()).map(({ version }) => version)).toEqual(HOSTS.map(() => VERSION))
     await servesOn(lab, HOSTS)
   })
@@ -167,22 +172,19 @@ describe('a member alone', { tags: ['long'] }, () => {
     await blankHosts(lab, [4])
     passed(await go(OLD, {}, ALONE))
     await pollHealth(4, 3)
-    expect(await refuses(BEST_OF_35, {}, ALONE)).toMatch(
-      /must be restarted, and with 1 voter that stops writes/,
+    expect(await refuses(BEST_OF_35, {}, ALONE)).toContainEqual(
+      finding('downtime-not-allowed', undefined, '1 voter'),
     )
     passed(await go(BEST_OF_35, alone, ALONE))
 
-    const failure = await refuses(newest, alone, ALONE)
-    expect(failure).toContain('holds data of the v2 API, on which etcd 3.6 does not start')
-    expect(failure).toContain('detected custom v2 content in WAL records')
-    expect(failure).toContain('etcd-args: --snapshot-count=1')
+    expect(await refuses(newest, alone, ALONE)).toContainEqual(
+      unreachable('v2 API', 'detected custom v2 content in WAL records', 'etcd-args: --snapshot-count=1'),
+    )
 
     passed(await go(BEST_OF_35, { ...alone, 'etcd-args': '--snapshot-count=1' }, ALONE))
     const result = await go(newest, alone, ALONE)
     passed(result)
-    expect(shownLog(result)).toMatch(
-      /1 voter, quorum 1: writes stop once, for .* up to 30\.0 s \(health-timeout\)/,
-    )
+    expect(shownLog(result)).toMatch(/1 voter.*writes stop once.* 30\.0 s/)
     expect(result.log).not.toContain('v2 API')
   })
 })

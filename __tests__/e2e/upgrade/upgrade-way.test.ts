@@ -1,8 +1,10 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { start } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { LATEST, missingIn, OLD, resetHosts } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
+import { shareUntilFailure } from '../support/roll-set-up.js'
 import { expectUndisturbed, watch } from '../support/roll-watch.js'
 import { passed } from '../support/shape.js'
 
@@ -19,26 +21,28 @@ const digests = (): string =>
 const inputs = (version: string, more: Readonly<Record<string, string>> = {}) =>
   cluster.inputs(version, { 'archive-sha256': digests(), ...more })
 
-describe('three members of 3.4 at work', () => {
-  beforeAll(async () => {
+shareUntilFailure(
+  async () => {
     cluster = await clusterAtWork(3, OLD)
     missing = missingIn(cluster.lab, LATEST)
-  })
-  afterAll(() => cluster?.leave())
+  },
+  () => cluster.leave(),
+)
 
+describe('three members of 3.4 at work', () => {
   test('stay as they are where the way cannot be gone to its end', async (context) => {
     if (missing.length > 0) return context.skip()
     const before = await cluster.starts()
-    const refused = async (more: Readonly<Record<string, string>>): Promise<string> =>
-      failed(await cluster.go(ASKED, { 'archive-sha256': digests(), ...more })).failure
-    expect(await refused({ 'etcd-args': '--feature-gates=InitialCorruptCheck=true' })).toContain(
-      `--feature-gates is not known to etcd ${BETWEEN}`,
-    )
+    const refused = async (more: Readonly<Record<string, string>>) =>
+      failed(await cluster.go(ASKED, { 'archive-sha256': digests(), ...more }))
+    expect(
+      findingsOf(await refused({ 'etcd-args': '--feature-gates=InitialCorruptCheck=true' })),
+    ).toContainEqual(finding('flag-unknown-to-release', undefined, '--feature-gates', BETWEEN))
     // The second release is looked for before the first one is used.
     const wrong = digests().replace(new RegExp(`^${ASKED} .*$`, 'm'), `${ASKED} ${'ab'.repeat(32)}`)
-    expect(await refused({ 'archive-sha256': wrong })).toMatch(
-      /is not the release it should be.*nothing was changed on any host/,
-    )
+    const mismatch = await refused({ 'archive-sha256': wrong })
+    expect(mismatch.failure).toContain('is not the release')
+    expect(mismatch.outputs['changed']).toBe('false')
     expect(await cluster.starts()).toEqual(before)
   })
 
@@ -46,9 +50,8 @@ describe('three members of 3.4 at work', () => {
     if (missing.length > 0) return context.skip()
     const planned = await cluster.go(ASKED, { 'archive-sha256': digests(), operation: 'plan' })
     expect(planned.errors).toEqual([])
-    expect(planned.log).toMatch(
-      new RegExp(`then, in the same run: bring it from ${BETWEEN} to ${ASKED}`.replaceAll('.', '\\.')),
-    )
+    expect(reportOf(planned).plan?.later?.at(-1)?.version).toBe(ASKED)
+    expect(planned.log).toContain(`from ${BETWEEN} to ${ASKED}`)
     const watched = await watch(cluster, () =>
       cluster.go(ASKED, {
         'archive-sha256': digests(),
@@ -95,9 +98,10 @@ describe('a run that is killed between two minors', { tags: ['long'] }, () => {
     const serves = () => cluster.lab.on(4, 'readlink /proc/$(pidof etcd)/exe')
     expect(await serves()).toContain(`/v${BETWEEN}-`)
 
-    expect(failed(await go(NEWEST, approved)).failure).toMatch(
-      /a run that stopped half-way has done a part of it.*run operation plan again/,
-    )
+    const stale = reportOf(failed(await go(NEWEST, approved)))
+    expect(stale.failed?.why).toContain(`expect-plan is ${approved['expect-plan']}`)
+    expect(stale.failed?.why).toContain('stopped half-way')
+    expect(stale.next).toContain('operation plan')
     const again = await go(NEWEST)
     passed(again)
     expect(again.log).not.toContain(`fetch etcd ${BETWEEN}`)

@@ -1,11 +1,13 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { RECOMMENDED } from '../../../src/etcd/release.js'
 import { BEST_PATCH } from '../../../src/etcd/upgrade-rules.js'
+import { finding, findingsOf } from '../support/findings.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { newerAction } from './newer-action.js'
 import { failed, refused } from '../support/refusal.js'
+import { shareUntilFailure } from '../support/roll-set-up.js'
 import { makeToolCache, passed, runningArgv, shownLog } from '../support/shape.js'
 import { worldOf } from '../support/world.js'
 
@@ -13,7 +15,7 @@ const HOSTS = [1, 2, 3]
 const FOUNDED = '3.5.16'
 /** Where nothing answers: what is fetched from there fails the run. */
 const NOWHERE = 'http://127.0.0.1:9'
-const STAYS = `version is not set: keeping etcd ${FOUNDED}, which every member runs`
+const STAYS = `keeping etcd ${FOUNDED}`
 
 /** Tables of a later release: another release recommended, other digests, and another default of a flag. */
 const LATER = [
@@ -39,21 +41,23 @@ describe('a cluster whose version nobody asks for', () => {
   let leftOut: Record<string, string>
   let clusterId: string
 
-  beforeAll(async () => {
-    lab = await e2eLab()
-    cache = await makeToolCache()
-    await resetHosts(lab)
-    given = { ...(await lab.inputs(HOSTS, FOUNDED)), soak: '0s' }
-    const founded = await run(given, cache.options)
-    passed(founded)
-    clusterId = founded.outputs['cluster-id'] ?? ''
-    leftOut = { ...withoutVersion(given), 'archive-sha256': '', 'download-base-url': NOWHERE }
-    newer = await newerAction(LATER)
-  })
-  afterAll(async () => {
-    await newer?.remove()
-    await cache?.remove()
-  })
+  shareUntilFailure(
+    async () => {
+      lab = await e2eLab()
+      cache = await makeToolCache()
+      await resetHosts(lab)
+      given = { ...(await lab.inputs(HOSTS, FOUNDED)), soak: '0s' }
+      const founded = await run(given, cache.options)
+      passed(founded)
+      clusterId = founded.outputs['cluster-id'] ?? ''
+      leftOut = { ...withoutVersion(given), 'archive-sha256': '', 'download-base-url': NOWHERE }
+      newer = await newerAction(LATER)
+    },
+    async () => {
+      await newer.remove()
+      await cache.remove()
+    },
+  )
 
   const same = async (inputs: Record<string, string>, dist?: string): Promise<readonly RunResult[]> => {
     const before = await worldOf(lab, HOSTS)
@@ -70,6 +74,12 @@ describe('a cluster whose version nobody asks for', () => {
     })
     expect(await worldOf(lab, HOSTS)).toEqual(before)
     return [plan, deployed]
+  }
+
+  /** Upgrades the members, unless that is done. The older release stays in their stores. */
+  const beUpgraded = async (): Promise<void> => {
+    if ((await lab.on(1, 'readlink /opt/kube/bin/etcd')).includes(`/v${VERSION}-`)) return
+    passed(await run({ ...given, ...(await lab.inputs(HOSTS, VERSION)) }, cache.options))
   }
 
   test('keeps the one that runs: nothing is planned, fetched or changed', async () => {
@@ -116,36 +126,38 @@ describe('a cluster whose version nobody asks for', () => {
     const versions = await Promise.all(HOSTS.map((host) => lab.on(host, '/proc/$(pidof etcd)/exe --version')))
     const ran = versions.map((text) => /etcd Version: (\S+)/.exec(text)?.[1])
     expect(new Set(ran)).toEqual(new Set([FOUNDED, VERSION]))
-    const { failure } = await refused(lab, leftOut, HOSTS)
-    expect(failure).toContain('version is not set, and the hosts do not show which release to keep')
-    for (const [index, version] of ran.entries())
-      expect(failure).toContain(
-        `etcd-${lab.hosts[index]!.address}: runs ${version} (set version to the release that every member should run)`,
-      )
+    const refusal = await refused(lab, leftOut, HOSTS)
+    expect(findingsOf(refusal)).toEqual(
+      lab.hosts
+        .slice(0, HOSTS.length)
+        .map(({ address }, index) =>
+          finding('version-ambiguous', `etcd-${address}`, `runs ${ran[index]}`, 'set version'),
+        ),
+    )
     const planned = await run({ ...leftOut, operation: 'plan' })
-    expect(planned).toMatchObject({ exitCode: 1, outputs: { failure } })
+    expect(planned).toMatchObject({ exitCode: 1, outputs: { failure: refusal.failure } })
     const finished = await run(upgrade, cache.options)
     passed(finished)
     expect(finished.outputs['version']).toBe(VERSION)
   })
 
   test('is refused where the next start would bring another one', async () => {
+    await beUpgraded()
     const before = await lab.on(3, 'readlink /opt/kube/bin/etcd')
     const older = (await lab.on(3, `ls -d /opt/kube/bin/.etcd/v${FOUNDED}-*/etcd`)).trim()
     await lab.on(3, `ln -sfn '${older}' /opt/kube/bin/etcd`)
-    const { failure } = await refused(lab, leftOut, HOSTS)
-    expect(failure).toContain(
-      `etcd-${lab.hosts[2]!.address}: /opt/kube/bin/etcd is ${FOUNDED}, which it would run after a restart`,
-    )
-    expect(failure).not.toContain(`etcd-${lab.hosts[0]!.address}`)
+    expect(findingsOf(await refused(lab, leftOut, HOSTS))).toEqual([
+      finding('version-ambiguous', `etcd-${lab.hosts[2]!.address}`, `/opt/kube/bin/etcd is ${FOUNDED}`),
+    ])
     await lab.on(3, `ln -sfn '${before.trim()}' /opt/kube/bin/etcd`)
   })
 
   test('starts a member that is down with what it ran', async () => {
+    await beUpgraded()
     await lab.on(1, 'systemctl stop etcd')
     const result = await run(leftOut)
     passed(result)
-    expect(result.log).toContain(`version is not set: keeping etcd ${VERSION}`)
+    expect(result.log).toContain(`keeping etcd ${VERSION}`)
     expect(result.outputs).toMatchObject({ changed: 'true', version: VERSION, 'cluster-id': clusterId })
   })
 })

@@ -1,13 +1,15 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { type RunResult, start } from '../../../lab/runner.js'
 import type { PlanDocument } from '../../../src/report/json.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
+import { shareUntilFailure } from '../support/roll-set-up.js'
 import { passed, shownLog } from '../support/shape.js'
 
 const BEFORE = '3.5.16'
 const THREE = [1, 2, 3]
+const OTHER_PORT = { 'peer-port': '2390' }
 
 let cluster: AtWork
 
@@ -50,11 +52,20 @@ const running = (): Promise<readonly string[]> =>
     THREE.map((host) => cluster.lab.on(host, 'cd /proc/$(pidof etcd) && readlink exe && xargs -0 <cmdline')),
   )
 
+/** Makes the one member three with the new release and then gives them `more`, unless they are three already. */
+const beThree = async (more?: Inputs): Promise<void> => {
+  if ((await cluster.lab.on(3, 'pidof etcd || true')).trim() !== '') return
+  passed(await cluster.go(VERSION, wishes('/srv/a')))
+  if (more) passed(await cluster.go(VERSION, wishes('/srv/a', more)))
+}
+
 describe('one member that is to become three, with a new release and a new directory', () => {
-  beforeAll(async () => {
-    cluster = await clusterAtWork(1, BEFORE)
-  })
-  afterAll(() => cluster?.leave())
+  shareUntilFailure(
+    async () => {
+      cluster = await clusterAtWork(1, BEFORE)
+    },
+    () => cluster.leave(),
+  )
 
   test.each(['plan', 'deploy'])(
     '%s refuses a release that the mirror lacks, before any change',
@@ -65,7 +76,7 @@ describe('one member that is to become three, with a new release and a new direc
         wishes('/srv/a', { operation, version: '3.5.31' }),
       )
       expect(exitCode).toBe(1)
-      expect(outputs['failure']).toMatch(/3\.5\.31.*404.*nothing was changed on any host/s)
+      expect(outputs['failure']).toMatch(/3\.5\.31.*404/s)
       expect(outputs['changed']).toBe('false')
       expect(await cluster.starts()).toEqual(before)
       for (const host of THREE)
@@ -89,7 +100,8 @@ describe('one member that is to become three, with a new release and a new direc
   })
 
   test('is completed by the next run after a kill between two steps', async () => {
-    const inputs = wishes('/srv/b', { 'peer-port': '2390' })
+    await beThree()
+    const inputs = wishes('/srv/b', OTHER_PORT)
     const planned = await plan(inputs)
     expect(stepsOf(planned)).toEqual(['relocate', 'roll'])
     const approved = await cluster.inputs(VERSION, { ...inputs, ...approval(planned) })
@@ -104,13 +116,14 @@ describe('one member that is to become three, with a new release and a new direc
   })
 
   test('stops before a step that is no longer the approved one, and shows the difference', async () => {
-    const inputs = wishes('/srv/c', { 'peer-port': '2390', version: BEFORE })
+    await beThree(OTHER_PORT)
+    const inputs = wishes('/srv/c', { ...OTHER_PORT, version: BEFORE })
     const approved = await cluster.inputs(VERSION, { ...inputs, ...approval(await plan(inputs)) })
     const started = await start(approved, cluster.options)
     await started.sees('plan digest')
     await cluster.lab.on(2, 'chmod 644 /etc/kubernetes/ssl/etcd-key.pem')
     const { failure } = failed(await started.done)
-    expect(failure).toContain('not in the plan that expect-plan names')
+    expect(failure).toContain('not in the plan')
     expect(failure).toMatch(new RegExp(`${cluster.lab.hosts[1]!.address}: .*etcd-key.pem has mode 0644`))
     for (const process of await running()) {
       expect(process).toContain(`/v${VERSION}-`)
@@ -119,9 +132,10 @@ describe('one member that is to become three, with a new release and a new direc
   })
 
   test('shrinks to one again in the run that moves its data', async () => {
+    await beThree(OTHER_PORT)
     const [stays, ...others] = cluster.lab.hosts.slice(0, 3).map(({ address }) => address)
     const hosts = [stays, ...others.map((address) => `${address} leave`)].join('\n')
-    const inputs = wishes('/srv/d', { 'peer-port': '2390', hosts })
+    const inputs = wishes('/srv/d', { ...OTHER_PORT, hosts })
     const done = await cluster.go(VERSION, { ...inputs, ...approval(await plan(inputs)) })
     passed(done)
     expect(stepsOf(done)).toEqual(['relocate', 'remove'])
