@@ -252,7 +252,7 @@ describe('further work on members', { tags: ['long'] }, () => {
     for (const host of [1, 2, 3]) await lab.on(host, `ip address add ${addressOf(host)}0/24 dev eth0`)
     const moves: [kind: string, inputs: Record<string, string>][] = [
       ['needs-own-layout', { 'data-dir': '/srv/moved', 'move-data': 'true' }],
-      ['adopted-member-moves', { hosts: [addressOf(1), addressOf(2), moved(3)].join('\n') }],
+      ['adopted-without-unit', { hosts: [addressOf(1), addressOf(2), moved(3)].join('\n') }],
       ['adopted-at-other-urls', { hosts: [1, 2, 3].map(moved).join('\n') }],
       ['adopted-at-other-urls', { 'peer-port': '2480' }],
     ]

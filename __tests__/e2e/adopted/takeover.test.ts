@@ -79,7 +79,7 @@ describe('a cluster that a playbook has made is taken over as it is', () => {
   test('the plan names what is not as asked, and touches nothing', async () => {
     expect(reportOf(plan).plan?.stages.find(({ kind }) => kind === 'roll')?.items).toHaveLength(3)
     // What is the same on all hosts is said once.
-    expect(plan.log.split(`${PKI}/etcd-key.pem has mode 0644, expected 0600`)).toHaveLength(2)
+    expect(plan.log.split(`all 3 hosts: ${PKI}/etcd-key.pem has mode 0644`)).toHaveLength(2)
     for (const difference of [
       'AssertPathExists: (none) -> /var/lib/etcd/member/wal',
       'TimeoutStartSec: (none) -> infinity',
