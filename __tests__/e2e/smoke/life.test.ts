@@ -1,0 +1,278 @@
+/** One cluster of the action's own, from `init` to `destroy`: every operation, on real hosts. */
+import { createHash } from 'node:crypto'
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { basename, join } from 'node:path'
+import { afterAll, beforeAll, expect } from 'vitest'
+import { openGates } from '../../../lab/gate.js'
+import type { Lab } from '../../../lab/lab.js'
+import { OPERATION_WORDS } from '../../../src/cluster/operations.js'
+import { fill } from '../support/fill.js'
+import { finding, findingsOf, kindsOf, reportOf } from '../support/findings.js'
+import { disturbed, killing } from '../support/kill-at.js'
+import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
+import { base64 } from '../support/member-gateway.js'
+import { failed } from '../support/refusal.js'
+import { FROM } from '../support/roll-faults.js'
+import { LEFT } from '../support/roll-kill.js'
+import { passed, shownLog } from '../support/shape.js'
+import { initCluster, operationName, type OwnCluster, release, type Status } from './own-cluster.js'
+import { approving, changingNothing, expectNoSecretIn, HOSTS, onAll, succeeded, thrice } from './runs.js'
+import { servedCertificates } from './served.js'
+import { story } from './story.js'
+
+const MIB = 1 << 20
+const WIPE = 'systemctl stop etcd; rm -r /var/lib/etcd/member'
+
+let lab: Lab
+let folder: string
+let cluster: OwnCluster
+/** The snapshot from which keys and later the whole cluster are restored. */
+let backup: { readonly name: string; readonly revision: string }
+
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-life-'))
+  lab = await e2eLab(HOSTS.length)
+  await blankHosts(lab, HOSTS)
+})
+afterAll(() => rm(folder, { recursive: true, force: true }))
+
+const hex = (decimal: string): string => BigInt(decimal).toString(16)
+const clusterId = async (): Promise<string> => hex((await cluster.statuses())[0]!.header.cluster_id)
+const memberIds = async () => (await cluster.statuses()).map(({ header }) => header.member_id)
+const versions = async () => (await cluster.statuses()).map(({ version }) => version)
+const pids = () => onAll(lab, 'systemctl show -P MainPID etcd')
+const commandLines = () => onAll(lab, "tr '\\0' ' ' </proc/$(systemctl show -P MainPID etcd)/cmdline")
+const put = (key: string, value: string) =>
+  cluster.ask(1, '/v3/kv/put', { key: base64(key), value: base64(value) })
+const valuesOnAll = async (prefix: string) =>
+  (await cluster.keysOnAll(prefix)).map((has) => [...has.values()].map(({ value }) => value))
+
+const expectThreeVoters = async (): Promise<void> => {
+  type List = { members: { name: string; isLearner?: true }[] }
+  const { members } = await cluster.ask<List>(1, '/v3/cluster/member/list')
+  expect(members.map(({ name, isLearner }) => isLearner ?? name).sort()).toEqual(HOSTS.map(cluster.name))
+}
+const expectNothingLeft = () => expect.poll(() => onAll(lab, LEFT), { timeout: 60_000 }).toEqual(thrice(''))
+
+const step = story()
+
+step('init writes a workflow and a CA for blank hosts', async () => {
+  // The helpers in support/ look for programs and keys in these directories.
+  const places = { 'bin-dir': '/opt/kube/bin', 'ca-dir': '/etc/kubernetes/ssl' }
+  const given = { ...release(lab, FROM), ...places, 'certificate-key': 'ecdsa-p256' }
+  cluster = await changingNothing(lab, () => initCluster(lab, folder, given))
+  lab = cluster.lab
+  expect(cluster.inputs()).toMatchObject(given)
+})
+
+step('deploy bootstraps three members as planned', async () => {
+  const plan = await cluster.look('plan')
+  expect(plan.outputs['plan-kind']).toBe('bootstrap')
+  const result = await cluster.go('deploy', approving(plan))
+  passed(result)
+  expect(result.outputs).toMatchObject({ changed: 'true', version: FROM, 'cluster-id': await clusterId() })
+  expect(await versions()).toEqual(thrice(FROM))
+  await expectThreeVoters()
+  const service = 'systemctl is-enabled etcd; ps -o user= -C etcd; stat -c %a /var/lib/etcd'
+  expect(await onAll(lab, service)).toEqual(thrice('enabled\netcd\n700'))
+  expect(await onAll(lab, 'find /etc/kubernetes/ssl -name "*key*" -perm /o=r')).toEqual(thrice(''))
+  for (const line of await commandLines())
+    expect(line).toMatch(/ --client-cert-auth[ =][^]*--peer-client-cert-auth[ =]/)
+})
+
+step('the same deploy again changes nothing', async () => {
+  const result = await cluster.underWrites(() => cluster.look('deploy'))
+  expect(result.outputs).toMatchObject({ healthy: 'true', changed: 'false', 'plan-kind': 'none' })
+})
+
+step('health tells what the members say', async () => {
+  const { outputs } = await cluster.underWrites(() => cluster.look('health'))
+  expect(outputs).toMatchObject({ healthy: 'true', version: FROM, 'cluster-id': await clusterId() })
+  expect(JSON.parse(outputs['endpoints']!)).toMatchObject(
+    (await memberIds()).map((id, index) => ({
+      name: cluster.name(index + 1),
+      memberId: hex(id),
+      healthy: true,
+    })),
+  )
+})
+
+step('backup takes a snapshot and proves it, and snapshots lists it', async () => {
+  for (const key of ['deleted', 'edited']) await put(`shop/${key}`, `${key} later`)
+  const asked = { 'snapshot-verify': 'restore', 'snapshot-download': join(folder, 'copies') }
+  const { outputs } = await cluster.underWrites(async () => {
+    await cluster.look('plan-backup', asked)
+    return succeeded(await cluster.go('backup', asked))
+  })
+  const { snapshot: path = '', 'snapshot-revision': revision = '', 'snapshot-sha256': sha256 } = outputs
+  const copy = await readFile(outputs['snapshot-file']!)
+  expect(createHash('sha256').update(copy).digest('hex')).toBe(sha256)
+  const listed = await cluster.look('snapshots')
+  expect(JSON.parse(listed.outputs['snapshots']!)).toMatchObject([{ path, revision, sha256, proven: true }])
+  backup = { name: basename(path), revision }
+})
+
+step('an upgrade needs the digest of its own plan, and restarts the leader last', async () => {
+  cluster.edit(release(lab, VERSION))
+  const plan = await cluster.look('plan')
+  expect(plan.outputs['plan-kind']).toBe('change')
+  const other = { ...approving(plan), 'etcd-args': '--snapshot-count=777' }
+  expect(failed(await changingNothing(lab, () => cluster.go('deploy', other))).failure).toContain(
+    'expect-plan',
+  )
+
+  const before = await cluster.statuses()
+  const result = await cluster.underWrites(() => cluster.go('deploy', approving(plan)))
+  passed(result)
+  expect(result.outputs).toMatchObject({ changed: 'true', version: VERSION })
+  expect(result.outputs['snapshot']).toMatch(/\.db$/)
+  expect(await versions()).toEqual(thrice(VERSION))
+  await expectNothingLeft()
+
+  // On a busy machine members may elect another leader by themselves, and then the order tells nothing.
+  const elections = Number((await cluster.statuses())[0]!.raftTerm) - Number(before[0]!.raftTerm)
+  const leader = before.findIndex(({ header, leader }) => header.member_id === leader)
+  const starts = (await onAll(lab, 'systemctl show -P ExecMainStartTimestampMonotonic etcd')).map(Number)
+  if (elections <= 1 && leader >= 0) expect(starts[leader]).toBe(Math.max(...starts))
+})
+
+step('certificates are renewed without a restart', async () => {
+  await expectNoSecretIn(lab, cluster.published)
+  const before = await pids()
+  cluster.edit({ 'certificate-sans': 'etcd.example.com' })
+  passed(await cluster.underWrites(() => cluster.go('deploy')))
+  for (const { subjectAltName } of await servedCertificates(cluster.addresses, cluster.client))
+    expect(subjectAltName).toContain('DNS:etcd.example.com')
+  expect(await pids()).toEqual(before)
+})
+
+step('a flag that etcd refuses is reverted on the first member, and reaches no other', async () => {
+  const units = () => onAll(lab, 'systemctl cat etcd')
+  const [pidsBefore, unitsBefore] = await Promise.all([pids(), units()])
+  const result = failed(
+    await cluster.underWrites(() => cluster.go('deploy', { 'etcd-args': '--log-level=loud' })),
+  )
+  const restarted = (await pids()).flatMap((pid, at) => (pid === pidsBefore[at] ? [] : cluster.name(at + 1)))
+  expect(restarted, shownLog(result)).toHaveLength(1)
+  expect(reportOf(result).roll).toMatchObject({ rolled: [], reverted: restarted[0] })
+  expect(await units()).toEqual(unitsBefore)
+  await expectNothingLeft()
+})
+
+step('a roll whose runner is killed is completed by the next run', async () => {
+  const flag = '--snapshot-count=20000'
+  const haveFlag = async () => (await commandLines()).filter((line) => line.includes(flag)).length
+  cluster.edit({ 'etcd-args': flag })
+  await cluster.underWrites(async () => {
+    // The second member has its new unit then, and the timer that would revert it is set.
+    const point = { command: 'restart etcd', turn: 2, act: killing({ fate: 'drop' }) }
+    const gates = await openGates(lab, HOSTS)
+    const options = { ...cluster.options, post: false }
+    const killed = await disturbed(gates, cluster.inputs(), point, options).finally(() => gates.close())
+    cluster.published.push(killed.log)
+    expect([killed.signal, await haveFlag()], shownLog(killed)).toEqual(['SIGKILL', 1])
+    passed(await cluster.go('deploy'))
+  })
+  expect(await haveFlag()).toBe(HOSTS.length)
+  await expectNothingLeft()
+})
+
+step('a member whose data is wiped is replaced', async () => {
+  const [first, second, third] = await memberIds()
+  await lab.on(3, WIPE)
+  passed(await cluster.underWrites(() => cluster.go('deploy'), [1, 2]))
+  expect(await memberIds()).toEqual([first, second, expect.not.stringMatching(`^${third}$`)])
+  await expectThreeVoters()
+})
+
+step('a stopped cluster is unhealthy, and deploy starts it', async () => {
+  const before = await memberIds()
+  // A leader would wait for seconds to hand over to a member that is stopping too.
+  await onAll(lab, 'systemctl kill -s KILL etcd; systemctl stop etcd')
+  const health = failed(await changingNothing(lab, () => cluster.go('health')))
+  expect(kindsOf(health)).toContain('down')
+  passed(await cluster.go('deploy'))
+  expect(await memberIds()).toEqual(before)
+  await cluster.expectNoWriteLost()
+})
+
+step('defrag gives unused space back', async () => {
+  const sizes = async () => (await cluster.statuses()).map(({ dbSize }) => Number(dbSize))
+  await fill(cluster.addresses[0]!, cluster.client, 8)
+  const filled = { key: base64('bench-fill/'), range_end: base64('bench-fill0') }
+  const { header } = await cluster.ask<Pick<Status, 'header'>>(1, '/v3/kv/deleterange', filled)
+  await cluster.ask(1, '/v3/kv/compaction', { revision: header.revision })
+  await cluster.underWrites(async () => {
+    // etcd counts a page as free only after further writes.
+    const mostInUse = async () =>
+      Math.max(...(await cluster.statuses()).map((one) => Number(one.dbSizeInUse)))
+    await expect.poll(mostInUse, { timeout: 60_000, interval: 250 }).toBeLessThan(2 * MIB)
+    const asked = { 'defrag-threshold': '40% 4MiB' }
+    await cluster.look('plan-defrag', asked)
+    expect(Math.min(...(await sizes()))).toBeGreaterThan(8 * MIB)
+    passed(await cluster.go('defrag', asked))
+  })
+  expect(Math.max(...(await sizes()))).toBeLessThan(4 * MIB)
+})
+
+step('restore-keys brings a deleted key back, and leaves a newer value', async () => {
+  await cluster.ask(1, '/v3/kv/deleterange', { key: base64('shop/deleted') })
+  await put('shop/edited', 'newer')
+  const asked = { 'restore-from': backup.name, 'restore-keys': 'shop/' }
+  const before = await pids()
+  await cluster.underWrites(async () => {
+    const plan = await cluster.look('plan-restore', asked)
+    expect(await valuesOnAll('shop/')).toEqual(thrice(['newer']))
+    passed(await cluster.go('restore', { ...asked, ...approving(plan) }))
+  })
+  expect(await valuesOnAll('shop/')).toEqual(thrice(['deleted later', 'newer']))
+  expect(await pids()).toEqual(before)
+})
+
+step('restore makes a new cluster with the data of the snapshot', async () => {
+  const { header } = (await cluster.statuses())[0]!
+  const confirm = hex(header.cluster_id)
+  const asked = { 'restore-from': backup.name }
+  const plan = await cluster.look('plan-restore', asked)
+  const result = await cluster.go('restore', { ...asked, ...approving(plan), confirm })
+  passed(result)
+  expect(result.outputs['restored-revision']).toBe(backup.revision)
+  expect(await clusterId()).not.toBe(confirm)
+  expect(await valuesOnAll('shop/')).toEqual(thrice(['deleted later', 'edited later']))
+  await cluster.expectRewoundTo(BigInt(backup.revision))
+  // Clients that remember a revision of the old cluster must not see it again.
+  for (const status of await cluster.statuses())
+    expect(BigInt(status.header.revision)).toBeGreaterThan(BigInt(header.revision))
+})
+
+step('a lost quorum is refused, until force-new-cluster names the member that is left', async () => {
+  const confirm = await clusterId()
+  await cluster.underWrites(() => put('shop/edited', 'after the restore'))
+  await Promise.all([2, 3].map((host) => lab.on(host, `systemctl kill -s KILL etcd; ${WIPE}`)))
+  const refused = failed(await changingNothing(lab, () => cluster.go('deploy')))
+  expect(findingsOf(refused)).toContainEqual(finding('option-force-new-cluster', cluster.name(1), confirm))
+  passed(await cluster.go('deploy', { 'force-new-cluster': cluster.name(1), confirm }))
+  expect(await clusterId()).toBe(confirm)
+  await expectThreeVoters()
+  await cluster.expectNoWriteLost()
+})
+
+step('destroy needs the ID of the cluster, removes the service and sets the data aside', async () => {
+  await expectNoSecretIn(lab, cluster.published)
+  const confirm = await clusterId()
+  const plan = await cluster.look('plan-destroy')
+  const refused = await changingNothing(lab, () => cluster.go('destroy', { confirm: 'c0ffee' }))
+  expect(failed(refused).failure).toContain(confirm)
+  succeeded(await cluster.go('destroy', { ...approving(plan), confirm }))
+  const left = 'pgrep -x etcd; find /etc/systemd/system -name "etcd*"; ls -d /var/lib/etcd/member; true'
+  expect(await onAll(lab, left)).toEqual(thrice(''))
+  const setAside = await onAll(lab, `ls /var/lib/etcd/member.removed-${confirm}-*`)
+  expect(setAside).toEqual(thrice('snap\nwal'))
+  await expectNoSecretIn(lab, cluster.published, [])
+})
+
+step('every operation has passed at least once', () => {
+  const all = OPERATION_WORDS.flatMap((word) => [operationName(word, false), operationName(word, true)])
+  expect(cluster.operations).toEqual(new Set(['init', ...all]))
+})

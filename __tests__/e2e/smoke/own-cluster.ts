@@ -1,0 +1,152 @@
+import { execFile } from 'node:child_process'
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { expect } from 'vitest'
+import { parse } from 'yaml'
+import type { Lab } from '../../../lab/lab.js'
+import { BUNDLE, run, type RunResult } from '../../../lab/runner.js'
+import { operationAndMode, type OperationWord } from '../../../src/cluster/operations.js'
+import { brokenSafety } from '../../laws/outside.js'
+import { inputsOf, ourSteps, type Workflow } from '../../workflows/workflow.js'
+import { outsideClient } from '../support/cluster-at-work.js'
+import { reportOf } from '../support/findings.js'
+import { memberGateway } from '../support/member-gateway.js'
+import { attend } from '../support/roll-watch.js'
+import { type Acknowledged, readBack } from '../support/writers.js'
+import { changingNothing, HOSTS, publishedBy, succeeded, type Texts } from './runs.js'
+
+/** A member of a busy machine is slow, and not down. One that is down refuses at once. */
+const PATIENCE = { answerMs: 20_000, calm: 2 }
+
+/** Where `attend` has its clients write. */
+const WRITTEN = 'writers/'
+
+/** Tells apart what one word of the input `operation` stands for with `restore-keys` and without. */
+export const operationName = (word: OperationWord, hasRestoreKeys: boolean): string => {
+  const { operation, mode } = operationAndMode(word, hasRestoreKeys)
+  return `${mode} ${operation}`
+}
+
+/** The inputs that choose a release from the lab's mirror. */
+export const release = ({ mirror }: Lab, version: string): Texts => ({
+  version,
+  'download-base-url': mirror.url,
+  'archive-sha256': mirror.archives[version]!.sha256,
+})
+
+/** Runs `init` without a terminal. Returns its log and the inputs of the workflow that it has written. */
+const init = async (lab: Lab, folder: string, given: Texts) => {
+  const flags = {
+    ...given,
+    'ssh-private-key': `@${lab.ssh.keyFile}`,
+    'ssh-known-hosts': `@${lab.ssh.knownHostsFile}`,
+    workflow: 'etcd.yml',
+    'keys-dir': 'keys',
+  }
+  const { stdout, stderr } = await promisify(execFile)(
+    process.env['E2E_NODE'] ?? process.execPath,
+    [BUNDLE, 'init', ...Object.entries(flags).map(([name, value]) => `--${name}=${value}`)],
+    { cwd: folder, env: { PATH: process.env['PATH'], HOME: folder } },
+  )
+  const read = (path: string): Promise<string> => readFile(join(folder, path), 'utf8')
+  const { jobs } = parse(await read('etcd.yml')) as Workflow
+  const inputs = inputsOf(ourSteps(jobs['etcd']!)[0]!, {
+    // The hosts go on trusting the lab's key alone.
+    'secrets.SSH_PRIVATE_KEY': await readFile(lab.ssh.keyFile, 'utf8'),
+    'vars.SSH_KNOWN_HOSTS': await read('keys/known_hosts'),
+    'secrets.CA_CERT': await read('keys/ca.pem'),
+    'secrets.CA_KEY': await read('keys/ca-key.pem'),
+  })
+  return { log: stdout + stderr, inputs }
+}
+
+export type OwnCluster = Awaited<ReturnType<typeof initCluster>>
+
+/** Lets `init` describe a cluster on blank hosts, with its files in `folder`. Nothing is deployed yet. */
+export const initCluster = async (blank: Lab, folder: string, given: Texts) => {
+  const addresses = HOSTS.map((host) => blank.hosts[host - 1]!.address)
+  const made = await init(blank, folder, { ...given, hosts: addresses.join(',') })
+  const ca = { ...blank.ca, certFile: join(folder, 'keys/ca.pem'), keyFile: join(folder, 'keys/ca-key.pem') }
+  const lab = { ...blank, ca }
+  const client = await outsideClient(lab)
+  const options = { env: { RUNNER_TOOL_CACHE: join(folder, 'tool-cache') } }
+  const published = [made.log]
+  const operations = new Set(['init'])
+  let workflow: Texts = { ...made.inputs, soak: '0s' }
+  let acknowledged: readonly Acknowledged[] = []
+
+  const go = async (operation: OperationWord, more: Texts = {}): Promise<RunResult> => {
+    const result = await run({ ...workflow, operation, ...more }, options)
+    published.push(publishedBy(result))
+    if (result.exitCode === 0)
+      operations.add(operationName(reportOf(result).operation, 'restore-keys' in more))
+    return result
+  }
+  const ask = async <Answer>(host: number, path: string, body: object = {}): Promise<Answer> => {
+    const gateway = memberGateway(addresses[host - 1]!, client, { timeoutMs: PATIENCE.answerMs })
+    return (await gateway.ask(path, body).finally(() => gateway.close())) as Answer
+  }
+  const keysOnAll = (prefix: string) => Promise.all(addresses.map((at) => readBack(at, client, prefix)))
+  const expectNoWriteLost = async (): Promise<void> => {
+    for (const has of await keysOnAll(WRITTEN))
+      expect(acknowledged.filter(({ key, value }) => has.get(key)?.value !== value)).toEqual([])
+  }
+
+  return {
+    /** With the CA that `init` has made. */
+    lab,
+    addresses,
+    client,
+    options,
+    /** What each run so far has published. */
+    published,
+    /** The operations that have passed so far, as their reports name them. */
+    operations,
+    go,
+    ask,
+    keysOnAll,
+    /** Checks that every member has every write that was ever acknowledged. */
+    expectNoWriteLost,
+    name: (host: number): string => `etcd-${addresses[host - 1]}`,
+    inputs: (): Texts => workflow,
+    /** Changes inputs for all runs to come, as a commit to the workflow would. */
+    edit: (more: Texts): void => void (workflow = { ...workflow, ...more }),
+    /** Runs an operation that must pass and change nothing. */
+    look: (operation: OperationWord, more: Texts = {}): Promise<RunResult> =>
+      changingNothing(lab, async () => succeeded(await go(operation, more))),
+    /** What each member says of itself. */
+    statuses: () => Promise.all(HOSTS.map((host) => ask<Status>(host, '/v3/maintenance/status'))),
+    /**
+     * Does `work` while clients write through `hosts`. No write of the client that fails over may fail, no write
+     * may be lost, and no two members may be down at once.
+     */
+    underWrites: async <T>(work: () => Promise<T>, hosts = HOSTS): Promise<T> => {
+      const through = hosts.map((host) => addresses[host - 1]!)
+      const { result, ...seen } = await attend({ addresses: through, client }, work, PATIENCE)
+      expect([...seen.free.failed, ...brokenSafety(seen)]).toEqual([])
+      acknowledged = [...acknowledged, ...[seen.free, ...seen.pinned].flatMap((one) => one.acknowledged)]
+      await expectNoWriteLost()
+      return result
+    },
+    /** Checks that every member has the writes up to `revision` and no later ones, which are then given up. */
+    expectRewoundTo: async (revision: bigint): Promise<void> => {
+      const later = acknowledged.filter((write) => write.revision > revision)
+      acknowledged = acknowledged.filter((write) => write.revision <= revision)
+      expect(Math.min(later.length, acknowledged.length)).toBeGreaterThan(0)
+      for (const has of await keysOnAll(WRITTEN))
+        expect([...has.values()].filter((write) => write.revision > revision)).toEqual([])
+      await expectNoWriteLost()
+    },
+  }
+}
+
+/** The answer of etcd's JSON gateway, in which numbers are decimal texts. */
+export interface Status {
+  readonly header: { readonly cluster_id: string; readonly member_id: string; readonly revision: string }
+  readonly version: string
+  readonly leader: string
+  readonly raftTerm: string
+  readonly dbSize: string
+  readonly dbSizeInUse: string
+}
