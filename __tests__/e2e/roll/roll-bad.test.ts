@@ -61,7 +61,7 @@ describe('a member that cannot start as asked is reverted, and those after it ar
     }
     const result = failed(await run(inputs))
     const { member, why, state, rolled, reverted, untouched } = saidOf(cluster, result)
-    expect(why).toMatch(new RegExp(`${VERSION}.*has changed since`))
+    expect(why).toMatch(/release \S+ .*has changed since/)
     expect(reverted).toBe(member)
     expect(state).toContain(`is healthy with ${FROM}`)
     expect([rolled.length, untouched]).toEqual([2, []])

@@ -114,7 +114,7 @@ describe('a cluster of three, from 3.4 on', () => {
     const result = await go(VERSION, TLS12)
     passed(result)
     expect(result.log).toContain(`${lab.hosts[1]!.address}:2379 aborts every TLS handshake`)
-    expect(membersIn(reportOf(result).plan?.stages ?? [], 'certificates')).toEqual([
+    expect(membersIn(reportOf(result).plan?.stages ?? [], 'certificates', 'late-certificates')).toEqual([
       `etcd-${lab.hosts[1]!.address}`,
     ])
     expect(await mainPids(lab)).toEqual(before)
