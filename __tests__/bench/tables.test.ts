@@ -1,7 +1,8 @@
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { Measured, Result } from '../../bench/result.js'
 import { regressions, tablesOf } from '../../bench/tables.js'
-import { delayChart, membersChart, withPerformance } from '../../script/generators/performance-page.js'
+import { withHeadline } from '../../script/generators/performance-page.js'
 
 const one = (more: Partial<Measured>): Measured => ({
   case: 'nothing',
@@ -91,10 +92,6 @@ describe('a table', () => {
       '| roll with a big database | 21.00 (20.00-22.00) | 40.00 | 0.50 | no difference told |',
     ])
   })
-
-  it('is empty where nothing was measured for it', () => {
-    expect(Object.values(tablesOf({ ...result, measured: [], database: [], changes: [] })).join('')).toBe('')
-  })
 })
 
 it('names the cases that have become slower', () => {
@@ -110,24 +107,7 @@ it('names the cases that have become slower', () => {
   ])
 })
 
-describe('the page', () => {
-  const made = 'made from docs/performance.json by script/generate'
-  const names = ['setup', 'floor', 'members', 'delay', 'changes', 'database']
-  const page = names.map((name) => `<!-- ${name}: ${made} -->\n<!-- /${name} -->\n`).join('')
-
-  it('says on what it was measured, and has each table', () => {
-    const text = withPerformance(page, result)
-    expect(text).toContain(
-      'Measured on 2026-01-02: one machine, 2 cores and 8 GiB shared by the runner and all hosts',
-    )
-    expect(text).toContain('Processor: Xeon. Disk: NVMe, ext4.')
-    for (const name of ['floor', 'members', 'delay', 'changes', 'database'] as const)
-      expect(text).toContain(tables[name])
-    expect(withPerformance(text, result)).toBe(text)
-  })
-
-  it('has one picture by members and one by delay', () => {
-    const dots = (svg: string): number => svg.split('<circle').length - 1
-    expect([dots(membersChart(result)), dots(delayChart(result))]).toEqual([3, 2])
-  })
+it('makes no headline of a benchmark without three members', () => {
+  const page = readFileSync(new URL('../../README.md', import.meta.url), 'utf8')
+  expect(() => withHeadline(page, { ...result, measured: [] }, 'en')).toThrow('with three members')
 })

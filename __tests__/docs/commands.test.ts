@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { readWords } from '../../src/command-line/words.js'
 import { INPUT_NAMES } from '../../src/inputs/table.js'
-import { projectPages, textOf } from './pages.js'
+import { projectFiles, projectPages, textOf } from './pages.js'
 
 /** Commands of ours in a page, in its code blocks and in its text. A page of tries shows wrong ones on purpose. */
 const commandsIn = (text: string): readonly string[] =>
@@ -37,6 +37,24 @@ describe('commands in the documentation', () => {
   it.each(commands)('%s: %s', (_path, command) => {
     expect(problemsOf(command)).toEqual([])
   })
+})
+
+it('every command of script/ and of package.json that a page names is there', () => {
+  const { scripts } = JSON.parse(textOf('package.json')) as { scripts: object }
+  const known = new Set([
+    ...projectFiles().map((path) => path.split('/', 2).join('/')),
+    ...Object.keys(scripts).map((name) => `npm run ${name}`),
+  ])
+  const named = [...projectPages().keys()]
+    .filter((path) => path !== 'CHANGELOG.md')
+    .flatMap((path) =>
+      [...textOf(path).matchAll(/(?<![\w/-])(?:script\/|npm run )[\w-]+(?:\.\w+)?/g)].map(([command]) => ({
+        path,
+        command,
+      })),
+    )
+  expect(named).toContainEqual({ path: 'README.md', command: 'script/test' })
+  expect(named.filter(({ command }) => !known.has(command))).toEqual([])
 })
 
 describe('the check itself', () => {

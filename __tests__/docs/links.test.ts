@@ -38,6 +38,26 @@ describe('the documentation', () => {
   })
 })
 
+describe('what a page names in backticks', () => {
+  const files = new Set(projectFiles())
+  const matches = (text: string, pattern: RegExp): readonly string[] =>
+    [...text.matchAll(pattern)].map(([, found = '']) => found)
+
+  /** Returns the tests in a table's last column, "shown by", which names them without folder and ending. */
+  const testsShownIn = (text: string): readonly string[] =>
+    matches(text, /\| shown by \|\n((?:\|.*\n)+)/g)
+      .flatMap((rows) => matches(rows, /\|([^|\n]*)\|$/gm))
+      .flatMap((cell) => matches(cell, /`([^`]+)`/g))
+      .map((name) => (name.startsWith('script/') ? name.split(' ')[0]! : `__tests__/${name}.test.ts`))
+
+  it.each(['architecture', 'decisions', 'threats'])('docs/develop/%s.md: the files are there', (name) => {
+    const text = textOf(`docs/develop/${name}.md`)
+    const named = [...testsShownIn(text), ...matches(text, /`((?:[\w.-]+\/)+[\w.-]+\.(?:ts|sh|json|mjs))`/g)]
+    expect(named.length).toBeGreaterThan(5)
+    expect(named.filter((path) => !files.has(path) && !files.has(`src/${path}`))).toEqual([])
+  })
+})
+
 describe('messages that name a page', () => {
   const pages = projectPages()
   const sources = projectFiles().filter((path) => path.startsWith('src/') && path.endsWith('.ts'))

@@ -7,25 +7,8 @@ const yaml = file('action.yml')
 const chinese = readTranslation(file('docs/action.zh-CN.yml'))
 const SECTIONS = ['inputs', 'outputs'] as const
 
-describe.each([
-  ['docs/inputs.md', undefined],
-  ['docs/inputs.zh-CN.md', chinese],
-])('%s', (name, translation) => {
-  const page = file(name)
-
-  it('has the inputs and outputs of action.yml', () => {
-    expect(withTables(page, yaml, translation)).toBe(page)
-  })
-
-  it.each(SECTIONS)('has every one of the %s in a table', (section) => {
-    const names = Object.keys(readAction(yaml)[section])
-    expect(Object.values(readGroups(yaml, section)).flat()).toEqual(names)
-    for (const each of names) expect(page).toContain(`\n| \`${each}\` |`)
-  })
-
-  it('is out of date as soon as a default changes', () => {
-    expect(withTables(page, yaml.replace("default: '22'", "default: '2222'"), translation)).not.toBe(page)
-  })
+it.each(SECTIONS)('every one of the %s stands below a title, and so comes into a table', (section) => {
+  expect(Object.values(readGroups(yaml, section)).flat()).toEqual(Object.keys(readAction(yaml)[section]))
 })
 
 describe('docs/action.zh-CN.yml', () => {

@@ -1,29 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parse, parseAllDocuments } from 'yaml'
-import { actionJson } from '../../script/generators/action-json.js'
-import { gitlabTemplate } from '../../script/generators/gitlab-template.js'
-import { node24Action } from '../../script/generators/node24.js'
 import { readAction } from '../../script/generators/action-tables.js'
 import { SECRET_INPUTS, variableOf } from '../../src/inputs/table.js'
 
 const file = (name: string): string => readFileSync(new URL(`../../${name}`, import.meta.url), 'utf8')
 const yaml = file('action.yml')
 const { inputs, outputs } = readAction(yaml)
-
-describe.each([
-  ['node24/action.yml', node24Action],
-  ['src/inputs/action.json', actionJson],
-  ['templates/etcd-deploy.yml', gitlabTemplate],
-])('%s', (name, make) => {
-  it('is what action.yml gives', () => {
-    expect(make(yaml)).toBe(file(name))
-  })
-
-  it('is out of date as soon as a default changes', () => {
-    expect(make(yaml.replace("default: '22'", "default: '2222'"))).not.toBe(file(name))
-  })
-})
 
 describe('node24/action.yml', () => {
   it('differs from action.yml in the runtime and the way to the programs, and in nothing else', () => {

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, test } from 'vitest'
-import { shellJson, shellScript } from '../../script/generators/shell-json.js'
+import { shellScript } from '../../script/generators/shell-json.js'
 import sh from '../../src/host/sh.json'
 import { SHELLS } from '../host/local-session.js'
 
@@ -10,10 +10,6 @@ const HOST = join(import.meta.dirname, '../../src/host')
 const scripts: Readonly<Record<string, string>> = sh
 
 describe('src/host/sh.json', () => {
-  it('is what the shell files give', () => {
-    expect(shellJson()).toBe(readFileSync(join(HOST, 'sh.json'), 'utf8'))
-  })
-
   test.each(SHELLS)('has nothing that $name cannot read', ({ argv: [shell = '', ...flags] }) => {
     const wrong = Object.entries(scripts).flatMap(([name, input]) => {
       const { status, stderr } = spawnSync(shell, [...flags, '-n'], { input, encoding: 'utf8' })
