@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import { archivesHere, flagsOf } from '../../script/generators/binary-flags.js'
 import { minorOf } from '../../src/cluster/version.js'
 import { FLAG_CATALOGUE } from '../../src/etcd/flag-catalogue.js'
 import {
@@ -11,7 +10,6 @@ import {
   whyNoFlag,
 } from '../../src/etcd/judge-flag.js'
 import { BEST_PATCH } from '../../src/etcd/upgrade-rules.js'
-import { casesOf } from '../long.js'
 
 const sorted = (names: Iterable<string>): readonly string[] => [...names].sort()
 
@@ -32,18 +30,6 @@ describe('the table of flags', () => {
 
   it('was made from a release of each minor that is deployed', () =>
     expect([...new Set(TABLED_RELEASES.map(minorOf))]).toEqual(Object.keys(BEST_PATCH)))
-
-  const archives = archivesHere()
-  it.for(casesOf(TABLED_RELEASES, TABLED_RELEASES.length - 1))(
-    'says what the binary of %s says',
-    { timeout: 300_000 },
-    (release, { skip }) => {
-      const archive = archives.get(release)
-      if (archive === undefined) return skip('this machine does not have it')
-      const told = TABLED_FLAGS.filter((name) => whyNoFlag(release, name) === undefined)
-      expect(sorted(flagsOf(archive, TABLED_FLAGS))).toEqual(sorted(told))
-    },
-  )
 
   it('knows each flag that is to be written instead of one that is gone', () => {
     const instead = TABLED_FLAGS.flatMap((name) => {

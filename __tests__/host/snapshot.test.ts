@@ -14,6 +14,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { checkSnapshot, discardSnapshot, keepSnapshot, prepareSnapshot } from '../../src/host/snapshot.js'
 import { listSnapshots, protectSnapshot, unprotectSnapshots } from '../../src/host/stored-snapshots.js'
+import { IS_LONG_RUN } from '../long.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './own-folder.js'
 
@@ -152,7 +153,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', 
           await expect(checkSnapshot(session, saved)).rejects.toThrow(/the digest that etcd sent with it/)
         },
       ),
-      { numRuns: 10 },
+      { numRuns: IS_LONG_RUN ? 10 : 4 },
     )
   })
 
@@ -173,7 +174,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', 
           ...[fresh, ...newest].map(nameOf).sort(),
         ])
       }),
-      { numRuns: 10 },
+      { numRuns: IS_LONG_RUN ? 10 : 4 },
     )
   })
 

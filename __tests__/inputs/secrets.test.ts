@@ -7,6 +7,7 @@ import { fromRecord } from '../../src/inputs/source.js'
 import { INPUT_NAMES } from '../../src/inputs/table.js'
 import { writePem } from '../../src/pki/certificate.js'
 import { makeRedactor } from '../../src/report/redact.js'
+import { IS_LONG_RUN } from '../long.js'
 import { openSshKey } from '../ssh/keys.js'
 import { ca, client, deploy, problemsIn, readWith, sshKey, type Texts } from './setting.js'
 
@@ -149,7 +150,7 @@ describe('a problem', () => {
         expect(confused).not.toContain(given)
       }),
     )
-  }, 60_000)
+  })
 })
 
 describe('garbage', () => {
@@ -183,7 +184,7 @@ describe('garbage', () => {
           expect(error.message.split('\n').length).toBeGreaterThan(1)
         }
       }),
-      { numRuns: 500 },
+      { numRuns: IS_LONG_RUN ? 500 : 100 },
     )
-  }, 60_000)
+  })
 })

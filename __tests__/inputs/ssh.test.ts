@@ -157,13 +157,14 @@ describe('SSH inputs that are right', () => {
     expect(secrets.sshPrivateKey).toBe(locked)
   })
 
-  it('takes a key whatever became of it on its way', () => {
-    for (const [, mangle] of [...MANGLINGS, ...MANGLINGS_OF_PEM]) {
+  it.each([...MANGLINGS, ...MANGLINGS_OF_PEM])(
+    'takes a key whatever became of it on its way: %s',
+    (_, mangle) => {
       const given = mangle(locked)
       const { secrets } = readWith({ ...deploy, 'ssh-private-key': given, 'ssh-passphrase': 'open sesame' })
       expect(secrets.sshPrivateKey).toBe(locked)
-    }
-  })
+    },
+  )
 
   const two = `${knownHost('192.168.1.1')}\n${knownHost('192.168.1.2')}\n`
 

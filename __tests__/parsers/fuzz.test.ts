@@ -1,17 +1,15 @@
 import { describe, expect, it } from 'vitest'
-import { fuzz, shared, wrongWith } from './fuzz.js'
+import { fuzz, SEED, shared, wrongWith } from './fuzz.js'
 import type { Parser } from './parser.js'
 import { PARSERS } from './registry.js'
 
-const CASES = 30_000
-/** The same ones each time, so that a change that breaks a reader is to blame; `script/fuzz` tries new ones. */
-const SEED = 20_261_126
+/** slow/fuzz.test.ts tries more of them. */
+const CASES = 5_000
 
 describe(`${CASES} changed texts`, () => {
   it.each(shared(PARSERS, CASES).map(([parser, cases]) => [parser.name, parser, cases] as const))(
     '%s',
     (_, parser, cases) => expect(fuzz(parser, cases, SEED)).toBe(undefined),
-    120_000,
   )
 
   it.each(PARSERS.map((parser) => [parser.name, parser] as const))(

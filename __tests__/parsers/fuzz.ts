@@ -3,19 +3,22 @@ import { Failure } from '../../src/failure.js'
 import { textsFor } from './mutations.js'
 import type { Parser } from './parser.js'
 
-/** Longer than the longest pause of a busy machine, milliseconds: no text here has more than some thousand characters. */
+/** The same ones each time, so that a change that breaks a reader is to blame; `script/fuzz` tries new ones. */
+export const SEED = 20_261_126
+
+/** Milliseconds of the processor: no text here has more than some thousand characters. */
 const HANGS_MS = 5000
 
 /** What is wrong with how a reader takes a text, a sentence; undefined where nothing is. */
 export const wrongWith = ({ read, refuses, law }: Parser, text: string): string | undefined => {
-  const began = performance.now()
+  const began = process.cpuUsage()
   try {
     read(text)
   } catch (error) {
     if (!(error instanceof Failure)) return `it threw ${error instanceof Error ? error.stack : String(error)}`
     if (refuses === undefined) return `it threw a Failure: ${error.message}`
   }
-  const took = performance.now() - began
+  const took = process.cpuUsage(began).user / 1000
   return took > HANGS_MS ? `it took ${took.toFixed(0)} ms` : law?.(text)
 }
 

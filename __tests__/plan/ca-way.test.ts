@@ -6,6 +6,7 @@ import { planKind } from '../../src/plan/plan-kind.js'
 import { type ReadyPlan, type RunStep } from '../../src/plan/plan.js'
 import { compareWithShown } from '../../src/plan/steps/compare.js'
 import { planJson } from '../../src/report/json.js'
+import { IS_LONG_RUN } from '../long.js'
 import { actsOf, findingsOf, readyOf, shortly } from './acts.js'
 import { mentioning } from './findings.js'
 import * as r from './rotation.js'
@@ -204,7 +205,7 @@ describe('whatever happens on the way', () => {
           expect(r.serves(states, old, 'old')).toBe(false)
         },
       ),
-      { numRuns: 15 },
+      { numRuns: IS_LONG_RUN ? 15 : 4 },
     )
   }, 120_000)
 
@@ -219,7 +220,7 @@ describe('whatever happens on the way', () => {
           expect(r.plannedFrom(asking('finish'), shuffled)).toEqual(r.plannedFrom(asking('finish'), seen))
         },
       ),
-      { numRuns: 8 },
+      { numRuns: IS_LONG_RUN ? 8 : 3 },
     )
-  }, 60_000)
+  })
 })

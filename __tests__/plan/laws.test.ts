@@ -6,6 +6,7 @@ import type { Observed } from '../../src/cluster/observed.js'
 import { isGuarded } from '../../src/etcd/unit.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
+import { IS_LONG_RUN } from '../long.js'
 import { actsOf, findingsOf } from './acts.js'
 import { anyWorld } from './any-world.js'
 import * as w from './world.js'
@@ -24,29 +25,25 @@ const hasOtherEtcd = (host: HostObserved): boolean =>
 const MAX_BATCHES = 10
 
 describe('law 10: bootstrap only where nothing is', () => {
-  it(
-    'never starts a member where any host holds data without our marker, or another etcd',
-    { timeout: 60_000 },
-    () => {
-      let bootstraps = 0
-      const holds = (seed: number): void =>
-        fc.assert(
-          fc.property(anyWorld, (observed) => {
-            const plan = planOf(observed)
-            const starts = actsOf(plan).some(({ kind }) => kind === 'found')
-            if (starts) bootstraps++
-            if (observed.hosts.some((host) => holdsUnmarkedData(host) || hasOtherEtcd(host)))
-              expect(starts).toBe(false)
-            if (['none', 'blocked'].includes(planKind(plan))) expect(actsOf(plan)).toEqual([])
-          }),
-          { numRuns: 600, seed },
-        )
-      // Few worlds are fit for one: more are tried until some were.
-      for (let batch = 0; batch < MAX_BATCHES && bootstraps <= 5; batch++) holds(batch)
-      // Else the law would hold for want of a bootstrap.
-      expect(bootstraps).toBeGreaterThan(5)
-    },
-  )
+  it('never starts a member where any host holds data without our marker, or another etcd', () => {
+    let bootstraps = 0
+    const holds = (seed: number): void =>
+      fc.assert(
+        fc.property(anyWorld, (observed) => {
+          const plan = planOf(observed)
+          const starts = actsOf(plan).some(({ kind }) => kind === 'found')
+          if (starts) bootstraps++
+          if (observed.hosts.some((host) => holdsUnmarkedData(host) || hasOtherEtcd(host)))
+            expect(starts).toBe(false)
+          if (['none', 'blocked'].includes(planKind(plan))) expect(actsOf(plan)).toEqual([])
+        }),
+        { numRuns: 600, seed },
+      )
+    // Few worlds are fit for one: more are tried until some were.
+    for (let batch = 0; batch < MAX_BATCHES && bootstraps <= 5; batch++) holds(batch)
+    // Else the law would hold for want of a bootstrap.
+    expect(bootstraps).toBeGreaterThan(5)
+  })
 
   it('never starts a member whose unit asks for a log that is gone, nor founds any beside it', () => {
     fc.assert(
@@ -72,7 +69,7 @@ describe('law 10: bootstrap only where nothing is', () => {
         const voters = observed.cluster?.members.filter(({ isLearner }) => !isLearner).length ?? 0
         expect(voters - lost.length).toBeGreaterThanOrEqual(quorumOf(voters))
       }),
-      { numRuns: 300 },
+      { numRuns: IS_LONG_RUN ? 300 : 100 },
     )
   })
 
@@ -84,7 +81,7 @@ describe('law 10: bootstrap only where nothing is', () => {
         fc.pre(empty.length < observed.hosts.length && unmarked.length > 0)
         expect(planKind(planOf(observed))).not.toBe('bootstrap')
       }),
-      { numRuns: 500 },
+      { numRuns: IS_LONG_RUN ? 500 : 150 },
     )
   })
 

@@ -9,6 +9,7 @@ import { planDigest } from '../../src/plan/digest.js'
 import { makePlan, planRun } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { wantedUnit } from '../../src/plan/unit-differs.js'
+import { IS_LONG_RUN } from '../long.js'
 import { actsOf, findingsOf, readyOf } from './acts.js'
 import { expectWording, advice, finding } from './findings.js'
 import { statuses } from './change/worlds.js'
@@ -83,7 +84,7 @@ const anyCluster: fc.Arbitrary<Observed> = fc
   })
 
 describe('with version and cluster-token left out', () => {
-  it('no plan changes, fetches or installs a release, or names a token', { timeout: 60_000 }, () => {
+  it('no plan changes, fetches or installs a release, or names a token', () => {
     const kinds = new Map<string, number>()
     fc.assert(
       fc.property(anyCluster, (observed) => {
@@ -107,13 +108,13 @@ describe('with version and cluster-token left out', () => {
           expect(binaries.etcd?.version).toBe(desired.release.version)
       }),
       // Few worlds are as they should be: one is always among them.
-      { numRuns: 150, examples: [[w.convergedWorld]] },
+      { numRuns: IS_LONG_RUN ? 150 : 60, examples: [[w.convergedWorld]] },
     )
     // Else it would hold for want of a plan.
     for (const kind of ['none', 'change', 'blocked']) expect(kinds.get(kind) ?? 0, kind).toBeGreaterThan(0)
   })
 
-  it('the same world gives the same plan and the same digest', { timeout: 60_000 }, () => {
+  it('the same world gives the same plan and the same digest', () => {
     const anyWorld = fc.oneof(anyCluster, fc.constant(w.freshWorld))
     fc.assert(
       fc.property(anyWorld, (observed) => {
@@ -125,7 +126,7 @@ describe('with version and cluster-token left out', () => {
         expect(digest(other)).toBe(digest(one))
         expect(planned(observed)).toEqual(one)
       }),
-      { numRuns: 40 },
+      { numRuns: IS_LONG_RUN ? 40 : 10 },
     )
   })
 })

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { mermaidLabel } from '../../src/report/markdown.js'
 import { renderSummary } from '../../src/report/summary.js'
+import { IS_LONG_RUN } from '../long.js'
 import { diagramsIn, parseDiagram } from './mermaid-parser.js'
 import { OUTCOMES, reverted, rolled, spansOf } from './outcomes.js'
 
@@ -89,9 +90,9 @@ describe('diagrams of the summary, read by mermaid', () => {
         expect(kinds.map(({ kind }) => kind)).toEqual(['gantt'])
         expect(kinds[0]!.tasks).toHaveLength(2 + 1)
       }),
-      { numRuns: 60 },
+      { numRuns: IS_LONG_RUN ? 60 : 20 },
     )
-  }, 60_000)
+  })
 })
 
 describe('mermaidLabel', () => {

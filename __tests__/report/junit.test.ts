@@ -100,5 +100,5 @@ describe('the JUnit report', () => {
         expect(casesOf(of)).toHaveLength(3)
       }),
     )
-  }, 60_000)
+  })
 })

@@ -3,29 +3,13 @@ import { describe, expect, it } from 'vitest'
 import { defragment, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
 import { PASSED, type RollResult, type RollTask } from '../../src/engine/port.js'
 import { simulateDefragment } from './defragment.js'
+import { playDefragmentations } from './play.js'
 import { scenarios } from './scenario.js'
 import type { Engine } from './simulate.js'
 
-const RUNS = 1_000
-const SEED = 20_261_218
-
-describe('defragmentations in a simulated world', () => {
-  it(`hold the laws in ${RUNS} random scenarios`, async () => {
-    const endings = new Map<string, number>()
-    await fc.assert(
-      fc.asyncProperty(scenarios, async (scenario) => {
-        const simulated = await simulateDefragment(scenario)
-        for (const ending of simulated.endings) endings.set(ending, (endings.get(ending) ?? 0) + 1)
-        expect(simulated.violations, simulated.story.join('\n')).toEqual([])
-      }),
-      { numRuns: RUNS, seed: SEED },
-    )
-    console.log(`${RUNS} scenarios, runs in them: ${JSON.stringify(Object.fromEntries(endings))}`)
-    for (const ending of ['done', 'stopped', 'cancelled', 'died']) {
-      expect(endings.get(ending)).toBeGreaterThan(RUNS / 50)
-    }
-  }, 300_000)
-})
+// slow/simulations.test.ts plays more of them.
+it('defragmentations in a simulated world hold the laws in 200 random scenarios', () =>
+  playDefragmentations(200))
 
 const waiting = ({ members }: RollTask): readonly string[] =>
   members.filter(({ roll }) => roll).map(({ name }) => name)
@@ -68,9 +52,9 @@ describe('the simulation catches a defragmentation that breaks a law', () => {
     { name: 'no gate', engine: withoutGate, law: /law 2: \S+ defragmented while \S+ was unhealthy/ },
   ])(
     '$name',
-    async ({ name, engine, law }) => {
+    async ({ engine, law }) => {
       let caught = ''
-      const { failed, numRuns } = await fc.check(
+      const { failed } = await fc.check(
         fc.asyncProperty(scenarios, async (scenario) => {
           // A script has no answer to a lost connection.
           const { violations } = await simulateDefragment(scenario, engine).catch(() => ({ violations: [] }))
@@ -79,7 +63,6 @@ describe('the simulation catches a defragmentation that breaks a law', () => {
         }),
         { numRuns: 500, endOnFailure: true },
       )
-      console.log(`${name}: caught after ${numRuns} scenarios: ${caught}`)
       expect(failed).toBe(true)
     },
     120_000,

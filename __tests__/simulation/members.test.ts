@@ -5,19 +5,10 @@ import { MEMBER_RULES } from '../../src/engine/members.js'
 import { PASSED, type RollResult, type RollTask } from '../../src/engine/port.js'
 import { GOOD, type Hands } from './members-stages.js'
 import { memberScenarios, simulateMembers } from './members.js'
+import { playMemberChanges, SEED } from './play.js'
 
-const CHANGES = 1_000
-const SEED = 20_261_218
-
-it(`members come and go in ${CHANGES} random scenarios, and no law is broken`, async () => {
-  await fc.assert(
-    fc.asyncProperty(memberScenarios, async (scenario) => {
-      const { violations, story } = await simulateMembers(scenario)
-      expect(violations, story.join('\n')).toEqual([])
-    }),
-    { numRuns: CHANGES, seed: SEED },
-  )
-}, 300_000)
+// slow/simulations.test.ts plays more of them.
+it('members come and go in 150 random scenarios, and no law is broken', () => playMemberChanges(150))
 
 it('nobody is removed where another member went down after the gate, and the answer to the first try was lost', async () => {
   const voters = (...those: readonly number[]) => [0, 1, 2, 3, 4, 5, 6].map((at) => those.includes(at))

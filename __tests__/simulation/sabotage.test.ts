@@ -70,23 +70,24 @@ const intoAnyLife: Engine = (task, policy, world, signal) =>
     },
   })
 
-/** How many scenarios it took to catch it breaking this law; undefined: it was not caught. */
-const catching = async (
+/** Checks whether some scenario shows that the engine breaks this law. */
+const isCaught = async (
   engine: Engine,
   law: RegExp,
   among: fc.Arbitrary<Scenario> = scenarios,
-): Promise<{ after: number; violations: readonly string[] } | undefined> => {
-  let caught: readonly string[] = []
-  const details = await fc.check(
+): Promise<boolean> => {
+  let caught = false
+  const { failed, errorInstance } = await fc.check(
     fc.asyncProperty(among, async (scenario) => {
       const { violations } = await simulate(scenario, engine)
-      const broken = violations.filter((violation) => law.test(violation))
-      if (broken.length > 0) caught = broken
-      return broken.length === 0
+      caught = violations.some((violation) => law.test(violation))
+      return !caught
     }),
     { numRuns: WITHIN, endOnFailure: true },
   )
-  return details.failed ? { after: details.numRuns, violations: caught } : undefined
+  // A simulation that throws has shown nothing.
+  if (failed && !caught) throw errorInstance
+  return caught
 }
 
 const WITHIN = 500
@@ -99,10 +100,8 @@ describe('the simulation catches an engine that breaks a law', () => {
     { name: 'old eyes', engine: withOldEyes, law: /law 2: \S+ was restarted without a look/ },
   ])(
     `$name, within ${WITHIN} scenarios`,
-    async ({ name, engine, law }) => {
-      const caught = await catching(engine, law)
-      console.log(`${name}: caught after ${caught?.after} scenarios: ${caught?.violations[0]}`)
-      expect(caught).toBeDefined()
+    async ({ engine, law }) => {
+      expect(await isCaught(engine, law)).toBe(true)
     },
     120_000,
   )
@@ -113,18 +112,14 @@ const INTO_ANOTHER = /law 1: \S+ was started with its data into a cluster that w
 
 describe('where units have no guard and disks are exchanged', () => {
   it('the simulation catches the writes that go when a quorum founds an empty cluster', async () => {
-    const caught = await catching(roll, FOUNDED_ANEW, unguarded)
-    console.log(`no guard: caught after ${caught?.after} scenarios: ${caught?.violations[0]}`)
-    expect(caught).toBeDefined()
+    expect(await isCaught(roll, FOUNDED_ANEW, unguarded)).toBe(true)
   }, 120_000)
 
   it('it catches an engine that starts the survivor into that cluster', async () => {
-    const caught = await catching(intoAnyLife, INTO_ANOTHER, unguarded)
-    console.log(`into any life: caught after ${caught?.after} scenarios: ${caught?.violations[0]}`)
-    expect(caught).toBeDefined()
+    expect(await isCaught(intoAnyLife, INTO_ANOTHER, unguarded)).toBe(true)
   }, 120_000)
 
   it('the engine never does', async () => {
-    expect(await catching(roll, INTO_ANOTHER, unguarded)).toBeUndefined()
+    expect(await isCaught(roll, INTO_ANOTHER, unguarded)).toBe(false)
   }, 120_000)
 })

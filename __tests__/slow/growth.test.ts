@@ -3,8 +3,8 @@ import { IS_LONG_RUN } from '../long.js'
 import { growsTooFast, growths, hangs } from '../parsers/growth.js'
 import { PARSERS } from '../parsers/registry.js'
 
-/** Where it may not take long, one text of so many is tried. */
-const STEP = 6
+/** One text of so many is tried. */
+const STEP = IS_LONG_RUN ? 1 : 6
 /** Beginnings of the titles of what is tried in full size as well: blanks, backslashes, and what was made against a reader. */
 const HUNG = ['" "', '"\\\\"', '["']
 
@@ -14,7 +14,7 @@ describe('the time that a reader takes grows with its text, and no faster', () =
     (_, parser) => {
       const all = [...growths(parser)]
       // A reader that is slow for one sign mostly is for its like; in what was made against it each piece counts.
-      const some = all.filter(([title], at) => IS_LONG_RUN || at % STEP === 0 || title.startsWith('["'))
+      const some = all.filter(([title], at) => at % STEP === 0 || title.startsWith('["'))
       const tooFast = some.flatMap(([title, grow]) => {
         const found =
           growsTooFast(parser.read, grow) ??
@@ -23,7 +23,7 @@ describe('the time that a reader takes grows with its text, and no faster', () =
       })
       expect(tooFast).toEqual([])
     },
-    120_000,
+    600_000,
   )
 })
 

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { frameReader, type FrameState, type Mark, newMark, streamReader } from '../../src/ssh/frame.js'
+import { IS_LONG_RUN } from '../long.js'
 
 /** One whose end is no beginning of it: the noise below knows parts of it, which would make a mark with the one that follows. */
 const unlikeItself = (): Mark => {
@@ -66,7 +67,7 @@ describe('a frame', () => {
         const { state, texts } = read(bytes, pieces)
         expect([state, texts]).toEqual(['whole', [Buffer.from(text).toString('utf8')]])
       }),
-      { numRuns: 500 },
+      { numRuns: IS_LONG_RUN ? 500 : 150 },
     )
   })
 
@@ -82,7 +83,7 @@ describe('a frame', () => {
         // With what the noise knows of the mark it may end a frame rightly and begin another one.
         else expect([[], own]).toContainEqual(texts)
       }),
-      { numRuns: 2000 },
+      { numRuns: IS_LONG_RUN ? 2000 : 500 },
     )
   })
 
@@ -155,7 +156,7 @@ describe('a frame that is handed on as it comes', () => {
         const { state, text: seen, status } = stream(Buffer.from(`${before}${open(text)}${behind}`), pieces)
         expect([state, seen.toString(), status]).toEqual(['whole', Buffer.from(text).toString(), ':0'])
       }),
-      { numRuns: 500 },
+      { numRuns: IS_LONG_RUN ? 500 : 150 },
     )
   })
 

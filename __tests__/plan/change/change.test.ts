@@ -6,6 +6,7 @@ import { diffLines } from '../../../src/plan/change/unit-diff.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { shownPlan } from '../../../src/plan/plan.js'
+import { IS_LONG_RUN } from '../../long.js'
 import { actsOf, findingsOf, readyOf, shortly, stagesOf } from '../acts.js'
 import { advice, expectWording, finding, mentioning } from '../findings.js'
 import * as w from '../world.js'
@@ -43,7 +44,7 @@ describe('one fact of one member changed', () => {
     )
   })
 
-  it('gives exactly its own steps on any of them, alone and together', { timeout: 60_000 }, () => {
+  it('gives exactly its own steps on any of them, alone and together', () => {
     const index = fc.integer({ min: 0, max: 2 })
     fc.assert(
       fc.property(fc.constantFrom(...MUTATIONS), index, ([, change, steps], at) => {
@@ -51,7 +52,7 @@ describe('one fact of one member changed', () => {
         expect(actsOf(plan).map(shortly)).toEqual(steps.map((step) => step.replace('@', w.names[at]!)))
         expect(readyOf(plan).quorum === undefined).toBe(!steps.some((step) => step.startsWith('roll')))
       }),
-      { numRuns: 50 },
+      { numRuns: IS_LONG_RUN ? 50 : 15 },
     )
     const hot = MUTATIONS.filter(([, , steps]) => steps.length === 1)
     const restarts = MUTATIONS.filter(([, change, steps]) => steps.length === 2 && change !== down)
@@ -71,7 +72,7 @@ describe('one fact of one member changed', () => {
           ...second.map((step) => step.replace('@', three)),
         ])
       }),
-      { numRuns: 50 },
+      { numRuns: IS_LONG_RUN ? 50 : 15 },
     )
   })
 })

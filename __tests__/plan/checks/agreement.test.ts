@@ -4,6 +4,7 @@ import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
+import { IS_LONG_RUN } from '../../long.js'
 import { actsOf, blockedOf, findingsOf, readyOf } from '../acts.js'
 import { expectWording, finding } from '../findings.js'
 import { type Change, changed, cluster, runs, statuses, unit } from '../change/worlds.js'
@@ -142,7 +143,7 @@ describe('a running cluster', () => {
 })
 
 describe('plan and deploy', () => {
-  it('say the same of any host', { timeout: 60_000 }, () => {
+  it('say the same of any host', () => {
     const faults = fc.constantFrom<Change>(
       ...[restart, renewal, correction, full, off],
       ...[() => ({ userExists: false }), () => ({ init: 'init' }), () => ({ hasMemberData: false })],
@@ -172,8 +173,8 @@ describe('plan and deploy', () => {
           expect(world).toEqual({})
         }
       }),
-      { numRuns: 100 },
+      { numRuns: IS_LONG_RUN ? 100 : 30 },
     )
-    expect(blocked).toBeGreaterThan(10)
+    expect(blocked).toBeGreaterThan(3)
   })
 })

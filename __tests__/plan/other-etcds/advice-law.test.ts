@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
+import { IS_LONG_RUN } from '../../long.js'
 import { findingsOf } from '../acts.js'
 import * as w from '../world.js'
 import { FOUND } from './cases.js'
@@ -79,10 +80,10 @@ describe('law: no advice ends an etcd that lives', () => {
           }
         },
       ),
-      { numRuns: 800, seed: 20_261_224 },
+      { numRuns: IS_LONG_RUN ? 800 : 200, seed: 20_261_224 },
     )
-    expect(seen).toBeGreaterThan(200)
-    expect(elsewhere).toBeGreaterThan(50)
+    expect(seen).toBeGreaterThan(50)
+    expect(elsewhere).toBeGreaterThan(12)
   })
 
   it('says so of what used to be advised', () => {

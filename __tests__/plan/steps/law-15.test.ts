@@ -9,6 +9,7 @@ import { planJson } from '../../../src/report/json.js'
 import { planLines } from '../../../src/report/lines.js'
 import { decide, type Decision } from '../../../src/run/deploy.js'
 import type { Run } from '../../../src/run/run.js'
+import { IS_LONG_RUN } from '../../long.js'
 import { blockedOf, findingsOf, readyOf } from '../acts.js'
 import { expectWording, mentioning } from '../findings.js'
 import { worldOf } from '../states/worlds.js'
@@ -209,7 +210,7 @@ describe('law 15', () => {
         expect(work(real)).toEqual(work([real[0]!, ...done[0]!.remaining]))
         expect(makePlan(asked, look(model, asked), { now: w.now })).toMatchObject({ stages: [] })
       }),
-      { numRuns: 20 },
+      { numRuns: IS_LONG_RUN ? 20 : 5 },
     )
   })
 

@@ -1,14 +1,14 @@
 import { existsSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { workFingerprint } from '../../../src/plan/digest.js'
-import { type StepPlan, stepsIn } from '../../../src/plan/plan.js'
-import type { StageKind } from '../../../src/plan/stage.js'
-import { answerTo } from './answers.js'
-import { members, REAL, STATE_NAMES, type StateName } from './hosts.js'
-import { statesPage } from './page.js'
-import { type Hosts, isPossible } from './worlds.js'
+import { workFingerprint } from '../../src/plan/digest.js'
+import { type StepPlan, stepsIn } from '../../src/plan/plan.js'
+import type { StageKind } from '../../src/plan/stage.js'
+import { answerTo } from '../plan/states/answers.js'
+import { members, REAL, STATE_NAMES, type StateName } from '../plan/states/hosts.js'
+import { statesPage } from '../plan/states/page.js'
+import { type Hosts, isPossible } from '../plan/states/worlds.js'
 
-const PAGE = '../../../docs/develop/states.md'
+const PAGE = '../../docs/develop/states.md'
 
 /** What may be done on a host that is as asked for. */
 const HARMLESS: readonly StageKind[] = ['fetch', 'snapshot', 'late-save-snapshots', 'prune', 'verify']
@@ -21,7 +21,7 @@ const pairs = (others: number): readonly Hosts[] =>
 describe('every state of one host, and every pair of them', () => {
   it(
     'is answered as docs/develop/states.md has it (script/generate states)',
-    { timeout: 300_000 },
+    { timeout: 600_000 },
     async () => {
       await expect(statesPage()).toMatchFileSnapshot(PAGE)
     },
@@ -29,7 +29,7 @@ describe('every state of one host, and every pair of them', () => {
 
   it.each([1, 3])(
     'leaves the %i others alone, and whoever has data of another cluster',
-    { timeout: 300_000 },
+    { timeout: 600_000 },
     (others) => {
       const touched = pairs(others).flatMap((states) =>
         answerTo(states).plans.flatMap(({ stages }) =>
@@ -46,7 +46,7 @@ describe('every state of one host, and every pair of them', () => {
     },
   )
 
-  it('foresees the steps that follow, unless the plan says that it cannot', { timeout: 300_000 }, () => {
+  it('foresees the steps that follow, unless the plan says that it cannot', { timeout: 600_000 }, () => {
     const workOf = (steps: readonly StepPlan[]) => steps.map(({ stages }) => workFingerprint(stages))
     for (const states of [...pairs(1), ...pairs(3)]) {
       const { plans, blocked } = answerTo(states)
@@ -61,7 +61,7 @@ describe('every state of one host, and every pair of them', () => {
 
   it('is tried on real hosts where the page says so', () => {
     for (const name of Object.values(REAL)) {
-      expect(existsSync(new URL(`../../e2e/${name}.test.ts`, import.meta.url))).toBe(true)
+      expect(existsSync(new URL(`../e2e/${name}.test.ts`, import.meta.url))).toBe(true)
     }
   })
 })

@@ -24,8 +24,8 @@ import {
   uploadArchive,
 } from '../../src/host/release.js'
 import type { Command } from '../../src/ssh/port.js'
-import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { localSession, SHELLS } from '../host/local-session.js'
+import { ownFolder } from '../host/own-folder.js'
 
 let archives: string
 let folder: string

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { checkMemberFiles } from '../../src/host/find-etcds.js'
 import { stagePairsInPlace } from '../../src/host/their-pairs.js'
-import { SHELLS } from './local-session.js'
-import { oneMember } from './one-member.js'
+import { SHELLS } from '../host/local-session.js'
+import { oneMember } from '../host/one-member.js'
 
 const pem = (label: string, text: string): string => `-----BEGIN ${label}-----\n${text}\n`
 let host: ReturnType<typeof oneMember>

@@ -1,0 +1,12 @@
+import { describe, expect, it } from 'vitest'
+import { fuzz, SEED, shared } from '../parsers/fuzz.js'
+import { PARSERS } from '../parsers/registry.js'
+
+const CASES = 30_000
+
+describe(`${CASES} changed texts`, { timeout: 300_000 }, () => {
+  it.each(shared(PARSERS, CASES).map(([parser, cases]) => [parser.name, parser, cases] as const))(
+    '%s',
+    (_, parser, cases) => expect(fuzz(parser, cases, SEED)).toBe(undefined),
+  )
+})

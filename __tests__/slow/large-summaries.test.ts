@@ -1,0 +1,14 @@
+import fc from 'fast-check'
+import { it } from 'vitest'
+import { expectBounded } from '../report/harmless.js'
+
+const huge = fc.record({
+  text: fc.constantFrom('x', 'ü'.repeat(60), '<'.repeat(3000), '```\n', '| |'),
+  many: fc.constantFrom(1, 30, 3000),
+})
+
+it.each(fc.sample(fc.tuple(huge, huge, huge), 10))(
+  'a summary stays below 1 MiB and whole in its form, however much there is to say: sample %#',
+  { timeout: 600_000 },
+  (a, b, c) => expectBounded(a, b, c),
+)

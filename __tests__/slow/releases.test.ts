@@ -1,0 +1,57 @@
+import { execFileSync, spawnSync } from 'node:child_process'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { archivesHere, flagsOf } from '../../script/generators/binary-flags.js'
+import type { EtcdFlag } from '../../src/cluster/desired.js'
+import { minorOf } from '../../src/cluster/version.js'
+import { withSettings } from '../../src/etcd/config-keys.js'
+import { TABLED_FLAGS, TABLED_RELEASES, whyFlagUnknown, whyNoFlag } from '../../src/etcd/judge-flag.js'
+import { isDropped, translateFlag } from '../../src/etcd/upgrade-flags.js'
+import { SAMPLES } from '../etcd/config-keys.fixture.js'
+import { longUnless } from '../long.js'
+
+/** The release whose flags are all asked for every time. It starts etcd once for each flag. */
+const USUAL = '3.7.1'
+const MISSING = "the lab's mirror does not have it"
+
+const archives = archivesHere()
+
+describe('the table of flags', () => {
+  it('was made from the usual release too', () => expect(TABLED_RELEASES).toContain(USUAL))
+
+  for (const release of TABLED_RELEASES) {
+    const options = { ...longUnless(release === USUAL), timeout: 300_000 }
+    it(`says what the binary of ${release} says`, options, ({ skip }) => {
+      const archive = archives.get(release)
+      if (archive === undefined) return skip(MISSING)
+      const told = TABLED_FLAGS.filter((name) => whyNoFlag(release, name) === undefined)
+      expect([...flagsOf(archive, TABLED_FLAGS)].sort()).toEqual(told.sort())
+    })
+  }
+})
+
+it.for([...new Set(TABLED_RELEASES.map(minorOf))])(
+  'etcd %s accepts the types of all keys of a config file, and all translations',
+  (minor, { skip }) => {
+    const newest = [...archives].filter(([version]) => minorOf(version) === minor).at(-1)
+    if (newest === undefined) return skip(MISSING)
+    const [version, archive] = newest
+    const cwd = mkdtempSync(join(tmpdir(), 'etcd-keys-'))
+    onTestFinished(() => rmSync(cwd, { recursive: true }))
+    execFileSync('tar', ['-xzf', archive, '--strip-components=1', '--wildcards', '*/etcd'], { cwd })
+    const etcd = (...args: string[]) => spawnSync('./etcd', args, { cwd, encoding: 'utf8', timeout: 20_000 })
+    const isTyped = ({ value }: EtcdFlag): boolean => value !== 'text'
+    const known = SAMPLES.filter((flag) => !whyFlagUnknown(version, flag) && flag.name !== 'feature-gates')
+    const translated = SAMPLES.filter((flag) => isDropped(version, flag)).flatMap(
+      (flag) => translateFlag(version, flag) ?? [],
+    )
+    const words = [...known.filter(isTyped), ...translated].map(({ name, value }) => `--${name}=${value}`)
+    expect(etcd(...words, '--version')).toMatchObject({ status: 0 })
+
+    // etcd checks the URLs after the types, so it exits before it listens anywhere.
+    writeFileSync(join(cwd, 'etcd.yml'), withSettings('other: 1', known)!)
+    expect(etcd('--config-file=etcd.yml').stderr).toContain('setting up listen-peer-urls')
+  },
+)

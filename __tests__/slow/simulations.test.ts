@@ -1,0 +1,11 @@
+import { describe, it } from 'vitest'
+import { IS_LONG_RUN } from '../long.js'
+import { playDefragmentations, playMemberChanges, playRolls } from '../simulation/play.js'
+
+const ROLLS = IS_LONG_RUN ? 5_000 : 2_000
+
+describe('the laws hold in a simulated world', { timeout: 900_000 }, () => {
+  it(`in ${ROLLS} random rolls`, () => playRolls(ROLLS))
+  it('in 1000 random changes of members', () => playMemberChanges(1_000))
+  it('in 1000 random defragmentations', () => playDefragmentations(1_000))
+})
