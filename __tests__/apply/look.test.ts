@@ -230,10 +230,10 @@ describe('lookOverSsh', () => {
 
   it('does not wait for a host that hangs', async () => {
     const hanging = host(SECOND, { run: never, openTcp: () => new Promise(() => undefined) })
-    const view = await Promise.race([look([host(FIRST), hanging, host(THIRD)]), sleep(15_000)])
-    expect(view?.members.map(({ activeState }) => activeState)).toEqual(['active', '', 'active'])
-    expect(view?.listed).toHaveLength(1)
-  }, 20_000)
+    const view = await look([host(FIRST), hanging, host(THIRD)])
+    expect(view.members.map(({ activeState }) => activeState)).toEqual(['active', '', 'active'])
+    expect(view.listed).toHaveLength(1)
+  })
 
   it('fails where no host can be asked for anything, with the reason of each', async () => {
     const gone = names.map((name) =>

@@ -116,7 +116,7 @@ describe('outputs for a shell', () => {
       }),
       { numRuns: 30 },
     )
-  }, 60_000)
+  })
 })
 
 describe('outputs for GitLab', () => {

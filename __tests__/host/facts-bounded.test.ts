@@ -36,5 +36,4 @@ it.each(['unit', 'ca', 'certificate', 'marker'])(
       rmSync(folder, { recursive: true })
     }
   },
-  60_000,
 )

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parseAccount, parseStorage, type StorageRows } from '../../src/host/parse-facts.js'
+import { processorMs } from '../processor-time.js'
 
 const rows = (more: Partial<StorageRows>): StorageRows => ({
   mounts: [['data', '36']],
@@ -46,7 +47,7 @@ describe('parseStorage', () => {
     ['that are no numbers', [['? ? 1 1'], ['1 1 1 1']], {}],
   ])('space: %s', (_, storage, expected) => expect(dataOf({ storage })).toEqual(expected))
 
-  it('takes any text, in linear time', { timeout: 60_000 }, () => {
+  it('takes any text, in linear time', () => {
     const text = fc.array(fc.string({ unit: 'binary' }), { maxLength: 3 })
     fc.assert(
       fc.property(fc.array(text), fc.array(text), fc.array(text), (mounts, lines, storage) => {
@@ -55,9 +56,8 @@ describe('parseStorage', () => {
       }),
     )
     const long = `36 35 98:0 / /${'\\040 '.repeat(20_000)}`
-    const began = performance.now()
-    dataOf({ lines: [[long]], storage: [[`${' '.repeat(50_000)}1 1`], ['']] })
-    expect(performance.now() - began).toBeLessThan(5000)
+    const storage = [[`${' '.repeat(50_000)}1 1`], ['']]
+    expect(processorMs(() => dataOf({ lines: [[long]], storage }))).toBeLessThan(5000)
   })
 })
 

@@ -166,7 +166,7 @@ describe.each(SHELLS)('readFacts under $name', ({ argv }) => {
   ])('tells a process that runs %s, though no digest was recorded', async (_, installed, digest) => {
     const { size, ctime } = recordRelease(readFileSync(installed))
     writeFileSync(join(folder, 'bin/.etcd/v1/.manifest'), `etcd - 3.5.16 ${size} ${ctime}\n`)
-    const child = spawn('/bin/sleep', ['30'])
+    const child = spawn('/bin/sleep', ['60'])
     const facts = await readFacts(session, {
       layout: { ...layout(), serviceName: `pid:${child.pid}` },
       ports: [],

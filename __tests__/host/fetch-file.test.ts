@@ -84,7 +84,7 @@ describe.each(SHELLS)('fetchFile under $name', ({ argv }) => {
     await expect(fetchFile(session, { ...file, onProgress: (bytes) => void (come = bytes) })).rejects.toThrow(
       /runner: (?:0|[4-8]\d{6}) bytes had come/,
     )
-    await expect.poll(() => session.running.size).toBe(0)
+    await expect.poll(() => session.running.size, { timeout: 30_000 }).toBe(0)
   })
 
   it('puts on the disk what it is sealed to, tells how far it is, and wants room for it first', async () => {

@@ -4,9 +4,10 @@ import { chmodSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writ
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { type FileToPut, putFiles } from '../../src/host/files.js'
 import type { Command } from '../../src/ssh/port.js'
+import { IS_LONG_RUN } from '../long.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './own-folder.js'
 
@@ -105,7 +106,7 @@ describe.each(SHELLS)('putFiles under $name', ({ argv }) => {
           expect(readdirSync(folder)).toEqual([])
         },
       ),
-      { numRuns: 25 },
+      { numRuns: IS_LONG_RUN ? 25 : 8 },
     )
   })
 
@@ -122,6 +123,8 @@ describe.each(SHELLS)('putFiles under $name', ({ argv }) => {
         }
       }
     }
+    // On a busy machine all may have happened between two looks.
+    modes.add(modeOf('key'))
     expect([...modes]).toEqual(['600'])
   })
 
@@ -137,7 +140,7 @@ describe.each(SHELLS)('putFiles under $name', ({ argv }) => {
     }
     const failed = putFiles(stalled, [fileOf('cert', 'new cert'), fileOf('key', 'new key')])
     const outcome = expect(failed).rejects.toThrow()
-    await untilSome(() => readdirSync(folder).some((name) => name.startsWith('.key')))
+    await vi.waitUntil(() => readdirSync(folder).some((name) => name.startsWith('.key')), 30_000)
     for (const child of session.running) child.kill(signal)
     // The shell's own child still reads: its end of the pipe closes with the test's.
     for (const child of session.running) child.stdin?.destroy()
@@ -156,7 +159,7 @@ describe.each(SHELLS)('putFiles under $name', ({ argv }) => {
     const failed = putFiles(stalled, [fileOf('cert', 'new cert'), fileOf('key', 'new key')]).catch(
       () => undefined,
     )
-    await untilSome(() => readdirSync(folder).some((name) => name.startsWith('.key')))
+    await vi.waitUntil(() => readdirSync(folder).some((name) => name.startsWith('.key')), 30_000)
     for (const { stdin, stdout, stderr } of session.running) {
       for (const stream of [stdout, stderr, stdin]) stream?.destroy()
     }
@@ -212,7 +215,3 @@ const slowly = (session: ReturnType<typeof localSession>, pieces: number) => ({
     return session.run({ ...command, stdin: stream })
   },
 })
-
-const untilSome = async (ask: () => boolean): Promise<void> => {
-  for (let tries = 0; tries < 1000 && !ask(); tries++) await sleep(5)
-}

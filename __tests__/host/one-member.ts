@@ -41,10 +41,18 @@ export const put = (path: string, text: string, mode = 0o644): void => {
   chmodSync(path, mode)
 }
 
-/** Waits until it is so; fails after 15 s. */
-export const until = async (done: () => boolean | Promise<boolean>): Promise<void> => {
-  for (const end = Date.now() + 15_000; !(await done()); await sleep(20)) {
+/** Waits until it is so; fails after 45 s. */
+const until = async (done: () => boolean | Promise<boolean>): Promise<void> => {
+  for (const end = Date.now() + 45_000; !(await done()); await sleep(20)) {
     if (Date.now() > end) throw new Error('it did not come to that')
+  }
+}
+
+const isRunning = (pid: number): boolean => {
+  try {
+    return !readFileSync(`/proc/${pid}/stat`, 'utf8').includes(') Z ')
+  } catch {
+    return false
   }
 }
 
@@ -74,17 +82,13 @@ export const oneMember = (shell: readonly string[]) => {
     })
     writeFileSync(join(release, '.manifest'), rows.join(''))
   }
-  const pointToOld = (): void => {
-    for (const tool of ['etcd', 'etcdctl', 'etcdutl']) rmSync(join(layout.binDir, tool), { force: true })
-    for (const tool of ['etcd', 'etcdctl']) symlinkSync(`.etcd/${OLD}/${tool}`, join(layout.binDir, tool))
-  }
   const unit = join(roots.unitDir, 'etcd.service')
   const places = [unit, ...['ca.pem', 'etcd-key.pem', 'etcd.pem'].map((name) => join(layout.caDir, name))]
 
   mkdirSync(layout.caDir)
   install(OLD, ['etcd', 'etcdctl'])
   install(NEW, ['etcd', 'etcdctl', 'etcdutl'])
-  pointToOld()
+  for (const tool of ['etcd', 'etcdctl']) symlinkSync(`.etcd/${OLD}/${tool}`, join(layout.binDir, tool))
   put(unit, 'old unit\n')
   put(join(layout.caDir, 'ca.pem'), 'old ca\n')
   put(join(layout.caDir, 'etcd.pem'), 'old cert\n')
@@ -103,7 +107,6 @@ export const oneMember = (shell: readonly string[]) => {
     env,
     unit,
     places,
-    pointToOld,
     stage,
     arm,
     swap,
@@ -116,6 +119,22 @@ export const oneMember = (shell: readonly string[]) => {
       await stage()
       await arm(seconds)
       await swap()
+    },
+    /** The timer that is set now. A test lets it run out, since no time that it could wait for suits every machine. */
+    timer: () => {
+      const pid = Number(readFileSync(join(systemd.units, 'etcd-deploy-revert-etcd.timer.pid'), 'utf8'))
+      return {
+        seconds: Number(readFileSync(`${systemd.log}.seconds`, 'utf8')),
+        /** Resolves when what it started has ended. A timer that was stopped starts nothing. */
+        runOut: async (): Promise<void> => {
+          try {
+            process.kill(pid, 'SIGUSR1')
+          } catch {
+            // It was stopped.
+          }
+          await until(() => !isRunning(pid))
+        },
+      }
     },
     /** All that a roll replaces, with modes and owners. */
     world: (): unknown => ({

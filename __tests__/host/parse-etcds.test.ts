@@ -16,6 +16,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { findPlaces } from '../../src/etcd/found-start.js'
 import { cgroupOwner, parseEtcds } from '../../src/host/parse-etcds.js'
 import sh from '../../src/host/sh.json'
+import { ENVIRONMENT } from '../../src/ssh/shell.js'
 import { localSession, SHELLS } from './local-session.js'
 import { SOMEBODY } from './somebody.js'
 
@@ -145,7 +146,10 @@ describe.each(SHELLS)('the facts script under $name finds', ({ argv }) => {
     return join(folder, dir)
   }
   const look = async () => {
-    const { stdout, code } = await localSession(argv).run({
+    // The script gives its search of all processes five seconds, which a busy machine may not keep.
+    chmodSync(put('patient/timeout', '#!/bin/sh\nshift\nexec "$@"\n'), 0o755)
+    const env = { ...process.env, PATH: `${folder}/patient:${ENVIRONMENT.PATH}` }
+    const { stdout, code } = await localSession(argv, env).run({
       label: 'read host facts',
       script: sh.facts,
       args: [

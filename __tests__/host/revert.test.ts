@@ -7,7 +7,7 @@ import { armRevert } from '../../src/host/revert.js'
 import { restartService } from '../../src/host/service.js'
 import type { Command } from '../../src/ssh/port.js'
 import { SHELLS } from './local-session.js'
-import { NEW, NEXT, oneMember, put, until } from './one-member.js'
+import { NEW, NEXT, oneMember, put } from './one-member.js'
 
 let host: ReturnType<typeof oneMember>
 afterEach(() => host.remove())
@@ -59,41 +59,38 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
 
   test('takes everything back by itself when the time is over', async () => {
     const before = host.world()
-    await host.change(3)
-    await until(async () => (await host.where()) === 'reverted')
-    expect(host.world()).toEqual(before)
-    await until(() => host.restarts() === 1)
+    await host.change(777)
+    const timer = host.timer()
+    expect(timer.seconds).toBe(777)
+    await timer.runOut()
+    expect(await host.where()).toBe('reverted')
+    expect([host.world(), host.restarts()]).toEqual([before, 1])
   })
 
-  test('is taken back once where timer and run come together', { timeout: 20_000 }, async () => {
+  test('is taken back once where timer and run come together', async () => {
     const before = host.world()
-    await host.change(2)
-    await sleep(1950)
-    await Promise.all([host.revert(), host.revert()])
-    expect(host.world()).toEqual(before)
-    expect(host.restarts()).toBe(1)
+    await host.change()
+    await Promise.all([host.timer().runOut(), host.revert(), host.revert()])
+    expect([host.world(), host.restarts()]).toEqual([before, 1])
   })
 
-  test('is either confirmed or taken back, never both, where the timer comes at the same moment', async () => {
-    for (const early of [1940, 1980, 2010]) {
+  test.each([0, 15, 50])(
+    'is either confirmed or taken back, never both, where the timer comes %i ms after the confirmation is sent',
+    async (afterMs) => {
       const before = host.world()
-      await host.change(2)
+      await host.change()
       const after = host.world()
-      const restartsBefore = host.restarts()
-      await sleep(early)
-      const confirmed = await host.confirm().then(
-        (outcome) => outcome === 'confirmed',
-        () => false,
-      )
-      await sleep(150)
-      await until(async () => ['confirmed', 'reverted'].includes(await host.where()))
+      const [confirmed] = await Promise.all([
+        host.confirm().then(
+          (outcome) => outcome === 'confirmed',
+          () => false,
+        ),
+        sleep(afterMs).then(host.timer().runOut),
+      ])
       expect(await host.where()).toBe(confirmed ? 'confirmed' : 'reverted')
-      expect(host.world()).toEqual(confirmed ? after : before)
-      expect(host.restarts() - restartsBefore).toBe(confirmed ? 0 : 1)
-      host.pointToOld()
-      rmSync(join(host.systemd.units, 'started'), { force: true })
-    }
-  }, 120_000)
+      expect([host.world(), host.restarts()]).toEqual(confirmed ? [after, 0] : [before, 1])
+    },
+  )
 
   test('restarts nothing where nothing was swapped yet', async () => {
     const before = host.world()

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 /**
  * `systemctl`, `systemd-run` and `journalctl` as small real scripts, for what the scripts of a roll ask of
  * them: units are files in `units`, a timer is a process that sleeps, and `log` has a line for each call that
- * changes something.
+ * changes something. SIGUSR1 lets a timer run out at once, and `log.seconds` has the time that it was set to.
  */
 export const stubSystemd = (folder: string): { path: string; units: string; log: string } => {
   const bin = join(folder, 'stub')
@@ -57,7 +57,15 @@ if [ -z "$seconds" ]; then
 fi
 [ -f "$units/$unit.service" ] && [ ! -e "$units/fail-run" ] || { echo 'Failed to start' >&2; exit 1; }
 [ ! -e "$units/coarse-times" ] || grep -qx "$unit.service" "$log.loaded" || { echo 'Not loaded' >&2; exit 1; }
-( sleep "$seconds"; rm -f "$units/$unit.timer.pid"; exec systemctl start "$unit.service" ) >/dev/null 2>&1 </dev/null &
+echo "$seconds" >"$log.seconds"
+(
+  trap 'kill $!; exit' TERM
+  trap 'kill $!' USR1
+  sleep "$seconds" &
+  wait
+  rm -f "$units/$unit.timer.pid"
+  exec systemctl start "$unit.service"
+) >/dev/null 2>&1 </dev/null &
 echo $! >"$units/$unit.timer.pid"
 `,
   )

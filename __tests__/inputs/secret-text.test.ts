@@ -7,6 +7,7 @@ import { checkAuthority } from '../../src/pki/authority.js'
 import { makeRedactor } from '../../src/report/redact.js'
 import { checkPrivateKey } from '../../src/ssh/private-key.js'
 import { fingerprint, oldPem, openSshKey, parsed, pkcs8Key, puttyKey } from '../ssh/keys.js'
+import { processorMs } from '../processor-time.js'
 import { anyManglings, CONTINUED, mangled, MANGLINGS, MANGLINGS_OF_PEM } from './manglings.js'
 import { ca } from './setting.js'
 
@@ -137,11 +138,7 @@ describe('cleanPem', () => {
       'DEK-Info: A',
       'Proc-Type: ',
     ]) {
-      const ms = (times: number): number => {
-        const start = performance.now()
-        cleanPem(`-----BEGIN A-----${one.repeat(times)}`)
-        return performance.now() - start
-      }
+      const ms = (times: number) => processorMs(() => cleanPem(`-----BEGIN A-----${one.repeat(times)}`))
       ms(1000)
       expect(ms(400_000 / one.length), one).toBeLessThan(5000)
     }

@@ -42,7 +42,7 @@ describe('isReady', () => {
       asked.push(pathOf(request))
       answer(request, response)
     })
-    expect(await isReady(askLoopback(member), 2000)).toBe(ready)
+    expect(await isReady(askLoopback(member), 20_000)).toBe(ready)
     // On 3.4 each call of /health leaves an entry in the log that 3.6 does not start on.
     expect(asked).toEqual(['/readyz'])
   })
@@ -58,7 +58,7 @@ describe('isReady', () => {
       response.statusCode = failing.every((check) => excluded.includes(check)) ? 200 : 503
       response.end()
     })
-    expect(await isReady(askLoopback(member), 2000)).toBe(ready)
+    expect(await isReady(askLoopback(member), 20_000)).toBe(ready)
   })
 
   it.each([
@@ -66,7 +66,7 @@ describe('isReady', () => {
     ['the SSH server forwards nothing', 'prohibited', undefined],
     ['the connection fails', 'failed', false],
   ] as const)('is %s', async (_name, kind, ready) => {
-    expect(await isReady(askLoopback(without(kind)), 2000)).toBe(ready)
+    expect(await isReady(askLoopback(without(kind)), 20_000)).toBe(ready)
   })
 
   it('does not wait for ever', async () => {
@@ -91,8 +91,8 @@ describe('parseClusterVersion', () => {
 
 it('askLoopback tells a connection that breaks from one that is refused', async () => {
   const breaking = await host((request) => request.socket.destroy())
-  expect(await askLoopback(breaking)({ path: '/', timeoutMs: 2000 })).toMatchObject({ kind: 'failed' })
-  expect(await askLoopback(without('refused'))({ path: '/', timeoutMs: 2000 })).toEqual({ kind: 'nobody' })
+  expect(await askLoopback(breaking)({ path: '/', timeoutMs: 20_000 })).toMatchObject({ kind: 'failed' })
+  expect(await askLoopback(without('refused'))({ path: '/', timeoutMs: 20_000 })).toEqual({ kind: 'nobody' })
 })
 
 const opened: KeptLoopback[] = []
@@ -128,7 +128,7 @@ const member = async (listener: (answered: number, ...of: Parameters<RequestList
     },
   }
 }
-const ask = ({ kept }: { kept: KeptLoopback }, timeoutMs = 2000) => kept.ask({ path: '/readyz', timeoutMs })
+const ask = ({ kept }: { kept: KeptLoopback }, timeoutMs = 20_000) => kept.ask({ path: '/readyz', timeoutMs })
 
 describe('a kept connection', () => {
   it('is asked again, also where the end of an answer was not waited for', async () => {
@@ -137,7 +137,11 @@ describe('a kept connection', () => {
       setTimeout(() => response.end('two\n'), 20)
     })
     for (const enough of [undefined, /one/, undefined]) {
-      const reply = await asked.kept.ask({ path: '/metrics', timeoutMs: 2000, ...(enough ? { enough } : {}) })
+      const reply = await asked.kept.ask({
+        path: '/metrics',
+        timeoutMs: 20_000,
+        ...(enough ? { enough } : {}),
+      })
       expect(reply).toEqual({ kind: 'answered', status: 200, body: enough ? 'one\n' : 'one\ntwo\n' })
       // Far more than its end takes, on a busy machine too.
       await sleep(500)
@@ -180,7 +184,7 @@ describe('a kept connection', () => {
       else setTimeout(() => response.end('late'), 300)
     })
     await ask(asked)
-    const late = await asked.kept.ask({ path: '/readyz', timeoutMs: 2000 })
+    const late = await asked.kept.ask({ path: '/readyz', timeoutMs: 20_000 })
     expect(late).toMatchObject({ kind: 'answered', body: 'late' })
   })
 
@@ -262,7 +266,7 @@ describe('readMetricsPort', () => {
 
   it('is told nothing where that is no page of metrics', async () => {
     const other = await hostWith(createServer((_request, response) => response.writeHead(404).end(metrics())))
-    expect(await readMetricsPort(askLoopback(other), 2000)).toEqual({
+    expect(await readMetricsPort(askLoopback(other), 20_000)).toEqual({
       peers: undefined,
       clusterVersion: undefined,
     })

@@ -16,7 +16,7 @@ import { type Arch, newestPinned } from '../../src/etcd/release.js'
 import { findCached, obtainArchive, type ObtainedArchive, withPartialFile } from '../../src/runner/archive.js'
 import { type Handler, makeArchive, sha256, withFolder, withServer } from './mirror.fixture.js'
 
-const LIMITS = { stallMs: 2000, attempts: 2, backoffMs: 1 }
+const LIMITS = { stallMs: 20_000, attempts: 2, backoffMs: 1 }
 const RELEASE: DesiredRelease = { version: '9.9.9', downloadBaseUrl: '', archive: '', archiveSha256: [] }
 
 const digest = (sha256: string, version = '', arch = '') => [{ version, arch, sha256 }]

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { downloadFile } from '../../src/runner/download.js'
 import { withFolder, withServer, type Handler } from './mirror.fixture.js'
 
-const LIMITS = { stallMs: 300, attempts: 3, backoffMs: 1 }
+const LIMITS = { stallMs: 20_000, attempts: 3, backoffMs: 1 }
 
 describe('what is never said', () => {
   it('user and password of a mirror', async () => {
@@ -38,7 +38,7 @@ describe('an abort', () => {
     const control = new AbortController()
     const reason = new Error('cancelled')
     setTimeout(() => control.abort(reason), 50)
-    const limits = { ...LIMITS, stallMs: 20_000, backoffMs: 20_000 }
+    const limits = { ...LIMITS, backoffMs: 20_000 }
     await withServer(handler, ({ url }) =>
       withFolder(async (folder) => {
         const work = downloadFile(url, join(folder, 'f'), { limits, ifMissing: '', signal: control.signal })

@@ -8,7 +8,7 @@ import { type Handler, sha256, withFolder, withServer } from './mirror.fixture.j
 
 const BODY = Buffer.from('0123456789'.repeat(10_000))
 const LIMITS = {
-  stallMs: 1000,
+  stallMs: 20_000,
   windowMs: 60_000,
   minBytes: 1,
   attempts: 3,
@@ -148,15 +148,17 @@ describe('a server that fails, then works', () => {
         response.writeHead(200, { 'content-length': BODY.length })
         response.write(BODY.subarray(0, 50_000))
       },
-      reason: /no data for 1000 ms/,
+      reason: /no data for 2000 ms/,
     },
     {
       title: 'an answer that never comes',
       fault: () => undefined,
-      reason: /no data for 1000 ms/,
+      reason: /no data for 2000 ms/,
     },
   ])('$title', async ({ fault, reason }) => {
-    const { error, text, hash, requests, retries } = await download(once(fault))
+    // Only a server that falls silent has to be waited out.
+    const limits = reason.source.startsWith('no data') ? { ...LIMITS, stallMs: 2000 } : LIMITS
+    const { error, text, hash, requests, retries } = await download(once(fault), { limits })
     expect(error).toBeUndefined()
     expect(text).toBe(BODY.toString())
     expect(hash).toBe(sha256(BODY))

@@ -69,7 +69,7 @@ describe('runEtcdctlHere', () => {
 
   it('a program that is not there is told by its result', () =>
     withFolder(async (folder) => {
-      const { code, stderr } = await runEtcdctlHere([join(folder, 'none')], 5000)
+      const { code, stderr } = await runEtcdctlHere([join(folder, 'none')], 20_000)
       expect(code).toBe(127)
       expect(stderr).toMatch(/none/)
     }))

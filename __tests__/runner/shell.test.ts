@@ -125,7 +125,7 @@ describe('runHook', () => {
     await vi.waitFor(() => expect(lines).toHaveLength(1), 10_000)
     controller.abort(reason)
     await expect(running).rejects.toBe(reason)
-    expect(await aliveIn('pid')).toBe(false)
+    await vi.waitFor(async () => expect(await aliveIn('pid')).toBe(false), 10_000)
     await expect(runHook('touch started', hook({ signal: controller.signal }))).rejects.toBe(reason)
     await expect(readFile(join(folder, 'started'))).rejects.toThrow()
   })

@@ -184,13 +184,15 @@ describe('the way there', () => {
   })
 
   it('name not known', async () => {
-    const failure = await failureOf(openAt('no-such-host.invalid', 22))
-    expect(failure.facts.why).toMatch(/^the name no-such-host\.invalid cannot be resolved/)
+    // No name has a part of more than 63 characters, so no name server is asked, or waited for.
+    const name = `${'x'.repeat(64)}.invalid`
+    const failure = await failureOf(openAt(name, 22))
+    expect(failure.facts.why).toContain(`the name ${name} cannot be resolved`)
   })
 
   it('silent port', async () => {
     const port = await listening((socket) => cleanups.push(async () => socket.destroy()))
-    const failure = await failureOf(openAt('127.0.0.1', port, 300))
+    const failure = await failureOf(openAt('127.0.0.1', port, 2000))
     expect(failure.facts.why).toMatch(/accepted the connection but sent no SSH handshake within/)
   })
 

@@ -87,8 +87,10 @@ describe('ssh-proxy-command', () => {
   ])('that %s is told with its own words, and left', async (_, command, says) => {
     const a = await serve()
     const pids: number[] = []
+    // Only a command that never ends has to be waited out.
+    const connectTimeoutMs = command.endsWith('sleep 60') ? 2000 : 30_000
     const failure = await failureOf(
-      openAll(members(a), optionsFor(a, { connectTimeoutMs: 2000, ...by(command, pids) })),
+      openAll(members(a), optionsFor(a, { connectTimeoutMs, ...by(command, pids) })),
     )
     expect(failure.message).toMatch(says)
     await vi.waitFor(() => expect(pids.map(alive)).toEqual([false]), 10_000)

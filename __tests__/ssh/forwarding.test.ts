@@ -100,7 +100,7 @@ describe('openTcp', () => {
 
 const get = (agent: Agent, port: number, tls: boolean): Promise<string> =>
   new Promise((resolve, reject) => {
-    const options = { agent, host: '127.0.0.1', port, path: '/health', timeout: 5000 }
+    const options = { agent, host: '127.0.0.1', port, path: '/health', timeout: 20_000 }
     const request = (tls ? httpsRequest : httpRequest)(options, (response) => {
       let body = ''
       response.setEncoding('utf8').on('data', (text: string) => (body += text))

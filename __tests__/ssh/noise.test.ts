@@ -141,10 +141,8 @@ describe('an answer', () => {
   })
 
   it('does not wait for what the login has left running', async () => {
-    const host = await session({ loginShell: shellThat('sleep 30 &') })
-    const began = performance.now()
-    expect(await host.run({ label: 'x', script: SCRIPT, timeoutMs: 60_000 })).toEqual(RIGHT)
-    expect(performance.now() - began).toBeLessThan(20_000)
+    const host = await session({ loginShell: shellThat('sleep 90 &') })
+    expect(await host.run({ label: 'x', script: SCRIPT, timeoutMs: 20_000 })).toEqual(RIGHT)
   })
 
   it('that a startup file says is none: a held command is not ready by it', async () => {

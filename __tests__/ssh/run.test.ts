@@ -39,10 +39,11 @@ const isAlive = (pid: number): boolean => {
   }
 }
 
-/** Until the server has been asked to run `count` commands. */
+/** Waits until the server has been asked to run `count` commands, and the client knows that they run. */
 const started = async (count: number): Promise<void> => {
   while (server.commands.length < count) await sleep(10)
-  await sleep(50)
+  // The server's answers keep their order.
+  await run('true')
 }
 
 describe('run', () => {
@@ -118,7 +119,7 @@ describe('run', () => {
     expect((await run('echo still here')).stdout).toBe('still here\n')
     expect(pid).toBeGreaterThan(1)
     while (isAlive(pid)) await sleep(50)
-  }, 20_000)
+  })
 
   it.each(['cut', 'reset'] as const)(
     'rejects all running commands at once when the connection is %s',
@@ -141,7 +142,8 @@ describe('run', () => {
   it('survives a reset while nothing runs', async () => {
     server.reset()
     while (server.connections() > 0) await sleep(10)
-    await sleep(50)
+    // The first command may be on its way before the client has noticed.
+    await failureOf(run('true'))
     expect((await failureOf(run('true'))).facts.why).toContain('connection is lost')
     await session.close()
   })
@@ -195,7 +197,7 @@ describe('sessions that sshd refuses', () => {
   it('are asked for again until another one of ours has ended', async () => {
     const small = await startServer({ maxSessions: 2 })
     const other = await open(small)
-    const held = await other.hold({ label: 'hold', script: 'echo ready; cat', timeoutMs: 5000 })
+    const held = await other.hold({ label: 'hold', script: 'echo ready; cat', timeoutMs: 20_000 })
     const commands = [1, 2, 3, 4, 5].map((n) => ({ label: 'count', script: `echo ${n}`, timeoutMs: 20_000 }))
     const results = await Promise.all(commands.map((command) => other.run(command)))
     expect(results.map(({ stdout }) => stdout)).toEqual(['1\n', '2\n', '3\n', '4\n', '5\n'])
@@ -208,8 +210,8 @@ describe('sessions that sshd refuses', () => {
   it('says that the command was not started', async () => {
     const small = await startServer({ maxSessions: 1 })
     const other = await open(small)
-    const held = await other.hold({ label: 'hold', script: 'echo ready; cat', timeoutMs: 5000 })
-    const failure = await failureOf(other.run({ label: 'read facts', script: 'true', timeoutMs: 300 }))
+    const held = await other.hold({ label: 'hold', script: 'echo ready; cat', timeoutMs: 20_000 })
+    const failure = await failureOf(other.run({ label: 'read facts', script: 'true', timeoutMs: 2000 }))
     await held.release()
     expect(failure.facts).toMatchObject({
       state: 'it was not started',

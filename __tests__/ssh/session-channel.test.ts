@@ -69,7 +69,7 @@ const logged = async (
 const echo = (text: string, more: object = {}) => ({
   label: 'echo',
   script: `echo ${text}`,
-  timeoutMs: 5000,
+  timeoutMs: 20_000,
   ...more,
 })
 
@@ -78,7 +78,7 @@ it('runs commands in sessions that were opened ahead', async () => {
   limits.maxSessions = 0
   const results = await Promise.all([session.run(echo('1')), session.run(echo('2'))])
   expect(results.map(({ stdout }) => stdout)).toEqual(['1\n', '2\n'])
-  const failure = await failureOf(session.run(echo('3', { timeoutMs: 200 })))
+  const failure = await failureOf(session.run(echo('3', { timeoutMs: 2000 })))
   expect(failure.facts.why).toMatch(/^sshd kept refusing a new session/)
 })
 

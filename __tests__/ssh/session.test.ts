@@ -38,7 +38,7 @@ describe('jump hosts', () => {
     expect([...second.forwarded()].sort()).toEqual([`127.0.0.1:${a.port}`, `127.0.0.1:${b.port}`].sort())
     const said = await Promise.all(
       sessions.map((session) =>
-        session.run({ label: 'x', script: 'cat', stdin: session.member, timeoutMs: 9000 }),
+        session.run({ label: 'x', script: 'cat', stdin: session.member, timeoutMs: 20_000 }),
       ),
     )
     expect(said.map(({ stdout }) => stdout)).toEqual(['etcd-1', 'etcd-2'])

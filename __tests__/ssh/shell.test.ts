@@ -60,7 +60,11 @@ const through = (
     ` ${sh} -c `,
   )
   const flags = login === 'busybox' ? ['sh', '-c', line] : ['-c', line]
-  const { stdout, stderr } = spawnSync(login, flags, { input: '' })
+  // The startup files of whoever runs the tests may take long. Bash reads them where its stdin is a socket, as Node's pipes are.
+  const { stdout, stderr } = spawnSync(login, flags, {
+    stdio: ['ignore', 'pipe', 'pipe'],
+    env: { ...process.env, BASH_ENV: '' },
+  })
   const texts: string[] = []
   const take = (text: Buffer): void => void texts.push(text.toString('utf8'))
   const reader = kind === 'stream' ? streamReader(mark, take, take) : frameReader(mark, 1 << 20, take)
@@ -72,7 +76,7 @@ const through = (
 
 const PRINT = String.raw`for arg; do printf '%s\001' "$arg"; done`
 
-describe('commandLine', { timeout: 60_000 }, () => {
+describe('commandLine', () => {
   it.each(LOGIN_SHELLS)('hands arguments through %s byte for byte', (shell) => {
     fc.assert(
       fc.property(fc.array(any, { maxLength: 4 }), (args) => {

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { once } from 'node:events'
 import { PassThrough, Writable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
@@ -22,7 +23,7 @@ afterEach(async () => {
 const asked = (script: string, stdout: Writable): Command => ({
   label: 'print something',
   script,
-  timeoutMs: 20_000,
+  timeoutMs: 50_000,
   stdout,
 })
 
@@ -81,7 +82,7 @@ describe('a stdout that is handed on as it comes', () => {
     const stdout = new PassThrough()
     if (read) stdout.resume()
     const failure = failureOf(session.run(asked('yes', stdout)))
-    await sleep(300)
+    await once(stdout, read ? 'data' : 'readable')
     server.cut()
     expect((await failure).facts.why).toMatch(/^the SSH connection was lost while it ran/)
     expect(stdout.writableEnded).toBe(false)

@@ -43,14 +43,14 @@ describe('sudo', () => {
     const sudo = 'if [ "$1 $2" = "-n --" ]; then shift 2; exec "$@"; fi; exit 9'
     const server = await serve({ users: { ops: parsed(userKey) }, path: fakeSudo(sudo) })
     const session = await opened(server, {}, 'ops')
-    const result = await session.run({ label: 'x', script: 'echo "$1"', args: ['a  b'], timeoutMs: 5000 })
+    const result = await session.run({ label: 'x', script: 'echo "$1"', args: ['a  b'], timeoutMs: 20_000 })
     expect(result).toEqual({ code: 0, stdout: 'a  b\n', stderr: '' })
     expect(server.commands.every((line) => line.startsWith('sudo -n -- timeout '))).toBe(true)
   })
 
   it('is not used for root', async () => {
     const server = await serve({ path: fakeSudo('exit 9') })
-    await (await opened(server)).run({ label: 'x', script: 'true', timeoutMs: 5000 })
+    await (await opened(server)).run({ label: 'x', script: 'true', timeoutMs: 20_000 })
     expect(server.commands).toHaveLength(2)
     expect(server.commands.every((line) => line.startsWith('timeout '))).toBe(true)
   })
