@@ -8,7 +8,3 @@ export const IS_LONG_RUN = process.env['E2E_LONG'] !== undefined
 
 /** Returns the options of a test or `describe` for a row of a table, of which only the usual ones run every time. */
 export const longUnless = (isUsual: boolean): { tags: string[] } => ({ tags: isUsual ? [] : ['long'] })
-
-/** Those cases at `standing` (places, counted from 0), or all of them in a long run. */
-export const casesOf = <T>(all: readonly T[], ...standing: readonly number[]): T[] =>
-  IS_LONG_RUN ? [...all] : standing.map((place) => all[place]!)

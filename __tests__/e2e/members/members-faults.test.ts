@@ -7,7 +7,7 @@ import { finding, findingsOf } from '../support/findings.js'
 import { labCommand, VERSION } from '../support/lab.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { passed, shownLog } from '../support/shape.js'
-import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 
 let cluster: AtWork
 const address = (host: number): string => cluster.lab.hosts[host - 1]!.address
@@ -45,7 +45,7 @@ const blackhole = (): string =>
   `ip route replace blackhole ${address(1)}; ip route replace blackhole ${address(2)}`
 
 describe('a member that is to come, or to go', () => {
-  beforeAllAndAfterFailure(async () => {
+  shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     return () => cluster.leave()
   })

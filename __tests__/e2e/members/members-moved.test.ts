@@ -6,7 +6,7 @@ import { resetHosts, VERSION } from '../support/lab.js'
 import { keysOn, putKeys } from '../support/lost-disks.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { passed, shownLog } from '../support/shape.js'
-import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 import { readBack } from '../support/writers.js'
 
 describe('members that get other addresses', () => {
@@ -14,7 +14,7 @@ describe('members that get other addresses', () => {
   /** Each host has its new address beside the old one. */
   let moved: readonly string[]
 
-  beforeAllAndAfterFailure(async () => {
+  shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     moved = cluster.addresses.map((address) => address.replace(/\d+$/, (last) => String(Number(last) + 100)))
     for (const host of cluster.hosts)
@@ -79,7 +79,7 @@ describe('logs that get a disk of their own', () => {
   let cluster: AtWork
   const LOG = '/mnt/fast/etcd'
 
-  beforeAllAndAfterFailure(async () => {
+  shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     await putKeys(cluster, 'old/', 20)
     await cluster.lab.command('tmpfs', '2', '/mnt/fast', '400m')

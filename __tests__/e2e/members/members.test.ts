@@ -9,7 +9,7 @@ import { processes, putKeys } from '../support/lost-disks.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { attend } from '../support/roll-watch.js'
 import { passed, shownLog } from '../support/shape.js'
-import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 import { readBack } from '../support/writers.js'
 import { fewestVoters } from './voters.js'
 
@@ -77,7 +77,7 @@ const beginWith = async (hosts: readonly number[]): Promise<void> => {
 
 // Each test begins with the members that the one before it ends with, so that one cluster does for all.
 describe('members', () => {
-  beforeAllAndAfterFailure(async () => {
+  shareUntilFailure(async () => {
     cluster = await clusterAtWork(1, VERSION)
     return () => cluster.leave()
   })

@@ -7,7 +7,7 @@ import { kindsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { putKeys } from '../support/lost-disks.js'
 import { etcdctl, passed, shownLog } from '../support/shape.js'
-import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 
 const KEYS = 20
 
@@ -93,7 +93,7 @@ const expectAt = async (place: Place, result: RunResult): Promise<void> => {
 // run must not depend on that between the stop of a member and its start.
 for (const size of [1, 2]) {
   describe(`a cluster of ${size} that moves`, longUnless(size === 2), () => {
-    beforeAllAndAfterFailure(async () => {
+    shareUntilFailure(async () => {
       cluster = await clusterAtWork(size, VERSION, { 'allow-even-members': 'true' })
       current = 'home'
       await addSecondAddress()

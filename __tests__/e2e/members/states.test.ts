@@ -6,7 +6,7 @@ import { finding, findingsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { expiredPair } from '../support/openssl.js'
 import { passed } from '../support/shape.js'
-import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 
 const SSL = '/etc/kubernetes/ssl'
 
@@ -14,7 +14,7 @@ const SSL = '/etc/kubernetes/ssl'
 describe('a member of three', () => {
   let cluster: AtWork
 
-  beforeAllAndAfterFailure(async () => {
+  shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     return () => cluster.leave()
   })

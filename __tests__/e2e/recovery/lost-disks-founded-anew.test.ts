@@ -13,7 +13,7 @@ import {
 } from '../support/lost-disks.js'
 import { failed } from '../support/refusal.js'
 import { passed, shownLog } from '../support/shape.js'
-import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 
 const VERSION = '3.5.16'
 const UNIT = '/etc/systemd/system/etcd.service'
@@ -26,7 +26,7 @@ describe('a majority that lost its disks and founded an empty cluster with the i
   let cluster: AtWork
   let before: string
 
-  beforeAllAndAfterFailure(async () => {
+  shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     const { lab, onAll } = cluster
     await onAll(UNGUARDED)
@@ -76,7 +76,7 @@ describe('a majority that lost its disks and founded an empty cluster with the i
 describe('one member that lost its disk', { tags: ['long'] }, () => {
   let cluster: AtWork
 
-  beforeAllAndAfterFailure(async () => {
+  shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     await putKeys(cluster, 'old/', 60)
     await cluster.lab.on(3, 'rm -rf /var/lib/etcd/member; kill -9 $(pidof etcd)')

@@ -19,7 +19,7 @@ import {
 } from '../support/lost-disks.js'
 import { failed, refused } from '../support/refusal.js'
 import { passed } from '../support/shape.js'
-import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 
 const VERSION = '3.5.16'
 const UNIT = '/etc/systemd/system/etcd.service'
@@ -42,7 +42,7 @@ for (const [history, make, states] of CLUSTERS) {
   describe(`a cluster ${history}`, longUnless(history === 'grown by hand from one member'), () => {
     let cluster: AtWork
 
-    beforeAllAndAfterFailure(async () => {
+    shareUntilFailure(async () => {
       cluster = await clusterAtWork(3, VERSION)
       await make(cluster)
       return () => cluster.leave()

@@ -7,7 +7,7 @@ import { finding, findingsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { putKeys } from '../support/lost-disks.js'
 import { passed } from '../support/shape.js'
-import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 import { readBack } from '../support/writers.js'
 
 /** Members 1 and 2 are left, and 2 has less; the disks of 3 and 4 are lost, and host 5 is gone with its data. Host 4 is given up as well. */
@@ -16,7 +16,7 @@ describe('a cluster of five of which two are left', () => {
   let gates: Gates
   let inputs: Record<string, string>
 
-  beforeAllAndAfterFailure(async () => {
+  shareUntilFailure(async () => {
     cluster = await clusterAtWork(5, VERSION)
     const { lab, onAll } = cluster
     const id = (await cluster.go(VERSION)).outputs['cluster-id'] ?? ''

@@ -8,7 +8,7 @@ import { VERSION } from '../support/lab.js'
 import { health, loseDisks, putKeys, refusedAlike, settledDown } from '../support/lost-disks.js'
 import { failed } from '../support/refusal.js'
 import { passed } from '../support/shape.js'
-import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 import { readBack } from '../support/writers.js'
 
 /** The host on which a file is. */
@@ -24,7 +24,7 @@ describe('a cluster whose quorum is lost for good', () => {
   const force = (host: number, confirm: string): Promise<RunResult> =>
     cluster.go(VERSION, { 'force-new-cluster': cluster.name(host), confirm })
 
-  beforeAllAndAfterFailure(async () => {
+  shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     await putKeys(cluster, 'kept/', 60)
     before = await keysOf(1)

@@ -9,7 +9,7 @@ import { keysOn, putKeys } from '../support/lost-disks.js'
 import { expiredPair } from '../support/openssl.js'
 import { failed, refused, tracesOf } from '../support/refusal.js'
 import { passed, shownLog } from '../support/shape.js'
-import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 
 const SSL = '/etc/kubernetes/ssl'
 const KEYS = 'kept/'
@@ -32,7 +32,7 @@ const expectBack = async (result: RunResult, id?: string): Promise<void> => {
 describe('three members that are stopped', () => {
   let id = ''
 
-  beforeAllAndAfterFailure(async () => {
+  shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     await putKeys(cluster, KEYS, 20)
     id = (await cluster.go(VERSION)).outputs['cluster-id'] ?? ''
@@ -139,7 +139,7 @@ describe('three members that are stopped', () => {
 
 for (const size of [1, 2, 5]) {
   describe(`a cluster of ${size}`, longUnless(size !== 2), () => {
-    beforeAllAndAfterFailure(async () => {
+    shareUntilFailure(async () => {
       cluster = await clusterAtWork(size, VERSION)
       await putKeys(cluster, KEYS, 20)
       return () => cluster.leave()

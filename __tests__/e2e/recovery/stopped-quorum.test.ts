@@ -11,7 +11,7 @@ import { keysOn, loseDisks, putKeys, settledDown } from '../support/lost-disks.j
 import { failed, tracesOf } from '../support/refusal.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { passed } from '../support/shape.js'
-import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 
 /** A release that never writes a member's row a second time: promoted learners stay learners there. */
 const OLD_ROWS = '3.5.16'
@@ -34,7 +34,7 @@ describe('a stopped cluster that has grown on an old 3.5', () => {
   let cluster: AtWork
   let force: Readonly<Record<string, string>>
 
-  beforeAllAndAfterFailure(async () => {
+  shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, OLD_ROWS, {}, 1)
     const grown = await cluster.go(OLD_ROWS)
     passed(grown)
@@ -89,7 +89,7 @@ describe('a stopped cluster that has grown on an old 3.5', () => {
 describe('a cluster that was restored from a snapshot on all hosts', () => {
   let cluster: AtWork
 
-  beforeAllAndAfterFailure(async () => {
+  shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     const { lab, hosts, addresses, name, onAll } = cluster
     await putKeys(cluster, 'kept/', 20)
@@ -156,7 +156,7 @@ describe('a cluster whose hosts all have other addresses', () => {
       cluster.hosts.map((host) => cluster.lab.on(host, `ip addr ${what} ${of[host - 1]}/24 dev eth0`)),
     )
 
-  beforeAllAndAfterFailure(async () => {
+  shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     const { addresses, name } = cluster
     moved = addresses.map((of) => of.replace(/\d+$/, (last) => String(Number(last) + 100)))

@@ -7,7 +7,7 @@ import { finding, findingsOf, kindsOf, reportOf } from '../support/findings.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { failed, refused } from '../support/refusal.js'
 import { etcdctl as etcdctlOf } from '../support/roll-faults.js'
-import { shareUntilFailure } from '../support/roll-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 import { passed } from '../support/shape.js'
 
 const OLD = '3.5.16'

@@ -14,7 +14,7 @@ import {
 import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { resetHosts } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
-import { shareUntilFailure } from '../support/roll-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 import { passed } from '../support/shape.js'
 
 const VERSION = '3.5.30'
@@ -31,13 +31,11 @@ const rolling = () => ({ 'etcd-args': `--snapshot-count=${10_000 + 100 * roll++}
 /** A member that was started before another one is back opens its connections to that one a moment later. */
 const expectAllUp = (): Promise<void> => expect.poll(() => linksUp(cluster), { timeout: 30_000 }).toBe(ALL_UP)
 
-shareUntilFailure(
-  async () => {
-    cluster = await clusterAtWork(3, VERSION)
-    current = {}
-  },
-  () => cluster.leave(),
-)
+shareUntilFailure(async () => {
+  cluster = await clusterAtWork(3, VERSION)
+  current = {}
+  return () => cluster.leave()
+})
 
 describe('a proxy that is set for the whole host', () => {
   afterEach(() => takeFromAll(cluster))

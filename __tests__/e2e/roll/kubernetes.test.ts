@@ -9,7 +9,7 @@ import { type ApiServer, startApiServer, type Storage } from '../support/kube-ap
 import { listObjects, startLoad, startWatch, type Target } from '../support/kubernetes-client.js'
 import { newestIn, VERSION } from '../support/lab.js'
 import { withOldMembers } from '../support/raft-members.js'
-import { shareUntilFailure } from '../support/roll-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 import { passed, shownLog } from '../support/shape.js'
 import { findTool } from '../support/tools.js'
 
@@ -59,22 +59,20 @@ const unnoticed = async (what: string, work: () => Promise<RunResult>): Promise<
 }
 
 describe.skipIf(missing)(missing ? `${TITLE} is changed (skipped: ${missing})` : TITLE, () => {
-  shareUntilFailure(
-    async () => {
-      cluster = await clusterAtWork(3, VERSION)
-      members = cluster.hosts
-      always = {}
-      version = newestIn(cluster.lab)
-      folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-client-'))
-      storage = { addresses: cluster.addresses, tls: cluster.client }
-      api = await startApiServer('path' in tool ? tool.path : '', storage)
-    },
-    async () => {
+  shareUntilFailure(async () => {
+    cluster = await clusterAtWork(3, VERSION)
+    members = cluster.hosts
+    always = {}
+    version = newestIn(cluster.lab)
+    folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-client-'))
+    storage = { addresses: cluster.addresses, tls: cluster.client }
+    api = await startApiServer('path' in tool ? tool.path : '', storage)
+    return async () => {
       await api.stop()
       await rm(folder, { recursive: true, force: true })
       await cluster.leave()
-    },
-  )
+    }
+  })
 
   test('is upgraded, gets another host, is rolled and changes its CA, notices nothing', async ({ skip }) => {
     skip(version === VERSION, 'there is no newer etcd on this machine')

@@ -16,7 +16,7 @@ import {
   rollable,
   servesOn,
 } from '../support/roll-faults.js'
-import { shareUntilFailure } from '../support/roll-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 
 let cluster: Rollable
 let lab: Lab

@@ -10,7 +10,7 @@ import { failed } from '../support/refusal.js'
 import { CAUSES, DIES_ONCE_READY, giveSmallDisks, type Cause, type Place } from './roll-causes.js'
 import { atTurn, goesOn, HOSTS, mainPids, type Rollable, rollable, servesOn } from '../support/roll-faults.js'
 import { changedSince, saidOf } from './roll-said.js'
-import { shareUntilFailure } from '../support/roll-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 import { passed, shownLog } from '../support/shape.js'
 import { readBack, startWriter, type Acknowledged } from '../support/writers.js'
 

@@ -6,7 +6,7 @@ import { longUnless } from '../../long.js'
 import { e2eLab } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { makeVictims, type Victims } from '../support/roll-kill.js'
-import { shareUntilFailure } from '../support/roll-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 
 const HOSTS = [1, 2, 3]
 const ARM = 'set the timer that reverts a failed change'
@@ -18,16 +18,14 @@ describe('a roll that loses the network to one host', () => {
   let lab: Lab
   let victims: Victims
 
-  shareUntilFailure(
-    async () => {
-      lab = await e2eLab()
-      victims = await makeVictims(lab, HOSTS)
-    },
-    async () => {
+  shareUntilFailure(async () => {
+    lab = await e2eLab()
+    victims = await makeVictims(lab, HOSTS)
+    return async () => {
       await lab.command('mend', ...HOSTS.map(String))
       await victims.close()
-    },
-  )
+    }
+  })
 
   for (const [when, command] of [
     ['before its timer is set', ARM],

@@ -8,7 +8,7 @@ import { reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { atTurn, etcdctl } from '../support/roll-faults.js'
-import { shareUntilFailure } from '../support/roll-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 import { expectUndisturbed, watch } from '../support/roll-watch.js'
 import { passed } from '../support/shape.js'
 import { saidOf } from './roll-said.js'
@@ -30,16 +30,14 @@ const restartedSince = async (before: readonly number[]): Promise<readonly numbe
   (await cluster.starts()).flatMap((at, place) => (at === before[place] ? [] : [place + 1]))
 
 describe('a cluster that others work on too', () => {
-  shareUntilFailure(
-    async () => {
-      cluster = await clusterAtWork(3, FROM)
-      folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-disturbed-'))
-    },
-    async () => {
+  shareUntilFailure(async () => {
+    cluster = await clusterAtWork(3, FROM)
+    folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-disturbed-'))
+    return async () => {
       await cluster.leave()
       await rm(folder, { recursive: true, force: true })
-    },
-  )
+    }
+  })
 
   test('a second run is refused and names the first, which rolls on as if alone', async () => {
     const goOn = join(folder, 'go-on')

@@ -6,7 +6,7 @@ import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { reportOf } from '../support/findings.js'
 import { OLD, VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
-import { shareUntilFailure } from '../support/roll-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 import { expectUndisturbed, watch } from '../support/roll-watch.js'
 import { passed, runningArgv } from '../support/shape.js'
 import { worldOf } from '../support/world.js'
@@ -26,16 +26,14 @@ const beginAt = async (version: string): Promise<void> => {
 
 /** One cluster of three members, brought from release to release while others write to it. */
 describe('three members at work', () => {
-  shareUntilFailure(
-    async () => {
-      cluster = await clusterAtWork(HOSTS.length, OLD)
-      folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-roll-'))
-    },
-    async () => {
+  shareUntilFailure(async () => {
+    cluster = await clusterAtWork(HOSTS.length, OLD)
+    folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-roll-'))
+    return async () => {
       await cluster.leave()
       await rm(folder, { recursive: true, force: true })
-    },
-  )
+    }
+  })
 
   test('are upgraded by a minor as planned: the plan changed nothing, the leader went last, hooks and journals tell of it', async () => {
     const before = await worldOf(cluster.lab, HOSTS)

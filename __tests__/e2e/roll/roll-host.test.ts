@@ -9,7 +9,7 @@ import type { HostSession } from '../../../src/ssh/port.js'
 import { changeState } from '../../host/change-state.js'
 import { VERSION } from '../support/lab.js'
 import { DEPLOYED as OLD, threeMembers, type ThreeMembers } from './three-members.js'
-import { shareUntilFailure } from '../support/roll-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 
 const HOSTS = [1, 2, 3]
 
@@ -46,14 +46,12 @@ const dataBefore = (host: number): Promise<string> => lab.on(host, 'stat -c %i /
 
 /** What the hosts do by themselves, tried on the three members of a real cluster. */
 describe('a member in the middle of a change', () => {
-  shareUntilFailure(
-    async () => {
-      members = await threeMembers()
-      lab = members.lab
-      use(await members.connect(HOSTS))
-    },
-    () => Promise.all(sessions.map((open) => open.close())),
-  )
+  shareUntilFailure(async () => {
+    members = await threeMembers()
+    lab = members.lab
+    use(await members.connect(HOSTS))
+    return () => Promise.all(sessions.map((open) => open.close()))
+  })
 
   // journald does not know of every process that ends at once which start of the service it was.
   test('is heard to the last word, however short it lived', async () => {

@@ -8,7 +8,7 @@ import { reportOf } from '../support/findings.js'
 import { e2eLab } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { makeVictims, type Victims } from '../support/roll-kill.js'
-import { shareUntilFailure } from '../support/roll-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 import { shownLog } from '../support/shape.js'
 
 const HOSTS = [1, 2, 3]
@@ -24,13 +24,11 @@ describe('a roll that is cancelled inside the step of its second member', () => 
   let lab: Lab
   let victims: Victims
 
-  shareUntilFailure(
-    async () => {
-      lab = await e2eLab()
-      victims = await makeVictims(lab, HOSTS)
-    },
-    () => victims.close(),
-  )
+  shareUntilFailure(async () => {
+    lab = await e2eLab()
+    victims = await makeVictims(lab, HOSTS)
+    return () => victims.close()
+  })
 
   const pids = (): Promise<readonly string[]> =>
     Promise.all(HOSTS.map(async (host) => (await lab.on(host, 'pidof etcd || true')).trim()))

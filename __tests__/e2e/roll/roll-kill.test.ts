@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { e2eLab } from '../support/lab.js'
 import { changes, type KillPoint, killPoints, oneOfEachKind, pointName } from '../support/roll-kill-points.js'
 import { lineOf, makeVictims, type Victims } from '../support/roll-kill.js'
-import { shareUntilFailure } from '../support/roll-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 
 /** The commands in which the runner is killed every time. `script/kill-points roll` tries every point of all. */
 const USUAL = ['check whether the login runs commands', 'restart etcd', 'run etcdctl move-leader']
@@ -12,13 +12,11 @@ describe('a roll whose runner is killed leaves hosts that heal, and the next run
   /** One point in each kind of command that changes something. */
   let points: readonly KillPoint[]
 
-  shareUntilFailure(
-    async () => {
-      victims = await makeVictims(await e2eLab(), [1, 2, 3])
-      points = oneOfEachKind(killPoints(await victims.record()).filter(changes))
-    },
-    () => victims.close(),
-  )
+  shareUntilFailure(async () => {
+    victims = await makeVictims(await e2eLab(), [1, 2, 3])
+    points = oneOfEachKind(killPoints(await victims.record()).filter(changes))
+    return () => victims.close()
+  })
 
   /** Kills a roll at each of these points, and returns what is not as it should be afterwards. */
   const problemsAt = async (chosen: readonly KillPoint[]): Promise<readonly string[]> => {

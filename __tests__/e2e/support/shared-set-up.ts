@@ -1,13 +1,13 @@
 import { afterAll, beforeEach } from 'vitest'
 
-type TearDown = () => Promise<void>
+type TearDown = () => Promise<unknown>
 
 /**
  * Like `beforeAll`, for tests that share a cluster and leave it fit for the next one. A test that fails may
- * not have done so, and `setUp` runs again after it. `setUp` returns what tears its work down.
+ * not have done so, and `setUp` runs again after it. `setUp` may return what tears its work down.
  */
-export const beforeAllAndAfterFailure = (setUp: () => Promise<TearDown>): void => {
-  let tearDown: TearDown | undefined
+export const shareUntilFailure = (setUp: () => Promise<TearDown | void>): void => {
+  let tearDown: TearDown | void
   let isFit = false
   beforeEach(async ({ onTestFailed }) => {
     onTestFailed(() => {

@@ -11,7 +11,7 @@ import type { ClientTls } from '../support/member-gateway.js'
 import { failed } from '../support/refusal.js'
 import { attend, expectUndisturbed, watch } from '../support/roll-watch.js'
 import { passed, shownLog } from '../support/shape.js'
-import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 import { startWriter, type Writer } from '../support/writers.js'
 
 const CA_FILE = '/etc/kubernetes/ssl/ca.pem'
@@ -49,7 +49,7 @@ const authorities = (): Promise<readonly string[]> =>
     `n=$(grep -c BEGIN ${CA_FILE}); openssl x509 -in /etc/kubernetes/ssl/etcd.pem -noout -issuer | sed "s/^.*CN *= */$n /"`,
   )
 
-beforeAllAndAfterFailure(async () => {
+shareUntilFailure(async () => {
   cluster = await clusterAtWork(3, VERSION)
   folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-clients-'))
   const { ca } = cluster.lab

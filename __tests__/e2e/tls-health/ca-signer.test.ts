@@ -8,7 +8,7 @@ import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { certificateText } from '../support/openssl.js'
 import { refused } from '../support/refusal.js'
 import { deployTwice, makeToolCache, passed, settled } from '../support/shape.js'
-import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 import { worldOf } from '../support/world.js'
 
 const CERTIFICATE = 'cat /etc/kubernetes/ssl/etcd.pem'
@@ -30,7 +30,7 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-signer-'))
   inputs = { ...(await lab.inputs([1], VERSION)), 'ca-key': '', 'certificate-days': '300' }
 })
-beforeAllAndAfterFailure(async () => {
+shareUntilFailure(async () => {
   await resetHosts(lab)
   return () => Promise.resolve()
 })

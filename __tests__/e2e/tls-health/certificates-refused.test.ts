@@ -8,7 +8,7 @@ import { makeCa, type TestCa } from '../../pki/openssl.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { failed, refused, tracesOf } from '../support/refusal.js'
 import { passed } from '../support/shape.js'
-import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 
 const HOSTS = [1, 2, 3]
 const USUAL = ['basicConstraints=critical,CA:TRUE', 'keyUsage=critical,keyCertSign']
@@ -120,7 +120,7 @@ describe('a flaw that only the etcd on the host finds stops a bootstrap', () => 
 describe('a running cluster whose CA has name constraints', () => {
   let ca: Record<string, string>
 
-  beforeAllAndAfterFailure(async () => {
+  shareUntilFailure(async () => {
     const addresses = HOSTS.map((host) => `IP:${lab.hosts[host - 1]?.address}/255.255.255.255`)
     ca = given(permitting(...addresses, 'IP:127.0.0.0/255.0.0.0', 'DNS:localhost', 'DNS:.etcd.test'))
     passed(await run({ ...inputs, ...ca }))

@@ -6,7 +6,7 @@ import { reportOf } from '../support/findings.js'
 import { e2eLab, OLD, resetHosts, VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { passed } from '../support/shape.js'
-import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 
 const HOSTS = [1, 2, 3]
 const CERTIFICATE = '/etc/kubernetes/ssl/etcd.pem'
@@ -58,7 +58,7 @@ const rejected = async (change: Record<string, string>): Promise<string> => {
   return result.failure
 }
 
-beforeAllAndAfterFailure(async () => {
+shareUntilFailure(async () => {
   lab = await e2eLab()
   await resetHosts(lab)
   inputs = await inputsFor(OLD)

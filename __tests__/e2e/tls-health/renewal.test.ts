@@ -11,7 +11,7 @@ import { expiredPair } from '../support/openssl.js'
 import { failed } from '../support/refusal.js'
 import { expectUndisturbed, watch } from '../support/roll-watch.js'
 import { passed } from '../support/shape.js'
-import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 
 const HOSTS = [1, 2, 3]
 const SSL = '/etc/kubernetes/ssl'
@@ -49,7 +49,7 @@ const expectBack = async (processes: readonly string[] | undefined): Promise<voi
 }
 
 describe('certificates of three members', () => {
-  beforeAllAndAfterFailure(async () => {
+  shareUntilFailure(async () => {
     cluster = await clusterAtWork(HOSTS.length, VERSION)
     return () => cluster.leave()
   })

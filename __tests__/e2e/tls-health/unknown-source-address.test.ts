@@ -4,7 +4,7 @@ import { finding, findingsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { processes } from '../support/lost-disks.js'
 import { passed, shownLog } from '../support/shape.js'
-import { beforeAllAndAfterFailure } from '../support/shared-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 
 /** Has a host make its connections to the others from a second address that it gets, as with a virtual one, or one that DHCP has given it. */
 const connectingFrom = (source: string, others: readonly string[]): string =>
@@ -23,7 +23,7 @@ describe('a member that connects from an address which its certificate lacks', (
     address.replace(/\d+$/, (last) => String(Number(last) + more))
   let source: string
 
-  beforeAllAndAfterFailure(async () => {
+  shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     const [address = '', ...others] = cluster.addresses
     source = sourceOf(address, 100)

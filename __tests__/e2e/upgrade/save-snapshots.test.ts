@@ -6,7 +6,7 @@ import { reportOf } from '../support/findings.js'
 import { e2eLab, LATEST, missingIn } from '../support/lab.js'
 import { disturbed, killing } from '../support/kill-at.js'
 import { etcdctl } from '../support/roll-faults.js'
-import { shareUntilFailure } from '../support/roll-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 import { passed, shownLog } from '../support/shape.js'
 
 const [, VERSION] = LATEST
@@ -54,21 +54,19 @@ describe.skipIf(missing.length > 0)('raft snapshots of etcd 3.6, with authentica
     expect(again.outputs, shownLog(again)).toMatchObject({ changed: 'false', 'plan-kind': 'none' })
   }
 
-  shareUntilFailure(
-    async () => {
-      cluster = await clusterAtWork(3, VERSION, EVEN)
-      await on('user add root:pw')
-      await on('user grant-role root root')
-      await on('user add etcd:pw')
-      await on('user grant-role etcd root')
-      await on('auth enable')
-      gates = await openGates(cluster.lab, cluster.hosts)
-    },
-    async () => {
+  shareUntilFailure(async () => {
+    cluster = await clusterAtWork(3, VERSION, EVEN)
+    await on('user add root:pw')
+    await on('user grant-role root root')
+    await on('user add etcd:pw')
+    await on('user grant-role etcd root')
+    await on('auth enable')
+    gates = await openGates(cluster.lab, cluster.hosts)
+    return async () => {
       await gates.close()
       await cluster.leave()
-    },
-  )
+    }
+  })
 
   test('are saved without a restart if members were changed by hand', async () => {
     await removeByHand(3)

@@ -6,7 +6,7 @@ import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { blankHosts, e2eLab, newestIn, OLD, BEST_OF_35, VERSION } from '../support/lab.js'
 import { failed, refused } from '../support/refusal.js'
 import { etcdctl, HOSTS, mainPids, servesOn } from '../support/roll-faults.js'
-import { shareUntilFailure } from '../support/roll-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 import { makeToolCache, passed, shownLog } from '../support/shape.js'
 
 /** What is served is then seen in a handshake that ends with an error: members ask for a certificate before it is done. */

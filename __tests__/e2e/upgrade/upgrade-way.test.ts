@@ -4,7 +4,7 @@ import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { LATEST, missingIn, OLD, resetHosts } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
-import { shareUntilFailure } from '../support/roll-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 import { expectUndisturbed, watch } from '../support/roll-watch.js'
 import { passed } from '../support/shape.js'
 
@@ -21,13 +21,11 @@ const digests = (): string =>
 const inputs = (version: string, more: Readonly<Record<string, string>> = {}) =>
   cluster.inputs(version, { 'archive-sha256': digests(), ...more })
 
-shareUntilFailure(
-  async () => {
-    cluster = await clusterAtWork(3, OLD)
-    missing = missingIn(cluster.lab, LATEST)
-  },
-  () => cluster.leave(),
-)
+shareUntilFailure(async () => {
+  cluster = await clusterAtWork(3, OLD)
+  missing = missingIn(cluster.lab, LATEST)
+  return () => cluster.leave()
+})
 
 describe('three members of 3.4 at work', () => {
   test('stay as they are where the way cannot be gone to its end', async (context) => {

@@ -7,7 +7,7 @@ import { finding, findingsOf } from '../support/findings.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { newerAction } from './newer-action.js'
 import { failed, refused } from '../support/refusal.js'
-import { shareUntilFailure } from '../support/roll-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 import { makeToolCache, passed, runningArgv, shownLog } from '../support/shape.js'
 import { worldOf } from '../support/world.js'
 
@@ -41,23 +41,21 @@ describe('a cluster whose version nobody asks for', () => {
   let leftOut: Record<string, string>
   let clusterId: string
 
-  shareUntilFailure(
-    async () => {
-      lab = await e2eLab()
-      cache = await makeToolCache()
-      await resetHosts(lab)
-      given = { ...(await lab.inputs(HOSTS, FOUNDED)), soak: '0s' }
-      const founded = await run(given, cache.options)
-      passed(founded)
-      clusterId = founded.outputs['cluster-id'] ?? ''
-      leftOut = { ...withoutVersion(given), 'archive-sha256': '', 'download-base-url': NOWHERE }
-      newer = await newerAction(LATER)
-    },
-    async () => {
+  shareUntilFailure(async () => {
+    lab = await e2eLab()
+    cache = await makeToolCache()
+    await resetHosts(lab)
+    given = { ...(await lab.inputs(HOSTS, FOUNDED)), soak: '0s' }
+    const founded = await run(given, cache.options)
+    passed(founded)
+    clusterId = founded.outputs['cluster-id'] ?? ''
+    leftOut = { ...withoutVersion(given), 'archive-sha256': '', 'download-base-url': NOWHERE }
+    newer = await newerAction(LATER)
+    return async () => {
       await newer.remove()
       await cache.remove()
-    },
-  )
+    }
+  })
 
   const same = async (inputs: Record<string, string>, dist?: string): Promise<readonly RunResult[]> => {
     const before = await worldOf(lab, HOSTS)

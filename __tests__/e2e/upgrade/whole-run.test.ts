@@ -4,7 +4,7 @@ import type { PlanDocument } from '../../../src/report/json.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
-import { shareUntilFailure } from '../support/roll-set-up.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 import { passed, shownLog } from '../support/shape.js'
 
 const BEFORE = '3.5.16'
@@ -60,12 +60,10 @@ const beThree = async (more?: Inputs): Promise<void> => {
 }
 
 describe('one member that is to become three, with a new release and a new directory', () => {
-  shareUntilFailure(
-    async () => {
-      cluster = await clusterAtWork(1, BEFORE)
-    },
-    () => cluster.leave(),
-  )
+  shareUntilFailure(async () => {
+    cluster = await clusterAtWork(1, BEFORE)
+    return () => cluster.leave()
+  })
 
   test.each(['plan', 'deploy'])(
     '%s refuses a release that the mirror lacks, before any change',
