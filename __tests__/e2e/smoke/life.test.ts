@@ -263,7 +263,7 @@ step('destroy needs the ID of the cluster, removes the service and sets the data
   const confirm = await clusterId()
   const plan = await cluster.look('plan-destroy')
   const refused = await changingNothing(lab, () => cluster.go('destroy', { confirm: 'c0ffee' }))
-  expect(failed(refused).failure).toContain(confirm)
+  expect([refused.exitCode, refused.outputs['failure']]).toEqual([1, expect.stringContaining(confirm)])
   succeeded(await cluster.go('destroy', { ...approving(plan), confirm }))
   const left = 'pgrep -x etcd; find /etc/systemd/system -name "etcd*"; ls -d /var/lib/etcd/member; true'
   expect(await onAll(lab, left)).toEqual(thrice(''))

@@ -24,7 +24,9 @@ export const succeeded = (result: RunResult): RunResult => {
 
 /** Does `work`, and checks that the files, processes and listeners of all hosts are as before. */
 export const changingNothing = async <T>(lab: Lab, work: () => Promise<T>): Promise<T> => {
-  const lines = async () => (await tracesOf(lab, HOSTS)).map((traces) => traces.split('\n'))
+  // A plan of a restore reads the snapshot in a scratch member below /var/lib, which changes that folder's times.
+  const lines = async () =>
+    (await tracesOf(lab, HOSTS)).map((all) => all.split('\n').filter((one) => !one.startsWith('/var/lib d ')))
   const before = await lines()
   const result = await work()
   expect(await lines()).toEqual(before)
