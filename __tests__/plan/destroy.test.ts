@@ -79,8 +79,8 @@ describe('the plan of destroy', () => {
   )
 
   const REFUSED = [
-    ['confirms-other-cluster', plan({ clusterId: 'c2', notedClusterId: 'c1' })],
-    ['confirms-other-cluster', plan({ ...DESTROYED, notedClusterId: 'c2' })],
+    ['confirm-mismatch', plan({ clusterId: 'c2', notedClusterId: 'c1' })],
+    ['confirm-mismatch', plan({ ...DESTROYED, notedClusterId: 'c2' })],
     ['destroy-mixed', plan({}, { clusterId: 'c2' })],
     ['destroy-unknown-id', plan({ clusterId: '' })],
     ['destroy-fixed-data', plan({}, { fixed: ['/d/member'] })],

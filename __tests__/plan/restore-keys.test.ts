@@ -77,7 +77,7 @@ describe('the plan of restore-keys', () => {
     ['an alarm', plan({}, { alarms: [{ memberId: '', alarm: 'NOSPACE' }] }), ['alarm']],
     ['a prefix without keys', own[0], ['no-such-keys']],
     ['more than the quota', own[1], ['keys-exceed-quota']],
-    ['another ID in confirm', own[2], ['confirms-other-cluster']],
+    ['another ID in confirm', own[2], ['confirm-mismatch']],
   ])('with %s', (_, made, expected) => expect(kinds(made)).toEqual(expected))
 
   it('takes a member that rejects the certificate for up, as backup and defrag do', () => {

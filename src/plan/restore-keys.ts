@@ -44,7 +44,7 @@ export const confirmFindings = (confirm: string, clusterId: string): readonly Fi
     ? []
     : [
         {
-          kind: 'confirms-other-cluster',
+          kind: 'confirm-mismatch',
           about: aboutInput('confirm'),
           problem: `names cluster ${confirm}, but the hosts have cluster ${clusterId}`,
           next: 'check hosts, and set service-name if they have several clusters',

@@ -35,7 +35,7 @@ const DATA =
 /** Checks that destroy refuses the ID `given`, and names the cluster's own. */
 const expectIdRefused = async (given: string, own: string): Promise<void> =>
   expect(findingsOf(await action.refusal('destroy', { confirm: given, ...DELETE }))).toContainEqual(
-    finding('confirms-other-cluster', 'confirm', given, own),
+    finding('confirm-mismatch', 'confirm', given, own),
   )
 
 describe('destroy', () => {
