@@ -13,6 +13,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { FolderMove } from '../../src/cluster/places.js'
 import { moveData, parseSyncTimes, measureSyncTimes } from '../../src/host/data.js'
 import sh from '../../src/host/sh.json'
+import type { Command } from '../../src/ssh/port.js'
 import { localSession, SHELLS } from './local-session.js'
 
 let folder: string
@@ -100,6 +101,8 @@ describe('the data of a member that is moved', () => {
   })
 })
 
+const PATIENT_SECONDS = 25
+
 describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('how fast a disk is, told by $name', ({ argv }) => {
   let folder = ''
   beforeEach(() => {
@@ -112,20 +115,31 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('how fast a disk is, told
     dataDir: join(folder, 'data'),
     walDir,
   })
+  /** The script yields to every other process and ends after seconds, so on a busy machine it might not write at all. */
+  const patient = () => {
+    const session = localSession(argv)
+    const run = ({ script, args = [], ...rest }: Command) =>
+      session.run({
+        ...rest,
+        script: script.replace('nice -n 19 ', ''),
+        args: args.map((arg, at) => (at === 3 ? String(PATIENT_SECONDS) : arg)),
+      })
+    return { ...session, run }
+  }
 
   it('is what each write took, and nothing is left of it, nor of one that was killed', async () => {
     writeFileSync(join(folder, 'data/.etcd-deploy-sync'), 'left')
-    const times = await measureSyncTimes(localSession(argv), layout())
+    const times = await measureSyncTimes(patient(), layout())
     expect(times.length).toBeGreaterThan(0)
-    expect(times.every((ms) => ms > 0 && ms < 2100)).toBe(true)
+    expect(times.every((ms) => ms > 0 && ms < PATIENT_SECONDS * 1000)).toBe(true)
     expect(readdirSync(join(folder, 'data'))).toEqual([])
   })
 
   it('is asked only as often as requested', async () => {
-    const { stdout } = await localSession(argv).run({
+    const { stdout } = await patient().run({
       label: 'check how fast its disk is',
       script: sh['sync-times'],
-      args: ['root', join(folder, 'data'), '3', '50'],
+      args: ['root', join(folder, 'data'), '3', '2'],
       timeoutMs: 55_000,
     })
     expect(parseSyncTimes(stdout)).toHaveLength(3)

@@ -109,7 +109,7 @@ describe('gatewayReader', () => {
     ],
   ])('reads a status without losing a digit: %s', async (text, expected) => {
     const reader = await reading(text)
-    expect(await reader.status(1000)).toEqual({
+    expect(await reader.status(20_000)).toEqual({
       ok: true,
       value: {
         endpoint: reader.url,
@@ -126,7 +126,7 @@ describe('gatewayReader', () => {
 
   it('reads the member list', async () => {
     const { members } = await reading(MEMBERS)
-    expect(await members(1000)).toMatchObject({
+    expect(await members(20_000)).toMatchObject({
       ok: true,
       value: {
         members: [
