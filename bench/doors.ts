@@ -38,7 +38,7 @@ export const delayed = async (lab: Lab, members: number, rttMs: number): Promise
 }
 
 /** The lines of known_hosts that name `address`, under the name that its door has. Throws where there is none. */
-export const keysBehind = (knownHosts: string, address: string, port: number): string => {
+const keysBehind = (knownHosts: string, address: string, port: number): string => {
   const lines = knownHosts.split('\n').filter((line) => line.split(' ')[0]?.split(',').includes(address))
   if (lines.length === 0) throw new Error(`known_hosts names no key of ${address}`)
   return lines.map((line) => line.replace(/^\S+/, `[127.0.0.1]:${port}`)).join('\n')

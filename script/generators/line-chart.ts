@@ -17,8 +17,8 @@ export interface LineChart {
 }
 
 /** Each is told from white and from GitHub's dark ground, as a picture does not know which of them it stands on. */
-export const TEXT = '#6e7781'
-export const COLOURS = ['#2f81f7', '#d1620f', '#2da44e', '#bf4b8a'] as const
+const TEXT = '#6e7781'
+const COLOURS = ['#2f81f7', '#d1620f', '#2da44e', '#bf4b8a'] as const
 /** One a line, so that no colour is needed to tell them apart. */
 const DASHES = ['none', '7 4', '2 4', '10 4 2 4']
 
@@ -75,7 +75,7 @@ const drawn = (
 }
 
 /** From 0 in steps of 1, 2 or 5 times a power of ten to at least `most`; six steps at the most. */
-export const ticksUpTo = (most: number): readonly number[] => {
+const ticksUpTo = (most: number): readonly number[] => {
   const power = 10 ** Math.floor(Math.log10(most / 6))
   const step = power * ([1, 2, 5, 10].find((times) => most / (times * power) <= 6) ?? 10)
   const count = Math.ceil(most / step)
