@@ -1,22 +1,20 @@
+import { readdirSync, readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
-import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config'
+import { join } from 'node:path'
+import { defineConfig, type TestProjectInlineConfiguration as Project } from 'vitest/config'
 import { LABS } from './__tests__/e2e/support/global-setup.js'
 import { IS_LONG_RUN } from './__tests__/long.js'
 import { LongestFirst } from './__tests__/longest-first.js'
 
 const tags = [{ name: 'long', description: 'Only script/test --long tries it.', skip: !IS_LONG_RUN }]
 
+type Own = NonNullable<Project['test']>
+
 /** Tests that need no hosts, and no network beyond loopback. */
-const withoutHosts = (
-  name: string,
-  include: string,
-  exclude: string[] = [],
-): TestProjectInlineConfiguration => ({
+const withoutHosts = (own: Own): Project => ({
   test: {
-    name,
+    ...own,
     tags,
-    include: [include],
-    exclude,
     // No test mocks a module or leaves anything behind in its process, so files share what was imported: to import it costs more than most tests.
     isolate: false,
     setupFiles: ['__tests__/seed.ts', '__tests__/after-each-file.ts'],
@@ -26,17 +24,15 @@ const withoutHosts = (
     testTimeout: 60_000,
     hookTimeout: 60_000,
     // Programs speak the language of whoever runs the tests, and shells complain of one that is not installed.
-    env: { LC_ALL: 'C' },
+    env: { LC_ALL: 'C', ...own.env },
   },
 })
 
 /** The built bundle against real hosts from lab/. Needs root. */
-const onHosts = (name: string, include: string, exclude: string[] = []): TestProjectInlineConfiguration => ({
+const onHosts = (own: Own): Project => ({
   test: {
-    name,
+    ...own,
     tags,
-    include: [include],
-    exclude,
     globalSetup: ['__tests__/e2e/support/global-setup.ts'],
     // One lab a worker; with a lab of your own (E2E_LAB) one file after the other.
     maxWorkers: process.env['E2E_LAB'] === undefined ? LABS : 1,
@@ -47,18 +43,36 @@ const onHosts = (name: string, include: string, exclude: string[] = []): TestPro
   },
 })
 
+const TESTS = join(import.meta.dirname, '__tests__')
+const NOT_UNIT = ['__tests__/{e2e,slow}/**']
+
+/** The test files that run the scripts for hosts in each of the `SHELLS` of host/local-session.ts. */
+const withShells = readdirSync(TESTS, { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.test.ts') && /\bSHELLS\b/.test(readFileSync(join(TESTS, file), 'utf8')))
+  .map((file) => `__tests__/${file}`)
+
 export default defineConfig({
   test: {
     sequence: { sequencer: LongestFirst },
     projects: [
-      withoutHosts('unit', '__tests__/**/*.test.ts', ['__tests__/{e2e,slow}/**']),
-      withoutHosts('slow', '__tests__/slow/**/*.test.ts'),
-      onHosts('smoke', '__tests__/e2e/smoke/*.test.ts'),
-      onHosts('e2e', '__tests__/e2e/**/*.test.ts', ['__tests__/e2e/{smoke,kill-points}/**']),
+      withoutHosts({
+        name: 'unit',
+        include: ['__tests__/**/*.test.ts'],
+        exclude: NOT_UNIT,
+        env: { ONLY_SHELL: 'dash' },
+      }),
+      withoutHosts({ name: 'bash', include: withShells, exclude: NOT_UNIT, env: { ONLY_SHELL: 'bash' } }),
+      withoutHosts({ name: 'slow', include: ['__tests__/slow/*.test.ts'] }),
+      onHosts({ name: 'smoke', include: ['__tests__/e2e/smoke/*.test.ts'] }),
+      onHosts({
+        name: 'e2e',
+        include: ['__tests__/e2e/*/*.test.ts'],
+        exclude: ['__tests__/e2e/{smoke,kill-points}/**'],
+      }),
       // Hours each, and so only where script/kill-points asks for them.
       ...(process.env['E2E_KILL_POINTS'] === undefined
         ? []
-        : [onHosts('kill-points', '__tests__/e2e/kill-points/*.test.ts')]),
+        : [onHosts({ name: 'kill-points', include: ['__tests__/e2e/kill-points/*.test.ts'] })]),
     ],
   },
 })

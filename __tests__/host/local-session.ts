@@ -9,11 +9,14 @@ import { type HostSession, OpenFailure } from '../../src/ssh/port.js'
 import type { Ending, StartedCommand } from '../../src/ssh/session-channel.js'
 import { ENVIRONMENT, quote } from '../../src/ssh/shell.js'
 
-/** The shells that hosts have as `sh`: each script has to run under both. */
+/**
+ * The shells that hosts have as `sh`: each script has to run under both. ONLY_SHELL chooses one, so that
+ * script/test tries dash, and the shard `slow` bash (vitest.config.ts).
+ */
 export const SHELLS: readonly { readonly name: string; readonly argv: readonly string[] }[] = [
   { name: 'dash', argv: ['dash'] },
   { name: 'bash --posix', argv: ['bash', '--posix'] },
-]
+].filter(({ argv: [shell] }) => shell === (process.env['ONLY_SHELL'] ?? shell))
 
 /** A command that runs here: its pipes, and a signal for all of its processes. */
 export interface LocalCommand extends Pick<ChildProcess, 'stdin' | 'stdout' | 'stderr'> {

@@ -51,8 +51,9 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   [/^docs\/authentication\.md/, ['roll']],
 
   ...SHARDS.map((shard) => [new RegExp(`^${folderOf(shard)}`), [shard]] as const),
-  // The fixtures of unit tests are also those of the slow ones.
+  // The slow tests share the fixtures of the unit tests, and repeat those of the scripts for hosts under bash.
   [/^__tests__\/(?!e2e\/|laws\/).*\/.*(?<!\.test\.ts)$/, ['slow']],
+  [/^__tests__\/host\//, ['slow']],
   // What script/test checks by itself, or no test runs. The bundle and sh.json follow their sources.
   [/^__tests__\/((?!e2e\/).*\.test\.ts|e2e\/(smoke|kill-points)\/.*|seconds\.json)$/, []],
   [/^(dist|docs|bench|script\/generators|\.github)\/|^src\/host\/sh\.json$|\.md$/, []],

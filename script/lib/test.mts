@@ -53,23 +53,20 @@ const VITEST = [
 const onHosts = (name: string, ...words: readonly string[]): boolean =>
   run(name, ['script/as-root', ...VITEST, ...words])
 
-/** Runs a project without hosts: files that ask whether they are root as root, and the rest as whoever runs this. */
-const withoutHosts = (project: 'unit' | 'slow'): void => {
-  const command = [...VITEST, `--project=${project}`]
-  const rooted =
-    process.getuid?.() === 0
-      ? []
-      : linesOf('grep', '-rl', '--include=*.test.ts', '--exclude-dir=e2e', 'getuid', '__tests__').filter(
-          (file) => file.startsWith(folderOf('slow')) === (project === 'slow'),
-        )
-  run(project, [...command, ...rooted.map((file) => `--exclude=${file}`)])
-  if (rooted.length > 0) run(`${project}, as root`, ['script/as-root', ...command, ...rooted])
+/** Runs projects without hosts: files that ask whether they are root as root, and the rest as whoever runs this. */
+const withoutHosts = (name: string, ...projects: readonly string[]): void => {
+  const command = [...VITEST, ...projects.map((project) => `--project=${project}`)]
+  if (process.getuid?.() === 0) return void run(name, command)
+  const files = (which: string): readonly string[] =>
+    linesOf('grep', '-r', which, '--include=*.test.ts', '--exclude-dir=e2e', 'getuid', '__tests__')
+  run(name, [...command, ...files('--files-without-match')])
+  run(`${name}, as root`, ['script/as-root', ...command, ...files('--files-with-matches')])
 }
 
 /** Returns false if it stopped before the tests. */
 const defaultTier = (): boolean => {
   if (!run('lint', ['script/lint']) || !run('setting up the lab', ['script/setup'])) return false
-  withoutHosts('unit')
+  withoutHosts('unit', 'unit')
   onHosts('smoke', '--project=smoke')
   return true
 }
@@ -77,7 +74,7 @@ const defaultTier = (): boolean => {
 const runShards = (shards: readonly Shard[]): void => {
   if (shards.length === 0 || !run('setting up the shards', ['script/setup', 'full'])) return
   for (const shard of shards) {
-    if (shard === 'slow') withoutHosts(shard)
+    if (shard === 'slow') withoutHosts(shard, 'slow', 'bash')
     else onHosts(shard, '--project=e2e', folderOf(shard))
   }
 }

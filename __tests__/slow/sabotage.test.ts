@@ -6,8 +6,8 @@ import { roll } from '../../src/engine/roll.js'
 import { RollFailure } from '../../src/engine/stop.js'
 import { findLeader } from '../../src/engine/view.js'
 import { nextMember } from '../../src/engine/work.js'
-import { type Scenario, scenarios, unguarded } from './scenario.js'
-import { type Engine, simulate } from './simulate.js'
+import { type Scenario, scenarios, unguarded } from '../simulation/scenario.js'
+import { type Engine, simulate } from '../simulation/simulate.js'
 
 /** Every member passes, whatever it is. */
 const withoutGate: Engine = (task, policy, world, signal) =>

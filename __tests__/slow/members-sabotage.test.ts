@@ -1,0 +1,86 @@
+/** The simulation of changes of members must notice an engine that breaks a law. */
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import type { Engine } from '../../src/engine/engine.js'
+import { MEMBER_RULES } from '../../src/engine/members.js'
+import { PASSED, type RollResult, type RollTask } from '../../src/engine/port.js'
+import { GOOD, type Hands } from '../simulation/members-stages.js'
+import { memberScenarios, simulateMembers } from '../simulation/members.js'
+import { SEED } from '../simulation/play.js'
+
+const { join, remove, stages } = GOOD
+
+/** Takes whatever was started for a member that has all data. */
+const withoutPatience: Engine<RollResult> = (task, policy, world, signal, rules = MEMBER_RULES) =>
+  join(task, policy, world, signal, {
+    ...rules,
+    judgeMember: (view, want) => (want.version === undefined ? rules.judgeMember(view, want) : PASSED),
+  })
+
+const withoutLearner: Engine<RollResult> = (task, policy, world, signal, rules) => {
+  const addLearner = async (member: string, through: string): Promise<string> => {
+    const id = await world.addLearner(member, through)
+    await world.promote(member, id, through)
+    return id
+  }
+  return join(task, policy, { ...world, addLearner }, signal, rules)
+}
+
+/** Does not care how the others are. */
+const withoutGate: Engine<RollResult> = (task, policy, world, signal, rules = MEMBER_RULES) =>
+  remove(task, policy, world, signal, {
+    judgeMember: () => PASSED,
+    judgeCluster: () => PASSED,
+    nextMember: (view, asked, done) => rules.nextMember(view, asked, done, []),
+  })
+
+const finished = ({ members }: RollTask): RollResult => ({
+  rolled: members.map(({ name }) => name),
+  reverted: undefined,
+  untouched: [],
+})
+
+const allAtOnce: Engine<RollResult> = async (task, _, world) => {
+  const through = task.members.find(({ leaves }) => leaves === undefined)?.name ?? ''
+  for (const { leaves } of task.members) {
+    if (leaves !== undefined) await world.remove(leaves, through).catch(() => undefined)
+  }
+  return finished(task)
+}
+
+const withoutVote: Engine<RollResult> = async (task, _, world) => {
+  const through = task.members.find(({ joins }) => joins === undefined)?.name ?? ''
+  for (const { name, joins } of task.members) {
+    if (joins === undefined) continue
+    await world.addLearner(name, through).catch(() => undefined)
+    await world.found(name).catch(() => undefined)
+  }
+  return finished(task)
+}
+
+const withoutSnapshots = stages.filter((stage) => !stage.endsWith('save-snapshots'))
+
+it.each<[what: string, hands: Partial<Hands>, law: string]>([
+  ['removes a member while another one is unhealthy', { remove: withoutGate }, 'law 2'],
+  ['removes all at once', { remove: allAtOnce }, 'law 2'],
+  ['replaces members that are only down', { isLost: (cluster, host) => !cluster.isHealthy(host) }, 'law 4'],
+  ['sets data aside before the member is removed', { stages: [...stages].reverse() }, 'law 5'],
+  ['forgets to give members their votes', { join: withoutVote }, 'law 8'],
+  ['gives votes to members without data', { join: withoutPatience }, 'law 12'],
+  ['adds members with a vote', { join: withoutLearner }, 'law 12'],
+  ['never has members save raft snapshots', { stages: withoutSnapshots }, 'law 17'],
+  ['leaves members that work with old members', { isLost: (_, { life }) => life === undefined }, 'law 17'],
+])(
+  'an engine that %s is caught',
+  async (_, hands, law) => {
+    const details = await fc.check(
+      fc.asyncProperty(memberScenarios, async (scenario) => {
+        const { violations } = await simulateMembers(scenario, hands)
+        return !violations.some((violation) => violation.startsWith(law))
+      }),
+      { numRuns: 2_000, seed: SEED, endOnFailure: true },
+    )
+    expect(details.failed).toBe(true)
+  },
+  120_000,
+)
