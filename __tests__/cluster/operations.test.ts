@@ -21,6 +21,14 @@ describe('the words of the input operation', () => {
     expect(operationWord(operationAndMode(word))).toBe(word)
   })
 
+  it.each<readonly [OperationWord, string, string]>([
+    ['restore', 'restore-keys', 'do'],
+    ['plan-restore', 'restore-keys', 'plan'],
+    ['destroy', 'destroy', 'do'],
+  ])('%s with restore-keys asks for %s, to %s it', (word, operation, mode) => {
+    expect(operationAndMode(word, true)).toEqual({ operation, mode })
+  })
+
   it('are no others, not even what every object has', () => {
     for (const text of ['', 'upgrade', 'constructor', 'Deploy']) expect(isOperationWord(text)).toBe(false)
   })

@@ -62,6 +62,11 @@ describe('a renewal', () => {
     expect(cluster.hosts.map(({ process }) => process?.pid)).toEqual(processes)
   })
 
+  it('keeps every pair through a soak that is longer than all other waits', async () => {
+    const { go } = renewing()
+    expect((await go({ policy: { soakMs: POLICY.timeoutMs + 120_000 } })).rolled).toHaveLength(3)
+  })
+
   it('stops at the first pair that is refused, has it reverted, and touches no other', async () => {
     const { go, calls, cluster } = renewing()
     const failure = await failureOf(go({ prove: refusing('etcd-3') }))

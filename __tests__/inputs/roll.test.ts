@@ -7,6 +7,11 @@ const HYBRID = await identityToRecipient(await generateHybridIdentity())
 const RECIPIENT = 'age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p'
 
 describe('what is said of changing a running cluster', () => {
+  it('takes a snapshot-dir beside data-dir whose name begins like it', () => {
+    const dirs = { 'data-dir': '/var/lib/etcd', 'snapshot-dir': '/var/lib/etcd-backups' }
+    expect(readWith({ ...deploy, ...dirs }).desired.snapshot.dir).toBe('/var/lib/etcd-backups')
+  })
+
   it('has defaults', () => {
     const { roll, snapshot, expectPlan } = readWith(deploy).desired
     expect(roll).toEqual({

@@ -178,9 +178,12 @@ step('a roll whose runner is killed is completed by the next run', async () => {
   await expectNothingLeft()
 })
 
-step('a member whose data is wiped is replaced', async () => {
+step('a member whose data is wiped is replaced, once its host reaches the others', async () => {
   const [first, second, third] = await memberIds()
-  await lab.on(3, WIPE)
+  await lab.on(3, `${WIPE}; ip route add blackhole ${cluster.addresses[1]}`)
+  const refused = await cluster.go('plan')
+  expect(findingsOf(refused)).toContainEqual(finding('peer-unreachable', cluster.name(3), cluster.name(2)))
+  await lab.on(3, 'ip route flush type blackhole')
   passed(await cluster.underWrites(() => cluster.go('deploy'), [1, 2]))
   expect(await memberIds()).toEqual([first, second, expect.not.stringMatching(`^${third}$`)])
   await expectThreeVoters()
@@ -258,19 +261,25 @@ step('a lost quorum is refused, until force-new-cluster names the member that is
   await cluster.expectNoWriteLost()
 })
 
-step('destroy needs the ID of the cluster, removes the service and sets the data aside', async () => {
-  await expectNoSecretIn(lab, cluster.published)
-  const confirm = await clusterId()
-  const plan = await cluster.look('plan-destroy')
-  const refused = await changingNothing(lab, () => cluster.go('destroy', { confirm: 'c0ffee' }))
-  expect([refused.exitCode, refused.outputs['failure']]).toEqual([1, expect.stringContaining(confirm)])
-  succeeded(await cluster.go('destroy', { ...approving(plan), confirm }))
-  const left = 'pgrep -x etcd; find /etc/systemd/system -name "etcd*"; ls -d /var/lib/etcd/member; true'
-  expect(await onAll(lab, left)).toEqual(thrice(''))
-  const setAside = await onAll(lab, `ls /var/lib/etcd/member.removed-${confirm}-*`)
-  expect(setAside).toEqual(thrice('snap\nwal'))
-  await expectNoSecretIn(lab, cluster.published, [])
-})
+step(
+  'destroy needs the ID of the cluster, keeps to its plan, removes the service and sets the data aside',
+  async () => {
+    await expectNoSecretIn(lab, cluster.published)
+    const confirm = await clusterId()
+    const plan = await cluster.look('plan-destroy')
+    const refused = await changingNothing(lab, () => cluster.go('destroy', { confirm: 'c0ffee' }))
+    expect([refused.exitCode, refused.outputs['failure']]).toEqual([1, expect.stringContaining(confirm)])
+    const approved = { ...approving(plan), confirm }
+    const { outputs } = await cluster.go('destroy', { ...approved, 'remove-data': 'true' })
+    expect(outputs).toMatchObject({ changed: 'false', failure: expect.stringContaining('expect-plan') })
+    succeeded(await cluster.go('destroy', approved))
+    const left = 'pgrep -x etcd; find /etc/systemd/system -name "etcd*"; ls -d /var/lib/etcd/member; true'
+    expect(await onAll(lab, left)).toEqual(thrice(''))
+    const setAside = await onAll(lab, `ls /var/lib/etcd/member.removed-${confirm}-*`)
+    expect(setAside).toEqual(thrice('snap\nwal'))
+    await expectNoSecretIn(lab, cluster.published, [])
+  },
+)
 
 step('every operation has passed at least once', () => {
   const all = OPERATION_WORDS.flatMap((word) => [operationName(word, false), operationName(word, true)])

@@ -1,0 +1,46 @@
+import { describe, expect, it } from 'vitest'
+import { compact } from '../../../src/apply/stages/defrag.js'
+import { convergedWorld, names } from '../../plan/world.js'
+import { type Answer, hostsThat } from '../context.fixture.js'
+
+/** Compacts a cluster at `revision`, whose members all give `answer`. Returns who was asked for which revision. */
+const compactAt = async (revision: string, answer: Answer = {}): Promise<readonly string[]> => {
+  const asked: string[] = []
+  const { context } = hostsThat((member, { args = [] }) => {
+    asked.push(`${member} ${args.find((word) => /^\d+$/.test(word))}`)
+    return answer
+  })
+  const cluster = convergedWorld.cluster!
+  const statuses = names.map((member) => ({
+    member,
+    revision,
+    version: '',
+    storageVersion: '',
+    isLeader: false,
+  }))
+  await compact(
+    names.map((member) => ({ member, reason: '' })),
+    { ...context, observed: { ...convergedWorld, cluster: { ...cluster, statuses } } },
+  )
+  return asked
+}
+
+describe('a compaction', () => {
+  it('asks each member for a later revision than the one before, as etcd waits for no other', async () => {
+    expect(await compactAt('100')).toEqual([`${names[0]} 98`, `${names[1]} 99`, `${names[2]} 100`])
+  })
+
+  it('asks for no revision below the first', async () => {
+    expect(await compactAt('1')).toEqual([`${names[2]} 1`])
+  })
+
+  it('goes on where an earlier run has compacted', async () => {
+    const stderr = 'Error: etcdserver: mvcc: required revision has been compacted\n'
+    expect(await compactAt('100', { code: 1, stderr })).toHaveLength(3)
+  })
+
+  it('stops at a member that does not confirm it', async () => {
+    const compacting = compactAt('100', { code: 1, stderr: 'Error: context deadline exceeded\n' })
+    await expect(compacting).rejects.toMatchObject({ facts: { member: names[0] } })
+  })
+})
