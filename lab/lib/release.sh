@@ -22,9 +22,9 @@ release_list() {
 release_want() {
   ! release_is_settled "$1" || return 0
   case $1 in
-    *\?) (release_ensure "${1%?}") || {
+    *\?) release_fetch "${1%?}" || {
       [ -n "$NO_COMPILE" ] || touch "$(release_mark "$1")"
-      say "etcd ${1%?}: done without"
+      say "etcd ${1%?}: done without; see $STATE/releases/${1%?}.log"
     } ;;
     *) release_ensure "$1" ;;
   esac
@@ -43,24 +43,31 @@ RELEASE_MISSING_MINUTES=720
 release_mark() { echo "$STATE/releases/${1%\?}.missing"; }
 
 release_ensure() {
-  local version=$1 work source
+  ! release_fetch "$1" || return 0
+  tail -n 5 "$STATE/releases/$1.log" >&2
+  die "etcd $1 can be had neither from upstream, nor as a Debian package, nor with Go; see $STATE/releases/$1.log"
+}
+
+# Fails if no source has the release.
+release_fetch() {
+  local version=$1 work source sources=(upstream debian)
+  [ -n "$NO_COMPILE" ] || sources+=(go)
   [[ $version =~ ^[0-9]+\.[0-9]+\.[0-9]+$ ]] || die "'$version' is no etcd version; write it like 3.5.16"
   ! release_is_there "$version" || return 0
   work=$STATE/releases/work
-  for source in upstream debian go; do
+  for source in "${sources[@]}"; do
     rm -rf "$work"
     mkdir -p "$work/out"
     say "etcd $version: trying $source"
     if "release_from_$source" "$version" "$work" >"$STATE/releases/$version.log" 2>&1; then
       echo "$source" >"$STATE/releases/$version.source"
       chmod -R a+rX "$work/out"
-      mv "$work/out" "$MIRROR_DIR/v$version"
+      mv "$work/out" "$MIRROR_DIR/v$version" || die "etcd $version cannot be put into $MIRROR_DIR"
       rm -rf "$work" "$(release_mark "$version")"
       return 0
     fi
   done
-  tail -n 5 "$STATE/releases/$version.log" >&2
-  die "etcd $version can be had neither from upstream, nor as a Debian package, nor with Go; see $STATE/releases/$version.log"
+  return 1
 }
 
 # The functions below run with errexit off (they are conditions), hence the chains of &&.
@@ -106,7 +113,6 @@ release_from_debian() {
 
 release_from_go() {
   local version=$1 work=$2
-  [ -z "$NO_COMPILE" ] || { echo "--no-compile was given"; return 1; }
   command -v go >/dev/null || { echo "there is no go on PATH"; return 1; }
   mkdir -p "$work/module" "$work/bin"
   (
