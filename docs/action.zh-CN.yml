@@ -30,7 +30,7 @@ inputs:
   operation: >-
     `deploy`：新建或更新集群，只修改有差异的部分，最后检查每个 endpoint。`plan`：显示 `deploy` 将要做什么，并给出供 `expect-plan` 使用的
     SHA-256，不做任何修改。`health`：检查每个 endpoint，不做任何修改；只要有一个不健康就失败。`backup`：在一个健康的成员上创建快照，校验后保留，不重启任何成员。`defrag`：逐个成员回收数据库中未使用的空间，leader
-    最后。`snapshots`：列出所有主机上的快照。`restore`：用快照中的数据在这些主机上建立集群。`destroy`：停止并禁用所有成员，把数据移到一旁保留。`plan-backup`、`plan-defrag`、`plan-restore` 和 `plan-destroy` 只显示将要做什么。
+    最后。`snapshots`：列出所有主机上的快照。`restore`：用快照中的数据在这些主机上建立集群。`restore-keys`：把快照中的部分 key 写回运行中的集群。`destroy`：停止并禁用所有成员，把数据移到一旁保留。`plan-backup`、`plan-defrag`、`plan-restore`、`plan-restore-keys` 和 `plan-destroy` 只显示将要做什么。
   hosts: >-
     集群成员，每行一个：`ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [leave]`。ADDRESS 是 etcd 监听并对外通告（advertise）的地址（IPv4、IPv6
     或域名）。NAME 默认为 `etcd-ADDRESS`。只有 SSH 的地址、用户或端口不同时才需要 `ssh=`。对运行中的集群，新增一行即增加一个成员；行尾写 `leave`
@@ -163,7 +163,8 @@ inputs:
   # 快照
   snapshot: '`deploy` 何时创建快照。`auto`：改变版本之前，以及增减成员之前。`always`：其他滚动更新之前也创建。`never`：不创建。'
   snapshot-dir: 主机上保存快照的目录。
-  snapshot-keep: 在该目录中保留的本集群快照数量。新快照通过校验后，才会删除旧快照。
+  snapshot-keep: >-
+    在该目录中保留的本集群快照数量。新快照通过校验后，才会删除旧快照。不填时，沿用上一次为本集群给出的数量；如果没有，`backup` 保留 5 个，其他操作不会删除 `backup` 创建的快照。
   snapshot-download: 将快照复制到 runner 上的这个目录，路径见输出 `snapshot-file`。不填时，快照只保存在主机上。
   snapshot-encrypt-to: >-
     age 公钥（`age1…`，每行一个）。runner 上的快照副本会用它们加密，从不以明文落盘，因此可以作为构件（artifact）上传。
@@ -179,8 +180,11 @@ inputs:
     Secret。用于解密 `restore-from` 文件的 age 私钥，即 `age-keygen` 写出的文本（也接受 base64 编码）。解密后的快照从不写入 runner 的磁盘。
   allow-unhashed-snapshot: >-
     `true`：允许 `restore` 使用末尾没有 etcd 校验值的数据库，例如 `member/snap/db` 的副本。这类文件即使损坏也可能无法发现。
-  restore-keys: key 的前缀，每行一个。设置后，`restore` 保持集群运行，只写入这些前缀下快照中有而集群中没有的 key。
+  restore-keys: 操作 `restore-keys` 使用的 key 前缀，每行一个，或写成 JSON 列表。只写入这些前缀下快照中有而集群中没有的 key。设置后，`restore` 的行为与之相同。
   restore-overwrite: '`true`：`restore-keys` 也会覆盖与快照不同的值。'
+  restore-leases: >-
+    如何处理快照中带租约（lease）的 key，例如锁和 leader key。`keep`：恢复它们。`revoke`：不恢复；`restore` 在允许客户端连接之前撤销这些租约。不填时，`restore`
+    保留它们并给出警告，`restore-keys` 只列出而不写入。
   remove-data: '`true`：`destroy` 删除成员的数据，而不是移到一旁保留。'
 
   # 碎片整理

@@ -16,8 +16,9 @@ inputs:
       nothing. `health` checks every endpoint, changes nothing, and fails unless all are healthy. `backup` takes a
       snapshot of a healthy member, verifies and keeps it, and restarts nothing. `defrag` reclaims unused space in the
       databases, one member at a time, the leader last. `snapshots` lists the snapshots on all hosts. `restore` makes the
-      hosts a cluster with the data of a snapshot. `destroy` stops and disables all members, and sets their data aside.
-      `plan-backup`, `plan-defrag`, `plan-restore` and `plan-destroy` show what these would do.
+      hosts a cluster with the data of a snapshot. `restore-keys` writes single keys of a snapshot into the running
+      cluster. `destroy` stops and disables all members, and sets their data aside. `plan-backup`, `plan-defrag`,
+      `plan-restore`, `plan-restore-keys` and `plan-destroy` show what these would do.
     default: deploy
   hosts:
     description: >-
@@ -298,8 +299,10 @@ inputs:
     description: Directory on the host for snapshots.
     default: /var/backups/etcd
   snapshot-keep:
-    description: Number of snapshots of the cluster to keep there. Older ones are removed once the new one is verified.
-    default: '5'
+    description: >-
+      Number of snapshots of the cluster to keep there. Older ones are deleted once the new one is verified. If omitted,
+      the number that was last given for this cluster counts. If there is none, `backup` keeps 5, and other operations
+      delete no snapshot that a backup took.
   snapshot-download:
     description: >-
       Directory on the runner to copy the snapshot to; the `snapshot-file` output has its path. If omitted, it stays on
@@ -336,11 +339,16 @@ inputs:
     default: 'false'
   restore-keys:
     description: >-
-      Key prefixes, one per line. `restore` then keeps the cluster running, and only writes the keys with these prefixes
-      that the snapshot has and the cluster lacks.
+      Key prefixes for the operation `restore-keys`, one per line or as a JSON list. It writes the keys with these
+      prefixes that the snapshot has and the cluster lacks. `restore` does the same if this is set.
   restore-overwrite:
     description: '`true` makes `restore-keys` also replace values that differ from those in the snapshot.'
     default: 'false'
+  restore-leases:
+    description: >-
+      What happens to the snapshot's keys that have a lease, such as locks and leader keys. `keep` brings them back.
+      `revoke` leaves them out: `restore` revokes their leases before clients are let in. If omitted, `restore` keeps
+      them with a warning, and `restore-keys` lists them and does not write them.
   remove-data:
     description: '`true` makes `destroy` delete the data of the members instead of setting it aside.'
     default: 'false'

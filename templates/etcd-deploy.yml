@@ -29,9 +29,9 @@ spec:
         changes nothing. `health` checks every endpoint, changes nothing, and fails unless all are healthy. `backup`
         takes a snapshot of a healthy member, verifies and keeps it, and restarts nothing. `defrag` reclaims unused
         space in the databases, one member at a time, the leader last. `snapshots` lists the snapshots on all hosts.
-        `restore` makes the hosts a cluster with the data of a snapshot. `destroy` stops and disables all members, and
-        sets their data aside. `plan-backup`, `plan-defrag`, `plan-restore` and `plan-destroy` show what these would
-        do."
+        `restore` makes the hosts a cluster with the data of a snapshot. `restore-keys` writes single keys of a snapshot
+        into the running cluster. `destroy` stops and disables all members, and sets their data aside. `plan-backup`,
+        `plan-defrag`, `plan-restore`, `plan-restore-keys` and `plan-destroy` show what these would do."
       default: deploy
     hosts:
       description: "The members, one per line: `ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [leave]`. ADDRESS is what etcd
@@ -257,8 +257,10 @@ spec:
       description: Directory on the host for snapshots.
       default: /var/backups/etcd
     snapshot-keep:
-      description: Number of snapshots of the cluster to keep there. Older ones are removed once the new one is verified.
-      default: "5"
+      description: Number of snapshots of the cluster to keep there. Older ones are deleted once the new one is verified. If
+        omitted, the number that was last given for this cluster counts. If there is none, `backup` keeps 5, and other
+        operations delete no snapshot that a backup took.
+      default: ""
     snapshot-download:
       description: Directory on the runner to copy the snapshot to; the `snapshot-file` output has its path. If omitted, it
         stays on the host only.
@@ -286,12 +288,17 @@ spec:
         `member/snap/db`. Damage in such a file can go unnoticed."
       default: "false"
     restore-keys:
-      description: Key prefixes, one per line. `restore` then keeps the cluster running, and only writes the keys with these
-        prefixes that the snapshot has and the cluster lacks.
+      description: Key prefixes for the operation `restore-keys`, one per line or as a JSON list. It writes the keys with
+        these prefixes that the snapshot has and the cluster lacks. `restore` does the same if this is set.
       default: ""
     restore-overwrite:
       description: "`true` makes `restore-keys` also replace values that differ from those in the snapshot."
       default: "false"
+    restore-leases:
+      description: "What happens to the snapshot's keys that have a lease, such as locks and leader keys. `keep` brings them
+        back. `revoke` leaves them out: `restore` revokes their leases before clients are let in. If omitted, `restore`
+        keeps them with a warning, and `restore-keys` lists them and does not write them."
+      default: ""
     remove-data:
       description: "`true` makes `destroy` delete the data of the members instead of setting it aside."
       default: "false"
@@ -392,6 +399,7 @@ spec:
     ETCD_DEPLOY_ALLOW_UNHASHED_SNAPSHOT: '$[[ inputs.allow-unhashed-snapshot ]]'
     ETCD_DEPLOY_RESTORE_KEYS: '$[[ inputs.restore-keys ]]'
     ETCD_DEPLOY_RESTORE_OVERWRITE: '$[[ inputs.restore-overwrite ]]'
+    ETCD_DEPLOY_RESTORE_LEASES: '$[[ inputs.restore-leases ]]'
     ETCD_DEPLOY_REMOVE_DATA: '$[[ inputs.remove-data ]]'
     ETCD_DEPLOY_DEFRAG_THRESHOLD: '$[[ inputs.defrag-threshold ]]'
     ETCD_DEPLOY_RECOVER_SPACE: '$[[ inputs.recover-space ]]'

@@ -326,7 +326,7 @@ export const takeSnapshot = async (
     const prefix = snapshotPrefix(status.clusterId)
     const name = snapshotName(status.clusterId, now, revision)
     const record = { ...checked, release: status.version, proven: proven !== undefined }
-    const deleted = await keepSnapshot(session, { dir, saved, name, prefix, keep, record })
+    const deleted = await keepSnapshot(session, { dir, saved, name, prefix, keep: keep ?? 5, record })
     return {
       member: session.member,
       path: `${dir}/${name}`,

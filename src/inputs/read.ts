@@ -153,10 +153,11 @@ export const readSnapshot = (form: Form): SnapshotPolicy | undefined => {
     const rule = 'is for the copy on the runner, and there is none without snapshot-download'
     form.fault('snapshot-encrypt-to', { value: '', rule, example: 'snapshot-download: backups' })
   }
+  const keep = form.askOr('snapshot-keep', integer(1, 1000, '5'), undefined)
   return ifComplete<SnapshotPolicy>({
     when: form.ask('snapshot', oneOf(['auto', 'always', 'never'])),
     dir,
-    keep: form.ask('snapshot-keep', integer(1, 1000, '5')),
+    ...(keep !== undefined && { keep }),
     download: form.askOr('snapshot-download', good, ''),
     encryptTo,
     verify: form.ask('snapshot-verify', oneOf(['digest', 'restore'])),

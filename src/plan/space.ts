@@ -131,7 +131,7 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
       host.snapshotDir,
       snapshotOf !== undefined,
       spaceForSnapshot(snapshotOf ?? 0, snapshot.verify) +
-        (snapshotOf ?? 0) * (Math.min(rolls, snapshot.keep) - 1),
+        (snapshotOf ?? 0) * (Math.min(rolls, snapshot.keep ?? 5) - 1),
       2,
       whySnapshot(planned),
     ),
