@@ -16,8 +16,9 @@ const JOB: Readonly<Record<string, Described>> = {
 /** Of several lines, which an input of a component cannot hold: these come from variables of the project, of type File. */
 const FROM_VARIABLES: readonly InputName[] = [...SECRET_INPUTS, 'ssh-known-hosts']
 
-/** Their variables are for the shell that runs them, not for GitLab to fill in. */
-const HOOKS: readonly string[] = [
+/** A `$` in these belongs to a command, a key or a value of etcd, and is not for GitLab to fill in. */
+const VERBATIM: readonly string[] = [
+  'restore-keys',
   'before-member',
   'after-member',
   'ssh-proxy-command',
@@ -34,7 +35,7 @@ export const gitlabTemplate = (yaml: string): string => {
   }
   const variables = handed.map(([name]) => {
     const value = `'$[[ inputs.${name} ]]'`
-    return `    ${variableOf(name)}: ${HOOKS.includes(name) ? `{ value: ${value}, expand: false }` : value}`
+    return `    ${variableOf(name)}: ${VERBATIM.includes(name) ? `{ value: ${value}, expand: false }` : value}`
   })
   return [
     '# Made from action.yml by script/generate. How to use it: docs/other-ci.md',

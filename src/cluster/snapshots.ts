@@ -1,4 +1,5 @@
 /** The vocabulary of stored snapshots, and of the operations that use them. */
+import type { UnclearLine } from './prefixes.js'
 
 /** The snapshot that `restore-from` asks for. */
 export type RestoreFrom =
@@ -21,8 +22,12 @@ export interface RestoreAsked {
   readonly allowUnhashed: boolean
   /** Prefixes of the keys that are written into the running cluster; none: the whole cluster is restored. */
   readonly keys: readonly string[]
+  /** Those of `keys` that can be read in other ways too; absent if there are none. */
+  readonly unclear?: readonly UnclearLine[]
   /** Keys whose values differ are written too. */
   readonly overwrite: boolean
+  /** What happens to keys that have a lease; absent if `restore-leases` is not set. */
+  readonly leases?: 'keep' | 'revoke'
 }
 
 /** The request to destroy a cluster. */

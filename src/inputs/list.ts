@@ -72,7 +72,7 @@ const EXAMPLE = '["192.168.1.1", "192.168.1.2"]'
 const STRINGIFIED_OBJECT = /^(?:Array|Object|\[object \w+\](?:,\[object \w+\])*|System\.Object\[\])$/
 
 /** Lines that only frame a list: a Markdown fence, YAML's document markers, Excel's `sep=`. */
-const MARK = /^\s*(?:`{3,}[\w-]*|~{3,}[\w-]*|---|\.{3}|sep=.?)\s*$/i
+export const MARK = /^\s*(?:`{3,}[\w-]*|~{3,}[\w-]*|---|\.{3}|sep=.?)\s*$/i
 
 /**
  * Converts a list that another program printed to plain items: JSON (`toJSON(...)`, `terraform output
@@ -110,7 +110,8 @@ const unpackListPerLine = (text: string): Parsed<string> | undefined => {
     : good(plain.flatMap((one) => (one.ok ? [one.value] : [])).join('\n'))
 }
 
-const tryParseJson = (text: string): unknown => {
+/** Returns the value of a JSON text, or undefined for any other text. */
+export const tryParseJson = (text: string): unknown => {
   try {
     return JSON.parse(text)
   } catch {
@@ -178,7 +179,7 @@ export const findNameColumn = (rows: readonly (readonly string[])[]): Fault | un
 }
 
 /** The separators within a line: a comma, or what a Chinese keyboard or a spreadsheet produces instead. */
-const BETWEEN_ITEMS = /[,;，；、]/
+export const BETWEEN_ITEMS = /[,;，；、]/
 
 /** The separator of etcd's flags. Values may contain commas, so only a comma before the next flag counts. */
 export const BETWEEN_FLAGS = /[,，、]\s*(?=--[a-z])/
@@ -187,7 +188,7 @@ export const BETWEEN_FLAGS = /[,，、]\s*(?=--[a-z])/
 const PADDING = /[\s\p{Cf},;，；、]/u
 
 /** No cluster has this many of anything, and parsing more would only take long. */
-const MAX_ITEMS = 10_000
+export const MAX_ITEMS = 10_000
 
 /** The valid items of a list, and the faults of the others. */
 export interface ParsedList<T> {
