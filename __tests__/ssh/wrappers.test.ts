@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { isHarmless } from '../../src/host/harmless.js'
+import sh from '../../src/host/sh.json'
 import { Failure } from '../../src/failure.js'
 import type { Command, CommandResult, HostSession } from '../../src/ssh/port.js'
 import { withCancellation, withTranscript } from '../../src/ssh/wrappers.js'
@@ -90,8 +92,8 @@ const told = async (
 ): Promise<readonly string[]> => {
   const lines: string[] = []
   const session = { member: 'etcd-1', run } as unknown as HostSession
-  const full = { label: 'read facts', script: 'secret script', timeoutMs: 1, ...command }
-  await withTranscript(session, (line) => void lines.push(line.replace(/\d+ ms/, 'N ms')))
+  const full = { label: 'read facts', script: sh['service-state'], timeoutMs: 1, ...command }
+  await withTranscript(session, (line) => void lines.push(line.replace(/\d+ ms/, 'N ms')), isHarmless)
     .run(full)
     .catch(() => undefined)
   return lines
@@ -119,10 +121,18 @@ describe('a transcript', () => {
     ])
   })
 
-  it("does not tell users' data", async () => {
-    expect(await told({ userData: true }, () => result({ stdout: 'c2VjcmV0' }))).toContain(
+  it.each([
+    ['pages of the log and the database', sh.remains],
+    ['rows of the database', sh['member-rows']],
+    ['a raft snapshot, which has the keys of the v2 API', sh['raft-snapshot']],
+    ['the journal', sh['service-journal']],
+    ['what a script prints that nobody has judged', 'cat "$1"'],
+  ])('does not show %s', async (_, script) => {
+    const lines = await told({ script }, () => result({ stdout: 'c2VjcmV0', stderr: 'bad row' }))
+    expect(lines.slice(1)).toEqual([
       'etcd-1:   > 8 characters that are not shown',
-    )
+      'etcd-1:   ! 7 characters that are not shown',
+    ])
   })
 
   it('cuts long lines and long output', async () => {

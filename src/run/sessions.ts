@@ -1,6 +1,7 @@
 import { everyoneIn } from '../cluster/desired.js'
 import { OPERATIONS } from '../cluster/operations.js'
 import { Failure, errorSentence } from '../failure.js'
+import { isHarmless } from '../host/harmless.js'
 import { holdLock } from '../host/lock.js'
 import { environmentWithCredentials, startCommand } from '../runner/shell.js'
 import { isUnreachable } from '../ssh/connect-failure.js'
@@ -69,7 +70,9 @@ const connectToHosts = (
     try {
       const opened = await untilAborted(opening, run.signal)
       const { debugging, debug } = run.ci
-      const sessions = debugging ? opened.map((session) => withTranscript(session, debug)) : opened
+      const sessions = debugging
+        ? opened.map((session) => withTranscript(session, debug, isHarmless))
+        : opened
       for (const { member, target } of sessions) run.ci.info(`${member}: logged in as ${target}`)
       return sessions
     } catch (error) {

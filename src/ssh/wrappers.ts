@@ -52,10 +52,14 @@ const MAX_LINES = 30
 const MAX_LINE_LENGTH = 300
 
 /**
- * Wraps a session so that each command is logged with its label, arguments, exit status and output. Never
- * logs stdin, which may be secret, or output that is user data.
+ * Wraps a session so that each command is logged with its label, arguments and exit status. Never logs stdin,
+ * and logs output only if `isHarmless` says so: hosts hold keys and the cluster's data.
  */
-export const withTranscript = (session: HostSession, log: (line: string) => void): HostSession => {
+export const withTranscript = (
+  session: HostSession,
+  log: (line: string) => void,
+  isHarmless: (command: Command) => boolean,
+): HostSession => {
   const say = (line: string): void => log(`${session.member}: ${stripControls(line)}`)
   return {
     ...session,
@@ -65,7 +69,7 @@ export const withTranscript = (session: HostSession, log: (line: string) => void
       try {
         const result = await session.run(command)
         say(`${describeCommand(command)}: exit ${result.code} after ${took()}`)
-        outputLines(command, result).forEach(say)
+        outputLines(result, isHarmless(command)).forEach(say)
         return result
       } catch (error) {
         say(
@@ -98,11 +102,11 @@ const describeCommand = ({ label, args = [], stdin }: Command): string =>
 const formatArgument = (text: string): string =>
   /^[\w./:=@%+,-]+$/.test(text) ? truncate(text) : `'${truncate(text)}'`
 
-/** Returns the transcript lines for a command's stdout and stderr, without user data. */
-const outputLines = (command: Command, { stdout, stderr }: CommandResult): readonly string[] => [
-  ...(command.userData ? [`  > ${stdout.length} characters that are not shown`] : firstLines(stdout, '  > ')),
-  ...firstLines(stderr, '  ! '),
-]
+/** Returns the transcript lines for a command's stdout and stderr, or only for their lengths. */
+const outputLines = ({ stdout, stderr }: CommandResult, isShown: boolean): readonly string[] =>
+  Object.entries({ '  > ': stdout, '  ! ': stderr }).flatMap(([mark, text]) =>
+    isShown || text === '' ? firstLines(text, mark) : [`${mark}${text.length} characters that are not shown`],
+  )
 
 /** Returns the first non-empty lines of a text, each after `mark`, and the number of omitted ones. */
 const firstLines = (text: string, mark: string): readonly string[] => {

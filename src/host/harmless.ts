@@ -1,0 +1,31 @@
+/** Says whose output the debug log may show. Everybody who can read a repository can read its job logs. */
+import type { Command } from '../ssh/port.js'
+import sh from './sh.json'
+
+/**
+ * The scripts that print only states, sizes, paths and the errors of system tools. A script must not be
+ * listed if it reads a database, a log, a key, a journal, a unit, or the environment of a process.
+ */
+const HARMLESS: ReadonlySet<string> = new Set([
+  sh['activate-release'],
+  sh['check-snapshot'],
+  sh.correct,
+  sh.directories,
+  // It asks etcd about members, health and alarms. Keys are read by other scripts.
+  sh.etcdctl,
+  sh['free-room'],
+  sh['keep-snapshot'],
+  sh['make-user'],
+  sh['prepare-snapshot'],
+  sh['prune-releases'],
+  sh.reach,
+  sh['release-installed'],
+  sh['service-state'],
+  sh['start-service'],
+  sh['stop-service'],
+  sh['sync-times'],
+  sh['upload-release'],
+])
+
+/** Checks whether a command is known to print neither secrets nor data of the cluster's users. */
+export const isHarmless = ({ script }: Command): boolean => HARMLESS.has(script)
