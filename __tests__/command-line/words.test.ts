@@ -122,3 +122,22 @@ describe('what is asked for', () => {
     expect([...readWords(words).flags.keys()]).toEqual(['operation'])
   })
 })
+
+it.each(['hardening', 'local-http-listener'])(
+  '%s is a switch, although action.yml has no default',
+  (name) => {
+    expect(readWords([`--${name}`, `--no-${name}`])).toMatchObject({
+      flags: new Map([[name, ['true', 'false']]]),
+      faults: [],
+    })
+  },
+)
+
+it.each([
+  [['--json', 'TRUE'], { json: true, faults: [] }],
+  [['--exit-code=True'], { exitCode: true, faults: [] }],
+  [['--json=False'], { json: false, faults: [] }],
+  [['--json=yes'], { faults: [{ word: '--json' }] }],
+])('the value of a switch of the command is used or refused: %j', (words, read) =>
+  expect(readWords(['plan', ...words])).toMatchObject(read),
+)

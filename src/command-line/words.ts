@@ -1,11 +1,11 @@
 import { parseArgs } from 'node:util'
 import { OPERATION_WORDS, isOperationWord } from '../cluster/operations.js'
 import action from '../inputs/action.json'
-import { type GivenFlags, closestWord } from '../inputs/table.js'
+import { type GivenFlags, closestWord, defaultOf, INPUT_NAMES } from '../inputs/table.js'
 
 /** Inputs that are true or false: as flags, `--canary` and `--no-canary`. */
 export const SWITCHES: ReadonlySet<string> = new Set(
-  action.inputs.filter(({ default: text }) => text === 'true' || text === 'false').map(({ name }) => name),
+  INPUT_NAMES.filter((name) => ['true', 'false'].includes(defaultOf(name))),
 )
 
 /** The only one of OWN_FLAGS that takes a value. */
@@ -88,10 +88,16 @@ export const readWords = (words: readonly string[]): CommandLine => {
     flags.delete(name)
     return value
   }
+  const takeOwnSwitch = (name: keyof typeof OWN_FLAGS): boolean => {
+    const value = takeOwnFlag(name)?.toLowerCase() ?? 'false'
+    if (value !== 'true' && value !== 'false')
+      faults.push({ word: `--${name}`, rule: 'has a value that is neither true nor false' })
+    return value === 'true'
+  }
   const help = takeOwnFlag('help') !== undefined
   const options = {
-    json: takeOwnFlag('json') === 'true',
-    exitCode: takeOwnFlag('exit-code') === 'true',
+    json: takeOwnSwitch('json'),
+    exitCode: takeOwnSwitch('exit-code'),
     resultsDir: takeOwnFlag(RESULTS_DIR) ?? '',
   }
   return help

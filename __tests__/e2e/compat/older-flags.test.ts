@@ -1,0 +1,44 @@
+import { execFileSync } from 'node:child_process'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { readWords } from '../../../src/command-line/words.js'
+import { openSource } from '../../../src/inputs/source.js'
+import { olderAction, RELEASED } from '../support/older-action.js'
+
+/** Returns the help of a released commit, which lists its operations and flags. */
+const helpOf = async (commit: string): Promise<string> => {
+  const older = await olderAction(commit)
+  try {
+    return execFileSync(process.execPath, [join(older.options.dist, 'index.js'), '--help'], {
+      env: {},
+    }).toString()
+  } finally {
+    await older.remove()
+  }
+}
+
+/** Returns every way to write a flag that a line of the help offers. */
+const spellings = (line: string): readonly (readonly string[])[] => {
+  const [, negation, name, value] = /^ {2}--(\[no-\])?([a-z0-9-]+)(?: (@?[A-Z]+))?/.exec(line) ?? []
+  if (name === undefined) return []
+  // Both values of a switch may be written out too.
+  const text = value === '@FILE' ? '@file' : 'false'
+  return [
+    ...(value ? [] : [[`--${name}`]]),
+    ...(negation ? [[`--no-${name}`]] : []),
+    ...(value || negation ? [[`--${name}`, text], [`--${name}=${text}`]] : []),
+  ]
+}
+
+test.each(RELEASED)('every flag of %s is still read, in each of its spellings', async (commit) => {
+  const help = await helpOf(commit)
+  const all = help.split('\n').flatMap(spellings)
+  expect(all.length).toBeGreaterThan(100)
+  const problems = all.flatMap(
+    (words) =>
+      openSource({ env: {}, commandLine: readWords(words), plugin: false, readFile: () => 'text' }).problems,
+  )
+  expect(problems).toEqual([])
+  for (const [, word] of help.matchAll(/^ {2}etcd-deploy ([a-z][a-z-]*) /gm))
+    expect(readWords([word!]).asksFor, word).not.toBe('unknown')
+})
