@@ -1,13 +1,15 @@
 #!/usr/bin/env node
+import { isatty } from 'node:tty'
 import { version } from '../package.json'
-import { detectSystem } from './ci/port.js'
+import { detectSystem, isInCi } from './ci/port.js'
 import { answerWithoutRun } from './command-line/help.js'
 import { readWords } from './command-line/words.js'
 import { whyTooOld } from './old-node.js'
 
 const commandLine = readWords(process.argv.slice(2))
 const bare = process.argv.length === 2 && detectSystem(process.env) === 'command-line'
-const { text, code } = answerWithoutRun(commandLine, { bare, env: process.env, version })
+const atTerminal = isatty(0) && !isInCi(process.env)
+const { text, code } = answerWithoutRun(commandLine, { bare, atTerminal, env: process.env, version })
 const tooOld = whyTooOld(process.versions.node, typeof URL.canParse === 'function')
 if (tooOld !== undefined) {
   console.error(process.env['GITHUB_ACTIONS'] === 'true' ? `::error::${tooOld}` : tooOld)

@@ -126,10 +126,8 @@ const runOperation = async (job: Job) => {
 const readJobInputs = ({ system, source, startedAt, ci }: Job): Inputs => {
   if (system !== 'github') for (const warning of source.warnings) ci.warning(warning)
   const inputs = readInputs(source.read, process.env, startedAt, {
-    problems: source.problems,
+    ...source,
     secrets: system === 'github' ? BY_WORKFLOW : BY_VARIABLE,
-    from: source.from,
-    variables: source.variables,
   })
   const knownHosts = source.from['ssh-known-hosts']
   if (knownHosts && source.read('hosts') !== '') ci.info(`Host keys are checked against ${knownHosts}.`)

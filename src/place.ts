@@ -1,7 +1,8 @@
-import { homedir, tmpdir } from 'node:os'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { holdsResults } from './ci/files.js'
-import type { System } from './ci/port.js'
+import { isInCi, type System } from './ci/port.js'
+import { inHome } from './inputs/source.js'
 import type { RunPlace } from './run/run.js'
 
 /** The environment of a run, and the location of its results. */
@@ -32,7 +33,7 @@ export const detectPlace = (
     return { runUrl: githubRunUrl(env), actor, agentSocket, cacheDir, tempDir, resultsDir: tempDir }
   }
   // The cache is in the user's home, because another user could create a predictable folder in /tmp first.
-  const cacheDir = join(env['XDG_CACHE_HOME'] || join(env['HOME'] || homedir(), '.cache'), 'etcd-deploy')
+  const cacheDir = join(env['XDG_CACHE_HOME'] || inHome('~/.cache', env), 'etcd-deploy')
   return {
     runUrl: firstVariableSet(env, ['CI_JOB_URL', 'CI_PIPELINE_URL', 'DRONE_BUILD_LINK', 'BUILD_URL']),
     actor: firstVariableSet(env, [
@@ -46,18 +47,10 @@ export const detectPlace = (
     cacheDir,
     tempDir: join(cacheDir, 'temp'),
     resultsDir:
-      resultsDir ||
-      env['ETCD_DEPLOY_RESULTS_DIR'] ||
-      (isInCi(system, env) || holdsResults(startedIn) ? startedIn : undefined),
+      inHome(resultsDir || env['ETCD_DEPLOY_RESULTS_DIR'] || '', env) ||
+      (system !== 'command-line' || isInCi(env) || holdsResults(startedIn) ? startedIn : undefined),
   }
 }
-
-/**
- * Checks whether a CI system runs the command, and so expects results in the working directory. Jenkins does
- * not set `CI`.
- */
-const isInCi = (system: System, env: NodeJS.ProcessEnv): boolean =>
-  system !== 'command-line' || Boolean(env['CI'] || env['JENKINS_URL'] || env['BUILD_URL'])
 
 /** Returns the first non-empty value of these variables, or an empty string. */
 const firstVariableSet = (env: NodeJS.ProcessEnv, names: readonly string[]): string =>

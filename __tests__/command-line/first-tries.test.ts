@@ -75,7 +75,12 @@ const readFile = (path: string): string => {
  */
 const answerTo = (typed: string): string => {
   const commandLine = readWords(typed.split(' ').filter((word) => word !== ''))
-  const { text } = answerWithoutRun(commandLine, { bare: typed === '', env: ENV, version: 'X.Y.Z' })
+  const { text } = answerWithoutRun(commandLine, {
+    bare: typed === '',
+    atTerminal: false,
+    env: ENV,
+    version: 'X.Y.Z',
+  })
   if (text !== '') return text
   const fallbacks = { 'ssh-known-hosts': () => userKnownHosts(ENV, readFile) }
   const source = openSource({ env: ENV, commandLine, plugin: false, readFile, fallbacks })

@@ -46,14 +46,14 @@ describe('the help text', () => {
 })
 
 const tell = (words: readonly string[], env: NodeJS.ProcessEnv = {}, bare = words.length === 0) =>
-  answerWithoutRun(readWords(words), { bare, env, version: '1.2.3' })
+  answerWithoutRun(readWords(words), { bare, atTerminal: false, env, version: '1.2.3' })
 
 describe('what is told without a run', () => {
   it('is how to go on, in a few lines, where there is not a word, and the exit status says that nothing was done', () => {
     const { text, code } = tell([])
     expect(code).toBe(2)
     expect(text).toContain('Usage: etcd-deploy OPERATION')
-    expect(text.split('\n').length).toBeLessThan(18)
+    expect(text.split('\n').length).toBeLessThan(20)
   })
 
   it.each([[{ ETCD_DEPLOY_HOSTS: 'a' }], [{ INPUT_HOSTS: 'a' }]])(
@@ -62,6 +62,25 @@ describe('what is told without a run', () => {
       expect(tell([], env)).toEqual({ text: '', code: 0 })
     },
   )
+
+  it.each([
+    [[], { ETCD_DEPLOY_HOSTS: 'a' }, 2],
+    [['--json'], { ETCD_DEPLOY_HOSTS: 'a' }, 2],
+    [['--version', '3.6.15', '--hosts', 'a'], {}, 2],
+    [['deploy'], { ETCD_DEPLOY_HOSTS: 'a' }, 0],
+    [['--operation=deploy'], { ETCD_DEPLOY_HOSTS: 'a' }, 0],
+    [[], { ETCD_DEPLOY_HOSTS: 'a', ETCD_DEPLOY_OPERATION: 'health' }, 0],
+    [['init'], {}, 0],
+  ])('is the usage at a terminal, unless an operation is named: %j %j', (words, env, code) => {
+    const told = answerWithoutRun(readWords(words), {
+      bare: words.length === 0,
+      atTerminal: true,
+      env,
+      version: '',
+    })
+    expect(told).toEqual({ code, text: code === 0 ? '' : expect.stringMatching(/^Usage: /) })
+    expect(tell(words, env)).toEqual({ code: 0, text: '' })
+  })
 
   it('is nothing where a CI system has started us', () => {
     expect(tell([], {}, false)).toEqual({ text: '', code: 0 })

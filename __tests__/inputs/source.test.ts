@@ -4,9 +4,10 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { readAction } from '../../script/generators/action-tables.js'
 import { readWords } from '../../src/command-line/words.js'
+import { readInputs } from '../../src/inputs/read.js'
 import { openSource, readTextFile, type Source } from '../../src/inputs/source.js'
 import { HIDDEN_INPUTS, INPUT_NAMES, renderProblem, variableOf } from '../../src/inputs/table.js'
-import { ACTION_YML } from './setting.js'
+import { ACTION_YML, deploy, now } from './setting.js'
 
 interface Given {
   readonly env?: Record<string, string>
@@ -159,6 +160,51 @@ it.each([
 ])('a file that is empty is named, as what was to write it may have failed: %o', (given, warning) =>
   expect(sourceOf(given).warnings).toEqual([warning]),
 )
+
+describe('a flag that is given and empty', () => {
+  const env = Object.fromEntries(Object.entries(deploy).map(([name, text]) => [variableOf(name), text]))
+  const reading = (typed: string, more = {}) => {
+    const source = sourceOf({ env: { ...env, ...more }, words: typed.split(' '), files: { empty: '\n' } })
+    return () => readInputs(source.read, {}, now, source)
+  }
+
+  it.each([
+    ['restore --restore-from=latest --confirm=1 --restore-keys=', 'restore-keys'],
+    ['restore --restore-from=latest --confirm=1 --restore-keys=@empty', 'restore-keys'],
+    ['plan-restore --restore-from=latest --restore-keys=', 'restore-keys'],
+    ['deploy --expect-plan=', 'expect-plan'],
+    ['backup --snapshot-download=copies --snapshot-encrypt-to=@empty', 'snapshot-encrypt-to'],
+  ])('is refused where it would choose the drastic way: %s', (typed, input) =>
+    expect(reading(typed)).toThrow(`- ${input} is given, but empty`),
+  )
+
+  it.each([
+    'deploy --etcd-args= --wal-dir= --expect-cluster-id= --restore-keys=',
+    'plan --expect-plan=',
+    'backup --snapshot-encrypt-to=',
+    'restore --restore-from=latest --restore-keys= --restore-keys=/a/',
+  ])('counts as omitted elsewhere, as scripts that pass every flag expect: %s', (typed) =>
+    expect(reading(typed)).not.toThrow(),
+  )
+
+  it('is not what an empty variable is, which GitLab sets for every input', () =>
+    expect(reading('restore --restore-from=latest', { ETCD_DEPLOY_RESTORE_KEYS: '' })).not.toThrow())
+
+  it('is named in a warning', () =>
+    expect(sourceOf({ words: ['--etcd-args', ''] }).warnings).toEqual(['--etcd-args is given, but empty']))
+})
+
+it.each([
+  ['snapshot-download', '~/backups', '/home/ann/backups'],
+  ['restore-from', '~/etcd.db', '/home/ann/etcd.db'],
+  ['archive', '~/etcd-{version}.tar.gz', '/home/ann/etcd-{version}.tar.gz'],
+  ['hosts', '@~/hosts', '192.0.2.1'],
+  ['snapshot-download', './~/a', './~/a'],
+  ['restore-keys', '~/a', '~/a'],
+] as const)('~/ is the home folder in a path on the runner: --%s=%s', (name, value, read) => {
+  const given = { env: { HOME: '/home/ann' }, files: { '/home/ann/hosts': '192.0.2.1' } }
+  expect(sourceOf({ ...given, words: [`--${name}=${value}`] }).read(name)).toBe(read)
+})
 
 describe('variables with our prefix that belong to no input', () => {
   it('tells which variable of ours an input was taken from', () => {

@@ -67,3 +67,7 @@ export const detectSystem = (env: NodeJS.ProcessEnv): System => {
   if (env['CI'] === 'woodpecker' || env['DRONE'] === 'true') return 'woodpecker'
   return 'command-line'
 }
+
+/** Checks whether any CI system runs the command, also one that is not known here. Jenkins does not set `CI`. */
+export const isInCi = (env: NodeJS.ProcessEnv): boolean =>
+  detectSystem(env) !== 'command-line' || Boolean(env['CI'] || env['JENKINS_URL'] || env['BUILD_URL'])

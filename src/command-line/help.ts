@@ -310,13 +310,18 @@ export interface Answer {
 export interface Invocation {
   /** The program was started without arguments, and not by a CI system. */
   readonly bare: boolean
+  /** A person has started it: its standard input is a terminal, and no CI system is detected. */
+  readonly atTerminal: boolean
   readonly env: NodeJS.ProcessEnv
   /** The version of this program. */
   readonly version: string
 }
 
-/** Answers what needs no run: help, our version, a completion, and a bare call, which does nothing. */
-export const answerWithoutRun = (commandLine: CommandLine, { bare, env, version }: Invocation): Answer => {
+/** Answers what needs no run: help, our version, a completion, and a call that names no work. */
+export const answerWithoutRun = (
+  commandLine: CommandLine,
+  { bare, atTerminal, env, version }: Invocation,
+): Answer => {
   const { asksFor, about } = commandLine
   if (asksFor === 'help') return helpAbout(about)
   if (asksFor === 'unknown') {
@@ -331,11 +336,11 @@ export const answerWithoutRun = (commandLine: CommandLine, { bare, env, version 
       ? usageError(`completion needs the name of a shell: ${SHELL_NAMES.join(', ')}`)
       : success(script)
   }
-  // A call without arguments is a run if variables set inputs.
-  if (bare && !INPUT_NAMES.some((name) => env[variableOf(name)] || env[`INPUT_${name.toUpperCase()}`])) {
-    return { text: usageText(), code: 2 }
-  }
-  return success('')
+  const isSet = (name: InputName): boolean =>
+    commandLine.flags.has(name) || Boolean(env[variableOf(name)] || env[`INPUT_${name.toUpperCase()}`])
+  // In a pipeline, inputs without an operation are a deploy. A person who types that wants to know more.
+  const namesNoWork = atTerminal ? !isSet('operation') : bare && !INPUT_NAMES.some(isSet)
+  return asksFor === 'run' && namesNoWork ? { text: usageText(), code: 2 } : success('')
 }
 
 const OPERATIONS_HINT = `the operations are ${OPERATION_WORDS.join(', ')}, and etcd-deploy --help lists the flags`

@@ -14,6 +14,7 @@ import { type Form, ifComplete } from './form.js'
 import { saysNone } from './layout.js'
 import { isWithin, oneOf, integer, durationUpTo, parseSan, parseSubject } from './parse.js'
 import { whyNoPem, cleanPem } from './secret-text.js'
+import { inHome } from './source.js'
 import { bad, good, type Parsed, emptySecret } from './table.js'
 
 /** The variables that name a job's workspace, from which CI systems show, keep or upload files. */
@@ -67,7 +68,7 @@ const parseClient = (text: string): Parsed<ClientAsked> => {
     return bad(text, 'contains more than one NAME=FOLDER; each goes on a line of its own', EXAMPLE)
   const [rule] = checkSubject([['CN', name]])
   return rule === undefined
-    ? good({ name, folder: resolve(folder) })
+    ? good({ name, folder: resolve(inHome(folder)) })
     : bad(text, `has a NAME that cannot be the CN of a certificate: ${rule}`, EXAMPLE)
 }
 

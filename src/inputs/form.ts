@@ -112,6 +112,8 @@ export interface Form {
   text(input: InputName): string
   /** Checks whether an input has a text of its own. */
   isSet(input: InputName): boolean
+  /** Checks whether a flag or a file gives an input without any text, which differs from omitting it. */
+  isGivenEmpty(input: InputName): boolean
   /** Parses an input that must not be empty. Returns undefined after recording a problem. */
   ask<T>(input: InputName, parse: Parser<T>): T | undefined
   /** Parses an optional input. Returns `empty` if it is empty, and undefined after recording a problem. */
@@ -135,7 +137,11 @@ export interface Form {
 const MIN_SECRET_LENGTH = 4
 
 /** Creates a Form that reads each input at most once, and keeps secrets out of the problems it records. */
-export const openForm = (read: ReadInput, secrets: SecretWords = BY_WORKFLOW): Form => {
+export const openForm = (
+  read: ReadInput,
+  secrets: SecretWords = BY_WORKFLOW,
+  givenEmpty: readonly InputName[] = [],
+): Form => {
   const texts = new Map<InputName, string>()
   const problems: InputProblem[] = []
   const doubts: InputProblem[] = []
@@ -191,6 +197,7 @@ export const openForm = (read: ReadInput, secrets: SecretWords = BY_WORKFLOW): F
     secrets,
     text,
     isSet: (input) => givenText(input) !== '',
+    isGivenEmpty: (input) => givenEmpty.includes(input),
     ask: <T>(input: InputName, parse: Parser<T>): T | undefined => {
       if (text(input) === '') fault(input, { value: '', rule: EMPTY, example: secrets.handedOn(input) })
       return askOr(input, parse, undefined)

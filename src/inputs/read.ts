@@ -39,7 +39,7 @@ import {
 } from './parse.js'
 import { readGoneMembers, readRecovery } from './restore.js'
 import { gatherSecrets, type Secrets } from './secrets.js'
-import type { ReadInput } from './source.js'
+import type { ReadInput, Source } from './source.js'
 import { readProxyCommand, checkSshCertificate, readSsh, readSshDefaults, type SshNeeds } from './ssh.js'
 import {
   didYouMean,
@@ -245,6 +245,24 @@ export interface InputOrigins {
   readonly from?: Readonly<Partial<Record<string, string>>>
   /** The variables that inputs were taken from, by the inputs' names. */
   readonly variables?: Readonly<Partial<Record<string, string>>>
+  /** The inputs that a flag or a file gives without any text. */
+  readonly empty?: Source['empty']
+}
+
+/**
+ * Reports flags that are given and empty where omitting them would do something more drastic. That is what
+ * `--expect-plan "$DIGEST"` becomes if the variable is not set.
+ */
+const rejectEmptyGuards = (form: Form, asked: Asked | undefined): void => {
+  const guards = [
+    ['restore-keys', asked?.operation === 'restore', 'the whole cluster would be replaced'],
+    ['expect-plan', asked?.mode === 'do', 'any plan would be carried out'],
+    ['snapshot-encrypt-to', form.isSet('snapshot-download'), 'the copy would not be encrypted'],
+  ] as const
+  for (const [input, applies, otherwise] of guards) {
+    const rule = `is given, but empty, so ${otherwise}; if that is what you want, omit it`
+    if (applies && form.isGivenEmpty(input)) form.fault(input, { value: '', rule, example: '' })
+  }
 }
 
 /** Reads the inputs that `Desired` has a field for only if they are set. */
@@ -279,6 +297,7 @@ const readSshAccess = (form: Form, defaults: SshDefaults, needs: SshNeeds, now: 
 const readDesired = (form: Form, env: RunnerEnvironment, now: Date) => {
   const word = form.ask('operation', oneOf(OPERATION_WORDS))
   const asked = word && operationAndMode(word, form.isSet('restore-keys'))
+  rejectEmptyGuards(form, asked)
   const sshDefaults = readSshDefaults(form)
   const ports = readPorts(form)
   const hosts = readMembers(form, asked, sshDefaults, ports)
@@ -333,9 +352,9 @@ export const readInputs = (
   read: ReadInput,
   env: RunnerEnvironment,
   now: Date,
-  { problems: handedOver = [], secrets, from = {}, variables = {} }: InputOrigins = {},
+  { problems: handedOver = [], secrets, from = {}, variables = {}, empty }: InputOrigins = {},
 ): Inputs => {
-  const form = openForm(read, secrets)
+  const form = openForm(read, secrets, empty)
   const { desired, sshProxy, authority, issuer, client } = readDesired(form, env, now)
   // This only validates it. `wantsSummary` reads the value, which is needed even if other inputs are invalid.
   form.ask('summary', parseBoolean)

@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync } from 'node:fs'
 import { homedir } from 'node:os'
-import { basename, isAbsolute, join } from 'node:path'
+import { basename, isAbsolute } from 'node:path'
 import { parseKnownHosts } from '../ssh/known-hosts.js'
 import {
   DEFAULTS,
@@ -28,9 +28,9 @@ export interface Source {
   readonly from: Readonly<Partial<Record<string, string>>>
   /** Variables of ours that inputs were taken from, by the inputs' names. */
   readonly variables: Readonly<Partial<Record<string, string>>>
-  /**
-   * Sentences about files that are empty, and about variables that have our prefix and belong to no input.
-   */
+  /** The inputs that a flag or a file gives, but without any text. Empty variables count as not set. */
+  readonly empty: readonly InputName[]
+  /** Sentences about empty flags and files, and about variables with our prefix that belong to no input. */
   readonly warnings: readonly string[]
 }
 
@@ -57,6 +57,17 @@ export interface SourceOptions {
   readonly fallbacks?: Readonly<Partial<Record<InputName, () => FallbackFile | undefined>>>
 }
 
+/** Expands a leading `~/`. YAML never does that, and a shell not after `=` or `@`. */
+export const inHome = (path: string, env: { readonly HOME?: string | undefined } = process.env): string =>
+  path.replace(/^~(?=\/|$)/, () => env.HOME || homedir())
+
+/** The inputs whose whole text may be a path on the runner. */
+const RUNNER_PATHS: ReadonlySet<InputName> = new Set([
+  'archive',
+  'snapshot-download',
+  'restore-from',
+] as const)
+
 /** The prefix of the variables that hold a plugin's settings. */
 const PLUGIN = 'PLUGIN_'
 
@@ -74,12 +85,12 @@ export const openSource = ({ env, commandLine, plugin, readFile, fallbacks = {} 
   const problems: InputProblem[] = commandLine.faults.map(({ word, rule }) =>
     problem(word || 'the command line', rule),
   )
-  const emptyFiles: string[] = []
-  const fileText = (input: string, path: string): string => {
+  // What was to fill a file or a shell's variable may have failed, which would silently drop a setting.
+  const blanks: { readonly name: InputName; readonly warning: string }[] = []
+  const fileText = (name: InputName, input: string, path: string): string => {
     try {
       const text = readFile(path)
-      // The step that writes the file may have failed, which would silently empty a list of flags or names.
-      if (text.trim() === '') emptyFiles.push(`${input} names a file that is empty: ${path}`)
+      if (text.trim() === '') blanks.push({ name, warning: `${input} names a file that is empty: ${path}` })
       return text
     } catch (error) {
       const { code = String(error) } = error as NodeJS.ErrnoException
@@ -88,18 +99,22 @@ export const openSource = ({ env, commandLine, plugin, readFile, fallbacks = {} 
     }
   }
   const flagText = (name: InputName, value: string): string => {
-    if (value.startsWith('@')) return fileText(`--${name}`, value.slice(1))
+    if (value.startsWith('@')) return fileText(name, `--${name}`, inHome(value.slice(1), env))
+    if (value.trim() === '') blanks.push({ name, warning: `--${name} is given, but empty` })
     if (HIDDEN_INPUTS.has(name) && value !== '') problems.push(secretOnCommandLine(name))
     return value
   }
-  const variableText = (variable: string): string | undefined => {
+  const variableText = (name: InputName, prefix?: string): string | undefined => {
+    const variable = variableOf(name, prefix)
     const value = env[variable]
     // GitLab's variables of type File: the value is the path of a file that is named as the variable.
-    return value && isAbsolute(value) && basename(value) === variable ? fileText(variable, value) : value
+    return value && isAbsolute(value) && basename(value) === variable
+      ? fileText(name, variable, value)
+      : value
   }
   const variables: Partial<Record<string, string>> = {}
   const ownVariable = (name: InputName): string | undefined => {
-    const text = variableText(variableOf(name))
+    const text = variableText(name)
     if (text) variables[name] = variableOf(name)
     return text || undefined
   }
@@ -109,7 +124,7 @@ export const openSource = ({ env, commandLine, plugin, readFile, fallbacks = {} 
       ?.map((value) => flagText(name, value))
       .join('\n') ??
     env[`INPUT_${name.toUpperCase()}`] ??
-    ((plugin && variableText(variableOf(name, PLUGIN))) || ownVariable(name))
+    ((plugin && variableText(name, PLUGIN)) || ownVariable(name))
 
   const from: Partial<Record<string, string>> = {}
   const foundText = (name: InputName): string | undefined => {
@@ -118,8 +133,12 @@ export const openSource = ({ env, commandLine, plugin, readFile, fallbacks = {} 
     return found?.text
   }
   const texts = Object.fromEntries(
-    INPUT_NAMES.map((name) => [name, given(name) ?? foundText(name) ?? DEFAULTS.get(name) ?? '']),
+    INPUT_NAMES.map((name) => {
+      const text = given(name) ?? foundText(name) ?? DEFAULTS.get(name) ?? ''
+      return [name, RUNNER_PATHS.has(name) ? inHome(text.trim(), env) : text]
+    }),
   )
+  const read = fromRecord(texts)
   const unknown = (prefix: string): string[] =>
     Object.keys(env).filter((name) => name.startsWith(prefix) && !isInputVariable(name, prefix))
   for (const name of commandLine.flags.keys()) {
@@ -135,12 +154,13 @@ export const openSource = ({ env, commandLine, plugin, readFile, fallbacks = {} 
     problems.push(problem(setting, rule))
   }
   return {
-    read: fromRecord(texts),
+    read,
     problems,
     from,
     variables,
+    empty: blanks.map(({ name }) => name).filter((name) => read(name) === ''),
     warnings: [
-      ...emptyFiles,
+      ...blanks.map(({ warning }) => warning),
       ...unknown(VARIABLE_PREFIX)
         .filter((name) => !NO_INPUT.test(name))
         .map((name) => `${name} matches no input and is ignored${suggestVariable(name) || '.'}`),
@@ -221,7 +241,7 @@ export const userKnownHosts = (
   env: NodeJS.ProcessEnv,
   readFile: (path: string) => string,
 ): FallbackFile | undefined => {
-  const path = join(env['HOME'] || homedir(), '.ssh', 'known_hosts')
+  const path = inHome('~/.ssh/known_hosts', env)
   try {
     const lines = readFile(path)
       .split('\n')
