@@ -64,6 +64,20 @@ describe('readRequest', () => {
     })
   })
 
+  it('takes answers as a terminal gives them', async () => {
+    writeFileSync(join(home, 'my key'), openSshKey('ed25519'))
+    const hosts = ['192.0.2.1-3', '192.0.2.1, 192.0.2.1', '192.0.2.1\n192.0.2.2\n192.0.2.3']
+    for (const dragged of [`'${home}/my key'`, `${home}/my\\ key`]) {
+      const answers = [...hosts, 'root\nroot', '', dragged, '', 'self-hosted, linux', '', 'etcd-staging', '']
+      expect(await request([], answering(answers))).toMatchObject({
+        given: { hosts: hosts[2], 'ssh-user': 'root' },
+        inputFiles: { 'ssh-private-key': join(home, 'my key') },
+        runsOn: 'self-hosted, linux',
+        workflowPath: join(home, 'repo/.github/workflows/etcd-staging.yml'),
+      })
+    }
+  })
+
   it.each([
     ['--keys-dir=keys', 'inside the repository'],
     ['--keys-dir=~/link/keys', 'inside the repository'],

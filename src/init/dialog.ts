@@ -7,7 +7,7 @@ import { visible } from '../text.js'
 export interface Dialog {
   readonly print: (text: string) => void
   /** Reads one answer; a secret one is not echoed. Undefined if there is no terminal. */
-  readonly prompt: ((question: string, kind?: 'secret') => Promise<string>) | undefined
+  readonly prompt: ((question: string, kind?: Question['kind']) => Promise<string>) | undefined
 }
 
 /** The person pressed Ctrl-C or Ctrl-D at a question. */
@@ -17,7 +17,13 @@ export class Cancelled extends Failure {
   }
 }
 
-/** Returns a prompt that reads from a terminal, with line editing. It rejects with Cancelled. */
+/** The lines of one paste reach the program within this time of each other. No person types that fast. */
+const PASTE_MS = 50
+
+/**
+ * Returns a prompt that reads from a terminal, with line editing. Lines that are pasted together are one
+ * answer. It rejects with Cancelled.
+ */
 export const terminalPrompt =
   (input: Readable, output: Writable): NonNullable<Dialog['prompt']> =>
   (question, kind) =>
@@ -25,17 +31,29 @@ export const terminalPrompt =
       const isSecret = kind === 'secret'
       const echo = isSecret ? new Writable({ write: (_chunk, _encoding, done) => done() }) : output
       const reader = createInterface({ input, output: echo, terminal: true, historySize: 0 })
+      const lines: string[] = []
+      let timer: NodeJS.Timeout | undefined
       const cancel = (): void => {
+        clearTimeout(timer)
         output.write('\n')
         reject(new Cancelled())
       }
-      reader.once('close', cancel)
-      if (isSecret) output.write(visible(question))
-      reader.question(visible(question), (answer) => {
+      const finish = (): void => {
+        // The last line of a paste often has no end, and waits for Enter.
+        if (reader.line !== '') return
         reader.off('close', cancel).close()
         if (isSecret) output.write('\n')
-        resolve(answer.trim())
+        resolve(lines.join('\n').trim())
+      }
+      reader.once('close', cancel).on('line', (line) => {
+        lines.push(line)
+        reader.setPrompt('')
+        clearTimeout(timer)
+        timer = setTimeout(finish, PASTE_MS)
       })
+      if (isSecret) output.write(visible(question))
+      reader.setPrompt(visible(question))
+      reader.prompt()
     })
 
 export interface Question {
@@ -46,7 +64,8 @@ export interface Question {
   readonly suggested: string
   /** Throws Failure if the answer cannot be used. */
   readonly check: (answer: string) => void
-  readonly kind?: 'secret'
+  /** A secret is not echoed, and only a list may have several lines. */
+  readonly kind?: 'secret' | 'list'
 }
 
 /**
@@ -64,6 +83,8 @@ export const ask = async (
   for (;;) {
     const answer = (await prompt(`${text}${suggested && ` [${suggested}]`}: `, kind)) || suggested
     try {
+      if (kind !== 'list' && answer.includes('\n'))
+        throw new Failure({ what: 'several lines were pasted', next: 'answer with one line' })
       check(answer)
       return answer
     } catch (error) {

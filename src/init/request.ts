@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs'
-import { homedir } from 'node:os'
 import { dirname, join, relative, resolve } from 'node:path'
 import { type CommandLine, INIT_FLAGS } from '../command-line/words.js'
 import { Failure, errorSentence } from '../failure.js'
@@ -9,7 +8,7 @@ import { parseHostLine, parseLogin } from '../inputs/parse-host.js'
 import { isWithin } from '../inputs/parse.js'
 import { type Inputs, readInputs } from '../inputs/read.js'
 import { secretTexts } from '../inputs/secrets.js'
-import { openSource, readTextFile, userKnownHosts } from '../inputs/source.js'
+import { inHome, openSource, readTextFile, userKnownHosts } from '../inputs/source.js'
 import {
   BY_VARIABLE,
   defaultOf,
@@ -79,6 +78,7 @@ export const readRequest = async (commandLine: CommandLine, around: Surroundings
   if (dialog.prompt === undefined) requireFlags(flagged, env)
   const hosts = await ask(dialog, {
     text: 'Addresses of the hosts, with commas',
+    kind: 'list',
     given: flagged.hosts,
     suggested: '',
     check: checkHosts,
@@ -105,7 +105,9 @@ export const readRequest = async (commandLine: CommandLine, around: Surroundings
   secretTexts((name) => given[name] ?? '').forEach(around.keepSecret)
   const [first] = parseForLook(given, env).desired.members
   const flaggedFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) =>
-    value.startsWith('@') && more.length === 0 ? [[name, resolve(cwd, value.slice(1))] as const] : [],
+    value.startsWith('@') && more.length === 0
+      ? [[name, resolve(cwd, inHome(value.slice(1), env))] as const]
+      : [],
   )
   return {
     given,
@@ -186,6 +188,10 @@ const checkHosts = (text: string): void => {
   if (faults.length > 0) throw faultsFailure('hosts', faults)
   if (values.length === 0)
     throw new Failure({ what: 'hosts is empty (example: 192.168.1.1, 192.168.1.2, 192.168.1.3)' })
+  const twice = values.find(
+    ({ address }, index) => values.findIndex((one) => one.address === address) < index,
+  )
+  if (twice) throw new Failure({ what: `${twice.address} is listed more than once` })
   if (values.some(({ leaves }) => leaves))
     throw new Failure({
       what: 'init describes a cluster as it is',
@@ -193,12 +199,12 @@ const checkHosts = (text: string): void => {
     })
 }
 
-/** Makes a path absolute, and expands `~/`: no shell has seen an answer. */
+/**
+ * Makes a path absolute. No shell has seen an answer, so it may begin with `~/`, or have the quotes or
+ * backslashes that a terminal adds to a file that is dragged into it.
+ */
 const absolutePath = (path: string, { env, cwd }: Surroundings): string =>
-  resolve(
-    cwd,
-    path.replace(/^~(?=\/|$)/, () => env['HOME'] || homedir()),
-  )
+  resolve(cwd, inHome(/^(['"])(.+)\1$/.exec(path)?.[2] ?? path.replaceAll('\\ ', ' '), env))
 
 const AGENT = 'agent'
 
@@ -268,7 +274,12 @@ const askJobSettings = async ({ flags }: CommandLine, dialog: Dialog) => {
       /^(?:[\w.:-]+\/[\w./:-]+@[\w./-]+|\.\/[\w./-]*)$/,
       'OWNER/REPO@REF',
     ),
-    runsOn: await askFor('runs-on', 'Label of a runner that reaches the hosts', ...word),
+    runsOn: await askFor(
+      'runs-on',
+      'Label of a runner that reaches the hosts',
+      /^\w[\w.-]*(?:, *\w[\w.-]*)*$/,
+      'a label of letters, digits, dots and dashes, or several with commas',
+    ),
     environment: await askFor('environment', 'GitHub environment for the secrets', ...word),
   }
 }
@@ -276,22 +287,23 @@ const askJobSettings = async ({ flags }: CommandLine, dialog: Dialog) => {
 /** Asks where the workflow and the keys go. The suggested folder for keys is named after `address`. */
 const askPaths = async ({ flags }: CommandLine, address: string, around: Surroundings) => {
   const { dialog, cwd, env } = around
+  const usual = join(repositoryRoot(cwd) ?? realPath(cwd), INIT_FLAGS.workflow.default)
+  // GitHub runs only YAML files in its own folder, so a bare name means a file there.
+  const workflowAt = (path: string): string =>
+    /^[\w-]+$/.test(path) ? join(dirname(usual), `${path}.yml`) : absolutePath(path, around)
   const workflow = await ask(dialog, {
     text: 'Workflow file to write',
     given: flags.get('workflow')?.at(-1),
-    suggested: relative(
-      realPath(cwd),
-      join(repositoryRoot(cwd) ?? realPath(cwd), INIT_FLAGS.workflow.default),
-    ),
+    suggested: relative(realPath(cwd), usual),
     check: (path) => {
-      if (isTaken(absolutePath(path, around)))
+      if (isTaken(workflowAt(path)))
         throw new Failure({
           what: `${path} exists, and init overwrites no file`,
           next: 'choose another name (--workflow)',
         })
     },
   })
-  const workflowPath = absolutePath(workflow, around)
+  const workflowPath = workflowAt(workflow)
   const configDir = absolutePath(env['XDG_CONFIG_HOME'] || '~/.config', around)
   const keys = await ask(dialog, {
     text: 'Folder for keys, outside the repository',

@@ -49,7 +49,7 @@ export const renderWorkflow = ({ uses, runsOn, environment }: InitRequest, input
       [name, name === 'ssh-known-hosts' ? '${{ vars.SSH_KNOWN_HOSTS }}' : BY_WORKFLOW.example(name)] as const,
   )
   const job = {
-    'runs-on': runsOn,
+    'runs-on': runsOn.includes(',') ? runsOn.split(/, */) : runsOn,
     environment,
     concurrency: environment,
     steps: [{ uses, with: Object.fromEntries([...literal, ...stored]) }],

@@ -50,6 +50,7 @@ const whyNotHostName = (text: string): string | undefined => {
   if (text.includes(':')) return 'looks like an IPv6 address but is not a valid one'
   if (text.includes('/')) return 'contains a slash; an address goes here, not a network or a path'
   if (text.endsWith('.')) return 'ends with a dot; remove it'
+  if (/^\d+(?:\.\d+){3}-\d+$/.test(text)) return 'is a range; write out each address'
   const labels = text.toLowerCase().split('.')
   if (/^(?:\d+|0x[0-9a-f]*)$/.test(labels.at(-1) ?? ''))
     return 'looks like an IPv4 address but is not a valid one'

@@ -1,0 +1,32 @@
+import { PassThrough } from 'node:stream'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { Cancelled, terminalPrompt } from '../../src/init/dialog.js'
+
+beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] }))
+afterEach(() => void vi.useRealTimers())
+
+/** Asks one question, and types each piece a second after the one before. */
+const typed = async (pieces: readonly string[], kind?: 'secret') => {
+  const [input, output] = [new PassThrough(), new PassThrough()]
+  const answer = terminalPrompt(input, output)('Hosts: ', kind).catch((error: unknown) => error)
+  for (const piece of pieces) {
+    input.write(piece)
+    await new Promise(setImmediate)
+    await vi.advanceTimersByTimeAsync(1000)
+  }
+  return { answer: await answer, shown: String(output.read()) }
+}
+
+it.each([
+  ['one line', ['a, ', 'b\r'], 'a, b'],
+  ['pasted lines', ['a\rb\rc\r'], 'a\nb\nc'],
+  ['pasted lines from Windows', ['a\r\nb\r\nc\r\n'], 'a\nb\nc'],
+  ['pasted lines whose last one waits for Enter', ['a\nb\nc', '\r'], 'a\nb\nc'],
+])('the answer is all of %s', async (_, pieces, answer) =>
+  expect(await typed(pieces)).toMatchObject({ answer }),
+)
+
+it('a secret is not echoed', async () =>
+  expect(await typed(['hunter22\r'], 'secret')).toEqual({ answer: 'hunter22', shown: 'Hosts: \n' }))
+
+it('Ctrl-D cancels', async () => expect((await typed(['\x04'])).answer).toBeInstanceOf(Cancelled))
