@@ -110,6 +110,8 @@ export interface StepPlan {
   readonly files?: readonly FileChange[]
   /** The part of this step in a change of the CA; absent if there is none. */
   readonly caStep?: CaStep
+  /** What clients will notice, one sentence each. It is not part of the digest. */
+  readonly clientEffects?: readonly string[]
   /** Facts worth knowing before the step is carried out. */
   readonly notes?: readonly string[]
   /** Problems that should be fixed, but do not stop the step. */

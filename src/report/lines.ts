@@ -67,6 +67,7 @@ export const describeOpenEnd = (reason: string): string =>
 const stepLines = (plan: ReadyShown): readonly string[] => [
   ...describeImpact(plan).map(({ about, text }) => `  ${about}: ${text}`),
   ...stageLines(plan.stages).map(({ mark, title, reason }) => `  ${mark} ${title}: ${reason}`),
+  ...mergeSentences(plan.clientEffects ?? []).map((effect) => `  clients will notice: ${effect}`),
   ...mergeSentences(plan.notes ?? []).map((note) => `  note: ${note}`),
   ...fileChanges(plan.files ?? [], allMemberNames(plan.stages)).flatMap(({ title, diff }) => [
     `  ${title}`,

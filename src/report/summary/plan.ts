@@ -68,6 +68,9 @@ const stepDetails = (plan: ReadyShown): readonly Piece[] => [
     ['Change', 'What', 'Why'],
     stageLines(plan.stages).map(({ mark, title, reason }) => [mark, title, reason]),
   ),
+  ...(plan.clientEffects?.length
+    ? [block('**What clients will notice:**'), list(mergeSentences(plan.clientEffects))]
+    : []),
   ...(plan.notes === undefined ? [] : [block('**Good to know:**'), list(mergeSentences(plan.notes))]),
   ...fileDiffs(fileChanges(plan.files ?? [], allMemberNames(plan.stages))),
 ]

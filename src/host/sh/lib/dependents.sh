@@ -1,0 +1,85 @@
+# Keeps the units that depend on etcd running. systemd passes a stop or restart of a service on to the units
+# that name it in Requires=, Requisite=, BindsTo= or PartOf=, but never a start (systemd.unit(5)).
+#
+# A script calls `note_dependents SERVICE` before it stops or restarts etcd, and `start_dependents SERVICE`
+# once it has asked systemd to start it. The note is the file `dependents` in the state folder, which is
+# `$state` if the script sets that. So it outlasts the run and a reboot. Without such units nothing is written.
+
+. lib/private-way.sh
+. lib/own-state.sh
+
+# Sets $_note to the path of a service's note.
+find_note() { _note=${state:-/var/lib/etcd-deploy/$1}/dependents; }
+
+# Prints the running units that would stop with a service, also through other units, nearest first.
+dependents() (
+  set -f
+  set -- "$1.service"
+  first=$1 seen=" $1 "
+  while [ $# -gt 0 ]; do
+    unit=$1 kind='' active='' job=''
+    shift
+    for word in $(systemctl show -p Type,ActiveState,Job,RequiredBy,RequisiteOf,BoundBy,ConsistsOf,PropagatesStopTo -- "$unit"); do
+      case $word in
+        Type=*) kind=${word#*=} ;;
+        ActiveState=*) active=${word#*=} ;;
+        Job=*) job=${word#*=} ;;
+        *)
+          word=${word#*=}
+          # systemd quotes a name that has a backslash.
+          case $word in \"*) word=$(printf '%s\n' "$word" | sed 's/"//g; s/\\\\/\\/g') ;; esac
+          case $word in etcd-deploy-*) continue ;; *.*) ;; *) continue ;; esac
+          case $seen in *" $word "*) ;; *) seen="$seen$word " && set -- "$@" "$word" ;; esac ;;
+      esac
+    done
+    # A unit that waits for its start counts as running. A one-time job in progress does not.
+    case $active,$kind,$job in
+      active,* | reloading,*) ;;
+      *,oneshot,* | deactivating,*) continue ;;
+      activating,* | *,[1-9]*) ;;
+      *) continue ;;
+    esac
+    [ "$unit" = "$first" ] || printf '%s\n' "$unit"
+  done
+)
+
+# Prints the units that were noted and have not been started successfully since.
+noted_dependents() { find_note "$1" && { [ ! -f "$_note" ] || cat -- "$_note"; }; }
+
+# Adds the running dependents to the note. Fails if it cannot be written.
+note_dependents() (
+  find_note "$1"
+  # The unit that start_dependents has left must not end the new note.
+  [ ! -f "$_note" ] || systemctl stop -- "etcd-deploy-resume-$1.service" 2>/dev/null || :
+  [ ! -e "$_note-started" ] || rm -f -- "$_note-started"
+  running=$(dependents "$1" 2>/dev/null)
+  [ -n "$running" ] || exit 0
+  own_state "${_note%/*}" || exit
+  { noted_dependents "$1"; printf '%s\n' "$running" | if [ -f "$_note" ]; then grep -v -x -F -f "$_note" || :; else cat; fi; } >"$_note.part" &&
+    sync -- "$_note.part" && mv -f -T -- "$_note.part" "$_note" && sync -- "${_note%/*}"
+)
+
+# Has systemd start the noted units, without waiting. They pull etcd in, so it must be meant to run.
+#
+# Once etcd is active, the host renames the note to `dependents-started`, where the run looks up what to check.
+# So no later run starts a unit that somebody has stopped on purpose since. The note stays while a change is
+# unconfirmed, because its revert needs it.
+start_dependents() {
+  find_note "$1"
+  [ -f "$_note" ] || return 0
+  while IFS= read -r _unit; do
+    # A target would also start units that did not run.
+    case $_unit in *.target) _mode=ignore-requirements ;; *) _mode=replace ;; esac
+    systemctl reset-failed -- "$_unit" 2>/dev/null || :
+    systemctl start --no-block --job-mode=$_mode -- "$_unit" 2>/dev/null || :
+  done <"$_note"
+  [ -d "${_note%/*}/previous" ] || systemd-run --quiet --no-block --unit="etcd-deploy-resume-$1" --property="Requires=$1.service" \
+    --property="After=$1.service" mv -f -T -- "$_note" "$_note-started" 2>/dev/null || :
+}
+
+# Deletes the note of a service that stays stopped.
+forget_dependents() {
+  find_note "$1"
+  [ ! -f "$_note" ] || systemctl stop -- "etcd-deploy-resume-$1.service" 2>/dev/null || :
+  rm -f -- "$_note" "$_note-started"
+}
