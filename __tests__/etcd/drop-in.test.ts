@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type DropInWish, planDropIn, startAfter } from '../../src/etcd/drop-in.js'
 import { effectiveFlags, type ForeignStart } from '../../src/etcd/foreign-start.js'
+import { effectiveSetting } from '../../src/etcd/settings.js'
 import { SNAPSHOT_COUNT } from '../../src/etcd/upgrade-flags.js'
 import { expectWording } from '../plan/findings.js'
 
@@ -115,6 +116,7 @@ it('copies a config file only for a setting, and keeps its secrets out of all el
     wal-dir:
     auto-compaction-retention: "8"
     grpc-keepalive-timeout: 90000000000
+    auto-compaction-mode: "periodic"
     "
   `)
 })
@@ -189,6 +191,110 @@ it.each([
 ])('notices a change below the drop-in (%#)', (before, after, changes) =>
   expect(plan(below(applied(before, COUNT), after)).changes).toEqual(changes),
 )
+
+const [TLS, PLAIN, METRICS] = ['https://10.0.0.1:9', 'http://127.0.0.1:9', 'http://127.0.0.1:2381']
+const CLOSE: Wish = { localHttpListener: false }
+
+/** Returns a member with the drop-in that a release wrote which only appended its flags. */
+const withOlderDropIn = (start: ForeignStart, wish: Wish): ForeignStart => {
+  const { dropIn, config } = plan(start, wish).files!
+  return startAfter(start, folder, {
+    dropIn: dropIn.replace(/.*replaced\.invalid.*\n/, ''),
+    ...(config && { config: config.replace(/auto-compaction-mode.*\n/, '') }),
+  })
+}
+
+describe.each<[string, string, string, Wish, string, string]>([
+  [
+    'a variable',
+    '--listen-client-urls https://${IP}:9,' + PLAIN,
+    `--listen-client-urls ${TLS},${PLAIN}`,
+    CLOSE,
+    TLS,
+    'local-http-listener',
+  ],
+  ['$ARGS', '$ARGS', `--listen-client-urls=${TLS},${PLAIN}`, CLOSE, TLS, 'local-http-listener'],
+  [
+    '$ARGS, for metrics',
+    '$ARGS',
+    `--listen-metrics-urls=${METRICS},http://10.0.0.1:2381`,
+    { metricsUrls: METRICS },
+    METRICS,
+    'metrics-urls',
+  ],
+  [
+    '$ARGS, for origins',
+    '$ARGS',
+    '--cors=http://a:1,http://b:1',
+    args({ cors: 'http://a:1' }),
+    'http://a:1',
+    'etcd-args',
+  ],
+])('one URL out of a list from %s', (_, line, running, wish, expected, input) => {
+  const start = started(`/bin/etcd ${line}`, {}, `/bin/etcd ${running}`)
+  const name = /[a-z-]+/.exec(running.slice(2))![0]
+  const inProcess = ({ argv = [] }: ForeignStart) => effectiveSetting(name, { argv, variables: [] }).value
+
+  it('replaces the list, although etcd ignores a URL that it has already', () => {
+    const after = applied(start, wish)
+    expect(after.argv?.slice(-2)).toEqual([`--${name}=http://replaced.invalid:1`, `--${name}=${expected}`])
+    expect([inProcess(after), settings(after)[name]]).toEqual([expected, expected])
+    expectEmpty(after, wish)
+    expectEmpty(after)
+  })
+
+  it('is seen to be ignored under an older drop-in, which is then replaced', () => {
+    const older = withOlderDropIn(start, wish)
+    expect(inProcess(older)).toBe(inProcess(start))
+    expect(plan(older).unmet).toEqual([input])
+    expect(inProcess(applied(older, wish))).toBe(expected)
+  })
+})
+
+it('leaves an older drop-in alone whose list of URLs is in effect', () => {
+  const start = started(
+    '/bin/etcd $ARGS',
+    {},
+    `/bin/etcd --listen-client-urls=${TLS},https://[::1]:9,${PLAIN}`,
+  )
+  expectEmpty(withOlderDropIn(start, CLOSE), CLOSE)
+})
+
+it('knows that $ARGS overrides the flags before it, and that feature gates add up', () => {
+  const running = '/bin/etcd --max-wals 3 --max-wals 4 --feature-gates=A=true'
+  const start = started('/bin/etcd --max-wals 3 $ARGS', {}, running)
+  const wish = { runs: '3.6.14', version: '3.6.14', ...args({ 'max-wals': '3', 'feature-gates': 'B=true' }) }
+  expect(plan(start, wish).changes).toEqual([
+    '--max-wals: 4 -> 3',
+    '--feature-gates: A=true -> A=true,B=true',
+  ])
+  expectEmpty(applied(start, wish), wish)
+})
+
+describe('a setting in a copied config file', () => {
+  const RETENTION = args({ 'auto-compaction-retention': '1' })
+  const ON_36 = { ...RETENTION, runs: '3.6.14', version: '3.6.14' }
+
+  it.each<[string, Wish, Texts]>([
+    ['name: a', RETENTION, { 'auto-compaction-mode': 'periodic' }],
+    ['auto-compaction-mode: ""', RETENTION, { 'auto-compaction-mode': 'periodic' }],
+    ['auto-compaction-mode: revision', RETENTION, { 'auto-compaction-mode': 'revision' }],
+    [
+      'name: a',
+      args({ 'experimental-enable-distributed-tracing': 'true' }),
+      { 'experimental-distributed-tracing-address': 'localhost:4317' },
+    ],
+  ])('has the defaults that its flag has (%#)', (text, wish, expected) => {
+    const after = applied(configured(text), wish)
+    expect(settings(after)).toMatchObject(expected)
+    expectEmpty(after, wish)
+  })
+
+  it('is corrected under an older drop-in only where etcd ignores it', () => {
+    expect(plan(withOlderDropIn(configured('name: a'), RETENTION)).unmet).toEqual(['etcd-args'])
+    expectEmpty(withOlderDropIn(configured('name: a'), ON_36), ON_36)
+  })
+})
 
 const REFUSED: [string, ForeignStart, Wish][] = [
   ['setting-dropped', started('/bin/etcd', { ETCD_ENABLE_V2: 'true' }), TO_36],

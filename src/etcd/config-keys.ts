@@ -145,3 +145,23 @@ export const withSettings = (
     return undefined
   }
 }
+
+/**
+ * Defaults that flags have, and a config file before etcd 3.6 lacks, by the setting that needs them (compare
+ * NewConfig in server/embed/config.go with server/etcdmain/config.go). Without a mode, etcd exits at a
+ * retention of `1h`, and never compacts at one of `1`.
+ */
+const FLAG_DEFAULTS: ReadonlyMap<string, readonly EtcdFlag[]> = new Map([
+  ['auto-compaction-retention', [{ name: 'auto-compaction-mode', value: 'periodic' }]],
+  [
+    'experimental-enable-distributed-tracing',
+    [
+      { name: 'experimental-distributed-tracing-address', value: 'localhost:4317' },
+      { name: 'experimental-distributed-tracing-service-name', value: 'etcd' },
+    ],
+  ],
+])
+
+/** Returns the further settings without which a flag means something else in a config file before 3.6. */
+export const impliedBy = ({ name, value }: EtcdFlag): readonly EtcdFlag[] =>
+  value === '' || isGoFalse(value) ? [] : (FLAG_DEFAULTS.get(name) ?? [])

@@ -6,7 +6,8 @@
  * Its comments record what was requested. Each plan derives it again from these and the files below it.
  */
 import type { EtcdFlag } from '../cluster/desired.js'
-import { canonicalValue, isSwitch, whyNoKey, withSettings } from './config-keys.js'
+import { minorOf } from '../cluster/version.js'
+import { canonicalValue, impliedBy, isSwitch, whyNoKey, withSettings } from './config-keys.js'
 import { variableForFlag } from './environment.js'
 import { FLAG_CATALOGUE } from './flag-catalogue.js'
 import {
@@ -16,6 +17,7 @@ import {
   type FoundFlag,
   isOurFile,
   lineFlags,
+  mergeRepeated,
   settingsWith,
   type StartSettings,
   unquoted,
@@ -23,6 +25,7 @@ import {
 import { NOT_SHOWN, redactValue } from './hidden.js'
 import { whyFlagUnknown } from './judge-flag.js'
 import { quoteArgument, quoteProgram, quoteWord } from './parse-unit.js'
+import { replacing } from './repeated-flags.js'
 import { GATES, isDecidedBy, isDropped, SNAPSHOT_COUNT, successorOf, translateFlag } from './upgrade-flags.js'
 
 /** The requests that a drop-in records. One that is left out stays as the drop-in has it. */
@@ -55,10 +58,14 @@ interface Obstacle {
   readonly next: string
 }
 
+type RequestInput = 'etcd-args' | 'metrics-urls' | 'local-http-listener'
+
 export interface DropInPlan {
   readonly findings: readonly Obstacle[]
   /** One clause for each setting that changes, without secrets: `--snapshot-count: 10000 -> 50000`. */
   readonly changes: readonly string[]
+  /** The inputs, given now or recorded earlier, that the member does not obey although it should. */
+  readonly unmet: readonly RequestInput[]
   /** Absent if nothing changes, or if there are findings. */
   readonly files?: DropInFiles
   /** The program of the next start, and the one that the unit starts without the drop-in. */
@@ -208,16 +215,26 @@ const lostSetting = ({ name, source }: FoundFlag, { runs, version }: DropInWish)
     : 'if nothing needs it, remove it there and restart the member',
 })
 
-/** Renders the drop-in. Words that systemd expands stay unless removed, because the last flag counts. */
-const renderDropIn = ({ line }: StartSettings, requests: Recorded, { set, removed }: Edits): string => {
+/** Renders the drop-in. Words that systemd expands stay unless removed, and our flags override them. */
+const renderDropIn = (
+  start: ForeignStart,
+  { line }: StartSettings,
+  requests: Recorded,
+  edits: Edits,
+): string => {
+  const { set, removed } = edits
   const names = set.map(({ name }) => name)
   const kept = line.args.filter(
     ({ name, value }) => !removed.includes(name) && (value === undefined || !names.includes(name)),
   )
+  const before = mergeRepeated(lineFlags(start, { ...line, args: kept }))
+  const appended = set.flatMap((flag) =>
+    replacing(before.find(({ name }) => name === flag.name)?.value, flag),
+  )
   const words = [
     line.lead + (requests.program === undefined ? line.program : quoteProgram(requests.program)),
     ...kept.map(({ written }) => written),
-    ...set.map((flag) => quoteArgument(asWord(flag))),
+    ...appended.map((flag) => quoteArgument(asWord(flag))),
   ]
   return [
     HEAD,
@@ -228,6 +245,18 @@ const renderDropIn = ({ line }: StartSettings, requests: Recorded, { set, remove
     `ExecStart=${words.join(' \\\n  ')}`,
     '',
   ].join('\n')
+}
+
+/** Adds the keys that make the settings mean in a config file what they mean as flags. Once there, they stay. */
+const withImplied = (edits: Edits, theirs: StartSettings, now: StartSettings, version: string): Edits => {
+  if (theirs.config === undefined) return edits
+  const isIn = (flags: readonly Pick<EtcdFlag, 'name'>[], flag: EtcdFlag): boolean =>
+    flags.some(({ name }) => name === flag.name)
+  const implied = edits.set
+    .flatMap(impliedBy)
+    .filter((flag) => !isIn([...edits.set, ...theirs.flags], flag))
+    .filter((flag) => ['3.4', '3.5'].includes(minorOf(version)) || isIn(now.flags, flag))
+  return { ...edits, set: [...edits.set, ...implied] }
 }
 
 /** Moves the edits into a copy of the config file, and returns those that are left for the command line. */
@@ -308,6 +337,21 @@ const settingChanges = (now: StartSettings, next: StartSettings) => {
     })
 }
 
+/** Returns the requests that are not in effect. `changed` names the settings that a new drop-in would change. */
+const unmetRequests = (
+  requests: Requests,
+  now: StartSettings,
+  changed: readonly string[],
+): readonly RequestInput[] => {
+  const { args = [], metricsUrls, localHttpListener } = requests
+  const rows: readonly (readonly [RequestInput, boolean])[] = [
+    ['etcd-args', [...args, ...args.flatMap(impliedBy)].some(({ name }) => changed.includes(name))],
+    ['metrics-urls', metricsUrls !== undefined && changed.includes('listen-metrics-urls')],
+    ['local-http-listener', listenerEdits(now.flags, localHttpListener).set.length > 0],
+  ]
+  return rows.flatMap(([input, isUnmet]) => (isUnmet ? input : []))
+}
+
 /** Returns the parts of a line whose effect only a start shows. */
 const opaqueWords = ({ line }: StartSettings): string =>
   [line.lead, ...line.args.flatMap(({ written, value }) => (value === undefined ? [written] : []))].join(' ')
@@ -339,9 +383,16 @@ export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan =>
   const theirs = settingsWith(start, withFiles(start, wish.folder))
   const requests = requestsFor(start, wish)
   const programOf = ({ line }: StartSettings) => unquoted(line.program) || (start.argv?.[0] ?? '')
-  const edits = editsFor(theirs.flags, requests, wish)
+  const edits = withImplied(editsFor(theirs.flags, requests, wish), theirs, now, wish.version)
   const program = requests.program ?? programOf(theirs)
-  const unchanged = { findings: [], changes: [], program, theirProgram: programOf(theirs), flags: edits.set }
+  const unchanged = {
+    findings: [],
+    changes: [],
+    unmet: [],
+    program,
+    theirProgram: programOf(theirs),
+    flags: edits.set,
+  }
   const isSet = (flag: EtcdFlag): boolean =>
     theirs.flags.some((one) => one.name === flag.name && canonicalValue(known(one)) === canonicalValue(flag))
   const isAsAsked = edits.set.every(isSet) && edits.removed.length + edits.findings.length === 0
@@ -354,7 +405,7 @@ export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan =>
     ...onLine.findings,
   ]
   if (obstacles.length > 0) return { ...unchanged, findings: obstacles }
-  const dropIn = renderDropIn(theirs, { ...requests, translated: edits.removed }, onLine)
+  const dropIn = renderDropIn(start, theirs, { ...requests, translated: edits.removed }, onLine)
   const files = config === undefined ? { dropIn } : { dropIn, config }
   const next = settingsWith(start, withFiles(start, wish.folder, files))
   const changed = settingChanges(now, next)
@@ -367,7 +418,8 @@ export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan =>
     ...(opaqueWords(now) === opaqueWords(next) ? [] : [`ExecStart= in ${theirs.line.path} has changed`]),
   ]
   const isChange = changes.length > 0 || programOf(next) !== programOf(now)
-  return { ...unchanged, findings, changes, ...(isChange && findings.length === 0 && { files }) }
+  const unmet = isCopyLost ? [] : unmetRequests(requests, now, names)
+  return { ...unchanged, findings, changes, unmet, ...(isChange && findings.length === 0 && { files }) }
 }
 
 /** Forecasts a member's start after it was restarted with these files. */

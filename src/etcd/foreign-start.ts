@@ -3,7 +3,8 @@ import { flagsInConfig, isSwitch } from './config-keys.js'
 import { flagForVariable, type Variable } from './environment.js'
 import { FLAG_CATALOGUE } from './flag-catalogue.js'
 import { parseUnit, splitWords } from './parse-unit.js'
-import { flagsIn, groupValues, isStray } from './settings.js'
+import { valueAfter } from './repeated-flags.js'
+import { flagsIn, isStray } from './settings.js'
 
 /** The name of this action's drop-in in `NAME.service.d`. */
 export const DROP_IN = 'zz-etcd-deploy.conf'
@@ -111,29 +112,57 @@ export interface FoundFlag {
   readonly from: 'flag' | 'expansion' | 'variable' | 'config file'
 }
 
+/** Returns the place of the first word, such as `$DAEMON_ARGS`, that may stand for any flags. */
+const openPlace = ({ args }: StartLine): number => {
+  const at = args.findIndex(({ name }) => name === '')
+  return at < 0 ? args.length : at
+}
+
 /**
- * Returns the flags that a line passes to etcd. Our drop-in keeps all words that systemd expands, and only
- * appends flags. So the first value in the running process is always the other tool's.
+ * Returns the flags that a line passes to etcd, in their order. Our drop-in keeps all words that systemd
+ * expands, so the running process shows what they stand for, with or without it.
  */
 export const lineFlags = (start: ForeignStart, line: StartLine): readonly FoundFlag[] => {
   const running = flagsIn(start.argv ?? [])
-  const inEffect = groupValues(startLine(start.units).args.map(({ name }) => [`--${name}`, '']))
+  const inEffect = startLine(start.units)
+  /** Tells the values of a flag in the process apart: from an open word, or from a value with a variable. */
+  const valuesOf = (flag: string) => {
+    const isIt = ({ name }: Argument): boolean => name === flag
+    const words = inEffect.args.filter(isIt)
+    const values = [...(running.get(`--${flag}`) ?? [])]
+    const at = inEffect.args.slice(0, openPlace(inEffect)).filter(isIt).length
+    const expanded = values.splice(at, Math.max(values.length - words.length, 0))
+    return {
+      expanded,
+      unwritten: values[words.findLastIndex(({ value }) => value === undefined)] ?? values[0],
+    }
+  }
   const hasMore = line.program === '' || line.args.some(({ name }) => name === '')
   const source = line.path
-  const expanded = [...running]
-    .filter(
-      ([flag, values]) => hasMore && !isStray(flag) && values.length > (inEffect.get(flag)?.length ?? 0),
+  const expanded = [...running.keys()]
+    .filter((flag) => hasMore && !isStray(flag))
+    .map((flag) => flag.slice(2))
+    .flatMap((name) =>
+      valuesOf(name).expanded.map((value): FoundFlag => ({ name, value, source, from: 'expansion' })),
     )
-    .map(([flag, [value]]): FoundFlag => ({ name: flag.slice(2), value, source, from: 'expansion' }))
-  const written = line.args
-    .filter(({ name }) => name !== '')
-    .map(({ name, value = running.get(`--${name}`)?.[0] }): FoundFlag => ({
-      name,
-      value,
-      source,
-      from: 'flag',
-    }))
-  return [...expanded, ...written]
+  const written = (args: readonly Argument[]) =>
+    args
+      .filter(({ name }) => name !== '')
+      .map(({ name, value = valuesOf(name).unwritten }): FoundFlag => ({ name, value, source, from: 'flag' }))
+  const at = openPlace(line)
+  return [...written(line.args.slice(0, at)), ...expanded, ...written(line.args.slice(at))]
+}
+
+/** Returns one flag for each name, with the value that etcd ends up with. */
+export const mergeRepeated = (flags: readonly FoundFlag[]): readonly FoundFlag[] => {
+  const merged = new Map<string, FoundFlag>()
+  for (const flag of flags) {
+    const { name, value } = flag
+    const before = merged.get(name)?.value
+    const isKnown = before !== undefined && value !== undefined
+    merged.set(name, isKnown ? { ...flag, value: valueAfter(before, { name, value }) } : flag)
+  }
+  return [...merged.values()]
 }
 
 /** The settings of one start. */
@@ -163,7 +192,7 @@ export const settingsWith = (
       ? [{ name, value, source, from: 'variable' }]
       : []
   })
-  const flags = lastPerName([...variables, ...lineFlags(start, line)])
+  const flags = lastPerName([...variables, ...mergeRepeated(lineFlags(start, line))])
   const named = flags.find(({ name, value }) => name === 'config-file' && value !== '')
   if (named === undefined) return { line, flags }
   const path = named.value ?? 'its config file'

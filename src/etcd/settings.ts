@@ -3,8 +3,15 @@ import { bareHost, isAddress, type Member } from '../cluster/member.js'
 import type { ConfigText, HostObserved } from '../cluster/observed-host.js'
 import type { SettingsFormat, GivenSetting } from './config-file.js'
 import { flagsInConfig } from './config-keys.js'
-import { variableForFlag, type Variable, givenVariables, processVariables } from './environment.js'
+import {
+  flagForVariable,
+  variableForFlag,
+  type Variable,
+  givenVariables,
+  processVariables,
+} from './environment.js'
 import { quoteArgument, quoteProgram, parseExecStart } from './parse-unit.js'
+import { valueAfter } from './repeated-flags.js'
 
 /** Returns the values of each flag in an argv. Understands `--name=value`, `--name value` and `--name`. */
 export const flagsIn = (argv: readonly string[]): ReadonlyMap<string, readonly string[]> => {
@@ -106,12 +113,33 @@ export const effectiveSetting = (name: string, sources: Sources): Setting => {
 
 /** Resolves a setting only from flags and variables. An etcd with a config file does not use this value. */
 export const settingIgnoringConfigFile = (name: string, sources: Sources): Setting => {
-  const flag = lastSetting(argvSettings(sources.argv), execStart.nameOf(name))
-  if (flag !== undefined) return { value: flag.value, from: 'flag', source: flag.source }
+  const source = execStart.nameOf(name)
+  const values = argvSettings(sources.argv).flatMap((given) =>
+    given.name === source ? (given.value ?? '') : [],
+  )
+  if (values.length > 0)
+    return {
+      value: values.reduce((before, value) => valueAfter(before, { name, value })),
+      from: 'flag',
+      source,
+    }
   const variable = lastSetting(sources.variables, variableForFlag(name))
   return variable !== undefined && variable.value !== ''
     ? { value: variable.value, from: 'variable', source: variable.source }
     : { value: undefined, from: 'default', source: '' }
+}
+
+/** Returns every setting that etcd uses and whose value is known, named like its flag. */
+export const effectiveSettings = (sources: Sources): readonly EtcdFlag[] => {
+  const names = [
+    ...argvSettings(sources.argv).map(({ name }) => name.slice(2)),
+    ...sources.variables.flatMap(({ name }) => flagForVariable(name) ?? []),
+    ...(sources.config ?? []).map(({ name }) => name),
+  ]
+  return [...new Set(names)].flatMap((name) => {
+    const { value } = effectiveSetting(name, sources)
+    return value === undefined ? [] : { name, value }
+  })
 }
 
 /** Returns the last setting with this name, which is the one that counts. */

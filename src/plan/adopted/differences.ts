@@ -42,6 +42,16 @@ const planOverride = (desired: Desired, member: Member, host: AdoptedMember, run
 const effectOf = ({ changes, findings, program }: DropInPlan): string =>
   JSON.stringify([changes, findings, program])
 
+/**
+ * Checks whether the inputs ask for a new drop-in. Edits below ours are no reason for a restart: they come
+ * with the next one that an input asks for.
+ */
+const isAskedFor = (desired: Desired, { asked, unasked }: ReturnType<typeof planOverride>): boolean =>
+  effectOf(asked) !== effectOf(unasked) ||
+  asked.unmet.some((input) =>
+    input === 'etcd-args' ? desired.etcd.args.length > 0 : isGiven(desired, input),
+  )
+
 /** Returns the reasons for a restart, by the part that it changes. `dropIn` is absent if ours stays. */
 const restartParts = (
   { layout, release: { version } }: Desired,
@@ -89,8 +99,7 @@ export const adoptedChange = (
   const version = servedVersion(host, cluster)
   const { asked, unasked } = planOverride(desired, member, host, version || release.version)
   const keepsRelease = version === release.version && host.binaries.etcd?.version === version
-  // Edits below our drop-in are no reason for a restart. They come with the next one that an input asks for.
-  const dropIn = keepsRelease && effectOf(asked) === effectOf(unasked) ? undefined : asked
+  const dropIn = keepsRelease && !isAskedFor(desired, { asked, unasked }) ? undefined : asked
   const parts = restartParts(desired, host, version, dropIn)
   const pending = [...pendingEditFindings(host), ...forceFlagFindings(desired, host)]
   const remarks = overrideRemarks(host, version, dropIn ? undefined : unasked)

@@ -114,7 +114,8 @@ export const overrideRemarks = (host: AdoptedMember, runs: string, unasked: Drop
   const isHidden = layout.adopted?.program !== program.path && program.version !== ''
   const isNewer = isHidden && runs !== '' && isDowngrade([program.version], runs)
   const hidden = `${program.path} is ${program.version}, and is not used: ${dropIn} starts ${runs || 'another etcd'}`
-  const { changes = [], findings = [] } = unasked ?? {}
+  const { changes = [], findings = [], unmet = [] } = unasked ?? {}
+  const inputs = unmet.join(' and ')
   return {
     notes: [ownerNote(host), ...(isHidden && !isNewer ? [hidden] : [])],
     warnings: [
@@ -123,7 +124,9 @@ export const overrideRemarks = (host: AdoptedMember, runs: string, unasked: Drop
       ...(changes.length === 0 || findings.length > 0
         ? []
         : [
-            `${dropIn} hides later edits of its settings (${changes.join(', ')}); the next change of version or etcd-args applies them`,
+            unmet.length > 0
+              ? `${dropIn} does not have the effect that ${inputs} once asked for (${changes.join(', ')}); deploy with ${inputs} again to correct that`
+              : `${dropIn} hides later edits of its settings (${changes.join(', ')}); the next change of version or etcd-args applies them`,
           ]),
     ],
   }
