@@ -48,12 +48,20 @@ export const EXAMPLES: Readonly<Record<OperationWord, { readonly does: string; r
     call: `etcd-deploy snapshots ${HOSTS}`,
   },
   restore: {
-    does: 'makes the hosts a cluster with the data of a snapshot, or brings single keys back',
+    does: 'makes the hosts a cluster with the data of a snapshot',
     call: `etcd-deploy restore ${HOSTS} \\\n      --ca-cert @ca.pem --ca-key @ca-key.pem --restore-from latest --confirm cdf818194e3a8c32`,
   },
   'plan-restore': {
     does: 'shows what restore would do, and what would be lost',
     call: `etcd-deploy plan-restore ${HOSTS} \\\n      --ca-cert @ca.pem --restore-from latest`,
+  },
+  'restore-keys': {
+    does: 'writes keys of a snapshot that the running cluster lacks; stops nothing',
+    call: `etcd-deploy restore-keys ${HOSTS} \\\n      --restore-from latest --restore-keys /registry/secrets/shop/`,
+  },
+  'plan-restore-keys': {
+    does: 'shows which keys restore-keys would write, and changes nothing',
+    call: `etcd-deploy plan-restore-keys ${HOSTS} \\\n      --restore-from latest --restore-keys /registry/secrets/shop/`,
   },
   destroy: {
     does: 'stops and disables all members, and sets their data aside',
@@ -160,9 +168,9 @@ const usageLines = (): readonly string[] => [
   'Usage: etcd-deploy OPERATION [--INPUT VALUE]...',
   '       etcd-deploy init | replay REPORT | completion bash|zsh|fish | help [OPERATION] | version',
   '',
-  `Operations (${OPERATION_WORDS.filter(isPlanned).join(', ')} show what they would do):`,
+  ...wrapText(`Operations (${OPERATION_WORDS.filter(isPlanned).join(', ')} show what they would do):`),
   ...OPERATION_WORDS.filter((name) => !isPlanned(name)).map(
-    (name) => `  ${name.padEnd(13)}${EXAMPLES[name].does}`,
+    (name) => `  ${name.padEnd(14)}${EXAMPLES[name].does}`,
   ),
 ]
 
