@@ -57,10 +57,14 @@ const PACKAGES = {
   '@actions/http-client': ['runner'],
   '@scure/base': ['inputs'],
   'age-encryption': ['runner'],
+  fzstd: ['runner'],
   'node-forge': ['pki'],
   'node-ssh': ['ssh'],
   ssh2: ['ssh'],
+  'tar-stream': ['runner'],
+  'xz-decompress': ['runner'],
   yaml: ['etcd', 'init'],
+  yauzl: ['runner'],
 }
 
 /** Rooms whose code is pure: no clock of their own, no files, no processes, no network. */

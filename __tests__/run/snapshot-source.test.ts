@@ -67,7 +67,7 @@ const BAD_FILES: readonly (readonly [string, Uint8Array | string, string])[] = [
   ['followed by a line end', Buffer.concat([SNAPSHOT, Buffer.from('\n')]), 'it was altered or damaged'],
   ['text', 'Snapshot saved at a.db', 'it is not an etcd snapshot'],
   ['base64', SNAPSHOT.toString('base64'), 'it is encoded as base64'],
-  ['an artifact', 'PK\x03\x04', 'it is a zip archive'],
+  ['packed with bzip2', 'BZh9', 'it is compressed with bzip2'],
   ['an error page', '<?xml version="1.0"?><Error/>', 'probably an error page'],
 ]
 
@@ -101,8 +101,7 @@ describe('a file on the runner', async () => {
     ['encrypted and cut', SEALED.subarray(0, -100), 'cannot be decrypted, because it is cut off or altered'],
     ['encrypted and altered', altered(SEALED, 9000), 'cannot be decrypted'],
     ['cut, then encrypted', await encrypt(SNAPSHOT.subarray(0, 9000), KEY), 'it is cut off'],
-    ['compressed and cut', gzipSync(SNAPSHOT).subarray(0, -20), 'cannot be decompressed'],
-    ['a compressed archive', gzipSync(`${'\0'.repeat(257)}ustar`), 'it is a tar archive'],
+    ['compressed and cut', gzipSync(SNAPSHOT).subarray(0, -20), 'cannot be unpacked as gzip'],
   ] as const)('is refused if it is %s, even if no digest is required', async (_, bytes, why) => {
     const preparing = prepare(store('a.db', bytes), { ...keys, 'allow-unhashed-snapshot': 'true' })
     await expect(preparing).rejects.toThrow(why)

@@ -3,7 +3,7 @@
 packages_missing() {
   local pair
   for pair in systemd-nspawn:systemd-container debootstrap:debootstrap ip:iproute2 ssh:openssh-client \
-    openssl:openssl curl:curl pgrep:procps flock:util-linux nsenter:util-linux jq:jq; do
+    openssl:openssl curl:curl pgrep:procps flock:util-linux nsenter:util-linux jq:jq zip:zip zstd:zstd xz:xz-utils; do
     command -v "${pair%%:*}" >/dev/null || echo "${pair##*:}"
   done
   [ -e /etc/ssl/certs/ca-certificates.crt ] || echo ca-certificates

@@ -27,24 +27,36 @@ export interface FileProblem {
   readonly next: string
 }
 
-const UNPACK = 'unpack it first, and give the snapshot in it'
-const ON_RUNNER = 'give it as a file on the runner'
+export const UNPACK = 'unpack it first, and give the snapshot in it'
 export const ANOTHER_COPY = 'use another copy or another snapshot'
 
-export const AGE_SIGN = 'age-encryption.org/'
-export const GZIP_SIGN = '\x1f\x8b'
+/** The formats that are taken off a file on the runner, each with its first bytes and its name in messages. */
+const PACKINGS = {
+  age: [/^age-encryption\.org\//, 'encrypted with age'],
+  tar: [/^[^]{257}ustar/, 'a tar archive'],
+  /* eslint-disable no-control-regex -- the bytes are meant */
+  zip: [/^PK\x03\x04/, 'a zip archive'],
+  gzip: [/^\x1f\x8b/, 'compressed with gzip'],
+  zlib: [/^\x78[\x01\x5e\x9c\xda]/, 'compressed with zlib'],
+  /* eslint-enable no-control-regex */
+  zstd: [/^\x28\xb5\x2f\xfd/, 'compressed with zstd'],
+  xz: [/^\xfd7zXZ/, 'compressed with xz'],
+} as const
 
-/** Files that are mistaken for a snapshot: the bytes that show them, and their offset unless it is 0. */
-const OTHER_FILES: readonly (readonly [sign: string, kind: string, next: string, offset?: number])[] = [
-  [AGE_SIGN, 'encrypted with age', ON_RUNNER],
-  [GZIP_SIGN, 'compressed with gzip', ON_RUNNER],
+export type Packing = keyof typeof PACKINGS
+
+/** Returns the format that a file is packed in, by its first bytes; undefined if it is none of them. */
+export const packingOf = (head: Buffer): Packing | undefined =>
+  (Object.keys(PACKINGS) as Packing[]).find((packing) => PACKINGS[packing][0].test(head.toString('latin1')))
+
+/** Says what a packed file is: "a zip archive". */
+export const describePacking = (packing: Packing): string => PACKINGS[packing][1]
+
+/** Other files that are mistaken for a snapshot, by their first bytes. */
+const OTHER_FILES: readonly (readonly [sign: string, kind: string, next: string])[] = [
   ['-----BEGIN AGE', 'encrypted with age --armor', 'decrypt it first with age --decrypt'],
   ['-----BEGIN PGP', 'encrypted with PGP', 'decrypt it first'],
   ['Salted__', 'encrypted with openssl', 'decrypt it first'],
-  ['PK\x03\x04', 'a zip archive', UNPACK],
-  ['ustar', 'a tar archive', UNPACK, 257],
-  ['\x28\xb5\x2f\xfd', 'compressed with zstd', UNPACK],
-  ['\xfd7zXZ', 'compressed with xz', UNPACK],
   ['BZh', 'compressed with bzip2', UNPACK],
   ['AAAAAAAAAAAEAAAA', 'encoded as base64', 'decode it first'],
   ['version https://git-lfs', 'a pointer of Git LFS', 'fetch the file itself with git lfs pull'],
@@ -54,14 +66,17 @@ const OTHER_FILES: readonly (readonly [sign: string, kind: string, next: string,
 /** Explains a file that does not begin like a database. */
 const explainOtherFile = (head: Buffer): FileProblem => {
   if (head.length === 0) return { why: 'it is empty', next: 'check the step that wrote it' }
+  const packing = packingOf(head)
+  if (packing) return { why: `it is ${describePacking(packing)}`, next: 'give it as a file on the runner' }
   const text = head.toString('latin1')
   const [, kind = 'not an etcd snapshot', next = 'give a file from backup or from etcdctl snapshot save'] =
-    OTHER_FILES.find(([sign, , , offset]) => text.startsWith(sign, offset)) ?? []
+    OTHER_FILES.find(([sign]) => text.startsWith(sign)) ?? []
   return { why: `it is ${kind}`, next }
 }
 
-/** Checks whether a file of this size ends with a digest, by the rule of `snapshot restore`. */
-export const hasDigestBySize = (size: number): boolean => size % 512 === DIGEST_BYTES
+/** Checks whether a file of this size ends with a digest, by default by the rule of `snapshot restore`. */
+export const hasDigestBySize = (size: number, pageSize = 512): boolean =>
+  size > pageSize && size % pageSize === DIGEST_BYTES
 
 /** Returns why a file cannot be restored, or undefined if it is a whole snapshot. */
 export const fileProblem = (

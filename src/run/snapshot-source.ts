@@ -1,5 +1,4 @@
 /** Turns `restore-from` into one verified snapshot that can be copied to any host. */
-import { basename } from 'node:path'
 import { withState } from '../apply/context.js'
 import { snapshotSource } from '../apply/snapshot-source.js'
 import {
@@ -12,12 +11,7 @@ import { ANOTHER_COPY, fileProblem, minorOfDatabase } from '../etcd/snapshot-fil
 import { inspectSnapshot, readStoredSnapshot, type SnapshotSource } from '../host/stored-snapshots.js'
 import { chooseSnapshot, factsInName, type SnapshotWanted } from '../plan/choose-snapshot.js'
 import { describeChosen } from '../report/snapshots.js'
-import {
-  findSnapshotFile,
-  inspectSnapshotFile,
-  readSnapshotFile,
-  unusableFile,
-} from '../runner/snapshot-file.js'
+import { findSnapshotFile, openSnapshotFile, unusableFile } from '../runner/snapshot-file.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatAge } from '../time/format.js'
 import type { Run } from './run.js'
@@ -39,7 +33,7 @@ export type ChooseSource = (
   context: SourceContext,
 ) => Promise<SnapshotSource>
 
-type FoundFile = Pick<ChosenSnapshot, 'member' | 'path' | 'release' | 'sha256'>
+type FoundFile = Pick<ChosenSnapshot, 'name' | 'member' | 'path' | 'release' | 'sha256'>
 
 /** Describes a whole snapshot, or throws Failure. `found.sha256` is its recorded digest, if it has one. */
 const accept = (
@@ -47,14 +41,13 @@ const accept = (
   facts: SnapshotFileFacts,
   { allowUnhashed }: RestoreAsked,
 ): ChosenSnapshot => {
-  const { member, path, release } = found
+  const { name, member, path, release } = found
   const { sha256, size, digestMatches: hasHash } = facts
   const isReplaced = found.sha256 !== '' && found.sha256 !== sha256
   const problem =
     fileProblem(facts, allowUnhashed) ??
     (isReplaced && { why: 'it is not the file that was saved under this name', next: ANOTHER_COPY })
   if (problem) throw unusableFile(path, problem).withFacts({ where: member || undefined })
-  const name = basename(path)
   const minor = minorOfDatabase(facts.pages)
   return { name, member, path, sha256, size, hasHash, minor, release, ...factsInName(name) }
 }
@@ -62,12 +55,9 @@ const accept = (
 const sourceOnRunner = async (run: Run, asked: RestoreAsked, given: string): Promise<SnapshotSource> => {
   const path = await findSnapshotFile(given)
   const file = { path, identities: run.inputs.secrets.snapshotIdentities, signal: run.signal }
-  const snapshot = accept(
-    { member: '', path, release: '', sha256: '' },
-    await inspectSnapshotFile(file),
-    asked,
-  )
-  return snapshotSource(snapshot, () => readSnapshotFile(file), run.live)
+  const { name, facts, read } = await openSnapshotFile(file)
+  const snapshot = accept({ name, member: '', path, release: '', sha256: '' }, facts, asked)
+  return snapshotSource(snapshot, read, run.live)
 }
 
 const sourceOnHosts = async (

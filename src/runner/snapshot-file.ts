@@ -1,23 +1,29 @@
-/** Reads a snapshot on the runner. It is decrypted and decompressed as a stream, and never written there. */
+/** Reads a snapshot on the runner. It is decrypted and unpacked as a stream, and never written there. */
 import { createReadStream } from 'node:fs'
 import { readdir, stat } from 'node:fs/promises'
-import { join } from 'node:path'
-import { pipeline } from 'node:stream'
-import { ReadableStream } from 'node:stream/web'
-import { createGunzip } from 'node:zlib'
+import { basename, join } from 'node:path'
 import type { SnapshotFileFacts } from '../cluster/snapshots.js'
 import {
-  AGE_SIGN,
   ANOTHER_COPY,
+  describePacking,
   type FileProblem,
-  GZIP_SIGN,
   HEAD_BYTES,
+  type Packing,
+  packingOf,
   scanSnapshot,
+  UNPACK,
 } from '../etcd/snapshot-file.js'
 import { errorClause, Failure } from '../failure.js'
 import { count } from '../text.js'
-
-type Chunks = AsyncGenerator<Uint8Array>
+import {
+  asWebStream,
+  CHUNK_BYTES,
+  type Chunks,
+  type Content,
+  decoded,
+  UNPACKERS,
+  Unsupported,
+} from './unpack.js'
 
 export interface RunnerFile {
   readonly path: string
@@ -26,9 +32,8 @@ export interface RunnerFile {
   readonly signal: AbortSignal
 }
 
-const CHUNK_BYTES = 256 * 1024
-/** A file may be compressed before it is encrypted, and again afterwards. */
-const MAX_LAYERS = 3
+/** An artifact is a zip, which may hold a tar archive that was compressed and then encrypted. */
+const MAX_LAYERS = 4
 
 /** Returns the failure for a file that cannot be used. */
 export const unusableFile = (path: string, problem: FileProblem): Failure =>
@@ -52,67 +57,6 @@ export const findSnapshotFile = async (path: string): Promise<string> => {
   })
 }
 
-/** Returns the first bytes of a stream, and the stream from its beginning. */
-const peek = async (source: Chunks): Promise<{ head: Buffer; chunks: Chunks }> => {
-  let start = Buffer.alloc(0)
-  while (start.length < HEAD_BYTES) {
-    const next = await source.next()
-    if (next.done) break
-    start = Buffer.concat([start, next.value])
-  }
-  async function* chunks(): Chunks {
-    yield start
-    yield* source
-  }
-  return { head: start.subarray(0, HEAD_BYTES), chunks: chunks() }
-}
-
-async function* decrypt(source: Chunks, { path, identities }: RunnerFile): Chunks {
-  const next = 'set snapshot-identity to the identity of a recipient in snapshot-encrypt-to'
-  if (identities.length === 0) throw unusableFile(path, { why: 'it is encrypted with age', next })
-  const { Decrypter } = await import(/* webpackMode: "eager" */ 'age-encryption')
-  const encrypted = new ReadableStream<Uint8Array>({
-    pull: async (controller) => {
-      const chunk = await source.next()
-      if (chunk.done) controller.close()
-      else controller.enqueue(chunk.value)
-    },
-  })
-  try {
-    const decrypter = new Decrypter()
-    for (const identity of identities) decrypter.addIdentity(identity)
-    yield* await decrypter.decrypt(encrypted)
-  } catch (error) {
-    if (error instanceof Failure) throw error
-    throw unusableFile(
-      path,
-      errorClause(error).startsWith('no identity matched')
-        ? { why: 'it is encrypted for another key than snapshot-identity', next }
-        : { why: 'it cannot be decrypted, because it is cut off or altered', next: ANOTHER_COPY },
-    )
-  }
-}
-
-async function* decompress(source: Chunks, { path }: RunnerFile): Chunks {
-  try {
-    // The reader gets every error, so the callback has nothing to do.
-    yield* pipeline(source, createGunzip({ chunkSize: CHUNK_BYTES }), () => undefined)
-  } catch (error) {
-    if (error instanceof Failure) throw error
-    const why = 'it cannot be decompressed, because it is cut off or altered'
-    throw unusableFile(path, { why, next: ANOTHER_COPY })
-  }
-}
-
-/** Removes the layers of age and gzip, which are recognized by their content. */
-async function* unwrap(source: Chunks, file: RunnerFile, layers: number): Chunks {
-  const { head, chunks } = await peek(source)
-  const text = layers === 0 ? '' : head.toString('latin1')
-  if (text.startsWith(AGE_SIGN)) yield* unwrap(decrypt(chunks, file), file, layers - 1)
-  else if (text.startsWith(GZIP_SIGN)) yield* unwrap(decompress(chunks, file), file, layers - 1)
-  else yield* chunks
-}
-
 async function* readChunks({ path, signal }: RunnerFile): Chunks {
   try {
     yield* createReadStream(path, { highWaterMark: CHUNK_BYTES, signal })
@@ -122,23 +66,73 @@ async function* readChunks({ path, signal }: RunnerFile): Chunks {
   }
 }
 
-/** Yields the plain content of a file. Throws Failure. */
-export async function* readSnapshotFile(file: RunnerFile): Chunks {
-  const stored = readChunks(file)
+const headOf = async ({ read }: Content): Promise<Buffer> => {
+  let head = Buffer.alloc(0)
+  for await (const chunk of read()) if ((head = Buffer.concat([head, chunk])).length >= HEAD_BYTES) break
+  return head.subarray(0, HEAD_BYTES)
+}
+
+const decrypt = (content: Content, identities: readonly string[]): Content => {
+  const next = 'set snapshot-identity to the identity of a recipient in snapshot-encrypt-to'
+  if (identities.length === 0) throw new Unsupported({ why: 'it is encrypted with age', next })
+  return decoded(content, async function* (source) {
+    const { Decrypter } = await import(/* webpackMode: "eager" */ 'age-encryption')
+    const decrypter = new Decrypter()
+    for (const identity of identities) decrypter.addIdentity(identity)
+    yield* await decrypter.decrypt(asWebStream(source)).catch((error: unknown) => {
+      if (!errorClause(error).startsWith('no identity matched')) throw error
+      throw new Unsupported({ why: 'it is encrypted for another key than snapshot-identity', next })
+    })
+  })
+}
+
+/** Takes one layer off. Whatever goes wrong with it, then or while it is read, becomes a Failure. */
+const unwrap = async (
+  content: Content,
+  head: Buffer,
+  packing: Packing,
+  file: RunnerFile,
+): Promise<Content> => {
+  const explain = (error: unknown): unknown => {
+    if (error instanceof Failure || file.signal.aborted) return error
+    if (error instanceof Unsupported) return unusableFile(file.path, error.problem)
+    const why = `it cannot be ${packing === 'age' ? 'decrypted' : `unpacked as ${packing}`}, because it is cut off or altered`
+    return unusableFile(file.path, { why, next: ANOTHER_COPY })
+  }
   try {
-    yield* unwrap(stored, file, MAX_LAYERS)
-  } finally {
-    await stored.return(undefined)
+    const inner =
+      packing === 'age' ? decrypt(content, file.identities) : await UNPACKERS[packing](content, head)
+    return decoded(inner, async function* (source) {
+      try {
+        yield* source
+      } catch (error) {
+        throw explain(error)
+      }
+    })
+  } catch (error) {
+    throw explain(error)
   }
 }
 
-/** Reads the plain content of a file to its end, and returns the facts to judge it by. Throws Failure. */
-export const inspectSnapshotFile = async (file: RunnerFile): Promise<SnapshotFileFacts> => {
-  const content = readSnapshotFile(file)
-  try {
-    const { head, chunks } = await peek(content)
-    return await scanSnapshot(head, chunks)
-  } finally {
-    await content.return(undefined)
+/** The plain content of a file, and the facts to judge it by. */
+export interface OpenedSnapshot extends Content {
+  readonly facts: SnapshotFileFacts
+}
+
+/** Takes all layers off a file, recognizing each by its content, and reads it to its end. Throws Failure. */
+export const openSnapshotFile = async (file: RunnerFile): Promise<OpenedSnapshot> => {
+  let content: Content = { name: file.path, read: () => readChunks(file) }
+  for (const layers: Packing[] = []; ;) {
+    const head = await headOf(content)
+    const packing = packingOf(head)
+    if (packing === undefined)
+      return { ...content, name: basename(content.name), facts: await scanSnapshot(head, content.read()) }
+    // The library for xz decodes one stream at a time, so it would wait for itself.
+    if (layers.length === MAX_LAYERS || (packing === 'xz' && layers.includes('xz'))) {
+      const why = `it is still ${describePacking(packing)} after ${layers.join(', ')} were taken off`
+      throw unusableFile(file.path, { why, next: UNPACK })
+    }
+    content = await unwrap(content, head, packing, file)
+    layers.push(packing)
   }
 }

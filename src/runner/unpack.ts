@@ -1,0 +1,215 @@
+/**
+ * The formats in which people keep snapshots: compression and archives. All are read as streams, so nothing is
+ * written to the runner's disk, and memory does not grow with the file. Each library is loaded when it is used.
+ */
+import { posix } from 'node:path'
+import { pipeline, Readable, type Transform } from 'node:stream'
+import { ReadableStream } from 'node:stream/web'
+import { createGunzip, createInflate } from 'node:zlib'
+import { type FileProblem, hasDigestBySize, type Packing, UNPACK } from '../etcd/snapshot-file.js'
+import { count } from '../text.js'
+
+export type Chunks = AsyncGenerator<Uint8Array>
+
+/** Bytes that can be read from their start any number of times. */
+export interface Content {
+  /** The name of the file that holds them: on the runner, or in an archive. */
+  readonly name: string
+  readonly read: () => Chunks
+}
+
+/** The error for content that is whole, but not supported. Any other error of a library means damage. */
+export class Unsupported extends Error {
+  constructor(readonly problem: FileProblem) {
+    super(problem.why)
+  }
+}
+
+export const CHUNK_BYTES = 256 * 1024
+const MIB = 1024 * 1024
+
+/** Returns content that is decoded from another. The other is closed however the reading ends. */
+export const decoded = (outer: Content, decode: (source: Chunks) => Chunks, name = outer.name): Content => ({
+  name,
+  async *read() {
+    const source = outer.read()
+    try {
+      yield* decode(source)
+    } finally {
+      await source.return(undefined)
+    }
+  },
+})
+
+export const asWebStream = (source: Chunks): ReadableStream<Uint8Array> =>
+  new ReadableStream({
+    pull: async (controller) => {
+      const chunk = await source.next()
+      if (chunk.done) controller.close()
+      else controller.enqueue(chunk.value)
+    },
+  })
+
+const throughZlib = (create: typeof createGunzip | typeof createInflate) =>
+  async function* (source: Chunks): Chunks {
+    const transform: Transform = create({ chunkSize: CHUNK_BYTES })
+    // The reader gets every error, so the callback has nothing to do.
+    yield* pipeline(source, transform, () => undefined)
+  }
+
+async function* fromXz(source: Chunks): Chunks {
+  const { default: xz } = await import(/* webpackMode: "eager" */ 'xz-decompress')
+  yield* new xz.XzReadableStream(asWebStream(source))
+}
+
+/** Enough for zstd's levels up to 20. The decoder copies its window for every block that it writes. */
+const MAX_ZSTD_WINDOW = 32 * MIB
+/** A byte of zstd can stand for 32 KiB, and the decoder returns at once all that a piece holds. */
+const ZSTD_PIECE_BYTES = 1024
+
+/** Returns the size of the window of a zstd frame (RFC 8878, 3.1.1.1). A single segment is its own window. */
+const zstdWindow = (head: Buffer): number => {
+  const flags = head.readUInt8(4)
+  if ((flags & 0x20) === 0) return 2 ** (10 + (head.readUInt8(5) >> 3))
+  return head.readUIntLE(5 + [0, 1, 2, 4][flags & 3]!, Math.min(6, 2 ** (flags >> 6)))
+}
+
+async function* fromZstd(source: Chunks): Chunks {
+  const { Decompress } = await import(/* webpackMode: "eager" */ 'fzstd')
+  const blocks: Uint8Array[] = []
+  const decoder = new Decompress((block) => void blocks.push(block))
+  for await (const chunk of source) {
+    for (let at = 0; at < chunk.length; at += ZSTD_PIECE_BYTES) {
+      decoder.push(chunk.subarray(at, at + ZSTD_PIECE_BYTES))
+      if (blocks.length > 0) yield* blocks.splice(0)
+    }
+  }
+  decoder.push(new Uint8Array(), true)
+  yield* blocks
+}
+
+interface ArchivedFile {
+  readonly name: string
+  readonly size: number
+}
+
+/** A folder of backups has fewer, and an archive with more is no backup of etcd. */
+const MAX_ENTRIES = 1000
+const SHOWN_NAMES = 5
+
+const tooManyEntries = (): Unsupported =>
+  new Unsupported({ why: `it is an archive with more than ${MAX_ENTRIES} entries`, next: UNPACK })
+
+/**
+ * Returns the snapshot among the files of an archive. Other tools put more beside it: kubespray a copy of the
+ * data directory, RKE its state. Throws Unsupported rather than guess between two.
+ */
+const snapshotAmong = <File extends ArchivedFile>(all: readonly File[]): File => {
+  const files = all.filter(({ name }) => !posix.basename(name).startsWith('.'))
+  const likely = files.filter(
+    ({ name, size }) => hasDigestBySize(size, 4096) || /\.(?:db|age|gz|zst|xz|zip)$/.test(name),
+  )
+  const candidates = likely.length > 0 ? likely : files
+  if (candidates.length === 1) return candidates[0]!
+  const names = candidates.slice(0, SHOWN_NAMES).map(({ name }) => name)
+  const listed = `${names.join(', ')}${candidates.length > SHOWN_NAMES ? ', ...' : ''}`
+  throw new Unsupported({
+    why: `it is an archive with ${count(candidates.length, 'file')} that could be the snapshot${listed && ` (${listed})`}`,
+    next: UNPACK,
+  })
+}
+
+/** Yields the entries of a tar archive. Each must be read or resumed before the next one comes. */
+async function* tarEntries(source: Chunks) {
+  const { extract } = await import(/* webpackMode: "eager" */ 'tar-stream')
+  const entries = extract()
+  pipeline(Readable.from(source), entries, () => undefined)
+  yield* entries
+}
+
+const fromTar = async (archive: Content): Promise<Content> => {
+  const files: (ArchivedFile & { readonly index: number })[] = []
+  const listing = archive.read()
+  let entries = 0
+  try {
+    for await (const entry of tarEntries(listing)) {
+      const { type, name, size = 0 } = entry.header
+      if (type === 'file') files.push({ name, size, index: entries })
+      if (++entries > MAX_ENTRIES) throw tooManyEntries()
+      entry.resume()
+    }
+  } finally {
+    await listing.return(undefined)
+  }
+  const { name, index } = snapshotAmong(files)
+  async function* readEntry(source: Chunks): Chunks {
+    let skipped = 0
+    for await (const entry of tarEntries(source)) {
+      if (skipped++ === index) return yield* entry as AsyncIterable<Uint8Array>
+      entry.resume()
+    }
+  }
+  return decoded(archive, readEntry, name)
+}
+
+/** Yields the bytes from `start` up to `end`, which is not included. */
+async function* range(source: Chunks, start: number, end: number): Chunks {
+  let at = 0
+  for await (const chunk of source) {
+    if (at + chunk.length > start) yield chunk.subarray(Math.max(0, start - at), end - at)
+    if ((at += chunk.length) >= end) return
+  }
+}
+
+/** A zip lists its files at its end, and may itself be a stream. So it is read once to keep that end. */
+const fromZip = async (archive: Content): Promise<Content> => {
+  const { default: yauzl } = await import(/* webpackMode: "eager" */ 'yauzl')
+  let [size, tail] = [0, Buffer.alloc(0)]
+  for await (const chunk of archive.read()) {
+    size += chunk.length
+    tail = Buffer.concat([tail.subarray(-MIB), chunk])
+  }
+  const tailStart = size - tail.length
+  const reader = Object.assign(new (class extends yauzl.RandomAccessReader {})(), {
+    _readStreamForRange: (start: number, end: number): Readable =>
+      Readable.from(
+        start >= tailStart
+          ? [tail.subarray(start - tailStart, end - tailStart)]
+          : range(archive.read(), start, end),
+        { objectMode: false },
+      ),
+  })
+  const zip = await yauzl.fromRandomAccessReaderPromise(reader, size, { autoClose: false })
+  if (zip.entryCount > MAX_ENTRIES) throw tooManyEntries()
+  const files = []
+  for await (const entry of zip.eachEntry())
+    if (!entry.fileName.endsWith('/'))
+      files.push({ name: entry.fileName, size: entry.uncompressedSize, entry })
+  const { name, entry } = snapshotAmong(files)
+  if (!entry.canDecodeFileData())
+    throw new Unsupported({
+      why: 'it is a zip archive with a password or an unusual compression',
+      next: UNPACK,
+    })
+  return {
+    name,
+    async *read() {
+      yield* await zip.openReadStreamPromise(entry)
+    },
+  }
+}
+
+/** Returns what content holds that begins with `head`. Throws Unsupported, or the error of a library. */
+type Unpack = (content: Content, head: Buffer) => Content | Promise<Content>
+
+export const UNPACKERS: Readonly<Record<Exclude<Packing, 'age'>, Unpack>> = {
+  gzip: (content) => decoded(content, throughZlib(createGunzip)),
+  zlib: (content) => decoded(content, throughZlib(createInflate)),
+  xz: (content) => decoded(content, fromXz),
+  zstd: (content, head) => {
+    if (zstdWindow(head) <= MAX_ZSTD_WINDOW) return decoded(content, fromZstd)
+    throw new Unsupported({ why: 'it is compressed with zstd and a window above 32 MiB', next: UNPACK })
+  },
+  tar: fromTar,
+  zip: fromZip,
+}
