@@ -46,9 +46,9 @@ describe('the loss', () => {
     for (const kind of ['back', 'older', 'older', 'gone'] as const)
       counter.add('/registry/secrets/shop/a', kind)
     expect(lossLines(counter.result('9'))).toEqual([
-      '/registry/secrets: 1 gone, 2 older, 1 back',
-      'app: 1 gone',
-      'other keys: 1 back',
+      '/registry/secrets: the restore deletes 1 newer key, sets 2 keys back to an older value, brings back 1 deleted key',
+      'app: the restore deletes 1 newer key',
+      'other keys: the restore brings back 1 deleted key',
     ])
   })
 
@@ -59,7 +59,7 @@ describe('the loss', () => {
     expect([loss.gone, loss.prefixes.length, lossLines(loss).at(-1)]).toEqual([
       12_000,
       20,
-      'other keys: 11981 gone',
+      'other keys: the restore deletes 11981 newer keys',
     ])
   })
 })

@@ -16,6 +16,8 @@ describe('the words of the input operation', () => {
     ['health', 'health', 'do'],
     ['backup', 'backup', 'do'],
     ['plan-backup', 'backup', 'plan'],
+    ['restore-keys', 'restore-keys', 'do'],
+    ['plan-restore-keys', 'restore-keys', 'plan'],
   ])('%s asks for %s, to %s it', (word, operation, mode) => {
     expect(operationAndMode(word)).toEqual({ operation, mode })
     expect(operationWord(operationAndMode(word))).toBe(word)

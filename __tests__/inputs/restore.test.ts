@@ -37,6 +37,11 @@ describe('the inputs of a restore', () => {
     [{ 'restore-from': '../missing/a.db' }, 'is not a file on the runner'],
     [{ 'restore-from': 'a.db\nb.db' }, 'has more than one line'],
     [{ 'restore-keys': '[]' }, 'restore-keys has no prefix'],
+    [{ 'restore-keys': '[""]' }, 'restore-keys has no prefix'],
+    [{ operation: 'restore-keys' }, 'restore-keys has no prefix'],
+    [{ operation: 'plan-restore-keys', 'restore-keys': '# none' }, 'restore-keys has no prefix'],
+    [{ operation: 'restore-keys', 'restore-keys': ' ', confirm: 'c0ffee' }, 'restore-keys has no prefix'],
+    [{ 'restore-leases': 'drop' }, 'is not one of keep, revoke'],
     [{ 'restore-overwrite': 'true' }, 'restore-keys has no prefix'],
     [{ 'restore-keys': '/registry/*' }, 'ends with a star'],
     [{ confirm: 'yes' }, 'is not a cluster ID'],
@@ -74,8 +79,36 @@ describe('the inputs of a restore', () => {
     expect(desired).toMatchObject({ operation: 'restore-keys', restore: { keys: ['/a/', '/b/'] } })
   })
 
+  it.each(['restore', 'plan-restore'])(
+    '%s with restore-keys asks for the same as its own word',
+    (operation) => {
+      const texts = { ...restore, 'restore-keys': '/a/' }
+      expect(readWith({ ...texts, operation: `${operation}-keys` }).desired).toEqual(
+        readWith({ ...texts, operation }).desired,
+      )
+    },
+  )
+
+  it.each<[Texts, string | undefined]>([
+    [{}, undefined],
+    [{ 'restore-leases': 'revoke' }, 'revoke'],
+    [{ 'restore-leases': 'keep', 'restore-keys': '/a/' }, 'keep'],
+  ])('reads restore-leases from %j', (texts, leases) =>
+    expect(readWith({ ...restore, ...texts }).desired.restore?.leases).toBe(leases),
+  )
+
+  it('names a prefix that joined lines have put into a comment', () => {
+    const { warnings } = readWith({ ...restore, 'restore-keys': '/a/ # first /b/ # second' })
+    expect(warnings).toContainEqual(expect.stringContaining('"/b/" after a #'))
+  })
+
   it('changes no deploy, which names them', () => {
-    const texts = { 'restore-from': 'latest', 'remove-data': 'true', 'max-snapshot-age': '1d' }
+    const texts = {
+      'restore-from': 'latest',
+      'restore-leases': 'keep',
+      'remove-data': 'true',
+      'max-snapshot-age': '1d',
+    }
     const { desired, warnings } = readWith({ ...deploy, ...texts })
     expect(desired).toEqual(readWith(deploy).desired)
     for (const input of Object.keys(texts)) expect(warnings.join()).toContain(`${input} does nothing here`)

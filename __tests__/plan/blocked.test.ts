@@ -105,7 +105,7 @@ it.each([
   ['deploy', 'plan'],
   ['defrag', 'plan-defrag'],
   ['restore', 'plan-restore'],
-  ['restore-keys', 'plan-restore'],
+  ['restore-keys', 'plan-restore-keys'],
   ['destroy', 'plan-destroy'],
 ] as const)('an outdated approval of %s leads to %s', (operation, plan) => {
   expect(() => checkExpected('a'.repeat(64), { operation, expectPlan: 'b'.repeat(64) })).toThrow(

@@ -6,11 +6,11 @@ import { planBackup } from '../../src/plan/backup.js'
 import { planDefrag } from '../../src/plan/defrag.js'
 import { planDigest } from '../../src/plan/digest.js'
 import type { Plan } from '../../src/plan/plan.js'
-import { planKeys, refusalOfWrites } from '../../src/plan/restore-keys.js'
+import { type KeysSurveyed, planKeys, refusalOfWrites } from '../../src/plan/restore-keys.js'
 import { planLines } from '../../src/report/lines.js'
 import { findingsOf } from './acts.js'
 import { running } from './change/worlds.js'
-import { expectWording, finding } from './findings.js'
+import { expectWording, finding, mentioning } from './findings.js'
 import * as w from './world.js'
 
 const seen = running('3.5.30', '3.5.30', '3.5.30')
@@ -39,6 +39,7 @@ const SURVEY: PrefixSurvey = {
   same: NO_KEYS,
   missing: withKey(NO_KEYS, '/a/1'),
   different: NO_KEYS,
+  leased: NO_KEYS,
   expired: NO_KEYS,
   added: 0,
   writes: new Map([['/a/1', '0']]),
@@ -58,10 +59,24 @@ const plan = (
     member: w.names[0]!,
     snapshot,
     contents: seen.cluster!,
+    questions: [],
     surveys: [{ ...SURVEY, ...survey }],
   }
   return refusalOfWrites(asked(confirm), observed) ?? planKeys(asked(), observed, surveyed)
 }
+const planFor = (surveyed: Partial<KeysSurveyed>, desired = asked()): Plan =>
+  planKeys(
+    desired,
+    { ...seen, cluster: { ...seen.cluster!, statuses } },
+    {
+      member: w.names[0]!,
+      snapshot: { name: 'etcd.db', sha256: 'bb', clusterId: '' },
+      contents: seen.cluster!,
+      questions: [],
+      surveys: [],
+      ...surveyed,
+    },
+  )
 const kinds = (made: Plan) => [
   ...new Set((made.kind === 'ready' ? made.stages : made.findings).map(({ kind }) => kind)),
 ]
@@ -69,7 +84,12 @@ const kinds = (made: Plan) => [
 describe('the plan of restore-keys', () => {
   const own = [plan(NOTHING), plan({ bytes: 5 * 1024 ** 3 }), plan({}, {}, 'c0ffee')] as const
 
+  const question = { line: '/a,b/', narrow: ['/a,b/'], wide: ['/a', 'b/'] }
+  const unclear = planFor({ questions: [true, false].map((bothMatch) => ({ ...question, bothMatch })) })
+
   it.each([
+    ['a line that can be read in two ways', unclear, ['unclear-prefix']],
+    ['only keys with a lease', plan({ ...NOTHING, leased: SURVEY.missing }), []],
     ['a missing key', plan(), ['write-keys', 'verify']],
     ['a member that is down', plan({}, { statuses: statuses.slice(1) }), ['write-keys']],
     ['equal keys', plan({ ...NOTHING, same: SURVEY.missing }), []],
@@ -115,7 +135,7 @@ describe('the plan of restore-keys', () => {
   it('words its findings', () =>
     expectWording(
       'restore-keys',
-      own.flatMap((made) => (made.kind === 'blocked' ? made.findings : [])),
+      [...own, unclear].flatMap((made) => (made.kind === 'blocked' ? made.findings : [])),
     ))
 
   it('names the keys', () =>
@@ -123,12 +143,37 @@ describe('the plan of restore-keys', () => {
     [
       "restore 1 key from etcd.db into cluster cdf818194e3a8c32, without a restart",
       "  Restarts: none",
-      "  + restore keys below /a/: 1 missing",
+      "  + restore keys: 1 missing below /a/",
       "    check all 3 members: every endpoint is healthy, and all hold the same data",
       "  note: missing keys: /a/1",
       "  note: values that differ are kept, unless restore-overwrite is true: /a/2",
     ]
   `))
+
+  it.each([
+    [undefined, 'warnings'],
+    ['revoke', 'notes'],
+  ] as const)('with restore-leases %s lists the keys with a lease in its %s', (leases, place) => {
+    const desired = { ...asked(), restore: { ...asked().restore!, ...(leases && { leases }) } }
+    const made = planFor({ surveys: [{ ...SURVEY, leased: withKey(NO_KEYS, '/a/lock') }] }, desired)
+    expect(made).toMatchObject({
+      [place]: expect.arrayContaining([mentioning('lease', '/a/lock')]) as unknown,
+    })
+  })
+
+  it('fits on a screen with 1,000 prefixes, and its digest covers the last one', () => {
+    const surveys = Array.from({ length: 1000 }, (_, n) => ({
+      ...SURVEY,
+      ...(n % 2 === 0 && NOTHING),
+      prefix: `/${n}/`,
+    }))
+    const made = planFor({ surveys })
+    expect(planLines(made).length).toBeLessThan(25)
+    expect(planLines(made)).toContain('  + restore keys: 491 missing below 491 more prefixes')
+    expect(made).toMatchObject({ warnings: [mentioning('/0/', 'and 480 more')] })
+    const other = planFor({ surveys: surveys.with(999, { ...surveys[999]!, sha256: 'cc' }) })
+    expect(planDigest(other, asked())).not.toBe(planDigest(made, asked()))
+  })
 
   it('has a digest that follows only the keys to write', () => {
     const [usual, busier, other] = [{}, { added: 7, different: SURVEY.missing }, { sha256: 'cc' }].map(

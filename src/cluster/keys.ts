@@ -72,6 +72,9 @@ export const showKey = (key: Bytes): string => {
   return inert(shown) + (start === key ? '' : '...')
 }
 
+/** Returns a prefix of the inputs for one line of a log. */
+export const showPrefix = (prefix: string): string => showKey(prefixRange(prefix).from)
+
 /** The numbers of keys that a restore changes. */
 export interface LossCounts {
   /** Keys that were created after the snapshot. */
@@ -94,7 +97,6 @@ export interface Loss extends LossCounts {
   readonly prefixes: readonly PrefixLoss[]
 }
 
-const KINDS = ['gone', 'older', 'back'] as const
 const OTHER_KEYS = 'other keys'
 const MAX_COUNTED_PREFIXES = 10_000
 const MAX_SHOWN_PREFIXES = 20
@@ -135,14 +137,18 @@ export const lossCounter = () => {
   }
 }
 
-/** Returns a line for each prefix: "/registry/secrets: 3 gone, 12 older, 1 back". */
+const describeLoss = ({ gone, older, back }: LossCounts): string =>
+  [
+    gone > 0 && `deletes ${count(gone, 'newer key')}`,
+    older > 0 && `sets ${count(older, 'key')} back to an older value`,
+    back > 0 && `brings back ${count(back, 'deleted key')}`,
+  ]
+    .filter(Boolean)
+    .join(', ')
+
+/** Returns a line for each prefix: "/registry/secrets: the restore deletes 3 newer keys". */
 export const lossLines = ({ prefixes }: Pick<Loss, 'prefixes'>): string[] =>
-  prefixes.map(
-    (row) =>
-      `${row.prefix}: ${KINDS.filter((kind) => row[kind] > 0)
-        .map((kind) => `${row[kind]} ${kind}`)
-        .join(', ')}`,
-  )
+  prefixes.map((row) => `${row.prefix}: the restore ${describeLoss(row)}`)
 
 /** Describes a snapshot in a few words: "revision 42, 17 keys, etcd 3.5". */
 export const describeContents = ({ revision, keys, release }: SnapshotContents): string =>
@@ -155,10 +161,11 @@ export interface KeySample {
 }
 
 /**
- * The state of a snapshot's key in the cluster. `expired`: it would be written, but its lease has ended, so
- * etcd would have deleted it anyway.
+ * The state of a snapshot's key in the cluster. Two states are for keys that would be written but for a lease.
+ * `leased`: it has one, here or there, and that was not allowed. `expired`: its lease has ended, so etcd
+ * would have deleted it anyway.
  */
-export type KeyState = 'same' | 'missing' | 'different' | 'expired'
+export type KeyState = 'same' | 'missing' | 'different' | 'leased' | 'expired'
 
 /** The keys that a snapshot has below one prefix, compared with the cluster. */
 export interface PrefixSurvey extends Readonly<Record<KeyState, KeySample>> {
@@ -184,6 +191,12 @@ export const listSample = ({ count: total, names }: KeySample): string =>
 export const withKey = ({ count: total, names }: KeySample, key: Bytes): KeySample => ({
   count: total + 1,
   names: names.length < MAX_NAMES ? [...names, showKey(key)] : names,
+})
+
+/** Returns one sample for the keys of several. */
+export const joinSamples = (samples: readonly KeySample[]): KeySample => ({
+  count: samples.reduce((sum, sample) => sum + sample.count, 0),
+  names: samples.flatMap(({ names }) => names).slice(0, MAX_NAMES),
 })
 
 export const NO_KEYS: KeySample = { count: 0, names: [] }

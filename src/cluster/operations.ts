@@ -8,7 +8,7 @@ export interface Modes {
   readonly defrag: 'plan' | 'do'
   readonly snapshots: 'do'
   readonly restore: 'plan' | 'do'
-  /** The operation `restore` with the input `restore-keys`. */
+  /** Writes single keys into the running cluster. `restore` with the input `restore-keys` asks for it too. */
   readonly 'restore-keys': 'plan' | 'do'
   readonly destroy: 'plan' | 'do'
 }
@@ -129,6 +129,8 @@ export const OPERATION_WORDS = [
   'snapshots',
   'restore',
   'plan-restore',
+  'restore-keys',
+  'plan-restore-keys',
   'destroy',
   'plan-destroy',
 ] as const
@@ -145,6 +147,8 @@ const WORDS: Readonly<Record<OperationWord, Asked>> = {
   snapshots: { operation: 'snapshots', mode: 'do' },
   restore: { operation: 'restore', mode: 'do' },
   'plan-restore': { operation: 'restore', mode: 'plan' },
+  'restore-keys': { operation: 'restore-keys', mode: 'do' },
+  'plan-restore-keys': { operation: 'restore-keys', mode: 'plan' },
   destroy: { operation: 'destroy', mode: 'do' },
   'plan-destroy': { operation: 'destroy', mode: 'plan' },
 }
@@ -162,13 +166,15 @@ export const operationAndMode = (word: OperationWord, hasRestoreKeys = false): A
 /** Checks whether an operation only shows a plan. */
 export const isPlanned = (word: OperationWord): boolean => WORDS[word].mode === 'plan'
 
-/** Checks whether an operation ends with a health check, and fails if the cluster is unhealthy. */
+/**
+ * Checks whether an operation ends with a health check, and fails if the cluster is unhealthy. A restore of
+ * keys skips the check if a member is down, and then does not report the cluster as healthy.
+ */
 export const judgesHealth = (word: OperationWord): boolean =>
-  !isPlanned(word) && OPERATIONS[WORDS[word].operation].judgesHealth
+  word === 'restore-keys' || (!isPlanned(word) && OPERATIONS[WORDS[word].operation].judgesHealth)
 
 /** Returns the value of the input `operation` for an operation and a mode. Throws Error if there is none. */
 export const operationWord = ({ operation, mode }: Asked): OperationWord => {
-  if (operation === 'restore-keys') return operationWord({ operation: 'restore', mode })
   const word = OPERATION_WORDS.find(
     (candidate) => WORDS[candidate].operation === operation && WORDS[candidate].mode === mode,
   )

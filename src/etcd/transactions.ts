@@ -24,11 +24,21 @@ export interface PageRequest extends KeyRange {
   readonly isLocal: boolean
 }
 
-/** Returns the transaction that reads the first keys of a range. */
-export const pageTransaction = ({ from, to, limit, withValues, revision, isLocal }: PageRequest): string => {
+/** By default etcd accepts this many operations in a transaction (server/embed/config.go). */
+export const MAX_OPERATIONS = 128
+
+const get = ({ from, to, limit, withValues, revision, isLocal }: PageRequest): string => {
   const flags = `--limit=${limit} --rev=${revision} --keys-only=${!withValues} --consistency=${isLocal ? 's' : 'l'}`
-  return transaction([], [`get ${flags} -- ${literal(from)} ${literal(to)}`])
+  return `get ${flags} -- ${literal(from)} ${literal(to)}`
 }
+
+/** Returns the transaction that reads the first keys of each range. */
+export const pageTransaction = (requests: readonly PageRequest[]): string =>
+  transaction([], requests.map(get))
+
+/** Checks whether an error of etcdctl says that a smaller transaction is needed. */
+export const isTooLarge = (stderr: string): boolean =>
+  /too many operations|request is too large|larger than max/.test(stderr)
 
 /** A write that happens only if the key was not changed. */
 export interface GuardedPut extends Pick<StoredKey, 'key' | 'value' | 'lease'> {
@@ -67,9 +77,8 @@ export interface Page {
   readonly total: number
 }
 
-/** Parses the answer to `pageTransaction`. Throws Failure. */
-export const parsePage = (stdout: string): Page => {
-  const response = asFields(asObjects(exactFields(stdout)['responses'])[0]?.['Response'])
+const asPage = (answer: Fields | undefined): Page => {
+  const response = asFields(answer?.['Response'])
   const range = asFields(response['ResponseRange'] ?? response['response_range'])
   if (range['header'] === undefined) throw unreadable()
   return {
@@ -83,6 +92,12 @@ export const parsePage = (stdout: string): Page => {
     hasMore: range['more'] === true,
     total: asNumber(range['count']) ?? 0,
   }
+}
+
+/** Parses the answer to a `pageTransaction` with this number of requests. Throws Failure. */
+export const parsePages = (stdout: string, requests: number): readonly Page[] => {
+  const answers = asObjects(exactFields(stdout)['responses'])
+  return Array.from({ length: requests }, (_, index) => asPage(answers[index]))
 }
 
 /** Parses the answer to `putTransaction`, and returns whether the keys were written. Throws Failure. */

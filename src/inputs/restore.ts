@@ -9,9 +9,10 @@ import { withoutEndingSlashes } from '../cluster/places.js'
 import type { DestroyAsked, RestoreAsked, RestoreFrom } from '../cluster/snapshots.js'
 import { formatTimestamp } from '../time/format.js'
 import { type Form, ifComplete } from './form.js'
-import { durationUpTo, parseBoolean, parseClusterId, parseMemberName } from './parse.js'
+import { durationUpTo, parseBoolean, parseClusterId, parseMemberName, oneOf } from './parse.js'
+import { parsePrefixes, PREFIX_EXAMPLE } from './prefixes.js'
 import { decodeLayers } from './secret-text.js'
-import { bad, badSecret, good, type InputName, type Parsed } from './table.js'
+import { bad, badSecret, good, type InputName, type Parsed, quoted } from './table.js'
 
 const TIME_EXAMPLE = '2026-12-24T03:00Z'
 
@@ -88,35 +89,42 @@ export const readGoneMembers = (form: Form, members: readonly Member[]): readonl
   return gone
 }
 
-const PREFIX_EXAMPLE = '/registry/secrets/shop/'
-
 /** Reads `restore-keys`. A list that turns out empty must not lead to a restore of the whole cluster. */
-const readPrefixes = (form: Form, overwrite: boolean | undefined): readonly string[] | undefined => {
-  const prefixes = form.askList('restore-keys', (text) =>
-    text.endsWith('*') ? bad(text, 'ends with a star; a prefix needs none', PREFIX_EXAMPLE) : good(text),
-  )
-  if (prefixes?.length === 0 && (form.isSet('restore-keys') || overwrite === true)) {
-    const rule = 'has no prefix; to restore the whole cluster, omit it and restore-overwrite'
+const readPrefixes = (form: Form, { operation }: Asked, overwrite: boolean | undefined) => {
+  const list = form.askOr('restore-keys', parsePrefixes, { keys: [], unclear: [], hidden: [] })
+  if (list === undefined) return { keys: undefined }
+  const { keys, unclear, hidden } = list
+  if (keys.length === 0 && (operation === 'restore-keys' || overwrite === true)) {
+    const rule =
+      'has no prefix; name the keys to bring back, or restore the whole cluster with operation restore, ' +
+      'without restore-keys and restore-overwrite'
     form.fault('restore-keys', { value: '', rule, example: PREFIX_EXAMPLE })
   }
-  return prefixes && [...new Set(prefixes)]
+  if (hidden.length > 0)
+    form.warn(
+      `restore-keys has ${quoted(hidden.join(' '))} after a #, so it is part of a comment; ` +
+        'write each prefix on its own line (in YAML with |, not with >)',
+    )
+  return { keys, ...(unclear.length > 0 && { unclear }) }
 }
 
-const readRestore = (form: Form, members: readonly Member[]): RestoreAsked | undefined => {
+const readRestore = (form: Form, asked: Asked, members: readonly Member[]): RestoreAsked | undefined => {
   if (!form.isSet('restore-from')) {
     const rule = 'is empty: a restore needs a file on the runner, latest, a time or the name of a snapshot'
     form.fault('restore-from', { value: '', rule, example: 'latest' })
   }
   const dir = withoutEndingSlashes(form.text('snapshot-dir'))
   const overwrite = form.ask('restore-overwrite', parseBoolean)
+  const leases = form.askOr('restore-leases', oneOf(['keep', 'revoke']), undefined)
   form.askOr('snapshot-identity', parseIdentities, [])
   return ifComplete<RestoreAsked>({
     from: form.askOr('restore-from', (text) => parseRestoreFrom(text, dir, existsSync), undefined),
     confirm: form.askOr('confirm', parseClusterId, ''),
     gone: readGoneMembers(form, members),
     allowUnhashed: form.ask('allow-unhashed-snapshot', parseBoolean),
-    keys: readPrefixes(form, overwrite),
+    ...readPrefixes(form, asked, overwrite),
     overwrite,
+    ...(leases && { leases }),
   })
 }
 
@@ -146,8 +154,9 @@ const readMaxAge = (form: Form): number | undefined => {
 const USED_BY: readonly (readonly [InputName, Operation, 'switch'?])[] = [
   ['restore-from', 'restore'],
   ['snapshot-identity', 'restore'],
-  ['restore-keys', 'restore'],
-  ['restore-overwrite', 'restore', 'switch'],
+  ['restore-keys', 'restore-keys'],
+  ['restore-overwrite', 'restore-keys', 'switch'],
+  ['restore-leases', 'restore'],
   ['allow-unhashed-snapshot', 'restore', 'switch'],
   ['remove-data', 'destroy', 'switch'],
   ['max-snapshot-age', 'health'],
@@ -162,10 +171,11 @@ export const readRecovery = (
   if (asked === undefined) return {}
   const operation = asked.operation === 'restore-keys' ? 'restore' : asked.operation
   for (const [input, user, isSwitch] of USED_BY) {
-    if (user !== operation && (isSwitch ? form.ask(input, parseBoolean) : form.isSet(input)))
+    const isUsed = user === operation || (user === 'restore-keys' && operation === 'restore')
+    if (!isUsed && (isSwitch ? form.ask(input, parseBoolean) : form.isSet(input)))
       form.warn(`${input} does nothing here: only operation ${user} uses it`)
   }
-  const restore = operation === 'restore' && readRestore(form, members)
+  const restore = operation === 'restore' && readRestore(form, asked, members)
   const destroy = operation === 'destroy' && readDestroy(form, asked, members)
   const maxSnapshotAgeMs = operation === 'health' && readMaxAge(form)
   return {

@@ -1,10 +1,11 @@
 /** Reads and compares the keys of a snapshot and of a running cluster. Only one page of each is in memory. */
-import { createHash } from 'node:crypto'
+import { createHash, type Hash } from 'node:crypto'
 import { adviceOnRefusal, type Answer, type StatusEntry } from '../cluster/answers.js'
 import {
   ALL_KEYS,
   type Bytes,
   type KeyRange,
+  type KeySample,
   type KeyState,
   type Loss,
   lossCounter,
@@ -15,11 +16,20 @@ import {
   type StoredKey,
   withKey,
 } from '../cluster/keys.js'
+import type { RestoreAsked } from '../cluster/snapshots.js'
 import { parseSnapshotStatus } from '../etcd/data.js'
 import { knownMembers, readDatabase } from '../etcd/database.js'
 import { endpointStatus, type EtcdctlAccess, type EtcdctlResult } from '../etcd/etcdctl.js'
 import { etcdctlError, parseEndpointHashKv, parseEndpointStatus } from '../etcd/replies.js'
-import { pageTransaction, parseLeases, parsePage } from '../etcd/transactions.js'
+import {
+  isTooLarge,
+  MAX_OPERATIONS,
+  type Page,
+  type PageRequest,
+  pageTransaction,
+  parseLeases,
+  parsePages,
+} from '../etcd/transactions.js'
 import { errorClause, Failure } from '../failure.js'
 import { commandAt } from '../host/as-member.js'
 import { describeHost } from '../host/refusal.js'
@@ -80,10 +90,52 @@ const statusOf = (store: KeyStore): Promise<StatusEntry> =>
 export const leasesIn = async (store: KeyStore): Promise<ReadonlySet<string>> =>
   new Set(parseLeases(outputOf(store, await store.etcdctl(['lease', 'list']))))
 
-const countKeys = async (store: KeyStore): Promise<number> => {
-  const request = pageTransaction({ ...store, ...ALL_KEYS, limit: 1, withValues: false })
-  return parsePage(outputOf(store, await store.etcdctl(['txn'], request))).total
+/** The first keys of several ranges. */
+interface Pages {
+  readonly pages: readonly Page[]
+  /** The size of the answers. */
+  readonly bytes: number
 }
+
+/**
+ * Reads a page of each range, in as few transactions as etcd accepts. Returns undefined if an answer is too
+ * long. Throws Failure.
+ */
+const readPages = async (
+  store: KeyStore,
+  ranges: readonly KeyRange[],
+  how: Pick<PageRequest, 'limit' | 'withValues'>,
+): Promise<Pages | undefined> => {
+  const requests = ranges.map((range) => ({ ...store, ...range, ...how }))
+  const result = await store.etcdctl(['txn'], pageTransaction(requests))
+  const { length: bytes } = result.stdout
+  if (bytes >= MAX_ANSWER_BYTES) return undefined
+  if (ranges.length === 1 || !isTooLarge(result.stderr))
+    return { pages: parsePages(outputOf(store, result), ranges.length), bytes }
+  const half = Math.ceil(ranges.length / 2)
+  const first = await readPages(store, ranges.slice(0, half), how)
+  const second = first && (await readPages(store, ranges.slice(half), how))
+  return first && second && { pages: [...first.pages, ...second.pages], bytes: first.bytes + second.bytes }
+}
+
+/** Returns the number of keys in each range. Throws Failure. */
+export const countKeysIn = async (
+  store: KeyStore,
+  ranges: readonly KeyRange[],
+): Promise<readonly number[]> => {
+  const totals = []
+  for (let at = 0; at < ranges.length; at += MAX_OPERATIONS) {
+    const read = await readPages(store, ranges.slice(at, at + MAX_OPERATIONS), {
+      limit: 1,
+      withValues: false,
+    })
+    if (read === undefined) throw tooLarge(store)
+    totals.push(...read.pages.map(({ total }) => total))
+  }
+  return totals
+}
+
+const countKeys = async (store: KeyStore): Promise<number> => (await countKeysIn(store, [ALL_KEYS]))[0]!
 
 /** Reads the facts of the snapshot that a temporary etcd was started on. Throws Failure. */
 export const examineScratch = async (
@@ -127,28 +179,51 @@ const PAGE_BYTES = 4 * 1024 * 1024
 const FIRST_PAGE_KEYS = 64
 const MAX_PAGE_KEYS = 4096
 
-export interface Reading extends KeyRange {
+export interface Reading {
+  /** They are in order, and do not overlap. */
+  readonly ranges: readonly KeyRange[]
   readonly withValues: boolean
   /** The most keys in a page. */
   readonly maxKeys?: number
 }
 
-/** Yields the keys of a range in order. etcd limits only the number of keys, so that follows their sizes. */
+/** A range with the number of keys that it is expected to have. */
+interface Counted extends KeyRange {
+  readonly total: number
+}
+
+/** Returns the first ranges that together have at most `limit` keys, or else the very first. */
+const fittingRanges = (ranges: readonly Counted[], limit: number): readonly Counted[] => {
+  let sum = 0
+  const end = ranges.findIndex(({ total }, at) => (sum += total) > limit || at === MAX_OPERATIONS)
+  return end < 0 ? ranges : ranges.slice(0, Math.max(end, 1))
+}
+
+/**
+ * Yields the keys of ranges in order. Small ranges share a request, because each request starts etcdctl on a
+ * host. etcd limits only the number of keys, so that follows their sizes.
+ */
 export async function* keysIn(store: KeyStore, reading: Reading): AsyncGenerator<StoredKey, undefined> {
-  const { maxKeys = MAX_PAGE_KEYS } = reading
-  for (let { from } = reading, limit = Math.min(FIRST_PAGE_KEYS, maxKeys); ;) {
-    const result = await store.etcdctl(['txn'], pageTransaction({ ...store, ...reading, from, limit }))
-    if (result.stdout.length >= MAX_ANSWER_BYTES) {
+  const { ranges, withValues, maxKeys = MAX_PAGE_KEYS } = reading
+  const totals = ranges.length > 1 ? await countKeysIn(store, ranges) : [Infinity]
+  const left = ranges.map((range, at) => ({ ...range, total: totals[at]! })).filter(({ total }) => total > 0)
+  for (let limit = Math.min(FIRST_PAGE_KEYS, maxKeys); left.length > 0;) {
+    const read = await readPages(store, fittingRanges(left, limit), { limit, withValues })
+    if (read === undefined) {
       if (limit === 1) throw tooLarge(store)
       limit = Math.ceil(limit / 16)
       continue
     }
-    const { keys, hasMore } = parsePage(outputOf(store, result))
-    yield* keys
-    const last = keys.at(-1)
-    if (!hasMore || last === undefined) return
-    from = `${last.key}\0`
-    limit = Math.min(maxKeys, 8 * limit, Math.ceil((limit * PAGE_BYTES) / result.stdout.length))
+    for (const { keys, hasMore, total } of read.pages) {
+      yield* keys
+      const range = left.shift()!
+      const last = keys.at(-1)
+      if (!hasMore || last === undefined) continue
+      left.unshift({ ...range, from: `${last.key}\0`, total: total - keys.length })
+      break
+    }
+    const number = read.pages.reduce((sum, { keys }) => sum + keys.length, 0) || 1
+    limit = Math.min(maxKeys, 8 * limit, Math.ceil((number * PAGE_BYTES) / read.bytes))
   }
 }
 
@@ -204,7 +279,7 @@ export const lossAgainst = async (
     const withValues = Math.max(contents.sizeInUseBytes, liveBytes) <= MAX_COMPARED_BYTES
     const read = (store: KeyStore, number: number, bytes: number) => {
       const fitting = Math.max(FIRST_PAGE_KEYS, Math.ceil((number * LOADED_BYTES) / (bytes + 1)))
-      return keysIn(store, { ...ALL_KEYS, withValues, maxKeys: Math.min(MAX_PAGE_KEYS, fitting) })
+      return keysIn(store, { ranges: [ALL_KEYS], withValues, maxKeys: Math.min(MAX_PAGE_KEYS, fitting) })
     }
     const isSame = (a: StoredKey, b: StoredKey): boolean =>
       withValues
@@ -232,36 +307,64 @@ export interface KeyStores {
   readonly cluster: KeyStore
 }
 
-/** Finds the keys below a prefix that `restore-keys` must write. Keeps no value. Throws Failure. */
-export const surveyPrefix = async (
+/** The survey of a prefix while its keys are read. */
+interface Tally extends Record<KeyState, KeySample> {
+  added: number
+  bytes: number
+  readonly prefix: string
+  readonly range: KeyRange
+  readonly writes: Map<Bytes, string>
+  readonly hash: Hash
+}
+
+const newTally = (prefix: string): Tally => ({
+  ...{ same: NO_KEYS, missing: NO_KEYS, different: NO_KEYS, leased: NO_KEYS, expired: NO_KEYS },
+  ...{
+    prefix,
+    range: prefixRange(prefix),
+    added: 0,
+    bytes: 0,
+    writes: new Map(),
+    hash: createHash('sha256'),
+  },
+})
+
+/**
+ * Finds the keys that `restore-keys` must write below prefixes that do not overlap. The surveys are in the
+ * order of etcd's keys, and keep no value. Throws Failure.
+ */
+export const surveyPrefixes = async (
   { snapshot, cluster }: KeyStores,
-  prefix: string,
-  overwrite: boolean,
-): Promise<PrefixSurvey> => {
-  let leases: ReadonlySet<string> | undefined
+  prefixes: readonly string[],
+  { overwrite, leases }: Pick<RestoreAsked, 'overwrite' | 'leases'>,
+): Promise<readonly PrefixSurvey[]> => {
+  let alive: ReadonlySet<string> | undefined
   const stateOf = async (saved: StoredKey, live: StoredKey | undefined): Promise<KeyState> => {
     if (saved.value === live?.value) return 'same'
     if (live && !overwrite) return 'different'
-    if (saved.lease !== '' && !(leases ??= await leasesIn(cluster)).has(saved.lease)) return 'expired'
+    if (saved.lease !== '' && !(alive ??= await leasesIn(cluster)).has(saved.lease)) return 'expired'
+    // A live lease does not show that the key is wanted: a client keeps its lease when it releases a lock.
+    if (leases !== 'keep' && (saved.lease || live?.lease)) return 'leased'
     return live ? 'different' : 'missing'
   }
-  const found = { same: NO_KEYS, missing: NO_KEYS, different: NO_KEYS, expired: NO_KEYS, added: 0, bytes: 0 }
-  const writes = new Map<Bytes, string>()
-  const hash = createHash('sha256')
-  const reading = { ...prefixRange(prefix), withValues: true }
+  const tallies = prefixes.map(newTally).sort((a, b) => (a.range.from < b.range.from ? -1 : 1))
+  const reading = { ranges: tallies.map(({ range }) => range), withValues: true }
+  let at = 0
   for await (const { saved, live } of pairKeys(keysIn(snapshot, reading), keysIn(cluster, reading))) {
+    while (!(saved ?? live).key.startsWith(tallies[at]!.range.from)) at++
+    const tally = tallies[at]!
     if (saved === undefined) {
-      found.added++
+      tally.added++
       continue
     }
     const state = await stateOf(saved, live)
-    found[state] = withKey(found[state], saved.key)
+    tally[state] = withKey(tally[state], saved.key)
     if (state !== 'missing' && !(state === 'different' && overwrite)) continue
     const ifRevision = live?.modRevision ?? '0'
-    writes.set(saved.key, ifRevision)
-    found.bytes += saved.key.length + saved.value.length
+    tally.writes.set(saved.key, ifRevision)
+    tally.bytes += saved.key.length + saved.value.length
     // The digest is published, so it covers no value: a short one could be guessed from it.
-    hash.update(JSON.stringify([saved.key, ifRevision]))
+    tally.hash.update(JSON.stringify([saved.key, ifRevision]))
   }
-  return { ...found, prefix, writes, sha256: hash.digest('hex') }
+  return tallies.map(({ hash, ...found }) => ({ ...found, sha256: hash.digest('hex') }))
 }

@@ -1,8 +1,16 @@
 /** Plans `restore-keys`: keys of a snapshot are written into the running cluster. */
 import type { Desired } from '../cluster/desired.js'
-import { listSample, type PrefixSurvey, type SnapshotContents } from '../cluster/keys.js'
+import {
+  joinSamples,
+  type KeyState,
+  listSample,
+  type PrefixSurvey,
+  showPrefix,
+  type SnapshotContents,
+} from '../cluster/keys.js'
 import type { Member } from '../cluster/member.js'
 import { clusterNamed, type Observed } from '../cluster/observed.js'
+import type { OpenQuestion } from '../cluster/prefixes.js'
 import { inMebibytes } from '../cluster/sizes.js'
 import type { ChosenSnapshot } from '../cluster/snapshots.js'
 import { count } from '../text.js'
@@ -57,28 +65,36 @@ export interface KeysSurveyed {
   readonly member: string
   readonly snapshot: Pick<ChosenSnapshot, 'name' | 'sha256' | 'clusterId'>
   readonly contents: Pick<SnapshotContents, 'members'>
+  /** If there are any, no keys were compared. */
+  readonly questions: readonly OpenQuestion[]
   readonly surveys: readonly PrefixSurvey[]
 }
 
 /** Plans the writes for a cluster that `refusalOfWrites` has accepted. */
 export const planKeys = (desired: Desired, observed: Observed, surveyed: KeysSurveyed): Plan => {
-  const { member, snapshot, surveys } = surveyed
+  const { member, snapshot, questions, surveys } = surveyed
   const { clusterId = '', members: listed = [] } = observed.cluster ?? {}
   const overwrite = desired.restore?.overwrite === true
+  const empty = surveys.filter(isEmpty)
+  const noKeys = empty.length > 0 ? [emptyPrefixes(empty)] : []
   const findings = [
-    ...(surveys.every(isEmpty) ? surveys.map(emptyPrefix) : []),
+    ...questions.map(unclearLine),
+    ...(empty.length === surveys.length ? noKeys : []),
     ...overQuota(observed, surveys),
   ]
   if (findings.length > 0) return blocked(REFUSED, { findings })
-  const keysToWrite = surveys
-    .filter(({ writes }) => writes.size > 0)
-    .map(({ prefix, missing, writes, sha256 }) => ({
+  const keysToWrite = inLines(surveys.filter(({ writes }) => writes.size > 0)).flatMap((line) => {
+    const reason = reasonFor(line, overwrite)
+    return line.map(({ prefix, sha256 }) => ({
       member,
       prefix,
       snapshot: snapshot.sha256,
       keys: sha256,
-      reason: `${missing.count} missing${overwrite ? `, ${writes.size - missing.count} with another value` : ''}`,
+      reason,
     }))
+  })
+  const leftOut = leasedKeys(surveys)
+  const isLeftOutByWish = desired.restore?.leases === 'revoke'
   const total = surveys.reduce((sum, { writes }) => sum + writes.size, 0)
   const skipsVerdict = !isWhole(desired, observed)
   // If the name has a cluster ID, the choice of the snapshot has already warned.
@@ -94,13 +110,14 @@ export const planKeys = (desired: Desired, observed: Observed, surveyed: KeysSur
         : `restore ${count(total, 'key')} from ${snapshot.name} into ${clusterNamed(clusterId)}, without a restart`,
     units: [],
     clusterId,
-    notes: surveys.flatMap((survey) => notesOn(survey, overwrite)),
+    notes: [...notesOn(surveys, overwrite), ...(isLeftOutByWish ? leftOut : [])],
     warnings: [
       ...(isForeign
         ? [`${snapshot.name} is probably from another cluster: it has none of this one's members`]
         : []),
       ...(skipsVerdict ? ['not every member answers, so the run ends without a health check'] : []),
-      ...surveys.flatMap(warningsOn),
+      ...noKeys.map(({ problem }) => problem),
+      ...(isLeftOutByWish ? [] : leftOut),
     ],
   }
 }
@@ -111,13 +128,25 @@ export const isWhole = (desired: Desired, observed: Observed): boolean => {
   return length === desired.members.length && length === observed.cluster?.members.length
 }
 
-const isEmpty = ({ same, missing, different, expired }: PrefixSurvey): boolean =>
-  same.count + missing.count + different.count + expired.count === 0
+const isEmpty = ({ same, missing, different, leased, expired }: PrefixSurvey): boolean =>
+  same.count + missing.count + different.count + leased.count + expired.count === 0
 
-const emptyPrefix = ({ prefix }: PrefixSurvey): Finding => ({
+const unclearLine = ({ line, bothMatch, narrow, wide }: OpenQuestion): Finding => {
+  const [one, other] = [narrow, wide].map((prefixes) => JSON.stringify(prefixes))
+  return {
+    kind: 'unclear-prefix',
+    about: aboutInput('restore-keys'),
+    problem: bothMatch
+      ? `the line ${showPrefix(line)} can be read in two ways, and the snapshot has keys for both`
+      : `the snapshot has no key that begins with ${narrow.map(showPrefix).join(' or ')}, and a part of that line would match other keys`,
+    next: `write that line as a JSON list, whose strings are taken as they are: ${one} or ${other}`,
+  }
+}
+
+const emptyPrefixes = (surveys: readonly PrefixSurvey[]): Finding => ({
   kind: 'no-such-keys',
   about: aboutInput('restore-keys'),
-  problem: `the snapshot has no key that begins with ${prefix}`,
+  problem: `the snapshot has no key that begins with ${listSample(joinSamples(surveys.map(({ prefix }) => ({ count: 1, names: [showPrefix(prefix)] }))))}`,
   next: 'check the prefix, or set restore-from to a time before the keys were deleted',
 })
 
@@ -140,19 +169,40 @@ const overQuota = (observed: Observed, surveys: readonly PrefixSurvey[]): readon
   })
 }
 
-const notesOn = ({ missing, different }: PrefixSurvey, overwrite: boolean): readonly string[] => {
+/** The most lines that a plan has of one kind, however many prefixes there are. */
+const MAX_LINES = 10
+
+/** Gives each prefix a line of its own. If there are too many, the last line is for all the rest. */
+const inLines = (surveys: readonly PrefixSurvey[]): readonly (readonly PrefixSurvey[])[] =>
+  surveys.slice(0, MAX_LINES).map((survey, at) => (at < MAX_LINES - 1 ? [survey] : surveys.slice(at)))
+
+const reasonFor = (line: readonly PrefixSurvey[], overwrite: boolean): string => {
+  const total = (state: KeyState): number => line.reduce((sum, survey) => sum + survey[state].count, 0)
+  const where = line.length === 1 ? showPrefix(line[0]!.prefix) : `${line.length} more prefixes`
+  return `${total('missing')} missing${overwrite ? `, ${total('different')} with another value` : ''} below ${where}`
+}
+
+/** Returns lists of the keys that are in a state. */
+const listsOf = (surveys: readonly PrefixSurvey[], state: KeyState): readonly string[] =>
+  inLines(surveys.filter((survey) => survey[state].count > 0)).map((line) =>
+    listSample(joinSamples(line.map((survey) => survey[state]))),
+  )
+
+const notesOn = (surveys: readonly PrefixSurvey[], overwrite: boolean): readonly string[] => {
   const fate = overwrite
     ? 'values to replace'
     : 'values that differ are kept, unless restore-overwrite is true'
   return [
-    ...(missing.count > 0 ? [`missing keys: ${listSample(missing)}`] : []),
-    ...(different.count > 0 ? [`${fate}: ${listSample(different)}`] : []),
+    ...listsOf(surveys, 'missing').map((keys) => `missing keys: ${keys}`),
+    ...listsOf(surveys, 'different').map((keys) => `${fate}: ${keys}`),
   ]
 }
 
-const warningsOn = (survey: PrefixSurvey): readonly string[] => [
-  ...(isEmpty(survey) ? [emptyPrefix(survey).problem] : []),
-  ...(survey.expired.count > 0
-    ? [`keys whose lease has ended are not restored: ${listSample(survey.expired)}`]
-    : []),
+/** Returns sentences on the keys that are left out because of a lease. */
+const leasedKeys = (surveys: readonly PrefixSurvey[]): readonly string[] => [
+  ...listsOf(surveys, 'leased').map(
+    (keys) =>
+      `keys with a lease, such as locks and leader keys, are not restored unless restore-leases is keep: ${keys}`,
+  ),
+  ...listsOf(surveys, 'expired').map((keys) => `keys whose lease has ended are not restored: ${keys}`),
 ]

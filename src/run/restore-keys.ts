@@ -1,12 +1,13 @@
-/** `restore` and `plan-restore` with `restore-keys`. The cluster keeps running. */
+/** `restore-keys` and `plan-restore-keys`. The cluster keeps running. */
 import { carryOut } from '../apply/carry-out.js'
 import { withState } from '../apply/context.js'
-import { describeContents, type PrefixSurvey, widestPrefixes } from '../cluster/keys.js'
+import { describeContents, prefixRange, widestPrefixes } from '../cluster/keys.js'
 import type { Member } from '../cluster/member.js'
-import type { ChosenSnapshot } from '../cluster/snapshots.js'
+import { prefixesInQuestion, settlePrefixes } from '../cluster/prefixes.js'
+import type { ChosenSnapshot, RestoreAsked } from '../cluster/snapshots.js'
 import { withScratchFolder } from '../host/scratch-member.js'
 import { etcdctlAccess } from '../observe/cluster.js'
-import { clusterKeys, type KeyStores, surveyPrefix } from '../observe/keys.js'
+import { clusterKeys, countKeysIn, type KeyStores, surveyPrefixes } from '../observe/keys.js'
 import { stateBefore } from '../plan/blocked.js'
 import { isWhole, planKeys, refusalOfWrites, writableMembers } from '../plan/restore-keys.js'
 import type { HostSession } from '../ssh/port.js'
@@ -76,16 +77,16 @@ const withOpenSnapshot = (
   })
 }
 
-const surveyAll = (run: Run, stores: KeyStores): Promise<readonly PrefixSurvey[]> =>
-  run.part('Compare the keys', async () => {
-    const { keys = [], overwrite = false } = run.inputs.desired.restore ?? {}
-    const surveys = []
-    for (const prefix of widestPrefixes(keys)) {
-      run.live.set(`comparing the keys below ${prefix}`)
-      surveys.push(await surveyPrefix(stores, prefix, overwrite))
-    }
-    return surveys
-  })
+/** Finds out which prefixes are meant, and compares their keys unless the user has to be asked. */
+const surveyAll = async (stores: KeyStores, asked: RestoreAsked) => {
+  const { keys, unclear = [] } = asked
+  const candidates = prefixesInQuestion(unclear)
+  const totals = await countKeysIn(stores.snapshot, candidates.map(prefixRange))
+  const withKeys = new Set(candidates.filter((_, at) => totals[at]! > 0))
+  const { prefixes, questions } = settlePrefixes(keys, unclear, (prefix) => withKeys.has(prefix))
+  const surveys = questions.length > 0 ? [] : await surveyPrefixes(stores, widestPrefixes(prefixes), asked)
+  return { questions, surveys }
+}
 
 const planAndWrite = async (
   { run, ...hosts }: Look,
@@ -97,7 +98,7 @@ const planAndWrite = async (
   const { observed } = hosts
   run.ci.info(`${snapshot.name}: ${describeContents(contents)}`)
   const stores = { snapshot: keys, cluster: clusterKeys(session, etcdctlAccess(desired, member.clientUrl)) }
-  const surveys = await surveyAll(run, stores)
+  const { questions, surveys } = await run.part('Compare the keys', () => surveyAll(stores, desired.restore!))
   const differences = surveys.map(({ prefix, added, missing, different }) => ({
     prefix,
     onlyInCluster: added,
@@ -108,7 +109,7 @@ const planAndWrite = async (
     run.progress.restored = { snapshot, revision: contents.revision, differences, keysWritten }
   }
   onWritten(0)
-  const surveyed = { member: member.name, snapshot, contents, surveys }
+  const surveyed = { member: member.name, snapshot, contents, questions, surveys }
   const plan = await showPlan(run, observed, planKeys(desired, observed, surveyed))
   if (desired.mode === 'plan') return
   const { verify, close } = finalChecks(run, { ...hosts, plan })

@@ -73,7 +73,9 @@ describe.skipIf('missing' in tool)('a running Kubernetes API server', () => {
       confirm: backup['cluster-id']!,
     })
     passed(result)
-    expect(result.log).toContain('/registry/configmaps: 1 gone, 1 older, 1 back')
+    expect(result.log).toContain(
+      '/registry/configmaps: the restore deletes 1 newer key, sets 1 key back to an older value, brings back 1 deleted key',
+    )
     await expect.poll(() => watch.lists(), { timeout: 120_000 }).toBeGreaterThan(0)
     const after = await listObjects(target)
     expect(after.names).toEqual(['edited', 'lost'])

@@ -17,6 +17,7 @@ const SECRET = 'a-value-that-nobody-may-see'
 const EVERY_BYTE = Buffer.from(Array.from({ length: 256 }, (_, byte) => byte))
 /** An ID that a JavaScript number cannot hold. */
 const LONG_LEASE = '9007199254740993'
+const KEEP = { 'restore-leases': 'keep' }
 const LEFT_OVER = 'ls -A /var/lib | grep scratch; pgrep -a -u 65533; true'
 
 let cluster: AtWork
@@ -97,6 +98,9 @@ const editKeys = async (): Promise<void> => {
   for (const key of ['/shop/edited/a', '/shop/edited/b', '/shop/edited/new']) await put(key, 'newer')
 }
 
+const USERS = Array.from({ length: 1000 }, (_, n) => `/users/${n}/`)
+const ODD = ['/odd/a,b/1', '/odd/a2', '/odd/c,/d/1', '/odd/c2', '/d/1', '/odd/team #1/1', '/odd/team2']
+
 /** What the first snapshot has below /shop/lost/. */
 let saved: readonly string[]
 beforeAll(async () => {
@@ -104,6 +108,16 @@ beforeAll(async () => {
   await putLost()
   await put('/shop/lock', 'x', '2')
   for (const key of ['/shop/edited/a', '/shop/edited/b', '/other/a']) await put(key, SECRET)
+  for (const key of ODD) await put(key, 'saved')
+  for (const key of ['/pg/lock', '/pg/leader']) await put(key, 'pg1', LONG_LEASE)
+  for (const key of ['/pg/config', '/pg/member']) await put(key, 'pg1')
+  for (let from = 0; from < USERS.length; from += 100) {
+    const rows = USERS.slice(from, from + 100).map((user) => ({
+      key: base64(`${user}name`),
+      value: base64(user),
+    }))
+    await gateway.ask('/v3/kv/txn', { success: rows.map((row) => ({ request_put: row })) })
+  }
   saved = await stored('/shop/lost/')
   await action.succeed('backup')
 })
@@ -112,7 +126,7 @@ test('deleted keys come back as the plan showed, newer values stay, and no value
   await Promise.all([remove('/shop/lost/'), gateway.ask('/v3/lease/revoke', { ID: '2' }), editKeys()])
   const edited = await stored('/shop/edited/')
 
-  const inputs = asking('/shop/\n/shop/lost/')
+  const inputs = asking('/shop/\n/shop/lost/', KEEP)
   const plan = await action.succeed('plan-restore', inputs)
   expect(plan.outputs['plan-summary']).toContain('restore 305 keys')
   expect(plan.warnings.join()).toContain('not restored: /shop/lock')
@@ -142,13 +156,57 @@ test('a value that is written during the run is never replaced, not even with re
   expect(await ctl('get --print-value-only /other/ /shop/edited0')).toBe(`newest\n${SECRET}\nnewest\nnewer\n`)
 })
 
+test('a prefix with a comma or a # writes no key outside of it, and an unclear one is asked about', async () => {
+  await remove('/odd/')
+  const names = async () => (await ctl('get --prefix --keys-only /odd/')).split('\n').filter(Boolean)
+  await action.succeed('restore', asking('/odd/a,b/\n/odd/team #1/'))
+  expect(await names()).toEqual(['/odd/a,b/1', '/odd/team #1/1'])
+
+  const refused = await action.refusal('restore-keys', asking('/odd/c,/d/\n/odd/a,x/'))
+  const [both, neither] = [
+    ['/odd/c,/d/', 'both'],
+    ['no key', '/odd/a,x/'],
+  ]
+  expect(findingsOf(refused)).toEqual(
+    [both, neither].map((facts) => finding('unclear-prefix', undefined, ...facts)),
+  )
+  const [advised = ''] = /\[".*?"\]/.exec(refused.failure) ?? []
+  const { outputs } = await action.succeed('restore-keys', asking(`${advised}\n/d/, /other/none/`))
+  expect(outputs).toMatchObject({ changed: 'true', healthy: 'true' })
+  expect(await names()).toEqual(['/odd/a,b/1', '/odd/c,/d/1', '/odd/team #1/1'])
+})
+
+test('a released lock, a former leader and a key that has got a lease are listed, and not written', async () => {
+  await remove('/pg/')
+  for (const key of ['/pg/leader', '/pg/member']) await put(key, 'pg2', LONG_LEASE)
+  const { warnings } = await action.succeed('restore', asking('/pg/', { 'restore-overwrite': 'true' }))
+  expect(await ctl('get --prefix /pg/')).toBe('/pg/config\npg1\n/pg/leader\npg2\n/pg/member\npg2\n')
+  expect(warnings.join()).toContain('/pg/leader, /pg/lock, /pg/member')
+})
+
+test('1,000 prefixes and as many that they cover take few requests', async () => {
+  const before = await stored('/users/')
+  await remove('/users/')
+  const prefixes = USERS.flatMap((user) => [user, `${user}name`]).join('\n')
+  gates ??= await openGates(cluster.lab, cluster.hosts)
+  let requests = 0
+  gates.decide(({ name }) => {
+    if (name.includes('txn')) requests++
+    return 'run' as const
+  })
+  await action.succeed('restore', asking(prefixes)).finally(() => gates?.decide(() => 'run'))
+  expect(await stored('/users/')).toEqual(before)
+  // Each 128 prefixes are counted three times, read twice and written once.
+  expect(requests).toBeLessThan(60)
+})
+
 test('a killed run leaves nothing on the hosts, and the next one writes the rest', async () => {
   await remove('/shop/lost/')
   const killed = await disturbed(asking('/shop/lost/'), 4, (run) => run.signal('SIGKILL'))
   expect(killed.signal).toBe('SIGKILL')
   await expect.poll(() => action.onAll(LEFT_OVER), { timeout: 30_000 }).toEqual(['', '', ''])
   expect([128, 256]).toContain((await stored('/shop/lost/')).length)
-  await action.succeed('restore', asking('/shop/lost/'))
+  await action.succeed('restore', asking('/shop/lost/', KEEP))
   expect(await stored('/shop/lost/')).toEqual(saved)
 })
 
@@ -185,6 +243,8 @@ describe('from a large file on the runner', { tags: ['long'] }, () => {
     ).done
     expect(outputs['failure']).toMatch(/cannot write \/shop\/lost\/large: .* 303 of 304 keys restored/)
     expect(warnings.join()).toContain('probably from another cluster')
+    const users = await other.succeed('restore-keys', asking(USERS.join('\n'), from))
+    expect(users.log).toContain('1000 of 1000 keys restored')
     await lab.command('reset', '4')
   })
 })

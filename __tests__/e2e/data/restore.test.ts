@@ -130,7 +130,8 @@ describe('a restore over a running cluster', () => {
     await cluster.underWrites(async () => {
       const plan = await cluster.go('', { ...asked, operation: 'plan-restore', confirm: '' })
       expect(plan.exitCode, plan.log).toBe(0)
-      for (const line of [`needs confirm: ${state.id}`, '3 gone', '1 back']) expect(plan.log).toContain(line)
+      for (const line of [`needs confirm: ${state.id}`, 'deletes 3 newer keys', 'brings back 1 deleted key'])
+        expect(plan.log).toContain(line)
       asked['expect-plan'] = plan.outputs['plan-digest']!
       const { outputs, log } = await succeed(asked)
       expect(outputs).toMatchObject({ changed: 'true', 'restored-revision': '21' })

@@ -112,14 +112,14 @@ etcdctl del --prefix /registry/pods/19; etcdctl put /registry/pods/100 new; etcd
           members: [{ id: '8e9e05c52164694d' }],
         })
         const found = []
-        for await (const { key, value } of keysIn(member.keys, { ...ALL_KEYS, withValues: true }))
+        for await (const { key, value } of keysIn(member.keys, { ranges: [ALL_KEYS], withValues: true }))
           found.push([key, value])
         expect(found).toEqual(saved)
         const loss = await lossAgainst(member, session, ACCESS)
         expect(loss.ok ? [loss.value.liveRevision, ...lossLines(loss.value)] : loss).toEqual([
           '5',
-          '/registry/pods: 1 older, 10 back',
-          '/registry/secrets: 1 gone',
+          '/registry/pods: the restore sets 1 key back to an older value, brings back 10 deleted keys',
+          '/registry/secrets: the restore deletes 1 newer key',
         ])
         expect(await listening()).toBe(ports)
         expect(

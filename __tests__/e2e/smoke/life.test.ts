@@ -16,7 +16,7 @@ import { failed } from '../support/refusal.js'
 import { FROM } from '../support/roll-faults.js'
 import { LEFT } from '../support/roll-kill.js'
 import { passed, shownLog } from '../support/shape.js'
-import { initCluster, operationName, type OwnCluster, release, type Status } from './own-cluster.js'
+import { initCluster, type OwnCluster, release, type Status } from './own-cluster.js'
 import { approving, changingNothing, expectNoSecretIn, HOSTS, onAll, succeeded, thrice } from './runs.js'
 import { servedCertificates } from './served.js'
 import { story } from './story.js'
@@ -225,9 +225,9 @@ step('restore-keys brings a deleted key back, and leaves a newer value', async (
   const asked = { 'restore-from': backup.name, 'restore-keys': 'shop/' }
   const before = await pids()
   await cluster.underWrites(async () => {
-    const plan = await cluster.look('plan-restore', asked)
+    const plan = await cluster.look('plan-restore-keys', asked)
     expect(await valuesOnAll('shop/')).toEqual(thrice(['newer']))
-    passed(await cluster.go('restore', { ...asked, ...approving(plan) }))
+    passed(await cluster.go('restore-keys', { ...asked, ...approving(plan) }))
   })
   expect(await valuesOnAll('shop/')).toEqual(thrice(['deleted later', 'newer']))
   expect(await pids()).toEqual(before)
@@ -282,6 +282,5 @@ step(
 )
 
 step('every operation has passed at least once', () => {
-  const all = OPERATION_WORDS.flatMap((word) => [operationName(word, false), operationName(word, true)])
-  expect(cluster.operations).toEqual(new Set(['init', ...all]))
+  expect(cluster.operations).toEqual(new Set(['init', ...OPERATION_WORDS]))
 })

@@ -6,7 +6,7 @@ import { expect } from 'vitest'
 import { parse } from 'yaml'
 import type { Lab } from '../../../lab/lab.js'
 import { BUNDLE, run, type RunResult } from '../../../lab/runner.js'
-import { operationAndMode, type OperationWord } from '../../../src/cluster/operations.js'
+import type { OperationWord } from '../../../src/cluster/operations.js'
 import { brokenSafety } from '../../laws/outside.js'
 import { inputsOf, ourSteps, type Workflow } from '../../workflows/workflow.js'
 import { outsideClient } from '../support/cluster-at-work.js'
@@ -21,12 +21,6 @@ const PATIENCE = { answerMs: 20_000, calm: 2 }
 
 /** Where `attend` has its clients write. */
 const WRITTEN = 'writers/'
-
-/** Tells apart what one word of the input `operation` stands for with `restore-keys` and without. */
-export const operationName = (word: OperationWord, hasRestoreKeys: boolean): string => {
-  const { operation, mode } = operationAndMode(word, hasRestoreKeys)
-  return `${mode} ${operation}`
-}
 
 /** The inputs that choose a release from the lab's mirror. */
 export const release = ({ mirror }: Lab, version: string): Texts => ({
@@ -79,8 +73,7 @@ export const initCluster = async (blank: Lab, folder: string, given: Texts) => {
   const go = async (operation: OperationWord, more: Texts = {}): Promise<RunResult> => {
     const result = await run({ ...workflow, operation, ...more }, options)
     published.push(publishedBy(result))
-    if (result.exitCode === 0)
-      operations.add(operationName(reportOf(result).operation, 'restore-keys' in more))
+    if (result.exitCode === 0) operations.add(reportOf(result).operation)
     return result
   }
   const ask = async <Answer>(host: number, path: string, body: object = {}): Promise<Answer> => {

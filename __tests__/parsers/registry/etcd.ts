@@ -19,7 +19,7 @@ import {
   etcdctlError,
   statusAnswer,
 } from '../../../src/etcd/replies.js'
-import { parseLeases, parsePage, parseWritten } from '../../../src/etcd/transactions.js'
+import { parseLeases, parsePages, parseWritten } from '../../../src/etcd/transactions.js'
 import { parseDuration } from '../../../src/time/format.js'
 import { RECORDED_ENDS } from '../../etcd/last-words.fixture.js'
 import { RECORDED } from '../../etcd/recorded.fixture.js'
@@ -44,9 +44,9 @@ const isClause = (text: string): string | undefined =>
 
 export const ETCD: readonly Parser[] = [
   {
-    name: 'parsePage, parseWritten, parseLeases',
+    name: 'parsePages, parseWritten, parseLeases',
     files: ['etcd/transactions.ts'],
-    read: (text) => [parseLeases(text), parseWritten(text), parsePage(text)],
+    read: (text) => [parseLeases(text), parseWritten(text), parsePages(text, 1)],
     refuses: true,
     samples: [
       '{"header":{"revision":3},"succeeded":true,"leases":[{"id":7}],"responses":[{"Response":{"ResponseRange":{"header":{},"kvs":[{"key":"YQ==","mod_revision":2,"value":"Yg==","lease":7587883203837262084}],"more":true,"count":2}}}]}',

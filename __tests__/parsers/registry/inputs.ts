@@ -25,6 +25,7 @@ import {
   portParser,
 } from '../../../src/inputs/parse.js'
 import { parseVersionInput } from '../../../src/inputs/parse-release.js'
+import { parsePrefixes } from '../../../src/inputs/prefixes.js'
 import { readEndpoints } from '../../../src/inputs/read.js'
 import { whyNoPem } from '../../../src/inputs/secret-text.js'
 import { cleanKnownHosts } from '../../../src/inputs/ssh.js'
@@ -104,6 +105,7 @@ export const INPUTS: readonly Parser[] = [
     ['age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p', 'ssh-ed25519 AAAA', 'age1qqqq'],
     { law: again(parseAgeRecipient) },
   ),
+  input('prefixes', { parsePrefixes }, ['/a/, /b/ # c', '- "/a,b/"\n[acme]', '["/a/", "/b/"]']),
   input('parse', { parseSan }, ['*.example.com', '10.0.0.1', 'fd00::1'], { law: again(parseSan) }),
   input('parse', { parseSubject }, ['C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd', 'CN=a\\,b\\\\'], {
     law: (text) => {

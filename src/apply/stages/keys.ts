@@ -4,7 +4,13 @@
 import { adviceOnRefusal } from '../../cluster/answers.js'
 import { type KeySample, listSample, NO_KEYS, type PrefixSurvey, withKey } from '../../cluster/keys.js'
 import { etcdctlError } from '../../etcd/replies.js'
-import { type GuardedPut, parseWritten, putTransaction } from '../../etcd/transactions.js'
+import {
+  type GuardedPut,
+  isTooLarge,
+  MAX_OPERATIONS,
+  parseWritten,
+  putTransaction,
+} from '../../etcd/transactions.js'
 import { Failure } from '../../failure.js'
 import { keysIn, type KeyStore, type KeyStores } from '../../observe/keys.js'
 import type { KeysToWrite } from '../../plan/stages/keys.js'
@@ -24,8 +30,7 @@ declare module '../context.js' {
   }
 }
 
-/** By default etcd accepts 128 operations and 1.5 MiB in a request (server/embed/config.go). */
-const MAX_PUTS = 128
+/** By default etcd accepts 1.5 MiB in a request (server/embed/config.go). */
 const MAX_BYTES = 512 * 1024
 /** etcdctl sends no more than this, unless it has the flag that raises the limit (client/v3/options.go). */
 const CLIENT_BYTES = 2 * 1024 * 1024
@@ -35,15 +40,18 @@ const sizeOf = ({ key, value }: GuardedPut): number => 2 * key.length + value.le
 /** Reads the values of the planned keys, and yields them in groups that fit into one transaction. */
 async function* batchesOf(
   snapshot: KeyStore,
-  { writes }: PrefixSurvey,
+  surveys: readonly PrefixSurvey[],
 ): AsyncGenerator<readonly GuardedPut[]> {
-  const keys = [...writes.keys()]
+  const writes = new Map(surveys.flatMap((survey) => [...survey.writes]))
+  const ranges = surveys
+    .map((survey) => [...survey.writes.keys()])
+    .map((keys) => ({ from: keys[0]!, to: `${keys.at(-1)}\0` }))
   let [batch, bytes] = [[] as GuardedPut[], 0]
-  for await (const saved of keysIn(snapshot, { from: keys[0]!, to: `${keys.at(-1)}\0`, withValues: true })) {
+  for await (const saved of keysIn(snapshot, { ranges, withValues: true })) {
     const ifRevision = writes.get(saved.key)
     if (ifRevision === undefined) continue
     const put = { ...saved, ifRevision }
-    if (batch.length === MAX_PUTS || (batch.length > 0 && bytes + sizeOf(put) > MAX_BYTES)) {
+    if (batch.length === MAX_OPERATIONS || (batch.length > 0 && bytes + sizeOf(put) > MAX_BYTES)) {
       yield batch
       ;[batch, bytes] = [[], 0]
     }
@@ -62,8 +70,7 @@ const attempt = async ({ etcdctl, where }: KeyStore, puts: readonly GuardedPut[]
   const result = await etcdctl(['txn', ...flags], putTransaction(puts))
   if (result.code === 0) return parseWritten(result.stdout) ? 'written' : 'changed'
   if (result.stderr.includes('requested lease not found')) return 'expired'
-  if (/too many operations|request is too large|larger than max|unknown flag/.test(result.stderr))
-    return 'tooLarge'
+  if (isTooLarge(result.stderr) || result.stderr.includes('unknown flag')) return 'tooLarge'
   const why = visibleLine(etcdctlError(result))
   const next =
     adviceOnRefusal(why) ?? 'check the cluster with operation: health, then run again to write the rest'
@@ -87,7 +94,8 @@ const write = async (
 export const writeKeys = async (items: readonly KeysToWrite[], context: ApplyContext): Promise<void> => {
   if (context.keys === undefined) throw new Error('no snapshot is open')
   const { snapshot, cluster, surveys, onWritten } = context.keys
-  const planned = surveys.filter(({ prefix }) => items.some((item) => item.prefix === prefix))
+  const prefixes = new Set(items.map(({ prefix }) => prefix))
+  const planned = surveys.filter(({ prefix }) => prefixes.has(prefix))
   const total = planned.reduce((sum, { writes }) => sum + writes.size, 0)
   const fates: Record<Fate, KeySample> = {
     written: NO_KEYS,
@@ -102,8 +110,7 @@ export const writeKeys = async (items: readonly KeysToWrite[], context: ApplyCon
     context.live.set(progress())
   }
   try {
-    for (const survey of planned)
-      for await (const batch of batchesOf(snapshot, survey)) await write(cluster, batch, record)
+    for await (const batch of batchesOf(snapshot, planned)) await write(cluster, batch, record)
   } catch (error) {
     throw withState(error, `at least ${progress()}`)
   }

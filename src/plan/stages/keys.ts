@@ -25,7 +25,7 @@ export const writeKeys: StageRecord<'write-keys'> = {
   kind: 'write-keys',
   description:
     'Writes keys of a snapshot into the running cluster, each only if it has not changed since the plan.',
-  words: { mark: '+', action: ({ prefix }) => `restore keys below ${prefix}` },
+  words: { mark: '+', action: 'restore keys' },
   writes: true,
   plan: ({ keysToWrite = [] }) => keysToWrite,
 }

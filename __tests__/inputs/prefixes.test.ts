@@ -1,0 +1,109 @@
+import { describe, expect, it } from 'vitest'
+import { settlePrefixes } from '../../src/cluster/prefixes.js'
+import { parsePrefixes } from '../../src/inputs/prefixes.js'
+
+/** Returns what a text means with a snapshot that has these keys. */
+const settled = (text: string, stored: readonly string[]) => {
+  const list = parsePrefixes(text)
+  if (!list.ok) throw new Error(list.faults[0]!.rule)
+  const { keys, unclear } = list.value
+  return settlePrefixes(keys, unclear, (prefix) => stored.some((key) => key.startsWith(prefix)))
+}
+
+describe('a list of prefixes', () => {
+  it.each([
+    '/a/\n/b/',
+    '\ufeff/a/ \r\n\r\n/b/\r\n/a/',
+    '/a/, /b/',
+    '/a/,/b/',
+    '/a/; /b/;',
+    '/a/，/b/',
+    '/a/,\n/b/,\n,',
+    '"/a/, /b/"',
+    '"/a/", \'/b/\'',
+    '“/a/”\n`/b/`',
+    '- /a/\n- "/b/" # lost',
+    '# lost\n/a/ # on 24.12.\n/b/ #too',
+    '["/a/", "/b/", ""]',
+    '["/a/"]\n["/b/"]',
+    '["/a/", "/b/"] # lost',
+    '```json\n[\n  "/a/",\n  "/b/"\n]\n```',
+    'tolist([\n  "/a/",\n  "/b/",\n])',
+    '[/a/, /b/]',
+    "['/a/', '/b/']",
+    '[\n  /a/,\n  /b/\n]',
+  ])('is read from %j, also if one of them has no keys', (text) => {
+    for (const stored of [['/a/1', '/b/1'], ['/a/1'], []]) {
+      const { prefixes, questions } = settled(text, stored)
+      expect([prefixes.toSorted(), questions]).toEqual([['/a/', '/b/'], []])
+    }
+  })
+
+  it.each([
+    ['/a,/b', ['/a', '/b']],
+    ['a,b', ['a', 'b']],
+    ['[a, b]', ['a', 'b']],
+    ['/a/, b/', ['/a/', 'b/']],
+    ['- /a,b/ # lost', ['/a,b/']],
+    ['"/a,b/", "/c #1"', ['/a,b/', '/c #1']],
+    ['nodes\nname\n//x/\n[acme]', ['nodes', 'name', '//x/', '[acme]']],
+    ['["/a/, /b/", " c ", "#d", "e\\nf", "g*"]', ['/a/, /b/', ' c ', '#d', 'e\nf', 'g*']],
+  ])('%j is %j if these have keys', (text, prefixes) =>
+    expect(settled(text, prefixes)).toEqual({ prefixes, questions: [] }),
+  )
+
+  describe.each([
+    '/odd/a,b/',
+    '/odd/a;b/',
+    '/odd/a、b/',
+    '/odd/a, b/',
+    '/odd/a,',
+    '/odd/a,/',
+    '/odd/a/,/',
+    '/odd/a,/x/',
+    '/odd/a,/odd',
+    '/odd/a #1/',
+    '/odd/ #1/',
+    '/odd/a #blue',
+    'cn=bob, ou=shop/',
+    '[acme]',
+  ])('with the line %s', (line) => {
+    const others = ['/odd/a2', '/odd/a/2', 'cn=bobby', 'acme/1']
+
+    it('has that prefix if the snapshot has keys below it', () =>
+      expect(settled(line, line === '[acme]' ? [line] : [...others, `${line}1`])).toEqual({
+        prefixes: [line],
+        questions: [],
+      }))
+
+    it('is not widened if the snapshot has none', () =>
+      expect(settled(line, others)).toMatchObject({
+        prefixes: [],
+        questions: [{ bothMatch: false, narrow: [line] }],
+      }))
+  })
+
+  it.each([
+    ['/a/, /b/', ['/a/, /b/1', '/b/1'], ['/a/', '/b/']],
+    ['/odd/a,b/', ['/odd/a,b/1', 'b/1'], ['/odd/a', 'b/']],
+    ['[acme]', ['[acme]1', 'acme1'], ['acme']],
+  ])('asks about %s if both readings match, and each answer settles it', (line, stored, wide) => {
+    expect(settled(line, stored).questions).toEqual([{ line, bothMatch: true, narrow: [line], wide }])
+    for (const answer of [[line], wide])
+      expect(settled(`/c/\n${JSON.stringify(answer)}`, stored)).toEqual({
+        prefixes: ['/c/', ...answer],
+        questions: [],
+      })
+  })
+
+  it.each([
+    ['Array', 'toJSON'],
+    ['{"a": "/a/"}', 'not a list of strings'],
+    ['/a/*, /b/', 'ends with a star'],
+    ['a,'.repeat(10_001), 'at most 10000'],
+  ])('is refused (%#)', (text, rule) =>
+    expect(parsePrefixes(text)).toMatchObject({
+      faults: [{ rule: expect.stringContaining(rule) as unknown }],
+    }),
+  )
+})
