@@ -467,6 +467,8 @@ outputs:
     description: Number of revisions that the old cluster had after that snapshot; empty if it is unknown.
   restore-time-s:
     description: Seconds that a successful `restore` took; empty if it changed nothing.
+  downtime-ms:
+    description: Milliseconds in which no member served during a `restore`; empty if the old cluster did not serve when the run began.
 runs:
   using: node20
   main: dist/index.js

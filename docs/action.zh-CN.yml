@@ -248,3 +248,4 @@ outputs:
   data-age-s: 从该快照到本次运行开始的秒数；文件名中没有创建时间时为空。
   lost-revisions: 旧集群在该快照之后产生的 revision 数量；未知时为空。
   restore-time-s: 成功的 `restore` 所用的秒数；没有做任何修改时为空。
+  downtime-ms: '`restore` 期间没有任何成员提供服务的毫秒数；运行开始时旧集群已不提供服务则为空。'

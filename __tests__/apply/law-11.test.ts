@@ -22,7 +22,9 @@ const WRITES = [
   'endFirstStart',
   'ensureDirectories',
   'ensureUser',
+  'fenceForRestore',
   'forceNewCluster',
+  'forgetDependents',
   'keepSnapshot',
   'deliverSnapshot',
   'protectSnapshot',
@@ -38,6 +40,7 @@ const WRITES = [
   'removeBootstrapMarker',
   'removeDowngradeNote',
   'restartService',
+  'resumeDependents',
   'revertNow',
   'setAside',
   'shutDownMember',
@@ -53,6 +56,7 @@ const WRITES = [
 /** Those that ask, or leave nothing that lasts. */
 const READS = [
   'prefetchingEtcdctl',
+  'awaitInitialCheck',
   'describePaths',
   'etcdctlAtRest',
   'etcdctlOn',

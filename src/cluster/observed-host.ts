@@ -147,6 +147,10 @@ export interface ServiceFact {
   readonly downSince?: string
   /** Files in `NAME.service.d` that override the unit; absent if there are none. */
   readonly dropIns?: readonly string[]
+  /** Running units that systemd stops or restarts with it, also through others; absent if there are none. */
+  readonly dependents?: readonly string[]
+  /** Such units that a run has stopped, and not yet seen started again; absent if there are none. */
+  readonly notedDependents?: readonly string[]
   /** `/etc/systemd/system/NAME.service` as it is on disk. */
   readonly unit: FileFact | undefined
 }

@@ -9,6 +9,7 @@ service=$1 user=$2 data=$3 wal=$4 tail=$5 seconds=$6 members=$7 inherited=${8-} 
 . lib/private-way.sh
 . lib/pin.sh
 . lib/as-user.sh
+. lib/dependents.sh
 
 as_user "$user" || { echo 'the host has neither setpriv nor runuser' >&2; exit 21; }
 # The member's settings stay untouched. The flag comes from an environment file that systemd itself deletes
@@ -34,7 +35,7 @@ stop() { sweep; exit "$1"; }
 # Exits with the code for a failed start. timeout(1) returns 124 if it took too long.
 failed() { if [ "$1" -eq 124 ]; then stop 23; else stop 22; fi; }
 sweep
-systemctl stop -- "$service.service" || exit
+note_dependents "$service" && systemctl stop -- "$service.service" || exit
 
 # `copy DIRECTORY NAME` copies as the directory's owner, so that a link in it cannot lead to root's files.
 copy() {
@@ -49,6 +50,7 @@ copy() {
 copy_all() { copy "$data" member && { [ -z "$wal" ] || copy "${wal%/*}" "${wal##*/}"; }; }
 if ! copy_all; then
   systemctl start --no-block -- "$service.service"
+  start_dependents "$service"
   exit 21
 fi
 cd / || exit
@@ -78,3 +80,4 @@ newest=
 systemctl enable --quiet --no-reload -- "$service.service"
 [ -z "$members" ] || { systemctl daemon-reload; exit; }
 start restart || failed $?
+start_dependents "$service"

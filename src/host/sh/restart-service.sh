@@ -4,7 +4,9 @@
 state=$2
 . lib/roll.sh
 . lib/hand-over.sh
+. lib/dependents.sh
 
+note_dependents "$1" || stop 1 "cannot write in $state"
 if [ -f "$state/next/hand-over" ] && unconfirmed; then
   # A lost connection must not leave the member stopped.
   trap '' HUP PIPE
@@ -16,7 +18,8 @@ systemctl reset-failed -- "$1.service" 2>/dev/null
 . lib/hang-up.sh
 hang_up_once_closed "$pid"
 # etcd is usually ready within two seconds, which ends the job. An earlier health check would be wasted.
-said=$(timeout 2 systemctl restart -- "$1.service" 2>&1) && exit
+said=$(timeout 2 systemctl restart -- "$1.service" 2>&1) && { start_dependents "$1"; exit; }
 # A job that failed shows in the next health check. "Failed to" means that the job never began.
 case $said in *'Failed to '*) stop 1 "$said" ;; esac
+start_dependents "$1"
 await_restart "$1" "$last_start"

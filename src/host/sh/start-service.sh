@@ -4,6 +4,7 @@
 # Arguments: service, optional port.
 
 set -e
+. lib/dependents.sh
 
 systemctl enable --quiet --no-reload -- "$1.service"
 case $(systemctl show -p LoadState,NeedDaemonReload -- "$1.service") in
@@ -12,6 +13,7 @@ case $(systemctl show -p LoadState,NeedDaemonReload -- "$1.service") in
 esac
 systemctl reset-failed -- "$1.service" 2>/dev/null || :
 systemctl restart --no-block -- "$1.service"
+start_dependents "$1"
 [ -n "${2-}" ] || exit 0
 
 # etcd opens its port before it asks its peers whether it was started before.

@@ -4,6 +4,7 @@
 
 state=
 . lib/roll.sh
+. lib/dependents.sh
 
 # A failure to enable the service must not keep it stopped. The next observation reports it.
 [ -n "${2-}" ] || systemctl enable --quiet --no-reload -- "$1.service" 2>/dev/null
@@ -11,7 +12,8 @@ state=
 seen=$(property "$1" ExecMainStartTimestampMonotonic)
 # systemd does not start a service that failed too often until its counter is reset.
 systemctl reset-failed -- "$1.service" 2>/dev/null
-said=$(timeout 2 systemctl start -- "$1.service" 2>&1) && exit
+said=$(timeout 2 systemctl start -- "$1.service" 2>&1) && { start_dependents "$1"; exit; }
 # A job that failed shows in the next health check. "Failed to" means that the job never began.
 case $said in *'Failed to '*) stop 1 "$said" ;; esac
+start_dependents "$1"
 await_restart "$1" "$seen"
