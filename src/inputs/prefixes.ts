@@ -110,7 +110,8 @@ const STAR = 'ends with a star; a prefix needs none, and one that has it goes in
 
 /** Parses `restore-keys`. The list may turn out empty. */
 export const parsePrefixes = (text: string): Parsed<PrefixList> => {
-  const given = linesOf(text)
+  const all = linesOf(text)
+  const given = all.filter((line) => !line.startsWith('#'))
   const whole = given.join('\n')
   const unpacked = unpackList(whole)
   if (!unpacked.ok)
@@ -130,6 +131,6 @@ export const parsePrefixes = (text: string): Parsed<PrefixList> => {
   return good({
     keys: [...new Set(read.map(({ line }) => line))],
     unclear: read.filter(({ readings }) => readings.length > 0),
-    hidden: given.length === 1 ? (typed[0]?.comment.split(/\s+/).filter(isRooted) ?? []) : [],
+    hidden: all.length === 1 ? (typed[0]?.comment.split(/\s+/).filter(isRooted) ?? []) : [],
   })
 }

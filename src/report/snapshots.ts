@@ -69,19 +69,27 @@ export const listingSection = ({ operation, snapshots }: Outcome): readonly Piec
   return operation === 'snapshots' ? pieces : [{ title: '<b>Snapshots</b>', pieces }]
 }
 
+/** The page shows this many prefixes. The report has all of them. */
+const MAX_PREFIXES = 20
+
 /** Renders the snapshot of a restore, and how it differs from the cluster. */
 export const restoreSection = ({ restored, startedAt }: Outcome): readonly Piece[] => {
   if (restored === undefined) return []
   const { snapshot, revision, lostRevisions, differences = [] } = restored
-  const rows = differences.map(({ prefix, onlyInCluster, changed, onlyInSnapshot }) =>
-    [prefix, onlyInCluster, changed, onlyInSnapshot].map(String),
-  )
+  const rows = differences
+    .slice(0, MAX_PREFIXES)
+    .map(({ prefix, onlyInCluster, changed, onlyInSnapshot }) =>
+      [prefix, onlyInCluster, changed, onlyInSnapshot].map(String),
+    )
   return [
     block('### Source of the restore'),
     list([
       ...describeChosen(snapshot, startedAt),
       ...(revision === undefined ? [] : [`Revision ${revision}`]),
       ...(lostRevisions === undefined ? [] : [`Later revisions that it lacks: ${lostRevisions}`]),
+      ...(differences.length > rows.length
+        ? [`The first ${rows.length} of ${differences.length} prefixes:`]
+        : []),
     ]),
     ...(rows.length === 0 ? [] : [table(['Keys', 'Created since', 'Changed since', 'Deleted since'], rows)]),
   ]
