@@ -24,9 +24,11 @@ import { unitForExistingMember } from '../unit-differs.js'
 import { begunRestore, recordOn, type RestoreScene } from './old-cluster.js'
 
 /** The first patch of each minor whose `snapshot restore` has `--bump-revision` (etcd's changelogs). */
-const BUMPS_SINCE: Readonly<Record<string, string>> = { '3.4': '3.4.27', '3.5': '3.5.10' }
+export const BUMPS_SINCE: Readonly<Record<string, string>> = { '3.4': '3.4.27', '3.5': '3.5.10' }
 
-const canBump = (version: string): boolean => !isDowngrade([BUMPS_SINCE[minorOf(version)] ?? ''], version)
+/** Checks whether a restore can use this release. */
+export const canBump = (version: string): boolean =>
+  !isDowngrade([BUMPS_SINCE[minorOf(version)] ?? ''], version)
 
 /** Returns the release of the restored members: `version`, else the hosts' newest, else the snapshot's. */
 export const restoreVersion = (scene: RestoreScene, { release, minor }: ChosenSnapshot): string => {
