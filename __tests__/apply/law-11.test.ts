@@ -49,6 +49,7 @@ const WRITES = [
   'startStopped',
   'stopService',
   'swapStaged',
+  'syncDatabase',
   'uploadArchive',
   'writeBootstrapMarker',
   'writeDowngradeNote',

@@ -28,6 +28,7 @@ import { armRevert, disarm, revertNow } from '../host/revert.js'
 import { readUnconfirmedChange, swapStaged } from '../host/roll.js'
 import { audit, type AuditEntry, auditLine, enableAndStart, restartService } from '../host/service.js'
 import { queryFreeSpace } from '../host/snapshot.js'
+import { syncDatabase } from '../host/sync-database.js'
 import { etcdctlAccess } from '../observe/cluster.js'
 import { queryKeyHashes } from '../observe/data.js'
 import type { GatewayReader } from '../observe/gateway.js'
@@ -40,14 +41,15 @@ import { readStatusOn } from './snapshot.js'
 
 /**
  * Defragments a member with etcdctl on its host, and resolves when etcd is done. Checks first that the new
- * file fits next to the old one, because etcd exits on a full disk. Throws Failure.
+ * file fits next to the old one, because etcd exits on a full disk. Returns a warning if the new file could
+ * not be synced into place. Throws Failure.
  */
 export const defragmentOn = async (
   desired: Pick<Desired, 'layout'>,
   session: HostSession,
   { name, clientUrl }: Member,
   { timeoutMs, wake }: { readonly timeoutMs: number; readonly wake: AbortSignal },
-): Promise<void> => {
+): Promise<string | undefined> => {
   const failure = (why: string, next?: string): Failure =>
     new Failure({ what: 'cannot defragment it', where: name, why, next })
   const status = await readStatusOn(session, etcdctlAccess(desired, clientUrl))
@@ -67,6 +69,11 @@ export const defragmentOn = async (
   })
   const answer = toAnswer(await untilAborted(etcdctlOn(session)(argv, processMs), wake), () => undefined)
   if (!answer.ok) throw failure(answer.reason, adviceOnRefusal(answer.reason))
+  const unsynced = await syncDatabase(session, dataDir)
+  return (
+    unsynced &&
+    `${name}: its new database file could not be synced into place (${unsynced}); run sync on that host, so that a power failure cannot bring the old one back`
+  )
 }
 
 /**
@@ -304,8 +311,10 @@ export const sshWorld = ({
       await revertNow(sessionOf(name), layoutOf(desired, { name })).finally(() => onReverted(name))
     },
     leftChange: (name) => readUnconfirmedChange(sessionOf(name), layoutOf(desired, { name })),
-    defragment: (name, timeoutMs, wake) =>
-      defragmentOn(desired, sessionOf(name), memberOf(name), { timeoutMs, wake }),
+    defragment: async (name, timeoutMs, wake) => {
+      const warning = await defragmentOn(desired, sessionOf(name), memberOf(name), { timeoutMs, wake })
+      if (warning !== undefined) say(warning)
+    },
     addLearner: (name, by) => through(by).add(memberOf(name)),
     found: (name) => enableAndStart(sessionOf(name), layoutOf(desired, { name }).serviceName),
     promote: (_, id, by) => through(by).promote(id),

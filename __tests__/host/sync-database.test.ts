@@ -1,0 +1,21 @@
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { syncDatabase } from '../../src/host/sync-database.js'
+import { localSession, SHELLS } from './local-session.js'
+import { ownFolder } from './own-folder.js'
+
+describe.each(SHELLS)('syncDatabase under $name', ({ argv }) => {
+  it('syncs the folder of the database, and says why if that is missing or no folder', async () => {
+    const data = ownFolder('data ')
+    onTestFinished(() => rmSync(data, { recursive: true, force: true }))
+    const sync = () => syncDatabase(localSession(argv), data)
+    expect(await sync()).toContain('member/snap')
+    mkdirSync(join(data, 'member'))
+    writeFileSync(join(data, 'member/snap'), '')
+    expect(await sync()).toContain('member/snap')
+    rmSync(join(data, 'member/snap'))
+    mkdirSync(join(data, 'member/snap'))
+    expect(await sync()).toBeUndefined()
+  })
+})

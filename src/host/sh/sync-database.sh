@@ -1,0 +1,6 @@
+# Syncs the folder of a member's database. A defragmentation renames the new file into place, and before
+# 3.5.37, 3.6.18 and 3.7.5 etcd does not sync that, so a power failure could bring the old file back.
+# Argument: data-dir, as the host sees it.
+
+# The dot makes sure that nothing but a folder is opened, whatever etcd's user has put there.
+exec sync -- "$1/member/snap/."

@@ -1,0 +1,16 @@
+import type { HostSession } from '../ssh/port.js'
+import sh from './sh.json'
+
+/**
+ * Makes the result of a defragmentation outlast a power failure. Returns why that failed, or undefined if it
+ * worked. Throws Failure if the session is lost.
+ */
+export const syncDatabase = async (session: HostSession, dataDir: string): Promise<string | undefined> => {
+  const { code, stderr } = await session.run({
+    label: 'sync the folder of the database',
+    script: sh['sync-database'],
+    args: [dataDir],
+    timeoutMs: 120_000,
+  })
+  return code === 0 ? undefined : stderr.trim() || `exit status ${code}`
+}
