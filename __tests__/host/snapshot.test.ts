@@ -35,18 +35,19 @@ const modeOf = (path: string): string => (statSync(path).mode & 0o777).toString(
 // The snapshots are given to root, so only root can try this; the end-to-end tests do it in any case.
 describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', ({ argv }) => {
   const session = localSession(argv)
-  const keep = async (dir: string, name: string, count: number, bytes = asSent(name)) => {
+  const keep = async (dir: string, name: string, older: readonly string[] = [], bytes = asSent(name)) => {
     const saved = await prepareSnapshot(session, dir, 1)
     writeFileSync(saved, bytes, { mode: 0o666 })
     const checked = await checkSnapshot(session, saved)
     const record = { ...checked, release: '3.6.15', proven: true }
-    const deleted = await keepSnapshot(session, { dir, saved, name, prefix: 'etcd-c1-', keep: count, record })
+    const deletes = older.map((old) => join(dir, old))
+    const deleted = await keepSnapshot(session, { dir, saved, name, deletes, record })
     return { path: join(dir, name), ...checked, deleted }
   }
 
   it('makes a closed directory and gives the snapshot its name, closed too, with its digest', async () => {
     const dir = join(folder, 'to be made', 'etcd')
-    const kept = await keep(dir, 'etcd-c1-20260101T000000Z-rev7.db', 3, asSent('content'))
+    const kept = await keep(dir, 'etcd-c1-20260101T000000Z-rev7.db', [], asSent('content'))
     expect(kept).toEqual({
       path: join(dir, 'etcd-c1-20260101T000000Z-rev7.db'),
       sha256: digest(asSent('content')),
@@ -68,32 +69,40 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', 
         .map(nameOf)
         .flatMap((name) => [name, `.${name}.info`])
         .sort()
-    await keep(folder, nameOf(1), 1)
+    await keep(folder, nameOf(1))
     await protectSnapshot(session, folder, nameOf(1))
-    for (const day of [2, 3]) await keep(folder, nameOf(day), 1)
+    await keep(folder, nameOf(2), [nameOf(1)])
+    await keep(folder, nameOf(3), [1, 2].map(nameOf))
+    expect((await listSnapshots(session, folder)).map(({ inUse }) => inUse)).toEqual([true, undefined])
     await unprotectSnapshots(session, folder)
     expect(readdirSync(folder).sort()).toEqual(withRecords(1, 3))
-    await keep(folder, nameOf(4), 1)
+    await keep(folder, nameOf(4), [1, 3].map(nameOf))
     expect(readdirSync(folder).sort()).toEqual(withRecords(4))
   })
 
-  it('deletes the oldest of this cluster and nothing else', async () => {
-    const others = [
-      'etcd-c1-20200101T000000Z-rev1.db.bak',
-      'etcd-c2-20200101T000000Z-rev1.db',
-      'etcd-c1-20200101-rev1.db',
-      'mine.db',
-      'x-etcd-c1-20200101T000000Z-rev1.db',
-    ]
-    for (const name of others) writeFileSync(join(folder, name), '')
-    symlinkSync('mine.db', join(folder, 'etcd-c1-20190101T000000Z-rev1.db'))
-    mkdirSync(join(folder, 'etcd-c1-20180101T000000Z-rev1.db'))
-    const names = [3, 1, 2, 4].map((day) => `etcd-c1-2026010${day}T000000Z-rev${5 - day}.db`)
-    for (const name of names) await keep(folder, name, 2)
-    const left = readdirSync(folder).filter((name) => name.startsWith('etcd-c1-2026'))
-    expect(left.sort()).toEqual([names[0], names[3]].sort())
-    for (const name of others) expect(existsSync(join(folder, name))).toBe(true)
-    expect(existsSync(join(folder, 'etcd-c1-20190101T000000Z-rev1.db'))).toBe(true)
+  it('deletes the files that are named and nothing else, and no link, no folder and not the new one', async () => {
+    const [link, directory, old, unnamed, name] = [1, 2, 3, 4, 5].map(
+      (day) => `etcd-c1-2026010${day}T000000Z-rev1.db`,
+    ) as [string, string, string, string, string]
+    for (const file of [old, unnamed, 'mine.db']) writeFileSync(join(folder, file), '')
+    symlinkSync('mine.db', join(folder, link))
+    mkdirSync(join(folder, directory))
+    const { deleted } = await keep(folder, name, [link, directory, old, name, 'gone.db'])
+    expect(deleted).toEqual([join(folder, old)])
+    for (const file of [link, directory, unnamed, name]) expect(existsSync(join(folder, file))).toBe(true)
+  })
+
+  it('records who took it, whether its member was compared, and the number to keep', async () => {
+    const saved = await prepareSnapshot(session, folder, 1)
+    writeFileSync(saved, asSent('content'))
+    const more = {
+      compared: false,
+      takenBy: 'deploy',
+      keep: { count: 1000, time: '2026-01-01T00:00:00.000Z' },
+    }
+    const record = { ...(await checkSnapshot(session, saved)), release: '3.6.15', proven: false, ...more }
+    await keepSnapshot(session, { dir: folder, saved, name: 'a.db', deletes: [], record })
+    expect(await listSnapshots(session, folder)).toMatchObject([more])
   })
 
   it('refuses where there is no room, with both figures, and leaves nothing', async () => {
@@ -126,7 +135,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', 
     ],
     ['empty', Buffer.alloc(0)],
   ])('does not keep one that is %s', async (_name, bytes) => {
-    await expect(keep(folder, 'etcd-c1-20260101T000000Z-rev7.db', 1, bytes)).rejects.toThrow(
+    await expect(keep(folder, 'etcd-c1-20260101T000000Z-rev7.db', [], bytes)).rejects.toThrow(
       /cannot keep the snapshot: the file does not match the digest that etcd sent with it/,
     )
     expect(readdirSync(folder).filter((name) => !name.startsWith('.'))).toEqual([])
@@ -157,30 +166,9 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', 
     )
   })
 
-  it('keeps the new one and the newest others, whatever the clocks of runners say', async () => {
-    const nameOf = (day: number): string =>
-      `etcd-c1-202601${String(day).padStart(2, '0')}T000000Z-rev${day}.db`
-    const days = fc.uniqueArray(fc.integer({ min: 1, max: 28 }), { minLength: 1, maxLength: 6 })
-    await fc.assert(
-      fc.asyncProperty(days, fc.integer({ min: 1, max: 4 }), async ([fresh = 1, ...old], count) => {
-        const dir = join(folder, 'kept')
-        rmSync(dir, { recursive: true, force: true })
-        mkdirSync(dir)
-        for (const day of old) writeFileSync(join(dir, nameOf(day)), '')
-        await keep(dir, nameOf(fresh), count)
-        const newest = old.sort((a, b) => b - a).slice(0, count - 1)
-        expect(readdirSync(dir).sort()).toEqual([
-          `.${nameOf(fresh)}.info`,
-          ...[fresh, ...newest].map(nameOf).sort(),
-        ])
-      }),
-      { numRuns: IS_LONG_RUN ? 10 : 4 },
-    )
-  })
-
   it('never replaces a file of the same name', async () => {
     writeFileSync(join(folder, 'etcd-c1-20260101T000000Z-rev7.db'), 'there')
-    await expect(keep(folder, 'etcd-c1-20260101T000000Z-rev7.db', 1)).rejects.toThrow(/already exists/)
+    await expect(keep(folder, 'etcd-c1-20260101T000000Z-rev7.db')).rejects.toThrow(/already exists/)
     expect(readFileSync(join(folder, 'etcd-c1-20260101T000000Z-rev7.db'), 'utf8')).toBe('there')
   })
 })

@@ -4,7 +4,7 @@ import type { HostObserved } from '../../src/cluster/observed-host.js'
 import type { ClusterObserved, MemberStatus, Observed } from '../../src/cluster/observed.js'
 import { planDigest } from '../../src/plan/digest.js'
 import { makePlan } from '../../src/plan/make-plan.js'
-import { findingsOf } from './acts.js'
+import { findingsOf, readyOf } from './acts.js'
 import { running } from './change/worlds.js'
 import { expectWording, finding, mentioning } from './findings.js'
 import * as w from './world.js'
@@ -140,6 +140,50 @@ describe('planBackup', () => {
       kind: 'blocked',
       summary: DIVERGED,
     })
+  })
+
+  /** Members in groups by their places, and the revision of each. */
+  const diverged = (groups: readonly (readonly number[])[], revisions = [9, 9, 9], more = {}): Observed =>
+    world({
+      statuses: answering(0).map((status, at) => ({ ...status, revision: String(revisions[at]) })),
+      divergence: {
+        shownBy: 'hashes',
+        sides: groups.map((group) => ({ members: group.map((at) => w.names[at]!), holds: 'differ' })),
+        ...more,
+      },
+    })
+
+  it.each([
+    ['a follower has other keys', diverged([[1], [0, 2]]), third, second],
+    ['the leader has other keys', diverged([[0], [1, 2]]), second, first],
+    [
+      'a follower has missed writes',
+      diverged([[1], [0, 2]], [9, 7, 9], { shownBy: 'revisions' }),
+      third,
+      second,
+    ],
+  ])('takes it from the majority, and names the other member, if %s', (_, observed, member, outvoted) => {
+    expect(plan(observed)).toMatchObject({
+      stages: on(member, 'it is a follower'),
+      warnings: [mentioning(`passes over ${outvoted}`)],
+    })
+  })
+
+  it.each([
+    ['all three differ', diverged([[0], [1], [2]])],
+    ['two differ and the third is down', diverged([[0], [1]])],
+    ['the majority lacks writes', diverged([[1], [0, 2]], [3, 61, 3], { historiesDiffer: true })],
+  ])('refuses if %s', (_, observed) => {
+    expect(findingsOf(plan(observed))).toEqual([finding('data-diverged', 'the cluster')])
+  })
+
+  it.each([
+    ['3.4.23', [mentioning('3.4.23', '3.4.27')]],
+    ['3.5.9', [mentioning('3.5.9', '3.5.10')]],
+    ['3.5.10', undefined],
+  ])('says whether a restore can use %s', (version, warnings) => {
+    const statuses = answering(0).map((status) => ({ ...status, version }))
+    expect(readyOf(plan(world({ statuses }))).warnings).toEqual(warnings)
   })
 
   it('refuses another cluster than the one that is expected', () => {

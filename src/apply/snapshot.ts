@@ -7,11 +7,13 @@ import type { Answer, HashKvEntry, StatusEntry } from '../cluster/answers.js'
 import type { Layout, SnapshotPolicy } from '../cluster/desired.js'
 import { folderOf } from '../cluster/places.js'
 import { inMebibytes, spaceForScratch, spaceForSnapshot, timeForBytes } from '../cluster/sizes.js'
+import type { SourceCompared } from '../cluster/snapshots.js'
+import { compareMinors } from '../cluster/version.js'
 import {
+  isUnreadable,
   snapshotTool,
   parseSnapshotStatus,
   snapshotName,
-  snapshotPrefix,
   snapshotStatus,
 } from '../etcd/data.js'
 import {
@@ -35,6 +37,7 @@ import {
   discardSnapshot,
   keepSnapshot,
   prepareSnapshot,
+  type SnapshotToKeep,
 } from '../host/snapshot.js'
 import { NEWEST } from '../observe/ask.js'
 import type { HostSession } from '../ssh/port.js'
@@ -104,6 +107,14 @@ export interface SnapshotToProve {
   readonly stepMs: number
 }
 
+const TEST_FAILED = 'the test restore of the snapshot failed'
+
+/** The kind of a failure that shows damage in the member's own database. */
+const DAMAGED = 'snapshot-damaged'
+
+const DAMAGED_NEXT =
+  'the database of that member is damaged, and it would not start again either: replace that member if others are intact, and otherwise restore an earlier snapshot'
+
 /** The hash of all keys at one revision, from a member or a scratch member. */
 type Hashed = Pick<HashKvEntry, 'hash' | 'compactRevision' | 'revision'>
 
@@ -113,9 +124,10 @@ type Hashed = Pick<HashKvEntry, 'hash' | 'compactRevision' | 'revision'>
  */
 export const proveSnapshot = async (snapshot: SnapshotToProve): Promise<string> => {
   const { session, access, layout, version, saved, size, revision, age, verify, stepMs } = snapshot
-  const fail = (why: string, next: string): Failure =>
+  const fail = (why: string, next: string, kinds?: readonly string[]): Failure =>
     new Failure({
-      what: 'the test restore of the snapshot failed',
+      kinds,
+      what: TEST_FAILED,
       where: session.member,
       why,
       next,
@@ -150,6 +162,7 @@ export const proveSnapshot = async (snapshot: SnapshotToProve): Promise<string> 
     const why = restored.ok
       ? 'the temporary etcd returned no hash'
       : mainComplaint(result.stderr) || restored.reason
+    if (refused && isUnreadable(why)) throw fail(`etcd does not start on it: ${why}`, DAMAGED_NEXT, [DAMAGED])
     throw fail(
       `${refused ? 'etcd does not start on it' : 'it could not be tried'}: ${why}`,
       refused
@@ -255,6 +268,10 @@ export interface Snapshot {
   readonly deleted: readonly string[]
   /** The revision at which a test restore matched the member; undefined if there was no test restore. */
   readonly proven: string | undefined
+  /** The members that had the same data as its member. */
+  readonly comparedWith: readonly string[]
+  /** What could not be checked, a clause each. */
+  readonly unchecked: readonly string[]
   /** The path of the copy on the runner, if there is one. */
   readonly copy?: string
 }
@@ -288,12 +305,36 @@ const mustBeHealthy = async (session: HostSession, access: EtcdctlAccess): Promi
 const ONLY_NOSPACE = /^Active Alarm\(s\): (?:NOSPACE ?){1,9}$/
 
 /**
- * Saves a snapshot of a healthy member on its own host, checks it there, and keeps the newest `keep` of this
- * cluster. Throws Failure, after removing the partial file.
+ * Looks for records that etcd cannot read, if neither another member nor `snapshot status` has vouched for
+ * them. That command decodes them only since 3.6 (etcdutl/snapshot/v3_snapshot.go, Status). Nobody has asked
+ * for this test restore, so it throws Failure only for damage.
+ */
+const searchForDamage = (
+  snapshot: Omit<SnapshotToProve, 'age'>,
+): Promise<{ readonly proven?: string; readonly unchecked?: string }> =>
+  proveSnapshot({ ...snapshot, age: 'right' }).then(
+    (proven) => ({ proven }),
+    (error: unknown) => {
+      const isOfTheTest = error instanceof Failure && error.facts.what === TEST_FAILED
+      if (!isOfTheTest || error.facts.kinds?.includes(DAMAGED)) throw error
+      return { unchecked: `no test restore showed that etcd can read it (${error.facts.why})` }
+    },
+  )
+
+/** What a run asks of a snapshot. */
+export interface SnapshotOrder
+  extends Pick<SnapshotPolicy, 'dir' | 'verify'>, Pick<SnapshotToKeep, 'deletes'> {
+  readonly compared: SourceCompared
+  readonly record: Pick<SnapshotToKeep['record'], 'takenBy' | 'keep'>
+}
+
+/**
+ * Saves a snapshot of a healthy member on its own host, checks it there, and then deletes the older ones that
+ * were planned. Throws Failure, after removing the partial file.
  */
 export const takeSnapshot = async (
   { session, cleanupSessions, access, layout, status }: SnapshotSource,
-  { dir, keep, verify }: Pick<SnapshotPolicy, 'dir' | 'keep' | 'verify'>,
+  { dir, verify, deletes, compared, record: asked }: SnapshotOrder,
   now: Date,
 ): Promise<Snapshot> => {
   await mustBeHealthy(session, access)
@@ -319,14 +360,21 @@ export const takeSnapshot = async (
       'the snapshot cannot be read back',
       toAnswer(await run(snapshotStatus(layout.binDir, status.version, saved)), parseSnapshotStatus),
     )
-    const proven = await judgeSnapshot(
-      { session, access, layout, version: status.version, saved, ...checked, revision, verify, stepMs },
-      { before: status.revision, after: later },
-    )
-    const prefix = snapshotPrefix(status.clusterId)
+    const { version } = status
+    const snapshot = { session, access, layout, version, saved, ...checked, revision, verify, stepMs }
+    const judged = await judgeSnapshot(snapshot, { before: status.revision, after: later })
+    const isCompared = compared.kind === 'same'
+    const isRead = judged !== undefined || isCompared || compareMinors(version, '3.6.0') >= 0
+    const { proven = judged, unchecked } = isRead ? {} : await searchForDamage(snapshot)
     const name = snapshotName(status.clusterId, now, revision)
-    const record = { ...checked, release: status.version, proven: proven !== undefined }
-    const deleted = await keepSnapshot(session, { dir, saved, name, prefix, keep: keep ?? 5, record })
+    const record = {
+      ...checked,
+      ...asked,
+      release: version,
+      proven: proven !== undefined,
+      compared: isCompared,
+    }
+    const deleted = await keepSnapshot(session, { dir, saved, name, deletes, record })
     return {
       member: session.member,
       path: `${dir}/${name}`,
@@ -336,6 +384,11 @@ export const takeSnapshot = async (
       totalKeys,
       deleted,
       proven,
+      comparedWith: isCompared ? compared.members.filter((member) => member !== session.member) : [],
+      unchecked: [
+        ...(isCompared ? [] : [`its data was not compared with another member (${compared.reason})`]),
+        ...(unchecked === undefined ? [] : [unchecked]),
+      ],
     }
   } catch (error) {
     const gone = await discardSnapshot(cleanupSessions, saved)

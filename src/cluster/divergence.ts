@@ -14,6 +14,8 @@ export interface Divergence {
   readonly shownBy: 'hashes' | 'revisions' | 'log'
   /** Two or more groups of members. The members of a group agree. */
   readonly sides: readonly DivergentSide[]
+  /** Set beside `hashes` if revisions or logs differ too: the members have not applied the same writes. */
+  readonly historiesDiffer?: true
 }
 
 export interface DivergentSide {
@@ -216,12 +218,15 @@ export const judgeHashes = (
     .map((group) => groupBy(group, ({ hash }) => hash))
     .find((sides) => sides.length > 1)
   if (split === undefined) return { kind: comparable.length > versions.length ? 'unclear' : 'same' }
-  const sides = split.map((side) => ({
+  return { kind: 'differ', divergence: { shownBy: 'hashes', sides: hashSides(split.flat(), revision) } }
+}
+
+/** Groups the members by their hashes, which must be comparable. */
+export const hashSides = (hashes: readonly MemberHash[], revision: string): readonly DivergentSide[] =>
+  groupBy(hashes, ({ hash }) => hash).map((side) => ({
     members: side.map(({ name }) => name),
     holds: `${side.length === 1 ? 'hashes' : 'hash'} to ${side[0]?.hash} at revision ${revision}`,
   }))
-  return { kind: 'differ', divergence: { shownBy: 'hashes', sides } }
-}
 
 /** Groups items by key, in the order in which the keys first appear. */
 const groupBy = <T>(items: readonly T[], keyOf: (item: T) => string): readonly (readonly T[])[] => [

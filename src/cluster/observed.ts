@@ -1,6 +1,7 @@
 import type { MemberListed } from './answers.js'
 import type { Divergence } from './divergence.js'
 import type { DataIdentity, HostObserved } from './observed-host.js'
+import type { SnapshotListing, SourceCompared } from './snapshots.js'
 
 /** The result of a TCP connection from the host `from` to the peer address of `to`. */
 export interface PeerLink {
@@ -138,6 +139,10 @@ export interface Observed {
   readonly upgrade?: UpgradeFacts
   /** The members' data after a loss of quorum; absent if there is a quorum, or no cluster yet. */
   readonly remains?: readonly OfflineData[]
+  /** The stored snapshots; read only if the first step of a run takes one, as no other step deletes any. */
+  readonly snapshots?: SnapshotListing
+  /** The comparison of the member that gives a backup with the others; absent for other operations. */
+  readonly source?: SourceCompared
 }
 
 /** Names a cluster for messages: "cluster 8149bcdbc6aad324", or "a cluster of unknown id". */

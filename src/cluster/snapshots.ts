@@ -40,6 +40,20 @@ export interface DestroyAsked {
   readonly removeData: boolean
 }
 
+/** A value of `snapshot-keep`. */
+export interface KeepGiven {
+  readonly count: number
+  /** The start of the run that was given it, ISO 8601 in UTC. */
+  readonly time: string
+}
+
+/** The result of comparing the member that gives a snapshot with others, unless that refuses the snapshot. */
+export type SourceCompared =
+  /** These members have the same keys. */
+  | { readonly kind: 'same'; readonly members: readonly string[] }
+  /** No comparison was possible. `reason` is one clause. */
+  | { readonly kind: 'unknown'; readonly reason: string }
+
 /** A snapshot in `snapshot-dir` on one host. */
 export interface StoredSnapshot {
   readonly name: string
@@ -60,6 +74,14 @@ export interface StoredSnapshot {
   readonly sha256: string
   /** A test restore had the data of its member. */
   readonly proven: boolean
+  /** Whether another member had the same data as its member; absent if that was not recorded. */
+  readonly compared?: boolean
+  /** The operation that took it; absent if that was not recorded, and it then counts as a backup's. */
+  readonly takenBy?: string
+  /** The `snapshot-keep` that was last given when it was taken; absent if there was none. */
+  readonly keep?: KeepGiven
+  /** Set if an unfinished restore needs it. */
+  readonly inUse?: true
   /** False if its size shows that the file is cut off. */
   readonly complete: boolean
 }
@@ -67,7 +89,7 @@ export interface StoredSnapshot {
 /** A file in `snapshot-dir`, with the record that was written beside it. */
 export interface SnapshotListed extends Pick<
   StoredSnapshot,
-  'name' | 'size' | 'release' | 'sha256' | 'proven'
+  'name' | 'size' | 'release' | 'sha256' | 'proven' | 'compared' | 'takenBy' | 'keep' | 'inUse'
 > {
   /** The size when it was taken; its present size if that was not recorded. */
   readonly recordedSize: number

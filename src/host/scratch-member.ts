@@ -5,6 +5,7 @@
 import { randomBytes } from 'node:crypto'
 import { Readable } from 'node:stream'
 import type { EtcdProcess, Toolkit } from '../cluster/places.js'
+import { isUnreadable } from '../etcd/data.js'
 import { Failure } from '../failure.js'
 import type { Command, CommandResult, HostSession } from '../ssh/port.js'
 import { visibleLine } from '../text.js'
@@ -57,7 +58,9 @@ const withAdvice = (error: unknown): never => {
     throw error.withFacts({ why: rejection ?? why, next: known })
   throw error.withFacts({
     why: `etcd rejects it (${rejection})`,
-    next: 'use a complete file from operation: backup or etcdctl snapshot save, and an etcd release that is not older than the snapshot',
+    next: isUnreadable(rejection)
+      ? 'the database in this file is damaged: set restore-from to an older snapshot, or to one of another member (operation snapshots lists them)'
+      : 'use an etcd release that is not older than the snapshot, or set restore-from to another complete file from operation: backup or etcdctl snapshot save',
   })
 }
 

@@ -78,22 +78,45 @@ export interface SnapshotToKeep {
   readonly saved: string
   /** The final file name. */
   readonly name: string
-  /** The part before the time in the names of this cluster's snapshots. */
-  readonly prefix: string
-  /** The number of snapshots to keep, including this one; at least 1. */
-  readonly keep: number
+  /** The paths of the older snapshots in `dir` that the plan deletes. */
+  readonly deletes: readonly string[]
   /** The facts that are stored beside it, for `listSnapshots`. */
-  readonly record: Pick<StoredSnapshot, 'release' | 'proven' | 'sha256' | 'size'>
+  readonly record: Pick<
+    StoredSnapshot,
+    'release' | 'proven' | 'sha256' | 'size' | 'compared' | 'takenBy' | 'keep'
+  >
 }
 
+/** Returns a record as one line. Earlier releases of this action skip the words that they do not know. */
+const recordLine = ({
+  release,
+  proven,
+  sha256,
+  size,
+  compared,
+  takenBy,
+  keep,
+}: SnapshotToKeep['record']): string =>
+  Object.entries({
+    release,
+    proven,
+    sha256,
+    size,
+    compared,
+    by: takenBy,
+    keep: keep?.count,
+    given: keep?.time,
+  })
+    .flatMap(([name, value]) => (value === undefined ? [] : `${name}=${value}`))
+    .join(' ')
+
 /**
- * Gives a verified snapshot its final name, with mode 0600 and owner root. Once it is synced, deletes this
- * cluster's oldest snapshots until `keep` are left. Never touches other files. Returns the deleted paths.
- * Throws Failure.
+ * Gives a verified snapshot its final name, with mode 0600 and owner root. Once it is synced, deletes those
+ * in `deletes`, and no other file. Returns the deleted paths. Throws Failure.
  */
 export const keepSnapshot = async (
   session: HostSession,
-  { dir, saved, name, prefix, keep, record: { release, proven, sha256, size } }: SnapshotToKeep,
+  { dir, saved, name, deletes, record }: SnapshotToKeep,
 ): Promise<readonly string[]> => {
   const result = await session.run({
     label: 'keep the snapshot',
@@ -102,9 +125,8 @@ export const keepSnapshot = async (
       dir,
       folderOf(saved),
       name,
-      prefix,
-      String(Math.max(1, keep)),
-      `release=${release} proven=${proven} sha256=${sha256} size=${size}`,
+      recordLine(record),
+      ...deletes.map((path) => path.slice(path.lastIndexOf('/') + 1)),
     ],
     timeoutMs: LONG_MS,
   })

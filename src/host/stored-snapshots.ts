@@ -16,12 +16,21 @@ export const parseListedSnapshots = (stdout: string): readonly SnapshotListed[] 
     const [size = '', name = '', ...record] = line.split(' ')
     if (!/^\d{1,15}$/.test(size) || !/^[\w.:+@=-]{1,255}$/.test(name)) return []
     const field = (pattern: RegExp): string => record.find((word) => pattern.test(word))?.split('=')[1] ?? ''
+    const [compared, takenBy] = [field(/^compared=(?:true|false)$/), field(/^by=[a-z-]{1,30}$/)]
+    const keep = {
+      count: Number(field(/^keep=[1-9]\d{0,3}$/)),
+      time: field(/^given=\d{4}-\d\d-\d\dT[\d:.]{8,12}Z$/),
+    }
     return {
       name,
       size: Number(size),
       release: field(/^release=\d[\w.-]{0,30}$/),
       sha256: field(/^sha256=[0-9a-f]{64}$/),
       proven: record.includes('proven=true'),
+      ...(compared !== '' && { compared: compared === 'true' }),
+      ...(takenBy !== '' && { takenBy }),
+      ...(keep.count > 0 && !Number.isNaN(Date.parse(keep.time)) && { keep }),
+      ...(record.includes('in-use') && { inUse: true as const }),
       recordedSize: Number(field(/^size=\d{1,15}$/) || size),
     }
   })

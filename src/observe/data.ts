@@ -55,7 +55,8 @@ const HASH_PROOFS = 3
  *
  * Small databases are hashed at the newest revision that all members have. Large ones are hashed only if the
  * statuses raise a doubt: a member applies nothing while it hashes, which is too costly for a routine check.
- * A doubt is followed up until it is proven or gone.
+ * A doubt is followed up until it is proven or gone. The source of a snapshot is compared at any size
+ * (snapshot-source.ts).
  */
 export const compareData = async (
   members: readonly DataMember[],
@@ -71,8 +72,10 @@ export const compareData = async (
   if (!isSmall && !recheck.doubtful) return {}
   const hashed =
     isSmall || recheck.divergence === undefined ? await compareHashes(voters, pace, queries, pauseMs) : {}
-  if (hashed.divergence !== undefined) return hashed
-  return recheck.divergence === undefined ? hashed : { divergence: recheck.divergence }
+  if (recheck.divergence === undefined) return hashed
+  return {
+    divergence: hashed.divergence ? { ...hashed.divergence, historiesDiffer: true } : recheck.divergence,
+  }
 }
 
 interface Recheck {

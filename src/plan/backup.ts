@@ -1,15 +1,19 @@
 import type { Desired } from '../cluster/desired.js'
+import { describeDivergence, DIVERGED, highestRevision } from '../cluster/divergence.js'
 import { describeAlarm } from '../cluster/health.js'
 import type { Member } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { clusterNamed, type ClusterObserved, type MemberStatus, type Observed } from '../cluster/observed.js'
 import { OLD_MEMBERS_ADVICE } from '../cluster/raft-members.js'
+import { minorOf } from '../cluster/version.js'
 import { blocked, refusalOfDivergence, refusalOfOtherCluster } from './blocked.js'
 import { snapshotToolFindings } from './change/upgrade.js'
 import { alarmFindings, authenticationFindings, checkHost, deniesAccess } from './checks.js'
 import { oldMembersIn } from './members/old.js'
 import { listedAt } from './membership.js'
 import { aboutMembers, type Finding, type Plan } from './plan.js'
+import { canBump, BUMPS_SINCE } from './restore/hosts.js'
+import { otherClustersNotes } from './retention.js'
 import { followerFirst } from './stages/change.js'
 import { NO_WORK } from './stages/facts.js'
 import { stagesFor } from './stages/planners.js'
@@ -27,15 +31,19 @@ interface SnapshotSource {
 
 /**
  * Plans a backup: a snapshot on a healthy follower, or on the leader if there is none. Neither a member that
- * is down nor the alarm NOSPACE blocks it. It is blocked if it is unknown whose data is right, because a bad
- * snapshot could push out a good one.
+ * is down nor the alarm NOSPACE blocks it. If members hold different data, it is taken from the majority,
+ * and blocked if there is none.
  */
 export const planBackup = (desired: Desired, observed: Observed): Plan => {
   const { cluster } = observed
-  const refusal = refusalOfOtherCluster(desired, observed) ?? refusalOfDivergence(observed)
+  const agreeing = cluster && agreeingMajority(cluster)
+  const refusal =
+    refusalOfOtherCluster(desired, observed) ?? (agreeing ? undefined : refusalOfDivergence(observed))
   if (refusal !== undefined) return refusal
   const old = oldMembersIn(observed)
-  const sources = cluster ? snapshotSources(desired, observed, cluster) : []
+  const sources = (cluster ? snapshotSources(desired, observed, cluster) : []).filter(
+    ({ member }) => agreeing?.includes(member.name) ?? true,
+  )
   // A member whose raft works with old members may have missed writes.
   const upToDate = sources.filter(({ member }) => !old.some((entry) => entry.member === member.name))
   const source = followerFirst(upToDate) ?? followerFirst(sources)
@@ -56,7 +64,15 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
   }
   const warnings = [
     ...backupWarnings(observed, cluster),
+    ...divergenceWarnings(cluster, agreeing ?? []),
+    ...releaseWarnings(source.status.version),
     ...old.map(({ member, says }) => `${member} ${says}; ${OLD_MEMBERS_ADVICE}`),
+  ]
+  const compared = observed.source
+  const notes = [
+    ...(compared?.kind === 'same' ? [`${compared.members.join(', ')} hold the same data`] : []),
+    ...(compared?.kind === 'unknown' ? [`the data of ${name} cannot be compared: ${compared.reason}`] : []),
+    ...otherClustersNotes(observed),
   ]
   return {
     kind: 'ready',
@@ -64,9 +80,53 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
     summary: `take a snapshot of ${clusterNamed(cluster.clusterId)} on ${name}, without a restart`,
     units: [],
     clusterId: cluster.clusterId,
+    ...(notes.length === 0 ? {} : { notes }),
     ...(warnings.length === 0 ? {} : { warnings }),
   }
 }
+
+/** Counts the members that vote. */
+export const countVoters = ({ members }: ClusterObserved): number =>
+  members.filter(({ isLearner }) => !isLearner).length
+
+/**
+ * Returns the members that agree with each other in a diverged cluster, if they are more than half of its
+ * voters. Returns undefined if another member has writes that they lack: that is how it looks when most
+ * members have lost their disks and started anew, and the majority is then the wrong side.
+ */
+export const agreeingMajority = (cluster: ClusterObserved): readonly string[] | undefined => {
+  const { divergence, statuses = [] } = cluster
+  const majority = divergence?.sides.find(({ members }) => 2 * members.length > countVoters(cluster))?.members
+  if (majority === undefined || divergence?.shownBy === 'log') return undefined
+  if (divergence?.shownBy === 'hashes' && !divergence.historiesDiffer) return majority
+  const newest = (isInside: boolean): bigint => {
+    const side = statuses.filter(({ member }) => majority.includes(member) === isInside)
+    return BigInt(highestRevision(side.map(({ revision = '0' }) => revision)))
+  }
+  return newest(true) > newest(false) ? majority : undefined
+}
+
+/** Names the members that the majority has outvoted. */
+const divergenceWarnings = (
+  { divergence }: ClusterObserved,
+  agreeing: readonly string[],
+): readonly string[] => {
+  if (divergence === undefined) return []
+  const outvoted = divergence.sides
+    .flatMap(({ members }) => members)
+    .filter((name) => !agreeing.includes(name))
+  return [
+    `${DIVERGED}: ${describeDivergence(divergence)}; the backup passes over ${outvoted.join(', ')} and has the data of the majority, and no older snapshot is deleted until the members agree; see docs/troubleshooting.md, "The members hold different data"`,
+  ]
+}
+
+/** Warns if a restore will need another release than the one that the cluster runs. */
+const releaseWarnings = (version: string): readonly string[] =>
+  canBump(version)
+    ? []
+    : [
+        `restore cannot use etcd ${version}, whose tools cannot raise the revision: restoring this snapshot will need etcd ${BUMPS_SINCE[minorOf(version)]} or later`,
+      ]
 
 /**
  * Returns the voters that see a leader. A learner serves no snapshot

@@ -130,8 +130,7 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
       snapshot.dir,
       host.snapshotDir,
       snapshotOf !== undefined,
-      spaceForSnapshot(snapshotOf ?? 0, snapshot.verify) +
-        (snapshotOf ?? 0) * (Math.min(rolls, snapshot.keep ?? 5) - 1),
+      spaceForSnapshot(snapshotOf ?? 0, snapshot.verify) + (snapshotOf ?? 0) * (rolls - 1),
       2,
       whySnapshot(planned),
     ),

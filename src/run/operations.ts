@@ -1,6 +1,12 @@
 import { carryOut } from '../apply/carry-out.js'
+import type { Observed } from '../cluster/observed.js'
 import type { Asked, Mode, Modes, Operation } from '../cluster/operations.js'
+import { answeringFirst, compareSource, witnessAt } from '../observe/snapshot-source.js'
+import { agreeingMajority, countVoters } from '../plan/backup.js'
 import { stateBefore } from '../plan/blocked.js'
+import { makePlan } from '../plan/make-plan.js'
+import { listedAt } from '../plan/membership.js'
+import { membersIn } from '../plan/stage.js'
 import type { HostSession } from '../ssh/port.js'
 import { createApplyContext } from './context.js'
 import { decide, deploy, plan } from './deploy.js'
@@ -11,7 +17,7 @@ import { restore } from './restore.js'
 import { restoreKeys } from './restore-keys.js'
 import { type Run, runFor } from './run.js'
 import { withHosts } from './sessions.js'
-import { snapshots } from './snapshots.js'
+import { snapshots, snapshotsForPlan } from './snapshots.js'
 
 /** Looks at the reachable members and plans which one provides the snapshot. Throws Failure if none can. */
 const decideBackup = async (run: Run, sessions: readonly HostSession[]) => {
@@ -19,11 +25,55 @@ const decideBackup = async (run: Run, sessions: readonly HostSession[]) => {
   const reached = members.filter(({ name }) => sessions.some(({ member }) => member === name))
   // The input `snapshot` only applies to changes. A backup always takes one.
   const always = { ...snapshot, when: 'always' } as const
-  const observed = await lookAtHosts(
-    runFor(run, { ...desired, members: reached, snapshot: always }),
-    sessions,
+  const seen = await lookAtHosts(runFor(run, { ...desired, members: reached, snapshot: always }), sessions)
+  return run.part('Plan', async () => {
+    const [compared, listing] = await Promise.all([
+      withSourceCompared(run, sessions, seen),
+      snapshotsForPlan(run, sessions),
+    ])
+    const observed = { ...compared, snapshots: listing }
+    return { observed, ...decide(run, observed) }
+  })
+}
+
+/**
+ * Compares the member that would give the backup with others, and adds the result to `observed`. Members on
+ * hosts without a session are asked from the host of that member.
+ */
+const withSourceCompared = async (
+  run: Run,
+  sessions: readonly HostSession[],
+  observed: Observed,
+): Promise<Observed> => {
+  const { desired } = run.inputs
+  const { cluster } = observed
+  const plan = makePlan(desired, observed, { now: run.startedAt })
+  const [name] = plan.kind === 'ready' ? membersIn(plan.stages, 'snapshot') : []
+  const reached = desired.members.flatMap((member) =>
+    sessions.filter((session) => session.member === member.name).map((session) => ({ member, session })),
   )
-  return run.part('Plan', () => Promise.resolve({ observed, ...decide(run, observed) }))
+  const source = reached.find(({ member }) => member.name === name)
+  if (cluster === undefined || source === undefined) return observed
+  const agreeing = agreeingMajority(cluster)
+  if (agreeing && cluster.divergence?.shownBy === 'hashes')
+    return { ...observed, source: { kind: 'same', members: agreeing } }
+  const beyond = cluster.members
+    .filter((row) => !reached.some(({ member }) => listedAt(cluster, member.peerUrl) === row))
+    .flatMap(({ name, clientUrls: [clientUrl] }) =>
+      clientUrl === undefined ? [] : { member: { name, clientUrl }, session: source.session },
+    )
+  const others = [...reached.filter((one) => one !== source), ...beyond]
+    .filter(({ member }) => agreeing?.includes(member.name) ?? true)
+    .map(({ member, session }) => witnessAt(desired, member, session))
+  const compared = await compareSource(
+    witnessAt(desired, source.member, source.session),
+    answeringFirst(others, cluster),
+    { voters: countVoters(cluster) },
+  )
+  if (compared.kind !== 'differ') return { ...observed, source: compared }
+  const diverged = { ...cluster, divergence: compared.divergence }
+  const members = agreeingMajority(diverged)
+  return { ...observed, cluster: diverged, ...(members && { source: { kind: 'same', members } }) }
 }
 
 /** Shows where `backup` would take its snapshot, and changes nothing. Throws Failure if it could not. */

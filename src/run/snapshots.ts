@@ -1,5 +1,6 @@
 /** The operation `snapshots`, and the check of `max-snapshot-age`. Neither needs a running etcd. */
-import { ageAt, type StoredSnapshot } from '../cluster/snapshots.js'
+import { everyoneIn } from '../cluster/desired.js'
+import { ageAt, type SnapshotListing, type StoredSnapshot } from '../cluster/snapshots.js'
 import { errorSentence } from '../failure.js'
 import { listSnapshots } from '../host/stored-snapshots.js'
 import { newestFirst, requireRecentSnapshot, storedSnapshot } from '../plan/choose-snapshot.js'
@@ -12,6 +13,18 @@ import { withReachable } from './sessions.js'
 /** Returns the files in `dir` on one host. Throws Failure. */
 export const filesOn = async (session: HostSession, dir: string): Promise<readonly StoredSnapshot[]> =>
   (await listSnapshots(session, dir)).map((file) => storedSnapshot(session.member, dir, file))
+
+/** Lists the snapshots for a plan that may delete some. A host that cannot be read is only logged. */
+export const snapshotsForPlan = async (
+  { ci, inputs: { desired }, signal }: Run,
+  sessions: readonly HostSession[],
+): Promise<SnapshotListing> => {
+  const answers = await Promise.allSettled(sessions.map((session) => filesOn(session, desired.snapshot.dir)))
+  signal.throwIfAborted()
+  for (const answer of answers) if (answer.status === 'rejected') ci.info(errorSentence(answer.reason))
+  const lists = answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []))
+  return { found: newestFirst(lists.flat()), hostsRead: lists.length, hosts: everyoneIn(desired).length }
+}
 
 /** Lists the snapshots for the report. Warns of hosts that cannot be read, and throws Failure if none can. */
 const collectSnapshots = async (

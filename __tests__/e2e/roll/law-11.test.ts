@@ -7,7 +7,7 @@ import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 
 /** Commands that leave nothing that lasts, but for lines in the journal. */
 const LOOKS =
-  /^(look |read |lock |check |have etcd |write a line into the journal|run etcdctl (member list|endpoint)|run etcdutl snapshot status)/
+  /^(look |list |read |test the restore |lock |check |have etcd |write a line into the journal|run etcdctl (member list|endpoint)|run etcdutl snapshot status)/
 
 /** The stages that each command may belong to. What is in neither list is a write that nobody has thought of. */
 const WRITES: Readonly<Record<string, readonly StageKind[]>> = {

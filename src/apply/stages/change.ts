@@ -1,6 +1,4 @@
 import { X509Certificate } from 'node:crypto'
-import { mkdir } from 'node:fs/promises'
-import { basename, join } from 'node:path'
 import { type Desired, layoutOf, desiredFor } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import { type Prove, RENEW_RULES, renewWith } from '../../engine/renew.js'
@@ -10,13 +8,9 @@ import { errorClause, Failure, errorSentence } from '../../failure.js'
 import { correctHost, ensureDirectories, putUnit } from '../../host/files.js'
 import { pruneReleases, tryFlags } from '../../host/release.js'
 import { stageNext, type NextFiles } from '../../host/roll.js'
-import { fetchFile } from '../../host/snapshot.js'
-import { etcdctlAccess } from '../../observe/cluster.js'
 import { membersIn, type Renewal, type StageItems } from '../../plan/stage.js'
 import { OpenFailure, type HostSession } from '../../ssh/port.js'
 import { httpsStatus, type TlsClient, servedSerial, verifyServer } from '../../ssh/tls.js'
-import { formatByteProgress } from '../../time/format.js'
-import { progressLines } from '../../time/live.js'
 import { type NewPairs, newPairsOf, stageAdoptedPairs } from '../adopted-pairs.js'
 import {
   type ApplyContext,
@@ -31,8 +25,9 @@ import {
 import { judgeKeptPair, judgeNewPair } from '../judge-pair.js'
 import { etcdBinary, sendRelease, installRelease, type StoredRelease } from '../release.js'
 import { correctAndCheckServing } from '../serving.js'
-import { readStatusOn, type Snapshot, takeSnapshot } from '../snapshot.js'
 import { stageNewLayout } from './new-layout.js'
+
+export { snapshot } from './snapshot.js'
 
 export interface ProofOverSsh {
   readonly desired: Pick<Desired, 'members' | 'etcd'>
@@ -247,80 +242,6 @@ export const roll = async (_: unknown, context: ApplyContext): Promise<void> => 
   context.keep.rolled(result)
   const { rolled } = result
   context.say(rolled.length > 0 ? `rolled: ${rolled.join(', ')}` : 'no member needed a restart')
-}
-
-/** Takes a snapshot on a member's host, and copies it to the runner if requested. Throws Failure. */
-export const snapshot = async (
-  items: readonly StageItems['snapshot'][],
-  context: ApplyContext,
-): Promise<void> => {
-  for (const { host } of withHosts(context, items)) {
-    const taken = await takeAndLogSnapshot(context, host)
-    context.keep.snapshot(taken)
-    const copy = await downloadSnapshot(context, host, taken)
-    if (copy !== undefined) context.keep.snapshot({ ...taken, copy })
-  }
-}
-
-/** Takes and checks a snapshot of one member, and logs the result. Throws Failure. */
-const takeAndLogSnapshot = async (
-  context: ApplyContext,
-  { member, currentMember, session }: HostContext,
-): Promise<Snapshot> => {
-  const { desired, say, live } = context
-  const access = etcdctlAccess(desired, currentMember.clientUrl)
-  const answer = await readStatusOn(session, access)
-  if (!answer.ok) {
-    throw new Failure({
-      what: 'cannot take a snapshot',
-      where: member.name,
-      why: answer.reason,
-      state: 'no member was touched',
-      next: 'look at that member, then run again',
-      member: member.name,
-    })
-  }
-  const cleanupSessions =
-    context.cleanupSessions.find((candidate) => candidate.member === member.name) ?? session
-  const source = { session, cleanupSessions, access, layout: desired.layout, status: answer.value }
-  live.set(
-    `taking a snapshot of ${member.name}, whose database has ${formatByteProgress(answer.value.dbSize, undefined)}`,
-    PROGRESS_KEY,
-  )
-  const taken = await takeSnapshot(source, desired.snapshot, context.startedAt)
-  live.clear(PROGRESS_KEY)
-  context.notice(
-    `snapshot of ${taken.member}: ${taken.path}, revision ${taken.revision}, ${taken.size} bytes`,
-  )
-  if (taken.proven !== undefined) {
-    say(`the test restore had the same data as ${taken.member} at revision ${taken.proven}`)
-  }
-  for (const path of taken.deleted)
-    say(`${taken.member}: deleted ${path}, because snapshot-keep is ${desired.snapshot.keep}`)
-  return taken
-}
-
-const PROGRESS_KEY = 'snapshot'
-
-/** Copies a snapshot to the runner and returns the path there. Returns undefined if no copy is requested. */
-const downloadSnapshot = async (
-  { desired: { snapshot: policy }, say, live, seal }: ApplyContext,
-  { session }: HostContext,
-  { path, sha256, size }: Snapshot,
-): Promise<string | undefined> => {
-  if (policy.download === '') return undefined
-  await mkdir(policy.download, { recursive: true })
-  const sealed = policy.encryptTo.length > 0
-  const to = join(policy.download, `${basename(path)}${sealed ? '.age' : ''}`)
-  const line = progressLines(basename(to), say)
-  const onProgress = (bytes: number): void => {
-    live.set(`copying ${basename(to)}: ${formatByteProgress(bytes, size)}`, PROGRESS_KEY)
-    line(bytes, size)
-  }
-  await fetchFile(session, { path, to, sha256, size, onProgress, seal: sealed ? seal : undefined })
-  live.clear(PROGRESS_KEY)
-  say(`copied to ${to}${sealed ? ', encrypted' : ''}`)
-  return to
 }
 
 type Staged = StageItems['staging']

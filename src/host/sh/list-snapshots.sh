@@ -1,4 +1,5 @@
-# Prints a line for each file that may be a snapshot: its size, its name and the record beside it.
+# Prints a line for each file that may be a snapshot: its size, its name and the record beside it,
+# followed by `in-use` if an unfinished restore needs it.
 # Argument: the directory.
 
 . lib/private-way.sh
@@ -12,9 +13,11 @@ for name in *; do
   if [ -f "./$name" ] && [ ! -L "./$name" ]; then set -- "$@" "$name"; fi
 done
 [ $# -gt 0 ] || exit 0
+in_use=$(cat -- .in-use 2>/dev/null)
 # A backup may delete a file at any moment.
 stat -c '%s %n' -- "$@" 2>/dev/null | while read -r size name; do
   record=
   if [ -f ".$name.info" ] && [ ! -L ".$name.info" ]; then read -r record <".$name.info"; fi
-  printf '%s %s %.200s\n' "$size" "$name" "$record"
+  if [ "$name" = "$in_use" ]; then mark=' in-use'; else mark=; fi
+  printf '%s %s %.300s%s\n' "$size" "$name" "$record" "$mark"
 done

@@ -1,5 +1,6 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { MemberChange } from '../change/member.js'
+import { planRetention, type Retention } from '../retention.js'
 import type { Renewal, InTurn, Item } from '../stage.js'
 import { type Facts, changesWithRestart } from './facts.js'
 import type { StageRecord } from './record.js'
@@ -12,7 +13,7 @@ declare module '../stage.js' {
     readonly certificates: Renewal
     readonly 'late-certificates': Renewal
     readonly start: Item
-    readonly snapshot: Item
+    readonly snapshot: Item & Retention
     readonly staging: Item & { readonly parts: readonly Restarted[] }
     readonly roll: InTurn & { readonly parts: readonly Restarted[] }
     readonly prune: Item & { readonly keep: readonly string[] }
@@ -124,11 +125,15 @@ export const start: StageRecord<'start'> = {
 /** A snapshot holds the data of the whole cluster, so its host does not count for the digest. */
 export const snapshot: StageRecord<'snapshot'> = {
   kind: 'snapshot',
-  description: "Takes a snapshot, checks it and keeps it on the member's host.",
-  words: { mark: '+', action: 'take snapshot on', noun: 'host' },
+  description:
+    "Takes a snapshot, checks it and keeps it on the member's host. Then deletes the older ones in `deletes`.",
+  words: { mark: '+', action: 'take snapshot on', noun: 'host', deletions: ({ deletes = [] }) => deletes },
   writes: true,
   digest: 'kind',
-  plan: ({ snapshotOn }) => (snapshotOn === undefined ? [] : [snapshotOn]),
+  plan: ({ snapshotOn, desired, observed }) =>
+    snapshotOn === undefined
+      ? []
+      : [{ ...snapshotOn, ...planRetention(desired, observed, snapshotOn.member) }],
 }
 
 /** Picks the first follower. The leader is busier, and is picked only if there is no follower. */

@@ -52,4 +52,6 @@ export interface StageWords<I> {
   readonly detail?: (item: I) => string
   /** One reason to show instead of the reasons of the items. */
   readonly reason?: string
+  /** Returns the files that an item deletes. Each gets a line of its own. */
+  readonly deletions?: (item: I) => readonly { readonly path: string; readonly reason: string }[]
 }

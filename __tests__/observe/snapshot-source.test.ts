@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest'
+import type { HashKvEntry, StatusEntry } from '../../src/cluster/answers.js'
+import { compareSource, type Witness } from '../../src/observe/snapshot-source.js'
+
+/** A member: its answers to HashKV in turn, of which the last one repeats. A text is an error. */
+interface Told {
+  readonly says: readonly (number | string | Partial<HashKvEntry>)[]
+  readonly version?: string
+  readonly isDown?: true
+}
+const has = (...says: Told['says']): Told => ({ says })
+const DOWN: Told = { says: [], isDown: true }
+
+/** Compares `a` with the members after it; `b` leads. Returns the result, and who hashed at which revision. */
+const compare = async (...told: readonly Told[]) => {
+  const asked: string[] = []
+  const [source, ...others] = told.map(({ says, version = '3.6.15', isDown }, index): Witness => {
+    const name = 'abcde'[index]!
+    const status = { clusterId: '1', memberId: name, leader: 'b', version, isLearner: false } as StatusEntry
+    let turn = 0
+    return {
+      name,
+      status: () => Promise.resolve(isDown ? { ok: false, reason: 'refused' } : { ok: true, value: status }),
+      hash: (revision) => {
+        asked.push(`${name}${revision}`)
+        const said = says[Math.min(turn++, says.length - 1)]!
+        if (typeof said === 'string') return Promise.resolve({ ok: false, reason: said })
+        const more = typeof said === 'number' ? { hash: String(said) } : said
+        const value = { hash: '1', revision: '9', compactRevision: '5', ...more } as HashKvEntry
+        return Promise.resolve({ ok: true, value })
+      },
+    }
+  })
+  const result = await compareSource(source!, others, { voters: told.length, pauseMs: 0 })
+  const groups = result.kind === 'differ' ? result.divergence.sides : result.kind === 'same' ? [result] : []
+  return [`${result.kind} ${groups.map(({ members }) => members.join('')).join(' ')}`.trim(), asked.join(' ')]
+}
+
+const IDLE = has({ compactRevision: '9' })
+
+describe('compareSource', () => {
+  it.each<readonly [string, readonly Told[], string, string]>([
+    ['asks one follower and spares the leader', [has(1), has(1), has(1)], 'same ac', 'a0 c9'],
+    ['asks the leader if no follower answers', [has(1), has(1), DOWN], 'same ab', 'a0 b9'],
+    ['lets a third outvote the source', [has(2), has(1), has(1)], 'differ a cb', 'a0 c9 b9 a0 c9 b9'],
+    ['lets a third confirm the source', [has(1), has(1), has(2)], 'differ ab c', 'a0 c9 b9 a0 c9 b9'],
+    ['finds no majority without a third', [has(1), DOWN, has(2)], 'differ a c', 'a0 c9 a0 c9'],
+    [
+      'asks until three of five agree',
+      [has(2), has(1), has(1), has(1), has(1)],
+      'differ a cde',
+      'a0 c9 d9 e9 a0 c9 d9 e9',
+    ],
+    ['forgives one difference', [has(2, 1), has(1), has(1)], 'same ac', 'a0 c9 b9 a0 c9'],
+    ['waits for a member that lags', [has(1), DOWN, has('a future revision', 1)], 'same ac', 'a0 c9 c9'],
+    ['waits for a compaction', [has({ compactRevision: '3' }, 1), DOWN, has(1)], 'same ac', 'a0 c9 a0 c9'],
+    ['avoids the cached hash of an idle member', [IDLE, IDLE, IDLE], 'same ac', 'a0 c0'],
+    [
+      'accepts the same hash of another release',
+      [has(1), { ...has(1), version: '3.5.33' }],
+      'same ab',
+      'a0 b9',
+    ],
+    ['does not judge another hash of it', [has(1), { ...has(2), version: '3.5.33' }], 'unknown', 'a0 b9'],
+    ['cannot tell if the others are down', [has(1), DOWN, DOWN], 'unknown', 'a0'],
+    ['lets a single member hash nothing', [has(1)], 'unknown', ''],
+  ])('%s', async (_, told, result, asked) => {
+    expect(await compare(...told)).toEqual([result, asked])
+  })
+})

@@ -1,0 +1,128 @@
+import { mkdir } from 'node:fs/promises'
+import { basename, join } from 'node:path'
+import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../../cluster/divergence.js'
+import type { SourceCompared } from '../../cluster/snapshots.js'
+import { Failure } from '../../failure.js'
+import { fetchFile } from '../../host/snapshot.js'
+import { etcdctlAccess } from '../../observe/cluster.js'
+import { answeringFirst, compareSource, witnessAt } from '../../observe/snapshot-source.js'
+import { membersIn, type StageItems } from '../../plan/stage.js'
+import { formatByteProgress } from '../../time/format.js'
+import { progressLines } from '../../time/live.js'
+import { type ApplyContext, type HostContext, withHosts } from '../context.js'
+import { readStatusOn, type Snapshot, takeSnapshot } from '../snapshot.js'
+
+/** Takes a snapshot on a member's host, and copies it to the runner if requested. Throws Failure. */
+export const snapshot = async (
+  items: readonly StageItems['snapshot'][],
+  context: ApplyContext,
+): Promise<void> => {
+  for (const { item, host } of withHosts(context, items)) {
+    const taken = await takeAndLogSnapshot(context, host, item)
+    context.keep.snapshot(taken)
+    const copy = await downloadSnapshot(context, host, taken)
+    if (copy !== undefined) context.keep.snapshot({ ...taken, copy })
+  }
+}
+
+/**
+ * Compares the member that gives the snapshot with others, unless the plan of a backup has done so. Throws
+ * Failure if they differ, whoever has the majority: such a cluster is not changed.
+ */
+const mustAgree = async (
+  { desired, observed, hosts, plan }: ApplyContext,
+  name: string,
+): Promise<SourceCompared> => {
+  if (observed.source) return observed.source
+  const joining = membersIn(plan.stages, 'join')
+  const witnesses = hosts
+    .filter(({ member }) => !joining.includes(member.name))
+    .map(({ currentMember, session }) => witnessAt(desired, currentMember, session))
+  const others = witnesses.filter((witness) => witness.name !== name)
+  const compared = await compareSource(
+    witnesses.find((witness) => witness.name === name)!,
+    answeringFirst(others, observed.cluster),
+    { voters: witnesses.length },
+  )
+  if (compared.kind !== 'differ') return compared
+  throw new Failure({
+    what: `cannot take a snapshot: ${DIVERGED}`,
+    why: describeDivergence(compared.divergence),
+    state: 'no member was touched',
+    next: DIVERGED_NEXT,
+    kinds: ['data-diverged'],
+  })
+}
+
+/** Takes and checks a snapshot of one member, and logs the result. Throws Failure. */
+const takeAndLogSnapshot = async (
+  context: ApplyContext,
+  { member, currentMember, session }: HostContext,
+  { deletes = [], keeps }: StageItems['snapshot'],
+): Promise<Snapshot> => {
+  const { desired, say, live, startedAt } = context
+  const compared = await mustAgree(context, member.name)
+  const access = etcdctlAccess(desired, currentMember.clientUrl)
+  const answer = await readStatusOn(session, access)
+  if (!answer.ok) {
+    throw new Failure({
+      what: 'cannot take a snapshot',
+      where: member.name,
+      why: answer.reason,
+      state: 'no member was touched',
+      next: 'look at that member, then run again',
+      member: member.name,
+    })
+  }
+  const cleanupSessions =
+    context.cleanupSessions.find((candidate) => candidate.member === member.name) ?? session
+  const source = { session, cleanupSessions, access, layout: desired.layout, status: answer.value }
+  live.set(
+    `taking a snapshot of ${member.name}, whose database has ${formatByteProgress(answer.value.dbSize, undefined)}`,
+    PROGRESS_KEY,
+  )
+  const { dir, verify, keep: count } = desired.snapshot
+  const keep = count === undefined ? keeps : { count, time: startedAt.toISOString() }
+  const record = { takenBy: desired.operation, ...(keep && { keep }) }
+  const order = { dir, verify, compared, record, deletes: deletes.map(({ path }) => path) }
+  const taken = await takeSnapshot(source, order, startedAt)
+  live.clear(PROGRESS_KEY)
+  context.notice(
+    `snapshot of ${taken.member}: ${taken.path}, revision ${taken.revision}, ${taken.size} bytes`,
+  )
+  if (taken.comparedWith.length > 0)
+    say(`${taken.member} had the same data as ${taken.comparedWith.join(', ')}`)
+  // A cluster of one member can never do better, so it is not warned each time.
+  const tell =
+    context.hosts.length > 1 || (context.observed.cluster?.members.length ?? 0) > 1 ? context.warn : say
+  for (const clause of taken.unchecked) tell(`snapshot of ${taken.member}: ${clause}`)
+  if (taken.proven !== undefined) {
+    say(`the test restore had the same data as ${taken.member} at revision ${taken.proven}`)
+  }
+  for (const { path, reason } of deletes)
+    if (taken.deleted.includes(path)) say(`${taken.member}: deleted ${path}, because ${reason}`)
+  return taken
+}
+
+const PROGRESS_KEY = 'snapshot'
+
+/** Copies a snapshot to the runner and returns the path there. Returns undefined if no copy is requested. */
+const downloadSnapshot = async (
+  { desired: { snapshot: policy }, say, live, seal }: ApplyContext,
+  { session }: HostContext,
+  { path, sha256, size }: Snapshot,
+): Promise<string | undefined> => {
+  if (policy.download === '') return undefined
+  await mkdir(policy.download, { recursive: true })
+  const sealed = policy.encryptTo.length > 0
+  const to = join(policy.download, `${basename(path)}${sealed ? '.age' : ''}`)
+  const line = progressLines(basename(to), say)
+  const onProgress = (bytes: number): void => {
+    live.set(`copying ${basename(to)}: ${formatByteProgress(bytes, size)}`, PROGRESS_KEY)
+    line(bytes, size)
+  }
+  await fetchFile(session, { path, to, sha256, size, onProgress, seal: sealed ? seal : undefined })
+  live.clear(PROGRESS_KEY)
+  say(`copied to ${to}${sealed ? ', encrypted' : ''}`)
+  return to
+}

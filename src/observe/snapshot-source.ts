@@ -1,0 +1,164 @@
+/*
+ * Compares the member that gives a snapshot with the others, at any size. A member applies nothing while it
+ * hashes (cluster/divergence.ts, HASHED_BYTES). So only one hashes at a time, no more are asked than the
+ * answer needs, and the leader is asked last. The others hold the quorum meanwhile.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Answer, HashKvEntry, StatusEntry } from '../cluster/answers.js'
+import type { Desired } from '../cluster/desired.js'
+import { type Divergence, hashPaceFor, hashSides, type MemberHash } from '../cluster/divergence.js'
+import type { Member } from '../cluster/member.js'
+import type { ClusterObserved } from '../cluster/observed.js'
+import { layoutOn } from '../cluster/places.js'
+import { timeForDatabase } from '../cluster/sizes.js'
+import type { SourceCompared } from '../cluster/snapshots.js'
+import { endpointHashKv } from '../etcd/etcdctl.js'
+import { hashKvAnswer } from '../etcd/replies.js'
+import { etcdctlOn } from '../host/etcdctl.js'
+import { preloadDatabase } from '../host/read-ahead.js'
+import type { HostSession } from '../ssh/port.js'
+import { NEWEST, STATUS } from './ask.js'
+import { etcdctlAccess } from './cluster.js'
+
+/** A member that can be asked for its data. Both calls reject only if a session is lost or cancelled. */
+export interface Witness {
+  readonly name: string
+  status(): Promise<Answer<StatusEntry>>
+  hash(revision: string, status: StatusEntry): Promise<Answer<HashKvEntry>>
+}
+
+const STATUS_TIMEOUT_MS = 3000
+
+/** Returns a witness that is asked from the host of `session`, which may be that of another member. */
+export const witnessAt = (
+  desired: Pick<Desired, 'layout'>,
+  { name, clientUrl }: Pick<Member, 'name' | 'clientUrl'>,
+  session: HostSession,
+): Witness => ({
+  name,
+  status: async () => {
+    const { argv, timeoutMs } = STATUS.command(etcdctlAccess(desired, clientUrl, STATUS_TIMEOUT_MS))
+    return STATUS.read(await etcdctlOn(session)(argv, timeoutMs), clientUrl)
+  },
+  hash: async (revision, status) => {
+    if (session.member === name && hashPaceFor([status]) === 'one by one')
+      await preloadDatabase(session, layoutOn(session, desired.layout).dataDir)
+    const access = etcdctlAccess(desired, clientUrl, timeForDatabase(status.dbSize))
+    const { argv, timeoutMs } = endpointHashKv(access, revision)
+    return hashKvAnswer(await etcdctlOn(session)(argv, timeoutMs), clientUrl)
+  },
+})
+
+/** Moves the members that did not answer the last look to the end, because each costs a timeout. */
+export const answeringFirst = (
+  witnesses: readonly Witness[],
+  cluster: ClusterObserved | undefined,
+): readonly Witness[] => {
+  const answered = ({ name }: Witness): boolean =>
+    cluster?.statuses?.some(({ member }) => member === name) === true
+  return [...witnesses.filter(answered), ...witnesses.filter((witness) => !answered(witness))]
+}
+
+type Compared = SourceCompared | { readonly kind: 'differ'; readonly divergence: Divergence }
+
+const TRIES = 5
+/** The number of times that hashes must differ. A hash taken during a compaction may differ once. */
+const PROOFS = 2
+const PAUSE_MS = 500
+
+/**
+ * Checks that another member has the keys of `source`. If one has others, further members are asked until
+ * more than half of the cluster's `voters` agree, or none is left. Changes nothing.
+ */
+export const compareSource = async (
+  source: Witness,
+  others: readonly Witness[],
+  { voters, pauseMs = PAUSE_MS }: { readonly voters: number; readonly pauseMs?: number },
+): Promise<Compared> => {
+  if (others.length === 0)
+    return unknown(voters > 1 ? 'no other member can be asked' : 'there is no other member')
+  let differed: Compared | undefined
+  for (let tries = 1, proofs = 0; ; tries++) {
+    const { compared, mayPass } = await compareOnce(source, others, voters, pauseMs)
+    if (compared.kind === 'same') return compared
+    if (compared.kind === 'differ') differed = compared
+    const isSettled = compared.kind === 'differ' ? ++proofs === PROOFS : !mayPass
+    // A difference that could not be checked again is not dismissed.
+    if (isSettled || tries === TRIES) return differed ?? compared
+    await sleep(pauseMs)
+  }
+}
+
+const unknown = (reason: string): SourceCompared => ({ kind: 'unknown', reason })
+
+/** Errors of a member that is behind or ahead for a moment (server/storage/mvcc/kvstore.go, hashByRev). */
+const [BEHIND, COMPACTED] = [/future revision/, /has been compacted/]
+
+/** Compares at the source's newest revision. `mayPass` is set if a later try may get further. */
+const compareOnce = async (
+  source: Witness,
+  others: readonly Witness[],
+  voters: number,
+  pauseMs: number,
+): Promise<{ readonly compared: Compared; readonly mayPass?: boolean }> => {
+  const own = await source.status()
+  if (!own.ok) return { compared: unknown(`${source.name}: ${own.reason}`) }
+  const first = await source.hash(NEWEST, own.value)
+  if (!first.ok) return { compared: unknown(`${source.name}: ${first.reason}`) }
+  const { revision, compactRevision, hash } = first.value
+  const { version } = own.value
+  // At its compact revision a member returns a hash that it has cached, which hides later damage.
+  const at = revision === compactRevision ? NEWEST : revision
+  const hashes: MemberHash[] = [{ name: source.name, version, hash, compactRevision }]
+  const reasons: string[] = []
+  let mayPass = false
+  for await (const { witness, status } of leaderLast(others, own.value, reasons)) {
+    const { name } = witness
+    let answer = await witness.hash(at, status)
+    for (let tries = 1; !answer.ok && BEHIND.test(answer.reason) && tries < TRIES; tries++) {
+      await sleep(pauseMs)
+      answer = await witness.hash(at, status)
+    }
+    if (!answer.ok) {
+      reasons.push(`${name}: ${answer.reason}`)
+      mayPass ||= COMPACTED.test(answer.reason)
+      continue
+    }
+    const theirs = answer.value
+    if (theirs.compactRevision !== compactRevision || (at === NEWEST && theirs.revision !== revision)) {
+      reasons.push(`${name} is at another revision or compaction`)
+      mayPass = true
+    } else if (status.version !== version && !hashes.some((known) => known.hash === theirs.hash)) {
+      reasons.push(`${name} runs etcd ${status.version}, which may hash differently than ${version}`)
+    } else {
+      hashes.push({ name, version: status.version, hash: theirs.hash, compactRevision })
+      const sides = hashSides(hashes, revision)
+      if (sides.length === 1) return { compared: { kind: 'same', members: [source.name, name] } }
+      if (sides.some(({ members }) => 2 * members.length > voters)) break
+    }
+  }
+  if (hashes.length === 1) return { compared: unknown(reasons.join('; ')), mayPass }
+  return {
+    compared: { kind: 'differ', divergence: { shownBy: 'hashes', sides: hashSides(hashes, revision) } },
+  }
+}
+
+/** Yields the other members of the source's cluster that answer, and adds a reason for each of the rest. */
+async function* leaderLast(others: readonly Witness[], source: StatusEntry, reasons: string[]) {
+  const seen = new Set([source.memberId])
+  const leaders: { readonly witness: Witness; readonly status: StatusEntry }[] = []
+  for (const witness of others) {
+    const answer = await witness.status()
+    if (!answer.ok) {
+      reasons.push(`${witness.name}: ${answer.reason}`)
+      continue
+    }
+    const status = answer.value
+    if (status.clusterId !== source.clusterId || status.isLearner || seen.has(status.memberId))
+      reasons.push(`${witness.name} is no other voter of this cluster`)
+    else if (status.memberId === source.leader) leaders.push({ witness, status })
+    else yield { witness, status }
+    seen.add(status.memberId)
+  }
+  yield* leaders
+}
