@@ -15,18 +15,44 @@ import { wantedUnit } from './unit-differs.js'
  * revert that by themselves, so a plan that was approved before that run died stays approved.
  */
 export const planDigest = (plan: Plan, desired: Desired & Partial<Target>): string =>
-  plan.kind === 'blocked' ? '' : sha256(canonicalJson(digestedFacts(plan, desired)))
+  plan.kind === 'blocked' ? '' : digestOf(digestedFacts(plan, desired), deletionsIn(plan))
+
+/** Deleted snapshots count by their number, because each backup changes which ones are the oldest. */
+const digestOf = (facts: object, deletions: number): string =>
+  sha256(canonicalJson({ ...facts, ...(deletions > 0 && { deletions }) }))
+
+const deletionsIn = ({ stages }: ReadyPlan): number =>
+  stages.flatMap((stage) =>
+    stage.kind === 'snapshot' ? stage.items.flatMap(({ deletes = [] }) => deletes) : [],
+  ).length
+
+/** The most snapshots that a host can have to lose, by the limit of `snapshot-keep`. */
+const MAX_DELETIONS = 1000
 
 /**
- * Returns the digests that the same plan has if other databases are too busy to be read. Such a member gets
+ * Checks whether `digest` approves a plan. It also does if it is that of the same plan with more snapshots to
+ * delete, or with other databases that were too busy to be read.
+ */
+export const isApprovedBy = (
+  digest: string,
+  plan: ReadyPlan,
+  desired: Desired & Partial<Target>,
+  observed: Observed,
+): boolean => {
+  const variants = [plan, ...plansIfBusy(plan, observed)].map((variant) => digestedFacts(variant, desired))
+  const least = deletionsIn(plan)
+  const most = least + (membersIn(plan.stages, 'snapshot').length > 0 ? MAX_DELETIONS : 0)
+  for (let deletions = least; deletions <= most; deletions++)
+    if (variants.some((facts) => digestOf(facts, deletions) === digest)) return true
+  return false
+}
+
+/**
+ * Returns the forms that the same plan has if other databases are too busy to be read. Such a member gets
  * the stage `member-rows` as a precaution, which rewrites the member list unchanged, and must not void an
  * approval.
  */
-export const digestsIfBusy = (
-  plan: ReadyPlan,
-  desired: Desired & Partial<Target>,
-  { upgrade, cluster }: Observed,
-): readonly string[] => {
+const plansIfBusy = (plan: ReadyPlan, { upgrade, cluster }: Observed): readonly ReadyPlan[] => {
   if (!plan.upgrade?.minor || !upgrade?.rows || !cluster) return []
   const choices = upgrade.rows.reduce<readonly (readonly string[])[]>(
     (before, { member, rows }) => {
@@ -40,7 +66,7 @@ export const digestsIfBusy = (
   return choices.map((members) => {
     const items = members.map((member) => ({ member, reason: '' }))
     const stages = items.length === 0 ? others : others.toSpliced(at, 0, { kind: 'member-rows', items })
-    return planDigest({ ...plan, stages }, desired)
+    return { ...plan, stages }
   })
 }
 
@@ -48,7 +74,7 @@ export const digestsIfBusy = (
 const DIGEST_SCHEMA = 2
 
 /** Collects everything that the digest covers. */
-const digestedFacts = (plan: ReadyPlan, desired: Desired & Partial<Target>): unknown => ({
+const digestedFacts = (plan: ReadyPlan, desired: Desired & Partial<Target>): object => ({
   schema: DIGEST_SCHEMA,
   clusterId: plan.clusterId ?? '',
   clusterToken: desired.etcd.clusterToken,

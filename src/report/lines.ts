@@ -86,8 +86,12 @@ export const verdictLines = (verdict: HealthVerdict): readonly string[] => [
 export const finalSentence = (outcome: Outcome): string => {
   if (outcome.failure !== undefined) return failureText(outcome.failure)
   const total = outcome.timings.reduce((sum, { ms }) => sum + ms, 0)
-  return `${headline(outcome)} (${formatDuration(total)}).${howToApply(outcome)}`
+  return `${headline(outcome)} (${formatDuration(total)}).${uncheckedSnapshot(outcome)}${howToApply(outcome)}`
 }
+
+/** Returns the sentence on what could not be checked about the snapshot; empty if there is nothing. */
+const uncheckedSnapshot = ({ snapshot }: Outcome): string =>
+  snapshot?.unchecked?.length ? ` The snapshot is not fully checked: ${snapshot.unchecked.join('; ')}.` : ''
 
 /** Returns the sentence that says how to carry out a plan; empty if there is nothing to do. */
 const howToApply = ({ operation, plan }: Outcome): string =>

@@ -48,6 +48,10 @@ export interface SnapshotTaken {
   readonly revision: string
   /** The path of the copy on the runner, if there is one. */
   readonly copy?: string
+  /** The members that had the same data as `member`. */
+  readonly comparedWith?: readonly string[]
+  /** What could not be checked about the snapshot, a clause each. */
+  readonly unchecked?: readonly string[]
 }
 
 /** Service status and last journal lines of the member that a failure is about. */

@@ -15,8 +15,11 @@ const snapshotRow = (snapshot: StoredSnapshot): readonly string[] => [
   snapshot.revision,
   snapshot.time,
   `${inMebibytes(snapshot.size)}${snapshot.complete ? '' : ' (damaged)'}`,
-  ...(snapshot.release === '' ? ['unknown', 'unknown'] : [snapshot.release, snapshot.proven ? 'yes' : 'no']),
+  ...(snapshot.release === '' ? ['unknown', 'unknown'] : [snapshot.release, describeProof(snapshot)]),
 ]
+
+const describeProof = ({ proven, compared }: StoredSnapshot): string =>
+  !proven ? 'no' : compared === false ? 'only against its source' : 'yes'
 
 /** Renders snapshots as aligned columns. */
 export const snapshotLines = (snapshots: readonly StoredSnapshot[]): readonly string[] => {

@@ -68,20 +68,28 @@ const linesOfStage = <K extends StageKind>(
   { kind, items }: StageOf<K>,
   allMembers: readonly string[],
 ): readonly StageLine[] => {
-  const { mark, action, noun, oneAtATime, detail, reason } = STAGES[kind].words
+  const { mark, action, noun, oneAtATime, detail, reason, deletions } = STAGES[kind].words
   const worded = items.map((item) => ({
     member: item.member,
     action: typeof action === 'string' ? action : action(item),
     detail: detail ? ` (${detail(item)})` : '',
     reason: reason ?? item.reason,
   }))
-  return groupBy(worded, ({ member, ...words }) => JSON.stringify(words)).map((group) => {
+  const lines = groupBy(worded, ({ member, ...words }) => JSON.stringify(words)).map((group) => {
     const [{ action, detail, reason }] = group
     const members = group.map(({ member }) => member)
     const who = noun === undefined ? '' : ` ${nameMembers(members, allMembers, noun)}`
     const pace = oneAtATime && members.length > 1 ? ', one at a time' : ''
     return { mark, title: `${action}${who}${pace}${detail}`, reason }
   })
+  const deleted = items.flatMap((item) =>
+    (deletions?.(item) ?? []).map(({ path, reason }): StageLine => ({
+      mark: '-',
+      title: `delete ${path} on ${item.member}`,
+      reason,
+    })),
+  )
+  return [...lines, ...deleted]
 }
 
 /** The change of a file, for all members on which it is the same. */

@@ -112,6 +112,7 @@ const snapshotSection = ({ snapshot }: Outcome): readonly Piece[] =>
     'Snapshot',
     snapshot && [
       `On ${snapshot.member}: ${snapshot.path}, revision ${snapshot.revision}, SHA-256 ${snapshot.sha256}`,
+      ...(snapshot.unchecked ?? []).map((clause) => `Not fully checked: ${clause}`),
     ],
   )
 

@@ -14,12 +14,12 @@ import {
 } from '../plan/blocked.js'
 import { staleVersionAdvice } from '../plan/change/upgrade.js'
 import { alarmFindings } from '../plan/checks.js'
-import { planDigest, workFingerprint, digestsIfBusy } from '../plan/digest.js'
+import { planDigest, workFingerprint, isApprovedBy } from '../plan/digest.js'
 import { hostOf } from '../plan/evidence.js'
 import { firstStep, planRun, type PlanFor } from '../plan/make-plan.js'
 import { allStages, type ReadyPlan, type RunStep, shownPlan, stepsIn } from '../plan/plan.js'
 import { recordFacts } from '../plan/record.js'
-import { stagesBeforeNextLook, type Stage } from '../plan/stage.js'
+import { membersIn, stagesBeforeNextLook, type Stage } from '../plan/stage.js'
 import { certifiedIn } from '../plan/stages/planners.js'
 import { compareWithShown } from '../plan/steps/compare.js'
 import { planLines } from '../report/lines.js'
@@ -31,6 +31,7 @@ import { type Look, withCluster, withNewPlaces } from './look.js'
 import { issueClientCertificates, makeMaterials, signAhead } from './materials.js'
 import { atNewPlaces, rateSandboxes } from './own-layout.js'
 import { type Run, runFor } from './run.js'
+import { snapshotsForPlan } from './snapshots.js'
 import { finalChecks, readWhilePlanning } from './verdict-end.js'
 import { logConnectedClients } from './verdict.js'
 
@@ -85,8 +86,7 @@ export const decide = (run: Run, observed: Observed, done?: Decision): Decision 
   }
   if (done === undefined) {
     const digest = publishPlan(run, observed, planned)
-    const isApproved = () =>
-      digestsIfBusy(plan, { ...target, etcd: asked.etcd }, observed).includes(asked.expectPlan)
+    const isApproved = () => isApprovedBy(asked.expectPlan, plan, { ...target, etcd: asked.etcd }, observed)
     if (asked.mode === 'do' && asked.expectPlan !== '' && !isApproved()) checkExpected(digest, asked)
     return { ...decision, isPublished: true }
   }
@@ -297,6 +297,20 @@ const requireSigner = (
   throw new Failure({ what: `1 invalid input; ${state}:\n- ${inputs.missingKey}` })
 }
 
+/**
+ * Adds the stored snapshots if the first step takes one. Later steps delete none: the host of their snapshot
+ * depends on who leads by then, so the plan could not list them.
+ */
+const withSnapshots = async (
+  run: Run,
+  sessions: readonly HostSession[],
+  observed: Observed,
+): Promise<Observed> => {
+  const { plan } = planRun(run.inputs.desired, observed, { now: run.startedAt })
+  if (plan.kind === 'blocked' || membersIn(plan.stages, 'snapshot').length === 0) return observed
+  return { ...observed, snapshots: await snapshotsForPlan(run, sessions) }
+}
+
 /** Decides on the next step. Before a change of the CA it also logs the connected clients. */
 const decideAndLogClients = async (
   run: Run,
@@ -304,7 +318,7 @@ const decideAndLogClients = async (
   observed: Observed,
   done?: Decision,
 ): Promise<Decision> => {
-  const decided = decide(run, observed, done)
+  const decided = decide(run, done ? observed : await withSnapshots(run, sessions, observed), done)
   if (done === undefined && stepsIn(decided.plan).some(({ caStep }) => caStep !== undefined))
     await logConnectedClients(run, sessions)
   return decided

@@ -11,7 +11,7 @@ import { parseExecStart } from '../../../src/etcd/parse-unit.js'
 import { withAdoptedFacts } from '../../../src/observe/found.js'
 import { describeAdopted, wantedByAdopted, wantedConfigs } from '../../../src/plan/adopted/layout.js'
 import { searchAfter } from '../../../src/plan/adopted/search.js'
-import { digestsIfBusy, planDigest } from '../../../src/plan/digest.js'
+import { isApprovedBy, planDigest } from '../../../src/plan/digest.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { shownPlan } from '../../../src/plan/plan.js'
 import { recordFacts } from '../../../src/plan/record.js'
@@ -178,13 +178,16 @@ describe('an adopted cluster', () => {
     const planWith = (rows: typeof cluster.members) => {
       const observed = { ...seen, upgrade: { rows: [{ member: members[0]!.name, rows }] } }
       const plan = readyOf(makePlan(asked, observed, { now }))
-      return { digest: planDigest(plan, asked), accepts: digestsIfBusy(plan, asked, observed) }
+      return {
+        digest: planDigest(plan, asked),
+        accepts: (digest: string) => isApprovedBy(digest, plan, asked, observed),
+      }
     }
     const [whole, busy] = [planWith(cluster.members), planWith([])]
     expect(busy.digest).not.toBe(whole.digest)
-    expect(busy.accepts).toContain(whole.digest)
-    expect(whole.accepts).toContain(busy.digest)
-    expect(planWith(cluster.members.slice(1)).accepts).not.toContain(whole.digest)
+    expect(busy.accepts(whole.digest)).toBe(true)
+    expect(whole.accepts(busy.digest)).toBe(true)
+    expect(planWith(cluster.members.slice(1)).accepts(whole.digest)).toBe(false)
   })
 
   test('keeps the text of its config file out of plan and report', () => {
