@@ -12,6 +12,8 @@ if [ "$2" = disable ]; then
   ! has_unit || systemctl disable --quiet --no-reload -- "$service.service"
 else
   [ ! -e "$new/member" ] || [ -e "$new/$3" ] || exit 21
+  # The closed start may have defragmented the database (see sync-database.sh).
+  [ ! -e "$new/member" ] || as_owner sync -- "$new/member/snap"
   [ -z "$log" ] || rename "$new_log" "$log"
   rename "$new/member" "$data/member"
   { as_owner test -f "$data/member/snap/db" && as_owner test -d "${log:-$data/member/wal}"; } || exit 21
