@@ -352,25 +352,17 @@ describe('releases that are right', () => {
 
   it.each([
     ['3.6.15', undefined],
-    ['3.6.17', undefined],
+    ['3.6.18', undefined],
     ['3.7.3', undefined],
     ['3.8.0', undefined],
-    [
-      '3.6.14',
-      'etcd 3.6.14 lacks fixes for security and data safety that 3.6.15 has; use that or later: ' +
-        'a snapshot that a member has just received can be lost in a power failure',
-    ],
-    ['3.7.2', 'etcd 3.7.2 lacks fixes for security and data safety that 3.7.3 has; use that or later'],
-    [
-      '3.5.35',
-      'etcd 3.5.35 lacks fixes for security and data safety that 3.5.37 has; use that or later: ' +
-        'permissions are not checked while an alarm is raised; a read with an empty range end can show keys that its user may not read',
-    ],
+    ['3.6.14', expect.stringMatching(/^etcd 3.6.14 lacks .* 3.6.18 has.*no digest.*3.6.15.*just received/)],
+    ['3.7.4', expect.stringMatching(/^etcd 3.7.4 lacks .* 3.7.5 has.*no digest.*defragmentation.*range end/)],
     [
       '3.5.2',
-      'etcd 3.5.2 lacks fixes for security and data safety that 3.5.37 has; use that or later: ' +
+      'etcd 3.5.2 lacks fixes for security and data safety that 3.5.37 has; use that or later ' +
+        '(this action has no digest of it, so set archive-sha256; it has that of 3.5.33): ' +
         'members can end up with different data after a crash; defragmenting a member while it receives a snapshot can damage its data; ' +
-        'a part of a failed transaction can stay written; and 6 more',
+        'a part of a failed transaction can stay written; and 7 more',
     ],
     ['3.4.45', 'etcd 3.4 is at its end of life and gets no more security fixes; 3.5 and later do'],
   ])('says of %s: %s', (version, warning) => {

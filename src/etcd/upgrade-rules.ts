@@ -34,6 +34,11 @@ export const FIXES: readonly Fix[] = [
     source: 'etcd pull request 22472',
   },
   {
+    fault: 'a power failure after a defragmentation can bring the old database back',
+    in: { '3.5': '3.5.37', '3.6': '3.6.18', '3.7': '3.7.5' },
+    source: 'the source of 3.5.37, 3.6.18 and 3.7.5, server/storage/backend',
+  },
+  {
     fault: "etcd's own users can get around their permissions (CVE-2026-33413, CVE-2026-33343)",
     in: { '3.5': '3.5.30', '3.6': '3.6.11' },
     source: 'etcd CHANGELOG-3.5, 3.5.28 and 3.5.30; CHANGELOG-3.6, 3.6.9 and 3.6.11',
@@ -49,10 +54,9 @@ export const FIXES: readonly Fix[] = [
     source: 'GHSA-xg4h-6gfc-h4m8',
   },
   {
-    // 3.6.17 and 3.7.4 still have it.
     fault: 'a read with an empty range end can show keys that its user may not read',
-    in: { '3.5': '3.5.37' },
-    source: 'seen with 3.5.30; repaired in the source of 3.5.37',
+    in: { '3.5': '3.5.37', '3.6': '3.6.18', '3.7': '3.7.5' },
+    source: 'seen with 3.5.30; repaired in the source of 3.5.37, 3.6.18 and 3.7.5',
   },
   {
     fault: 'reads can be stale after a change of the leader',
@@ -76,7 +80,7 @@ export const missingFixes = (release: string): readonly Fix[] =>
 
 /**
  * The release at which an upgrade over several minors stops in each minor: the newest one with pinned digests
- * for amd64 and arm64 (release-digests.json). Later ones fix more (see FIXES): 3.5.37, 3.6.17, 3.7.4
+ * for amd64 and arm64 (release-digests.json). Later ones fix more (see FIXES): 3.5.37, 3.6.18, 3.7.5
  * (December 2026). 3.4 has no pinned digest, and is only upgraded from.
  */
 export const BEST_PATCH: Readonly<Record<string, string>> = {

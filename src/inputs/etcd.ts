@@ -3,7 +3,7 @@ import { isIP } from 'node:net'
 import type { DesiredEtcd, EtcdFlag, DesiredRelease } from '../cluster/desired.js'
 import { bareHost, type Member } from '../cluster/member.js'
 import { type Asked, operationNeeds } from '../cluster/operations.js'
-import { compareVersions, formatVersion, minorOf, parseVersion } from '../cluster/version.js'
+import { compareMinors, compareVersions, formatVersion, minorOf, parseVersion } from '../cluster/version.js'
 import {
   isWildcardUrl,
   isLoopback,
@@ -14,7 +14,7 @@ import {
   METRICS_PORT,
 } from '../etcd/flags.js'
 import { judgeFlag } from '../etcd/judge-flag.js'
-import { ARCHITECTURES } from '../etcd/release.js'
+import { ARCHITECTURES, pinnedDigest, RECOMMENDED } from '../etcd/release.js'
 import { missingFixes, BEST_PATCH } from '../etcd/upgrade-rules.js'
 import { type Form, ifComplete } from './form.js'
 import { saysNone } from './layout.js'
@@ -229,6 +229,9 @@ export const releaseWarning = (text: string): string | undefined => {
   if (minor === '3.4') {
     return 'etcd 3.4 is at its end of life and gets no more security fixes; 3.5 and later do'
   }
+  // This action installs these by itself, and has no digest of a better one. The manual lists what they lack.
+  if (text === RECOMMENDED || (text === BEST_PATCH[minor] && compareMinors(text, RECOMMENDED) > 0))
+    return undefined
   const lacking = missingFixes(text)
   const better = [BEST_PATCH[minor], ...lacking.map((fix) => fix.in[minor])]
     .map((release) => parseVersion(release ?? ''))
@@ -238,8 +241,12 @@ export const releaseWarning = (text: string): string | undefined => {
   if (better === undefined || compareVersions(version, better) >= 0) return undefined
   const faults = lacking.slice(0, MAX_FAULTS_NAMED).map(({ fault }) => fault)
   const more = lacking.length - faults.length
+  const unpinned = pinnedDigest(formatVersion(better), 'amd64') === undefined
+  const digest = unpinned
+    ? ` (this action has no digest of it, so set archive-sha256; it has that of ${BEST_PATCH[minor]})`
+    : ''
   return (
-    `etcd ${text} lacks fixes for security and data safety that ${formatVersion(better)} has; use that or later` +
+    `etcd ${text} lacks fixes for security and data safety that ${formatVersion(better)} has; use that or later${digest}` +
     (faults.length === 0 ? '' : `: ${faults.join('; ')}${more === 0 ? '' : `; and ${more} more`}`)
   )
 }
