@@ -28,6 +28,7 @@ describe('a list of prefixes', () => {
     '["/a/"]\n["/b/"]',
     '["/a/", "/b/"] # lost',
     '```json\n[\n  "/a/",\n  "/b/"\n]\n```',
+    '# lost\n[\n  "/a/",\n  "/b/"\n]',
     'tolist([\n  "/a/",\n  "/b/",\n])',
     '[/a/, /b/]',
     "['/a/', '/b/']",

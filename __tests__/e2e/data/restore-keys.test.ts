@@ -109,8 +109,8 @@ beforeAll(async () => {
   await put('/shop/lock', 'x', '2')
   for (const key of ['/shop/edited/a', '/shop/edited/b', '/other/a']) await put(key, SECRET)
   for (const key of ODD) await put(key, 'saved')
-  for (const key of ['/pg/lock', '/pg/leader']) await put(key, 'pg1', LONG_LEASE)
-  for (const key of ['/pg/config', '/pg/member']) await put(key, 'pg1')
+  for (const key of ['/ha/lock', '/ha/leader']) await put(key, 'pg1', LONG_LEASE)
+  for (const key of ['/ha/config', '/ha/member']) await put(key, 'pg1')
   for (let from = 0; from < USERS.length; from += 100) {
     const rows = USERS.slice(from, from + 100).map((user) => ({
       key: base64(`${user}name`),
@@ -177,11 +177,11 @@ test('a prefix with a comma or a # writes no key outside of it, and an unclear o
 })
 
 test('a released lock, a former leader and a key that has got a lease are listed, and not written', async () => {
-  await remove('/pg/')
-  for (const key of ['/pg/leader', '/pg/member']) await put(key, 'pg2', LONG_LEASE)
-  const { warnings } = await action.succeed('restore', asking('/pg/', { 'restore-overwrite': 'true' }))
-  expect(await ctl('get --prefix /pg/')).toBe('/pg/config\npg1\n/pg/leader\npg2\n/pg/member\npg2\n')
-  expect(warnings.join()).toContain('/pg/leader, /pg/lock, /pg/member')
+  await remove('/ha/')
+  for (const key of ['/ha/leader', '/ha/member']) await put(key, 'pg2', LONG_LEASE)
+  const { warnings } = await action.succeed('restore', asking('/ha/', { 'restore-overwrite': 'true' }))
+  expect(await ctl('get --prefix /ha/')).toBe('/ha/config\npg1\n/ha/leader\npg2\n/ha/member\npg2\n')
+  expect(warnings.join()).toContain('/ha/leader, /ha/lock, /ha/member')
 })
 
 test('1,000 prefixes and as many that they cover take few requests', async () => {
