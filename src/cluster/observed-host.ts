@@ -284,6 +284,8 @@ export interface HostObserved {
   readonly runBy?: string
   /** Files and folders of another tool's layout. They are read only if a member must be set up in it. */
   readonly paths?: readonly PathFact[]
+  /** The host's own addresses that the member's host name has there. They are read together with `paths`. */
+  readonly addressesOfName?: readonly string[]
   /** Name of pid 1: "systemd". */
   readonly init: string
   /** `uname -m`. */
@@ -352,6 +354,8 @@ export interface HostObserved {
   readonly foreignEtcd: readonly ForeignEtcdFact[]
   /** Etcds that do not run; absent: none. */
   readonly dormantEtcd?: readonly DormantEtcdFact[]
+  /** What was not searched for other etcds because the time ran out; absent if the search was complete. */
+  readonly unsearched?: readonly string[]
   /** Data of other etcds in the usual places; absent if none. */
   readonly foundData?: readonly FoundDataFact[]
   /** The text of the marker of an unfinished bootstrap; undefined if there is none. */
