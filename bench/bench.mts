@@ -12,6 +12,7 @@ import { measureChanges } from './changes.js'
 import { delayed, straight } from './doors.js'
 import { spread } from './figures.js'
 import { floorOf } from './floor.js'
+import { measureKeys } from './keys.js'
 import { lastRelease } from './last-release.js'
 import { describeMachine, watchStolenTime } from './machine.js'
 import { measureRestore } from './restore.js'
@@ -52,6 +53,7 @@ const main = async (): Promise<void> => {
   const changes = await measureChanges({ ...common, version: VERSIONS[0], changes: wish.changes }, say)
   if (wish.restore) say('\nrestore ')
   const restore = wish.restore && (await measureRestore({ ...common, version: VERSIONS[0] }, say))
+  const keys = wish.restore && (await measureKeys({ ...common, version: VERSIONS[0] }, say))
   for (const rttMs of wish.rtts) {
     say(`\nround trip ${rttMs} ms `)
     const doors = await delayed(lab, 3, rttMs)
@@ -75,6 +77,7 @@ const main = async (): Promise<void> => {
     database,
     changes,
     ...(restore && { restore }),
+    ...(keys && { keys }),
     posts: bundles.posts,
   }
   print(result)
@@ -105,6 +108,10 @@ const print = (result: Result): void => {
   console.log(`Other virtual machines took ${result.machine.stolen} % of the processor time.`)
   console.log(`etcd ${result.versions.join(' and ')}, ${result.rounds} rounds: median (least-most)\n`)
   for (const text of Object.values(tablesOf(result))) if (text !== '') console.log(`${text}\n`)
+  if (result.keys) {
+    const { onePrefix, manyPrefixes } = result.keys
+    console.log(`1,000 keys by one prefix: ${spread(onePrefix)} ms, by 1,000: ${spread(manyPrefixes)} ms`)
+  }
   console.log(`post step, after the verdict: ${spread(result.posts)} ms`)
 }
 

@@ -23,6 +23,8 @@ export interface Result {
   readonly changes?: readonly Changed[]
   /** A restore over three members; absent if it was not measured. */
   readonly restore?: Pick<Measured, 'ours' | 'floor'>
+  /** 1,000 keys restored by one prefix, and by a prefix for each; absent if that was not measured. */
+  readonly keys?: { readonly onePrefix: readonly number[]; readonly manyPrefixes: readonly number[] }
   /** The post step, after the verdict. */
   readonly posts: readonly number[]
 }
