@@ -4,6 +4,7 @@ import { markerPath, UNIT_DIR } from '../cluster/places.js'
 import { Failure } from '../failure.js'
 import type { CommandResult, HostSession } from '../ssh/port.js'
 import { batchRows, type TimedCommand, batchResults, batchArguments } from './etcdctl.js'
+import { unsearchedFailure } from './find-etcds.js'
 import { extractWalHead, parseFacts } from './parse-facts.js'
 import { extractRaftSnapshot } from './raft-members.js'
 import sh from './sh.json'
@@ -78,8 +79,18 @@ export const readFacts = async (
       next: 'the host needs a POSIX sh and coreutils; log in and try them by hand',
     })
   }
+  const host = parseFacts({
+    member: session.member,
+    layout,
+    tempDir: TEMP_DIR,
+    snapshotDir,
+    trip,
+    text: stdout,
+  })
+  // A host without data would pass for a blank one, and get a member beside an etcd that was not seen.
+  if (host.unsearched && !host.hasMemberData) throw unsearchedFailure(session, host.unsearched)
   return {
-    host: parseFacts({ member: session.member, layout, tempDir: TEMP_DIR, snapshotDir, trip, text: stdout }),
+    host,
     results: batchResults(commands, batchRows(stdout)),
     logHead: extractWalHead(stdout),
     raftSnapshot: extractRaftSnapshot(stdout),

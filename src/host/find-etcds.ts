@@ -1,5 +1,6 @@
 import type { CheckedFile, EtcdCandidate, FoundService, WantedFile } from '../cluster/observed-host.js'
 import { type EtcdProcess, UNIT_DIR } from '../cluster/places.js'
+import { Failure } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { processArguments } from './as-member.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
@@ -10,6 +11,16 @@ import sh from './sh.json'
 
 const LIMITS = { timeoutMs: 60_000, mostBytes: 4 * 1024 * 1024, userData: true } as const
 
+/** Returns the failure for a host that seems to have no etcd, but was not searched to the end. */
+export const unsearchedFailure = ({ member, target }: HostSession, unsearched: readonly string[]): Failure =>
+  new Failure({
+    what: 'cannot tell whether the host has an etcd',
+    where: `${member} (${target})`,
+    why: `reading its ${unsearched.join(' and ')} took too long`,
+    next: 'check its load, and whether a process or a file system hangs there, then run again',
+    kinds: ['search-incomplete'],
+  })
+
 /** Finds the etcds that root has set up on a host. Changes nothing. Throws Failure. */
 export const findEtcds = async (session: HostSession): Promise<readonly EtcdCandidate[]> => {
   const result = await session.run({
@@ -18,7 +29,12 @@ export const findEtcds = async (session: HostSession): Promise<readonly EtcdCand
     args: [UNIT_DIR],
     ...LIMITS,
   })
-  return parseCandidates(mustSucceed(session, 'cannot look for etcd', result).stdout)
+  const { stdout } = mustSucceed(session, 'cannot look for etcd', result)
+  const candidates = parseCandidates(stdout)
+  const { unsearched } = parseEtcds(rowsByKey(stdout))
+  // Running etcds are found without a time limit, and one of them is enough to go on with.
+  if (unsearched && !candidates.some(({ running }) => running)) throw unsearchedFailure(session, unsearched)
+  return candidates
 }
 
 /** Returns a look-up of the rows with a key, each as its further fields. */
@@ -92,6 +108,7 @@ export const checkMemberFiles = async (
   })
   mustSucceed(session, 'cannot work with the rights of its etcd', result, {
     21: { why: `the host has no ${result.stderr.trim()}`, next: 'install util-linux there' },
+    22: { why: 'reading its files took too long', next: 'check the load and the file systems of the host' },
   })
   const lines = result.stdout.split('\n')
   return files.map((file, index) => {

@@ -62,12 +62,15 @@ export interface EtcdsFound {
   readonly foreignEtcd: readonly ForeignEtcdFact[]
   readonly dormantEtcd: readonly DormantEtcdFact[]
   readonly foundData: readonly FoundDataFact[]
+  readonly unsearched?: readonly string[]
 }
 
 /** Parses the output of sh/facts/etcds.sh: running etcds, stopped ones, and data in the usual places. */
 export const parseEtcds = (all: RowsByKey): EtcdsFound => {
   const foreignEtcd = parseRunningEtcds(all)
+  const unsearched = [...new Set(all('unsearched').map(([what = '']) => what))]
   return {
+    ...(unsearched.length > 0 && { unsearched }),
     foreignEtcd,
     dormantEtcd: parseDormantEtcds(all, new Set(foreignEtcd.map(({ unit }) => unit))),
     foundData: all('found-data').map(([dir = '', pid = '0', command = '']) => ({

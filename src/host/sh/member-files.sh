@@ -2,7 +2,7 @@
 # Arguments: the five values of lib/member-rights.sh, the service whose pairs may be replaced (empty: none), then
 # pairs of a kind (see WantedFile) and a path.
 # Prints a line for each pair: `missing`, `unsafe`, or `ok` with the text in base64 and MODE OWNER GROUP MTIME
-# OBSTACLE.
+# OBSTACLE. Exits with 22 if reading a file takes too long, which does not show that it is missing.
 
 pid=$1 uid=$2 gid=$3 groups=$4 container=$5 service=$6
 shift 6
@@ -45,6 +45,7 @@ while [ $# -gt 0 ]; do
     esac
     [ -n "$container" ] || { $drop stat -L --printf='\t%a\t%U\t%G\t%Y' -- "$2" && (obstacle "$1" "$2"); }
     echo
+  elif [ $? -eq 124 ]; then exit 22
   else echo missing; fi
   shift 2
 done 2>/dev/null

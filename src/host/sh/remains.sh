@@ -25,6 +25,9 @@ tail -c +$((from + 1)) -- "$last" | head -c $((to - from)) | base64 -w0
 echo
 # A member publishes its client URLs through the log once it is up (server/etcdserver/server.go, publish).
 # Releases up to 3.5 use this path.
-cat -- "$1"/*.wal "${2%/*}"/*.snap 2>/dev/null | tr -d '\0' | LC_ALL=C timeout 60 grep -aoE '/0/members/[0-9a-f]{1,16}/attributes' | sort -u | tr '\n' ' '
+published=$(cat -- "$1"/*.wal "${2%/*}"/*.snap 2>/dev/null | tr -d '\0' | LC_ALL=C timeout 60 grep -aoE '/0/members/[0-9a-f]{1,16}/attributes')
+# A member that is missing from the list would pass for one that never ran.
+[ $? -ne 124 ] || { echo 'reading its log took more than a minute' >&2; exit 1; }
+printf %s "$published" | sort -u | tr '\n' ' '
 echo
 database_pages "$2"

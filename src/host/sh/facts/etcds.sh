@@ -11,6 +11,7 @@
 # - `start` KEY VARIABLES FOLDER, `config` KEY PATH LINES, `holds` KEY DIRECTORY: details of any of these
 # - `unit-show` PROPERTY
 # - `found-data` DIRECTORY PID COMMAND
+# - `unsearched` WHAT: the time ran out, so an etcd may be missing from the rows
 
 # Settings that locate an etcd. No others leave the host.
 found_flags='name|data-dir|wal-dir|config-file|listen-peer-urls|listen-client-urls|initial-advertise-peer-urls|advertise-client-urls'
@@ -18,6 +19,7 @@ found_flags='name|data-dir|wal-dir|config-file|listen-peer-urls|listen-client-ur
 found_roots="$units /run/systemd/system /run/systemd/transient /run/systemd/generator /usr/local/lib/systemd/system /usr/lib/systemd/system"
 # These two are usually the same folder.
 [ /lib/systemd/system -ef /usr/lib/systemd/system ] || found_roots="$found_roots /lib/systemd/system"
+found_late() { [ "$1" -ne 124 ] || say unsearched "$2"; } # STATUS WHAT
 found_coded() { head -c 16384 | base64 -w0; }
 found_vars() { grep -E '^ETCD_(NAME|DATA_DIR|WAL_DIR|CONFIG_FILE|LISTEN_PEER_URLS|LISTEN_CLIENT_URLS|INITIAL_ADVERTISE_PEER_URLS|ADVERTISE_CLIENT_URLS)=' | head -n 64; }
 # Prints the prefix that gives a command the rights of a process, because any user can name any file in one.
@@ -30,7 +32,9 @@ found_rights() { # PID
 found_config() { # KEY PATH [RIGHTS]
   [ -n "$2" ] || return 0
   ${3-} test -f "$2" || { say config "$1" "$2"; return 0; }
-  found_lines=$(timeout 5 ${3-} head -c 65536 -- "$2" | grep -E "^[[:space:]{]*[\"']?($found_flags)[\"']?[[:space:]]*:" | head -n 64)
+  found_lines=$(timeout 5 ${3-} head -c 65536 -- "$2")
+  found_late $? 'config files'
+  found_lines=$(printf '%s\n' "$found_lines" | grep -E "^[[:space:]{]*[\"']?($found_flags)[\"']?[[:space:]]*:" | head -n 64)
   say config "$1" "$2" "$(printf '%s\n' "$found_lines" | found_coded)"
 }
 found_member() { # DIRECTORY: succeeds if it has the data of a member
@@ -75,8 +79,10 @@ found_named=$(
   ls -l /proc/[0-9]*/exe | sed -nE 's,^.* /proc/([0-9]+)/exe -> (.*/)?etcd( \(deleted\))?$,\1,p'
   grep -lx etcd /proc/[0-9]*/comm
 )
-found_worded=$(timeout 5 grep -lzxE '(.*/)?etcd' /proc/[0-9]*/cmdline)
-[ -z "${found_no_processes-}" ] || found_named='' found_worded=''
+if [ -n "${found_no_processes-}" ]; then found_named='' found_worded=''; else
+  found_worded=$(timeout 5 grep -lzxE '(.*/)?etcd' /proc/[0-9]*/cmdline)
+  found_late $? processes
+fi
 found_count=0 found_pids=' ' found_units= found_cgroups=
 for found in $found_named $found_worded; do
   found_by=${found##*/} found=${found#/proc/} found=${found%%/*}
@@ -112,7 +118,9 @@ for found_root in $found_roots; do
 done
 found_names=' '
 # shellcheck disable=SC2086 # patterns of files
-for found in $(timeout 10 grep -lsE "(^|[[:space:]=@:+!|\"'-])(/[^[:space:]]*/)?etcd(:[[:alnum:]_.-]+)?([\"';[:space:]\\]|$)" $found_globs); do
+found_hits=$(timeout 10 grep -lsE "(^|[[:space:]=@:+!|\"'-])(/[^[:space:]]*/)?etcd(:[[:alnum:]_.-]+)?([\"';[:space:]\\]|$)" $found_globs)
+found_late $? units
+for found in $found_hits; do
   found_name=${found%/*.conf} found_name=${found_name%.d} found_name=${found_name##*/}
   case $found_name in *@.service)
     for found_want in "$units"/*.wants/"${found_name%.service}"*.service; do
@@ -171,8 +179,11 @@ for found_name in $found_names; do
   printf '%s\n' "$found_text" "$found_given" "$found_lines" | found_dirs "$found_name" "${found_cwd:-/}"
 done
 # shellcheck disable=SC2086 # names of units
-[ -z "$found_units" ] ||
-  timeout 10 systemctl show -p Id,ActiveState,MainPID,UnitFileState -- $found_units | while IFS= read -r line; do say unit-show "$line"; done
+if [ -n "$found_units" ]; then
+  found_text=$(timeout 10 systemctl show -p Id,ActiveState,MainPID,UnitFileState -- $found_units)
+  found_late $? 'states of units'
+  printf '%s\n' "$found_text" | while IFS= read -r line; do say unit-show "$line"; done
+fi
 
 # The directories in our own unit, if it is stopped: its data may not be where the inputs say.
 [ "$pid" -ne 0 ] || [ ! -f "$unit" ] || found_dirs "$service.service" / <"$unit"
