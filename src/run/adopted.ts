@@ -1,13 +1,14 @@
 /** Looks at a cluster that another tool has set up, for the operations that configure members. */
 import type { MemberListed } from '../cluster/answers.js'
 import { type Desired, everyoneIn } from '../cluster/desired.js'
-import type { Member } from '../cluster/member.js'
+import { isAddress, type Member } from '../cluster/member.js'
 import type { AdoptedHost, EtcdCandidate, WantedFile } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import type { GivenPlaces, Places } from '../cluster/places.js'
 import { startSettings, startsContainer } from '../etcd/found-start.js'
 import { describePaths } from '../host/entries.js'
 import { checkMemberFiles, findEtcds, readService } from '../host/find-etcds.js'
+import { addressesOfName } from '../host/network.js'
 import { observe } from '../observe/observe.js'
 import {
   asRunning,
@@ -102,10 +103,16 @@ export const lookAtAdopted = async (
 /** Adds the facts that are needed to set a member up like the others. */
 const withPathFacts = async (found: Found, sessions: readonly HostSession[]): Promise<Found> => {
   const { desired, observed } = found
-  const hosts = pathQuestions(desired, observed.hosts).map(async (questions, index) => ({
-    ...observed.hosts[index]!,
-    ...(questions.length > 0 && { paths: await describePaths(sessions[index]!, questions) }),
-  }))
+  const hosts = pathQuestions(desired, observed.hosts).map(async (questions, index) => {
+    const [host, session] = [observed.hosts[index]!, sessions[index]!]
+    if (questions.length === 0) return host
+    const { address } = everyoneIn(desired)[index]!
+    const [paths, addresses] = await Promise.all([
+      describePaths(session, questions),
+      host.hasMemberData || isAddress(address) ? undefined : addressesOfName(session, address),
+    ])
+    return { ...host, paths, ...(addresses && { addressesOfName: addresses }) }
+  })
   return { ...found, observed: { ...observed, hosts: await Promise.all(hosts) } }
 }
 

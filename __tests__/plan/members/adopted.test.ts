@@ -121,6 +121,30 @@ describe('a blank host', () => {
     expect(pairs[0]!.request.sans.ips.filter((ip) => ip.startsWith('10.'))).toEqual([third.address])
   })
 
+  describe('that hosts gives by a name', () => {
+    const named = { ...third, address: 'db3', peerUrl: 'https://db3:2380', clientUrl: 'https://db3:2379' }
+    const added = (...addressesOfName: string[]) => {
+      const { units, warnings = [] } = ready(
+        plan(adding(w.but(w.bareHost, { addressesOfName })), { members: [...w.members.slice(0, 2), named] }),
+      )
+      const { flags, pairs } = units[0]!.setup!.copy!
+      return {
+        listens: flags.find(({ name }) => name === 'listen-client-urls')?.value,
+        ips: pairs[0]!.request.sans.ips.filter((ip) => ip !== '127.0.0.1'),
+        isWarned: warnings.some((warning) => warning.includes('every interface')),
+      }
+    }
+
+    it.each([
+      [['fd00::3', '10.0.0.3'], 'https://10.0.0.3:2379,https://127.0.0.1:2379', ['10.0.0.3'], false],
+      [['fd00::3'], 'https://[fd00::3]:2379,https://127.0.0.1:2379', ['fd00::3'], false],
+      [['127.0.1.1'], 'https://0.0.0.0:2379', [], true],
+      [[], 'https://0.0.0.0:2379', [], true],
+    ])('which is %j there listens at %s', (addresses, listens, ips, isWarned) =>
+      expect(added(...addresses)).toEqual({ listens, ips, isWarned }),
+    )
+  })
+
   it('is planned without the key of the CA', () =>
     expect(toldBy(plan(adding(), { mode: 'plan', certificates: withoutKey }))).toContain('join: 3'))
 })

@@ -4,7 +4,7 @@
  */
 import { type Desired, type EtcdFlag, isGiven, type Layout, layoutOf } from '../../cluster/desired.js'
 import { firstStartPaths } from '../../cluster/member-setup.js'
-import { bareHost, type Member } from '../../cluster/member.js'
+import { bareHost, isAddress, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { folderOf, unitName } from '../../cluster/places.js'
@@ -28,12 +28,14 @@ import {
 import type { HostFinding } from '../space.js'
 import { copyFindings, factAt, foreseenWithCopy, isValidFor, ownedLike, planCopy } from './copy.js'
 import {
+  boundAddresses,
   chooseModel,
   dataFolders,
   fileFolders,
   layoutLike,
   type Model,
   ownFlags,
+  reachableAt,
   settingsOf,
   startsEtcd,
   usesDiscovery,
@@ -75,7 +77,7 @@ export const planSetup = (desired: Desired, observed: Observed, joiner: Joiner):
     host,
     layout,
     now,
-    flags: [...ownFlags(model, member, layout), ...joinFlags],
+    flags: [...ownFlags(model, member, host, layout), ...joinFlags],
   }
   const folders = foldersLike(model, layout, fileFolders(model.host))
   const copy = planCopy(request, folders)
@@ -242,15 +244,30 @@ export const unprovenFindings = (observed: Observed, members: readonly Member[])
     }
   })
 
-/** Returns warnings about what the other tool does not know after a change of members. */
-export const inventoryWarnings = (
-  { hosts }: Observed,
-  { joining, leaving }: MembershipChange,
-): readonly string[] => {
+/** Warns of each new member that must listen on every interface, although another member does not. */
+const wildcardWarnings = ({ hosts }: Observed, { joining }: MembershipChange): readonly string[] =>
+  joining.flatMap(({ member }) => {
+    const host = hosts.find((one) => one.member === member.name)
+    const isBlank = host !== undefined && host.service.unit === undefined
+    if (!isBlank || isAddress(member.address) || reachableAt(member, host).length > 0) return []
+    const narrower = hosts.find((one) => boundAddresses(one).length > 0)
+    const why = host.addressesOfName
+      ? `${member.address} is none of the network addresses of its host there (see /etc/hosts)`
+      : 'hosts gives it by a name, and etcd listens only at IP addresses'
+    return narrower
+      ? `${member.name} will listen on every interface (0.0.0.0), unlike ${narrower.member}, because ${why}: change that first, or let a firewall guard its ports`
+      : []
+  })
+
+/** Returns warnings about how new members differ, and what the other tool does not know after the change. */
+export const inventoryWarnings = (observed: Observed, change: MembershipChange): readonly string[] => {
+  const [{ hosts }, { joining, leaving }] = [observed, change]
   const isBlank = ({ name }: Member): boolean =>
     !hosts.some(({ member, adopted }) => member === name && adopted)
-  if (!hosts.some(isAdopted)) return []
+  const wildcards = wildcardWarnings(observed, change)
+  if (!hosts.some(isAdopted)) return wildcards
   return [
+    ...wildcards,
     ...joining
       .filter(({ member }) => isBlank(member))
       .map(({ member: { name, peerUrl }, replaces }) =>

@@ -84,7 +84,7 @@ const hasPair = (host: HostObserved, { certificate, key }: TlsPort): boolean =>
 
 const newPairs = (request: CopyRequest): readonly NewPair[] =>
   oncePer(tlsPorts(request), ({ certificate }) => certificate.path).flatMap((port) => {
-    const asked = requestForNew(request.desired, request.model, request.member, port.role)
+    const asked = requestForNew(request.desired, request.model, request, port.role)
     if (asked === undefined || hasPair(request.host, port)) return []
     // No new key is readable by everybody, even if the model's is. etcd may have needed that, so it owns it.
     const isPublic = /[4-7]$/.test(port.key.mode)

@@ -16,8 +16,10 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import { folderOf, withoutEndingSlashes } from '../../cluster/places.js'
 import { effectiveFlags, startLine } from '../../etcd/foreign-start.js'
 import { etcdCommand } from '../../etcd/found-start.js'
+import { isEveryAddress, isLoopbackAddress, socketsOf } from '../../etcd/in-force.js'
 import { parseExecStart } from '../../etcd/parse-unit.js'
 import { valuesInEffect } from '../../etcd/rewrite-start.js'
+import { knownSettings } from '../../etcd/settings.js'
 import { readCertificate } from '../../pki/certificate.js'
 import type { CertificateRequest } from '../../pki/issue.js'
 import { requestLike } from '../../pki/reissue.js'
@@ -109,16 +111,35 @@ export type LayoutLike = ReturnType<typeof layoutLike>
 
 const ON_EVERY_HOST = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?)$/
 
+/** Returns the IP addresses at which a new member can be reached. Debian gives a host's name 127.0.1.1. */
+export const reachableAt = ({ address }: Member, host: HostObserved): readonly string[] =>
+  isAddress(address) ? [address] : (host.addressesOfName ?? []).filter((one) => !isLoopbackAddress(one))
+
+/** Returns the addresses that a running member listens at, other than loopback and every interface. */
+export const boundAddresses = (host: HostObserved | undefined): readonly string[] =>
+  (['listen-client-urls', 'listen-peer-urls'] as const)
+    .flatMap((flag) => socketsOf((host && knownSettings(host)) ?? [], flag))
+    .map(({ address }) => address)
+    .filter((address) => !isLoopbackAddress(address) && !isEveryAddress(address))
+
+/** Returns the address that stands for one of the model's, of the same family if there is one. */
+const addressLike = (theirs: string, addresses: readonly string[]): string | undefined =>
+  addresses.find((address) => address.includes(':') === theirs.includes(':')) ?? addresses[0]
+
 /** Returns a list of URLs with a member's address for every host that is not local. */
-const urlsAt = ({ address, peerUrl }: Member, { name, value }: EtcdFlag): string => {
-  // etcd listens only at IP addresses.
-  const own = name.startsWith('listen-') && !isAddress(address) ? '0.0.0.0' : new URL(peerUrl).hostname
+const urlsAt = ({ peerUrl }: Member, addresses: readonly string[], { name, value }: EtcdFlag): string => {
+  const own = (theirs: string): string => {
+    if (!name.startsWith('listen-')) return new URL(peerUrl).hostname
+    // etcd listens only at IP addresses.
+    const address = addressLike(theirs, addresses) ?? '0.0.0.0'
+    return address.includes(':') ? `[${address}]` : address
+  }
   const urls = value
     .split(',')
     .map((url) =>
       url
         .trim()
-        .replace(/(?<=^https?:\/\/).+(?=:\d+\/?$)/, (host) => (ON_EVERY_HOST.test(host) ? host : own)),
+        .replace(/(?<=^https?:\/\/).+(?=:\d+\/?$)/, (host) => (ON_EVERY_HOST.test(host) ? host : own(host))),
     )
   const portOf = (url: string): string => url.slice(url.lastIndexOf(':'))
   const everywhere = (url: string) => urls.find((one) => one.endsWith(`//0.0.0.0${portOf(url)}`))
@@ -126,13 +147,21 @@ const urlsAt = ({ address, peerUrl }: Member, { name, value }: EtcdFlag): string
 }
 
 /** Returns the settings in which a new member differs from its model, except those for joining. */
-export const ownFlags = (model: Model, member: Member, layout: LayoutLike): readonly EtcdFlag[] => {
+export const ownFlags = (
+  model: Model,
+  member: Member,
+  host: HostObserved,
+  layout: LayoutLike,
+): readonly EtcdFlag[] => {
   const settings = settingsOf(model.host)
   const urls = [...settings].filter(([name]) => /^(?:listen|advertise)-.*-urls$/.test(name))
   return [
     { name: 'name', value: member.name },
     { name: 'initial-advertise-peer-urls', value: member.peerUrl },
-    ...urls.map(([name, value]) => ({ name, value: urlsAt(member, { name, value }) })),
+    ...urls.map(([name, value]) => ({
+      name,
+      value: urlsAt(member, reachableAt(member, host), { name, value }),
+    })),
     { name: 'data-dir', value: layout.dataDir },
     { name: 'wal-dir', value: layout.walDir },
     ...ROLES.map((role) => ({ name: FILE_FLAGS[role], value: layout.adopted.files[role].path })),
@@ -143,19 +172,24 @@ export const ownFlags = (model: Model, member: Member, layout: LayoutLike): read
 export const requestForNew = (
   desired: Desired,
   { member: from, host, second }: Model,
-  member: Member,
+  { member, host: blank }: { readonly member: Member; readonly host: HostObserved },
   role: 'serverCertificate' | 'peerCertificate',
 ): CertificateRequest | undefined => {
   const [leaf, other] = [host, second].map((one) => readCertificate(one?.files[role]?.text ?? ''))
   if (leaf === undefined) return undefined
   const { sans, subject, key } = desired.certificates
-  const taken = everyoneIn(desired).flatMap(({ name, address }) => [name, address])
+  const [ofModel = [], ofSecond = []] = [host, second].map(boundAddresses)
+  const bound = [...ofModel, ...ofSecond].filter((one) => ofModel.includes(one) !== ofSecond.includes(one))
+  const taken = [...everyoneIn(desired).flatMap(({ name, address }) => [name, address]), ...bound]
   const shared = [...(other ?? leaf).sans.dns, ...(other ?? leaf).sans.ips]
   const dropped = [...leaf.sans.dns, ...leaf.sans.ips].filter(
     (name) => taken.includes(name) || !shared.includes(name),
   )
   const hasName = leaf.sans.dns.includes(from.name) && /^[a-z][a-z\d.-]*$/i.test(member.name)
-  const add = [member.address, ...(hasName ? [member.name] : []), ...sans]
+  const addresses = leaf.sans.ips
+    .filter((ip) => dropped.includes(ip) && !isLoopbackAddress(ip))
+    .flatMap((ip) => addressLike(ip, reachableAt(member, blank)) ?? [])
+  const add = [...new Set([member.address, ...addresses]), ...(hasName ? [member.name] : []), ...sans]
   const request = requestLike(leaf, { replace: new Map(dropped.map((name) => [name, ''])), add })
   const commonName = (text: string): string =>
     renamed(text, other?.subject.find(([type]) => type === 'CN')?.[1] ?? text, from, member).slice(0, 64)
