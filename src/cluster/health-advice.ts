@@ -76,6 +76,8 @@ export const healthAdvice = (verdict: HealthVerdict, { askedFrom }: AdviceContex
 export interface WarningContext {
   /** `--quota-backend-bytes`, for members that do not report it (before 3.6); undefined if unknown. */
   readonly quotaBytes: number | undefined
+  /** The members' listeners are warned of elsewhere, from their settings. */
+  readonly knowsListeners?: boolean
   /** Returns a warning about a release, or undefined if there is none. */
   readonly releaseWarning: (version: string) => string | undefined
 }
@@ -88,7 +90,7 @@ export const healthWarnings = (verdict: HealthVerdict, context: WarningContext):
   ...alarmWarnings(verdict),
   ...quotaWarnings(verdict, context),
   ...releaseWarnings(verdict, context),
-  ...plaintextWarnings(verdict),
+  ...(context.knowsListeners ? [] : plaintextWarnings(verdict)),
   ...raftWarnings(verdict),
 ]
 

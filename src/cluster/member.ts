@@ -38,3 +38,9 @@ export const faultTolerance = (voters: number): number => Math.max(0, voters - q
  * Returns the member name `etcd-ADDRESS`. IPv6 colons become dashes, to keep `--initial-cluster` readable.
  */
 export const defaultName = (address: string): string => `etcd-${address.replaceAll(':', '-')}`
+
+/** Normalises an IPv6 address, which has several spellings. Other addresses are unchanged. */
+export const canonicalAddress = (address: string): string => {
+  const url = `http://[${address}]`
+  return URL.canParse(url) ? bareHost(new URL(url).hostname) : address
+}

@@ -1,5 +1,5 @@
 import { withoutTail } from '../text.js'
-import type { FileRole, Layout } from './desired.js'
+import type { EtcdFlag, FileRole, Layout } from './desired.js'
 
 export type { FileRole }
 
@@ -144,6 +144,8 @@ export interface Places {
   readonly dataDir: string
   /** Absent if it is stopped; 0 for etcd's default. */
   readonly quotaBytes?: number
+  /** The settings in its config file, which may be secret; absent if it has none that could be read. */
+  readonly config?: readonly EtcdFlag[]
   /** Absent if it serves no metrics that its host can read over plain HTTP. */
   readonly metricsUrl?: string
   /** The certificate that it serves and the CA that it trusts, as PEM; each empty if unknown. */

@@ -26,6 +26,8 @@ export interface FlagRule {
   readonly appliesTo?: (value: string, flagValue: FlagLookup) => boolean
   /** The flag exposes a member or endangers its data, so a member that already has it gets a warning. */
   readonly risk?: true
+  /** The flag weakens a member for as long as it has it, so the warning is about members, not `etcd-args`. */
+  readonly weakens?: true
 }
 
 /** The facts about a flag that etcd's binaries do not report. */
@@ -59,6 +61,7 @@ const ruleWith =
 const refused = ruleWith('refused')
 const warned = ruleWith('warned')
 const kept = ruleWith('kept')
+const weakens: typeof warned = (clause, appliesTo) => ({ ...warned(clause, appliesTo), weakens: true })
 
 /** Returns the rule with `risk` set. */
 const markRisky = (rule: FlagRule): FlagRule => ({ ...rule, risk: true })
@@ -107,11 +110,11 @@ const ROTATION = refused(
   'keeps etcd from starting unless --log-outputs has exactly one file to rotate, as in stderr,FILE',
   (value, flagValue) => isOn(value) && logFiles(flagValue('log-outputs') ?? '').length !== 1,
 )
-const V2_API = warned(
+const V2_API = weakens(
   'serves the v2 API, which has separate users, and which no release from 3.6 on has',
   isOn,
 )
-const DEBUG = warned('logs each request with its key, which fills the journal and shows what is stored')
+const DEBUG = weakens('logs each request with its key, which fills the journal and shows what is stored')
 const REVOKED = warned(
   'names a file that this action neither places nor renews: without it on every host, readable by service-user, each handshake fails',
   (value) => value !== '',
@@ -120,8 +123,8 @@ const NAMES_ALLOWED = warned(
   'must match the certificates of all members and clients, including this action: otherwise they reject each other',
   (value) => value !== '',
 )
-const KEEPS_ALL = warned('keeps all old files until the disk is full', (value) => /^0+$/.test(value))
-const TRACES = warned('sends traces of requests to a collector without TLS', isOn)
+const KEEPS_ALL = weakens('keeps all old files until the disk is full', (value) => /^0+$/.test(value))
+const TRACES = weakens('sends traces of requests to a collector without TLS', isOn)
 const LOCKED = warned('needs LimitMEMLOCK= in the unit, which this action does not set', isOn)
 
 /** A tuning flag that may have any value: it exposes, hides and loses nothing. */
@@ -146,14 +149,14 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'backend-bbolt-freelist-type': { neverBackported: true },
   'bcrypt-cost': {
     rules: [
-      warned('makes passwords cheap to guess (the default of etcd is 10)', (value) => Number(value) < 10),
+      weakens('makes passwords cheap to guess (the default of etcd is 10)', (value) => Number(value) < 10),
     ],
   },
   'bootstrap-defrag-threshold-megabytes': FREE,
   'cert-file': { owner: 'ca-dir' },
   'cipher-suites': {
     rules: [
-      warned(
+      weakens(
         'has suites that are known to be weak (RC4, 3DES, CBC, or a key exchange with only RSA)',
         (value) => /RC4|3DES|_CBC_|(?:^|,)TLS_RSA_/.test(value),
       ),
@@ -171,14 +174,14 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'corrupt-check-time': FREE,
   cors: {
     rules: [
-      warned(
+      weakens(
         'lets web pages of these origins ask etcd with the certificate that a browser holds',
         (value) => value !== '',
       ),
     ],
   },
   'data-dir': { owner: 'data-dir' },
-  debug: { rules: [warned(DEBUG.clause, isOn)], instead: '--log-level=debug' },
+  debug: { rules: [weakens(DEBUG.clause, isOn)], instead: '--log-level=debug' },
   discovery: { rules: [DISCOVERY] },
   'discovery-cacert': { rules: [DISCOVERY_OPTION] },
   'discovery-cert': { rules: [DISCOVERY_OPTION] },
@@ -212,7 +215,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'enable-log-rotation': { rules: [ROTATION] },
   'enable-pprof': {
     rules: [
-      warned('shows the memory and the command line of etcd to anyone with a client certificate', isOn),
+      weakens('shows the memory and the command line of etcd to anyone with a client certificate', isOn),
     ],
   },
   'enable-v2': { rules: [V2_API] },
@@ -245,7 +248,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'experimental-watch-progress-notify-interval': FREE,
   'feature-gates': {
     rules: [
-      warned('switches on all unfinished features, now and in each later release', (value) =>
+      weakens('switches on all unfinished features, now and in each later release', (value) =>
         /(?:^|,)All(?:Alpha|Beta)=(?:true|1|t)\b/i.test(value),
       ),
     ],
@@ -285,11 +288,11 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'listen-metrics-urls': { owner: 'metrics-urls' },
   'listen-peer-urls': { owner: 'hosts and peer-port' },
   'log-format': FREE,
-  'log-level': { rules: [warned(DEBUG.clause, (value) => value === 'debug')] },
+  'log-level': { rules: [weakens(DEBUG.clause, (value) => value === 'debug')] },
   'log-output': { rules: OUTPUTS, instead: '--log-outputs' },
   'log-outputs': { rules: OUTPUTS },
   'log-package-levels': {
-    rules: [warned(DEBUG.clause, (value) => /DEBUG|TRACE/i.test(value))],
+    rules: [weakens(DEBUG.clause, (value) => /DEBUG|TRACE/i.test(value))],
     instead: '--log-level',
   },
   'log-rotation-config-json': { neverBackported: true },
@@ -315,7 +318,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'peer-key-file': { owner: 'ca-dir' },
   'peer-skip-client-san-verification': { rules: [ANY_PEER], neverBackported: true },
   'peer-trusted-ca-file': { owner: 'ca-dir' },
-  'pre-vote': { rules: [warned('lets a member that comes back disturb the leader', isOff)] },
+  'pre-vote': { rules: [weakens('lets a member that comes back disturb the leader', isOff)] },
   proxy: {
     rules: [refused(V2_PROXY.clause, (value) => value !== 'off')],
     instead: 'etcd grpc-proxy, a process of its own',
@@ -326,7 +329,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'proxy-refresh-interval': { rules: [V2_PROXY] },
   'proxy-write-timeout': { rules: [V2_PROXY] },
   'quota-backend-bytes': {
-    rules: [warned('lets the database grow until the disk is full', (value) => /^-\d/.test(value))],
+    rules: [weakens('lets the database grow until the disk is full', (value) => /^-\d/.test(value))],
   },
   'raft-read-timeout': FREE,
   'raft-write-timeout': FREE,
@@ -335,7 +338,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'snapshot-count': FREE,
   'socket-reuse-address': FREE,
   'socket-reuse-port': {
-    rules: [warned('lets a second process of the same user take connections on the same ports', isOn)],
+    rules: [weakens('lets a second process of the same user take connections on the same ports', isOn)],
   },
   'strict-reconfig-check': {
     rules: [markRisky(kept('allows a change of members that loses the quorum', isOff))],
@@ -366,3 +369,7 @@ export const matchingRules = (
   const rules = FLAG_CATALOGUE.get(name)?.rules ?? []
   return rules.filter(({ appliesTo }) => appliesTo === undefined || appliesTo(value, flagValue))
 }
+
+/** Returns a clause if a setting weakens the member that runs with it. etcd treats an empty value as not set. */
+export const weaknessOf = (flag: EtcdFlag): string | undefined =>
+  flag.value === '' ? undefined : matchingRules(flag).find((rule) => rule.weakens)?.clause

@@ -180,6 +180,19 @@ export const runningSettings = ({ process, environment, adopted }: ProcessFacts)
     ...configOf(process.argv, adopted),
   }
 
+/**
+ * Returns all settings of a member's process. `config` is its config file, unless `adopted` has it. Returns
+ * undefined if no process runs, or if it reads a config file that is not known.
+ */
+export const knownSettings = (
+  host: ProcessFacts,
+  config?: readonly EtcdFlag[],
+): readonly EtcdFlag[] | undefined => {
+  const running = runningSettings(host)
+  const sources = running && { ...running, ...(config && { config }) }
+  return sources && (sources.config || !configFileOf(sources)) ? effectiveSettings(sources) : undefined
+}
+
 /** Returns the command line and environment of the unit on disk, or undefined if it starts nothing. */
 export const unitSettings = ({
   service,

@@ -1,9 +1,12 @@
 import type { Layout } from '../cluster/desired.js'
+import { canonicalAddress, isAddress } from '../cluster/member.js'
 import type { HostObserved, ProcessFact } from '../cluster/observed-host.js'
 import { filePaths, unitPath } from '../cluster/places.js'
+import type { Socket } from '../etcd/in-force.js'
 import type { HostSession, HeldCommand } from '../ssh/port.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { parseEnvironment } from './parse-facts.js'
+import { mustSucceed } from './refusal.js'
 import sh from './sh.json'
 
 /** The open connections to etcd's client port that one host can see. */
@@ -55,6 +58,18 @@ export const holdProbeListener = (
     timeoutMs: 10_000,
   })
 
+/** Returns those of a host's own addresses that a name has there, the preferred one first. Throws Failure. */
+export const addressesOfName = async (session: HostSession, name: string): Promise<readonly string[]> => {
+  const label = `look up ${name}`
+  const result = await session.run({
+    label,
+    script: sh['addresses-of-name'],
+    args: [name],
+    timeoutMs: 30_000,
+  })
+  return [...new Set(mustSucceed(session, `cannot ${label}`, result).stdout.split('\n').filter(isAddress))]
+}
+
 /** The result of a connection attempt from a host. `word` is the first line received, if any. */
 export type Reach =
   | { readonly kind: 'connected'; readonly word: string }
@@ -85,10 +100,25 @@ export const reachFromHost = async (session: HostSession, address: string, port:
 export type RunningFacts = Pick<HostObserved, 'member' | 'environment'> & {
   /** Absent if the member does not run. */
   readonly process?: Pick<ProcessFact, 'argv'>
+  /** The TCP sockets at which it listens; absent if none is known, as for a script that starts etcd. */
+  readonly sockets?: readonly Socket[]
+  /** True if it is seen to have no sandbox. */
+  readonly isUnconfined: boolean
   /** The first line of its unit in the administrator's folder; empty without one. */
   readonly heading: string
   /** PEM texts; empty for a missing file. */
   readonly pems: { readonly certificate: string; readonly ca: string }
+}
+
+/** Decodes `ADDRESS:PORT` of /proc/net/tcp or tcp6, whose address is words of 32 bits in the host's order. */
+export const decodeSocket = (text: string, machine = ''): Socket | undefined => {
+  const [, hex, port = ''] = /^([\dA-F]{8}|[\dA-F]{32}):([\dA-F]{4})$/.exec(text) ?? []
+  if (hex === undefined) return undefined
+  const bytes = Buffer.from(hex, 'hex')
+  if (machine !== 's390x') bytes.swap32()
+  const groups = bytes.toString('hex').match(/.{4}/g) ?? []
+  const address = bytes.length === 4 ? bytes.join('.') : canonicalAddress(groups.join(':'))
+  return { address, port: Number.parseInt(port, 16) }
 }
 
 /** Reads the few facts of a host that a health check needs. Throws Failure if the host cannot be reached. */
@@ -106,10 +136,15 @@ export const readRunning = async (
   const rows = stdout.split('\n').map((line) => line.split('\t'))
   const first = (key: string): string | undefined => rows.find(([word]) => word === key)?.[1]
   const argv = first('process')
+  const sockets = rows.flatMap(
+    ([word, hex = '']) => (word === 'socket' && decodeSocket(hex, first('machine'))) || [],
+  )
   return {
     member: session.member,
     ...(argv ? { process: { argv: decodeArgv(argv) } } : {}),
     environment: parseEnvironment(rows.filter(([word]) => word === 'env').map((row) => row.slice(1))),
+    ...(sockets.length > 0 && { sockets }),
+    isUnconfined: rows.some(([word]) => word === 'unconfined'),
     heading: first('heading') ?? '',
     pems: { certificate: fromBase64(first('certificate')), ca: fromBase64(first('ca')) },
   }

@@ -4,6 +4,7 @@ import type { DesiredEtcd, EtcdFlag, DesiredRelease } from '../cluster/desired.j
 import { bareHost, type Member } from '../cluster/member.js'
 import { type Asked, operationNeeds } from '../cluster/operations.js'
 import { compareMinors, compareVersions, formatVersion, minorOf, parseVersion } from '../cluster/version.js'
+import { weaknessOf } from '../etcd/flag-catalogue.js'
 import {
   isWildcardUrl,
   isLoopback,
@@ -50,12 +51,6 @@ export const readMetricsUrls = (form: Form, ports: Ports, members: readonly Memb
   for (const one of accepted.filter(isWildcardUrl)) {
     const clashing = accepted.find(({ url, port }) => port === one.port && url !== one.url)
     if (clashing) fault(one.url, `takes the port of ${clashing.url} on every address; remove the other one`)
-  }
-  for (const { url } of accepted.filter((one) => one.scheme === 'http' && !isLoopback(one))) {
-    form.warn(
-      `metrics-urls: ${url} is not on loopback and has no TLS: anyone who can reach that port can read the metrics, which name members and show what they do; ` +
-        'let only your monitoring in, or write https, which requires a client certificate',
-    )
   }
   return accepted.length === 1 && accepted[0]?.url === METRICS_URL ? [] : accepted.map(({ url }) => url)
 }
@@ -146,12 +141,6 @@ export const readEtcd = (
 ): DesiredEtcd | undefined => {
   const localHttpListener = form.ask('local-http-listener', parseBoolean)
   const hardening = form.ask('hardening', parseBoolean)
-  if (localHttpListener === true) {
-    form.warn(
-      'local-http-listener is true: every local user and every program on the hosts can read and write everything ' +
-        'in etcd without a certificate',
-    )
-  }
   if (localHttpListener === true) checkLocalListener(form, members)
   // The hardened unit hands etcd the capability to listen there.
   if (hardening === false && user !== undefined && user !== 'root') checkLowPorts(form, ports, user)
@@ -181,7 +170,9 @@ const readArgs = (form: Form, version: string, writesUnits: boolean): readonly E
   const names = new Set<string>()
   const wrong = values.flatMap((flag) => {
     const judgement = writesUnits ? judgeFlag(version, flag, values) : undefined
-    if (judgement?.verdict === 'warned') form.warn(`etcd-args: ${judgement.flag} ${judgement.clause}`)
+    // A weakness is named by the plan, for each member that will have it.
+    if (judgement?.verdict === 'warned' && weaknessOf(flag) === undefined)
+      form.warn(`etcd-args: ${judgement.flag} ${judgement.clause}`)
     if (judgement?.verdict === 'refused') return [{ value: judgement.flag, rule: judgement.clause }]
     if (judgement?.verdict === 'kept') {
       const rule = `${judgement.clause}; only a cluster that runs with it already keeps it`

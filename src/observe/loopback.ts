@@ -247,3 +247,14 @@ export const parseActivePeers = (metrics: string): readonly string[] | undefined
         count === '0' ? [] : [id.replace(/^0+(?=.)/, '')],
       )
     : undefined
+
+const QUOTA = /^etcd_server_quota_backend_bytes ([\d.e+]{1,30})\n/m
+
+/** Reads the quota that a member reports, in bytes. Returns undefined without metrics. Never rejects. */
+export const readQuota = async (
+  session: Pick<HostSession, 'openTcp' | 'places' | 'metricsPort'>,
+  timeoutMs: number,
+): Promise<number | undefined> => {
+  const reply = await askLoopback(session)({ path: '/metrics', timeoutMs, enough: QUOTA })
+  return (reply.kind === 'answered' && Number(QUOTA.exec(reply.body)?.[1])) || undefined
+}

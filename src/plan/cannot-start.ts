@@ -1,5 +1,5 @@
 import type { Desired } from '../cluster/desired.js'
-import { bareHost, isAddress } from '../cluster/member.js'
+import { bareHost, canonicalAddress, isAddress } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import { unitSettings, effectiveSetting } from '../etcd/settings.js'
@@ -97,9 +97,3 @@ const WILDCARD_ADDRESSES = ['0.0.0.0', '::']
 /** Returns the host's addresses, except loopback and link-local ones. */
 const routableAddresses = ({ addresses = [] }: HostObserved): readonly string[] =>
   addresses.filter((address) => !/^(?:127\.|::1$|fe80:)/.test(address))
-
-/** Normalises an IPv6 address, which has several spellings. Other addresses are unchanged. */
-const canonicalAddress = (address: string): string => {
-  const url = `http://[${address}]`
-  return URL.canParse(url) ? bareHost(new URL(url).hostname) : address
-}

@@ -5,13 +5,16 @@ import { isNearQuota } from '../cluster/sizes.js'
 import { flagForVariable, formatVariable, processVariables } from '../etcd/environment.js'
 import { matchingRules } from '../etcd/flag-catalogue.js'
 import { redactValue } from '../etcd/hidden.js'
-import { execStart, runningSettings, effectiveSetting } from '../etcd/settings.js'
+import { DEFAULT_QUOTA } from '../etcd/in-force.js'
+import { effectiveSetting, effectiveSettings, runningSettings } from '../etcd/settings.js'
 import { nextStartOf } from './environment.js'
 import { hostOf } from './evidence.js'
 import { dormantOthers, conflictsWithMember, runningOthers } from './other-etcds.js'
 
 /** The facts of a host that risks are read from. */
-type HostSettings = Pick<HostObserved, 'member' | 'environment'> & {
+type HostSettings = Pick<HostObserved, 'member' | 'environment' | 'adopted'> & {
+  /** The settings in the config file of a member that is not in `adopted`. */
+  readonly config?: readonly EtcdFlag[] | undefined
   readonly process?: Pick<ProcessFact, 'argv'> | undefined
 }
 
@@ -42,16 +45,16 @@ interface FlagRisk {
   readonly isAsked: boolean
 }
 
-/** Returns the risky flags of the running process, and whether `etcd-args` sets each. */
+/** Returns the risky flags and keys of the running process, and whether `etcd-args` sets each. */
 const flagRisks = ({ etcd }: Pick<Desired, 'etcd'>, host: HostSettings): readonly FlagRisk[] => {
-  const settings = runningSettings(host)
-  if (settings === undefined) return []
-  const given = new Set(execStart.read(settings.argv, '').map(({ name }) => name))
-  return [...given].flatMap((dashed) => {
-    const name = dashed.slice(2)
-    const { value = '', from } = effectiveSetting(name, settings)
+  const running = runningSettings(host)
+  if (running === undefined) return []
+  const settings = { ...running, ...(host.config && { config: host.config }) }
+  return effectiveSettings(settings).flatMap(({ name, value }) => {
+    const dashed = `--${name}`
     const isAsked = etcd.args.some((flag) => flag.name === name)
-    const danger = from === 'flag' ? describeRisk({ name, value }, isAsked) : undefined
+    const isVariable = effectiveSetting(name, settings).from === 'variable'
+    const danger = isVariable ? undefined : describeRisk({ name, value }, isAsked)
     return danger === undefined ? [] : [{ flag: `${dashed}=${redactValue(dashed, value)}`, danger, isAsked }]
   })
 }
@@ -83,18 +86,21 @@ const describeRisk = (flag: EtcdFlag, isAsked = false): string | undefined =>
     : matchingRules(flag).find(({ risk, verdict }) => risk === true || (isAsked && verdict === 'kept'))
         ?.clause
 
-/** Returns a note for each other etcd on the hosts that is left alone. */
+/** Returns a note for each other etcd on the hosts that is left alone, or may have been missed. */
 export const otherEtcdNotes = (desired: Desired, observed: Observed): readonly string[] =>
   desired.members.flatMap((member) => {
     const host = hostOf(observed, member)
-    return [
+    const others = [
       ...runningOthers(desired, member, host).filter((other) => !conflictsWithMember(other)),
       ...dormantOthers(desired, member, host),
-    ].map(({ name }) => `${member.name}: also here: ${name}; left alone`)
+    ]
+    return [
+      ...others.map(({ name }) => `also here: ${name}; left alone`),
+      ...(host.unsearched ?? []).map(
+        (what) => `another etcd may be here, because reading its ${what} took too long`,
+      ),
+    ].map((note) => `${member.name}: ${note}`)
   })
-
-/** etcd's default quota (server/storage/quota.go, DefaultQuotaBytes). */
-const DEFAULT_QUOTA = 2 * 1024 ** 3
 
 /**
  * Returns the members whose database is near their present quota. Even a tiny write may raise the alarm

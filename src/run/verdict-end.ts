@@ -26,6 +26,7 @@ import { pause } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
 import { clientTls, readMemberCas } from './client-tls.js'
 import type { Run } from './run.js'
+import { lookAtEffects, requireEffects } from './verdict-effects.js'
 import { noteCertificateDays, readAhead, readCertificates, gateOnHealth, probeFromHosts } from './verdict.js'
 
 /**
@@ -230,10 +231,11 @@ export const finalChecks = (run: Run, { plan, observed, sessions: all, earlyProb
   const isMember = ({ member }: { readonly member: string }): boolean =>
     run.inputs.desired.members.some(({ name }) => name === member)
   const sessions = all.filter(isMember)
-  // Both are slow and independent of the verdict, so they are read while the data is compared.
+  // These are slow and independent of the verdict, so they are read while the data is compared.
   let replies: ReturnType<typeof readPeerLinks> | undefined
   let certificates: ReturnType<typeof readCertificates> | undefined
-  /** Throws Failure if the cluster is unhealthy or its members cannot reach each other. */
+  let effects: ReturnType<typeof lookAtEffects> | undefined
+  /** Throws Failure if the cluster is unhealthy, members cannot reach each other, or a setting is ignored. */
   const verify = async (): Promise<void> => {
     await gateOnHealth(run, probeFromHosts(run, sessions), {
       checkRaft: raftMembershipCheck(run, sessions),
@@ -241,6 +243,9 @@ export const finalChecks = (run: Run, { plan, observed, sessions: all, earlyProb
         ? { first: earlyProbe, compared: observedComparison(observed) }
         : { compared: rollComparison(run, plan) }),
       whileComparing: ({ endpoints }) => {
+        // An empty plan may end a run whose earlier steps have started members.
+        if (touchesMembers(plan) || (plan.stages.length === 0 && run.progress.changed))
+          effects = lookAtEffects(run, { plan, observed, sessions }, endpoints)
         if (plan.stages.length === 0) return
         replies = readPeerLinks(endpoints, sessions)
         if (certifiedIn(plan.stages).length === 0) return
@@ -251,6 +256,7 @@ export const finalChecks = (run: Run, { plan, observed, sessions: all, earlyProb
     })
     // If no member was started or got a new certificate, the plan has already warned about missing links.
     if (touchesMembers(plan)) await checkLinks(run, sessions, { strict: true, first: replies })
+    requireEffects(run, (await effects) ?? [])
   }
   const close = async (): Promise<void> => {
     if (plan.stages.length === 0) await verify()

@@ -1,5 +1,5 @@
 import type { ClusterAnswers } from '../cluster/answers.js'
-import type { DesiredCertificates } from '../cluster/desired.js'
+import type { Desired, DesiredCertificates } from '../cluster/desired.js'
 import { healthAdvice, memberToBlame, worksWithOldMembers, healthWarnings } from '../cluster/health-advice.js'
 import { type HealthVerdict, problemTexts } from '../cluster/health.js'
 import type { Member } from '../cluster/member.js'
@@ -9,12 +9,14 @@ import type { AtOdds } from '../cluster/raft-members.js'
 import { judge, withDataComparison, withRaftMismatches } from '../cluster/verdict.js'
 import { requestTimeoutMs } from '../etcd/etcdctl.js'
 import { databaseQuota } from '../etcd/flags.js'
+import { judgeInForce } from '../etcd/in-force.js'
+import { knownSettings } from '../etcd/settings.js'
 import { isOurUnit } from '../etcd/unit.js'
 import { errorClause, Failure, type FailureFacts, kindsOf } from '../failure.js'
 import { prefetchingEtcdctl, etcdctlOn } from '../host/etcdctl.js'
 import { readPublicFile } from '../host/files.js'
 import { checkMemberFiles } from '../host/find-etcds.js'
-import { type ClientsSeen, readClients, readRunning } from '../host/network.js'
+import { type ClientsSeen, readClients, readRunning, type RunningFacts } from '../host/network.js'
 import { releaseWarning } from '../inputs/etcd.js'
 import { etcdctlAccess } from '../observe/cluster.js'
 import { compareData, type DataCompared } from '../observe/data.js'
@@ -32,7 +34,9 @@ import { describeFinding } from '../plan/blocked.js'
 import { recoveryOptions } from '../plan/lost-quorum.js'
 import { riskWarnings } from '../plan/risks.js'
 import { startedByDeploy } from '../plan/stopped.js'
+import { sandboxWarning, settingWarnings } from '../plan/weaknesses.js'
 import { verdictLines } from '../report/lines.js'
+import { mergeSentences } from '../report/steps.js'
 import type { HostSession } from '../ssh/port.js'
 import { untilAborted } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
@@ -252,6 +256,7 @@ const logWarnings = ({ ci, inputs: { desired } }: Run, verdict: HealthVerdict): 
   const warnings = healthWarnings(verdict, {
     // The flags of a cluster that is checked only through `endpoints` are unknown.
     quotaBytes: desired.members.length > 0 ? databaseQuota(desired) : undefined,
+    knowsListeners: desired.members.length > 0 && ['deploy', 'health'].includes(desired.operation),
     // A deploy gives this advice for the requested release instead.
     releaseWarning: !OPERATIONS[desired.operation].configuresMembers ? releaseWarning : () => undefined,
   })
@@ -344,6 +349,26 @@ export interface Running {
   readonly requestMs: number
 }
 
+/** Returns the warnings about what a member runs with, and about sockets that its settings do not explain. */
+const runningWarnings = (
+  desired: Desired,
+  host: RunningFacts,
+  places: Places | undefined,
+): readonly string[] => {
+  const isOurs = isOurUnit(host.heading)
+  const settings = knownSettings(host, places?.config)
+  const { faults } = judgeInForce({ settings, sockets: host.sockets, quotaBytes: undefined })
+  const weaknesses = [
+    ...settingWarnings(settings ?? []),
+    ...(host.isUnconfined ? [sandboxWarning(isOurs)] : []),
+    ...faults.map(({ problem }) => problem),
+  ]
+  return [
+    ...riskWarnings(desired, { ...host, config: places?.config }, !isOurs),
+    ...weaknesses.map((text) => `${host.member}: ${text}`),
+  ]
+}
+
 /**
  * Warns about settings that expose running members or risk their data, and returns their certificates and
  * request timeout. A host that does not respond is only logged. Never rejects.
@@ -358,7 +383,7 @@ export const lookAtRunning = async (
         (host) => ({
           ...host,
           pems: session.places?.pems ?? host.pems,
-          warnings: riskWarnings(desired, host, !isOurUnit(host.heading)),
+          warnings: runningWarnings(desired, host, session.places),
           silent: '',
         }),
         (error: unknown) => ({
@@ -372,7 +397,7 @@ export const lookAtRunning = async (
   )
   for (const { silent } of replies)
     if (silent !== '') ci.info(`could not check for insecure settings: ${silent}`)
-  for (const warning of replies.flatMap(({ warnings }) => warnings)) ci.warning(warning)
+  for (const warning of mergeSentences(replies.flatMap(({ warnings }) => warnings))) ci.warning(warning)
   return {
     certificates: replies.map(({ pems }) => pems),
     requestMs: requestTimeoutMs(desired, replies),

@@ -65,8 +65,8 @@ describe("three members in the document's own form", () => {
   })
 
   test('the open listener is warned of, in the log and on the summary page', () => {
-    expect(first.warnings.join('\n')).toContain('local-http-listener is true')
-    expect(first.summary).toContain('local-http-listener is true')
+    expect(first.warnings.join('\n')).toContain('local-http-listener: false closes it')
+    expect(first.summary).toContain('every user of the host can read and write')
   })
 
   test('the summary page has a row for each member, with its id, health and version', async () => {

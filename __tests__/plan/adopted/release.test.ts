@@ -143,6 +143,17 @@ describe('an adopted cluster', () => {
       'local-http-listener: false',
     ],
     ['a risky flag', { line: `${LINE} --unsafe-no-fsync` }, 'remove it where it is set'],
+    [
+      'a risky key',
+      { line: '/usr/bin/etcd --config-file /etc/kv.yml', config: 'data-dir: /srv/kv\nunsafe-no-fsync: true' },
+      'loses writes',
+    ],
+    [
+      'public metrics',
+      { line: `${LINE} --listen-metrics-urls=http://0.0.0.0:2381` },
+      'port 2381 can read the metrics',
+    ],
+    ['a flag that weakens it', { line: `${LINE} --enable-pprof` }, '--enable-pprof=true shows the memory'],
     ['an edit that was not applied', edited, 'a restart would apply them: --snapshot-count'],
     ['a newer program below our drop-in', { dropIn: DROP_IN, installed: '3.5.33' }, 'set version to 3.5.33'],
     [
@@ -154,6 +165,28 @@ describe('an adopted cluster', () => {
     const { stages, warnings } = readyOf(planFor(three(made)))
     expect(stages).toEqual([])
     expect(warnings).toContainEqual(mentioning(warning))
+  })
+
+  describe('whose drop-in has not closed plain HTTP', () => {
+    const [secure, both] = ['https://10.0.0.1:2379', 'https://10.0.0.1:2379,http://127.0.0.1:2379']
+    const line = `${LINE} --listen-client-urls https://\${IP}:2379,http://127.0.0.1:2379`
+    const dropIn = `# local-http-listener: false\n[Service]\nExecStart=\nExecStart=${line} --listen-client-urls=${secure}\n`
+    const argv = `${LINE} --listen-client-urls ${both} --listen-client-urls=${secure}`.split(' ')
+    const hosts = three({ line, dropIn, host: { process: { pid: 7, exeSha256: '', argv } } })
+
+    test('is told so, and stays as it is', () => {
+      const { stages, warnings } = readyOf(planFor(hosts))
+      expect(stages).toEqual([])
+      expect(warnings).toContainEqual(mentioning('every user of the host'))
+      expect(warnings).toContainEqual(mentioning('deploy with local-http-listener again'))
+    })
+
+    test('is restarted if the input is still set, and no longer warned of', () => {
+      const etcd = { ...desired.etcd, localHttpListener: false }
+      const { stages, warnings } = readyOf(planFor(hosts, { ...giving('local-http-listener'), etcd }))
+      expect(stages.map(({ kind }) => kind)).toContain('roll')
+      expect(warnings).not.toContainEqual(mentioning('local-http-listener'))
+    })
   })
 
   test.each<[string, Service, string | undefined]>([

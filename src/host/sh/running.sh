@@ -1,5 +1,5 @@
-# Prints a member's certificate, CA, command line and environment. Starts few processes, because every health
-# check runs it.
+# Prints a member's certificate, CA, command line, environment and sockets. Starts few processes, because
+# every health check runs it.
 # Arguments: service, certificate, CA, unit.
 
 pid=''
@@ -16,7 +16,10 @@ pid=${pid#MainPID=} pid=${pid:-0}
 [ ! -f "$2" ] || { printf 'certificate\t' && coded 262144 "$2"; }
 [ ! -f "$3" ] || { printf 'ca\t' && coded 262144 "$3"; }
 [ "$pid" -eq 0 ] || { printf 'process\t' && coded 131072 "/proc/$pid/cmdline"; }
+# A sandbox of systemd gives the process mounts of its own.
+[ ! "/proc/$pid/ns/mnt" -ef /proc/1/ns/mnt ] || echo unconfined
 {
+. lib/sockets-of-process.sh
 . lib/environment-rows.sh
 . lib/environment-of-process.sh
 } 2>/dev/null

@@ -2,13 +2,15 @@
  * Compares a member of another tool with the inputs. Only an input that is set can make a difference, and one
  * drop-in brings the release and the settings.
  */
-import { type Desired, isGiven } from '../../cluster/desired.js'
+import { type Desired, type EtcdFlag, isGiven } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { folderOf, overridePaths, unitName } from '../../cluster/places.js'
 import { snapshotTool } from '../../etcd/data.js'
-import { type DropInPlan, planDropIn } from '../../etcd/drop-in.js'
+import { type DropInPlan, planDropIn, startAfter } from '../../etcd/drop-in.js'
 import { memberFlags } from '../../etcd/flags.js'
+import { effectiveFlags } from '../../etcd/foreign-start.js'
+import { effectiveSettings, runningSettings } from '../../etcd/settings.js'
 import { foreignDataFindings } from '../change/identity.js'
 import { isCutOff } from '../change/links.js'
 import { diffLines, sha256 } from '../change/unit-diff.js'
@@ -51,6 +53,30 @@ const isAskedFor = (desired: Desired, { asked, unasked }: ReturnType<typeof plan
   asked.unmet.some((input) =>
     input === 'etcd-args' ? desired.etcd.args.length > 0 : isGiven(desired, input),
   )
+
+/** Returns the settings that a member has once the inputs are applied, as the release `runs` names them. */
+export const settingsAfterRun = (
+  desired: Desired,
+  member: Member,
+  host: AdoptedMember,
+  runs: string,
+): readonly EtcdFlag[] => {
+  const plans = planOverride(
+    { ...desired, release: { ...desired.release, version: runs } },
+    member,
+    host,
+    runs,
+  )
+  const files = isAskedFor(desired, plans) ? plans.asked.files : undefined
+  const running = runningSettings(host)
+  if (files === undefined && running !== undefined) return effectiveSettings(running)
+  const start = startOf(host)
+  const folder = folderOf(overridePaths(desired.layout).dropIn)
+  return effectiveFlags(files ? startAfter(start, folder, files) : start).map(({ name, value = '' }) => ({
+    name,
+    value,
+  }))
+}
 
 /** Returns the reasons for a restart, by the part that it changes. `dropIn` is absent if ours stays. */
 const restartParts = (

@@ -42,39 +42,18 @@ export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly 
     }))
 }
 
-const LOOPBACK = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\]):/
-
-/** Warns of what a member of ours would have and this one lacks, unless an input has decided on it. */
+/** Warns of what a member of ours would have in its unit, and this one lacks. */
 export const weaknessWarnings = (desired: Desired, host: AdoptedMember): readonly string[] => {
   const { layout } = host.adopted
   const theirBinDir = folderOf(host.adopted.program.path)
   const { binDir = theirBinDir, caDir = layout.caDir } = desired.givenLayout ?? {}
   const flags = effectiveFlags(startOf(host))
   const valueOf = (flag: string): string => flags.find(({ name }) => name === flag)?.value ?? ''
-  const plain = (flag: string) =>
-    valueOf(flag)
-      .split(',')
-      .filter((url) => url.startsWith('http:'))
-  const local = plain('listen-client-urls').find((url) => LOOPBACK.test(url))
-  const isOpen = [...plain('listen-client-urls'), ...plain('listen-peer-urls')].some(
-    (url) => !LOOPBACK.test(url),
-  )
   const rows: readonly (readonly [applies: boolean, warning: string])[] = [
-    [
-      !hasSandbox(host) && !isGiven(desired, 'hardening'),
-      `etcd runs as ${layout.serviceUser} without a sandbox; layout: own gives it one`,
-    ],
+    [!hasSandbox(host), `etcd runs as ${layout.serviceUser} without a sandbox; layout: own gives it one`],
     [
       !isGuarded(host.service.unit?.text ?? '', layout) && valueOf('initial-cluster-state') !== 'existing',
       'etcd would bootstrap an empty cluster if most members lost their disks; layout: own prevents that',
-    ],
-    [
-      local !== undefined && !isOpen && !isGiven(desired, 'local-http-listener'),
-      `every user of the host can read and write all data at ${local}; local-http-listener: false closes it`,
-    ],
-    [
-      isOpen,
-      'etcd accepts connections from the network without TLS, which no input changes in a running cluster',
     ],
     [
       host.service.unitFileState === 'disabled',

@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest'
+import { judgeInForce, type Seen, socketsIn } from '../../src/etcd/in-force.js'
+
+const GIB = 1024 ** 3
+const SETTINGS = {
+  'listen-client-urls': 'https://10.0.0.1:2379',
+  'listen-peer-urls': 'https://10.0.0.1:2380',
+}
+const BOTH = '10.0.0.1:2379 10.0.0.1:2380'
+
+const seen = (more: Record<string, string>, sockets: string, quotaBytes = 2 * GIB): Seen => ({
+  settings: Object.entries({ ...SETTINGS, ...more }).map(([name, value]) => ({ name, value })),
+  sockets: sockets.split(' ').flatMap((socket) => socketsIn(`http://${socket}`)),
+  quotaBytes,
+})
+
+it.each<[string, Seen, string[]]>([
+  ['just its sockets', seen({}, BOTH), []],
+  ['loopback at the same port', seen({}, `${BOTH} 127.0.0.1:2379`), ['port-still-open']],
+  ['no metrics', seen({ 'listen-metrics-urls': 'http://127.0.0.1:2381' }, BOTH), ['port-not-open']],
+  ['every interface for one', seen({}, '[::]:2379 10.0.0.1:2380'), ['port-still-open', 'port-not-open']],
+  ['both families for 0.0.0.0', seen({ 'listen-metrics-urls': 'http://0.0.0.0:9/' }, `${BOTH} [::]:9`), []],
+  [
+    'another spelling',
+    seen({ 'listen-metrics-urls': 'http://[FD00:0::1]:9,unix://m:1' }, `${BOTH} [fd00::1]:9`),
+    [],
+  ],
+  ["etcd's default", seen({ 'listen-peer-urls': '' }, '10.0.0.1:2379 127.0.0.1:2380'), []],
+  ['its quota', seen({ 'quota-backend-bytes': `${8 * GIB}` }, BOTH, 8 * GIB), []],
+  ['another quota', seen({ 'quota-backend-bytes': `${8 * GIB}` }, BOTH), ['quota-not-in-force']],
+  ['a quota that was removed', seen({}, BOTH, 8 * GIB), ['quota-not-in-force']],
+])('an etcd with %s', (_, facts, kinds) => {
+  const { faults, unchecked } = judgeInForce(facts)
+  expect([faults.map(({ kind }) => kind), unchecked]).toEqual([kinds, []])
+})
+
+it.each(['settings', 'sockets', 'quotaBytes'] as const)('names what cannot be checked without %s', (fact) => {
+  const { faults, unchecked } = judgeInForce({
+    ...seen({ 'quota-backend-bytes': `${2 * GIB}` }, BOTH),
+    [fact]: undefined,
+  })
+  expect([faults, unchecked.length]).toEqual([[], 1])
+})

@@ -1,0 +1,91 @@
+/** What scripts report about sockets and names, and when a search runs out of time. */
+import { once } from 'node:events'
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { type AddressInfo, createServer } from 'node:net'
+import { join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { readDataExcerpts } from '../../src/host/data.js'
+import { readFacts } from '../../src/host/facts.js'
+import { checkMemberFiles } from '../../src/host/find-etcds.js'
+import { addressesOfName, decodeSocket, readRunning } from '../../src/host/network.js'
+import { localSession, SHELLS } from './local-session.js'
+import { ownFolder } from './own-folder.js'
+
+let folder: string
+beforeEach(() => (folder = ownFolder('late-')))
+afterEach(() => rmSync(folder, { recursive: true, force: true }))
+
+describe.each(SHELLS)('under $name', ({ argv }) => {
+  const sessionWith = (programs: Readonly<Record<string, string>>) => {
+    mkdirSync(join(folder, 'stub'), { recursive: true })
+    for (const [name, script] of Object.entries({ systemctl: 'echo MainPID=0', ...programs }))
+      writeFileSync(join(folder, 'stub', name), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+    return localSession(argv, { ...process.env, PATH: `${folder}/stub:${process.env['PATH']}` })
+  }
+  /** Only the command with this word runs out of time. The other limited ones find nothing. */
+  const lateAt = (word: string) => sessionWith({ timeout: `case "$*" in *${word}*) exit 124 ;; esac` })
+  const layout = () => ({
+    binDir: folder,
+    caDir: folder,
+    dataDir: folder,
+    walDir: '',
+    serviceName: 'etcd',
+    serviceUser: 'root',
+  })
+  const giveData = (): void => {
+    mkdirSync(join(folder, 'member/wal'), { recursive: true })
+    writeFileSync(join(folder, 'member/wal/0000000000000000-0000000000000000.wal'), 'x')
+  }
+
+  it.each([
+    ['cmdline', 'processes'],
+    ['-lsE', 'units'],
+  ])('a host is not taken for blank if the search of %s runs out of time', async (word, what) => {
+    const look = () => readFacts(lateAt(word), { layout: layout(), ports: [] })
+    await expect(look()).rejects.toMatchObject({ facts: { kinds: ['search-incomplete'] } })
+    giveData()
+    expect((await look()).host.unsearched).toEqual([what])
+  })
+
+  it('a log that was not read to its end does not show which members ran', async () => {
+    giveData()
+    await expect(readDataExcerpts(lateAt('attributes'), layout())).rejects.toThrow('more than a minute')
+  })
+
+  it('a file that was not read in time is not missing', async () => {
+    const path = join(folder, 'etcd.yml')
+    writeFileSync(path, 'name: a')
+    const root = { pid: 0, uid: 0, gid: 0, groups: '', container: '' }
+    await expect(checkMemberFiles(lateAt('head'), root, [{ kind: 'text', path }])).rejects.toThrow('too long')
+  })
+
+  it('the sockets of a process are those at which it listens', async () => {
+    const server = createServer().listen(0, '127.0.0.2')
+    await once(server, 'listening')
+    const socket = { address: '127.0.0.2', port: (server.address() as AddressInfo).port }
+    const of = async (pid: number) =>
+      (await readRunning(localSession(argv), { serviceName: `pid:${pid}`, caDir: folder })).sockets ?? []
+    const [own, parents] = await Promise.all([of(process.pid), of(process.ppid)]).finally(() =>
+      server.close(),
+    )
+    expect(own).toContainEqual(socket)
+    expect(parents).not.toContainEqual(socket)
+  })
+
+  it("a name has only those addresses that are the host's own", async () => {
+    const session = sessionWith({
+      getent: String.raw`printf '%s STREAM\n' 10.0.0.3 10.0.0.3 192.0.2.3 0.0.0.3 fd00::3`,
+      ip: String.raw`printf '2: eth0 inet %s scope global\n' 10.0.0.3/24 fd00::3/64`,
+    })
+    expect(await addressesOfName(session, 'db3')).toEqual(['10.0.0.3', 'fd00::3'])
+  })
+})
+
+it.each([
+  ['0100007F:094B', 'x86_64', '127.0.0.1'],
+  ['7F000001:094B', 's390x', '127.0.0.1'],
+  ['000000FD000000000000000003000000:094B', 'aarch64', 'fd00::3'],
+  [`${'0'.repeat(32)}:094B`, 'x86_64', '::'],
+])('%s on %s is %s', (text, machine, address) =>
+  expect(decodeSocket(text, machine)).toEqual({ address, port: 2379 }),
+)

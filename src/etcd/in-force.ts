@@ -1,0 +1,121 @@
+/** Compares the settings of a running etcd with what the kernel and etcd itself report about it. */
+import type { EtcdFlag } from '../cluster/desired.js'
+import { bareHost, canonicalAddress, isAddress } from '../cluster/member.js'
+
+/** A TCP socket that listens. */
+export interface Socket {
+  readonly address: string
+  readonly port: number
+}
+
+/** What was seen of a running etcd. Each is undefined if it could not be read. */
+export interface Seen {
+  readonly settings: readonly EtcdFlag[] | undefined
+  readonly sockets: readonly Socket[] | undefined
+  /** The quota of its database in bytes, as etcd reports it. */
+  readonly quotaBytes: number | undefined
+}
+
+export interface InForce {
+  /** A clause for each setting that is not in force. */
+  readonly faults: readonly {
+    readonly kind: 'port-still-open' | 'port-not-open' | 'quota-not-in-force'
+    readonly problem: string
+  }[]
+  /** A clause for each thing that could not be checked. */
+  readonly unchecked: readonly string[]
+}
+
+/** etcd's default quota (server/storage/quota.go, DefaultQuotaBytes). */
+export const DEFAULT_QUOTA = 2 * 1024 ** 3
+
+/** The settings that open sockets, with their defaults (server/embed/config.go). */
+const LISTENERS = {
+  'listen-client-urls': 'http://localhost:2379',
+  'listen-client-http-urls': '',
+  'listen-peer-urls': 'http://localhost:2380',
+  'listen-metrics-urls': '',
+} as const
+
+export type Listener = keyof typeof LISTENERS
+
+const valueIn = (settings: readonly EtcdFlag[], flag: string): string =>
+  settings.findLast(({ name }) => name === flag)?.value ?? ''
+
+/** Returns the TCP sockets that a list of URLs names. An address may be a host name; a bad port is NaN. */
+export const socketsIn = (urls: string): readonly (Socket & { readonly isPlain: boolean })[] =>
+  urls
+    .split(',')
+    .map((url) => url.trim())
+    .filter((url) => url.startsWith('http'))
+    .map((url) => {
+      const colon = url.lastIndexOf(':')
+      return {
+        address: canonicalAddress(bareHost(url.slice(url.indexOf('//') + 2, colon))),
+        port: Number.parseInt(url.slice(colon + 1), 10),
+        isPlain: url.startsWith('http:'),
+      }
+    })
+
+/** Returns the sockets that one setting names. Its default is left out. */
+export const socketsOf = (settings: readonly EtcdFlag[], flag: Listener) => socketsIn(valueIn(settings, flag))
+
+/** Checks whether an address stands for every interface. In Go, each form covers IPv4 and IPv6. */
+export const isEveryAddress = (address: string): boolean => ['', '0.0.0.0', '::'].includes(address)
+
+export const isLoopbackAddress = (address: string): boolean =>
+  address === 'localhost' || address === '::1' || (isAddress(address) && address.startsWith('127.'))
+
+/** Checks whether a socket may be the one that a setting names. A host name may stand for any address. */
+const isNamedBy = (named: Socket, { address, port }: Socket): boolean => {
+  if (named.port !== port) return false
+  if (isEveryAddress(named.address)) return isEveryAddress(address)
+  if (named.address === 'localhost') return isLoopbackAddress(address)
+  return named.address === address || !isAddress(named.address)
+}
+
+const describeSocket = ({ address, port }: Socket): string =>
+  `${address.includes(':') ? `[${address}]` : address}:${port}`
+
+const judgeSockets = (settings: readonly EtcdFlag[], sockets: Seen['sockets']): InForce => {
+  const named = Object.entries(LISTENERS).flatMap(([flag, usual]) =>
+    socketsIn(valueIn(settings, flag) || usual).map((socket) => ({ ...socket, flag })),
+  )
+  // The kernel chooses a port for 0.
+  if (sockets === undefined || named.some(({ port }) => !port))
+    return { faults: [], unchecked: ['at which addresses it listens'] }
+  const surplus = sockets.filter((socket) => !named.some((one) => isNamedBy(one, socket)))
+  const missing = named.filter((one) => !sockets.some((socket) => isNamedBy(one, socket)))
+  const faults: InForce['faults'] = [
+    ...surplus.map((socket) => ({
+      kind: 'port-still-open' as const,
+      problem: `it listens at ${describeSocket(socket)}, which its settings do not name`,
+    })),
+    ...missing.map((socket) => ({
+      kind: 'port-not-open' as const,
+      problem: `it does not listen at ${describeSocket(socket)}, which --${socket.flag} names`,
+    })),
+  ]
+  return { faults, unchecked: [] }
+}
+
+const judgeQuota = (settings: readonly EtcdFlag[], reported: Seen['quotaBytes']): InForce => {
+  const value = valueIn(settings, 'quota-backend-bytes')
+  // Go also reads octal and hex numbers. Without a quota there is nothing to report.
+  const isDecimal = /^(?:[1-9]\d{0,14}|0|)$/.test(value)
+  if (reported === undefined || !isDecimal)
+    return { faults: [], unchecked: value === '' || value.startsWith('-') ? [] : ['which quota it has'] }
+  const expected = Number(value) || DEFAULT_QUOTA
+  const problem = `it reports a quota of ${reported} bytes, and its settings say ${expected}`
+  return { faults: reported === expected ? [] : [{ kind: 'quota-not-in-force', problem }], unchecked: [] }
+}
+
+/** Judges whether an etcd listens where its settings say and nowhere else, and has the quota that they name. */
+export const judgeInForce = ({ settings, sockets, quotaBytes }: Seen): InForce => {
+  if (settings === undefined) return { faults: [], unchecked: ['whether its settings are in force'] }
+  const parts = [judgeSockets(settings, sockets), judgeQuota(settings, quotaBytes)]
+  return {
+    faults: parts.flatMap(({ faults }) => faults),
+    unchecked: parts.flatMap(({ unchecked }) => unchecked),
+  }
+}

@@ -1,0 +1,9 @@
+# Prints `socket ADDRESS:PORT` for each TCP socket at which the process `$pid` listens, in the hex of
+# /proc/net/tcp. That depends on the order of bytes, so `machine NAME` comes first.
+
+if [ "$pid" -ne 0 ]; then
+  printf 'machine\t%s\n' "$(uname -m)"
+  # shellcheck disable=SC2012 # one process for all links
+  { ls -l "/proc/$pid/fd"; cat "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6"; } |
+    awk '$NF ~ /^socket:/ { own[$NF] = 1 } $4 == "0A" && ("socket:[" $10 "]") in own { print "socket\t" $2 }'
+fi

@@ -1,0 +1,82 @@
+/** Looks at the members after a change, to see that their settings are in force. */
+import type { EndpointHealth } from '../cluster/health.js'
+import type { HostObserved } from '../cluster/observed-host.js'
+import type { Observed } from '../cluster/observed.js'
+import { layoutOn, overridePaths } from '../cluster/places.js'
+import { type InForce, judgeInForce } from '../etcd/in-force.js'
+import { knownSettings } from '../etcd/settings.js'
+import { Failure, kindsOf } from '../failure.js'
+import { readRunning } from '../host/network.js'
+import { readQuota } from '../observe/loopback.js'
+import type { ReadyPlan } from '../plan/plan.js'
+import { membersIn } from '../plan/stage.js'
+import { settingWarnings } from '../plan/weaknesses.js'
+import { mergeSentences } from '../report/steps.js'
+import type { HostSession } from '../ssh/port.js'
+import type { Run } from './run.js'
+
+const METRICS_MS = 3000
+
+export interface MemberEffects extends InForce {
+  readonly member: string
+  readonly warnings: readonly string[]
+}
+
+interface Step {
+  readonly plan: ReadyPlan
+  /** The hosts before the step. */
+  readonly observed: Observed
+  readonly sessions: readonly HostSession[]
+}
+
+/** Returns the files of an adopted member after the step; undefined if its process may have read others. */
+const filesAfter = ({ plan, observed }: Step, name: string): HostObserved['adopted'] => {
+  const adopted = observed.hosts.find(({ member }) => member === name)?.adopted
+  const lines = plan.units.find(({ member }) => member === name)?.config
+  if (adopted === undefined || lines === undefined || !membersIn(plan.stages, 'roll').includes(name))
+    return adopted?.configChangedSince ? undefined : adopted
+  return { ...adopted, override: { config: { path: overridePaths(adopted.layout).config, lines } } }
+}
+
+/** Compares each member's settings with its sockets and its quota, asking all at once. Never rejects. */
+export const lookAtEffects = (
+  { inputs: { desired } }: Run,
+  step: Step,
+  endpoints: readonly EndpointHealth[],
+): Promise<readonly MemberEffects[]> =>
+  Promise.all(
+    step.sessions.map(async (session) => {
+      const { member } = session
+      const [running, quotaBytes] = await Promise.all([
+        readRunning(session, layoutOn(session, desired.layout)).catch(() => undefined),
+        // Before 3.6, only the metrics have it.
+        endpoints.find(({ name }) => name === member)?.dbSizeQuota || readQuota(session, METRICS_MS),
+      ])
+      const adopted = filesAfter(step, member)
+      const settings = running && knownSettings({ ...running, ...(adopted && { adopted }) })
+      // The plan of a deploy has warned already.
+      const warnings = desired.operation === 'deploy' ? [] : settingWarnings(settings ?? [])
+      return { member, warnings, ...judgeInForce({ settings, sockets: running?.sockets, quotaBytes }) }
+    }),
+  )
+
+/** Adds to the verdict what could not be checked. Throws Failure if a setting is not in force. */
+export const requireEffects = ({ ci, progress }: Run, effects: readonly MemberEffects[]): void => {
+  const sentences = (pick: (one: MemberEffects) => readonly string[]) =>
+    mergeSentences(effects.flatMap((one) => pick(one).map((text) => `${one.member}: ${text}`)))
+  const notes = sentences(({ unchecked }) => unchecked.map((what) => `could not check ${what}`))
+  for (const note of notes) ci.info(note)
+  if (progress.verdict && notes.length > 0)
+    progress.verdict = { ...progress.verdict, notes: [...(progress.verdict.notes ?? []), ...notes] }
+  for (const warning of sentences(({ warnings }) => warnings)) ci.warning(warning)
+  const failed = effects.filter(({ faults }) => faults.length > 0)
+  if (failed.length === 0) return
+  throw new Failure({
+    what: 'a setting is not in force',
+    why: sentences(({ faults }) => faults.map(({ problem }) => problem)).join('; '),
+    state: 'the changes were made, and every endpoint is healthy',
+    next: 'find what else sets it, in systemctl cat of the service and in the first lines that etcd logs, and remove that',
+    kinds: kindsOf(failed.flatMap(({ faults }) => faults)),
+    member: failed[0]?.member,
+  })
+}
