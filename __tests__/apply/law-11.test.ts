@@ -58,6 +58,7 @@ const WRITES = [
 const READS = [
   'prefetchingEtcdctl',
   'awaitInitialCheck',
+  'addressesOfName',
   'describePaths',
   'etcdctlAtRest',
   'etcdctlOn',

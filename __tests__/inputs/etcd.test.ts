@@ -128,13 +128,6 @@ describe('inputs of etcd that are right', () => {
       problemsIn({ ...deploy, 'client-port': '443', hardening: 'false', 'service-user': 'root' }),
     ).toEqual([])
   })
-
-  it('warns of the local listener', () => {
-    expect(readWith({ ...deploy, 'local-http-listener': 'true' }).warnings).toEqual([
-      'local-http-listener is true: every local user and every program on the hosts can read and write everything ' +
-        'in etcd without a certificate',
-    ])
-  })
 })
 
 const EXAMPLE = '(example: http://{address}:2381)'
@@ -187,18 +180,6 @@ describe('metrics-urls', () => {
       'metrics-urls "http://192.168.1.2:9979" has the address of etcd-192.168.1.2, where no other member can listen; ' +
         `{address} stands for the address of each member ${EXAMPLE}`,
     ]))
-
-  it.each([
-    ['http://{address}:2381', 1],
-    ['http://0.0.0.0:9979, http://[::1]:9980', 1],
-    ['https://0.0.0.0:9979', 0],
-    ['http://127.0.0.1:9979', 0],
-  ])('%s: %i warnings', (text, count) => {
-    const { warnings } = readWith({ ...deploy, 'metrics-urls': text })
-    expect(warnings.filter((warning) => warning.includes('is not on loopback and has no TLS'))).toHaveLength(
-      count,
-    )
-  })
 
   it.each<[string, string, Texts?]>([
     ['0.0.0.0:2381', 'is not http:// or https:// with an address and a port, and nothing after them'],

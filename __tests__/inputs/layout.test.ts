@@ -134,14 +134,6 @@ describe('directories and names that are right', () => {
       serviceUser: 'root',
     })
   })
-
-  it('says what a directory below a home costs', () => {
-    const home = { ...deploy, 'data-dir': '/home/etcd/data' }
-    expect(readWith(home).warnings).toEqual([
-      'data-dir /home/etcd/data is in a home directory, so the unit leaves out the protection of home directories',
-    ])
-    expect(readWith({ ...home, hardening: 'false' }).warnings).toEqual([])
-  })
 })
 
 describe('a wal-dir inside data-dir', () => {

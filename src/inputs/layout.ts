@@ -79,9 +79,6 @@ export const placeProblem = (input: PlaceInput, path: string): string | undefine
   return undefined
 }
 
-/** Checks whether a path is in a home directory, which ProtectHome= would hide (systemd.exec(5)). */
-export const isInHome = (path: string): boolean => ['/home', '/root'].some((home) => isWithin(path, home))
-
 type Directories = Readonly<Record<DirectoryInput, string | undefined>>
 
 /** Reads and checks the directories, the service name and the service user for the hosts. */
@@ -111,13 +108,6 @@ export const readLayout = (form: Form, asked: Asked | undefined): Layout | undef
   const serviceUser = form.ask('service-user', parseServiceUser)
   if (operationNeeds(asked)?.configuresMembers !== false && serviceUser !== 'root')
     checkLogInData(directories, note)
-  for (const { input, path } of given) {
-    if (form.text('hardening').toLowerCase() === 'true' && isInHome(path)) {
-      form.warn(
-        `${input} ${path} is in a home directory, so the unit leaves out the protection of home directories`,
-      )
-    }
-  }
   return ifComplete<Layout>({
     binDir: directories['bin-dir'],
     caDir: directories['ca-dir'],

@@ -23,6 +23,7 @@ import { withoutOurDowngrade } from './raft-snapshots.js'
 import { refusalOfUnfinishedRestore } from './restore/old-cluster.js'
 import { membersIn } from './stage.js'
 import { after } from './steps/after.js'
+import { withWeaknesses } from './weaknesses.js'
 
 export type { PlanFor }
 
@@ -39,7 +40,11 @@ export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): P
   const first = planNextStep(asked, observed, options)
   const plan = blockNewRisks(withRecoveryOptions(first.plan, asked, observed), asked, observed)
   if (plan.kind === 'blocked') return { ...first, plan }
-  const step = { plan: withClientNotes(plan, asked), target: first.target, observed }
+  const step = {
+    plan: withClientNotes(withWeaknesses(plan, asked, observed), asked),
+    target: first.target,
+    observed,
+  }
   return { ...first, plan: planToTheEnd(asked, [step], options) }
 }
 
