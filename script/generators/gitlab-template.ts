@@ -16,7 +16,7 @@ const JOB: Readonly<Record<string, Described>> = {
 /** Of several lines, which an input of a component cannot hold: these come from variables of the project, of type File. */
 const FROM_VARIABLES: readonly InputName[] = [...SECRET_INPUTS, 'ssh-known-hosts']
 
-/** A `$` in these belongs to a command, a key or a value of etcd, and is not for GitLab to fill in. */
+/** A `$` in these belongs to a command or a key, and is not for GitLab to fill in. */
 const VERBATIM: readonly string[] = [
   'restore-keys',
   'before-member',

@@ -123,7 +123,9 @@ const digestedItems = ({ kind, items }: Stage): readonly string[] =>
   STAGES[kind].digest === 'kind'
     ? []
     : items
-        .map((item) => canonicalJson({ ...item, reason: undefined, turn: undefined, cutOff: undefined }))
+        .map((item) =>
+          canonicalJson({ ...item, reason: undefined, turn: undefined, cutOff: undefined, among: undefined }),
+        )
         .sort()
 
 /** Returns JSON with the keys of every object sorted. */
