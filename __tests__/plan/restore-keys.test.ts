@@ -143,7 +143,7 @@ describe('the plan of restore-keys', () => {
     [
       "restore 1 key from etcd.db into cluster cdf818194e3a8c32, without a restart",
       "  Restarts: none",
-      "  + restore keys: 1 missing below /a/",
+      "  + restore keys below /a/: 1 missing",
       "    check all 3 members: every endpoint is healthy, and all hold the same data",
       "  note: missing keys: /a/1",
       "  note: values that differ are kept, unless restore-overwrite is true: /a/2",
@@ -169,8 +169,9 @@ describe('the plan of restore-keys', () => {
     }))
     const made = planFor({ surveys })
     expect(planLines(made).length).toBeLessThan(25)
-    expect(planLines(made)).toContain('  + restore keys: 491 missing below 491 more prefixes')
+    expect(planLines(made)).toContain('  + restore keys below 491 more prefixes: 491 missing')
     expect(made).toMatchObject({ warnings: [mentioning('/0/', 'and 480 more')] })
+    expect(made).toMatchObject({ stages: [{ items: { length: 500 } }, {}] })
     const other = planFor({ surveys: surveys.with(999, { ...surveys[999]!, sha256: 'cc' }) })
     expect(planDigest(other, asked())).not.toBe(planDigest(made, asked()))
   })

@@ -91,6 +91,7 @@ export const planKeys = (desired: Desired, observed: Observed, surveyed: KeysSur
       snapshot: snapshot.sha256,
       keys: sha256,
       reason,
+      ...(line.length > 1 && { among: line.length }),
     }))
   })
   const leftOut = leasedKeys(surveys)
@@ -178,8 +179,7 @@ const inLines = (surveys: readonly PrefixSurvey[]): readonly (readonly PrefixSur
 
 const reasonFor = (line: readonly PrefixSurvey[], overwrite: boolean): string => {
   const total = (state: KeyState): number => line.reduce((sum, survey) => sum + survey[state].count, 0)
-  const where = line.length === 1 ? showPrefix(line[0]!.prefix) : `${line.length} more prefixes`
-  return `${total('missing')} missing${overwrite ? `, ${total('different')} with another value` : ''} below ${where}`
+  return `${total('missing')} missing${overwrite ? `, ${total('different')} with another value` : ''}`
 }
 
 /** Returns lists of the keys that are in a state. */

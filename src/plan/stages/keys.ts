@@ -1,3 +1,4 @@
+import { showPrefix } from '../../cluster/keys.js'
 import type { Item } from '../stage.js'
 import type { StageRecord } from './record.js'
 
@@ -7,6 +8,8 @@ export interface KeysToWrite extends Item {
   /** The SHA-256 of the snapshot, and that of the keys' names and present revisions. */
   readonly snapshot: string
   readonly keys: string
+  /** The number of prefixes that share its line of the plan, and its reason; absent if it has its own. */
+  readonly among?: number
 }
 
 declare module '../stage.js' {
@@ -25,7 +28,11 @@ export const writeKeys: StageRecord<'write-keys'> = {
   kind: 'write-keys',
   description:
     'Writes keys of a snapshot into the running cluster, each only if it has not changed since the plan.',
-  words: { mark: '+', action: 'restore keys' },
+  words: {
+    mark: '+',
+    action: ({ prefix, among }) =>
+      `restore keys below ${among ? `${among} more prefixes` : showPrefix(prefix)}`,
+  },
   writes: true,
   plan: ({ keysToWrite = [] }) => keysToWrite,
 }
