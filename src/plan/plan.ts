@@ -102,6 +102,8 @@ export interface StepPlan {
   readonly summary: string
   /** The cluster that is changed; absent if it is not known, or there is none yet. */
   readonly clusterId?: string
+  /** The value that `confirm` must have; absent if the operation needs none. */
+  readonly needsConfirm?: string
   /** Absent if no member is restarted. */
   readonly quorum?: QuorumPlan
   /** Absent if no version changes. */

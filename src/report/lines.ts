@@ -96,7 +96,7 @@ const uncheckedSnapshot = ({ snapshot }: Outcome): string =>
 /** Returns the sentence that says how to carry out a plan; empty if there is nothing to do. */
 const howToApply = ({ operation, plan }: Outcome): string =>
   isPlanned(operation) && plan?.kind === 'ready' && plan.stages.length > 0
-    ? ` Nothing was changed. Run ${operationAndMode(operation).operation} to do this.`
+    ? ` Nothing was changed. Run ${operationAndMode(operation).operation}${plan.needsConfirm ? ` with confirm: ${plan.needsConfirm}` : ''} to do this.`
     : ''
 
 /** Returns the result in a few words: "3 of 3 endpoints healthy, nothing was changed". */

@@ -1,5 +1,5 @@
 import { everyoneIn } from '../cluster/desired.js'
-import { OPERATIONS } from '../cluster/operations.js'
+import { type Operation, OPERATIONS } from '../cluster/operations.js'
 import { Failure, errorSentence } from '../failure.js'
 import { isHarmless } from '../host/harmless.js'
 import { holdLock } from '../host/lock.js'
@@ -28,20 +28,29 @@ export const withSessions = async <T>(run: Run, work: Work<T>): Promise<T> => {
     const opened = await openReachable(members, options)
     if (opened.failures.length === 0) return opened.sessions
     await closeAll(opened.sessions)
-    const isDeploy = run.inputs.desired.operation === 'deploy'
+    const advice = opened.sessions.length > 0 ? IF_HOST_IS_LOST[run.inputs.desired.operation] : undefined
     throw oneFailure(
-      isDeploy && opened.sessions.length > 0 ? opened.failures.map(withReplacementAdvice) : opened.failures,
+      opened.failures.map((failure) => withAdviceOnLoss(failure, advice)),
       members.length,
     )
   })
   return useAndClose(run, sessions, work)
 }
 
-/** Adds to the failure of an unreachable host how to replace its member, in case it is permanently lost. */
-const withReplacementAdvice = (failure: unknown): unknown =>
-  failure instanceof Failure && isUnreachable(failure)
+const LEAVE_OUT = 'leave it out of hosts and name its member in gone-members'
+
+/** How an operation that needs all hosts gets by without one. */
+const IF_HOST_IS_LOST: Partial<Record<Operation, string>> = {
+  deploy: 'replace or remove its member: see docs/members.md#replace-a-member',
+  restore: `${LEAVE_OUT}; if that leaves an even number of hosts, add a blank one or set allow-even-members`,
+  destroy: LEAVE_OUT,
+}
+
+/** Adds to the failure of an unreachable host what to do if it is permanently lost. */
+const withAdviceOnLoss = (failure: unknown, advice: string | undefined): unknown =>
+  advice && failure instanceof Failure && isUnreachable(failure)
     ? failure.withFacts({
-        next: `${failure.facts.next}; if that host is permanently lost, replace or remove its member: see docs/members.md#replace-a-member`,
+        next: `${failure.facts.next}; if that host is permanently lost, ${advice}`,
       })
     : failure
 
