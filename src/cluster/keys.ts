@@ -161,9 +161,9 @@ export interface KeySample {
 }
 
 /**
- * The state of a snapshot's key in the cluster. Two states are for keys that would be written but for a lease.
- * `leased`: it has one, here or there, and that was not allowed. `expired`: its lease has ended, so etcd
- * would have deleted it anyway.
+ * The state of a snapshot's key in the cluster. Two states are for keys that only a lease keeps from being
+ * written. `leased`: it has one, here or there, and that was not allowed. `expired`: its lease has ended, so
+ * etcd would have deleted it anyway.
  */
 export type KeyState = 'same' | 'missing' | 'different' | 'leased' | 'expired'
 

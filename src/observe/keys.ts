@@ -318,15 +318,17 @@ interface Tally extends Record<KeyState, KeySample> {
 }
 
 const newTally = (prefix: string): Tally => ({
-  ...{ same: NO_KEYS, missing: NO_KEYS, different: NO_KEYS, leased: NO_KEYS, expired: NO_KEYS },
-  ...{
-    prefix,
-    range: prefixRange(prefix),
-    added: 0,
-    bytes: 0,
-    writes: new Map(),
-    hash: createHash('sha256'),
-  },
+  prefix,
+  range: prefixRange(prefix),
+  same: NO_KEYS,
+  missing: NO_KEYS,
+  different: NO_KEYS,
+  leased: NO_KEYS,
+  expired: NO_KEYS,
+  added: 0,
+  bytes: 0,
+  writes: new Map(),
+  hash: createHash('sha256'),
 })
 
 /**
