@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import {
   chooseSnapshot,
+  refuseNeighbour,
   requireRecentSnapshot,
   type SnapshotWanted,
   storedSnapshot,
@@ -63,6 +64,25 @@ describe('chooseSnapshot', () => {
       - cluster c2 has 1 snapshot since 2026-01-03T00:00:00Z, the newest is etcd-c2-20260103T000000Z-rev99.db]
     `)
   })
+})
+
+describe('the snapshots of a cluster without data', () => {
+  it.each([
+    ['c1', FILES, NEW],
+    ['c2', FILES, OTHER],
+    ['c3', [OTHER], OTHER],
+  ])('are those of the destroyed cluster %s, if it has any', (destroyedId, files, chosen) =>
+    expect(chooseSnapshot(files, { from: LATEST, clusterId: '', destroyedId, dir })).toBe(chosen),
+  )
+
+  const own = { peerUrls: ['https://10.0.0.1:2382'], addresses: ['10.0.0.1', '10.0.1.1'] }
+  it.each([[['https://10.0.0.1:2380']], [['https://10.0.0.9:2380', 'https://10.0.1.1:2382']]])(
+    'are not those with members at %j',
+    (urls) => expect(() => refuseNeighbour(OTHER, urls, own)).toThrow('another one on these hosts'),
+  )
+  it.each([[['http://10.0.0.1:2382']], [['https://10.0.0.9:2380']], [[]]])('may have members at %j', (urls) =>
+    expect(() => refuseNeighbour(OTHER, urls, own)).not.toThrow(),
+  )
 })
 
 describe('requireRecentSnapshot', () => {

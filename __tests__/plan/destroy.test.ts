@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { MemberToDestroy } from '../../src/cluster/destroy.js'
+import type { MemberHome, MemberToDestroy } from '../../src/cluster/destroy.js'
 import type { DestroyAsked } from '../../src/cluster/snapshots.js'
-import { homeOf, planDestroy } from '../../src/plan/destroy.js'
+import { homeOf, planDestroy, sharersOf } from '../../src/plan/destroy.js'
 import type { Finding, Plan } from '../../src/plan/plan.js'
 import { planLines } from '../../src/report/lines.js'
 import { expectWording } from './findings.js'
@@ -41,6 +41,10 @@ const plan = (all: Change = {}, first: Change = {}, asked: Partial<DestroyAsked>
       isOurUnit: true,
       isActive: true,
       isEnabled: true,
+      isFenced: false,
+      wantedBy: [],
+      requiredBy: [],
+      sharers: [],
       hasOurFiles: false,
       data: ['/d/member'],
       setAside: [],
@@ -64,7 +68,10 @@ describe('the plan of destroy', () => {
     ['a half-destroyed cluster', plan({}, DESTROYED), 2],
     ['a script that was cut off', plan(DESTROYED, { hasOurFiles: true }), 1],
     ['a destroyed cluster', plan(DESTROYED), 0],
-    ['the same with remove-data', plan(DESTROYED, {}, { removeData: true }), 3],
+    ["another tool's unit that an earlier release only disabled", plan({ ...DESTROYED, unit: '/u' }), 3],
+    ['the same once it cannot start', plan({ ...DESTROYED, unit: '/u', isFenced: true }), 0],
+    ['data that a former unit names too', plan({ sharers: [{ owner: 'old.service', isInUse: false }] }), 3],
+    ['a destroyed cluster with remove-data', plan(DESTROYED, {}, { removeData: true }), 3],
     [
       'old data of another cluster',
       plan({ ...DESTROYED, setAside: ['/d/member.removed-c12-1'] }, {}, { removeData: true }),
@@ -85,6 +92,8 @@ describe('the plan of destroy', () => {
     ['destroy-unknown-id', plan({ clusterId: '' })],
     ['destroy-fixed-data', plan({}, { fixed: ['/d/member'] })],
     ['destroy-unlisted', plan(FOURTH)],
+    ['destroy-shared-data', plan({}, { sharers: [{ owner: 'main.service', isInUse: true }] })],
+    ['destroy-shared-data', plan({}, { unit: '', sharers: [{ owner: 'main.service', isInUse: false }] })],
   ] as const
   it.each(REFUSED)('is refused as %s (%#)', (kind, made) => expect(findingsIn(made)[0]?.kind).toBe(kind))
 
@@ -96,6 +105,24 @@ describe('the plan of destroy', () => {
     [['--data-dir=/d', '--wal-dir=/'], { kind: 'destroy-unknown-data' }],
     [['--data-dir=/d/${UNSET}'], { kind: 'destroy-unknown-data' }],
   ])('finds the directories of %j', (flags, expected) => expect(service(...flags)).toMatchObject(expected))
+
+  it('finds the other services with the same data, except destroyed ones', () => {
+    const etcd = (serviceName: string, dir: string, more = {}) => ({
+      owner: serviceName,
+      serviceName,
+      argv: ['etcd', `--data-dir=${dir}`],
+      ...more,
+    })
+    const on = { enabled: true }
+    const etcds = [etcd('etcd', '/d', on), etcd('a', '/d/', on), etcd('b', '/e', on), etcd('c', '/d')]
+    expect(sharersOf(service('--data-dir=/d') as MemberHome, etcds)).toEqual([{ owner: 'a', isInUse: true }])
+  })
+
+  it('names the confirm that it needs, and the units that want or require a member', () =>
+    expect(plan({}, { wantedBy: ['a.service'], requiredBy: ['b.service'] }, { confirm: '' })).toMatchObject({
+      needsConfirm: 'c1',
+      warnings: [expect.stringContaining('b.service'), expect.stringContaining('a.service')],
+    }))
 
   it('words its findings', () =>
     expectWording('destroy', [

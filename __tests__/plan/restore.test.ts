@@ -1,12 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import type { Desired } from '../../src/cluster/desired.js'
-import type { SnapshotContents } from '../../src/cluster/keys.js'
-import type { HostObserved } from '../../src/cluster/observed-host.js'
-import { type RestorePhase, type RestoreRecord, revisionBump } from '../../src/cluster/restore-record.js'
-import type { ChosenSnapshot } from '../../src/cluster/snapshots.js'
+import { type RestorePhase, revisionBump } from '../../src/cluster/restore-record.js'
 import { planDigest } from '../../src/plan/digest.js'
 import { makePlan } from '../../src/plan/make-plan.js'
-import type { Finding, Plan } from '../../src/plan/plan.js'
+import type { Finding } from '../../src/plan/plan.js'
 import { releaseFindings, restoreVersion, unchangeableFindings } from '../../src/plan/restore/hosts.js'
 import {
   committedRestore,
@@ -19,94 +15,27 @@ import {
 } from '../../src/plan/restore/old-cluster.js'
 import {
   formerState,
-  newRecord,
   planRestOfRestore,
   planRestore,
   preflightFindings,
   withRestoreTarget,
 } from '../../src/plan/restore/restore.js'
 import { expectWording } from './findings.js'
+import {
+  type Changes,
+  contents,
+  findingsIn,
+  holding,
+  interrupted,
+  kindsIn,
+  OLD_ID,
+  proven,
+  record,
+  scene,
+  shared,
+  snapshot,
+} from './restore-scenes.js'
 import * as w from './world.js'
-
-const OLD_ID = w.cluster.clusterId
-const snapshot: ChosenSnapshot = {
-  name: 'etcd.db',
-  member: '',
-  path: 'etcd.db',
-  sha256: 'ab',
-  size: 1024 ** 2,
-  hasHash: true,
-  minor: '3.6',
-  release: '3.6.9',
-  clusterId: OLD_ID,
-  revision: '40',
-  time: new Date(w.now.getTime() - 600_000).toISOString(),
-}
-const contents: SnapshotContents = {
-  revision: '40',
-  compactRevision: '0',
-  keys: 7,
-  hash: '1',
-  sizeBytes: 4096,
-  sizeInUseBytes: 4096,
-  release: '3.6',
-  alarms: [],
-  authEnabled: false,
-  leases: 0,
-  members: w.cluster.members,
-}
-const proven = { snapshot, contents, outsiders: [], loss: [] }
-
-const holding = (clusterId: string) => w.but(w.runningHost, { dataOf: { clusterId, memberId: 'a1' } })
-
-interface Changes {
-  readonly all?: typeof w.bareHost
-  readonly first?: Partial<HostObserved>
-  readonly desired?: Partial<Desired>
-  readonly confirm?: string
-  readonly records?: readonly (RestoreRecord | undefined)[]
-  readonly site?: { readonly fixed?: string[]; readonly closed?: string[] }
-}
-
-const scene = ({
-  all = holding(OLD_ID),
-  first = {},
-  desired,
-  confirm = OLD_ID,
-  records = [],
-  site,
-}: Changes = {}): RestoreScene => ({
-  desired: {
-    ...w.desired,
-    operation: 'restore',
-    certificates: { ...w.desired.certificates, issuerPem: w.testCa.certPem },
-    ...desired,
-  },
-  asked: { from: { kind: 'latest' }, confirm, gone: [], allowUnhashed: false, keys: [], overwrite: false },
-  from: 'latest',
-  observed: w.world(w.hostsOf(w.but(all, first), all, all)),
-  sites: w.names.map((member, index) => ({
-    member,
-    fixed: [],
-    closed: [],
-    leftBytes: 0,
-    ...site,
-    ...(records[index] && { record: records[index] }),
-  })),
-})
-
-const shared = newRecord(scene(), proven, 'token')
-const record = (phase: RestorePhase): RestoreRecord => ({
-  ...shared,
-  phase,
-  suffix: 'removed-1',
-  wasRunning: true,
-})
-const interrupted = (phases: readonly RestorePhase[], more: Changes = {}): RestoreScene =>
-  scene({ all: w.readyHost, records: phases.map(record), ...more })
-const findingsIn = (plan: Plan): readonly Finding[] => (plan.kind === 'blocked' ? plan.findings : [])
-const kindsIn = (plan: Plan): string =>
-  plan.kind === 'ready' ? plan.stages.map(({ kind }) => kind.replace('restore-', '')).join(' ') : plan.summary
 
 describe('the revision of a restore', () => {
   it.each([

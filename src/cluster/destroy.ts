@@ -19,6 +19,12 @@ export interface HomeState {
   readonly isOurUnit: boolean
   readonly isActive: boolean
   readonly isEnabled: boolean
+  /** True if the drop-in of an earlier `destroy` keeps it from starting. */
+  readonly isFenced: boolean
+  /** The units that start it when they start, except the targets of a boot. */
+  readonly wantedBy: readonly string[]
+  /** The units that systemd stops with it. */
+  readonly requiredBy: readonly string[]
   /** True if this action has drop-ins or notes for the service. */
   readonly hasOurFiles: boolean
   /** The paths of its data and its log, as far as they exist. */
@@ -40,4 +46,6 @@ export interface HomeState {
 export interface MemberToDestroy extends HomeState {
   readonly member: string
   readonly home: MemberHome
+  /** The other etcds of its host that have the same data directory. */
+  readonly sharers: readonly { readonly owner: string; readonly isInUse: boolean }[]
 }

@@ -1,4 +1,5 @@
 import type { AdoptedFile, Layout } from './desired.js'
+import type { HostHistory } from './history.js'
 import type { PathFact } from './member-setup.js'
 import type { EtcdProcess, FileRole, Places } from './places.js'
 import type { RaftMembersSeen } from './raft-members.js'
@@ -270,7 +271,7 @@ export interface AdoptedFact {
 }
 
 /** Everything known of one host, taken in one round trip. */
-export interface HostObserved {
+export interface HostObserved extends HostHistory {
   /** Name of the member that this host is to run. */
   readonly member: string
   /**
@@ -389,6 +390,8 @@ export interface HostObserved {
 
 /** An etcd that root has set up on a host, running or not. */
 export interface EtcdCandidate extends EtcdStart, Pick<Places, 'owner' | 'serviceName'> {
+  /** systemd, or the kubelet, starts it at the next boot; absent if that is unknown. */
+  readonly enabled?: boolean
   /** Absent if it is only known from its unit, manifest or container. */
   readonly running?: {
     readonly process: EtcdProcess

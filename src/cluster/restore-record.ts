@@ -19,6 +19,8 @@ export interface RestoreRecord {
   readonly clusterId: string
   /** The ID of the cluster that it replaces; empty if there was none. */
   readonly oldClusterId: string
+  /** The input `confirm`; absent in the records of earlier releases. */
+  readonly confirm?: string
   /** `restore-from` as JSON, or the digest of a file on the runner. */
   readonly from: string
   readonly snapshot: ChosenSnapshot
@@ -49,6 +51,10 @@ export interface RestoreSite {
   readonly closed: readonly string[]
   /** The size of new data that an interrupted run has left. It is deleted first. */
   readonly leftBytes: number
+  /** The time since its restored member was started, and whether the host got a backup of it later. */
+  readonly since?: { readonly ms: number; readonly hasBackup: boolean }
+  /** A revision that a destroyed cluster had reached, in decimal; absent or empty if none is known. */
+  readonly destroyedRevision?: string
 }
 
 /** Checks whether a host is in the middle of a restore, so that its service cannot start. */
@@ -74,6 +80,10 @@ export const revisionBump = ({
   const ahead = BigInt(oldRevision) - BigInt(revision)
   return String(((ahead > 0n ? ahead + UNSEEN_REVISIONS : 0n) / BUMP_STEP + 1n) * BUMP_STEP)
 }
+
+/** Returns the revision at which a restored cluster began, in decimal. */
+export const revisionAfter = (record: Pick<RestoreRecord, 'revision' | 'oldRevision'>): string =>
+  String(BigInt(record.revision) + BigInt(revisionBump(record)))
 
 /** Returns the highest of some decimal revisions, or an empty string if none is known. */
 export const highestKnown = (revisions: readonly (string | undefined)[]): string =>

@@ -7,6 +7,7 @@ import { STATE_DIR, UNIT_DIR } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { fileTimestamp } from '../time/format.js'
 import { fromBase64, linesIn } from './etcdctl.js'
+import { fieldOf, idIn, pastRevision } from './history.js'
 import { mustSucceed } from './refusal.js'
 import sh from './sh.json'
 
@@ -21,15 +22,8 @@ const homeArguments = ({ serviceName, dataDir, logDir }: MemberHome): readonly s
   logDir,
 ]
 
-/** Returns one text of a note in JSON; empty if the note is damaged. */
-const fieldOf = (note: string, name: keyof MemberHome | 'clusterId'): string => {
-  try {
-    const value = (JSON.parse(note) as Record<string, unknown>)[name]
-    return typeof value === 'string' ? value : ''
-  } catch {
-    return ''
-  }
-}
+/** `systemctl enable` makes these want a service. */
+const BOOT_TARGETS = ['multi-user.target', 'graphical.target', 'default.target']
 
 /** Returns the members that earlier runs have destroyed, as if they were stopped. Throws Failure. */
 export const findDestroyed = async (session: HostSession): Promise<readonly EtcdCandidate[]> => {
@@ -74,30 +68,37 @@ export const inspectHome = async (session: HostSession, home: MemberHome): Promi
   const coded = (name: string) =>
     lines.flatMap((line) => (line.startsWith(`${name}\t`) ? line.slice(name.length + 1) : []))
   const texts = (name: string) => coded(name).map(fromBase64)
-  const ids = texts('note').map((note) => fieldOf(note, 'clusterId'))
+  const units = (name: string) =>
+    [...new Set(texts(name).flatMap((text) => text.trim().split(' ')))]
+      .filter((unit) => unit !== '' && !BOOT_TARGETS.includes(unit))
+      .sort()
   return {
     unit: texts('unit')[0] ?? '',
     unitText: texts('unit-text')[0] ?? '',
     isActive: coded('active').length > 0,
     isEnabled: coded('enabled').length > 0,
+    isFenced: coded('fenced').length > 0,
+    wantedBy: units('wanted'),
+    requiredBy: units('required'),
     hasOurFiles: coded('ours').length > 0,
     data: texts('data'),
     setAside: texts('aside'),
     fixed: texts('fixed'),
-    notedClusterId: ids.find((id) => /^[0-9a-f]{1,16}$/.test(id)) ?? '',
+    notedClusterId: texts('note').flatMap((note) => idIn(note) || [])[0] ?? '',
     logHead: Buffer.from(coded('log')[0] ?? '', 'base64'),
     pages: lines.filter((line) => /^\d/.test(line)),
   }
 }
 
-/** Notes that a member is being destroyed, then disables and stops it. Throws Failure. */
+/** Notes a member with its revision for a later restore, then stops it for good. Throws Failure. */
 export const shutDownMember = async (
   session: HostSession,
   home: MemberHome,
   clusterId: string,
 ): Promise<void> => {
   const label = 'stop and disable the member'
-  const args = [...homeArguments(home), JSON.stringify({ ...home, clusterId })]
+  const revision = await pastRevision(session, { ...home, clusterId })
+  const args = [...homeArguments(home), JSON.stringify({ ...home, clusterId, revision })]
   mustSucceed(
     session,
     `cannot ${label}`,

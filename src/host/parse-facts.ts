@@ -15,6 +15,7 @@ import type {
 import { filePaths, type FileRole, STATE_DIR, unitName, unitPath, UNIT_DIR } from '../cluster/places.js'
 import { Failure } from '../failure.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
+import { historyOf } from './history.js'
 import { parseEtcds } from './parse-etcds.js'
 import { parseServiceState } from './service.js'
 
@@ -231,6 +232,7 @@ export const parseFacts = (input: FactsText): HostObserved => {
     ...(account === undefined ? {} : { account }),
     listeners: parseListeners(all('listener')),
     ...parseEtcds(all),
+    ...historyOf(layout.serviceName, all),
     bootstrapMarker: output.texts.get('marker'),
     ...(first('unconfirmed') === undefined ? {} : { unconfirmed: true }),
     ...(first('restoring') === undefined ? {} : { restoring: true as const }),

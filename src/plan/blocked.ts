@@ -1,8 +1,10 @@
 import type { CaStep, Desired } from '../cluster/desired.js'
 import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../cluster/divergence.js'
+import { destroyedOn, isRestoredFrom } from '../cluster/history.js'
 import type { Observed } from '../cluster/observed.js'
 import { type Operation, operationWord } from '../cluster/operations.js'
 import { Failure, kindsOf } from '../failure.js'
+import { visibleLine } from '../text.js'
 import type { Evidence } from './evidence.js'
 import {
   type ReadyPlan,
@@ -124,14 +126,19 @@ export const refusalOfDivergence = ({ cluster }: Observed): Plan | undefined =>
 /** Refuses the run if a cluster answers that is not the one in `expect-cluster-id`. */
 export const refusalOfOtherCluster = (
   { health }: Pick<Desired, 'health'>,
-  { cluster }: Pick<Observed, 'cluster'>,
+  { cluster, hosts = [] }: Pick<Observed, 'cluster'> & Partial<Pick<Observed, 'hosts'>>,
 ): Plan | undefined => {
   const found = cluster?.clusterId
   if (found === undefined || health.expectClusterId === '' || found === health.expectClusterId)
     return undefined
   const problem = `${found || 'unknown'}, expected ${health.expectClusterId}`
-  const next = 'check hosts, or correct expect-cluster-id'
-  return blocked('the hosts belong to another cluster than the expected one', {
+  const [summary, next] = isRestoredFrom(hosts, found, health.expectClusterId)
+    ? ['a restore has given the expected cluster a new ID', `set expect-cluster-id to ${found}`]
+    : [
+        'the hosts belong to another cluster than the expected one',
+        'check hosts, or correct expect-cluster-id',
+      ]
+  return blocked(summary, {
     findings: [{ kind: 'unexpected-cluster', about: { kind: 'cluster-id' }, problem, next }],
   })
 }
@@ -170,10 +177,15 @@ export const refusalOfClusterState = (
       'set cluster-state to auto to bootstrap, or check hosts',
     )
   }
-  return health.expectClusterId !== '' && observed.cluster === undefined
+  if (health.expectClusterId === '' || observed.cluster !== undefined) return undefined
+  const destroyed = destroyedOn(observed.hosts)
+  return destroyed?.clusterId === health.expectClusterId
     ? refuse(
+        `expect-cluster-id names cluster ${destroyed.clusterId}, which was destroyed`,
+        `run operation restore to bring it back, or leave expect-cluster-id out to bootstrap an empty cluster; unless it was deleted, its last data is in ${visibleLine(destroyed.dataDir)}/member.removed-${destroyed.clusterId}-*`,
+      )
+    : refuse(
         `expect-cluster-id names cluster ${health.expectClusterId}, but ${there}`,
         'leave expect-cluster-id out to bootstrap, or check hosts',
       )
-    : undefined
 }

@@ -1,8 +1,10 @@
 import { type Desired, describeCluster } from '../cluster/desired.js'
+import { destroyedOn } from '../cluster/history.js'
 import type { Member } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import { metricsPorts } from '../etcd/flags.js'
+import { visibleLine } from '../text.js'
 import { blocked } from './blocked.js'
 import { checkHost } from './checks.js'
 import { releaseDifferences, differencesOf } from './differences.js'
@@ -94,11 +96,14 @@ export const reachabilityFindings = (members: readonly Member[], { links }: Obse
   })
 
 /** Reports ports that the member needs and another process has. */
-const portFindings = ({ etcd }: Desired, { listeners, service }: HostObserved): readonly HostFinding[] => {
+export const portFindings = (
+  { etcd, layout }: Desired,
+  { listeners, service }: HostObserved,
+): readonly HostFinding[] => {
   const ports = [
     { port: etcd.clientPort, next: 'choose another client-port, or another host' },
     { port: etcd.peerPort, next: 'choose another peer-port, or another host' },
-    ...metricsPorts(etcd).map((port, index) => ({
+    ...(layout.adopted && service.unit ? [] : metricsPorts(etcd)).map((port, index) => ({
       port,
       next:
         index === 0
@@ -157,6 +162,7 @@ export const planBootstrap = (
     ...desired.members.flatMap((member) => storageNotes(hostOf(observed, member), desired.layout)),
     ...remarks.notes,
     ...otherEtcdNotes(desired, observed),
+    ...destroyedNotes(observed),
   ]
   const warnings = [...remarks.warnings, ...observed.hosts.flatMap((host) => riskWarnings(desired, host))]
   return {
@@ -177,6 +183,15 @@ export const planBootstrap = (
     ...(notes.length === 0 ? {} : { notes }),
     ...(warnings.length === 0 ? {} : { warnings }),
   }
+}
+
+const destroyedNotes = ({ hosts }: Observed): readonly string[] => {
+  const destroyed = destroyedOn(hosts)
+  return destroyed
+    ? [
+        `cluster ${destroyed.clusterId}, with its data in ${visibleLine(destroyed.dataDir)}, was destroyed on these hosts: the new one is empty and has none of its settings, whereas operation restore brings it back`,
+      ]
+    : []
 }
 
 /**

@@ -13,6 +13,7 @@ import { isNearQuota } from '../cluster/sizes.js'
 import { databaseQuota } from '../etcd/flags.js'
 import { archOfMachine } from '../etcd/release.js'
 import { formatDuration } from '../time/format.js'
+import { settingsCheck } from './environment.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding } from './plan.js'
 import {
   type Check,
@@ -326,6 +327,7 @@ export const CHECKS: readonly Check[] = [
   accountCheck,
   privatePathsCheck,
   spaceCheck,
+  settingsCheck,
 ]
 
 /** Runs the checks that apply to the planned work on a host, and returns their findings. */

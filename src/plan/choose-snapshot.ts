@@ -1,4 +1,5 @@
 /** Decides which stored snapshot `restore-from` means, and whether the newest one is recent enough. */
+import { bareHost } from '../cluster/member.js'
 import { ageAt, type RestoreFrom, type SnapshotListed, type StoredSnapshot } from '../cluster/snapshots.js'
 import { hasDigestBySize } from '../etcd/snapshot-file.js'
 import { Failure } from '../failure.js'
@@ -52,6 +53,8 @@ export interface SnapshotWanted {
   readonly from: Exclude<RestoreFrom, { kind: 'file' }>
   /** The cluster whose snapshots `latest` and a time mean; empty if neither inputs nor hosts name one. */
   readonly clusterId: string
+  /** The cluster that was destroyed on the hosts, which is meant if it has snapshots and no other is named. */
+  readonly destroyedId?: string | undefined
   readonly dir: string
 }
 
@@ -61,9 +64,10 @@ export interface SnapshotWanted {
  */
 export const chooseSnapshot = (
   files: readonly StoredSnapshot[],
-  { from, clusterId, dir }: SnapshotWanted,
+  { from, clusterId: named, destroyedId, dir }: SnapshotWanted,
 ): StoredSnapshot => {
   const snapshots = newestFirst(files)
+  const clusterId = named || (snapshots.find((one) => one.clusterId === destroyedId)?.clusterId ?? '')
   const refuse = (why: string): never => {
     const next =
       snapshots.length === 0
@@ -89,6 +93,27 @@ export const chooseSnapshot = (
     own.find(({ time }) => from.kind === 'latest' || time <= from.time) ??
     refuse(`no host has a snapshot${clusterId && ` of cluster ${clusterId}`}${limit} in ${dir}`)
   )
+}
+
+/**
+ * Throws Failure if a snapshot is that of another cluster on the same hosts, which share `snapshot-dir`.
+ * `inSnapshot` has the peer URLs of its members, and `own` those of the members that are to be restored.
+ */
+export const refuseNeighbour = (
+  { name, clusterId }: Pick<StoredSnapshot, 'name' | 'clusterId'>,
+  inSnapshot: readonly string[],
+  own: { readonly peerUrls: readonly string[]; readonly addresses: readonly string[] },
+): void => {
+  const parse = (urls: readonly string[]) =>
+    urls.filter((url) => URL.canParse(url)).map((url) => new URL(url))
+  const [theirs, ours] = [parse(inSnapshot), parse(own.peerUrls)]
+  const beside = theirs.find(({ hostname }) => own.addresses.includes(bareHost(hostname)))
+  if (beside === undefined || theirs.some(({ host }) => ours.some((url) => url.host === host))) return
+  throw new Failure({
+    what: 'cannot choose a snapshot',
+    why: `${name} is of cluster ${clusterId}, which is another one on these hosts: its member was at ${beside.origin}`,
+    next: 'check service-name, peer-port and snapshot-dir; to restore that snapshot here anyway, set restore-from to its name',
+  })
 }
 
 /** A snapshot from further in the future was named by a wrong clock, and would hide that backups stopped. */

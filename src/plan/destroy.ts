@@ -56,6 +56,16 @@ export const homeOf = (member: string, etcd: EtcdCandidate): MemberHome | Findin
   return { serviceName, dataDir, logDir, peerUrls, clientUrls }
 }
 
+/** Returns the other etcds of a host that have a member's data directory. Destroyed ones have no claim. */
+export const sharersOf = (home: MemberHome, etcds: readonly EtcdCandidate[]): MemberToDestroy['sharers'] =>
+  etcds
+    .filter(
+      ({ serviceName, running, enabled }) =>
+        serviceName !== home.serviceName && (running ?? enabled) !== undefined,
+    )
+    .filter((etcd) => (etcd.running?.dataDir ?? startSettings(etcd)?.path('data-dir')) === home.dataDir)
+    .map(({ owner, running, enabled }) => ({ owner, isInUse: running !== undefined || enabled === true }))
+
 /** Plans what is left to do for the members that were found. */
 export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[]): Plan => {
   const { confirm = '', removeData = false } = desired.destroy ?? {}
@@ -73,7 +83,10 @@ export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[])
   const act = removeData ? ('delete' as const) : ('set-aside' as const)
   const destructions = found.flatMap(({ member, home, isOurUnit, ...state }) => {
     const paths = [...state.data, ...state.setAside.filter(isDeleted)]
-    const isLeft = paths.length > 0 || isOurUnit || state.isActive || state.isEnabled || state.hasOurFiles
+    // Earlier releases only disabled the unit of another tool.
+    const canStart = state.unit !== '' && state.notedClusterId !== '' && !state.isFenced
+    const isLeft =
+      paths.length > 0 || isOurUnit || canStart || state.isActive || state.isEnabled || state.hasOurFiles
     return isLeft ? { member, home, act, isOurUnit, reason: listPaths(paths) || 'no data is left' } : []
   })
   const fate = removeData ? 'delete the data permanently' : 'set the data aside'
@@ -85,7 +98,8 @@ export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[])
         ? 'there is nothing to destroy'
         : `destroy ${clusterNamed(clusterId)}: stop ${count(destructions.length, 'member')}, and ${fate}`,
     units: [],
-    ...(clusterId !== '' && { clusterId }),
+    ...(clusterId !== '' && { clusterId, needsConfirm: clusterId }),
+    warnings: destructions.length === 0 ? [] : found.flatMap(dependentWarnings),
     notes: [
       ...(destructions.length === 0 ? [] : generalNotes(clusterId, confirm)),
       ...desired.members.flatMap(({ name }) =>
@@ -115,6 +129,16 @@ const memberFindings = (one: MemberToDestroy, clusterId: string): readonly Findi
     problem: `${visibleLine(path)} cannot be renamed: it is a link or a mount point, is read-only, or another user controls the path to it`,
     next: 'correct that, or stop the member and remove its data manually',
   }))
+  // A new layout leaves the old unit disabled. Without a unit of its own, a member has no claim to the data.
+  const sharer = one.sharers.find(({ isInUse }) => isInUse || one.unit === '')
+  if (sharer && one.data.length > 0) {
+    findings.push({
+      kind: 'destroy-shared-data',
+      about,
+      problem: `${visibleLine(one.home.dataDir)} is the data directory of ${visibleLine(sharer.owner)} too`,
+      next: 'if that is the cluster you mean, set service-name to its name; if both run the same member, stop and disable one of them',
+    })
+  }
   if (one.clusterId !== '' && one.clusterId !== clusterId) {
     const problem = `has data of cluster ${one.clusterId}, not of cluster ${clusterId}`
     findings.push({ kind: 'destroy-mixed', about, problem, next: 'destroy each cluster in a run of its own' })
@@ -157,6 +181,15 @@ const unlistedMembers = (
     }))
 }
 
+const dependentWarnings = ({ member, home, wantedBy, requiredBy }: MemberToDestroy): readonly string[] => {
+  const warn = (units: readonly string[], text: string) =>
+    units.map((unit) => `${member}: ${visibleLine(unit)} ${text}`)
+  return [
+    ...warn(requiredBy, `depends on ${home.serviceName}.service, and is stopped with it`),
+    ...warn(wantedBy, `wants ${home.serviceName}.service, and will not be able to start it`),
+  ]
+}
+
 const generalNotes = (clusterId: string, confirm: string): readonly string[] => [
   'snapshots, certificates, releases and the service user stay on the hosts',
   ...(confirm !== ''
@@ -179,6 +212,7 @@ const hostNotes = (
     ...(one.unit !== '' && !one.isOurUnit
       ? [
           `${one.unit} belongs to another tool and stays; remove it before deploy bootstraps a new cluster there`,
+          `the drop-in etcd-deploy-destroyed.conf keeps ${one.home.serviceName}.service from starting; restore and deploy remove it, but another tool does not`,
         ]
       : []),
   ]

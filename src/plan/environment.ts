@@ -14,10 +14,10 @@ import {
 } from '../etcd/environment.js'
 import { whyVariableIgnored } from '../etcd/judge-flag.js'
 import { parseExecStart } from '../etcd/parse-unit.js'
-import { configFileOf, effectiveSetting, unitSettings } from '../etcd/settings.js'
+import { configFileOf, effectiveSetting, type Sources, unitSettings } from '../etcd/settings.js'
 import { readCertificate } from '../pki/certificate.js'
 import { hostOf } from './evidence.js'
-import type { HostFinding } from './space.js'
+import type { Check, HostFinding } from './space.js'
 import { flagChanges, ONLY_AT_BOOTSTRAP, wantedUnit } from './unit-differs.js'
 
 /** The settings from outside its unit that a member gets at its next start. */
@@ -43,11 +43,14 @@ export const nextStartOf = (
   return {
     variables: givenVariables(environment, { without: unit, unset }),
     replaced: dropInCommand(environment),
-    missing: environment.given
-      .filter(({ kind, by }) => kind === 'missing' && by !== unit)
-      .map(({ file = '', by = '', line = 0 }) => ({ path: file, source: `${by}, line ${line}` })),
+    missing: missingFiles(environment.given.filter(({ by }) => by !== unit)),
   }
 }
+
+const missingFiles = (rows: EnvironmentFact['given']): NextStart['missing'] =>
+  rows
+    .filter(({ kind }) => kind === 'missing')
+    .map(({ file = '', by = '', line = 0 }) => ({ path: file, source: `${by}, line ${line}` }))
 
 /** Returns the names of the flags that the member's unit will have, without dashes. */
 export const wantedFlags = (desired: Desired, member: Member): readonly string[] =>
@@ -88,6 +91,7 @@ export const environmentFindings = (
     ...conflictFindings(start, wantedFlags(desired, member)),
     ...dropInCommandFindings(start, wantedUnit(desired, member), host),
     ...missingFileFindings(start),
+    ...forceFlagIn({ argv: start.replaced?.argv ?? [], variables: start.variables }),
     ...droppedVariableFindings(desired, host, start),
   ]
 }
@@ -96,7 +100,10 @@ export const environmentFindings = (
 export const forceFlagFindings = (desired: Desired, host: HostObserved): readonly HostFinding[] => {
   const start = host.adopted ? undefined : nextStartOf(desired, host)
   // A drop-in may start another command than the unit.
-  const settings = start?.replaced ? { ...start, argv: start.replaced.argv } : unitSettings(host)
+  return forceFlagIn(start?.replaced ? { ...start, argv: start.replaced.argv } : unitSettings(host))
+}
+
+const forceFlagIn = (settings: Sources | undefined): readonly HostFinding[] => {
   const { value = '', source } =
     settings === undefined ? { source: '' } : effectiveSetting('force-new-cluster', settings)
   return /^(?:1|t|true)$/i.test(value)
@@ -108,6 +115,16 @@ export const forceFlagFindings = (desired: Desired, host: HostObserved): readonl
         },
       ]
     : []
+}
+
+/** Checks the settings of a member that is started with the unit that it has, whoever wrote that. */
+export const settingsCheck: Check = {
+  name: 'settings of the next start',
+  stops: ['start'],
+  find: ({ desired, host }) => [
+    ...forceFlagFindings(desired, host),
+    ...missingFileFindings({ missing: missingFiles(host.environment?.given ?? []) }),
+  ],
 }
 
 const RELOAD = 'then run systemctl daemon-reload'
@@ -169,7 +186,7 @@ const dropInCommandFindings = (
 }
 
 /** Reports required environment files that do not exist. */
-const missingFileFindings = ({ missing: files }: NextStart): readonly HostFinding[] =>
+const missingFileFindings = ({ missing: files }: Pick<NextStart, 'missing'>): readonly HostFinding[] =>
   files.map(({ path, source }) => ({
     kind: 'environment-file-missing',
     problem: `there is no ${path}, which ${source} names as EnvironmentFile=, and systemd does not start a service without it`,

@@ -8,13 +8,13 @@ import { blocked, refusalOfOtherCluster } from './blocked.js'
 import { identityFindings, foreignDataFindings } from './change/identity.js'
 import { isCutOff } from './change/links.js'
 import { checkHost, restartFindings } from './checks.js'
-import { forceFlagFindings } from './environment.js'
 import { hostOf } from './evidence.js'
 import { type Survivors, hasDataForQuorum, findSurvivors } from './lost-quorum.js'
 import { unprovenFindings } from './members/adopted.js'
 import { membershipChange, surplusFinding } from './members/seats.js'
 import { hasPeerUrl, listedAt, membershipDifferences } from './membership.js'
 import { conflictsWithMember, runningOthers } from './other-etcds.js'
+import { otherServiceFindings } from './other-services.js'
 import { aboutMembers, type Finding, type Plan } from './plan.js'
 import type { HostFinding } from './space.js'
 import { NO_WORK } from './stages/facts.js'
@@ -121,7 +121,9 @@ export const startFindings = (
   host: HostObserved,
 ): readonly HostFinding[] => {
   const desired = withPresentLayout(asked, host)
-  const missing = missingFileFindings(desired, host)
+  // Without a unit, the data that was found may be that of another service.
+  const taken = host.service.loadState === 'not-found' ? otherServiceFindings(desired, member, host) : []
+  const missing = taken.length > 0 ? taken : missingFileFindings(desired, host)
   return missing.length > 0
     ? missing
     : [
@@ -129,7 +131,6 @@ export const startFindings = (
           ? adoptedDataFindings(desired, host)
           : identityFindings(desired, member, host, true)),
         ...checkHost({ desired, observed, host, works: new Set(['start'] as const) }),
-        ...forceFlagFindings(desired, host),
       ]
 }
 

@@ -1,6 +1,6 @@
 /** `destroy` and `plan-destroy`. They need only hosts and a login, and no member has to answer. */
 import { carryOut } from '../apply/carry-out.js'
-import type { MemberHome, MemberToDestroy } from '../cluster/destroy.js'
+import type { MemberToDestroy } from '../cluster/destroy.js'
 import { knownMembers } from '../etcd/database.js'
 import { startSettings } from '../etcd/found-start.js'
 import { isOurUnit } from '../etcd/unit.js'
@@ -8,7 +8,14 @@ import { walIdentity } from '../etcd/wal.js'
 import { findDestroyed, inspectHome } from '../host/destroy.js'
 import { findEtcds } from '../host/find-etcds.js'
 import { blocked, stateBefore } from '../plan/blocked.js'
-import { CANNOT_DESTROY, homeOf, NOTHING_OBSERVED, planDestroy, withDestroyed } from '../plan/destroy.js'
+import {
+  CANNOT_DESTROY,
+  homeOf,
+  NOTHING_OBSERVED,
+  planDestroy,
+  sharersOf,
+  withDestroyed,
+} from '../plan/destroy.js'
 import { chooseCluster } from '../plan/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { createApplyContext } from './context.js'
@@ -17,9 +24,8 @@ import { type Run, runFor } from './run.js'
 import { withLocks, withSessions } from './sessions.js'
 import { showPlan } from './show-plan.js'
 
-interface FoundHome {
+interface FoundHome extends Pick<MemberToDestroy, 'home' | 'sharers'> {
   readonly session: HostSession
-  readonly home: MemberHome
 }
 
 /** Shows what is left of the cluster and, unless this is a plan, destroys it. Throws Failure. */
@@ -49,11 +55,13 @@ const findHomes = async (run: Run, sessions: readonly HostSession[]): Promise<re
   if (choice.kind !== 'found') throw refusal(choice.facts)
   const found = sessions.flatMap((session, index) => {
     const etcd = choice.etcds[index]
-    return etcd ? { session, home: homeOf(session.member, etcd) } : []
+    return etcd ? { session, home: homeOf(session.member, etcd), etcds: hosts[index]!.etcds } : []
   })
   const findings = found.flatMap(({ home }) => ('problem' in home ? home : []))
   if (findings.length > 0) await showPlan(run, NOTHING_OBSERVED, blocked(CANNOT_DESTROY, { findings }))
-  const homes = found.flatMap(({ session, home }) => ('problem' in home ? [] : { session, home }))
+  const homes = found.flatMap(({ session, home, etcds }) =>
+    'problem' in home ? [] : { session, home, sharers: sharersOf(home, etcds) },
+  )
   for (const { session, home } of homes)
     if ((givenPlaces.dataDir ?? home.dataDir) !== home.dataDir)
       run.ci.warning(`${session.member}: data-dir is not used, because its service has ${home.dataDir}`)
@@ -75,7 +83,7 @@ const withServicesLocked = (
   return withLocks(named, sessions, () => withServicesLocked(run, others, work))
 }
 
-const lookAtHome = async ({ session, home }: FoundHome): Promise<MemberToDestroy> => {
+const lookAtHome = async ({ session, home, sharers }: FoundHome): Promise<MemberToDestroy> => {
   const { unitText, logHead, pages, ...state } = await inspectHome(session, home)
   const { clusterId = '', memberId = '' } = walIdentity(logHead) ?? {}
   const { members } = knownMembers(pages, memberId)
@@ -83,6 +91,7 @@ const lookAtHome = async ({ session, home }: FoundHome): Promise<MemberToDestroy
     ...state,
     member: session.member,
     home,
+    sharers,
     isOurUnit: isOurUnit(unitText),
     clusterId,
     memberId,

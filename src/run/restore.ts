@@ -5,10 +5,19 @@ import { withState } from '../apply/context.js'
 import { type RestoreSource, type RestoreWork, withinAll } from '../apply/restore-work.js'
 import { putBack } from '../apply/stages/restore.js'
 import { type Desired, layoutOf } from '../cluster/desired.js'
+import { destroyedOn } from '../cluster/history.js'
 import { lossLines } from '../cluster/keys.js'
-import { FINISH_RESTORE, isUnfinished, lostRevisions, type RestoreRecord } from '../cluster/restore-record.js'
+import {
+  FINISH_RESTORE,
+  isUnfinished,
+  lostRevisions,
+  type RestoreRecord,
+  type RestoreSite,
+  revisionBump,
+} from '../cluster/restore-record.js'
 import { atCurrentAddress } from '../etcd/settings.js'
 import { Failure } from '../failure.js'
+import { pastRevision, sinceRestore } from '../host/history.js'
 import { readRestoreSite } from '../host/restore.js'
 import { withScratchFolder } from '../host/scratch-member.js'
 import { etcdctlAccess } from '../observe/cluster.js'
@@ -19,8 +28,9 @@ import { issueForRequest, requestFor } from '../pki/issue.js'
 import { createCa } from '../pki/new-ca.js'
 import { blockedFailure, checkExpected, stateBefore } from '../plan/blocked.js'
 import { hostOf } from '../plan/evidence.js'
+import { etcdsOn } from '../plan/own/neighbours.js'
 import type { Finding, Plan, ReadyPlan } from '../plan/plan.js'
-import { restoreVersion, unchangeableFindings } from '../plan/restore/hosts.js'
+import { ownershipFindings, restoreVersion, unchangeableFindings } from '../plan/restore/hosts.js'
 import {
   asksFor,
   begunRestore,
@@ -53,7 +63,12 @@ import { type Look, withCluster } from './look.js'
 import { issueClientCertificates, signAhead } from './materials.js'
 import { type Run, runFor } from './run.js'
 import { type ScratchMember, withScratchMember } from './scratch.js'
-import { type ChooseSource, prepareSource, type SnapshotSource } from './snapshot-source.js'
+import {
+  type ChooseSource,
+  prepareSource,
+  type SnapshotSource,
+  type SourceContext,
+} from './snapshot-source.js'
 import { finalChecks } from './verdict-end.js'
 
 type Scene = Look & RestoreScene
@@ -79,10 +94,24 @@ const readScene = async (look: Look): Promise<Scene> => {
   const from = progress.restored?.snapshot.sha256 ?? JSON.stringify(asked.from)
   const scene = { ...look, desired, asked, from, sites: [] }
   mustHaveNone(scene, unchangeableFindings(scene))
-  const sites = look.sessions.map((session) =>
-    readRestoreSite({ session, layout: layoutOf(desired, { name: session.member }) }),
-  )
-  return { ...scene, sites: await Promise.all(sites) }
+  return { ...scene, sites: await Promise.all(look.sessions.map((session) => readSite(scene, session))) }
+}
+
+const readSite = async ({ desired, observed }: Scene, session: HostSession): Promise<RestoreSite> => {
+  const member = { name: session.member }
+  const layout = layoutOf(desired, member)
+  const { destroyed, restored } = hostOf(observed, member)
+  const [site, since, destroyedRevision] = await Promise.all([
+    readRestoreSite({ session, layout }),
+    restored &&
+      sinceRestore(session, {
+        ...restored,
+        serviceName: layout.serviceName,
+        snapshotDir: desired.snapshot.dir,
+      }),
+    destroyed && pastRevision(session, destroyed),
+  ])
+  return { ...site, ...(since && { since }), ...(destroyedRevision && { destroyedRevision }) }
 }
 
 const unchangedState = ({ sites }: Scene): string =>
@@ -130,10 +159,11 @@ const continueRestore = async (scene: Scene, record: RestoreRecord): Promise<voi
 /** Plans and carries out a restore from its start, also after one that was interrupted before its commit. */
 const beginRestore = async (seen: Scene, choose: ChooseSource): Promise<void> => {
   const { run, sessions } = seen
+  mustHaveNone(seen, ownershipFindings(seen))
   mustHaveNone(seen, identityFindings(seen))
   const begun = begunRestore(seen)
   const pinned = begun && asksFor(seen, begun) ? begun.snapshot : undefined
-  const source = await choose(sessions, { clusterId: oldClusterId(seen), pinned })
+  const source = await choose(sessions, { ...sourceContext(seen), pinned })
   const token = randomBytes(16).toString('hex')
   const scene = withRestoreTarget(seen, { version: restoreVersion(seen, source.snapshot), token })
   mustHaveNone(scene, preflightFindings(scene, source.snapshot, run.startedAt))
@@ -156,6 +186,19 @@ const beginRestore = async (seen: Scene, choose: ChooseSource): Promise<void> =>
       source: await sourceForStages(scene, { ...source, ...proven }, copies),
     })
   })
+}
+
+const sourceContext = (scene: Scene): SourceContext => {
+  const [{ members }, { hosts }] = [scene.desired, scene.observed]
+  const addresses = [
+    ...members.map(({ address }) => address),
+    ...hosts.flatMap(etcdsOn).flatMap((etcd) => etcd.addresses),
+  ]
+  return {
+    clusterId: oldClusterId(scene),
+    destroyedId: destroyedOn(hosts)?.clusterId,
+    own: { peerUrls: members.map(({ peerUrl }) => peerUrl), addresses },
+  }
 }
 
 const isSameRestore = (...records: readonly SharedRecord[]): boolean =>
@@ -183,10 +226,12 @@ const proveSnapshot = async (
   const programs = needsRelease(first)
     ? { machine: first.host.machine, version: desired.release.version }
     : 'installed'
+  // etcdutl opens some files whose revision it cannot raise.
+  const bump = revisionBump({ revision: '0', oldRevision: '' })
   return withScratchMember(
     run,
     copy.session,
-    { path: copy.path, programs, skipHash: !snapshot.hasHash },
+    { path: copy.path, programs, bump, skipHash: !snapshot.hasHash },
     async (scratch) => {
       const { contents } = scratch
       const probes = outsiders(scene, contents.members).map(async (row) => ({
@@ -197,7 +242,7 @@ const proveSnapshot = async (
         snapshot,
         contents,
         outsiders: await Promise.all(probes),
-        loss: await compareKeys(scene, scratch),
+        ...(await compareKeys(scene, scratch)),
       }
     },
   )
@@ -207,16 +252,16 @@ const proveSnapshot = async (
 const compareKeys = async (
   { run, desired, observed, sessions }: Scene,
   scratch: ScratchMember,
-): Promise<readonly string[]> => {
+): Promise<Pick<ProvenSnapshot, 'loss' | 'goneKeys'>> => {
   const member = desired.members.find((one) => hostOf(observed, one).service.activeState === 'active')
-  if (member === undefined) return []
+  if (member === undefined) return { loss: [] }
   const { clientUrl } = atCurrentAddress(member, hostOf(observed, member))
   const loss = await lossAgainst(
     scratch,
     sessions[desired.members.indexOf(member)]!,
     etcdctlAccess(desired, clientUrl),
   )
-  if (!loss.ok) return [`its keys could not be compared with those of the cluster: ${loss.reason}`]
+  if (!loss.ok) return { loss: [`its keys could not be compared with those of the cluster: ${loss.reason}`] }
   const differences = loss.value.prefixes.map(({ prefix, gone, older, back }) => ({
     prefix,
     onlyInCluster: gone,
@@ -224,7 +269,7 @@ const compareKeys = async (
     onlyInSnapshot: back,
   }))
   run.progress.restored &&= { ...run.progress.restored, differences }
-  return lossLines(loss.value)
+  return { loss: lossLines(loss.value), goneKeys: loss.value.gone }
 }
 
 const sourceForStages = async (

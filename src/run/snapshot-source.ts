@@ -7,9 +7,10 @@ import {
   type RestoreAsked,
   type SnapshotFileFacts,
 } from '../cluster/snapshots.js'
+import { knownMembers } from '../etcd/database.js'
 import { ANOTHER_COPY, fileProblem, minorOfDatabase } from '../etcd/snapshot-file.js'
 import { inspectSnapshot, readStoredSnapshot, type SnapshotSource } from '../host/stored-snapshots.js'
-import { chooseSnapshot, factsInName, type SnapshotWanted } from '../plan/choose-snapshot.js'
+import { chooseSnapshot, factsInName, refuseNeighbour, type SnapshotWanted } from '../plan/choose-snapshot.js'
 import { describeChosen } from '../report/snapshots.js'
 import { findSnapshotFile, openSnapshotFile, unusableFile } from '../runner/snapshot-file.js'
 import type { HostSession } from '../ssh/port.js'
@@ -23,6 +24,10 @@ export type { SnapshotSource }
 export interface SourceContext {
   /** The cluster that is on the hosts now; empty if there is none. */
   readonly clusterId: string
+  /** The cluster that was destroyed on the hosts; absent if none was. */
+  readonly destroyedId?: string | undefined
+  /** The peer URLs of the members, and all known addresses of their hosts. Only a whole restore needs them. */
+  readonly own?: Parameters<typeof refuseNeighbour>[2]
   /** The snapshot that an earlier run of the same restore chose. */
   readonly pinned?: Pick<ChosenSnapshot, 'name' | 'sha256'> | undefined
 }
@@ -65,11 +70,19 @@ const sourceOnHosts = async (
   asked: RestoreAsked,
   sessions: readonly HostSession[],
   wanted: SnapshotWanted,
+  { clusterId, destroyedId, own }: SourceContext,
 ): Promise<SnapshotSource> => {
   const files = await Promise.all(sessions.map((session) => filesOn(session, wanted.dir)))
   const stored = chooseSnapshot(files.flat(), wanted)
   const holder = sessions.find(({ member }) => member === stored.member)!
-  const snapshot = accept(stored, await inspectSnapshot(holder, stored), asked)
+  const facts = await inspectSnapshot(holder, stored)
+  if (own && wanted.from.kind !== 'name' && ![clusterId, destroyedId].includes(stored.clusterId))
+    refuseNeighbour(
+      stored,
+      knownMembers(facts.pages, '').rows.flatMap(({ peerUrls }) => peerUrls),
+      own,
+    )
+  const snapshot = accept(stored, facts, asked)
   return snapshotSource(snapshot, () => readStoredSnapshot(holder, snapshot), run.live, holder)
 }
 
@@ -115,10 +128,16 @@ export const prepareSource = async (run: Run): Promise<ChooseSource> => {
   }
   return (sessions, context) =>
     openSource(run, 'nothing was changed on any host', async () => {
-      const { pinned } = context
+      const { pinned, destroyedId } = context
       const clusterId = clusterMeant(context)
       const wanted = pinned ? ({ kind: 'name', name: pinned.name } as const) : from
-      const source = await sourceOnHosts(run, asked, sessions, { from: wanted, clusterId, dir: policy.dir })
+      const source = await sourceOnHosts(
+        run,
+        asked,
+        sessions,
+        { from: wanted, clusterId, destroyedId, dir: policy.dir },
+        context,
+      )
       if (pinned && pinned.sha256 !== source.snapshot.sha256) {
         const why = 'it has changed since an earlier run of this restore used it'
         throw unusableFile(source.snapshot.path, { why, next: ANOTHER_COPY })

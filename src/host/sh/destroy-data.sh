@@ -26,9 +26,11 @@ for file in "$drops"/zz-etcd-deploy.* "$drops"/zzz-etcd-deploy-join.* ${whose:+"
   [ ! -f "$file" ] || mv -f -T -- "$file" "$notes/${file##*/}"
 done
 rm -f -- "$drops/etcd-deploy-restore.conf"
-rmdir -- "$drops" 2>/dev/null || :
 for name in $state_files; do rm -rf --one-file-system -- "${state:?}/$name"; done
 systemctl daemon-reload
+# Without a unit nothing can start. Ours may have hidden that of a package.
+[ "$(property "$service" LoadState)" != not-found ] || rm -f -- "$fence"
+rmdir -- "$drops" 2>/dev/null || :
 systemctl reset-failed -- "$service.service" 2>/dev/null || :
 sync -- "$units" "$state"
 rm -f -- "$notes/unfinished"

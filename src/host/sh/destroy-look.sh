@@ -11,6 +11,9 @@ unit=$units/$service.service
 if [ -f "$unit" ]; then say unit "$unit" && row unit-text <"$unit"; fi
 is_stopped || say active yes
 case $(property "$service" UnitFileState) in enabled*) say enabled yes ;; esac
+[ ! -f "$fence" ] || say fenced yes
+for name in WantedBy UpheldBy; do property "$service" $name | row wanted; done
+for name in RequiredBy BoundBy ConsistsOf; do property "$service" $name | row required; done
 for name in $state_files; do [ ! -e "$state/$name" ] || say ours yes; done
 for file in "$drops"/zz-etcd-deploy.* "$drops"/zzz-etcd-deploy-join.* "$drops/etcd-deploy-restore.conf" "$notes/unfinished"; do
   [ ! -e "$file" ] || say ours yes

@@ -62,6 +62,8 @@ if [ "$members" = old ]; then
   # shellcheck disable=SC2086 # word splitting is intended
   $as mv -T -n -- "$newest" "$newest.old" || stop 22
 fi
+. lib/allow-start.sh
+allow_start "$service"
 start() {
   systemctl daemon-reload
   systemctl reset-failed -- "$service.service" 2>/dev/null

@@ -5,6 +5,7 @@ state=$2
 . lib/roll.sh
 . lib/hand-over.sh
 . lib/dependents.sh
+. lib/allow-start.sh
 
 note_dependents "$1" || stop 1 "cannot write in $state"
 if [ -f "$state/next/hand-over" ] && unconfirmed; then
@@ -13,6 +14,7 @@ if [ -f "$state/next/hand-over" ] && unconfirmed; then
   (take_lock && hand_over) || stop 1 'the member could not be handed over to its new unit'
 fi
 
+allow_start "$1"
 main_process "$1"
 systemctl reset-failed -- "$1.service" 2>/dev/null
 . lib/hang-up.sh

@@ -5,6 +5,7 @@
 
 set -e
 . lib/restore.sh
+. lib/tool-error.sh
 snapshot=$1 token=$2 tool=$3
 shift 3
 set -- "$@" --initial-cluster-token="$token"
@@ -19,7 +20,7 @@ as_owner mkdir -p -- "$data" ${log:+"${log%/*}/"}
 # The service user cannot enter the snapshot's folder, so it gets the file as a descriptor.
 chmod 0644 -- "$snapshot"
 said=$(as_owner "$tool" snapshot restore /proc/self/fd/6 --data-dir="$new" ${log:+"--wal-dir=$new_log"} "$@" 6<"$snapshot" 2>&1) ||
-  stop 22 "$(printf '%s\n' "$said" | tail -n 1)"
+  { status=$? && stop 22 "$(printf '%s\n' "$said" | tool_error "$tool" $status)"; }
 put() { printf '%s\n' "$2" | base64 -d | as_owner tee -- "$new/$1" >/dev/null; }
 as_owner touch -- "$new/$token"
 put ca.pem "$ca"

@@ -7,12 +7,12 @@
 . lib/scratch-folder.sh
 . lib/scratch-etcd.sh
 . lib/database-pages.sh
+. lib/tool-error.sh
 
 silence=$1 folder=$2 snapshot=$3 etcd=$4 etcdctl=$5 tool=$6 seconds=$7 flags=$8
 shift 8
 here=/proc/self/cwd said=$folder/said
 stop() { echo "$1"; exit 21; }
-last_words() { { grep -E '^(Error|panic|fatal error)|"level":"(fatal|panic)"| C \| ' "$said" || tail -n 1 -- "$said"; } | head -n 1 | cut -c 1-400; }
 # `begin SECONDS COMMAND...` starts a command in the background. timeout(1) gives it a process group.
 begin() {
   _most=$1
@@ -54,10 +54,10 @@ gentle root
 # shellcheck disable=SC2086 # word splitting is intended
 step "$@" "$tool" snapshot restore /proc/self/fd/6 $flags --data-dir=$here/data >/dev/null || case $? in
   124 | 137) stop 'the restore ran out of time or memory' ;;
-  126 | 127) stop "$(last_words)" ;;
-  *) stop "rejected: $(last_words)" ;;
+  126 | 127) stop "$(tool_error "$tool" $_status <"$said")" ;;
+  *) stop "rejected: $(tool_error "$tool" $_status <"$said")" ;;
 esac
-step "$@" "$tool" --write-out=json snapshot status /proc/self/fd/6 >"$folder/facts" || stop "rejected: $(last_words)"
+step "$@" "$tool" --write-out=json snapshot status /proc/self/fd/6 >"$folder/facts" || stop "rejected: $(tool_error "$tool" $_status <"$said")"
 database_pages "$folder/snapshot.db" >>"$folder/facts"
 : >"$folder/snapshot.db"
 
@@ -68,7 +68,11 @@ begin 21600 "$@" "$etcd" --data-dir=$here/data --quota-backend-bytes=-1 --heartb
   --trusted-ca-file=$here/ca.pem >/dev/null
 deadline=$(($(date +%s) + seconds))
 until grep -q -e 'serving client traffic' -e 'serving client requests' "$said"; do
-  kill -0 "$scratch_group" 2>/dev/null || { scratch_group= && stop "rejected: $(last_words)"; }
+  kill -0 "$scratch_group" 2>/dev/null || {
+    wait "$scratch_group"
+    _status=$? scratch_group=
+    stop "rejected: $(tool_error "$etcd" $_status <"$said")"
+  }
   [ "$(date +%s)" -lt $deadline ] || stop "etcd was not ready within $seconds s"
   sleep 0.05
 done

@@ -5,7 +5,9 @@
 
 set -e
 . lib/dependents.sh
+. lib/allow-start.sh
 
+allow_start "$1"
 systemctl enable --quiet --no-reload -- "$1.service"
 case $(systemctl show -p LoadState,NeedDaemonReload -- "$1.service") in
   *LoadState=loaded*NeedDaemonReload=no* | *NeedDaemonReload=no*LoadState=loaded*) ;;

@@ -5,7 +5,9 @@
 state=
 . lib/roll.sh
 . lib/dependents.sh
+. lib/allow-start.sh
 
+allow_start "$1"
 # A failure to enable the service must not keep it stopped. The next observation reports it.
 [ -n "${2-}" ] || systemctl enable --quiet --no-reload -- "$1.service" 2>/dev/null
 [ "$(property "$1" NeedDaemonReload)" != yes ] || systemctl daemon-reload

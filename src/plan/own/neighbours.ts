@@ -62,18 +62,24 @@ export const neighboursOn = ({ layout, etcd }: Desired, host: HostObserved): rea
   )
 
 /** Returns the other etcds that advertise an address in `hosts`, and have the ports that are given. */
-const candidates = (asked: Desired, hosts: readonly HostObserved[]): readonly Neighbour[] =>
+const candidates = (asked: Desired, hosts: readonly HostObserved[], on = etcdsOn): readonly Neighbour[] =>
   hosts
-    .flatMap(etcdsOn)
+    .flatMap(on)
     .filter(({ addresses }) => everyoneIn(asked).some(({ address }) => addresses.includes(address)))
     .filter(
       ({ clientPorts }) => !isGiven(asked, 'client-port') || clientPorts.includes(asked.etcd.clientPort),
     )
     .filter(({ peerPorts }) => !isGiven(asked, 'peer-port') || peerPorts.includes(asked.etcd.peerPort))
 
+/** Returns the members of ours that were destroyed on a host. */
+const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }: HostObserved): readonly Neighbour[] =>
+  [destroyed ?? [], destroyedOthers]
+    .flat()
+    .flatMap(({ serviceName, unitText }) => describe({ argv: [], unitText }, `${serviceName}.service`, true))
+
 /**
  * Returns the service of ours that the inputs mean, if it is not the one that was looked at. A given port
- * chooses among several, and otherwise the usual peer port does.
+ * chooses among several, and otherwise the usual peer port does. A restore may mean a destroyed one.
  */
 export const otherServiceMeant = (asked: Desired, hosts: readonly HostObserved[]): string | undefined => {
   const isPortGiven = isGiven(asked, 'client-port') || isGiven(asked, 'peer-port')
@@ -85,11 +91,16 @@ export const otherServiceMeant = (asked: Desired, hosts: readonly HostObserved[]
   )
   if (isGiven(asked, 'service-name') || (isInUse && !isPortGiven)) return undefined
   // Kubernetes keeps events in a second cluster, which is meant only if an input chooses it.
-  const all = candidates(asked, hosts).filter(({ service }) => isPortGiven || !/events/i.test(service))
+  const among = (on: typeof etcdsOn) =>
+    candidates(asked, hosts, on).filter(({ service }) => isPortGiven || !/events/i.test(service))
+  const existing = among(etcdsOn)
+  const mayBeDestroyed = existing.length === 0 && !isInUse && asked.operation === 'restore'
+  const all = mayBeDestroyed ? among(destroyedEtcdsOn) : existing
   const usual = all.filter(({ peerPorts }) => peerPorts.includes(USUAL_PEER_PORT))
   const meant = usual.length > 0 ? usual : all
   const [service, ...others] = new Set(meant.map((etcd) => etcd.service))
-  return others.length === 0 && meant.some(({ isOurs }) => isOurs) ? service : undefined
+  const isOther = others.length === 0 && (!mayBeDestroyed || service !== asked.layout.serviceName)
+  return isOther && meant.some(({ isOurs }) => isOurs) ? service : undefined
 }
 
 /**

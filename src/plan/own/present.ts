@@ -37,14 +37,16 @@ export const flagsToInherit = (host: AdoptedMember): readonly FoundFlag[] => {
 export const maybeSecret = ({ name, value }: Pick<FoundFlag, 'name' | 'value'>): boolean =>
   value === undefined || redactValue(`--${name}`, value) !== value
 
+const ourMember = (host: HostObserved, text: string): Present | undefined =>
+  isOurUnit(text) ? { ...readUnit(text), host, isOurs: true, inherited: inheritedIn(text) } : undefined
+
 /** Describes the member on a host. Returns undefined if it has none, or keeps another tool's unit. */
 export const presentOn = (
   { ownLayout }: Pick<Desired, 'ownLayout'>,
   host: HostObserved,
 ): Present | undefined => {
-  const text = unitTextOf(host)
-  if (isOurUnit(text)) return { ...readUnit(text), host, isOurs: true, inherited: inheritedIn(text) }
-  if (!ownLayout || !isAdopted(host)) return undefined
+  const ours = ourMember(host, unitTextOf(host))
+  if (ours || !ownLayout || !isAdopted(host)) return ours
   const { layout } = host.adopted
   const flags = effectiveFlags(startOf(host)).flatMap(({ name, value }) =>
     value === undefined ? [] : `--${name}=${value}`,
@@ -65,17 +67,27 @@ export const presentOn = (
   }
 }
 
-/** Describes the members that speak for the cluster. A host whose member was removed still has its unit. */
+/**
+ * Describes the members that speak for the cluster. A host whose member was removed still has its unit. A
+ * restore brings a destroyed cluster back where it was, whereas a deploy makes a new one.
+ */
 export const presentMembers = (
-  desired: Pick<Desired, 'ownLayout'>,
+  desired: Pick<Desired, 'ownLayout' | 'operation'>,
   hosts: readonly HostObserved[],
 ): readonly Present[] => {
   const all = hosts.flatMap((host) => presentOn(desired, host) ?? [])
   const inUse = all.filter(
     ({ host }) => host.process !== undefined || host.service.unitFileState === 'enabled',
   )
+  if (all.length === 0 && desired.operation === 'restore') return destroyedMembers(hosts)
   return inUse.length > 0 ? inUse : all
 }
+
+/** Describes the members that were destroyed, unless another tool uses their service by now. */
+const destroyedMembers = (hosts: readonly HostObserved[]): readonly Present[] =>
+  hosts.some(({ process, service }) => process ?? service.unit ?? service.unitFileState === 'enabled')
+    ? []
+    : hosts.flatMap((host) => ourMember(host, host.destroyed?.unitText ?? '') ?? [])
 
 /** Returns the value that occurs most often. A tie goes to `usual`, then to the first. */
 export const mostCommon = <T>(values: readonly (T | undefined)[], usual: T): T => {

@@ -12,11 +12,13 @@ import { RECOMMENDED } from '../../etcd/release.js'
 import { effectiveSetting, unitSettings } from '../../etcd/settings.js'
 import { BEST_PATCH } from '../../etcd/upgrade-rules.js'
 import { readCertificate } from '../../pki/certificate.js'
-import { hostFindings, reachabilityFindings } from '../bootstrap.js'
+import { hostFindings, portFindings, reachabilityFindings } from '../bootstrap.js'
 import { checkHost } from '../checks.js'
 import { differencesOf } from '../differences.js'
+import { settingsCheck } from '../environment.js'
 import { dormantEvidence, evidenceOf, hostOf } from '../evidence.js'
 import { othersBeforeBootstrap } from '../other-etcds.js'
+import { otherServiceFindings } from '../other-services.js'
 import { aboutInput, aboutMembers, type Aspect, type Finding } from '../plan.js'
 import type { HostFinding } from '../space.js'
 import type { FoundingHost } from '../stages/facts.js'
@@ -26,7 +28,7 @@ import { begunRestore, recordOn, type RestoreScene } from './old-cluster.js'
 /** The first patch of each minor whose `snapshot restore` has `--bump-revision` (etcd's changelogs). */
 export const BUMPS_SINCE: Readonly<Record<string, string>> = { '3.4': '3.4.27', '3.5': '3.5.10' }
 
-/** Checks whether a restore can use this release. */
+/** Checks whether a release can raise the revision of a snapshot, which a whole restore needs. */
 export const canBump = (version: string): boolean =>
   !isDowngrade([BUMPS_SINCE[minorOf(version)] ?? ''], version)
 
@@ -45,6 +47,8 @@ export const restoreVersion = (scene: RestoreScene, { release, minor }: ChosenSn
   )
 }
 
+const nextMinor = (minor: string): string => `3.${Number(minor.split('.')[1]) + 1}`
+
 /** Reports a release that must not be started on this snapshot. */
 export const releaseFindings = (
   version: string,
@@ -61,7 +65,11 @@ export const releaseFindings = (
       kind,
       about: aboutInput('version'),
       problem,
-      next: advice(BEST_PATCH[better] ?? better),
+      next:
+        advice(BEST_PATCH[better] ?? better) +
+        (better === '3.5' && minor === '3.4'
+          ? `; ${BEST_PATCH[minor]} would do too, but 3.4 is at its end of life`
+          : ''),
     },
   ]
   const ahead = parseVersion(`${minor}.0`) ? compareMinors(version, `${minor}.0`) : 0
@@ -75,14 +83,14 @@ export const releaseFindings = (
     return finding(
       'snapshot-too-old',
       `etcd ${version} would skip a minor release: the snapshot comes from etcd ${minor}`,
-      minor,
+      nextMinor(minor),
     )
   return canBump(version)
     ? []
     : finding(
         'release-cannot-bump',
         `etcd ${version} cannot raise the revision of a snapshot, so clients would see it go backwards`,
-        minorOf(version),
+        minorOf(version) === '3.4' && minor === '3.4' ? '3.5' : minorOf(version),
       )
 }
 
@@ -138,9 +146,10 @@ export const restoredHost = (
   const hasOtherCa =
     present !== '' && host.files.ca !== undefined && all.some(({ aspect }) => aspect === 'ca')
   const canRenew = !hasOtherCa && desired.certificates.caPem !== ''
+  const hadAddress = present === '' && readUnit(host.destroyed?.unitText ?? '').address === member.address
   const keepsPair =
     !canRenew &&
-    keepsAddress &&
+    (keepsAddress || hadAddress) &&
     !hasExpired(host, now) &&
     Object.values(host.files).every((file) => file !== undefined)
   return {
@@ -215,6 +224,27 @@ export const unchangeableFindings = ({
     ].map((finding) => ({ about: aboutMembers(member), ...finding })),
   )
 
+/** Reports data and ports of other services. That comes first, or the plan would ask to confirm their ID. */
+export const ownershipFindings = ({ desired, observed }: RestoreScene): readonly Finding[] =>
+  everyoneIn(desired).flatMap((member) => {
+    const host = hostOf(observed, member)
+    // A host that leaves starts nothing, and only its data is set aside.
+    if (!desired.members.includes(member) && !host.hasMemberData) return []
+    return otherServiceFindings(desiredFor(desired, member), member, host).map((finding) => ({
+      about: aboutMembers(member.name),
+      ...finding,
+    }))
+  })
+
+/** Reports the settings with which a deploy would not start a member either, if that keeps its unit. */
+export const keptUnitFindings = (
+  { desired, observed }: RestoreScene,
+  { member, host, unit }: RestoredHost,
+): readonly HostFinding[] =>
+  unit === host.service.unit?.text
+    ? settingsCheck.find({ desired: desiredFor(desired, member), observed, host, works: new Set(['start']) })
+    : []
+
 /** Reports everything on the hosts that would make a restore fail half-way. */
 export const siteFindings = (
   scene: RestoreScene,
@@ -223,7 +253,9 @@ export const siteFindings = (
 ): readonly Finding[] => {
   const { desired, observed } = scene
   const ofMember = (member: Member): readonly HostFinding[] => [
-    ...(layoutOf(desired, member).adopted ? adoptedFindings(scene, member, now) : ownFindings(scene, member)),
+    ...(layoutOf(desired, member).adopted
+      ? adoptedFindings(scene, member, now)
+      : ownFindings(scene, member, now)),
     ...spaceFindings(scene, member, snapshot),
   ]
   return [
@@ -282,11 +314,13 @@ const folderFindings = (
   ]
 }
 
-const ownFindings = (scene: RestoreScene, member: Member): readonly HostFinding[] => {
+const ownFindings = (scene: RestoreScene, member: Member, now: Date): readonly HostFinding[] => {
   const { desired, observed } = scene
   const { service, hasMemberData } = hostOf(observed, member)
   const begun = service.unit !== undefined || recordOn(scene, member.name) !== undefined
-  const findings = hostFindings(desired, observed, member, { begun })
+  const ofNew = hostFindings(desired, observed, member, { begun })
+  const ofKept = keptUnitFindings(scene, restoredHost(scene, member, now))
+  const findings = [...ofNew, ...ofKept.filter(({ kind }) => !ofNew.some((one) => one.kind === kind))]
   if (findings.length > 0 || hasMemberData || begun) return findings
   const other =
     dormantEvidence(desired, observed, member, othersBeforeBootstrap) ?? evidenceOf(desired, observed, member)
@@ -310,6 +344,10 @@ const adoptedFindings = (
   const [has, wanted] = [host.binaries.etcd?.version ?? '', desired.release.version]
   return [
     ...checkHost({ desired: desiredFor(desired, member), observed, host, works: new Set(['start']) }),
+    ...portFindings(desiredFor(desired, member), host).map((finding) => ({
+      ...finding,
+      next: 'stop that process',
+    })),
     ...reportIf(
       hasExpired(host, now),
       'certificate-expired',

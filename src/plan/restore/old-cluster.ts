@@ -1,6 +1,7 @@
 /** Decides what a restore would replace, whether it may, and how far an earlier one got. */
 import type { MemberListed } from '../../cluster/answers.js'
 import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import { destroyedOn, isRestoredFrom } from '../../cluster/history.js'
 import type { Observed } from '../../cluster/observed.js'
 import {
   FINISH_RESTORE,
@@ -8,9 +9,9 @@ import {
   isUnfinished,
   type RestoreRecord,
   type RestoreSite,
-  revisionBump,
+  revisionAfter,
 } from '../../cluster/restore-record.js'
-import type { RestoreAsked } from '../../cluster/snapshots.js'
+import type { ChosenSnapshot, RestoreAsked } from '../../cluster/snapshots.js'
 import { blocked } from '../blocked.js'
 import { hasPeerUrl } from '../membership.js'
 import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
@@ -61,11 +62,31 @@ export const asksFor = ({ from, asked: { confirm } }: RestoreScene, record: Rest
   (confirm === '' ||
     (record.oldClusterId === '' ? confirm !== record.clusterId : confirm === record.oldClusterId))
 
-/** Returns the record of the restore with these inputs, if the hosts still hold the cluster that it made. */
+/** A job is run again soon, if at all. After this time the same inputs are about another disaster. */
+const REPEAT_WITHIN_MS = 24 * 3_600_000
+
+/**
+ * Checks whether this run repeats the job of a restore whose cluster serves by now. `confirm` must be the
+ * same. Without it, a later backup than the restore's own gives `latest` another meaning.
+ */
+const isRepeatOf = (scene: RestoreScene, record: RestoreRecord): boolean => {
+  const { asked, sites } = scene
+  // Earlier releases did not record it, but needed it to replace a cluster.
+  const hadConfirm = (record.confirm ?? record.oldClusterId) !== ''
+  const own = sites.filter((site) => site.record?.token === record.token)
+  const hasLaterBackup = own.some((site) => site.record?.phase === 'done' && site.since?.hasBackup)
+  return (
+    asksFor(scene, record) &&
+    own.every(({ since }) => (since?.ms ?? 0) < REPEAT_WITHIN_MS) &&
+    (asked.confirm !== '' || !(hadConfirm || (asked.from.kind === 'latest' && hasLaterBackup)))
+  )
+}
+
+/** Returns the record of the restore that this run repeats, if the hosts still hold the cluster that it made. */
 export const repeatedRestore = (scene: RestoreScene): RestoreRecord | undefined =>
   begunRestore(scene)
     ? undefined
-    : recordsIn(scene).find((record) => record.clusterId === oldClusterId(scene) && asksFor(scene, record))
+    : recordsIn(scene).find((record) => record.clusterId === oldClusterId(scene) && isRepeatOf(scene, record))
 
 /** Returns the hosts that hold a member, each with the ID of its cluster; empty if that is unreadable. */
 export const holders = (scene: RestoreScene): readonly { readonly member: string; readonly id: string }[] =>
@@ -79,17 +100,20 @@ export const holders = (scene: RestoreScene): readonly { readonly member: string
 export const oldClusterId = (scene: RestoreScene): string =>
   scene.observed.cluster?.clusterId ?? holders(scene).find(({ id }) => id !== '')?.id ?? ''
 
-/** Returns the highest revision that these hosts are known to have served; empty if none is known. */
-export const oldRevision = (scene: RestoreScene): string => {
-  const { cluster, remains = [] } = scene.observed
+/**
+ * Returns the highest revision that these hosts are known to have served; empty if none is known. Once they
+ * have a new cluster, a destroyed one counts only if the snapshot brings it back.
+ */
+export const oldRevision = (scene: RestoreScene, snapshot?: Pick<ChosenSnapshot, 'clusterId'>): string => {
+  const { cluster, remains = [], hosts } = scene.observed
+  const bringsBack = holders(scene).length === 0 || destroyedOn(hosts)?.clusterId === snapshot?.clusterId
   return highestKnown([
     ...[...(cluster?.statuses ?? []), ...remains].map(({ revision }) => revision),
     // An earlier restore has raised the revision, even if its data is lost by now.
     ...recordsIn(scene).map((record) =>
-      record.phase === 'begun'
-        ? record.oldRevision
-        : String(BigInt(record.revision) + BigInt(revisionBump(record))),
+      record.phase === 'begun' ? record.oldRevision : revisionAfter(record),
     ),
+    ...(bringsBack ? scene.sites.map(({ destroyedRevision }) => destroyedRevision) : []),
   ])
 }
 
@@ -122,8 +146,15 @@ export const identityFindings = (scene: RestoreScene): readonly Finding[] => {
     .map(([input, given]) => ({
       kind: input === 'confirm' ? 'confirm-mismatch' : 'unexpected-cluster',
       about: aboutInput(input),
-      problem: `names cluster ${given}, but the data on these hosts belongs to cluster ${id}`,
-      next: `check hosts and ${input}`,
+      ...(isRestoredFrom(scene.observed.hosts, id, given)
+        ? {
+            problem: `names cluster ${given}, which an earlier restore has replaced with cluster ${id}`,
+            next: `to restore again, which loses all writes since then, set ${input} to ${id}`,
+          }
+        : {
+            problem: `names cluster ${given}, but the data on these hosts belongs to cluster ${id}`,
+            next: `check hosts and ${input}`,
+          }),
     }))
 }
 

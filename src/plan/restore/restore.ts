@@ -1,5 +1,6 @@
 /** Plans a restore, or the rest of one that is committed. */
 import { type Desired, describeCluster, everyoneIn, layoutOf } from '../../cluster/desired.js'
+import { destroyedOn } from '../../cluster/history.js'
 import type { SnapshotContents } from '../../cluster/keys.js'
 import { isUnfinished, lostRevisions, type RestoreRecord } from '../../cluster/restore-record.js'
 import { inMebibytes } from '../../cluster/sizes.js'
@@ -25,6 +26,7 @@ import { NO_WORK, type RestoreFacts } from '../stages/facts.js'
 import { stagesFor } from '../stages/planners.js'
 import {
   certificateFindings,
+  keptUnitFindings,
   releaseFindings,
   type RestoredHost,
   restoredHost,
@@ -88,6 +90,8 @@ export interface ProvenSnapshot {
   readonly outsiders: readonly Outsider[]
   /** Lines on the keys that the restore changes. */
   readonly loss: readonly string[]
+  /** The number of keys that only the old cluster has; absent if it could not be asked. */
+  readonly goneKeys?: number | undefined
 }
 
 /** Plans a restore that has passed `preflightFindings`. Pure. */
@@ -98,6 +102,7 @@ export const planRestore = (scene: RestoreScene, proven: ProvenSnapshot, now: Da
   const refusal = refusalOfRestore([
     ...outsiderFindings(scene.asked, proven.outsiders),
     ...quotaFindings(hosts, contents),
+    ...emptyFindings(scene, proven),
   ])
   if (refusal) return refusal
   const everyone = everyoneIn(desired).map(({ name }) => name)
@@ -114,7 +119,7 @@ export const planRestore = (scene: RestoreScene, proven: ProvenSnapshot, now: Da
       opening: everyone,
     }),
     summary: `restore ${snapshot.name} to ${describeCluster(desired)}${clusterId && `, in place of cluster ${clusterId}`}`,
-    ...(clusterId !== '' && { clusterId }),
+    ...(clusterId !== '' && { clusterId, needsConfirm: clusterId }),
     notes: [...lossNotes(scene, proven, now), ...inputNotes(scene, hosts)],
     warnings: restoreWarnings(scene, proven),
   }
@@ -160,6 +165,22 @@ const quotaFindings = (
       next: 'raise --quota-backend-bytes',
     }))
 
+/** Returns a clause if a snapshot without keys would replace a cluster that has keys, or may have. */
+const emptiness = (
+  scene: RestoreScene,
+  { snapshot, contents, goneKeys }: ProvenSnapshot,
+): string | undefined =>
+  contents.keys > 0 || goneKeys === 0 || holders(scene).length === 0
+    ? undefined
+    : `${snapshot.name} has no keys, so the cluster would lose ${goneKeys ? `all of its ${count(goneKeys, 'key')}` : 'all that it has'}`
+
+/** A backup may have run after the keys were deleted, so only a snapshot that is named may empty a cluster. */
+const emptyFindings = (scene: RestoreScene, proven: ProvenSnapshot): readonly Finding[] => {
+  const problem = ['latest', 'time'].includes(scene.asked.from.kind) && emptiness(scene, proven)
+  const next = 'set it to the name of an earlier snapshot, or to this name if the cluster is to be empty'
+  return problem ? [{ kind: 'snapshot-empty', about: aboutInput('restore-from'), problem, next }] : []
+}
+
 const lossNotes = (
   scene: RestoreScene,
   { snapshot, contents: { revision, keys }, loss }: ProvenSnapshot,
@@ -170,7 +191,7 @@ const lossNotes = (
     snapshot,
     revision,
     oldClusterId: oldClusterId(scene),
-    oldRevision: oldRevision(scene),
+    oldRevision: oldRevision(scene, snapshot),
   })
   const age = snapshot.time && `, and was taken ${count(minutes, 'minute')} ago`
   return [
@@ -189,7 +210,12 @@ const onlyIf = (isSo: boolean, line: string): readonly string[] => (isSo ? [line
 /** Returns notes on inputs that are missing, or that a restore does not apply. */
 const inputNotes = (scene: RestoreScene, hosts: readonly RestoredHost[]): readonly string[] => {
   const id = oldClusterId(scene)
+  const destroyed = destroyedOn(scene.observed.hosts)
   return [
+    ...onlyIf(
+      Boolean(destroyed?.unitText) && hosts.every(({ host }) => host.service.unit === undefined),
+      `cluster ${destroyed?.clusterId} was destroyed on these hosts: the members get its directories and ports unless inputs set others, but not its etcd-args`,
+    ),
     ...onlyIf(
       begunRestore(scene) !== undefined,
       'an earlier restore was interrupted before it was committed: this one takes its place',
@@ -207,11 +233,13 @@ const inputNotes = (scene: RestoreScene, hosts: readonly RestoredHost[]): readon
   ]
 }
 
-const restoreWarnings = (scene: RestoreScene, { snapshot, contents }: ProvenSnapshot): readonly string[] => {
+const restoreWarnings = (scene: RestoreScene, proven: ProvenSnapshot): readonly string[] => {
+  const { snapshot, contents } = proven
   const { members, release } = scene.desired
   const isClone = !contents.members.some((row) => members.some(({ peerUrl }) => hasPeerUrl(row, peerUrl)))
   const unlinked = scene.observed.hosts.filter(({ process, hasMemberData }) => process && !hasMemberData)
   return [
+    ...[emptiness(scene, proven) ?? []].flat(),
     ...onlyIf(
       isClone,
       'the snapshot comes from other hosts: this cluster will hold all their secrets, and controllers that use it act on the same real systems; give a clone its own CA',
@@ -237,7 +265,7 @@ const restoreWarnings = (scene: RestoreScene, { snapshot, contents }: ProvenSnap
       `the snapshot comes from etcd ${snapshot.release}, a later patch than ${release.version}`,
     ),
     ...onlyIf(
-      !isClone && holders(scene).length === 0,
+      !isClone && holders(scene).length === 0 && oldRevision(scene) === '',
       'no old data shows how far the revision had got: it is raised by a billion or more, but restart all clients if they may have seen a higher one',
     ),
     ...unlinked.map(
@@ -261,13 +289,14 @@ export const newRecord = (
     token,
     clusterId: computeClusterId(members.map(({ peerUrl }) => founderId([peerUrl], token))),
     oldClusterId: oldClusterId(scene),
+    confirm: scene.asked.confirm,
     from: scene.from,
     snapshot,
     digest: '',
     version: release.version,
     members: Object.fromEntries(members.map(({ name, peerUrl }) => [name, peerUrl])),
     revision: contents.revision,
-    oldRevision: oldRevision(scene),
+    oldRevision: oldRevision(scene, snapshot),
   }
 }
 
@@ -297,7 +326,16 @@ export const planRestOfRestore = (scene: RestoreScene, record: RestoreRecord, no
   const hosts = restoredHosts(scene, now).filter(({ member }) => closed.includes(member.name))
   const findings = isDone
     ? []
-    : [...otherInputFindings(scene, record, closed), ...certificateFindings(desired, hosts)]
+    : [
+        ...otherInputFindings(scene, record, closed),
+        ...certificateFindings(desired, hosts),
+        ...hosts.flatMap((one) =>
+          keptUnitFindings(scene, one).map((finding) => ({
+            about: aboutMembers(one.member.name),
+            ...finding,
+          })),
+        ),
+      ]
   if (findings.length > 0) return blocked('an earlier restore must be finished first', { findings })
   const opening = isDone ? [] : own.map(({ member }) => member)
   const missing = isDone ? [] : Object.keys(record.members).filter((name) => !opening.includes(name))
@@ -308,11 +346,17 @@ export const planRestOfRestore = (scene: RestoreScene, record: RestoreRecord, no
     summary: isDone
       ? `cluster ${clusterId} was already restored from ${snapshot.name}`
       : `finish the restore of ${snapshot.name} as cluster ${clusterId}`,
-    notes: onlyIf(isDone, `to restore again, which loses all writes since then, set confirm: ${clusterId}`),
-    warnings: missing.map(
-      (name) =>
-        `${name} is not started, because its host is not listed or has lost its disk: replace it with deploy`,
-    ),
+    ...(!isDone && record.oldClusterId !== '' && { needsConfirm: record.oldClusterId }),
+    warnings: [
+      ...onlyIf(
+        isDone,
+        `nothing is restored, because a restore with these inputs has just ended: to restore again, which loses all writes since then, set confirm: ${clusterId}`,
+      ),
+      ...missing.map(
+        (name) =>
+          `${name} is not started, because its host is not listed or has lost its disk: replace it with deploy`,
+      ),
+    ],
   }
 }
 

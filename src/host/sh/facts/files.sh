@@ -21,6 +21,7 @@ text marker "$marker"
 [ ! -d "${marker%/*}/previous" ] || say unconfirmed yes
 [ ! -f "$state/downgrade" ] || say downgrade yes
 [ ! -f "$state/restore" ] || say restoring yes
+. facts/history.sh
 
 set --
 for label in data wal bin ca unit temp state snapshot; do

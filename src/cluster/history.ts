@@ -1,0 +1,32 @@
+/** What a host remembers of clusters that `destroy` or `restore` has ended. */
+
+/** A member that `destroy` has stopped. Its service may run a new cluster by now. */
+export interface DestroyedFact {
+  readonly serviceName: string
+  readonly clusterId: string
+  /** The directory in which its data was set aside, unless that was deleted. */
+  readonly dataDir: string
+  /** The unit that this action had written; empty if the unit was another tool's. */
+  readonly unitText: string
+}
+
+export interface HostHistory {
+  /** The member that was destroyed last in the service that was looked at; absent if there is none. */
+  readonly destroyed?: DestroyedFact
+  /** The same for the other services of the host; absent if there are none. */
+  readonly destroyedOthers?: readonly DestroyedFact[]
+  /** The cluster that the service's latest restore made, and the one that it replaced; absent if none. */
+  readonly restored?: { readonly clusterId: string; readonly oldClusterId: string }
+}
+
+/** Checks whether a restore has made the cluster `clusterId` in place of the cluster `oldClusterId`. */
+export const isRestoredFrom = (
+  hosts: readonly HostHistory[],
+  clusterId: string,
+  oldClusterId: string,
+): boolean =>
+  hosts.some(({ restored }) => restored?.clusterId === clusterId && restored.oldClusterId === oldClusterId)
+
+/** Returns the destroyed member of the first host that remembers one. */
+export const destroyedOn = (hosts: readonly HostHistory[]): DestroyedFact | undefined =>
+  hosts.find(({ destroyed }) => destroyed)?.destroyed

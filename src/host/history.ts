@@ -1,0 +1,93 @@
+/** Reads the notes that `destroy` and `restore` have left in the state folder. A damaged note says nothing. */
+import type { DestroyedFact, HostHistory } from '../cluster/history.js'
+import { STATE_DIR } from '../cluster/places.js'
+import { highestKnown, type RestoreSite, revisionAfter } from '../cluster/restore-record.js'
+import { readDatabase } from '../etcd/database.js'
+import type { HostSession } from '../ssh/port.js'
+import { fromBase64, linesIn } from './etcdctl.js'
+import { mustSucceed } from './refusal.js'
+import sh from './sh.json'
+
+/** Returns one text of a note in JSON; empty if the note is damaged. */
+export const fieldOf = (note: string, name: string): string => {
+  try {
+    const value = (JSON.parse(note) as Record<string, unknown>)[name]
+    return typeof value === 'string' ? value : ''
+  } catch {
+    return ''
+  }
+}
+
+/** Returns a cluster's ID in a note; empty if it has none. */
+export const idIn = (note: string, name = 'clusterId'): string =>
+  /^[0-9a-f]{1,16}$/.exec(fieldOf(note, name))?.[0] ?? ''
+
+const revisionIn = (note: string, name: string): string => /^\d{1,19}$/.exec(fieldOf(note, name))?.[0] ?? ''
+
+type Rows = readonly (readonly string[])[]
+
+/** Turns the rows of sh/facts/history.sh into the history of a service. */
+export const historyOf = (serviceName: string, all: (key: string) => Rows): HostHistory => {
+  const members = all('destroyed').flatMap(([coded, unit]): readonly DestroyedFact[] => {
+    const note = fromBase64(coded)
+    const [serviceName, dataDir] = [fieldOf(note, 'serviceName'), fieldOf(note, 'dataDir')]
+    return idIn(note) ? [{ serviceName, clusterId: idIn(note), dataDir, unitText: fromBase64(unit) }] : []
+  })
+  const destroyed = members.find((member) => member.serviceName === serviceName)
+  const destroyedOthers = members.filter((member) => member !== destroyed)
+  const record = fromBase64(all('restored')[0]?.[0])
+  return {
+    ...(destroyed && { destroyed }),
+    ...(destroyedOthers.length > 0 && { destroyedOthers }),
+    ...(idIn(record) && {
+      restored: { clusterId: idIn(record), oldClusterId: idIn(record, 'oldClusterId') },
+    }),
+  }
+}
+
+/**
+ * Returns a revision that a member has reached, from its data and from the notes of its service; empty if
+ * nothing shows one. It needs no program of etcd, because it takes the last compaction: the database has a
+ * row for each later revision, so there are fewer than `revisionBump` allows for. Throws Failure.
+ */
+export const pastRevision = async (
+  session: HostSession,
+  { serviceName, dataDir, clusterId }: Omit<DestroyedFact, 'unitText'>,
+  stateDir = STATE_DIR,
+): Promise<string> => {
+  const label = 'read the revision of the old data'
+  const result = await session.run({
+    label,
+    script: sh['past-revision'],
+    args: [`${stateDir}/${serviceName}`, dataDir, clusterId],
+    timeoutMs: 60_000,
+    mostBytes: 4 * 1024 * 1024,
+    userData: true,
+  })
+  const [notes = '', ...pages] = linesIn(mustSucceed(session, `cannot ${label}`, result).stdout)
+  const [, note = '', record = ''] = notes.split('\t').map(fromBase64)
+  const restored = {
+    revision: revisionIn(record, 'revision'),
+    oldRevision: revisionIn(record, 'oldRevision'),
+  }
+  const meta = readDatabase(pages)('meta')
+  const compacted = meta?.get('scheduledCompactRev')
+  return highestKnown([
+    revisionIn(note, 'revision'),
+    restored.revision && revisionAfter(restored),
+    meta && String(compacted && compacted.length >= 8 ? compacted.readBigInt64BE(0) : 1n),
+  ])
+}
+
+/** Finds out what has happened since a service was restored as the cluster `clusterId`. Throws Failure. */
+export const sinceRestore = async (
+  session: HostSession,
+  { serviceName, snapshotDir, clusterId }: Record<'serviceName' | 'snapshotDir' | 'clusterId', string>,
+  stateDir = STATE_DIR,
+): Promise<NonNullable<RestoreSite['since']>> => {
+  const label = 'look at the time of the last restore'
+  const args = [`${stateDir}/${serviceName}/restored`, snapshotDir, clusterId]
+  const result = await session.run({ label, script: sh['since-restore'], args, timeoutMs: 30_000 })
+  const [seconds, later] = linesIn(mustSucceed(session, `cannot ${label}`, result).stdout)
+  return { ms: (Number(seconds) || 0) * 1000, hasBackup: later !== undefined }
+}

@@ -1,0 +1,10 @@
+# Prints what earlier runs have noted, in base64: `destroyed NOTE UNIT` for each service that was destroyed,
+# and `restored RECORD` for the latest restore of `$service`.
+
+noted() { [ ! -f "$1" ] || head -c 65536 -- "$1" | base64 -w0; }
+for file in "${state%/*}"/*/destroyed/member; do
+  [ -f "$file" ] || continue
+  former=${file%/destroyed/member}
+  say destroyed "$(noted "$file")" "$(noted "$former/destroyed/${former##*/}.service")"
+done
+[ ! -f "$state/restored" ] || say restored "$(noted "$state/restored")"

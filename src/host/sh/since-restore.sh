@@ -1,0 +1,9 @@
+# Prints the seconds since the record of a restore was written, and a second line if a snapshot of the
+# restored cluster was taken after that. Writes nothing.
+# Arguments: the record, snapshot-dir, the cluster's ID.
+
+[ -f "$1" ] || exit 0
+echo $(($(date +%s) - $(stat -c %Y -- "$1")))
+for file in "$2/etcd-$3"-*.db; do
+  [ ! "$file" -nt "$1" ] || { echo later; break; }
+done
