@@ -1,0 +1,43 @@
+import { spawnSync } from 'node:child_process'
+import { mkdir, mkdtemp, readFile, rm, utimes, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { historyOf, sinceRestore } from '../../src/host/history.js'
+import { localSession, SHELLS } from './local-session.js'
+
+describe.each(SHELLS)('under $name', ({ argv }) => {
+  it('a backup counts as later only if it is of the restored cluster, and newer than the record', async () => {
+    const dir = await mkdtemp(`${tmpdir()}/history-`)
+    onTestFinished(() => rm(dir, { recursive: true }))
+    const put = async (name: string, hoursAgo: number): Promise<void> => {
+      const time = new Date(Date.now() - hoursAgo * 3_600_000)
+      await writeFile(`${dir}/${name}`, '')
+      await utimes(`${dir}/${name}`, time, time)
+    }
+    const since = () =>
+      sinceRestore(localSession(argv), { serviceName: 'etcd', snapshotDir: dir, clusterId: 'c1' }, dir)
+    await mkdir(`${dir}/etcd`)
+    await Promise.all([put('etcd-c1-own.db', 3), put('etcd/restored', 2), put('etcd-c12-other.db', 1)])
+    expect(await since()).toEqual({ ms: expect.closeTo(7_200_000, -5), hasBackup: false })
+    await put('etcd-c1-later.db', 1)
+    expect(await since()).toMatchObject({ hasBackup: true })
+  })
+
+  const INFO = '2026-01-01T00:00:00Z\tinfo\tsnapshot/v3_snapshot.go:356\tbumping latest revision'
+  it.each([
+    [`${INFO}\n`, 'etcdutl exited with status 1 and gave no reason'],
+    ['', 'etcdutl exited with status 1 and gave no reason'],
+    [`Error: no space left on device\n${INFO}\n`, 'Error: no space left on device'],
+    [`${INFO}\npanic: bad page\n\ngoroutine 1:\nmain.go:3\n`, 'panic: bad page'],
+    ['setpriv: Permission denied\n', 'setpriv: Permission denied'],
+  ])('a tool that fails after %j', async (input, reason) => {
+    const library = await readFile(new URL('../../src/host/sh/lib/tool-error.sh', import.meta.url), 'utf8')
+    const words = [...argv.slice(1), '-ec', `${library}\ntool_error /bin/etcdutl 1`]
+    expect(spawnSync(argv[0]!, words, { input, encoding: 'utf8' }).stdout).toBe(`${reason}\n`)
+  })
+})
+
+it('a damaged note says nothing', () => {
+  const rows = ['{"clusterId":', '{"clusterId":"../x"}', 'null'].map((note) => [btoa(note)])
+  expect(historyOf('etcd', () => rows)).toEqual({})
+})
