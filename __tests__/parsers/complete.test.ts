@@ -13,7 +13,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   'etcd/flags.ts': 'flags and addresses that the inputs have let pass',
   'pki/review.ts':
     'what a command of the user prints, of which 1 MiB is taken, by the readers of PEM and certificates',
-  'host/destroy.ts': 'notes of our own making, which the scripts cut off after 64 KiB',
+  'host/history.ts': 'notes of our own making, which the scripts cut off after 64 KiB',
   'plan/members/copy.ts': 'the name of an owner and a line of our drop-in, each anchored, one run',
   'plan/members/model.ts': 'names, URLs and paths with which an etcd runs, each anchored, one run',
   'host/files.ts': 'paths of our own making',

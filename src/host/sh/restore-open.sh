@@ -5,6 +5,7 @@
 
 set -e
 . lib/restore.sh
+. lib/allow-start.sh
 take_turn
 
 [ -f "$state/restore" ] || exit 0
@@ -18,6 +19,7 @@ else
   rename "$new/member" "$data/member"
   { as_owner test -f "$data/member/snap/db" && as_owner test -d "${log:-$data/member/wal}"; } || exit 21
   ! command -v restorecon >/dev/null || as_owner restorecon -R "$data/member" ${log:+"$log"} || :
+  allow_start "$service"
   [ "$2" != enable ] || systemctl enable --quiet --no-reload -- "$service.service"
 fi
 discard_new
