@@ -1,3 +1,4 @@
+import { layoutOf } from '../cluster/desired.js'
 import { Failure, errorSentence } from '../failure.js'
 import { serviceState, type ServiceState } from '../host/service.js'
 import { OpenFailure } from '../ssh/port.js'
@@ -5,6 +6,7 @@ import { servedSerial } from '../ssh/tls.js'
 import { pause } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
 import type { ApplyContext, HostContext } from './context.js'
+import { timeToJoin } from './start-in-turn.js'
 
 /**
  * Runs a correction on a host, and throws Failure if the member accepted peer connections before but no
@@ -40,22 +42,25 @@ const LOOK_EVERY_MS = 100
  * undoes nothing. A cancel rejects with the signal's reason.
  */
 export const waitUntilActive = async (
-  { desired, hosts, live, signal }: ApplyContext,
+  context: ApplyContext,
   onActive: (host: HostContext) => void,
 ): Promise<void> => {
-  const { serviceName } = desired.layout
-  const end = Date.now() + desired.health.timeoutMs
+  const { desired, hosts, live, signal } = context
+  const serviceOf = ({ member }: HostContext): string => layoutOf(desired, member).serviceName
+  const timeoutMs = timeToJoin(context)
+  const end = Date.now() + timeoutMs
   let waiting: readonly HostContext[] = hosts
   for (;;) {
     const states = await Promise.all(
-      waiting.map(async (host) => ({ host, state: await serviceState(host.session, serviceName) })),
+      waiting.map(async (host) => ({ host, state: await serviceState(host.session, serviceOf(host)) })),
     )
     for (const { host, state } of states) if (state.activeState === 'active') onActive(host)
-    for (const { host, state } of states) if (hasFailed(state)) throw startFailure(host, state, serviceName)
+    for (const { host, state } of states)
+      if (hasFailed(state)) throw startFailure(host, state, serviceOf(host))
     waiting = states.filter(({ state }) => state.activeState !== 'active').map(({ host }) => host)
     if (waiting.length === 0) return
     const names = waiting.map(({ member }) => member.name).join(', ')
-    if (Date.now() >= end) throw timeoutFailure(waiting[0]!, names, desired.health.timeoutMs, serviceName)
+    if (Date.now() >= end) throw timeoutFailure(waiting[0]!, names, timeoutMs, serviceOf(waiting[0]!))
     live.set(`waiting for ${names} to join the cluster`)
     await pause(LOOK_EVERY_MS, signal)
   }

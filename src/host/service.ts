@@ -8,8 +8,8 @@ import sh from './sh.json'
 export type ServiceState = Omit<ServiceFact, 'unit'>
 
 /**
- * Parses the `Property=value` lines of `systemctl show` (sh/lib/show-service.sh lists the properties). A
- * missing property never counts as healthy.
+ * Parses the `Property=value` lines of `systemctl show` (sh/lib/show-service.sh lists the properties, and
+ * sh/facts.sh adds the dependents). A missing property never counts as healthy.
  */
 export const parseServiceState = (lines: readonly string[]): ServiceState => {
   const values = new Map(lines.map((line) => splitOnce(line, '=')))
@@ -23,6 +23,9 @@ export const parseServiceState = (lines: readonly string[]): ServiceState => {
   // systemd keeps the time of the last stop while the service runs again.
   const downSince = /^(?:inactive|failed)$/.test(activeState) ? values.get('InactiveEnterTimestamp') : ''
   const startRefused = failed('Condition') ? 'condition' : failed('Assert') ? 'assert' : undefined
+  const all = (name: string) =>
+    lines.flatMap((line) => (line.startsWith(`${name}=`) ? splitOnce(line, '=')[1] : []))
+  const [dependents, notedDependents] = [all('Dependent'), all('Noted')]
   return {
     loadState: values.get('LoadState') || 'not-found',
     activeState,
@@ -35,6 +38,8 @@ export const parseServiceState = (lines: readonly string[]): ServiceState => {
     ...(startRefused === undefined ? {} : { startRefused }),
     ...(downSince ? { downSince } : {}),
     ...(dropIns.length === 0 ? {} : { dropIns }),
+    ...(dependents.length === 0 ? {} : { dependents }),
+    ...(notedDependents.length === 0 ? {} : { notedDependents }),
   }
 }
 
@@ -55,6 +60,19 @@ export const serviceState = async (session: HostSession, serviceName: string): P
   mustSucceed(session, `cannot read the state of the service ${serviceName}`, result)
   return parseServiceState(result.stdout.split('\n'))
 }
+
+/** Waits up to `timeoutMs` until a member that was just started is past its initial check for corruption. */
+export const awaitInitialCheck = (
+  session: HostSession,
+  serviceName: string,
+  timeoutMs: number,
+): Promise<unknown> =>
+  session.run({
+    label: 'look whether the initial check for corruption is over',
+    script: sh['await-initial-check'],
+    args: [serviceName, String(Math.ceil(timeoutMs / 1000))],
+    timeoutMs: timeoutMs + 15_000,
+  })
 
 /** Returns `systemctl status` without log lines, for display; at most 8 KiB. */
 export const serviceStatus = async (session: HostSession, serviceName: string): Promise<string> =>

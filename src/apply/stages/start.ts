@@ -11,6 +11,7 @@ import { quorumShortfall } from '../../plan/stopped.js'
 import { pause } from '../../time/abort.js'
 import { formatDuration } from '../../time/format.js'
 import { type ApplyContext, type HostContext, withHosts } from '../context.js'
+import { startsInTurn, timeToJoin } from '../start-in-turn.js'
 
 const LOOK_EVERY_MS = 200
 const ANSWER_MS = 3000
@@ -36,10 +37,12 @@ export const start = async (items: readonly StageItems['start'][], context: Appl
   const starting = withHosts(context, items).map(({ host }) => host)
   say(`starting ${joinNames(starting)}`)
   const refused = new Map<HostContext, string>()
+  const inTurn = startsInTurn(context)
   await Promise.all(
     starting.map(async (host) => {
       try {
-        await startStopped(host.session, layoutOn(host.session, desired.layout).serviceName)
+        const { serviceName } = layoutOn(host.session, desired.layout)
+        await inTurn(host.session, () => startStopped(host.session, serviceName))
         void context.audit(host, 'started, because it was stopped')
       } catch (error) {
         signal.throwIfAborted()
@@ -73,7 +76,7 @@ const waitUntilServing = async (
     quorum: starting.length,
     waiting: 0,
   }
-  const end = Date.now() + desired.health.timeoutMs
+  const end = Date.now() + timeToJoin(context)
   for (;;) {
     const members = await Promise.all(
       starting.map((host) => readStartState(context, host, refused.get(host))),
@@ -112,7 +115,7 @@ const hasEnded = ({ activeState, subState }: ServiceState): boolean =>
   activeState === 'failed' || activeState === 'inactive' || subState.startsWith('auto-restart')
 
 /** Returns the hosts whose member serves a read, which proves a quorum. Not every unit reports readiness. */
-const servingHosts = async (
+export const servingHosts = async (
   { desired, observed, hosts: all }: ApplyContext,
   hosts: readonly HostContext[],
 ): Promise<readonly HostContext[]> => {
@@ -140,22 +143,19 @@ const startFailure = ({ desired }: ApplyContext, ended: readonly Started[]): Fai
     why: ended[0]?.why,
     state: KEEP_RUNNING,
     next: thenRunAgain(
-      `read the last lines of its journal in the log (journalctl -u ${desired.layout.serviceName}) and fix what they name`,
+      `read the last lines of its journal in the log (journalctl -u ${layoutOn(ended[0]?.host.session ?? {}, desired.layout).serviceName}) and fix what they name`,
     ),
     member: ended[0]?.host.member.name,
   })
 
 /** Returns the Failure for members that run but did not serve in time. */
-const noQuorumFailure = (
-  { desired: { health, layout } }: ApplyContext,
-  hosts: readonly HostContext[],
-): Failure =>
+const noQuorumFailure = (context: ApplyContext, hosts: readonly HostContext[]): Failure =>
   new Failure({
-    what: `etcd was started but does not serve after ${formatDuration(health.timeoutMs)} (health-timeout)`,
+    what: `etcd was started but does not serve after ${formatDuration(timeToJoin(context))} (health-timeout)`,
     where: joinNames(hosts),
     state: KEEP_RUNNING,
     next: thenRunAgain(
-      `read the last lines of the journal in the log (journalctl -u ${layout.serviceName}), and check that the peer port is open between the hosts`,
+      `read the last lines of the journal in the log (journalctl -u ${layoutOn(hosts[0]?.session ?? {}, context.desired.layout).serviceName}), and check that the peer port is open between the hosts`,
     ),
     member: hosts[0]?.member.name,
   })

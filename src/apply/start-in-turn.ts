@@ -1,0 +1,51 @@
+/** Keeps members with the initial check for corruption (etcd/initial-check.ts) from waiting for each other. */
+import { layoutOf } from '../cluster/desired.js'
+import { requestTimeoutMs } from '../etcd/etcdctl.js'
+import { checksAtStart } from '../etcd/initial-check.js'
+import { awaitInitialCheck } from '../host/service.js'
+import type { HostSession } from '../ssh/port.js'
+import { waitAtMost } from '../time/abort.js'
+import type { ApplyContext } from './context.js'
+
+type Cluster = Pick<ApplyContext, 'desired' | 'observed'>
+
+/** Runs `start`, which starts the member of a session, when it is that member's turn. */
+export type InTurn = <T>(session: HostSession, start: () => Promise<T>) => Promise<T>
+
+/**
+ * Returns a queue for members that are started together. One with the check starts once the one before it is
+ * past its own, so each peer either answers or refuses the connection. Others start at once, and so do all
+ * after a cancel. A start that fails or hangs does not hold up the rest for longer than `health-timeout`.
+ */
+export const startsInTurn = ({
+  desired,
+  observed,
+  signal,
+}: Cluster & Pick<ApplyContext, 'signal'>): InTurn => {
+  const { timeoutMs } = desired.health
+  let afterPrevious = (): Promise<unknown> => Promise.resolve()
+  return (session, start) => {
+    const host = observed.hosts.find(({ member }) => member === session.member)
+    if (signal.aborted || !host || !checksAtStart(desired, host)) return start()
+    const turn = afterPrevious()
+    const started = turn.then(start)
+    const { serviceName } = layoutOf(desired, { name: session.member })
+    afterPrevious = async () => {
+      await turn
+      const checked = started.then(() => awaitInitialCheck(session, serviceName, timeoutMs))
+      await waitAtMost(Promise.allSettled([checked]), timeoutMs)
+    }
+    return started
+  }
+}
+
+/**
+ * Returns the time that members get to join the cluster after a start, in milliseconds. It is `health-timeout`,
+ * and what the check can cost: a peer whose host is gone lets a request run into its timeout too.
+ */
+export const timeToJoin = ({ desired, observed }: Cluster): number => {
+  const peers = observed.hosts.some((host) => checksAtStart(desired, host))
+    ? Math.max(desired.members.length, observed.remains?.[0]?.members.length ?? 0) - 1
+    : 0
+  return desired.health.timeoutMs + peers * requestTimeoutMs(desired, observed.hosts)
+}

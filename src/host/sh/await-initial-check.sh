@@ -1,0 +1,23 @@
+# Waits until an etcd that was just started is past its initial check for corruption, or has ended.
+# Arguments: service, seconds.
+#
+# Only etcd's log shows that: its peer port accepts connections from the start. A member that logs elsewhere,
+# or only warnings, gets five seconds.
+
+. lib/property.sh
+
+began=$(date +%s)
+while waited=$(($(date +%s) - began)) && [ $waited -lt "$2" ]; do
+  case $(property "$1" SubState) in
+    start* | running)
+      case $(journalctl --quiet --output=cat "_SYSTEMD_INVOCATION_ID=$(property "$1" InvocationID)" 2>/dev/null) in
+        *'starting etcd server'* | *'starting server...'*) break ;;
+        *'"level":"info"'* | *' I | '*) ;;
+        *) [ $waited -lt 5 ] || break ;;
+      esac ;;
+    auto-restart*) break ;;
+    # The job may have begun since the state was read.
+    *) case $(property "$1" Job),$(property "$1" ActiveState) in [1-9]* | *,activ*) ;; *) break ;; esac ;;
+  esac
+  sleep 0.1
+done
