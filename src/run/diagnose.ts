@@ -1,6 +1,7 @@
 // A failure says why etcd exited. The reason comes from the journal of the last start, which is found by
 // systemd's invocation ID and parsed by etcd/last-words.ts.
 
+import { layoutOf } from '../cluster/desired.js'
 import { raisedAlarms } from '../cluster/health-advice.js'
 import type { HealthVerdict } from '../cluster/health.js'
 import { quorumOf } from '../cluster/member.js'
@@ -188,7 +189,7 @@ const adviceForDown = (
 
 /** Reads the member's service status and last journal lines, and shows them in the log and on the page. */
 const showService = async (run: Run, session: HostSession, lastStart = ''): Promise<void> => {
-  const { serviceName } = run.inputs.desired.layout
+  const { serviceName } = layoutOn(session, run.inputs.desired.layout)
   const [status, journal] = await Promise.all([
     serviceStatus(session, serviceName),
     serviceJournal(session, serviceName, JOURNAL_LINES),
@@ -197,29 +198,28 @@ const showService = async (run: Run, session: HostSession, lastStart = ''): Prom
   // `lastStart`.
   const known = journal.split('\n')
   const lines = [...known, ...lastStart.split('\n').filter((line) => !known.includes(line))]
-  logService(run, session, [status, lines.join('\n')])
+  logService(run, { member: session.member, serviceName }, [status, lines.join('\n')])
 }
 
 /**
  * Shows the service status and the journal of the member's last start. Returns whether and why etcd exited.
  */
 export const showLastStart = async (run: Run, session: HostSession): Promise<LastWords> => {
-  const { serviceName } = run.inputs.desired.layout
+  const { serviceName } = layoutOf(run.inputs.desired, { name: session.member })
   const [status, journal] = await Promise.all([
     serviceStatus(session, serviceName),
     lastStartJournal(session, serviceName),
   ])
-  logService(run, session, [status, journal])
+  logService(run, { member: session.member, serviceName }, [status, journal])
   return lastWords(journal)
 }
 
 /** Writes a service status and journal to the log, and keeps them for the summary page. */
 const logService = (
   run: Run,
-  { member }: HostSession,
+  { member, serviceName }: { readonly member: string; readonly serviceName: string },
   [status, journal]: readonly [string, string],
 ): void => {
-  const { serviceName } = run.inputs.desired.layout
   // A hand-written unit may pass a password as a flag, which both the status and the journal would show.
   const lines = failureDetails({ member, serviceName, status, journal }).map(redactWords)
   for (const line of lines) run.ci.info(line)

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Answer, type StatusEntry, adviceOnRefusal } from '../../cluster/answers.js'
+import { layoutOn } from '../../cluster/places.js'
 import { sameRaftMembers } from '../../cluster/raft-members.js'
 import { formatVersion, minorOf, parseVersion } from '../../cluster/version.js'
 import {
@@ -189,7 +190,6 @@ const ALREADY_ENABLED = /downgrade job in progress/
  * unless the Failure says so.
  */
 export const saveSnapshots = async (items: readonly Item[], context: ApplyContext): Promise<void> => {
-  const { serviceName } = context.desired.layout
   const savers = savingMembers(context, items)
   const began = performance.now()
   const statuses = await Promise.all(savers.map(requireStatus))
@@ -199,7 +199,11 @@ export const saveSnapshots = async (items: readonly Item[], context: ApplyContex
   await waitForClusterVersion(context, savers, before)
   let enabling = false
   try {
-    await Promise.all(savers.map(({ session }) => writeDowngradeNote(session, serviceName)))
+    await Promise.all(
+      savers.map(({ session }) =>
+        writeDowngradeNote(session, layoutOn(session, context.desired.layout).serviceName),
+      ),
+    )
     enabling = true
     await enableDowngrade(savers[0]!, before)
     await waitForAll(context, savers, {
@@ -279,7 +283,9 @@ const removeNotes = async (
   { desired: { layout }, signal }: ApplyContext,
   on: readonly Pick<SavingMember, 'session'>[],
 ): Promise<void> => {
-  const done = Promise.all(on.map(({ session }) => removeDowngradeNote(session, layout.serviceName)))
+  const done = Promise.all(
+    on.map(({ session }) => removeDowngradeNote(session, layoutOn(session, layout).serviceName)),
+  )
   await (signal.aborted ? waitAtMost(done, NOTES_AFTER_CANCEL_MS) : done)
 }
 
