@@ -1,8 +1,10 @@
+import { layoutOf } from '../cluster/desired.js'
 import { clearStaged } from '../host/roll.js'
 import type { Stage, StageItems, StageKind, StageOf } from '../plan/stage.js'
 import { type Chapter, chaptersOf, STAGES, touchedBy } from '../plan/stages/planners.js'
 import { waitAtMost } from '../time/abort.js'
 import { type ApplyContext, awaitAllThenThrowFirst } from './context.js'
+import { settleDependents } from './dependents.js'
 import * as change from './stages/change.js'
 import * as defrag from './stages/defrag.js'
 import * as destroy from './stages/destroy.js'
@@ -23,17 +25,15 @@ const CLEANUP_AFTER_CANCEL_MS = 1200
  * may include a new key, and rethrows the error.
  */
 export const clearStagedOnFailure = async <T>(
-  {
-    desired: { layout },
-    cleanupSessions,
-    signal,
-  }: Pick<ApplyContext, 'desired' | 'cleanupSessions' | 'signal'>,
+  { desired, cleanupSessions, signal }: Pick<ApplyContext, 'desired' | 'cleanupSessions' | 'signal'>,
   work: () => Promise<T>,
 ): Promise<T> => {
   try {
     return await work()
   } catch (error) {
-    const clearing = Promise.allSettled(cleanupSessions.map((session) => clearStaged(session, layout)))
+    const clearing = Promise.allSettled(
+      cleanupSessions.map((session) => clearStaged(session, layoutOf(desired, { name: session.member }))),
+    )
     await (signal.aborted ? waitAtMost(clearing, CLEANUP_AFTER_CANCEL_MS) : clearing)
     throw error
   }
@@ -44,6 +44,8 @@ type Executor<K extends StageKind> = (items: readonly StageItems[K][], context: 
 /** The executor of each stage. All throw a Failure that names the state of the hosts. */
 const EXECUTORS: { readonly [K in StageKind]: Executor<K> } = {
   'revert-leftovers': change.revertLeftovers,
+  // `carryOut` does this work after any stage that starts a member.
+  resume: () => Promise.resolve(),
   disband: members.disband,
   force: members.force,
   fetch: bootstrap.fetch,
@@ -99,6 +101,7 @@ export const carryOut = async (stages: readonly Stage[], context: ApplyContext):
     const planned = stages.filter(({ kind }) => chapter.stages.some((record) => record.kind === kind))
     if (planned.length > 0) await carryOutChapter(chapter, planned, context)
   }
+  await settleDependents(stages, context)
 }
 
 /** Carries out the planned stages of one chapter, in its log group. */

@@ -62,6 +62,9 @@ export const handedOver = (stages: readonly Stage[]): readonly string[] =>
       : [],
   )
 
-/** Returns the stages to run before the next look. No stage may build on files that may be reverted. */
+/**
+ * Returns the stages to run before the next look. What an earlier run has left is finished by itself, because
+ * no stage may build on files that may be reverted.
+ */
 export const stagesBeforeNextLook = (stages: readonly Stage[]): readonly Stage[] =>
-  stages[0]?.kind === 'revert-leftovers' ? stages.slice(0, 1) : stages
+  stages[0]?.kind === 'revert-leftovers' || stages[0]?.kind === 'resume' ? stages.slice(0, 1) : stages

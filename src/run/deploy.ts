@@ -14,6 +14,7 @@ import {
 } from '../plan/blocked.js'
 import { staleVersionAdvice } from '../plan/change/upgrade.js'
 import { alarmFindings } from '../plan/checks.js'
+import { withDependentEffects } from '../plan/dependents.js'
 import { planDigest, workFingerprint, isApprovedBy } from '../plan/digest.js'
 import { hostOf } from '../plan/evidence.js'
 import { firstStep, planRun, type PlanFor } from '../plan/make-plan.js'
@@ -117,7 +118,7 @@ export const publishPlan = (
   observed: Observed,
   planned: PlanFor,
 ): string => {
-  const { plan, target } = planned
+  const [{ target }, plan] = [planned, withDependentEffects(planned.plan, observed.hosts)]
   const asked = inputs.desired
   progress.plan = shownPlan(plan)
   progress.recorded = recordFacts(asked, observed, startedAt)

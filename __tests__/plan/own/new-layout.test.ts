@@ -22,6 +22,7 @@ interface Case {
   /** An earlier run has filled the new places. */
   readonly isPrepared?: true
   readonly unconfirmed?: true
+  readonly dependents?: readonly string[]
 }
 
 /** Returns three members that another tool runs as root, with nothing at our places. */
@@ -36,7 +37,11 @@ const theirs = ({ flags = '', dropIn, ...made }: Case): HostObserved[] =>
       ...host,
       unconfirmed: made.unconfirmed === true,
       files: Object.fromEntries(files) as HostObserved['files'],
-      service: { ...host.service, unit: w.publicFile(unitText) },
+      service: {
+        ...host.service,
+        unit: w.publicFile(unitText),
+        ...(made.dependents && { dependents: made.dependents }),
+      },
       process: { pid: 4711, exeSha256: '', argv: parseExecStart(unitText)! },
       wire: { kind: 'served', serial: 'abc' },
       account: { uid: '0', nameOfUid: 'root', groupExists: true },
@@ -151,6 +156,13 @@ const OBSTACLES: readonly (readonly [string, Case])[] = [
   ['setting-not-copied', { flags: '--cors=https://a:hunter22@b.example' }],
   ['listener-not-kept', { flags: '--listen-client-http-urls=https://127.0.0.1:2378' }],
   ['log-file-in-sandbox', { flags: '--log-outputs=/var/log/etcd.log' }],
+  [
+    'dependent-of-former-service',
+    {
+      dependents: ['patroni.service'],
+      adopted: { layout: { ...w.desired.layout, serviceName: 'etcd3', serviceUser: 'root' } },
+    },
+  ],
 ]
 
 it.each(OBSTACLES)('refuses %s', (kind, made) => {

@@ -5,6 +5,7 @@
 state=$1 revert=$2 units=$3 line=$4
 . lib/roll.sh
 . lib/journal.sh
+. lib/dependents.sh
 
 [ -d "$state" ] || exit 0
 take_lock
@@ -14,6 +15,7 @@ if unconfirmed; then
   set_outcome confirmed && mv -T -- "$state/previous" "$state/.done" && sync -- "$state" || exit 23
   # A failure of the journal does not undo the confirmation.
   [ -z "$line" ] || journal "$line" || :
+  start_dependents "${state##*/}"
 fi
 outcome
 [ "$(outcome)" != confirmed ] || { end_timer "$revert" "$units" detached; rm -rf -- "$state/.done" "$state/next" "$state/renamed"; }

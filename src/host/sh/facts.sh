@@ -14,6 +14,7 @@ say() { printf '%s\t%s\t%s\t%s\n' "$1" "${2-}" "${3-}" "${4-}"; }
 say clock "$(date +%s%N)"
 . lib/private-way.sh
 . lib/show-service.sh
+. lib/dependents.sh
 
 # `report_exposed LABEL PATH` prints a row if a user other than root can write on the path. etcd owns its data
 # directories, so only their parents are checked.
@@ -44,6 +45,8 @@ say machine "$(uname -m)"
 # Slow commands run in parallel. Their output is collected separately, because only short lines never mix.
 slow=$(
   for of in $unknown; do binary "$of" & done
+  { dependents "$service" | while IFS= read -r line; do printf 'Dependent=%s\n' "$line"; done; } 2>/dev/null &
+  noted_dependents "$service" 2>/dev/null | while IFS= read -r line; do printf 'Noted=%s\n' "$line"; done
   show_service "$service" 2>/dev/null
   wait
 )

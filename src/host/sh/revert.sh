@@ -12,6 +12,7 @@ state=$(cd -- "$(dirname -- "$0")/.." && pwd) || exit 1
 . lib/roll.sh
 . lib/hand-over.sh
 . lib/their-pairs.sh
+. lib/dependents.sh
 
 # Only a run of the action or another revert can hold this lock.
 take_lock revert
@@ -28,6 +29,7 @@ same() { [ -f "$1" ] && [ -f "$2" ] && [ "$(identity "$1")" = "$(identity "$2")"
 put_back() {
   # This frees space in case the disk is full.
   rm -rf -- "$state/next"
+  note_dependents "$service" || :
   [ ! -f "$previous/hand-over" ] || (hand_back) || stop 1 'cannot give the data back to its former user'
   while IFS=$tab read -r name path; do
     beside "$path"
@@ -68,6 +70,7 @@ said='the change was taken back before it had begun' seen=
 { set_outcome reverted "$seen" && mv -T -- "$previous" "$state/.done"; } || stop 1 "cannot write in $state"
 sync -- "$state"
 rm -rf -- "$state/.done" "$state/next"
+start_dependents "$service"
 echo "$said"
 name=etcd-deploy-revert-$changed
 systemctl stop -- "$name.timer" 2>/dev/null

@@ -8,10 +8,13 @@ service=$1 data=$2 wal=$3 tail=removed-$4-$5 adopted=${6-}
 . lib/private-way.sh
 . lib/pin.sh
 . lib/property.sh
+. lib/dependents.sh
 
 case $(property "$service" LoadState) in
   not-found) ;;
   *)
+    # The host may get a new member.
+    note_dependents "$service"
     systemctl disable --quiet -- "$service.service"
     systemctl stop -- "$service.service"
     # A removed member exits at each start. With Restart=always its unit may have failed, which alerts people.

@@ -2,4 +2,6 @@
 # Argument: service.
 
 set -e
+. lib/dependents.sh
+note_dependents "$1"
 systemctl stop -- "$1.service"

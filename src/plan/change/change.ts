@@ -109,7 +109,9 @@ const planWithoutChanges = (
       ? `nothing to change: ${asAsked}`
       : stages.every(({ kind }) => kind === 'cancel-downgrade' || kind === 'verify')
         ? `cancel the downgrade that an earlier run left enabled: ${asAsked}`
-        : `confirm or revert what an earlier run left unconfirmed: ${asAsked}`
+        : stages[0]?.kind === 'resume'
+          ? `start the units that an earlier run stopped with etcd: ${asAsked}`
+          : `confirm or revert what an earlier run left unconfirmed: ${asAsked}`
   return { kind: 'ready', stages, units, summary }
 }
 

@@ -8,6 +8,7 @@ import { metricsPorts } from '../../etcd/flags.js'
 import { effectiveFlags } from '../../etcd/foreign-start.js'
 import { sameCaBundle } from '../../pki/trust.js'
 import { type AdoptedMember, pendingEditFindings, startOf } from '../adopted/start.js'
+import { listUnits } from '../dependents.js'
 import { oldMembersIn } from '../members/old.js'
 import { listedAt } from '../membership.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding } from '../plan.js'
@@ -86,6 +87,7 @@ export const memberObstacles = (
   ...(hasOurUnit(host.adopted)
     ? renameObstacles(target, host, destination)
     : [...pendingEditFindings(host), ...flagObstacles(target, host), ...listenerObstacles(host)]),
+  ...dependentObstacles(target, host),
   ...destination.listeners.flatMap(({ port, pid, command }) =>
     findingIf(
       metricsPorts(target.etcd).includes(port) && pid !== host.service.mainPid,
@@ -95,6 +97,20 @@ export const memberObstacles = (
     ),
   ),
 ]
+
+/** Such a unit would stop with the former service, and could not start again without starting that too. */
+const dependentObstacles = (
+  { layout }: Desired,
+  { adopted, service }: AdoptedMember,
+): readonly HostFinding[] => {
+  const { serviceName: former } = adopted.layout
+  return findingIf(
+    former !== layout.serviceName && service.dependents !== undefined,
+    'dependent-of-former-service',
+    `${listUnits(service.dependents ?? [])} would stop with ${former}.service, and could not start without it`,
+    `set service-name: ${former}, or change Requires=, BindsTo= or PartOf= there to Wants=${layout.serviceName}.service and run systemctl daemon-reload`,
+  )
+}
 
 const trustObstacles = (
   target: Desired,

@@ -3,6 +3,7 @@ import { count } from '../../text.js'
 import type { Stage, StageKind, StageOf } from '../stage.js'
 import * as change from './change.js'
 import * as defrag from './defrag.js'
+import { resume } from './dependents.js'
 import * as destroy from './destroy.js'
 import type { Facts } from './facts.js'
 import * as bootstrap from './found.js'
@@ -37,6 +38,7 @@ const CONTENTS = {
       title: (n) => `Confirm or revert ${count(n, 'member')} of an earlier run`,
       stages: [change.revertLeftovers],
     },
+    { stages: [resume] },
     { title: () => 'Rebuild the cluster from one member', stages: [members.disband, members.force] },
     { title: () => 'Fetch the release', stages: [bootstrap.fetch] },
     { title: () => 'Bootstrap the cluster', stages: [bootstrap.prepare, bootstrap.found, bootstrap.guard] },

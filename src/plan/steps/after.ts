@@ -170,6 +170,7 @@ const hostAfter = (
     return withNewProcess(withDataAndEnabled(prepared, work), work)
   }
   const effects: readonly (readonly [applies: boolean, Effect])[] = [
+    [isIn('resume', 'revert-leftovers', ...STARTS), withoutNotedDependents],
     [parts.includes('layout'), withNewLayout],
     [isIn('join', 'tools') || parts.includes('release'), withRelease],
     [isIn('join') || parts.includes('ca'), withCa],
@@ -186,6 +187,11 @@ const hostAfter = (
     host,
   )
 }
+
+const withoutNotedDependents: Effect = ({ service: { notedDependents, ...service }, ...host }) => ({
+  ...host,
+  service,
+})
 
 /** Replaces the facts of the former places with those of the new ones, once they are filled. */
 const withNewLayout: Effect = ({ adopted, destination, account, wire, quotaBytes, ...host }, work) => {

@@ -55,7 +55,7 @@ note_dependents() (
   running=$(dependents "$1" 2>/dev/null)
   [ -n "$running" ] || exit 0
   own_state "${_note%/*}" || exit
-  { noted_dependents "$1"; printf '%s\n' "$running" | if [ -f "$_note" ]; then grep -v -x -F -f "$_note" || :; else cat; fi; } >"$_note.part" &&
+  { printf '%s\n' "$running"; noted_dependents "$1" | grep -v -x -F -e "$running" || :; } >"$_note.part" &&
     sync -- "$_note.part" && mv -f -T -- "$_note.part" "$_note" && sync -- "${_note%/*}"
 )
 
@@ -73,7 +73,9 @@ start_dependents() {
     systemctl reset-failed -- "$_unit" 2>/dev/null || :
     systemctl start --no-block --job-mode=$_mode -- "$_unit" 2>/dev/null || :
   done <"$_note"
-  [ -d "${_note%/*}/previous" ] || systemd-run --quiet --no-block --unit="etcd-deploy-resume-$1" --property="Requires=$1.service" \
+  [ ! -d "${_note%/*}/previous" ] || return 0
+  systemctl reset-failed -- "etcd-deploy-resume-$1.service" 2>/dev/null || :
+  systemd-run --quiet --no-block --unit="etcd-deploy-resume-$1" --property="Requires=$1.service" \
     --property="After=$1.service" mv -f -T -- "$_note" "$_note-started" 2>/dev/null || :
 }
 

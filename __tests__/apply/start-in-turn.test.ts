@@ -1,0 +1,71 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { describe, expect, it } from 'vitest'
+import { clearStagedOnFailure } from '../../src/apply/carry-out.js'
+import type { ApplyContext } from '../../src/apply/context.js'
+import { waitUntilActive } from '../../src/apply/serving.js'
+import { startsInTurn, timeToJoin } from '../../src/apply/start-in-turn.js'
+import { changed, unit } from '../plan/change/worlds.js'
+import { desired, names } from '../plan/world.js'
+import { hostsThat } from './context.fixture.js'
+
+const withFlag = (context: ApplyContext, flag: string): ApplyContext => {
+  const change = unit('--name=', `${flag} --name=`)
+  return { ...context, observed: changed({ 0: change, 1: change, 2: change }) }
+}
+
+describe('members that start together', () => {
+  const order = async (flag: string, broken = -1): Promise<string> => {
+    const { context, ran } = hostsThat()
+    const inTurn = startsInTurn(withFlag(context, flag))
+    const start = async (index: number): Promise<void> => {
+      ran.push('start')
+      await nextTurn()
+      if (index === broken) throw new Error('no')
+    }
+    await Promise.allSettled(context.hosts.map(({ session }, index) => inTurn(session, () => start(index))))
+    return ran.map((line) => (line === 'start' ? line : 'wait')).join(' ')
+  }
+
+  it.each([
+    ['--experimental-initial-corrupt-check=true', 'start wait start wait start'],
+    ['--experimental-initial-corrupt-check', 'start wait start wait start'],
+    ['--feature-gates=A=false,InitialCorruptCheck=true', 'start wait start wait start'],
+    ['--experimental-initial-corrupt-check=False', 'start start start'],
+    ['--feature-gates=InitialCorruptCheck=false', 'start start start'],
+  ])('with %s: %s', async (flag, expected) => expect(await order(flag)).toBe(expected))
+
+  it('go on after one that fails', async () =>
+    expect(await order('--experimental-initial-corrupt-check', 0)).toBe('start start wait start'))
+
+  it('get a request timeout more for each peer', () => {
+    const { context } = hostsThat()
+    expect(timeToJoin(context)).toBe(60_000)
+    expect(timeToJoin(withFlag(context, '--experimental-initial-corrupt-check'))).toBe(74_000)
+  })
+})
+
+describe('members with a service name each', () => {
+  const layouts = Object.fromEntries(
+    names.map((name) => [name, { ...desired.layout, serviceName: `of-${name}` }]),
+  )
+  const asking = () => {
+    const asked: string[] = []
+    const { context } = hostsThat((member, { args = [] }) => {
+      if (args[0]?.endsWith(`of-${member}`)) asked.push(member)
+      return { stdout: 'ActiveState=active' }
+    })
+    return { asked, context: { ...context, desired: { ...desired, layouts } } }
+  }
+
+  it('are waited for by their own', async () => {
+    const { asked, context } = asking()
+    await waitUntilActive(context, () => {})
+    expect(asked).toEqual(names)
+  })
+
+  it('lose their own staged files after a failure', async () => {
+    const { asked, context } = asking()
+    await expect(clearStagedOnFailure(context, () => Promise.reject(new Error('no')))).rejects.toThrow('no')
+    expect(asked).toEqual(names)
+  })
+})

@@ -1,0 +1,27 @@
+import type { StageRecord } from './record.js'
+
+declare module '../stage.js' {
+  interface StageItems {
+    readonly resume: Item
+  }
+}
+
+/** The note on a host is left if a run died, or failed, between a stop of etcd and its successful start. */
+export const resume: StageRecord<'resume'> = {
+  kind: 'resume',
+  description:
+    'Starts the units that depend on etcd, if an earlier run stopped them and did not get to that.',
+  words: { mark: '~', action: 'start the units that depend on etcd on', noun: 'host' },
+  writes: true,
+  closes: true,
+  digest: 'nothing',
+  plan: ({ observed: { hosts, cluster } }) =>
+    hosts
+      .filter(({ service }) => service.notedDependents && service.activeState === 'active')
+      // They may need a cluster that serves, and a change that is confirmed or reverted starts them itself.
+      .filter(({ unconfirmed }) => cluster !== undefined && !unconfirmed)
+      .map(({ member }) => ({
+        member,
+        reason: 'an earlier run stopped them, and did not see them run again',
+      })),
+}
