@@ -1,7 +1,10 @@
 import { randomUUID } from 'node:crypto'
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { clientCertificate } from '../__tests__/e2e/support/openssl.js'
+import { startWriter } from '../__tests__/e2e/support/writers.js'
 import type { Lab } from '../lab/lab.js'
 import type { Bundles } from './bundles.js'
 import { timed } from './cases.js'
@@ -30,7 +33,24 @@ mv new/member .; rmdir new; chown -R etcd: member; systemctl start etcd`
   await floor.health()
 }
 
-/** Restores a file on the runner over three running members: by hand and with the action, in turn. */
+/** Returns the longest time in which a client could write to neither of the first two members during `work`. */
+const gapDuring = async (lab: Lab, work: () => Promise<unknown>): Promise<number> => {
+  const { 'client-cert': cert = '', 'client-key': key = '' } = await clientCertificate(lab)
+  const tls = { ca: await readFile(lab.ca.certFile, 'utf8'), cert, key }
+  const addresses = lab.hosts.slice(0, 2).map(({ address }) => address)
+  const writer = startWriter({ prefix: 'bench/', addresses, tls, everyMs: 20 })
+  // A gap counts only between two writes that succeed.
+  await sleep(200)
+  await work()
+    .then(() => sleep(200))
+    .finally(writer.stop)
+  return Math.round((await writer.stop()).longestGap.ms)
+}
+
+/**
+ * Restores a file on the runner over three running members: by hand and with the action, in turn. Then measures
+ * how long no member serves: in a plain restart of all at once, in a restore, and in one with a host cut off.
+ */
 export const measureRestore = async (
   { lab, bundles, version, rounds }: Setting,
   say: () => void,
@@ -39,7 +59,8 @@ export const measureRestore = async (
   const floor = floorOf(lab, HOSTS.length)
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-bench-'))
   const act = async (more = {}) => bundles.act({ ...(await lab.inputs(HOSTS, version)), ...more }, 'ours')
-  const etcdctl = (words: string): Promise<string> => lab.on(1, `${etcdctlFor(addresses)} ${words}`)
+  const etcdctl = (words: string): Promise<string> =>
+    lab.on(1, `${etcdctlFor(addresses.slice(0, 1))} ${words}`)
   /** Throws unless a restore brings the key back, because a run that did nothing would look fast. */
   const checked = async (restore: () => Promise<number>): Promise<number> => {
     await etcdctl('del key')
@@ -47,19 +68,47 @@ export const measureRestore = async (
     if (!(await etcdctl('get key')).includes('value')) throw new Error('the key was not restored')
     return ms
   }
-  await lab.command('reset', 'all')
-  await act()
+  const deploy = async (): Promise<void> => {
+    await lab.command('reset', 'all')
+    await act()
+  }
+  await deploy()
   await etcdctl('put key value')
   const file =
     (await act({ operation: 'backup', 'snapshot-download': folder })).outputs['snapshot-file'] ?? ''
   const times = { ours: [] as number[], floor: [] as number[] }
+  const downtime = { restart: [] as number[], whole: [] as number[], hostGone: [] as number[] }
+  const asking = async () => {
+    const { 'cluster-id': confirm } = (await act({ operation: 'health' })).outputs
+    return { operation: 'restore', 'restore-from': file, confirm, snapshot: 'never' }
+  }
+  const restartAll = async (): Promise<void> => {
+    await Promise.all(HOSTS.map((host) => floor.on(host, 'systemctl restart etcd')))
+    await floor.health()
+  }
+  const withoutThird = {
+    hosts: addresses.slice(0, 2).join('\n'),
+    'gone-members': `etcd-${addresses[2]}`,
+    'allow-even-members': 'true',
+  }
   for (let round = 0; round < rounds; round++) {
     times.floor.push(await checked(() => timed(() => restoreByHand(floor, addresses, file))))
-    const { 'cluster-id': confirm } = (await act({ operation: 'health' })).outputs
-    const inputs = { operation: 'restore', 'restore-from': file, confirm, snapshot: 'never' }
+    const inputs = await asking()
     times.ours.push(await checked(async () => (await act(inputs)).tookMs))
+    downtime.restart.push(await gapDuring(lab, restartAll))
+    const second = await asking()
+    downtime.whole.push(await checked(() => gapDuring(lab, () => act(second))))
+    const third = { ...(await asking()), ...withoutThird }
+    const withHostGone = async (): Promise<number> => {
+      await lab.command('cut', '3')
+      await lab.on(1, `until ${etcdctlFor(addresses.slice(0, 1))} endpoint health; do :; done`)
+      return gapDuring(lab, () => act(third))
+    }
+    downtime.hostGone.push(await checked(withHostGone))
+    await lab.command('mend', '3')
+    await deploy()
     say()
   }
   await rm(folder, { recursive: true })
-  return times
+  return { ...times, downtime }
 }

@@ -22,11 +22,20 @@ export interface Result {
   /** Absent where that was not measured. */
   readonly changes?: readonly Changed[]
   /** A restore over three members; absent if it was not measured. */
-  readonly restore?: Pick<Measured, 'ours' | 'floor'>
+  readonly restore?: Pick<Measured, 'ours' | 'floor'> & { readonly downtime?: Downtime }
   /** 1,000 keys restored by one prefix, and by a prefix for each; absent if that was not measured. */
   readonly keys?: { readonly onePrefix: readonly number[]; readonly manyPrefixes: readonly number[] }
   /** The post step, after the verdict. */
   readonly posts: readonly number[]
+}
+
+/** The longest time in which an outside client could not write; a value a round. */
+export interface Downtime {
+  /** `systemctl restart` of all three members at once. */
+  readonly restart: readonly number[]
+  readonly whole: readonly number[]
+  /** A restore to two hosts, while the third is cut off. */
+  readonly hostGone: readonly number[]
 }
 
 export const CASES = {

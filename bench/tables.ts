@@ -8,6 +8,7 @@ import {
   CASES,
   type Changed,
   CHANGES,
+  type Downtime,
   type Measured,
   type Result,
 } from './result.js'
@@ -22,11 +23,12 @@ export const tablesOf = (result: Result): Readonly<Record<TableName, string>> =>
     delay: delayTable(behind),
     database: databaseTable(result.database, 'ours'),
     changes: changesTable(result.changes ?? []),
+    downtime: downtimeTable(result.restore?.downtime),
     against: againstTable(result),
   }
 }
 
-export type TableName = 'floor' | 'members' | 'delay' | 'database' | 'changes' | 'against'
+export type TableName = 'floor' | 'members' | 'delay' | 'database' | 'changes' | 'downtime' | 'against'
 
 const filled = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
   rows.length === 0 ? '' : table(head, rows)
@@ -46,6 +48,21 @@ const floorTable = (measured: readonly Measured[], { restore }: Result): string 
         seconds(floor),
         spread(ratios(ours, floor), 2),
       ]),
+  )
+
+const downtimeTable = (found: Downtime | undefined): string =>
+  filled(
+    ['case', 'no member served, s', 'plain restart of all at once, s', 'ratio'],
+    found === undefined
+      ? []
+      : Object.entries({ restore: found.whole, 'restore, one host gone': found.hostGone }).map(
+          ([title, gaps]) => [
+            title,
+            seconds(gaps),
+            seconds(found.restart),
+            spread(ratios(gaps, found.restart), 2),
+          ],
+        ),
   )
 
 const membersTable = (measured: readonly Measured[]): string => {
