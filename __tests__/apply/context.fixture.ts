@@ -58,7 +58,12 @@ export const hostsThat = (
     runEngine: () => Promise.reject(new Error('not here')),
     seal: (plain) => Promise.resolve(plain),
     verify: () => Promise.resolve(),
-    keep: { snapshot: () => undefined, rolled: () => undefined, putBack: () => undefined },
+    keep: {
+      snapshot: () => undefined,
+      rolled: () => undefined,
+      putBack: () => undefined,
+      downtime: () => undefined,
+    },
     signal: new AbortController().signal,
   }
   return { ran, said, context }

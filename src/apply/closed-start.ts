@@ -26,7 +26,7 @@ import { settingOn } from '../plan/restore/hosts.js'
 import type { SharedRecord } from '../plan/restore/restore.js'
 import { count } from '../text.js'
 import { pause } from '../time/abort.js'
-import type { ApplyContext } from './context.js'
+import { type ApplyContext, awaitAllThenThrowFirst } from './context.js'
 import { type RestoreSource, withinAll } from './restore-work.js'
 
 export interface ClosedMember extends RestoreHost {
@@ -50,11 +50,22 @@ export const proveClosed = (start: ClosedStart): Promise<void> =>
     start.members,
     (one, inside) => whileClosed(one, closedCommand(one, start.record.version), inside),
     async () => {
-      const hashes = await Promise.all(start.members.map((one) => firstHash(start, one)))
-      const statuses = await checkMembers(start)
+      // No client is served meanwhile, so requests that do not depend on each other are sent together.
+      const serving = start.members.map((one) => firstStatus(start, one))
+      const hashing = start.members.map(async (one, index) => {
+        await serving[index]
+        // The keys are hashed before leases can expire.
+        return mustAsk(start, one, HASH, readHash)
+      })
+      const [hashes, statuses] = await Promise.all([
+        Promise.all(hashing),
+        Promise.all(serving).then((all) => checkMembers(start, all)),
+      ])
       await clearLeftovers(start, statuses)
-      await compareData(start, hashes)
-      await mustAsk(start, start.members[0]!, ['put', PROBE_KEY, 'written'], String)
+      await awaitAllThenThrowFirst([
+        compareData(start, hashes),
+        mustAsk(start, start.members[0]!, ['put', PROBE_KEY, 'written'], () => undefined),
+      ])
       // Each member answers only once it has applied all that came before.
       await askAll(start, ['del', PROBE_KEY], String)
       start.say('the new members have a leader and no alarm, and accept writes')
@@ -67,10 +78,8 @@ const PROBE_KEY = 'etcd-deploy/probe/restore'
 const closedCommand = ({ member, observed, programs }: ClosedMember, version: string): readonly string[] => {
   const { name, address, peerUrl, clientUrl } = member
   const usual = isAddress(address) ? peerUrl : peerUrl.replace(`//${address}`, '//0.0.0.0')
-  const timing = ['heartbeat-interval', 'election-timeout'].flatMap((flag) => {
-    const value = settingOn(observed, flag) ?? ''
-    return /^\d{1,9}$/.test(value) ? [`--${flag}=${value}`] : []
-  })
+  const given = settingOn(observed, 'election-timeout') ?? ''
+  const electionMs = /^\d{1,9}$/.test(given) ? Number(given) : 1000
   return [
     programs.etcd,
     `--name=${name}`,
@@ -80,7 +89,10 @@ const closedCommand = ({ member, observed, programs }: ClosedMember, version: st
     `--${compareMinors(version, '3.6.0') < 0 ? 'experimental-' : ''}peer-skip-client-san-verification`,
     '--enable-grpc-gateway=false',
     '--quota-backend-bytes=-1',
-    ...timing,
+    // The timeout must suit the members' network and disks. The first election waits for two heartbeats at
+    // least (server/etcdserver/server.go, adjustTicks), and etcd wants five of them in a timeout.
+    `--election-timeout=${electionMs}`,
+    `--heartbeat-interval=${Math.min(20, Math.floor(electionMs / 5))}`,
   ]
 }
 
@@ -139,12 +151,12 @@ const [STATUS, HASH] = [
 ]
 const [readStatus, readHash] = [firstRow(parseEndpointStatus), firstRow(parseEndpointHashKv)]
 
-/** Waits until a member serves, which needs a quorum, and hashes its keys before leases can expire. */
-const firstHash = async (start: ClosedStart, one: ClosedMember): Promise<HashKvEntry> => {
+/** Waits until a member serves, which needs a quorum, and returns its status. */
+const firstStatus = async (start: ClosedStart, one: ClosedMember): Promise<StatusEntry> => {
   const end = performance.now() + start.timeoutMs + slowMs(start) - timeForDatabase(0)
   for (;;) {
     const status = await ask(one, STATUS, readStatus, 3000)
-    if (status.ok) return mustAsk(start, one, HASH, readHash)
+    if (status.ok) return status.value
     if (performance.now() > end)
       throw failure(
         `it did not join the others: ${status.reason}`,
@@ -156,12 +168,12 @@ const firstHash = async (start: ClosedStart, one: ClosedMember): Promise<HashKvE
 }
 
 /** Checks the cluster's ID, its member list and its revision. */
-const checkMembers = async (start: ClosedStart): Promise<readonly StatusEntry[]> => {
+const checkMembers = async (
+  start: ClosedStart,
+  statuses: readonly StatusEntry[],
+): Promise<readonly StatusEntry[]> => {
   const { members, record } = start
-  const [statuses, list] = await Promise.all([
-    askAll(start, STATUS, readStatus),
-    mustAsk(start, members[0]!, ['member', 'list'], parseMemberList),
-  ])
+  const list = await mustAsk(start, members[0]!, ['member', 'list'], parseMemberList)
   const [listed, found] = [list.members.map(({ id }) => id), statuses.map(({ memberId }) => memberId)].map(
     (ids) => ids.sort().join(', '),
   )

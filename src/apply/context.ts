@@ -102,6 +102,8 @@ export interface ApplyContext {
     snapshot(taken: Snapshot): void
     rolled(result: RollResult): void
     putBack(members: readonly string[]): void
+    /** The time in which no member served, in milliseconds. */
+    downtime(ms: number): void
   }
   /** Aborted when the run is cancelled. */
   readonly signal: AbortSignal

@@ -7,8 +7,12 @@ import type { SharedRecord } from '../plan/restore/restore.js'
 export interface RestoreWork {
   /** Replaced once the revision of the stopped data is known. */
   record: SharedRecord
-  /** Set once clients may have been stopped by a hook, or have lost their members. */
+  /** Set once members may have been stopped, by this run or by an interrupted one. */
   hasBegun: boolean
+  /** The members whose `before-member` has passed; absent until the snapshot is protected and hooks begin. */
+  hooked?: Member[]
+  /** The moment at which this run began to stop a cluster that served, by `performance.now()`. */
+  stoppedAt?: number
   readonly formerState: (member: string) => Pick<RestoreRecord, 'suffix' | 'wasRunning'>
   readonly hook: (when: 'before' | 'after', member: Member) => Promise<unknown>
   /** Absent if the restore is committed already. */

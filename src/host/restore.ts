@@ -139,9 +139,17 @@ export const buildRestoredData = (
     workMs,
   })
 
-/** Writes the first record, and stops the service. It cannot start until it is opened or put back. */
-export const stopForRestore = (host: RestoreHost, record: RestoreRecord): Promise<unknown> =>
-  runStep(host, { label: 'stop the old member', script: sh['restore-stop'], args: [JSON.stringify(record)] })
+/** Writes the first record. From then on the service cannot start until it is opened or put back. */
+export const fenceForRestore = (host: RestoreHost, record: RestoreRecord): Promise<unknown> =>
+  runStep(host, {
+    label: 'record the restore as begun',
+    script: sh['restore-fence'],
+    args: [JSON.stringify(record)],
+  })
+
+/** Stops the service after `fenceForRestore`, and kills an etcd that takes more than a second to end. */
+export const stopForRestore = (host: RestoreHost): Promise<unknown> =>
+  runStep(host, { label: 'stop the old member', script: sh['restore-stop'] })
 
 /** Renames the old data. Returns what `tool` prints as its `snapshot status`; empty if it is unreadable. */
 export const setOldDataAside = (

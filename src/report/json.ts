@@ -2,6 +2,7 @@ import type { CaStep } from '../cluster/desired.js'
 import { type HealthVerdict, problemTexts } from '../cluster/health.js'
 import { type ReportedFailure, failureText, errorClause, Failure } from '../failure.js'
 import { aspectTitle } from '../plan/blocked.js'
+import { withDependentEffects } from '../plan/dependents.js'
 import { planDigest } from '../plan/digest.js'
 import { planRun } from '../plan/make-plan.js'
 import { planKind } from '../plan/plan-kind.js'
@@ -157,6 +158,8 @@ export interface ReportDocument {
   readonly snapshots?: Outcome['snapshots']
   /** Only a restore and its plan have it. */
   readonly restored?: Outcome['restored']
+  /** Milliseconds in which no member served. Only a restore that has replaced a serving cluster has it. */
+  readonly downtimeMs?: number
   readonly commitLatencies: Outcome['commitLatencies']
   readonly certificateDaysLeft: number | null
   readonly timings: Outcome['timings']
@@ -190,6 +193,7 @@ export const reportDocument = (outcome: Outcome): ReportDocument => ({
   snapshot: outcome.snapshot ?? null,
   ...(outcome.snapshots && { snapshots: outcome.snapshots }),
   ...(outcome.restored && { restored: outcome.restored }),
+  ...(outcome.downtimeMs !== undefined && { downtimeMs: outcome.downtimeMs }),
   commitLatencies: outcome.commitLatencies,
   certificateDaysLeft: outcome.certificateDaysLeft ?? null,
   timings: outcome.timings,
@@ -226,14 +230,15 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
   const { observed, now, hides } = recorded
   const asked = recordedInputs(recorded)
   const made = planRun(asked, observed, { now: new Date(now) })
-  const [was, is] = [plan, comparableTo(plan, planJson(shownPlan(made.plan)))].map(throughJson)
+  const shown = shownPlan(withDependentEffects(made.plan, observed.hosts))
+  const [was, is] = [plan, comparableTo(plan, planJson(shown))].map(throughJson)
   const again = planDigest(made.plan, { ...made.target, etcd: asked.etcd })
   const differences = differencesOf(was, is, 'plan')
   const same = differences.length === 0
   return {
     same,
     lines: [
-      ...planLines(shownPlan(made.plan)),
+      ...planLines(shown),
       ...(same
         ? ['The plan is the same as in the report.']
         : ['The plan differs from the one in the report:', ...differences]),

@@ -99,6 +99,8 @@ export interface Outcome {
   readonly snapshots?: SnapshotListing | undefined
   /** The snapshot of a restore or its plan, and what it lacks. */
   readonly restored?: Restored | undefined
+  /** The time in which no member served, in milliseconds, if a restore has replaced a cluster that served. */
+  readonly downtimeMs?: number | undefined
   /** The request of `destroy`. */
   readonly destroy?: DestroyAsked | undefined
   /** The failure; absent if the job passed. */

@@ -39,6 +39,7 @@ export const OUTPUT_NAMES = [
   'data-age-s',
   'lost-revisions',
   'restore-time-s',
+  'downtime-ms',
   'certificate-days-left',
   'report',
   'failure',
@@ -92,6 +93,7 @@ const restoreOutputs = (outcome: Outcome) => {
     'data-age-s': restored?.snapshot.time ? seconds(ageAt(restored.snapshot, startedAt)) : '',
     'lost-revisions': restored?.lostRevisions ?? '',
     'restore-time-s': restored && changed && !failure ? seconds(totalMs(outcome)) : '',
+    'downtime-ms': numberText(outcome.downtimeMs),
   }
 }
 

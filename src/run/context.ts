@@ -440,6 +440,7 @@ export const createApplyContext = (
       rolled: (result) => {
         progress.roll = result
       },
+      downtime: (ms) => void (progress.downtimeMs = ms),
       putBack: (members) => void undone.push(...members),
     },
   }

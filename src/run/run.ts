@@ -38,6 +38,7 @@ export interface Progress {
   snapshot: SnapshotTaken | undefined
   snapshots?: Outcome['snapshots']
   restored?: Outcome['restored']
+  downtimeMs?: number
   /** The members' status before anything was changed. */
   before: readonly MemberStatus[] | undefined
   /** The members at the last look of a rolling restart. */
@@ -184,6 +185,7 @@ export const outcomeOf = ({
   snapshot: run?.progress.snapshot,
   snapshots: run?.progress.snapshots,
   restored: run?.progress.restored,
+  downtimeMs: run?.progress.downtimeMs,
   destroy: run?.inputs.desired.destroy,
   before: run?.progress.before,
   lastSeen: run?.progress.lastSeen,

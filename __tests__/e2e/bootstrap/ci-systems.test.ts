@@ -137,6 +137,7 @@ const EMPTY = [
   'data-age-s',
   'lost-revisions',
   'restore-time-s',
+  'downtime-ms',
   'failure',
 ]
 

@@ -19,6 +19,7 @@ import { ensureDirectories, ensureUser } from '../../host/files.js'
 import { releasePath, tryFlags } from '../../host/release.js'
 import {
   buildRestoredData,
+  fenceForRestore,
   openRestored,
   putOldDataBack,
   type RestoreHost,
@@ -29,6 +30,8 @@ import {
 import { unprotectSnapshots } from '../../host/stored-snapshots.js'
 import { hostOf } from '../../plan/evidence.js'
 import { type Item, membersIn, type Preparation } from '../../plan/stage.js'
+import { pause } from '../../time/abort.js'
+import { formatDuration } from '../../time/format.js'
 import { proveClosed } from '../closed-start.js'
 import {
   type ApplyContext,
@@ -44,6 +47,8 @@ import { judgeNewPair } from '../judge-pair.js'
 import { etcdBinary, sendRelease } from '../release.js'
 import type { RestoreSource, RestoreWork } from '../restore-work.js'
 import { waitUntilActive } from '../serving.js'
+import { startsInTurn } from '../start-in-turn.js'
+import { servingHosts } from './start.js'
 
 type Host = HostContext & RestoreHost
 type Executor = (items: readonly Item[], context: ApplyContext) => Promise<void>
@@ -168,17 +173,20 @@ const buildOn = async (context: ApplyContext, hosts: readonly Host[]): Promise<v
 export const stop: Executor = async (items, context) => {
   const [work, hosts] = [workOf(context), hostsOf(context, items)]
   await sourceOf(context).protect()
+  work.hooked = []
+  for (const { member } of hosts) {
+    await work.hook('before', member)
+    work.hooked.push(member)
+  }
   work.hasBegun = true
-  for (const { member } of hosts) await work.hook('before', member)
-  const leads = (host: Host): boolean =>
-    context.observed.cluster?.statuses?.some(
-      ({ member, isLeader }) => isLeader && member === host.member.name,
-    ) === true
+  // This takes a reload of systemd, so it is done on all hosts while the members still serve.
+  await onEach(context, hosts, (host) => fenceForRestore(host, recordFor(context, host.member.name, 'begun')))
+  const leader = context.observed.cluster?.statuses?.find(({ isLeader }) => isLeader)?.member
+  const leads = ({ member }: Host): boolean => member.name === leader
+  if (leader !== undefined) work.stoppedAt = performance.now()
   // A stopping leader would wait for a follower that is stopping too (server/etcdserver/server.go, Stop).
   for (const group of [hosts.filter((host) => !leads(host)), hosts.filter(leads)])
-    await onEach(context, group, (host) =>
-      stopForRestore(host, recordFor(context, host.member.name, 'begun')),
-    )
+    await onEach(context, group, stopForRestore)
 }
 
 /** etcd's largest recommended database. The size of a stopped member's is not known. */
@@ -244,6 +252,7 @@ export const commit: Executor = (items, context) =>
 /** Starts the members on the new data, and runs `after-member` for all. Throws Failure. */
 export const open: Executor = async (items, context) => {
   const [{ record, hook }, hosts] = [workOf(context), hostsOf(context, items)]
+  const inTurn = startsInTurn(context)
   await onEach(context, hosts, async (host) => {
     const opened = recordFor(context, host.member.name, 'open')
     // Another tool's service that was running may be disabled on purpose.
@@ -252,13 +261,40 @@ export const open: Executor = async (items, context) => {
       : host.layout.adopted && opened.wasRunning
         ? 'start'
         : 'enable'
-    await openRestored(host, opened, how)
-    await context.audit(host, `restored ${record.snapshot.name} as cluster ${record.clusterId}`)
+    await inTurn(host.session, () => openRestored(host, opened, how))
+    void context.audit(host, `restored ${record.snapshot.name} as cluster ${record.clusterId}`)
   })
   // There is no verdict if members are missing, and the others may then lack a quorum.
   if (membersIn(context.plan.stages, 'verify').length > 0)
-    await waitUntilActive({ ...context, hosts: hosts.filter((host) => stays(context, host)) }, () => {})
+    await awaitService(
+      context,
+      hosts.filter((host) => stays(context, host)),
+    )
   for (const { member } of hosts) await hook('after', member)
+}
+
+/** Waits until the restored members are active, and reports how long none served. Throws Failure. */
+const awaitService = async (context: ApplyContext, hosts: readonly Host[]): Promise<void> => {
+  const { stoppedAt } = workOf(context)
+  let firstActiveAt: number | undefined
+  await waitUntilActive({ ...context, hosts }, () => (firstActiveAt ??= performance.now()))
+  if (stoppedAt === undefined || firstActiveAt === undefined) return
+  // Another tool's unit may be active before its member serves. If it still does not, the verdict says so.
+  const first = hosts[0]!
+  const notifies = /^\s*Type\s*=\s*notify/m.test(
+    hostOf(context.observed, first.member).service.unit?.text ?? '',
+  )
+  if (first.layout.adopted && !notifies) {
+    const end = performance.now() + context.desired.health.timeoutMs
+    while ((await servingHosts(context, [first])).length === 0) {
+      if (performance.now() > end) return
+      await pause(100, context.signal)
+    }
+    firstActiveAt = performance.now()
+  }
+  const ms = Math.ceil(firstActiveAt - stoppedAt)
+  context.say(`no member served for ${formatDuration(ms)}`)
+  context.keep.downtime(ms)
 }
 
 /** Lets the snapshot be deleted in its turn again, and records the restore as done. Throws Failure. */
@@ -273,29 +309,29 @@ export const finish: Executor = async (items, context) => {
 /** Undoes the stages before the commit, also after a cancel. Returns `error` with the state of the hosts. */
 export const putBack = async (context: ApplyContext, error: unknown): Promise<unknown> => {
   const { desired, cleanupSessions, warn } = context
-  const { hasBegun, hook } = workOf(context)
+  const { hasBegun, hooked, hook } = workOf(context)
   const stuck: string[] = []
+  const inTurn = startsInTurn(context)
   await Promise.all(
     cleanupSessions.map((session) => {
       const { member: name } = session
-      return putOldDataBack(
-        { session, layout: layoutOf(desired, { name }) },
-        recordFor(context, name, 'begun'),
-      ).catch((reason: unknown) => {
+      const work = () =>
+        putOldDataBack({ session, layout: layoutOf(desired, { name }) }, recordFor(context, name, 'begun'))
+      return (hasBegun ? inTurn(session, work) : work()).catch((reason: unknown) => {
         stuck.push(name)
         warn(errorSentence(reason))
       })
     }),
   )
-  if (!hasBegun) return withState(error, 'no member was stopped, and no old data was touched')
-  if (stuck.length === 0)
+  if (stuck.length === 0 && (hasBegun || hooked))
     await Promise.allSettled(
       cleanupSessions.map((session) => unprotectSnapshots(session, desired.snapshot.dir)),
     )
-  for (const { member } of context.hosts)
+  for (const member of hasBegun ? context.hosts.map(({ member }) => member) : (hooked ?? []))
     await hook('after', member).catch((reason: unknown) =>
       warn(`after-member did not complete for ${member.name}: ${errorSentence(reason)}`),
     )
+  if (!hasBegun) return withState(error, 'no member was stopped, and no old data was touched')
   if (stuck.length === 0 || !(error instanceof Failure))
     return withState(
       error,

@@ -9,8 +9,10 @@ set -e
 take_turn
 
 [ -f "$state/restore" ] || exit 0
+loaded=$(systemctl show -p LoadState,NeedDaemonReload -- "$service.service" | sort | tr '\n' ' ')
 if [ "$2" = disable ]; then
   ! has_unit || systemctl disable --quiet --no-reload -- "$service.service"
+  forget_dependents "$service"
 else
   [ ! -e "$new/member" ] || [ -e "$new/$3" ] || exit 21
   # The closed start may have defragmented the database (see sync-database.sh).
@@ -26,6 +28,13 @@ discard_new
 # These notes were about the old cluster.
 rm -f -- "$state/bootstrap" "$state/downgrade"
 remove_fence
-[ "$2" = disable ] || start
+# The fence only asserts that its own file is missing. So unless the unit is new, the reload can wait.
+if [ "$2" != disable ] && [ "$loaded" = 'LoadState=loaded NeedDaemonReload=no ' ]; then
+  start
+  systemctl daemon-reload
+else
+  systemctl daemon-reload
+  [ "$2" = disable ] || start
+fi
 write "$state/restored" "$1"
 forget

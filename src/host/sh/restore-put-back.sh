@@ -11,6 +11,7 @@ discard_new
 [ -z "$log" ] || rename "$log.$1" "$log"
 rename "$data/member.$1" "$data/member"
 remove_fence
+systemctl daemon-reload
 # A member without its log could bootstrap an empty cluster.
 if [ "$2" = start ] && as_owner test -d "${log:-$data/member/wal}"; then start; fi
 forget

@@ -1,16 +1,26 @@
-# Records that a restore has begun, keeps the service from starting, also after a reboot, and stops it.
-# Arguments: those of lib/restore.sh, the record.
+# Stops the service after restore-fence.sh, and kills an etcd that has not ended a second after it was told to.
+# Arguments: those of lib/restore.sh.
+#
+# No client is served meanwhile, and etcd may wait for seconds on watches, and without end on a peer that is
+# gone. The kill loses nothing that a put-back needs: etcd syncs its WAL before it acknowledges a write, and
+# replays it at the next start, as after a power loss. The database has the last writes too, because etcd
+# commits it ten times a second.
 
 set -e
 . lib/restore.sh
-. lib/own-state.sh
+. lib/hang-up.sh
 take_turn
 
-own_state "$state"
-write "$state/restore" "$1"
-umask 022
-mkdir -p -- "${fence%/*}"
-write "$fence" "$(printf '%s\n' '# A restore by etcd-deploy is unfinished. Run it again, which removes this file.' '[Unit]' "AssertPathExists=!$fence")"
-sync -- "${fence%/*/*}"
-systemctl daemon-reload
-! has_unit || systemctl stop -- "$service.service"
+# The restore may have been put back while this script waited for its turn.
+[ -f "$fence" ] || stop 23 "$fence is missing"
+pid=$(property "$service" MainPID)
+[ "$pid" != 0 ] || has_unit || exit 0
+(exec 9>&-; hang_up_once_closed "$pid")
+# Units that depend on etcd stop first, and take the time that they need.
+rounds=0
+until timeout 0.5 systemctl stop -- "$service.service"; do
+  [ $? -eq 124 ] || exit 1
+  case $(property "$service" SubState) in *-sigterm) rounds=$((rounds + 1)) ;; esac
+  [ $rounds -lt 3 ] || systemctl kill --signal=KILL -- "$service.service" || :
+done
+[ $rounds -lt 3 ] || systemctl reset-failed -- "$service.service" || :

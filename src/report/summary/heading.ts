@@ -13,6 +13,7 @@ import type { Outcome } from '../outcome.js'
 export const heading = (outcome: Outcome): readonly Piece[] => [
   block(`## ${escapeMarkdown(`${statusIcon(outcome)} etcd ${describeResult(outcome)}`)}`),
   ...writeGapLine(outcome),
+  ...downtimeLine(outcome),
 ]
 
 /** Returns the duration of all parts of the run, in milliseconds. */
@@ -30,6 +31,16 @@ const writeGapLine = (outcome: Outcome): readonly Piece[] => {
   ]
   return [block(figures.join(' · '))]
 }
+
+/** Renders the duration of a restore, and the part of it in which no member served. */
+const downtimeLine = (outcome: Outcome): readonly Piece[] =>
+  outcome.downtimeMs === undefined
+    ? []
+    : [
+        block(
+          `Took ${formatDuration(totalMs(outcome))} · **no member served for ${formatDuration(outcome.downtimeMs)}**`,
+        ),
+      ]
 
 /** Returns the icon for cancelled, passed or failed. Plans and backups pass without a health check. */
 const statusIcon = ({ operation, healthy, failure, cancelled }: Outcome): string =>

@@ -13,6 +13,7 @@ turn=/run/etcd-deploy/$service.restore
 . lib/as-user.sh
 . lib/property.sh
 . lib/etcdctl-environment.sh
+. lib/dependents.sh
 
 stop() { echo "$2" >&2; exit "$1"; }
 guard "$state" "${fence%/*}"
@@ -40,10 +41,10 @@ has_unit() { [ "$(property "$service" LoadState)" != not-found ]; }
 remove_fence() {
   rm -f -- "$fence" "$fence.part"
   if rmdir -- "${fence%/*}" 2>/dev/null; then sync -- "${fence%/*/*}"; else sync -- "${fence%/*}" 2>/dev/null || :; fi
-  systemctl daemon-reload
 }
 start() {
   systemctl reset-failed -- "$service.service" 2>/dev/null || :
   systemctl start --no-block -- "$service.service"
+  start_dependents "$service"
 }
 forget() { rm -f -- "$state/restore" "$state/restore-port" "$state/restore-log" && sync -- "$state"; }

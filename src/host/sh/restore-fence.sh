@@ -1,0 +1,16 @@
+# Records that a restore has begun, and keeps the service from starting, also after a reboot. A member that
+# runs goes on serving. Arguments: those of lib/restore.sh, the record.
+
+set -e
+. lib/restore.sh
+. lib/own-state.sh
+take_turn
+
+own_state "$state"
+write "$state/restore" "$1"
+umask 022
+mkdir -p -- "${fence%/*}"
+write "$fence" "$(printf '%s\n' '# A restore by etcd-deploy is unfinished. Run it again, which removes this file.' '[Unit]' "AssertPathExists=!$fence")"
+sync -- "${fence%/*/*}"
+systemctl daemon-reload
+note_dependents "$service"
