@@ -19,6 +19,8 @@ export interface HomeState {
   readonly isOurUnit: boolean
   readonly isActive: boolean
   readonly isEnabled: boolean
+  /** Running units that systemd stops with it. */
+  readonly dependents?: readonly string[]
   /** True if the drop-in of an earlier `destroy` keeps it from starting. */
   readonly isFenced: boolean
   /** The units that start it when they start, except the targets of a boot. */

@@ -80,6 +80,7 @@ export const inspectHome = async (session: HostSession, home: MemberHome): Promi
     isFenced: coded('fenced').length > 0,
     wantedBy: units('wanted'),
     requiredBy: units('required'),
+    dependents: texts('dependent'),
     hasOurFiles: coded('ours').length > 0,
     data: texts('data'),
     setAside: texts('aside'),

@@ -8,6 +8,7 @@ import { clusterNamed, type Observed } from '../cluster/observed.js'
 import { startSettings } from '../etcd/found-start.js'
 import { count, visibleLine } from '../text.js'
 import { blocked, refusalOfOtherCluster } from './blocked.js'
+import { dependentEffects } from './dependents.js'
 import { aboutMembers, type Finding, type Plan } from './plan.js'
 import { confirmFindings } from './restore-keys.js'
 import { NO_WORK } from './stages/facts.js'
@@ -90,9 +91,21 @@ export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[])
     return isLeft ? { member, home, act, isOurUnit, reason: listPaths(paths) || 'no data is left' } : []
   })
   const fate = removeData ? 'delete the data permanently' : 'set the data aside'
+  const stages = stagesFor({
+    ...NO_WORK,
+    desired,
+    observed: NOTHING_OBSERVED,
+    destructions,
+    skipsVerdict: true,
+  })
+  const clientEffects = dependentEffects(
+    stages,
+    found.map((one) => ({ member: one.member, service: one })),
+  )
   return {
     kind: 'ready',
-    stages: stagesFor({ ...NO_WORK, desired, observed: NOTHING_OBSERVED, destructions, skipsVerdict: true }),
+    stages,
+    ...(clientEffects.length > 0 && { clientEffects }),
     summary:
       destructions.length === 0
         ? 'there is nothing to destroy'

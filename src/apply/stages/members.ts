@@ -200,7 +200,7 @@ export const force = async (items: readonly StageItems['force'][], context: Appl
     if (members !== undefined) {
       // Without a new raft snapshot, the next start would bring back the old members and wait for them.
       await saveSnapshots([item], context)
-      await restartService(host.session, desired.layout.serviceName)
+      await restartService(host.session, layoutOn(host.session, desired.layout).serviceName)
       await waitUntilActive({ ...context, hosts: [host] }, () => undefined)
     }
     await context.audit(

@@ -3,6 +3,7 @@
 
 . lib/destroy.sh
 . lib/database-pages.sh
+. lib/dependents.sh
 row() { printf '%s\t%s\n' "$1" "$(head -c 65536 | base64 -w0)"; }
 say() { printf %s "$2" | row "$1"; }
 
@@ -10,6 +11,7 @@ unit=$units/$service.service
 [ -f "$unit" ] || unit=$(property "$service" FragmentPath)
 if [ -f "$unit" ]; then say unit "$unit" && row unit-text <"$unit"; fi
 is_stopped || say active yes
+dependents "$service" | while IFS= read -r name; do say dependent "$name"; done
 case $(property "$service" UnitFileState) in enabled*) say enabled yes ;; esac
 [ ! -f "$fence" ] || say fenced yes
 for name in WantedBy UpheldBy; do property "$service" $name | row wanted; done
