@@ -53,7 +53,9 @@ export const lookAtEffects = (
         endpoints.find(({ name }) => name === member)?.dbSizeQuota || readQuota(session, METRICS_MS),
       ])
       const adopted = filesAfter(step, member)
-      const settings = running && knownSettings({ ...running, ...(adopted && { adopted }) })
+      // Without its variables, a setting that one of them makes would seem to be ignored.
+      const settings =
+        running?.environment?.process && knownSettings({ ...running, ...(adopted && { adopted }) })
       // The plan of a deploy has warned already.
       const warnings = desired.operation === 'deploy' ? [] : settingWarnings(settings ?? [])
       return { member, warnings, ...judgeInForce({ settings, sockets: running?.sockets, quotaBytes }) }
