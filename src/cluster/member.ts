@@ -44,3 +44,9 @@ export const canonicalAddress = (address: string): string => {
   const url = `http://[${address}]`
   return URL.canParse(url) ? bareHost(new URL(url).hostname) : address
 }
+
+/** A TCP socket that listens. */
+export interface Socket {
+  readonly address: string
+  readonly port: number
+}

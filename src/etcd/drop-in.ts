@@ -247,7 +247,7 @@ const renderDropIn = (
   ].join('\n')
 }
 
-/** Adds the keys that make the settings mean in a config file what they mean as flags. Once there, they stay. */
+/** Adds the keys that make settings mean in a config file what they mean as flags. An upgrade keeps them. */
 const withImplied = (edits: Edits, theirs: StartSettings, now: StartSettings, version: string): Edits => {
   if (theirs.config === undefined) return edits
   const isIn = (flags: readonly Pick<EtcdFlag, 'name'>[], flag: EtcdFlag): boolean =>
@@ -337,7 +337,7 @@ const settingChanges = (now: StartSettings, next: StartSettings) => {
     })
 }
 
-/** Returns the requests that are not in effect. `changed` names the settings that a new drop-in would change. */
+/** Returns the requests that are not in effect. `changed` names what a new drop-in would change. */
 const unmetRequests = (
   requests: Requests,
   now: StartSettings,

@@ -370,6 +370,6 @@ export const matchingRules = (
   return rules.filter(({ appliesTo }) => appliesTo === undefined || appliesTo(value, flagValue))
 }
 
-/** Returns a clause if a setting weakens the member that runs with it. etcd treats an empty value as not set. */
+/** Returns a clause if a setting weakens its member. etcd treats an empty value as not set. */
 export const weaknessOf = (flag: EtcdFlag): string | undefined =>
   flag.value === '' ? undefined : matchingRules(flag).find((rule) => rule.weakens)?.clause

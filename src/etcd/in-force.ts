@@ -1,12 +1,6 @@
 /** Compares the settings of a running etcd with what the kernel and etcd itself report about it. */
 import type { EtcdFlag } from '../cluster/desired.js'
-import { bareHost, canonicalAddress, isAddress } from '../cluster/member.js'
-
-/** A TCP socket that listens. */
-export interface Socket {
-  readonly address: string
-  readonly port: number
-}
+import { bareHost, canonicalAddress, isAddress, type Socket } from '../cluster/member.js'
 
 /** What was seen of a running etcd. Each is undefined if it could not be read. */
 export interface Seen {
@@ -110,7 +104,7 @@ const judgeQuota = (settings: readonly EtcdFlag[], reported: Seen['quotaBytes'])
   return { faults: reported === expected ? [] : [{ kind: 'quota-not-in-force', problem }], unchecked: [] }
 }
 
-/** Judges whether an etcd listens where its settings say and nowhere else, and has the quota that they name. */
+/** Judges whether an etcd listens only where its settings say, and has the quota that they name. */
 export const judgeInForce = ({ settings, sockets, quotaBytes }: Seen): InForce => {
   if (settings === undefined) return { faults: [], unchecked: ['whether its settings are in force'] }
   const parts = [judgeSockets(settings, sockets), judgeQuota(settings, quotaBytes)]

@@ -1,4 +1,4 @@
-/** What etcd does with a flag that its command line has more than once. For most flags the last one counts. */
+/** What etcd does with a flag that it is given more than once. For most flags the last one counts. */
 import type { EtcdFlag } from '../cluster/desired.js'
 
 const isUrlList = (name: string): boolean => name.endsWith('-urls') || name === 'cors'
