@@ -79,6 +79,7 @@ test(
     await cluster.succeed('deploy', {
       hosts: `${first}\ndb2.test ssh=${second}`,
       'ssh-known-hosts': knownHosts,
+      'allow-even-members': 'true',
       'allow-downtime': 'true',
     })
     expect((await listening(2)).match(/\S+:23(?:79|80)\b/g)?.sort()).toEqual(
