@@ -1,4 +1,4 @@
-/** Keeps members with the initial check for corruption (etcd/initial-check.ts) from waiting for each other. */
+/** Keeps members that check for corruption at their start from waiting for each other. */
 import { layoutOf } from '../cluster/desired.js'
 import { requestTimeoutMs } from '../etcd/etcdctl.js'
 import { checksAtStart } from '../etcd/initial-check.js'
@@ -40,8 +40,8 @@ export const startsInTurn = ({
 }
 
 /**
- * Returns the time that members get to join the cluster after a start, in milliseconds. It is `health-timeout`,
- * and what the check can cost: a peer whose host is gone lets a request run into its timeout too.
+ * Returns the milliseconds that members get to join the cluster after a start. That is `health-timeout`, and
+ * what the check can cost: a peer whose host is gone lets a request run into its timeout too.
  */
 export const timeToJoin = ({ desired, observed }: Cluster): number => {
   const peers = observed.hosts.some((host) => checksAtStart(desired, host))

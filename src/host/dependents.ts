@@ -1,4 +1,4 @@
-/** The units that depend on a member's service. sh/lib/dependents.sh notes and starts them around each stop. */
+/** The units that depend on a member's service. sh/lib/dependents.sh notes and starts them. */
 import { STATE_DIR } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { linesIn } from './etcdctl.js'

@@ -12,7 +12,7 @@ import {
 } from '../../cluster/restore-record.js'
 import { timeForDatabase } from '../../cluster/sizes.js'
 import { parseSnapshotStatus, snapshotTool } from '../../etcd/data.js'
-import { parseExecStart } from '../../etcd/parse-unit.js'
+import { parseExecStart, parseUnit } from '../../etcd/parse-unit.js'
 import { toAnswer } from '../../etcd/replies.js'
 import { errorSentence, Failure } from '../../failure.js'
 import { ensureDirectories, ensureUser } from '../../host/files.js'
@@ -281,9 +281,8 @@ const awaitService = async (context: ApplyContext, hosts: readonly Host[]): Prom
   if (stoppedAt === undefined || firstActiveAt === undefined) return
   // Another tool's unit may be active before its member serves. If it still does not, the verdict says so.
   const first = hosts[0]!
-  const notifies = /^\s*Type\s*=\s*notify/m.test(
-    hostOf(context.observed, first.member).service.unit?.text ?? '',
-  )
+  const unit = parseUnit(hostOf(context.observed, first.member).service.unit?.text ?? '')
+  const notifies = unit.findLast(({ key }) => key === 'Type')?.value === 'notify'
   if (first.layout.adopted && !notifies) {
     const end = performance.now() + context.desired.health.timeoutMs
     while ((await servingHosts(context, [first])).length === 0) {

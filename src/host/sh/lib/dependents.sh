@@ -5,6 +5,7 @@
 # once it has asked systemd to start it. The note is the file `dependents` in the state folder, which is
 # `$state` if the script sets that. So it outlasts the run and a reboot. Without such units nothing is written.
 
+# shellcheck source=/dev/null # most scripts have it already, and ShellCheck misreads a second copy
 . lib/private-way.sh
 . lib/own-state.sh
 
