@@ -147,6 +147,7 @@ describe('the plan of destroy', () => {
         "  note: destroy needs confirm: c1",
         "  note: etcd-10.0.0.1: data that was set aside earlier stays: /d/member.kept-1",
         "  note: etcd-10.0.0.1: /etc/systemd/system/etcd.service belongs to another tool and stays; remove it before deploy bootstraps a new cluster there",
+        "  note: etcd-10.0.0.1: the drop-in etcd-deploy-destroyed.conf keeps etcd.service from starting; restore and deploy remove it, but another tool does not",
       ]
     `))
 })

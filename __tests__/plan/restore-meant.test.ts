@@ -76,6 +76,15 @@ describe('another service on the host', () => {
     ['has the ports that are new to the member', { first: other('/srv/main', 2390), desired: ports }, true],
     ['would start on the same data', { first: other(dataDir, 2380) }, true],
     ['is the unit that ours has replaced', { first: other(dataDir, 2380, false) }, false],
+    [
+      'is a container with the same path inside',
+      {
+        first: {
+          foreignEtcd: [{ pid: 9, unit: '', container: 'app', argv: ['etcd', `--data-dir=${dataDir}`] }],
+        },
+      },
+      false,
+    ],
     ['has places of its own', { all: withData, first: other('/srv/main', 2390) }, false],
   ])('that %s', (_, changes, isRefused) =>
     expect(kinds(ownershipFindings(scene(changes)))).toEqual(isRefused ? ['other-etcd'] : []),

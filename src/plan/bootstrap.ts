@@ -96,14 +96,11 @@ export const reachabilityFindings = (members: readonly Member[], { links }: Obse
   })
 
 /** Reports ports that the member needs and another process has. */
-export const portFindings = (
-  { etcd, layout }: Desired,
-  { listeners, service }: HostObserved,
-): readonly HostFinding[] => {
+const portFindings = ({ etcd }: Desired, { listeners, service }: HostObserved): readonly HostFinding[] => {
   const ports = [
     { port: etcd.clientPort, next: 'choose another client-port, or another host' },
     { port: etcd.peerPort, next: 'choose another peer-port, or another host' },
-    ...(layout.adopted && service.unit ? [] : metricsPorts(etcd)).map((port, index) => ({
+    ...metricsPorts(etcd).map((port, index) => ({
       port,
       next:
         index === 0

@@ -64,6 +64,8 @@ export const sharersOf = (home: MemberHome, etcds: readonly EtcdCandidate[]): Me
       ({ serviceName, running, enabled }) =>
         serviceName !== home.serviceName && (running ?? enabled) !== undefined,
     )
+    // A path inside a container is not that of the host.
+    .filter(({ running }) => !running?.process.container)
     .filter((etcd) => (etcd.running?.dataDir ?? startSettings(etcd)?.path('data-dir')) === home.dataDir)
     .map(({ owner, running, enabled }) => ({ owner, isInUse: running !== undefined || enabled === true }))
 

@@ -1,7 +1,7 @@
 /** Keeps a member from taking the data or the ports of another service on its host, running or not. */
 import type { Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
-import type { HostObserved } from '../cluster/observed-host.js'
+import type { EtcdStart, HostObserved } from '../cluster/observed-host.js'
 import { unitName } from '../cluster/places.js'
 import { findPlaces } from '../etcd/found-start.js'
 import { conflictsWithMember, dormantOthers, ownPlaces, runningOthers } from './other-etcds.js'
@@ -16,7 +16,7 @@ const isSettled = ({ etcd }: Desired, host: HostObserved): boolean => {
 
 /**
  * Reports the other etcds whose places a member would take. Beside a service that has these places already,
- * a stopped unit counts only if it would start on the same data: a new layout leaves the old unit disabled.
+ * another counts only if it runs or would start on the same data: a new layout leaves the old unit disabled.
  * `desired` must have that member's layout.
  */
 export const otherServiceFindings = (
@@ -26,13 +26,14 @@ export const otherServiceFindings = (
 ): readonly HostFinding[] => {
   const { layout } = desired
   const settled = isSettled(desired, host)
+  const hasData = (other: EtcdStart): boolean => findPlaces(other)?.dataDir === layout.dataDir
+  // A path inside a container is not that of the host.
+  const foreignEtcd = host.foreignEtcd.filter((other) => !settled || (!other.container && hasData(other)))
   const dormantEtcd = (host.dormantEtcd ?? []).filter(
-    (other) =>
-      other.name !== unitName(layout) &&
-      (!settled || (other.enabled && findPlaces(other)?.dataDir === layout.dataDir)),
+    (other) => other.name !== unitName(layout) && (!settled || (other.enabled && hasData(other))),
   )
   return [
-    ...runningOthers(desired, member, host),
+    ...runningOthers(desired, member, { ...host, foreignEtcd }),
     ...dormantOthers(desired, member, { ...host, dormantEtcd, foundData: [] }),
   ]
     .filter(conflictsWithMember)

@@ -12,7 +12,7 @@ import { RECOMMENDED } from '../../etcd/release.js'
 import { effectiveSetting, unitSettings } from '../../etcd/settings.js'
 import { BEST_PATCH } from '../../etcd/upgrade-rules.js'
 import { readCertificate } from '../../pki/certificate.js'
-import { hostFindings, portFindings, reachabilityFindings } from '../bootstrap.js'
+import { hostFindings, reachabilityFindings } from '../bootstrap.js'
 import { checkHost } from '../checks.js'
 import { differencesOf } from '../differences.js'
 import { settingsCheck } from '../environment.js'
@@ -344,10 +344,6 @@ const adoptedFindings = (
   const [has, wanted] = [host.binaries.etcd?.version ?? '', desired.release.version]
   return [
     ...checkHost({ desired: desiredFor(desired, member), observed, host, works: new Set(['start']) }),
-    ...portFindings(desiredFor(desired, member), host).map((finding) => ({
-      ...finding,
-      next: 'stop that process',
-    })),
     ...reportIf(
       hasExpired(host, now),
       'certificate-expired',
