@@ -183,9 +183,13 @@ inputs:
   restore-keys: 操作 `restore-keys` 使用的 key 前缀，每行一个，或写成 JSON 列表。只写入这些前缀下快照中有而集群中没有的 key。设置后，`restore` 的行为与之相同。
   restore-overwrite: '`true`：`restore-keys` 也会覆盖与快照不同的值。'
   restore-leases: >-
-    如何处理快照中带租约（lease）的 key，例如锁和 leader key。`keep`：恢复它们。`revoke`：不恢复；`restore` 在允许客户端连接之前撤销这些租约。不填时，`restore`
+    如何处理快照中带租约（lease）的 key，例如锁和 leader key。`keep`：恢复它们（恢复部分 key 时，要求其租约仍然存在）。`revoke`：不恢复；`restore` 在允许客户端连接之前撤销这些租约。不填时，`restore`
     保留它们并给出警告，`restore-keys` 只列出而不写入。
+  allow-v2-loss: '`true`：允许会使 etcd v2 API 的 key 无法再访问的运行：`restore`（快照中没有这些 key），或关闭该 API 的 `deploy`。'
+  cancel-restore: '`true`：恢复在提交之前被中断时，允许 `deploy` 把旧集群放回原处。'
   remove-data: '`true`：`destroy` 删除成员的数据，而不是移到一旁保留。'
+  remove-old-data: >-
+    `backup` 通过校验后，删除本 action 在主机上移到一旁、且早于这个时长的数据，例如 `30d`。`snapshots` 会列出这些数据。不填时不删除。
 
   # 碎片整理
   defrag-threshold: >-

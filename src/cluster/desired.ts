@@ -278,6 +278,12 @@ export interface Desired extends Asked {
   readonly restore?: RestoreAsked
   /** Only `destroy` has it. */
   readonly destroy?: DestroyAsked
+  /** Keys of the v2 API may become unreachable; absent: a run that would do that is refused. */
+  readonly allowV2Loss?: true
+  /** A deploy may put the old cluster back after a restore that was interrupted before its commit. */
+  readonly cancelRestore?: true
+  /** A backup deletes data that was set aside longer ago, milliseconds; absent: it deletes none. */
+  readonly removeOldDataMs?: number
   /** `health` fails if the newest snapshot is older, milliseconds; absent: snapshots are not checked. */
   readonly maxSnapshotAgeMs?: number
   /** Data and logs that are elsewhere than asked for are moved; absent: nobody touches them. */

@@ -158,7 +158,9 @@ const USED_BY: readonly (readonly [InputName, Operation, 'switch'?])[] = [
   ['restore-overwrite', 'restore-keys', 'switch'],
   ['restore-leases', 'restore'],
   ['allow-unhashed-snapshot', 'restore', 'switch'],
+  ['cancel-restore', 'deploy', 'switch'],
   ['remove-data', 'destroy', 'switch'],
+  ['remove-old-data', 'backup'],
   ['max-snapshot-age', 'health'],
 ]
 
@@ -167,7 +169,10 @@ export const readRecovery = (
   form: Form,
   asked: Asked | undefined,
   members: readonly Member[] = [],
-): Pick<Desired, 'restore' | 'destroy' | 'maxSnapshotAgeMs'> => {
+): Pick<
+  Desired,
+  'restore' | 'destroy' | 'maxSnapshotAgeMs' | 'allowV2Loss' | 'cancelRestore' | 'removeOldDataMs'
+> => {
   if (asked === undefined) return {}
   const operation = asked.operation === 'restore-keys' ? 'restore' : asked.operation
   for (const [input, user, isSwitch] of USED_BY) {
@@ -178,7 +183,14 @@ export const readRecovery = (
   const restore = operation === 'restore' && readRestore(form, asked, members)
   const destroy = operation === 'destroy' && readDestroy(form, asked, members)
   const maxSnapshotAgeMs = operation === 'health' && readMaxAge(form)
+  const allowV2Loss = form.ask('allow-v2-loss', parseBoolean)
+  const cancelRestore = operation === 'deploy' && form.ask('cancel-restore', parseBoolean)
+  const removeOldDataMs =
+    operation === 'backup' && form.askOr('remove-old-data', durationUpTo(10 * YEAR_MS, '30d'), undefined)
   return {
+    ...(allowV2Loss && { allowV2Loss }),
+    ...(cancelRestore && { cancelRestore }),
+    ...(typeof removeOldDataMs === 'number' && { removeOldDataMs }),
     ...(restore && { restore }),
     ...(destroy && { destroy }),
     ...(typeof maxSnapshotAgeMs === 'number' && { maxSnapshotAgeMs }),
