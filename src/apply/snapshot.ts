@@ -15,6 +15,7 @@ import {
   parseSnapshotStatus,
   snapshotName,
   snapshotStatus,
+  withoutRecord,
 } from '../etcd/data.js'
 import {
   endpointHashKv,
@@ -346,9 +347,10 @@ export const takeSnapshot = async (
     throw new Failure({
       what,
       where: session.member,
-      why: answer.reason,
+      why: withoutRecord(answer.reason),
       state: UNTOUCHED,
       next: explainStderr(answer.reason)?.next ?? 'look at the disk and the journal there, then run again',
+      ...(isUnreadable(answer.reason) && { next: DAMAGED_NEXT, kinds: [DAMAGED] }),
     })
   }
   try {

@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto'
 import { Readable } from 'node:stream'
 import type { EtcdProcess, Toolkit } from '../cluster/places.js'
-import { isUnreadable } from '../etcd/data.js'
+import { isUnreadable, withoutRecord } from '../etcd/data.js'
 import { Failure } from '../failure.js'
 import type { Command, CommandResult, HostSession } from '../ssh/port.js'
 import { visibleLine } from '../text.js'
@@ -57,7 +57,7 @@ const withAdvice = (error: unknown): never => {
   if (known !== undefined || rejection === undefined)
     throw error.withFacts({ why: rejection ?? why, next: known })
   throw error.withFacts({
-    why: `etcd rejects it (${rejection})`,
+    why: `etcd rejects it (${withoutRecord(rejection)})`,
     next: isUnreadable(rejection)
       ? 'the database in this file is damaged: set restore-from to an older snapshot, or to one of another member (operation snapshots lists them)'
       : 'use an etcd release that is not older than the snapshot, or set restore-from to another complete file from operation: backup or etcdctl snapshot save',

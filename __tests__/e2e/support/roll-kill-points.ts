@@ -20,7 +20,8 @@ export interface KillPoint {
 }
 
 /** Commands that change nothing: one point of each kind. All others, new ones too, count as changes. */
-const LOOKS = /^(look |read |ask |run (etcdctl|etcdutl) (endpoint|member list|alarm|get|snapshot status))/
+const LOOKS =
+  /^(look |list |read |ask |run (etcdctl|etcdutl) (endpoint|member list|alarm|get|snapshot status))/
 
 /** etcd refuses these for some seconds after another change, and they are sent again: how often depends on the time. */
 const SENT_AGAIN = /^run etcdctl member (add|promote|remove)/

@@ -1,0 +1,119 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import type { RunResult } from '../../../lab/runner.js'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { fill } from '../support/fill.js'
+import { kindsOf, reportOf } from '../support/findings.js'
+import { etcdctl } from '../support/roll-faults.js'
+import { shownLog } from '../support/shape.js'
+import { startWriter } from '../support/writers.js'
+
+const DIR = '/var/backups/etcd'
+/** The tool of 3.5 does not notice a record that etcd cannot read. */
+const [FOUNDED, NEWER] = ['3.5.30', '3.5.33']
+
+let at: AtWork
+const go = (operation: string, more: Readonly<Record<string, string>> = {}): Promise<RunResult> =>
+  at.go('', { operation, ...more })
+
+const passed = (result: RunResult): void =>
+  expect([result.exitCode, result.outputs['failure']], shownLog(result)).toEqual([0, ''])
+
+/** Overwrites one byte at `offset` from each place where a member's database has `text`. */
+const damage = (host: number, text: string, offset: number, byte: string): Promise<string> =>
+  at.lab.on(
+    host,
+    `f=/var/lib/etcd/member/snap/db; for o in $(grep -aob '${text}' $f | cut -d: -f1); do printf '${byte}' | dd of=$f bs=1 seek=$((o + ${offset})) conv=notrunc status=none; done`,
+  )
+/** Writes a value, and waits until each member has it in its database file. */
+const putCanary = async (): Promise<void> => {
+  await at.lab.on(1, `${etcdctl(at.lab, 1)} put /cfg/balance CANARY-1000`)
+  await at.onAll(
+    `timeout 30 sh -c 'until grep -aq CANARY-1000 /var/lib/etcd/member/snap/db; do sleep 0.1; done'`,
+  )
+}
+const stored = async (): Promise<readonly string[]> =>
+  (await at.onAll(`ls -d ${DIR}/* 2>/dev/null; true`)).join('\n').split('\n').filter(Boolean)
+
+describe('a database above 128 MiB', () => {
+  let followers: readonly [number, number]
+  beforeAll(async () => {
+    at = await clusterAtWork(3, FOUNDED)
+    const leader = await at.leaderNow()
+    followers = at.hosts.filter((host) => host !== leader) as [number, number]
+    await putCanary()
+    await fill(at.addresses[leader - 1]!, at.client, 140)
+  })
+  afterAll(() => at.leave())
+
+  test('is compared with one other follower, and no write fails', async () => {
+    const writers = at.addresses.map((address) =>
+      startWriter({ prefix: `${address}/`, addresses: [address], tls: at.client, everyMs: 10 }),
+    )
+    const result = await go('plan-backup')
+    const written = await Promise.all(writers.map((writer) => writer.stop()))
+    passed(result)
+    expect(shownLog(result)).toContain(`${followers.map(at.name).join(', ')} hold the same data`)
+    expect(written.flatMap(({ failed }) => failed)).toEqual([])
+  })
+
+  test('is not taken from the one damaged member, and not at all without a majority', async () => {
+    const [damaged, other] = followers
+    await damage(damaged, 'CANARY-1000', 7, '9')
+    const result = await go('backup')
+    passed(result)
+    expect(reportOf(result).snapshot).toMatchObject({ member: at.name(other), unchecked: [] })
+    expect(result.warnings).toContainEqual(expect.stringContaining(`passes over ${at.name(damaged)}`))
+    expect(await at.lab.on(other, `grep -ao 'CANARY-.000' ${result.outputs['snapshot']} | sort -u`)).toBe(
+      'CANARY-1000\n',
+    )
+
+    const before = await stored()
+    expect(kindsOf(await at.go(NEWER))).toEqual(['data-diverged'])
+    await damage(other, 'CANARY-1000', 7, '8')
+    expect(kindsOf(await go('backup'))).toEqual(['data-diverged'])
+    expect(await stored()).toEqual(before)
+  })
+})
+
+describe('a single member', () => {
+  beforeAll(async () => {
+    at = await clusterAtWork(1, FOUNDED, { 'allow-downtime': 'true' })
+    await putCanary()
+  })
+  afterAll(() => at.leave())
+
+  test('keeps through a deploy as many snapshots as its backups keep, and loses only the one in the plan', async () => {
+    const backup = await go('backup', { 'snapshot-keep': '7' })
+    passed(backup)
+    const older = [1, 2, 3, 4, 5, 6].map((day) =>
+      backup.outputs['snapshot']!.replace(/-\d{8}T/, `-2020010${day}T`),
+    )
+    await at.lab.on(1, `for path in ${older.join(' ')}; do cp ${backup.outputs['snapshot']} $path; done`)
+    const plan = await at.go(NEWER, { operation: 'plan' })
+    expect(older.filter((path) => shownLog(plan).includes(`- delete ${path} `))).toEqual([older[0]])
+
+    passed(await go('backup'))
+    passed(await at.go(NEWER, { 'expect-plan': plan.outputs['plan-digest']! }))
+    const left = await stored()
+    expect([left.length, left[0]]).toEqual([7, older[2]])
+  })
+
+  test('is said not to be compared, and a record that etcd cannot read fails its backup', async () => {
+    const alone = await go('backup', { 'snapshot-verify': 'restore' })
+    passed(alone)
+    expect(reportOf(alone).snapshot?.unchecked).toEqual([expect.stringContaining('not compared')])
+    expect(shownLog(alone)).toContain('The snapshot is not fully checked')
+    expect(shownLog(await go('snapshots'))).toContain('only against its source')
+
+    const before = await stored()
+    await damage(1, '/cfg/balance', -2, '\\000')
+    const refused = await go('backup')
+    expect(kindsOf(refused), shownLog(refused)).toEqual(['snapshot-damaged'])
+    expect(await stored()).toEqual(before)
+
+    await at.lab.on(1, `${etcdctl(at.lab, 1)} snapshot save ${DIR}/by-hand.db`)
+    const restore = await go('plan-restore', { 'restore-from': 'by-hand.db' })
+    expect(restore.outputs['failure']).toMatch(/is damaged: set restore-from to an older snapshot/)
+    passed(await go('plan-restore', { 'restore-from': 'latest' }))
+  })
+})

@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest'
+import { isUnreadable, withoutRecord } from '../../src/etcd/data.js'
+
+const OF_STATUS =
+  'cannot unmarshal value, key: "\\x00" value: "/db/password hunter2" err: proto: illegal tag 0'
+
+it.each([
+  ['failed to unmarshal mvccpb.KeyValue', true],
+  [OF_STATUS, true],
+  ['invalid database', true],
+  ['no space left on device', false],
+  ['snapshot missing hash but --skip-hash-check=false', false],
+])('tells whether "%s" means a damaged database', (said, isDamaged) => {
+  expect(isUnreadable(said)).toBe(isDamaged)
+})
+
+it('shows nothing of a record that etcd quotes', () => {
+  expect(withoutRecord(OF_STATUS)).toBe('cannot unmarshal value')
+})
