@@ -25,6 +25,8 @@ sweep() {
 trap 'sweep; exit 143' HUP INT TERM
 trap '' PIPE
 stop() { echo "$2" >&2; sweep; exit "$1"; }
+# A stack trace would push the message before it out of the excerpt.
+last_words() { sed 's/,"stacktrace":".*/}/' "$said" | tail -c 2000; }
 . lib/scratch-etcd.sh
 
 { rm -rf -- "$scratch" && mkdir -m 0700 -- "$scratch" && cd -- "$scratch"; } || stop 21 "cannot create $scratch"
@@ -35,7 +37,7 @@ said=$folder/said
 env -i PATH="$PATH" ETCDCTL_API=3 timeout -k 1 "$seconds" $gently "$@" "$tool" snapshot restore "$snapshot" --data-dir="$data" \
   </dev/null >"$said" 2>&1 &
 scratch_etcd=$!
-wait $scratch_etcd || stop 22 "$(tail -c 2000 -- "$said")"
+wait $scratch_etcd || stop 22 "$(last_words)"
 scratch_etcd=
 [ $# -gt 0 ] || chown -R -- "$user:" "$scratch" || stop 21 "cannot make $user the owner of $scratch"
 # /proc/self/cwd is needed because the service user cannot traverse the parents, and etcd makes paths
@@ -53,7 +55,7 @@ ask() {
 }
 # etcd reads all keys before it answers. Its time limit ends this loop.
 while kill -0 $scratch_etcd 2>/dev/null && ! ask 5 "$@" "$etcdctl" endpoint status >/dev/null 2>&1; do sleep 0.1; done
-kill -0 $scratch_etcd 2>/dev/null || stop 22 "$(tail -c 2000 -- "$said")"
+kill -0 $scratch_etcd 2>/dev/null || stop 22 "$(last_words)"
 # A hash covers what the last compaction left. The command fails harmlessly if that was already done.
 [ "$compact" = 0 ] || ask "$seconds" "$@" "$etcdctl" compact "$compact" >/dev/null 2>&1
 ask "$seconds" "$@" "$etcdctl" endpoint hashkv --rev="$revision" 2>"$folder/refused" || stop 21 "$(tail -c 2000 -- "$folder/refused")"
