@@ -105,6 +105,8 @@ const READS = [
   'measureSyncTimes',
   'tryFlags',
   'checkV2Keys',
+  'pastRevision',
+  'sinceRestore',
 ]
 /** The lock, which goes with the connection, and a line in the journal for what was done. */
 const MARKS = ['audit', 'holdLock']
