@@ -91,6 +91,7 @@ describe('the plan of destroy', () => {
     ['destroy-mixed', plan({}, { clusterId: 'c2' })],
     ['destroy-unknown-id', plan({ clusterId: '' })],
     ['destroy-fixed-data', plan({}, { fixed: ['/d/member'] })],
+    ['change-unconfirmed', plan({}, { isMoving: true })],
     ['destroy-unlisted', plan(FOURTH)],
     ['destroy-shared-data', plan({}, { sharers: [{ owner: 'main.service', isInUse: true }] })],
     ['destroy-shared-data', plan({}, { unit: '', sharers: [{ owner: 'main.service', isInUse: false }] })],

@@ -71,6 +71,7 @@ const diagnose = async (hosts: readonly Host[], failure: Failure, seen?: HealthV
 const verdictOf = (...sick: readonly number[]): HealthVerdict =>
   verdict({
     healthy: false,
+    members: w.cluster.members,
     endpoints: w.members.map(({ name }, index) => ({
       ...endpoint(index + 1),
       name,
@@ -92,6 +93,14 @@ describe('a failed health check', () => {
     )
     expect(service?.member).toBe('etcd-10.0.0.2')
     expect(service?.lines.join('\n')).toContain('journal of etcd-10.0.0.2')
+  })
+
+  it('tells nobody to start a host that is no member', async () => {
+    const { error } = await diagnose([RUNS, STOPPED, RUNS], unhealthy(1), {
+      ...verdictOf(1),
+      members: w.cluster.members.toSpliced(1, 1),
+    })
+    expect(error.facts.next).not.toContain('systemctl')
   })
 
   it('promises no deploy where it would start nothing', async () => {

@@ -19,6 +19,8 @@ export interface HomeState {
   readonly isOurUnit: boolean
   readonly isActive: boolean
   readonly isEnabled: boolean
+  /** True if a move of its data is unfinished, so that the data may not be where its unit says. */
+  readonly isMoving?: boolean
   /** Running units that systemd stops with it. */
   readonly dependents?: readonly string[]
   /** True if the drop-in of an earlier `destroy` keeps it from starting. */

@@ -372,6 +372,10 @@ export interface HostObserved extends HostHistory {
    * True if a change of this member is neither confirmed nor reverted: a run died, or is still working on it.
    */
   readonly unconfirmed?: boolean
+  /** True if that change is a move of its data, which may be in either place. */
+  readonly moving?: true
+  /** The folders for data and log that exist in the directories of the inputs; absent if none does. */
+  readonly dataFolders?: readonly string[]
   /** The certificate that the member serves; absent if it does not run, or could not be checked. */
   readonly wire?: WireFact
   /**

@@ -76,6 +76,7 @@ export const inspectHome = async (session: HostSession, home: MemberHome): Promi
     unit: texts('unit')[0] ?? '',
     unitText: texts('unit-text')[0] ?? '',
     isActive: coded('active').length > 0,
+    isMoving: coded('moving').length > 0,
     isEnabled: coded('enabled').length > 0,
     isFenced: coded('fenced').length > 0,
     wantedBy: units('wanted'),

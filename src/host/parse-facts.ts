@@ -235,6 +235,8 @@ export const parseFacts = (input: FactsText): HostObserved => {
     ...historyOf(layout.serviceName, all),
     bootstrapMarker: output.texts.get('marker'),
     ...(first('unconfirmed') === undefined ? {} : { unconfirmed: true }),
+    ...(first('moving') && { moving: true as const, unconfirmed: true }),
+    ...(first('folder') && { dataFolders: values('folder') }),
     ...(first('restoring') === undefined ? {} : { restoring: true as const }),
     ...(first('downgrade') === undefined ? {} : { downgradeNote: true as const }),
     environment: parseEnvironment(all('env')),

@@ -144,6 +144,14 @@ const memberFindings = (one: MemberToDestroy, clusterId: string): readonly Findi
     problem: `${visibleLine(path)} cannot be renamed: it is a link or a mount point, is read-only, or another user controls the path to it`,
     next: 'correct that, or stop the member and remove its data manually',
   }))
+  if (one.isMoving) {
+    findings.push({
+      kind: 'change-unconfirmed',
+      about,
+      problem: 'its data is being moved, and may not be where its unit says',
+      next: 'wait until its host has finished or undone that, or run deploy',
+    })
+  }
   // A new layout leaves the old unit disabled. Without a unit of its own, a member has no claim to the data.
   const sharer = one.sharers.find(({ isInUse }) => isInUse || one.unit === '')
   if (sharer && one.data.length > 0) {

@@ -74,6 +74,7 @@ const planToTheEnd = (asked: Desired, steps: Steps, options: PlanOptions): Plan 
   if (target.isFinal) return joinSteps(steps)
   if (cluster === undefined || bringsMembersBack(plan) || membersIn(plan.stages, 'force').length > 0)
     return endOpen('the state of the members is known only once they serve again')
+  if (observed.hosts.some(({ moving }) => moving)) return endOpen('the data of a member is being moved')
   if (oldMembersIn(observed).length > 0) return endOpen('the members must agree on the member list first')
   const forecast = sortObserved(asked, after({ ...observed, cluster }, { ...plan, target }))
   const next = planNextStep(asked, forecast, options)

@@ -181,6 +181,15 @@ const adviceForDown = (
   const allStopped = down.length > 0 && down.every(({ kind }) => kind === 'stopped')
   // Without a quorum the advice depends on the data of all members, and the failure has it already.
   if (!allStopped || verdict === undefined || !hasQuorum(verdict)) return undefined
+  const isListed = ({ member }: DownMember): boolean => {
+    const peerUrl = inputs.desired.members.find(({ name }) => name === member)?.peerUrl ?? ''
+    return verdict.members.some(
+      (row) => !row.isLearner && (row.name === member || row.peerUrls.includes(peerUrl)),
+    )
+  }
+  // Started by hand, the etcd of a host that has not joined would only exit.
+  if (verdict.members.length > 0 && !down.every(isListed) && deployStarts(down, verdict))
+    return 'operation deploy adds the hosts that are no voters yet, and starts the members that are stopped'
   const start = `systemctl start ${inputs.desired.layout.serviceName} on ${down.map(({ member }) => member).join(', ')}`
   return deployStarts(down, verdict)
     ? `operation deploy starts ${down.length === 1 ? 'it' : 'them'} (or ${start})`

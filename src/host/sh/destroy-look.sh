@@ -11,6 +11,7 @@ unit=$units/$service.service
 [ -f "$unit" ] || unit=$(property "$service" FragmentPath)
 if [ -f "$unit" ]; then say unit "$unit" && row unit-text <"$unit"; fi
 is_stopped || say active yes
+[ ! -f "$state/previous/moves" ] || say moving yes
 dependents "$service" | while IFS= read -r name; do say dependent "$name"; done
 case $(property "$service" UnitFileState) in enabled*) say enabled yes ;; esac
 [ ! -f "$fence" ] || say fenced yes

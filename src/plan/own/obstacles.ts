@@ -40,6 +40,12 @@ export const clusterObstacles = ({ members }: Desired, observed: Observed): read
       SEPARATELY,
     ),
     ...findingIf(
+      listed.some(({ isLearner }) => isLearner),
+      'layout-with-learner',
+      'one of its members is still a learner',
+      SEPARATELY,
+    ),
+    ...findingIf(
       new Set(statuses.map(({ version }) => version)).size > 1,
       'layout-with-releases',
       'its members run different releases',
