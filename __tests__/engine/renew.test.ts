@@ -67,6 +67,11 @@ describe('a renewal', () => {
     expect((await go({ policy: { soakMs: POLICY.timeoutMs + 120_000 } })).rolled).toHaveLength(3)
   })
 
+  it('blames no certificate for a connection that is refused', async () => {
+    const prove = () => Promise.reject(new Error('Connection refused'))
+    expect((await failureOf(renewing().go({ prove }))).facts.what).toContain('could not be checked')
+  })
+
   it('stops at the first pair that is refused, has it reverted, and touches no other', async () => {
     const { go, calls, cluster } = renewing()
     const failure = await failureOf(go({ prove: refusing('etcd-3') }))

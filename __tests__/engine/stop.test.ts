@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { ROLL_RULES } from '../../src/engine/engine.js'
 import type { RollPolicy, RollWorld } from '../../src/engine/port.js'
-import { cancelledBefore, rollFailure } from '../../src/engine/stop.js'
+import { cancelledBefore, rollFailure, thenRunAgain } from '../../src/engine/stop.js'
 import { createState } from '../../src/engine/work.js'
 
 const member = (name: string, unconfirmed: boolean, roll = true) => ({
@@ -66,3 +66,8 @@ describe('what a roll that stopped says of its members', () => {
 `)
   })
 })
+
+it.each(['free some space', 'free some space, then run again', 'run again'])(
+  'says "run again" once after "%s"',
+  (next) => expect(thenRunAgain(next).split('run again')).toHaveLength(2),
+)

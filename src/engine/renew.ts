@@ -169,11 +169,16 @@ const replaceAndProve = async (
   const why = await proveWithRetries(work, turn, pending, prove)
   if (why === undefined) return
   throw await revertAndExplain(work, pending, {
-    what: 'its new certificate is rejected',
+    what: NO_HANDSHAKE.test(why)
+      ? 'its new certificate could not be checked'
+      : 'its new certificate is rejected',
     why,
     started: false,
   })
 }
+
+/** The errors of connections that fail before any certificate is shown. */
+const NO_HANDSHAKE = /connection refused|ECONNREFUSED|no route to host|unreachable|timed out|no answer/i
 
 /**
  * Verifies the new certificate, retrying because connections also fail for other reasons. Returns the last

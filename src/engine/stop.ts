@@ -181,8 +181,9 @@ export const rollFailure = (work: EngineState, stop: Stop): RollFailure => {
 export const cancelledBefore = (work: EngineState, what: string): RollFailure =>
   rollFailure(work, { what: `the run was cancelled before ${what}`, cancelled: true })
 
-/** Appends "then run again" to a piece of advice. */
-export const thenRunAgain = (next: string): string => `${next}, then ${JUST_RUN_AGAIN}`
+/** Ends a piece of advice with "then run again", once. */
+export const thenRunAgain = (next: string): string =>
+  next === 'run again' ? JUST_RUN_AGAIN : `${next.replace(/,? then run again$/, '')}, then ${JUST_RUN_AGAIN}`
 
 /** Extracts reason, state and advice from the error of a step, without repeating the step and the member. */
 export const causeFacts = (cause: unknown): Pick<Stop, 'state' | 'next'> & { readonly why: string } => {

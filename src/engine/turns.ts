@@ -244,8 +244,9 @@ const gateAfter = async (work: EngineState, { member, sick }: Turn): Promise<voi
   })
   if (waited.verdict.ok) return
   if (waited.cancelled) throw cancelledBefore(work, 'the next member was touched')
+  const itself = work.task.act === 'remove' ? '' : ` (${member} itself is healthy)`
   throw rollFailure(work, {
-    what: `the cluster is not healthy after ${member} was ${wordsForTask(work.task).done} (${member} itself is healthy)`,
+    what: `the cluster is not healthy after ${member} was ${wordsForTask(work.task).done}${itself}`,
     ...refusalFacts(waited.verdict),
   })
 }
