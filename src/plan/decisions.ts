@@ -39,6 +39,7 @@ import {
 } from './members/relocated.js'
 import { refusalOfBootstrap, membershipChange, withPresentMembersOnly } from './members/seats.js'
 import { planStartElsewhere } from './members/start-elsewhere.js'
+import { distrustsCa, learnerOf, planUnfinishedMoves, planWholeCluster } from './members/unfinished.js'
 import { planNewLayout } from './own/new-layout.js'
 import { bringsMembersBack, type Plan, type PlanOptions } from './plan.js'
 import { snapshotsMustWait } from './raft-snapshots.js'
@@ -79,6 +80,8 @@ export const planNextStep = (asked: Desired, observed: Observed, options: Option
   return (
     // 1. The operation is backup or defrag: plan that, and leave the members as they are.
     planOtherOperation(question) ??
+    //    A host has a move of data on record: finish or undo it. Until then its member may look lost.
+    answer(planUnfinishedMoves(desired, observed)) ??
     // 2. Members run in containers, or cannot start for a reason that only a person can fix: leave them.
     leaveContainers(question) ??
     //    Members must get our layout, or other places in it: that comes before all other changes.
@@ -100,6 +103,7 @@ export const planNextStep = (asked: Desired, observed: Observed, options: Option
     answer(planCutOffFirst(desired, observed, now)) ??
     // 8. A member's raft works with old members: replace that member.
     interimStep(planRepair(desired, observed, now)) ??
+    //    In 9 to 11, a learner or a lost member is dealt with first if it is in the way of the rest.
     // 9. Members have new addresses: move their data first (10), then restart them there (12).
     planNewAddresses(question) ??
     // 10. Data belongs in other directories: move it if move-data is set, else refuse.
@@ -156,6 +160,9 @@ const planNewAddresses = ({ asked, desired, observed, ...options }: Question): P
   if (moved.length === 0) return undefined
   const plan = refusalOfMoving(desired, observed, moved) ?? planAddressCorrection(desired, observed, moved)
   if (plan) return interimStep({ plan, desired })
+  const whole =
+    moved.every(({ up }) => up) && planWholeCluster(withOldAddresses(desired, moved), observed, options.now)
+  if (whole) return interimStep(whole)
   const readdressed = withNewAddresses(observed, moved)
   // Data is moved while its member still has the old address.
   return findDataMoves(desired, readdressed).length > 0 && moved.every((one) => hasOldAddress(observed, one))
@@ -163,9 +170,11 @@ const planNewAddresses = ({ asked, desired, observed, ...options }: Question): P
     : planNextStep(asked, readdressed, { ...options, moved })
 }
 
-const planNewDirectories = ({ asked, desired, observed }: Question): PlanFor | undefined => {
+const planNewDirectories = ({ asked, desired, observed, now }: Question): PlanFor | undefined => {
   const relocated = findDataMoves(desired, observed)
   if (relocated.length === 0) return undefined
+  const whole = planWholeCluster(desired, observed, now)
+  if (whole) return interimStep(whole)
   const kept = withKeptFlags(desired, asked, observed)
   return interimStep({
     plan: planDataMoves(kept, observed, relocated),
@@ -182,9 +191,12 @@ const planNewMembers = ({ asked, desired, observed, ...options }: Question): Pla
   // A member that stays and is down, or has a new address, is restarted before the member list changes.
   const present = withPresentMembersOnly(asked, observed, change, options.moved)
   const restart = present && planNextStep(present, observed, options)
-  return restart?.plan.kind === 'ready' && restart.plan.stages.length > 0
-    ? asInterim(restart)
-    : interimStep(planMembers(desired, observed, change, options.now))
+  if (restart?.plan.kind === 'ready' && restart.plan.stages.length > 0) return asInterim(restart)
+  const planned = planMembers(desired, observed, change, options.now)
+  // A learner has its certificate already, and no member can be restarted with a new CA until it votes.
+  const whole =
+    distrustsCa(planned) && learnerOf(desired, observed) && planWholeCluster(desired, observed, options.now)
+  return interimStep(whole || planned)
 }
 
 /** Plans a bootstrap, or a change of a cluster whose members stay the same. */

@@ -1,12 +1,13 @@
-import type { Desired } from '../cluster/desired.js'
+import { type Desired, KEPT_INPUTS, type Layout } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import { logDirectory, unitName } from '../cluster/places.js'
 import { memberFlags } from '../etcd/flags.js'
 import { runningSettings, unitSettings, effectiveSetting, type Sources } from '../etcd/settings.js'
-import { isGuarded } from '../etcd/unit.js'
+import { isGuarded, isOurUnit } from '../etcd/unit.js'
 import { bootstrapMarker, describeMarker, sameMarker } from './marker.js'
+import { listedAt } from './membership.js'
 import {
   dormantOthers,
   conflictsWithMember,
@@ -15,10 +16,12 @@ import {
   adviceOnOwn,
   ownPlaces,
 } from './other-etcds.js'
+import { keptDirectories } from './own/kept-inputs.js'
+import { presentOn } from './own/present.js'
 
 /**
  * The traces of etcd on one host.
- * - `bare`: none.
+ * - `bare`: none, or only our disabled unit of a member that has left the cluster or never joined it.
  * - `marked`: the marker of this bootstrap, and no data.
  * - `started`: that marker and data.
  * - `other-bootstrap`: data, and the marker of a bootstrap with other inputs.
@@ -54,6 +57,24 @@ export const hostOf = ({ hosts }: Observed, { name }: Pick<Member, 'name'>): Hos
   const host = hosts.find(({ member }) => member === name)
   if (host === undefined) throw new Error(`host of ${name} was not observed`)
   return host
+}
+
+/** Checks whether our service runs, or has data in the directories of its unit, whatever the inputs name. */
+export const holdsDataOfUnit = ({ service, process, unitHolds = [] }: HostObserved): boolean =>
+  isOurUnit(service.unit?.text ?? '') && (process !== undefined || unitHolds.length > 0)
+
+/** Checks whether a host has a unit of ours that is disabled and has no data, as a removal leaves it. */
+export const hasSpentUnit = (host: HostObserved): boolean =>
+  isOurUnit(host.service.unit?.text ?? '') &&
+  host.service.unitFileState === 'disabled' &&
+  !holdsDataOfUnit(host)
+
+/** Returns the layout with the directories of data and log that a host's unit has, if that unit is ours. */
+export const layoutInUnit = (desired: Desired, host: HostObserved): Layout => {
+  const present = presentOn({}, host)
+  if (present === undefined) return desired.layout
+  const { isLogInWalDir, ...layout } = desired.layout
+  return { ...layout, ...keptDirectories({ ...desired, leftOut: KEPT_INPUTS }, [present]) }
 }
 
 /** Classifies the traces of etcd on a member's host, including whether its peer port answers other hosts. */
@@ -97,10 +118,14 @@ export const evidenceOf = (desired: Desired, observed: Observed, member: Member)
       `runs ${service}, and its log in ${logDirectory(desired.layout)} was deleted while it was running`,
     )
   }
-  const gone = describeLostLog(desired, member, host)
+  // Only the member list proves that the unit's member is gone. Otherwise its disk may just be missing.
+  const { cluster } = observed
+  const hasLeft = hasSpentUnit(host) && cluster !== undefined && !listedAt(cluster, member.peerUrl)
+  const gone = hasLeft ? undefined : describeLostLog(desired, member, host)
   if (gone !== undefined) return evidence('lost', gone)
   const etcd =
-    etcdElsewhere(desired, member, host, hasOurMarker) ??
+    runningOthers(desired, member, host, hasOurMarker ? 'strangers' : 'all').find(conflictsWithMember) ??
+    (hasLeft ? undefined : serviceElsewhere(desired, member, host, hasOurMarker)) ??
     unexplainedListener(desired, observed, member, host, hasOurMarker)
   if (etcd !== undefined) return evidence('foreign', etcd.clause, etcd.next)
   if (hasOurMarker) return evidence('marked', 'was prepared for this bootstrap and holds no data')
@@ -124,19 +149,13 @@ const describeLostLog = (desired: Desired, member: Member, host: HostObserved): 
 /** The description of an unexpected etcd, and the advice for it. */
 type FoundEtcd = Pick<Evidence, 'clause' | 'next'>
 
-/**
- * Finds a conflicting etcd that runs on the host, or a service with our name that keeps its data elsewhere.
- */
-const etcdElsewhere = (
+/** Finds a service with our name that keeps its data elsewhere. */
+const serviceElsewhere = (
   desired: Desired,
   member: Member,
   host: HostObserved,
   hasOurMarker: boolean,
 ): FoundEtcd | undefined => {
-  const other = runningOthers(desired, member, host, hasOurMarker ? 'strangers' : 'all').find(
-    conflictsWithMember,
-  )
-  if (other !== undefined) return other
   const service = unitName(desired.layout)
   const place = (): string => ownPlaces(host)?.dataDir || 'its default directory'
   if (

@@ -10,6 +10,7 @@ import { unitName } from '../cluster/places.js'
 import { givenVariables, processVariables, type Variable } from '../etcd/environment.js'
 import { metricsPorts } from '../etcd/flags.js'
 import { type EtcdPlaces, UNKNOWN_PLACES, findPlaces } from '../etcd/found-start.js'
+import { isOurUnit } from '../etcd/unit.js'
 import { adviceOn, type FoundSituation } from './other-etcds-advice.js'
 
 /**
@@ -249,8 +250,9 @@ const describeDormant = (
   const { kind, name, state, enabled, dataIn } = fact
   const related = relate(desired, member, places, name)
   // A package that somebody installed for its etcdctl, perhaps: never started, and not about to be.
-  const idle =
-    dataIn.length === 0 && !enabled && related !== 'data' && (related !== 'member' || places.dataDir === '')
+  const isUnused = related !== 'data' && (related !== 'member' || places.dataDir === '')
+  // A member that has left leaves our unit behind, and the service may have been renamed since.
+  const idle = dataIn.length === 0 && !enabled && (isUnused || isOurUnit(fact.unitText ?? ''))
   const relation = idle ? 'beside' : related
   const holds = dataIn.length > 0 ? `, which hold${dataIn.length === 1 ? 's' : ''} a member's data` : ''
   const data = `data in ${dataIn.join(' and ') || places.dataDir || DEFAULT_PLACE}${holds}`

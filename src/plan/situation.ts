@@ -3,6 +3,8 @@ import type { Desired } from '../cluster/desired.js'
 import { type Member, quorumOf } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../cluster/observed.js'
+import { walFolder } from '../cluster/places.js'
+import { count } from '../text.js'
 import { differentCaCause } from './change/quorum.js'
 import { type Evidence, hostOf, dormantEvidence, evidenceOf, FINDING_KINDS } from './evidence.js'
 import { type Survivors, findSurvivors } from './lost-quorum.js'
@@ -32,8 +34,8 @@ interface UnusableData {
 
 /**
  * Reports hosts that have lost the data of their members, with advice for every host. An empty host counts as
- * lost if its unit requires a log, if the cluster lists it, or if no cluster answers. Returns undefined if no
- * host has lost data, or if some host shows anything else, such as another etcd.
+ * lost if the cluster lists it, or if no cluster answers. Returns undefined if no host has lost data, or if
+ * some host shows anything else, such as another etcd.
  */
 export const lostMembers = (
   desired: Desired,
@@ -42,7 +44,7 @@ export const lostMembers = (
 ): { readonly summary: string; readonly findings: readonly Finding[] } | undefined => {
   const { cluster } = observed
   const standing = cluster === undefined ? findSurvivors(desired, observed) : undefined
-  const hosts = evidence.flatMap((entry): readonly HostState[] => {
+  const all = evidence.flatMap((entry): readonly HostState[] => {
     const member = desired.members.find(({ name }) => name === entry.member)
     const listed = cluster && member && listedAt(cluster, member.peerUrl)
     const empty = entry.kind === 'bare' || entry.kind === 'marked'
@@ -56,26 +58,29 @@ export const lostMembers = (
         member,
         listed,
         runs: host.process !== undefined,
-        lost: gone || (empty && (cluster === undefined || listed !== undefined)),
+        lost: gone || empty,
         ...(unusable === undefined ? {} : { unusable }),
       },
     ]
   })
-  const lost = hosts.filter((host) => host.lost).length
-  const holding = hosts.filter((host) => host.evidence.kind === 'member' || host.evidence.kind === 'started')
-  if (lost === 0 || lost + holding.length < hosts.length) return undefined
-  const held = holding.filter(({ unusable }) => unusable === undefined).length
+  const holds = ({ evidence: { kind } }: HostState): boolean => kind === 'member' || kind === 'started'
+  // A cluster that answers knows its members. Other hosts have no part in its quorum.
+  const hosts = all.filter(({ listed }) => cluster === undefined || listed !== undefined)
+  if (!hosts.some(({ lost }) => lost) || !all.every((host) => host.lost || holds(host))) return undefined
+  const held = hosts.filter((host) => holds(host) && host.unusable === undefined).length
   const quorum = standing?.quorum ?? quorumOf(hosts.length)
   const remaining: Remaining = held === 0 ? 'none' : held < quorum ? 'minority' : 'quorum'
   return {
     summary: SUMMARY[remaining](hosts.length - held, held, quorum),
-    findings: hosts.map((host) => ({
-      kind: host.unusable?.kind ?? FINDING_KINDS[host.evidence.kind],
-      about: aboutMembers(host.evidence.member),
-      problem: (host.unusable?.clause ?? host.evidence.clause) + membershipClause(cluster, host),
-      next: host.lost ? adviceToLost(remaining, desired, host) : adviceToHolder(remaining, desired, host),
-      ...(host.lost ? {} : differentCaCause(desired, hostOf(observed, host.member), observed.hosts)),
-    })),
+    findings: all
+      .filter((host) => hosts.includes(host) || host.evidence.kind === 'unlinked' || holds(host))
+      .map((host) => ({
+        kind: host.unusable?.kind ?? FINDING_KINDS[host.evidence.kind],
+        about: aboutMembers(host.evidence.member),
+        problem: (host.unusable?.clause ?? host.evidence.clause) + membershipClause(cluster, host),
+        next: host.lost ? adviceToLost(remaining, desired, host) : adviceToHolder(remaining, desired, host),
+        ...(host.lost ? {} : differentCaCause(desired, hostOf(observed, host.member), observed.hosts)),
+      })),
   }
 }
 
@@ -198,6 +203,8 @@ export const judgeSituation = (desired: Desired, observed: Observed): Situation 
   if (every('member', 'started')) return { kind: 'existing', evidence }
   // The data directory that was asked for is not the one the members use: a difference like any other.
   if (every('bare', 'marked', 'foreign') && observed.cluster) return { kind: 'existing', evidence }
+  const unfit = unfitNewHosts(desired, observed, all)
+  if (unfit !== undefined) return unfit
   if (some('other-bootstrap') && !some('member')) {
     return mixedSituation(
       'an unfinished bootstrap with different inputs was found',
@@ -212,6 +219,42 @@ export const judgeSituation = (desired: Desired, observed: Observed): Situation 
         ADVICE,
       )
     : mixedSituation(OTHER_ETCD_SUMMARY, all, OTHER_ETCD_ADVICE)
+}
+
+/**
+ * Reports the hosts that cannot join a cluster which answers, if they are the only obstacle. Its members and
+ * the empty hosts need no advice then.
+ */
+const unfitNewHosts = (
+  desired: Desired,
+  observed: Observed,
+  evidence: readonly Evidence[],
+): Situation | undefined => {
+  const { cluster } = observed
+  if (cluster === undefined) return undefined
+  const isListed = (entry: Evidence): boolean =>
+    desired.members.some(({ name, peerUrl }) => name === entry.member && listedAt(cluster, peerUrl))
+  const unfit = evidence.filter((entry) => !isListed(entry) && !['bare', 'lost'].includes(entry.kind))
+  if (unfit.length === 0 || evidence.some((entry) => isListed(entry) && entry.kind !== 'member'))
+    return undefined
+  const described = unfit.map((entry) => {
+    const { dataOf, process } = hostOf(observed, { name: entry.member })
+    if (dataOf === undefined || dataOf.clusterId === cluster.clusterId) return entry
+    const runs = process === undefined ? '' : ', which its etcd still runs with and may serve to clients'
+    const clause = `holds data of a different cluster, ${clusterNamed(dataOf.clusterId)}${runs}`
+    return { ...entry, clause, next: adviceOnFormerCluster(desired) }
+  })
+  return mixedSituation(
+    `${clusterNamed(cluster.clusterId)} answers, but ${count(unfit.length, 'host')} cannot join it`,
+    withMembership(desired, observed, described),
+    ADVICE,
+  )
+}
+
+const adviceOnFormerCluster = ({ layout }: Desired): string => {
+  const folders = [`${layout.dataDir}/member`, walFolder(layout)].filter((path) => path !== '')
+  const renames = folders.map((path) => `mv ${path} ${path}.removed-1`).join(' && ')
+  return `leave it out of hosts if that cluster is in use; if a restore has replaced that cluster, set the data aside there, and the host joins: systemctl disable --now ${layout.serviceName} && ${renames}`
 }
 
 const OTHER_ETCD_SUMMARY = 'another etcd is on the hosts'

@@ -56,7 +56,7 @@ export const memberFindings = (
     ...quorumFindings(observed, { joining, leaving }),
     ...staying.flatMap((member) => stayingFindings(desiredFor(desired, member), observed, member)),
     ...(coming.some((member) => !layoutOf(desired, member).adopted)
-      ? old.flatMap((member) => trustFindings(desired, observed, member))
+      ? old.flatMap((member) => trustFindings(desired, observed, member, adviceOnNewCa(old, joining)))
       : []),
     ...linkFindings({ ...desired, members: old }, observed, new Map()),
     ...restartFindings(desired, observed),
@@ -136,7 +136,12 @@ const stayingFindings = (desired: Desired, observed: Observed, member: Member): 
 }
 
 /** Finds a member that does not trust the CA from which new members get their certificates. */
-const trustFindings = (desired: Desired, observed: Observed, member: Member): readonly Finding[] => {
+const trustFindings = (
+  desired: Desired,
+  observed: Observed,
+  member: Member,
+  next: string,
+): readonly Finding[] => {
   const { files } = hostOf(observed, member)
   const distrusted = droppedCaNames(desired.certificates.issuerPem ?? '', files.ca?.text ?? '')
   return distrusted.length === 0
@@ -146,9 +151,28 @@ const trustFindings = (desired: Desired, observed: Observed, member: Member): re
           kind: 'new-ca-not-trusted',
           about: aboutMembers(member.name),
           problem: `does not trust ${distrusted.join(', ')}, from which new members would get their certificates`,
-          next: 'deploy that CA first, with hosts as the member list is now',
+          next,
         },
       ]
+}
+
+/**
+ * Returns the ways to a new CA. Members learn it by a restart, which is not possible while the member list
+ * has one that is lost or does not vote yet.
+ */
+const adviceOnNewCa = (old: readonly Member[], joining: readonly Joining[]): string => {
+  const listed = joining.filter(({ replaces, added }) => replaces?.listed === true || added !== undefined)
+  if (listed.length === 0) return 'deploy that CA first, with hosts as the member list is now'
+  const names = listed.map(({ member }) => member.name).join(' and ')
+  const consents = [
+    'prune',
+    ...(old.length % 2 === 0 ? ['allow-even-members'] : []),
+    ...(old.length <= 2 ? ['allow-downtime'] : []),
+  ]
+  return (
+    `deploy once with the previous ca-cert and its key, which brings ${names} into the cluster, and change the CA after that; ` +
+    `if that key is gone, deploy the new CA with only ${old.map(({ name }) => name).join(' and ')} in hosts and with ${consents.join(', ')} set to true, then add ${names} again`
+  )
 }
 
 /** Finds new members named like one that still serves. `--initial-cluster` could not tell them apart. */
@@ -183,7 +207,7 @@ const releaseFindings = (desired: Desired, asked: string): readonly Finding[] =>
 }
 
 /** A plan, and what it was made for. */
-interface Planned {
+export interface Planned {
   readonly plan: Plan
   readonly desired: Desired
 }

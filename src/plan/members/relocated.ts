@@ -47,24 +47,34 @@ export const findDataMoves = (desired: Desired, observed: Observed): readonly Re
 }
 
 /**
- * Refuses to add or remove members while running members have their data in other directories and `move-data`
- * is not set. Only that is named: the rest cannot be judged as long as the data is not found.
+ * Refuses the run if running members have their data in other directories and `move-data` is not set. That is
+ * so after a move that ended between two members, and if members are to be added or removed. Only that is
+ * named: the rest cannot be judged as long as the data is not found.
  */
 export const refusalWithoutMoveData = (desired: Desired, observed: Observed): Plan | undefined => {
   const { cluster } = observed
   if (cluster === undefined) return undefined
-  const { members, leaving = [], prune } = desired
+  const { members, leaving = [], prune, layout } = desired
+  const elsewhere = findDataMoves({ ...desired, moveData: true }, observed).filter(
+    ({ member }) => hostOf(observed, member).process !== undefined,
+  )
+  if (elsewhere.length === 0 || membershipChange(desired, observed)) return undefined
   const changesMembers =
     prune === true || leaving.length > 0 || members.some(({ peerUrl }) => !listedAt(cluster, peerUrl))
-  if (!changesMembers || membershipChange(desired, observed)) return undefined
-  const findings = findDataMoves({ ...desired, moveData: true }, observed)
-    .filter(({ member }) => hostOf(observed, member).process !== undefined)
-    .flatMap(({ member }) =>
-      identityFindings(desired, member, hostOf(observed, member), true).map((finding) => ({
-        about: aboutMembers(member.name),
-        ...finding,
-      })),
-    )
+  const dataDirs = members
+    .filter(({ peerUrl }) => listedAt(cluster, peerUrl))
+    .flatMap((member) => currentDirectories(hostOf(observed, member))?.data ?? [])
+  const isSplit =
+    new Set(dataDirs).size > 1 && elsewhere.some(({ member }) => !hostOf(observed, member).hasMemberData)
+  if (!changesMembers && !isSplit) return undefined
+  const next = `the members have different directories: set move-data to true, which brings the data of all to ${layout.dataDir}`
+  const findings = elsewhere.flatMap(({ member }) =>
+    identityFindings(desired, member, hostOf(observed, member), true).map((finding) => ({
+      about: aboutMembers(member.name),
+      ...finding,
+      ...(isSplit && finding.next.includes('move-data') && { next }),
+    })),
+  )
   return findings.length === 0
     ? undefined
     : blocked('members keep their data in other directories than the inputs name', { findings })
@@ -115,6 +125,8 @@ export const planDataMoves = (
   const runs = lowestVersion(hosts.map((host) => servedVersion(host, observed.cluster)))
   const findings = [
     ...hosts.flatMap((host) => missingDataFindings(desired, host)),
+    ...relocated.flatMap((one) => takenTargetFindings(one, hostOf(observed, one.member))),
+    ...learnerFindings(observed.cluster!),
     // The members are started again on the release that they had.
     ...(runs === ''
       ? []
@@ -145,7 +157,7 @@ export const planDataMoves = (
     }),
     summary: `${clusterNamed(clusterId)}: move the data of ${moving.join(' and ')}${moving.length > 1 ? ', one at a time' : ''}`,
     notes: [
-      'each member is stopped while its data is moved; if it then fails to start, the data is moved back',
+      'each member is stopped while its data is moved; if it then fails to start, its host moves the data back',
     ],
   }
 }
@@ -172,6 +184,38 @@ const unreachedFindings = (desired: Desired, cluster: ClusterObserved): readonly
       next: 'add its host to hosts; if it is permanently lost, first deploy with prune and the old data-dir and wal-dir',
     }))
 
+/** Finds a learner that `planWholeCluster` could not deal with. The health checks of a move stop at it. */
+const learnerFindings = ({ members }: ClusterObserved): readonly Finding[] =>
+  members
+    .filter(({ isLearner }) => isLearner)
+    .map((row) => ({
+      kind: 'learner-during-move',
+      about: { kind: 'listed', row },
+      problem: 'is a learner, and data is moved only while every member votes',
+      next: 'first deploy with the old data-dir and wal-dir: it is promoted if it is in hosts, and removed with leave or prune',
+    }))
+
+/**
+ * Finds a folder in the place to which one must move. If the member is stopped and its data is not in the old
+ * place, that folder may be the data itself.
+ */
+const takenTargetFindings = (
+  { member, moves }: Relocated,
+  { process, unitHolds = [], dataFolders = [] }: HostObserved,
+): readonly Finding[] => {
+  const isAtSource = (from: string): boolean =>
+    process !== undefined || unitHolds.some((dir) => from === dir || from === `${dir}/member`)
+  return moves
+    .filter(([from, to]) => dataFolders.includes(to) && isAtSource(from))
+    .slice(0, 1)
+    .map(([from, to]) => ({
+      kind: 'move-target-exists',
+      about: aboutMembers(member.name),
+      problem: `${to} already exists, so ${from} cannot be moved there`,
+      next: `choose another directory, or rename what is in the way: mv ${to} ${to}.kept-1`,
+    }))
+}
+
 /** Finds a member that has no data to move. It must first be replaced, with the old directories. */
 const missingDataFindings = (
   { layout }: Desired,
@@ -184,7 +228,7 @@ const missingDataFindings = (
           kind: 'no-data-to-move',
           about: aboutMembers(member),
           problem: `has no data in its old directory or in ${layout.dataDir}`,
-          next: 'bring its disk back (is it mounted?); if it is permanently lost, deploy with the old data-dir and wal-dir, which replaces the member, and move the data after that',
+          next: 'if a run was interrupted while it moved this data, repeat that run first; otherwise bring its disk back (is it mounted?); if it is permanently lost, deploy with the old data-dir and wal-dir, which replaces the member, and move the data after that',
         },
       ]
 

@@ -1,0 +1,97 @@
+/* The states in which interrupted runs leave a cluster of three, and what may be asked for next. */
+import type { MemberListed } from '../../../src/cluster/answers.js'
+import type { Desired } from '../../../src/cluster/desired.js'
+import type { Member } from '../../../src/cluster/member.js'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
+import type { Observed } from '../../../src/cluster/observed.js'
+import { parseExecStart } from '../../../src/etcd/parse-unit.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { type Plan, stepsIn } from '../../../src/plan/plan.js'
+import { wantedUnit } from '../../../src/plan/unit-differs.js'
+import * as w from '../world.js'
+import { CLUSTER, rowOf, rows, stopped, unstarted, worldOf } from './worlds.js'
+
+export const [one, two, three] = w.members as [Member, Member, Member]
+export const OLD = w.desired.layout.dataDir
+export const NEW = '/data/etcd'
+export const base: Desired = { ...w.desired, roll: { ...w.desired.roll, allowDowntime: true } }
+export const inFolder = (dataDir: string): Desired => ({
+  ...base,
+  layout: { ...base.layout, dataDir },
+  moveData: true,
+})
+export const newCa: Desired = {
+  ...base,
+  certificates: { ...base.certificates, caPem: w.otherCa.certPem, issuerPem: w.otherCa.certPem },
+}
+const atPort = (member: Member): Member => ({ ...member, peerUrl: member.peerUrl.replace('2380', '2390') })
+
+export const WISHES = {
+  same: base,
+  'old folder': inFolder(OLD),
+  'new folder': inFolder(NEW),
+  'new CA': newCa,
+  'new port': { ...base, members: w.members.map(atPort), etcd: { ...base.etcd, peerPort: 2390 } },
+  'new flag': { ...base, etcd: { ...base.etcd, args: [{ name: 'max-txn-ops', value: '256' }] } },
+  'leave, new folder': { ...inFolder(NEW), members: [one, two], leaving: [three] },
+  'prune, new folder': { ...inFolder(NEW), members: [one, two], prune: true },
+} as const satisfies Record<string, Desired>
+
+export type Build = (member: Member) => HostObserved
+
+/** Gives a host the unit, and the process if it has one, of other inputs. */
+export const deployedWith =
+  (desired: Desired, build: Build): Build =>
+  (member) => {
+    const host = build(member)
+    const text = wantedUnit(desired, member)
+    const process = host.process && { ...host.process, argv: parseExecStart(text) ?? [] }
+    return { ...host, process, service: { ...host.service, unit: w.publicFile(text) } }
+  }
+
+/** Returns what a look with these inputs shows: it finds data only in their directory. */
+export const lookWith = (asked: Desired, { hosts, ...world }: Observed): Observed => ({
+  ...world,
+  hosts: hosts
+    .filter(({ member }) => [...asked.members, ...(asked.leaving ?? [])].some(({ name }) => name === member))
+    .map(({ dataOf, ...host }) => {
+      const dir = /--data-dir=(\S+)/.exec(host.service.unit?.text ?? '')?.[1]
+      const memberId = dataOf?.memberId ?? rows[w.names.indexOf(host.member)]!.id
+      const atRest = dir && !host.process && { unitHolds: host.hasMemberData ? [dir] : [] }
+      return host.hasMemberData && dir === asked.layout.dataDir
+        ? { ...host, ...atRest, dataOf: { clusterId: CLUSTER, memberId, ...dataOf } }
+        : { ...host, ...atRest, hasMemberData: false, dataDir: w.bareHost(one).dataDir }
+    }),
+})
+
+export const planFor = (asked: Desired, world: Observed): Plan =>
+  makePlan(asked, lookWith(asked, world), { now: w.now })
+
+const SHOWN = ['revert-leftovers', 'start', 'take-out', 'join', 'remove', 'relocate', 'roll']
+
+/** Returns the main stages of each step with the numbers of their members, or the kinds of a refusal. */
+export const outline = (plan: Plan): string =>
+  plan.kind === 'blocked'
+    ? `refused: ${[...new Set(plan.findings.map(({ kind }) => kind))].join(' ')}`
+    : stepsIn(plan)
+        .flatMap(({ stages }) => stages.filter(({ kind }) => SHOWN.includes(kind)))
+        .map(({ kind, items }) => `${kind} ${items.map(({ member }) => member.at(-1)).join('')}`)
+        .join(', ')
+
+export const withThird = (row: MemberListed | undefined, build: Build): Observed =>
+  worldOf([...rows.slice(0, 2), ...(row ? [row] : [])], build)
+export const disabled = (build: Build): Build => w.butService(build, { unitFileState: 'disabled' })
+export const own = { clusterId: CLUSTER, memberId: rows[2]!.id }
+const moved = deployedWith(inFolder(NEW), w.runningHost)
+
+/** The points at which a run was interrupted, and at which it may have lost a disk since. */
+export const POINTS = {
+  'host prepared': withThird(undefined, disabled(w.readyHost)),
+  'learner added': withThird(unstarted(2), disabled(w.readyHost)),
+  'learner runs': withThird(rowOf(2, { isLearner: true }), w.runningHost),
+  'learner stopped': withThird(rowOf(2, { isLearner: true }), stopped(own)),
+  'move on record': withThird(rows[2], stopped(undefined, { unconfirmed: true, moving: true })),
+  'one moved': worldOf(rows, moved),
+  'one moved, one disk lost': worldOf(rows, moved, stopped()),
+  'one moved, one reinstalled': worldOf(rows, moved, w.bareHost),
+} as const

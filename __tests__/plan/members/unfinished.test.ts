@@ -1,0 +1,156 @@
+import { describe, expect, it } from 'vitest'
+import type { Desired } from '../../../src/cluster/desired.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { wantedUnit } from '../../../src/plan/unit-differs.js'
+import { findingsOf, readyOf } from '../acts.js'
+import { advice, expectWording, finding } from '../findings.js'
+import * as w from '../world.js'
+import {
+  base,
+  type Build,
+  deployedWith,
+  disabled,
+  inFolder,
+  lookWith,
+  NEW,
+  newCa,
+  OLD,
+  one,
+  outline,
+  own,
+  planFor,
+  POINTS,
+  three,
+  two,
+  WISHES,
+  withThird,
+} from './interrupted.js'
+import { rows, stopped, worldOf } from './worlds.js'
+
+describe('law 22: what a run has left is finished first, whatever is asked next', () => {
+  it('promotes a learner in the folder that it has, and moves it with the others', () => {
+    const plan = readyOf(planFor(inFolder(NEW), POINTS['learner runs']))
+    expect(outline(plan)).toBe('join 3, relocate 123')
+    expect(plan.units[0]?.settled).toContain(`--data-dir=${OLD}`)
+  })
+
+  it('asks for move-data if a move ended between two members', () => {
+    expect(findingsOf(planFor(base, POINTS['one moved']))).toEqual([
+      advice('identity-flag-differs', three.name, 'different directories', 'move-data', OLD),
+    ])
+    expect(outline(planFor(inFolder(OLD), POINTS['one moved']))).toBe('relocate 3')
+  })
+
+  it('foresees nothing beyond a move that is on record', () => {
+    const plan = readyOf(planFor(base, POINTS['move on record']))
+    expect(outline(plan)).toBe('revert-leftovers 3')
+    expect(plan.openEnd).toBeDefined()
+  })
+})
+
+describe('a folder in the place to which data must move', () => {
+  const planWith = (build: Build) => {
+    const { hosts, ...world } = lookWith(inFolder(NEW), worldOf(rows, build))
+    const third = { ...hosts[2]!, dataFolders: [`${NEW}/member`] }
+    return {
+      third,
+      plan: (host = third) =>
+        makePlan(inFolder(NEW), { ...world, hosts: hosts.with(2, host) }, { now: w.now }),
+    }
+  }
+
+  it.each([
+    ['runs', w.runningHost],
+    ['is stopped', stopped(own)],
+  ])('is refused in the plan if the member %s with its data in the old one', (_, build) => {
+    expect(findingsOf(planWith(build).plan())).toEqual([
+      finding('move-target-exists', three.name, `${NEW}/member`),
+    ])
+  })
+
+  it('is taken for the data itself after a move without a record', () => {
+    const { third, plan } = planWith(stopped())
+    expect(outline(plan({ ...third, hasMemberData: true, dataOf: own }))).toBe('relocate 123')
+  })
+})
+
+describe('a host that has left', () => {
+  const before = (change: Partial<Desired['layout']>): Desired => ({
+    ...base,
+    layout: { ...base.layout, ...change },
+  })
+  const left = (desired: Desired, build = stopped()) =>
+    withThird(undefined, deployedWith(desired, disabled(build)))
+
+  it.each<[string, Desired]>([
+    ['data-dir', before({ dataDir: '/srv/etcd' })],
+    ['wal-dir', before({ walDir: '/fast' })],
+    ['service-user', before({ serviceUser: 'root', dataDir: '/srv/etcd' })],
+    ['bin-dir and ca-dir', before({ binDir: '/usr/local/bin', caDir: '/etc/etcd' })],
+    ['peer-port', WISHES['new port']],
+  ])('joins again although %s changed since', (_, desired) => {
+    const plan = readyOf(planFor(base, left(desired)))
+    expect(outline(plan)).toBe('join 3')
+    expect(plan.stages.flatMap(({ items }) => items)).toContainEqual(
+      expect.objectContaining({ act: 'write-unit' }),
+    )
+  })
+
+  it('joins again although service-name changed since', () => {
+    const unitText = wantedUnit(base, three)
+    const unit = {
+      kind: 'unit',
+      name: 'old.service',
+      state: 'inactive',
+      enabled: false,
+      dataIn: [],
+      argv: [],
+    } as const
+    const world = withThird(undefined, w.but(w.bareHost, { dormantEtcd: [{ ...unit, unitText }] }))
+    expect(outline(planFor(base, world))).toBe('join 3')
+  })
+
+  it('is the only obstacle if its unit still has data elsewhere', () => {
+    const plan = planFor(base, left(before({ dataDir: '/srv/etcd' }), stopped(own)))
+    expect(findingsOf(plan)).toEqual([finding('other-etcd', three.name, '/srv/etcd')])
+  })
+})
+
+describe('law 25: a lost disk while the members do not trust the new CA', () => {
+  const lost = worldOf(rows, w.bareHost)
+
+  it('is refused with two ways, and both lead on', async () => {
+    const findings = findingsOf(planFor(newCa, lost))
+    expect(findings[0]).toEqual(
+      advice('new-ca-not-trusted', one.name, 'previous ca-cert', 'prune', 'allow-downtime'),
+    )
+    await expectWording('new-ca-and-lost-disk', findings)
+    expect(outline(planFor(base, lost))).toBe('take-out 3, join 3')
+    expect(outline(planFor({ ...newCa, members: [one, two], prune: true }, lost))).toBe('take-out 3, roll 12')
+    const trusting: Build = (member) => {
+      const host = w.runningHost(member)
+      return { ...host, ...w.files({ ca: w.publicFile(w.otherCa.certPem + w.testCa.certPem) })(host) }
+    }
+    expect(outline(planFor(newCa, worldOf(rows.slice(0, 2), trusting, trusting, w.bareHost)))).toBe('join 3')
+  })
+})
+
+describe('a restored cluster of one member, and a host that returns with the old data', () => {
+  const former = { clusterId: 'c0ffee', memberId: 'ab' }
+  const restored = (second: Build, third: Build) => planFor(base, worldOf(rows.slice(0, 1), second, third))
+
+  it.each<[string, Build, Build]>([
+    ['runs', disabled(stopped()), w.but(w.waitingHost, { dataOf: former, bootstrapMarker: undefined })],
+    ['is stopped', disabled(stopped()), stopped(former)],
+    ['is listed beside a new host', w.bareHost, stopped(former)],
+  ])('names only that host, which %s', (_, second, third) => {
+    const plan = restored(second, third)
+    expect(plan.summary).not.toContain('quorum')
+    expect(findingsOf(plan)).toEqual([finding('has-data', three.name, 'c0ffee')])
+    expect(findingsOf(plan)).toEqual([advice('has-data', three.name, 'disable --now', `mv ${OLD}/member`)])
+  })
+
+  it('grows again once that data is set aside', () => {
+    expect(outline(restored(disabled(stopped()), disabled(stopped())))).toBe('join 23')
+  })
+})

@@ -1,0 +1,98 @@
+/*
+ * Plans the work that interrupted runs have left, so that it is done before whatever is asked for now. Each
+ * of these steps leaves the members where they are, and changes nothing else.
+ */
+import type { Desired } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
+import type { Observed } from '../../cluster/observed.js'
+import { refusalOfOtherCluster } from '../blocked.js'
+import { holdsDataOfUnit, hostOf, layoutInUnit } from '../evidence.js'
+import { listedAt } from '../membership.js'
+import type { Plan } from '../plan.js'
+import { NO_WORK } from '../stages/facts.js'
+import { certifiedIn, stagesFor } from '../stages/planners.js'
+import { type Planned, planMembers } from './plan-members.js'
+import { membershipChange } from './seats.js'
+
+/**
+ * Plans to end the moves of data that hosts have on record; undefined if there are none. No other decision
+ * can be made before that: the member's unit and its data may be in different places.
+ */
+export const planUnfinishedMoves = (desired: Desired, observed: Observed): Plan | undefined => {
+  const names = observed.hosts.flatMap(({ member, moving }) => (moving ? [member] : []))
+  if (names.length === 0) return undefined
+  return (
+    refusalOfOtherCluster(desired, observed) ?? {
+      kind: 'ready',
+      units: [],
+      stages: stagesFor({ ...NO_WORK, desired, observed, skipsVerdict: false }),
+      summary: `finish or undo the move of the data of ${names.join(' and ')}, which an earlier run began`,
+      notes: ['a move is kept if the member serves from its new directory; otherwise the data is moved back'],
+    }
+  )
+}
+
+/**
+ * Plans to make every entry of the member list a voter that serves: learners are promoted or removed, and
+ * members that are lost are replaced or removed. The health checks of a restart pass only after that. Other
+ * members join and leave in a later step. Returns undefined if there is nothing to do, or other rules must
+ * decide.
+ */
+export const planWholeCluster = (asked: Desired, seen: Observed, now: Date): Planned | undefined => {
+  const { cluster } = seen
+  if (cluster === undefined) return undefined
+  const learner = learnerOf(asked, seen)
+  const observed = withDataWhereItIs(seen)
+  const { leaving = [], ...inputs } = asked
+  const desired: Desired = {
+    ...inputs,
+    layout: learner ? layoutInUnit(asked, hostOf(seen, learner)) : asked.layout,
+    members: asked.members.filter((member) => {
+      const memberId = hostOf(seen, member).dataOf?.memberId
+      return listedAt(cluster, member.peerUrl) ?? cluster.members.some(({ id }) => id === memberId)
+    }),
+  }
+  const change = membershipChange({ ...desired, leaving }, observed)
+  if (change === undefined) return undefined
+  const later = change.leaving.filter(({ up, votes }) => up && votes)
+  const first = change.leaving.filter((entry) => entry.listed && !later.includes(entry))
+  if (change.joining.length + first.length === 0 || later.some(({ reached }) => !reached)) return undefined
+  const waiting = later.map(({ member }) => member)
+  const target = {
+    ...desired,
+    members: [...desired.members, ...waiting],
+    leaving: first.flatMap(({ member, reached }) => (reached ? [member] : [])),
+  }
+  const step = { ...change, staying: [...change.staying, ...waiting], leaving: first }
+  const planned = planMembers(target, observed, step, now)
+  return (learner && distrustsCa(planned) && withCaOf(learner, target, observed, step, now)) || planned
+}
+
+/** Returns the member in `hosts` that is a learner. etcd has one at a time. */
+export const learnerOf = ({ members }: Desired, { cluster }: Observed): Member | undefined =>
+  members.find(({ peerUrl }) => cluster && listedAt(cluster, peerUrl)?.isLearner)
+
+/** Checks whether a step is refused because the members do not trust the CA in the inputs yet. */
+export const distrustsCa = ({ plan }: Planned): boolean =>
+  plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'new-ca-not-trusted')
+
+/**
+ * Plans the step again with the CAs that a learner has. Returns undefined if that takes a new certificate,
+ * which only the key of the old CA could sign.
+ */
+const withCaOf = (
+  learner: Member,
+  ...[desired, observed, change, now]: Parameters<typeof planMembers>
+): Planned | undefined => {
+  const caPem = hostOf(observed, learner).files.ca?.text
+  if (caPem === undefined) return undefined
+  const certificates = { ...desired.certificates, caPem, issuerPem: caPem }
+  const planned = planMembers({ ...desired, certificates }, observed, change, now)
+  return planned.plan.kind === 'ready' && certifiedIn(planned.plan.stages).length === 0 ? planned : undefined
+}
+
+/** Counts data in the directories of a member's unit. A look reads only the directories of the inputs. */
+const withDataWhereItIs = (observed: Observed): Observed => ({
+  ...observed,
+  hosts: observed.hosts.map((host) => (holdsDataOfUnit(host) ? { ...host, hasMemberData: true } : host)),
+})
