@@ -7,7 +7,7 @@ import { STATE_DIR, UNIT_DIR } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { fileTimestamp } from '../time/format.js'
 import { fromBase64, linesIn } from './etcdctl.js'
-import { fieldOf, idIn, pastRevision } from './history.js'
+import { fieldOf, idIn } from './history.js'
 import { mustSucceed } from './refusal.js'
 import sh from './sh.json'
 
@@ -97,9 +97,9 @@ export const shutDownMember = async (
   session: HostSession,
   home: MemberHome,
   clusterId: string,
+  revision: string,
 ): Promise<void> => {
   const label = 'stop and disable the member'
-  const revision = await pastRevision(session, { ...home, clusterId })
   const args = [...homeArguments(home), JSON.stringify({ ...home, clusterId, revision })]
   mustSucceed(
     session,

@@ -1,8 +1,7 @@
-/** Reads the notes that `destroy` and `restore` have left in the state folder. A damaged note says nothing. */
+/** Reads the notes that `destroy` and `restore` have left in the state folder. Damaged ones say nothing. */
 import type { DestroyedFact, HostHistory } from '../cluster/history.js'
 import { STATE_DIR } from '../cluster/places.js'
 import { highestKnown, type RestoreSite, revisionAfter } from '../cluster/restore-record.js'
-import { readDatabase } from '../etcd/database.js'
 import type { HostSession } from '../ssh/port.js'
 import { fromBase64, linesIn } from './etcdctl.js'
 import { mustSucceed } from './refusal.js'
@@ -45,21 +44,16 @@ export const historyOf = (serviceName: string, all: (key: string) => Rows): Host
   }
 }
 
-/**
- * Returns a revision that a member has reached, from its data and from the notes of its service; empty if
- * nothing shows one. It needs no program of etcd, because it takes the last compaction: the database has a
- * row for each later revision, so there are fewer than `revisionBump` allows for. Throws Failure.
- */
-export const pastRevision = async (
+/** Returns the highest revision in a service's notes, and pages of a cluster's old data. Throws Failure. */
+export const inspectPast = async (
   session: HostSession,
   { serviceName, dataDir, clusterId }: Omit<DestroyedFact, 'unitText'>,
-  stateDir = STATE_DIR,
-): Promise<string> => {
+): Promise<{ readonly noted: string; readonly pages: readonly string[] }> => {
   const label = 'read the revision of the old data'
   const result = await session.run({
     label,
     script: sh['past-revision'],
-    args: [`${stateDir}/${serviceName}`, dataDir, clusterId],
+    args: [`${STATE_DIR}/${serviceName}`, dataDir, clusterId],
     timeoutMs: 60_000,
     mostBytes: 4 * 1024 * 1024,
     userData: true,
@@ -70,13 +64,8 @@ export const pastRevision = async (
     revision: revisionIn(record, 'revision'),
     oldRevision: revisionIn(record, 'oldRevision'),
   }
-  const meta = readDatabase(pages)('meta')
-  const compacted = meta?.get('scheduledCompactRev')
-  return highestKnown([
-    revisionIn(note, 'revision'),
-    restored.revision && revisionAfter(restored),
-    meta && String(compacted && compacted.length >= 8 ? compacted.readBigInt64BE(0) : 1n),
-  ])
+  const noted = highestKnown([revisionIn(note, 'revision'), restored.revision && revisionAfter(restored)])
+  return { noted, pages }
 }
 
 /** Finds out what has happened since a service was restored as the cluster `clusterId`. Throws Failure. */

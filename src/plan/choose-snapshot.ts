@@ -53,7 +53,7 @@ export interface SnapshotWanted {
   readonly from: Exclude<RestoreFrom, { kind: 'file' }>
   /** The cluster whose snapshots `latest` and a time mean; empty if neither inputs nor hosts name one. */
   readonly clusterId: string
-  /** The cluster that was destroyed on the hosts, which is meant if it has snapshots and no other is named. */
+  /** The cluster that was destroyed on the hosts. It is meant if it has snapshots and no other is named. */
   readonly destroyedId?: string | undefined
   readonly dir: string
 }

@@ -26,7 +26,7 @@ export interface SourceContext {
   readonly clusterId: string
   /** The cluster that was destroyed on the hosts; absent if none was. */
   readonly destroyedId?: string | undefined
-  /** The peer URLs of the members, and all known addresses of their hosts. Only a whole restore needs them. */
+  /** The peer URLs of the members, and all known addresses of their hosts; only for a whole restore. */
   readonly own?: Parameters<typeof refuseNeighbour>[2]
   /** The snapshot that an earlier run of the same restore chose. */
   readonly pinned?: Pick<ChosenSnapshot, 'name' | 'sha256'> | undefined

@@ -103,9 +103,9 @@ test("another tool's cluster stays down after destroy, and is not restored with 
   expect(plan.warnings.join()).toContain('client.service')
   expect(plan.log).toContain(`Run destroy with confirm: ${confirm}`)
   await action.succeed('destroy', { confirm })
-  expect(await lab.on(1, 'systemctl restart client; systemctl start etcd 2>&1; pgrep -x etcd; true')).toMatch(
-    /^Assertion failed[^\n]*\n$/,
-  )
+  expect(
+    await lab.on(1, 'systemctl restart client; systemctl start etcd 2>&1; systemctl is-active etcd; true'),
+  ).toMatch(/^Assertion failed.*\ninactive\n$/)
   await lab.on(1, 'echo ETCD_FORCE_NEW_CLUSTER=true >>/etc/etcd.env')
   expect(await refused('plan-restore', LATEST)).toEqual(['force-flag-left'])
   await lab.on(1, "sed -i '$d' /etc/etcd.env")

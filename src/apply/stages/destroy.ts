@@ -1,4 +1,5 @@
 import { disposeOfData, shutDownMember } from '../../host/destroy.js'
+import { pastRevision } from '../../observe/past-revision.js'
 import type { Item, StageItems } from '../../plan/stage.js'
 import type { Destruction } from '../../plan/stages/destroy.js'
 import { fileTimestamp } from '../../time/format.js'
@@ -29,7 +30,7 @@ export const shutDown = (items: readonly StageItems['shut-down'][], context: App
     context,
     'some members may be stopped, this run has not touched any data',
     async ({ home }, { session }, id) => {
-      await shutDownMember(session, home, id)
+      await shutDownMember(session, home, id, await pastRevision(session, { ...home, clusterId: id }))
       return `${home.serviceName}.service is stopped and disabled`
     },
   )

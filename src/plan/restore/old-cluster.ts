@@ -82,7 +82,7 @@ const isRepeatOf = (scene: RestoreScene, record: RestoreRecord): boolean => {
   )
 }
 
-/** Returns the record of the restore that this run repeats, if the hosts still hold the cluster that it made. */
+/** Returns the record of the restore that this run repeats, if the hosts still hold its cluster. */
 export const repeatedRestore = (scene: RestoreScene): RestoreRecord | undefined =>
   begunRestore(scene)
     ? undefined

@@ -174,7 +174,7 @@ const emptiness = (
     ? undefined
     : `${snapshot.name} has no keys, so the cluster would lose ${goneKeys ? `all of its ${count(goneKeys, 'key')}` : 'all that it has'}`
 
-/** A backup may have run after the keys were deleted, so only a snapshot that is named may empty a cluster. */
+/** A backup may have run after the keys were deleted, so only a named snapshot may empty a cluster. */
 const emptyFindings = (scene: RestoreScene, proven: ProvenSnapshot): readonly Finding[] => {
   const problem = ['latest', 'time'].includes(scene.asked.from.kind) && emptiness(scene, proven)
   const next = 'set it to the name of an earlier snapshot, or to this name if the cluster is to be empty'
