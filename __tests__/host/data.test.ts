@@ -1,105 +1,10 @@
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import type { FolderMove } from '../../src/cluster/places.js'
-import { moveData, parseSyncTimes, measureSyncTimes } from '../../src/host/data.js'
+import { parseSyncTimes, measureSyncTimes } from '../../src/host/data.js'
 import sh from '../../src/host/sh.json'
 import type { Command } from '../../src/ssh/port.js'
 import { localSession, SHELLS } from './local-session.js'
-
-let folder: string
-const at = new Date('2026-12-19T00:50:07.123Z')
-const path = (name: string): string => join(folder, name)
-const move = (...moves: readonly FolderMove[]): Promise<readonly string[]> => going('there', moves)
-const going = (direction: 'there' | 'back', moves: readonly FolderMove[]): Promise<readonly string[]> =>
-  moveData(
-    localSession(),
-    { serviceUser: 'root' },
-    {
-      direction,
-      at,
-      timeoutMs: 30_000,
-      moves: moves.map(([from, to]) => [path(from), path(to)] as const),
-    },
-  )
-const log = (name: string): string => readFileSync(path(name), 'utf8')
-
-describe('the data of a member that is moved', () => {
-  beforeEach(() => {
-    folder = mkdtempSync(join(tmpdir(), 'move-data-'))
-    for (const name of ['old/member/wal', 'old/member/snap', 'new', 'fast']) {
-      mkdirSync(path(name), { recursive: true })
-    }
-    writeFileSync(path('old/member/wal/0.wal'), 'log')
-  })
-  afterEach(() => rmSync(folder, { recursive: true }))
-
-  const BOTH = [
-    ['old/member', 'new/member'],
-    ['new/member/wal', 'fast/wal'],
-  ] as const
-
-  it('is where it was asked for, and only there', async () => {
-    expect(await move(...BOTH)).toEqual([])
-    expect(log('fast/wal/0.wal')).toBe('log')
-    expect([readdirSync(path('old')), readdirSync(path('new/member'))]).toEqual([[], ['snap']])
-  })
-
-  it('is gone on with where a run stopped between the two', async () => {
-    await move(BOTH[0])
-    await move(...BOTH)
-    await move(...BOTH)
-    expect(log('fast/wal/0.wal')).toBe('log')
-  })
-
-  it('comes back as far as it has gone, whatever was in its way', async () => {
-    mkdirSync(path('fast/wal'))
-    await expect(move(...BOTH)).rejects.toThrow(`${path('fast/wal')} already exists`)
-    await going('back', BOTH.map(([from, to]) => [to, from] as const).reverse())
-    expect(log('old/member/wal/0.wal')).toBe('log')
-    expect([readdirSync(path('new')), readdirSync(path('fast/wal'))]).toEqual([[], []])
-  })
-
-  it('replaces nothing that is there, and is missed where it is nowhere', async () => {
-    mkdirSync(path('new/member'))
-    await expect(move(BOTH[0])).rejects.toThrow(`${path('new/member')} already exists`)
-    expect(log('old/member/wal/0.wal')).toBe('log')
-    await expect(move(['x', 'y'])).rejects.toThrow(`neither ${path('x')} nor ${path('y')} exists`)
-  })
-
-  /** /dev/shm is a file system of its own. */
-  describe('on another disk', () => {
-    let disk: string
-    beforeEach(() => {
-      disk = mkdtempSync('/dev/shm/move-data-')
-      symlinkSync(disk, path('disk'))
-    })
-    afterEach(() => rmSync(disk, { recursive: true }))
-    const TO_DISK = ['old/member/wal', 'disk/wal'] as const
-
-    it('is copied, and what it was made from stays under another name', async () => {
-      expect(await move(TO_DISK)).toEqual([path('old/member/wal.moved-20261219T005007Z')])
-      expect(log('disk/wal/0.wal')).toBe('log')
-      expect(readdirSync(path('old/member'))).toEqual(['snap', 'wal.moved-20261219T005007Z'])
-    })
-
-    it('leaves no half of a copy there on its way back', async () => {
-      mkdirSync(path('disk/wal.moving'))
-      await going('back', [[TO_DISK[1], TO_DISK[0]]])
-      expect(readdirSync(disk)).toEqual([])
-      expect(log('old/member/wal/0.wal')).toBe('log')
-    })
-  })
-})
 
 const PATIENT_SECONDS = 25
 

@@ -13,6 +13,7 @@ import { writeKeys } from './stages/keys.js'
 import { memberRows } from './stages/member-rows.js'
 import * as members from './stages/members.js'
 import { newPlaces } from './stages/new-layout.js'
+import { relocate, settleLeftovers } from './stages/relocate.js'
 import * as restore from './stages/restore.js'
 import * as raft from './stages/save-snapshots.js'
 import { start } from './stages/start.js'
@@ -43,7 +44,7 @@ type Executor<K extends StageKind> = (items: readonly StageItems[K][], context: 
 
 /** The executor of each stage. All throw a Failure that names the state of the hosts. */
 const EXECUTORS: { readonly [K in StageKind]: Executor<K> } = {
-  'revert-leftovers': change.revertLeftovers,
+  'revert-leftovers': settleLeftovers,
   // `carryOut` does this work after any stage that starts a member.
   resume: () => Promise.resolve(),
   disband: members.disband,
@@ -68,7 +69,7 @@ const EXECUTORS: { readonly [K in StageKind]: Executor<K> } = {
   remove: members.remove,
   retire: members.retire,
   readdress: members.readdress,
-  relocate: members.relocate,
+  relocate,
   roll: change.roll,
   prune: change.prune,
   'late-save-snapshots': raft.saveSnapshots,

@@ -1,11 +1,5 @@
 import type { Layout } from '../cluster/desired.js'
-import {
-  type FolderMove,
-  folderOf,
-  logDirectory,
-  hasForeignDirectories,
-  walFolder,
-} from '../cluster/places.js'
+import { folderOf, logDirectory, hasForeignDirectories, walFolder } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatDuration, fileTimestamp } from '../time/format.js'
 import { linesIn } from './etcdctl.js'
@@ -71,34 +65,6 @@ export const forceNewCluster = async (
       ...afterStart,
     },
   })
-  return linesIn(result.stdout)
-}
-
-export interface DataMove {
-  readonly moves: readonly FolderMove[]
-  /** The direction. `back` undoes a move, and skips folders that were never moved. */
-  readonly direction: 'there' | 'back'
-  readonly at: Date
-  readonly timeoutMs: number
-}
-
-/**
- * Moves the folders of a stopped member, and skips those that were moved before. A folder that moves to
- * another disk is copied, and its original is kept under a new name. Returns the paths of those originals.
- * Throws Failure without undoing finished moves.
- */
-export const moveData = async (
-  session: HostSession,
-  { serviceUser }: Pick<Layout, 'serviceUser'>,
-  { moves, direction, at, timeoutMs }: DataMove,
-): Promise<readonly string[]> => {
-  const result = await session.run({
-    label: 'move the data of the member',
-    script: sh['move-data'],
-    args: [serviceUser, fileTimestamp(at), direction, ...moves.flat()],
-    timeoutMs,
-  })
-  mustSucceed(session, 'cannot move the data of the member', result)
   return linesIn(result.stdout)
 }
 

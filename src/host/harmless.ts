@@ -22,7 +22,6 @@ const HARMLESS: ReadonlySet<string> = new Set([
   sh['release-installed'],
   sh['service-state'],
   sh['start-service'],
-  sh['stop-service'],
   sh['sync-times'],
   sh['upload-release'],
 ])

@@ -157,17 +157,6 @@ export const walDirectoryExists = async (session: HostSession, directory: string
   return result.stdout.trim() === 'there'
 }
 
-/** Stops the service and waits until its process has exited. The service stays enabled. Throws Failure. */
-export const stopService = async (session: HostSession, serviceName: string): Promise<void> => {
-  const result = await session.run({
-    label: `stop ${serviceName}`,
-    script: sh['stop-service'],
-    args: [serviceName],
-    timeoutMs: 120_000,
-  })
-  mustSucceed(session, `cannot stop the service ${serviceName}`, result)
-}
-
 /**
  * Enables the service and starts it, or restarts it if it runs. Does not wait until it is ready, because a
  * member of a new cluster needs the others for that. With `until`, waits up to a second for that port to

@@ -70,7 +70,7 @@ export const watchSignals = (
     if (signalled) {
       say(
         `${name}: stopping now. Host locks are released with the connections, at most a minute after the network is lost; a member whose ` +
-          `change was not confirmed is reverted by its own host. Then ${NEXT}.`,
+          `change was not confirmed is reverted by its own host, which also finishes or undoes a move of data. Then ${NEXT}.`,
       )
       source.exit(EXIT_AT_ONCE)
       return
@@ -112,7 +112,7 @@ const shutdownTimeout = (windUpMs: number, doing: string): Failure =>
     why: doing === '' ? undefined : `still in progress: ${doing}`,
     state:
       'host locks are released with the connections, at most a minute after the network is lost, and a member whose change was not ' +
-      'confirmed is reverted by its own host',
+      'confirmed is reverted by its own host, which also finishes or undoes a move of data',
   })
 
 /**

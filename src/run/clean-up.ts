@@ -31,7 +31,7 @@ export const cleanUpAfterMainStep = async (
     ci.warning(
       `The run was killed ${at || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
         'connections, at most a minute after the network is lost, and a member whose change was not confirmed is reverted by its ' +
-        'own host. Run it again: it looks at the hosts first and continues from there.',
+        'own host, which also finishes or undoes a move of data. Run it again: it looks at the hosts first and continues from there.',
     )
   }
   const removed = [...(await removePartials(cacheDir, partial)), ...(await removePublicFolders(tempDir))]

@@ -11,6 +11,8 @@ import { Failure } from '../failure.js'
 import { observe } from '../observe/observe.js'
 import { placesOfNew } from '../plan/adopted/layout.js'
 import { searchAfter } from '../plan/adopted/search.js'
+import { holdsDataOfUnit } from '../plan/evidence.js'
+import { ownPlaces } from '../plan/other-etcds.js'
 import { withSettledInputs } from '../plan/own/kept-inputs.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatDuration } from '../time/format.js'
@@ -155,6 +157,14 @@ const logCluster = ({ ci, progress }: Run, { cluster, silent = [] }: Observed): 
   ci.info(cluster ? `${clusterNamed(cluster.clusterId)} answers` : 'no cluster answers')
 }
 
+/** A look reads only the directories of the inputs, and the data may be in others. */
+const describeMissingData = (host: HostObserved): string =>
+  host.moving
+    ? 'its data is being moved'
+    : holdsDataOfUnit(host)
+      ? `its unit has the data in ${ownPlaces(host)?.dataDir}`
+      : 'no data'
+
 const describeHost = (host: HostObserved): string => {
   const { machine, service, binaries, hasMemberData, adopted, runBy } = host
   if (runBy !== undefined) return `${machine}, ${runBy}, ${host.process ? 'running' : 'stopped'}`
@@ -164,7 +174,7 @@ const describeHost = (host: HostObserved): string => {
     binaries.etcd ? `etcd ${binaries.etcd.version || '(does not run)'}` : 'no etcd',
     service.loadState === 'not-found' ? 'no service' : `service ${service.activeState}`,
     ...(adopted ? [`started by ${adopted.units[0]?.path}`] : []),
-    hasMemberData ? 'member data' : 'no data',
+    hasMemberData ? 'member data' : describeMissingData(host),
     `clock ${offset < 0 ? 'behind' : 'ahead'} by ${formatDuration(Math.abs(offset))}`,
   ].join(', ')
 }

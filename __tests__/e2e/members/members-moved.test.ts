@@ -109,12 +109,13 @@ describe('logs that get a disk of their own', () => {
 
   test('are put back where a member does not start with them', { tags: ['long'] }, async () => {
     const { lab } = cluster
-    // What etcd takes for a log, and is none, is in the way of the third one alone.
-    await lab.on(3, 'mkdir -p /srv/log/wal && chown -R etcd: /srv/log && chmod 700 /srv/log')
+    const dropIn = '/etc/systemd/system/etcd.service.d'
+    const fails = '[Service]\\nExecStartPre=/usr/bin/test ! -e /srv/log/wal\\n'
+    await lab.on(3, `mkdir -p ${dropIn}; printf '${fails}' >${dropIn}/fail.conf; systemctl daemon-reload`)
     const result = await cluster.go(VERSION, { 'move-data': 'true', 'wal-dir': '/srv/log' })
-    expect(reportOf(result).failed?.state).toContain('in the old directory')
+    expect(reportOf(result).failed?.state).toContain('in the old directory, and it serves')
     expect(await lab.on(3, 'systemctl is-active etcd; ls /var/lib/etcd/member')).toBe('active\nsnap\nwal\n')
-    await lab.on(3, 'rmdir /srv/log/wal')
+    await lab.on(3, `rm -r ${dropIn}; systemctl daemon-reload`)
     await moved({ 'wal-dir': '/srv/log' })
   })
 })

@@ -1,15 +1,15 @@
 import { everyoneIn } from '../../cluster/desired.js'
 import { firstStartPaths } from '../../cluster/member-setup.js'
 import type { Member } from '../../cluster/member.js'
-import { type FolderMove, layoutOn, logDirectory } from '../../cluster/places.js'
+import { layoutOn } from '../../cluster/places.js'
 import { sameRaftMembers, canLoseMembers } from '../../cluster/raft-members.js'
-import { timeForDatabase } from '../../cluster/sizes.js'
-import { joinWith, remove as removeEngine, MEMBER_RULES, moveWith } from '../../engine/members.js'
+import { joinWith, remove as removeEngine, MEMBER_RULES } from '../../engine/members.js'
 import { requestTimeoutMs } from '../../etcd/etcdctl.js'
-import { setAside, forceNewCluster, type DataMove, moveData } from '../../host/data.js'
+import { setAside, forceNewCluster } from '../../host/data.js'
 import { endFirstStart } from '../../host/entries.js'
-import { putUnit, ensureDirectories } from '../../host/files.js'
-import { restartService, enableAndStart, stopService } from '../../host/service.js'
+import { putUnit } from '../../host/files.js'
+import { restartService } from '../../host/service.js'
+import { holdsDataOfUnit, hostOf, layoutInUnit } from '../../plan/evidence.js'
 import { memberOfRow } from '../../plan/members/moved.js'
 import { listedAt } from '../../plan/membership.js'
 import { type Item, membersIn, type StageItems } from '../../plan/stage.js'
@@ -21,9 +21,7 @@ import {
   memberTask,
   onAllHosts,
   logDuration,
-  withState,
 } from '../context.js'
-import { startDiskCheck } from '../disk.js'
 import { setUpMember } from '../member-setup.js'
 import { waitUntilActive } from '../serving.js'
 import { memberListEditor } from '../world.js'
@@ -119,8 +117,11 @@ export const retire = async (
 
 /** Stops and disables the service of a removed member, sets its data aside, and logs where the data is. */
 const clearHost = async (context: ApplyContext, host: HostContext, id: string): Promise<void> => {
-  const { desired, startedAt, say } = context
-  const paths = await setAside(host.session, layoutOn(host.session, desired.layout), { id, at: startedAt })
+  const { desired, observed, startedAt, say } = context
+  const seen = hostOf(observed, host.member)
+  // A member that leaves is not moved with the others.
+  const layout = holdsDataOfUnit(seen) ? layoutInUnit(desired, seen) : desired.layout
+  const paths = await setAside(host.session, layoutOn(host.session, layout), { id, at: startedAt })
   for (const path of paths) say(`${host.member.name}: the data of member ${id} is kept in ${path}`)
   await context.audit(host, `member ${id}, which was removed: service stopped and disabled, data set aside`)
 }
@@ -260,84 +261,4 @@ export const readdress = async (
     say(`${member.name} is listed at ${member.peerUrl}`)
     await context.audit(host, `listed at ${member.peerUrl}`)
   }
-}
-
-/** Moves data to other directories, one member at a time. Throws Failure. */
-export const relocate = async (
-  items: readonly StageItems['relocate'][],
-  context: ApplyContext,
-): Promise<void> => {
-  const { cleanupSessions, runEngine } = context
-  const relocating = withHosts(context, items)
-  const staying = otherListedMembers(context, items)
-  const moving = relocating.map(({ host: { member } }) => ({ member }))
-  const move = (name: string): Promise<void> => {
-    const { item, host } = relocating.find(({ host }) => host.member.name === name)!
-    // A move that has begun is finished or reverted even after a cancel.
-    const session = cleanupSessions.find(({ member }) => member === name) ?? host.session
-    return relocateOne(context, { ...host, session }, item.moves)
-  }
-  await runEngine(memberTask(context, 'move', { staying, moving }), moveWith(move), MEMBER_RULES, {
-    asked: [...staying, ...moving.map(({ member }) => member)],
-  })
-}
-
-/** Moves one member's data and starts it. If that fails, moves the data back and throws Failure. */
-const relocateOne = async (
-  context: ApplyContext,
-  host: HostContext,
-  moves: readonly FolderMove[],
-): Promise<void> => {
-  const { desired, observed } = context
-  const { member, session, unit } = host
-  const before =
-    observed.hosts.find((seen) => seen.member === member.name)?.service.unit?.text ?? unit().settled
-  await ensureDirectories(session, desired.layout)
-  if (moves.some(([, to]) => `${logDirectory(desired.layout)}/`.startsWith(`${to}/`))) {
-    await startDiskCheck(context, host)()
-  }
-  try {
-    await moveAndRestart(context, host, { moves, direction: 'there', unit: unit().settled })
-  } catch (error) {
-    const back = moves.map(([from, to]) => [to, from] as const).reverse()
-    try {
-      await moveAndRestart(context, host, { moves: back, direction: 'back', unit: before })
-    } catch (second) {
-      const state =
-        moves.length === 0 ? 'its data was not moved' : 'its data was being moved back, and is complete'
-      throw withState(second, `${state}; the next run continues from there`)
-    }
-    throw withState(error, 'its data is in the old directory, and it serves from there')
-  }
-  const moved = moves.map(([from, to]) => `${from} to ${to}`).join(', ')
-  await context.audit(host, moved === '' ? 'started where its data had been moved' : `data moved: ${moved}`)
-}
-
-interface MoveStep extends Pick<DataMove, 'moves' | 'direction'> {
-  /** The text of the unit that matches the directories after the move. */
-  readonly unit: string
-}
-
-/** Stops a member, moves its data, writes the unit, starts it, and waits until it is active. */
-const moveAndRestart = async (
-  context: ApplyContext,
-  host: HostContext,
-  { moves, direction, unit }: MoveStep,
-): Promise<void> => {
-  const { desired, observed, startedAt, say } = context
-  const { member, session } = host
-  const { layout } = desired
-  const dbSize = Math.max(0, ...(observed.cluster?.statuses ?? []).map((status) => status.dbSize ?? 0))
-  await stopService(session, layout.serviceName)
-  const kept = await moveData(session, layout, {
-    moves,
-    direction,
-    at: startedAt,
-    timeoutMs: timeForDatabase(dbSize),
-  })
-  for (const path of kept)
-    say(`${member.name}: the original data stays in ${path}; delete it when you no longer need it`)
-  await putUnit(session, layout, unit)
-  await enableAndStart(session, layout.serviceName)
-  await waitUntilActive({ ...context, hosts: [host], signal: new AbortController().signal }, () => undefined)
 }

@@ -1,40 +1,45 @@
-# Moves a member's folders, and skips those that are already in place. With `back`, that includes those that
-# never left. It runs as the service user, so that a link in them cannot lead to other users' files. A copy to
-# another disk is compared with its original, which is kept under a new name; that name is printed.
-# Arguments: service user, timestamp, `there` or `back`, then FROM TO for each folder, in order.
+# Stops a member, moves its folders, and starts it with the staged unit. The revert timer must be running.
+# Prints the originals that stay behind after a copy to another disk.
+#
+# The script needs no runner. However it ends, it starts the revert unit, which keeps the move if the member
+# serves, and undoes it otherwise. If the script is killed, the timer or the next boot does that.
+# Arguments: state folder, revert unit, unit folder, service, seconds for the start, then FROM TO for at most
+# two folders, in order.
+# Exit codes: 21 no timer runs, 22 a folder cannot be moved, 23 etcd did not start, 24 it was not ready in time.
 
-. lib/scratch-etcd.sh
-. lib/sha256.sh
-gentle "$1" || { echo 'the host has neither setpriv nor runuser' >&2; exit 24; }
-shift
-# shellcheck disable=SC2016,SC2086 # expanded by that shell; word splitting is intended
-$as sh -euc '
-hasher=$1 when=$2 direction=$3
-shift 3
-sums() { ( cd -- "$1" && for each in * */*; do [ ! -f "$each" ] || { echo "$each" && $hasher <"$each"; }; done ); }
+state=$1 revert=$2 units=$3 service=$4 seconds=$5
+shift 5
+. lib/roll.sh
+. lib/move.sh
+. lib/dependents.sh
+
+trap '' HUP PIPE
+take_lock
+guard "$units"
+previous=$state/previous
+unconfirmed && [ -z "$(outcome)" ] && systemctl is-active --quiet -- "$revert.timer" || exit 21
+trap 'systemctl start --no-block -- "$revert.service" 8<&- 9>&-' EXIT
+trap 'exit 143' INT TERM
+[ -f "$state/next/moves" ] || exit 21
+
+all_free() { while [ $# -ge 2 ]; do [ ! -e "$2" ] || stop 22 "$2 already exists"; shift 2; done; }
+# A stopped member may have been moved in part, by a version of the action that kept no record.
+[ "$(started "$service")" = 0 ] || all_free "$@"
+{ : >"$previous/swapped" && mv -T -- "$state/next/moves" "$previous/moves" && sync -- "$previous"/* "$previous"; } || exit 1
+{ note_dependents "$service" && stop_for_move; } || exit 1
+
+step=0
 while [ $# -ge 2 ]; do
-  from=$1 to=$2
+  step=$((step + 1))
+  on_folder check "$1" "$2" || exit 22
+  { printf '%s\n' "$1" "$2" >"$previous/.move" && sync -- "$previous/.move" &&
+    mv -T -- "$previous/.move" "$previous/move-$step" && sync -- "$previous"; } || exit 1
+  on_folder there "$1" "$2" || exit 22
   shift 2
-  # A partial copy is of no use when moving back.
-  [ "$direction" = there ] || [ ! -e "$to" ] || { rm -rf -- "$from.moving"; continue; }
-  if [ ! -e "$from" ]; then
-    [ -e "$to" ] && continue
-    # The copy is complete, because its original was already renamed.
-    [ -e "$to.moving" ] && mv -T -n -- "$to.moving" "$to" && continue
-    echo "neither $from nor $to exists" >&2
-    exit 25
-  fi
-  [ ! -e "$to" ] || { echo "$to already exists" >&2; exit 23; }
-  if [ "$(stat -L -c %d -- "$from")" = "$(stat -L -c %d -- "${to%/*}")" ]; then
-    mv -T -n -- "$from" "$to"
-    continue
-  fi
-  rm -rf -- "$to.moving"
-  cp -a -- "$from" "$to.moving"
-  [ "$(sums "$from")" = "$(sums "$to.moving")" ] || { echo "the copy $to.moving differs from $from" >&2; exit 26; }
-  sync
-  mv -T -n -- "$from" "$from.moved-$when"
-  mv -T -n -- "$to.moving" "$to"
-  echo "$from.moved-$when"
 done
-' move "$hasher" "$@"
+
+{ put_unit <"$state/next/unit" && : >"$previous/arrived" && systemctl enable --quiet --no-reload -- "$service.service"; } || exit 1
+systemctl reset-failed -- "$service.service" 2>/dev/null
+# The unit has Type=notify, so the start ends once the member has joined the cluster.
+timeout "$seconds" systemctl start -- "$service.service" 2>/dev/null
+case $? in 0) ;; 124) exit 24 ;; *) exit 23 ;; esac

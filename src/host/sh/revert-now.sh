@@ -6,6 +6,8 @@ state=$1 revert=$2 units=$3 service=$4
 . lib/roll.sh
 
 guard "$state" "$units"
+# A move of data holds the lock for as long as its copy takes, and may end well.
+{ [ ! -f "$state/next/moves" ] && [ ! -f "$state/previous/moves" ]; } || flock "${state%/*}/.${state##*/}.lock" true
 if unconfirmed; then
   if [ -f "$units/$revert.service" ]; then systemctl start -- "$revert.service" 2>/dev/null
   else sh "$state/previous/revert" >/dev/null

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Left by etcd-deploy while it changes this member: puts the binaries, unit and certificates that were here before
-# back and restarts the service. The data is not touched, except that it gets its former owner back.
+# back and restarts the service. The data is not changed: it only gets its former owner and place back.
+# A move of data is kept instead if the member serves from its new place.
 
 # This script is stored on the host as `previous/revert`, and runs without the action. It may be killed at any
 # point and run again, because `previous/` is removed last. A process from before the change is not restarted.
@@ -11,6 +12,7 @@ export LC_ALL SYSTEMD_COLORS SYSTEMD_PAGER PATH
 state=$(cd -- "$(dirname -- "$0")/.." && pwd) || exit 1
 . lib/roll.sh
 . lib/hand-over.sh
+. lib/move.sh
 . lib/their-pairs.sh
 . lib/dependents.sh
 
@@ -31,6 +33,7 @@ put_back() {
   rm -rf -- "$state/next"
   note_dependents "$service" || :
   [ ! -f "$previous/hand-over" ] || (hand_back) || stop 1 'cannot give the data back to its former user'
+  move_back || stop 1 'cannot move the data back'
   while IFS=$tab read -r name path; do
     beside "$path"
     rm -f -- "$temp"
@@ -64,10 +67,13 @@ put_back() {
   said="$said, and the service restarts"
 }
 
-set_outcome reverting || stop 1 "cannot write in $state"
-said='the change was taken back before it had begun' seen=
-[ ! -e "$previous/swapped" ] || put_back
-{ set_outcome reverted "$seen" && mv -T -- "$previous" "$state/.done"; } || stop 1 "cannot write in $state"
+said='the change was taken back before it had begun' result=reverted seen=
+if has_arrived; then said="$service serves from the new place of its data, which stays there" result=confirmed
+else
+  set_outcome reverting || stop 1 "cannot write in $state"
+  [ ! -e "$previous/swapped" ] || put_back
+fi
+{ set_outcome $result "$seen" && mv -T -- "$previous" "$state/.done"; } || stop 1 "cannot write in $state"
 sync -- "$state"
 rm -rf -- "$state/.done" "$state/next"
 start_dependents "$service"

@@ -16,7 +16,7 @@ import { hostFindings, reachabilityFindings } from '../bootstrap.js'
 import { checkHost } from '../checks.js'
 import { differencesOf } from '../differences.js'
 import { settingsCheck } from '../environment.js'
-import { dormantEvidence, evidenceOf, hostOf } from '../evidence.js'
+import { dormantEvidence, evidenceOf, hasSpentUnit, hostOf } from '../evidence.js'
 import { othersBeforeBootstrap } from '../other-etcds.js'
 import { otherServiceFindings } from '../other-services.js'
 import { aboutInput, aboutMembers, type Aspect, type Finding } from '../plan.js'
@@ -114,6 +114,11 @@ export const settingOn = (host: HostObserved, flag: string): string | undefined 
   return settings && effectiveSetting(flag, settings).value
 }
 
+/** Checks whether a host has only the unit of a member that left before the data of the others was moved. */
+const isLeftBehind = ({ layout }: Desired, host: HostObserved): boolean =>
+  hasSpentUnit(host) &&
+  (settingOn(host, 'data-dir') !== layout.dataDir || (settingOn(host, 'wal-dir') ?? '') !== walFolder(layout))
+
 /**
  * Compares a host with what its restored member needs. A restore is about data, and often runs with few
  * inputs. So a unit stays unless the member's name or address changes or `etcd-args` is set, a CA is never
@@ -130,6 +135,7 @@ export const restoredHost = (
   if (layoutOf(desired, member).adopted) return { ...kept, differences: [], hasOtherCa: false }
   const keepsAddress = settingOn(host, 'advertise-client-urls') === member.clientUrl
   const keepsUnit =
+    !isLeftBehind(desired, host) &&
     desired.etcd.args.length === 0 &&
     settingOn(host, 'name') === member.name &&
     keepsAddress &&
@@ -291,14 +297,16 @@ const folderFindings = (
     serviceUser: 'service-user',
   }
   const moved = (Object.keys(inputs) as (keyof typeof inputs)[]).filter(
-    (key) => found && found[key] !== wanted[key],
+    (key) => found && found[key] !== wanted[key] && !isLeftBehind(desired, host),
   )
   return [
     ...reportIf(
       moved.length > 0,
       'restore-keeps-places',
       `its unit has another ${moved.map((key) => inputs[key]).join(' and ')}, which a restore does not change`,
-      'restore with the values in the unit, and deploy the new ones afterwards',
+      haveSameDirectories(observed.hosts)
+        ? 'restore with the values in the unit, and deploy the new ones afterwards'
+        : 'the members have different directories: first deploy with move-data; if the cluster cannot run, stop etcd on this host, leave it out of hosts and name its member in gone-members',
     ),
     ...fixed.map((path) => ({
       kind: 'data-not-renamable',
@@ -312,6 +320,12 @@ const folderFindings = (
       next: `mount its disk, or run install -d -m 700 -o ${serviceUser} ${path} there`,
     })),
   ]
+}
+
+/** Checks that one `data-dir` and `wal-dir` fit all units. A move that has ended early leaves them different. */
+const haveSameDirectories = (hosts: readonly HostObserved[]): boolean => {
+  const inUse = hosts.filter((host) => host.service.unit && !hasSpentUnit(host))
+  return ['data-dir', 'wal-dir'].every((flag) => new Set(inUse.map((host) => settingOn(host, flag))).size < 2)
 }
 
 const ownFindings = (scene: RestoreScene, member: Member, now: Date): readonly HostFinding[] => {

@@ -163,9 +163,10 @@ export const readdress: StageRecord<'readdress'> = {
 export const relocate: StageRecord<'relocate'> = {
   kind: 'relocate',
   description:
-    'Stops one member at a time and moves its data or WAL. Moves it back if the member does not start.',
+    'Stops one member at a time and moves its data or WAL. Its host moves it back unless the member starts.',
   words: { mark: '~', action: 'move the data of', noun: 'member', oneAtATime: true },
   writes: true,
+  stagesFiles: true,
   plan: ({ relocated = [] }) =>
     relocated.map(({ member, moves }) => ({
       member: member.name,

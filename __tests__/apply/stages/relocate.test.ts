@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { ApplyContext, RunEngine } from '../../../src/apply/context.js'
-import { relocate } from '../../../src/apply/stages/members.js'
+import { relocate } from '../../../src/apply/stages/relocate.js'
 import type { FolderMove } from '../../../src/cluster/places.js'
 import { POLICY, setUp } from '../../engine/rolling.fixture.js'
 import { hostsThat } from '../context.fixture.js'
@@ -10,7 +10,13 @@ const SHOWN = 'LoadState=loaded\nActiveState=failed\nSubState=failed\nResult=exi
 /** The failure of a member whose etcd does not start, neither with `moves` done nor with them taken back. */
 const failureWith = async (moves: readonly FolderMove[]): Promise<string> => {
   const { run } = setUp(['good', 'good', 'good'])
-  const { context } = hostsThat((_, { script }) => (script.includes('ActiveState') ? { stdout: SHOWN } : {}))
+  const { context } = hostsThat((_, { label }) =>
+    label === 'move the data of the member'
+      ? { code: 23 }
+      : label === 'look at etcd'
+        ? { stdout: SHOWN }
+        : {},
+  )
   const named = <T extends { readonly name: string }>(members: readonly T[]): readonly T[] =>
     members.map((member, index) => ({ ...member, name: `etcd-${index + 1}` }))
   const members = named(context.desired.members)
@@ -33,7 +39,7 @@ const failureWith = async (moves: readonly FolderMove[]): Promise<string> => {
 }
 
 it('says where the data of a member are that does not start again', async () => {
-  expect(await failureWith([['/old', '/new']])).toContain('its data was being moved back, and is complete')
+  expect(await failureWith([['/old', '/new']])).toContain('in the old directory, but it does not serve')
   const failure = await failureWith([])
   expect(failure).toContain('its data was not moved')
   expect(failure).toMatch(/fix what it names, then run again: [^:]+$/)

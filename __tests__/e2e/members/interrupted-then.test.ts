@@ -1,0 +1,107 @@
+import { describe, expect, test } from 'vitest'
+import { type RunResult, start } from '../../../lab/runner.js'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { finding, findingsOf } from '../support/findings.js'
+import { VERSION } from '../support/lab.js'
+import { keysOn, putKeys } from '../support/lost-disks.js'
+import { etcdctl } from '../support/roll-faults.js'
+import { passed } from '../support/shape.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
+
+describe('law 22: another wish after an interrupted run', () => {
+  let cluster: AtWork
+  const [OLD, NEW] = ['/var/lib/etcd', '/var/lib/etcd-b']
+
+  shareUntilFailure(async () => {
+    cluster = await clusterAtWork(3, VERSION, { snapshot: 'never', 'allow-even-members': 'true' })
+    await putKeys(cluster, 'old/', 20)
+    return () => cluster.leave()
+  })
+
+  const into = (dataDir: string) => ({ 'data-dir': dataDir, 'move-data': 'true' })
+  const memberList = (): Promise<string> => cluster.lab.on(1, `${etcdctl(cluster.lab, 1)} member list`)
+  const folders = () => cluster.onAll('ls -d /var/lib/etcd*/member; systemctl is-active etcd; true')
+
+  /** Ends a move to NEW with a signal while the first member's data has left. Returns that member's host. */
+  const interrupt = async (signal: 'SIGINT' | 'SIGKILL'): Promise<number> => {
+    // The rename lasts until the test ends it, as a copy to another disk would.
+    const mv = `#!/bin/sh\n/usr/bin/mv "$@" || exit\ncase "$*" in *${NEW}/member) while [ -e /usr/local/bin/mv ]; do sleep 0.1; done ;; esac\n`
+    await cluster.onAll(`printf %s '${mv}' >/usr/local/bin/mv; chmod 755 /usr/local/bin/mv`)
+    // The key of a canary that is killed stays until its lease ends.
+    const inputs = await cluster.inputs(VERSION, { ...into(NEW), canary: 'false' })
+    const run = await start(inputs, { ...cluster.options, post: false })
+    const mover = async () => (await folders()).findIndex((said) => said.includes(NEW)) + 1
+    await expect.poll(mover, { timeout: 90_000, interval: 500 }).toBeGreaterThan(0)
+    run.signal(signal)
+    await run.done
+    return mover()
+  }
+
+  const endsIn = async (dataDir: string, result: RunResult, members: string): Promise<void> => {
+    passed(result)
+    expect(await folders()).toEqual(cluster.hosts.map(() => `${dataDir}/member\nactive`))
+    expect(await memberList()).toBe(members)
+    expect(await keysOn(cluster, 'old/')).toEqual([20, 20, 20])
+    await cluster.expectClean()
+  }
+
+  test('the host finishes a move that was cancelled, and the old inputs move it back', async () => {
+    const members = await memberList()
+    const host = await interrupt('SIGINT')
+    await cluster.onAll('rm /usr/local/bin/mv')
+    const outcome = () => cluster.lab.on(host, 'head -n 1 /var/lib/etcd-deploy/etcd/outcome; true')
+    await expect.poll(outcome, { timeout: 60_000, interval: 500 }).toBe('confirmed\n')
+    expect((await folders())[host - 1]).toBe(`${NEW}/member\nactive`)
+    await endsIn(OLD, await cluster.go(VERSION, into(OLD)), members)
+  })
+
+  test('the next run undoes a move that died on its host, and replaces no member', async () => {
+    const members = await memberList()
+    const host = await interrupt('SIGKILL')
+    // The processes of the move are those that hold the lock of the state folder.
+    const holds = '[ $pid/fd/9 -ef /var/lib/etcd-deploy/.etcd.lock ]'
+    await cluster.lab.on(
+      host,
+      `cd /proc; for pid in [0-9]*; do ${holds} && echo $pid; done | xargs kill -9; true`,
+    )
+    await cluster.onAll('rm /usr/local/bin/mv')
+    expect(await cluster.lab.on(host, 'systemctl start etcd 2>/dev/null || echo refused')).toBe('refused\n')
+    await endsIn(OLD, await cluster.go(VERSION, { 'data-dir': OLD }), members)
+  })
+
+  test('a host that loses power during a move boots with its data in the old folder', async () => {
+    const members = await memberList()
+    const host = await interrupt('SIGKILL')
+    await cluster.lab.command('kill', String(host))
+    await cluster.lab.command('boot', String(host))
+    await cluster.onAll('rm /usr/local/bin/mv')
+    await expect
+      .poll(async () => (await folders())[host - 1], { timeout: 60_000 })
+      .toBe(`${OLD}/member\nactive`)
+    await endsIn(OLD, await cluster.go(VERSION), members)
+  })
+
+  test('a learner is promoted before a move, and a host that left joins after one', async () => {
+    const { lab, addresses, name } = cluster
+    const fourth = lab.hosts[3]!.address
+    const hosts = (suffix = '') => ({ hosts: [...addresses, `${fourth}${suffix}`].join('\n') })
+    // The new member cannot start, so it stays a learner.
+    const dropIn = '/etc/systemd/system/etcd.service.d'
+    const breaks = `mkdir -p ${dropIn}; printf "[Service]\\nExecStartPre=/bin/false\\n" >${dropIn}/fail.conf`
+    await lab.on(4, breaks)
+    await cluster.go(VERSION, { ...hosts(), 'health-timeout': '10s' })
+    expect(await memberList()).toMatch(/, true$/m)
+    await lab.on(4, `systemctl stop etcd; rm -r ${dropIn}; systemctl daemon-reload`)
+
+    await lab.on(2, `mkdir -p ${NEW}/member`)
+    const warned = await cluster.go(VERSION, { ...hosts(), ...into(NEW) })
+    expect(findingsOf(warned)).toEqual([finding('move-target-exists', name(2), `${NEW}/member`)])
+    expect(await memberList()).not.toMatch(/, true$/m)
+    await lab.on(2, `mv ${NEW}/member ${NEW}/member.kept-1`)
+
+    passed(await cluster.go(VERSION, { ...hosts(' leave'), ...into(NEW) }))
+    expect(await lab.on(4, `ls ${OLD}`)).toMatch(/^member\.removed-\S+\n$/)
+    passed(await cluster.go(VERSION, hosts()))
+    expect(await lab.on(4, `ls ${NEW}`)).toBe('member\n')
+  })
+})

@@ -1,0 +1,58 @@
+import { mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { SHELLS } from './local-session.js'
+import { MOVED, movingMember } from './moving-member.js'
+import { put } from './one-member.js'
+
+let host: ReturnType<typeof movingMember>
+
+describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a move of data under $name', ({ argv }) => {
+  beforeEach(() => {
+    host = movingMember(argv)
+  })
+  afterEach(() => host.remove())
+
+  const toDisk = () => host.move('disk/wal', ['old/member', 'new/member'], ['new/member/wal', 'disk/wal'])
+
+  it('is kept once the member serves, and the original of a copy stays', async () => {
+    expect(await toDisk()).toEqual([host.path(`new/member/wal.${MOVED}`)])
+    expect(await host.settle()).toBe(true)
+    expect(host.data()).toEqual({
+      'new/member/snap/db': 'keys',
+      [`new/member/wal.${MOVED}/0.wal`]: 'first',
+      'disk/wal/0.wal': 'first start',
+    })
+    expect(host.leftovers()).toEqual([])
+  })
+
+  it('is undone without a trace if etcd has not touched the copy', async () => {
+    const before = host.world()
+    put(host.path('refuses'), '')
+    await expect(toDisk()).rejects.toThrow('etcd did not start')
+    expect(await host.settle()).toBe(false)
+    expect(host.data()).toEqual({ 'old/member/snap/db': 'keys', 'old/member/wal/0.wal': 'first restart' })
+    expect(host.world()).toEqual(before)
+  })
+
+  it('never goes back to the original once etcd has written to the copy', async () => {
+    put(host.path('fails'), '')
+    await expect(toDisk()).rejects.toThrow('etcd did not start')
+    expect(await host.settle()).toBe(false)
+    expect(host.data()['old/member/wal/0.wal']).toBe('first start restart')
+  })
+
+  it('does not stop a member whose target exists', async () => {
+    mkdirSync(host.path('disk/wal'))
+    await expect(toDisk()).rejects.toThrow(`${host.path('disk/wal')} already exists`)
+    expect(await host.settle()).toBe(false)
+    expect(readFileSync(host.path('units/started'), 'utf8')).toBe('1')
+  })
+
+  it('finishes what an older version left half-way without a record', async () => {
+    rmSync(host.path('units/started'))
+    renameSync(host.path('old/member'), host.path('new/member'))
+    await toDisk()
+    expect(await host.settle()).toBe(true)
+    expect(host.data()['disk/wal/0.wal']).toBe('first start')
+  })
+})

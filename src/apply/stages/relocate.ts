@@ -1,0 +1,121 @@
+import { type FolderMove, layoutOn, logDirectory } from '../../cluster/places.js'
+import { timeForDatabase } from '../../cluster/sizes.js'
+import { MEMBER_RULES, moveWith } from '../../engine/members.js'
+import { Failure, errorSentence } from '../../failure.js'
+import { ensureDirectories } from '../../host/files.js'
+import { moveData, type MoveLimits, settleMove } from '../../host/move.js'
+import { hostOf } from '../../plan/evidence.js'
+import type { StageItems } from '../../plan/stage.js'
+import { type ApplyContext, type HostContext, memberTask, withHosts, withState } from '../context.js'
+import { startDiskCheck } from '../disk.js'
+import { waitUntilActive } from '../serving.js'
+import { revertLeftovers } from './change.js'
+import { otherListedMembers } from './members.js'
+
+/** Moves data to other directories, one member at a time. Throws Failure. */
+export const relocate = async (
+  items: readonly StageItems['relocate'][],
+  context: ApplyContext,
+): Promise<void> => {
+  const { cleanupSessions, runEngine } = context
+  const relocating = withHosts(context, items)
+  const staying = otherListedMembers(context, items)
+  const moving = relocating.map(({ host: { member } }) => ({ member }))
+  const move = (name: string): Promise<void> => {
+    const { item, host } = relocating.find(({ host }) => host.member.name === name)!
+    // A cancelled run still waits for the move that has begun, as long as it can.
+    const session = cleanupSessions.find(({ member }) => member === name) ?? host.session
+    return relocateOne(context, { ...host, session }, item.moves)
+  }
+  await runEngine(memberTask(context, 'move', { staying, moving }), moveWith(move), MEMBER_RULES, {
+    asked: [...staying, ...moving.map(({ member }) => member)],
+  })
+}
+
+const HOST_GOES_ON = 'its host keeps trying to finish or undo the move, and the next run waits for that'
+
+/** Moves one member's data and starts it. If that fails, its host undoes the move. Throws Failure then. */
+const relocateOne = async (
+  context: ApplyContext,
+  host: HostContext,
+  moves: readonly FolderMove[],
+): Promise<void> => {
+  const { desired, startedAt: at, say } = context
+  const { member, session } = host
+  const { layout } = desired
+  await ensureDirectories(session, layout)
+  if (moves.some(([, to]) => `${logDirectory(layout)}/`.startsWith(`${to}/`))) {
+    await startDiskCheck(context, host)()
+  }
+  let failure: unknown = new Failure({ what: 'etcd exited right after its start in the new directories' })
+  const move = { ...limitsOf(context), moves, at, unit: host.unit().settled }
+  const originals = await moveData(session, layout, move).catch((error: unknown) => {
+    failure = error
+    return undefined
+  })
+  const isKept = await settle(context, host).catch((error: unknown) => {
+    if (originals === undefined) say(`${member.name}: ${errorSentence(failure)}`)
+    throw error
+  })
+  if (!isKept) {
+    const place = moves.length === 0 ? 'its data was not moved' : 'its data is in the old directory'
+    const serves = await comesBack(context, host)
+    throw withState(failure, `${place}, ${serves ? 'and it serves from there' : 'but it does not serve'}`)
+  }
+  for (const path of originals ?? [])
+    say(`${member.name}: the original data stays in ${path}; delete it when you no longer need it`)
+  const moved = moves.map(([from, to]) => `${from} to ${to}`).join(', ')
+  await context.audit(host, moved === '' ? 'started where its data had been moved' : `data moved: ${moved}`)
+}
+
+/**
+ * Ends what an earlier run has left unconfirmed. Moves of data come first and alone, because nothing is known
+ * of their members until then. Throws Failure.
+ */
+export const settleLeftovers = async (
+  items: readonly StageItems['revert-leftovers'][],
+  context: ApplyContext,
+): Promise<void> => {
+  const { observed, say, live } = context
+  const moving = withHosts(context, items).filter(({ host }) => hostOf(observed, host.member).moving)
+  if (moving.length === 0) return revertLeftovers(items, context)
+  for (const { host } of moving) {
+    const { name } = host.member
+    live.set(`waiting for the host of ${name} to finish or undo the move of its data`)
+    if (await settle(context, host)) {
+      say(`${name}: the move of an earlier run is finished, and it serves from the new directory`)
+      continue
+    }
+    context.keep.putBack([name])
+    const serves = await comesBack(context, host)
+    say(
+      `${name}: the move of an earlier run is undone, ${serves ? 'and it serves' : 'but it does not serve'}`,
+    )
+  }
+  live.clear()
+}
+
+const limitsOf = ({ desired, observed }: ApplyContext): MoveLimits => ({
+  copyMs: timeForDatabase(
+    Math.max(0, ...(observed.cluster?.statuses ?? []).map(({ dbSize }) => dbSize ?? 0)),
+  ),
+  startMs: desired.health.timeoutMs,
+})
+
+/** Has a host end its move, and returns whether the move was kept. Throws Failure. */
+const settle = (context: ApplyContext, { session }: HostContext): Promise<boolean> =>
+  settleMove(session, layoutOn(session, context.desired.layout), limitsOf(context)).catch(
+    (error: unknown) => {
+      throw withState(error, HOST_GOES_ON)
+    },
+  )
+
+/** Waits for a member whose move was undone, even after a cancel. Returns whether it has joined the cluster. */
+const comesBack = (context: ApplyContext, host: HostContext): Promise<boolean> => {
+  const desired = { ...context.desired, layout: layoutOn(host.session, context.desired.layout) }
+  const waiting = { ...context, desired, hosts: [host], signal: new AbortController().signal }
+  return waitUntilActive(waiting, () => undefined).then(
+    () => true,
+    () => false,
+  )
+}

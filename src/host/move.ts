@@ -1,0 +1,103 @@
+/** Moves a member's data under its revert timer (sh/lib/move.sh). */
+import type { Layout } from '../cluster/desired.js'
+import type { FolderMove } from '../cluster/places.js'
+import type { HostSession } from '../ssh/port.js'
+import { fileTimestamp, formatDuration } from '../time/format.js'
+import { linesIn } from './etcdctl.js'
+import { putFiles } from './files.js'
+import { mustSucceed } from './refusal.js'
+import { armRevert } from './revert.js'
+import { lockFailures, revertUnit, rollStateDir, ROOTS, stageNext } from './roll.js'
+import sh from './sh.json'
+
+/** The time limits of a move, in milliseconds. */
+export interface MoveLimits {
+  /** For copying the data to another disk. */
+  readonly copyMs: number
+  /** For the member to join the cluster again. */
+  readonly startMs: number
+}
+
+export interface DataMove extends MoveLimits {
+  readonly moves: readonly FolderMove[]
+  /** The text of the unit that names the new directories. */
+  readonly unit: string
+  readonly at: Date
+}
+
+/** systemd waits 90 s for a service to stop, and then kills it. */
+const STOP_MS = 100_000
+
+/** The timer must not fire while the move runs: systemd would hold the member's start back for the revert. */
+const TIMER_SLACK_MS = 30_000
+
+const timeForMove = ({ copyMs, startMs }: MoveLimits): number => STOP_MS + copyMs + startMs
+
+/**
+ * Records a move on the host, stops the member, moves its folders and starts it with the new unit. A folder
+ * that moves to another disk is copied, and its original is kept under a new name. Returns the paths of those
+ * originals. Throws Failure. In both cases the host ends the move by itself, and `settleMove` says how.
+ */
+export const moveData = async (
+  session: HostSession,
+  layout: Layout,
+  move: DataMove,
+  roots = ROOTS,
+): Promise<readonly string[]> => {
+  const { serviceName, serviceUser } = layout
+  const state = rollStateDir(layout, roots)
+  const content = `${serviceUser}\n${fileTimestamp(move.at)}\n`
+  await stageNext(session, layout, { unit: move.unit }, roots)
+  await putFiles(session, [
+    { path: `${state}/next/moves`, mode: '600', owner: 'root', group: 'root', content },
+  ])
+  await armRevert(session, layout, Math.ceil((timeForMove(move) + TIMER_SLACK_MS) / 1000), roots)
+  const seconds = String(Math.ceil(move.startMs / 1000))
+  const result = await session.run({
+    label: 'move the data of the member',
+    script: sh['move-data'],
+    args: [state, revertUnit(serviceName), roots.unitDir, serviceName, seconds, ...move.moves.flat()],
+    timeoutMs: timeForMove(move),
+  })
+  const next = `see the last lines of its journal (journalctl -u ${serviceName}) in the log and fix what it names`
+  mustSucceed(session, 'cannot move the data of the member', result, {
+    ...lockFailures(state),
+    21: { why: 'the timer that reverts a failed move is not running' },
+    23: { why: 'etcd did not start in the new directories', next },
+    24: {
+      why: `etcd did not join the cluster within ${formatDuration(move.startMs)} (health-timeout)`,
+      next,
+    },
+  })
+  return linesIn(result.stdout)
+}
+
+/**
+ * Waits for a move that the host is working on, and has the host end it now. It keeps the move if the member
+ * serves from its new place, and otherwise brings the data back and starts the member there. Returns whether
+ * the move was kept. Throws Failure.
+ */
+export const settleMove = async (
+  session: HostSession,
+  layout: Pick<Layout, 'serviceName'>,
+  limits: MoveLimits,
+  roots = ROOTS,
+): Promise<boolean> => {
+  const state = rollStateDir(layout, roots)
+  const result = await session.run({
+    label: 'finish or undo the move of the data',
+    script: sh['revert-now'],
+    args: [state, revertUnit(layout.serviceName), roots.unitDir, layout.serviceName],
+    timeoutMs: 2 * timeForMove(limits),
+  })
+  mustSucceed(session, 'cannot finish or undo the move of the data', result, {
+    ...lockFailures(state),
+    21: {
+      why: 'the data could not be brought back to its old directory',
+      next:
+        'fix what journalctl -t etcd-deploy names on that host, such as a disk that is full or not mounted; if ' +
+        `the disk with the data is permanently lost, delete ${state}/previous/move-* to have the member replaced`,
+    },
+  })
+  return result.stdout.trim() === 'confirmed'
+}
