@@ -7,16 +7,9 @@ import type { Answer, HashKvEntry, StatusEntry } from '../cluster/answers.js'
 import type { Layout, SnapshotPolicy } from '../cluster/desired.js'
 import { folderOf } from '../cluster/places.js'
 import { inMebibytes, spaceForScratch, spaceForSnapshot, timeForBytes } from '../cluster/sizes.js'
-import type { SourceCompared } from '../cluster/snapshots.js'
+import { isUnreadable, type SourceCompared, withoutRecord } from '../cluster/snapshots.js'
 import { compareMinors } from '../cluster/version.js'
-import {
-  isUnreadable,
-  snapshotTool,
-  parseSnapshotStatus,
-  snapshotName,
-  snapshotStatus,
-  withoutRecord,
-} from '../etcd/data.js'
+import { snapshotTool, parseSnapshotStatus, snapshotName, snapshotStatus } from '../etcd/data.js'
 import {
   endpointHashKv,
   type EtcdctlAccess,

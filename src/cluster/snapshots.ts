@@ -168,3 +168,17 @@ export interface SnapshotFileFacts {
 /** Returns the milliseconds from a snapshot to a later time, both in ISO 8601. Never negative. */
 export const ageAt = ({ time }: Pick<StoredSnapshot, 'time'>, later: string): number =>
   Math.max(0, Date.parse(later) - Date.parse(time))
+
+/** Errors of etcd on a record, and of bbolt on a page, that it cannot read. */
+const UNREADABLE = [
+  /\b(?:failed to|cannot) unmarshal (?:mvccpb\.KeyValue|event|value|lease)/,
+  /\binvalid (?:database|meta pages|freelist page)\b|\bchecksum error\b|\bPage expected to be\b/,
+  /\bfailed to get all reachable pages\b|\bsnapshot file integrity check failed\b/,
+]
+
+/** Checks whether etcd or its tools reject a snapshot because the database in it is damaged. */
+export const isUnreadable = (error: string): boolean => UNREADABLE.some((sign) => sign.test(error))
+
+/** Cuts off the record that `snapshot status` quotes if it cannot decode it. It may hold a secret. */
+export const withoutRecord = (error: string): string =>
+  error.replace(/(cannot unmarshal value), key: [^]*/, '$1')

@@ -31,14 +31,6 @@ const OBSTACLES =
 export const isDamage = (output: string): boolean =>
   !OBSTACLES.test(output) && DAMAGE_PATTERNS.some((sign) => sign.test(output))
 
-/** Checks whether etcd or its tools reject a snapshot because the database in it is damaged. */
-export const isUnreadable = (output: string): boolean =>
-  /(?:failed to|cannot) unmarshal (?:mvccpb\.KeyValue|event|value|lease)/.test(output) || isDamage(output)
-
-/** Cuts off the record that `snapshot status` quotes if it cannot decode it. It may hold a secret. */
-export const withoutRecord = (error: string): string =>
-  error.replace(/(cannot unmarshal value), key: [^]*/, '$1')
-
 /**
  * Computes the ID that a member gets when a cluster is bootstrapped with this token, in lower-case hex
  * without leading zeros. The ID of a member that is added later also depends on the time (etcd

@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto'
 import { Readable } from 'node:stream'
 import type { EtcdProcess, Toolkit } from '../cluster/places.js'
-import { isUnreadable, withoutRecord } from '../etcd/data.js'
+import { isUnreadable, withoutRecord } from '../cluster/snapshots.js'
 import { Failure } from '../failure.js'
 import type { Command, CommandResult, HostSession } from '../ssh/port.js'
 import { visibleLine } from '../text.js'
