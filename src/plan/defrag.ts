@@ -33,7 +33,9 @@ export const defragFindings = (
       kind,
       about,
       problem: detail,
-      next: 'list exactly the members of the cluster in hosts: no member is defragmented while another one may be down',
+      next: ['learner', 'never-started'].includes(kind)
+        ? 'run deploy first, which finishes adding it'
+        : 'list exactly the members of the cluster in hosts: no member is defragmented while another one may be down',
     })),
     ...denied,
     ...silentFindings(desired, observed),
