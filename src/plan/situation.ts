@@ -6,7 +6,15 @@ import { clusterNamed, type Observed } from '../cluster/observed.js'
 import { walFolder } from '../cluster/places.js'
 import { count } from '../text.js'
 import { differentCaCause } from './change/quorum.js'
-import { type Evidence, hostOf, dormantEvidence, evidenceOf, FINDING_KINDS } from './evidence.js'
+import {
+  type Evidence,
+  holdsDataOfUnit,
+  hostOf,
+  layoutInUnit,
+  dormantEvidence,
+  evidenceOf,
+  FINDING_KINDS,
+} from './evidence.js'
 import { type Survivors, findSurvivors } from './lost-quorum.js'
 import { listedAt } from './membership.js'
 import { othersBeforeBootstrap } from './other-etcds.js'
@@ -238,11 +246,14 @@ const unfitNewHosts = (
   if (unfit.length === 0 || evidence.some((entry) => isListed(entry) && entry.kind !== 'member'))
     return undefined
   const described = unfit.map((entry) => {
-    const { dataOf, process } = hostOf(observed, { name: entry.member })
+    const host = hostOf(observed, { name: entry.member })
+    const { dataOf, process } = host
+    if (entry.kind === 'foreign' && holdsDataOfUnit(host))
+      return { ...entry, next: adviceOnFormerMember(layoutInUnit(desired, host)) }
     if (dataOf === undefined || dataOf.clusterId === cluster.clusterId) return entry
     const runs = process === undefined ? '' : ', which its etcd still runs with and may serve to clients'
     const clause = `holds data of a different cluster, ${clusterNamed(dataOf.clusterId)}${runs}`
-    return { ...entry, clause, next: adviceOnFormerCluster(desired) }
+    return { ...entry, clause, next: adviceOnFormerMember(desired.layout) }
   })
   return mixedSituation(
     `${clusterNamed(cluster.clusterId)} answers, but ${count(unfit.length, 'host')} cannot join it`,
@@ -251,10 +262,10 @@ const unfitNewHosts = (
   )
 }
 
-const adviceOnFormerCluster = ({ layout }: Desired): string => {
+const adviceOnFormerMember = (layout: Desired['layout']): string => {
   const folders = [`${layout.dataDir}/member`, walFolder(layout)].filter((path) => path !== '')
   const renames = folders.map((path) => `mv ${path} ${path}.removed-1`).join(' && ')
-  return `leave it out of hosts if that cluster is in use; if a restore has replaced that cluster, set the data aside there, and the host joins: systemctl disable --now ${layout.serviceName} && ${renames}`
+  return `leave it out of hosts if that data is in use; if its member was removed, or a restore has replaced its cluster, set the data aside there, and the host joins: systemctl disable --now ${layout.serviceName} && ${renames}`
 }
 
 const OTHER_ETCD_SUMMARY = 'another etcd is on the hosts'

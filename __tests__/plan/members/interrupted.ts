@@ -90,6 +90,7 @@ export const POINTS = {
   'learner added': withThird(unstarted(2), disabled(w.readyHost)),
   'learner runs': withThird(rowOf(2, { isLearner: true }), w.runningHost),
   'learner stopped': withThird(rowOf(2, { isLearner: true }), stopped(own)),
+  'restart unconfirmed': withThird(rows[2], w.but(w.runningHost, { unconfirmed: true })),
   'move on record': withThird(rows[2], stopped(undefined, { unconfirmed: true, moving: true })),
   'one moved': worldOf(rows, moved),
   'one moved, one disk lost': worldOf(rows, moved, stopped()),

@@ -112,7 +112,7 @@ describe('a host that has left', () => {
 
   it('is the only obstacle if its unit still has data elsewhere', () => {
     const plan = planFor(base, left(before({ dataDir: '/srv/etcd' }), stopped(own)))
-    expect(findingsOf(plan)).toEqual([finding('other-etcd', three.name, '/srv/etcd')])
+    expect(findingsOf(plan)).toEqual([advice('other-etcd', three.name, 'mv /srv/etcd/member')])
   })
 })
 
