@@ -322,7 +322,7 @@ const folderFindings = (
   ]
 }
 
-/** Checks that one `data-dir` and `wal-dir` fit all units. A move that has ended early leaves them different. */
+/** Checks that one `data-dir` and `wal-dir` fit all units. After a move that ended early, none does. */
 const haveSameDirectories = (hosts: readonly HostObserved[]): boolean => {
   const inUse = hosts.filter((host) => host.service.unit && !hasSpentUnit(host))
   return ['data-dir', 'wal-dir'].every((flag) => new Set(inUse.map((host) => settingOn(host, flag))).size < 2)
