@@ -325,7 +325,7 @@ inputs:
   # Restore and destroy
   restore-from:
     description: >-
-      The snapshot for `restore`: a file on the runner (plain, age or gzip) or a folder with only that file; `latest`; a
+      The snapshot for `restore`: a file on the runner (also encrypted with age, compressed or in an archive) or a folder with only that file; `latest`; a
       time such as `2026-12-24T03:00Z`, for the newest snapshot up to then; or the name of a file in `snapshot-dir` on
       any host. `latest` and a time choose only among the cluster's own snapshots.
   snapshot-identity:

@@ -174,7 +174,7 @@ inputs:
 
   # 恢复与销毁
   restore-from: >-
-    `restore` 使用的快照：runner 上的文件（未加密、age 或 gzip）或只含该文件的目录；`latest`；一个时间，例如 `2026-12-24T03:00Z`，表示截至该时间的最新快照；或任一主机的
+    `restore` 使用的快照：runner 上的文件（可以用 age 加密、压缩或打包）或只含该文件的目录；`latest`；一个时间，例如 `2026-12-24T03:00Z`，表示截至该时间的最新快照；或任一主机的
     `snapshot-dir` 中的文件名。`latest` 和时间只在本集群的快照中选择。
   snapshot-identity: >-
     Secret。用于解密 `restore-from` 文件的 age 私钥，即 `age-keygen` 写出的文本（也接受 base64 编码）。解密后的快照从不写入 runner 的磁盘。
