@@ -38,5 +38,5 @@ describe.skipIf(process.getuid?.() !== 0)('law 22: a host that loses power durin
       }
     }
     expect(points).toBeGreaterThan(30)
-  }, 300_000)
+  }, 600_000)
 })

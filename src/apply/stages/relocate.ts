@@ -110,7 +110,7 @@ const settle = (context: ApplyContext, { session }: HostContext): Promise<boolea
     },
   )
 
-/** Waits for a member whose move was undone, even after a cancel. Returns whether it has joined the cluster. */
+/** Waits for a member whose move was undone, even after a cancel. Returns whether it serves. */
 const comesBack = (context: ApplyContext, host: HostContext): Promise<boolean> => {
   const desired = { ...context.desired, layout: layoutOn(host.session, context.desired.layout) }
   const waiting = { ...context, desired, hosts: [host], signal: new AbortController().signal }
