@@ -104,7 +104,7 @@ const READS = [
   'serviceStatus',
   'measureSyncTimes',
   'tryFlags',
-  'checkV2Keys',
+  'listV2Keys',
   'pastRevision',
   'sinceRestore',
 ]

@@ -2,6 +2,7 @@ import type { MemberListed } from './answers.js'
 import type { Divergence } from './divergence.js'
 import type { DataIdentity, HostObserved } from './observed-host.js'
 import type { SnapshotListing, SourceCompared } from './snapshots.js'
+import type { V2Keys } from './v2-keys.js'
 
 /** The result of a TCP connection from the host `from` to the peer address of `to`. */
 export interface PeerLink {
@@ -137,6 +138,8 @@ export interface Observed {
   readonly refused?: readonly AccessRefused[]
   /** Facts for a minor upgrade; absent unless one that needs them is requested. */
   readonly upgrade?: UpgradeFacts
+  /** Keys of the v2 API; absent if no member enables it or shows such keys, or if they do not matter. */
+  readonly v2Keys?: V2Keys
   /** The members' data after a loss of quorum; absent if there is a quorum, or no cluster yet. */
   readonly remains?: readonly OfflineData[]
   /** The stored snapshots; read only if the first step of a run takes one, as no other step deletes any. */

@@ -23,6 +23,7 @@ import { withoutOurDowngrade } from './raft-snapshots.js'
 import { refusalOfUnfinishedRestore } from './restore/old-cluster.js'
 import { membersIn } from './stage.js'
 import { after } from './steps/after.js'
+import { withV2Keys } from './v2-keys.js'
 import { withWeaknesses } from './weaknesses.js'
 
 export type { PlanFor }
@@ -37,7 +38,7 @@ export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): P
   const unfinished = asked.operation === 'deploy' && refusalOfUnfinishedRestore(observed)
   if (unfinished)
     return { plan: unfinished, target: { ...asked, waypoints: [], isFinal: true }, logLines: [] }
-  const first = planNextStep(asked, observed, options)
+  const first = withV2Keys(planNextStep(asked, observed, options), observed)
   const plan = blockNewRisks(withRecoveryOptions(first.plan, asked, observed), asked, observed)
   if (plan.kind === 'blocked') return { ...first, plan }
   const step = {
@@ -77,7 +78,7 @@ const planToTheEnd = (asked: Desired, steps: Steps, options: PlanOptions): Plan 
   if (observed.hosts.some(({ moving }) => moving)) return endOpen('the data of a member is being moved')
   if (oldMembersIn(observed).length > 0) return endOpen('the members must agree on the member list first')
   const forecast = sortObserved(asked, after({ ...observed, cluster }, { ...plan, target }))
-  const next = planNextStep(asked, forecast, options)
+  const next = withV2Keys(planNextStep(asked, forecast, options), forecast)
   if (next.plan.kind === 'blocked') {
     return steps.some(isRepair)
       ? withExpectedRefusal(joinSteps(steps), next.plan)

@@ -7,6 +7,7 @@ import { fetchFile } from '../../host/snapshot.js'
 import { etcdctlAccess } from '../../observe/cluster.js'
 import { answeringFirst, compareSource, witnessAt } from '../../observe/snapshot-source.js'
 import { membersIn, type StageItems } from '../../plan/stage.js'
+import { v2KeysNotInSnapshot } from '../../plan/v2-keys.js'
 import { formatByteProgress } from '../../time/format.js'
 import { progressLines } from '../../time/live.js'
 import { type ApplyContext, type HostContext, withHosts } from '../context.js'
@@ -101,7 +102,9 @@ const takeAndLogSnapshot = async (
   }
   for (const { path, reason } of deletes)
     if (taken.deleted.includes(path)) say(`${taken.member}: deleted ${path}, because ${reason}`)
-  return taken
+  // The plan has warned of these. After a restore, `observed` is about the cluster that is gone.
+  const lacking = desired.operation === 'restore' ? [] : v2KeysNotInSnapshot(context.observed)
+  return { ...taken, unchecked: [...taken.unchecked, ...lacking] }
 }
 
 const PROGRESS_KEY = 'snapshot'

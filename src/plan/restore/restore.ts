@@ -24,6 +24,7 @@ import {
 } from '../plan.js'
 import { NO_WORK, type RestoreFacts } from '../stages/facts.js'
 import { stagesFor } from '../stages/planners.js'
+import { v2RestoreFindings, v2RestoreWarnings } from '../v2-keys.js'
 import {
   certificateFindings,
   keptUnitFindings,
@@ -78,6 +79,7 @@ export const preflightFindings = (
     ),
     ...unknownFlagFindings(desired, desired.release.version),
     ...(risks.kind === 'blocked' && !begunRestore(scene) ? risks.findings : []),
+    ...(begunRestore(scene) ? [] : v2RestoreFindings(desired, observed)),
     ...siteFindings(scene, snapshot, now),
     ...certificateFindings(desired, restoredHosts(scene, now)),
   ]
@@ -240,6 +242,7 @@ const restoreWarnings = (scene: RestoreScene, proven: ProvenSnapshot): readonly 
   const unlinked = scene.observed.hosts.filter(({ process, hasMemberData }) => process && !hasMemberData)
   return [
     ...[emptiness(scene, proven) ?? []].flat(),
+    ...v2RestoreWarnings(scene.observed),
     ...onlyIf(
       isClone,
       'the snapshot comes from other hosts: this cluster will hold all their secrets, and controllers that use it act on the same real systems; give a clone its own CA',

@@ -58,6 +58,7 @@ export const after = (observed: Answering, step: StepWork): Observed => {
     // A new certificate may have a name that etcd's authentication accepts.
     refused: refused.filter((refusal) => !refusal.members.some((name) => certified.includes(name))),
     upgrade: upgradeFactsAfter(upgrade, cluster, step),
+    ...(observed.v2Keys && { v2Keys: observed.v2Keys }),
   }
 }
 
