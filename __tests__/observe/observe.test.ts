@@ -54,8 +54,8 @@ describe('what only one upgrade needs to know', () => {
     ['3.5.33', ['3.5.16', '3.5.16'], 0],
     ['3.6.14', ['3.6.13', '3.6.14'], 0],
     ['3.7.1', ['3.6.14', '3.6.14'], 0],
-    // Both hops are on the way: authentication, and keys of the v2 API.
-    ['3.6.14', ['3.4.23', '3.4.23'], 4],
+    // The raft snapshots, which show keys of the v2 API, come with the facts.
+    ['3.6.14', ['3.4.23', '3.4.23'], 2],
     ['3.7.1', ['3.5.33', '3.5.33'], 4],
   ])('is asked for %s of members with %j alone: of %i', async (to, versions, count) => {
     const { look, ran } = world(...versions.map((version) => [version, CLEAN] as const))
@@ -72,18 +72,6 @@ describe('what only one upgrade needs to know', () => {
   ])('authentication is %s', async (_name, answers, facts) => {
     const { look } = world(...answers.map((answer) => ['3.4.23', answer] as const))
     expect(await look('3.5.33')).toEqual(facts)
-  })
-
-  it('keys of the v2 API are told of 3.4 only where there are some', async () => {
-    const answers = [ok('keys\n'), ok('clean\n'), ok('none\n')]
-    const { look } = world(...answers.map((answer) => ['3.4.23', answer] as const))
-    expect((await look('3.6.14'))?.v2).toEqual([
-      {
-        member: members[0]!.name,
-        kind: 'found',
-        reason: 'there are keys in the v2store of its latest raft snapshot',
-      },
-    ])
   })
 
   it('v2 data is looked for on every member, by the tool of what it runs', async () => {

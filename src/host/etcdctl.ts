@@ -2,7 +2,6 @@ import type { Places } from '../cluster/places.js'
 import type { CommandResult, HostSession } from '../ssh/port.js'
 import { formatDuration } from '../time/format.js'
 import { commandAt } from './as-member.js'
-import { mustSucceed } from './refusal.js'
 import sh from './sh.json'
 
 /** Decodes text that a script printed in base64. Returns an empty string for a missing field. */
@@ -178,22 +177,3 @@ const REASONS: readonly {
 
 /** Returns the non-empty lines of a script's output. */
 export const linesIn = (stdout: string): readonly string[] => stdout.split('\n').filter((line) => line !== '')
-
-/**
- * Checks the latest raft snapshot of an etcd 3.4 member for keys of the v2 API; 3.4 has no tool for that.
- * Returns `none` if there is no snapshot yet. Only reads. Throws Failure.
- */
-export const checkV2Keys = async (
-  session: HostSession,
-  dataDir: string,
-): Promise<'keys' | 'clean' | 'none'> => {
-  const result = await session.run({
-    label: 'look for keys of the v2 API',
-    script: sh['v2-keys'],
-    args: [dataDir],
-    timeoutMs: 15_000,
-  })
-  mustSucceed(session, `cannot look for keys of the v2 API in ${dataDir}`, result)
-  const output = result.stdout.trim()
-  return output === 'keys' || output === 'clean' ? output : 'none'
-}

@@ -4,6 +4,7 @@ import { bareHost, type Member } from '../cluster/member.js'
 import type { AdoptedHost, HostObserved, WireFact } from '../cluster/observed-host.js'
 import type { ClusterObserved, UpgradeFacts, V2Fact, OfflineData, Observed } from '../cluster/observed.js'
 import { walFolder, layoutOn } from '../cluster/places.js'
+import type { V2Keys } from '../cluster/v2-keys.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
 import { checkV2Store, parseV2Check, parseSnapshotStatus, snapshotStatus, isDamage } from '../etcd/data.js'
 import { knownMembers } from '../etcd/database.js'
@@ -12,10 +13,11 @@ import { metricsPorts } from '../etcd/flags.js'
 import { lastWords, pairRefusal } from '../etcd/last-words.js'
 import { parseAuthenticationStatus } from '../etcd/replies.js'
 import { atCurrentAddress } from '../etcd/settings.js'
+import { describeV2Keys, hasV2Content } from '../etcd/v2-keys.js'
 import { lastEntry, walIdentity } from '../etcd/wal.js'
 import { errorSentence, withoutStop } from '../failure.js'
 import { databasePath, readDataExcerpts } from '../host/data.js'
-import { etcdctlOn, checkV2Keys, etcdctlAtRest } from '../host/etcdctl.js'
+import { etcdctlOn, etcdctlAtRest } from '../host/etcdctl.js'
 import { type FactsReply, readFacts } from '../host/facts.js'
 import { lastStartJournal } from '../host/service.js'
 import type { HostSession } from '../ssh/port.js'
@@ -40,6 +42,7 @@ import {
 } from './links.js'
 import { askLoopback } from './loopback.js'
 import { memberRowsOn, observeRejected, observeRaftMembers } from './raft-members.js'
+import { type HostWithRaftSnapshot, observeV2Keys } from './v2-keys.js'
 
 /**
  * Reads the facts that only minor upgrades need. From 3.4 to 3.5, that is whether authentication is on. From
@@ -48,11 +51,12 @@ import { memberRowsOn, observeRejected, observeRaftMembers } from './raft-member
  */
 export const observeUpgrade = async (
   desired: Pick<Desired, 'layout' | 'release'>,
-  hosts: readonly SeenHost[],
+  hosts: readonly HostWithRaftSnapshot[],
   cluster: ClusterObserved | undefined,
+  v2Keys?: Promise<V2Keys | undefined>,
 ): Promise<UpgradeFacts | undefined> => {
   const targetIsAbove = (minor: string): boolean => compareMinors(desired.release.version, `${minor}.0`) > 0
-  const hostsOn = (minor: string): readonly SeenHost[] =>
+  const hostsOn = (minor: string): readonly HostWithRaftSnapshot[] =>
     hosts.filter((seen) => seen.host.hasMemberData && minorOf(memberVersion(seen, cluster)) === minor)
   const [on34, on35] = [
     targetIsAbove('3.4') ? hostsOn('3.4') : [],
@@ -64,14 +68,17 @@ export const observeUpgrade = async (
   const withDatabaseOf35 = hosts.filter(
     (seen) => seen.host.hasMemberData && on35.length > 0 && (on35.includes(seen) || isDown(seen)),
   )
-  const [authentications, stores, checked, rows] = await Promise.all([
+  const [authentications, keys, checked, rows] = await Promise.all([
     Promise.all(on34.map((seen) => isAuthenticationOn(desired, seen))),
-    Promise.all(targetIsAbove('3.5') ? on34.map((seen) => findV2Keys(desired, seen)) : []),
+    v2Keys,
     Promise.all(on35.map((seen) => runV2Check(desired, seen))),
     Promise.all(withDatabaseOf35.map((seen) => memberRowsOn(desired, seen))),
   ])
   const authentication = authentications.find((answer) => answer !== undefined)
-  const v2 = [...stores.flat(), ...checked]
+  const v2 = [
+    ...(targetIsAbove('3.5') ? on34.flatMap((seen) => seenV2Data(seen, true, keys) ?? []) : []),
+    ...on35.map((seen, index) => seenV2Data(seen, false, keys) ?? checked[index]!),
+  ]
   if (authentication === undefined && v2.length === 0) return undefined
   return {
     ...(authentication === undefined ? {} : { authentication }),
@@ -98,16 +105,20 @@ const isAuthenticationOn = async (
 }
 
 /**
- * Looks for v2 keys in the raft snapshot of a 3.4 member. Reports only a find, never their absence: the WAL
- * may have more, which only the tool of 3.5 can check.
+ * Reports v2 data that a member has listed, or that is in the raft snapshot of a 3.4 member, which has no
+ * tool to check it. Never reports its absence: the WAL may have more.
  */
-const findV2Keys = async (
-  { layout }: Pick<Desired, 'layout'>,
-  { member, session }: SeenHost,
-): Promise<readonly V2Fact[]> => {
-  const found = await checkV2Keys(session, layoutOn(session, layout).dataDir).catch(() => 'none')
+const seenV2Data = (
+  { member: { name }, raftSnapshot }: HostWithRaftSnapshot,
+  isOn34: boolean,
+  { listed, areInDatabase }: Partial<V2Keys> = {},
+): V2Fact | undefined => {
+  if (listed?.names.length && !areInDatabase)
+    return { member: name, kind: 'found', reason: `the v2store has ${describeV2Keys(listed)}` }
   const reason = 'there are keys in the v2store of its latest raft snapshot'
-  return found === 'keys' ? [{ member: member.name, kind: 'found', reason }] : []
+  return isOn34 && raftSnapshot && hasV2Content(raftSnapshot)
+    ? { member: name, kind: 'found', reason }
+    : undefined
 }
 
 /** Runs etcd's own check for v2 data on a 3.5 member. Never throws: an error gives `unknown`. */
@@ -308,6 +319,7 @@ export const observe = async (
   )
   const { cluster: reported, silent, serving } = observeCluster(hosts)
   const comparing = observeData(desired, serving)
+  const listing = observeV2Keys(desired, hosts, reported)
   const [{ data }, answering, refused, upgrade, links, wire, exitReasons, peers, raftMembers] =
     await Promise.all([
       comparing,
@@ -317,6 +329,7 @@ export const observe = async (
         desired,
         hosts.filter(({ session }) => hasLayout(session)),
         reported,
+        listing,
       ),
       hosts.every(({ host, session }) => host.hasMemberData || !hasLayout(session))
         ? []
@@ -340,6 +353,7 @@ export const observe = async (
       ),
     ])
   const cluster = reported && { ...reported, ...data, ...(answering.length > 0 ? { answering } : {}) }
+  const v2Keys = await listing
   const remains = await observeOfflineData(desired, hosts, reported)
   const rejected = mayBePartitioned(hosts, reported, peers)
     ? await observeRejected(hosts, layout.serviceName)
@@ -359,6 +373,7 @@ export const observe = async (
     ...(refused.length > 0 ? { refused } : {}),
     ...(upgrade === undefined ? {} : { upgrade }),
     ...(remains === undefined ? {} : { remains }),
+    ...(v2Keys && { v2Keys }),
   }
 }
 

@@ -1,13 +1,18 @@
-# Looks for v2 data in the latest raft snapshot, which holds the v2 store as JSON. Keys are below /1, users
-# and roles below /2 (etcd server/etcdserver/api/membership/storev2.go, IsMetaStoreOnly).
-# Argument: the data directory of an etcd 3.4 member.
+# Runs `etcdctl ls --recursive -p` of the v2 API, and exits as it did. Prints a summary of bounded size:
+# `name PATH` for the first few entries at the top, then `total ENTRIES-AT-THE-TOP KEYS`.
+# Arguments: seconds, the number of names, then the program and its arguments.
 
-last=
-for file in "$1"/member/snap/*.snap; do last=$file; done
-if [ ! -f "$last" ]; then
-  echo none
-elif LC_ALL=C grep -q -e '"Path":"/1/' -e '"Path":"/2/users/' -e '"Path":"/2/roles/' "$last"; then
-  echo keys
-else
-  echo clean
-fi
+. lib/etcdctl-environment.sh
+seconds=$1 most=$2
+shift 2
+{
+  # shellcheck disable=SC2086 # word splitting is intended
+  $with_environment ETCDCTL_API=2 timeout -k 1 "$seconds" "$@"
+  echo "$?"
+} | LC_ALL=C awk -v most="$most" '
+  { last = $0 }
+  substr($0, 1, 1) != "/" { next }
+  { path = $0 }
+  !sub("/$", "", path) { keys++ }
+  index(substr(path, 2), "/") == 0 && ++names <= most { print "name " substr(path, 1, 400) }
+  END { print "total " names + 0 " " keys + 0; exit (last ~ /^[0-9]+$/ ? last : 1) }'

@@ -1,0 +1,119 @@
+/** Keys of the v2 API are named by backups, and neither a restore nor a deploy takes them away unasked. */
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { Lab } from '../../../lab/lab.js'
+import { run, type RunResult } from '../../../lab/runner.js'
+import { adopt } from '../support/adopted.js'
+import { finding, findingsOf, reportOf } from '../support/findings.js'
+import { BEST_OF_35, blankHosts, e2eLab, missingIn, newestIn, VERSION } from '../support/lab.js'
+import { failed } from '../support/refusal.js'
+import { shownLog } from '../support/shape.js'
+
+type Texts = Readonly<Record<string, string>>
+
+const ON = { 'etcd-args': '--enable-v2=true' }
+const ALLOW = { 'allow-v2-loss': 'true' }
+const ALONE = { 'allow-downtime': 'true', soak: '0s' }
+const KEYS = '3 keys of the v2 API (/flag, /service)'
+const FILL = ['set /service/pg/config hush-1', 'set /service/pg/leader hush-2', 'set /flag hush-3']
+
+let lab: Lab
+beforeAll(async () => {
+  lab = await e2eLab(1)
+})
+afterAll(() => blankHosts(lab, [1]))
+
+/** Returns a function that runs commands of the v2 API on the host. */
+const v2With =
+  (binDir: string, ca: string, certificate: string, key = certificate.replace('.pem', '-key.pem')) =>
+  (...commands: readonly string[]): Promise<string> => {
+    const etcdctl = `ETCDCTL_API=2 ${binDir}/etcdctl --endpoints=https://${lab.hosts[0]!.address}:2379 --ca-file=${ca} --cert-file=${certificate} --key-file=${key}`
+    return lab.on(1, commands.map((words) => `${etcdctl} ${words}`).join(' && '))
+  }
+const v2 = v2With('/opt/kube/bin', '/etc/kubernetes/ssl/ca.pem', '/etc/kubernetes/ssl/etcd.pem')
+
+const go = async (version: string, more: Texts): Promise<RunResult> =>
+  run({ ...(await lab.inputs([1], version)), ...ALONE, ...more })
+const succeed = async (version: string, more: Texts): Promise<RunResult> => {
+  const result = await go(version, more)
+  expect(result.exitCode, shownLog(result)).toBe(0)
+  return result
+}
+const refusal = async (version: string, more: Texts) => findingsOf(failed(await go(version, more)))
+const unchecked = (result: RunResult): string => reportOf(result).snapshot?.unchecked?.join('\n') ?? ''
+
+test('a backup names them, and a restore drops them only with consent or in an emergency', async () => {
+  await blankHosts(lab, [1])
+  const confirm = (await succeed(VERSION, ON)).outputs['cluster-id']!
+  await v2('mkdir /service')
+  expect((await succeed(VERSION, { operation: 'plan-backup' })).log).not.toContain('v2 API')
+  await v2(...FILL)
+  const backup = await succeed(VERSION, { operation: 'backup' })
+  expect(unchecked(backup)).toContain(KEYS)
+  expect(backup.warnings.filter((warning) => warning.includes(KEYS))).toHaveLength(1)
+  expect(backup.log + JSON.stringify(backup.report)).not.toMatch(/hush|pg\/config/)
+
+  const asked = { operation: 'plan-restore', 'restore-from': backup.outputs['snapshot']!, confirm }
+  expect(await refusal(VERSION, asked)).toEqual([finding('v2-keys-dropped', undefined, KEYS)])
+  await lab.on(1, 'systemctl stop etcd')
+  expect((await succeed(VERSION, asked)).warnings.join()).toContain('drops any keys of the v2 API')
+  await lab.on(1, 'systemctl start etcd')
+
+  const restored = await succeed(VERSION, { ...asked, ...ALLOW, operation: 'restore' })
+  expect(restored.warnings.join()).toContain(`drops ${KEYS}`)
+  expect(unchecked(restored)).not.toContain('v2 API')
+  expect(await v2('ls')).toBe('')
+  await lab.on(1, 'grep -rq hush-1 /var/lib/etcd/member.removed-*')
+}, 300_000)
+
+test('the advice of a refused upgrade leads to etcd 3.6, also once the API is off', async (context) => {
+  const newest = newestIn(lab)
+  if (newest === VERSION || missingIn(lab, [BEST_OF_35]).length > 0) return context.skip()
+  await blankHosts(lab, [1])
+  await succeed(BEST_OF_35, ON)
+  await v2(...FILL)
+  const toDelete = (...facts: readonly string[]) =>
+    finding('release-unreachable', undefined, 'rm --recursive', ...facts)
+  expect(await refusal(newest, ALLOW)).toEqual([toDelete(KEYS)])
+
+  const FRESH_LOG = { 'etcd-args': '--snapshot-count=1' }
+  expect(await refusal(BEST_OF_35, FRESH_LOG)).toEqual([finding('v2-switched-off', undefined, KEYS)])
+  expect((await succeed(BEST_OF_35, { ...FRESH_LOG, ...ALLOW })).log).toContain(`no longer serve ${KEYS}`)
+  expect(unchecked(await succeed(BEST_OF_35, { operation: 'backup' }))).toContain(KEYS)
+  expect(await refusal(newest, {})).toEqual([toDelete('--enable-v2=true')])
+
+  await succeed(BEST_OF_35, ON)
+  await v2('rm --recursive /service', 'rm --recursive /flag')
+  await succeed(BEST_OF_35, FRESH_LOG)
+  expect((await succeed(newest, {})).log).not.toContain('v2 API')
+}, 400_000)
+
+test("another tool's member keeps the API while it has keys, or hides them behind a login", async () => {
+  const cluster = await adopt(lab, 'kubespray', [1])
+  const theirs = v2With('/usr/local/bin', '/etc/ssl/etcd/ssl/ca.pem', '/etc/ssl/etcd/ssl/admin-node1.pem')
+  await lab.on(1, 'echo ETCD_ENABLE_V2=True >>/etc/etcd.env; systemctl restart etcd')
+  await theirs(...FILL)
+  const OFF = { ...ALONE, 'service-name': 'etcd', 'etcd-args': '--enable-v2=false' }
+  const refusedFor = async (fact: string, inputs: Texts) =>
+    expect(findingsOf(await cluster.refusal('plan', inputs))).toEqual([
+      finding('v2-switched-off', undefined, fact),
+    ])
+  await refusedFor(KEYS, OFF)
+  await cluster.succeed('plan', { ...OFF, 'etcd-args': '--snapshot-count=5000' })
+
+  const asRoot = '--username root:hush'
+  await theirs('user add root:hush', 'auth enable', `${asRoot} role remove guest`)
+  await refusedFor('Insufficient credentials', OFF)
+  await theirs(`${asRoot} auth disable`, 'rm --recursive /service', 'rm /flag')
+  await cluster.succeed('plan', OFF)
+}, 300_000)
+
+test('the backup of a member in a container names them', { tags: ['long'], timeout: 300_000 }, async () => {
+  const cluster = await adopt(lab, 'static-pod', [1])
+  await cluster.stop()
+  await lab.on(1, "sed -i 's/ \\. etcd / . etcd --enable-v2 /' /var/lib/lab-container/launch")
+  await cluster.start()
+  const pki = '/etc/kubernetes/pki/etcd'
+  const image = '/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots/1/fs'
+  await v2With(`${image}/usr/local/bin`, `${pki}/ca.crt`, `${pki}/peer.crt`, `${pki}/peer.key`)(...FILL)
+  expect(unchecked(await cluster.succeed('backup'))).toContain(KEYS)
+})

@@ -1,0 +1,124 @@
+/** The look for keys of the v2 API, with its script in a real shell and a stand-in for etcdctl. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, describe, expect, it } from 'vitest'
+import type { Operation } from '../../src/cluster/operations.js'
+import { servesV2 } from '../../src/etcd/v2-keys.js'
+import { observeUpgrade } from '../../src/observe/observe.js'
+import { observeV2Keys } from '../../src/observe/v2-keys.js'
+import { localSession, SHELLS } from '../host/local-session.js'
+import * as w from '../plan/world.js'
+
+const folder = mkdtempSync(join(tmpdir(), 'v2-keys-'))
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+type Tree = string | { readonly [name: string]: Tree }
+
+const nodeOf = (Path: string, tree: Tree): object => ({
+  Path,
+  Value: typeof tree === 'string' ? tree : '',
+  Children:
+    typeof tree === 'string'
+      ? null
+      : Object.fromEntries(Object.entries(tree).map(([name, sub]) => [name, nodeOf(join(Path, name), sub)])),
+})
+
+/** Returns a raft snapshot as etcd writes it: JSON inside of protobuf. */
+const snapshotOf = (keys: Tree, logins: Tree = {}): Buffer =>
+  Buffer.concat([
+    Buffer.from([0x08, 0xff, 0x9c, 0x0a]),
+    Buffer.from(JSON.stringify({ Root: nodeOf('/', { 0: { version: '3.5.0' }, 1: keys, 2: logins }) })),
+  ])
+
+const STORED = snapshotOf({ app: { a: '{"Path":"/1/in-a-value"', b: '', empty: {} }, flag: 'x' })
+const [member] = w.members
+
+describe.each(SHELLS)('keys of the v2 API under $name', ({ argv }) => {
+  const world = ({
+    flags = ['--enable-v2'],
+    version = '3.5.30',
+    etcdctl = 'true',
+    answers = true,
+    operation = 'backup' as Operation,
+    clientUrl = member!.clientUrl,
+    raftSnapshot = snapshotOf({}),
+  }) => {
+    const binDir = mkdtempSync(join(folder, 'bin-'))
+    const script = `#!/bin/sh\necho "$ETCDCTL_API $*" >${binDir}/call\n${etcdctl}\n`
+    writeFileSync(join(binDir, 'etcdctl'), script, { mode: 0o755 })
+    const session = localSession(argv)
+    const host = {
+      ...w.runningHost(member!),
+      binaries: { etcd: { sha256: '', version } },
+      process: { pid: 7, exeSha256: '', argv: ['etcd', ...flags] },
+    }
+    const hosts = [{ member: { ...member!, clientUrl }, session, host, raftSnapshot }]
+    const statuses = [{ member: member!.name, version, storageVersion: '', isLeader: true }]
+    const cluster = answers ? { ...w.cluster, statuses } : undefined
+    const desired = { ...w.desired, operation, layout: { ...w.desired.layout, binDir } }
+    const keys = observeV2Keys(desired, hosts, cluster)
+    const call = () => readFileSync(join(binDir, 'call'), 'utf8')
+    return { keys, session, call, upgrade: () => observeUpgrade(desired, hosts, cluster, keys) }
+  }
+  const enabledOn = [member!.name]
+  const failing = (error: string) => `echo 'Error:  ${error}' >&2; exit 4`
+  const NO_API = failing('client: response is invalid json. The endpoint is probably not valid')
+
+  it.each<[string, Parameters<typeof world>[0]]>([
+    ['the API was never on', { flags: [] }],
+    ['it is switched off', { flags: ['--enable-v2=False'] }],
+    ['the release has none', { version: '3.6.14', flags: ['--config-file=/x'], raftSnapshot: STORED }],
+    ['they do not concern the operation', { operation: 'defrag' }],
+  ])('costs no command if %s', async (_, given) => {
+    const { keys, session } = world(given)
+    expect([await keys, session.ran]).toEqual([undefined, []])
+  })
+
+  it.each([
+    ['an empty store', 'true', { keys: 0, names: [], moreNames: 0 }],
+    [
+      'keys and directories',
+      "printf '%s\\n' '/a b/' '/a b/c/' '/a b/c/d' /empty/ /flag 0",
+      { keys: 2, names: ['/a b', '/empty', '/flag'], moreNames: 0 },
+    ],
+    [
+      'a large store',
+      "seq 20000 | sed 's|^|/|'",
+      { keys: 20000, names: Array.from({ length: 10 }, (_, at) => `/${at + 1}`), moreNames: 19990 },
+    ],
+  ])('counts %s', async (_, etcdctl, listed) => {
+    expect(await world({ etcdctl, raftSnapshot: STORED }).keys).toEqual({ enabledOn, listed })
+  })
+
+  it('passes TLS files only to a member that uses TLS', async () => {
+    const [secure, plain] = [world({}), world({ clientUrl: 'http://127.0.0.1:2379' })]
+    await Promise.all([secure.keys, plain.keys])
+    expect(secure.call()).toMatch(/^2 .*--cert-file=/)
+    expect(plain.call()).not.toContain('-file')
+  })
+
+  const stored = { keys: 3, names: ['/app', '/flag'], moreNames: 0 }
+  it.each<[string, Parameters<typeof world>[0], object | undefined]>([
+    ['refuses', { etcdctl: failing('110: no login') }, { enabledOn, error: '110: no login' }],
+    ['is down', { answers: false, raftSnapshot: STORED }, { enabledOn, stored }],
+    ['has keys but no API', { flags: [], raftSnapshot: STORED }, { enabledOn: [], stored }],
+    ['has an unknown config file and no API', { flags: ['--config-file=/x'], etcdctl: NO_API }, undefined],
+  ])('tells what is known of a member that %s', async (_, given, expected) => {
+    expect(await world(given).keys).toEqual(expected)
+  })
+
+  it.each<[string, Parameters<typeof world>[0], boolean]>([
+    ['an empty directory that was listed', { etcdctl: 'echo /empty/' }, true],
+    ['keys in the raft snapshot', { flags: [], raftSnapshot: STORED }, true],
+    ['a user', { flags: [], raftSnapshot: snapshotOf({}, { users: { root: '' } }) }, true],
+    ['no user any more', { flags: [], raftSnapshot: snapshotOf({}, { users: {}, roles: {} }) }, false],
+  ])('tells an upgrade from 3.4 to 3.6 of %s', async (_, given, isFound) => {
+    const facts = await world({ ...given, version: '3.4.23' }).upgrade()
+    expect(facts?.v2?.map(({ kind }) => kind)).toEqual(isFound ? ['found'] : undefined)
+  })
+})
+
+it('knows that only releases before 3.4 serve the v2 API by default', () => {
+  expect(['3.3.27', '3.4.0', ''].map((version) => servesV2(version, undefined))).toEqual([true, false, false])
+})

@@ -1,0 +1,67 @@
+/** Looks for keys of the v2 API. A member is asked only if its settings may enable that API. */
+import type { Desired } from '../cluster/desired.js'
+import type { ClusterObserved } from '../cluster/observed.js'
+import type { Operation } from '../cluster/operations.js'
+import type { V2Keys } from '../cluster/v2-keys.js'
+import { configFileOf, effectiveSetting, runningSettings, unitSettings } from '../etcd/settings.js'
+import { ENABLE_V2, hasV2Store, servesV2, tallyStoredV2Keys } from '../etcd/v2-keys.js'
+import { listV2Keys } from '../host/v2-keys.js'
+import { etcdctlAccess } from './cluster.js'
+import type { SeenHost } from './links.js'
+
+/** A host, with the beginning of its member's newest raft snapshot. */
+export interface HostWithRaftSnapshot extends SeenHost {
+  readonly raftSnapshot?: Buffer | undefined
+}
+
+/** The operations that take a snapshot, replace the data, or change settings. */
+const CONCERNED: readonly Operation[] = ['backup', 'restore', 'deploy']
+
+/** What etcdctl says if a member has no v2 API, and so answers with a plain "404 page not found". */
+const NOT_SERVED = 'response is invalid json'
+
+/** Reads whether a member's settings enable the v2 API. That is open if its config file is unknown. */
+const settingsOf = ({ host, session }: SeenHost, version: string) => {
+  const given = runningSettings(host) ?? unitSettings(host) ?? { argv: [], variables: [] }
+  const config = given.config ?? session.places?.config
+  const valueOf = (flag: string) => effectiveSetting(flag, { ...given, ...(config && { config }) }).value
+  return {
+    isEnabled: servesV2(version, valueOf(ENABLE_V2)),
+    isOpen: config === undefined && configFileOf(given) !== undefined,
+    usesDatabase: Boolean(valueOf('experimental-enable-v2v3')),
+  }
+}
+
+/**
+ * Returns what is known of the cluster's v2 keys. Returns undefined if no member enables that API and no raft
+ * snapshot has such keys, and for operations that they do not concern. Changes nothing.
+ */
+export const observeV2Keys = async (
+  desired: Pick<Desired, 'layout' | 'operation'>,
+  hosts: readonly HostWithRaftSnapshot[],
+  cluster: ClusterObserved | undefined,
+): Promise<V2Keys | undefined> => {
+  if (!CONCERNED.includes(desired.operation)) return undefined
+  const members = hosts.flatMap((seen) => {
+    const status = cluster?.statuses?.find(({ member }) => member === seen.member.name)
+    const version = status?.version ?? seen.host.binaries.etcd?.version ?? ''
+    const hasStore = seen.host.hasMemberData && hasV2Store(version)
+    return hasStore ? { ...seen, ...settingsOf(seen, version), status } : []
+  })
+  const askable = members.filter(({ status, isEnabled, isOpen }) => status && (isEnabled || isOpen))
+  // A member without a leader may be out of date.
+  const asked = askable.find(({ status }) => status?.raft) ?? askable[0]
+  const answer = asked && (await listV2Keys(asked.session, etcdctlAccess(desired, asked.member.clientUrl)))
+  const isServed = answer !== undefined && (answer.ok || !answer.reason.includes(NOT_SERVED))
+  const enabled = members.filter(({ isEnabled, isOpen }) => isEnabled || (isOpen && isServed))
+  const known = {
+    enabledOn: enabled.map(({ member }) => member.name),
+    ...(enabled.some(({ usesDatabase }) => usesDatabase) && { areInDatabase: true as const }),
+  }
+  if (answer?.ok) return { ...known, listed: answer.value }
+  const stored = members
+    .flatMap(({ raftSnapshot }) => (raftSnapshot ? tallyStoredV2Keys(raftSnapshot) : []))
+    .find(({ keys }) => keys > 0)
+  if (enabled.length === 0) return stored && { ...known, stored }
+  return { ...known, ...(answer && { error: answer.reason }), ...(stored && { stored }) }
+}
