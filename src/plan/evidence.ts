@@ -38,6 +38,8 @@ export interface Evidence {
   readonly clause: string
   /** Advice in one clause; absent if it depends on the other hosts. */
   readonly next?: string
+  /** The kind of its finding, if more is known than `FINDING_KINDS` says. */
+  readonly findingKind?: string
 }
 
 /** The kind of the finding that reports each kind of evidence. */

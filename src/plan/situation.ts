@@ -253,7 +253,12 @@ const unfitNewHosts = (
     if (dataOf === undefined || dataOf.clusterId === cluster.clusterId) return entry
     const runs = process === undefined ? '' : ', which its etcd still runs with and may serve to clients'
     const clause = `holds data of a different cluster, ${clusterNamed(dataOf.clusterId)}${runs}`
-    return { ...entry, clause, next: adviceOnFormerMember(desired.layout) }
+    return {
+      ...entry,
+      clause,
+      next: adviceOnFormerMember(desired.layout),
+      findingKind: 'data-of-other-cluster',
+    }
   })
   return mixedSituation(
     `${clusterNamed(cluster.clusterId)} answers, but ${count(unfit.length, 'host')} cannot join it`,
@@ -363,8 +368,8 @@ const SEVERAL_CLUSTERS_ADVICE: Advice = {
 const mixedSituation = (summary: string, evidence: readonly Evidence[], advice: Advice): Situation => ({
   kind: 'mixed',
   summary,
-  findings: evidence.map(({ member, kind, clause, next }) => ({
-    kind: FINDING_KINDS[kind],
+  findings: evidence.map(({ member, kind, clause, next, findingKind }) => ({
+    kind: findingKind ?? FINDING_KINDS[kind],
     about: aboutMembers(member),
     problem: clause,
     next: next ?? advice[kind],

@@ -146,8 +146,10 @@ describe('a restored cluster of one member, and a host that returns with the old
   ])('names only that host, which %s', (_, second, third) => {
     const plan = restored(second, third)
     expect(plan.summary).not.toContain('quorum')
-    expect(findingsOf(plan)).toEqual([finding('has-data', three.name, 'c0ffee')])
-    expect(findingsOf(plan)).toEqual([advice('has-data', three.name, 'disable --now', `mv ${OLD}/member`)])
+    expect(findingsOf(plan)).toEqual([finding('data-of-other-cluster', three.name, 'c0ffee')])
+    expect(findingsOf(plan)).toEqual([
+      advice('data-of-other-cluster', three.name, 'disable --now', `mv ${OLD}/member`),
+    ])
   })
 
   it('grows again once that data is set aside', () => {
