@@ -325,7 +325,7 @@ inputs:
   # Restore and destroy
   restore-from:
     description: >-
-      The snapshot for `restore`: a file on the runner (plain, age or gzip) or a folder with only that file; `latest`; a
+      The snapshot for `restore`: a file on the runner (also encrypted with age, compressed or in an archive) or a folder with only that file; `latest`; a
       time such as `2026-12-24T03:00Z`, for the newest snapshot up to then; or the name of a file in `snapshot-dir` on
       any host. `latest` and a time choose only among the cluster's own snapshots.
   snapshot-identity:
@@ -346,12 +346,24 @@ inputs:
     default: 'false'
   restore-leases:
     description: >-
-      What happens to the snapshot's keys that have a lease, such as locks and leader keys. `keep` brings them back.
-      `revoke` leaves them out: `restore` revokes their leases before clients are let in. If omitted, `restore` keeps
-      them with a warning, and `restore-keys` lists them and does not write them.
+      What happens to the snapshot's keys that have a lease, such as locks and leader keys. `keep` brings them back,
+      single keys only if their lease still exists. `revoke` leaves them out: `restore` revokes their leases before
+      clients are let in. If omitted, `restore` keeps them with a warning, and `restore-keys` only lists them.
+  allow-v2-loss:
+    description: >-
+      `true` allows a run that makes keys of etcd's v2 API unreachable: a `restore`, because no snapshot has them, or a
+      `deploy` that switches that API off.
+    default: 'false'
+  cancel-restore:
+    description: '`true` lets `deploy` put the old cluster back after an interrupted restore that has not committed.'
+    default: 'false'
   remove-data:
     description: '`true` makes `destroy` delete the data of the members instead of setting it aside.'
     default: 'false'
+  remove-old-data:
+    description: >-
+      After a verified `backup`, deletes the data that this action set aside on the hosts longer ago than this, for
+      example `30d`. `snapshots` lists such data. If omitted, none is deleted.
 
   # Defragmentation
   defrag-threshold:
@@ -467,6 +479,8 @@ outputs:
     description: Number of revisions that the old cluster had after that snapshot; empty if it is unknown.
   restore-time-s:
     description: Seconds that a successful `restore` took; empty if it changed nothing.
+  downtime-ms:
+    description: Milliseconds in which no member served during a `restore`; empty if the old cluster did not serve when the run began.
 runs:
   using: node24
   main: ../dist/index.js

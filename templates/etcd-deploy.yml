@@ -279,9 +279,10 @@ spec:
         `26h`. Default: no limit."
       default: ""
     restore-from:
-      description: "The snapshot for `restore`: a file on the runner (plain, age or gzip) or a folder with only that file;
-        `latest`; a time such as `2026-12-24T03:00Z`, for the newest snapshot up to then; or the name of a file in
-        `snapshot-dir` on any host. `latest` and a time choose only among the cluster's own snapshots."
+      description: "The snapshot for `restore`: a file on the runner (also encrypted with age, compressed or in an archive) or
+        a folder with only that file; `latest`; a time such as `2026-12-24T03:00Z`, for the newest snapshot up to then;
+        or the name of a file in `snapshot-dir` on any host. `latest` and a time choose only among the cluster's own
+        snapshots."
       default: ""
     allow-unhashed-snapshot:
       description: "`true` allows `restore` from a database without etcd's digest at its end, such as a copy of
@@ -296,12 +297,23 @@ spec:
       default: "false"
     restore-leases:
       description: "What happens to the snapshot's keys that have a lease, such as locks and leader keys. `keep` brings them
-        back. `revoke` leaves them out: `restore` revokes their leases before clients are let in. If omitted, `restore`
-        keeps them with a warning, and `restore-keys` lists them and does not write them."
+        back, single keys only if their lease still exists. `revoke` leaves them out: `restore` revokes their leases
+        before clients are let in. If omitted, `restore` keeps them with a warning, and `restore-keys` only lists them."
       default: ""
+    allow-v2-loss:
+      description: "`true` allows a run that makes keys of etcd's v2 API unreachable: a `restore`, because no snapshot has
+        them, or a `deploy` that switches that API off."
+      default: "false"
+    cancel-restore:
+      description: "`true` lets `deploy` put the old cluster back after an interrupted restore that has not committed."
+      default: "false"
     remove-data:
       description: "`true` makes `destroy` delete the data of the members instead of setting it aside."
       default: "false"
+    remove-old-data:
+      description: After a verified `backup`, deletes the data that this action set aside on the hosts longer ago than this,
+        for example `30d`. `snapshots` lists such data. If omitted, none is deleted.
+      default: ""
     defrag-threshold:
       description: "`defrag` skips a database with less unused space than this share of the file, or less than 100 MiB. `40%
         10MiB` sets the minimum size too."
@@ -397,10 +409,13 @@ spec:
     ETCD_DEPLOY_MAX_SNAPSHOT_AGE: '$[[ inputs.max-snapshot-age ]]'
     ETCD_DEPLOY_RESTORE_FROM: '$[[ inputs.restore-from ]]'
     ETCD_DEPLOY_ALLOW_UNHASHED_SNAPSHOT: '$[[ inputs.allow-unhashed-snapshot ]]'
-    ETCD_DEPLOY_RESTORE_KEYS: '$[[ inputs.restore-keys ]]'
+    ETCD_DEPLOY_RESTORE_KEYS: { value: '$[[ inputs.restore-keys ]]', expand: false }
     ETCD_DEPLOY_RESTORE_OVERWRITE: '$[[ inputs.restore-overwrite ]]'
     ETCD_DEPLOY_RESTORE_LEASES: '$[[ inputs.restore-leases ]]'
+    ETCD_DEPLOY_ALLOW_V2_LOSS: '$[[ inputs.allow-v2-loss ]]'
+    ETCD_DEPLOY_CANCEL_RESTORE: '$[[ inputs.cancel-restore ]]'
     ETCD_DEPLOY_REMOVE_DATA: '$[[ inputs.remove-data ]]'
+    ETCD_DEPLOY_REMOVE_OLD_DATA: '$[[ inputs.remove-old-data ]]'
     ETCD_DEPLOY_DEFRAG_THRESHOLD: '$[[ inputs.defrag-threshold ]]'
     ETCD_DEPLOY_RECOVER_SPACE: '$[[ inputs.recover-space ]]'
     ETCD_DEPLOY_FORCE_NEW_CLUSTER: '$[[ inputs.force-new-cluster ]]'
