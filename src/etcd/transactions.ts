@@ -18,6 +18,8 @@ const transaction = (conditions: readonly string[], requests: readonly string[])
 export interface PageRequest extends KeyRange {
   readonly limit: number
   readonly withValues: boolean
+  /** Makes etcd load the whole range, whatever the limit, and sort it by value. */
+  readonly isByValue?: boolean
   /** "0" means the newest. */
   readonly revision: string
   /** True if the member may answer without a quorum. */
@@ -27,9 +29,9 @@ export interface PageRequest extends KeyRange {
 /** By default etcd accepts this many operations in a transaction (server/embed/config.go). */
 export const MAX_OPERATIONS = 128
 
-const get = ({ from, to, limit, withValues, revision, isLocal }: PageRequest): string => {
+const get = ({ from, to, limit, withValues, isByValue, revision, isLocal }: PageRequest): string => {
   const flags = `--limit=${limit} --rev=${revision} --keys-only=${!withValues} --consistency=${isLocal ? 's' : 'l'}`
-  return `get ${flags} -- ${literal(from)} ${literal(to)}`
+  return `get ${flags}${isByValue ? ' --sort-by=VALUE' : ''} -- ${literal(from)} ${literal(to)}`
 }
 
 /** Returns the transaction that reads the first keys of each range. */

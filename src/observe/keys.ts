@@ -1,6 +1,7 @@
 /** Reads and compares the keys of a snapshot and of a running cluster. Only one page of each is in memory. */
 import { createHash, type Hash } from 'node:crypto'
 import { adviceOnRefusal, type Answer, type StatusEntry } from '../cluster/answers.js'
+import type { ClientCounter } from '../cluster/clients.js'
 import {
   ALL_KEYS,
   type Bytes,
@@ -17,6 +18,7 @@ import {
   withKey,
 } from '../cluster/keys.js'
 import type { RestoreAsked } from '../cluster/snapshots.js'
+import { compareMinors } from '../cluster/version.js'
 import { parseSnapshotStatus } from '../etcd/data.js'
 import { knownMembers, readDatabase } from '../etcd/database.js'
 import { endpointStatus, type EtcdctlAccess, type EtcdctlResult } from '../etcd/etcdctl.js'
@@ -104,7 +106,7 @@ interface Pages {
 const readPages = async (
   store: KeyStore,
   ranges: readonly KeyRange[],
-  how: Pick<PageRequest, 'limit' | 'withValues'>,
+  how: Pick<PageRequest, 'limit' | 'withValues' | 'isByValue'>,
 ): Promise<Pages | undefined> => {
   const requests = ranges.map((range) => ({ ...store, ...range, ...how }))
   const result = await store.etcdctl(['txn'], pageTransaction(requests))
@@ -266,21 +268,53 @@ const MAX_COMPARED_BYTES = 32 * 1024 * 1024
  */
 const LOADED_BYTES = 32 * 1024 * 1024
 
-/** Counts the keys that a restore changes, against one member, which needs no quorum. Never rejects. */
+/** Returns the most keys in a page for a store with this many keys and bytes. */
+const keysPerPage = (number: number, bytes: number): number =>
+  Math.min(MAX_PAGE_KEYS, Math.max(FIRST_PAGE_KEYS, Math.ceil((number * LOADED_BYTES) / (bytes + 1))))
+
+/** Gives all keys of a snapshot to a counter. `version` is that of the temporary etcd. Throws Failure. */
+export const countClients = async (
+  { contents, keys }: ScratchMember,
+  version: string,
+  counter: ClientCounter,
+): Promise<void> => {
+  const maxKeys = keysPerPage(contents.keys, contents.sizeInUseBytes)
+  // Since 3.7 etcd takes keys without values from its index, which knows no leases, unless it must sort them
+  // by value (server/etcdserver/txn/range.go, FastKeysOnly). So each page is read once more in that way.
+  const hidesLeases = compareMinors(version, '3.7.0') >= 0
+  const withLeases = async (page: readonly StoredKey[]): Promise<readonly StoredKey[]> => {
+    if (!hidesLeases || page.length === 0) return page
+    const range = { from: page[0]!.key, to: `${page.at(-1)!.key}\0` }
+    const read = await readPages(keys, [range], { limit: page.length, withValues: false, isByValue: true })
+    if (read === undefined) throw tooLarge(keys)
+    return read.pages[0]!.keys
+  }
+  const page: StoredKey[] = []
+  const countPage = async (): Promise<void> => {
+    for (const { key, lease } of await withLeases(page.splice(0))) counter.add(key, lease !== '')
+  }
+  for await (const key of keysIn(keys, { ranges: [ALL_KEYS], withValues: false, maxKeys }))
+    if (page.push(key) === maxKeys) await countPage()
+  await countPage()
+}
+
+/**
+ * Counts the keys that a restore changes, against one member, which needs no quorum. `onGone` gets each key
+ * that only the cluster has. Never rejects.
+ */
 export const lossAgainst = async (
   { contents, keys }: ScratchMember,
   session: HostSession,
   access: EtcdctlAccess,
+  onGone?: (key: Bytes) => void,
 ): Promise<Answer<Loss>> => {
   try {
     const cluster = { ...clusterKeys(session, access), isLocal: true }
     const [status, total] = await Promise.all([statusOf(cluster), countKeys(cluster)])
     const liveBytes = status.dbSizeInUse || status.dbSize
     const withValues = Math.max(contents.sizeInUseBytes, liveBytes) <= MAX_COMPARED_BYTES
-    const read = (store: KeyStore, number: number, bytes: number) => {
-      const fitting = Math.max(FIRST_PAGE_KEYS, Math.ceil((number * LOADED_BYTES) / (bytes + 1)))
-      return keysIn(store, { ranges: [ALL_KEYS], withValues, maxKeys: Math.min(MAX_PAGE_KEYS, fitting) })
-    }
+    const read = (store: KeyStore, number: number, bytes: number) =>
+      keysIn(store, { ranges: [ALL_KEYS], withValues, maxKeys: keysPerPage(number, bytes) })
     const isSame = (a: StoredKey, b: StoredKey): boolean =>
       withValues
         ? a.value === b.value
@@ -291,8 +325,10 @@ export const lossAgainst = async (
       read(cluster, total, liveBytes),
     )
     for await (const { saved, live } of pairs) {
-      if (!saved) counter.add(live.key, 'gone')
-      else if (!live) counter.add(saved.key, 'back')
+      if (!saved) {
+        counter.add(live.key, 'gone')
+        onGone?.(live.key)
+      } else if (!live) counter.add(saved.key, 'back')
       else if (!isSame(saved, live)) counter.add(saved.key, 'older')
     }
     return { ok: true, value: counter.result(status.revision) }

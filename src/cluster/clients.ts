@@ -1,0 +1,60 @@
+/** The clients of a cluster, as the names of their keys show them. */
+import { type Bytes, lossCounter, showKey } from './keys.js'
+
+/** What keys show of clients. All names are safe to show. */
+export interface Clients {
+  readonly hasKubernetes: boolean
+  readonly hasApisix: boolean
+  /** The folder of each cluster of Patroni: `/service/pg`. */
+  readonly patroni: readonly string[]
+  /** True if some keys belong to none of these. */
+  readonly hasOthers: boolean
+  /** The snapshot's keys that have a lease, by prefix. The largest groups come first. */
+  readonly leased: readonly { readonly prefix: string; readonly keys: number }[]
+  /** Why not all keys of the snapshot were seen; absent if they were. */
+  readonly unread?: string
+}
+
+/** The API server notes its compactions outside its prefix. */
+const KUBERNETES = /^\/registry\/|^compact_rev_key$/
+const APISIX = /^\/apisix\//
+const OURS = /^etcd-deploy\//
+/** The keys of Patroni below NAMESPACE/SCOPE (patroni/dcs/__init__.py, AbstractDCS). */
+const PATRONI =
+  /^(.{1,200}?)\/(?:(initialize|config|leader|failover|history|status|sync|failsafe|optime\/leader)|members\/[^/]+)$/s
+const MAX_FOLDERS = 10_000
+
+/** Returns a counter that takes keys in any order, also twice. Its memory is bounded. */
+export const clientCounter = () => {
+  const found = { hasKubernetes: false, hasApisix: false, hasOthers: false }
+  const namesByFolder = new Map<Bytes, Set<string>>()
+  const leased = lossCounter()
+  const addToFolder = (key: Bytes): boolean => {
+    const [, folder, name = 'members'] = PATRONI.exec(key) ?? []
+    if (!folder || (namesByFolder.size >= MAX_FOLDERS && !namesByFolder.has(folder))) return false
+    namesByFolder.set(folder, (namesByFolder.get(folder) ?? new Set<string>()).add(name))
+    return true
+  }
+  return {
+    /** `isLeased` is for keys of the snapshot, each of which is counted once. */
+    add: (key: Bytes, isLeased = false): void => {
+      if (OURS.test(key)) return
+      if (isLeased) leased.add(key, 'back')
+      if (KUBERNETES.test(key)) found.hasKubernetes = true
+      else if (APISIX.test(key)) found.hasApisix = true
+      else if (!addToFolder(key)) found.hasOthers = true
+    },
+    result: (): Clients => {
+      // Many programs have keys named `config` or `leader`, so these alone prove nothing.
+      const scopes = [...namesByFolder].filter(([, names]) => names.has('initialize') && names.size > 1)
+      return {
+        ...found,
+        hasOthers: found.hasOthers || scopes.length < namesByFolder.size,
+        patroni: scopes.map(([folder]) => showKey(folder)).sort(),
+        leased: leased.result('').prefixes.map(({ prefix, back }) => ({ prefix, keys: back })),
+      }
+    },
+  }
+}
+
+export type ClientCounter = ReturnType<typeof clientCounter>
