@@ -34,6 +34,8 @@ export interface RestoreRecord {
   readonly revision: string
   /** The highest revision that was found in the old cluster, in decimal; empty if none was. */
   readonly oldRevision: string
+  /** True if the snapshot's leases are revoked before the commit. */
+  readonly revokesLeases?: true
   /** The ending of the names under which this host's old data is kept. */
   readonly suffix: string
   /** This host's member was running before. */

@@ -26,6 +26,7 @@ export interface FoundingHost {
 /** The digest of a restore's snapshot, and the names of the members that each part of its work concerns. */
 export interface RestoreFacts {
   readonly sha256: string
+  readonly revokesLeases?: boolean
   readonly unprepared: readonly string[]
   readonly building: readonly string[]
   readonly stopping: readonly string[]
