@@ -6,7 +6,7 @@ import { Failure } from '../failure.js'
 import type { Command, CommandResult, HostSession } from '../ssh/port.js'
 import { linesIn } from './etcdctl.js'
 import { type FailuresByExitCode, mustSucceed } from './refusal.js'
-import { whileHeld } from './scratch-member.js'
+import { MAX_ANSWER_BYTES, whileHeld } from './scratch-member.js'
 import sh from './sh.json'
 
 /** A host with the layout of its member. */
@@ -196,8 +196,24 @@ export const askClosed = (
     script: sh['restore-ask'],
     args: [...placeArguments(layout), seconds(timeoutMs), ...argv],
     timeoutMs: timeoutMs + 15_000,
+    mostBytes: MAX_ANSWER_BYTES,
     userData: true,
   })
+
+/** Tries to revoke leases in the member of `whileClosed`. Returns what etcdctl said of those that failed. */
+export const revokeClosed = async (
+  { session, layout }: RestoreHost,
+  etcdctl: string,
+  ids: readonly string[],
+): Promise<string> => {
+  const result = await session.run({
+    label: 'revoke leases',
+    script: sh['revoke-leases'],
+    args: [...placeArguments(layout), etcdctl, ...ids],
+    timeoutMs: STEP_MS,
+  })
+  return mustSucceed(session, 'cannot revoke leases', result).stderr
+}
 
 /** Records on a host that the restore is committed or done. */
 export const writeRestoreRecord = (host: RestoreHost, record: RestoreRecord): Promise<unknown> =>

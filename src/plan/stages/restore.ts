@@ -9,7 +9,7 @@ declare module '../stage.js' {
     readonly 'restore-build': Item & { readonly sha256: string }
     readonly 'restore-stop': Item
     readonly 'restore-set-aside': Item
-    readonly 'restore-prove': Item
+    readonly 'restore-prove': Item & { readonly leases?: 'revoke' }
     readonly 'restore-commit': Item
     readonly 'restore-install': Item & { readonly act: Preparation }
     readonly 'restore-open': Item
@@ -29,7 +29,7 @@ export const REVERSIBLE_STAGES: readonly StageKind[] = [
 
 /** Returns a planner that gives each member of a group an item. */
 const forEach =
-  (group: Exclude<keyof RestoreFacts, 'sha256'>, reason: string) =>
+  (group: Exclude<keyof RestoreFacts, 'sha256' | 'revokesLeases'>, reason: string) =>
   ({ restore }: Facts): readonly Item[] =>
     (restore?.[group] ?? []).map((member) => ({ member, reason }))
 
@@ -79,7 +79,15 @@ export const prove: StageRecord<'restore-prove'> = {
   description: 'Runs the new members closed to clients, compares their data, clears alarms and writes a key.',
   words: { mark: ' ', action: 'start without clients, and compare', noun: 'member' },
   writes: true,
-  plan: forEach('building', 'if anything fails up to here, the old data is put back'),
+  plan: (facts) =>
+    forEach(
+      'building',
+      'if anything fails up to here, the old data is put back',
+    )(facts).map((item) =>
+      facts.restore?.revokesLeases
+        ? { ...item, leases: 'revoke', reason: `the snapshot's leases are revoked; ${item.reason}` }
+        : item,
+    ),
 }
 
 export const commit: StageRecord<'restore-commit'> = {
