@@ -63,8 +63,21 @@ export interface RestoreSite {
 export const isUnfinished = (record: RestoreRecord | undefined): boolean =>
   record?.phase === 'begun' || record?.phase === 'committed'
 
-export const FINISH_RESTORE =
-  'run operation: restore again with the same inputs; see docs/backup.md#an-interrupted-restore'
+/** What a look shows of the record of an unfinished restore. It leaves out the cluster token. */
+export type UnfinishedRestore = Pick<
+  RestoreRecord,
+  'phase' | 'clusterId' | 'oldClusterId' | 'members' | 'suffix' | 'wasRunning'
+>
+
+export const RESTORE_PAGE = 'docs/backup.md#an-interrupted-restore'
+
+export const FINISH_RESTORE = `run operation: restore again with the same inputs; see ${RESTORE_PAGE}`
+
+export const FINISH_COMMITTED_RESTORE = `the restore is committed, so it can only be finished, which loses all writes since the snapshot: ${FINISH_RESTORE}`
+
+export const CANCEL_OR_FINISH_RESTORE =
+  'to keep the old cluster, which is possible while no host has committed the restore, run deploy with cancel-restore: true; ' +
+  `to finish the restore, which loses all writes since the snapshot, ${FINISH_RESTORE}`
 
 /** etcd's guide to disaster recovery recommends this: more than a week of 1,500 writes a second. */
 const BUMP_STEP = 1_000_000_000n

@@ -135,8 +135,10 @@ export const cancelledFailure = (
     where: ended.where,
     why: `${why}${progress?.at ?? 'before it began'}`,
     state: known ?? (progress?.changed ? undefined : 'nothing was changed on any host'),
-    next: ended.next ?? NEXT,
+    // Running a restore again is only one of its ways on.
+    next: (facts?.kinds?.includes('restore-unfinished') ? facts.next : ended.next) ?? NEXT,
     each,
+    kinds: facts?.kinds,
     cause: error,
   })
 }

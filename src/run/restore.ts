@@ -115,10 +115,13 @@ const readSite = async ({ desired, observed }: Scene, session: HostSession): Pro
   return { ...site, ...(since && { since }), ...(destroyedRevision && { destroyedRevision }) }
 }
 
-const unchangedState = ({ sites }: Scene): string =>
-  sites.some(({ record }) => isUnfinished(record))
-    ? 'this run changed nothing, and the earlier restore is still unfinished'
-    : stateBefore()
+const unchangedState = ({ sites }: Scene): string => {
+  if (!sites.some(({ record }) => isUnfinished(record))) return stateBefore()
+  const state = 'this run changed nothing, and the earlier restore is still unfinished'
+  return sites.some(({ record }) => record?.phase === 'committed')
+    ? state
+    : `${state} (while no host has committed it, deploy with cancel-restore: true keeps the old cluster)`
+}
 
 /** Prints a plan, and returns it with its digest. Throws Failure if it is blocked. */
 const publish = (scene: Scene, plan: Plan): { readonly plan: ReadyPlan; readonly digest: string } => {

@@ -230,7 +230,12 @@ export const withHosts = (asked: Run, work: HostWork): Promise<void> => {
   const { hosts, locks, configuresMembers } = OPERATIONS[operation]
   const open = hosts === 'all' ? withSessions : withReachable
   const findAndWork: Work<void> = async (opened, openedForCleanup) => {
-    const { run, place } = configuresMembers ? withoutPlaces(asked) : await findMembers(asked, opened)
+    const { run, place } = configuresMembers
+      ? withoutPlaces(asked)
+      : await findMembers(asked, opened).catch(async (error: unknown) => {
+          // Any failure of `health` is explained below.
+          throw operation === 'health' ? error : await explainUnfinishedRestore(asked, opened, error)
+        })
     const [sessions, cleanupSessions] = [opened.map(place), openedForCleanup.map(place)]
     if (mode === 'plan') return work(run, sessions, cleanupSessions)
     const diagnosed = (): Promise<void> =>
