@@ -1,4 +1,5 @@
 /** Hosts, inputs and records for the tests of a restore's plan. */
+import { clientCounter } from '../../src/cluster/clients.js'
 import type { Desired } from '../../src/cluster/desired.js'
 import type { SnapshotContents } from '../../src/cluster/keys.js'
 import type { HostObserved } from '../../src/cluster/observed-host.js'
@@ -36,7 +37,7 @@ export const contents: SnapshotContents = {
   leases: 0,
   members: w.cluster.members,
 }
-export const proven = { snapshot, contents, outsiders: [], loss: [] }
+export const proven = { snapshot, contents, clients: clientCounter().result(), outsiders: [], loss: [] }
 
 export const holding = (clusterId: string) => w.but(w.runningHost, { dataOf: { clusterId, memberId: 'a1' } })
 

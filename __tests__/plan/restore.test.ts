@@ -96,20 +96,18 @@ describe('the plan of a restore', () => {
   })
 
   it('says what comes with the snapshot', () => {
-    const all = { ...contents, alarms: ['NOSPACE', 'CORRUPT'], authEnabled: true, leases: 2, members: [] }
+    const all = { ...contents, alarms: ['NOSPACE', 'CORRUPT'], authEnabled: true, members: [] }
     const plan = planRestore(scene({ confirm: '' }), { ...proven, contents: all }, w.now)
     expect(plan.kind === 'ready' && [plan.summary, plan.notes, plan.warnings].flat()).toMatchInlineSnapshot(`
       [
         "restore etcd.db to 3 members with etcd 3.6.14, in place of cluster cdf818194e3a8c32",
         "the snapshot has 7 keys at revision 40, and was taken 10 minutes ago",
         "all later writes are lost, and keys that were deleted since come back",
-        "Kubernetes needs the encryption keys of that time, a restart of its controllers, and a check of its nodes: see docs/backup.md#kubernetes",
         "the restore needs confirm: cdf818194e3a8c32",
         "existing members keep their settings: only a deploy changes those",
         "the cluster gets a new ID from a random token: update expect-cluster-id wherever it is set",
-        "the snapshot comes from other hosts: this cluster will hold all their secrets, and controllers that use it act on the same real systems; give a clone its own CA",
+        "the snapshot comes from other hosts: this cluster will hold all their secrets, and programs that use it act on the same real systems; give a clone its own CA",
         "authentication is on in the snapshot: users, passwords and roles will be those of that time, and the final check and backup need the role root for the name (CN) in the members' certificates",
-        "the snapshot has 2 leases: keys with a lease vanish after its time, unless a client renews it",
         "the snapshot has the alarm NOSPACE: the new data is compacted and defragmented, and the alarm disarmed",
         "the snapshot has the alarm CORRUPT, which is disarmed: it may come from the member whose data was wrong",
       ]

@@ -20,11 +20,12 @@ import {
   toAnswer,
   unreadableReply,
 } from '../etcd/replies.js'
+import { parseLeases } from '../etcd/transactions.js'
 import { Failure } from '../failure.js'
-import { askClosed, CLOSED_EXITED, type RestoreHost, whileClosed } from '../host/restore.js'
+import { askClosed, CLOSED_EXITED, type RestoreHost, revokeClosed, whileClosed } from '../host/restore.js'
 import { settingOn } from '../plan/restore/hosts.js'
 import type { SharedRecord } from '../plan/restore/restore.js'
-import { count } from '../text.js'
+import { count, visibleLine } from '../text.js'
 import { pause } from '../time/abort.js'
 import { type ApplyContext, awaitAllThenThrowFirst } from './context.js'
 import { type RestoreSource, withinAll } from './restore-work.js'
@@ -66,6 +67,7 @@ export const proveClosed = (start: ClosedStart): Promise<void> =>
         compareData(start, hashes),
         mustAsk(start, start.members[0]!, ['put', PROBE_KEY, 'written'], () => undefined),
       ])
+      if (start.record.revokesLeases) await revokeLeases(start)
       // Each member answers only once it has applied all that came before.
       await askAll(start, ['del', PROBE_KEY], String)
       start.say('the new members have a leader and no alarm, and accept writes')
@@ -213,6 +215,44 @@ const clearLeftovers = async (start: ClosedStart, statuses: readonly StatusEntry
       'raise --quota-backend-bytes, then run again',
     )
   say(`the database holds ${inMebibytes(size)}, and all alarms are disarmed`)
+}
+
+const LEASES_PER_CALL = 256
+const MAX_REVOKE_ROUNDS = 3
+
+/**
+ * Revokes all leases, and sees that no member has one left. Deleting only their keys would not do: a client
+ * that can still renew its lease believes that it holds its locks.
+ */
+const revokeLeases = async (start: ClosedStart): Promise<void> => {
+  const listLeases = async (): Promise<string[]> => {
+    // A member lists its own leases, so it must first catch up with the others, as it does for this read.
+    await askAll(start, ['get', PROBE_KEY], String)
+    return [...new Set((await askAll(start, ['lease', 'list'], parseLeases)).flat())]
+  }
+  let left = await listLeases()
+  const total = left.length
+  let complaint = ''
+  for (let round = 0; left.length > 0; round++) {
+    if (round === MAX_REVOKE_ROUNDS)
+      throw failure(
+        `${count(left.length, 'lease')} of ${total} could not be revoked: ${visibleLine(complaint)}`,
+        undefined,
+        'run again',
+      )
+    // Most of the time goes into starting etcdctl, so all hosts take part.
+    const share = Math.min(LEASES_PER_CALL, Math.ceil(left.length / start.members.length))
+    await awaitAllThenThrowFirst(
+      start.members.map(async (one) => {
+        while (left.length > 0) {
+          const said = await revokeClosed(one, one.programs.etcdctl, left.splice(0, share))
+          complaint = said.trim().split('\n').at(-1) || complaint
+        }
+      }),
+    )
+    left = await listLeases()
+  }
+  start.say(`revoked ${count(total, 'lease')}, and no member has one left`)
 }
 
 const readCount = (stdout: string): number => asNumber(asFields(parseExactJson(stdout, 'get'))['count']) ?? 0

@@ -4,6 +4,7 @@ import { carryOut } from '../apply/carry-out.js'
 import { withState } from '../apply/context.js'
 import { type RestoreSource, type RestoreWork, withinAll } from '../apply/restore-work.js'
 import { putBack } from '../apply/stages/restore.js'
+import { type ClientCounter, clientCounter } from '../cluster/clients.js'
 import { type Desired, layoutOf } from '../cluster/desired.js'
 import { destroyedOn } from '../cluster/history.js'
 import { lossLines } from '../cluster/keys.js'
@@ -16,12 +17,12 @@ import {
   revisionBump,
 } from '../cluster/restore-record.js'
 import { atCurrentAddress } from '../etcd/settings.js'
-import { Failure } from '../failure.js'
+import { errorClause, Failure } from '../failure.js'
 import { sinceRestore } from '../host/history.js'
 import { readRestoreSite } from '../host/restore.js'
 import { withScratchFolder } from '../host/scratch-member.js'
 import { etcdctlAccess } from '../observe/cluster.js'
-import { lossAgainst } from '../observe/keys.js'
+import { countClients, lossAgainst } from '../observe/keys.js'
 import { idIfReachable } from '../observe/observe.js'
 import { pastRevision } from '../observe/past-revision.js'
 import { checkAuthority } from '../pki/authority.js'
@@ -207,7 +208,9 @@ const sourceContext = (scene: Scene): SourceContext => {
 
 const isSameRestore = (...records: readonly SharedRecord[]): boolean =>
   new Set(
-    records.map(({ snapshot, members, version }) => JSON.stringify([snapshot.sha256, members, version])),
+    records.map(({ snapshot, members, version, revokesLeases }) =>
+      JSON.stringify([snapshot.sha256, members, version, revokesLeases]),
+    ),
   ).size === 1
 
 /** A temporary copy of the snapshot on a host. */
@@ -246,16 +249,33 @@ const proveSnapshot = async (
         snapshot,
         contents,
         outsiders: await Promise.all(probes),
-        ...(await compareKeys(scene, scratch)),
+        ...(await readKeys(scene, scratch)),
       }
     },
   )
+}
+
+/** Finds the clients and the loss. A restore can do without both, so this never rejects. */
+const readKeys = async (
+  scene: Scene,
+  scratch: ScratchMember,
+): Promise<Pick<ProvenSnapshot, 'clients' | 'loss' | 'goneKeys'>> => {
+  const counter = clientCounter()
+  const [fault, compared] = await Promise.all([
+    countClients(scratch, scene.desired.release.version, counter).then(
+      () => ({}),
+      (error: unknown) => ({ unread: errorClause(error) }),
+    ),
+    compareKeys(scene, scratch, counter),
+  ])
+  return { ...compared, clients: { ...counter.result(), ...fault } }
 }
 
 /** Returns lines on the keys that the restore changes, if an old member answers, and reports their counts. */
 const compareKeys = async (
   { run, desired, observed, sessions }: Scene,
   scratch: ScratchMember,
+  counter: ClientCounter,
 ): Promise<Pick<ProvenSnapshot, 'loss' | 'goneKeys'>> => {
   const member = desired.members.find((one) => hostOf(observed, one).service.activeState === 'active')
   if (member === undefined) return { loss: [] }
@@ -264,6 +284,7 @@ const compareKeys = async (
     scratch,
     sessions[desired.members.indexOf(member)]!,
     etcdctlAccess(desired, clientUrl),
+    counter.add,
   )
   if (!loss.ok) return { loss: [`its keys could not be compared with those of the cluster: ${loss.reason}`] }
   const differences = loss.value.prefixes.map(({ prefix, gone, older, back }) => ({

@@ -1,4 +1,5 @@
 /** Plans a restore, or the rest of one that is committed. */
+import type { Clients } from '../../cluster/clients.js'
 import { type Desired, describeCluster, everyoneIn, layoutOf } from '../../cluster/desired.js'
 import { destroyedOn } from '../../cluster/history.js'
 import type { SnapshotContents } from '../../cluster/keys.js'
@@ -25,6 +26,7 @@ import {
 import { NO_WORK, type RestoreFacts } from '../stages/facts.js'
 import { stagesFor } from '../stages/planners.js'
 import { v2RestoreFindings, v2RestoreWarnings } from '../v2-keys.js'
+import { clientEffects, leaseWarnings } from './clients.js'
 import {
   certificateFindings,
   keptUnitFindings,
@@ -89,6 +91,7 @@ export const preflightFindings = (
 export interface ProvenSnapshot {
   readonly snapshot: ChosenSnapshot
   readonly contents: SnapshotContents
+  readonly clients: Clients
   readonly outsiders: readonly Outsider[]
   /** Lines on the keys that the restore changes. */
   readonly loss: readonly string[]
@@ -111,9 +114,12 @@ export const planRestore = (scene: RestoreScene, proven: ProvenSnapshot, now: Da
   const isUnprepared = ({ member, host, differences }: RestoredHost): boolean =>
     !layoutOf(desired, member).adopted && differences.length + directoryDifferences(desired, host).length > 0
   const clusterId = oldClusterId(scene)
+  const isServing = scene.observed.cluster?.statuses?.some(({ isLeader }) => isLeader) ?? false
+  const effects = clientEffects(proven.clients, scene.asked, isServing)
   return {
     ...readyPlan(scene, hosts, {
       sha256: snapshot.sha256,
+      revokesLeases: scene.asked.leases === 'revoke',
       unprepared: hosts.filter(isUnprepared).map(({ member }) => member.name),
       building: desired.members.map(({ name }) => name),
       stopping: everyone,
@@ -122,6 +128,7 @@ export const planRestore = (scene: RestoreScene, proven: ProvenSnapshot, now: Da
     }),
     summary: `restore ${snapshot.name} to ${describeCluster(desired)}${clusterId && `, in place of cluster ${clusterId}`}`,
     ...(clusterId !== '' && { clusterId, needsConfirm: clusterId }),
+    ...(effects.length > 0 && { clientEffects: effects }),
     notes: [...lossNotes(scene, proven, now), ...inputNotes(scene, hosts)],
     warnings: restoreWarnings(scene, proven),
   }
@@ -203,7 +210,6 @@ const lossNotes = (
       `all later writes are lost${lost === undefined ? '' : ` (${count(Number(lost), 'revision')} so far)`}, and keys that were deleted since come back`,
     ),
     ...loss,
-    'Kubernetes needs the encryption keys of that time, a restart of its controllers, and a check of its nodes: see docs/backup.md#kubernetes',
   ]
 }
 
@@ -245,16 +251,13 @@ const restoreWarnings = (scene: RestoreScene, proven: ProvenSnapshot): readonly 
     ...v2RestoreWarnings(scene.observed),
     ...onlyIf(
       isClone,
-      'the snapshot comes from other hosts: this cluster will hold all their secrets, and controllers that use it act on the same real systems; give a clone its own CA',
+      'the snapshot comes from other hosts: this cluster will hold all their secrets, and programs that use it act on the same real systems; give a clone its own CA',
     ),
     ...onlyIf(
       contents.authEnabled,
       "authentication is on in the snapshot: users, passwords and roles will be those of that time, and the final check and backup need the role root for the name (CN) in the members' certificates",
     ),
-    ...onlyIf(
-      contents.leases > 0,
-      `the snapshot has ${count(contents.leases, 'lease')}: keys with a lease vanish after its time, unless a client renews it`,
-    ),
+    ...leaseWarnings(proven.clients, scene.asked),
     ...onlyIf(
       contents.alarms.includes('NOSPACE'),
       'the snapshot has the alarm NOSPACE: the new data is compacted and defragmented, and the alarm disarmed',
@@ -298,6 +301,7 @@ export const newRecord = (
     digest: '',
     version: release.version,
     members: Object.fromEntries(members.map(({ name, peerUrl }) => [name, peerUrl])),
+    ...(scene.asked.leases === 'revoke' && { revokesLeases: true }),
     revision: contents.revision,
     oldRevision: oldRevision(scene, snapshot),
   }
@@ -380,11 +384,15 @@ const otherInputFindings = (
   const hasOtherHosts =
     closed.some((name) => urlOf(scene.desired, name) !== record.members[name]) ||
     holders(scene).some(({ member, id }) => !closed.includes(member) && id !== record.clusterId)
+  const leases = record.revokesLeases ? 'revoke' : 'keep'
   const confirm = record.oldClusterId && ` with confirm: ${record.oldClusterId}`
   return [
     ...(asksFor(scene, record)
       ? []
       : [finding('restore-from', `the earlier restore is of ${record.snapshot.name}${confirm}`)]),
+    ...((scene.asked.leases ?? leases) === leases
+      ? []
+      : [finding('restore-leases', `the earlier restore has built its data with ${leases}`)]),
     ...(hasOtherHosts
       ? [finding('hosts', `the earlier restore has the members ${Object.keys(record.members).join(', ')}`)]
       : []),

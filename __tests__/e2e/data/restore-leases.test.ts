@@ -1,0 +1,82 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { openGates } from '../../../lab/gate.js'
+import { disturbed, killing } from '../support/kill-at.js'
+import { LATEST, missingIn } from '../support/lab.js'
+import { base64, memberGateway } from '../support/member-gateway.js'
+import { type Restorable, restorable } from '../support/restoring.js'
+import { readBack } from '../support/writers.js'
+
+const REVOKE = { 'restore-leases': 'revoke' }
+const HOLDER = 'the-name-of-the-holder'
+
+describe('a restore of keys with leases', () => {
+  let cluster: Restorable
+  beforeAll(async () => {
+    cluster = await restorable()
+  })
+  afterAll(() => cluster?.leave())
+
+  /** Writes keys that each have a lease of their own, and takes a snapshot. */
+  const backUpWith = async (prefix: string, number: number): Promise<void> => {
+    const { ask, close } = memberGateway(cluster.address(1), cluster.client, { timeoutMs: 120_000 })
+    const put = async (_: unknown, index: number): Promise<void> => {
+      // A client may choose the ID, also one that looks like a flag.
+      const { ID: lease } = await ask('/v3/lease/grant', { TTL: 3600, ID: index === 0 ? -Date.now() : 0 })
+      await ask('/v3/kv/put', { key: base64(`${prefix}${index}`), value: base64(HOLDER), lease })
+    }
+    await Promise.all(Array.from({ length: number }, put)).finally(close)
+    await cluster.backUp()
+  }
+  const expectRevoked = async (prefix: string): Promise<void> => {
+    await cluster.expectRestored()
+    for (const host of cluster.hosts) {
+      expect((await readBack(cluster.address(host), cluster.client, prefix)).size).toBe(0)
+      expect(await cluster.ctl('lease list', host)).toBe('found 0 leases\n')
+    }
+  }
+
+  test('names them and the clients, and revokes them on request, also after it was killed', async () => {
+    await backUpWith('/locks/job/', 20)
+    await cluster.ctl('put /apisix/routes/1 newer')
+    const plan = await cluster.go('', cluster.asking({ operation: 'plan-restore' }))
+    expect(plan.warnings.join()).toContain('/locks/job (20 keys)')
+    expect(plan.log).toMatch(/clients will notice: .*\/locks\/job \(20 keys\)[^]*clients will notice: APISIX/)
+    expect(plan.log).not.toMatch(new RegExp(`Kubernetes|Patroni|${HOLDER}`))
+
+    const gates = await openGates(cluster.lab, cluster.hosts)
+    const point = { command: 'revoke leases', turn: 2, act: killing({ fate: 'run' }) }
+    const killed = await disturbed(
+      gates,
+      await cluster.inputs('', cluster.asking(REVOKE)),
+      point,
+      cluster.options,
+    )
+    await gates.close()
+    expect(killed.signal, killed.log).toBe('SIGKILL')
+    expect((await cluster.succeed(cluster.asking(REVOKE))).log).toContain('revoked 20 leases')
+    await expectRevoked('/locks/')
+    await cluster.expectNothingLeft()
+  })
+
+  test('revokes thousands', { tags: ['long'] }, async () => {
+    await backUpWith('/registry/events/', 2000)
+    const { log } = await cluster.succeed(cluster.asking(REVOKE))
+    expect(log).toContain('/registry/events (2000 keys)')
+    await expectRevoked('/registry/')
+  })
+
+  test(
+    'names and keeps them with etcd 3.7, whose index has no leases',
+    { tags: ['long'] },
+    async ({ skip }) => {
+      const [, ...versions] = LATEST
+      skip(missingIn(cluster.lab, versions).length > 0, 'these releases are not on this machine')
+      await backUpWith('/kept/locks/', 100)
+      await cluster.succeed(cluster.asking({ version: versions[0] }))
+      await cluster.backUp()
+      const { warnings } = await cluster.succeed(cluster.asking({ version: versions[1] }))
+      expect(warnings.join()).toContain('/kept/locks (100 keys)')
+      expect((await readBack(cluster.address(1), cluster.client, '/kept/')).size).toBe(100)
+    },
+  )
+})

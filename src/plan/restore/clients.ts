@@ -1,0 +1,64 @@
+/** What the clients of a cluster notice of a whole restore, and what to do for them. */
+import type { Clients } from '../../cluster/clients.js'
+import { listSample } from '../../cluster/keys.js'
+import type { RestoreAsked } from '../../cluster/snapshots.js'
+import { count } from '../../text.js'
+
+const listLeased = ({ leased }: Clients): string =>
+  leased.map(({ prefix, keys }) => `${prefix} (${count(keys, 'key')})`).join(', ')
+
+const leaseEffect = (clients: Clients, leases: RestoreAsked['leases']): string =>
+  leases === 'revoke'
+    ? `all leases are revoked, which deletes their keys, so clients must take locks and register anew: ${listLeased(clients)}`
+    : `keys with a lease come back, so locks and leader keys belong to their holders of that time until the lease runs out: ${listLeased(clients)}`
+
+const MAX_SHOWN_SCOPES = 10
+
+/**
+ * A pause carries the primary through the time without etcd. But it is stored in the key `config`, so it ends
+ * just when the old leader key is back. Without that key all nodes race for it, and a replica holds back only
+ * if it remembers the primary and reaches it (patroni/ha.py, is_healthiest_node). A cluster that does not
+ * serve cannot be paused, and its nodes must compare their logs.
+ */
+const patroniEffect = ({ patroni }: Clients, isServing: boolean): string => {
+  const scopes = listSample({ count: patroni.length, names: patroni.slice(0, MAX_SHOWN_SCOPES) })
+  const advice = isServing
+    ? 'To keep the primary, run patronictl pause --wait, stop Patroni on the replicas, and restore with restore-leases: revoke. ' +
+      'Once patronictl list shows the leader, start Patroni on the replicas, and run patronictl resume if it is still paused'
+    : 'It cannot be paused while etcd has no leader: keep it running on all nodes, and restore with restore-leases: revoke, so that they elect a node with the newest data'
+  return `Patroni (${scopes}) gets its settings of that time, and fails over to the primary of that time if its leader key comes back. ${advice}; see docs/backup.md#patroni`
+}
+
+/** Returns a sentence on the keys with a lease, and one for each kind of client that the cluster has. */
+export const clientEffects = (
+  clients: Clients,
+  { leases }: Pick<RestoreAsked, 'leases'>,
+  isServing: boolean,
+): readonly string[] => {
+  const { leased, patroni, hasKubernetes, hasApisix, hasOthers, unread } = clients
+  const isAnyKnown = patroni.length > 0 || hasKubernetes || hasApisix
+  return [
+    leased.length > 0 && leaseEffect(clients, leases),
+    patroni.length > 0 && patroniEffect(clients, isServing),
+    hasKubernetes &&
+      'Kubernetes needs the encryption keys of that time, a restart of its controllers, and a check of its nodes: see docs/backup.md#kubernetes',
+    // It does so when its watch is compacted (apisix/core/config_etcd.lua).
+    hasApisix &&
+      'APISIX reads its configuration again by itself, and then serves the routes, consumers and certificates of that time',
+    (hasOthers || unread !== undefined) &&
+      `${isAnyKnown ? 'other clients' : 'clients'} lose their watches, and the leases that they got after the snapshot: restart those that do not read their keys again by themselves`,
+  ].filter((effect) => effect !== false)
+}
+
+/** Warns of locks that come back although nobody has asked for that, and of keys that were not seen. */
+export const leaseWarnings = (
+  clients: Clients,
+  { leases }: Pick<RestoreAsked, 'leases'>,
+): readonly string[] =>
+  [
+    clients.unread !== undefined &&
+      `the plan may not name all clients, locks and leader keys of the snapshot: ${clients.unread}`,
+    leases === undefined &&
+      clients.leased.length > 0 &&
+      `keys with a lease, such as old locks and leader keys, become valid again: ${listLeased(clients)}; set restore-leases to revoke to leave them out, or to keep if they are wanted`,
+  ].filter((warning) => warning !== false)
