@@ -92,7 +92,8 @@ export const startApiServer = async (program: string, { addresses, tls }: Storag
   }
 }
 
-const freePort = async (): Promise<number> => {
+/** Returns a port of 127.0.0.1 on which nothing listens. */
+export const freePort = async (): Promise<number> => {
   const server = createServer().listen(0, '127.0.0.1')
   await once(server, 'listening')
   const { port } = server.address() as AddressInfo

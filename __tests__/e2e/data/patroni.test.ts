@@ -1,0 +1,145 @@
+/** @module-tag long */
+import { describe, expect, test } from 'vitest'
+import type { RunResult } from '../../../lab/runner.js'
+import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { newestIn, VERSION } from '../support/lab.js'
+import { type NodeName, type Patroni, startPatroni } from '../support/patroni.js'
+import { shownLog } from '../support/shape.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
+import { findTool } from '../support/tools.js'
+
+type Texts = Readonly<Record<string, string>>
+
+const tools = [findTool('patroni'), findTool('postgresql')]
+const missing = tools.flatMap((tool) => ('missing' in tool ? tool.missing : [])).join('; ')
+const [patroniPath = '', postgres = ''] = tools.map((tool) => ('path' in tool ? tool.path : ''))
+
+let cluster: AtWork
+let patroni: Patroni
+/** The hosts of the members as they are now. */
+let members: readonly number[]
+
+const addressOf = (host: number): string => cluster.lab.hosts[host - 1]!.address
+const go = async (inputs: Texts): Promise<RunResult> => {
+  const result = await cluster.go('', { hosts: members.map(addressOf).join('\n'), ...inputs })
+  expect(result.exitCode, shownLog(result)).toBe(0)
+  return result
+}
+const otherThan = (name: NodeName): NodeName => (name === 'p1' ? 'p2' : 'p1')
+
+/** Neither server may restart or change its role or timeline meanwhile, and no write may fail or be lost. */
+const unnoticed = async (what: string, primary: NodeName, work: () => Promise<unknown>): Promise<void> => {
+  const before = await patroni.states()
+  const stopWriter = patroni.startWriter(primary)
+  await work()
+  await patroni.settled()
+  const { errors, ids } = await stopWriter()
+  expect({ errors, ...(await patroni.states()) }, `${what}\n${patroni.said()}`).toEqual({
+    errors: '',
+    ...before,
+  })
+  expect(ids.length).toBeGreaterThan(10)
+  const stored = () =>
+    patroni.sql(otherThan(primary), `select count(*) from writes where id in (${ids.join()})`)
+  await expect.poll(stored, { timeout: 30_000 }).toBe(String(ids.length))
+}
+
+/** Takes a snapshot and switches over. Returns the new roles, and the inputs that restore the snapshot. */
+const backUpAndSwitchOver = async () => {
+  const former = await patroni.settled()
+  const primary = otherThan(former)
+  const { outputs } = await go({ operation: 'backup' })
+  await patroni.patronictl('switchover', '--candidate', primary, '--force')
+  expect(await patroni.settled()).toBe(primary)
+  const restore = {
+    operation: 'restore',
+    'restore-from': outputs['snapshot']!.split('/').at(-1)!,
+    confirm: outputs['cluster-id']!,
+  }
+  return { former, primary, restore }
+}
+
+const TITLE = 'PostgreSQL under Patroni'
+
+describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () => {
+  shareUntilFailure(async () => {
+    cluster = await clusterAtWork(3, VERSION, { 'certificate-days': '60' })
+    members = cluster.hosts
+    patroni = await startPatroni(
+      { patroni: patroniPath, postgres },
+      { addresses: cluster.addresses, tls: cluster.client },
+    )
+    return async () => {
+      await patroni.remove()
+      await cluster.leave()
+    }
+  })
+
+  test('notices no upgrade, replaced member, renewal or defragmentation', async ({ skip }) => {
+    const version = newestIn(cluster.lab)
+    skip(version === VERSION, 'there is no newer etcd on this machine')
+    const primary = await patroni.settled()
+    const change = (what: string, inputs: Texts) =>
+      unnoticed(what, primary, async () => expect((await go(inputs)).outputs['changed']).toBe('true'))
+
+    await change('upgrade', { version })
+    expect(await cluster.versions()).toEqual([version, version, version])
+    members = [1, 2, 4]
+    const hosts = [...members.map(addressOf), `${addressOf(3)} leave`].join('\n')
+    await change('replaced member', { hosts })
+    await change('renewal', { 'certificate-days': '365', 'renew-before': '90d' })
+    await change('defragmentation', { operation: 'defrag', 'defrag-threshold': '0%' })
+  })
+
+  test('keeps its primary through a restore from before a switchover, done as the plan advises', async () => {
+    const { former, primary, restore } = await backUpAndSwitchOver()
+    const plan = await go({ ...restore, operation: 'plan-restore' })
+    expect(plan.log).toMatch(/clients will notice: Patroni \(\/service\/pg\).*patronictl pause --wait/)
+    expect(plan.log).not.toContain('Kubernetes')
+    expect(plan.warnings.join()).toContain('/service/pg (3 keys)')
+
+    await unnoticed('restore', primary, async () => {
+      await patroni.patronictl('pause', '--wait')
+      await patroni.stop(former)
+      await go({ ...restore, 'restore-leases': 'revoke' })
+      await patroni.until('there is a leader', async () =>
+        (await patroni.patronictl('list')).includes('Leader'),
+      )
+      patroni.start(former)
+      expect(await patroni.patronictl('list')).not.toContain('Maintenance mode')
+    })
+  })
+
+  test('elects the node with the newest data after an outage of etcd, as the plan advises', async () => {
+    const { former, primary, restore } = await backUpAndSwitchOver()
+    // The former primary falls behind, because it may no longer connect.
+    await patroni.sql(primary, 'alter role replicator nologin')
+    await patroni.sql(primary, 'select pg_terminate_backend(pid) from pg_stat_replication')
+    const id = await patroni.sql(
+      primary,
+      'with row as (insert into writes default values returning id) table row',
+    )
+    await Promise.all(members.map((host) => cluster.lab.on(host, 'systemctl stop etcd')))
+    await patroni.until(
+      'the primary is demoted',
+      async () => (await patroni.states())[primary]?.isReplica === true,
+    )
+    expect(await patroni.sql(former, `select id from writes where id = ${id}`)).toBe('')
+
+    const { log } = await go({ ...restore, 'restore-leases': 'revoke' })
+    expect(log).toMatch(/clients will notice: Patroni .*keep it running on all nodes/)
+    await patroni.until('it is promoted', async () => (await patroni.states())[primary]?.isReplica === false)
+    await patroni.sql(primary, 'alter role replicator login')
+    expect(await patroni.settled()).toBe(primary)
+    await expect.poll(() => patroni.sql(former, `select id from writes where id = ${id}`)).toBe(id)
+  })
+
+  test('loses its primary in spite of a pause if the leases are kept, as the plan warns', async () => {
+    const { primary, restore } = await backUpAndSwitchOver()
+    const before = (await patroni.states())[primary]
+    await patroni.patronictl('pause', '--wait')
+    await go(restore)
+    await patroni.settled()
+    expect((await patroni.states())[primary]?.startedAt).not.toBe(before?.startedAt)
+  })
+})
