@@ -56,6 +56,7 @@ export const hostsThat = (
     part: (_, work) => work(),
     markChanged: () => undefined,
     runEngine: () => Promise.reject(new Error('not here')),
+    afterRestore: () => Promise.resolve(),
     seal: (plain) => Promise.resolve(plain),
     verify: () => Promise.resolve(),
     keep: {

@@ -105,7 +105,7 @@ const READS = [
   'measureSyncTimes',
   'tryFlags',
   'listV2Keys',
-  'pastRevision',
+  'inspectPast',
   'sinceRestore',
 ]
 /** The lock, which goes with the connection, and a line in the journal for what was done. */

@@ -123,6 +123,11 @@ describe('cancelledFailure', () => {
   ])('says where it stopped: %s', (_, error, progress, sentence) => {
     expect(cancelledFailure(signal, error, progress).message).toBe(sentence)
   })
+
+  it('keeps the kinds of a failure, and the ways on from an unfinished restore', () => {
+    const facts = { kinds: ['restore-unfinished'], next: 'cancel or finish it' }
+    expect(cancelledFailure(signal, reason.withFacts(facts), part).facts).toMatchObject(facts)
+  })
 })
 
 describe('a run that ends itself', () => {

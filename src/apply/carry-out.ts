@@ -5,6 +5,7 @@ import { type Chapter, chaptersOf, STAGES, touchedBy } from '../plan/stages/plan
 import { waitAtMost } from '../time/abort.js'
 import { type ApplyContext, awaitAllThenThrowFirst } from './context.js'
 import { settleDependents } from './dependents.js'
+import { cancelRestore } from './stages/cancel-restore.js'
 import * as change from './stages/change.js'
 import * as defrag from './stages/defrag.js'
 import * as destroy from './stages/destroy.js'
@@ -85,6 +86,7 @@ const EXECUTORS: { readonly [K in StageKind]: Executor<K> } = {
   'restore-install': bootstrap.prepare,
   'restore-open': restore.open,
   'restore-finish': restore.finish,
+  'restore-cancel': cancelRestore,
   'write-keys': writeKeys,
   'shut-down': destroy.shutDown,
   dispose: destroy.dispose,

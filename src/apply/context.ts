@@ -95,6 +95,8 @@ export interface ApplyContext {
   readonly verify: () => Promise<void>
   /** Encrypts the runner's copy of a snapshot for the recipients in `snapshot-encrypt-to`. */
   readonly seal: Seal
+  /** Runs `after-member` for a member that a restore had stopped. Throws Failure. */
+  readonly afterRestore: (member: Member) => Promise<unknown>
   /** Only a restore has it. */
   readonly restore?: RestoreWork
   /** Records results for the report. */

@@ -1,4 +1,5 @@
 /** What a host remembers of clusters that `destroy` or `restore` has ended. */
+import type { UnfinishedRestore } from './restore-record.js'
 
 /** A member that `destroy` has stopped. Its service may run a new cluster by now. */
 export interface DestroyedFact {
@@ -17,6 +18,10 @@ export interface HostHistory {
   readonly destroyedOthers?: readonly DestroyedFact[]
   /** The cluster that the service's latest restore made, and the one that it replaced; absent if none. */
   readonly restored?: { readonly clusterId: string; readonly oldClusterId: string }
+  /** The record of a restore that is unfinished on this host; absent if there is none, or it is damaged. */
+  readonly unfinishedRestore?: UnfinishedRestore
+  /** True if the data directory has new data of a restore, which is built before the record is written. */
+  readonly hasNewData?: true
 }
 
 /** Checks whether a restore has made the cluster `clusterId` in place of the cluster `oldClusterId`. */

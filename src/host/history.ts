@@ -1,10 +1,17 @@
 /** Reads the notes that `destroy` and `restore` have left in the state folder. Damaged ones say nothing. */
 import type { DestroyedFact, HostHistory } from '../cluster/history.js'
 import { STATE_DIR } from '../cluster/places.js'
-import { highestKnown, type RestoreSite, revisionAfter } from '../cluster/restore-record.js'
+import {
+  highestKnown,
+  type RestoreRecord,
+  type RestoreSite,
+  revisionAfter,
+  type UnfinishedRestore,
+} from '../cluster/restore-record.js'
 import type { HostSession } from '../ssh/port.js'
 import { fromBase64, linesIn } from './etcdctl.js'
 import { mustSucceed } from './refusal.js'
+import { recordIn } from './restore.js'
 import sh from './sh.json'
 
 /** Returns one text of a note in JSON; empty if the note is damaged. */
@@ -23,6 +30,11 @@ export const idIn = (note: string, name = 'clusterId'): string =>
 
 const revisionIn = (note: string, name: string): string => /^\d{1,19}$/.exec(fieldOf(note, name))?.[0] ?? ''
 
+const withoutToken = (record: RestoreRecord): UnfinishedRestore => {
+  const { phase, clusterId, oldClusterId, members, suffix, wasRunning } = record
+  return { phase, clusterId, oldClusterId, members, suffix, wasRunning }
+}
+
 type Rows = readonly (readonly string[])[]
 
 /** Turns the rows of sh/facts/history.sh into the history of a service. */
@@ -35,7 +47,10 @@ export const historyOf = (serviceName: string, all: (key: string) => Rows): Host
   const destroyed = members.find((member) => member.serviceName === serviceName)
   const destroyedOthers = members.filter((member) => member !== destroyed)
   const record = fromBase64(all('restored')[0]?.[0])
+  const unfinished = recordIn(fromBase64(all('restoring')[0]?.[0]))
   return {
+    ...(unfinished && { unfinishedRestore: withoutToken(unfinished) }),
+    ...(all('newdata').length > 0 && { hasNewData: true as const }),
     ...(destroyed && { destroyed }),
     ...(destroyedOthers.length > 0 && { destroyedOthers }),
     ...(idIn(record) && {

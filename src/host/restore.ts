@@ -58,8 +58,8 @@ const RECORD_FORMS = {
   suffix: /^removed-[\w-]{1,64}$/,
 }
 
-/** Parses a record. Throws Failure if it is damaged, because a guess could start half a restore. */
-const parseRecord = (member: string, text: string): RestoreRecord => {
+/** Parses a record; undefined if it is damaged. */
+export const recordIn = (text: string): RestoreRecord | undefined => {
   try {
     const record = JSON.parse(text) as RestoreRecord
     const texts = [
@@ -76,8 +76,15 @@ const parseRecord = (member: string, text: string): RestoreRecord => {
     )
       return record
   } catch {
-    // It is reported below, like a record with a wrong field.
+    // It is as damaged as a record with a wrong field.
   }
+  return undefined
+}
+
+/** Parses a record. Throws Failure if it is damaged, because a guess could start half a restore. */
+const parseRecord = (member: string, text: string): RestoreRecord => {
+  const record = recordIn(text)
+  if (record) return record
   throw new Failure({
     what: `the record of an earlier restore in ${STATE_DIR} cannot be read`,
     where: member,
@@ -245,9 +252,13 @@ export const openRestored = (
   )
 
 /** Deletes the new data, puts the old data back, and starts the member if it was running. */
-export const putOldDataBack = (host: RestoreHost, { suffix, wasRunning }: RestoreRecord): Promise<unknown> =>
+export const putOldDataBack = (
+  host: RestoreHost,
+  { suffix, wasRunning }: Pick<RestoreRecord, 'suffix' | 'wasRunning'>,
+  { keepsRecord = false } = {},
+): Promise<unknown> =>
   runStep(host, {
     label: 'put the old data back',
     script: sh['restore-put-back'],
-    args: [suffix, wasRunning ? 'start' : ''],
+    args: [suffix, wasRunning ? 'start' : '', keepsRecord ? 'keep' : ''],
   })

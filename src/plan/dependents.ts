@@ -32,9 +32,17 @@ export const stoppedForGood = (stages: readonly Stage[]): readonly string[] => {
   return [...membersIn(stages, 'retire', 'shut-down'), ...leaving]
 }
 
+/** The cancel of a restore starts only the members that ran before it. */
+const startedByCancel = (stages: readonly Stage[]): readonly string[] =>
+  stages.flatMap(({ kind, items }) =>
+    kind === 'restore-cancel' ? items.flatMap(({ member, starts }) => (starts ? member : [])) : [],
+  )
+
 /** Returns the members whose dependents must run after these stages. */
 export const startedIn = (stages: readonly Stage[]): readonly string[] =>
-  [...new Set(membersIn(stages, ...STARTING))].filter((member) => !stoppedForGood(stages).includes(member))
+  [...new Set([...membersIn(stages, ...STARTING), ...startedByCancel(stages)])].filter(
+    (member) => !stoppedForGood(stages).includes(member),
+  )
 
 /** Returns the members that these stages stop for longer than a restart. */
 const pausedIn = (stages: readonly Stage[]): readonly string[] => [

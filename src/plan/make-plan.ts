@@ -20,7 +20,7 @@ import {
   type RunStep,
 } from './plan.js'
 import { withoutOurDowngrade } from './raft-snapshots.js'
-import { refusalOfUnfinishedRestore } from './restore/old-cluster.js'
+import { planUnfinishedRestore, withUnfinishedRestore } from './restore/cancel.js'
 import { membersIn } from './stage.js'
 import { after } from './steps/after.js'
 import { withV2Keys } from './v2-keys.js'
@@ -35,11 +35,12 @@ export const makePlan = (asked: Desired, observed: Observed, options: PlanOption
 /** Returns the plan of a whole run together with the target of its first step. */
 export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): PlanFor => {
   const observed = withoutOurDowngrade(asked, sortObserved(asked, seen))
-  const unfinished = asked.operation === 'deploy' && refusalOfUnfinishedRestore(observed)
+  const unfinished = asked.operation === 'deploy' && planUnfinishedRestore(asked, observed)
   if (unfinished)
-    return { plan: unfinished, target: { ...asked, waypoints: [], isFinal: true }, logLines: [] }
+    return { plan: unfinished, target: { ...asked, waypoints: [], isFinal: false }, logLines: [] }
   const first = withV2Keys(planNextStep(asked, observed, options), observed)
-  const plan = blockNewRisks(withRecoveryOptions(first.plan, asked, observed), asked, observed)
+  const checked = blockNewRisks(withRecoveryOptions(first.plan, asked, observed), asked, observed)
+  const plan = withUnfinishedRestore(checked, observed)
   if (plan.kind === 'blocked') return { ...first, plan }
   const step = {
     plan: withClientNotes(withWeaknesses(plan, asked, observed), asked),

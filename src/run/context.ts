@@ -421,6 +421,7 @@ export const createApplyContext = (
     markChanged: () => {
       progress.changed = true
     },
+    afterRestore: (member) => runMemberHook(run, 'after', member, 'restore'),
     seal: (plain) => encryptStream(inputs.desired.snapshot.encryptTo, plain),
     runEngine: (task, engine, rules, { asked: members, gone } = { asked: inputs.desired.members }) => {
       const narrowed = runFor(run, { ...inputs.desired, members })

@@ -18,6 +18,7 @@ import type { Run } from './run.js'
 import { withHosts } from './sessions.js'
 import { checkSnapshotAge } from './snapshots.js'
 import { isClusterStopped } from './stopped.js'
+import { unfinishedRestoreWarning } from './unfinished-restore.js'
 import {
   probeCommitsFromRunner,
   raftMembershipCheck,
@@ -106,6 +107,7 @@ export const health = (asked: Run): Promise<void> =>
     ? healthFromRunner(asked).then(() => issueClientCertificates(asked, []))
     : withHosts(asked, async (run, sessions) => {
         const running = lookAtRunning(run, sessions)
+        const unfinished = unfinishedRestoreWarning(sessions)
         let first: ReturnType<typeof readPeerLinks> | undefined
         const whileComparing = ({ endpoints }: HealthVerdict): void => {
           first = readPeerLinks(endpoints, sessions)
@@ -119,6 +121,8 @@ export const health = (asked: Run): Promise<void> =>
             noteCertificateDays(run, (await running).certificates)
           }),
         )
+        const warning = await unfinished
+        if (warning !== undefined) run.ci.warning(warning)
         await checkLinks(run, sessions, { strict: false, first })
         await probeCommits(run, sessions, (await running).requestMs)
         await checkSnapshotAge(run, sessions)

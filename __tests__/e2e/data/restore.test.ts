@@ -171,6 +171,7 @@ describe('a restore over a running cluster', () => {
       await gates.close()
       expect(failed(result).failure).toContain(`back in place except on ${cluster.name(3)}`)
       expect(await cluster.ctl('get --keys-only --command-timeout=30s later/3')).toContain('later/3')
+      expect(failed(result).failure).toContain('cancel-restore: true')
       await cluster.underWrites(() => cluster.succeed(asked))
       await cluster.expectRestored()
       await cluster.expectNothingLeft()

@@ -4,7 +4,7 @@
  */
 import { layoutOf } from '../../cluster/desired.js'
 import {
-  FINISH_RESTORE,
+  CANCEL_OR_FINISH_RESTORE,
   highestKnown,
   type RestorePhase,
   type RestoreRecord,
@@ -244,10 +244,16 @@ export const prove: Executor = async (items, context) => {
 }
 
 /** Records on all hosts that the new data counts. Throws Failure. */
-export const commit: Executor = (items, context) =>
-  onEach(context, hostsOf(context, items), (host) =>
-    writeRestoreRecord(host, recordFor(context, host.member.name, 'committed')),
-  )
+export const commit: Executor = async (items, context) => {
+  const hosts = hostsOf(context, items)
+  // The record names only the hosts that stay. A cancel could miss a commit that only another host has.
+  for (const isStaying of [true, false]) {
+    const group = hosts.filter((host) => stays(context, host) === isStaying)
+    await onEach(context, group, (host) =>
+      writeRestoreRecord(host, recordFor(context, host.member.name, 'committed')),
+    )
+  }
+}
 
 /** Starts the members on the new data, and runs `after-member` for all. Throws Failure. */
 export const open: Executor = async (items, context) => {
@@ -340,5 +346,8 @@ export const putBack = async (context: ApplyContext, error: unknown): Promise<un
     .withState(
       `the old data is back in place except on ${stuck.sort().join(', ')}, where etcd may be unable to start`,
     )
-    .withFacts({ next: FINISH_RESTORE })
+    .withFacts({
+      next: CANCEL_OR_FINISH_RESTORE,
+      kinds: [...(error.facts.kinds ?? []), 'restore-unfinished'],
+    })
 }

@@ -1,5 +1,6 @@
 # Undoes a restore that is not committed: deletes the new data, and gives the old data its name again.
-# Arguments: those of lib/restore.sh, the suffix of the old data, and `start` if the member was running.
+# Arguments: those of lib/restore.sh, the suffix of the old data, `start` if the member was running, and
+# `keep` if the record stays for now.
 
 set -e
 . lib/restore.sh
@@ -14,4 +15,4 @@ remove_fence
 systemctl daemon-reload
 # A member without its log could bootstrap an empty cluster.
 if [ "$2" = start ] && as_owner test -d "${log:-$data/member/wal}"; then start; fi
-forget
+[ "$3" = keep ] || forget

@@ -4,7 +4,6 @@ import { type Desired, everyoneIn } from '../../cluster/desired.js'
 import { destroyedOn, isRestoredFrom } from '../../cluster/history.js'
 import type { Observed } from '../../cluster/observed.js'
 import {
-  FINISH_RESTORE,
   highestKnown,
   isUnfinished,
   type RestoreRecord,
@@ -12,9 +11,8 @@ import {
   revisionAfter,
 } from '../../cluster/restore-record.js'
 import type { ChosenSnapshot, RestoreAsked } from '../../cluster/snapshots.js'
-import { blocked } from '../blocked.js'
 import { hasPeerUrl } from '../membership.js'
-import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
+import { aboutInput, aboutMembers, type Finding } from '../plan.js'
 
 /** The inputs and the hosts, as a restore sees them. */
 export interface RestoreScene {
@@ -24,16 +22,6 @@ export interface RestoreScene {
   readonly from: string
   readonly observed: Observed
   readonly sites: readonly RestoreSite[]
-}
-
-/** Refuses a deploy to hosts that are in the middle of a restore. */
-export const refusalOfUnfinishedRestore = ({ hosts }: Observed): Plan | undefined => {
-  const names = hosts.filter(({ restoring }) => restoring).map(({ member }) => member)
-  if (names.length === 0) return undefined
-  const problem = 'etcd is stopped, and cannot start until the restore is finished'
-  return blocked('a restore is unfinished', {
-    findings: [{ kind: 'restore-unfinished', about: aboutMembers(...names), problem, next: FINISH_RESTORE }],
-  })
 }
 
 const recordsIn = ({ sites }: RestoreScene): readonly RestoreRecord[] =>

@@ -34,6 +34,7 @@ const raftSnapshotTitle = (n: number): string => `Save a raft snapshot of ${coun
  */
 const CONTENTS = {
   deploy: [
+    { title: () => 'Cancel the restore', stages: [restore.cancel] },
     {
       title: (n) => `Confirm or revert ${count(n, 'member')} of an earlier run`,
       stages: [change.revertLeftovers],

@@ -14,6 +14,7 @@ declare module '../stage.js' {
     readonly 'restore-install': Item & { readonly act: Preparation }
     readonly 'restore-open': Item
     readonly 'restore-finish': Item
+    readonly 'restore-cancel': Item & { readonly starts: boolean }
   }
 }
 
@@ -132,4 +133,20 @@ export const finish: StageRecord<'restore-finish'> = {
   writes: false,
   closes: true,
   plan: forEach('opening', 'another run with these inputs changes nothing'),
+}
+
+export const cancel: StageRecord<'restore-cancel'> = {
+  kind: 'restore-cancel',
+  description: 'Deletes the new data of a restore that is not committed, and puts the old cluster back.',
+  words: { mark: '~', action: 'cancel the restore on', noun: 'host' },
+  writes: true,
+  affectsMember: true,
+  plan: ({ desired, observed }) =>
+    observed.hosts
+      .filter(({ restoring, hasNewData }) => desired.cancelRestore && (restoring ?? hasNewData))
+      .map(({ member, restoring, unfinishedRestore }) => {
+        const starts = unfinishedRestore?.wasRunning ?? false
+        const rest = `, old data gets its name back, and etcd ${starts ? 'runs again' : 'stays stopped, as it was'}`
+        return { member, starts, reason: `its new data is deleted${restoring ? rest : ''}` }
+      }),
 }

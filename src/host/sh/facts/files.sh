@@ -22,7 +22,6 @@ text marker "$marker"
 [ ! -d "$state/previous" ] || { [ ! -f "$state/next/moves" ] && [ ! -f "$state/previous/moves" ]; } || say moving yes
 for path in "$data/member" "$data/member/wal" ${wal:+"$wal" "$wal/wal"}; do [ ! -e "$path" ] || say folder "$path"; done
 [ ! -f "$state/downgrade" ] || say downgrade yes
-[ ! -f "$state/restore" ] || say restoring yes
 . facts/history.sh
 
 set --

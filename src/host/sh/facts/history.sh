@@ -1,5 +1,5 @@
 # Prints what earlier runs have noted, in base64: `destroyed NOTE UNIT` for each service that was destroyed,
-# and `restored RECORD` for the latest restore of `$service`.
+# `restored RECORD` for the latest restore of `$service`, and `restoring RECORD` for an unfinished one.
 
 noted() { [ ! -f "$1" ] || head -c 65536 -- "$1" | base64 -w0; }
 for file in "${state%/*}"/*/destroyed/member; do
@@ -8,3 +8,5 @@ for file in "${state%/*}"/*/destroyed/member; do
   say destroyed "$(noted "$file")" "$(noted "$former/destroyed/${former##*/}.service")"
 done
 [ ! -f "$state/restored" ] || say restored "$(noted "$state/restored")"
+[ ! -f "$state/restore" ] || say restoring "$(noted "$state/restore")"
+[ ! -e "$data/.etcd-deploy-restore" ] || say newdata yes

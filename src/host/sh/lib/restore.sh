@@ -36,7 +36,8 @@ rename() {
 # `write FILE TEXT` replaces a file of root durably.
 write() { printf '%s\n' "$2" >"$1.part" && sync -- "$1.part" && mv -f -T -- "$1.part" "$1" && sync -- "${1%/*}"; }
 discard_new() { [ ! -e "$new" ] && [ ! -e "$new_log" ] || as_owner rm -rf -- "$new" ${new_log:+"$new_log"}; }
-must_not_be_committed() { ! grep -qs '"phase":"committed"' "$state/restore" || stop 23 'the restore is committed'; }
+is_committed() { grep -qs '"phase":"committed"' "$state/restore"; }
+must_not_be_committed() { ! is_committed || stop 23 'the restore is committed'; }
 has_unit() { [ "$(property "$service" LoadState)" != not-found ]; }
 remove_fence() {
   rm -f -- "$fence" "$fence.part"

@@ -1,0 +1,154 @@
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
+import { openGates } from '../../../lab/gate.js'
+import type { Lab } from '../../../lab/lab.js'
+import type { StartOptions } from '../../../lab/runner.js'
+import { adopt } from '../support/adopted.js'
+import { finding, findingsOf, kindsOf } from '../support/findings.js'
+import { disturbed, killing } from '../support/kill-at.js'
+import { blankHosts, e2eLab } from '../support/lab.js'
+import { keysOn, processes, putKeys } from '../support/lost-disks.js'
+import { hasCommit, olderAction } from '../support/older-action.js'
+import { failed } from '../support/refusal.js'
+import { type Restorable, restorable } from '../support/restoring.js'
+import { passed } from '../support/shape.js'
+import { worldOf } from '../support/world.js'
+
+type Texts = Readonly<Record<string, string>>
+
+const CANCEL = { 'cancel-restore': 'true' }
+const LONG = { tags: ['long'] }
+const ALL_ASIDE = ['start the new member without clients', 1] as const
+
+/** Kills a run before the `turn`-th command of that name. */
+const killRun = async (
+  { lab, hosts, options }: { lab: Lab; hosts: readonly number[]; options?: StartOptions },
+  inputs: Texts,
+  [command, turn]: readonly [string, number],
+): Promise<void> => {
+  const gates = await openGates(lab, hosts)
+  const point = { command, turn, act: killing({ fate: 'drop' }) }
+  const ended = await disturbed(gates, inputs, point, { ...options, post: false })
+  await gates.close()
+  expect(ended.signal, ended.log).toBe('SIGKILL')
+}
+
+describe('an interrupted restore', () => {
+  let cluster: Restorable
+  beforeAll(async () => {
+    cluster = await restorable()
+    await putKeys(cluster, 'later/', 3)
+  })
+  afterAll(() => cluster?.leave())
+
+  const killAt = async (point: readonly [string, number], inputs: Texts = cluster.asking()) =>
+    killRun(cluster, await cluster.inputs('', inputs), point)
+  const cancel = (more: Texts = {}) =>
+    cluster.succeed({ ...CANCEL, 'expect-cluster-id': cluster.state.id, ...more })
+  const expectOldCluster = async (): Promise<void> => {
+    expect(await keysOn(cluster, 'later/')).toEqual([3, 3, 3])
+    expect(await cluster.onAll('ls -A /var/lib/etcd; find /var -xdev -name .in-use')).toEqual(
+      cluster.hosts.map(() => 'member'),
+    )
+    await cluster.expectNothingLeft()
+  }
+
+  test('is cancelled as the refusals advise, also if the cancel is interrupted too', async () => {
+    const { lab, hosts, addresses } = cluster
+    const unit = '[Unit]\\nRequires=etcd.service\\n[Service]\\nExecStart=/bin/sleep infinity\\n'
+    await lab.on(1, `printf '${unit}' >/run/systemd/system/client.service; systemctl start client`)
+    onTestFinished(async () => {
+      await lab.on(1, 'systemctl stop client; rm /run/systemd/system/client.service; systemctl daemon-reload')
+    })
+    await killAt(ALL_ASIDE)
+    const before = await worldOf(lab, hosts)
+    for (const operation of ['deploy', 'health', 'backup', 'defrag']) {
+      const refusal = failed(await cluster.go('', { operation, 'health-timeout': '1s' }))
+      expect(kindsOf(refusal)).toContain('restore-unfinished')
+      expect(refusal.failure).toContain('cancel-restore: true')
+    }
+    const two = { ...CANCEL, hosts: addresses.slice(0, 2).join('\n'), 'allow-even-members': 'true' }
+    expect(findingsOf(await cluster.go('', two))).toEqual([finding('restore-host-unseen', cluster.name(3))])
+    const plan = await cluster.go('', { ...CANCEL, operation: 'plan' })
+    passed(plan)
+    expect(plan.log).toMatch(/cancel the restore on all 3 hosts[^]*client\.service/)
+    expect(await worldOf(lab, hosts)).toEqual(before)
+
+    await killAt(['record the snapshot in use', 1], {
+      ...CANCEL,
+      'expect-plan': plan.outputs['plan-digest']!,
+    })
+    const health = await cluster.go('', { operation: 'health' })
+    passed(health)
+    expect(health.warnings.join()).toContain('cancel-restore: true')
+    const { log, outputs } = await cancel({ 'after-member': 'echo "$ETCD_DEPLOY_STEP"' })
+    expect(outputs['changed']).toBe('true')
+    expect(log.match(/after-member \S+ \| restore/g)).toHaveLength(3)
+    expect(await lab.on(1, 'systemctl is-active client')).toBe('active\n')
+    await expectOldCluster()
+
+    const running = await processes(cluster)
+    expect((await cancel()).outputs['changed']).toBe('false')
+    expect(await processes(cluster)).toEqual(running)
+  })
+
+  test('is cancelled without a restart while the members still run', LONG, async () => {
+    const running = await processes(cluster)
+    for (const command of ['record the snapshot in use', 'record the restore as begun']) {
+      await killAt([command, command.endsWith('begun') ? 3 : 1])
+      await cancel()
+      await expectOldCluster()
+    }
+    expect(await processes(cluster)).toEqual(running)
+  })
+
+  test.skipIf(!hasCommit('ddedb33a'))(
+    'of ddedb33a is cancelled, with new hosts and one that leaves',
+    LONG,
+    async () => {
+      const { lab, address } = cluster
+      const older = await olderAction('ddedb33a')
+      onTestFinished(older.remove)
+      const hosts = `${[1, 2, 4, 3].map(address).join('\n')} leave`
+      const options = { ...cluster.options, ...older.options }
+      await killRun(
+        { lab, hosts: [1, 2, 3, 4], options },
+        await cluster.inputs('', cluster.asking({ hosts })),
+        ALL_ASIDE,
+      )
+      await cancel({ hosts: `${[1, 2, 3, 4].map(address).join('\n')} leave` })
+      await expectOldCluster()
+      expect(await lab.on(4, 'ls -A /var/lib/etcd; ls /etc/systemd/system | grep etcd; true')).toBe('')
+    },
+  )
+
+  test('is cancelled before the data is moved as the deploy asks', LONG, async () => {
+    await killAt(ALL_ASIDE)
+    await cancel({ 'data-dir': '/var/lib/etcd-b', 'move-data': 'true' })
+    expect(await keysOn(cluster, 'later/')).toEqual([3, 3, 3])
+    await cluster.succeed({ 'data-dir': '/var/lib/etcd', 'move-data': 'true' })
+  })
+
+  test('can only be finished once a host has committed', LONG, async () => {
+    const asked = cluster.asking()
+    await killAt(['record the restore as committed', 3], asked)
+    const refusal = failed(await cluster.go('', CANCEL))
+    expect(kindsOf(refusal)).toEqual(['restore-committed'])
+    expect(refusal.outputs['changed']).toBe('false')
+    await cluster.succeed(asked)
+    await cluster.expectRestored()
+  })
+})
+
+test("an interrupted restore is cancelled in another tool's layout", LONG, async () => {
+  const [lab, hosts] = [await e2eLab(3), [1, 2, 3]]
+  onTestFinished(() => blankHosts(lab, hosts))
+  const cluster = await adopt(lab, 'kubespray', hosts)
+  const snapshot = (await cluster.succeed('backup')).outputs['snapshot']!
+  await cluster.etcdctl('put', 'later', 'kept')
+  const asked = { operation: 'restore', 'restore-from': snapshot, confirm: cluster.clusterId }
+  await killRun({ lab, hosts }, { ...cluster.inputs, ...asked }, ALL_ASIDE)
+  expect(kindsOf(await cluster.refusal('backup'))).toContain('restore-unfinished')
+  expect((await cluster.succeed('deploy', CANCEL)).outputs['cluster-id']).toBe(cluster.clusterId)
+  expect(await cluster.etcdctl('get', '--print-value-only', 'later')).toBe('kept\n')
+  await cluster.expectFilesUnchanged()
+})

@@ -1,0 +1,116 @@
+/*
+ * Cancels a restore that an earlier run has left uncommitted. The records are removed last, so a run that dies
+ * in between leaves the same work to the next one.
+ */
+import { type Layout, layoutOf } from '../../cluster/desired.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import { FINISH_COMMITTED_RESTORE, isUnfinished } from '../../cluster/restore-record.js'
+import { readUnit } from '../../etcd/read-unit.js'
+import { errorSentence, Failure } from '../../failure.js'
+import { putOldDataBack, readRestoreSite } from '../../host/restore.js'
+import { serviceState } from '../../host/service.js'
+import { unprotectSnapshots } from '../../host/stored-snapshots.js'
+import { hostOf, layoutInUnit } from '../../plan/evidence.js'
+import type { StageItems } from '../../plan/stage.js'
+import { pause } from '../../time/abort.js'
+import { type ApplyContext, awaitAll, type HostContext, withHosts } from '../context.js'
+import { startsInTurn, timeToJoin } from '../start-in-turn.js'
+import { servingHosts } from './start.js'
+
+/** A host, with the places of its old data and what its record says about that. */
+interface Host extends HostContext {
+  readonly layout: Layout
+  readonly former: { readonly suffix: string; readonly wasRunning: boolean }
+}
+
+/** Puts the old cluster back, and runs `after-member` for all. Throws Failure. */
+export const cancelRestore = async (
+  items: readonly StageItems['restore-cancel'][],
+  context: ApplyContext,
+): Promise<void> => {
+  const hosts = withHosts(context, items).map(({ host }): Host => {
+    const observed = hostOf(context.observed, host.member)
+    const former = observed.unfinishedRestore ?? { suffix: '', wasRunning: false }
+    return { ...host, layout: layoutOfRestore(context, observed), former }
+  })
+  await Promise.all(hosts.map((host) => mustNotBeCommitted(context, host)))
+  await putBackAll(context, hosts).catch((error: unknown) => {
+    if (!(error instanceof Failure)) throw error
+    throw error.withFacts({
+      state: 'the restore is not cancelled on all hosts yet, and nothing of it is committed',
+      next: error.facts.next ?? 'run deploy with cancel-restore: true again, which continues from here',
+    })
+  })
+}
+
+/** Returns the places that the restore has used. It keeps those of the units, and a deploy may ask for others. */
+const layoutOfRestore = ({ desired, observed }: ApplyContext, host: HostObserved): Layout => {
+  const model = [host, ...observed.hosts].find(({ service }) => service.unit)
+  if (model === undefined) return layoutOf(desired, { name: host.member })
+  if (model.adopted) return model.adopted.layout
+  const { serviceUser } = readUnit(model.service.unit?.text ?? '')
+  return { ...layoutInUnit(desired, model), serviceUser }
+}
+
+/** Reads the record again. Unlike the look, this waits for a script that a dead run has left running. */
+const mustNotBeCommitted = async ({ unchangedState }: ApplyContext, host: Host): Promise<void> => {
+  const { record } = await readRestoreSite(host)
+  if (!isUnfinished(record) || record?.phase === 'begun') return
+  throw new Failure({
+    what: 'the restore cannot be cancelled',
+    where: host.member.name,
+    why: 'this host has committed it since the plan was made',
+    state: unchangedState,
+    next: FINISH_COMMITTED_RESTORE,
+    kinds: ['restore-committed'],
+  })
+}
+
+const putBackAll = async (context: ApplyContext, hosts: readonly Host[]): Promise<void> => {
+  const { desired, signal, warn } = context
+  const inTurn = startsInTurn(context)
+  await awaitAll(
+    hosts.map(async (host) => {
+      await inTurn(host.session, () => putOldDataBack(host, host.former, { keepsRecord: true }))
+      void context.audit(host, 'cancelled an unfinished restore')
+    }),
+    { signal },
+  )
+  await awaitService(
+    context,
+    hosts.filter(({ former }) => former.wasRunning),
+  )
+  for (const { member, session } of context.hosts) {
+    await unprotectSnapshots(session, desired.snapshot.dir)
+    await context.afterRestore(member).catch((reason: unknown) => {
+      signal.throwIfAborted()
+      warn(`after-member did not complete for ${member.name}: ${errorSentence(reason)}`)
+    })
+  }
+  await awaitAll(
+    hosts.map(async (host) => void (await putOldDataBack(host, { ...host.former, wasRunning: false }))),
+    { signal },
+  )
+}
+
+const LOOK_EVERY_MS = 200
+
+/**
+ * Gives the started members time to serve. The old cluster may have been broken before the restore, so it is
+ * no failure if they do not: the next plan deals with that.
+ */
+const awaitService = async (context: ApplyContext, started: readonly Host[]): Promise<void> => {
+  const end = performance.now() + timeToJoin(context)
+  const isSettled = async (host: Host): Promise<boolean> => {
+    const { activeState, subState } = await serviceState(host.session, host.layout.serviceName)
+    if (activeState === 'activating') return subState.startsWith('auto-restart')
+    if (activeState !== 'active') return true
+    return (await servingHosts(context, [{ ...host, member: host.currentMember }])).length > 0
+  }
+  for (let waiting = started; ; await pause(LOOK_EVERY_MS, context.signal)) {
+    const settled = await Promise.all(waiting.map(isSettled))
+    waiting = waiting.filter((_, index) => !settled[index])
+    if (waiting.length === 0 || performance.now() > end) return
+    context.live.set(`waiting for ${waiting.map(({ member }) => member.name).join(', ')} to serve`)
+  }
+}

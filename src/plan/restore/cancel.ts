@@ -1,0 +1,172 @@
+/*
+ * Decides what a run other than a restore does about an unfinished one. Only `deploy` with `cancel-restore`
+ * goes on, and only if no host can have committed it: the hosts would otherwise have the data of two clusters.
+ */
+import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import { quorumOf } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import {
+  CANCEL_OR_FINISH_RESTORE,
+  FINISH_COMMITTED_RESTORE,
+  RESTORE_PAGE,
+  type UnfinishedRestore,
+} from '../../cluster/restore-record.js'
+import { blocked, refusalOfOtherCluster } from '../blocked.js'
+import { hostOf } from '../evidence.js'
+import { aboutMembers, type Finding, type Plan } from '../plan.js'
+import { NO_WORK } from '../stages/facts.js'
+import { cancel } from '../stages/restore.js'
+
+const UNFINISHED = 'a restore is unfinished'
+
+const recordsOn = (hosts: readonly HostObserved[]): readonly UnfinishedRestore[] =>
+  hosts.flatMap(({ unfinishedRestore }) => unfinishedRestore ?? [])
+
+const namesOf = (hosts: readonly HostObserved[]): readonly string[] => hosts.map(({ member }) => member)
+
+/** Returns the first step of a deploy to hosts with an unfinished restore; undefined if they have none. */
+export const planUnfinishedRestore = (desired: Desired, observed: Observed): Plan | undefined => {
+  const items = cancel.plan({ ...NO_WORK, desired, observed, skipsVerdict: true })
+  if (items.length === 0) {
+    const findings = unfinishedFindings(observed)
+    return findings.length === 0 ? undefined : blocked(UNFINISHED, { findings })
+  }
+  const findings = obstacles(desired, observed)
+  if (findings.length > 0) return blocked('the restore cannot be cancelled', { findings })
+  const clusterId = recordsOn(observed.hosts).find(({ oldClusterId }) => oldClusterId)?.oldClusterId
+  return (
+    refusalOfOtherCluster(desired, {
+      cluster: clusterId ? { clusterId, members: [] } : observed.cluster,
+    }) ?? {
+      kind: 'ready',
+      units: [],
+      stages: [{ kind: cancel.kind, items }],
+      summary: `cancel the unfinished restore${clusterId ? `, and put cluster ${clusterId} back` : ''}`,
+      ...(clusterId && { clusterId }),
+      openEnd: 'the state of the members is known only once the restore is cancelled',
+    }
+  )
+}
+
+/**
+ * Names an unfinished restore in the plan of an operation that only needs members that serve. A backup of the
+ * old cluster is most valuable then, so nothing more is refused. But the usual advice for the stopped members
+ * would be wrong.
+ */
+export const withUnfinishedRestore = (plan: Plan, observed: Observed): Plan => {
+  const [finding] = unfinishedFindings(observed)
+  if (finding === undefined) return plan
+  const names = namesOf(observed.hosts.filter(({ restoring }) => restoring))
+  if (plan.kind === 'ready') {
+    const warning = `${UNFINISHED} on ${names.join(', ')}: ${finding.next}`
+    return { ...plan, warnings: [...(plan.warnings ?? []), warning] }
+  }
+  if (observed.cluster === undefined) return blocked(UNFINISHED, { findings: [finding] })
+  const isExplained = ({ about, down }: Finding): boolean =>
+    down === true && about.kind === 'members' && about.names.every((name) => names.includes(name))
+  return { ...plan, findings: [finding, ...plan.findings.filter((other) => !isExplained(other))] }
+}
+
+const unfinishedFindings = ({ hosts }: Observed): readonly Finding[] => {
+  const names = namesOf(hosts.filter(({ restoring }) => restoring))
+  if (names.length === 0) return []
+  return [
+    {
+      kind: 'restore-unfinished',
+      about: aboutMembers(...names),
+      problem: 'is in the middle of a restore: etcd may still run there, but may be unable to start',
+      next: committedHosts(hosts).length > 0 ? FINISH_COMMITTED_RESTORE : CANCEL_OR_FINISH_RESTORE,
+    },
+  ]
+}
+
+/** Returns the hosts that have recorded the commit, or have gone on to the restored cluster. */
+const committedHosts = (hosts: readonly HostObserved[]): readonly HostObserved[] => {
+  const newIds: readonly (string | undefined)[] = recordsOn(hosts).map(({ clusterId }) => clusterId)
+  return hosts.filter(
+    ({ unfinishedRestore, restored, dataOf }) =>
+      (unfinishedRestore && unfinishedRestore.phase !== 'begun') ??
+      [restored?.clusterId, dataOf?.clusterId].some((id) => newIds.includes(id)),
+  )
+}
+
+/** Reports why the old cluster must not be put back. */
+const obstacles = (desired: Desired, observed: Observed): readonly Finding[] => {
+  const { hosts } = observed
+  const committed = namesOf(committedHosts(hosts))
+  if (committed.length > 0) {
+    const [problem, next] = ['has committed the restore', FINISH_COMMITTED_RESTORE]
+    return [{ kind: 'restore-committed', about: aboutMembers(...committed), problem, next }]
+  }
+  return [...hosts.flatMap((host) => hostObstacles(host, hosts)), ...unseenFindings(desired, observed)]
+}
+
+const hostObstacles = (host: HostObserved, hosts: readonly HostObserved[]): readonly Finding[] => {
+  if (!host.restoring) return []
+  const finding = (kind: string, problem: string, next: string): readonly Finding[] => [
+    { kind, about: aboutMembers(host.member), problem, next },
+  ]
+  if (host.unfinishedRestore === undefined) {
+    return finding(
+      'restore-record-unreadable',
+      'its record of the restore cannot be read, so it may have committed',
+      `use the version of the action that wrote it, or see ${RESTORE_PAGE}`,
+    )
+  }
+  const { oldClusterId } = host.unfinishedRestore
+  const other = hosts.find(({ dataOf }) => oldClusterId && dataOf && dataOf.clusterId !== oldClusterId)
+  if (other !== undefined) {
+    return finding(
+      'several-clusters',
+      `would get the data of cluster ${oldClusterId} back, but ${other.member} holds data of cluster ${other.dataOf?.clusterId}`,
+      'list only the hosts of one cluster in hosts',
+    )
+  }
+  // Without its record, nothing would give the old data its name again once the disk is back.
+  return (host.unmounted ?? []).flatMap((point) =>
+    finding(
+      'disk-not-mounted',
+      `${point} is listed in /etc/fstab, but is not mounted`,
+      `mount it (mount ${point}) and run again: the old data may be on it; if that disk is gone, correct /etc/fstab`,
+    ),
+  )
+}
+
+const hostnameIn = (url: string): string => (URL.canParse(url) ? new URL(url).hostname : url)
+
+/**
+ * Reports members of the restore whose hosts are not listed, and may have committed. A listed host that is
+ * blank by now is no obstacle: if it had a commit, that is gone together with its new data.
+ *
+ * The commit follows once the old data is set aside on all hosts. So a host of the restore that has its old
+ * data in place shows that none has committed. That counts only with a majority of the hosts, because the
+ * others could have been restored without these.
+ */
+const unseenFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
+  const records = recordsOn(observed.hosts)
+  const members = Object.entries(
+    Object.assign({}, ...records.map((one) => one.members)) as Record<string, string>,
+  )
+  const hostFor = ([name, url]: readonly [string, string]): HostObserved | undefined => {
+    const member = everyoneIn(desired).find(
+      (one) =>
+        hostnameIn(one.peerUrl) === hostnameIn(url) || (one.name === name && hostOf(observed, one).restoring),
+    )
+    return member && hostOf(observed, member)
+  }
+  const seen = members.flatMap((entry) => hostFor(entry) ?? [])
+  const hasOldData = ({ dataOf }: HostObserved): boolean =>
+    records.every(({ oldClusterId }) => oldClusterId === dataOf?.clusterId)
+  if (seen.length >= quorumOf(members.length) && seen.some(hasOldData)) return []
+  return members
+    .filter((entry) => hostFor(entry) === undefined)
+    .map(([name, url]) => ({
+      kind: 'restore-host-unseen',
+      about: aboutMembers(name),
+      problem: `takes part in the restore and may have committed it, but its host (${hostnameIn(url)}) is not listed in hosts`,
+      next:
+        'add its host to hosts; if it is permanently lost, list a blank host at its address, or finish the restore, which loses all ' +
+        'writes since the snapshot: run operation: restore again without that host, and name it in gone-members',
+    }))
+}
