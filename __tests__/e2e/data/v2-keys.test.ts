@@ -1,11 +1,11 @@
 /** Keys of the v2 API are named by backups, and neither a restore nor a deploy takes them away unasked. */
+import { basename } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { adopt } from '../support/adopted.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { BEST_OF_35, blankHosts, e2eLab, missingIn, newestIn, VERSION } from '../support/lab.js'
-import { failed } from '../support/refusal.js'
 import { shownLog } from '../support/shape.js'
 
 type Texts = Readonly<Record<string, string>>
@@ -38,7 +38,11 @@ const succeed = async (version: string, more: Texts): Promise<RunResult> => {
   expect(result.exitCode, shownLog(result)).toBe(0)
   return result
 }
-const refusal = async (version: string, more: Texts) => findingsOf(failed(await go(version, more)))
+const refusal = async (version: string, more: Texts) => {
+  const result = await go(version, more)
+  expect(result.exitCode, shownLog(result)).toBe(1)
+  return findingsOf(result)
+}
 const unchecked = (result: RunResult): string => reportOf(result).snapshot?.unchecked?.join('\n') ?? ''
 
 test('a backup names them, and a restore drops them only with consent or in an emergency', async () => {
@@ -52,7 +56,8 @@ test('a backup names them, and a restore drops them only with consent or in an e
   expect(backup.warnings.filter((warning) => warning.includes(KEYS))).toHaveLength(1)
   expect(backup.log + JSON.stringify(backup.report)).not.toMatch(/hush|pg\/config/)
 
-  const asked = { operation: 'plan-restore', 'restore-from': backup.outputs['snapshot']!, confirm }
+  const name = basename(backup.outputs['snapshot']!)
+  const asked = { operation: 'plan-restore', 'restore-from': name, confirm }
   expect(await refusal(VERSION, asked)).toEqual([finding('v2-keys-dropped', undefined, KEYS)])
   await lab.on(1, 'systemctl stop etcd')
   expect((await succeed(VERSION, asked)).warnings.join()).toContain('drops any keys of the v2 API')
