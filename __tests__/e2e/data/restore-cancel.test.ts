@@ -5,7 +5,7 @@ import type { StartOptions } from '../../../lab/runner.js'
 import { adopt } from '../support/adopted.js'
 import { finding, findingsOf, kindsOf } from '../support/findings.js'
 import { disturbed, killing } from '../support/kill-at.js'
-import { blankHosts, e2eLab } from '../support/lab.js'
+import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { keysOn, processes, putKeys } from '../support/lost-disks.js'
 import { hasCommit, olderAction } from '../support/older-action.js'
 import { failed } from '../support/refusal.js'
@@ -62,9 +62,9 @@ describe('an interrupted restore', () => {
     await killAt(ALL_ASIDE)
     const before = await worldOf(lab, hosts)
     for (const operation of ['deploy', 'health', 'backup', 'defrag']) {
-      const refusal = failed(await cluster.go('', { operation, 'health-timeout': '1s' }))
+      const refusal = await cluster.go('', { operation, 'health-timeout': '1s' })
       expect(kindsOf(refusal)).toContain('restore-unfinished')
-      expect(refusal.failure).toContain('cancel-restore: true')
+      expect(refusal.outputs['failure']).toContain('cancel-restore: true')
     }
     const two = { ...CANCEL, hosts: addresses.slice(0, 2).join('\n'), 'allow-even-members': 'true' }
     expect(findingsOf(await cluster.go('', two))).toEqual([finding('restore-host-unseen', cluster.name(3))])
@@ -112,7 +112,10 @@ describe('an interrupted restore', () => {
       const options = { ...cluster.options, ...older.options }
       await killRun(
         { lab, hosts: [1, 2, 3, 4], options },
-        await cluster.inputs('', cluster.asking({ hosts })),
+        await cluster.inputs(
+          '',
+          cluster.asking({ hosts, 'archive-sha256': lab.mirror.archives[VERSION]!.sha256 }),
+        ),
         ALL_ASIDE,
       )
       await cancel({ hosts: `${[1, 2, 3, 4].map(address).join('\n')} leave` })
