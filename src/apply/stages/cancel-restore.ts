@@ -1,6 +1,6 @@
 /*
- * Cancels a restore that an earlier run has left uncommitted. The records are removed last, so a run that dies
- * in between leaves the same work to the next one.
+ * Cancels a restore that an earlier run has left uncommitted. The records are removed last, so a run that
+ * dies in between leaves the same work to the next one.
  */
 import { type Layout, layoutOf } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -43,7 +43,7 @@ export const cancelRestore = async (
   })
 }
 
-/** Returns the places that the restore has used. It keeps those of the units, and a deploy may ask for others. */
+/** Returns the places that the restore has used: those of the units. A deploy may ask for others. */
 const layoutOfRestore = ({ desired, observed }: ApplyContext, host: HostObserved): Layout => {
   const model = [host, ...observed.hosts].find(({ service }) => service.unit)
   if (model === undefined) return layoutOf(desired, { name: host.member })

@@ -1,6 +1,6 @@
 /*
  * Decides what a run other than a restore does about an unfinished one. Only `deploy` with `cancel-restore`
- * goes on, and only if no host can have committed it: the hosts would otherwise have the data of two clusters.
+ * goes on, and only if no host can have committed it: otherwise the hosts would hold two clusters.
  */
 import { type Desired, everyoneIn } from '../../cluster/desired.js'
 import { quorumOf } from '../../cluster/member.js'
