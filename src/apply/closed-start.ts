@@ -21,8 +21,9 @@ import {
   unreadableReply,
 } from '../etcd/replies.js'
 import { parseLeases } from '../etcd/transactions.js'
-import { Failure } from '../failure.js'
+import { errorClause, Failure } from '../failure.js'
 import { askClosed, CLOSED_EXITED, type RestoreHost, revokeClosed, whileClosed } from '../host/restore.js'
+import { revokeOverConnection } from '../host/restore-leases.js'
 import { settingOn } from '../plan/restore/hosts.js'
 import type { SharedRecord } from '../plan/restore/restore.js'
 import { count, visibleLine } from '../text.js'
@@ -37,7 +38,7 @@ export interface ClosedMember extends RestoreHost {
 }
 
 export interface ClosedStart
-  extends Pick<ApplyContext, 'say' | 'signal'>, Pick<RestoreSource, 'contents' | 'quota'> {
+  extends Pick<ApplyContext, 'say' | 'signal'>, Pick<RestoreSource, 'contents' | 'quota' | 'pems'> {
   readonly members: readonly ClosedMember[]
   readonly record: SharedRecord
   readonly reference: SnapshotContents
@@ -217,42 +218,51 @@ const clearLeftovers = async (start: ClosedStart, statuses: readonly StatusEntry
   say(`the database holds ${inMebibytes(size)}, and all alarms are disarmed`)
 }
 
-const LEASES_PER_CALL = 256
-const MAX_REVOKE_ROUNDS = 3
+/** Returns the leases that any member has. */
+const listLeases = async (start: ClosedStart): Promise<readonly string[]> => {
+  // A member lists its own leases, so it must first catch up with the others, as it does for this read.
+  await askAll(start, ['get', PROBE_KEY], String)
+  return [...new Set((await askAll(start, ['lease', 'list'], parseLeases)).flat())]
+}
+
+const LEASES_PER_CALL = 128
+
+/** Tries to revoke leases with the etcdctl of all hosts, and returns its last complaint. */
+const revokeOnHosts = async ({ members }: ClosedStart, ids: readonly string[]): Promise<string> => {
+  const left = [...ids]
+  const share = Math.min(LEASES_PER_CALL, Math.ceil(ids.length / members.length))
+  let complaint = ''
+  await awaitAllThenThrowFirst(
+    members.map(async (one) => {
+      while (left.length > 0) {
+        const said = await revokeClosed(one, one.programs.etcdctl, left.splice(0, share))
+        complaint = said.trim().split('\n').at(-1) || complaint
+      }
+    }),
+  )
+  return visibleLine(complaint)
+}
 
 /**
  * Revokes all leases, and sees that no member has one left. Deleting only their keys would not do: a client
  * that can still renew its lease believes that it holds its locks.
  */
 const revokeLeases = async (start: ClosedStart): Promise<void> => {
-  const listLeases = async (): Promise<string[]> => {
-    // A member lists its own leases, so it must first catch up with the others, as it does for this read.
-    await askAll(start, ['get', PROBE_KEY], String)
-    return [...new Set((await askAll(start, ['lease', 'list'], parseLeases)).flat())]
+  const { members, pems, say, signal } = start
+  const all = await listLeases(start)
+  if (all.length === 0) return say('there is no lease to revoke')
+  await revokeOverConnection(members[0]!, pems(), all, signal).catch((error: unknown) => {
+    if (signal.aborted) throw error
+    say(`leases are revoked with etcdctl, which is slow if there are many: ${errorClause(error)}`)
+  })
+  let left = await listLeases(start)
+  if (left.length > 0) {
+    const complaint = await revokeOnHosts(start, left)
+    left = await listLeases(start)
+    const why = `${left.length} of ${count(all.length, 'lease')} could not be revoked: ${complaint}`
+    if (left.length > 0) throw failure(why, undefined, 'run again')
   }
-  let left = await listLeases()
-  const total = left.length
-  let complaint = ''
-  for (let round = 0; left.length > 0; round++) {
-    if (round === MAX_REVOKE_ROUNDS)
-      throw failure(
-        `${count(left.length, 'lease')} of ${total} could not be revoked: ${visibleLine(complaint)}`,
-        undefined,
-        'run again',
-      )
-    // Most of the time goes into starting etcdctl, so all hosts take part.
-    const share = Math.min(LEASES_PER_CALL, Math.ceil(left.length / start.members.length))
-    await awaitAllThenThrowFirst(
-      start.members.map(async (one) => {
-        while (left.length > 0) {
-          const said = await revokeClosed(one, one.programs.etcdctl, left.splice(0, share))
-          complaint = said.trim().split('\n').at(-1) || complaint
-        }
-      }),
-    )
-    left = await listLeases()
-  }
-  start.say(`revoked ${count(total, 'lease')}, and no member has one left`)
+  say(`revoked ${count(all.length, 'lease')}, and no member has one left`)
 }
 
 const readCount = (stdout: string): number => asNumber(asFields(parseExactJson(stdout, 'get'))['count']) ?? 0

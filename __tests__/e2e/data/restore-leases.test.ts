@@ -1,5 +1,6 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { openGates } from '../../../lab/gate.js'
+import { SSHD_ANEW } from '../access/sshd.js'
 import { disturbed, killing } from '../support/kill-at.js'
 import { LATEST, missingIn } from '../support/lab.js'
 import { base64, memberGateway } from '../support/member-gateway.js'
@@ -35,7 +36,7 @@ describe('a restore of keys with leases', () => {
     }
   }
 
-  test('names them and the clients, and revokes them on request, also after it was killed', async () => {
+  test('names them and the clients, and revokes them on request, also without forwarding and after a kill', async () => {
     await backUpWith('/locks/job/', 20)
     await cluster.ctl('put /apisix/routes/1 newer')
     const plan = await cluster.go('', cluster.asking({ operation: 'plan-restore' }))
@@ -43,6 +44,9 @@ describe('a restore of keys with leases', () => {
     expect(plan.log).toMatch(/clients will notice: .*\/locks\/job \(20 keys\)[^]*clients will notice: APISIX/)
     expect(plan.log).not.toMatch(new RegExp(`Kubernetes|Patroni|${HOLDER}`))
 
+    const settings = '/etc/ssh/sshd_config.d/no-forwarding.conf'
+    onTestFinished(async () => void (await cluster.lab.on(1, `rm ${settings} && ${SSHD_ANEW}`)))
+    await cluster.lab.on(1, `echo 'AllowTcpForwarding no' >${settings} && ${SSHD_ANEW}`)
     const gates = await openGates(cluster.lab, cluster.hosts)
     const point = { command: 'revoke leases', turn: 2, act: killing({ fate: 'run' }) }
     const killed = await disturbed(
@@ -58,12 +62,15 @@ describe('a restore of keys with leases', () => {
     await cluster.expectNothingLeft()
   })
 
-  test('revokes thousands', { tags: ['long'] }, async () => {
-    await backUpWith('/registry/events/', 2000)
+  const revokeMany = async (number: number): Promise<void> => {
+    await backUpWith('/registry/events/', number)
     const { log } = await cluster.succeed(cluster.asking(REVOKE))
-    expect(log).toContain('/registry/events (2000 keys)')
+    expect(log).toContain(`/registry/events (${number} keys)`)
+    expect(log).not.toContain('revoked with etcdctl')
     await expectRevoked('/registry/')
-  })
+  }
+  test('revokes hundreds over one connection', () => revokeMany(200))
+  test('revokes thousands', { tags: ['long'] }, () => revokeMany(3000))
 
   test(
     'names and keeps them with etcd 3.7, whose index has no leases',

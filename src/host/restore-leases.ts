@@ -1,0 +1,72 @@
+/*
+ * Revokes many leases in a closed member over one forwarded connection. etcdctl needs a process for each
+ * lease, which for thousands takes minutes in which no client is served.
+ */
+import { type ClientHttp2Session, connect } from 'node:http2'
+import { connect as tlsConnect } from 'node:tls'
+import { STATE_DIR } from '../cluster/places.js'
+import { mustSucceed } from './refusal.js'
+import type { RestoreHost } from './restore.js'
+import sh from './sh.json'
+
+const SILENCE_MS = 30_000
+/** Requests that arrive together share a write to the disk. */
+const PARALLEL_REQUESTS = 128
+
+/** Returns a LeaseRevokeRequest (api/etcdserverpb/rpc.proto) in gRPC's frame. `id` is in signed hex. */
+const revokeRequest = (id: string): Buffer => {
+  let rest = BigInt.asUintN(64, id.startsWith('-') ? -BigInt(`0x${id.slice(1)}`) : BigInt(`0x${id}`))
+  // Its only field has the number 1, and is written in groups of seven bits, the lowest first.
+  const message = [0x08]
+  for (; rest > 0x7fn; rest >>= 7n) message.push(Number(rest & 0x7fn) | 0x80)
+  message.push(Number(rest))
+  return Buffer.from([0, 0, 0, 0, message.length, ...message])
+}
+
+const revoke = (client: ClientHttp2Session, id: string): Promise<void> =>
+  new Promise((resolve, reject) => {
+    const request = client.request({
+      ':method': 'POST',
+      ':path': '/etcdserverpb.Lease/LeaseRevoke',
+      'content-type': 'application/grpc',
+      te: 'trailers',
+    })
+    request.on('error', reject).on('close', resolve).resume().end(revokeRequest(id))
+  })
+
+/**
+ * Asks the member of `whileClosed` to revoke leases. Its answers are not read, because a lease may run out
+ * meanwhile: the caller must look at what is left. `pems` are the CA, the certificate and the key of the
+ * closed start. Rejects if sshd forbids forwarding, or the connection fails.
+ */
+export const revokeOverConnection = async (
+  { session, layout }: RestoreHost,
+  [ca, cert, key]: readonly string[],
+  ids: readonly string[],
+  signal: AbortSignal,
+): Promise<void> => {
+  const label = 'read the port of the new member'
+  const args = [`${STATE_DIR}/${layout.serviceName}/restore-port`]
+  const printed = await session.run({ label, script: sh['print-file'], args, timeoutMs: SILENCE_MS })
+  const [host, port] = ['127.0.0.1', Number(mustSucceed(session, `cannot ${label}`, printed).stdout)]
+  const socket = await session.openTcp(host, port, SILENCE_MS)
+  const client = connect(`https://${host}:${port}`, {
+    createConnection: () => tlsConnect({ socket, host, ca, cert, key, ALPNProtocols: ['h2'] }),
+  })
+  // The requests fail with the error of their connection.
+  client.on('error', () => undefined)
+  client.setTimeout(SILENCE_MS, () => client.destroy(new Error('the member stopped answering')))
+  const left = ids.values()
+  const revokeInTurn = async (): Promise<void> => {
+    for (const id of left) {
+      signal.throwIfAborted()
+      await revoke(client, id)
+    }
+  }
+  try {
+    await Promise.all(Array.from({ length: PARALLEL_REQUESTS }, revokeInTurn))
+  } finally {
+    client.destroy()
+    socket.destroy()
+  }
+}
