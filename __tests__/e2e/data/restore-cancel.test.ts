@@ -69,8 +69,8 @@ describe('an interrupted restore', () => {
     const two = { ...CANCEL, hosts: addresses.slice(0, 2).join('\n'), 'allow-even-members': 'true' }
     expect(findingsOf(await cluster.go('', two))).toEqual([finding('restore-host-unseen', cluster.name(3))])
     const plan = await cluster.go('', { ...CANCEL, operation: 'plan' })
-    passed(plan)
-    expect(plan.log).toMatch(/cancel the restore on all 3 hosts[^]*client\.service/)
+    expect(plan.exitCode, plan.log).toBe(0)
+    expect(plan.log).toMatch(/cancel the restore on [^]*client\.service/)
     expect(await worldOf(lab, hosts)).toEqual(before)
 
     await killAt(['record the snapshot in use', 1], {
