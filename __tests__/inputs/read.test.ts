@@ -274,6 +274,7 @@ describe('what a run works on', () => {
         'health-timeout "0s" is too short (example: 60s)',
         'commit-probe "some" is not a whole number from 0 to 10000 (example: 100)',
         'expect-cluster-id "0" is not a cluster ID: 1 to 16 hexadecimal digits, as in the output cluster-id ' +
+          'and in the plan ' +
           '(example: cdf818194e3a8c32)',
       ],
     ],

@@ -9,6 +9,8 @@ const SRC = join(import.meta.dirname, '../../src')
 const EXCEPTIONS: Readonly<Record<string, string>> = {
   'apply/stages/change.ts': 'a serial number that node:crypto has read',
   'cluster/member.ts': 'a host, anchored, numbers between dots',
+  'cluster/snapshots.ts': 'the rest of an error of etcdutl, one run',
+  'etcd/initial-check.ts': 'one word of a line in the journal, one run',
   'etcd/flag-catalogue.ts': 'the value of a flag, anchored, one run',
   'etcd/flags.ts': 'flags and addresses that the inputs have let pass',
   'pki/review.ts':

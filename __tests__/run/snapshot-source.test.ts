@@ -138,7 +138,7 @@ describe.each(SHELLS)('with hosts under $name', ({ argv }) => {
 
   it('refuses a whole snapshot that was put in the place of another', async () => {
     store(nameOf(1), SNAPSHOT)
-    const pinned = { name: nameOf(1), sha256: 'a'.repeat(64) }
+    const pinned = { name: nameOf(1), sha256: 'a'.repeat(64), member: '', path: '' }
     await expect(open('latest', { clusterId: 'c1', pinned })).rejects.toThrow('it has changed since')
     store(`.${nameOf(1)}.info`, `sha256=${pinned.sha256}\n`)
     await expect(open('latest')).rejects.toThrow('it is not the file that was saved under this name')

@@ -14,6 +14,7 @@ import { writeKeys } from './stages/keys.js'
 import { memberRows } from './stages/member-rows.js'
 import * as members from './stages/members.js'
 import { newPlaces } from './stages/new-layout.js'
+import { removeOldData } from './stages/old-data.js'
 import { relocate, settleLeftovers } from './stages/relocate.js'
 import * as restore from './stages/restore.js'
 import * as raft from './stages/save-snapshots.js'
@@ -87,6 +88,7 @@ const EXECUTORS: { readonly [K in StageKind]: Executor<K> } = {
   'restore-open': restore.open,
   'restore-finish': restore.finish,
   'restore-cancel': cancelRestore,
+  'remove-old-data': removeOldData,
   'write-keys': writeKeys,
   'shut-down': destroy.shutDown,
   dispose: destroy.dispose,

@@ -6,7 +6,7 @@ import type { HostSession } from '../ssh/port.js'
 import { formatByteProgress } from '../time/format.js'
 import type { Live } from '../time/live.js'
 
-/** Returns the source for a verified snapshot. `holder` is its host, unless it is on the runner. */
+/** Returns the source for a verified snapshot. `holder` is its host, if it is in `snapshot-dir`. */
 export const snapshotSource = (
   snapshot: ChosenSnapshot,
   read: () => AsyncIterable<Uint8Array>,

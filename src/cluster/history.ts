@@ -22,6 +22,8 @@ export interface HostHistory {
   readonly unfinishedRestore?: UnfinishedRestore
   /** True if the data directory has new data of a restore, which is built before the record is written. */
   readonly hasNewData?: true
+  /** The folders that were set aside in the member's directories; absent if there are none. */
+  readonly oldData?: readonly string[]
 }
 
 /** Checks whether a restore has made the cluster `clusterId` in place of the cluster `oldClusterId`. */

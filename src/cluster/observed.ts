@@ -1,6 +1,7 @@
 import type { MemberListed } from './answers.js'
 import type { Divergence } from './divergence.js'
 import type { DataIdentity, HostObserved } from './observed-host.js'
+import type { OldDataListing } from './old-data.js'
 import type { SnapshotListing, SourceCompared } from './snapshots.js'
 import type { V2Keys } from './v2-keys.js'
 
@@ -144,6 +145,8 @@ export interface Observed {
   readonly remains?: readonly OfflineData[]
   /** The stored snapshots; read only if the first step of a run takes one, as no other step deletes any. */
   readonly snapshots?: SnapshotListing
+  /** The data that was set aside; read only for `remove-old-data`. */
+  readonly oldData?: OldDataListing
   /** The comparison of the member that gives a backup with the others; absent for other operations. */
   readonly source?: SourceCompared
 }

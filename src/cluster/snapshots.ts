@@ -6,8 +6,10 @@ export type RestoreFrom =
   | { readonly kind: 'latest' }
   /** The newest snapshot that is not later than `time`, which is ISO 8601 in UTC. */
   | { readonly kind: 'time'; readonly time: string }
-  /** A file in `snapshot-dir` on any host. */
+  /** A file in `snapshot-dir`, or data that was set aside, on any host. */
   | { readonly kind: 'name'; readonly name: string }
+  /** An absolute path on the host of `member`, or without it on any host. */
+  | { readonly kind: 'path'; readonly path: string; readonly member?: string }
   /** A file on the runner. */
   | { readonly kind: 'file'; readonly path: string }
 
@@ -125,6 +127,8 @@ export interface ChosenSnapshot {
   readonly clusterId: string
   readonly revision: string
   readonly time: string
+  /** Set if it is the database of data that was set aside. The three fields above then describe that data. */
+  readonly isOldData?: true
 }
 
 /** The counts of keys below one prefix that differ between a snapshot and the cluster. */

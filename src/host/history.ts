@@ -1,5 +1,6 @@
 /** Reads the notes that `destroy` and `restore` have left in the state folder. Damaged ones say nothing. */
 import type { DestroyedFact, HostHistory } from '../cluster/history.js'
+import { timeSetAside } from '../cluster/old-data.js'
 import { STATE_DIR } from '../cluster/places.js'
 import {
   highestKnown,
@@ -48,9 +49,11 @@ export const historyOf = (serviceName: string, all: (key: string) => Rows): Host
   const destroyedOthers = members.filter((member) => member !== destroyed)
   const record = fromBase64(all('restored')[0]?.[0])
   const unfinished = recordIn(fromBase64(all('restoring')[0]?.[0]))
+  const oldData = all('aside').flatMap(([path = '']) => (timeSetAside(path) === '' ? [] : path))
   return {
     ...(unfinished && { unfinishedRestore: withoutToken(unfinished) }),
     ...(all('newdata').length > 0 && { hasNewData: true as const }),
+    ...(oldData.length > 0 && { oldData }),
     ...(destroyed && { destroyed }),
     ...(destroyedOthers.length > 0 && { destroyedOthers }),
     ...(idIn(record) && {

@@ -3,8 +3,9 @@ import { PassThrough } from 'node:stream'
 import { folderOf } from '../cluster/places.js'
 import { inMebibytes, timeForDatabase } from '../cluster/sizes.js'
 import type { ChosenSnapshot, SnapshotFileFacts, SnapshotListed } from '../cluster/snapshots.js'
+import { Failure } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
-import { mustSucceed } from './refusal.js'
+import { describeHost, mustSucceed } from './refusal.js'
 import sh from './sh.json'
 import { streamFromHost, timeForTransfer } from './snapshot.js'
 
@@ -48,6 +49,28 @@ export const listSnapshots = async (
     mostBytes: 8 * MIB,
   })
   return parseListedSnapshots(mustSucceed(session, `cannot list the snapshots in ${dir}`, result).stdout)
+}
+
+/** Returns the file that a path leads to, or undefined if the host has nothing there. Throws Failure. */
+export const findFile = async (
+  session: HostSession,
+  path: string,
+): Promise<Pick<ChosenSnapshot, 'path' | 'size'> | undefined> => {
+  const command = { label: 'look for the snapshot', script: sh['find-file'], args: [path], timeoutMs: 30_000 }
+  const { stdout } = mustSucceed(session, `cannot look for ${path}`, await session.run(command))
+  const [kind, detail = '', real = ''] = stdout.slice(0, -1).split('\t')
+  if (kind === '') return undefined
+  if (kind === 'file') return { path: real, size: Number(detail) }
+  throw new Failure({
+    what: `cannot restore from ${path}`,
+    where: describeHost(session),
+    ...(kind === 'exposed'
+      ? {
+          why: `others than root can write to ${detail}, and could exchange the file`,
+          next: 'copy it to a directory that only root can change, such as /root, and give that path',
+        }
+      : { why: 'it is a folder, a pipe or a device', next: 'give the path of one snapshot' }),
+  })
 }
 
 /** Reads a stored snapshot to its end, and returns the facts to judge it by. Throws Failure. */

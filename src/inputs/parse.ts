@@ -149,11 +149,17 @@ export const parseSha256 = (text: string): Parsed<string> => {
 export const parseClusterId = (text: string): Parsed<string> => {
   const digits = text.replace(/^0x/i, '').toLowerCase()
   const id = digits.replace(/^0+/, '')
+  if (/^[1-9]\d{16,19}$/.test(text) && BigInt(text) < 2n ** 64n)
+    return bad(
+      text,
+      'is decimal, as in the JSON of etcdctl; give it in hexadecimal',
+      BigInt(text).toString(16),
+    )
   return /^[0-9a-f]{1,16}$/.test(digits) && id !== ''
     ? good(id)
     : bad(
         text,
-        'is not a cluster ID: 1 to 16 hexadecimal digits, as in the output cluster-id',
+        'is not a cluster ID: 1 to 16 hexadecimal digits, as in the output cluster-id and in the plan',
         'cdf818194e3a8c32',
       )
 }

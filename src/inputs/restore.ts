@@ -1,64 +1,17 @@
 /** Reads the inputs of `restore` and `destroy`, and `max-snapshot-age`. */
 import { bech32 } from '@scure/base'
 import { existsSync } from 'node:fs'
-import { basename, dirname } from 'node:path'
 import type { Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import type { Asked, Operation } from '../cluster/operations.js'
 import { withoutEndingSlashes } from '../cluster/places.js'
-import type { DestroyAsked, RestoreAsked, RestoreFrom } from '../cluster/snapshots.js'
-import { formatTimestamp } from '../time/format.js'
+import type { DestroyAsked, RestoreAsked } from '../cluster/snapshots.js'
 import { type Form, ifComplete } from './form.js'
 import { durationUpTo, parseBoolean, parseClusterId, parseMemberName, oneOf } from './parse.js'
 import { parsePrefixes, PREFIX_EXAMPLE } from './prefixes.js'
+import { parseRestoreFrom } from './restore-from.js'
 import { decodeLayers } from './secret-text.js'
-import { bad, badSecret, good, type InputName, type Parsed, quoted } from './table.js'
-
-const TIME_EXAMPLE = '2026-12-24T03:00Z'
-
-/** A date, then optionally a time of day and a zone. The separators of ISO 8601 may be left out. */
-const TIME =
-  /^(\d{4})-?(\d\d)-?(\d\d)(?:[T ](\d\d):?(\d\d)(?::?(\d\d)(?:[.,]\d{1,9})?)? ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?)?$/i
-
-/** Parses a time to UTC. Returns undefined for a text that does not look like one. */
-const parseTime = (text: string): Parsed<RestoreFrom> | undefined => {
-  const [, year, month, day, hour, minute, second = '00', zone] = TIME.exec(text) ?? []
-  if (year === undefined) return undefined
-  if (hour === undefined) return bad(text, 'is a date without a time of day and a zone', TIME_EXAMPLE)
-  if (zone === undefined) return bad(text, 'has no time zone; add Z for UTC, or an offset', TIME_EXAMPLE)
-  const local = `${year}-${month}-${day}T${hour}:${minute}:${second}`
-  const offset = /^[+-]/.test(zone) ? `${zone.slice(0, 3)}:${zone.length > 3 ? zone.slice(-2) : '00'}` : 'Z'
-  const time = new Date(`${local}${offset}`)
-  // Date turns February 30 into a day in March.
-  return Number.isNaN(time.getTime()) || !new Date(`${local}Z`).toISOString().startsWith(local)
-    ? bad(text, 'is not a valid date and time', TIME_EXAMPLE)
-    : good({ kind: 'time', time: formatTimestamp(time) })
-}
-
-/**
- * Parses `restore-from`. A file on the runner wins over a snapshot with the same name on the hosts. A path
- * in `snapshotDir`, as the output `snapshot` has it, counts as a name.
- */
-export const parseRestoreFrom = (
-  text: string,
-  snapshotDir: string,
-  isOnRunner: (path: string) => boolean,
-): Parsed<RestoreFrom> => {
-  if (/AGE-SECRET-KEY-/i.test(text)) return badSecret(text, 'is a key; it belongs in snapshot-identity', '')
-  if (/\p{Cc}/u.test(text)) return bad(text, 'has more than one line; name one snapshot', 'latest')
-  if (text.toLowerCase() === 'latest') return good({ kind: 'latest' })
-  if (isOnRunner(text)) return good({ kind: 'file', path: text })
-  // A signed URL is a credential.
-  if (text.includes('://'))
-    return badSecret(text, 'is a URL; download the file in an earlier step, and give its path', 'etcd.db')
-  const name = dirname(text) === snapshotDir ? basename(text) : text
-  return (
-    parseTime(text) ??
-    (/^\w[\w.:+@=-]{0,199}$/.test(name)
-      ? good({ kind: 'name', name })
-      : bad(text, 'is not a file on the runner, latest, a time or a name in snapshot-dir', TIME_EXAMPLE))
-  )
-}
+import { bad, good, type InputName, type Parsed, quoted } from './table.js'
 
 const IDENTITY = /AGE-SECRET-KEY-(?:PQ-)?1[A-Z0-9]{1,58}/gi
 

@@ -11,6 +11,7 @@ import { snapshotToolFindings } from './change/upgrade.js'
 import { alarmFindings, authenticationFindings, checkHost, deniesAccess } from './checks.js'
 import { oldMembersIn } from './members/old.js'
 import { listedAt } from './membership.js'
+import { planOldDataRemoval } from './old-data.js'
 import { aboutMembers, type Finding, type Plan } from './plan.js'
 import { canBump, BUMPS_SINCE } from './restore/hosts.js'
 import { otherClustersNotes } from './retention.js'
@@ -62,7 +63,9 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
         ? 'all others work with old members'
         : 'no other member is healthy',
   }
+  const { removals, ...kept } = planOldDataRemoval(desired, observed)
   const warnings = [
+    ...kept.warnings,
     ...backupWarnings(observed, cluster),
     ...divergenceWarnings(cluster, agreeing ?? []),
     ...releaseWarnings(source.status.version),
@@ -76,7 +79,7 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
   ]
   return {
     kind: 'ready',
-    stages: stagesFor({ ...NO_WORK, desired, observed, snapshotOn, skipsVerdict: false }),
+    stages: stagesFor({ ...NO_WORK, desired, observed, snapshotOn, removals, skipsVerdict: false }),
     summary: `take a snapshot of ${clusterNamed(cluster.clusterId)} on ${name}, without a restart`,
     units: [],
     clusterId: cluster.clusterId,

@@ -50,7 +50,7 @@ const describeClusters = (snapshots: readonly StoredSnapshot[]): readonly string
   })
 
 export interface SnapshotWanted {
-  readonly from: Exclude<RestoreFrom, { kind: 'file' }>
+  readonly from: Exclude<RestoreFrom, { kind: 'file' | 'path' }>
   /** The cluster whose snapshots `latest` and a time mean; empty if neither inputs nor hosts name one. */
   readonly clusterId: string
   /** The cluster that was destroyed on the hosts. It is meant if it has snapshots and no other is named. */
@@ -68,11 +68,11 @@ export const chooseSnapshot = (
 ): StoredSnapshot => {
   const snapshots = newestFirst(files)
   const clusterId = named || (snapshots.find((one) => one.clusterId === destroyedId)?.clusterId ?? '')
-  const refuse = (why: string): never => {
-    const next =
-      snapshots.length === 0
-        ? 'check snapshot-dir, or set restore-from to a file on the runner'
-        : 'set restore-from to one of the names that operation snapshots lists'
+  const usual =
+    snapshots.length === 0
+      ? 'check snapshot-dir, or set restore-from to a file on the runner, or to old data that operation snapshots lists'
+      : 'set restore-from to one of the names that operation snapshots lists'
+  const refuse = (why: string, next = usual): never => {
     throw new Failure({ what: 'cannot choose a snapshot', why, next, each: describeClusters(snapshots) })
   }
   if (from.kind === 'name') {
@@ -80,7 +80,8 @@ export const chooseSnapshot = (
     // Other tools give different snapshots the same name on each host.
     if (copies.length > 1 && copies[0]!.clusterId === '')
       refuse(
-        `${copies.length} hosts have a file ${from.name}, and these may differ; rename the one that is meant`,
+        `${copies.length} hosts have a file ${from.name}, and these may differ`,
+        `say which one is meant, as in restore-from: ${copies[0]!.member}:${copies[0]!.path}`,
       )
     const found = copies.find(({ complete }) => complete) ?? copies[0]
     return found ?? refuse(`${from.name} is neither a file on the runner nor in ${dir} on any host`)

@@ -8,6 +8,7 @@ import { blocked, refusalOfDivergence, refusalOfClusterState } from './blocked.j
 import { alarmFindings, authenticationFindings, deniesAccess } from './checks.js'
 import { oldMembersIn } from './members/old.js'
 import { membershipDifferences } from './membership.js'
+import { oldDataAdvice } from './old-data-advice.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan, type QuorumPlan } from './plan.js'
 import { quotaOfMember } from './risks.js'
 import { membersIn } from './stage.js'
@@ -128,7 +129,14 @@ const hostFindings = (
   // A compaction lowers the need, so a recovery checks the space later, before each member.
   if (free >= need || recoversFromNoSpace(desired, observed)) return []
   const problem = `${layout.dataDir} has ${inMebibytes(free)} free, and ${inMebibytes(need)} are needed: etcd writes the new database beside the old one`
-  return [{ kind: 'no-space', about, problem, next: 'free up space there' }]
+  return [
+    {
+      kind: 'no-space',
+      about,
+      problem,
+      next: `free up space there${oldDataAdvice(host, layout, host.dataDir)}`,
+    },
+  ]
 }
 
 /** Requires `allow-downtime` if the cluster cannot spare a member. */

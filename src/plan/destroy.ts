@@ -231,7 +231,9 @@ const hostNotes = (
   if (one === undefined) return ['no service of this cluster was found, so nothing is changed there']
   const kept = one.setAside.filter((path) => !isDeleted(path))
   return [
-    ...(kept.length > 0 ? [`data that was set aside earlier stays: ${listPaths(kept)}`] : []),
+    ...(kept.length > 0
+      ? [`data that was set aside earlier stays, and only rm -r deletes it afterwards: ${listPaths(kept)}`]
+      : []),
     ...(one.unit !== '' && !one.isOurUnit
       ? [
           `${one.unit} belongs to another tool and stays; remove it before deploy bootstraps a new cluster there`,

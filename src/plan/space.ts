@@ -2,6 +2,7 @@ import type { Desired } from '../cluster/desired.js'
 import type { HostObserved, DirectoryFact } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import { spaceForSnapshot } from '../cluster/sizes.js'
+import { oldDataAdvice } from './old-data-advice.js'
 import type { Finding } from './plan.js'
 
 /** A finding before its subject is added. */
@@ -163,7 +164,10 @@ export const spaceCheck: Check = {
       planned.host.service.activeState !== 'active' && planned.works.has('restart') ? { down: true } : {}
     return [
       ...places.filter(({ fact }) => !fact.writable).map(unwritableFinding),
-      ...byFileSystem(places.filter(({ fact }) => fact.writable)).flatMap(shortageFindings),
+      ...byFileSystem(places.filter(({ fact }) => fact.writable)).flatMap((needs) => {
+        const advice = oldDataAdvice(planned.host, planned.desired.layout, needs[0]!.fact)
+        return shortageFindings(needs).map((finding) => ({ ...finding, next: `${finding.next}${advice}` }))
+      }),
     ].map((finding) => ({ ...finding, ...down }))
   },
 }

@@ -156,6 +156,8 @@ export interface ReportDocument {
   readonly snapshot: Outcome['snapshot'] | null
   /** Only runs that list snapshots have it. */
   readonly snapshots?: Outcome['snapshots']
+  /** The data that is set aside on the hosts. Only `snapshots`, and `destroy` with `remove-data`, have it. */
+  readonly oldData?: Outcome['oldData']
   /** Only a restore and its plan have it. */
   readonly restored?: Outcome['restored']
   /** Milliseconds in which no member served. Only a restore that has replaced a serving cluster has it. */
@@ -192,6 +194,7 @@ export const reportDocument = (outcome: Outcome): ReportDocument => ({
   writeGap: outcome.writeGap ?? null,
   snapshot: outcome.snapshot ?? null,
   ...(outcome.snapshots && { snapshots: outcome.snapshots }),
+  ...(outcome.oldData && { oldData: outcome.oldData }),
   ...(outcome.restored && { restored: outcome.restored }),
   ...(outcome.downtimeMs !== undefined && { downtimeMs: outcome.downtimeMs }),
   commitLatencies: outcome.commitLatencies,

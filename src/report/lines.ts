@@ -6,7 +6,7 @@ import { allStages, type BlockedPlan, type ShownPlan, stepsIn } from '../plan/pl
 import { membersIn } from '../plan/stage.js'
 import { formatDuration } from '../time/format.js'
 import type { CommitLatency, Outcome } from './outcome.js'
-import { listingLine, restoredLine } from './snapshots.js'
+import { aboutOldData, listingLine, restoredLine } from './snapshots.js'
 import {
   fileChanges,
   groupBy,
@@ -86,7 +86,7 @@ export const verdictLines = (verdict: HealthVerdict): readonly string[] => [
 export const finalSentence = (outcome: Outcome): string => {
   if (outcome.failure !== undefined) return failureText(outcome.failure)
   const total = outcome.timings.reduce((sum, { ms }) => sum + ms, 0)
-  return `${headline(outcome)} (${formatDuration(total)}).${uncheckedSnapshot(outcome)}${howToApply(outcome)}`
+  return `${headline(outcome)} (${formatDuration(total)}).${uncheckedSnapshot(outcome)}${howToApply(outcome)}${aboutOldData(outcome)}`
 }
 
 /** Returns the sentence on what could not be checked about the snapshot; empty if there is nothing. */
@@ -114,9 +114,9 @@ export const headline = (outcome: Outcome): string => {
   return `${healthLine(outcome)}${OPERATIONS[operation].reportsChange ? change : ''}`
 }
 
-const destroyedLine = ({ destroy, changed }: Outcome): string =>
+const destroyedLine = ({ destroy, changed, oldData = [] }: Outcome): string =>
   destroy && changed
-    ? `cluster ${destroy.confirm} was destroyed, and its data was ${destroy.removeData ? 'deleted' : 'set aside'}`
+    ? `cluster ${destroy.confirm} was destroyed, ${destroy.removeData && oldData.length > 0 ? 'but older copies of its data stay' : `and its data was ${destroy.removeData ? 'deleted' : 'set aside'}`}`
     : 'there is nothing to destroy, nothing was changed'
 
 /** Describes a backup: "a snapshot of revision 42 is on etcd-1: /var/backups/etcd/...". */

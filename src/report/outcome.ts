@@ -1,5 +1,6 @@
 import type { HealthVerdict } from '../cluster/health.js'
 import type { MemberStatus } from '../cluster/observed.js'
+import type { OldData, WayBack } from '../cluster/old-data.js'
 import type { OperationWord } from '../cluster/operations.js'
 import type { MemberSeen, PhaseSpan, RollProgress } from '../cluster/roll-phase.js'
 import type { Defragmented } from '../cluster/sizes.js'
@@ -97,6 +98,10 @@ export interface Outcome {
   readonly snapshot?: SnapshotTaken | undefined
   /** The snapshots on the hosts, if they were listed. */
   readonly snapshots?: SnapshotListing | undefined
+  /** The data that is set aside on the hosts, after `snapshots` and after `destroy` with `remove-data`. */
+  readonly oldData?: readonly OldData[] | undefined
+  /** How to undo a restore or a destroy; absent if it set no data aside. */
+  readonly wayBack?: WayBack | undefined
   /** The snapshot of a restore or its plan, and what it lacks. */
   readonly restored?: Restored | undefined
   /** The time in which no member served, in milliseconds, if a restore has replaced a cluster that served. */

@@ -1,10 +1,14 @@
 /** Renders stored snapshots and the result of a restore, for the log and the summary page. */
+import { clusterNamed } from '../cluster/observed.js'
+import type { OldData } from '../cluster/old-data.js'
 import { inMebibytes } from '../cluster/sizes.js'
 import { ageAt, type ChosenSnapshot, type StoredSnapshot } from '../cluster/snapshots.js'
-import { count } from '../text.js'
+import { count, visibleLine } from '../text.js'
 import { formatAge } from '../time/format.js'
 import { block, list, type Piece, table } from './markdown.js'
 import type { Outcome } from './outcome.js'
+
+const MAX_PATH = 4096
 
 const COLUMNS = ['Name', 'Host', 'Cluster', 'Revision', 'Time', 'Size', 'Release', 'Proven']
 
@@ -21,11 +25,43 @@ const snapshotRow = (snapshot: StoredSnapshot): readonly string[] => [
 const describeProof = ({ proven, compared }: StoredSnapshot): string =>
   !proven ? 'no' : compared === false ? 'only against its source' : 'yes'
 
+const OLD_DATA_COLUMNS = ['Old data', 'Host', 'Cluster', 'Revision', 'Set aside', 'Size']
+
+const oldDataRow = ({ path, member, clusterId, revision, time, size }: OldData): readonly string[] => [
+  visibleLine(path, MAX_PATH),
+  member,
+  clusterId || 'unknown',
+  revision || 'no database',
+  time,
+  inMebibytes(size),
+]
+
 /** Renders snapshots as aligned columns. */
-export const snapshotLines = (snapshots: readonly StoredSnapshot[]): readonly string[] => {
-  if (snapshots.length === 0) return []
-  const rows = [COLUMNS, ...snapshots.map(snapshotRow)]
-  const widths = COLUMNS.map((_, at) => rows.reduce((width, row) => Math.max(width, row[at]!.length), 0))
+export const snapshotLines = (snapshots: readonly StoredSnapshot[]): readonly string[] =>
+  aligned(COLUMNS, snapshots.map(snapshotRow))
+
+/** Renders the data that was set aside as aligned columns. */
+export const oldDataLines = (oldData: readonly OldData[]): readonly string[] =>
+  aligned(OLD_DATA_COLUMNS, oldData.map(oldDataRow))
+
+/** Returns the closing sentence on how to undo a run, or on the data that a destroy has left; or nothing. */
+export const aboutOldData = ({ wayBack, destroy, oldData = [] }: Outcome): string => {
+  if (wayBack)
+    return ` To undo this, run restore with restore-from: ${wayBack.name}${wayBack.confirm ? ` and confirm: ${wayBack.confirm}` : ''}.`
+  if (destroy === undefined || oldData.length === 0) return ''
+  const commands = [...new Set(oldData.map(({ member }) => member))].map((name) => {
+    const paths = oldData
+      .filter(({ member }) => member === name)
+      .map(({ path }) => visibleLine(path, MAX_PATH))
+    return `on ${name}: rm -r ${paths.map((path) => `'${path.replaceAll("'", "'\\''")}'`).join(' ')}`
+  })
+  return ` To delete the data that earlier runs set aside, run as root ${commands.join('; ')}`
+}
+
+const aligned = (columns: readonly string[], cells: readonly (readonly string[])[]): readonly string[] => {
+  if (cells.length === 0) return []
+  const rows = [columns, ...cells]
+  const widths = columns.map((_, at) => rows.reduce((width, row) => Math.max(width, row[at]!.length), 0))
   return rows.map((row) =>
     row
       .map((cell, at) => cell.padEnd(widths[at]!))
@@ -35,12 +71,12 @@ export const snapshotLines = (snapshots: readonly StoredSnapshot[]): readonly st
 }
 
 /** Sums up a listing: "5 snapshots on 2 of 3 hosts, the newest is 3 h 2 min old". */
-export const listingLine = ({ snapshots, startedAt }: Outcome): string => {
+export const listingLine = ({ snapshots, startedAt, oldData = [] }: Outcome): string => {
   if (snapshots === undefined) return 'no host was read'
   const { found, hostsRead, hosts } = snapshots
   const read = `${hostsRead < hosts ? `only ${hostsRead} of ` : ''}${count(hosts, 'host')} read`
   const age = found[0] ? `, the newest is ${formatAge(ageAt(found[0], startedAt))} old` : ''
-  return `${read}, ${count(found.length, 'snapshot')} found${age}`
+  return `${read}, ${count(found.length, 'snapshot')} found${age}${oldData.length > 0 ? `; ${count(oldData.length, 'folder')} of old data` : ''}`
 }
 
 /** Describes the snapshot of a restore. `now` is ISO 8601. */
@@ -49,9 +85,11 @@ export const describeChosen = (snapshot: ChosenSnapshot, now: string): readonly 
   const version = snapshot.release || snapshot.minor
   return [
     `${path} on ${member || 'the runner'}: ${inMebibytes(size)}${version && `, etcd ${version}`}, SHA-256 ${sha256}`,
-    time === ''
-      ? 'Its name does not show when it was taken, or from which cluster'
-      : `Taken from cluster ${clusterId} at ${time}, ${formatAge(ageAt(snapshot, now))} ago`,
+    snapshot.isOldData
+      ? `Data of ${clusterNamed(clusterId)} at revision ${snapshot.revision}, set aside at ${time}, ${formatAge(ageAt(snapshot, now))} ago`
+      : time === ''
+        ? 'Its name does not show when it was taken, or from which cluster'
+        : `Taken from cluster ${clusterId} at ${time}, ${formatAge(ageAt(snapshot, now))} ago`,
   ]
 }
 
@@ -70,6 +108,15 @@ export const listingSection = ({ operation, snapshots }: Outcome): readonly Piec
   if (!snapshots?.found.length) return []
   const pieces = [table(COLUMNS, snapshots.found.map(snapshotRow))]
   return operation === 'snapshots' ? pieces : [{ title: '<b>Snapshots</b>', pieces }]
+}
+
+/** Renders the data that was set aside, and how to undo the run or to delete that data. */
+export const oldDataSection = (outcome: Outcome): readonly Piece[] => {
+  const advice = aboutOldData(outcome).trim()
+  return [
+    ...(outcome.oldData?.length ? [table(OLD_DATA_COLUMNS, outcome.oldData.map(oldDataRow))] : []),
+    ...(advice === '' || outcome.failure ? [] : [list([advice])]),
+  ]
 }
 
 /** The page shows this many prefixes. The report has all of them. */

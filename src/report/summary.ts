@@ -4,7 +4,7 @@ import { failureHead, failureItems, type ReportedFailure } from '../failure.js'
 import { formatDuration } from '../time/format.js'
 import { codeBlock, escapeMarkdown, list, block, layOut, type Piece, table } from './markdown.js'
 import type { Outcome } from './outcome.js'
-import { listingSection, restoreSection } from './snapshots.js'
+import { listingSection, oldDataSection, restoreSection } from './snapshots.js'
 import { mergeSentences } from './steps.js'
 import { checksSection } from './summary/checks.js'
 import { heading, totalMs } from './summary/heading.js'
@@ -29,6 +29,7 @@ export const renderSummary = (outcome: Outcome, maxBytes = MAX_BYTES): string =>
       ...listSection('Warnings', mergeSentences(outcome.warnings)),
       ...listSection('Notes', outcome.verdict?.notes),
       ...listingSection(outcome),
+      ...oldDataSection(outcome),
       ...exposureSection(outcome),
       ...commitLatencySection(outcome),
       ...checksSection(outcome),

@@ -18,7 +18,9 @@ import {
 } from '../plan/destroy.js'
 import { chooseCluster } from '../plan/places.js'
 import type { HostSession } from '../ssh/port.js'
+import { fileTimestamp } from '../time/format.js'
 import { createApplyContext } from './context.js'
+import { findOldData } from './old-data.js'
 import { refusal } from './places.js'
 import { type Run, runFor } from './run.js'
 import { withLocks, withSessions } from './sessions.js'
@@ -121,4 +123,9 @@ const planAndDestroy = async (
     unit: unused,
   }))
   await carryOut(plan.stages, { ...createApplyContext(run, plan, step), hosts })
+  if (desired.destroy?.removeData) {
+    const left = await findOldData(run, opened.sessions)
+    run.progress.oldData = left.found.filter(({ isShared }) => !isShared)
+  } else if (found.some(({ data }) => data.length > 0))
+    run.progress.wayBack = { name: `member.removed-${plan.clusterId}-${fileTimestamp(run.startedAt)}` }
 }

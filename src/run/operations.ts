@@ -13,6 +13,7 @@ import { decide, deploy, plan } from './deploy.js'
 import { destroy } from './destroy.js'
 import { health } from './health.js'
 import { lookAtHosts } from './look.js'
+import { findOldData } from './old-data.js'
 import { restore } from './restore.js'
 import { restoreKeys } from './restore-keys.js'
 import { type Run, runFor } from './run.js'
@@ -20,18 +21,22 @@ import { withHosts } from './sessions.js'
 import { snapshots, snapshotsForPlan } from './snapshots.js'
 
 /** Looks at the reachable members and plans which one provides the snapshot. Throws Failure if none can. */
-const decideBackup = async (run: Run, sessions: readonly HostSession[]) => {
+const decideBackup = async (asked: Run, run: Run, sessions: readonly HostSession[]) => {
   const { members, snapshot, ...desired } = run.inputs.desired
   const reached = members.filter(({ name }) => sessions.some(({ member }) => member === name))
   // The input `snapshot` only applies to changes. A backup always takes one.
   const always = { ...snapshot, when: 'always' } as const
   const seen = await lookAtHosts(runFor(run, { ...desired, members: reached, snapshot: always }), sessions)
+  // The directories of the inputs may be those from which the data has moved.
+  const layout = { ...asked.inputs.desired.layout, serviceName: desired.layout.serviceName }
+  const searching = runFor(run, { ...run.inputs.desired, layout })
   return run.part('Plan', async () => {
-    const [compared, listing] = await Promise.all([
+    const [compared, listing, oldData] = await Promise.all([
       withSourceCompared(run, sessions, seen),
       snapshotsForPlan(run, sessions),
+      desired.removeOldDataMs === undefined ? undefined : findOldData(searching, sessions),
     ])
-    const observed = { ...compared, snapshots: listing }
+    const observed = { ...compared, snapshots: listing, ...(oldData && { oldData }) }
     return { observed, ...decide(run, observed) }
   })
 }
@@ -78,12 +83,12 @@ const withSourceCompared = async (
 
 /** Shows where `backup` would take its snapshot, and changes nothing. Throws Failure if it could not. */
 export const planBackup = (asked: Run): Promise<void> =>
-  withHosts(asked, async (run, sessions) => void (await decideBackup(run, sessions)))
+  withHosts(asked, async (run, sessions) => void (await decideBackup(asked, run, sessions)))
 
 /** Takes a snapshot of a healthy member, verifies it and keeps it on that host. Throws Failure. */
 export const backup = (asked: Run): Promise<void> =>
   withHosts(asked, async (run, sessions, cleanupSessions) => {
-    const { observed, plan } = await decideBackup(run, sessions)
+    const { observed, plan } = await decideBackup(asked, run, sessions)
     const verify = (): Promise<never> => Promise.reject(new Error('a backup ends without a verdict'))
     const hosts = { observed, sessions, cleanupSessions, undone: [], untouched: stateBefore(), verify }
     await carryOut(plan.stages, createApplyContext(run, plan, hosts))

@@ -35,7 +35,7 @@ export const restoreKeys = async (asked: Run): Promise<void> => {
     const observed = await lookAtHosts(runFor(run, { ...desired, members }), sessions)
     const refusal = refusalOfWrites(desired, observed)
     if (refusal) await showPlan(run, observed, refusal)
-    const source = await choose(sessions, { clusterId: observed.cluster?.clusterId ?? '' })
+    const source = await choose(sessions, { placed: run, clusterId: observed.cluster?.clusterId ?? '' })
     const look = { run, sessions, cleanupSessions, observed }
     const place = chooseWorkplace(look, source.snapshot)
     await withOpenSnapshot(run, place, source, (scratch) =>
@@ -69,7 +69,8 @@ const withOpenSnapshot = (
     run.ci.info(`${session.member}: opening the snapshot in a temporary etcd`)
     return withScratchMember(run, session, { path, programs: 'installed', skipHash: !snapshot.hasHash }, work)
   }
-  if (snapshot.member === session.member) return open(snapshot.path)
+  // The user of etcd controls the path to old data, so that is copied first.
+  if (snapshot.member === session.member && !snapshot.isOldData) return open(snapshot.path)
   return withScratchFolder(session, async (folder) => {
     const path = `${folder}/snapshot.db`
     await run.part('Send the snapshot', () => source.deliver([{ session, path }]))

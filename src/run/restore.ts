@@ -200,6 +200,7 @@ const sourceContext = (scene: Scene): SourceContext => {
     ...hosts.flatMap(etcdsOn).flatMap((etcd) => etcd.addresses),
   ]
   return {
+    placed: runFor(scene.run, scene.desired),
     clusterId: oldClusterId(scene),
     destroyedId: destroyedOn(hosts)?.clusterId,
     own: { peerUrls: members.map(({ peerUrl }) => peerUrl), addresses },
@@ -347,6 +348,9 @@ const closedCredentials = async (
   return () => [ca.certificatePem, pair.certificatePem, pair.privateKeyPem()]
 }
 
+/** A host without data has no member ID for its suffix, and nothing to set aside. */
+const isOfMember = (suffix: string): boolean => !suffix.startsWith('removed-unknown-')
+
 /** Carries out the stages. A failure before the commit puts the old cluster back. Throws Failure. */
 const carryOutRestore = async (
   scene: Scene,
@@ -381,6 +385,8 @@ const carryOutRestore = async (
     throw await putBack(context, error)
   })
   keepResult(run, work.record)
+  const suffix = observed.hosts.map(({ member }) => work.formerState(member).suffix).find(isOfMember)
+  if (suffix) run.progress.wayBack = { name: `member.${suffix}`, confirm: expectClusterId }
   await carryOut(plan.stages.slice(reversible.length), context).catch((error: unknown) => {
     throw withProgress(error, run)
   })

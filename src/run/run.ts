@@ -37,6 +37,8 @@ export interface Progress {
   writeGap: WriteGap | undefined
   snapshot: SnapshotTaken | undefined
   snapshots?: Outcome['snapshots']
+  oldData?: Outcome['oldData']
+  wayBack?: Outcome['wayBack']
   restored?: Outcome['restored']
   downtimeMs?: number
   /** The members' status before anything was changed. */
@@ -184,6 +186,8 @@ export const outcomeOf = ({
   writeGap: run?.progress.writeGap,
   snapshot: run?.progress.snapshot,
   snapshots: run?.progress.snapshots,
+  oldData: run?.progress.oldData,
+  wayBack: run?.progress.wayBack,
   restored: run?.progress.restored,
   downtimeMs: run?.progress.downtimeMs,
   destroy: run?.inputs.desired.destroy,

@@ -1,6 +1,8 @@
 /** Turns `restore-from` into one verified snapshot that can be copied to any host. */
 import { withState } from '../apply/context.js'
 import { snapshotSource } from '../apply/snapshot-source.js'
+import { oldFolderIn } from '../cluster/old-data.js'
+import { folderOf } from '../cluster/places.js'
 import {
   ageAt,
   type ChosenSnapshot,
@@ -17,11 +19,14 @@ import type { HostSession } from '../ssh/port.js'
 import { formatAge } from '../time/format.js'
 import type { Run } from './run.js'
 import { filesOn } from './snapshots.js'
+import { findByPath, findInOldData, namedHost } from './source-on-host.js'
 
 export type { SnapshotSource }
 
 /** The facts from the hosts that decide which snapshot is meant. */
 export interface SourceContext {
+  /** The run with the names that the members have in the sessions, if those are not the inputs'. */
+  readonly placed?: Run
   /** The cluster that is on the hosts now; empty if there is none. */
   readonly clusterId: string
   /** The cluster that was destroyed on the hosts; absent if none was. */
@@ -29,7 +34,7 @@ export interface SourceContext {
   /** The peer URLs of the members, and all known addresses of their hosts; only for a whole restore. */
   readonly own?: Parameters<typeof refuseNeighbour>[2]
   /** The snapshot that an earlier run of the same restore chose. */
-  readonly pinned?: Pick<ChosenSnapshot, 'name' | 'sha256'> | undefined
+  readonly pinned?: Pick<ChosenSnapshot, 'name' | 'sha256' | 'member' | 'path'> | undefined
 }
 
 /** Chooses and verifies the snapshot, and changes nothing. Throws Failure. */
@@ -86,6 +91,29 @@ const sourceOnHosts = async (
   return snapshotSource(snapshot, () => readStoredSnapshot(holder, snapshot), run.live, holder)
 }
 
+/** Opens old data, or a file by its path. `member` is the only host to look at, if it is given. */
+const sourceElsewhere = async (
+  run: Run,
+  asked: RestoreAsked,
+  sessions: readonly HostSession[],
+  { path, member }: { readonly path: string; readonly member?: string | undefined },
+): Promise<SnapshotSource> => {
+  const only = member === undefined ? undefined : namedHost(run, sessions, member)
+  const folder = oldFolderIn(path)
+  const { holder, facts, found } = await (folder === ''
+    ? findByPath(only ? [only] : sessions, path)
+    : findInOldData(run, sessions, { folder, member: only?.member }))
+  // Old data never had a digest, and never left its disk. Its member would have started from this very file.
+  const allowUnhashed = asked.allowUnhashed || folder !== ''
+  const snapshot = {
+    ...accept({ ...found, release: '', sha256: '' }, facts, { ...asked, allowUnhashed }),
+    ...found,
+  }
+  const isPruned = folderOf(snapshot.path) === run.inputs.desired.snapshot.dir
+  const read = () => readStoredSnapshot(holder, snapshot)
+  return snapshotSource(snapshot, read, run.live, isPruned ? holder : undefined)
+}
+
 /** Opens a source as a part of the run, and reports its snapshot. `state` completes a failure. */
 const openSource = (run: Run, state: string, open: () => Promise<SnapshotSource>): Promise<SnapshotSource> =>
   run.part('Check the snapshot', async () => {
@@ -103,7 +131,11 @@ const pointOut = ({ ci }: Run, { from }: RestoreAsked, snapshot: ChosenSnapshot,
   const { name } = snapshot
   if (from.kind === 'time')
     ci.notice(`${name} was taken ${formatAge(ageAt(snapshot, from.time))} before ${from.time}`)
-  if (!snapshot.hasHash) ci.warning(`${name} has no digest, so damage in it could go unnoticed`)
+  if (snapshot.isOldData)
+    ci.warning(
+      `${name} is no snapshot: it has no digest, and if etcd was killed, it may lack the last writes`,
+    )
+  else if (!snapshot.hasHash) ci.warning(`${name} has no digest, so damage in it could go unnoticed`)
   if (clusterId !== '' && snapshot.clusterId !== '' && snapshot.clusterId !== clusterId)
     ci.warning(`${name} is from cluster ${snapshot.clusterId}, not from cluster ${clusterId}`)
 }
@@ -128,16 +160,22 @@ export const prepareSource = async (run: Run): Promise<ChooseSource> => {
   }
   return (sessions, context) =>
     openSource(run, 'nothing was changed on any host', async () => {
-      const { pinned, destroyedId } = context
+      const { placed = run, pinned, destroyedId } = context
       const clusterId = clusterMeant(context)
-      const wanted = pinned ? ({ kind: 'name', name: pinned.name } as const) : from
-      const source = await sourceOnHosts(
-        run,
-        asked,
-        sessions,
-        { from: wanted, clusterId, destroyedId, dir: policy.dir },
-        context,
-      )
+      const open = (): Promise<SnapshotSource> => {
+        if (from.kind === 'path') return sourceElsewhere(placed, asked, sessions, pinned ?? from)
+        if (from.kind === 'name' && oldFolderIn(from.name) !== '')
+          return sourceElsewhere(placed, asked, sessions, pinned ?? { path: from.name })
+        const wanted = pinned ? ({ kind: 'name', name: pinned.name } as const) : from
+        return sourceOnHosts(
+          run,
+          asked,
+          sessions,
+          { from: wanted, clusterId, destroyedId, dir: policy.dir },
+          context,
+        )
+      }
+      const source = await open()
       if (pinned && pinned.sha256 !== source.snapshot.sha256) {
         const why = 'it has changed since an earlier run of this restore used it'
         throw unusableFile(source.snapshot.path, { why, next: ANOTHER_COPY })

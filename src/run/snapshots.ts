@@ -4,9 +4,10 @@ import { ageAt, type SnapshotListing, type StoredSnapshot } from '../cluster/sna
 import { errorSentence } from '../failure.js'
 import { listSnapshots } from '../host/stored-snapshots.js'
 import { newestFirst, requireRecentSnapshot, storedSnapshot } from '../plan/choose-snapshot.js'
-import { snapshotLines } from '../report/snapshots.js'
+import { oldDataLines, snapshotLines } from '../report/snapshots.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatAge } from '../time/format.js'
+import { findOldData } from './old-data.js'
 import type { Run } from './run.js'
 import { withReachable } from './sessions.js'
 
@@ -44,11 +45,14 @@ const collectSnapshots = async (
   return found
 }
 
-/** Lists the snapshots on all hosts that can be reached, and changes nothing. */
+/** Lists the snapshots and the old data on all hosts that can be reached, and changes nothing. */
 export const snapshots = (run: Run): Promise<void> =>
   withReachable(run, async (sessions) => {
     const found = await run.part('List the snapshots', () => collectSnapshots(run, sessions))
     for (const line of snapshotLines(found)) run.ci.info(line)
+    const { found: oldData } = await run.part('List the old data', () => findOldData(run, sessions))
+    run.progress.oldData = oldData
+    for (const line of oldDataLines(oldData)) run.ci.info(line)
   })
 
 /** Throws Failure if the cluster of the health verdict has no snapshot within `max-snapshot-age`. */

@@ -1,5 +1,7 @@
+import { parseOldFolders } from '../../../src/host/old-data.js'
 import { parseListedSnapshots } from '../../../src/host/stored-snapshots.js'
-import { ageIdentitiesIn, parseRestoreFrom } from '../../../src/inputs/restore.js'
+import { parseRestoreFrom } from '../../../src/inputs/restore-from.js'
+import { ageIdentitiesIn } from '../../../src/inputs/restore.js'
 import { newestFirst, storedSnapshot } from '../../../src/plan/choose-snapshot.js'
 import type { Parser } from '../parser.js'
 
@@ -15,9 +17,22 @@ export const SNAPSHOTS: readonly Parser[] = [
     ],
   },
   {
+    name: 'parseOldFolders',
+    files: ['host/old-data.ts'],
+    read: parseOldFolders,
+    samples: ['folder\tL2EvYg==\t12\tshared\nlog\tAAAA\n4096\tAAAA\nlast\t00000000000000025f\n'],
+  },
+  {
     name: 'parseRestoreFrom, ageIdentitiesIn',
-    files: ['inputs/restore.ts'],
+    files: ['inputs/restore.ts', 'inputs/restore-from.ts'],
     read: (text) => [parseRestoreFrom(text, '/b', () => false), ageIdentitiesIn(text)],
-    samples: ['latest', '2026-12-24 03:00:10.5 +08:00', `/b/${NAME}`, '# created\nAGE-SECRET-KEY-1QQQQ'],
+    samples: [
+      'latest',
+      'Thu Dec 24 03:00:00 AM UTC 2026',
+      'a:/b/c.db',
+      '2026-12-24 03:00:10.5 +08:00',
+      `/b/${NAME}`,
+      '# created\nAGE-SECRET-KEY-1QQQQ',
+    ],
   },
 ]

@@ -2,14 +2,13 @@
 # its last 32 bytes in hex, the SHA-256 without them, and that of the whole file. Its bucket pages follow.
 # Argument: the file.
 
-. lib/private-way.sh
+. lib/stored-file.sh
 . lib/sha256.sh
 . lib/database-pages.sh
 
-file=$1
-guard "${file%/*}"
-if [ ! -f "$file" ] || [ -L "$file" ]; then echo "$file is not there" >&2; exit 21; fi
-stat -c %s -- "$file" || exit 23
+open_stored "$1"
+file=$stored
+stat -L -c %s -- "$file" || exit 23
 head -c 512 -- "$file" | base64 -w0
 echo
 tail -c 32 -- "$file" | od -An -v -tx1 | tr -d ' \n'

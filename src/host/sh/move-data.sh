@@ -32,6 +32,8 @@ step=0
 while [ $# -ge 2 ]; do
   step=$((step + 1))
   on_folder check "$1" "$2" || exit 22
+  # Old data stays at these places, which the unit will no longer name (list-old-data.sh).
+  printf '%s\n' "$1" "$2" >>"$state/data-folders" || exit 1
   { printf '%s\n' "$1" "$2" >"$previous/.move" && sync -- "$previous/.move" &&
     mv -T -- "$previous/.move" "$previous/move-$step" && sync -- "$previous"; } || exit 1
   on_folder there "$1" "$2" || exit 22

@@ -1,7 +1,6 @@
 # Prints a file, byte for byte. Argument: its path.
 
-. lib/private-way.sh
+. lib/stored-file.sh
 
-guard "${1%/*}/"
-[ -f "$1" ] || { echo "$1 is not there" >&2; exit 21; }
-exec cat -- "$1"
+open_stored "$1"
+exec cat -- "$stored"

@@ -2,13 +2,14 @@
 # Exits with 21 if space is short, and with 22 if the digest differs.
 # Arguments: path, size, SHA-256, and the file on this host to copy. Without that file, stdin is read.
 
-. lib/private-way.sh
+. lib/stored-file.sh
 . lib/sha256.sh
 
-path=$1 size=$2 sum=$3 from=$4
-guard "${path%/*}" ${from:+"${from%/*}"}
+path=$1 size=$2 sum=$3 from=$4 stored=-
+guard "${path%/*}"
 has_digest() { found=$(sha256 <"$1") && [ "${found%% *}" = "$sum" ]; }
 if [ -f "$path" ] && [ ! -L "$path" ] && has_digest "$path"; then exit 0; fi
+[ -z "$from" ] || open_stored "$from"
 rm -f -- "$path".part-* || exit 23
 free=$(df -P -k -- "${path%/*}" | awk 'NR == 2 { printf "%.0f", $4 * 1024 }')
 [ -n "$free" ] || exit 23
@@ -17,6 +18,6 @@ part=$path.part-$$
 trap 'rm -f -- "$part"' EXIT
 trap 'exit 23' HUP INT TERM PIPE
 umask 077
-cat -- "${from:--}" >"$part" || exit 23
+cat -- "$stored" >"$part" || exit 23
 has_digest "$part" || exit 22
 mv -T -- "$part" "$path" || exit 23

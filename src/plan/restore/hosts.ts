@@ -17,6 +17,7 @@ import { checkHost } from '../checks.js'
 import { differencesOf } from '../differences.js'
 import { settingsCheck } from '../environment.js'
 import { dormantEvidence, evidenceOf, hasSpentUnit, hostOf } from '../evidence.js'
+import { oldDataAdvice } from '../old-data-advice.js'
 import { othersBeforeBootstrap } from '../other-etcds.js'
 import { otherServiceFindings } from '../other-services.js'
 import { aboutInput, aboutMembers, type Aspect, type Finding } from '../plan.js'
@@ -33,11 +34,18 @@ export const canBump = (version: string): boolean =>
   !isDowngrade([BUMPS_SINCE[minorOf(version)] ?? ''], version)
 
 /** Returns the release of the restored members: `version`, else the hosts' newest, else the snapshot's. */
-export const restoreVersion = (scene: RestoreScene, { release, minor }: ChosenSnapshot): string => {
+export const restoreVersion = (scene: RestoreScene, snapshot: ChosenSnapshot): string => {
   const { desired, observed } = scene
+  const { release, minor, isOldData } = snapshot
+  // A destroy removes the unit, but leaves the release on which the old data ran.
+  const hasRun = (version: string): boolean =>
+    isOldData === true && minorOf(version) === minor && canBump(version)
   const installed = desired.members
     .map((member) => hostOf(observed, member))
-    .flatMap(({ service, binaries }) => (service.unit && binaries.etcd?.version) || [])
+    .flatMap(({ service, binaries }) => {
+      const version = binaries.etcd?.version
+      return version && (service.unit !== undefined || hasRun(version)) ? version : []
+    })
   return (
     desired.release.version ||
     begunRestore(scene)?.version ||
@@ -379,7 +387,8 @@ const spaceFindings = (
   member: Member,
   { size }: ChosenSnapshot,
 ): readonly HostFinding[] => {
-  const [layout, { dataDir, walDir, stateDir }] = [layoutOf(desired, member), hostOf(observed, member)]
+  const [layout, host] = [layoutOf(desired, member), hostOf(observed, member)]
+  const { dataDir, walDir, stateDir } = host
   const left = sites.find((site) => site.member === member.name)?.leftBytes ?? 0
   const copy = dataDir.mount?.device === stateDir?.mount?.device ? size : 0
   // The old member needs space for its own WAL until it stops.
@@ -392,7 +401,7 @@ const spaceFindings = (
       free < need,
       'no-space',
       `${path} has ${inMebibytes(free)} free, and ${inMebibytes(need)} are needed for the new data beside the old`,
-      'free up space there',
+      `free up space there${oldDataAdvice(host, layout, path === layout.dataDir ? dataDir : walDir)}`,
     ),
   )
 }

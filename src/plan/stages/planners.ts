@@ -10,6 +10,7 @@ import * as bootstrap from './found.js'
 import { writeKeys } from './keys.js'
 import * as members from './members.js'
 import { newPlaces } from './new-places.js'
+import { removeOldData } from './old-data.js'
 import type { StageRecord } from './record.js'
 import * as restore from './restore.js'
 import * as raft from './save-snapshots.js'
@@ -68,7 +69,10 @@ const CONTENTS = {
     { stages: [change.verify, bootstrap.confirm] },
   ],
   health: [],
-  backup: [{ title: () => 'Take a snapshot', stages: [change.snapshot] }],
+  backup: [
+    { title: () => 'Take a snapshot', stages: [change.snapshot] },
+    { title: () => 'Remove old data', stages: [removeOldData] },
+  ],
   defrag: [
     { title: () => 'Compact the history', stages: [defrag.compact] },
     { title: (n) => `Defragment ${count(n, 'member')}`, stages: [defrag.defragment] },

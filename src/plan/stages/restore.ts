@@ -72,7 +72,10 @@ export const setAside: StageRecord<'restore-set-aside'> = {
   description: 'Renames the old data and reads its revision. Builds the new data again if that is too high.',
   words: { mark: '~', action: 'set old data aside on', noun: 'host' },
   writes: true,
-  plan: forEach('stopping', 'if there is any, it is renamed to member.removed-..., and never deleted'),
+  plan: forEach(
+    'stopping',
+    'if there is any, it is renamed to member.removed-..., from which a restore can bring it back',
+  ),
 }
 
 export const prove: StageRecord<'restore-prove'> = {

@@ -1,0 +1,75 @@
+import { chmodSync, existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { removeOldFolder } from '../../src/host/old-data.js'
+import { findFile, inspectSnapshot } from '../../src/host/stored-snapshots.js'
+import { oldDataOn } from '../../src/observe/old-data.js'
+import { localSession, SHELLS } from './local-session.js'
+import { ownFolder } from './own-folder.js'
+
+const OLD = 'member.removed-a1-20261201T030000Z'
+const LINK = 'member.removed-a2-20261201T030000Z'
+const MOVED = 'member.moved-20261202T030000Z'
+
+describe.each(SHELLS)('under $name', ({ argv }) => {
+  const session = localSession(argv)
+  let root: string
+  const put = (path: string, text = 'text'): void => {
+    mkdirSync(dirname(`${root}/${path}`), { recursive: true, mode: 0o755 })
+    writeFileSync(`${root}/${path}`, text)
+  }
+  beforeEach(() => {
+    root = ownFolder('old-')
+    for (const folder of ['data/member', `data/${OLD}`, 'data/member.removed-1', `former/${MOVED}`, 'other'])
+      put(`${folder}/snap/db`)
+    // Like a directory of etcd's user, it is not private.
+    chmodSync(`${root}/data`, 0o770)
+    symlinkSync(`${root}/other`, `${root}/data/${LINK}`)
+  })
+  afterEach(() => rmSync(root, { recursive: true }))
+  const remove = (name: string) =>
+    removeOldFolder(session, { serviceName: 'etcd', path: `${root}/data/${name}` }, `${root}/state`)
+
+  it('lists what this action has named, also where data has moved from, but no link', async () => {
+    for (const service of ['etcd', 'events']) put(`state/${service}/data-folders`, `${root}/former/member\n`)
+    const where = { serviceName: 'etcd', folders: [`${root}/data/member`] }
+    const found = await oldDataOn(session, where, `${root}/state`)
+    expect(found.map(({ name, time, revision, isShared }) => [name, time, revision, isShared])).toEqual([
+      [OLD, '2026-12-01T03:00:00Z', '', undefined],
+      [MOVED, '2026-12-02T03:00:00Z', '', true],
+    ])
+  })
+
+  it('law 5: deletes only a folder that was set aside, and none during a restore or a move', async () => {
+    for (const name of ['member', 'member.removed-1', LINK]) await expect(remove(name)).rejects.toThrow()
+    for (const sign of ['restore', 'previous/moves']) {
+      put(`state/etcd/${sign}`)
+      await expect(remove(OLD)).rejects.toThrow('unfinished')
+      rmSync(`${root}/state`, { recursive: true })
+    }
+    symlinkSync(`${root}/other`, `${root}/data/${OLD}/link`)
+    await remove(OLD)
+    await remove(OLD)
+    const left = [OLD, 'member', 'member.removed-1', LINK].map((name) =>
+      existsSync(`${root}/data/${name}/snap/db`),
+    )
+    expect(left).toEqual([false, true, true, true])
+  })
+
+  it('reads old data, but through no link', async () => {
+    const read = (name: string) => inspectSnapshot(session, { path: `${root}/data/${name}/snap/db`, size: 4 })
+    expect((await read(OLD)).head.toString()).toBe('text')
+    await expect(read(LINK)).rejects.toThrow('link')
+    rmSync(`${root}/data/${OLD}/snap/db`)
+    symlinkSync(`${root}/other/snap/db`, `${root}/data/${OLD}/snap/db`)
+    await expect(read(OLD)).rejects.toThrow('link')
+  })
+
+  it('finds a file by its path, unless others could exchange it', async () => {
+    symlinkSync('other/snap/db', `${root}/latest`)
+    expect(await findFile(session, `${root}/latest`)).toEqual({ path: `${root}/other/snap/db`, size: 4 })
+    expect(await findFile(session, `${root}/data/missing`)).toBeUndefined()
+    await expect(findFile(session, `${root}/other`)).rejects.toThrow('folder')
+    await expect(findFile(session, `${root}/data/member/snap/db`)).rejects.toThrow('only root')
+  })
+})

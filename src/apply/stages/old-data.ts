@@ -1,0 +1,17 @@
+import { removeOldFolder } from '../../host/old-data.js'
+import type { OldDataRemoval } from '../../plan/stages/old-data.js'
+import { type ApplyContext, type HostContext, onAllHosts, withHosts } from '../context.js'
+
+/** Deletes the old data that the plan lists, on all hosts at once. Throws Failure. */
+export const removeOldData = (items: readonly OldDataRemoval[], context: ApplyContext): Promise<void> => {
+  const hosts = withHosts(context, items).map(({ host }) => host)
+  const remove = async (host: HostContext): Promise<void> => {
+    const { member, serviceName, paths } = items[hosts.indexOf(host)]!
+    for (const path of paths) {
+      await removeOldFolder(host.session, { serviceName, path })
+      context.say(`${member}: deleted ${path}`)
+      await context.audit(host, `deleted ${path}, because of remove-old-data`)
+    }
+  }
+  return onAllHosts(hosts, 'the snapshot is taken and verified', remove, context.signal)
+}

@@ -1,0 +1,69 @@
+/**
+ * Data that this action has set aside. It stays beside the folder that it was, with an ending that says why:
+ * `.removed-ID-TIME` (restore, destroy, a removed member), `.kept-ID-TIME` (force-new-cluster) or
+ * `.moved-TIME` (a move to another disk).
+ */
+
+/** A folder on one host. */
+export interface OldData {
+  /** The member whose host has it. */
+  readonly member: string
+  /** The folder's name, by which `restore-from` can ask for it. */
+  readonly name: string
+  readonly path: string
+  /** The start of the run that set it aside, ISO 8601 in UTC. */
+  readonly time: string
+  /** The bytes that it takes on its disk. */
+  readonly size: number
+  /** Lower-case hex; empty if its WAL cannot be read. */
+  readonly clusterId: string
+  /** The newest revision in its database, in decimal; empty if it has only a WAL, or cannot be read. */
+  readonly revision: string
+  /** The last raft entry that its database contains, in decimal; empty like `revision`. */
+  readonly index: string
+  /** Set if another service has used the same directory, so that the data may be that service's. */
+  readonly isShared?: true
+}
+
+/** The old data on all hosts. */
+export interface OldDataListing {
+  /** The newest first. */
+  readonly found: readonly OldData[]
+  /** The service of each member whose old data this run may delete. */
+  readonly services: Readonly<Record<string, string>>
+  /** The members whose hosts could not be read. */
+  readonly unread: readonly string[]
+  /** The time of the listing, ISO 8601 in UTC. */
+  readonly now: string
+}
+
+/** The data that a restore or a destroy has set aside, and what a restore of it needs. */
+export interface WayBack {
+  /** The value for `restore-from`. */
+  readonly name: string
+  /** The value for `confirm`; absent if the hosts have no cluster. */
+  readonly confirm?: string
+}
+
+const ENDING = /\.(?:(?:removed|kept)-[0-9a-z]{1,16}|moved)-(\d{4})(\d\d)(\d\dT\d\d)(\d\d)(\d\dZ)$/
+
+/** Returns when a folder was set aside, by its name or path; empty if this action did not give that name. */
+export const timeSetAside = (name: string): string => {
+  const [, year, month, dayAndHour, minute, second] = ENDING.exec(name) ?? []
+  const time = `${year}-${month}-${dayAndHour}:${minute}:${second}`
+  return year === undefined || Number.isNaN(Date.parse(time)) ? '' : time
+}
+
+/** Returns the path of a folder before it was set aside. */
+export const formerPath = (path: string): string => path.replace(ENDING, '')
+
+const DATABASE = '/snap/db'
+
+/** Returns the path of the database in a member's folder. */
+export const databaseIn = (folder: string): string => `${folder}${DATABASE}`
+
+/** Returns the old data that a name or a path stands for, also that of its database; empty if it is none. */
+export const oldFolderIn = (text: string): string => {
+  const folder = text.endsWith(DATABASE) ? text.slice(0, -DATABASE.length) : text
+  return timeSetAside(folder) === '' ? '' : folder
+}

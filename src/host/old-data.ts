@@ -1,0 +1,69 @@
+/** Lists and deletes the data that was set aside on a host. */
+import { STATE_DIR } from '../cluster/places.js'
+import type { HostSession } from '../ssh/port.js'
+import { fromBase64, linesIn } from './etcdctl.js'
+import { mustSucceed } from './refusal.js'
+import sh from './sh.json'
+
+/** A folder whose WAL and database are still undecoded. */
+export interface OldFolder {
+  readonly path: string
+  readonly size: number
+  readonly isShared: boolean
+  readonly logHead: Buffer
+  readonly pages: readonly string[]
+  /** The first bytes of the last key in each bucket that has pages of its own. */
+  readonly lastKeys: readonly Buffer[]
+}
+
+/** Parses the output of sh/list-old-data.sh. */
+export const parseOldFolders = (stdout: string): readonly OldFolder[] =>
+  `\n${stdout}`
+    .split('\nfolder\t')
+    .slice(1)
+    .map((part) => {
+      const [first = '', ...lines] = linesIn(part)
+      const [path, kibibytes, mark] = first.split('\t')
+      const rows = (name: string) =>
+        lines.flatMap((line) => (line.startsWith(`${name}\t`) ? line.slice(name.length + 1) : []))
+      return {
+        path: fromBase64(path),
+        size: (Number(kibibytes) || 0) * 1024,
+        isShared: mark === 'shared',
+        logHead: Buffer.from(rows('log')[0] ?? '', 'base64'),
+        pages: lines.filter((line) => /^\d/.test(line)),
+        lastKeys: rows('last').map((hex) => Buffer.from(hex, 'hex')),
+      }
+    })
+
+/** Lists what was set aside beside `folders`, and beside those of the service's moves. Throws Failure. */
+export const listOldFolders = async (
+  session: HostSession,
+  { serviceName, folders }: { readonly serviceName: string; readonly folders: readonly string[] },
+  stateDir = STATE_DIR,
+): Promise<readonly OldFolder[]> => {
+  const label = 'list the data that was set aside'
+  const result = await session.run({
+    label,
+    script: sh['list-old-data'],
+    args: [`${stateDir}/${serviceName}`, ...folders],
+    timeoutMs: 300_000,
+    mostBytes: 64 * 1024 * 1024,
+    userData: true,
+  })
+  return parseOldFolders(mustSucceed(session, `cannot ${label}`, result).stdout)
+}
+
+/** Deletes one folder that a service has set aside. Throws Failure. */
+export const removeOldFolder = async (
+  session: HostSession,
+  { serviceName, path }: Readonly<Record<'serviceName' | 'path', string>>,
+  stateDir = STATE_DIR,
+): Promise<void> => {
+  const command = { script: sh['remove-old-data'], args: [`${stateDir}/${serviceName}`, path] }
+  const result = await session.run({ label: 'delete old data', ...command, timeoutMs: 600_000 })
+  mustSucceed(session, `cannot delete ${path}`, result, {
+    21: { why: 'a restore or a change of its member is unfinished', next: 'finish that, then run again' },
+    22: { why: 'it is a link or a mount point', next: 'look at it, and remove it manually' },
+  })
+}

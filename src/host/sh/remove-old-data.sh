@@ -1,0 +1,12 @@
+# Deletes one folder that was set aside, if it still exists. Arguments: the state folder, that folder.
+# Exit codes: 21 a restore or a change is unfinished, 22 it is not a folder that was set aside.
+
+. lib/stored-file.sh
+
+state=$1 old=$2 name=${2##*/}
+guard "$state"
+[ ! -e "$state/restore" ] && [ ! -e "$state/previous" ] || exit 21
+case $name in *.removed-*-*T*Z | *.kept-*-*T*Z | *.moved-*T*Z) ;; *) exit 22 ;; esac
+[ -e "$old" ] || exit 0
+enter_plain "${old%/*}" && [ -d "./$name" ] && [ ! -L "./$name" ] && ! mountpoint -q -- "./$name" || exit 22
+rm -rf --one-file-system -- "./$name" || exit 23

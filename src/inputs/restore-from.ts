@@ -1,0 +1,88 @@
+/** Parses `restore-from`. */
+import { basename, dirname } from 'node:path'
+import { withoutEndingSlashes } from '../cluster/places.js'
+import type { RestoreFrom } from '../cluster/snapshots.js'
+import { formatTimestamp } from '../time/format.js'
+import { bad, badSecret, good, type Parsed } from './table.js'
+
+const TIME_EXAMPLE = '2026-12-24T03:00Z'
+
+/** A date, then optionally a time of day and a zone. The separators of ISO 8601 may be left out. */
+const TIME =
+  /^(\d{4})-?(\d\d)-?(\d\d)(?:[T ](\d\d|\d(?=:)):?(\d\d)(?::?(\d\d)(?:[.,]\d{1,9})?)?(?: ([AP]M))?(?: ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)| ([A-Z]{2,5}))?)?$/i
+
+const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec']
+const WEEKDAY = /^(?:mon|tue|wed|thu|fri|sat|sun),? /i
+const WITH_MONTH_NAME = [
+  /^(?<month>[a-z]{3}) {1,2}(?<day>\d\d?) (?<clock>\d.{3,22}) (?<year>\d{4})$/i,
+  /^(?<day>\d\d?) (?<month>[a-z]{3}) (?<year>\d{4}) (?<clock>\d.{3,22})$/i,
+]
+
+/** Rewrites the times that date(1) and systemd print for `TIME`. Other texts only lose a weekday. */
+const withNumericDate = (given: string): string => {
+  const text = given.replace(WEEKDAY, '')
+  const parts = WITH_MONTH_NAME.map((form) => form.exec(text)?.groups).find(Boolean)
+  const { year, month = '', day = '', clock } = parts ?? {}
+  const number = String(MONTHS.indexOf(month.toLowerCase()) + 1)
+  return year === undefined ? text : `${year}-${number.padStart(2, '0')}-${day.padStart(2, '0')} ${clock}`
+}
+
+/** Times that depend on the moment, the zone or the country of the reader. */
+const VAGUE_TIME =
+  /^(?:now|(?:today|yesterday)(?: .{1,20})?|.{1,20} ago|\d\d?:\d\d(?::\d\d)?(?: ?[a-z]{1,5})?|\d\d?[./]\d\d?[./]\d{2,4}(?: .{1,20})?)$/i
+
+/** Parses a time to UTC. Returns undefined for a text that does not look like one. */
+const parseTime = (text: string): Parsed<RestoreFrom> | undefined => {
+  const [, year, month, day, hour, minute, second = '00', half, zone, zoneName] =
+    TIME.exec(withNumericDate(text)) ?? []
+  if (VAGUE_TIME.test(text))
+    return bad(text, 'is not a full time; give year, month, day, time of day and zone', TIME_EXAMPLE)
+  if (year === undefined) return undefined
+  if (hour === undefined) return bad(text, 'is a date without a time of day and a zone', TIME_EXAMPLE)
+  if (zoneName !== undefined)
+    return bad(
+      text,
+      'has the name of a time zone, which may be ambiguous; give its offset, or UTC',
+      '2026-12-24 04:00 +01:00',
+    )
+  if (zone === undefined) return bad(text, 'has no time zone; add Z for UTC, or an offset', TIME_EXAMPLE)
+  const hours =
+    half === undefined ? hour : String((Number(hour) % 12) + (half.toUpperCase() === 'PM' ? 12 : 0))
+  const local = `${year}-${month}-${day}T${hours.padStart(2, '0')}:${minute}:${second}`
+  const offset = /^[+-]/.test(zone) ? `${zone.slice(0, 3)}:${zone.length > 3 ? zone.slice(-2) : '00'}` : 'Z'
+  const time = new Date(`${local}${offset}`)
+  // Date turns February 30 into a day in March.
+  return Number.isNaN(time.getTime()) || !new Date(`${local}Z`).toISOString().startsWith(local)
+    ? bad(text, 'is not a valid date and time', TIME_EXAMPLE)
+    : good({ kind: 'time', time: formatTimestamp(time) })
+}
+
+/** An absolute path, optionally after the name or the address of a member and a colon. */
+const ON_HOST = /^(?:([\w.:-]{1,253}):)?(\/.{1,4000})$/
+
+/**
+ * Parses `restore-from`. A file on the runner wins over anything with the same name or path on the hosts. A
+ * path in `snapshotDir`, as the output `snapshot` has it, counts as a name.
+ */
+export const parseRestoreFrom = (
+  text: string,
+  snapshotDir: string,
+  isOnRunner: (path: string) => boolean,
+): Parsed<RestoreFrom> => {
+  if (/AGE-SECRET-KEY-/i.test(text)) return badSecret(text, 'is a key; it belongs in snapshot-identity', '')
+  if (/\p{Cc}/u.test(text)) return bad(text, 'has more than one line; name one snapshot', 'latest')
+  if (text.toLowerCase() === 'latest') return good({ kind: 'latest' })
+  if (isOnRunner(text)) return good({ kind: 'file', path: text })
+  // A signed URL is a credential.
+  if (text.includes('://'))
+    return badSecret(text, 'is a URL; download the file in an earlier step, and give its path', 'etcd.db')
+  const time = parseTime(text)
+  if (time) return time
+  const name = dirname(text) === snapshotDir ? basename(text) : text
+  if (/^\w[\w.:+@=-]{0,199}$/.test(name)) return good({ kind: 'name', name })
+  const [, member, path] = ON_HOST.exec(text) ?? []
+  if (path) return good({ kind: 'path', path: withoutEndingSlashes(path), ...(member && { member }) })
+  return text.includes('/')
+    ? bad(text, 'is not a file on the runner; a file on a host needs its absolute path', '/root/etcd.db')
+    : bad(text, 'is not a file on the runner, latest, a time or a name in snapshot-dir', TIME_EXAMPLE)
+}

@@ -1,0 +1,47 @@
+import { formerPath, type OldData, timeSetAside } from '../cluster/old-data.js'
+import { readDatabase } from '../etcd/database.js'
+import { walIdentity } from '../etcd/wal.js'
+import { listOldFolders, type OldFolder } from '../host/old-data.js'
+import type { HostSession } from '../ssh/port.js'
+
+/** Returns the old data of a service on one host. It needs no program of etcd. Throws Failure. */
+export const oldDataOn = async (
+  session: HostSession,
+  ...where: [Parameters<typeof listOldFolders>[1], stateDir?: string]
+): Promise<readonly OldData[]> => {
+  const folders = (await listOldFolders(session, ...where)).filter(({ path }) => timeSetAside(path) !== '')
+  const endingOf = ({ path }: OldFolder): string => path.slice(formerPath(path).length)
+  return folders.map((folder) => {
+    const { path, size, isShared } = folder
+    // With wal-dir, the cluster's ID is in another folder that has the same ending.
+    const logs = [folder, ...folders.filter((other) => endingOf(other) === endingOf(folder))]
+    return {
+      member: session.member,
+      name: path.slice(path.lastIndexOf('/') + 1),
+      path,
+      time: timeSetAside(path),
+      size,
+      clusterId: logs.flatMap(({ logHead }) => walIdentity(logHead)?.clusterId ?? [])[0] ?? '',
+      ...progressOf(folder),
+      ...(isShared && { isShared }),
+    }
+  })
+}
+
+/** The key of a revision is its number in eight bytes, then `_` (etcd server/storage/mvcc/revision.go). */
+const revisionIn = (key: Buffer | undefined): bigint =>
+  key?.[0] === 0 && key.toString('latin1', 8, 9) === '_' ? key.readBigUInt64BE(0) : 1n
+
+/** Reads how far a database had got. A compaction may have removed the rows of its last revisions. */
+const progressOf = ({ pages, lastKeys }: OldFolder): Pick<OldData, 'revision' | 'index'> => {
+  const bucket = readDatabase(pages)
+  const meta = bucket('meta')
+  if (meta === undefined) return { revision: '', index: '' }
+  const inline = [...(bucket('key')?.keys() ?? [])].map((key) => Buffer.from(key, 'latin1'))
+  const revisions = [...lastKeys, ...inline, meta.get('scheduledCompactRev')].map(revisionIn)
+  const index = meta.get('consistent_index')
+  return {
+    revision: String(revisions.reduce((highest, one) => (one > highest ? one : highest))),
+    index: String(index?.length === 8 ? index.readBigUInt64BE(0) : 0n),
+  }
+}

@@ -1,0 +1,33 @@
+import type { Item } from '../stage.js'
+import type { StageRecord } from './record.js'
+
+/** The folders that are deleted on one host. */
+export interface OldDataRemoval extends Item {
+  readonly serviceName: string
+  readonly paths: readonly string[]
+}
+
+declare module '../stage.js' {
+  interface StageItems {
+    readonly 'remove-old-data': OldDataRemoval
+  }
+}
+
+declare module './facts.js' {
+  interface Facts {
+    readonly removals?: readonly OldDataRemoval[]
+  }
+}
+
+export const removeOldData: StageRecord<'remove-old-data'> = {
+  kind: 'remove-old-data',
+  description: 'Deletes data that this action set aside longer ago than `remove-old-data`.',
+  words: {
+    mark: '-',
+    action: 'once the snapshot is verified, remove old data from',
+    noun: 'host',
+    deletions: ({ paths }) => paths.map((path) => ({ path, reason: 'it is older than remove-old-data' })),
+  },
+  writes: true,
+  plan: ({ removals = [] }) => removals,
+}

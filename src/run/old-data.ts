@@ -1,0 +1,61 @@
+/** Finds the data that this action has set aside. It needs only hosts and a login, and no running etcd. */
+import { everyoneIn } from '../cluster/desired.js'
+import { formerPath, type OldDataListing } from '../cluster/old-data.js'
+import { errorSentence } from '../failure.js'
+import { findDestroyed } from '../host/destroy.js'
+import { findEtcds } from '../host/find-etcds.js'
+import { oldDataOn } from '../observe/old-data.js'
+import { withDestroyed } from '../plan/destroy.js'
+import { oldDataPlaces } from '../plan/old-data-places.js'
+import { chooseCluster } from '../plan/places.js'
+import type { HostSession } from '../ssh/port.js'
+import type { Run } from './run.js'
+
+/**
+ * Lists the old data of the cluster that the inputs mean, the newest first. It also looks beside `folders`.
+ * Warns of hosts that cannot be read.
+ */
+export const findOldData = async (
+  { ci, inputs: { desired, givenPlaces }, signal, startedAt }: Run,
+  sessions: readonly HostSession[],
+  folders: readonly string[] = [],
+): Promise<OldDataListing> => {
+  const warn = (error: unknown): never[] => {
+    signal.throwIfAborted()
+    ci.warning(errorSentence(error))
+    return []
+  }
+  const searches = everyoneIn(desired).map(async (member) => {
+    const session = sessions.find((one) => one.member === member.name)
+    if (session === undefined) return []
+    const [present, destroyed] = await Promise.all([findEtcds(session), findDestroyed(session)])
+    return { member, session, etcds: withDestroyed(present, destroyed), all: [...present, ...destroyed] }
+  })
+  const hosts = (await Promise.all(searches.map((search) => search.catch(warn)))).flat()
+  const choice = chooseCluster(hosts, givenPlaces, 'running or stopped')
+  if (choice.kind === 'several')
+    ci.warning(`no old data is listed: ${choice.facts.what}; ${choice.facts.next}`)
+  const listings = hosts.map(async ({ session, etcds, all }, index) => {
+    // A host may have got another address since its member was set up.
+    const isByName = choice.kind === 'none' && (givenPlaces.peerPort ?? givenPlaces.clientPort) === undefined
+    const named = etcds.find(({ serviceName }) => isByName && serviceName === desired.layout.serviceName)
+    const own = choice.kind === 'found' ? choice.etcds[index] : named
+    const { serviceName, foreign, ...places } = oldDataPlaces(desired.layout, own, all)
+    const listed = await oldDataOn(session, { serviceName, folders: [...places.folders, ...folders] })
+    const found = listed.map((one) =>
+      foreign.includes(formerPath(one.path)) ? { ...one, isShared: true as const } : one,
+    )
+    // Only the service whose lock a run holds may lose data.
+    const isLocked = serviceName === (session.places?.serviceName ?? desired.layout.serviceName)
+    return { member: session.member, serviceName, isLocked, found }
+  })
+  const read = (await Promise.all(listings.map((listing) => listing.catch(warn)))).flat()
+  return {
+    found: read.flatMap(({ found }) => found).sort((a, b) => Date.parse(b.time) - Date.parse(a.time)),
+    services: Object.fromEntries(
+      read.filter((one) => one.isLocked).map((one) => [one.member, one.serviceName]),
+    ),
+    unread: desired.members.flatMap(({ name }) => (read.some(({ member }) => member === name) ? [] : name)),
+    now: startedAt.toISOString(),
+  }
+}

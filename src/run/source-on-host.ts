@@ -1,0 +1,72 @@
+/** Finds the sources of a restore that are on a host, but not in `snapshot-dir`: old data, and any file. */
+import { basename } from 'node:path'
+import { everyoneIn } from '../cluster/desired.js'
+import { databaseIn, formerPath } from '../cluster/old-data.js'
+import type { ChosenSnapshot, SnapshotFileFacts } from '../cluster/snapshots.js'
+import { Failure } from '../failure.js'
+import { findFile, inspectSnapshot } from '../host/stored-snapshots.js'
+import { chooseOldData } from '../plan/old-data.js'
+import { unusableFile } from '../runner/snapshot-file.js'
+import type { HostSession } from '../ssh/port.js'
+import { findOldData } from './old-data.js'
+import type { Run } from './run.js'
+
+/** A file that was read to its end. */
+export interface FileOnHost {
+  readonly holder: HostSession
+  readonly facts: SnapshotFileFacts
+  readonly found: Pick<ChosenSnapshot, 'name' | 'member' | 'path' | 'isOldData'> &
+    Partial<Pick<ChosenSnapshot, 'clusterId' | 'revision' | 'time'>>
+}
+
+/** Returns the session of the host that `MEMBER:/path` names, by its member or address. Throws Failure. */
+export const namedHost = ({ inputs }: Run, sessions: readonly HostSession[], given: string): HostSession => {
+  const name = everyoneIn(inputs.desired).find(({ address }) => address === given)?.name ?? given
+  const session = sessions.find(({ member }) => member === name)
+  if (session) return session
+  throw new Failure({
+    what: 'cannot choose a snapshot',
+    why: `restore-from names ${given}, which is none of the hosts that were reached`,
+    next: `name one of ${sessions.map(({ member }) => member).join(', ')}`,
+  })
+}
+
+/** Finds data that was set aside by its name or path, and says which copy it takes. Throws Failure. */
+export const findInOldData = async (
+  run: Run,
+  sessions: readonly HostSession[],
+  wanted: Parameters<typeof chooseOldData>[1],
+): Promise<FileOnHost> => {
+  const beside = wanted.folder.startsWith('/') ? [formerPath(wanted.folder)] : []
+  const { chosen, others } = chooseOldData((await findOldData(run, sessions, beside)).found, wanted)
+  const { name, member, clusterId, revision, time, size } = chosen
+  for (const other of others)
+    run.ci.info(`${other.member}:${other.path} has revision ${other.revision}, and got no further`)
+  const holder = sessions.find((session) => session.member === member)!
+  const path = databaseIn(chosen.path)
+  const found = { name, member, path, clusterId, revision, time, isOldData: true } as const
+  return { holder, facts: await inspectSnapshot(holder, { path, size }), found }
+}
+
+/** Finds a file by its absolute path. If several hosts have one, they must be equal. Throws Failure. */
+export const findByPath = async (sessions: readonly HostSession[], path: string): Promise<FileOnHost> => {
+  const reads = sessions.map(async (holder) => {
+    const file = await findFile(holder, path)
+    if (file === undefined) return []
+    const found = { name: basename(path), member: holder.member, path: file.path }
+    return { holder, facts: await inspectSnapshot(holder, file), found }
+  })
+  const copies = (await Promise.all(reads)).flat()
+  const [first] = copies
+  if (first === undefined) {
+    const why = `there is no such file on the runner, nor on ${sessions.map(({ member }) => member).join(', ')}`
+    throw unusableFile(path, { why, next: 'check the path, and the step that should have written the file' })
+  }
+  if (copies.every(({ facts }) => facts.sha256 === first.facts.sha256)) return first
+  throw unusableFile(path, {
+    why: `${copies.length} hosts have a file there, and these differ`,
+    next: `say which one is meant, as in restore-from: ${first.holder.member}:${path}`,
+  }).withFacts({
+    each: copies.map(({ holder, facts }) => `${holder.member}: ${facts.size} bytes, SHA-256 ${facts.sha256}`),
+  })
+}
