@@ -21,7 +21,11 @@ let members: readonly number[]
 
 const addressOf = (host: number): string => cluster.lab.hosts[host - 1]!.address
 const go = async (inputs: Texts): Promise<RunResult> => {
-  const result = await cluster.go('', { hosts: members.map(addressOf).join('\n'), ...inputs })
+  const digests = Object.entries(cluster.lab.mirror.archives).map(
+    ([release, { sha256 }]) => `${release} ${sha256}`,
+  )
+  const always = { hosts: members.map(addressOf).join('\n'), 'archive-sha256': digests.join('\n') }
+  const result = await cluster.go('', { ...always, ...inputs })
   expect(result.exitCode, shownLog(result)).toBe(0)
   return result
 }
@@ -88,7 +92,7 @@ describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () 
     const hosts = [...members.map(addressOf), `${addressOf(3)} leave`].join('\n')
     await change('replaced member', { hosts })
     await change('renewal', { 'certificate-days': '365', 'renew-before': '90d' })
-    await change('defragmentation', { operation: 'defrag', 'defrag-threshold': '0%' })
+    await change('defragmentation', { operation: 'defrag', 'defrag-threshold': '0% 0MiB' })
   })
 
   test('keeps its primary through a restore from before a switchover, done as the plan advises', async () => {
