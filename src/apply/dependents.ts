@@ -1,53 +1,67 @@
+/** Sees that the units which were stopped or restarted with etcd run again. Asks no host that has none. */
 import { layoutOf } from '../cluster/desired.js'
+import type { Engine } from '../engine/engine.js'
+import { DEPENDENTS_DOWN } from '../engine/turns.js'
 import { Failure } from '../failure.js'
 import { forgetDependents, resumeDependents } from '../host/dependents.js'
 import { listUnits, startedIn, stoppedForGood } from '../plan/dependents.js'
 import type { Stage } from '../plan/stage.js'
+import type { HostSession } from '../ssh/port.js'
 import type { ApplyContext } from './context.js'
 
-/**
- * Sees that the units which these stages have stopped or restarted with etcd run again. Asks no host that has
- * none. Throws Failure if one does not.
- */
+interface HostWithUnits {
+  readonly session: HostSession
+  readonly serviceName: string
+  readonly units: readonly string[]
+}
+
+const hostsWithUnits = ({ desired, observed, hosts }: ApplyContext): readonly HostWithUnits[] =>
+  hosts.flatMap(({ member, session }) => {
+    const service = observed.hosts.find((host) => host.member === member.name)?.service
+    const units = [...new Set([...(service?.dependents ?? []), ...(service?.notedDependents ?? [])])]
+    return units.length > 0 ? { session, serviceName: layoutOf(desired, member).serviceName, units } : []
+  })
+
+const isRunning = (state: string): boolean => state === 'active' || state === 'reloading'
+
+/** Starts a host's units and waits for them. Returns a clause for each that does not run. Throws Failure. */
+const resume = async (
+  { desired, say }: ApplyContext,
+  { session, serviceName, units }: HostWithUnits,
+): Promise<readonly string[]> => {
+  const states = await resumeDependents(session, serviceName, { units, timeoutMs: desired.health.timeoutMs })
+  const running = states.filter(({ state }) => isRunning(state)).map(({ unit }) => unit)
+  if (running.length > 0) say(`${session.member}: running again: ${listUnits(running)}`)
+  return states.flatMap(({ unit, state }) => (isRunning(state) ? [] : `${listUnits([unit])} is ${state}`))
+}
+
+/** Has an engine wait for the units of each member before it stops the next one. */
+export const mindingDependents =
+  <T>(context: ApplyContext, engine: Engine<T>): Engine<T> =>
+  (task, policy, world, ...rest) => {
+    const hosts = hostsWithUnits(context)
+    const dependentsDown = async (member: string): Promise<readonly string[]> => {
+      const host = hosts.find(({ session }) => session.member === member)
+      // After a cancel the host starts them by itself, and no other member is stopped.
+      return host && !context.signal.aborted ? resume(context, host) : []
+    }
+    return engine(task, policy, hosts.length === 0 ? world : { ...world, dependentsDown }, ...rest)
+  }
+
+/** Ends the stages of a step. Throws Failure if a unit that they have stopped with etcd does not run. */
 export const settleDependents = async (stages: readonly Stage[], context: ApplyContext): Promise<void> => {
-  const { desired, observed, say } = context
-  const hostsAmong = (members: readonly string[]) =>
-    context.hosts.flatMap(({ member, session }) => {
-      const service = observed.hosts.find((host) => host.member === member.name)?.service
-      const units = [...new Set([...(service?.dependents ?? []), ...(service?.notedDependents ?? [])])]
-      const { serviceName } = layoutOf(desired, member)
-      return members.includes(member.name) && units.length > 0 ? { session, serviceName, units } : []
-    })
+  const among = (members: readonly string[]) =>
+    hostsWithUnits(context).filter(({ session }) => members.includes(session.member))
   await Promise.all(
-    hostsAmong(stoppedForGood(stages)).map(({ session, serviceName }) =>
-      forgetDependents(session, serviceName),
-    ),
+    among(stoppedForGood(stages)).map(({ session, serviceName }) => forgetDependents(session, serviceName)),
   )
-  const hosts = hostsAmong(startedIn(stages))
+  const hosts = among(startedIn(stages))
   if (hosts.length === 0) return
   await context.part('Check the units that depend on etcd', async () => {
     const down = await Promise.all(
-      hosts.map(async ({ session, serviceName, units }) => {
-        const states = await resumeDependents(session, serviceName, {
-          units,
-          timeoutMs: desired.health.timeoutMs,
-        })
-        const running = states.filter(({ state }) => isRunning(state)).map(({ unit }) => unit)
-        if (running.length > 0) say(`${session.member}: running again: ${listUnits(running)}`)
-        return states
-          .filter(({ state }) => !isRunning(state))
-          .map(({ unit, state }) => `${session.member}: ${listUnits([unit])} is ${state}`)
-      }),
+      hosts.map(async (host) => (await resume(context, host)).map((one) => `${host.session.member}: ${one}`)),
     )
-    if (down.flat().length === 0) return
-    throw new Failure({
-      what: 'units that were stopped with etcd do not run again',
-      state: 'etcd runs on those hosts',
-      next: 'read the journal of each unit there (journalctl -u UNIT) and start it, then run again',
-      each: down.flat(),
-      kinds: ['dependent-unit-down'],
-    })
+    if (down.flat().length > 0)
+      throw new Failure({ ...DEPENDENTS_DOWN, state: 'etcd runs on those hosts', each: down.flat() })
   })
 }
-
-const isRunning = (state: string): boolean => state === 'active' || state === 'reloading'

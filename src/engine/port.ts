@@ -150,6 +150,11 @@ export interface RollWorld {
    * its name. Returns undefined if they match or if that is unknown.
    */
   oldMembers?(member: string, version: string, listed: readonly MemberListed[]): Promise<string | undefined>
+  /**
+   * Waits for the units that were stopped with the member's etcd, and returns a clause for each that does not
+   * run again. Absent if no host has such units.
+   */
+  dependentsDown?(member: string): Promise<readonly string[]>
   /** Logs the journal of the member's last start, and returns whether and why that process exited. */
   lastWords(member: string): Promise<LastWords>
   /** Runs the user's hook on the runner and returns whether there is one. Throws if it fails. */

@@ -134,6 +134,7 @@ export interface Stop {
   /** True if `member` was reverted. */
   readonly reverted?: boolean
   readonly next?: string | undefined
+  readonly kinds?: readonly string[]
   readonly cancelled?: boolean
   readonly cause?: unknown
 }
@@ -169,6 +170,7 @@ export const rollFailure = (work: EngineState, stop: Stop): RollFailure => {
       why: why && withoutStop(why),
       state: states.join(', '),
       cause,
+      kinds: stop.kinds,
       member: stop.blames ?? (stop.shown ? undefined : member),
       next: stop.next ?? (cancelled ? JUST_RUN_AGAIN : FIX_AND_RUN_AGAIN),
     },

@@ -212,6 +212,21 @@ export const takeTurn = async (work: EngineState, turn: Turn, act: Act): Promise
     await gateAfter(work, turn)
   })
   await runAfterHook(work, member)
+  await requireDependents(work, member)
+}
+
+/** The facts of a failure because units that depend on etcd are down. */
+export const DEPENDENTS_DOWN = {
+  what: 'units that were stopped with etcd do not run again',
+  next: 'read the journal of each unit there (journalctl -u UNIT) and start it, then run again',
+  kinds: ['dependent-unit-down'],
+} as const
+
+/** Throws RollFailure if a client on the member's host stays down, because the next host's would too. */
+const requireDependents = async (work: EngineState, member: string): Promise<void> => {
+  const down = await work.world.dependentsDown?.(member).catch((cause: unknown) => [errorClause(cause)])
+  if (down === undefined || down.length === 0) return
+  throw rollFailure(work, { ...DEPENDENTS_DOWN, member, why: down.join(', '), shown: true })
 }
 
 /**

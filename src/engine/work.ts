@@ -167,6 +167,7 @@ const watchActions = (world: RollWorld, onAction: () => void): RollWorld => {
     lastWords: action(world.lastWords),
     audit: action(world.audit),
     ...(world.leftChange && { leftChange: action(world.leftChange) }),
+    ...(world.dependentsDown && { dependentsDown: action(world.dependentsDown) }),
     ...(world.oldMembers && { oldMembers: action(world.oldMembers) }),
   }
 }

@@ -128,6 +128,15 @@ describe('units that depend on etcd', () => {
     await expectRunning()
   })
 
+  test('stop a roll at the first host where one does not come back', async () => {
+    await cluster.onAll('touch /run/broken')
+    const result = failed(await cluster.go('', { 'etcd-args': '--heartbeat-interval=130' }))
+    expect(kindsOf(result)).toEqual(['dependent-unit-down'])
+    expect((await states()).filter((units) => units === AS_BEFORE)).toHaveLength(2)
+    await cluster.onAll(`rm /run/broken; systemctl start ${NAMES.slice(0, 2).join(' ')}`)
+    await expectRunning()
+  })
+
   test('run after a roll and a move of data', { tags: ['long'] }, async () => {
     const { log } = await cluster.succeed({ 'etcd-args': '--heartbeat-interval=120' })
     expect(log).toContain(`${LISTED} will be restarted with etcd`)

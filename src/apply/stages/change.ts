@@ -22,6 +22,7 @@ import {
   leftoversTask,
   rollTask,
 } from '../context.js'
+import { mindingDependents } from '../dependents.js'
 import { judgeKeptPair, judgeNewPair } from '../judge-pair.js'
 import { etcdBinary, sendRelease, installRelease, type StoredRelease } from '../release.js'
 import { correctAndCheckServing } from '../serving.js'
@@ -238,7 +239,7 @@ export const revertLeftovers = async (_: unknown, context: ApplyContext): Promis
 
 /** Restarts members with their staged files, one at a time between health checks. Throws Failure. */
 export const roll = async (_: unknown, context: ApplyContext): Promise<void> => {
-  const result = await context.runEngine(rollTask(context), rollEngine)
+  const result = await context.runEngine(rollTask(context), mindingDependents(context, rollEngine))
   context.keep.rolled(result)
   const { rolled } = result
   context.say(rolled.length > 0 ? `rolled: ${rolled.join(', ')}` : 'no member needed a restart')

@@ -7,6 +7,7 @@ import { moveData, type MoveLimits, settleMove } from '../../host/move.js'
 import { hostOf } from '../../plan/evidence.js'
 import type { StageItems } from '../../plan/stage.js'
 import { type ApplyContext, type HostContext, memberTask, withHosts, withState } from '../context.js'
+import { mindingDependents } from '../dependents.js'
 import { startDiskCheck } from '../disk.js'
 import { waitUntilActive } from '../serving.js'
 import { revertLeftovers } from './change.js'
@@ -27,7 +28,8 @@ export const relocate = async (
     const session = cleanupSessions.find(({ member }) => member === name) ?? host.session
     return relocateOne(context, { ...host, session }, item.moves)
   }
-  await runEngine(memberTask(context, 'move', { staying, moving }), moveWith(move), MEMBER_RULES, {
+  const engine = mindingDependents(context, moveWith(move))
+  await runEngine(memberTask(context, 'move', { staying, moving }), engine, MEMBER_RULES, {
     asked: [...staying, ...moving.map(({ member }) => member)],
   })
 }
