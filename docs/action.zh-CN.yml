@@ -30,7 +30,7 @@ inputs:
   operation: >-
     `deploy`：新建或更新集群，只修改有差异的部分，最后检查每个 endpoint。`plan`：显示 `deploy` 将要做什么，并给出供 `expect-plan` 使用的
     SHA-256，不做任何修改。`health`：检查每个 endpoint，不做任何修改；只要有一个不健康就失败。`backup`：在一个健康的成员上创建快照，校验后保留，不重启任何成员。`defrag`：逐个成员回收数据库中未使用的空间，leader
-    最后。`snapshots`：列出所有主机上的快照。`restore`：用快照中的数据在这些主机上建立集群。`restore-keys`：把快照中的部分 key 写回运行中的集群。`destroy`：停止并禁用所有成员，把数据移到一旁保留。`plan-backup`、`plan-defrag`、`plan-restore`、`plan-restore-keys` 和 `plan-destroy` 只显示将要做什么。
+    最后。`snapshots`：列出所有主机上的快照和旧数据。`restore`：用快照中的数据在这些主机上建立集群。`restore-keys`：把快照中的部分 key 写回运行中的集群。`destroy`：停止并禁用所有成员，把数据移到一旁保留。`plan-backup`、`plan-defrag`、`plan-restore`、`plan-restore-keys` 和 `plan-destroy` 只显示将要做什么。
   hosts: >-
     集群成员，每行一个：`ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [leave]`。ADDRESS 是 etcd 监听并对外通告（advertise）的地址（IPv4、IPv6
     或域名）。NAME 默认为 `etcd-ADDRESS`。只有 SSH 的地址、用户或端口不同时才需要 `ssh=`。对运行中的集群，新增一行即增加一个成员；行尾写 `leave`
@@ -174,8 +174,8 @@ inputs:
 
   # 恢复与销毁
   restore-from: >-
-    `restore` 使用的快照：runner 上的文件（可以用 age 加密、压缩或打包）或只含该文件的目录；`latest`；一个时间，例如 `2026-12-24T03:00Z`，表示截至该时间的最新快照；或任一主机的
-    `snapshot-dir` 中的文件名。`latest` 和时间只在本集群的快照中选择。
+    `restore` 使用的快照：`latest`；一个时间，例如 `2026-12-24T03:00Z`，表示截至该时间的最新快照；`snapshots` 列出的快照或旧数据的名称；runner 上的文件（可以用 age
+    加密、压缩或打包）或只含该文件的目录；或主机上的文件，写作 `/path` 或 `MEMBER:/path`。`latest` 和时间只在本集群的快照中选择。
   snapshot-identity: >-
     Secret。用于解密 `restore-from` 文件的 age 私钥，即 `age-keygen` 写出的文本（也接受 base64 编码）。解密后的快照从不写入 runner 的磁盘。
   allow-unhashed-snapshot: >-

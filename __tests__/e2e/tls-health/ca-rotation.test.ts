@@ -112,7 +112,7 @@ const expectPause = async (): Promise<void> => {
   const health = await go({ operation: 'health', 'commit-probe': '3' })
   passed(health)
   expect(health.log).not.toContain('measured with etcdctl')
-  const defragmented = await go({ operation: 'defrag', 'defrag-threshold': '0%' })
+  const defragmented = await go({ operation: 'defrag', 'defrag-threshold': '0% 0MiB' })
   passed(defragmented)
   expect(defragmented.log).not.toContain('writes with etcdctl')
   expect(await cluster.starts()).toEqual(before)
