@@ -1,6 +1,157 @@
 /******/ (function() { // webpackBootstrap
 /******/ 	var __webpack_modules__ = ({
 
+/***/ 916:
+/***/ (function(__unused_webpack_module, exports) {
+
+"use strict";
+var __webpack_unused_export__;
+
+__webpack_unused_export__ = true;
+__webpack_unused_export__ = __webpack_unused_export__ = void 0;
+var peq = new Uint32Array(0x10000);
+var myers_32 = function (a, b) {
+    var n = a.length;
+    var m = b.length;
+    var lst = 1 << (n - 1);
+    var pv = -1;
+    var mv = 0;
+    var sc = n;
+    var i = n;
+    while (i--) {
+        peq[a.charCodeAt(i)] |= 1 << i;
+    }
+    for (i = 0; i < m; i++) {
+        var eq = peq[b.charCodeAt(i)];
+        var xv = eq | mv;
+        eq |= ((eq & pv) + pv) ^ pv;
+        mv |= ~(eq | pv);
+        pv &= eq;
+        if (mv & lst) {
+            sc++;
+        }
+        if (pv & lst) {
+            sc--;
+        }
+        mv = (mv << 1) | 1;
+        pv = (pv << 1) | ~(xv | mv);
+        mv &= xv;
+    }
+    i = n;
+    while (i--) {
+        peq[a.charCodeAt(i)] = 0;
+    }
+    return sc;
+};
+var myers_x = function (b, a) {
+    var n = a.length;
+    var m = b.length;
+    var mhc = [];
+    var phc = [];
+    var hsize = Math.ceil(n / 32);
+    var vsize = Math.ceil(m / 32);
+    for (var i = 0; i < hsize; i++) {
+        phc[i] = -1;
+        mhc[i] = 0;
+    }
+    var j = 0;
+    for (; j < vsize - 1; j++) {
+        var mv_1 = 0;
+        var pv_1 = -1;
+        var start_1 = j * 32;
+        var vlen_1 = Math.min(32, m) + start_1;
+        for (var k = start_1; k < vlen_1; k++) {
+            peq[b.charCodeAt(k)] |= 1 << k;
+        }
+        for (var i = 0; i < n; i++) {
+            var eq = peq[a.charCodeAt(i)];
+            var pb = (phc[(i / 32) | 0] >>> i) & 1;
+            var mb = (mhc[(i / 32) | 0] >>> i) & 1;
+            var xv = eq | mv_1;
+            var xh = ((((eq | mb) & pv_1) + pv_1) ^ pv_1) | eq | mb;
+            var ph = mv_1 | ~(xh | pv_1);
+            var mh = pv_1 & xh;
+            if ((ph >>> 31) ^ pb) {
+                phc[(i / 32) | 0] ^= 1 << i;
+            }
+            if ((mh >>> 31) ^ mb) {
+                mhc[(i / 32) | 0] ^= 1 << i;
+            }
+            ph = (ph << 1) | pb;
+            mh = (mh << 1) | mb;
+            pv_1 = mh | ~(xv | ph);
+            mv_1 = ph & xv;
+        }
+        for (var k = start_1; k < vlen_1; k++) {
+            peq[b.charCodeAt(k)] = 0;
+        }
+    }
+    var mv = 0;
+    var pv = -1;
+    var start = j * 32;
+    var vlen = Math.min(32, m - start) + start;
+    for (var k = start; k < vlen; k++) {
+        peq[b.charCodeAt(k)] |= 1 << k;
+    }
+    var score = m;
+    for (var i = 0; i < n; i++) {
+        var eq = peq[a.charCodeAt(i)];
+        var pb = (phc[(i / 32) | 0] >>> i) & 1;
+        var mb = (mhc[(i / 32) | 0] >>> i) & 1;
+        var xv = eq | mv;
+        var xh = ((((eq | mb) & pv) + pv) ^ pv) | eq | mb;
+        var ph = mv | ~(xh | pv);
+        var mh = pv & xh;
+        score += (ph >>> (m - 1)) & 1;
+        score -= (mh >>> (m - 1)) & 1;
+        if ((ph >>> 31) ^ pb) {
+            phc[(i / 32) | 0] ^= 1 << i;
+        }
+        if ((mh >>> 31) ^ mb) {
+            mhc[(i / 32) | 0] ^= 1 << i;
+        }
+        ph = (ph << 1) | pb;
+        mh = (mh << 1) | mb;
+        pv = mh | ~(xv | ph);
+        mv = ph & xv;
+    }
+    for (var k = start; k < vlen; k++) {
+        peq[b.charCodeAt(k)] = 0;
+    }
+    return score;
+};
+var distance = function (a, b) {
+    if (a.length < b.length) {
+        var tmp = b;
+        b = a;
+        a = tmp;
+    }
+    if (b.length === 0) {
+        return a.length;
+    }
+    if (a.length <= 32) {
+        return myers_32(a, b);
+    }
+    return myers_x(a, b);
+};
+__webpack_unused_export__ = distance;
+var closest = function (str, arr) {
+    var min_distance = Infinity;
+    var min_index = 0;
+    for (var i = 0; i < arr.length; i++) {
+        var dist = distance(str, arr[i]);
+        if (dist < min_distance) {
+            min_distance = dist;
+            min_index = i;
+        }
+    }
+    return arr[min_index];
+};
+__webpack_unused_export__ = closest;
+
+
+/***/ }),
+
 /***/ 770:
 /***/ (function(module, __unused_webpack_exports, __nccwpck_require__) {
 
@@ -3666,6 +3817,8 @@ const detectSystem = (env) => {
         return 'woodpecker';
     return 'command-line';
 };
+/** Checks whether any CI system runs the command, also one that is not known here. Jenkins does not set `CI`. */
+const isInCi = (env) => detectSystem(env) !== 'command-line' || Boolean(env['CI'] || env['JENKINS_URL'] || env['BUILD_URL']);
 
 ;// CONCATENATED MODULE: ./src/failure.ts
 /** An expected failure, carrying its facts; its message is one readable sentence. Never holds a secret. */
@@ -3860,7 +4013,670 @@ const removeEarlierResults = (folder) => {
     }
 };
 
+;// CONCATENATED MODULE: external "node:crypto"
+var external_node_crypto_namespaceObject = require("node:crypto");
+;// CONCATENATED MODULE: ./src/time/format.ts
+/** Formats the progress of a transfer: `12.3 of 22.5 MB (54 %)`. */
+const format_formatByteProgress = (bytes, total) => total === undefined || total === 0
+    ? formatMegabytes(bytes)
+    : `${(bytes / 1e6).toFixed(1)} of ${formatMegabytes(total)} (${Math.floor((100 * bytes) / total)} %)`;
+const formatMegabytes = (bytes) => `${(bytes / 1e6).toFixed(1)} MB`;
+/** Formats a time for a file name: 20261219T005007Z. */
+const fileTimestamp = (at) => at.toISOString().replace(/[-:]|\.\d+/g, '');
+/**
+ * Adds up numbers with units, such as `1h2.5s`, using the value of each unit in `worth`. Returns undefined
+ * for any other text.
+ */
+const sumOfUnits = (text, worth) => {
+    if (text === '')
+        return undefined;
+    // The sticky flag makes each part begin where the previous one ended.
+    const part = /(\d+(?:\.\d+)?)([a-z\u00b5\u03bc]{1,2})(?=\d|$)/y;
+    let total = 0;
+    while (part.lastIndex < text.length) {
+        const [, number, unit = ''] = part.exec(text) ?? [];
+        if (number === undefined || !Object.hasOwn(worth, unit))
+            return undefined;
+        total += Number(number) * (worth[unit] ?? 0);
+    }
+    return total;
+};
+const UNIT_MS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+/** Parses `30s`, `5m`, `1h30m`, `250ms` or `30d` into milliseconds; undefined if it is not a duration. */
+const parseDuration = (text) => sumOfUnits(text, UNIT_MS);
+/** Formats a duration: `340 ms`, `1.2 s`, `2 min 5 s`. */
+const formatDuration = (ms) => {
+    if (Math.round(ms) < 1000)
+        return `${Math.round(ms)} ms`;
+    if (Math.round(ms / 100) < 600)
+        return `${(ms / 1000).toFixed(1)} s`;
+    const seconds = Math.round(ms / 1000);
+    return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
+};
+/** Formats a time to the second: 2026-12-19T00:50:07Z. */
+const format_formatTimestamp = (date) => date.toISOString().replace(/\.\d+Z$/, 'Z');
+/** Formats a time span that may be long, with its two largest units: `45 s`, `2 h 5 min`, `3 d`. */
+const formatAge = (ms) => {
+    const parts = [
+        [ms / UNIT_MS.d, 'd'],
+        [(ms / UNIT_MS.h) % 24, 'h'],
+        [(ms / UNIT_MS.m) % 60, 'min'],
+        [(ms / UNIT_MS.s) % 60, 's'],
+    ];
+    const first = parts.findIndex(([number]) => number >= 1);
+    const shown = parts.slice(first, first + 2).filter(([number]) => number >= 1);
+    return shown.map(([number, unit]) => `${Math.floor(number)} ${unit}`).join(' ') || '0 s';
+};
+
+;// CONCATENATED MODULE: ./src/ssh/wire.ts
+
+
+/** Encodes a string in SSH's wire form: its length, then its bytes. */
+const field = (data) => {
+    const bytes = Buffer.from(data);
+    const length = Buffer.alloc(4);
+    length.writeUInt32BE(bytes.length);
+    return Buffer.concat([length, bytes]);
+};
+/** Returns a reader for consecutive SSH wire fields. Its methods throw RangeError past the end. */
+const fieldReader = (bytes) => {
+    let at = 0;
+    const take = (length) => {
+        if (at + length > bytes.length)
+            throw new RangeError('cut off');
+        at += length;
+        return bytes.subarray(at - length, at);
+    };
+    const string = () => take(take(4).readUInt32BE());
+    return {
+        string,
+        uint32: () => take(4).readUInt32BE(),
+        uint64: () => take(8).readBigUInt64BE(),
+        /** Reads all remaining fields as strings. */
+        rest: () => {
+            const all = [];
+            while (at < bytes.length)
+                all.push(string());
+            return all;
+        },
+    };
+};
+/** SHA-1 signatures (`ssh-rsa`) and DSA are left out, as OpenSSH does since 8.8. */
+const ALGORITHMS_OF_TYPE = {
+    'ssh-ed25519': ['ssh-ed25519'],
+    'ecdsa-sha2-nistp256': ['ecdsa-sha2-nistp256'],
+    'ecdsa-sha2-nistp384': ['ecdsa-sha2-nistp384'],
+    'ecdsa-sha2-nistp521': ['ecdsa-sha2-nistp521'],
+    'ssh-rsa': ['rsa-sha2-512', 'rsa-sha2-256'],
+};
+/** Returns the type of a public key in wire form, or an empty text if the bytes are not a key. */
+const wire_keyTypeOf = (blob) => {
+    if (blob.length < 4)
+        return '';
+    const length = blob.readUInt32BE(0);
+    return length > 0 && length < 64 && blob.length > 4 + length ? blob.toString('latin1', 4, 4 + length) : '';
+};
+/** The lengths of the fields after the type, if they are fixed (RFC 8709, RFC 5656, RFC 4253). */
+const FIELD_BYTES = {
+    'ssh-rsa': [undefined, undefined],
+    'ssh-ed25519': [32],
+    'ecdsa-sha2-nistp256': [8, 65],
+    'ecdsa-sha2-nistp384': [8, 97],
+    'ecdsa-sha2-nistp521': [8, 133],
+};
+/** Checks that a public key in wire form has all its fields and was not truncated. */
+const wire_isCompleteKey = (blob) => {
+    const lengths = [];
+    let at = 0;
+    while (at + 4 <= blob.length) {
+        const length = blob.readUInt32BE(at);
+        lengths.push(length);
+        at += 4 + length;
+    }
+    const [, ...fields] = lengths;
+    const expected = FIELD_BYTES[wire_keyTypeOf(blob)];
+    return (at === blob.length &&
+        fields.length > 0 &&
+        (!expected ||
+            (fields.length === expected.length &&
+                fields.every((field, index) => field === (expected[index] ?? field)))));
+};
+/** Returns a key's fingerprint as `ssh-keygen -l` prints it: `SHA256:` and base64 without padding. */
+const fingerprintOf = (blob) => `SHA256:${createHash('sha256').update(blob).digest('base64').replaceAll('=', '')}`;
+/** Returns the type and fingerprint of a public key in wire form. */
+const wire_nameOfKey = (blob) => ({
+    type: wire_keyTypeOf(blob),
+    fingerprint: fingerprintOf(blob),
+});
+/**
+ * Returns the host key algorithms to offer, those of `knownTypes` first. Otherwise a known server with
+ * several keys could show one that known_hosts lacks (OpenSSH sshconnect2.c order_hostkeyalgs).
+ */
+const hostKeyAlgorithms = (knownTypes) => {
+    const types = Object.keys(ALGORITHMS_OF_TYPE);
+    const ordered = [...types.filter((type) => knownTypes.includes(type)), ...types];
+    return [...new Set(ordered.flatMap((type) => ALGORITHMS_OF_TYPE[type] ?? []))];
+};
+/** The number of fields in the public key of each type. */
+const KEY_FIELDS = {
+    'ssh-ed25519': 1,
+    'ssh-rsa': 2,
+    'ecdsa-sha2-nistp256': 2,
+    'ecdsa-sha2-nistp384': 2,
+    'ecdsa-sha2-nistp521': 2,
+};
+const SUFFIX = '-cert-v01@openssh.com';
+/** The last second that a Date can represent. A certificate that never expires has a later one. */
+const LAST_SECOND = 8640000000000n;
+/** Parses a certificate in wire form. Returns undefined if it is malformed or of an unknown type. */
+const parseCertificate = (blob) => {
+    try {
+        return decodeCertificate(blob);
+    }
+    catch {
+        return undefined;
+    }
+};
+/** Decodes a certificate. Returns undefined for an unknown type, and throws if it is truncated. */
+const decodeCertificate = (blob) => {
+    const reader = fieldReader(blob);
+    const type = reader.string().toString('latin1');
+    const plain = type.endsWith(SUFFIX) ? type.slice(0, -SUFFIX.length) : '';
+    const count = Object.hasOwn(KEY_FIELDS, plain) ? KEY_FIELDS[plain] : undefined;
+    if (count === undefined)
+        return undefined;
+    reader.string(); // nonce
+    const key = Buffer.concat([plain, ...Array.from({ length: count }, reader.string)].map(field));
+    reader.uint64(); // serial
+    const kind = reader.uint32();
+    const id = reader.string().toString('utf8');
+    const principals = fieldReader(reader.string()).rest();
+    const [after, before] = [reader.uint64(), reader.uint64()];
+    const options = fieldReader(reader.string()).rest();
+    reader.string(); // extensions
+    reader.string(); // reserved
+    const authority = reader.string();
+    reader.string(); // signature
+    if (kind !== 1 && kind !== 2)
+        return undefined;
+    // Names and values alternate.
+    const sources = options.find((_, at) => at % 2 === 1 && options[at - 1]?.toString() === 'source-address');
+    return {
+        blob,
+        key,
+        id,
+        kind: kind === 1 ? 'user' : 'host',
+        principals: principals.map((name) => name.toString('utf8')),
+        validAfter: fromUnixSeconds(after < LAST_SECOND ? after : LAST_SECOND),
+        validBefore: before < LAST_SECOND ? fromUnixSeconds(before) : undefined,
+        sources: sources && fieldReader(sources).string().toString('latin1'),
+        authority: wire_nameOfKey(authority),
+    };
+};
+/** Converts Unix seconds to a Date. */
+const fromUnixSeconds = (seconds) => new Date(Number(seconds) * 1000);
+/** Parses the first certificate in the text of a `*-cert.pub` file. Returns undefined if there is none. */
+const readCertificate = (text) => {
+    const [, code] = /(?:^|[\s"'])[a-z0-9-]+-cert-v01@openssh\.com\s+([A-Za-z0-9+/]+={0,2})/.exec(text) ?? [];
+    return code === undefined ? undefined : parseCertificate(Buffer.from(code, 'base64'));
+};
+/**
+ * Returns a clause if no server can accept a certificate for a login now, because of its kind or validity.
+ */
+const whyUnusable = ({ kind, validAfter, validBefore }, now) => {
+    if (kind === 'host')
+        return 'is the certificate of a host; a login needs that of a user';
+    if (validBefore !== undefined && validBefore <= now)
+        return `expired at ${formatTimestamp(validBefore)}`;
+    return validAfter > now ? `is not valid before ${formatTimestamp(validAfter)}` : undefined;
+};
+/** Formats a certificate: `"deploy" for root, ops, by the CA SHA256:..., until 2025-11-23T10:00:00Z`. */
+const describeCertificate = ({ id, principals, authority, validBefore, sources }) => [
+    `"${id}" for ${principals.length > 0 ? principals.join(', ') : 'no principal'}`,
+    `by the CA ${authority.fingerprint}`,
+    ...(sources === undefined ? [] : [`from ${sources} only`]),
+    ...(validBefore === undefined ? [] : [`until ${formatTimestamp(validBefore)}`]),
+].join(', ');
+
+;// CONCATENATED MODULE: ./src/ssh/known-hosts.ts
+
+
+/**
+ * Checks whether an OpenSSH pattern with `*` and `?` matches a whole name, ignoring case. Backtracks only to
+ * the last star, which gives the same result as OpenSSH's full search (match.c match_pattern).
+ */
+const globMatches = (pattern, name) => {
+    const [signs, letters] = [pattern.toLowerCase(), name.toLowerCase()];
+    let [sign, letter] = [0, 0];
+    /** The position after the last star, and the first letter that this star has not consumed. */
+    let star;
+    while (letter < letters.length) {
+        if (signs[sign] === '*')
+            star = { sign: ++sign, letter };
+        else if (signs[sign] === '?' || (sign < signs.length && signs[sign] === letters[letter])) {
+            sign++;
+            letter++;
+        }
+        else if (star) {
+            sign = star.sign;
+            letter = ++star.letter;
+        }
+        else
+            return false;
+    }
+    while (signs[sign] === '*')
+        sign++;
+    return sign === signs.length;
+};
+/** Returns a host's name in known_hosts, in lower case: plain for port 22, otherwise `[host]:port`. */
+const lookupName = (host, port) => (port === 22 ? host : `[${host}]:${port}`).toLowerCase();
+/** Returns the known_hosts line for a host's key. */
+const knownHostsLine = (host, port, blob) => `${lookupName(host, port)} ${keyTypeOf(blob)} ${blob.toString('base64')}`;
+/** Reads known_hosts text; lines that cannot be understood come back as problems, the others still count. */
+const known_hosts_parseKnownHosts = (text) => {
+    const entries = [];
+    const authorities = [];
+    const problems = [];
+    for (const [index, line] of text.split(/\r\n|\n|\r/).entries()) {
+        const parsed = parseLine(line.trim());
+        if (typeof parsed === 'string')
+            problems.push({ line: index + 1, problem: parsed });
+        else if (parsed?.marker === '@cert-authority')
+            authorities.push({ line: index + 1, matches: parsed.host.matches });
+        else if (parsed)
+            entries.push(parsed.host);
+    }
+    return { entries, authorities, problems };
+};
+/** Checks a host's key against known_hosts. A revoked key is rejected even if another line lists it. */
+const checkHostKey = (entries, host, port, blob) => {
+    const ours = entriesForHost(entries, host, port);
+    const same = ours.filter((entry) => entry.blob.equals(blob));
+    if (same.some(({ revoked }) => revoked))
+        return { kind: 'revoked' };
+    if (same.length > 0)
+        return { kind: 'known' };
+    const expected = ours.filter(({ revoked }) => !revoked).map((entry) => nameOfKey(entry.blob));
+    const isListed = expected.length > 0 && ours.some((entry) => entry.matches(lookupName(host, port)));
+    return isListed ? { kind: 'mismatch', expected } : { kind: 'unknown' };
+};
+/** Returns the number of the first `@cert-authority` line that applies to a host. */
+const authorityLine = (authorities, host, port) => authorities.find(({ matches }) => matches(lookupName(host, port)))?.line;
+/** Returns the types of the keys listed for a host. The handshake asks for these first. */
+const knownKeyTypes = (entries, host, port) => entriesForHost(entries, host, port)
+    .filter(({ revoked }) => !revoked)
+    .map(({ type }) => type);
+/**
+ * Returns the entries for a host and port, or else those for the host without a port. OpenSSH does the same
+ * (sshconnect.c, check_host_key).
+ */
+const entriesForHost = (entries, host, port) => {
+    const listed = (name) => entries.filter((entry) => entry.matches(name));
+    const ours = listed(lookupName(host, port));
+    return ours.length > 0 ? ours : listed(lookupName(host, 22));
+};
+/** Parses one line of known_hosts. Returns a clause if it is invalid, and undefined if it has no content. */
+const parseLine = (line) => {
+    if (line === '' || line.startsWith('#'))
+        return undefined;
+    const fields = line.split(/[ \t]+/);
+    const marker = fields[0]?.startsWith('@') ? fields.shift() : undefined;
+    if (marker !== undefined && marker !== '@revoked' && marker !== '@cert-authority')
+        return `unknown marker ${marker}`;
+    const [names = '', type = '', base64 = ''] = fields;
+    if (/^(ssh-|ecdsa-|sk-)/.test(names))
+        return 'there is no host name before the key';
+    if (type === '' || base64 === '')
+        return 'a line has the form "HOST KEY-TYPE BASE64-KEY"';
+    const blob = /^[A-Za-z0-9+/]+={0,2}$/.test(base64) ? Buffer.from(base64, 'base64') : Buffer.alloc(0);
+    if (keyTypeOf(blob) !== type || !isCompleteKey(blob))
+        return `the key is not a ${type} key in base64 (cut off, or a line was broken?)`;
+    const matches = names.startsWith('|') ? hashedNameMatcher(names) : patternMatcher(names);
+    if (!matches)
+        return 'the hashed host name is damaged';
+    return { host: { revoked: marker === '@revoked', matches, type, blob }, marker };
+};
+/** Returns a matcher for `|1|SALT|HASH`, the HMAC-SHA1 of a name, or undefined if the field is damaged. */
+const hashedNameMatcher = (field) => {
+    const [, version, salt = '', hash = ''] = field.split('|');
+    const expected = Buffer.from(hash, 'base64');
+    if (version !== '1' || expected.length !== 20)
+        return undefined;
+    const key = Buffer.from(salt, 'base64');
+    return (name) => createHmac('sha1', key).update(name).digest().equals(expected);
+};
+/** Returns a matcher for a comma-separated list of patterns. A matching `!pattern` overrides all others. */
+const patternMatcher = (field) => {
+    const patterns = field.split(',').map((text) => ({
+        negated: text.startsWith('!'),
+        pattern: text.startsWith('!') ? text.slice(1) : text,
+    }));
+    return (name) => {
+        const hits = patterns.filter(({ pattern }) => globMatches(pattern, name));
+        return hits.length > 0 && !hits.some(({ negated }) => negated);
+    };
+};
+/** Formats `HOST:PORT`, with IPv6 in brackets. */
+const formatAddress = (host, port) => host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
+/** Formats `USER@HOST:PORT` for messages, with IPv6 in brackets. */
+const formatTarget = ({ user, host, port }) => `${user}@${formatAddress(host, port)}`;
+
+// EXTERNAL MODULE: ./node_modules/fastest-levenshtein/mod.js
+var mod = __nccwpck_require__(916);
+;// CONCATENATED MODULE: ./src/inputs/action.json
+var action_namespaceObject = /*#__PURE__*/JSON.parse('{"Dy":{"operation":true,"hosts":true,"endpoints":true,"allow-even-members":true,"prune":true,"expect-cluster-id":true,"ssh-user":true,"ssh-port":true,"ssh-private-key":true,"ssh-passphrase":true,"ssh-certificate":true,"ssh-known-hosts":true,"ssh-host-key-checking":true,"ssh-jump":true,"ssh-proxy-command":true,"ca-cert":true,"ca-key":true,"ca-sign-command":true,"ca-rotation":true,"client-cert":true,"client-key":true,"client-certificates":true,"certificate-mode":true,"certificate-subject":true,"certificate-sans":true,"certificate-key":true,"certificate-days":true,"renew-before":true,"version":true,"download-base-url":true,"archive":true,"archive-sha256":true,"layout":true,"bin-dir":true,"ca-dir":true,"data-dir":true,"wal-dir":true,"move-data":true,"service-name":true,"service-user":true,"hardening":true,"client-port":true,"peer-port":true,"cluster-token":true,"cluster-state":true,"local-http-listener":true,"metrics-urls":true,"keep-proxy":true,"etcd-args":true,"health-timeout":true,"max-latency":true,"commit-probe":true,"max-fsync":true,"allow-downtime":true,"soak":true,"max-write-gap":true,"canary":true,"before-member":true,"after-member":true,"expect-plan":true,"snapshot":true,"snapshot-dir":true,"snapshot-keep":true,"snapshot-download":true,"snapshot-encrypt-to":true,"snapshot-verify":true,"max-snapshot-age":true,"restore-from":true,"snapshot-identity":true,"allow-unhashed-snapshot":true,"restore-keys":true,"restore-overwrite":true,"restore-leases":true,"allow-v2-loss":true,"cancel-restore":true,"remove-data":true,"remove-old-data":true,"defrag-threshold":true,"recover-space":true,"force-new-cluster":true,"confirm":true,"gone-members":true,"summary":true},"QL":[{"name":"operation","group":"What to do, and where","description":"`deploy` bootstraps a new cluster or updates an existing one, changes only what differs, and finishes with a health check of every endpoint. `plan` shows what `deploy` would do, with a digest for `expect-plan`, and changes nothing. `health` checks every endpoint, changes nothing, and fails unless all are healthy. `backup` takes a snapshot of a healthy member, verifies and keeps it, and restarts nothing. `defrag` reclaims unused space in the databases, one member at a time, the leader last. `snapshots` lists the snapshots and the old data on all hosts. `restore` makes the hosts a cluster with the data of a snapshot. `restore-keys` writes single keys of a snapshot into the running cluster. `destroy` stops and disables all members, and sets their data aside. `plan-backup`, `plan-defrag`, `plan-restore`, `plan-restore-keys` and `plan-destroy` show what these would do.","default":"deploy"},{"name":"hosts","group":"What to do, and where","description":"The members, one per line: `ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [leave]`. ADDRESS is what etcd listens on and advertises (IPv4, IPv6 or DNS name). NAME defaults to `etcd-ADDRESS`. `ssh=` is needed only if SSH reaches the host at another address, user or port. A new line adds a member to a running cluster; `leave` removes the member of its line and stops etcd there. `#` starts a comment."},{"name":"endpoints","group":"What to do, and where","description":"For `health` without SSH, instead of `hosts`: client URLs such as `https://192.168.1.1:2379`, one per line, checked from the runner with `ca-cert`, `client-cert` and `client-key`."},{"name":"allow-even-members","group":"What to do, and where","description":"`true` allows an even number of hosts. An even number tolerates no more failures than one host fewer (4 members tolerate one, as 3 do), so `deploy` refuses it by default.","default":"false"},{"name":"prune","group":"What to do, and where","description":"`true` removes members that are not listed in `hosts`, for example because their hosts no longer exist. Otherwise `deploy` lists them and changes nothing.","default":"false"},{"name":"expect-cluster-id","group":"What to do, and where","description":"Refuses to change or report on any cluster other than this one. Cluster ID in hexadecimal, as in the `cluster-id` output."},{"name":"ssh-user","group":"SSH","description":"SSH user for lines of `hosts` and `ssh-jump` that do not name one. A non-root user works through `sudo -n` and needs a passwordless sudo rule.","default":"root"},{"name":"ssh-port","group":"SSH","description":"SSH port for lines of `hosts` and `ssh-jump` that do not name one.","default":"22"},{"name":"ssh-private-key","group":"SSH","description":"Secret. Private key for the SSH login: the whole file, including its BEGIN and END lines (base64-encoded is also accepted). If omitted, the agent at `SSH_AUTH_SOCK` is used."},{"name":"ssh-passphrase","group":"SSH","description":"Secret. Passphrase of `ssh-private-key`, if it has one."},{"name":"ssh-certificate","group":"SSH","description":"OpenSSH user certificate for `ssh-private-key` or for a key in the agent: the text of the `*-cert.pub` file. Certificates in the agent are used without it."},{"name":"ssh-known-hosts","group":"SSH","description":"known_hosts lines of every host and jump host (plain or hashed names, `[host]:port` for other ports). Get them with `ssh-keyscan HOST` over a network you trust, and compare the fingerprints on the host. A host that is not listed, or whose key differs, is refused before anything is sent."},{"name":"ssh-host-key-checking","group":"SSH","description":"`strict`: only keys in `ssh-known-hosts`. `accept-new`: accepts the key of an unlisted host and logs it, so the first connection is open to impersonation; a key that differs is still refused.","default":"strict"},{"name":"ssh-jump","group":"SSH","description":"Jump hosts, in order, one per line: `[USER@]HOST[:PORT]`."},{"name":"ssh-proxy-command","group":"SSH","description":"Command on the runner whose stdin and stdout are the connection, like OpenSSH\'s ProxyCommand, for AWS SSM, Google IAP, cloudflared and the like. `%h` is the host, `%p` the port, `%r` the SSH user, `%%` a percent sign. With `ssh-jump` it connects to the first jump host."},{"name":"ca-cert","group":"Certificates","description":"PEM of the CA certificate that signs the members\' certificates (base64-encoded is also accepted). May be a bundle; the certificate that matches `ca-key` signs. Required by `deploy` and `plan`, and by `health` with https `endpoints`."},{"name":"ca-key","group":"Certificates","description":"Secret. PEM of the CA\'s private key: PKCS#1, PKCS#8 or EC, without a passphrase (base64-encoded is also accepted). Required by `deploy` unless `ca-sign-command` is set; for another tool\'s cluster, only to issue a certificate. It stays in the runner\'s memory: never on a disk, on a host, on a command line or in a log."},{"name":"ca-sign-command","group":"Certificates","description":"Command on the runner that signs instead of `ca-key`, for Vault, step-ca, AWS Private CA and the like. It gets a certificate request in PEM on stdin and prints the certificate in PEM, within one minute. Put the CA that signs first in `ca-cert`."},{"name":"ca-rotation","group":"Certificates","description":"How far `deploy` goes when `ca-cert` replaces the cluster\'s CA. `pause`: every member trusts both the old and the new CA, and nothing changes for clients. `finish`: members get certificates from the new CA, then trust only that one. Before that, every client must trust the new CA and have a certificate from it.","default":"pause"},{"name":"client-cert","group":"Certificates","description":"PEM of a client certificate, for runs without `ca-key`. Required by `health` with https `endpoints`."},{"name":"client-key","group":"Certificates","description":"Secret. PEM of the private key of `client-cert`."},{"name":"client-certificates","group":"Certificates","description":"Client certificates to issue after a successful `deploy` or `health`, one `NAME=FOLDER` per line, for example for an API server or a backup job. NAME is the common name (CN). FOLDER, on the runner and outside the job\'s workspace, gets `ca.crt`, `client.crt` and `client.key`, readable only by their owner. Needs `ca-key` or `ca-sign-command`."},{"name":"certificate-mode","group":"Certificates","description":"`per-member`: each member has its own key and certificate, which names its own addresses, 127.0.0.1 and localhost. `shared`: all members use one certificate that names every one of them. If omitted, a cluster keeps what it has, and a new one gets `per-member`."},{"name":"certificate-subject","group":"Certificates","description":"Subject of the members\' certificates, `C=..,ST=..,L=..,O=..,OU=..,CN=..` in the desired order. Write a comma inside a value as `\\\\,`. If omitted, a cluster keeps what it has, and a new one gets `C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd`."},{"name":"certificate-sans","group":"Certificates","description":"Additional names and addresses for the members\' certificates, one per line, for example the name of a load balancer, or `none`. If omitted, a cluster keeps what it has, and a new one gets `none`."},{"name":"certificate-key","group":"Certificates","description":"Key type for the members\' certificates: `rsa-2048`, `rsa-3072`, `rsa-4096`, `ecdsa-p256` or `ecdsa-p384`. If omitted, a cluster keeps what it has, and a new one gets `rsa-2048`."},{"name":"certificate-days","group":"Certificates","description":"Validity of the members\' certificates in days; never beyond the CA\'s own expiry.","default":"3650"},{"name":"renew-before","group":"Certificates","description":"Renews a member\'s certificate when it expires within this time, for example `30d`.","default":"30d"},{"name":"version","group":"Release","description":"etcd version to run, `X.Y.Z`, 3.4.0 or later. If it is several minors ahead, the same run upgrades minor by minor. If omitted, an existing cluster keeps the version its members run, and a new one gets the release that this version of the action recommends, 3.6.15."},{"name":"download-base-url","group":"Release","description":"Where the runner downloads releases from, through `HTTPS_PROXY` if that is set. A mirror needs the upstream layout: `BASE/vX.Y.Z/etcd-vX.Y.Z-linux-ARCH.tar.gz` and `BASE/vX.Y.Z/SHA256SUMS`. The digests of known releases are built into the action, so a mirror cannot alter them.","default":"https://github.com/etcd-io/etcd/releases/download"},{"name":"archive","group":"Release","description":"Path of a release archive on the runner, used instead of a download (air gap). `{arch}` in the name is replaced per host (amd64, arm64, ppc64le or s390x), and `{version}` by X.Y.Z, for a run that goes through several releases. Set `version` as well."},{"name":"archive-sha256","group":"Release","description":"Expected SHA-256 of the archive, in hexadecimal. For a run that goes through several releases, one `X.Y.Z DIGEST` or `X.Y.Z/ARCH DIGEST` per line, or the lines that `sha256sum` prints for the archives. It takes precedence over the built-in digest and over SHA256SUMS. If omitted, the built-in digest of a known release applies, otherwise the mirror\'s SHA256SUMS, with a warning."},{"name":"layout","group":"Layout on the hosts","description":"`own` gives the members of another tool\'s cluster this action\'s unit, programs, certificates, user and sandbox, one member at a time. They keep their settings, URLs and data. If omitted, they keep their layout."},{"name":"bin-dir","group":"Layout on the hosts","description":"Directory for `etcd`, `etcdctl` and `etcdutl`. If omitted, a cluster keeps what it has, and a new one gets `/opt/kube/bin`."},{"name":"ca-dir","group":"Layout on the hosts","description":"Directory for `ca.pem`, `etcd.pem` and `etcd-key.pem`. If omitted, a cluster keeps what it has, and a new one gets `/etc/kubernetes/ssl`."},{"name":"data-dir","group":"Layout on the hosts","description":"Data directory of etcd, mode 0700. Nothing else may use it. If omitted, a cluster keeps what it has, and a new one gets `/var/lib/etcd`."},{"name":"wal-dir","group":"Layout on the hosts","description":"Directory for the write-ahead log, which is kept in `wal` below it; a separate disk makes writes faster. `none`: the log is inside `data-dir`. If omitted, a cluster keeps what it has, and a new one gets `none`."},{"name":"move-data","group":"Layout on the hosts","description":"`true` moves the members\' data to a changed `data-dir` or `wal-dir`, one member at a time, each stopped while its data is moved. Otherwise `deploy` refuses and says where the data is.","default":"false"},{"name":"service-name","group":"Layout on the hosts","description":"Name of the systemd unit, without `.service`. If omitted, a cluster keeps what it has, and a new one gets `etcd`."},{"name":"service-user","group":"Layout on the hosts","description":"System user that runs etcd; created if missing. `root` is allowed but not needed. If omitted, a cluster keeps what it has, and a new one gets `etcd`."},{"name":"hardening","group":"Layout on the hosts","description":"`true` adds systemd sandboxing to the unit. If omitted, a cluster keeps what it has, and a new one gets `true`."},{"name":"client-port","group":"etcd","description":"Port for clients. 2381 is reserved for etcd\'s metrics. If omitted, a cluster keeps what it has, and a new one gets `2379`."},{"name":"peer-port","group":"etcd","description":"Port for the other members. 2381 is reserved for etcd\'s metrics. If omitted, a cluster keeps what it has, and a new one gets `2380`."},{"name":"cluster-token","group":"etcd","description":"Token that a new cluster\'s ID is derived from, together with its members\' addresses. If omitted, each bootstrap generates its own, so a cluster that is created again at the same addresses gets a different ID. An existing cluster keeps its token."},{"name":"cluster-state","group":"etcd","description":"`auto`: bootstraps only if no host has data and no peer port answers. `new`: fails if a cluster exists. `existing`: never bootstraps.","default":"auto"},{"name":"local-http-listener","group":"etcd","description":"`true` adds `http://127.0.0.1:CLIENT-PORT` without TLS. Every local user of the host can then read and write everything. If omitted, a cluster keeps what it has, and a new one gets `false`."},{"name":"metrics-urls","group":"etcd","description":"URLs at which etcd serves its metrics, one per line, for example `http://{address}:2381` with each member\'s own address, or `http://0.0.0.0:2381`. `http://127.0.0.1:2381` is always served too, because this action reads the metrics there; a second cluster on the same hosts gets another port. `none`: only that URL. If omitted, a cluster keeps what it has, and a new one gets `http://127.0.0.1:2381`."},{"name":"keep-proxy","group":"etcd","description":"`true` lets etcd inherit proxy variables (`HTTPS_PROXY` and the like) from systemd or a drop-in, and connect to the other members through that proxy. By default the unit removes them (`UnsetEnvironment=`).","default":"false"},{"name":"etcd-args","group":"etcd","description":"Additional etcd flags, one per line, `--flag=value`. They override the default tuning (`--snapshot-count=50000`, `--auto-compaction-mode=periodic`, `--auto-compaction-retention=1`, `--max-request-bytes=10485760`, `--quota-backend-bytes=8589934592`). A flag is rejected if another input controls it, if it exposes etcd or risks its data, or if the release does not know it. Members that already run with a risky flag may keep it."},{"name":"health-timeout","group":"Health","description":"How long members may take to become healthy, for example `60s`.","default":"60s"},{"name":"max-latency","group":"Health","description":"The health check fails if an endpoint takes longer than this, for example `100ms`. Default: no limit."},{"name":"commit-probe","group":"Health","description":"Number of keys that `health` writes through each endpoint to report the real commit latency in `commit-latencies`. A lease removes them. 0 writes nothing.","default":"0"},{"name":"max-fsync","group":"Health","description":"Refuses to put a member on a disk that takes longer than this to sync a write of etcd\'s log (p99), such as `20ms`. Each new member\'s disk is measured while its release is sent, with a warning above 10 ms. No limit by default."},{"name":"allow-downtime","group":"Changing a running cluster","description":"`true` allows `deploy` to restart a member, and `defrag` to defragment it, even if that interrupts writes. Required to restart, defragment or move a member of a cluster with one or two members.","default":"false"},{"name":"soak","group":"Changing a running cluster","description":"How long each member must stay healthy before the next one is changed, for example `5s`.","default":"5s"},{"name":"max-write-gap","group":"Changing a running cluster","description":"Stops a rolling restart before the next member if no write succeeded for longer than this, for example `2s`. Needs `canary`. Default: no limit."},{"name":"canary","group":"Changing a running cluster","description":"`true` writes a leased key throughout a rolling restart and measures the longest interval without a successful write.","default":"true"},{"name":"before-member","group":"Changing a running cluster","description":"Shell command to run on the runner before each member is restarted, defragmented, added, removed or moved, for example to drain a load balancer. `ETCD_DEPLOY_MEMBER`, `ETCD_DEPLOY_ENDPOINT` and `ETCD_DEPLOY_STEP` (`roll`, `defrag`, `join`, `remove` or `move`) are in its environment. It has 10 minutes. If it fails, the run stops before that member is touched."},{"name":"after-member","group":"Changing a running cluster","description":"Like `before-member`, but run after each member is healthy again."},{"name":"expect-plan","group":"Changing a running cluster","description":"Digest of an approved plan, from the `plan-digest` output. `deploy` fails if its plan no longer has this digest."},{"name":"snapshot","group":"Snapshots","description":"When `deploy` takes a snapshot. `auto`: before it changes the version, and before it adds or removes members. `always`: also before every other rolling restart. `never`: none.","default":"auto"},{"name":"snapshot-dir","group":"Snapshots","description":"Directory on the host for snapshots.","default":"/var/backups/etcd"},{"name":"snapshot-keep","group":"Snapshots","description":"Number of snapshots of the cluster to keep there. Older ones are deleted once the new one is verified. If omitted, the number that was last given for this cluster counts. If there is none, `backup` keeps 5, and other operations delete no snapshot that a backup took."},{"name":"snapshot-download","group":"Snapshots","description":"Directory on the runner to copy the snapshot to; the `snapshot-file` output has its path. If omitted, it stays on the host only."},{"name":"snapshot-encrypt-to","group":"Snapshots","description":"age recipients (`age1…`, one per line) for whom the copy on the runner is encrypted, so that it can be uploaded as an artifact. It is never written there unencrypted."},{"name":"snapshot-verify","group":"Snapshots","description":"`digest`: verifies that the snapshot arrived complete. `restore`: also restores it into a scratch member on its host, at low priority, and compares the data with the member it came from. This needs space for another copy of the database.","default":"digest"},{"name":"max-snapshot-age","group":"Snapshots","description":"`health` fails if the cluster\'s newest complete snapshot in `snapshot-dir` is older than this, for example `26h`. Default: no limit."},{"name":"restore-from","group":"Restore and destroy","description":"The snapshot for `restore`: `latest`; a time such as `2026-12-24T03:00Z`, for the newest snapshot up to then; a name that `snapshots` lists, of a snapshot or of old data; a file on the runner (also encrypted with age, compressed or in an archive) or a folder with only that file; or a file on a host, as `/path` or `MEMBER:/path`. `latest` and a time choose only among the cluster\'s own snapshots."},{"name":"snapshot-identity","group":"Restore and destroy","description":"Secret. age identity that decrypts the file in `restore-from`: the text that `age-keygen` wrote (base64-encoded is also accepted). The decrypted snapshot is never written to the runner\'s disk."},{"name":"allow-unhashed-snapshot","group":"Restore and destroy","description":"`true` allows `restore` from a database without etcd\'s digest at its end, such as a copy of `member/snap/db`. Damage in such a file can go unnoticed.","default":"false"},{"name":"restore-keys","group":"Restore and destroy","description":"Key prefixes for the operation `restore-keys`, one per line or as a JSON list. It writes the keys with these prefixes that the snapshot has and the cluster lacks. `restore` does the same if this is set."},{"name":"restore-overwrite","group":"Restore and destroy","description":"`true` makes `restore-keys` also replace values that differ from those in the snapshot.","default":"false"},{"name":"restore-leases","group":"Restore and destroy","description":"What happens to the snapshot\'s keys that have a lease, such as locks and leader keys. `keep` brings them back, single keys only if their lease still exists. `revoke` leaves them out: `restore` revokes their leases before clients are let in. If omitted, `restore` keeps them with a warning, and `restore-keys` only lists them."},{"name":"allow-v2-loss","group":"Restore and destroy","description":"`true` allows a run that makes keys of etcd\'s v2 API unreachable: a `restore`, because no snapshot has them, or a `deploy` that switches that API off.","default":"false"},{"name":"cancel-restore","group":"Restore and destroy","description":"`true` lets `deploy` put the old cluster back after an interrupted restore that has not committed.","default":"false"},{"name":"remove-data","group":"Restore and destroy","description":"`true` makes `destroy` delete the data of the members instead of setting it aside.","default":"false"},{"name":"remove-old-data","group":"Restore and destroy","description":"After a verified `backup`, deletes the data that this action set aside on the hosts longer ago than this, for example `30d`. `snapshots` lists such data. If omitted, none is deleted."},{"name":"defrag-threshold","group":"Defragmentation","description":"`defrag` skips a database with less unused space than this share of the file, or less than 100 MiB. `40% 10MiB` sets the minimum size too.","default":"40%"},{"name":"recover-space","group":"Defragmentation","description":"`true` allows `defrag` to recover a database that has reached its quota (alarm NOSPACE): it compacts the history, defragments every member, disarms the alarm and writes a key. Every key keeps its latest value.","default":"false"},{"name":"force-new-cluster","group":"Lost quorum","description":"After a permanent loss of quorum: name of the member whose data `deploy` rebuilds the cluster from. The other hosts rejoin with empty data; writes that only the lost members had are lost. `plan` and `health` say which member has the newest data. Does nothing while there is a quorum. Needs `confirm`."},{"name":"confirm","group":"Lost quorum","description":"ID of the cluster that is on the hosts now, as reported by the plans and `health`. Required by `force-new-cluster`, by `destroy`, and by `restore` if any host has data."},{"name":"gone-members","group":"Lost quorum","description":"With `force-new-cluster`, `restore` or `destroy`, the names of members whose hosts are permanently lost and not listed in `hosts`. If one came back with its data, it could revive the old cluster alongside the new one."},{"name":"summary","group":"Results","description":"`false` adds no page to the job summary. The log, outputs and JSON report are unaffected.","default":"true"}]}');
+;// CONCATENATED MODULE: ./src/inputs/table.ts
+
+
+
+/** The names of all inputs, in the order of action.yml. `script/generate` makes action.json from it. */
+const table_INPUT_NAMES = Object.keys(action_namespaceObject.Dy);
+/** Inputs whose text is never shown, not even in part and not even when it is wrong. */
+const SECRET_INPUTS = new Set([
+    'ssh-private-key',
+    'ssh-passphrase',
+    'ssh-certificate',
+    'ca-cert',
+    'ca-key',
+    'client-cert',
+    'client-key',
+    'snapshot-identity',
+]);
+/** The inputs that are masked in logs. Certificates are not quoted in messages, but they are public. */
+const table_HIDDEN_INPUTS = new Set([...SECRET_INPUTS].filter((input) => !/-cert(?:ificate)?$/.test(input)));
+/** The prefix of the variables that hold inputs outside of GitHub. */
+const table_VARIABLE_PREFIX = 'ETCD_DEPLOY_';
+/** Returns the environment variable of an input: `ssh-port` -> `ETCD_DEPLOY_SSH_PORT`. */
+const table_variableOf = (name, prefix = table_VARIABLE_PREFIX) => `${prefix}${name.toUpperCase().replaceAll('-', '_')}`;
+/** The default of each input in action.yml, or an empty string. */
+const table_DEFAULTS = new Map(action_namespaceObject.QL.map(({ name, default: text }) => [name, text ?? '']));
+/**
+ * The places and settings of a new cluster. action.yml has no default for them, because a runner would pass
+ * it as if it had been typed, and an existing cluster keeps those that were left out.
+ */
+const DEFAULT_PLACES = {
+    'bin-dir': '/opt/kube/bin',
+    'ca-dir': '/etc/kubernetes/ssl',
+    'data-dir': '/var/lib/etcd',
+    'service-name': 'etcd',
+    'service-user': 'etcd',
+    'client-port': '2379',
+    'peer-port': '2380',
+    hardening: 'true',
+    'local-http-listener': 'false',
+    'metrics-urls': 'http://127.0.0.1:2381',
+    'certificate-mode': 'per-member',
+    'certificate-subject': 'C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd',
+    'certificate-key': 'rsa-2048',
+};
+/** Returns the default of an input, or an empty string if it has none. */
+const defaultOf = (name) => DEFAULT_PLACES[name] ?? table_DEFAULTS.get(name) ?? '';
+/** Returns a successful parse result. As a parser, it accepts any text. */
+const good = (value) => ({ ok: true, value });
+/** Returns a failed parse result whose value is a secret and must not be shown. */
+const badSecret = (value, rule, example) => ({
+    ok: false,
+    faults: [{ value, rule, example, secret: true }],
+});
+/** Returns a failed parse result with one fault. */
+const bad = (value, rule, example) => ({
+    ok: false,
+    faults: [{ value, rule, example }],
+});
+/** The wording for a GitHub workflow, where a secret often does not exist or is not visible to the run. */
+const BY_WORKFLOW = {
+    example: (input) => `\${{ secrets.${input.toUpperCase().replaceAll('-', '_')} }}`,
+    emptyBecause: 'the secret it comes from is probably not set, or not visible to this workflow ' +
+        '(forks and other environments do not see it)',
+    // `inputs.soak` is empty unless the run was started by hand. `format` preserves an explicit false.
+    handedOn: (input) => `\${{ format('{0}', inputs.${input}) || '${defaultOf(input)}' }}`,
+};
+/** The wording for other systems and for a terminal, where secrets come from variables or files. */
+const BY_VARIABLE = {
+    example: (input) => `--${input}=@FILE, or the variable ${table_variableOf(input)}`,
+    emptyBecause: 'it was not given, or the variable it comes from is not set or not visible to this job',
+    handedOn: () => '',
+};
+/** Returns the fault for a required secret that is empty. `more` is inserted after "is empty". */
+const emptySecret = (words, input, more = '') => ({
+    value: '',
+    rule: `is empty${more}: ${words.emptyBecause}`,
+    example: words.example(input),
+});
+/** A larger edit distance is not a typo. */
+const MAX_TYPOS = 3;
+/**
+ * Returns the known word that a misspelled or shortened one probably means, or undefined if none is close.
+ */
+const table_closestWord = (word, known) => {
+    const maxTypos = Math.min(MAX_TYPOS, Math.floor(word.length / 3));
+    const [best] = known
+        .map((name) => ({ name, typos: distance(word.toLowerCase(), name) }))
+        .filter(({ name, typos }) => typos <= maxTypos || isAbbreviation(word, name))
+        .sort((a, b) => a.typos - b.typos);
+    return best?.name;
+};
+/** Checks whether a word is a name cut short, such as `ssh-known` for `ssh-known-hosts`. */
+const isAbbreviation = (word, name) => word.length >= 4 && name.startsWith(word);
+/** Returns a suggestion like `: did you mean --hosts?`, or an empty string if no known word is close. */
+const table_didYouMean = (word, known, prefix = '') => {
+    const suggestion = table_closestWord(word, known);
+    return suggestion === undefined ? '' : `: did you mean ${prefix}${suggestion}?`;
+};
+/** The replacement for a value that may hold a secret. */
+const table_SECRET = '(secret)';
+const MAX_VALUE_LENGTH = 80;
+/** Returns one Failure that lists all problems, one per line. */
+const inputFailure = (problems) => {
+    const headline = problems.length === 1
+        ? '1 invalid input; no host was contacted and nothing was changed'
+        : `${problems.length} invalid inputs; no host was contacted and nothing was changed`;
+    return new Failure({
+        what: [`${headline}:`, ...problems.map((problem) => `- ${renderProblem(problem)}`)].join('\n'),
+    });
+};
+/** Formats a problem: `ssh-port "70000" is not a port, a whole number from 1 to 65535 (example: 22)`. */
+const renderProblem = ({ input, value, rule, example }) => `${input}${showValue(value)} ${rule}${example === '' ? '' : ` (example: ${example})`}`;
+/** Formats a problem's value to follow the input's name: quoted, `(secret)`, or nothing. */
+const showValue = (value) => {
+    if (value === '')
+        return '';
+    return value === table_SECRET ? ` ${table_SECRET}` : ` ${quoted(value)}`;
+};
+/** Returns a text in quotes and on one line, shortened if it is long. */
+const quoted = (text) => {
+    const characters = [...text];
+    return JSON.stringify(characters.length <= MAX_VALUE_LENGTH ? text : `${characters.slice(0, MAX_VALUE_LENGTH).join('')}...`);
+};
+
+;// CONCATENATED MODULE: ./src/inputs/source.ts
+
+
+
+
+
+/** Returns a reader of inputs from a plain record. Values are trimmed, as CI systems do. */
+const fromRecord = (texts) => (name) => (Object.hasOwn(texts, name) ? (texts[name] ?? '') : '').trim();
+/** Expands a leading `~/`. YAML never does that, and a shell not after `=` or `@`. */
+const inHome = (path, env = process.env) => path.replace(/^~(?=\/|$)/, () => env.HOME || (0,external_node_os_namespaceObject.homedir)());
+/** The inputs whose whole text may be a path on the runner. */
+const RUNNER_PATHS = new Set([
+    'archive',
+    'snapshot-download',
+    'restore-from',
+]);
+/** The prefix of the variables that hold a plugin's settings. */
+const PLUGIN = 'PLUGIN_';
+/**
+ * Variables with our prefix that are not inputs: other settings, facts for hooks, outputs of earlier jobs.
+ */
+const NO_INPUT = /^ETCD_DEPLOY_(?:RESULTS_DIR|DEBUG|MEMBER|ENDPOINT|STEP|OUTPUT_\w+)$/;
+/**
+ * Looks for each input on the command line, then in INPUT_NAME (GitHub, Gitea, Forgejo), PLUGIN_NAME
+ * (Woodpecker, Drone) and ETCD_DEPLOY_NAME, then in its fallback and the default of action.yml. An empty
+ * INPUT_NAME is a value, because the runner sets all of them. Other empty variables count as not set.
+ */
+const openSource = ({ env, commandLine, plugin, readFile, fallbacks = {} }) => {
+    const problems = commandLine.faults.map(({ word, rule }) => problem(word || 'the command line', rule));
+    // What was to fill a file or a shell's variable may have failed, which would silently drop a setting.
+    const blanks = [];
+    const fileText = (name, input, path) => {
+        try {
+            const text = readFile(path);
+            if (text.trim() === '')
+                blanks.push({ name, warning: `${input} names a file that is empty: ${path}` });
+            return text;
+        }
+        catch (error) {
+            const { code = String(error) } = error;
+            problems.push(problem(input, `names a file that cannot be read: ${path}: ${code}`));
+            return '';
+        }
+    };
+    const flagText = (name, value) => {
+        if (value.startsWith('@'))
+            return fileText(name, `--${name}`, inHome(value.slice(1), env));
+        if (value.trim() === '')
+            blanks.push({ name, warning: `--${name} is given, but empty` });
+        if (HIDDEN_INPUTS.has(name) && value !== '')
+            problems.push(secretOnCommandLine(name));
+        return value;
+    };
+    const variableText = (name, prefix) => {
+        const variable = variableOf(name, prefix);
+        const value = env[variable];
+        // GitLab's variables of type File: the value is the path of a file that is named as the variable.
+        return value && isAbsolute(value) && basename(value) === variable
+            ? fileText(name, variable, value)
+            : value;
+    };
+    const variables = {};
+    const ownVariable = (name) => {
+        const text = variableText(name);
+        if (text)
+            variables[name] = variableOf(name);
+        return text || undefined;
+    };
+    const given = (name) => commandLine.flags
+        .get(name)
+        ?.map((value) => flagText(name, value))
+        .join('\n') ??
+        env[`INPUT_${name.toUpperCase()}`] ??
+        ((plugin && variableText(name, PLUGIN)) || ownVariable(name));
+    const from = {};
+    const foundText = (name) => {
+        const found = fallbacks[name]?.();
+        if (found !== undefined)
+            from[name] = found.path;
+        return found?.text;
+    };
+    const texts = Object.fromEntries(INPUT_NAMES.map((name) => {
+        const text = given(name) ?? foundText(name) ?? DEFAULTS.get(name) ?? '';
+        return [name, RUNNER_PATHS.has(name) ? inHome(text.trim(), env) : text];
+    }));
+    const read = fromRecord(texts);
+    const unknown = (prefix) => Object.keys(env).filter((name) => name.startsWith(prefix) && !isInputVariable(name, prefix));
+    for (const name of commandLine.flags.keys()) {
+        if (isInput(name))
+            continue;
+        const suggestion = didYouMean(name, INPUT_NAMES, '--');
+        problems.push(problem(`--${name}`, `is not an input${suggestion === '' ? '; --help lists all of them' : suggestion}`));
+    }
+    for (const name of plugin ? unknown(PLUGIN) : []) {
+        const setting = pluginSettingName(name);
+        const rule = `is not a setting of this plugin; its settings are the inputs${didYouMean(setting, INPUT_NAMES)}`;
+        problems.push(problem(setting, rule));
+    }
+    return {
+        read,
+        problems,
+        from,
+        variables,
+        empty: blanks.map(({ name }) => name).filter((name) => read(name) === ''),
+        warnings: [
+            ...blanks.map(({ warning }) => warning),
+            ...unknown(VARIABLE_PREFIX)
+                .filter((name) => !NO_INPUT.test(name))
+                .map((name) => `${name} matches no input and is ignored${suggestVariable(name) || '.'}`),
+        ],
+    };
+};
+const isInput = (name) => DEFAULTS.has(name);
+/** Returns `: did you mean ETCD_DEPLOY_SSH_PORT?` for a misspelled variable, or an empty string. */
+const suggestVariable = (variable) => {
+    const name = variable.slice(VARIABLE_PREFIX.length).toLowerCase().replaceAll('_', '-');
+    const suggestion = closestWord(name, INPUT_NAMES);
+    return suggestion === undefined ? '' : `: did you mean ${variableOf(suggestion)}?`;
+};
+const isInputVariable = (variable, prefix) => INPUT_NAMES.some((name) => variableOf(name, prefix) === variable);
+/** Converts a plugin's variable to the name of its setting: `PLUGIN_SSH_PORT` -> `ssh-port`. */
+const pluginSettingName = (variable) => variable.slice(PLUGIN.length).toLowerCase().replaceAll('_', '-');
+/** Returns a problem that shows neither a value nor an example. */
+const problem = (input, rule) => ({ input, value: '', rule, example: '' });
+/** Returns the problem for a secret that was passed as an argument, where other users can read it. */
+const secretOnCommandLine = (name) => ({
+    input: name,
+    value: SECRET,
+    rule: 'must not be given on the command line, which every user of the machine can read: ' +
+        `put it into the environment variable ${variableOf(name)}, or into a file of your own that only you can read`,
+    example: `--${name}=@/run/secrets/${name}`,
+});
+/** No input is this large. A device or a disk image that is named by mistake is rejected at once. */
+const MAX_BYTES = (/* unused pure expression or super */ null && (4 * 1024 * 1024));
+/** Reads an input's file in UTF-8, or in UTF-16 as PowerShell's `>` writes it. Throws if it is not text. */
+const readTextFile = (path) => {
+    const file = openSync(path, 'r');
+    try {
+        const bytes = Buffer.alloc(MAX_BYTES + 1);
+        let length = 0;
+        for (let read = -1; read !== 0 && length < bytes.length; length += read)
+            read = readSync(file, bytes, length, bytes.length - length, null);
+        if (length > MAX_BYTES)
+            throw Object.assign(new Error('too large'), { code: 'larger than 4 MiB, the limit for an input' });
+        const text = textIn(bytes.subarray(0, length));
+        if (text.includes('\0'))
+            throw Object.assign(new Error('not text'), { code: NO_TEXT });
+        return text;
+    }
+    finally {
+        closeSync(file);
+    }
+};
+const NO_TEXT = 'not a text file, but a spreadsheet, an archive or the like; save it as text, in UTF-8';
+/** Decodes any bytes as text: as UTF-16 if they begin like it, otherwise as UTF-8. */
+const textIn = (bytes) => {
+    const [first, second] = bytes;
+    // Without a byte order mark, UTF-16 shows in the zero byte next to an ASCII letter.
+    if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0))
+        return bytes.toString('utf16le');
+    if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) {
+        return Buffer.from(bytes.subarray(0, bytes.length - (bytes.length % 2)))
+            .swap16()
+            .toString('utf16le');
+    }
+    return bytes.toString('utf8');
+};
+/**
+ * Returns the valid lines of ~/.ssh/known_hosts, and its path. Invalid lines are skipped, as ssh does.
+ * Undefined if the file is missing or has no valid line.
+ */
+const userKnownHosts = (env, readFile) => {
+    const path = inHome('~/.ssh/known_hosts', env);
+    try {
+        const lines = readFile(path)
+            .split('\n')
+            .map((line) => line.trim());
+        const text = lines.filter((line) => line !== '' && parseKnownHosts(line).problems.length === 0).join('\n');
+        return text === '' ? undefined : { path, text };
+    }
+    catch {
+        return undefined;
+    }
+};
+
 ;// CONCATENATED MODULE: ./src/place.ts
+
+
 
 
 
@@ -3878,7 +4694,7 @@ const detectPlace = (system, env, resultsDir = '', startedIn = process.cwd()) =>
         return { runUrl: githubRunUrl(env), actor, agentSocket, cacheDir, tempDir, resultsDir: tempDir };
     }
     // The cache is in the user's home, because another user could create a predictable folder in /tmp first.
-    const cacheDir = (0,external_node_path_namespaceObject.join)(env['XDG_CACHE_HOME'] || (0,external_node_path_namespaceObject.join)(env['HOME'] || (0,external_node_os_namespaceObject.homedir)(), '.cache'), 'etcd-deploy');
+    const cacheDir = (0,external_node_path_namespaceObject.join)(env['XDG_CACHE_HOME'] || inHome('~/.cache', env), 'etcd-deploy');
     return {
         runUrl: firstVariableSet(env, ['CI_JOB_URL', 'CI_PIPELINE_URL', 'DRONE_BUILD_LINK', 'BUILD_URL']),
         actor: firstVariableSet(env, [
@@ -3891,16 +4707,10 @@ const detectPlace = (system, env, resultsDir = '', startedIn = process.cwd()) =>
         agentSocket,
         cacheDir,
         tempDir: (0,external_node_path_namespaceObject.join)(cacheDir, 'temp'),
-        resultsDir: resultsDir ||
-            env['ETCD_DEPLOY_RESULTS_DIR'] ||
-            (isInCi(system, env) || holdsResults(startedIn) ? startedIn : undefined),
+        resultsDir: inHome(resultsDir || env['ETCD_DEPLOY_RESULTS_DIR'] || '', env) ||
+            (system !== 'command-line' || isInCi(env) || holdsResults(startedIn) ? startedIn : undefined),
     };
 };
-/**
- * Checks whether a CI system runs the command, and so expects results in the working directory. Jenkins does
- * not set `CI`.
- */
-const isInCi = (system, env) => system !== 'command-line' || Boolean(env['CI'] || env['JENKINS_URL'] || env['BUILD_URL']);
 /** Returns the first non-empty value of these variables, or an empty string. */
 const firstVariableSet = (env, names) => names.map((name) => env[name] ?? '').find((value) => value !== '') ?? '';
 /** Returns the URL of the run's page. Forgejo numbers runs per repository, GitHub and Gitea globally. */
@@ -3912,8 +4722,6 @@ const githubRunUrl = (env) => {
 
 ;// CONCATENATED MODULE: external "node:fs/promises"
 var promises_namespaceObject = require("node:fs/promises");
-;// CONCATENATED MODULE: external "node:crypto"
-var external_node_crypto_namespaceObject = require("node:crypto");
 ;// CONCATENATED MODULE: external "node:stream/promises"
 var external_node_stream_promises_namespaceObject = require("node:stream/promises");
 ;// CONCATENATED MODULE: ./src/etcd/release-digests.json
@@ -3978,59 +4786,6 @@ const release_digestInSums = (sums, fileName) => {
  * (December 2026).
  */
 const RECOMMENDED = '3.6.15';
-
-;// CONCATENATED MODULE: ./src/time/format.ts
-/** Formats the progress of a transfer: `12.3 of 22.5 MB (54 %)`. */
-const format_formatByteProgress = (bytes, total) => total === undefined || total === 0
-    ? formatMegabytes(bytes)
-    : `${(bytes / 1e6).toFixed(1)} of ${formatMegabytes(total)} (${Math.floor((100 * bytes) / total)} %)`;
-const formatMegabytes = (bytes) => `${(bytes / 1e6).toFixed(1)} MB`;
-/** Formats a time for a file name: 20261219T005007Z. */
-const fileTimestamp = (at) => at.toISOString().replace(/[-:]|\.\d+/g, '');
-/**
- * Adds up numbers with units, such as `1h2.5s`, using the value of each unit in `worth`. Returns undefined
- * for any other text.
- */
-const sumOfUnits = (text, worth) => {
-    if (text === '')
-        return undefined;
-    // The sticky flag makes each part begin where the previous one ended.
-    const part = /(\d+(?:\.\d+)?)([a-z\u00b5\u03bc]{1,2})(?=\d|$)/y;
-    let total = 0;
-    while (part.lastIndex < text.length) {
-        const [, number, unit = ''] = part.exec(text) ?? [];
-        if (number === undefined || !Object.hasOwn(worth, unit))
-            return undefined;
-        total += Number(number) * (worth[unit] ?? 0);
-    }
-    return total;
-};
-const UNIT_MS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
-/** Parses `30s`, `5m`, `1h30m`, `250ms` or `30d` into milliseconds; undefined if it is not a duration. */
-const parseDuration = (text) => sumOfUnits(text, UNIT_MS);
-/** Formats a duration: `340 ms`, `1.2 s`, `2 min 5 s`. */
-const formatDuration = (ms) => {
-    if (Math.round(ms) < 1000)
-        return `${Math.round(ms)} ms`;
-    if (Math.round(ms / 100) < 600)
-        return `${(ms / 1000).toFixed(1)} s`;
-    const seconds = Math.round(ms / 1000);
-    return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
-};
-/** Formats a time to the second: 2026-12-19T00:50:07Z. */
-const formatTimestamp = (date) => date.toISOString().replace(/\.\d+Z$/, 'Z');
-/** Formats a time span that may be long, with its two largest units: `45 s`, `2 h 5 min`, `3 d`. */
-const formatAge = (ms) => {
-    const parts = [
-        [ms / UNIT_MS.d, 'd'],
-        [(ms / UNIT_MS.h) % 24, 'h'],
-        [(ms / UNIT_MS.m) % 60, 'min'],
-        [(ms / UNIT_MS.s) % 60, 's'],
-    ];
-    const first = parts.findIndex(([number]) => number >= 1);
-    const shown = parts.slice(first, first + 2).filter(([number]) => number >= 1);
-    return shown.map(([number, unit]) => `${Math.floor(number)} ${unit}`).join(' ') || '0 s';
-};
 
 ;// CONCATENATED MODULE: ./src/time/live.ts
 
@@ -4540,7 +5295,7 @@ const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { at, partial, fi
     if (!finished) {
         ci.warning(`The run was killed ${at || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
             'connections, at most a minute after the network is lost, and a member whose change was not confirmed is reverted by its ' +
-            'own host. Run it again: it looks at the hosts first and continues from there.');
+            'own host, which also finishes or undoes a move of data. Run it again: it looks at the hosts first and continues from there.');
     }
     const removed = [...(await removePartials(cacheDir, partial)), ...(await removePublicFolders(tempDir))];
     ci.info(removed.length === 0 ? 'Nothing was left on the runner.' : `Removed ${removed.join(', ')}.`);

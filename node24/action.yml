@@ -15,7 +15,7 @@ inputs:
       health check of every endpoint. `plan` shows what `deploy` would do, with a digest for `expect-plan`, and changes
       nothing. `health` checks every endpoint, changes nothing, and fails unless all are healthy. `backup` takes a
       snapshot of a healthy member, verifies and keeps it, and restarts nothing. `defrag` reclaims unused space in the
-      databases, one member at a time, the leader last. `snapshots` lists the snapshots on all hosts. `restore` makes the
+      databases, one member at a time, the leader last. `snapshots` lists the snapshots and the old data on all hosts. `restore` makes the
       hosts a cluster with the data of a snapshot. `restore-keys` writes single keys of a snapshot into the running
       cluster. `destroy` stops and disables all members, and sets their data aside. `plan-backup`, `plan-defrag`,
       `plan-restore`, `plan-restore-keys` and `plan-destroy` show what these would do.
@@ -325,9 +325,10 @@ inputs:
   # Restore and destroy
   restore-from:
     description: >-
-      The snapshot for `restore`: a file on the runner (also encrypted with age, compressed or in an archive) or a folder with only that file; `latest`; a
-      time such as `2026-12-24T03:00Z`, for the newest snapshot up to then; or the name of a file in `snapshot-dir` on
-      any host. `latest` and a time choose only among the cluster's own snapshots.
+      The snapshot for `restore`: `latest`; a time such as `2026-12-24T03:00Z`, for the newest snapshot up to then; a
+      name that `snapshots` lists, of a snapshot or of old data; a file on the runner (also encrypted with age,
+      compressed or in an archive) or a folder with only that file; or a file on a host, as `/path` or `MEMBER:/path`.
+      `latest` and a time choose only among the cluster's own snapshots.
   snapshot-identity:
     description: >-
       Secret. age identity that decrypts the file in `restore-from`: the text that `age-keygen` wrote (base64-encoded is

@@ -28,10 +28,10 @@ spec:
         a health check of every endpoint. `plan` shows what `deploy` would do, with a digest for `expect-plan`, and
         changes nothing. `health` checks every endpoint, changes nothing, and fails unless all are healthy. `backup`
         takes a snapshot of a healthy member, verifies and keeps it, and restarts nothing. `defrag` reclaims unused
-        space in the databases, one member at a time, the leader last. `snapshots` lists the snapshots on all hosts.
-        `restore` makes the hosts a cluster with the data of a snapshot. `restore-keys` writes single keys of a snapshot
-        into the running cluster. `destroy` stops and disables all members, and sets their data aside. `plan-backup`,
-        `plan-defrag`, `plan-restore`, `plan-restore-keys` and `plan-destroy` show what these would do."
+        space in the databases, one member at a time, the leader last. `snapshots` lists the snapshots and the old data
+        on all hosts. `restore` makes the hosts a cluster with the data of a snapshot. `restore-keys` writes single keys
+        of a snapshot into the running cluster. `destroy` stops and disables all members, and sets their data aside.
+        `plan-backup`, `plan-defrag`, `plan-restore`, `plan-restore-keys` and `plan-destroy` show what these would do."
       default: deploy
     hosts:
       description: "The members, one per line: `ADDRESS [name=NAME] [ssh=[USER@]HOST[:PORT]] [leave]`. ADDRESS is what etcd
@@ -279,10 +279,10 @@ spec:
         `26h`. Default: no limit."
       default: ""
     restore-from:
-      description: "The snapshot for `restore`: a file on the runner (also encrypted with age, compressed or in an archive) or
-        a folder with only that file; `latest`; a time such as `2026-12-24T03:00Z`, for the newest snapshot up to then;
-        or the name of a file in `snapshot-dir` on any host. `latest` and a time choose only among the cluster's own
-        snapshots."
+      description: "The snapshot for `restore`: `latest`; a time such as `2026-12-24T03:00Z`, for the newest snapshot up to
+        then; a name that `snapshots` lists, of a snapshot or of old data; a file on the runner (also encrypted with
+        age, compressed or in an archive) or a folder with only that file; or a file on a host, as `/path` or
+        `MEMBER:/path`. `latest` and a time choose only among the cluster's own snapshots."
       default: ""
     allow-unhashed-snapshot:
       description: "`true` allows `restore` from a database without etcd's digest at its end, such as a copy of
