@@ -43,7 +43,6 @@ const plan = (all: Change = {}, first: Change = {}, asked: Partial<DestroyAsked>
       isEnabled: true,
       isFenced: false,
       wantedBy: [],
-      requiredBy: [],
       sharers: [],
       hasOurFiles: false,
       data: ['/d/member'],
@@ -120,9 +119,10 @@ describe('the plan of destroy', () => {
   })
 
   it('names the confirm that it needs, and the units that want or require a member', () =>
-    expect(plan({}, { wantedBy: ['a.service'], requiredBy: ['b.service'] }, { confirm: '' })).toMatchObject({
+    expect(plan({}, { wantedBy: ['a.service'], dependents: ['b.service'] }, { confirm: '' })).toMatchObject({
       needsConfirm: 'c1',
-      warnings: [expect.stringContaining('b.service'), expect.stringContaining('a.service')],
+      warnings: [expect.stringContaining('a.service')],
+      clientEffects: [expect.stringMatching(/b\.service .* not started again/)],
     }))
 
   it('words its findings', () =>

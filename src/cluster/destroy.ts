@@ -27,8 +27,6 @@ export interface HomeState {
   readonly isFenced: boolean
   /** The units that start it when they start, except the targets of a boot. */
   readonly wantedBy: readonly string[]
-  /** The units that systemd stops with it. */
-  readonly requiredBy: readonly string[]
   /** True if this action has drop-ins or notes for the service. */
   readonly hasOurFiles: boolean
   /** The paths of its data and its log, as far as they exist. */

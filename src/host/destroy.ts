@@ -57,7 +57,7 @@ export interface HomeReply extends Omit<HomeState, 'isOurUnit' | 'clusterId' | '
 /** Reads the state of a member's service and directories. Changes nothing. Throws Failure. */
 export const inspectHome = async (session: HostSession, home: MemberHome): Promise<HomeReply> => {
   const label = `look at ${home.serviceName} and its data`
-  const limits = { timeoutMs: 60_000, mostBytes: 4 * 1024 * 1024, userData: true } as const
+  const limits = { timeoutMs: 60_000, mostBytes: 4 * 1024 * 1024 } as const
   const result = await session.run({
     label,
     script: sh['destroy-look'],
@@ -80,7 +80,6 @@ export const inspectHome = async (session: HostSession, home: MemberHome): Promi
     isEnabled: coded('enabled').length > 0,
     isFenced: coded('fenced').length > 0,
     wantedBy: units('wanted'),
-    requiredBy: units('required'),
     dependents: texts('dependent'),
     hasOurFiles: coded('ours').length > 0,
     data: texts('data'),

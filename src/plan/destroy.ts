@@ -204,14 +204,11 @@ const unlistedMembers = (
     }))
 }
 
-const dependentWarnings = ({ member, home, wantedBy, requiredBy }: MemberToDestroy): readonly string[] => {
-  const warn = (units: readonly string[], text: string) =>
-    units.map((unit) => `${member}: ${visibleLine(unit)} ${text}`)
-  return [
-    ...warn(requiredBy, `depends on ${home.serviceName}.service, and is stopped with it`),
-    ...warn(wantedBy, `wants ${home.serviceName}.service, and will not be able to start it`),
-  ]
-}
+const dependentWarnings = ({ member, home, wantedBy }: MemberToDestroy): readonly string[] =>
+  wantedBy.map(
+    (unit) =>
+      `${member}: ${visibleLine(unit)} wants ${home.serviceName}.service, and will not be able to start it`,
+  )
 
 const generalNotes = (clusterId: string, confirm: string): readonly string[] => [
   'snapshots, certificates, releases and the service user stay on the hosts',

@@ -16,7 +16,6 @@ dependents "$service" | while IFS= read -r name; do say dependent "$name"; done
 case $(property "$service" UnitFileState) in enabled*) say enabled yes ;; esac
 [ ! -f "$fence" ] || say fenced yes
 for name in WantedBy UpheldBy; do property "$service" $name | row wanted; done
-for name in RequiredBy BoundBy ConsistsOf; do property "$service" $name | row required; done
 for name in $state_files; do [ ! -e "$state/$name" ] || say ours yes; done
 for file in "$drops"/zz-etcd-deploy.* "$drops"/zzz-etcd-deploy-join.* "$drops/etcd-deploy-restore.conf" "$notes/unfinished"; do
   [ ! -e "$file" ] || say ours yes

@@ -1,7 +1,7 @@
 # Starts the noted units that depend on a service, waits until they run, and deletes the note. Prints a row
 # `UNIT<TAB>STATE` for each of them. Leaves everything as it is if the service is not active.
-# Arguments: state folder, service, seconds to wait, then the units that the run knows of. Another unit, or
-# one that was not noted because somebody else had stopped it, is not waited for.
+# Arguments: state folder, service, seconds to wait, then the units that the run knows of. Another unit, one
+# that was deleted since, or one that somebody else had stopped, is not waited for.
 
 state=$1 service=$2 end=$(($(date +%s) + $3))
 shift 3
@@ -16,6 +16,7 @@ find_note "$service"
 noted=$(cat -- "$_note" "$_note-started" 2>/dev/null)
 for unit; do
   printf '%s\n' "$noted" | grep -q -x -F -e "$unit" || continue
+  [ "$(systemctl show -p LoadState -- "$unit")" != LoadState=not-found ] || continue
   # A unit that exits at once is active for a moment, so it has to be active at two looks in a row.
   before=
   while :; do

@@ -18,9 +18,9 @@ dependents() (
   set -- "$1.service"
   first=$1 seen=" $1 "
   while [ $# -gt 0 ]; do
-    unit=$1 kind='' active='' job=''
+    one=$1 kind='' active='' job=''
     shift
-    for word in $(systemctl show -p Type,ActiveState,Job,RequiredBy,RequisiteOf,BoundBy,ConsistsOf,PropagatesStopTo -- "$unit"); do
+    for word in $(systemctl show -p Type,ActiveState,Job,RequiredBy,RequisiteOf,BoundBy,ConsistsOf,PropagatesStopTo -- "$one"); do
       case $word in
         Type=*) kind=${word#*=} ;;
         ActiveState=*) active=${word#*=} ;;
@@ -40,7 +40,7 @@ dependents() (
       activating,* | *,[1-9]*) ;;
       *) continue ;;
     esac
-    [ "$unit" = "$first" ] || printf '%s\n' "$unit"
+    [ "$one" = "$first" ] || printf '%s\n' "$one"
   done
 )
 
