@@ -16,7 +16,6 @@ export const describePaths = async (
     args: questions.flatMap(({ kind, path }) => [kind, path]),
     timeoutMs: 60_000,
     mostBytes: 4 * 1024 * 1024,
-    userData: true,
   })
   const lines = mustSucceed(session, 'cannot look at the files of a member', result).stdout.split('\n')
   return questions.flatMap(({ path }, index) => {

@@ -68,7 +68,6 @@ export const readFacts = async (
     timeoutMs: commands.reduce((sum, { timeoutMs }) => sum + timeoutMs, TIMEOUT_MS),
     mostBytes: MAX_BYTES,
     // The output contains whole units, in which users may keep secrets.
-    userData: true,
   })
   const trip = { sentMs, gotMs: now() }
   if (code !== 0) {

@@ -194,7 +194,6 @@ export const filesQuery = (unit: string, paths: readonly string[]): Command => (
   script: sh['missing-files'],
   args: [unit, ...paths],
   timeoutMs: 5000,
-  userData: true,
 })
 
 /** Runs a `filesQuery`. Changes nothing. Rejects if the host cannot be reached. */

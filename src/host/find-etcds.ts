@@ -9,7 +9,7 @@ import { parseEnvironment } from './parse-facts.js'
 import { mustSucceed } from './refusal.js'
 import sh from './sh.json'
 
-const LIMITS = { timeoutMs: 60_000, mostBytes: 4 * 1024 * 1024, userData: true } as const
+const LIMITS = { timeoutMs: 60_000, mostBytes: 4 * 1024 * 1024 } as const
 
 /** Returns the failure for a host that seems to have no etcd, but was not searched to the end. */
 export const unsearchedFailure = ({ member, target }: HostSession, unsearched: readonly string[]): Failure =>

@@ -74,7 +74,6 @@ export const inspectPast = async (
     args: [`${STATE_DIR}/${serviceName}`, dataDir, clusterId],
     timeoutMs: 60_000,
     mostBytes: 4 * 1024 * 1024,
-    userData: true,
   })
   const [notes = '', ...pages] = linesIn(mustSucceed(session, `cannot ${label}`, result).stdout)
   const [, note = '', record = ''] = notes.split('\t').map(fromBase64)

@@ -26,7 +26,6 @@ export const readClients = async (session: HostSession, port: number): Promise<C
     script: sh.clients,
     args: [String(port)],
     timeoutMs: 15_000,
-    userData: true,
   })
   if (code !== 0) return undefined
   const rows = stdout.split('\n').map((line) => /^(address|program) (.+)$/.exec(line))
@@ -130,7 +129,6 @@ export const readRunning = async (
     script: sh.running,
     args: [layout.serviceName, filePaths(layout).serverCertificate, filePaths(layout).ca, unitPath(layout)],
     timeoutMs: 15_000,
-    userData: true,
   })
   const rows = stdout.split('\n').map((line) => line.split('\t'))
   const first = (key: string): string | undefined => rows.find(([word]) => word === key)?.[1]

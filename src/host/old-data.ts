@@ -49,7 +49,6 @@ export const listOldFolders = async (
     args: [`${stateDir}/${serviceName}`, ...folders],
     timeoutMs: 300_000,
     mostBytes: 64 * 1024 * 1024,
-    userData: true,
   })
   return parseOldFolders(mustSucceed(session, `cannot ${label}`, result).stdout)
 }

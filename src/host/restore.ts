@@ -204,7 +204,6 @@ export const askClosed = (
     args: [...placeArguments(layout), seconds(timeoutMs), ...argv],
     timeoutMs: timeoutMs + 15_000,
     mostBytes: MAX_ANSWER_BYTES,
-    userData: true,
   })
 
 /** Tries to revoke leases in the member of `whileClosed`. Returns what etcdctl said of those that failed. */

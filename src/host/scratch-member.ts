@@ -117,7 +117,6 @@ export const dataEtcdctl =
       stdin,
       timeoutMs: 3 * ANSWER_S * 1000,
       mostBytes: MAX_ANSWER_BYTES,
-      userData: true,
     })
 
 /** A reserved ID without an account, so no other process has it. A blank host has no service user. */
@@ -190,7 +189,6 @@ export const withScratchEtcd = <T>(
       args: [`${folder}/facts`],
       timeoutMs: 30_000,
       mostBytes: MAX_ANSWER_BYTES,
-      userData: true,
     })
     const [status = '', ...pages] = linesIn(mustSucceed(session, 'cannot read the snapshot', facts).stdout)
     return work({

@@ -84,7 +84,6 @@ export const inspectSnapshot = async (
     args: [path],
     timeoutMs: 2 * timeForDatabase(listedSize),
     mostBytes: 8 * MIB,
-    userData: true,
   })
   const { stdout } = mustSucceed(session, `cannot read ${path}`, result)
   const [size, head = '', end, ofPages = '', ofFile = '', ...pages] = stdout.trimEnd().split('\n')

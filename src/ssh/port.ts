@@ -28,8 +28,6 @@ export interface Command {
    * command.
    */
   readonly stdout?: Writable
-  /** Set if the output is data of the cluster's users, which no transcript may show. */
-  readonly userData?: true
 }
 
 /** The result of a command that ran to its end. */
