@@ -43,6 +43,8 @@ const WRITES = [
   'restartService',
   'resumeDependents',
   'revertNow',
+  'revokeClosed',
+  'revokeOverConnection',
   'setAside',
   'settleMove',
   'shutDownMember',

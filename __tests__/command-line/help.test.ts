@@ -148,7 +148,7 @@ describe('the completion of bash', () => {
     [['health', '--ho'], ['--hosts']],
     [['i'], ['init']],
     [['init', '--keys'], ['--keys-dir']],
-    [['deploy', '--no-c'], ['--no-canary']],
+    [['deploy', '--no-cana'], ['--no-canary']],
     [
       ['completion', ''],
       ['bash', 'zsh', 'fish'],

@@ -39,5 +39,5 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
 
 it('a damaged note says nothing', () => {
   const rows = ['{"clusterId":', '{"clusterId":"../x"}', 'null'].map((note) => [btoa(note)])
-  expect(historyOf('etcd', () => rows)).toEqual({})
+  expect(historyOf('etcd', (key) => (key === 'newdata' ? [] : rows))).toEqual({})
 })

@@ -25,7 +25,6 @@ describe('what is said of changing a running cluster', () => {
     expect(snapshot).toEqual({
       when: 'auto',
       dir: '/var/backups/etcd',
-      keep: 5,
       download: '',
       encryptTo: [],
       verify: 'digest',

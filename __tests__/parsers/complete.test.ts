@@ -8,6 +8,7 @@ const SRC = join(import.meta.dirname, '../../src')
 /** Files that are seen to read text and are not in the registry, each with the reason. */
 const EXCEPTIONS: Readonly<Record<string, string>> = {
   'apply/stages/change.ts': 'a serial number that node:crypto has read',
+  'cluster/clients.ts': 'the name of a key, anchored, of which at most 200 characters are tried as a prefix',
   'cluster/member.ts': 'a host, anchored, numbers between dots',
   'cluster/snapshots.ts': 'the rest of an error of etcdutl, one run',
   'etcd/initial-check.ts': 'one word of a line in the journal, one run',
