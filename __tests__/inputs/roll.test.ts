@@ -27,6 +27,8 @@ describe('what is said of changing a running cluster', () => {
       dir: '/var/backups/etcd',
       download: '',
       encryptTo: [],
+      keep: 5,
+      isKeepOmitted: true,
       verify: 'digest',
     })
     expect(expectPlan).toBe('')

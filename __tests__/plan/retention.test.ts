@@ -38,11 +38,10 @@ const holding = (files: readonly StoredSnapshot[], hostsRead = 3): Observed => (
   ...seen,
   snapshots: { found: newestFirst(files), hosts: 3, hostsRead },
 })
-const { keep, ...policy } = w.desired.snapshot
 const asking = (operation: Desired['operation'], count?: number): Desired => ({
   ...w.desired,
   operation,
-  snapshot: { ...policy, ...(count && { keep: count }) },
+  snapshot: { ...w.desired.snapshot, ...(count ? { keep: count } : { isKeepOmitted: true }) },
 })
 const [backup, deploy] = [asking('backup'), asking('deploy')]
 

@@ -204,8 +204,10 @@ export interface SnapshotPolicy {
   readonly when: 'auto' | 'always' | 'never'
   /** On the host; absolute, without trailing slash. */
   readonly dir: string
-  /** How many are kept there; absent if `snapshot-keep` is not set. */
-  readonly keep?: number
+  /** How many are kept there. */
+  readonly keep: number
+  /** `snapshot-keep` is not set, so `keep` only counts if the hosts have recorded no number. */
+  readonly isKeepOmitted?: true
   /** Folder on the runner that a copy goes to; empty: none. */
   readonly download: string
   /** age recipients that the copy is encrypted to; none: it is as it is on the host. */

@@ -130,6 +130,9 @@ export const readRoll = (form: Form): RollSettings | undefined => {
   return { ...settings, maxWriteGapMs: maxWriteGap === 'none' ? undefined : maxWriteGap }
 }
 
+/** action.yml has no default for `snapshot-keep`, because a runner would pass it as if it had been typed. */
+const DEFAULT_KEEP = 5
+
 /** Reads when snapshots are taken and where they go. */
 export const readSnapshot = (form: Form): SnapshotPolicy | undefined => {
   const dir = form.ask('snapshot-dir', parseDirectory)
@@ -153,11 +156,11 @@ export const readSnapshot = (form: Form): SnapshotPolicy | undefined => {
     const rule = 'is for the copy on the runner, and there is none without snapshot-download'
     form.fault('snapshot-encrypt-to', { value: '', rule, example: 'snapshot-download: backups' })
   }
-  const keep = form.askOr('snapshot-keep', integer(1, 1000, '5'), undefined)
   return ifComplete<SnapshotPolicy>({
     when: form.ask('snapshot', oneOf(['auto', 'always', 'never'])),
     dir,
-    ...(keep !== undefined && { keep }),
+    keep: form.askOr('snapshot-keep', integer(1, 1000, '5'), DEFAULT_KEEP),
+    ...(!form.isSet('snapshot-keep') && { isKeepOmitted: true }),
     download: form.askOr('snapshot-download', good, ''),
     encryptTo,
     verify: form.ask('snapshot-verify', oneOf(['digest', 'restore'])),

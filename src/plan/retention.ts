@@ -22,8 +22,6 @@ export interface Retention {
   readonly keeps?: KeepGiven
 }
 
-const DEFAULT_KEEP = 5
-
 /** Plans the deletions on the host of `member`. There are none unless `observed` has a listing. */
 export const planRetention = (
   { operation, snapshot }: Pick<Desired, 'operation' | 'snapshot'>,
@@ -32,19 +30,18 @@ export const planRetention = (
 ): Retention => {
   if (snapshots === undefined || cluster === undefined) return {}
   const own = snapshots.found.filter(({ clusterId }) => clusterId === cluster.clusterId)
-  const keeps = snapshot.keep === undefined ? lastGiven(own) : undefined
-  const rule =
-    snapshot.keep !== undefined
-      ? { keep: snapshot.keep, among: own, reason: `snapshot-keep is ${snapshot.keep}` }
-      : keeps
-        ? { keep: keeps.count, among: own, reason: `snapshot-keep was last given as ${keeps.count}` }
-        : operation === 'backup'
-          ? { among: own, ...defaultOfBackup(snapshots.found, own) }
-          : {
-              keep: DEFAULT_KEEP,
-              among: own.filter(({ takenBy }) => takenBy === 'deploy'),
-              reason: `snapshot-keep was never given, so ${DEFAULT_KEEP} of those that deploys took are kept`,
-            }
+  const keeps = snapshot.isKeepOmitted ? lastGiven(own) : undefined
+  const rule = !snapshot.isKeepOmitted
+    ? { keep: snapshot.keep, among: own, reason: `snapshot-keep is ${snapshot.keep}` }
+    : keeps
+      ? { keep: keeps.count, among: own, reason: `snapshot-keep was last given as ${keeps.count}` }
+      : operation === 'backup'
+        ? { among: own, ...defaultOfBackup(snapshots.found, own, snapshot.keep) }
+        : {
+            keep: snapshot.keep,
+            among: own.filter(({ takenBy }) => takenBy === 'deploy'),
+            reason: `snapshot-keep was never given, so ${snapshot.keep} of those that deploys took are kept`,
+          }
   // The new snapshot always stays, even if the clock of another runner was ahead.
   const surplus = rule.among
     .filter((stored) => stored.member === member)
@@ -53,7 +50,7 @@ export const planRetention = (
     .reverse()
   // While members differ, an older snapshot may be the only right one. A host that could not be read may
   // have recorded a larger number, so the number of snapshots is not lowered without it.
-  const isUnsure = snapshot.keep === undefined && snapshots.hostsRead < snapshots.hosts
+  const isUnsure = snapshot.isKeepOmitted && snapshots.hostsRead < snapshots.hosts
   const doomed = cluster.divergence ? [] : isUnsure ? surplus.slice(0, 1) : surplus
   return {
     ...(doomed.length > 0 && { deletes: doomed.map(({ path }) => ({ path, reason: rule.reason })) }),
@@ -68,16 +65,16 @@ const lastGiven = (snapshots: readonly StoredSnapshot[]): KeepGiven | undefined 
  * A restore gives a cluster a new ID. So a number that was given before the cluster's oldest snapshot still
  * counts, if it keeps more than the default. If it was meant for a neighbour, that loses nothing.
  */
-const defaultOfBackup = (all: readonly StoredSnapshot[], own: readonly StoredSnapshot[]) => {
+const defaultOfBackup = (all: readonly StoredSnapshot[], own: readonly StoredSnapshot[], usual: number) => {
   const since = own.at(-1)?.time ?? ''
   const living = new Set(all.filter(({ time }) => time > since).map(({ clusterId }) => clusterId))
   const former = lastGiven(all.filter(({ clusterId }) => !living.has(clusterId)))
-  return former !== undefined && former.count > DEFAULT_KEEP
+  return former !== undefined && former.count > usual
     ? {
         keep: former.count,
         reason: `snapshot-keep was last given as ${former.count}, for a former cluster ID`,
       }
-    : { keep: DEFAULT_KEEP, reason: `snapshot-keep was never given, so ${DEFAULT_KEEP} are kept` }
+    : { keep: usual, reason: `snapshot-keep was never given, so ${usual} are kept` }
 }
 
 /** Returns a note if the hosts have snapshots that no backup of this cluster will ever delete. */

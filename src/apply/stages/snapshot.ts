@@ -82,8 +82,8 @@ const takeAndLogSnapshot = async (
     `taking a snapshot of ${member.name}, whose database has ${formatByteProgress(answer.value.dbSize, undefined)}`,
     PROGRESS_KEY,
   )
-  const { dir, verify, keep: count } = desired.snapshot
-  const keep = count === undefined ? keeps : { count, time: startedAt.toISOString() }
+  const { dir, verify, keep: count, isKeepOmitted } = desired.snapshot
+  const keep = isKeepOmitted ? keeps : { count, time: startedAt.toISOString() }
   const record = { takenBy: desired.operation, ...(keep && { keep }) }
   const order = { dir, verify, compared, record, deletes: deletes.map(({ path }) => path) }
   const taken = await takeSnapshot(source, order, startedAt)
