@@ -33,7 +33,13 @@ export const openGates = async (lab: Lab, hosts: readonly number[]): Promise<Gat
     await lab.command('gate', String(host))
     const server = createServer((socket) => {
       const counted = told
-      void askedOn(socket, host, decideFate, (asking, bytes) => counted(asking, bytes))
+      void askedOn(socket, host, decideFate, (asking, bytes) => counted(asking, bytes)).catch(
+        (error: unknown) => {
+          // Otherwise the command would wait for its fate for ever, and `close` for the command.
+          socket.destroy()
+          throw error
+        },
+      )
     })
     await new Promise<void>((ready) => server.listen(path, ready))
     return server

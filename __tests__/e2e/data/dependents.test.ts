@@ -84,7 +84,8 @@ describe('units that depend on etcd', () => {
   test('run after a put-back, with all writes of members that were killed', async () => {
     await putKeys(cluster, 'later/', 3)
     const act = async () => {
-      await cluster.onAll('kill -KILL $(systemctl show -P MainPID etcd)')
+      // Another member may have stopped by now, and has no process to kill.
+      await cluster.onAll('systemctl kill -s KILL etcd; true')
       await cluster.lab.on(3, 'rm /var/lib/etcd/.etcd-deploy-restore/key.pem')
       return 'run' as const
     }
