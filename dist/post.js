@@ -3817,7 +3817,7 @@ const detectSystem = (env) => {
         return 'woodpecker';
     return 'command-line';
 };
-/** Checks whether any CI system runs the command, also one that is not known here. Jenkins does not set `CI`. */
+/** Checks whether a CI system runs the command, also an unknown one. Jenkins does not set `CI`. */
 const isInCi = (env) => detectSystem(env) !== 'command-line' || Boolean(env['CI'] || env['JENKINS_URL'] || env['BUILD_URL']);
 
 ;// CONCATENATED MODULE: ./src/failure.ts

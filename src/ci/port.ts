@@ -68,6 +68,6 @@ export const detectSystem = (env: NodeJS.ProcessEnv): System => {
   return 'command-line'
 }
 
-/** Checks whether any CI system runs the command, also one that is not known here. Jenkins does not set `CI`. */
+/** Checks whether a CI system runs the command, also an unknown one. Jenkins does not set `CI`. */
 export const isInCi = (env: NodeJS.ProcessEnv): boolean =>
   detectSystem(env) !== 'command-line' || Boolean(env['CI'] || env['JENKINS_URL'] || env['BUILD_URL'])

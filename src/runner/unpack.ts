@@ -1,6 +1,6 @@
 /**
- * The formats in which people keep snapshots: compression and archives. All are read as streams, so nothing is
- * written to the runner's disk, and memory does not grow with the file. Each library is loaded when it is used.
+ * The formats in which people keep snapshots: compression and archives. All are read as streams, so nothing
+ * is written to the runner's disk, and memory does not grow with the file. Libraries load at their first use.
  */
 import { posix } from 'node:path'
 import { pipeline, Readable, type Transform } from 'node:stream'
