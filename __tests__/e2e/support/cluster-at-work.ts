@@ -35,9 +35,9 @@ export interface AtWork {
   leave(): Promise<void>
 }
 
-/** What a roll may leave on a host: the store of releases and one word on how the last change ended. */
+/** What a change may leave on a host: the store of releases, how it ended, and the folders of its moves. */
 const LEFT_OVER =
-  'ls -A /var/lib/etcd-deploy/etcd | grep -vx outcome; ls -A /etc/systemd/system /etc/systemd/system/*.wants /run/systemd/system /etc/kubernetes/ssl /opt/kube/bin | grep -i deploy; ' +
+  'ls -A /var/lib/etcd-deploy/etcd | grep -vx -e outcome -e data-folders; ls -A /etc/systemd/system /etc/systemd/system/*.wants /run/systemd/system /etc/kubernetes/ssl /opt/kube/bin | grep -i deploy; ' +
   'systemctl list-units --all --no-legend "etcd-deploy*"; systemctl list-timers --all --no-legend "*etcd*"; true'
 
 /** A client of these hosts that trusts the lab's CA and has a certificate which another program than ours made. */
