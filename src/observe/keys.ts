@@ -49,6 +49,8 @@ export interface KeyStore {
   readonly revision: string
   /** True if the member may answer without a quorum. */
   readonly isLocal: boolean
+  /** The most ranges in a request. */
+  readonly maxRanges: number
 }
 
 /** A temporary etcd with the data of a snapshot. */
@@ -65,6 +67,7 @@ export const clusterKeys = (session: HostSession, access: EtcdctlAccess): KeySto
   etcdctl: dataEtcdctl(session, commandAt(session.places, endpointStatus(access).argv.slice(0, -2))),
   revision: '0',
   isLocal: false,
+  maxRanges: MAX_OPERATIONS,
 })
 
 /** Returns the output of a command. Throws Failure if it failed. */
@@ -126,8 +129,8 @@ export const countKeysIn = async (
   ranges: readonly KeyRange[],
 ): Promise<readonly number[]> => {
   const totals = []
-  for (let at = 0; at < ranges.length; at += MAX_OPERATIONS) {
-    const read = await readPages(store, ranges.slice(at, at + MAX_OPERATIONS), {
+  for (let at = 0; at < ranges.length; at += store.maxRanges) {
+    const read = await readPages(store, ranges.slice(at, at + store.maxRanges), {
       limit: 1,
       withValues: false,
     })
@@ -138,6 +141,9 @@ export const countKeysIn = async (
 }
 
 const countKeys = async (store: KeyStore): Promise<number> => (await countKeysIn(store, [ALL_KEYS]))[0]!
+
+/** What scratch-member.sh lets a temporary etcd accept in a transaction. */
+const SCRATCH_OPERATIONS = 4096
 
 /** Reads the facts of the snapshot that a temporary etcd was started on. Throws Failure. */
 export const examineScratch = async (
@@ -153,7 +159,14 @@ export const examineScratch = async (
   const revision = String([lastChange, compactRevision, 1n].reduce((a, b) => (a > b ? a : b)))
   const served = bump === '0' ? revision : String(lastChange + BigInt(bump))
   const where = describeHost(session)
-  const keys: KeyStore = { name: 'the snapshot', where, etcdctl, revision: served, isLocal: true }
+  const keys: KeyStore = {
+    name: 'the snapshot',
+    where,
+    etcdctl,
+    revision: served,
+    isLocal: true,
+    maxRanges: SCRATCH_OPERATIONS,
+  }
   const hashAt = (at: string) => endpointRow(keys, ['hashkv', `--rev=${at}`], parseEndpointHashKv)
   const [leases, { dbSize, dbSizeInUse, errors }] = await Promise.all([leasesIn(keys), statusOf(keys)])
   const [{ hash }, total] = await Promise.all([
@@ -197,7 +210,7 @@ interface Counted extends KeyRange {
 /** Returns the first ranges that together have at most `limit` keys, or else the very first. */
 const fittingRanges = (ranges: readonly Counted[], limit: number): readonly Counted[] => {
   let sum = 0
-  const end = ranges.findIndex(({ total }, at) => (sum += total) > limit || at === MAX_OPERATIONS)
+  const end = ranges.findIndex(({ total }) => (sum += total) > limit)
   return end < 0 ? ranges : ranges.slice(0, Math.max(end, 1))
 }
 
@@ -211,7 +224,8 @@ export async function* keysIn(store: KeyStore, reading: Reading): AsyncGenerator
   const left = ranges.map((range) => ({ ...range, total: Infinity }))
   for (let limit = Math.min(FIRST_PAGE_KEYS, maxKeys); left.length > 0;) {
     const isCounted = left[0]!.total < Infinity
-    const asked = isCounted ? fittingRanges(left, limit) : left.slice(0, Math.min(limit, MAX_OPERATIONS))
+    const next = left.slice(0, store.maxRanges)
+    const asked = isCounted ? fittingRanges(next, limit) : next.slice(0, limit)
     const share = isCounted ? limit : Math.floor(limit / asked.length)
     const read = await readPages(store, asked, { limit: share, withValues })
     if (read === undefined) {

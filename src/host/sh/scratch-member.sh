@@ -65,7 +65,7 @@ database_pages "$folder/snapshot.db" >>"$folder/facts"
 begin 21600 "$@" "$etcd" --data-dir=$here/data --quota-backend-bytes=-1 --heartbeat-interval=10 --election-timeout=50 \
   --listen-peer-urls=unix://peer:0 --listen-client-urls=unixs://client:0 --advertise-client-urls=unixs://client:0 \
   --enable-grpc-gateway=false --client-cert-auth --cert-file=$here/pair.pem --key-file=$here/pair.pem \
-  --trusted-ca-file=$here/ca.pem >/dev/null
+  --trusted-ca-file=$here/ca.pem --max-txn-ops=4096 >/dev/null
 deadline=$(($(date +%s) + seconds))
 until grep -q -e 'serving client traffic' -e 'serving client requests' "$said"; do
   kill -0 "$scratch_group" 2>/dev/null || {
