@@ -19,6 +19,7 @@ export type Preparation =
   | 'create-user'
   | 'make-directories'
   | 'note-bootstrap'
+  | 'clear-failed-start'
   | 'install-release'
   | 'place-certificates'
   | 'write-unit'

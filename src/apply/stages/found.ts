@@ -1,6 +1,7 @@
 import { filePaths, unitPath } from '../../cluster/places.js'
 import { thenRunAgain } from '../../engine/stop.js'
 import { Failure, errorSentence } from '../../failure.js'
+import { setAside } from '../../host/data.js'
 import {
   removeBootstrapMarker,
   putUnit,
@@ -11,6 +12,7 @@ import {
 } from '../../host/files.js'
 import { enableAndStart } from '../../host/service.js'
 import { bootstrapMarker } from '../../plan/marker.js'
+import { UNKNOWN_MEMBER_ID } from '../../plan/members/seats.js'
 import type { StageItems, Preparation } from '../../plan/stage.js'
 import {
   type ApplyContext,
@@ -133,6 +135,7 @@ export const prepare = async (
   const work = async (host: HostContext): Promise<void> => {
     await perform(host, 'create-user')
     await perform(host, 'make-directories')
+    await perform(host, 'clear-failed-start')
     const places = has(host, 'place-certificates')
     const diskIsFast = has(host, 'make-directories') ? startDiskCheck(context, host) : undefined
     // The upload needs the network and the key needs the processor, so they run in parallel.
@@ -186,6 +189,11 @@ const PREPARATIONS: Readonly<Record<Preparation, Act>> = {
 
   'note-bootstrap': ({ desired }, { session }) =>
     writeBootstrapMarker(session, desired.layout.serviceName, bootstrapMarker(desired)),
+
+  'clear-failed-start': async ({ desired, startedAt, say }, { member, session }) => {
+    const paths = await setAside(session, desired.layout, { id: UNKNOWN_MEMBER_ID, at: startedAt })
+    for (const path of paths) say(`${member.name}: the files of its failed start are kept in ${path}`)
+  },
 
   'install-release': withLog('install release', installRelease),
 

@@ -53,11 +53,12 @@ export const hostRole = (
   const empty = kind === 'bare' || kind === 'lost'
   if (!empty || host.process !== undefined || dormantEvidence(own, observed, member) !== undefined)
     return 'unclear'
-  // Another tool's unit leaves a database behind when it fails to start without a log.
-  const leftover = host.adopted &&
+  // A start that fails before there is a log leaves a database behind, which a full disk may have cut off.
+  const isDamaged = host.damaged !== undefined
+  const leftover = (host.adopted !== undefined || isDamaged) &&
     !host.dataDir.empty && { replaces: { id: UNKNOWN_MEMBER_ID, listed: false, votes: false } }
   if (row === undefined) return { member, reason: 'it is not a member yet', ...leftover }
-  if (row.isLearner && row.name === '') return { member, reason: UNFINISHED, added: row.id }
+  if (row.isLearner && row.name === '' && !isDamaged) return { member, reason: UNFINISHED, added: row.id }
   const was = row.name === '' ? 'was added and has never started' : 'ran there before'
   return {
     member,

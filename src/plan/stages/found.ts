@@ -45,6 +45,7 @@ export const PREPARATION_WORDS: { readonly [K in Preparation]: string } = {
   'create-user': 'create user on',
   'make-directories': 'create directories on',
   'note-bootstrap': 'write bootstrap marker on',
+  'clear-failed-start': 'set the files of a failed start aside on',
   'install-release': 'install release on',
   'place-certificates': 'place certificates on',
   'write-unit': 'write unit on',
@@ -73,9 +74,15 @@ export const prepare: StageRecord<'prepare'> = {
         act: 'note-bootstrap',
         reason: `${markerPath(layout.serviceName)} marks the bootstrap as unfinished for later runs`,
       }
-      return preparations(layout, host, [note])
+      return preparations(layout, host, [note, ...failedStart(host)])
     }),
 }
+
+/** A first start on a full disk leaves a cut-off database and no log. Each later start would fail at it. */
+const failedStart = ({ member, host: { hasMemberData, damaged } }: FoundingHost): readonly Prepared[] =>
+  hasMemberData || damaged === undefined
+    ? []
+    : [{ member: member.name, act: 'clear-failed-start', reason: `they are damaged (${damaged})` }]
 
 /** Returns the preparations that a host needs to start its member, in order. `notes` precede all files. */
 export const preparations = (
