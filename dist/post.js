@@ -3842,6 +3842,11 @@ class failure_Failure extends Error {
 const kindsOf = (causes) => [
     ...new Set(causes.map(({ kind }) => kind)),
 ];
+/** Returns the `kinds` and `advice` of a failure that is caused by these findings. */
+const causedBy = (findings) => {
+    const runs = new Map(findings.flatMap(({ advice }) => (advice ? [[JSON.stringify(advice), advice]] : [])));
+    return { kinds: kindsOf(findings), ...(runs.size > 0 && { advice: [...runs.values()] }) };
+};
 /** Returns the message of any thrown value. */
 const failure_errorSentence = (error) => error instanceof Error ? error.message : `unexpected failure: ${String(error)}`;
 /** Removes the final full stop, so that a sentence can be part of another. */
@@ -3857,8 +3862,8 @@ const failure_errorClause = (error) => {
 const failureFacts = (error) => {
     if (!(error instanceof failure_Failure))
         return { what: withoutStop(failure_errorSentence(error)) };
-    const { what, where, why, state, next, each, kinds, member } = error.facts;
-    return { what, where, why, state, next, each, kinds, member };
+    const { what, where, why, state, next, each, kinds, advice, member } = error.facts;
+    return { what, where, why, state, next, each, kinds, advice, member };
 };
 /** Returns a failure's sentence without the advice and the full stop. */
 const failureHead = ({ what, where, why, state }) => `${where ? `${where}: ` : ''}${what}${why ? `: ${why}` : ''}${state ? `; ${state}` : ''}`;

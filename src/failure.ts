@@ -1,3 +1,15 @@
+/** A run that a refusal advises, for programs. Its inputs are those of the refused run, but for these. */
+export interface AdvisedRun {
+  /** Inputs with their new values. An empty one is left out. */
+  readonly set?: Readonly<Record<string, string>>
+  /** Inputs that get the values of an earlier run, which only its workflow knows. */
+  readonly asBefore?: readonly string[]
+  /** The addresses whose lines stay in `hosts`, without `leave`. */
+  readonly onlyHosts?: readonly string[]
+  /** True if it only clears the way, so that the refused run is repeated after it. */
+  readonly isFirst?: true
+}
+
 /** The facts that a reader of the job log needs. Every field is a clause without a full stop. */
 export interface FailureFacts {
   /** The thing that failed: "cannot connect over SSH". */
@@ -14,6 +26,8 @@ export interface FailureFacts {
   readonly each?: readonly string[] | undefined
   /** The kinds of the findings or health problems behind it, each once. They stay when sentences change. */
   readonly kinds?: readonly string[] | undefined
+  /** The runs that the advice asks for, each once. Absent if it asks for none, or takes a person. */
+  readonly advice?: readonly AdvisedRun[] | undefined
   /** Name of the member whose service status and journal help to understand it. */
   readonly member?: string | undefined
   /**
@@ -49,6 +63,14 @@ export const kindsOf = (causes: readonly { readonly kind: string }[]): readonly 
   ...new Set(causes.map(({ kind }) => kind)),
 ]
 
+/** Returns the `kinds` and `advice` of a failure that is caused by these findings. */
+export const causedBy = (
+  findings: readonly { readonly kind: string; readonly advice?: AdvisedRun }[],
+): Pick<FailureFacts, 'kinds' | 'advice'> => {
+  const runs = new Map(findings.flatMap(({ advice }) => (advice ? [[JSON.stringify(advice), advice]] : [])))
+  return { kinds: kindsOf(findings), ...(runs.size > 0 && { advice: [...runs.values()] }) }
+}
+
 /** Returns the message of any thrown value. */
 export const errorSentence = (error: unknown): string =>
   error instanceof Error ? error.message : `unexpected failure: ${String(error)}`
@@ -69,8 +91,8 @@ export type ReportedFailure = Omit<FailureFacts, 'cause' | 'isDiagnosed'>
 /** Returns the reportable facts of any thrown value. */
 export const failureFacts = (error: unknown): ReportedFailure => {
   if (!(error instanceof Failure)) return { what: withoutStop(errorSentence(error)) }
-  const { what, where, why, state, next, each, kinds, member } = error.facts
-  return { what, where, why, state, next, each, kinds, member }
+  const { what, where, why, state, next, each, kinds, advice, member } = error.facts
+  return { what, where, why, state, next, each, kinds, advice, member }
 }
 
 /** Returns a failure's sentence without the advice and the full stop. */

@@ -1,17 +1,32 @@
 import { expect, it } from 'vitest'
-import { outline, planFor, POINTS, WISHES } from '../plan/members/interrupted.js'
+import type { Desired } from '../../src/cluster/desired.js'
+import type { Observed } from '../../src/cluster/observed.js'
+import { blockedFailure } from '../../src/plan/blocked.js'
+import { following, outline, planFor, POINTS, WISHES } from '../plan/members/interrupted.js'
 
-it('law 22: plans each pair of an interruption and a next wish', async () => {
+/** Returns the outline of a plan, and of the runs that its refusals advise, up to one that is not refused. */
+const wayOn = (asked: Desired, world: Observed, left = 3): readonly string[] => {
+  const plan = planFor(asked, world)
+  const [advice] = (plan.kind === 'blocked' && blockedFailure(plan).facts.advice) || []
+  return [outline(plan), ...(advice && left > 0 ? wayOn(following(asked, advice), world, left - 1) : [])]
+}
+
+/** Nothing shows whose data that is, outside the folders of the inputs. The refusal names the command for it. */
+const BY_HAND = 'removed, not cleared, new folder'
+
+it('laws 22 and 25: each pair of an interruption and a next wish has a plan, or advice that leads to one', async () => {
   const lines = Object.entries(POINTS).flatMap(([point, world]) =>
     Object.entries(WISHES).map(([wish, asked]) => {
-      const planned = outline(planFor(asked, world))
+      const way = wayOn(asked, world)
       const isWhole = world.cluster!.members.every(
         ({ name, isLearner }) =>
           !isLearner && world.hosts.some((host) => host.member === name && host.process),
       )
       // The health checks of a restart would not pass.
-      if (!isWhole) expect(planned, `${point}, ${wish}`).not.toMatch(/^(?:roll|relocate) /)
-      return `${point} | ${wish} | ${planned}\n`
+      if (!isWhole) expect.soft(way.at(-1), `${point}, ${wish}`).not.toMatch(/^(?:roll|relocate) /)
+      if (`${point}, ${wish}` !== BY_HAND)
+        expect.soft(way.at(-1), `${point}, ${wish}`).not.toMatch(/^refused/)
+      return `${point} | ${wish} | ${way.join(' | ')}\n`
     }),
   )
   await expect(lines.join('')).toMatchFileSnapshot('../plan/wording/interrupted-then.txt')

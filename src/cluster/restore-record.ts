@@ -1,4 +1,5 @@
 /** The record that a restore keeps on each host, so that a later run knows how far it got. */
+import type { AdvisedRun } from '../failure.js'
 import type { Access } from './access.js'
 import type { ChosenSnapshot } from './snapshots.js'
 
@@ -76,11 +77,27 @@ export const RESTORE_PAGE = 'docs/backup.md#an-interrupted-restore'
 
 export const FINISH_RESTORE = `run operation: restore again with the same inputs; see ${RESTORE_PAGE}`
 
-export const FINISH_COMMITTED_RESTORE = `the restore is committed, so it can only be finished, which loses all writes since the snapshot: ${FINISH_RESTORE}`
+/** The way on from an unfinished restore, for people and for programs. */
+interface WayOn {
+  readonly next: string
+  readonly advice: AdvisedRun
+}
 
-export const CANCEL_OR_FINISH_RESTORE =
-  'to keep the old cluster, which is possible while no host has committed the restore, run deploy with cancel-restore: true; ' +
-  `to finish the restore, which loses all writes since the snapshot, ${FINISH_RESTORE}`
+export const FINISH_COMMITTED_RESTORE: WayOn = {
+  next: `the restore is committed, so it can only be finished, which loses all writes since the snapshot: ${FINISH_RESTORE}`,
+  advice: {
+    set: { operation: 'restore', 'cancel-restore': '' },
+    asBefore: ['restore-from', 'confirm'],
+    isFirst: true,
+  },
+}
+
+export const CANCEL_OR_FINISH_RESTORE: WayOn = {
+  next:
+    'to keep the old cluster, which is possible while no host has committed the restore, run deploy with cancel-restore: true; ' +
+    `to finish the restore, which loses all writes since the snapshot, ${FINISH_RESTORE}`,
+  advice: { set: { operation: 'deploy', 'cancel-restore': 'true' }, isFirst: true },
+}
 
 /** etcd's guide to disaster recovery recommends this: more than a week of 1,500 writes a second. */
 const BUMP_STEP = 1_000_000_000n

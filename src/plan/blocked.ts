@@ -3,7 +3,7 @@ import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../cluster/divergen
 import { destroyedOn, isRestoredFrom } from '../cluster/history.js'
 import type { Observed } from '../cluster/observed.js'
 import { type Operation, operationWord } from '../cluster/operations.js'
-import { Failure, kindsOf } from '../failure.js'
+import { causedBy, Failure } from '../failure.js'
 import { visibleLine } from '../text.js'
 import type { Evidence } from './evidence.js'
 import {
@@ -80,7 +80,7 @@ export const blockedFailure = (plan: BlockedPlan, state = stateBefore()): Failur
     state,
     next: plan.differences.length > 0 ? FINISH_FIRST : 'fix the problems listed here, then run again',
     each: [...plan.differences.map(describeDifference), ...plan.findings.map(describeFinding)],
-    kinds: kindsOf(plan.findings),
+    ...causedBy(plan.findings),
     member: firstMemberName(plan.findings.find(({ down }) => down === true)?.about),
   })
 

@@ -9,7 +9,14 @@ import { alarmFindings, authenticationFindings, deniesAccess } from './checks.js
 import { oldMembersIn } from './members/old.js'
 import { membershipDifferences } from './membership.js'
 import { oldDataAdvice } from './old-data-advice.js'
-import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan, type QuorumPlan } from './plan.js'
+import {
+  ALLOW_DOWNTIME,
+  ABOUT_CLUSTER,
+  aboutMembers,
+  type Finding,
+  type Plan,
+  type QuorumPlan,
+} from './plan.js'
 import { quotaOfMember } from './risks.js'
 import { membersIn } from './stage.js'
 import { isFull, recoversFromNoSpace, describeThreshold, estimateDefragGain } from './stages/defrag.js'
@@ -148,7 +155,7 @@ const downtimeFindings = ({ members: all, roll }: Desired, members: readonly str
           kind: 'downtime-not-allowed',
           about: aboutMembers(...members),
           problem: `does not respond while it is defragmented, and with ${count(all.length, 'voter')} that may stop reads and writes`,
-          next: 'set allow-downtime to true if that is acceptable',
+          ...ALLOW_DOWNTIME,
         },
       ]
 

@@ -1,7 +1,7 @@
 import type { MemberListed } from '../cluster/answers.js'
 import type { Desired } from '../cluster/desired.js'
 import { clusterNamed, type ClusterObserved } from '../cluster/observed.js'
-import type { About } from './plan.js'
+import type { About, Remedy } from './plan.js'
 
 /** One difference between the member list and `hosts`. `detail` is a clause about its subject. */
 export interface MembershipDifference {
@@ -78,3 +78,20 @@ export const hasPeerUrl = ({ peerUrls }: MemberListed, url: string): boolean =>
   peerUrls.some((peer) => canonicalUrl(peer) === canonicalUrl(url))
 
 const canonicalUrl = (url: string): string => (URL.canParse(url) ? new URL(url).href : url)
+
+/**
+ * Returns the remedy for a listed member whose host is in `hosts` with another peer port. It has no data by
+ * which it would be recognised there, so it must be replaced at the port that it has.
+ */
+export const remedyAtOldPort = (
+  { members }: Pick<Desired, 'members'>,
+  { peerUrls: [url = ''] }: Pick<MemberListed, 'peerUrls'>,
+): Remedy | undefined => {
+  const withoutPort = (text: string): string => text.slice(0, text.lastIndexOf(':') + 1)
+  if (!members.some(({ peerUrl }) => withoutPort(peerUrl) === withoutPort(url))) return undefined
+  const port = url.slice(withoutPort(url).length)
+  return {
+    next: `its host is in hosts with another port: first deploy with peer-port ${port}, then change the port in another run`,
+    advice: { set: { 'peer-port': port }, isFirst: true },
+  }
+}

@@ -1,6 +1,7 @@
 import type { MemberListed } from '../cluster/answers.js'
 import { type CaStep, type EtcdFlag } from '../cluster/desired.js'
 import { type Member, nameWithAddress } from '../cluster/member.js'
+import type { AdvisedRun } from '../failure.js'
 import type { MemberSetup } from './members/setup.js'
 import { type Stage, membersIn, handedOver } from './stage.js'
 
@@ -26,8 +27,18 @@ export interface Finding {
   readonly problem: string
   /** The remedy, one clause. */
   readonly next: string
+  /** The run that `next` asks for, if the remedy is a run with other inputs. */
+  readonly advice?: AdvisedRun
   /** The member's service is down, so its journal is shown with the failure. */
   readonly down?: boolean
+}
+
+/** The remedy of a finding, for people and for programs. */
+export type Remedy = Pick<Finding, 'next' | 'advice'>
+
+export const ALLOW_DOWNTIME: Remedy = {
+  next: 'set allow-downtime to true if that is acceptable',
+  advice: { set: { 'allow-downtime': 'true' } },
 }
 
 /**

@@ -251,11 +251,16 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
   }
 }
 
-/** Leaves out the kinds of findings if the report is of an earlier version, which had none. */
-const comparableTo = (reported: PlanDocument | null, made: PlanDocument): PlanDocument =>
-  reported?.findings.some(({ kind }) => kind === undefined)
-    ? { ...made, findings: made.findings.map(({ kind, ...finding }) => finding) }
-    : made
+/** Leaves out the fields of findings that reports of earlier versions do not have. */
+const comparableTo = (reported: PlanDocument | null, made: PlanDocument): PlanDocument => {
+  const has = (field: string): boolean => reported?.findings.some((finding) => field in finding) ?? true
+  const findings = made.findings.map(({ kind, advice, ...finding }) => ({
+    ...finding,
+    ...(has('kind') && kind !== undefined && { kind }),
+    ...(has('advice') && advice && { advice }),
+  }))
+  return { ...made, findings }
+}
 
 type Report = ReportDocument & { readonly recorded: Recorded }
 

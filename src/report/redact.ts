@@ -75,13 +75,21 @@ export interface Redaction {
 const MIN_LENGTH_IN_NAMES = 12
 
 /** Fields with fixed values that renderers branch on. They never contain a secret. */
-const ENUM_FIELDS: ReadonlySet<string> = new Set(['kind', 'kinds', 'operation', 'phase', 'parts', 'act'])
+const ENUM_FIELDS: ReadonlySet<string> = new Set([
+  'kind',
+  'kinds',
+  'operation',
+  'phase',
+  'parts',
+  'act',
+  'asBefore',
+])
 
 /** Fields that hold names, addresses, paths or numbers as text. */
 const IDENTIFIER_FIELDS: ReadonlySet<string> = new Set(
   (
     'name member memberId id endpoint clusterId leader peerUrls clientUrls version storageVersion to from took raftTerm raftIndex ' +
-    'alarms path sha256 revision planDigest startedAt runUrl reportPath rolled reverted untouched before after keep'
+    'alarms path sha256 revision planDigest startedAt runUrl reportPath rolled reverted untouched before after keep onlyHosts'
   ).split(' '),
 )
 

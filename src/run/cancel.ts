@@ -139,6 +139,7 @@ export const cancelledFailure = (
     next: (facts?.kinds?.includes('restore-unfinished') ? facts.next : ended.next) ?? NEXT,
     each,
     kinds: facts?.kinds,
+    advice: facts?.advice,
     cause: error,
   })
 }

@@ -18,7 +18,7 @@ const peerUrlsIn = (records: readonly RestoreRecord[]): readonly string[] => [
 
 const describe = (records: readonly RestoreRecord[]) => ({
   why: `a restore is unfinished, so the members at ${peerUrlsIn(records).join(', ')} may be unable to start`,
-  next: records.every(({ phase }) => phase === 'begun') ? CANCEL_OR_FINISH_RESTORE : FINISH_COMMITTED_RESTORE,
+  ...(records.every(({ phase }) => phase === 'begun') ? CANCEL_OR_FINISH_RESTORE : FINISH_COMMITTED_RESTORE),
 })
 
 /**
@@ -33,11 +33,11 @@ export const explainUnfinishedRestore = async (
   if (signal.aborted || !(error instanceof Failure)) return error
   const records = await recordsOn(sessions)
   if (records.length === 0) return error
-  const { why, next } = describe(records)
+  const { why, next, advice } = describe(records)
   const { what, each = [], kinds = [] } = error.facts
   // At other ports than those of the inputs, the restore may be that of a second cluster on these hosts.
   return inputs.desired.members.some(({ peerUrl }) => peerUrlsIn(records).includes(peerUrl))
-    ? new Failure({ what, why, next, kinds: [...kinds, 'restore-unfinished'] })
+    ? new Failure({ what, why, next, kinds: [...kinds, 'restore-unfinished'], advice: [advice] })
     : error.withFacts({ each: [...each, `${why} (${next})`] })
 }
 

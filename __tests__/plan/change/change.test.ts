@@ -26,7 +26,7 @@ describe('one fact of one member changed', () => {
   it.each(REFUSED)('is refused: %s', (_, change, kind, problem, next) => {
     const plan = planOf(changed({ 1: change }))
     expect(plan).toMatchObject({ kind: 'blocked' })
-    expect(findingsOf(plan)).toContainEqual({
+    expect(findingsOf(plan).map(({ advice: _, ...told }) => told)).toContainEqual({
       kind,
       member: two,
       problem: mentioning(...problem),

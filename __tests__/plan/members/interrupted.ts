@@ -5,6 +5,7 @@ import type { Member } from '../../../src/cluster/member.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { parseExecStart } from '../../../src/etcd/parse-unit.js'
+import type { AdvisedRun } from '../../../src/failure.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { type Plan, stepsIn } from '../../../src/plan/plan.js'
 import { wantedUnit } from '../../../src/plan/unit-differs.js'
@@ -33,6 +34,9 @@ export const WISHES = {
   'new CA': newCa,
   'new port': { ...base, members: w.members.map(atPort), etcd: { ...base.etcd, peerPort: 2390 } },
   'new flag': { ...base, etcd: { ...base.etcd, args: [{ name: 'max-txn-ops', value: '256' }] } },
+  'new release': { ...base, release: { ...base.release, version: '3.6.15' } },
+  leave: { ...base, members: [one, two], leaving: [three] },
+  'leave, new CA': { ...newCa, members: [one, two], leaving: [three] },
   'leave, new folder': { ...inFolder(NEW), members: [one, two], leaving: [three] },
   'prune, new folder': { ...inFolder(NEW), members: [one, two], prune: true },
 } as const satisfies Record<string, Desired>
@@ -69,6 +73,25 @@ export const planFor = (asked: Desired, world: Observed): Plan =>
 
 const SHOWN = ['revert-leftovers', 'start', 'take-out', 'join', 'remove', 'relocate', 'roll']
 
+/** Returns the inputs of the run that a refusal advises. `base` is the workflow before. */
+export const following = (asked: Desired, { set = {}, asBefore = [], onlyHosts }: AdvisedRun): Desired => {
+  const edits: Record<string, Partial<Desired>> = {
+    'move-data=true': { moveData: true },
+    'peer-port=2380': { members: w.members, etcd: base.etcd },
+    'data-dir,wal-dir': { layout: base.layout },
+    'ca-cert,ca-key': { certificates: base.certificates },
+  }
+  const names = [...Object.entries(set).map((entry) => entry.join('=')), asBefore.join()].filter(Boolean)
+  const members = onlyHosts && w.members.filter(({ address }) => onlyHosts.includes(address))
+  return names.reduce<Desired>(
+    (desired, name) => {
+      if (!edits[name]) throw new Error(`cannot follow ${name}`)
+      return { ...desired, ...edits[name] }
+    },
+    { ...asked, ...(members && { members, leaving: [] }) },
+  )
+}
+
 /** Returns the main stages of each step with the numbers of their members, or the kinds of a refusal. */
 export const outline = (plan: Plan): string =>
   plan.kind === 'blocked'
@@ -83,6 +106,11 @@ export const withThird = (row: MemberListed | undefined, build: Build): Observed
 export const disabled = (build: Build): Build => w.butService(build, { unitFileState: 'disabled' })
 export const own = { clusterId: CLUSTER, memberId: rows[2]!.id }
 const moved = deployedWith(inFolder(NEW), w.runningHost)
+export const trustingBoth: Build = (member) => {
+  const host = w.runningHost(member)
+  return { ...host, ...w.files({ ca: w.publicFile(w.otherCa.certPem + w.testCa.certPem) })(host) }
+}
+const CUT_OFF = { damaged: 'file size too small', dataDir: w.runningHost(three).dataDir }
 
 /** The points at which a run was interrupted, and at which it may have lost a disk since. */
 export const POINTS = {
@@ -90,6 +118,11 @@ export const POINTS = {
   'learner added': withThird(unstarted(2), disabled(w.readyHost)),
   'learner runs': withThird(rowOf(2, { isLearner: true }), w.runningHost),
   'learner stopped': withThird(rowOf(2, { isLearner: true }), stopped(own)),
+  'learner cut off': withThird(unstarted(2), w.but(w.readyHost, CUT_OFF)),
+  'removed, not cleared': withThird(undefined, stopped(own)),
+  'one has the new flag': worldOf(rows, deployedWith(WISHES['new flag'], w.runningHost)),
+  'one trusts both CAs': worldOf(rows, trustingBoth),
+  'one trusts both CAs, one reinstalled': worldOf(rows, trustingBoth, w.bareHost),
   'restart unconfirmed': withThird(rows[2], w.but(w.runningHost, { unconfirmed: true })),
   'move on record': withThird(rows[2], stopped(undefined, { unconfirmed: true, moving: true })),
   'one moved': worldOf(rows, moved),

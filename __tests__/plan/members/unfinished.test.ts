@@ -21,6 +21,7 @@ import {
   planFor,
   POINTS,
   three,
+  trustingBoth,
   two,
   WISHES,
   withThird,
@@ -33,6 +34,9 @@ describe('law 22: what a run has left is finished first, whatever is asked next'
     expect(outline(plan)).toBe('join 3, relocate 123')
     expect(plan.units[0]?.settled).toContain(`--data-dir=${OLD}`)
   })
+
+  it('adds a learner anew whose first start has left a damaged database', () =>
+    expect(outline(planFor(base, POINTS['learner cut off']))).toBe('take-out 3, join 3'))
 
   it('asks for move-data if a move ended between two members', () => {
     expect(findingsOf(planFor(base, POINTS['one moved']))).toEqual([
@@ -127,11 +131,9 @@ describe('law 25: a lost disk while the members do not trust the new CA', () => 
     await expectWording('new-ca-and-lost-disk', findings)
     expect(outline(planFor(base, lost))).toBe('take-out 3, join 3')
     expect(outline(planFor({ ...newCa, members: [one, two], prune: true }, lost))).toBe('take-out 3, roll 12')
-    const trusting: Build = (member) => {
-      const host = w.runningHost(member)
-      return { ...host, ...w.files({ ca: w.publicFile(w.otherCa.certPem + w.testCa.certPem) })(host) }
-    }
-    expect(outline(planFor(newCa, worldOf(rows.slice(0, 2), trusting, trusting, w.bareHost)))).toBe('join 3')
+    expect(outline(planFor(newCa, worldOf(rows.slice(0, 2), trustingBoth, trustingBoth, w.bareHost)))).toBe(
+      'join 3',
+    )
   })
 })
 

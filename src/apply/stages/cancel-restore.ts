@@ -61,7 +61,8 @@ const mustNotBeCommitted = async ({ unchangedState }: ApplyContext, host: Host):
     where: host.member.name,
     why: 'this host has committed it since the plan was made',
     state: unchangedState,
-    next: FINISH_COMMITTED_RESTORE,
+    next: FINISH_COMMITTED_RESTORE.next,
+    advice: [FINISH_COMMITTED_RESTORE.advice],
     kinds: ['restore-committed'],
   })
 }

@@ -352,7 +352,8 @@ export const putBack = async (context: ApplyContext, error: unknown): Promise<un
       `the old data is back in place except on ${stuck.sort().join(', ')}, where etcd may be unable to start`,
     )
     .withFacts({
-      next: CANCEL_OR_FINISH_RESTORE,
+      next: CANCEL_OR_FINISH_RESTORE.next,
+      advice: [CANCEL_OR_FINISH_RESTORE.advice],
       kinds: [...(error.facts.kinds ?? []), 'restore-unfinished'],
     })
 }

@@ -93,6 +93,7 @@ const identityFlagFindings = (
       kind: 'identity-flag-differs',
       problem: `runs with --${flag}=${from}, expected ${to || 'none'} (${IDENTITY_FLAGS[flag].input})`,
       next: IDENTITY_FLAGS[flag].next(desired, host),
+      ...(IDENTITY_FLAGS[flag].next === moveOrKeep && { advice: { set: { 'move-data': 'true' } } }),
     }))
 }
 
@@ -169,6 +170,7 @@ const userFindings = ({ layout }: Desired, { service, dataDir }: HostObserved): 
           kind: 'service-user-differs',
           problem: `runs as ${user}, expected ${layout.serviceUser}, who could not read its data`,
           next: `set service-user to ${user}, as it runs now`,
+          advice: { set: { 'service-user': user } },
         },
       ]
 }

@@ -8,7 +8,7 @@ import { count } from '../../text.js'
 import { formatDuration } from '../../time/format.js'
 import { describeFinding } from '../blocked.js'
 import { checkHost, restartFindings, restartNotes } from '../checks.js'
-import { aboutMembers, type Finding, type QuorumPlan } from '../plan.js'
+import { ALLOW_DOWNTIME, aboutMembers, type Finding, type QuorumPlan } from '../plan.js'
 import { type HostFinding, type Work, type WorkOnHost, storageNotes } from '../space.js'
 import { rejectedSourceCause } from './links.js'
 import type { MemberChange } from './member.js'
@@ -111,7 +111,7 @@ export const judgeQuorum = (
               kind: 'downtime-not-allowed',
               about: aboutMembers(...running.map(({ member }) => member.name)),
               problem: `must be restarted, and with ${count(voters, 'voter')} that stops writes`,
-              next: 'set allow-downtime to true if that is acceptable',
+              ...ALLOW_DOWNTIME,
             },
           ]
         : []),

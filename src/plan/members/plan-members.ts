@@ -14,7 +14,15 @@ import { restartFindings } from '../checks.js'
 import { differencesOf } from '../differences.js'
 import { hostOf } from '../evidence.js'
 import { unknownFlagFindings, servedVersion, resolveRelease, type ResolvedRelease } from '../left-out.js'
-import { aboutInput, aboutMembers, type Finding, type Plan, type PlannedUnit } from '../plan.js'
+import {
+  ALLOW_DOWNTIME,
+  aboutInput,
+  aboutMembers,
+  type Finding,
+  type Plan,
+  type PlannedUnit,
+  type Remedy,
+} from '../plan.js'
 import { storageNotes } from '../space.js'
 import { followerFirst } from '../stages/change.js'
 import { type FoundingHost, NO_WORK } from '../stages/facts.js'
@@ -107,7 +115,7 @@ export const downtimeFindings = (
           kind: 'downtime-not-allowed',
           about: aboutMembers(...names),
           problem: `must be stopped, and with ${count(voters, 'voter')} that stops writes`,
-          next: 'set allow-downtime to true if that is acceptable',
+          ...ALLOW_DOWNTIME,
         },
       ]
 }
@@ -140,7 +148,7 @@ const trustFindings = (
   desired: Desired,
   observed: Observed,
   member: Member,
-  next: string,
+  remedy: Remedy,
 ): readonly Finding[] => {
   const { files } = hostOf(observed, member)
   const distrusted = droppedCaNames(desired.certificates.issuerPem ?? '', files.ca?.text ?? '')
@@ -151,7 +159,7 @@ const trustFindings = (
           kind: 'new-ca-not-trusted',
           about: aboutMembers(member.name),
           problem: `does not trust ${distrusted.join(', ')}, from which new members would get their certificates`,
-          next,
+          ...remedy,
         },
       ]
 }
@@ -160,19 +168,24 @@ const trustFindings = (
  * Returns the ways to a new CA. Members learn it by a restart, which is not possible while the member list
  * has one that is lost or does not vote yet.
  */
-const adviceOnNewCa = (old: readonly Member[], joining: readonly Joining[]): string => {
+const adviceOnNewCa = (old: readonly Member[], joining: readonly Joining[]): Remedy => {
   const listed = joining.filter(({ replaces, added }) => replaces?.listed === true || added !== undefined)
-  if (listed.length === 0) return 'deploy that CA first, with hosts as the member list is now'
+  if (listed.length === 0) {
+    return {
+      next: 'deploy that CA first, with hosts as the member list is now',
+      advice: { onlyHosts: old.map(({ address }) => address), isFirst: true },
+    }
+  }
   const names = listed.map(({ member }) => member.name).join(' and ')
   const consents = [
     'prune',
     ...(old.length % 2 === 0 ? ['allow-even-members'] : []),
     ...(old.length <= 2 ? ['allow-downtime'] : []),
   ]
-  return (
+  const next =
     `deploy once with the previous ca-cert and its key, which brings ${names} into the cluster, and change the CA after that; ` +
     `if that key is gone, deploy the new CA with only ${old.map(({ name }) => name).join(' and ')} in hosts and with ${consents.join(', ')} set to true, then add ${names} again`
-  )
+  return { next, advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }
 }
 
 /** Finds new members named like one that still serves. `--initial-cluster` could not tell them apart. */

@@ -5,12 +5,13 @@ import { clusterNamed, type ClusterObserved, type Observed } from '../../cluster
 import { type FolderMove, walFolder } from '../../cluster/places.js'
 import { lowestVersion } from '../../cluster/version.js'
 import { runningSettings, unitSettings, effectiveSetting } from '../../etcd/settings.js'
+import type { AdvisedRun } from '../../failure.js'
 import { blocked } from '../blocked.js'
 import { foreignDataFindings, identityFindings } from '../change/identity.js'
 import { unitChange } from '../change/unit-diff.js'
 import { hostOf } from '../evidence.js'
 import { unknownFlagFindings, servedVersion } from '../left-out.js'
-import { listedAt } from '../membership.js'
+import { listedAt, remedyAtOldPort } from '../membership.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK, type Relocated } from '../stages/facts.js'
 import { stagesFor } from '../stages/planners.js'
@@ -172,6 +173,8 @@ export const withRunningRelease = (desired: Desired, { hosts, cluster }: Observe
   return { ...desired, release: { ...desired.release, version } }
 }
 
+const WITH_OLD_DIRECTORIES: AdvisedRun = { asBefore: ['data-dir', 'wal-dir'], isFirst: true }
+
 /** Finds members that are not in `hosts`. The health checks of a move would stop at them. */
 const unreachedFindings = (desired: Desired, cluster: ClusterObserved): readonly Finding[] =>
   cluster.members
@@ -182,6 +185,8 @@ const unreachedFindings = (desired: Desired, cluster: ClusterObserved): readonly
       problem:
         'is in the member list but not in hosts, and data is moved only while every member can be checked',
       next: 'add its host to hosts; if it is permanently lost, first deploy with prune and the old data-dir and wal-dir',
+      ...(desired.prune === true && { advice: WITH_OLD_DIRECTORIES }),
+      ...remedyAtOldPort(desired, row),
     }))
 
 /** Finds a learner that `planWholeCluster` could not deal with. The health checks of a move stop at it. */
@@ -193,6 +198,7 @@ const learnerFindings = ({ members }: ClusterObserved): readonly Finding[] =>
       about: { kind: 'listed', row },
       problem: 'is a learner, and data is moved only while every member votes',
       next: 'first deploy with the old data-dir and wal-dir: it is promoted if it is in hosts, and removed with leave or prune',
+      advice: WITH_OLD_DIRECTORIES,
     }))
 
 /**
@@ -229,6 +235,7 @@ const missingDataFindings = (
           about: aboutMembers(member),
           problem: `has no data in its old directory or in ${layout.dataDir}`,
           next: 'if a run was interrupted while it moved this data, repeat that run first; otherwise bring its disk back (is it mounted?); if it is permanently lost, deploy with the old data-dir and wal-dir, which replaces the member, and move the data after that',
+          advice: WITH_OLD_DIRECTORIES,
         },
       ]
 

@@ -9,7 +9,7 @@ import { blocked } from '../blocked.js'
 import { isAhead } from '../change/identity.js'
 import { linksMendedBy } from '../change/links.js'
 import { dormantEvidence, evidenceOf, hostOf } from '../evidence.js'
-import { listedAt } from '../membership.js'
+import { listedAt, remedyAtOldPort } from '../membership.js'
 import { aboutMembers, type Finding, aboutInput, type Plan, type QuorumPlan } from '../plan.js'
 import { memberOfRow, type Moved } from './moved.js'
 
@@ -194,7 +194,9 @@ export const membershipChange = (desired: Desired, observed: Observed): Membersh
     joining,
     leaving: going,
     findings: [
-      ...(desired.prune === true ? [] : surplus.map(surplusFinding)),
+      ...(desired.prune === true
+        ? []
+        : surplus.map((row) => ({ ...surplusFinding(row), ...remedyAtOldPort(desired, row) }))),
       ...(desired.leaving ?? []).flatMap((member) => wrongHostFindings(observed, cluster, member)),
     ],
   }

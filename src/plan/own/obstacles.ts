@@ -11,17 +11,27 @@ import { type AdoptedMember, pendingEditFindings, startOf } from '../adopted/sta
 import { listUnits } from '../dependents.js'
 import { oldMembersIn } from '../members/old.js'
 import { listedAt } from '../membership.js'
-import { ABOUT_CLUSTER, aboutMembers, type Finding } from '../plan.js'
+import { ABOUT_CLUSTER, aboutMembers, type Finding, type Remedy } from '../plan.js'
 import type { HostFinding } from '../space.js'
 import { sharedPlaceFindings } from './neighbours.js'
 import { hasOurUnit, localDropIns } from './old-unit.js'
 import { flagsToInherit, maybeSecret } from './present.js'
 
-const findingIf = (applies: boolean, kind: string, problem: string, next: string): readonly HostFinding[] =>
-  applies ? [{ kind, problem, next }] : []
+const findingIf = (
+  applies: boolean,
+  kind: string,
+  problem: string,
+  next: string | Remedy,
+): readonly HostFinding[] =>
+  applies ? [{ kind, problem, ...(typeof next === 'string' ? { next } : next) }] : []
 
-const SEPARATELY =
-  'first deploy without layout, bin-dir, ca-dir, service-user and service-name, then change these in another run'
+const SEPARATELY: Remedy = {
+  next: 'first deploy without layout, bin-dir, ca-dir, service-user and service-name, then change these in another run',
+  advice: {
+    set: { layout: '', 'bin-dir': '', 'ca-dir': '', 'service-user': '', 'service-name': '' },
+    isFirst: true,
+  },
+}
 
 /** Reports a cluster whose members are not all up, at the URLs of the inputs and on one release. */
 export const clusterObstacles = ({ members }: Desired, observed: Observed): readonly Finding[] => {
@@ -69,7 +79,10 @@ const seatObstacles = (member: Member, observed: Observed): readonly HostFinding
     row?.clientUrls.includes(member.clientUrl) !== true || row.name !== member.name,
     'layout-with-urls',
     `is not in the member list with this name, ${member.peerUrl} and ${member.clientUrl}`,
-    `this action's layout needs TLS, and one address for peers and clients; to change an address or a port, ${SEPARATELY}`,
+    {
+      ...SEPARATELY,
+      next: `this action's layout needs TLS, and one address for peers and clients; to change an address or a port, ${SEPARATELY.next}`,
+    },
   )
 }
 

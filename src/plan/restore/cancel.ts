@@ -76,7 +76,7 @@ const unfinishedFindings = ({ hosts }: Observed): readonly Finding[] => {
       kind: 'restore-unfinished',
       about: aboutMembers(...names),
       problem: 'is in the middle of a restore: etcd may still run there, but may be unable to start',
-      next: committedHosts(hosts).length > 0 ? FINISH_COMMITTED_RESTORE : CANCEL_OR_FINISH_RESTORE,
+      ...(committedHosts(hosts).length > 0 ? FINISH_COMMITTED_RESTORE : CANCEL_OR_FINISH_RESTORE),
     },
   ]
 }
@@ -96,8 +96,10 @@ const obstacles = (desired: Desired, observed: Observed): readonly Finding[] => 
   const { hosts } = observed
   const committed = namesOf(committedHosts(hosts))
   if (committed.length > 0) {
-    const [problem, next] = ['has committed the restore', FINISH_COMMITTED_RESTORE]
-    return [{ kind: 'restore-committed', about: aboutMembers(...committed), problem, next }]
+    const problem = 'has committed the restore'
+    return [
+      { kind: 'restore-committed', about: aboutMembers(...committed), problem, ...FINISH_COMMITTED_RESTORE },
+    ]
   }
   return [...hosts.flatMap((host) => hostObstacles(host, hosts)), ...unseenFindings(desired, observed)]
 }
