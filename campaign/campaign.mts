@@ -5,14 +5,16 @@ import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { labUp } from '../lab/lab.js'
-import { type Chain, chainsOf } from './chains.js'
+import { type Chain, chainsOf, NAMES } from './chains.js'
 import type { Ground } from './cluster.js'
-import { type Outcome, playChain } from './play.js'
+import { asPlayed, type Outcome, playChain } from './play.js'
+import { bundleWithout, RULES } from './rules.js'
 import { shorten } from './shorten.js'
 import { type Result, tally } from './tally.js'
 import { HOSTS } from './wanted.js'
 
-const USAGE = `usage: script/campaign [--minutes N] [--seed S | --replay CHAIN] [--action FOLDER] [--shorten N]
+const USAGE = `usage: script/campaign [--minutes N] [--seed S | --replay CHAIN] [--only NAME,...]
+                       [--action FOLDER | --without RULE] [--shorten N]
        script/campaign --sum RESULT...`
 const ROOT = resolve(import.meta.dirname, '..')
 const CACHE = join(ROOT, '.cache/campaign')
@@ -26,6 +28,8 @@ const readOptions = () => {
       seed: text,
       replay: text,
       action: text,
+      only: text,
+      without: text,
       shorten: text,
       sum: { type: 'boolean' },
     },
@@ -35,7 +39,13 @@ const readOptions = () => {
   if (![minutes, shorten].every((number) => /^\d{1,5}$/.test(number)))
     throw new Error('--minutes and --shorten take whole minutes')
   if (!/^[\w.]{1,40}$/.test(seed)) throw new Error('a seed has up to 40 letters, digits and dots')
-  return { ...values, seed, minutes: Number(minutes), shorten: Number(shorten), files: positionals }
+  const only = values.only?.split(',') ?? []
+  if (only.some((name) => !NAMES.includes(name))) throw new Error(`--only takes some of: ${NAMES.join(', ')}`)
+  if (values.without !== undefined && !Object.hasOwn(RULES, values.without))
+    throw new Error(`--without takes one of: ${Object.keys(RULES).join(', ')}`)
+  if (values.without !== undefined && values.action !== undefined)
+    throw new Error('--without is not for another --action')
+  return { ...values, only, seed, minutes: Number(minutes), shorten: Number(shorten), files: positionals }
 }
 
 const readJson = async <T,>(file: string): Promise<T> => JSON.parse(await readFile(file, 'utf8')) as T
@@ -48,8 +58,8 @@ const after = (minutes: number): (() => boolean) => {
   return () => performance.now() >= end
 }
 
-const describeChain = ({ name, form, members, hasAuthentication, ballastMb }: Chain): string =>
-  `chain ${name}: ${form}, ${members} of ${HOSTS.length} hosts` +
+const describeChain = ({ name, form, members, minor, hasAuthentication, ballastMb }: Chain): string =>
+  `chain ${name}: ${form}${minor ? ` ${minor}` : ''}, ${members} of ${HOSTS.length} hosts` +
   `${hasAuthentication ? ', authentication' : ''}${ballastMb > 0 ? `, ${ballastMb} MB` : ''}`
 
 /** Writes the smallest chain that it finds for a harm beside the logs of that harm. */
@@ -66,27 +76,25 @@ const keepShortened = async (
     const { harm } = await playChain(ground, smaller, { folder: join(folder, 'attempt'), isOver })
     return harm?.judge === harmed.harm?.judge
   }
-  const shortest = await shorten(
-    { ...chain, steps: chain.steps.slice(0, harmed.steps.length) },
-    doesHarm,
-    isOver,
-  )
+  const shortest = await shorten(asPlayed(chain, harmed), doesHarm, isOver)
   await rm(join(folder, 'attempt'), { recursive: true, force: true })
   await writeJson(join(folder, 'shortest.json'), shortest)
   ground.say(`to see it again: script/campaign --replay ${join(folder, 'shortest.json')}`)
 }
 
 const campaign = async (options: ReturnType<typeof readOptions>): Promise<Result> => {
-  const { replay, action } = options
-  const chains = replay ? [await readJson<Chain>(replay)] : chainsOf(options.seed)
+  const { replay, action, without } = options
+  const chains = replay ? [await readJson<Chain>(replay)] : chainsOf(options.seed, options.only)
   const seed = replay ? `replay-${options.seed}` : options.seed
   const commit = ['-C', ROOT, '-c', 'safe.directory=*', 'describe', '--always', '--dirty', '--exclude=*']
-  const product = action ?? execFileSync('git', commit, { encoding: 'utf8' }).trim()
+  const checkout = action ?? execFileSync('git', commit, { encoding: 'utf8' }).trim()
+  const product = without ? `${checkout} without ${without}` : checkout
   const ground: Ground = {
     lab: await labUp(process.env['CAMPAIGN_LAB'] ?? 'campaign', HOSTS.length),
     options: {
       env: { RUNNER_TOOL_CACHE: join(CACHE, 'releases') },
       ...(action && { action: resolve(action, 'action.yml') }),
+      ...(without && { dist: await bundleWithout(without, join(CACHE, `without-${without}`)) }),
     },
     checker: join(CACHE, 'linearizable'),
     say: console.log,
@@ -104,7 +112,7 @@ const campaign = async (options: ReturnType<typeof readOptions>): Promise<Result
     if (trouble)
       ground.say(`${outcome.harm ? 'HARM' : 'NOT JUDGED'}: ${trouble}\nlogs and journals: ${folder}`)
     if (outcome.harm && !replay) await keepShortened(ground, chain, outcome, folder, options.shorten)
-    if (isOver()) break
+    if (isOver() || (without && outcome.harm)) break
   }
   return result
 }

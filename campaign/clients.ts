@@ -2,7 +2,8 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { below, type Connection, connectionTo, headerOf, isTimeout, type Way } from './etcd.js'
 
-const EVERY_MS = 100
+/** The pace of each client. A restart takes longer than two probes. */
+const [EVERY_MS, PROBE_MS] = [200, 100]
 /** A watch is resumed at the next member this often. */
 const WATCH_MS = 5000
 export const LEDGER = 'ledger/'
@@ -60,8 +61,8 @@ export const startClients = (
     connections.set(name, found)
     return found
   }
-  const repeat = async (work: (turn: number) => Promise<unknown>): Promise<void> => {
-    for (let turn = 0; isOn; turn++) await Promise.all([work(turn).catch(() => undefined), sleep(EVERY_MS)])
+  const repeat = async (work: (turn: number) => Promise<unknown>, ms = EVERY_MS): Promise<void> => {
+    for (let turn = 0; isOn; turn++) await Promise.all([work(turn).catch(() => undefined), sleep(ms)])
   }
   const anyMember = (client: string, turn: number) => connectionOf(client, hosts()[turn % hosts().length]!)
   /** Repeats `work` at one member until it fails there, except in a pause. */
@@ -133,7 +134,7 @@ export const startClients = (
     client('first', 1, share()),
     client('second', 2, share()),
     repeat(watch),
-    repeat(probe),
+    repeat(probe, PROBE_MS),
   ]
   const closeAll = (): void => connections.forEach((connection) => connection.close())
   return {

@@ -47,8 +47,12 @@ export class Cluster {
   required: ReadonlySet<string> = new Set()
   /** The number of acknowledged writes at the last verdict. */
   judged = 0
+  /** The ID of each host's member, as of the last verdict. */
+  memberIds: ReadonlyMap<number, bigint> = new Map()
   /** The number of runs of the action. */
   runs = 0
+  /** The names of the members that have had a second address. */
+  private readonly names = new Map<number, string>()
   private readonly authorities: { readonly ca: Pair; readonly client: Pair }[] = []
   private contexts: readonly SecureContext[] = []
 
@@ -68,8 +72,31 @@ export class Cluster {
     return this.wanted.inputs['service-name'] ?? 'etcd'
   }
 
+  /** Returns the address of a host, and a second one if it has been given that. */
+  private addressesOf(host: number): readonly string[] {
+    const { address } = this.lab.hosts[host - 1]!
+    return this.names.has(host) ? [address, `${address}0`] : [address]
+  }
+
+  /** Returns the address at which the workflow lists a host. */
   address(host: number): string {
-    return this.lab.hosts[host - 1]!.address
+    return this.addressesOf(host).at(this.wanted.moved?.includes(host) ? -1 : 0)!
+  }
+
+  /** Returns the line of a host in `hosts`, without `leave`. */
+  lineOf(host: number): string {
+    const name = this.names.get(host)
+    return `${this.address(host)}${name ? ` name=${name} ssh=${this.addressesOf(host)[0]}` : ''}`
+  }
+
+  /** Gives the hosts the second addresses that the workflow lists, and notes the names that they must keep. */
+  async addAddresses(): Promise<void> {
+    for (const host of this.wanted.moved ?? []) {
+      const [first] = this.addressesOf(host)
+      const line = `cat /etc/systemd/system/*.service | grep -m1 -oP -- '--name=\\K\\S+' || echo etcd-${first}`
+      if (!this.names.has(host)) this.names.set(host, (await this.lab.on(host, line)).trim())
+      await this.lab.on(host, `ip address replace ${this.address(host)}/24 dev eth0`)
+    }
   }
 
   /** Returns the keys that a cluster has acknowledged since the last verdict. */
@@ -79,11 +106,15 @@ export class Cluster {
   }
 
   /** Returns the inputs of a deploy of the workflow. */
-  async inputs({ members, leaving, inputs }: Wanted = this.wanted): Promise<Texts> {
+  async inputs(): Promise<Texts> {
+    const { members, leaving, inputs } = this.wanted
     const lines = [
-      ...members.map((host) => this.address(host)),
-      ...leaving.map((host) => `${this.address(host)} leave`),
+      ...members.map((host) => this.lineOf(host)),
+      ...leaving.map((host) => `${this.lineOf(host)} leave`),
     ]
+    // A host connects to the others from its first address.
+    const sources = [...this.names.keys()].map((host) => this.addressesOf(host)[0]!)
+    const sans = [inputs['certificate-sans'] ?? 'none', ...sources].filter((name) => name !== 'none')
     const digests = Object.entries(this.lab.mirror.archives).map(
       ([release, { sha256 }]) => `${release} ${sha256}`,
     )
@@ -92,6 +123,7 @@ export class Cluster {
       hosts: lines.join('\n'),
       'archive-sha256': digests.join('\n'),
       ...inputs,
+      ...(sources.length > 0 && { 'certificate-sans': sans.join() }),
     }
   }
 
@@ -120,9 +152,10 @@ export class Cluster {
   }
 
   private waysTo(host: number): readonly Way[] {
-    return CLIENT_PORTS.flatMap((port) =>
-      this.contexts.map((secureContext) => ({ url: `https://${this.address(host)}:${port}`, secureContext })),
+    const urls = this.addressesOf(host).flatMap((address) =>
+      CLIENT_PORTS.map((port) => `https://${address}:${port}`),
     )
+    return urls.flatMap((url) => this.contexts.map((secureContext) => ({ url, secureContext })))
   }
 
   /** Does `work` with a new connection to the member on a host. */

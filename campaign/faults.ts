@@ -82,22 +82,31 @@ export interface Disturbed {
   readonly point?: string
 }
 
-/**
- * Runs a job with a fault. The seed decides about each command by its name and its turn, so a replay hits the
- * same one. Commands before the plan change nothing, and are passed over.
- */
+/** A fault, and the command at which it is done. */
+export interface Disturbance {
+  readonly name: FaultName
+  /** Chooses the command, unless `point` names it. */
+  readonly random: Random
+  readonly point?: string | undefined
+}
+
+/** Runs a job with a fault. Commands before the plan change nothing, and are passed over. */
 export const disturbJob = async (
   cluster: Cluster,
   job: Job,
-  name: FaultName,
-  random: Random,
+  { name, random, point: named }: Disturbance,
 ): Promise<Disturbed> => {
   const fault: Fault = FAULTS[name]
   const { members, leaving } = cluster.wanted
   const hosts = [...members, ...leaving]
-  const chance = 2 / (COMMANDS[job.operation] ?? 3)
   // Most commands come once for each member, and some only once.
-  const wantedTurn = random.pick('turn', [1, ...hosts.map((_, at) => at + 1)])
+  const wantedTurn = random.pick('turn', [...hosts.map(() => 1), ...hosts.map((_, at) => at + 1)])
+  // With a rising chance, late commands are hit as often as early ones.
+  let left = (COMMANDS[job.operation] ?? 3) + 1
+  const isChosen = (command: string, turn: number): boolean =>
+    named === undefined
+      ? turn === wantedTurn && random.share(command) < 1 / Math.max(--left, 2)
+      : named === `${command} #${turn}`
   const gates = await openGates(cluster.lab, hosts)
   const run = await startJob(cluster, job, name === 'killed' ? { post: false } : {})
   const turns = new Map<string, number>()
@@ -108,20 +117,20 @@ export const disturbJob = async (
     if (point !== undefined || !hasPlan) return 'run'
     const turn = (turns.get(command) ?? 0) + 1
     turns.set(command, turn)
-    if (turn !== wantedTurn || random.share(command) >= chance) return 'run'
+    if (!isChosen(command, turn)) return 'run'
     point = `${command} #${turn}`
     const victim = random.share('elsewhere') < 1 / 3 ? random.pick('victim', hosts) : host
     const moment = { cluster, job, run, victim, random }
     const struck = fault.strike(moment)
     mended = struck
-      .then(() => Promise.race([run.done, sleep(MEND_AFTER_MS, undefined, { ref: false })]))
+      .then(() =>
+        Promise.race([run.done.catch(() => undefined), sleep(MEND_AFTER_MS, undefined, { ref: false })]),
+      )
       .then(() => fault.mend?.(moment))
     // A failure of the fault itself is thrown below.
     mended.catch(() => undefined)
     return (await struck.catch(() => undefined)) ?? 'run'
   })
-  const result = await run.done
-  await mended
-  await gates.close()
+  const result = await run.done.finally(() => mended).finally(() => gates.close())
   return { result, ...(point !== undefined && { point }) }
 }

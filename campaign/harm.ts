@@ -6,6 +6,8 @@ export const JUDGES = {
   linearizable: 'the reads and writes of a key have no order that explains them',
   'equal-data': 'members hold different data',
   quorum: 'two members were down at once, or writes stopped, and no fault explains it',
+  'old-members': 'a member counts other members for its quorum than the member list has',
+  replaced: 'a member was replaced, although it had its data',
   revert: 'a host did not bring its member back after the runner had died',
   dependents: 'a unit that depends on etcd does not run',
   'job-done': 'a run passed, but the cluster is not what was asked for, or the next plan is not empty',

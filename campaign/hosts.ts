@@ -5,6 +5,12 @@ import { DISKS } from './wanted.js'
 
 const DISK_SIZE = '4G'
 
+/** Returns the releases on the lab's mirror from 3.5 on, the oldest first. */
+export const releasesOf = (lab: Lab): readonly string[] =>
+  Object.keys(lab.mirror.archives)
+    .filter((release) => release >= '3.5')
+    .sort()
+
 /** Gives the hosts a new system and empty disks. */
 export const reinstall = async (lab: Lab, hosts: readonly number[]): Promise<void> => {
   const numbers = hosts.map(String)

@@ -2,18 +2,19 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { isDeepStrictEqual } from 'node:util'
 import { type RunResult, start, type StartedRun, type StartOptions } from '../lab/runner.js'
 import type { Cluster } from './cluster.js'
 import { Harm } from './harm.js'
-import type { Texts, Wanted } from './wanted.js'
+import { HOSTS, type Texts, type Wanted } from './wanted.js'
 
 /** One job of a workflow. */
 export interface Job {
   readonly operation: string
   /** Inputs for this job only. */
   readonly inputs?: Texts
-  /** True if a run that passes is wrong. */
-  readonly mustFail?: true
+  /** If a run that passes is wrong: what its failure must say. */
+  readonly mustFail?: RegExp
   /** The job that makes a cluster again after this one. */
   readonly followedBy?: Job
   /** Done once, before its first run. */
@@ -21,6 +22,8 @@ export interface Job {
   /** Done after the run that passes. */
   after?(result: RunResult): Promise<unknown>
 }
+
+export const DEPLOY: Job = { operation: 'deploy' }
 
 export const WITHOUT_PLAN = ['health', 'snapshots']
 
@@ -30,10 +33,11 @@ const SHARED = /^(?:hosts|ssh-|ca-(?:cert|key)|download-|archive-|snapshot-|serv
 const inputsOf = async (cluster: Cluster, { operation, inputs }: Job): Promise<Texts> => {
   const all = Object.entries(await cluster.inputs())
   const given = ['deploy', 'plan'].includes(operation) ? all : all.filter(([input]) => SHARED.test(input))
-  return { ...Object.fromEntries(given), operation, ...inputs }
+  const merged = { ...Object.fromEntries(given), operation, ...inputs }
+  return Object.fromEntries(Object.entries(merged).filter(([, value]) => value !== ''))
 }
 
-/** Starts one run of a job. Its log goes into the chain's folder. */
+/** Starts one run of a job. Its log goes into the chain's folder. Its end throws Harm if it is falsely green. */
 export const startJob = async (cluster: Cluster, job: Job, more: StartOptions = {}): Promise<StartedRun> => {
   const inputs = await inputsOf(cluster, job)
   const file = join(cluster.folder, `run-${String(++cluster.runs).padStart(3, '0')}-${job.operation}.log`)
@@ -43,6 +47,7 @@ export const startJob = async (cluster: Cluster, job: Job, more: StartOptions = 
     const log = result.log.split('\n').filter((line) => !line.startsWith('::add-mask::'))
     const end = `exit ${result.exitCode ?? result.signal}`
     await writeFile(file, [JSON.stringify(Object.fromEntries(shown)), ...log, end, ''].join('\n'))
+    if (result.exitCode === 0 && job.mustFail) throw new Harm('false-green', job.operation)
     return result
   })
   return { ...started, done }
@@ -51,69 +56,84 @@ export const startJob = async (cluster: Cluster, job: Job, more: StartOptions = 
 export const runJob = async (cluster: Cluster, job: Job): Promise<RunResult> =>
   (await startJob(cluster, job)).done
 
-/** Returns the kinds of the findings that a run failed for. */
-export const kindsOf = ({ report }: RunResult): readonly string[] =>
-  (report as { failed?: { kinds?: string[] } } | undefined)?.failed?.kinds ?? []
-
-/** The inputs that a refusal of each kind asks for. */
-const ADVISED: Readonly<Record<string, Texts>> = {
-  'downtime-not-allowed': { 'allow-downtime': 'true' },
-  'restore-unfinished': { 'cancel-restore': 'true' },
+/** A run that a refusal asks for. docs/report.schema.json describes it. */
+interface AdvisedRun {
+  readonly set?: Texts
+  readonly asBefore?: readonly string[]
+  readonly onlyHosts?: readonly string[]
+  readonly isFirst?: true
 }
 
-/** Returns the job with the inputs that a refusal asks for, or undefined if it asks for no new one. */
-export const asAdvised = (job: Job, result: RunResult): Job | undefined => {
-  const advised = kindsOf(result).flatMap((kind) => Object.entries(ADVISED[kind] ?? {}))
-  const missing = advised.filter(
-    ([input]) =>
-      job.inputs?.[input] === undefined && (job.operation === 'deploy' || input !== 'cancel-restore'),
-  )
-  return missing.length > 0
-    ? { ...job, inputs: { ...job.inputs, ...Object.fromEntries(missing) } }
-    : undefined
-}
+const failureOf = ({ report }: RunResult) =>
+  (report as { failed?: { kinds?: readonly string[]; advice?: readonly AdvisedRun[] } } | undefined)?.failed
 
-/** These refusals advise to change the members first, with the directories and ports that they have. */
-const MEMBERS_FIRST = ['no-data-to-move', 'learner-during-move', 'leaving-member-moves']
-const PLACES = /^(?:data-dir|wal-dir|client-port|peer-port)$/
-
-/** After a fault, members need a moment to start, and a lock lasts a minute beyond a cut link. */
-const PAUSES_S = [5, 20, 45]
+/** Checks whether a run has failed for findings, and not in the middle of its work. */
+export const isRefused = (result: RunResult): boolean => (failureOf(result)?.kinds?.length ?? 0) > 0
 
 /** The circumstances of a job. */
 export interface Attempt {
   /** True if something was done to the cluster or to an earlier run, so that a run may fail for a while. */
   readonly isShaken: boolean
   /** The workflow before this step. */
-  readonly earlier?: Wanted
+  readonly earlier?: Wanted | undefined
   /** The restore that was interrupted, if any. */
   readonly restore?: Job | undefined
 }
 
-/** Returns the other job that a refusal asks to be run first, if any. */
-const advisedFirst = (job: Job, result: RunResult, { earlier, restore }: Attempt): Job | undefined => {
-  const kinds = kindsOf(result)
-  if (kinds.includes('restore-committed')) return restore
-  if (earlier === undefined || !kinds.some((kind) => MEMBERS_FIRST.includes(kind))) return undefined
-  const places = Object.entries(earlier.inputs).filter(([input]) => PLACES.test(input))
-  return { operation: 'deploy', inputs: { ...job.inputs, ...Object.fromEntries(places) } }
+/** Returns a job with the inputs of these runs. */
+const withAdvice = (cluster: Cluster, job: Job, runs: readonly AdvisedRun[], attempt: Attempt): Job => {
+  const before = { ...attempt.earlier?.inputs, ...attempt.restore?.inputs }
+  const inputsFor = ({ set, asBefore = [], onlyHosts }: AdvisedRun): Texts => ({
+    ...Object.fromEntries(asBefore.map((input) => [input, before[input] ?? ''])),
+    ...(onlyHosts && {
+      hosts: HOSTS.filter((host) => onlyHosts.includes(cluster.address(host)))
+        .map((host) => cluster.lineOf(host))
+        .join('\n'),
+    }),
+    ...set,
+  })
+  const { operation = job.operation, ...inputs } = Object.assign({}, ...runs.map(inputsFor)) as Texts
+  return { ...job, operation, inputs: { ...(operation === job.operation && job.inputs), ...inputs } }
 }
 
-/** Runs a job until it passes, and follows the advice of each refusal. Throws Harm if that leads nowhere. */
-export const finishJob = async (cluster: Cluster, given: Job, attempt: Attempt): Promise<void> => {
-  const { isShaken } = attempt
-  const pauses = isShaken ? [...PAUSES_S] : []
-  for (let job = given, hasDetoured = false; ;) {
+/** Returns the job with the inputs that a refusal asks for, or undefined if it asks for no new one. */
+export const asAdvised = (cluster: Cluster, job: Job, result: RunResult): Job | undefined => {
+  const runs = (failureOf(result)?.advice ?? []).filter(({ isFirst }) => !isFirst)
+  const advised = withAdvice(cluster, job, runs, { isShaken: false })
+  return isDeepStrictEqual(advised.inputs, { ...job.inputs }) ? undefined : advised
+}
+
+/** Returns the run that a refusal asks to be made first, if any. */
+export const advisedFirst = (result: RunResult): AdvisedRun | undefined =>
+  failureOf(result)?.advice?.find(({ isFirst }) => isFirst)
+
+/** After a fault, members need a moment to start, and a lock lasts a minute beyond a cut link. */
+const PAUSES_S = [3, 10, 20, 40]
+
+/**
+ * Runs a job until it passes, and follows the advice of each refusal. Throws Harm if that leads nowhere.
+ * `followed` is the advice that has led to this job: to get it again is to go in a circle.
+ */
+export const finishJob = async (
+  cluster: Cluster,
+  given: Job,
+  attempt: Attempt,
+  followed: readonly AdvisedRun[] = [],
+): Promise<void> => {
+  const pauses = attempt.isShaken ? [...PAUSES_S] : []
+  const detours = [...followed]
+  for (let job = given; ;) {
     const result = await runJob(cluster, job)
-    if (result.exitCode === 0 && job.mustFail) throw new Harm('false-green', job.operation)
     if (result.exitCode === 0) return void (await job.after?.(result))
-    const [advised, first] = [asAdvised(job, result), advisedFirst(job, result, attempt)]
+    const failure = result.outputs['failure'] ?? result.log.slice(-500)
+    const [advised, first] = [asAdvised(cluster, job, result), advisedFirst(result)]
     if (advised) job = advised
-    else if (job.mustFail) return
-    else if (first && !hasDetoured) {
-      hasDetoured = true
-      await finishJob(cluster, first, { isShaken })
+    else if (job.mustFail?.test(failure)) return
+    else if (first && !detours.some((run) => isDeepStrictEqual(run, first))) {
+      detours.push(first)
+      const { operation, inputs = {} } = withAdvice(cluster, job, [first], attempt)
+      await finishJob(cluster, { operation, inputs }, attempt, detours)
     } else if (pauses.length > 0) await sleep(pauses.shift()! * 1000)
-    else throw new Harm('stuck', `${job.operation}: ${result.outputs['failure'] ?? result.log.slice(-500)}`)
+    else throw new Harm('stuck', `${job.operation}: ${failure}`)
   }
 }

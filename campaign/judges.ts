@@ -4,7 +4,6 @@ import { X509Certificate } from 'node:crypto'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { LAYOUT_VERSION } from '../lab/layouts/lay-out.js'
 import { type Acknowledged, type Call, type Clients, LEDGER, type Seen } from './clients.js'
 import type { Backup, Cluster } from './cluster.js'
 import { below, type Connection, headerOf } from './etcd.js'
@@ -94,8 +93,11 @@ export const judgeQuorum = (
 }
 
 /** Judges a file with etcd's own tool, and looks for the last writes in the database that it makes. */
-export const judgeBackup = async ({ lab, folder }: Cluster, { file, keys }: Backup): Promise<void> => {
-  const programs = (await lab.command('stock', 'programs', LAYOUT_VERSION)).trim()
+export const judgeBackup = async (
+  { lab, folder }: Cluster,
+  { file, keys, version }: Backup,
+): Promise<void> => {
+  const programs = (await lab.command('stock', 'programs', version)).trim()
   const target = await mkdtemp(join(folder, 'restored-'))
   await promisify(execFile)(join(programs, 'etcdutl'), [
     'snapshot',
@@ -229,6 +231,40 @@ const judgeDependents = async ({ lab }: Cluster, hosts: readonly number[]): Prom
   )
 }
 
+/** Judges whether these hosts still have the members that they had, and notes the present ones. */
+export const judgeMemberIds = async (cluster: Cluster, kept: readonly number[]): Promise<void> => {
+  const idOn = async (host: number) => {
+    const answer = await cluster.at(host, (member) => member.ask('KV/Range', { 1: 'any' }, SLOW_MS))
+    return [host, answer.message(1).number(2)] as const
+  }
+  const now = new Map(await Promise.all(cluster.wanted.members.map(idOn)))
+  mustBeNone(
+    'replaced',
+    kept.flatMap((host) => (now.get(host) === cluster.memberIds.get(host) ? [] : `host ${host}`)),
+  )
+  cluster.memberIds = now
+}
+
+/** Judges the members that each one counts for a quorum. Only its journal tells, and clients never see them. */
+const judgeRaftMembers = async ({ lab, service, wanted, memberIds }: Cluster): Promise<void> => {
+  // Since 3.7 the IDs are hexadecimal.
+  const listed = [10, 16].map((base) =>
+    [...memberIds.values()]
+      .map((id) => id.toString(base))
+      .sort()
+      .join(' '),
+  )
+  const line = `journalctl -q -o cat -u ${service} | grep -o 'switched to configuration [^"]*' | tail -n 1`
+  const found = wanted.members.map(async (host) => {
+    const said = (await lab.on(host, line)).trim()
+    const [, voters = ''] = /^switched to configuration voters=\(([\w ]+)\)$/.exec(said) ?? []
+    return listed.includes(voters.split(' ').sort().join(' '))
+      ? []
+      : `host ${host} has ${said || 'not told'}, the list ${listed[0]}`
+  })
+  mustBeNone('old-members', (await Promise.all(found)).flat())
+}
+
 /** Waits until every member serves, and the writer has found that out. */
 export const judgeService = async (cluster: Cluster): Promise<void> => {
   const { written } = cluster.clients
@@ -243,13 +279,19 @@ export interface Expected {
   readonly steady: readonly number[]
   /** The hosts whose dependent unit must run. */
   readonly withDependent: readonly number[]
+  /** The hosts that must have the same member as before. */
+  readonly kept: readonly number[]
 }
 
-/** Judges a cluster after the run that has ended a step. */
-export const judgeStep = async (cluster: Cluster, { steady, withDependent }: Expected): Promise<void> => {
+/** Judges a cluster after the run that has ended a step. Its members must serve. */
+export const judgeStep = async (
+  cluster: Cluster,
+  { steady, withDependent, kept }: Expected,
+): Promise<void> => {
   const { members } = cluster.wanted
-  await judgeService(cluster)
   await judgeData(cluster)
+  await judgeMemberIds(cluster, kept)
+  await judgeRaftMembers(cluster)
   const seen = cluster.clients.takeSeen()
   judgeCalls(cluster.ground.checker, seen.calls)
   judgeQuorum(seen, steady)

@@ -3,8 +3,8 @@ import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import type { Backup, Cluster } from './cluster.js'
 import { below, headerOf } from './etcd.js'
-import { eventually, loseData, reinstall, removeDependent } from './hosts.js'
-import type { Job } from './jobs.js'
+import { eventually, loseData, reinstall, releasesOf, removeDependent } from './hosts.js'
+import { DEPLOY, type Job } from './jobs.js'
 import { FIXED, judgeBackup } from './judges.js'
 import type { Random } from './random.js'
 import { hasOwnLayout, spareHosts, withInputs } from './wanted.js'
@@ -25,16 +25,21 @@ export interface Operation {
   begin(cluster: Cluster, random: Random): Promise<readonly Job[]> | readonly Job[]
 }
 
-const DEPLOY: Job = { operation: 'deploy' }
+const UNHEALTHY: Job = {
+  operation: 'health',
+  inputs: { 'health-timeout': '3s' },
+  mustFail: /healthy|answers/,
+}
 
 const wishing = (wish: Wish): Operation => ({
   runs: ['deploy'],
   inputs: wish.inputs,
-  fits: ({ wanted }) => wish.fits?.(wanted) ?? true,
+  fits: (cluster) => wish.fits?.(cluster.wanted, releasesOf(cluster.lab)) ?? true,
   allows: wish.isFinal ? 'others' : 'back',
   begin: async (cluster, random) => {
     const { service, lab } = cluster
-    cluster.wanted = wish.edit(cluster.wanted, random, Object.keys(lab.mirror.archives).sort())
+    cluster.wanted = wish.edit(cluster.wanted, random, releasesOf(cluster.lab))
+    await cluster.addAddresses()
     // A service is not renamed while units depend on its name.
     if (cluster.service !== service)
       await Promise.all(lab.hosts.map(({ number }) => removeDependent(lab, number)))
@@ -95,12 +100,13 @@ const EVENTS = {
   },
   'bad-setting': {
     runs: ['deploy'],
-    begin: () => [{ ...DEPLOY, inputs: { 'etcd-args': '--log-level=loud' }, mustFail: true }],
+    begin: () => [{ ...DEPLOY, inputs: { 'etcd-args': '--log-level=loud' }, mustFail: /loud/ }],
   },
   'new-ca': {
     runs: ['deploy'],
     inputs: ['ca-cert', 'ca-key', 'ca-rotation'],
     fits: ({ wanted }) => hasOwnLayout(wanted),
+    allows: 'others',
     begin: async (cluster, random) => {
       cluster.wanted = withInputs(cluster.wanted, {
         ...(await cluster.newAuthority()),
@@ -117,7 +123,7 @@ const EVENTS = {
     hitsMembers: true,
     begin: async (cluster, random) => {
       await loseDataOf(cluster, [random.pick('host', cluster.wanted.members)])
-      return [{ operation: 'health', inputs: { 'health-timeout': '3s' }, mustFail: true }, DEPLOY]
+      return [UNHEALTHY, DEPLOY]
     },
   },
   'lost-host': {
@@ -130,6 +136,7 @@ const EVENTS = {
       const [lost, spare] = [random.pick('host', wanted.members), random.pick('spare', spareHosts(wanted))]
       cluster.wanted = { ...wanted, members: [...wanted.members.filter((host) => host !== lost), spare] }
       await reinstall(cluster.lab, [lost])
+      await cluster.addAddresses()
       return [{ ...DEPLOY, inputs: { prune: 'true' } }]
     },
   },
@@ -140,7 +147,7 @@ const EVENTS = {
     begin: async ({ lab, wanted, service }) => {
       const stop = `systemctl kill -s KILL ${service}; systemctl stop ${service}`
       await Promise.all(wanted.members.map((host) => lab.on(host, stop)))
-      return [{ operation: 'health', inputs: { 'health-timeout': '3s' }, mustFail: true }, DEPLOY]
+      return [UNHEALTHY, DEPLOY]
     },
   },
   'lost-quorum': {
@@ -161,7 +168,7 @@ const EVENTS = {
         await loseDataOf(cluster, lost)
       })
       return [
-        { ...DEPLOY, mustFail: true },
+        { ...DEPLOY, mustFail: /force-new-cluster/ },
         { ...DEPLOY, inputs: { 'force-new-cluster': name, confirm: cluster.id } },
       ]
     },
@@ -182,7 +189,7 @@ const EVENTS = {
     fits: ({ wanted }) => hasOwnLayout(wanted),
     begin: (cluster) => [
       backupJob(cluster),
-      { ...DEPLOY, mustFail: true, before: () => loseDataOf(cluster, cluster.wanted.members) },
+      { ...DEPLOY, mustFail: /restore/, before: () => loseDataOf(cluster, cluster.wanted.members) },
       restoreJob(cluster, {}),
     ],
   },

@@ -6,10 +6,12 @@ import { LAYOUT_VERSION, layOut } from '../lab/layouts/lay-out.js'
 import type { Chain } from './chains.js'
 import { Cluster, type Ground } from './cluster.js'
 import { headerOf } from './etcd.js'
+import { disturbJob } from './faults.js'
 import { Harm, type Judge } from './harm.js'
-import { reinstall, startDependent } from './hosts.js'
-import { finishJob } from './jobs.js'
-import { FIXED_KEYS, judgeService, SNAPSHOT_DIR, SNAPSHOTS_KEPT } from './judges.js'
+import { reinstall, releasesOf, startDependent } from './hosts.js'
+import { DEPLOY, finishJob } from './jobs.js'
+import { FIXED_KEYS, judgeMemberIds, judgeService, SNAPSHOT_DIR, SNAPSHOTS_KEPT } from './judges.js'
+import { randomOf } from './random.js'
 import { type Played, playStep } from './step.js'
 import { HOSTS, OWN_SETTINGS, withInputs } from './wanted.js'
 
@@ -24,7 +26,6 @@ export interface Outcome {
 }
 
 const ALWAYS = {
-  version: LAYOUT_VERSION,
   soak: '0s',
   'health-timeout': '30s',
   'allow-even-members': 'true',
@@ -33,14 +34,21 @@ const ALWAYS = {
   'snapshot-keep': String(SNAPSHOTS_KEPT),
 }
 
-/** Sets the cluster up, with its first keys and its users. */
-const found = async (cluster: Cluster, { form, hasAuthentication, ballastMb }: Chain): Promise<void> => {
+const bootstrap = async (cluster: Cluster, { name, founding = {} }: Chain, played: Played): Promise<void> => {
+  const { fault } = founding
+  const disturbed =
+    fault &&
+    (await disturbJob(cluster, DEPLOY, { name: fault, random: randomOf(name), point: founding.point }))
+  const { point } = disturbed ?? {}
+  if (point !== undefined) Object.assign(played, { fault, point })
+  if (disturbed?.result.exitCode !== 0) await finishJob(cluster, DEPLOY, { isShaken: point !== undefined })
+  await judgeService(cluster)
+}
+
+/** Gives the cluster its first keys, its users, and the units that depend on it. */
+const furnish = async (cluster: Cluster, { hasAuthentication, ballastMb }: Chain): Promise<void> => {
   const { lab } = cluster
   const { members } = cluster.wanted
-  await reinstall(lab, HOSTS)
-  cluster.wanted = withInputs(cluster.wanted, await cluster.addAuthority(lab.ca))
-  if (form === 'own') await finishJob(cluster, { operation: 'deploy' }, { isShaken: false })
-  else await layOut(lab, form, members)
   await cluster.at(members[0]!, async (member) => {
     const put = (key: string, value: string | Buffer) => member.ask('KV/Put', { 1: key, 2: value }, 60_000)
     for (const key of FIXED_KEYS) cluster.id = headerOf(await put(key, key)).clusterId
@@ -55,6 +63,7 @@ const found = async (cluster: Cluster, { form, hasAuthentication, ballastMb }: C
   })
   await Promise.all(members.map((host) => startDependent(lab, host, cluster.service)))
   await judgeService(cluster)
+  await judgeMemberIds(cluster, [])
   cluster.clients.takeSeen()
 }
 
@@ -88,23 +97,31 @@ export const playChain = async (
   await rm(folder, { recursive: true, force: true })
   await mkdir(folder, { recursive: true })
   await writeFile(join(folder, 'chain.json'), `${JSON.stringify(chain, undefined, 1)}\n`)
-  const inputs = chain.form === 'own' ? { ...ALWAYS, ...OWN_SETTINGS, layout: 'own' } : ALWAYS
+  const version =
+    releasesOf(ground.lab).find((release) => release.startsWith(`${chain.minor}.`)) ?? LAYOUT_VERSION
+  const inputs = { ...ALWAYS, version, ...(chain.form === 'own' && { ...OWN_SETTINGS, layout: 'own' }) }
   const cluster = new Cluster(ground, folder, { members: HOSTS.slice(0, chain.members), leaving: [], inputs })
   const steps: Played[] = []
+  const timed = async (operation: Played['operation'], play: (played: Played) => Promise<void>) => {
+    const played: Played = { operation, runs: 0, seconds: 0 }
+    const [runs, began] = [cluster.runs, performance.now()]
+    steps.push(played)
+    await play(played).finally(() => {
+      const seconds = Math.round((performance.now() - began) / 1000)
+      ground.say(
+        `  ${steps.length}. ${describeStep(Object.assign(played, { runs: cluster.runs - runs, seconds }))}`,
+      )
+    })
+  }
   try {
-    await found(cluster, chain)
+    await reinstall(ground.lab, HOSTS)
+    cluster.wanted = withInputs(cluster.wanted, await cluster.addAuthority(ground.lab.ca))
+    if (chain.form === 'own') await timed('bootstrap', (played) => bootstrap(cluster, chain, played))
+    else await layOut(ground.lab, chain.form, cluster.wanted.members)
+    await furnish(cluster, chain)
     for (const step of chain.steps) {
       if (isOver()) break
-      const played: Played = { operation: step.operation, runs: 0, seconds: 0 }
-      const [runs, began] = [cluster.runs, performance.now()]
-      steps.push(played)
-      await playStep(cluster, step, played).finally(() => {
-        Object.assign(played, {
-          runs: cluster.runs - runs,
-          seconds: Math.round((performance.now() - began) / 1000),
-        })
-        ground.say(`  ${steps.length}. ${describeStep(played)}`)
-      })
+      await timed(step.operation, (played) => playStep(cluster, step, played))
     }
     await rm(folder, { recursive: true })
     return { chain: chain.name, steps }
@@ -115,5 +132,19 @@ export const playChain = async (
       : { chain: chain.name, steps: steps.slice(0, -1), error: (error as Error).stack ?? String(error) }
   } finally {
     await cluster.clients.stop()
+  }
+}
+
+/** Returns a chain as far as it was played, with the commands that its faults have hit, and no other faults. */
+export const asPlayed = (chain: Chain, { steps }: Outcome): Chain => {
+  const faultOf = ({ fault, point }: Played) => (fault && point ? { fault, point } : {})
+  const [founding, ...later] = chain.form === 'own' ? steps : [undefined, ...steps]
+  return {
+    ...chain,
+    ...(founding && { founding: faultOf(founding) }),
+    steps: later.map((played, at) => {
+      const { fault: _, ...step } = chain.steps[at]!
+      return { ...step, ...faultOf(played!) }
+    }),
   }
 }

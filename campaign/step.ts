@@ -1,18 +1,27 @@
 /** Plays one step of a chain: the operation, its fault, the runs after that, and the verdict. */
 import type { Step } from './chains.js'
 import type { Cluster } from './cluster.js'
-import { disturbJob, type FaultName, FAULTS } from './faults.js'
+import { type Disturbance, disturbJob, type FaultName, FAULTS } from './faults.js'
 import { Harm } from './harm.js'
 import { eventually, startDependent } from './hosts.js'
-import { asAdvised, finishJob, type Job, kindsOf, runJob, WITHOUT_PLAN } from './jobs.js'
-import { judgeStep } from './judges.js'
-import { type OperationName, OPERATIONS } from './operations.js'
+import {
+  advisedFirst,
+  asAdvised,
+  DEPLOY,
+  finishJob,
+  isRefused,
+  type Job,
+  runJob,
+  WITHOUT_PLAN,
+} from './jobs.js'
+import { judgeService, judgeStep } from './judges.js'
+import { type Operation, type OperationName, OPERATIONS } from './operations.js'
 import { type Random, randomOf } from './random.js'
 import { backTo, HOSTS, type Wanted } from './wanted.js'
 
 /** What has really happened in a step. Not all that a chain asks for fits its cluster. */
 export interface Played {
-  operation: OperationName
+  operation: OperationName | 'bootstrap'
   also?: OperationName
   fault?: FaultName
   point?: string
@@ -23,7 +32,6 @@ export interface Played {
 
 /** The host's timer runs for `health-timeout` and a minute. */
 const REVERT_MS = 150_000
-const DEPLOY: Job = { operation: 'deploy' }
 
 const fits = (cluster: Cluster, name: OperationName): boolean => OPERATIONS[name].fits?.(cluster) ?? true
 
@@ -34,23 +42,24 @@ const fitting = (cluster: Cluster, name: OperationName): OperationName => {
   return ([name, 'own-layout'] as const).find((one) => fits(cluster, one)) ?? instead
 }
 
-/** Runs the plan of a job, if it has one. It must pass where the job is to pass. */
-const planFirst = async (
-  cluster: Cluster,
-  { operation, inputs = {}, mustFail }: Job,
-  earlier: Wanted,
-): Promise<void> => {
+/** Runs the plan of a job, if it has one. It must pass where the job is to pass, or advise another run first. */
+const planFirst = async (cluster: Cluster, { operation, inputs = {}, mustFail }: Job): Promise<void> => {
   if (mustFail || WITHOUT_PLAN.includes(operation)) return
-  const plan = { operation: operation === 'deploy' ? 'plan' : `plan-${operation}`, inputs }
-  await finishJob(cluster, plan, { isShaken: false, earlier })
+  let plan: Job | undefined = { operation: operation === 'deploy' ? 'plan' : `plan-${operation}`, inputs }
+  while (plan) {
+    const result = await runJob(cluster, plan)
+    if (result.exitCode === 0 || advisedFirst(result)) return
+    plan = asAdvised(cluster, plan, result)
+    if (!plan) throw new Harm('stuck', `plan of ${operation}: ${result.outputs['failure']}`)
+  }
 }
 
 /** Runs a job with its fault, also if it is first refused for an input that is advised. */
-const disturb = async (cluster: Cluster, job: Job, fault: FaultName, random: Random) => {
-  const disturbed = await disturbJob(cluster, job, fault, random)
-  const advised = disturbed.point === undefined ? asAdvised(job, disturbed.result) : undefined
+const disturb = async (cluster: Cluster, job: Job, disturbance: Disturbance) => {
+  const disturbed = await disturbJob(cluster, job, disturbance)
+  const advised = disturbed.point === undefined ? asAdvised(cluster, job, disturbed.result) : undefined
   return advised
-    ? { job: advised, ...(await disturbJob(cluster, advised, fault, random)) }
+    ? { job: advised, ...(await disturbJob(cluster, advised, disturbance)) }
     : { job, ...disturbed }
 }
 
@@ -65,15 +74,18 @@ const tryInstead = async (
     await job.before?.()
     const result = await runJob(cluster, job)
     if (result.exitCode !== 0 && !job.mustFail) return job.operation === 'restore' ? job : undefined
-    if (result.exitCode === 0 && job.mustFail) throw new Harm('false-green', job.operation)
     await job.after?.(result)
   }
   return undefined
 }
 
+/** Returns the operations that a step has had so far. */
+const operationsIn = ({ operation, also, next }: Played): readonly Operation[] =>
+  [operation, also, next].flatMap((name) => OPERATIONS[name as OperationName] ?? [])
+
 /** Returns what can follow the interruption of an operation. */
 const nextAfter = async (cluster: Cluster, { next }: Step, played: Played): Promise<Step['next']> => {
-  const allowed = [played.operation, played.also ?? []].flat().map((name) => OPERATIONS[name].allows)
+  const allowed = operationsIn(played).map(({ allows }) => allows)
   if (next === 'same' || allowed.includes(undefined)) return 'same'
   if (next === 'back') return allowed.includes('others') ? 'same' : next
   // A second member that is down would cost the quorum.
@@ -89,21 +101,20 @@ const playDisturbed = async (
   { step, played, earlier }: { readonly step: Step; readonly played: Played; readonly earlier: Wanted },
   first: Job,
 ): Promise<void> => {
-  const random = randomOf(step.seed)
-  const { job, result, point } = await disturb(cluster, first, step.fault!, random)
+  const disturbance = { name: step.fault!, random: randomOf(step.seed), point: step.point }
+  const { job, result, point } = await disturb(cluster, first, disturbance)
   if (point !== undefined) Object.assign(played, { fault: step.fault, point })
   const isShaken = point !== undefined
-  if (result.exitCode === 0 && job.mustFail) throw new Harm('false-green', job.operation)
   if (result.exitCode === 0) return void (await job.after?.(result))
-  if (job.mustFail) {
+  if (job.mustFail && isShaken) {
     const isLeftAlone = played.fault === 'killed' || played.fault === 'cancelled'
-    if (isLeftAlone && !(await eventually(() => cluster.serves(), REVERT_MS)))
-      throw new Harm('revert', point!)
+    if (isLeftAlone && !(await eventually(() => cluster.serves(), REVERT_MS))) throw new Harm('revert', point)
     return
   }
   // A refusal has advice. Nothing else may end a run that was left in peace.
-  if (!isShaken && kindsOf(result).length === 0)
-    throw new Harm('stuck', `${job.operation}: ${result.outputs['failure']}`)
+  const failure = result.outputs['failure'] ?? ''
+  if (job.mustFail?.test(failure)) return
+  if (!isShaken && !isRefused(result)) throw new Harm('stuck', `${job.operation}: ${failure}`)
   if (!isShaken) return finishJob(cluster, job, { isShaken, earlier })
   const next = (played.next = await nextAfter(cluster, step, played))
   if (next === 'same') return finishJob(cluster, job, { isShaken, earlier })
@@ -126,7 +137,7 @@ export const playStep = async (cluster: Cluster, step: Step, played: Played): Pr
   const last = jobs.at(-1)!
   for (const job of jobs) {
     await job.before?.()
-    if (job === last && random.share('plan') < 1 / 3) await planFirst(cluster, job, earlier)
+    if (job === last && random.share('plan') < 1 / 3) await planFirst(cluster, job)
     if (job === last && step.fault) await playDisturbed(cluster, { step, played, earlier }, job)
     else await finishJob(cluster, job, { isShaken: false, earlier })
   }
@@ -136,20 +147,29 @@ export const playStep = async (cluster: Cluster, step: Step, played: Played): Pr
     await finishJob(cluster, last.followedBy, { isShaken })
   }
   const hasHit = played.fault !== undefined && FAULTS[played.fault].hitsMembers
-  // A deploy that has passed has left nothing to do, unless a fault came after its last look.
-  const isDone = last.operation === 'deploy' ? !last.mustFail && !hasHit : !isShaken && !operation.hitsMembers
+  // A deploy that has passed has left nothing to do. If a fault came after its last look, members come back.
+  const isDone = last.operation === 'deploy' ? !last.mustFail : !isShaken && !operation.hitsMembers
   if (!isDone) await finishJob(cluster, DEPLOY, { isShaken })
+  await judgeService(cluster)
   const { outputs } = await runJob(cluster, { operation: 'plan' })
   if (outputs['plan-kind'] !== 'none')
     throw new Harm('job-done', outputs['failure'] || `the next plan is: ${outputs['plan-summary']}`)
 
   const { members } = cluster.wanted
   const staying = members.filter((host) => earlier.members.includes(host))
-  const second =
-    played.next && played.next in OPERATIONS ? OPERATIONS[played.next as OperationName] : undefined
-  const isCalm = !hasHit && !operation.hitsMembers && !second?.hitsMembers
+  const hasAccident = operationsIn(played).some(({ hitsMembers }) => hitsMembers)
+  const isCalm = !hasHit && !hasAccident
+  // A member may have been removed before its line came back, and a full disk can damage data.
+  const mayReplace =
+    hasAccident ||
+    played.fault === 'disk-full' ||
+    operationsIn(played).some(({ inputs }) => inputs?.includes('hosts'))
   const keepsUnits = isCalm || (played.operation === 'restore' && !hasHit)
-  await judgeStep(cluster, { steady: isCalm ? staying : [], withDependent: keepsUnits ? staying : [] })
+  await judgeStep(cluster, {
+    steady: isCalm ? staying : [],
+    withDependent: keepsUnits ? staying : [],
+    kept: mayReplace ? [] : staying,
+  })
   cluster.wanted = { ...cluster.wanted, leaving: [] }
   await Promise.all(members.map((host) => startDependent(cluster.lab, host, cluster.service)))
 }

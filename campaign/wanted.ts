@@ -11,6 +11,8 @@ export interface Wanted {
   readonly members: readonly number[]
   /** The hosts that are marked `leave`. */
   readonly leaving: readonly number[]
+  /** The hosts that are listed with their second address. */
+  readonly moved?: readonly number[]
   /** All other inputs of its deploy, but for the login and the mirror. */
   readonly inputs: Texts
 }
@@ -56,5 +58,6 @@ export const spareHosts = ({ members, leaving }: Wanted): readonly number[] =>
 /** Returns the earlier workflow again. Hosts that it lacks may have joined by now, so they leave. */
 export const backTo = (earlier: Wanted, now: Wanted): Wanted => ({
   ...withMembers(now, earlier.members),
+  moved: earlier.moved ?? [],
   inputs: earlier.inputs,
 })

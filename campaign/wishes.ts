@@ -5,11 +5,10 @@ import { hasOwnLayout, OWN_SETTINGS, spareHosts, type Wanted, withInputs, withMe
 export interface Wish {
   /** The inputs that it may change. */
   readonly inputs: readonly string[]
-  /** Absent if every cluster can have it. */
-  readonly fits?: (wanted: Wanted) => boolean
+  /** Absent if every cluster can have it. `releases` are those on the mirror, the oldest first. */
+  readonly fits?: (wanted: Wanted, releases: readonly string[]) => boolean
   /** True if the earlier inputs are no way back. */
   readonly isFinal?: true
-  /** `releases` are those on the mirror, the oldest first. */
   edit(wanted: Wanted, random: Random, releases: readonly string[]): Wanted
 }
 
@@ -39,6 +38,8 @@ const members = (added: number, removed: number): Wish => ({
 })
 
 const minorOf = (version = ''): string => version.slice(0, version.lastIndexOf('.'))
+const nextMinor = ({ inputs }: Wanted, releases: readonly string[]): string | undefined =>
+  releases.find((release) => minorOf(release) > minorOf(inputs['version']))
 const PATCHES = ['3.5.16', '3.5.30']
 
 export const WISHES = {
@@ -67,6 +68,17 @@ export const WISHES = {
     'service-name': ['other'],
   }),
   ports: oneOf({ 'client-port': ['2479'], 'peer-port': ['2480'] }),
+  address: {
+    inputs: [],
+    fits: hasOwnLayout,
+    edit: (wanted, random) => {
+      const [host, { moved = [] }] = [random.pick('host', wanted.members), wanted]
+      return {
+        ...wanted,
+        moved: moved.includes(host) ? moved.filter((one) => one !== host) : [...moved, host],
+      }
+    },
+  },
   move: oneOf({ 'data-dir': ['/srv/data-a', '/srv/data-b'], 'wal-dir': ['/srv/log'] }),
   grow: members(2, 0),
   shrink: members(0, 2),
@@ -80,11 +92,8 @@ export const WISHES = {
   upgrade: {
     inputs: ['version'],
     isFinal: true,
-    edit: (wanted, _, releases) => {
-      const { version = '' } = wanted.inputs
-      const next = releases.find((release) => minorOf(release) > minorOf(version))
-      return withInputs(wanted, { version: next ?? version })
-    },
+    fits: (wanted, releases) => nextMinor(wanted, releases) !== undefined,
+    edit: (wanted, _, releases) => withInputs(wanted, { version: nextMinor(wanted, releases)! }),
   },
   'own-layout': {
     inputs: ['layout'],

@@ -1,14 +1,17 @@
 import { readdirSync, readFileSync } from 'node:fs'
+import { Script } from 'node:vm'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { type Chain, chainsOf } from '../../campaign/chains.js'
 import { FAULTS } from '../../campaign/faults.js'
 import { OPERATION_NAMES, OPERATIONS } from '../../campaign/operations.js'
+import { asPlayed } from '../../campaign/play.js'
+import { RULES, without } from '../../campaign/rules.js'
 import { shorten } from '../../campaign/shorten.js'
 import { OPERATION_WORDS } from '../../src/cluster/operations.js'
 
-const first = (number: number, seed = 'a'): readonly Chain[] => {
-  const chains = chainsOf(seed)
+const first = (number: number, seed = 'a', only: readonly string[] = []): readonly Chain[] => {
+  const chains = chainsOf(seed, only)
   return Array.from({ length: number }, () => chains.next().value)
 }
 
@@ -74,6 +77,16 @@ describe('the chains of a seed', () => {
     expect(share(chains, ({ hasAuthentication }) => hasAuthentication)).toBeCloseTo(1 / 3, 0.7)
     expect(share(steps, ({ next }) => next !== 'same')).toBeCloseTo(1 / 3, 1)
   })
+
+  it('have only the names that they are narrowed to', () => {
+    const narrow = first(20, 'a', ['move', 'grow', 'killed', 'own', '3.6'])
+    const names = narrow.flatMap(({ form, minor, steps }) => [
+      form,
+      minor,
+      ...steps.flatMap(({ operation, also = [], fault = [], next }) => [operation, also, fault, next].flat()),
+    ])
+    expect(new Set(names)).toEqual(new Set(['move', 'grow', 'killed', 'own', '3.6', 'same', 'back']))
+  })
 })
 
 describe('a chain that does harm', () => {
@@ -89,6 +102,34 @@ describe('a chain that does harm', () => {
     )
   })
 
+  it('keeps the commands that its faults have hit, and loses the faults that never came', () => {
+    const step = { operation: 'grow', fault: 'killed', next: 'same', seed: 's' } as const
+    const played = { operation: 'grow', runs: 1, seconds: 1 } as const
+    const hit = { fault: 'killed', point: 'start etcd #2' } as const
+    const steps = [{ ...played, operation: 'bootstrap' } as const, played, { ...played, ...hit }]
+    const given = {
+      ...chain,
+      form: 'own',
+      founding: { fault: 'all-off' },
+      steps: [step, step, step],
+    } as const
+    expect(asPlayed(given, { chain: '', steps })).toEqual({
+      ...given,
+      founding: {},
+      steps: [
+        { ...step, fault: undefined },
+        { ...step, ...hit },
+      ],
+    })
+  })
+
   it('stays as it is once the time is over', async () =>
     expect(await shorten(chain, doesHarm, () => true)).toBe(chain))
+})
+
+it('each safety rule can be taken out of the bundle', () => {
+  const bundle = readFileSync('dist/index.js', 'utf8')
+  const edited = Object.keys(RULES).reduce((text, rule) => without(rule, text), bundle)
+  expect(() => new Script(edited)).not.toThrow()
+  expect(() => without('gate', '')).toThrow('the bundle has no')
 })

@@ -1,0 +1,54 @@
+/** The safety rules that can be taken out of the action's bundle, to see that the campaign notices. */
+import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+
+type Edit = readonly [found: RegExp, instead: string]
+
+/** Returns the edit that makes a function of the bundle return a constant. */
+const returning = (name: string, value: string): Edit => [
+  new RegExp(`^const ${name} = \\(`, 'gm'),
+  `const ${name} = () => (${value}), unused_${name} = (`,
+]
+
+export const RULES: Readonly<Record<string, readonly Edit[]>> = {
+  /** The next member is restarted only once the last one is healthy. */
+  gate: [returning('judgeMember', '{ ok: true }'), returning('judgeCluster', '{ ok: true }')],
+  /** A host takes a change back by itself if the run does not confirm it. */
+  'timed-revert': [[/--on-active=\\+"\$seconds\\+"/g, '--on-active=1d']],
+  /** A member that has lost its log is not taken for a new one. */
+  'bootstrap-guard': [returning('logGuard', '[]')],
+  /** A restore raises the revision above all that clients have seen. */
+  'revision-bump': [returning('revisionBump', "'1'")],
+  /** Members of etcd 3.6 save raft snapshots after a change of members. */
+  'raft-snapshots': [returning('canLoseMembers', 'false')],
+  /** Units that stop with etcd are started again. */
+  dependents: [[/\\nall_dependents\(\) \(/g, '$& exit 0']],
+  /** An unfinished restore is finished or cancelled before anything else. */
+  'unfinished-restore': [returning('planUnfinishedRestore', 'undefined')],
+  /** `health` fails unless every member answers. */
+  verdict: [
+    [
+      /^const judge = \(answers, expected\) => \{/gm,
+      'const judge = (...all) => ({ ...judged(...all), healthy: true, problems: [] }), judged = (answers, expected) => {',
+    ],
+  ],
+}
+
+const DIST = join(import.meta.dirname, '../dist')
+
+/** Returns the text of a bundle without a rule. Throws if it does not have that rule. */
+export const without = (rule: string, bundle: string): string =>
+  RULES[rule]!.reduce((text, [found, instead]) => {
+    const edited = text.replace(found, instead)
+    if (edited === text) throw new Error(`the bundle has no ${found.source}, which is the rule ${rule}`)
+    return edited
+  }, bundle)
+
+/** Writes the bundle without a rule into a folder, and returns that. */
+export const bundleWithout = async (rule: string, folder: string): Promise<string> => {
+  await mkdir(folder, { recursive: true })
+  await writeFile(join(folder, 'index.js'), without(rule, await readFile(join(DIST, 'index.js'), 'utf8')))
+  await copyFile(join(DIST, 'post.js'), join(folder, 'post.js'))
+  await writeFile(join(folder, 'package.json'), '{ "type": "commonjs" }\n')
+  return folder
+}
