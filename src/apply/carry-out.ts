@@ -1,4 +1,5 @@
 import { layoutOf } from '../cluster/desired.js'
+import { layoutOn } from '../cluster/places.js'
 import { clearStaged } from '../host/roll.js'
 import type { Stage, StageItems, StageKind, StageOf } from '../plan/stage.js'
 import { type Chapter, chaptersOf, STAGES, touchedBy } from '../plan/stages/planners.js'
@@ -95,6 +96,17 @@ const EXECUTORS: { readonly [K in StageKind]: Executor<K> } = {
   compact: defrag.compact,
   defragment: defrag.defragment,
   disarm: defrag.disarm,
+}
+
+/**
+ * Removes the files that a dead run has staged, which may hold a key. They never were in use, so this is no
+ * change, and a host that refuses keeps them until the next run.
+ */
+export const clearAbandoned = async ({ desired, observed, cleanupSessions }: ApplyContext): Promise<void> => {
+  const left = cleanupSessions.filter(({ member }) =>
+    observed.hosts.some((host) => host.member === member && host.staged),
+  )
+  await Promise.allSettled(left.map((session) => clearStaged(session, layoutOn(session, desired.layout))))
 }
 
 /**

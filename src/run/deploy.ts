@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto'
-import { carryOut } from '../apply/carry-out.js'
+import { carryOut, clearAbandoned } from '../apply/carry-out.js'
 import { withState } from '../apply/context.js'
 import type { Target } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
@@ -271,6 +271,7 @@ export const deploy = (asked: Run): Promise<void> =>
       const end = finalChecks(stepRun, { plan: decided.plan, observed, sessions, earlyProbe })
       const hosts = { observed, sessions, cleanupSessions, undone, untouched, verify: end.verify }
       const context = createApplyContext(stepRun, decided.plan, hosts)
+      await clearAbandoned(context)
       await signAhead(stepRun, stages, context)
       await rateSandboxes(stepRun, { stages, sessions: seen.sessions }, () => carryOut(stages, context))
       if (onlyLeftovers) continue

@@ -45,6 +45,16 @@ describe('law 22: another wish after an interrupted run', () => {
     await cluster.expectClean()
   }
 
+  test('the old inputs change nothing after a run that died before its first restart, and clear its files', async () => {
+    const dies = { 'etcd-args': '--max-txn-ops=256', 'before-member': 'kill -KILL $PPID', canary: 'false' }
+    await (
+      await start(await cluster.inputs(VERSION, dies), { ...cluster.options, post: false })
+    ).done
+    expect(await cluster.onAll('ls /var/lib/etcd-deploy/etcd/next')).toEqual(['unit', 'unit', 'unit'])
+    expect((await cluster.go(VERSION)).outputs).toMatchObject({ healthy: 'true', changed: 'false' })
+    await cluster.expectClean()
+  })
+
   test('the host finishes a move that was cancelled, and the old inputs move it back', async () => {
     const members = await memberList()
     const host = await interrupt('SIGINT')
