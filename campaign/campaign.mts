@@ -60,7 +60,7 @@ const after = (minutes: number): (() => boolean) => {
 
 const describeChain = ({ name, form, members, minor, hasAuthentication, ballastMb }: Chain): string =>
   `chain ${name}: ${form}${minor ? ` ${minor}` : ''}, ${members} of ${HOSTS.length} hosts` +
-  `${hasAuthentication ? ', authentication' : ''}${ballastMb > 0 ? `, ${ballastMb} MB` : ''}`
+  `${hasAuthentication ? ', authentication' : ''}, ${ballastMb} MB`
 
 /** Writes the smallest chain that it finds for a harm beside the logs of that harm. */
 const keepShortened = async (

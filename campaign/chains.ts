@@ -24,7 +24,7 @@ export interface Chain {
   readonly form: 'own' | FormName
   readonly members: number
   readonly hasAuthentication: boolean
-  /** The size of the values that it holds from the start. */
+  /** The size of the values that it holds from the start. etcd replays a log of less than 1 MB in one piece. */
   readonly ballastMb: number
   /** The release of etcd that it begins with. Absent: that of the other tools' forms. */
   readonly minor?: string
@@ -86,7 +86,7 @@ const setUpOf = (random: Random, only: readonly string[]): Omit<Chain, 'name' | 
     form: isOwn ? 'own' : random.pick('form', others),
     members: random.pick('members', [1, 2, 3, 3, 3, 4, 5]),
     hasAuthentication: isOwn && random.share('authentication') < 0.5,
-    ballastMb: random.share('ballast') < 0.1 ? 200 : 0,
+    ballastMb: random.share('ballast') < 0.1 ? 200 : 2,
     ...(isOwn && { founding: faultOf(random, only), minor: random.pick('minor', among(MINORS, only)) }),
   }
 }

@@ -14,6 +14,7 @@ export const JUDGES = {
   'false-green': 'a run passed that had to fail',
   backup: 'a backup cannot be restored, or lacks a write',
   stuck: 'neither the same job nor its advice leads to a run that passes',
+  endless: 'a run did not end within five minutes',
   'piled-up': 'runs have left something on a host',
 } as const
 

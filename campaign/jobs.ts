@@ -37,17 +37,27 @@ const inputsOf = async (cluster: Cluster, { operation, inputs }: Job): Promise<T
   return Object.fromEntries(Object.entries(merged).filter(([, value]) => value !== ''))
 }
 
-/** Starts one run of a job. Its log goes into the chain's folder. Its end throws Harm if it is falsely green. */
+/** No run needs half of this, also on a busy machine and with a fault. */
+const LONGEST_RUN_MS = 300_000
+
+/** Starts one run of a job. Its log goes into the chain's folder. Its end throws Harm if it is falsely green or late. */
 export const startJob = async (cluster: Cluster, job: Job, more: StartOptions = {}): Promise<StartedRun> => {
   const inputs = await inputsOf(cluster, job)
   const file = join(cluster.folder, `run-${String(++cluster.runs).padStart(3, '0')}-${job.operation}.log`)
   const started = await start(inputs, { ...cluster.ground.options, ...more })
   const shown = Object.entries(inputs).filter(([input]) => !/^(?:ssh-|ca-(?:cert|key)|archive-)/.test(input))
+  const limit = setTimeout(() => started.signal('SIGKILL'), LONGEST_RUN_MS)
   const done = started.done.then(async (result) => {
+    clearTimeout(limit)
     const log = result.log.split('\n').filter((line) => !line.startsWith('::add-mask::'))
     const end = `exit ${result.exitCode ?? result.signal}`
     await writeFile(file, [JSON.stringify(Object.fromEntries(shown)), ...log, end, ''].join('\n'))
     if (result.exitCode === 0 && job.mustFail) throw new Harm('false-green', job.operation)
+    if (result.tookMs >= LONGEST_RUN_MS)
+      throw new Harm(
+        'endless',
+        `${job.operation}, and the members ${(await cluster.serves()) ? 'serve' : 'do not serve'}`,
+      )
     return result
   })
   return { ...started, done }

@@ -18,7 +18,7 @@ export const RULES: Readonly<Record<string, readonly Edit[]>> = {
   /** A member that has lost its log is not taken for a new one. */
   'bootstrap-guard': [returning('logGuard', '[]')],
   /** A restore raises the revision above all that clients have seen. */
-  'revision-bump': [returning('revisionBump', "'1'")],
+  'revision-bump': [returning('revisionBump', "'1'"), [/BigInt\(revision\) <= BigInt\(old\)/g, 'false']],
   /** Members of etcd 3.6 save raft snapshots after a change of members. */
   'raft-snapshots': [returning('canLoseMembers', 'false')],
   /** Units that stop with etcd are started again. */
