@@ -7,6 +7,7 @@ import { parseArgs } from 'node:util'
 import { labUp } from '../lab/lab.js'
 import { type Chain, chainsOf, NAMES } from './chains.js'
 import type { Ground } from './cluster.js'
+import { IGNORABLE } from './harm.js'
 import { asPlayed, type Outcome, playChain } from './play.js'
 import { bundleWithout, RULES } from './rules.js'
 import { shorten } from './shorten.js'
@@ -14,7 +15,7 @@ import { type Result, tally } from './tally.js'
 import { HOSTS } from './wanted.js'
 
 const USAGE = `usage: script/campaign [--minutes N] [--seed S | --replay CHAIN] [--only NAME,...]
-                       [--action FOLDER | --without RULE] [--shorten N]
+                       [--action FOLDER [--ignore JUDGE,...] | --without RULE] [--shorten N]
        script/campaign --sum RESULT...`
 const ROOT = resolve(import.meta.dirname, '..')
 const CACHE = join(ROOT, '.cache/campaign')
@@ -29,6 +30,7 @@ const readOptions = () => {
       replay: text,
       action: text,
       only: text,
+      ignore: text,
       without: text,
       shorten: text,
       sum: { type: 'boolean' },
@@ -41,11 +43,22 @@ const readOptions = () => {
   if (!/^[\w.]{1,40}$/.test(seed)) throw new Error('a seed has up to 40 letters, digits and dots')
   const only = values.only?.split(',') ?? []
   if (only.some((name) => !NAMES.includes(name))) throw new Error(`--only takes some of: ${NAMES.join(', ')}`)
+  const ignored = values.ignore?.split(',') ?? []
+  if (ignored.some((name) => !IGNORABLE.includes(name) || values.action === undefined))
+    throw new Error(`--ignore is for another --action, and takes some of: ${IGNORABLE.join(', ')}`)
   if (values.without !== undefined && !Object.hasOwn(RULES, values.without))
     throw new Error(`--without takes one of: ${Object.keys(RULES).join(', ')}`)
   if (values.without !== undefined && values.action !== undefined)
     throw new Error('--without is not for another --action')
-  return { ...values, only, seed, minutes: Number(minutes), shorten: Number(shorten), files: positionals }
+  return {
+    ...values,
+    only,
+    ignored,
+    seed,
+    minutes: Number(minutes),
+    shorten: Number(shorten),
+    files: positionals,
+  }
 }
 
 const readJson = async <T,>(file: string): Promise<T> => JSON.parse(await readFile(file, 'utf8')) as T
@@ -60,7 +73,7 @@ const after = (minutes: number): (() => boolean) => {
 
 const describeChain = ({ name, form, members, minor, hasAuthentication, ballastMb }: Chain): string =>
   `chain ${name}: ${form}${minor ? ` ${minor}` : ''}, ${members} of ${HOSTS.length} hosts` +
-  `${hasAuthentication ? ', authentication' : ''}, ${ballastMb} MB`
+  `${hasAuthentication ? ', authentication' : ''}${ballastMb > 0 ? `, ${ballastMb} MB` : ''}`
 
 /** Writes the smallest chain that it finds for a harm beside the logs of that harm. */
 const keepShortened = async (
@@ -92,11 +105,13 @@ const campaign = async (options: ReturnType<typeof readOptions>): Promise<Result
   const ground: Ground = {
     lab: await labUp(process.env['CAMPAIGN_LAB'] ?? 'campaign', HOSTS.length),
     options: {
-      env: { RUNNER_TOOL_CACHE: join(CACHE, 'releases') },
+      // An older bundle does not advise `allow-downtime` as data.
+      env: { RUNNER_TOOL_CACHE: join(CACHE, 'releases'), ...(action && { 'INPUT_ALLOW-DOWNTIME': 'true' }) },
       ...(action && { action: resolve(action, 'action.yml') }),
       ...(without && { dist: await bundleWithout(without, join(CACHE, `without-${without}`)) }),
     },
     checker: join(CACHE, 'linearizable'),
+    ignored: options.ignored,
     say: console.log,
   }
   await mkdir(join(CACHE, seed), { recursive: true })

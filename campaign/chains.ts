@@ -24,7 +24,7 @@ export interface Chain {
   readonly form: 'own' | FormName
   readonly members: number
   readonly hasAuthentication: boolean
-  /** The size of the values that it holds from the start. etcd replays a log of less than 1 MB in one piece. */
+  /** The size of the values that it holds from the start. */
   readonly ballastMb: number
   /** The release of etcd that it begins with. Absent: that of the other tools' forms. */
   readonly minor?: string
@@ -41,13 +41,21 @@ const WISH_NAMES = Object.keys(WISHES) as readonly WishName[]
 /** These need no cluster that serves, or else may be refused. */
 const NEXT_OPERATIONS = [...WISH_NAMES, 'health', 'backup', 'defrag', 'restore', 'lost-disk'] as const
 
-const SAME = ['same'] as const
+/** What follows an interruption, each as often as it stands here. */
+const SEQUELS = ['same', 'same', 'same', 'same', 'back', 'other'] as const
 const MINORS = ['3.5', '3.6', '3.7']
 const FAULT_NAMES = Object.keys(FAULTS) as readonly FaultName[]
 const OTHER_FORMS = ['kubeasz', 'kubespray', 'etcdadm', 'debian'] as const
 
 /** The names by which a campaign can be narrowed. */
-export const NAMES: readonly string[] = [...OPERATION_NAMES, ...FAULT_NAMES, 'own', ...OTHER_FORMS, ...MINORS]
+export const NAMES: readonly string[] = [
+  ...OPERATION_NAMES,
+  ...FAULT_NAMES,
+  'own',
+  ...OTHER_FORMS,
+  ...MINORS,
+  ...new Set(SEQUELS),
+]
 
 /** Returns those of a kind that are named, or all if none is. */
 const among = <T extends string>(all: readonly T[], only: readonly string[]): readonly T[] =>
@@ -62,18 +70,12 @@ const stepOf = (operation: OperationName, seed: string, only: readonly string[])
   const others = WISH_NAMES.filter((name) => name !== operation && allowed.includes(name))
   const hasAlso = operation in WISHES && others.length > 0 && random.share('has also') < 0.4
   const nexts = NEXT_OPERATIONS.filter((name) => allowed.includes(name))
+  const sequel = random.pick('next', among(SEQUELS, only))
   return {
     operation,
     ...(hasAlso && { also: random.pick('also', others) }),
     ...faultOf(random, only),
-    next: random.pick('next', [
-      'same',
-      'same',
-      'same',
-      'same',
-      'back',
-      random.pick('other', nexts.length > 0 ? nexts : SAME),
-    ]),
+    next: sequel !== 'other' ? sequel : nexts.length > 0 ? random.pick('other', nexts) : 'same',
     seed,
   }
 }
@@ -86,7 +88,7 @@ const setUpOf = (random: Random, only: readonly string[]): Omit<Chain, 'name' | 
     form: isOwn ? 'own' : random.pick('form', others),
     members: random.pick('members', [1, 2, 3, 3, 3, 4, 5]),
     hasAuthentication: isOwn && random.share('authentication') < 0.5,
-    ballastMb: random.share('ballast') < 0.1 ? 200 : 2,
+    ballastMb: random.share('ballast') < 0.1 ? 200 : 0,
     ...(isOwn && { founding: faultOf(random, only), minor: random.pick('minor', among(MINORS, only)) }),
   }
 }
@@ -94,7 +96,7 @@ const setUpOf = (random: Random, only: readonly string[]): Omit<Chain, 'name' | 
 /**
  * Yields chains without end. Each operation is followed by all operations in turn, so every ordered pair comes
  * about equally often. A chain begins with the operation that has ended the one before. `only` narrows the
- * operations, faults, forms and releases to those that it names.
+ * operations, faults, forms, releases and sequels to those that it names.
  */
 export function* chainsOf(seed: string, only: readonly string[] = []): Generator<Chain, never> {
   const random = randomOf(seed)

@@ -18,6 +18,8 @@ export interface Ground {
   readonly options: StartOptions
   /** The program in linearizable/. */
   readonly checker: string
+  /** Those of `IGNORABLE` whose harms are known, and end no chain. */
+  readonly ignored: readonly string[]
   readonly say: (line: string) => void
 }
 

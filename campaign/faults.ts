@@ -72,8 +72,17 @@ export const FAULTS = {
 
 export type FaultName = keyof typeof FAULTS
 
-/** The number of different commands that a run of each operation sends to a host after its plan, roughly. */
-const COMMANDS: Readonly<Record<string, number>> = { deploy: 14, restore: 18, defrag: 6, destroy: 3 }
+/** Commands that change nothing. They are many, and a run that dies at one is between the same two changes. */
+const READING = /^(?:read|look|list|check|have etcd|run etcdctl .*(?:endpoint|list|status))/
+
+/** The number of other commands that a run of each operation sends to a host after its plan, roughly. */
+const COMMANDS: Readonly<Record<string, number>> = {
+  deploy: 9,
+  restore: 12,
+  backup: 3,
+  defrag: 3,
+  destroy: 3,
+}
 
 /** How a run with a fault has ended. */
 export interface Disturbed {
@@ -102,10 +111,12 @@ export const disturbJob = async (
   // Most commands come once for each member, and some only once.
   const wantedTurn = random.pick('turn', [...hosts.map(() => 1), ...hosts.map((_, at) => at + 1)])
   // With a rising chance, late commands are hit as often as early ones.
-  let left = (COMMANDS[job.operation] ?? 3) + 1
+  let left = (COMMANDS[job.operation] ?? 1) + 1
+  const chanceOf = (command: string): number =>
+    READING.test(command) ? 0.4 / Math.max(left, 2) : 1 / Math.max(--left, 2)
   const isChosen = (command: string, turn: number): boolean =>
     named === undefined
-      ? turn === wantedTurn && random.share(command) < 1 / Math.max(--left, 2)
+      ? turn === wantedTurn && random.share(command) < chanceOf(command)
       : named === `${command} #${turn}`
   const gates = await openGates(cluster.lab, hosts)
   const run = await startJob(cluster, job, name === 'killed' ? { post: false } : {})

@@ -20,6 +20,9 @@ export const JUDGES = {
 
 export type Judge = keyof typeof JUDGES
 
+/** The judges after whose harms a chain can go on. */
+export const IGNORABLE: readonly string[] = ['dependents', 'piled-up'] satisfies Judge[]
+
 /** Ends a chain. Any other error is a fault of the campaign or its machine. */
 export class Harm extends Error {
   readonly judge: Judge

@@ -122,6 +122,9 @@ const keysAt = async (member: Connection, revision: bigint): Promise<ReadonlySet
   return new Set(stored.flatMap((one) => (one.text(1) === one.text(5) ? one.text(1) : [])))
 }
 
+/** etcd replays its log in pieces of 1 MB, and some of its faults need two steps in different pieces. */
+const BETWEEN_STEPS = Buffer.alloc(1_100_000)
+
 /** Judges the data of all members, and notes what they must have from now on. */
 const judgeData = async (cluster: Cluster): Promise<void> => {
   const { clients, wanted, restoring } = cluster
@@ -134,7 +137,9 @@ const judgeData = async (cluster: Cluster): Promise<void> => {
   const required = new Set([...before, ...since])
   // A member of a restored cluster cannot hash the revision at which it was compacted.
   const { revision } = headerOf(
-    await cluster.at(wanted.members[0]!, (member) => member.ask('KV/Put', { 1: 'judged' }, SLOW_MS)),
+    await cluster.at(wanted.members[0]!, (member) =>
+      member.ask('KV/Put', { 1: 'judged', 2: BETWEEN_STEPS }, SLOW_MS),
+    ),
   )
   const hashes = await Promise.all(
     wanted.members.map((host) =>
@@ -296,6 +301,7 @@ export const judgeStep = async (
   judgeCalls(cluster.ground.checker, seen.calls)
   judgeQuorum(seen, steady)
   mustBeNone('job-done', (await Promise.all(members.map((host) => differencesOn(cluster, host)))).flat())
-  await judgeDependents(cluster, withDependent)
-  await judgeLeftOvers(cluster)
+  const { ignored } = cluster.ground
+  if (!ignored.includes('dependents')) await judgeDependents(cluster, withDependent)
+  if (!ignored.includes('piled-up')) await judgeLeftOvers(cluster)
 }
