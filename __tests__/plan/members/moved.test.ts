@@ -66,6 +66,13 @@ describe('members whose addresses have changed', () => {
     )
   })
 
+  it('move before the others get new certificates, which are tried at every member', () => {
+    const plan = planOf(worldOf([2], false), {
+      certificates: { ...certificates, sans: [...certificates.sans, 'db.example.com'] },
+    })
+    expect(toldBy(plan)).toEqual(['staging: 3', 'roll: 3', 'late-certificates: 1 2', 'verify: 1 2 3'])
+  })
+
   it('are not restarted for it where they serve there already, and only the list is old', () => {
     const world = worldOf([2], false)
     const hosts = world.hosts.map((host, index) =>

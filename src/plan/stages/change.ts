@@ -83,7 +83,7 @@ export const certificates: StageRecord<'certificates'> = {
 
 export const lateCertificates: StageRecord<'late-certificates'> = {
   kind: 'late-certificates',
-  description: 'Renews the certificates that had to wait for a member that was down.',
+  description: 'Renews the certificates that had to wait for a member that was down, or got a new address.',
   words: certificates.words,
   writes: true,
   certifies: true,
@@ -93,10 +93,11 @@ export const lateCertificates: StageRecord<'late-certificates'> = {
 }
 
 /**
- * Checks whether renewals must wait until the roll has brought back a member that is down. Members that are
- * cut off by their own certificate never wait.
+ * Checks whether renewals must wait for the roll, because a new certificate is tried at every member, and one
+ * is down or not at its new address yet. Members that are cut off by their own certificate never wait.
  */
-const waitsForRoll = (facts: Facts): boolean => changesWithRestart(facts).some(({ down }) => down)
+const waitsForRoll = (facts: Facts): boolean =>
+  changesWithRestart(facts).some(({ down, parts }) => down || parts.has('address'))
 
 /** Returns the renewals in order: members that are cut off, then followers, then the leader. */
 const renewals = (changes: readonly MemberChange[]): readonly Renewal[] => {
