@@ -26,7 +26,7 @@ export interface Chain {
   readonly hasAuthentication: boolean
   /** The size of the values that it holds from the start. */
   readonly ballastMb: number
-  /** The release of etcd that it begins with. Absent: that of the other tools' forms. */
+  /** The minor release of etcd that it begins with. Absent: that of the other tools' forms. */
   readonly minor?: string
   /** What is done to its bootstrap. */
   readonly founding?: Pick<Step, 'fault' | 'point'>

@@ -97,8 +97,8 @@ export const playChain = async (
   await rm(folder, { recursive: true, force: true })
   await mkdir(folder, { recursive: true })
   await writeFile(join(folder, 'chain.json'), `${JSON.stringify(chain, undefined, 1)}\n`)
-  const version =
-    releasesOf(ground.lab).find((release) => release.startsWith(`${chain.minor}.`)) ?? LAYOUT_VERSION
+  const releases = releasesOf(ground.lab).filter((release) => release.startsWith(`${chain.minor}.`))
+  const version = releases.length > 0 ? randomOf(chain.name).pick('release', releases) : LAYOUT_VERSION
   const inputs = { ...ALWAYS, version, ...(chain.form === 'own' && { ...OWN_SETTINGS, layout: 'own' }) }
   const cluster = new Cluster(ground, folder, { members: HOSTS.slice(0, chain.members), leaving: [], inputs })
   const steps: Played[] = []
