@@ -81,14 +81,14 @@ export class Cluster {
   }
 
   /** Returns the address at which the workflow lists a host. */
-  address(host: number): string {
-    return this.addressesOf(host).at(this.wanted.moved?.includes(host) ? -1 : 0)!
+  address(host: number, { moved } = this.wanted): string {
+    return this.addressesOf(host).at(moved?.includes(host) ? -1 : 0)!
   }
 
   /** Returns the line of a host in `hosts`, without `leave`. */
-  lineOf(host: number): string {
+  lineOf(host: number, wanted = this.wanted): string {
     const name = this.names.get(host)
-    return `${this.address(host)}${name ? ` name=${name} ssh=${this.addressesOf(host)[0]}` : ''}`
+    return `${this.address(host, wanted)}${name ? ` name=${name} ssh=${this.addressesOf(host)[0]}` : ''}`
   }
 
   /** Gives the hosts the second addresses that the workflow lists, and notes the names that they must keep. */

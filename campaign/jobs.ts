@@ -92,7 +92,9 @@ export interface Attempt {
 
 /** Returns a job with the inputs of these runs. */
 const withAdvice = (cluster: Cluster, job: Job, runs: readonly AdvisedRun[], attempt: Attempt): Job => {
-  const before = { ...attempt.earlier?.inputs, ...attempt.restore?.inputs }
+  const { earlier = cluster.wanted, restore } = attempt
+  const hosts = earlier.members.map((host) => cluster.lineOf(host, earlier)).join('\n')
+  const before: Texts = { hosts, ...earlier.inputs, ...restore?.inputs }
   const inputsFor = ({ set, asBefore = [], onlyHosts }: AdvisedRun): Texts => ({
     ...Object.fromEntries(asBefore.map((input) => [input, before[input] ?? ''])),
     ...(onlyHosts && {

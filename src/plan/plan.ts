@@ -41,6 +41,13 @@ export const ALLOW_DOWNTIME: Remedy = {
   advice: { set: { 'allow-downtime': 'true' } },
 }
 
+/** Only a member in this action's layout can get another address or port. */
+export const OWN_LAYOUT_FIRST: AdvisedRun = {
+  set: { layout: 'own' },
+  asBefore: ['hosts', 'client-port', 'peer-port'],
+  isFirst: true,
+}
+
 /**
  * The part of a member that differs from the inputs. `flags`: the process has other flags than its unit.
  * `process`: the process does not match the files on the host, or there is none.

@@ -10,7 +10,7 @@ import { count } from '../../text.js'
 import { blocked, refusalOfDivergence, refusalOfOtherCluster } from '../blocked.js'
 import { hostOf } from '../evidence.js'
 import { listMismatches } from '../places.js'
-import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
+import { aboutInput, aboutMembers, type Finding, type Plan, OWN_LAYOUT_FIRST } from '../plan.js'
 
 const STILL_WORKS = 'health, backup and defrag work all the same'
 
@@ -114,6 +114,7 @@ export const refusalOfIncomplete = (desired: Desired, observed: Observed): Plan 
       about,
       problem,
       next: 'correct its address in hosts, or restore its unit; to change an address, first deploy with the old one and layout set to own',
+      advice: OWN_LAYOUT_FIRST,
     }
   })
   return findings.length === 0

@@ -24,6 +24,7 @@ import {
   type FileChange,
   type Finding,
   type Plan,
+  OWN_LAYOUT_FIRST,
 } from '../plan.js'
 import type { HostFinding } from '../space.js'
 import { copyFindings, factAt, foreseenWithCopy, isValidFor, ownedLike, planCopy } from './copy.js'
@@ -316,6 +317,7 @@ const refusalOfMovingAll = (desired: Desired, observed: Observed): Plan | undefi
       about: aboutMembers(member.name),
       problem,
       next: `${OWN_FIRST}; for a second cluster, set service-name`,
+      advice: OWN_LAYOUT_FIRST,
     }
   })
   return findings.length < desired.members.length ? undefined : blocked(NOT_IN_THEIR_LAYOUT, { findings })
@@ -333,6 +335,7 @@ export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan
       about: aboutMembers(member.name),
       problem: `holds the data of ${row.name}, which is listed at ${row.peerUrls.join(', ')}; its address is in the files and certificates of another tool`,
       next: OWN_FIRST,
+      advice: OWN_LAYOUT_FIRST,
     })),
     ...(survivor && why
       ? [
