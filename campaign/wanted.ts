@@ -30,6 +30,7 @@ export const OWN_SETTINGS: Texts = {
   hardening: 'true',
   'local-http-listener': 'false',
   'metrics-urls': 'none',
+  'keep-proxy': 'false',
   'certificate-mode': 'per-member',
   'certificate-key': 'ecdsa-p256',
   'certificate-sans': 'none',

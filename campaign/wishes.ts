@@ -59,7 +59,7 @@ export const WISHES = {
     hardening: ['false'],
     'local-http-listener': ['true'],
     'metrics-urls': ['http://{address}:2391'],
-    'keep-proxy': ['true', 'false'],
+    'keep-proxy': ['true'],
   }),
   places: oneOf({
     'bin-dir': ['/opt/other/bin'],
