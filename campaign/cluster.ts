@@ -95,10 +95,20 @@ export class Cluster {
   async addAddresses(): Promise<void> {
     for (const host of this.wanted.moved ?? []) {
       const [first] = this.addressesOf(host)
-      const line = `cat /etc/systemd/system/*.service | grep -m1 -oP -- '--name=\\K\\S+' || echo etcd-${first}`
-      if (!this.names.has(host)) this.names.set(host, (await this.lab.on(host, line)).trim())
+      if (!this.names.has(host)) this.names.set(host, await this.nameOn(host).catch(() => `etcd-${first}`))
       await this.lab.on(host, `ip address replace ${this.address(host)}/24 dev eth0`)
     }
+  }
+
+  /** Returns the name of the member on a host. It needs no quorum. */
+  nameOn(host: number): Promise<string> {
+    return this.at(host, async (member) => {
+      const list = await member.ask('Cluster/MemberList')
+      return list
+        .messages(2)
+        .find((row) => row.number(1) === list.message(1).number(2))!
+        .text(2)
+    })
   }
 
   /** Returns the keys that a cluster has acknowledged since the last verdict. */

@@ -160,11 +160,8 @@ const EVENTS = {
       let name = ''
       // The survivor has applied every write once it has answered a read, so none may be lost.
       await cluster.clients.paused(async () => {
-        await cluster.at(survivor!, async (member) => {
-          const own = (await member.ask('KV/Range', { 1: 'any' })).message(1).number(2)
-          const rows = (await member.ask('Cluster/MemberList')).messages(2)
-          name = rows.find((row) => row.number(1) === own)!.text(2)
-        })
+        await cluster.at(survivor!, (member) => member.ask('KV/Range', { 1: 'any' }))
+        name = await cluster.nameOn(survivor!)
         await loseDataOf(cluster, lost)
       })
       return [

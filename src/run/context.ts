@@ -385,9 +385,10 @@ export const createApplyContext = (
   { observed, sessions, cleanupSessions, undone, untouched: unchangedState, verify }: StepContext,
 ): ApplyContext => {
   const { ci, progress, place, inputs, live, signal, startedAt, part } = run
+  let rolled: readonly string[] = []
   const placeOf = (member: Member): Member => {
     const host = observed.hosts.find((candidate) => candidate.member === member.name)
-    return host ? atCurrentAddress(member, host) : member
+    return host && !rolled.includes(member.name) ? atCurrentAddress(member, host) : member
   }
   const memberCas = observed.hosts.map(({ files }) => files.ca?.text ?? '')
   const requestMs = requestTimeoutMs(inputs.desired, observed.hosts)
@@ -440,6 +441,7 @@ export const createApplyContext = (
       },
       rolled: (result) => {
         progress.roll = result
+        rolled = result.rolled
       },
       downtime: (ms) => void (progress.downtimeMs = ms),
       putBack: (members) => void undone.push(...members),

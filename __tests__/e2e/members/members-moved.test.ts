@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { run } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
@@ -118,4 +118,15 @@ describe('logs that get a disk of their own', () => {
     await lab.on(3, `rm -r ${dropIn}; systemctl daemon-reload`)
     await moved({ 'wal-dir': '/srv/log' })
   })
+})
+
+test('one member gets another address, and the others the certificates that this takes', async () => {
+  const cluster = await clusterAtWork(3, VERSION)
+  onTestFinished(cluster.leave)
+  const [first, ...others] = cluster.addresses
+  await cluster.lab.on(1, `ip addr replace ${first}0/24 dev eth0`)
+  const hosts = [`${first}0 name=${cluster.name(1)} ssh=${first}`, ...others].join('\n')
+  const inputs = { hosts, 'certificate-sans': first! }
+  passed(await cluster.go(VERSION, inputs))
+  expect((await cluster.go(VERSION, { ...inputs, operation: 'plan' })).outputs['plan-kind']).toBe('none')
 })
