@@ -124,8 +124,8 @@ export class Cluster {
       ...members.map((host) => this.lineOf(host)),
       ...leaving.map((host) => `${this.lineOf(host)} leave`),
     ]
-    // A host connects to the others from its first address.
-    const sources = [...this.names.keys()].map((host) => this.addressesOf(host)[0]!)
+    // A host may connect to the others from each of its addresses.
+    const sources = [...this.names.keys()].flatMap((host) => this.addressesOf(host))
     const sans = [inputs['certificate-sans'] ?? 'none', ...sources].filter((name) => name !== 'none')
     const digests = Object.entries(this.lab.mirror.archives).map(
       ([release, { sha256 }]) => `${release} ${sha256}`,

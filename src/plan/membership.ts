@@ -1,5 +1,5 @@
 import type { MemberListed } from '../cluster/answers.js'
-import type { Desired } from '../cluster/desired.js'
+import { type Desired, everyoneIn } from '../cluster/desired.js'
 import { clusterNamed, type ClusterObserved } from '../cluster/observed.js'
 import type { About, Remedy } from './plan.js'
 
@@ -84,11 +84,11 @@ const canonicalUrl = (url: string): string => (URL.canParse(url) ? new URL(url).
  * which it would be recognised there, so it must be replaced at the port that it has.
  */
 export const remedyAtOldPort = (
-  { members }: Pick<Desired, 'members'>,
+  desired: Pick<Desired, 'members' | 'leaving'>,
   { peerUrls: [url = ''] }: Pick<MemberListed, 'peerUrls'>,
 ): Remedy | undefined => {
   const withoutPort = (text: string): string => text.slice(0, text.lastIndexOf(':') + 1)
-  if (!members.some(({ peerUrl }) => withoutPort(peerUrl) === withoutPort(url))) return undefined
+  if (!everyoneIn(desired).some(({ peerUrl }) => withoutPort(peerUrl) === withoutPort(url))) return undefined
   const port = url.slice(withoutPort(url).length)
   return {
     next: `its host is in hosts with another port: first deploy with peer-port ${port}, then change the port in another run`,

@@ -165,7 +165,7 @@ const unlistedVoterFindings = (
         .filter(
           (row) => !row.isLearner && !everyoneIn(desired).some(({ peerUrl }) => hasPeerUrl(row, peerUrl)),
         )
-        .map(surplusFinding)
+        .map((row) => surplusFinding(desired, row))
 
 /** Reports a missing unit or etcd binary. */
 const missingFileFindings = (

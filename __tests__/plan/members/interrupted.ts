@@ -1,6 +1,6 @@
 /* The states in which interrupted runs leave a cluster of three, and what may be asked for next. */
 import type { MemberListed } from '../../../src/cluster/answers.js'
-import type { Desired } from '../../../src/cluster/desired.js'
+import { type Desired, everyoneIn } from '../../../src/cluster/desired.js'
 import type { Member } from '../../../src/cluster/member.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
@@ -27,16 +27,21 @@ export const newCa: Desired = {
 }
 const atPort = (member: Member): Member => ({ ...member, peerUrl: member.peerUrl.replace('2380', '2390') })
 
+const newPort: Desired = { ...base, members: w.members.map(atPort), etcd: { ...base.etcd, peerPort: 2390 } }
+const readdressed = JSON.parse(JSON.stringify(one).replaceAll(`${one.address}:`, '10.9.9.9:')) as Member
+
 export const WISHES = {
   same: base,
   'old folder': inFolder(OLD),
   'new folder': inFolder(NEW),
   'new CA': newCa,
-  'new port': { ...base, members: w.members.map(atPort), etcd: { ...base.etcd, peerPort: 2390 } },
+  'new port': newPort,
+  'new address': { ...base, members: [{ ...readdressed, address: '10.9.9.9' }, two, three] },
   'new flag': { ...base, etcd: { ...base.etcd, args: [{ name: 'max-txn-ops', value: '256' }] } },
   'new release': { ...base, release: { ...base.release, version: '3.6.15' } },
   leave: { ...base, members: [one, two], leaving: [three] },
   'leave, new CA': { ...newCa, members: [one, two], leaving: [three] },
+  'leave, new port': { ...newPort, members: [one, two].map(atPort), leaving: [atPort(three)] },
   'leave, new folder': { ...inFolder(NEW), members: [one, two], leaving: [three] },
   'prune, new folder': { ...inFolder(NEW), members: [one, two], prune: true },
 } as const satisfies Record<string, Desired>
@@ -75,14 +80,20 @@ const SHOWN = ['revert-leftovers', 'start', 'take-out', 'join', 'remove', 'reloc
 
 /** Returns the inputs of the run that a refusal advises. `base` is the workflow before. */
 export const following = (asked: Desired, { set = {}, asBefore = [], onlyHosts }: AdvisedRun): Desired => {
+  const asItWas = ({ name }: Member): Member => w.members.find((member) => member.name === name)!
   const edits: Record<string, Partial<Desired>> = {
     'move-data=true': { moveData: true },
-    'peer-port=2380': { members: w.members, etcd: base.etcd },
+    'peer-port=2380': {
+      members: asked.members.map(asItWas),
+      leaving: (asked.leaving ?? []).map(asItWas),
+      etcd: base.etcd,
+    },
+    [`certificate-sans=${one.address}`]: { certificates: { ...asked.certificates, sans: [one.address] } },
     'data-dir,wal-dir': { layout: base.layout },
     'ca-cert,ca-key': { certificates: base.certificates },
   }
   const names = [...Object.entries(set).map((entry) => entry.join('=')), asBefore.join()].filter(Boolean)
-  const members = onlyHosts && w.members.filter(({ address }) => onlyHosts.includes(address))
+  const members = onlyHosts && everyoneIn(asked).filter(({ address }) => onlyHosts.includes(address))
   return names.reduce<Desired>(
     (desired, name) => {
       if (!edits[name]) throw new Error(`cannot follow ${name}`)

@@ -395,6 +395,6 @@ const membershipFindings = (desired: Desired, { cluster }: Observed): readonly F
     ? []
     : membershipDifferences(desired, cluster).map(({ kind, about, detail }) =>
         about.kind === 'listed'
-          ? surplusFinding(about.row)
+          ? surplusFinding(desired, about.row)
           : { kind, about, problem: detail, next: 'make hosts match the member list (etcdctl member list)' },
       )

@@ -90,41 +90,52 @@ export const refusalOfMoving = (
   observed: Observed,
   moved: readonly Moved[],
 ): Plan | undefined => {
-  const { cluster } = observed
-  const { ips } = sortSans(desired.certificates.sans)
-  const hasPeers = cluster !== undefined && cluster.members.length > 1
-  const findings = moved.flatMap((one): readonly Finding[] => {
-    const { member, row, up } = one
-    const [old] = sortSans([memberOfRow(row).address]).ips
-    const isCovered = old === undefined || old === member.address || ips.includes(old)
-    return [
-      ...nameFindings(one),
-      ...(!up || !hasPeers || isCovered
-        ? []
-        : [
-            {
-              kind: 'old-address-not-in-certificate',
-              about: { kind: 'asked', member } as const,
-              problem: `its host still has ${old}, and will connect to the others from there; they would reject a certificate without that address`,
-              next: `add ${old} to certificate-sans, and remove it once the host no longer has that address`,
-            },
-          ]),
-    ]
-  })
-  findings.push(...leavingFindings(desired, observed))
+  const findings = [
+    ...moved.flatMap(nameFindings),
+    ...oldAddressFindings(desired, observed, moved),
+    ...leavingFindings(desired, observed),
+  ]
   return findings.length === 0 ? undefined : blocked('members cannot get other addresses now', { findings })
 }
 
+/** Finds members whose hosts keep an address that their new certificates would lack. */
+const oldAddressFindings = (
+  { certificates: { sans } }: Desired,
+  { cluster }: Observed,
+  moved: readonly Moved[],
+): readonly Finding[] => {
+  if (cluster === undefined || cluster.members.length === 1) return []
+  const uncovered = moved.flatMap(({ member, row, up }) => {
+    const [old] = sortSans([memberOfRow(row).address]).ips
+    const isCovered = old === undefined || old === member.address || sortSans(sans).ips.includes(old)
+    return up && !isCovered ? { member, old } : []
+  })
+  return uncovered.map(({ member, old }) => ({
+    kind: 'old-address-not-in-certificate',
+    about: { kind: 'asked', member },
+    problem: `its host still has ${old}, and will connect to the others from there; they would reject a certificate without that address`,
+    next: `add ${old} to certificate-sans, and remove it once the host no longer has that address`,
+    advice: { set: { 'certificate-sans': [...sans, ...uncovered.map((one) => one.old)].join() } },
+  }))
+}
+
 /** Finds members marked to leave that a new `peer-port` hides, because rows are found by their peer URL. */
-const leavingFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
-  findMovedMembers({ ...desired, members: desired.prune ? [] : (desired.leaving ?? []) }, observed).map(
+const leavingFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
+  const { cluster } = observed
+  if (cluster === undefined || desired.prune) return []
+  const listed = everyoneIn(desired).filter(
+    (member) => listedAt(cluster, member.peerUrl) ?? rowOfHost(desired, hostOf(observed, member), cluster),
+  )
+  return findMovedMembers({ ...desired, members: desired.leaving ?? [] }, observed).map(
     ({ member, row }) => ({
       kind: 'leaving-member-moves',
       about: aboutMembers(member.name),
       problem: `is marked to leave, but is listed at ${row.peerUrls.join(', ')}, not at ${member.peerUrl}`,
-      next: 'remove it first, with its old address and peer-port; change addresses and ports in a second run',
+      next: 'remove it first, with its old address and peer-port, or first deploy with only the present members and without leave',
+      advice: { onlyHosts: listed.map(({ address }) => address), isFirst: true },
     }),
   )
+}
 
 /** Finds a moved member whose name in `hosts` differs from its name in the member list. */
 const nameFindings = ({ member, row }: Moved): readonly Finding[] =>

@@ -194,9 +194,7 @@ export const membershipChange = (desired: Desired, observed: Observed): Membersh
     joining,
     leaving: going,
     findings: [
-      ...(desired.prune === true
-        ? []
-        : surplus.map((row) => ({ ...surplusFinding(row), ...remedyAtOldPort(desired, row) }))),
+      ...(desired.prune === true ? [] : surplus.map((row) => surplusFinding(desired, row))),
       ...(desired.leaving ?? []).flatMap((member) => wrongHostFindings(observed, cluster, member)),
     ],
   }
@@ -225,7 +223,10 @@ const wrongHostFindings = (
 }
 
 /** Returns the finding for a listed member that is not in `hosts`. */
-export const surplusFinding = (row: Pick<MemberListed, 'id' | 'name' | 'peerUrls'>): Finding => ({
+export const surplusFinding = (
+  desired: Desired,
+  row: Pick<MemberListed, 'id' | 'name' | 'peerUrls'>,
+): Finding => ({
   kind: 'not-in-hosts',
   about: { kind: 'listed', row },
   problem: 'is in the member list but not in hosts',
@@ -233,6 +234,7 @@ export const surplusFinding = (row: Pick<MemberListed, 'id' | 'name' | 'peerUrls
     row.name === ''
       ? 'set prune to true to remove it from the member list; to keep it, add its host to hosts, with the address that is listed'
       : 'add its host to hosts to keep it; to remove it, add its host with leave at the end of the line, or, if that host is permanently lost, set prune to true',
+  ...remedyAtOldPort(desired, row),
 })
 
 /** Returns the removal of a member that is marked `leave`; none if nothing of it is left. */
