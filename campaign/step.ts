@@ -3,7 +3,7 @@ import type { Step } from './chains.js'
 import type { Cluster } from './cluster.js'
 import { type Disturbance, disturbJob, type FaultName, FAULTS } from './faults.js'
 import { Harm } from './harm.js'
-import { eventually, startDependent } from './hosts.js'
+import { eventually, reinstall, startDependent } from './hosts.js'
 import {
   advisedFirst,
   asAdvised,
@@ -17,7 +17,7 @@ import {
 import { judgeService, judgeStep } from './judges.js'
 import { type Operation, type OperationName, OPERATIONS } from './operations.js'
 import { type Random, randomOf } from './random.js'
-import { backTo, HOSTS, type Wanted } from './wanted.js'
+import { backTo, hasOwnLayout, HOSTS, type Wanted } from './wanted.js'
 
 /** What has really happened in a step. Not all that a chain asks for fits its cluster. */
 export interface Played {
@@ -170,6 +170,9 @@ export const playStep = async (cluster: Cluster, step: Step, played: Played): Pr
     withDependent: keepsUnits ? staying : [],
     kept: mayReplace ? [] : staying,
   })
+  // The files of another tool stay on a host that has left, and the action does not bring them up to date.
+  const { leaving } = cluster.wanted
+  if (!hasOwnLayout(earlier) && leaving.length > 0) await reinstall(cluster.lab, leaving)
   cluster.wanted = { ...cluster.wanted, leaving: [] }
   await Promise.all(members.map((host) => startDependent(cluster.lab, host, cluster.service)))
 }
