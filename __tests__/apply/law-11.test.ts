@@ -40,6 +40,7 @@ const WRITES = [
   'removeBootstrapMarker',
   'removeDowngradeNote',
   'removeOldFolder',
+  'removeTemporary',
   'restartService',
   'resumeDependents',
   'revertNow',

@@ -13,7 +13,7 @@ describe('each script that changes something by its path', () => {
 
   test.each(scripts)('$script looks at the way first, or works as the service user', ({ text }) => {
     expect(text).toMatch(
-      /\bguard "|\bguard_all "|\btake_lock\b|\bapproach "|\bpin "|\bown_state "|^\. lib\/restore\.sh$|^\$as sh -/m,
+      /\bguard "|\bguard_all "|\btake_lock\b|\b(?:approach|enter) "|\bpin "|\bown_state "|^\. lib\/restore\.sh$|^\$as sh -/m,
     )
   })
 })

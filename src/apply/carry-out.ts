@@ -1,6 +1,7 @@
 import { layoutOf } from '../cluster/desired.js'
 import { layoutOn } from '../cluster/places.js'
 import { clearStaged } from '../host/roll.js'
+import { removeTemporary } from '../host/temporary.js'
 import type { Stage, StageItems, StageKind, StageOf } from '../plan/stage.js'
 import { type Chapter, chaptersOf, STAGES, touchedBy } from '../plan/stages/planners.js'
 import { waitAtMost } from '../time/abort.js'
@@ -99,14 +100,20 @@ const EXECUTORS: { readonly [K in StageKind]: Executor<K> } = {
 }
 
 /**
- * Removes the files that a dead run has staged, which may hold a key. They never were in use, so this is no
- * change, and a host that refuses keeps them until the next run.
+ * Removes the staged and temporary files of a dead run, which may hold a key or a snapshot. No member uses
+ * them, so this is no change, and a host that refuses keeps them until the next run.
  */
 export const clearAbandoned = async ({ desired, observed, cleanupSessions }: ApplyContext): Promise<void> => {
   const left = cleanupSessions.filter(({ member }) =>
-    observed.hosts.some((host) => host.member === member && host.staged),
+    observed.hosts.some((host) => host.member === member && host.abandoned),
   )
-  await Promise.allSettled(left.map((session) => clearStaged(session, layoutOn(session, desired.layout))))
+  await Promise.allSettled(
+    left.flatMap((session) => {
+      const layout = layoutOn(session, desired.layout)
+      const snapshotDir = desired.snapshot.dir
+      return [clearStaged(session, layout), removeTemporary(session, { layout, snapshotDir })]
+    }),
+  )
 }
 
 /**

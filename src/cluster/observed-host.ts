@@ -373,8 +373,8 @@ export interface HostObserved extends HostHistory {
   readonly downgradeNote?: true
   /** True if a restore is unfinished on this host, so that its service cannot start. */
   readonly restoring?: true
-  /** True if a run has prepared the files of a change, and has not begun it. */
-  readonly staged?: true
+  /** True if a run has left temporary files, or those of a change that it has not begun. */
+  readonly abandoned?: true
   /** True if a change of this member is neither confirmed nor reverted: its run died, or still works. */
   readonly unconfirmed?: boolean
   /** True if that change is a move of its data, which may be in either place. */

@@ -235,7 +235,7 @@ export const parseFacts = (input: FactsText): HostObserved => {
     ...historyOf(layout.serviceName, all),
     bootstrapMarker: output.texts.get('marker'),
     ...(first('unconfirmed') === undefined ? {} : { unconfirmed: true }),
-    ...(first('staged') && { staged: true as const }),
+    ...(first('abandoned') && { abandoned: true as const }),
     ...(first('moving') && { moving: true as const, unconfirmed: true }),
     ...(first('folder') && { dataFolders: values('folder') }),
     ...(first('restoring') === undefined ? {} : { restoring: true as const }),

@@ -131,7 +131,7 @@ etcdctl del --prefix /registry/pods/19; etcdctl put /registry/pods/100 new; etcd
       // The last two folders are what a power loss leaves.
       await onHost(`cd /root; head -c 9000 good.db >cut.db; head -c -32 good.db >bare.db; : >empty.db
 sed s/pods/pads/ good.db >altered.db
-mkdir /var/lib/.etcd-deploy-scratch-0; touch -d '1 hour ago' /var/lib/.etcd-deploy-scratch-0
+mkdir /var/lib/.etcd-deploy-scratch-0
 mkdir /var/lib/.etcd-deploy-scratch-1; cp good.db /var/lib/.etcd-deploy-scratch-1`)
       for (const name of ['cut', 'bare', 'empty', 'altered'])
         await expect(open(session, { path: `/root/${name}.db` }, () => name)).rejects.toThrow(

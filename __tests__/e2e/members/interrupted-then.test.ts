@@ -51,7 +51,11 @@ describe('law 22: another wish after an interrupted run', () => {
       await start(await cluster.inputs(VERSION, dies), { ...cluster.options, post: false })
     ).done
     expect(await cluster.onAll('ls /var/lib/etcd-deploy/etcd/next')).toEqual(['unit', 'unit', 'unit'])
+    // These are what a loss of power leaves.
+    const temporary = '/var/lib/.etcd-deploy-scratch-0 /opt/kube/bin/.etcd/.upload-7'
+    await cluster.lab.on(1, `rm -r /var/lib/etcd-deploy/etcd/next; mkdir ${temporary}`)
     expect((await cluster.go(VERSION)).outputs).toMatchObject({ healthy: 'true', changed: 'false' })
+    expect(await cluster.lab.on(1, `ls -d ${temporary} 2>/dev/null; true`)).toBe('')
     await cluster.expectClean()
   })
 

@@ -19,7 +19,10 @@ text ca "$ca/ca.pem"
 text certificate "$ca/etcd.pem"
 text marker "$marker"
 [ ! -d "${marker%/*}/previous" ] || say unconfirmed yes
-[ -d "$state/previous" ] || [ ! -d "$state/next" ] || say staged yes
+[ -d "$state/previous" ] || [ ! -d "$state/next" ] || say abandoned yes
+. lib/temporary.sh
+abandoned() { say abandoned yes; }
+each_temporary abandoned
 [ ! -d "$state/previous" ] || { [ ! -f "$state/next/moves" ] && [ ! -f "$state/previous/moves" ]; } || say moving yes
 for path in "$data/member" "$data/member/wal" ${wal:+"$wal" "$wal/wal"}; do [ ! -e "$path" ] || say folder "$path"; done
 [ ! -f "$state/downgrade" ] || say downgrade yes

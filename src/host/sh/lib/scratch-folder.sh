@@ -18,15 +18,18 @@ open_scratch() {
   guard "${1%/*}/"
   for _old in "${1%-*}"-*; do
     [ -d "$_old" ] || continue
-    # Another run may not have locked its new folder yet, which is empty until then.
-    [ -n "$(ls -A -- "$_old")" ] || [ $(($(date +%s) - $(stat -c %Y -- "$_old" || date +%s))) -gt 60 ] || continue
     # shellcheck disable=SC2094 # the folder is opened only for its lock
     { flock -n 9 && rm -rf -- "$_old"; } 9<"$_old"
   done 2>/dev/null
   trap close_scratch EXIT
   trap 'exit 143' HUP INT TERM
   trap '' PIPE
-  mkdir -m "$2" -- "$1" && exec 9<"$1" && flock -n 9 || exit 23
+  # Another run may delete the new folder before it is locked.
+  for _try in 1 2 3; do
+    mkdir -m "$2" -- "$1" || exit 23
+    ! { command exec 9<"$1" && flock 9 && [ -d "$1" ]; } || return 0
+  done
+  exit 23
 }
 hold_scratch() {
   echo ready

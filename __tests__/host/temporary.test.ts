@@ -1,0 +1,76 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { chmodSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { withScratchFolder } from '../../src/host/scratch-member.js'
+import { removeTemporary } from '../../src/host/temporary.js'
+import { localSession, SHELLS } from './local-session.js'
+import { ownFolder } from './own-folder.js'
+
+const TEMPORARY = [
+  'var/.etcd-deploy-scratch-1/snapshot.db',
+  'var/.etcd-deploy-judge-etcd/etcd-key.pem',
+  'opt/.etcd-deploy-scratch-2/etcd',
+  'opt/bin/.etcd/.upload-7/archive',
+  'pki/.etcd-key.pem.etcd-deploy-7',
+  'snapshots/.etcd-deploy-snapshot-7/snapshot.db',
+]
+const LASTING = [
+  'var/.etcd-deploy-judge-events/etcd-key.pem',
+  'opt/bin/.etcd/v3.5.30-0123456789ab/etcd',
+  'pki/etcd-key.pem',
+  'snapshots/etcd-1-20261201T030000Z.db',
+]
+
+describe.each(SHELLS)('temporary files under $name', ({ argv }) => {
+  const session = localSession(argv)
+  let root: string
+  beforeEach(() => {
+    root = ownFolder('temporary-')
+    for (const path of [...TEMPORARY, ...LASTING, 'locks/etcd.lock', 'locks/events.lock']) {
+      mkdirSync(dirname(`${root}/${path}`), { recursive: true, mode: 0o755 })
+      writeFileSync(`${root}/${path}`, '')
+    }
+  })
+  afterEach(() => rmSync(root, { recursive: true }))
+
+  const leftAfterRemoval = async (): Promise<readonly string[]> => {
+    const places = { binDir: `${root}/opt/bin`, caDir: `${root}/pki`, dataDir: '', walDir: '' }
+    await removeTemporary(
+      session,
+      { layout: { ...places, serviceName: 'etcd', serviceUser: 'etcd' }, snapshotDir: `${root}/snapshots` },
+      { roots: { stateDir: `${root}/var/state`, unitDir: '' }, locks: `${root}/locks` },
+    )
+    return [...TEMPORARY, ...LASTING].filter((path) => existsSync(`${root}/${path}`))
+  }
+
+  const whileLocked = async <T>(service: string, work: () => Promise<T>): Promise<T> => {
+    const holder = spawn('flock', [`${root}/locks/${service}.lock`, 'sh', '-c', 'echo; cat'])
+    await once(holder.stdout, 'data')
+    return work().finally(() => holder.stdin.end())
+  }
+
+  it('are deleted under the lock of their service, and nothing else is', async () => {
+    expect(await whileLocked('etcd', leftAfterRemoval)).toEqual(LASTING)
+  })
+
+  it('stay while a run works on another cluster of the host', async () => {
+    expect(await whileLocked('events', leftAfterRemoval)).toEqual([...TEMPORARY, ...LASTING])
+  })
+
+  it('stay in a directory that others can write to', async () => {
+    chmodSync(`${root}/snapshots`, 0o777)
+    expect(await leftAfterRemoval()).toEqual([TEMPORARY.at(-1), ...LASTING])
+  })
+
+  it('stay while a plan uses them, whereas an empty one that nobody uses goes at once', async () => {
+    const unused = `${root}/var/.etcd-deploy-scratch-3`
+    const left = async (folder: string) => {
+      mkdirSync(unused)
+      await leftAfterRemoval()
+      return [folder, unused].map(existsSync)
+    }
+    expect(await withScratchFolder(session, left, `${root}/var`)).toEqual([true, false])
+  })
+})

@@ -1,0 +1,18 @@
+# Deletes the temporary files and folders that no run uses any more. The caller holds the lock of its service.
+# Arguments: state folder, bin-dir, ca-dir, snapshot-dir, folder of the locks (lock.sh).
+
+state=$1 bin=$2 ca=$3 snapshot=$4 locks=$5
+. lib/private-way.sh
+. lib/temporary.sh
+
+remove() {
+  # Another cluster may share a directory with this one.
+  for lock in "$locks"/*.lock; do
+    [ ! -f "$lock" ] || [ "${lock##*/}" = "${state##*/}.lock" ] || flock -n "$lock" true || exit 0
+  done
+  # A plan holds no lock of a service, but that of its own folder.
+  # shellcheck disable=SC2094 # it is opened only for its lock
+  ! enter "${1%/*}/" || { flock -n 9 && rm -rf -- "./${1##*/}"; } 9<"./${1##*/}"
+}
+each_temporary remove
+exit 0
