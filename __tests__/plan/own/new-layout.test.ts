@@ -1,12 +1,17 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
+import type { Member } from '../../../src/cluster/member.js'
 import type { AdoptedFact, HostObserved } from '../../../src/cluster/observed-host.js'
+import type { Observed } from '../../../src/cluster/observed.js'
 import { parseExecStart } from '../../../src/etcd/parse-unit.js'
+import { blockedFailure } from '../../../src/plan/blocked.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { keepLeftOut } from '../../../src/plan/own/kept-inputs.js'
+import { planNewLayout } from '../../../src/plan/own/new-layout.js'
 import { wantedUnit } from '../../../src/plan/unit-differs.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { expectWording } from '../findings.js'
+import { deployedWith } from '../members/interrupted.js'
 import * as w from '../world.js'
 
 const RUNS = '3.5.30'
@@ -174,3 +179,62 @@ it('words each obstacle', () =>
     'new-layout',
     OBSTACLES.flatMap(([, made]) => findingsOf(planFor(made)).slice(0, 1)),
   ))
+
+describe('members that have our unit', () => {
+  const [one, two, three] = w.members as [Member, Member, Member]
+  const renamed: Desired = {
+    ...w.desired,
+    ownLayout: true,
+    layout: { ...w.desired.layout, serviceName: 'other' },
+  }
+  const hasNewName = deployedWith(renamed, w.runningHost)
+  const hasOldName = (member: Member): HostObserved => ({
+    ...w.runningHost(member),
+    destination: w.bareHost(member),
+    adopted: {
+      layout: w.desired.layout,
+      units: [{ path: UNIT, unitText: wantedUnit(w.desired, member) }],
+      program: { path: '/opt/kube/bin/etcd', version: RUNS },
+      override: {},
+      peerCaPem: w.testCa.certPem,
+    },
+  })
+  const withMembers = (members: readonly Member[], hosts: readonly HostObserved[]): Observed => {
+    const isListed = (name: string): boolean => members.some((member) => member.name === name)
+    const statuses = members.map(({ name }) => ({
+      member: name,
+      version: RUNS,
+      storageVersion: '',
+      isLeader: name === one.name,
+    }))
+    return w.world(hosts, {
+      cluster: { ...w.cluster, statuses, members: w.cluster.members.filter(({ name }) => isListed(name)) },
+    })
+  }
+  const adviceOn = (desired: Desired, observed: Observed) => {
+    const { plan } = planNewLayout(desired, observed, w.now)!
+    return plan.kind === 'blocked' ? blockedFailure(plan).facts.advice : plan.kind
+  }
+
+  it('are done although a host that has left has the old places', () => {
+    const observed = withMembers([one, two], [hasNewName(one), hasNewName(two), hasOldName(three)])
+    expect(
+      planNewLayout({ ...renamed, members: [one, two], leaving: [three] }, observed, w.now),
+    ).toBeUndefined()
+  })
+
+  it('get a new CA in a run before that of the new places', () => {
+    const certificates = { ...renamed.certificates, caPem: w.otherCa.certPem }
+    const observed = withMembers(w.members, w.members.map(hasOldName))
+    expect(adviceOn({ ...renamed, certificates }, observed)).toMatchObject([
+      { set: { 'service-name': '' }, isFirst: true },
+    ])
+  })
+
+  it('get another member before a new name, unless some have that name already', () => {
+    const adviceIfFirst = (first: HostObserved) =>
+      adviceOn(renamed, withMembers([one, two], [first, hasOldName(two), w.bareHost(three)]))
+    expect(adviceIfFirst(hasOldName(one))).toMatchObject([{ set: { 'service-name': '' } }])
+    expect(adviceIfFirst(hasNewName(one))).toEqual([{ onlyHosts: [one.address, two.address], isFirst: true }])
+  })
+})

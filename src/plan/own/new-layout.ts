@@ -37,7 +37,8 @@ export const planNewLayout = (
   observed: Observed,
   now: Date,
 ): { readonly plan: Plan; readonly desired: Desired } | undefined => {
-  if (!observed.hosts.some(({ destination }) => destination)) return undefined
+  // A host that has left keeps the unit that it had.
+  if (!desired.members.some((member) => hostOf(observed, member).destination)) return undefined
   const target = targetOf(desired, observed)
   const refusal = refusalOfOtherCluster(target, observed) ?? refusalOfDivergence(observed)
   if (refusal) return { plan: refusal, desired: target }

@@ -1,5 +1,5 @@
 /** Finds what keeps a member from getting a new layout. */
-import type { Desired } from '../../cluster/desired.js'
+import { type Desired, everyoneIn } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -9,6 +9,7 @@ import { effectiveFlags } from '../../etcd/foreign-start.js'
 import { sameCaBundle } from '../../pki/trust.js'
 import { type AdoptedMember, pendingEditFindings, startOf } from '../adopted/start.js'
 import { listUnits } from '../dependents.js'
+import { hostOf } from '../evidence.js'
 import { oldMembersIn } from '../members/old.js'
 import { listedAt } from '../membership.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type Remedy } from '../plan.js'
@@ -33,9 +34,35 @@ const SEPARATELY: Remedy = {
   },
 }
 
+const FINISH_FIRST = 'some members have the new service-name already: first finish that'
+
+/**
+ * Returns the remedies for changes of members and of their URLs. A run without `service-name` would not find
+ * all members of a cluster that is renamed in part.
+ */
+const remediesFor = (desired: Desired, observed: Observed): Record<'members' | 'urls', Remedy> => {
+  const { statuses = [] } = observed.cluster ?? {}
+  const serving = everyoneIn(desired).filter(({ name }) => statuses.some(({ member }) => member === name))
+  const isRenamed = (member: Member): boolean =>
+    [undefined, desired.layout.serviceName].includes(hostOf(observed, member).adopted?.layout.serviceName)
+  if (serving.every(isRenamed) || !serving.some(isRenamed)) return { members: SEPARATELY, urls: SEPARATELY }
+  return {
+    members: {
+      next: `${FINISH_FIRST}, with only the present members in hosts and without leave`,
+      advice: { onlyHosts: serving.map(({ address }) => address), isFirst: true },
+    },
+    urls: {
+      next: `${FINISH_FIRST}, with the earlier addresses and ports`,
+      advice: { asBefore: ['hosts', 'client-port', 'peer-port'], isFirst: true },
+    },
+  }
+}
+
 /** Reports a cluster whose members are not all up, at the URLs of the inputs and on one release. */
-export const clusterObstacles = ({ members }: Desired, observed: Observed): readonly Finding[] => {
+export const clusterObstacles = (desired: Desired, observed: Observed): readonly Finding[] => {
+  const { members } = desired
   const { members: listed = [], statuses = [] } = observed.cluster ?? {}
+  const remedies = remediesFor(desired, observed)
   const whole = [
     ...findingIf(
       oldMembersIn(observed).length > 0,
@@ -47,7 +74,7 @@ export const clusterObstacles = ({ members }: Desired, observed: Observed): read
       listed.length > members.length,
       'layout-with-members',
       'it has members that are not in hosts, or are marked to leave',
-      SEPARATELY,
+      remedies.members,
     ),
     ...findingIf(
       listed.some(({ isLearner }) => isLearner),
@@ -64,24 +91,33 @@ export const clusterObstacles = ({ members }: Desired, observed: Observed): read
   ]
   return [
     ...members.flatMap((member) =>
-      seatObstacles(member, observed).map((finding) => ({ about: aboutMembers(member.name), ...finding })),
+      seatObstacles(member, observed, remedies).map((finding) => ({
+        about: aboutMembers(member.name),
+        ...finding,
+      })),
     ),
     ...whole.map((finding) => ({ about: ABOUT_CLUSTER, ...finding })),
   ]
 }
 
-const seatObstacles = (member: Member, observed: Observed): readonly HostFinding[] => {
+const seatObstacles = (
+  member: Member,
+  observed: Observed,
+  remedies: ReturnType<typeof remediesFor>,
+): readonly HostFinding[] => {
   const { cluster } = observed
-  if (!cluster?.statuses?.some((status) => status.member === member.name))
-    return findingIf(true, 'layout-while-down', 'does not serve as a member of the cluster', SEPARATELY)
-  const row = listedAt(cluster, member.peerUrl)
+  const row = cluster && listedAt(cluster, member.peerUrl)
+  if (!cluster?.statuses?.some((status) => status.member === member.name)) {
+    const remedy = row ? SEPARATELY : remedies.members
+    return findingIf(true, 'layout-while-down', 'does not serve as a member of the cluster', remedy)
+  }
   return findingIf(
     row?.clientUrls.includes(member.clientUrl) !== true || row.name !== member.name,
     'layout-with-urls',
     `is not in the member list with this name, ${member.peerUrl} and ${member.clientUrl}`,
     {
-      ...SEPARATELY,
-      next: `this action's layout needs TLS, and one address for peers and clients; to change an address or a port, ${SEPARATELY.next}`,
+      ...remedies.urls,
+      next: `this action's layout needs TLS, and one address for peers and clients; to change an address or a port, ${remedies.urls.next}`,
     },
   )
 }
@@ -148,7 +184,9 @@ const trustObstacles = (
       ),
       'layout-with-other-ca',
       'does not trust exactly the CAs in ca-cert, for both clients and peers',
-      'set ca-cert to the CA file of the members, and change the CA in another run; separate CAs for clients and peers need the present layout',
+      hasOurUnit(host.adopted)
+        ? SEPARATELY
+        : 'set ca-cert to the CA file of the members, and change the CA in another run; separate CAs for clients and peers need the present layout',
     ),
     ...findingIf(
       !keepsTlsFiles(target, host) && (overwrites || hasOtherCa(target, destination)),
