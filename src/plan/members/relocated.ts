@@ -8,6 +8,7 @@ import { runningSettings, unitSettings, effectiveSetting } from '../../etcd/sett
 import type { AdvisedRun } from '../../failure.js'
 import { blocked } from '../blocked.js'
 import { foreignDataFindings, identityFindings } from '../change/identity.js'
+import { linksMendedBy } from '../change/links.js'
 import { unitChange } from '../change/unit-diff.js'
 import { hostOf } from '../evidence.js'
 import { unknownFlagFindings, servedVersion } from '../left-out.js'
@@ -128,6 +129,7 @@ export const planDataMoves = (
     ...hosts.flatMap((host) => missingDataFindings(desired, host)),
     ...relocated.flatMap((one) => takenTargetFindings(one, hostOf(observed, one.member))),
     ...learnerFindings(observed.cluster!),
+    ...oldAddressFindings(desired, observed),
     // The members are started again on the release that they had.
     ...(runs === ''
       ? []
@@ -187,6 +189,19 @@ const unreachedFindings = (desired: Desired, cluster: ClusterObserved): readonly
       next: 'add its host to hosts; if it is permanently lost, first deploy with prune and the old data-dir and wal-dir',
       ...(desired.prune === true && { advice: WITH_OLD_DIRECTORIES }),
       ...remedyAtOldPort(desired, row),
+    }))
+
+/** Finds members whose restart at a new address was taken back. The others cannot connect to them. */
+const oldAddressFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
+  desired.members
+    .filter((member) => listedAt(observed.cluster!, member.peerUrl))
+    .filter((member) => linksMendedBy(desired, observed, member) === 'all')
+    .map(({ name, peerUrl }) => ({
+      kind: 'old-address-during-move',
+      about: aboutMembers(name),
+      problem: `is listed at ${peerUrl} but does not listen there yet, and data is moved only while all members reach each other`,
+      next: 'first deploy with the old data-dir and wal-dir, which restarts it there',
+      advice: WITH_OLD_DIRECTORIES,
     }))
 
 /** Finds a learner that `planWholeCluster` could not deal with. The health checks of a move stop at it. */

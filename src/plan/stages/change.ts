@@ -94,10 +94,12 @@ export const lateCertificates: StageRecord<'late-certificates'> = {
 
 /**
  * Checks whether renewals must wait for the roll, because a new certificate is tried at every member, and one
- * is down or not at its new address yet. Members that are cut off by their own certificate never wait.
+ * is down, lacks connections or its new address. Members that are cut off by their certificate never wait.
  */
 const waitsForRoll = (facts: Facts): boolean =>
-  changesWithRestart(facts).some(({ down, parts }) => down || parts.has('address'))
+  changesWithRestart(facts).some(
+    ({ down, mendsLinks, parts }) => down || mendsLinks !== undefined || parts.has('address'),
+  )
 
 /** Returns the renewals in order: members that are cut off, then followers, then the leader. */
 const renewals = (changes: readonly MemberChange[]): readonly Renewal[] => {
