@@ -52,7 +52,7 @@ export interface Materials {
 /** A host, with its member and its session. */
 export interface HostContext {
   readonly member: Member
-  /** The member with the address that it has when this step begins. A restart may change the address. */
+  /** The member with the address that it has now. The roll of this step may change that. */
   readonly currentMember: Member
   readonly session: HostSession
   /** `uname -m`. */

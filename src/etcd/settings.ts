@@ -231,8 +231,11 @@ export const listensAt = (sources: Sources, asked: string, to: 'peer' | 'client'
  * Returns the member with the address and URLs at which it responds now. They differ from `hosts` until it is
  * restarted with a new address or port. A member that does not run is returned unchanged.
  */
-export const atCurrentAddress = (member: Member, host: Parameters<typeof runningSettings>[0]): Member => {
-  const settings = runningSettings(host)
+export const atCurrentAddress = (member: Member, host: Parameters<typeof runningSettings>[0]): Member =>
+  atAddressIn(runningSettings(host), member)
+
+/** Returns the member with the address and URLs at which these settings make it respond. */
+export const atAddressIn = (settings: ReturnType<typeof runningSettings>, member: Member): Member => {
   if (settings === undefined) return member
   if (listensAt(settings, member.peerUrl) && listensAt(settings, member.clientUrl, 'client')) return member
   const first = (...flags: readonly string[]): string | undefined =>

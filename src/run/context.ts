@@ -1,10 +1,4 @@
-import {
-  canaryInterval,
-  startCanary,
-  type Canary,
-  type CanaryStart,
-  type CanaryEndpoint,
-} from '../apply/canary.js'
+import type { Canary } from '../apply/canary.js'
 import type { ApplyContext } from '../apply/context.js'
 import { sshWorld } from '../apply/world.js'
 import { everyoneIn } from '../cluster/desired.js'
@@ -15,109 +9,21 @@ import { type Engine, ROLL_RULES } from '../engine/engine.js'
 import type { RollListener, RollPolicy, RollTask } from '../engine/port.js'
 import { RollFailure } from '../engine/stop.js'
 import { requestTimeoutMs } from '../etcd/etcdctl.js'
-import { gatewayIsOff } from '../etcd/flags.js'
 import { atCurrentAddress } from '../etcd/settings.js'
 import { errorSentence } from '../failure.js'
-import { etcdctlOn } from '../host/etcdctl.js'
 import { audit } from '../host/service.js'
-import { etcdctlAccess } from '../observe/cluster.js'
-import { etcdctlWriter } from '../observe/commit-probe.js'
-import {
-  gatewayWriter,
-  memberAgent,
-  type MemberSession,
-  memberSessions,
-  openGateways,
-} from '../observe/gateway.js'
+import { openGateways } from '../observe/gateway.js'
 import { keptLoopback } from '../observe/loopback.js'
 import type { PlannedUnit, ReadyPlan } from '../plan/plan.js'
 import { encryptStream } from '../runner/files.js'
 import { runHook } from '../runner/shell.js'
-import type { ForwardedTls } from '../ssh/forward.js'
 import type { HostSession } from '../ssh/port.js'
 import { waitAtMost } from '../time/abort.js'
+import { beginCanary } from './canary.js'
 import { clientTls } from './client-tls.js'
 import { showLastStart } from './diagnose.js'
 import { makeMaterials } from './materials.js'
 import { type Run, runFor } from './run.js'
-
-/** etcdctl starts a process on a host for each write, so it writes less often and gets more time. */
-const BY_ETCDCTL = { everyMs: 500, tryMs: 5000 } as const
-const ETCDCTL_TIMEOUT_MS = 2000
-
-/**
- * Starts the canary, which writes through every member during a roll. `places` adds the old addresses of
- * members that will move. The sessions must survive a cancel, so that the canary can remove its key.
- *
- * Logs the reason and returns undefined if it cannot write. That is never a failure: the canary only
- * measures.
- */
-export const beginCanary = async (
-  run: Run,
-  sessions: readonly HostSession[],
-  tls: ForwardedTls | undefined,
-  places: readonly Member[] = [],
-): Promise<Canary | undefined> => {
-  const members = [
-    ...memberSessions({ members: places }, sessions),
-    ...memberSessions(run.inputs.desired, sessions),
-  ]
-  if (members.length === 0) return undefined
-  const first: CanaryStart = gatewayIsOff(run.inputs.desired)
-    ? { kind: 'unusable', reason: 'the inputs switch off the JSON gateway' }
-    : await startGatewayCanary(members, tls, canaryInterval(run.inputs.desired))
-  if (first.kind !== 'unusable') return canaryOrLogReason(run, first)
-  run.ci.info(
-    `The canary writes with etcdctl on the hosts, ${1000 / BY_ETCDCTL.everyMs} times a second at most, so its gaps are coarse: ${first.reason}`,
-  )
-  return canaryOrLogReason(run, await startEtcdctlCanary(run, members))
-}
-
-/** Starts a canary that writes through the members' JSON gateways, forwarded over SSH. */
-const startGatewayCanary = async (
-  members: readonly MemberSession[],
-  tls: ForwardedTls | undefined,
-  everyMs: number,
-): Promise<CanaryStart> => {
-  if (!tls)
-    return {
-      kind: 'unusable',
-      reason: 'the runner has no client certificate that every member accepts',
-    }
-  const endpoints = members.map(({ member, session }): CanaryEndpoint => {
-    const agent = memberAgent(session, member, tls)
-    return {
-      member: member.name,
-      writer: gatewayWriter(agent, member.clientUrl),
-      close: () => agent.destroy(),
-    }
-  })
-  return startCanary({ endpoints, everyMs })
-}
-
-/** Starts a canary that writes with etcdctl on the hosts. */
-const startEtcdctlCanary = (run: Run, members: readonly MemberSession[]): Promise<CanaryStart> => {
-  const endpoints = members.map(({ member, session }): CanaryEndpoint => {
-    const access = etcdctlAccess(run.inputs.desired, member.clientUrl, ETCDCTL_TIMEOUT_MS)
-    return {
-      member: member.name,
-      writer: etcdctlWriter({ run: etcdctlOn(session), access }),
-      close: () => {},
-    }
-  })
-  return startCanary({ endpoints, ...BY_ETCDCTL })
-}
-
-/** Returns the canary if it started. Otherwise logs why the write gap is not measured. */
-const canaryOrLogReason = (run: Run, start: CanaryStart): Canary | undefined => {
-  if (start.kind === 'running') return start.canary
-  run.ci.info(
-    start.kind === 'denied'
-      ? `No canary: authentication is on and does not let it write (${start.reason}), so the write gap is not measured.`
-      : `No canary, so the write gap is not measured: ${start.reason}`,
-  )
-  return undefined
-}
 
 /** The progress text of each phase, shown after the member's name. */
 const PHASE_DESCRIPTIONS: Readonly<Record<RollPhase, string>> = {
@@ -407,9 +313,14 @@ export const createApplyContext = (
       const session = sessions.find((candidate) => candidate.member === member.name)
       const host = observed.hosts.find((candidate) => candidate.member === member.name)
       const unit = (): PlannedUnit => plannedUnit(plan, member)
-      return session && host
-        ? [{ member, currentMember: placeOf(member), session, machine: host.machine, unit }]
-        : []
+      if (!session || !host) return []
+      const known = { member, session, machine: host.machine, unit }
+      return {
+        ...known,
+        get currentMember() {
+          return placeOf(member)
+        },
+      }
     }),
     materials: makeMaterials(run),
     say: (line) => ci.info(line),

@@ -72,6 +72,14 @@ describe('three members that are stopped', () => {
     await expectBack(await cluster.go(VERSION), id)
   })
 
+  test('are started at the client port that they had, and get another one in the same run', async () => {
+    await stopAll()
+    const moved = await cluster.go(VERSION, { 'client-port': '2479' })
+    passed(moved)
+    expect(moved.outputs['endpoints']).toContain(':2479')
+    await expectBack(await cluster.go(VERSION, { 'client-port': '2379' }), id)
+  })
+
   test('with expired certificates get new ones, and are started with them', async () => {
     await stopAll()
     for (const host of cluster.hosts) {

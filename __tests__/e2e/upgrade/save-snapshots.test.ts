@@ -133,4 +133,12 @@ describe.skipIf(missing.length > 0)('raft snapshots of etcd 3.6, with authentica
     expect(saved.log).toContain('has saved a raft snapshot')
     await isSettled(saved, hosts(1))
   })
+
+  test('are saved while only a new member has the client port that is asked for', async () => {
+    const inputs = { ...hosts(1, 2), 'client-port': '2479', 'allow-downtime': 'true' }
+    const result = await cluster.go(VERSION, inputs)
+    passed(result)
+    expect(result.log).toContain('has saved a raft snapshot')
+    expect((await cluster.go(VERSION, inputs)).outputs).toMatchObject({ 'plan-kind': 'none' })
+  })
 })

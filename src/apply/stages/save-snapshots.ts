@@ -19,7 +19,7 @@ import { removeDowngradeNote, writeDowngradeNote } from '../../host/files.js'
 import { readRaftSnapshot } from '../../host/raft-members.js'
 import { etcdctlAccess } from '../../observe/cluster.js'
 import { isOurLeftoverDowngrade } from '../../plan/raft-snapshots.js'
-import type { Item } from '../../plan/stage.js'
+import { type Item, membersIn } from '../../plan/stage.js'
 import type { HostSession } from '../../ssh/port.js'
 import { pause, waitAtMost } from '../../time/abort.js'
 import { formatDuration } from '../../time/format.js'
@@ -253,12 +253,13 @@ const savingMembers = (
   items: readonly Pick<Item, 'member'>[],
 ): readonly SavingMember[] =>
   items.map(({ member: name }) => {
-    const { member } = hostNamed(context, name)
+    const { member, currentMember } = hostNamed(context, name)
+    const { clientUrl } = membersIn(context.plan.stages, 'join').includes(name) ? member : currentMember
     return {
       name,
       session: steadySession(context, name),
       others: items.flatMap((other) => (other.member === name ? [] : [steadySession(context, other.member)])),
-      access: etcdctlAccess(context.desired, member.clientUrl),
+      access: etcdctlAccess(context.desired, clientUrl),
       dataDir: runningDataDir(context, name),
     }
   })

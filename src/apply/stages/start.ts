@@ -1,5 +1,6 @@
 import { layoutOn } from '../../cluster/places.js'
 import { thenRunAgain } from '../../engine/stop.js'
+import { atAddressIn, unitSettings } from '../../etcd/settings.js'
 import { Failure, errorSentence } from '../../failure.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
 import { serviceState, type ServiceState, startStopped } from '../../host/service.js'
@@ -33,8 +34,12 @@ interface Started {
  * next plan repairs that one. Throws Failure if there is no quorum in the end. Nothing is stopped again.
  */
 export const start = async (items: readonly StageItems['start'][], context: ApplyContext): Promise<void> => {
-  const { desired, say, signal } = context
-  const starting = withHosts(context, items).map(({ host }) => host)
+  const { desired, observed, say, signal } = context
+  // They start with the units that they have, whatever ports the inputs ask for.
+  const starting = withHosts(context, items).map(({ host }) => ({
+    ...host,
+    member: atAddressIn(unitSettings(hostOf(observed, host.member)), host.member),
+  }))
   say(`starting ${joinNames(starting)}`)
   const refused = new Map<HostContext, string>()
   const inTurn = startsInTurn(context)
