@@ -206,7 +206,12 @@ const EVENTS = {
     hitsMembers: true,
     begin: (cluster) => [
       backupJob(cluster),
-      { operation: 'destroy', inputs: { confirm: cluster.id }, followedBy: restoreJob(cluster, {}) },
+      {
+        operation: 'destroy',
+        inputs: { confirm: cluster.id },
+        // Without it, hosts that have no unit get the recommended release, which the mirror may lack.
+        followedBy: restoreJob(cluster, { version: cluster.wanted.inputs['version']! }),
+      },
     ],
   },
 } as const satisfies Readonly<Record<string, Operation>>

@@ -134,7 +134,7 @@ export const playStep = async (cluster: Cluster, step: Step, played: Played): Pr
   const jobs = await operation.begin(cluster, random)
   if (step.also && step.also !== played.operation && fits(cluster, step.also))
     await OPERATIONS[(played.also = step.also)].begin(cluster, randomOf(`${step.seed} also`))
-  const last = jobs.at(-1)!
+  const [last, { leaving: marked }] = [jobs.at(-1)!, cluster.wanted]
   for (const job of jobs) {
     await job.before?.()
     if (job === last && random.share('plan') < 1 / 3) await planFirst(cluster, job)
@@ -156,7 +156,7 @@ export const playStep = async (cluster: Cluster, step: Step, played: Played): Pr
     throw new Harm('job-done', outputs['failure'] || `the next plan is: ${outputs['plan-summary']}`)
 
   const { members } = cluster.wanted
-  const staying = members.filter((host) => earlier.members.includes(host))
+  const staying = members.filter((host) => earlier.members.includes(host) && !marked.includes(host))
   const hasAccident = operationsIn(played).some(({ hitsMembers }) => hitsMembers)
   const isCalm = !hasHit && !hasAccident
   // A member may have been removed before its line came back, and a full disk can damage data.

@@ -87,10 +87,12 @@ export const debian: Form = {
     }
     return {
       // Without this policy the package would found a cluster of one as it is installed.
+      // It leaves the owner of a data directory that is there already, such as a mount point.
       prepare: `printf '#!/bin/sh\\nexit 101\\n' >/usr/sbin/policy-rc.d
 chmod 755 /usr/sbin/policy-rc.d
 dpkg --force-unsafe-io --log=/dev/null --install /root/etcd-*.deb
-rm /usr/sbin/policy-rc.d`,
+rm /usr/sbin/policy-rc.d
+chown etcd:etcd /var/lib/etcd`,
       files: [
         folder('/etc/etcd', '755'),
         file('/etc/etcd/ca.crt', ca.certificate),
