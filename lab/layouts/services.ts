@@ -87,7 +87,7 @@ export const debian: Form = {
     }
     return {
       // Without this policy the package would found a cluster of one as it is installed.
-      // It leaves the owner of a data directory that is there already, such as a mount point.
+      // The package keeps the owner of a data directory that is there already, such as a mount point.
       prepare: `printf '#!/bin/sh\\nexit 101\\n' >/usr/sbin/policy-rc.d
 chmod 755 /usr/sbin/policy-rc.d
 dpkg --force-unsafe-io --log=/dev/null --install /root/etcd-*.deb

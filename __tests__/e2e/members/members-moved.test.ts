@@ -130,3 +130,22 @@ test('one member gets another address, and the others the certificates that this
   passed(await cluster.go(VERSION, inputs))
   expect((await cluster.go(VERSION, { ...inputs, operation: 'plan' })).outputs['plan-kind']).toBe('none')
 })
+
+test('a member that an interrupted run has only listed at its new address gets there before all else', async () => {
+  const cluster = await clusterAtWork(3, VERSION)
+  onTestFinished(cluster.leave)
+  const { lab, addresses, name } = cluster
+  const [first, ...others] = addresses
+  await lab.on(
+    1,
+    `ip addr replace ${first}0/24 dev eth0
+id=$(${etcdctl(lab, 1)} member list | grep ${name(1)} | cut -d, -f1)
+${etcdctl(lab, 1)} member update $id --peer-urls=https://${first}0:2380`,
+  )
+  const hosts = [`${first}0 name=${name(1)} ssh=${first}`, ...others].join('\n')
+  const inputs = { hosts, 'certificate-sans': first! }
+  const withMove = { ...inputs, 'data-dir': '/srv/etcd', 'move-data': 'true', operation: 'plan' }
+  expect(reportOf(await cluster.go(VERSION, withMove)).failed?.kinds).toEqual(['old-address-during-move'])
+  passed(await cluster.go(VERSION, inputs))
+  expect((await cluster.go(VERSION, withMove)).outputs['plan-summary']).toContain('move the data')
+})

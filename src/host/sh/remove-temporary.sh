@@ -14,5 +14,4 @@ remove() {
   # shellcheck disable=SC2094 # it is opened only for its lock
   ! enter "${1%/*}/" || { flock -n 9 && rm -rf -- "./${1##*/}"; } 9<"./${1##*/}"
 }
-each_temporary remove
-exit 0
+each_temporary remove || :

@@ -129,7 +129,7 @@ export const planDataMoves = (
     ...hosts.flatMap((host) => missingDataFindings(desired, host)),
     ...relocated.flatMap((one) => takenTargetFindings(one, hostOf(observed, one.member))),
     ...learnerFindings(observed.cluster!),
-    ...oldAddressFindings(desired, observed),
+    ...listedElsewhereFindings(desired, observed),
     // The members are started again on the release that they had.
     ...(runs === ''
       ? []
@@ -192,7 +192,7 @@ const unreachedFindings = (desired: Desired, cluster: ClusterObserved): readonly
     }))
 
 /** Finds members whose restart at a new address was taken back. The others cannot connect to them. */
-const oldAddressFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
+const listedElsewhereFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
   desired.members
     .filter((member) => listedAt(observed.cluster!, member.peerUrl))
     .filter((member) => linksMendedBy(desired, observed, member) === 'all')
