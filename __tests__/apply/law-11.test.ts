@@ -100,6 +100,7 @@ const READS = [
   'readRunning',
   'readService',
   'rejectedConnections',
+  'ownStreams',
   'restoreScratch',
   'dataEtcdctl',
   'withScratchEtcd',

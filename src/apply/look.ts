@@ -22,6 +22,7 @@ import { etcdctlOn } from '../host/etcdctl.js'
 import { memberState, type MemberState } from '../host/roll.js'
 import { etcdctlAccess } from '../observe/cluster.js'
 import type { GatewayReader } from '../observe/gateway.js'
+import { withOpenStreams } from '../observe/links.js'
 import {
   type AskLoopback,
   askLoopback,
@@ -290,7 +291,19 @@ export const lookOverSsh = async (hosts: LookTargets, closely?: readonly string[
     })
   }
   const clusterVersion = highestVersion(seen.map((each) => each.clusterVersion))
-  const views = seen.map(({ view }) => view)
+  const reports = await withOpenStreams(
+    seen.map(({ view: { name, status, peers } }) => ({
+      name,
+      memberId: status?.memberId ?? '',
+      peers: status && peers,
+    })),
+    hosts.sessionOf,
+    hosts.desired.layout,
+  )
+  const views = seen.map(({ view }, index) => {
+    const { peers } = reports[index]!
+    return { ...view, ...(peers && { peers }) }
+  })
   const shown = views.map((view) =>
     hosts.sessionOf(view.name) || view.status ? view : inferFromPeers(view, views, list?.members),
   )

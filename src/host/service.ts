@@ -95,6 +95,17 @@ export const lastStartJournal = async (session: HostSession, serviceName: string
 export const rejectedConnections = async (session: HostSession, serviceName: string): Promise<string> =>
   readDiagnostic(session, `journal of ${serviceName}`, sh.rejected, [serviceName])
 
+/** Returns those of these members to which this etcd has an open stream, by its journal. Never rejects. */
+export const ownStreams = async (
+  session: HostSession,
+  serviceName: string,
+  ids: readonly string[],
+): Promise<readonly string[]> => {
+  const args = [serviceName, ...ids]
+  const lines = await readDiagnostic(session, `journal of ${serviceName}`, sh['own-streams'], args)
+  return ids.filter((id) => lines.split('\n').includes(id))
+}
+
 /**
  * Runs a script that prints diagnostic text. Returns an error as text instead of throwing it, so that it
  * cannot replace the failure that is being diagnosed.

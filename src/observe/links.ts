@@ -2,14 +2,17 @@ import { randomBytes } from 'node:crypto'
 import { isIP } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Desired } from '../cluster/desired.js'
+import type { Desired, Layout } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { PeerLink, ClusterObserved } from '../cluster/observed.js'
+import { layoutOn } from '../cluster/places.js'
 import { deadLinks, type PeerReport } from '../cluster/verdict.js'
 import { Failure } from '../failure.js'
 import { reachFromHost, holdProbeListener } from '../host/network.js'
+import { ownStreams } from '../host/service.js'
 import { OpenFailure, type HostSession, type HeldCommand } from '../ssh/port.js'
+import { undefinedIfLate } from '../time/abort.js'
 import { readActivePeers } from './loopback.js'
 
 const OPEN_MS = 3000
@@ -166,18 +169,45 @@ export const readPeers = (session: SeenHost['session']): Promise<Peers> =>
   readActivePeers(session, METRICS_MS)
 
 /**
+ * Adds the links that the metrics miss. One failed message marks a peer as inactive until the next new
+ * connection, although all streams stay open (etcd server/etcdserver/api/rafthttp/pipeline.go, handle). That
+ * happens at a start, while a member replays earlier peer URLs from its log. Asks only if a link is missing.
+ */
+export const withOpenStreams = (
+  reports: readonly PeerReport[],
+  sessionOf: (name: string) => HostSession | undefined,
+  layout: Layout,
+): Promise<readonly PeerReport[]> => {
+  const dead = deadLinks(reports)
+  return Promise.all(
+    reports.map(async (report) => {
+      const to = dead.find(({ from }) => from === report.name)?.to
+      const session = to && sessionOf(report.name)
+      if (!session) return report
+      const ids = reports.flatMap(({ name, memberId }) => (to.includes(name) ? memberId : []))
+      const { serviceName } = layoutOn(session, layout)
+      const open = (await undefinedIfLate(ownStreams(session, serviceName, ids), METRICS_MS)) ?? []
+      return { ...report, peers: [...(report.peers ?? []), ...open] }
+    }),
+  )
+}
+
+/**
  * Polls the members' peer connections until no link is missing, for 5 s by default. `peers` is the first
  * reading. A member that has just started has not opened all its links yet, which must not stop a run.
  */
 export const waitForPeerLinks = async (
+  { layout }: Pick<Desired, 'layout'>,
   hosts: readonly SeenHost[],
   cluster: ClusterObserved | undefined,
   peers: readonly Peers[],
   patienceMs = PATIENCE_MS,
 ): Promise<readonly Peers[]> => {
   const end = performance.now() + patienceMs
-  let seen = peers
-  while (deadLinks(peerReports(hosts, cluster, seen)).length > 0 && performance.now() < end) {
+  const sessionOf = (name: string) => hosts.find(({ member }) => member.name === name)?.session
+  for (let seen = peers; ;) {
+    const reports = await withOpenStreams(peerReports(hosts, cluster, seen), sessionOf, layout)
+    if (deadLinks(reports).length === 0 || performance.now() >= end) return reports.map((one) => one.peers)
     await sleep(LOOK_EVERY_MS)
     seen = await Promise.all(
       hosts.map(({ session, host }) =>
@@ -185,7 +215,6 @@ export const waitForPeerLinks = async (
       ),
     )
   }
-  return seen
 }
 
 /**

@@ -341,7 +341,7 @@ export const observe = async (
         ),
       ),
       Promise.all(hosts.map((seen) => (isActive(seen) ? seen.peers : undefined))).then((first) =>
-        waitForPeerLinks(hosts, reported, first),
+        waitForPeerLinks(desired, hosts, reported, first),
       ),
       Promise.all(
         hosts.map(({ session, host, raftSnapshot }) => {

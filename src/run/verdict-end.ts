@@ -15,6 +15,7 @@ import { commitProbe, type CommitProbe } from '../observe/commit-probe.js'
 import { type DataCompared, observedComparison } from '../observe/data.js'
 import { memberAgent, memberSessions } from '../observe/gateway.js'
 import type { HealthProbe } from '../observe/health.js'
+import { withOpenStreams } from '../observe/links.js'
 import { readActivePeers } from '../observe/loopback.js'
 import { askRaftMembers } from '../observe/raft-members.js'
 import { touchesMembers } from '../plan/plan-kind.js'
@@ -142,10 +143,13 @@ export const checkLinks = async (
   if (endpoints.length < 2) return
   const { timeoutMs } = run.inputs.desired.health
   const end = performance.now() + (strict ? timeoutMs : Math.min(timeoutMs, LINK_WAIT_MS))
-  let peers = await (first ?? readPeerLinks(endpoints, sessions))
+  const sessionOf = (name: string) => sessions.find(({ member }) => member === name)
+  const read = async (reading = readPeerLinks(endpoints, sessions)) =>
+    withOpenStreams(await reading, sessionOf, run.inputs.desired.layout)
+  let peers = await read(first)
   while (deadLinks(peers).length > 0 && performance.now() + LOOK_EVERY_MS <= end) {
     await pause(LOOK_EVERY_MS, run.signal)
-    peers = await readPeerLinks(endpoints, sessions)
+    peers = await read()
   }
   reportLinks(run, peers, strict)
 }
