@@ -93,8 +93,8 @@ export const lateCertificates: StageRecord<'late-certificates'> = {
 }
 
 /**
- * Checks whether renewals must wait for the roll, because a new certificate is tried at every member, and one
- * is down, lacks connections or its new address. Members that are cut off by their certificate never wait.
+ * Checks whether renewals must wait for the roll. A new certificate is tried at every member, so all must be
+ * up, connected and at their addresses first. Members that are cut off by their certificate never wait.
  */
 const waitsForRoll = (facts: Facts): boolean =>
   changesWithRestart(facts).some(
