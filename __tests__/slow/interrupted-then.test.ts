@@ -5,7 +5,7 @@ import { blockedFailure } from '../../src/plan/blocked.js'
 import { following, outline, planFor, POINTS, WISHES } from '../plan/members/interrupted.js'
 
 /** Returns the outline of a plan, and of the runs that its refusals advise, up to one that is not refused. */
-const wayOn = (asked: Desired, world: Observed, left = 3): readonly string[] => {
+const wayOn = (asked: Desired, world: Observed, left = 4): readonly string[] => {
   const plan = planFor(asked, world)
   const [advice] = (plan.kind === 'blocked' && blockedFailure(plan).facts.advice) || []
   return [outline(plan), ...(advice && left > 0 ? wayOn(following(asked, advice), world, left - 1) : [])]

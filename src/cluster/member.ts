@@ -25,6 +25,10 @@ export const nameWithAddress = (member: Member): string =>
 /** Removes the brackets of an IPv6 address from the hostname of a URL. */
 export const bareHost = (hostname: string): string => hostname.replace(/^\[|\]$/g, '')
 
+/** Returns the hostname of a URL in one spelling, or the text itself if it is no URL. */
+export const urlHostname = (url: string): string =>
+  URL.canParse(url) ? new URL(url).hostname.toLowerCase() : url
+
 /** Checks whether a host is an IP address (IPv6 without brackets) rather than a DNS name. */
 export const isAddress = (host: string): boolean => /^\d+(?:\.\d+){3}$/.test(host) || host.includes(':')
 

@@ -157,8 +157,10 @@ const leaveContainers = ({ asked, observed }: Question): PlanFor | undefined => 
 
 const planNewAddresses = ({ asked, desired, observed, ...options }: Question): PlanFor | undefined => {
   const moved = findMovedMembers(desired, observed)
+  const refusal = refusalOfMoving(desired, observed, moved)
+  if (refusal) return interimStep({ plan: refusal, desired })
   if (moved.length === 0) return undefined
-  const plan = refusalOfMoving(desired, observed, moved) ?? planAddressCorrection(desired, observed, moved)
+  const plan = planAddressCorrection(desired, observed, moved)
   if (plan) return interimStep({ plan, desired })
   const whole =
     moved.every(({ up }) => up) && planWholeCluster(withOldAddresses(desired, moved), observed, options.now)

@@ -1,5 +1,6 @@
 import type { MemberListed } from '../cluster/answers.js'
 import { type Desired, everyoneIn } from '../cluster/desired.js'
+import { type Member, urlHostname } from '../cluster/member.js'
 import { clusterNamed, type ClusterObserved } from '../cluster/observed.js'
 import type { About, Remedy } from './plan.js'
 
@@ -78,6 +79,10 @@ export const hasPeerUrl = ({ peerUrls }: MemberListed, url: string): boolean =>
   peerUrls.some((peer) => canonicalUrl(peer) === canonicalUrl(url))
 
 const canonicalUrl = (url: string): string => (URL.canParse(url) ? new URL(url).href : url)
+
+/** Checks whether a line of `hosts` has the name or the address of an entry, whatever its ports. */
+export const seemsMeantBy = ({ name, peerUrl }: Member, row: MemberListed): boolean =>
+  row.name === name || row.peerUrls.map(urlHostname).includes(urlHostname(peerUrl))
 
 /**
  * Returns the remedy for a listed member whose host is in `hosts` with another peer port. It has no data by

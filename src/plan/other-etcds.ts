@@ -1,5 +1,5 @@
 import type { Desired } from '../cluster/desired.js'
-import type { Member } from '../cluster/member.js'
+import { type Member, urlHostname } from '../cluster/member.js'
 import type {
   DormantEtcdFact,
   ForeignEtcdFact,
@@ -70,8 +70,6 @@ export const relationBeforeBootstrap: Relate = (desired, member, places, called)
   const own = urlHostname(member.peerUrl)
   return places.peerUrls.some((url) => urlHostname(url) === own) ? 'member' : relation
 }
-
-const urlHostname = (url: string): string => (URL.canParse(url) ? new URL(url).hostname.toLowerCase() : url)
 
 /** Returns `10.0.0.1:2380` for a URL of any scheme. */
 const hostAndPort = (url: string): string => (URL.canParse(url) ? new URL(url).host.toLowerCase() : url)

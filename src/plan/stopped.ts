@@ -156,16 +156,16 @@ const adoptedDataFindings = (
 /** Reports voters in an adopted cluster's data that `hosts` lacks, because another cluster may be meant. */
 const unlistedVoterFindings = (
   desired: Desired,
-  { hosts }: Observed,
+  observed: Observed,
   { holders }: Survivors,
 ): readonly Finding[] =>
-  desired.prune || !hosts.some(({ adopted }) => adopted)
+  desired.prune || !observed.hosts.some(({ adopted }) => adopted)
     ? []
     : (holders[0]?.members ?? [])
         .filter(
           (row) => !row.isLearner && !everyoneIn(desired).some(({ peerUrl }) => hasPeerUrl(row, peerUrl)),
         )
-        .map((row) => surplusFinding(desired, row))
+        .map((row) => surplusFinding(desired, observed, row))
 
 /** Reports a missing unit or etcd binary. */
 const missingFileFindings = (

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { type RunResult, start } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
-import { finding, findingsOf } from '../support/findings.js'
+import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { keysOn, putKeys } from '../support/lost-disks.js'
 import { etcdctl } from '../support/roll-faults.js'
@@ -117,5 +117,42 @@ describe('law 22: another wish after an interrupted run', () => {
     expect(await lab.on(4, `ls ${OLD}`)).toMatch(/^member\.removed-\S+\n$/)
     passed(await cluster.go(VERSION, hosts()))
     expect(await lab.on(4, `ls ${NEW}`)).toBe('member\n')
+  })
+})
+
+describe('law 25: the advice for a cluster that is renamed in part', () => {
+  let cluster: AtWork
+
+  shareUntilFailure(async () => {
+    cluster = await clusterAtWork(3, VERSION, { snapshot: 'never', 'allow-even-members': 'true' })
+    return () => cluster.leave()
+  })
+
+  const servicesRunning = async (name: string): Promise<number> =>
+    (await cluster.onAll(`systemctl is-active ${name}; true`)).filter((state) => state === 'active').length
+
+  /** Renames one member, and returns the advice of the refusal of `more` after that. */
+  const adviceOn = async (name: string, more: Readonly<Record<string, string>>) => {
+    await cluster.go(VERSION, { 'service-name': name, 'after-member': 'false' })
+    expect(await servicesRunning(name)).toBe(1)
+    return reportOf(await cluster.go(VERSION, { 'service-name': name, ...more })).failed?.advice
+  }
+
+  test('leads to another port', async () => {
+    const port = { 'client-port': '2479' }
+    expect(await adviceOn('second', port)).toEqual([
+      { asBefore: ['hosts', 'client-port', 'peer-port'], isFirst: true },
+    ])
+    passed(await cluster.go(VERSION, { 'service-name': 'second' }))
+    passed(await cluster.go(VERSION, { 'service-name': 'second', ...port }))
+    expect(await servicesRunning('second')).toBe(3)
+  })
+
+  test('leads to fewer members', async () => {
+    const fewer = { hosts: `${cluster.addresses.join('\n')} leave` }
+    expect(await adviceOn('third', fewer)).toEqual([{ onlyHosts: cluster.addresses, isFirst: true }])
+    passed(await cluster.go(VERSION, { 'service-name': 'third' }))
+    passed(await cluster.go(VERSION, { 'service-name': 'third', ...fewer }))
+    expect(await servicesRunning('third')).toBe(2)
   })
 })

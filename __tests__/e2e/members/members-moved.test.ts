@@ -149,3 +149,52 @@ ${etcdctl(lab, 1)} member update $id --peer-urls=https://${first}0:2380`,
   passed(await cluster.go(VERSION, inputs))
   expect((await cluster.go(VERSION, withMove)).outputs['plan-summary']).toContain('move the data')
 })
+
+test('members leave wherever an interrupted change of their addresses has left them', async () => {
+  const cluster = await clusterAtWork(5, VERSION, { 'allow-even-members': 'true' })
+  onTestFinished(cluster.leave)
+  const { lab, addresses, name } = cluster
+  const memberList = () => lab.on(1, `${etcdctl(lab, 1)} member list | cut -d, -f3`)
+  const leaveAt = (host: number, address: string, more = `name=${name(host)}`) => ({
+    hosts: [...addresses.slice(0, host - 1), `${address} ${more} ssh=${addresses[host - 1]} leave`].join(
+      '\n',
+    ),
+    'allow-downtime': 'true',
+  })
+  const listAt = (host: number, address: string) =>
+    lab.on(
+      1,
+      `id=$(${etcdctl(lab, 1)} member list | grep ${name(host)} | cut -d, -f1)
+${etcdctl(lab, 1)} member update $id --peer-urls=https://${address}:2380`,
+    )
+  const second = (host: number): string => `${addresses[host - 1]}0`
+  for (const host of [3, 4, 5]) await lab.on(host, `ip addr replace ${second(host)}/24 dev eth0`)
+
+  expect(findingsOf(await cluster.go(VERSION, leaveAt(5, second(5), '')))).toEqual([
+    finding('leaving-member-moves', undefined, `listed at https://${addresses[4]}:2380`),
+  ])
+  passed(await cluster.go(VERSION, leaveAt(5, second(5))))
+  await listAt(4, second(4))
+  passed(await cluster.go(VERSION, leaveAt(4, addresses[3]!)))
+  await listAt(3, second(3))
+  passed(await cluster.go(VERSION, leaveAt(3, second(3))))
+  expect((await memberList()).trim().split(/\s+/).sort()).toEqual([name(1), name(2)])
+  expect(await cluster.onAll('systemctl is-active etcd; true')).toEqual(
+    cluster.hosts.map((host) => (host <= 2 ? 'active' : 'inactive')),
+  )
+})
+
+test('a member that has lost its data gets a new address under its name, as the refusal advises', async () => {
+  const cluster = await clusterAtWork(3, VERSION)
+  onTestFinished(cluster.leave)
+  const [first, ...others] = cluster.addresses
+  await cluster.lab.on(
+    1,
+    `systemctl stop etcd; rm -r /var/lib/etcd/member; ip addr replace ${first}0/24 dev eth0`,
+  )
+  const hosts = [`${first}0 name=${cluster.name(1)} ssh=${first}`, ...others].join('\n')
+  const inputs = { hosts, 'certificate-sans': first! }
+  expect(reportOf(await cluster.go(VERSION, inputs)).failed?.advice).toEqual([{ set: { prune: 'true' } }])
+  passed(await cluster.go(VERSION, { ...inputs, prune: 'true' }))
+  expect((await cluster.go(VERSION, { ...inputs, operation: 'plan' })).outputs['plan-kind']).toBe('none')
+})

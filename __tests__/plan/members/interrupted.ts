@@ -28,7 +28,10 @@ export const newCa: Desired = {
 const atPort = (member: Member): Member => ({ ...member, peerUrl: member.peerUrl.replace('2380', '2390') })
 
 const newPort: Desired = { ...base, members: w.members.map(atPort), etcd: { ...base.etcd, peerPort: 2390 } }
-const readdressed = JSON.parse(JSON.stringify(one).replaceAll(`${one.address}:`, '10.9.9.9:')) as Member
+const elsewhere = (member: Member): Member => ({
+  ...(JSON.parse(JSON.stringify(member).replaceAll(`${member.address}:`, '10.9.9.9:')) as Member),
+  address: '10.9.9.9',
+})
 
 export const WISHES = {
   same: base,
@@ -36,12 +39,14 @@ export const WISHES = {
   'new folder': inFolder(NEW),
   'new CA': newCa,
   'new port': newPort,
-  'new address': { ...base, members: [{ ...readdressed, address: '10.9.9.9' }, two, three] },
+  'new address': { ...base, members: [elsewhere(one), two, three] },
+  'new address of the third': { ...base, members: [one, two, elsewhere(three)] },
   'new flag': { ...base, etcd: { ...base.etcd, args: [{ name: 'max-txn-ops', value: '256' }] } },
   'new release': { ...base, release: { ...base.release, version: '3.6.15' } },
   leave: { ...base, members: [one, two], leaving: [three] },
   'leave, new CA': { ...newCa, members: [one, two], leaving: [three] },
   'leave, new port': { ...newPort, members: [one, two].map(atPort), leaving: [atPort(three)] },
+  'another leaves, new port': { ...newPort, members: [one, three].map(atPort), leaving: [atPort(two)] },
   'leave, new folder': { ...inFolder(NEW), members: [one, two], leaving: [three] },
   'prune, new folder': { ...inFolder(NEW), members: [one, two], prune: true },
 } as const satisfies Record<string, Desired>
@@ -83,6 +88,8 @@ export const following = (asked: Desired, { set = {}, asBefore = [], onlyHosts }
   const asItWas = ({ name }: Member): Member => w.members.find((member) => member.name === name)!
   const edits: Record<string, Partial<Desired>> = {
     'move-data=true': { moveData: true },
+    'prune=true': { prune: true },
+    [`certificate-sans=${three.address}`]: { certificates: { ...asked.certificates, sans: [three.address] } },
     'peer-port=2380': {
       members: asked.members.map(asItWas),
       leaving: (asked.leaving ?? []).map(asItWas),

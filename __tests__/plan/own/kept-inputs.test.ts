@@ -94,6 +94,28 @@ describe('inputs that are left out', () => {
   })
 })
 
+describe('a line with leave and another address', () => {
+  const STAYING = '10.0.0.1\n10.0.0.2\n'
+  const LINE = '10.9.9.9 name=etcd-10.0.0.3 leave'
+  const leavingAt = (hosts: string, third: HostObserved) =>
+    keepLeftOut(asked({ hosts, 'allow-even-members': 'true' }), {
+      ...w.convergedWorld,
+      hosts: w.convergedWorld.hosts.with(2, third),
+    }).leaving?.[0]
+  const third = w.convergedWorld.hosts[2]!
+
+  it('means the listed member of that name, on the host that it names', () =>
+    expect(leavingAt(STAYING + LINE, third)).toEqual({
+      ...w.members[2],
+      ssh: expect.objectContaining({ host: '10.9.9.9' }) as unknown,
+    }))
+
+  it.each([
+    ['whose host is blank', STAYING + LINE, w.bareHost(w.members[2]!)],
+    ['that another line has', `10.0.0.1\n10.0.0.3 name=b\n${LINE}`, third],
+  ])('does not mean one %s', (_, hosts, host) => expect(leavingAt(hosts, host)?.address).toBe('10.9.9.9'))
+})
+
 describe('other clusters of ours on the hosts', () => {
   const SECOND = { 'service-name': 'b', 'client-port': '12379', 'peer-port': '12380' }
   const THIRD = { 'service-name': 'c', 'client-port': '22379', 'peer-port': '22380' }
@@ -123,6 +145,11 @@ describe('other clusters of ours on the hosts', () => {
     expect(portOfRenamed(asked({ 'service-name': 'c', 'client-port': '12379' }), running(SECOND))).toBe(12380)
     for (const given of [THIRD, { 'service-name': 'c' }])
       expect(portOfRenamed(asked(given), running(SECOND))).toBeUndefined()
+  })
+
+  it('go on being renamed at the port of the first, whatever ports are asked for', () => {
+    const hosts = running({ 'service-name': 'old' }).with(0, w.convergedWorld.hosts[0]!)
+    expect(portOfRenamed(asked({ ...THIRD, 'service-name': 'etcd' }), hosts)).toBe(2380)
   })
 
   it.each(['https://10.0.0.1:7001', 'https://10.0.0.9:12380'])(

@@ -390,11 +390,11 @@ const plannedUnits = (changes: readonly MemberChange[]): readonly PlannedUnit[] 
   changes.map(({ member, unit, override }) => ({ member: member.name, settled: unit, ...override }))
 
 /** Finds the differences between the member list and `hosts`. */
-const membershipFindings = (desired: Desired, { cluster }: Observed): readonly Finding[] =>
-  cluster === undefined
+const membershipFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
+  observed.cluster === undefined
     ? []
-    : membershipDifferences(desired, cluster).map(({ kind, about, detail }) =>
+    : membershipDifferences(desired, observed.cluster).map(({ kind, about, detail }) =>
         about.kind === 'listed'
-          ? surplusFinding(desired, about.row)
+          ? surplusFinding(desired, observed, about.row)
           : { kind, about, problem: detail, next: 'make hosts match the member list (etcdctl member list)' },
       )

@@ -8,7 +8,7 @@ import { listensAt, runningSettings, effectiveSetting, unitSettings } from '../.
 import { sortSans } from '../../pki/der.js'
 import { blocked } from '../blocked.js'
 import { hostOf } from '../evidence.js'
-import { listedAt } from '../membership.js'
+import { listedAt, seemsMeantBy } from '../membership.js'
 import { type Finding, type Plan, aboutMembers } from '../plan.js'
 
 /** Makes a member from its row in the member list. Its host is never logged in to. */
@@ -119,12 +119,14 @@ const oldAddressFindings = (
   }))
 }
 
-/** Finds members marked to leave that a new `peer-port` hides, because rows are found by their peer URL. */
+/** Finds members marked to leave that are listed with another port, or another name and address. */
 const leavingFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
   const { cluster } = observed
   if (cluster === undefined || desired.prune) return []
   const listed = everyoneIn(desired).filter(
-    (member) => listedAt(cluster, member.peerUrl) ?? rowOfHost(desired, hostOf(observed, member), cluster),
+    (member) =>
+      cluster.members.some((row) => seemsMeantBy(member, row)) ||
+      rowOfHost(desired, hostOf(observed, member), cluster),
   )
   return findMovedMembers({ ...desired, members: desired.leaving ?? [] }, observed).map(
     ({ member, row }) => ({

@@ -12,14 +12,14 @@ import { linksMendedBy } from '../change/links.js'
 import { unitChange } from '../change/unit-diff.js'
 import { hostOf } from '../evidence.js'
 import { unknownFlagFindings, servedVersion } from '../left-out.js'
-import { listedAt, remedyAtOldPort } from '../membership.js'
-import { aboutMembers, type Finding, type Plan } from '../plan.js'
+import { listedAt, remedyAtOldPort, seemsMeantBy } from '../membership.js'
+import { aboutMembers, type Finding, type Plan, type Remedy } from '../plan.js'
 import { NO_WORK, type Relocated } from '../stages/facts.js'
 import { stagesFor } from '../stages/planners.js'
 import { unitForExistingMember } from '../unit-differs.js'
 import type { Moved } from './moved.js'
 import { downtimeFindings, memberFindings } from './plan-members.js'
-import { membershipChange } from './seats.js'
+import { membershipChange, remedyWithoutData } from './seats.js'
 
 /** A member's `--data-dir` and `--wal-dir`. */
 interface Directories {
@@ -135,7 +135,7 @@ export const planDataMoves = (
       ? []
       : unknownFlagFindings(desired, runs, 'move the data first, and set it in a run after that')),
     ...memberFindings(desired, observed, { staying, joining: [], leaving: [], findings: [], asked: '' }),
-    ...unreachedFindings(desired, observed.cluster!),
+    ...unreachedFindings(desired, observed, observed.cluster!),
     ...downtimeFindings(desired, observed, names),
   ]
   if (findings.length > 0) return blocked('the data of members cannot be moved now', { findings })
@@ -177,8 +177,17 @@ export const withRunningRelease = (desired: Desired, { hosts, cluster }: Observe
 
 const WITH_OLD_DIRECTORIES: AdvisedRun = { asBefore: ['data-dir', 'wal-dir'], isFirst: true }
 
+const ADDRESS_FIRST: Remedy = {
+  next: 'its name is in hosts with another address: first deploy with the old data-dir and wal-dir, then move the data',
+  advice: WITH_OLD_DIRECTORIES,
+}
+
 /** Finds members that are not in `hosts`. The health checks of a move would stop at them. */
-const unreachedFindings = (desired: Desired, cluster: ClusterObserved): readonly Finding[] =>
+const unreachedFindings = (
+  desired: Desired,
+  observed: Observed,
+  cluster: ClusterObserved,
+): readonly Finding[] =>
   cluster.members
     .filter((row) => !everyoneIn(desired).some(({ peerUrl }) => listedAt(cluster, peerUrl) === row))
     .map((row) => ({
@@ -187,7 +196,8 @@ const unreachedFindings = (desired: Desired, cluster: ClusterObserved): readonly
       problem:
         'is in the member list but not in hosts, and data is moved only while every member can be checked',
       next: 'add its host to hosts; if it is permanently lost, first deploy with prune and the old data-dir and wal-dir',
-      ...(desired.prune === true && { advice: WITH_OLD_DIRECTORIES }),
+      ...(everyoneIn(desired).some((member) => seemsMeantBy(member, row)) && ADDRESS_FIRST),
+      ...(desired.prune === true ? { advice: WITH_OLD_DIRECTORIES } : remedyWithoutData(observed, row)),
       ...remedyAtOldPort(desired, row),
     }))
 

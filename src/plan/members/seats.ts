@@ -8,9 +8,9 @@ import { count } from '../../text.js'
 import { blocked } from '../blocked.js'
 import { isAhead } from '../change/identity.js'
 import { linksMendedBy } from '../change/links.js'
-import { dormantEvidence, evidenceOf, hostOf } from '../evidence.js'
+import { dormantEvidence, evidenceOf, holdsDataOfUnit, hostOf } from '../evidence.js'
 import { listedAt, remedyAtOldPort } from '../membership.js'
-import { aboutMembers, type Finding, aboutInput, type Plan, type QuorumPlan } from '../plan.js'
+import { aboutMembers, type Finding, aboutInput, type Plan, type QuorumPlan, type Remedy } from '../plan.js'
 import { memberOfRow, type Moved } from './moved.js'
 
 /** A member in `hosts` that must be added to the cluster. */
@@ -194,7 +194,7 @@ export const membershipChange = (desired: Desired, observed: Observed): Membersh
     joining,
     leaving: going,
     findings: [
-      ...(desired.prune === true ? [] : surplus.map((row) => surplusFinding(desired, row))),
+      ...(desired.prune === true ? [] : surplus.map((row) => surplusFinding(desired, observed, row))),
       ...(desired.leaving ?? []).flatMap((member) => wrongHostFindings(observed, cluster, member)),
     ],
   }
@@ -222,20 +222,33 @@ const wrongHostFindings = (
   ]
 }
 
+type Row = Pick<MemberListed, 'id' | 'name' | 'peerUrls'>
+
 /** Returns the finding for a listed member that is not in `hosts`. */
-export const surplusFinding = (
-  desired: Desired,
-  row: Pick<MemberListed, 'id' | 'name' | 'peerUrls'>,
-): Finding => ({
+export const surplusFinding = (desired: Desired, observed: Observed, row: Row): Finding => ({
   kind: 'not-in-hosts',
   about: { kind: 'listed', row },
   problem: 'is in the member list but not in hosts',
-  next:
-    row.name === ''
-      ? 'set prune to true to remove it from the member list; to keep it, add its host to hosts, with the address that is listed'
-      : 'add its host to hosts to keep it; to remove it, add its host with leave at the end of the line, or, if that host is permanently lost, set prune to true',
-  ...remedyAtOldPort(desired, row),
+  next: 'add its host to hosts to keep it; to remove it, add its host with leave at the end of the line, or, if that host is permanently lost, set prune to true',
+  ...(remedyAtOldPort(desired, row) ?? remedyWithoutData(observed, row)),
 })
+
+/** Advises `prune` for a member that has no data. The line of any other one may be missing by mistake. */
+export const remedyWithoutData = (observed: Observed, row: Row): Remedy | undefined => {
+  const advice = { set: { prune: 'true' } }
+  if (row.name === '') {
+    return {
+      next: 'set prune to true to remove it from the member list; to keep it, add its host to hosts, with the address that is listed',
+      advice,
+    }
+  }
+  const host = observed.hosts.find(({ member }) => member === row.name)
+  if (!host || host.hasMemberData || holdsDataOfUnit(host) || isUp(observed, row)) return undefined
+  return {
+    next: 'it is down, and its name is in hosts with another address and no data: set prune to true to remove it, or write the listed address',
+    advice,
+  }
+}
 
 /** Returns the removal of a member that is marked `leave`; none if nothing of it is left. */
 const removalByLeave = (observed: Observed, cluster: ClusterObserved, member: Member): readonly Leaving[] => {
@@ -260,16 +273,19 @@ const removalByPrune = (observed: Observed, row: MemberListed): Leaving => ({
   reached: false,
 })
 
-/** Returns the ID of a listed member, whether it votes, and whether anything shows that it is up. */
-const listedState = ({ cluster, hosts }: Observed, { id, name, isLearner }: MemberListed) => ({
-  id,
+/** Returns the ID of a listed member, whether it votes, and whether it is up. */
+const listedState = (observed: Observed, row: MemberListed) => ({
+  id: row.id,
   listed: true,
-  votes: !isLearner,
-  up:
-    cluster?.statuses?.some(({ member }) => member === name) === true ||
-    cluster?.answering?.includes(id) === true ||
-    hosts.some(({ peers }) => peers?.includes(id) === true),
+  votes: !row.isLearner,
+  up: isUp(observed, row),
 })
+
+/** Checks whether anything shows that a listed member is up. */
+const isUp = ({ cluster, hosts }: Observed, { id, name }: Row): boolean =>
+  cluster?.statuses?.some(({ member }) => member === name) === true ||
+  cluster?.answering?.includes(id) === true ||
+  hosts.some(({ peers }) => peers?.includes(id) === true)
 
 /**
  * Refuses a bootstrap if `leave` or `prune` implies an existing cluster that just does not answer. A new

@@ -10,7 +10,7 @@ import {
   type KeptInput,
   type Layout,
 } from '../../cluster/desired.js'
-import { bareHost, defaultName, type Member } from '../../cluster/member.js'
+import { bareHost, defaultName, type Member, urlHostname } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { METRICS_PORT, metricsPorts } from '../../etcd/flags.js'
 import { effectiveSetting } from '../../etcd/settings.js'
@@ -30,7 +30,7 @@ const chooser =
 /** Returns the inputs with the values of the service that `observed` shows, in the order of `hosts`. */
 export const keepLeftOut = (asked: Desired, observed: Observed): Desired => {
   const present = presentMembers(asked, observed.hosts)
-  const located = withKeptUrls(asked, observed, present)
+  const located = withKeptUrls(withLeavingAsListed(asked, observed, present), observed, present)
   const isTakenOver = present.some(({ isOurs }) => !isOurs)
   const free = freePlaces(located, observed.hosts, isTakenOver && located.etcd.peerPort !== USUAL_PEER_PORT)
   return {
@@ -63,6 +63,24 @@ export const needsAnotherLook = (lookedWith: Desired, next: Desired): boolean =>
   const scope = (desired: Desired): string =>
     JSON.stringify([Object.entries(desired.layout).sort(), everyoneIn(desired), metricsPorts(desired.etcd)])
   return scope(lookedWith) !== scope(next)
+}
+
+/** Gives each member that leaves its listed address, if its unit has its name and no other line is there. */
+const withLeavingAsListed = (asked: Desired, { cluster }: Observed, present: readonly Present[]): Desired => {
+  const taken = everyoneIn(asked).map(({ peerUrl }) => urlHostname(peerUrl))
+  const asListed = (member: Member): Member => {
+    const isOnHost = present.some(({ host, name }) => host.member === member.name && name === member.name)
+    const [url = ''] = cluster?.members.find(({ name }) => name === member.name)?.peerUrls ?? []
+    const hostname = urlHostname(url)
+    if (!isOnHost || !URL.canParse(url) || taken.includes(hostname)) return member
+    return {
+      ...member,
+      address: bareHost(hostname),
+      clientUrl: `https://${hostname}:${asked.etcd.clientPort}`,
+      peerUrl: `https://${hostname}:${asked.etcd.peerPort}`,
+    }
+  }
+  return asked.leaving ? { ...asked, leaving: asked.leaving.map(asListed) } : asked
 }
 
 /** Gives the members the ports of the cluster, and the names that they have unless `hosts` names them. */

@@ -9,6 +9,7 @@ import { parseExecStart } from '../../etcd/parse-unit.js'
 import { isOurUnit } from '../../etcd/unit.js'
 import { USUAL_PEER_PORT } from '../places.js'
 import { type HostFinding } from '../space.js'
+import { presentMembers } from './present.js'
 
 /** An etcd on a host, running or not. */
 export interface Neighbour {
@@ -112,6 +113,11 @@ export const portOfRenamed = (desired: Desired, hosts: readonly HostObserved[]):
   const running = hosts
     .filter(({ service }) => service.loadState === 'not-found')
     .map((host) => ({ ...host, dormantEtcd: [] }))
+  // Members that have the name already show the port, also if the inputs ask for other ports.
+  const [renamed] = presentMembers(desired, hosts).filter(({ host }) => host.process)
+  const isBeside = ({ isOurs, peerPorts }: Neighbour): boolean =>
+    isOurs && peerPorts.some((port) => port === renamed?.peerPort)
+  if (running.flatMap(etcdsOn).some(isBeside)) return renamed?.peerPort
   const isMeant = ({ isOurs, peerPorts }: Neighbour): boolean =>
     isOurs && (isGiven(desired, 'client-port') || peerPorts.includes(desired.etcd.peerPort))
   return candidates(desired, running).find(isMeant)?.peerPorts[0]
