@@ -166,10 +166,14 @@ const planNewAddresses = ({ asked, desired, observed, ...options }: Question): P
     moved.every(({ up }) => up) && planWholeCluster(withOldAddresses(desired, moved), observed, options.now)
   if (whole) return interimStep(whole)
   const readdressed = withNewAddresses(observed, moved)
+  const atOldAddresses = () => asInterim(planNextStep(withOldAddresses(asked, moved), observed, options))
   // Data is moved while its member still has the old address.
-  return findDataMoves(desired, readdressed).length > 0 && moved.every((one) => hasOldAddress(observed, one))
-    ? asInterim(planNextStep(withOldAddresses(asked, moved), observed, options))
-    : planNextStep(asked, readdressed, { ...options, moved })
+  if (findDataMoves(desired, readdressed).length > 0 && moved.every((one) => hasOldAddress(observed, one)))
+    return atOldAddresses()
+  const next = planNextStep(asked, readdressed, { ...options, moved })
+  // Members that join before the restarts must look for the others where those are now.
+  const joins = next.plan.kind === 'ready' && membersIn(next.plan.stages, 'join').length > 0
+  return joins ? atOldAddresses() : next
 }
 
 const planNewDirectories = ({ asked, desired, observed, now }: Question): PlanFor | undefined => {

@@ -73,6 +73,16 @@ describe('members whose addresses have changed', () => {
     expect(toldBy(plan)).toEqual(['staging: 3', 'roll: 3', 'late-certificates: 1 2', 'verify: 1 2 3'])
   })
 
+  it('are sought at their old ones by a member that joins first, as two cannot restart without downtime', () => {
+    const world = worldOf([0, 1], false)
+    const cluster = { ...world.cluster!, members: world.cluster!.members.slice(0, 2) }
+    const hosts = [...world.hosts.slice(0, 2), w.bareHost(w.members[2]!)]
+    const plan = planOf({ ...world, hosts, cluster }, covering)
+    expect(findingsOf(plan)).toEqual([])
+    expect(readyOf(plan).units[0]?.founding).toContain(`--initial-cluster=${one}=https://10.1.1.1:2380,`)
+    expect(readyOf(plan).summary).toMatch(/add .*; then restart 2 of 3 members/)
+  })
+
   it('are not restarted for it where they serve there already, and only the list is old', () => {
     const world = worldOf([2], false)
     const hosts = world.hosts.map((host, index) =>
