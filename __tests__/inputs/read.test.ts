@@ -171,8 +171,8 @@ describe('a cluster that is forced', () => {
     ],
     [
       'for a member of nobody',
-      { ...force, 'force-new-cluster': 'etcd-192.168.1.9' },
-      `force-new-cluster "etcd-192.168.1.9" is not the name of a member in hosts: did you mean ${member}? (example: ${member})`,
+      { ...force, hosts: '192.168.1.1 name=infra1', 'force-new-cluster': 'infra9' },
+      'force-new-cluster "infra9" is not the name of a member in hosts: did you mean infra1? (example: infra1)',
     ],
     [
       'with a member in hosts that is gone',
@@ -180,6 +180,10 @@ describe('a cluster that is forced', () => {
       'gone-members "etcd-192.168.1.2" is also listed in hosts; remove that line if the host is gone',
     ],
   ])('is refused %s', (_, texts, problem) => expect(problemsIn(texts)).toEqual([problem]))
+
+  it('may name a member whose name only its host knows', () => {
+    expect(readWith({ ...force, 'force-new-cluster': 'infra1' }).desired.force?.member).toBe('infra1')
+  })
 
   it('is for a deploy alone', () => {
     const { desired, warnings } = readWith({ ...force, operation: 'health' })

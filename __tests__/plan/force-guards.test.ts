@@ -33,6 +33,15 @@ const left = (hosts: readonly HostObserved[], ...of: readonly OfflineData[]): Ob
 const force = { member: one, clusterId, gone: [] }
 const forced = (observed: Observed) => makePlan({ ...w.desired, force }, observed, { now: w.now })
 
+it('force-new-cluster is refused for a name that no member has, also while the cluster serves', () => {
+  const asked = { ...w.desired, force: { ...force, member: 'infra9' } }
+  const serving = w.world(w.members.map(w.runningHost), { cluster: w.cluster })
+  for (const observed of [serving, left(w.hostsOf(stopped, lost, lost), remains(0, '3', '120'))])
+    expect(findingsOf(makePlan(asked, observed, { now: w.now }))).toMatchObject([
+      { kind: 'survivor-unknown', next: mentioning(one) },
+    ])
+})
+
 describe('force-new-cluster, where data contradict each other,', () => {
   it('is refused where others are a quorum of what was before one was made the only member by hand', () => {
     const alone = remains(0, '4', '200', { members: members.slice(0, 1) })

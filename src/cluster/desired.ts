@@ -331,6 +331,18 @@ export const everyoneIn = ({
   leaving = [],
 }: Pick<Desired, 'members' | 'leaving'>): readonly Member[] => [...members, ...leaving]
 
+/** Returns the inputs with other names or URLs for the members, which are in the order of `everyoneIn`. */
+export const withEveryone = (desired: Desired, everyone: readonly Member[]): Desired => {
+  const { members, leaving, force } = desired
+  const survivor = everyone[members.findIndex(({ name }) => name === force?.member)]
+  return {
+    ...desired,
+    members: everyone.slice(0, members.length),
+    ...(leaving && { leaving: everyone.slice(members.length) }),
+    ...(force && survivor && { force: { ...force, member: survivor.name } }),
+  }
+}
+
 /** Returns the layout that a member must have, whoever has set it up. */
 export const layoutOf = (
   { layout, layouts = {} }: Pick<Desired, 'layout' | 'layouts'>,

@@ -7,7 +7,7 @@ import {
   type Desired,
   everyoneIn,
 } from '../cluster/desired.js'
-import type { Member } from '../cluster/member.js'
+import { defaultName, type Member } from '../cluster/member.js'
 import {
   type Asked,
   operationNeeds,
@@ -76,7 +76,9 @@ export const readForce = (
     return undefined
   }
   const names = members.map(({ name }) => name)
-  if (member !== undefined && !names.includes(member)) {
+  // A line without a name gets the one that its member has, which only its host can tell.
+  const areKnown = members.every(({ name, address }) => name !== defaultName(address))
+  if (member !== undefined && areKnown && !names.includes(member)) {
     const rule = `is not the name of a member in hosts${didYouMean(member, names)}`
     form.fault('force-new-cluster', { value: member, rule, example: names[0] ?? '' })
   }

@@ -15,6 +15,19 @@ import { aboutInput, aboutMembers, type Finding, type Plan } from './plan.js'
 import { NO_WORK } from './stages/facts.js'
 import { stagesFor } from './stages/planners.js'
 
+/** Refuses a `force-new-cluster` that names no member. Their names are known only after the first look. */
+export const refusalOfUnknownSurvivor = ({ force, members }: Desired): Plan | undefined => {
+  const names = members.map(({ name }) => name)
+  if (force === undefined || names.includes(force.member)) return undefined
+  const finding = {
+    kind: 'survivor-unknown',
+    about: aboutInput('force-new-cluster'),
+    problem: `names ${force.member}, which is not a member in hosts`,
+    next: `set it to one of ${names.join(', ')}, or remove it`,
+  }
+  return blocked('it is not clear from which member to rebuild the cluster', { findings: [finding] })
+}
+
 /**
  * Reports why the cluster must not be rebuilt from the chosen member: it is the wrong cluster, a quorum can
  * still return, the member cannot be used, or another has newer data.

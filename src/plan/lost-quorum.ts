@@ -238,10 +238,7 @@ const describeComparison = (entry: OfflineData, best: OfflineData): string =>
 /** Returns the inputs that rebuild the cluster: "force-new-cluster: etcd-1 and confirm: 8149bcdbc6aad324". */
 const forceInputs = (member: string, { clusterId, missing }: Survivors, { hosts }: Observed): string => {
   const gone = missing.filter((name) => !hosts.some((host) => host.member === name))
-  // Inputs are checked before the name of an adopted member is found.
-  const isFound = hosts.some((host) => host.member === member && host.adopted)
-  const lead = isFound ? `name=${member} after its address in hosts, ` : ''
   return gone.length === 0
-    ? `${lead}force-new-cluster: ${member} and confirm: ${clusterId}`
-    : `${lead}force-new-cluster: ${member}, confirm: ${clusterId} and gone-members: ${gone.join(', ')}, and leave those members out of hosts`
+    ? `force-new-cluster: ${member} and confirm: ${clusterId}`
+    : `force-new-cluster: ${member}, confirm: ${clusterId} and gone-members: ${gone.join(', ')}, and leave those members out of hosts`
 }

@@ -8,6 +8,7 @@ import { describeFinding } from './blocked.js'
 import { describeWaypoint } from './change/upgrade.js'
 import { type PlanFor, planNextStep } from './decisions.js'
 import { workFingerprint } from './digest.js'
+import { refusalOfUnknownSurvivor } from './force.js'
 import { blockNewRisks } from './left-out.js'
 import { withRecoveryOptions } from './lost-quorum.js'
 import { oldMembersIn } from './members/old.js'
@@ -35,9 +36,10 @@ export const makePlan = (asked: Desired, observed: Observed, options: PlanOption
 /** Returns the plan of a whole run together with the target of its first step. */
 export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): PlanFor => {
   const observed = withoutOurDowngrade(asked, sortObserved(asked, seen))
-  const unfinished = asked.operation === 'deploy' && planUnfinishedRestore(asked, observed)
-  if (unfinished)
-    return { plan: unfinished, target: { ...asked, waypoints: [], isFinal: false }, logLines: [] }
+  const early =
+    asked.operation === 'deploy' &&
+    (refusalOfUnknownSurvivor(asked) ?? planUnfinishedRestore(asked, observed))
+  if (early) return { plan: early, target: { ...asked, waypoints: [], isFinal: false }, logLines: [] }
   const first = withV2Keys(planNextStep(asked, observed, options), observed)
   const checked = blockNewRisks(withRecoveryOptions(first.plan, asked, observed), asked, observed)
   const plan = withUnfinishedRestore(checked, observed)

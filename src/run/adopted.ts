@@ -1,6 +1,6 @@
 /** Looks at a cluster that another tool has set up, for the operations that configure members. */
 import type { MemberListed } from '../cluster/answers.js'
-import { type Desired, everyoneIn } from '../cluster/desired.js'
+import { type Desired, everyoneIn, withEveryone } from '../cluster/desired.js'
 import { isAddress, type Member } from '../cluster/member.js'
 import type { AdoptedHost, EtcdCandidate, WantedFile } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
@@ -167,17 +167,13 @@ const inputsFor = (
     hosts.map(({ member }) => member),
     [...listed.filter(({ name }) => name !== ''), ...own],
   )
-  const members = everyone.slice(0, desired.members.length)
+  const named = withEveryone(desired, everyone)
   const {
     layout: { serviceName },
     etcd: { clientPort },
-  } = describeCluster({ ...desired, members }, model)
-  const survivor = members[desired.members.findIndex(({ name }) => name === desired.force?.member)]
+  } = describeCluster(named, model)
   const located = {
-    ...desired,
-    ...(desired.force && survivor && { force: { ...desired.force, member: survivor.name } }),
-    members,
-    ...(desired.leaving && { leaving: everyone.slice(members.length) }),
+    ...named,
     // A given name differs from the found one while the service is being renamed.
     layout: { ...desired.layout, serviceName: givenPlaces.serviceName ?? serviceName },
     etcd: { ...desired.etcd, clientPort, peerPort: peerPortOf(model) },

@@ -1,5 +1,5 @@
 /** The looks and the measurement that belong to clusters in our layout, or on their way to it. */
-import { type Desired, isGiven } from '../cluster/desired.js'
+import { type Desired, everyoneIn, isGiven, withEveryone } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import type { GivenPlaces } from '../cluster/places.js'
@@ -66,11 +66,11 @@ export const withDestinations = async (
 ): Promise<Found> => {
   const { hosts } = found.observed
   const { serviceName } = found.desired.layout
-  const named = asked.members.map((member, index) => ({ ...member, name: hosts[index]!.member }))
-  const kept = keepLeftOut(
-    { ...withService(asked, serviceName), members: named, ownLayout: true },
-    found.observed,
+  const named = withEveryone(
+    withService(asked, serviceName),
+    everyoneIn(asked).map((member, index) => ({ ...member, name: hosts[index]!.member })),
   )
+  const kept = keepLeftOut({ ...named, ownLayout: true }, found.observed)
   const look = async (desired: Desired): Promise<Found> => ({
     ...found,
     desired,

@@ -79,6 +79,18 @@ describe('inputs that are left out', () => {
       expectKept(hosts.with(1, copy), {}, {})
   })
 
+  it('keep the first address of a member that has moved in a shared certificate', async () => {
+    const texts = { 'certificate-mode': 'shared', 'certificate-sans': '10.0.0.9' }
+    const hosts = (await deployed(texts)).map(({ service, ...host }) => {
+      const text = service.unit!.text.replace(
+        'etcd-10.0.0.1=https://10.0.0.1:',
+        'etcd-10.0.0.1=https://10.0.0.9:',
+      )
+      return { ...host, service: { ...service, unit: w.publicFile(text) } }
+    })
+    expectKept(hosts, {}, texts)
+  })
+
   it('follow most members, and not the units of removed ones', async () => {
     const [usual, odd] = await Promise.all([
       deployed({}),

@@ -9,6 +9,7 @@ import {
   isGiven,
   type KeptInput,
   type Layout,
+  withEveryone,
 } from '../../cluster/desired.js'
 import { bareHost, defaultName, type Member, urlHostname } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -117,19 +118,7 @@ const withKeptUrls = (asked: Desired, { hosts, cluster }: Observed, present: rea
     new Set(names).size < names.length
       ? atPorts
       : atPorts.map((member, index) => ({ ...member, name: names[index]! }))
-  const { force, leaving, members } = asked
-  return {
-    ...asked,
-    members: everyone.slice(0, members.length),
-    ...(leaving && { leaving: everyone.slice(members.length) }),
-    ...(force && {
-      force: {
-        ...force,
-        member: everyone[members.findIndex(({ name }) => name === force.member)]?.name ?? force.member,
-      },
-    }),
-    etcd: { ...asked.etcd, clientPort, peerPort },
-  }
+  return { ...withEveryone(asked, everyone), etcd: { ...asked.etcd, clientPort, peerPort } }
 }
 
 /** Returns a member's name. A unit with another address may be on a copy of another member's disk. */
@@ -327,7 +316,10 @@ const namesOfMost = (leaves: readonly CertificateFacts[]): readonly string[] => 
 const namesOfAny = (leaves: readonly CertificateFacts[]): readonly string[] =>
   canonical(leaves.flatMap(namesIn))
 
-/** Returns the addresses that members have or had. */
+/**
+ * Returns the addresses of the members, and of former ones. The former address of a member that has moved is
+ * left out: it is in certificates because its host still connects from there.
+ */
 const memberAddresses = (
   asked: Desired,
   { cluster }: Observed,
@@ -335,9 +327,10 @@ const memberAddresses = (
 ): readonly string[] => {
   const urls = [
     ...(cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls),
-    ...present.flatMap(({ settings }) =>
-      (effectiveSetting('initial-cluster', settings).value ?? '').split(/[,=]/),
-    ),
+    ...present
+      .flatMap(({ settings }) => (effectiveSetting('initial-cluster', settings).value ?? '').split(','))
+      .map((founder) => founder.split('='))
+      .flatMap(([name, url = '']) => (present.some((one) => one.name === name) ? [] : url)),
   ]
   return [
     ...everyoneIn(asked).map(({ address }) => address),
