@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { type RunResult, start, type StartedRun, type StartOptions } from '../lab/runner.js'
 import type { Cluster } from './cluster.js'
 import { Harm } from './harm.js'
-import { HOSTS, type Texts, type Wanted } from './wanted.js'
+import { HOSTS, type Texts, type Wanted, withInputs } from './wanted.js'
 
 /** One job of a workflow. */
 export interface Job {
@@ -108,10 +108,25 @@ const withAdvice = (cluster: Cluster, job: Job, runs: readonly AdvisedRun[], att
   return { ...job, operation, inputs: { ...(operation === job.operation && job.inputs), ...inputs } }
 }
 
-/** Returns the job with the inputs that a refusal asks for, or undefined if it asks for no new one. */
+/** The inputs that may keep their value because of what is on a host. Every other wish must be granted in the end. */
+const MAY_STAY: Texts = {
+  'data-owner-unsafe': 'service-user',
+  'ca-dir-in-use': 'ca-dir',
+  'unit-would-come-back': 'service-name',
+}
+
+/**
+ * Returns the job with the inputs that a refusal asks for, or undefined if it asks for no new one. A wish that
+ * the refusal takes back is given up in the workflow too.
+ */
 export const asAdvised = (cluster: Cluster, job: Job, result: RunResult): Job | undefined => {
   const runs = (failureOf(result)?.advice ?? []).filter(({ isFirst }) => !isFirst)
   const advised = withAdvice(cluster, job, runs, { isShaken: false })
+  const staying = (failureOf(result)?.kinds ?? []).flatMap((kind) => MAY_STAY[kind] ?? [])
+  const takenBack = runs
+    .flatMap(({ set = {} }) => Object.entries(set))
+    .filter(([input]) => staying.includes(input))
+  cluster.wanted = withInputs(cluster.wanted, Object.fromEntries(takenBack))
   return isDeepStrictEqual(advised.inputs, { ...job.inputs }) ? undefined : advised
 }
 

@@ -28,7 +28,7 @@ export interface Operation {
 const UNHEALTHY: Job = {
   operation: 'health',
   inputs: { 'health-timeout': '3s' },
-  mustFail: /healthy|answers/,
+  mustFail: /healthy|answers|is stopped/,
 }
 
 const wishing = (wish: Wish): Operation => ({

@@ -230,6 +230,15 @@ describe.each(SHELLS)('the facts script under $name finds', ({ argv }) => {
     expect(JSON.stringify(dormantEtcd)).not.toContain('/secret')
   })
 
+  it("an administrator's unit, and not the package's that it hides and that an alias still links to", async () => {
+    const packaged = put('lib/db.service', '[Service]\nExecStart=/usr/bin/etcd --name=packaged\n')
+    symlinkSync(packaged, join(folder, 'units/db2.service'))
+    put('units/db.service', '[Service]\nExecStart=/opt/etcd --name=ours\n')
+    expect((await look()).dormantEtcd.filter(({ name }) => name.startsWith('db'))).toMatchObject([
+      { unitText: expect.stringContaining('ours') as string },
+    ])
+  })
+
   it('a member in the default place below the folder of its unit, and no data where there is none', async () => {
     member('home/default.etcd')
     put('units/relative.service', `[Service]\nWorkingDirectory=${folder}/home\nExecStart=/usr/bin/etcd\n`)

@@ -141,10 +141,7 @@ export interface ServiceFact {
    * process ran. Absent if it did not refuse.
    */
   readonly startRefused?: 'assert' | 'condition'
-  /**
-   * The time when it stopped, as systemd writes it: "Thu 2026-11-26 06:02:30 UTC". Absent if it runs, or has
-   * not run since the host booted.
-   */
+  /** When it stopped: "Thu 2026-11-26 06:02:30 UTC". Absent if it runs, or has not run since the boot. */
   readonly downSince?: string
   /** Files in `NAME.service.d` that override the unit; absent if there are none. */
   readonly dropIns?: readonly string[]
@@ -360,6 +357,8 @@ export interface HostObserved extends HostHistory {
   readonly foreignEtcd: readonly ForeignEtcdFact[]
   /** Etcds that do not run; absent: none. */
   readonly dormantEtcd?: readonly DormantEtcdFact[]
+  /** The path of a package's unit that has the name of the service, and is hidden by its unit. */
+  readonly hiddenUnit?: string
   /** What was not searched for other etcds because the time ran out; absent if the search was complete. */
   readonly unsearched?: readonly string[]
   /** Data of other etcds in the usual places; absent if none. */

@@ -63,13 +63,16 @@ export interface EtcdsFound {
   readonly dormantEtcd: readonly DormantEtcdFact[]
   readonly foundData: readonly FoundDataFact[]
   readonly unsearched?: readonly string[]
+  readonly hiddenUnit?: string
 }
 
 /** Parses the output of sh/facts/etcds.sh: running etcds, stopped ones, and data in the usual places. */
 export const parseEtcds = (all: RowsByKey): EtcdsFound => {
   const foreignEtcd = parseRunningEtcds(all)
   const unsearched = [...new Set(all('unsearched').map(([what = '']) => what))]
+  const hiddenUnit = all('hidden-unit')[0]?.[0]
   return {
+    ...(hiddenUnit && { hiddenUnit }),
     ...(unsearched.length > 0 && { unsearched }),
     foreignEtcd,
     dormantEtcd: parseDormantEtcds(all, new Set(foreignEtcd.map(({ unit }) => unit))),

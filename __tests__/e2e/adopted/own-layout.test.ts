@@ -3,7 +3,7 @@ import { openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
 import { longUnless } from '../../long.js'
 import { adopt, type Adopted, CHANGEABLE, underWrites } from '../support/adopted.js'
-import { reportOf } from '../support/findings.js'
+import { kindsOf, reportOf } from '../support/findings.js'
 import { disturbed, killing } from '../support/kill-at.js'
 import { blankHosts, e2eLab, newestIn } from '../support/lab.js'
 import { shownLog } from '../support/shape.js'
@@ -65,7 +65,11 @@ for (const name of CHANGEABLE) {
       expect(await runsAs(service)).toEqual(thrice('etcd /opt/kube/bin/etcd'))
       expect(await kept()).toEqual(before)
       await Promise.all([expectEmptyPlan(cluster), expectEmptyPlan(cluster, OWN), cluster.succeed('backup')])
-      if (name === 'debian') expect(await onAll('systemctl start etcd2; pgrep -cx etcd')).toEqual(thrice('1'))
+      if (name === 'debian') {
+        expect(await onAll('systemctl start etcd2; pgrep -cx etcd')).toEqual(thrice('1'))
+        const renamed = await cluster.refusal('plan', { 'service-name': 'other' })
+        expect(kindsOf(renamed)).toContain('unit-would-come-back')
+      }
       if (name === 'kubespray')
         expect(await lab.on(1, 'openssl x509 -noout -text -in /etc/kubernetes/ssl/etcd.pem')).toContain(
           'DNS:etcd.kube-system.svc',
@@ -152,3 +156,23 @@ for (const name of ['debian', 'config-file'] as const) {
     },
   )
 }
+
+test(
+  "members keep another tool's names in our layout: beside one that has left, and for force-new-cluster",
+  { timeout: MINUTES },
+  async () => {
+    const cluster = await adopt(lab, 'kubespray')
+    const two = {
+      hosts: `${cluster.inputs['hosts']?.trimEnd()} leave`,
+      'allow-even-members': 'true',
+      'allow-downtime': 'true',
+    }
+    await cluster.succeed('deploy', two)
+    await cluster.succeed('deploy', { ...two, ...OWN })
+    await lab.on(2, 'systemctl stop etcd && rm -r /var/lib/etcd/member')
+    const { failure } = await cluster.refusal('deploy', two)
+    expect(failure).toContain(`deploy with force-new-cluster: etcd1 and confirm: ${cluster.clusterId}`)
+    await cluster.succeed('deploy', { ...two, 'force-new-cluster': 'etcd1', confirm: cluster.clusterId })
+    await expectEmptyPlan(cluster, two)
+  },
+)

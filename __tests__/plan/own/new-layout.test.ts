@@ -22,6 +22,7 @@ interface Case {
   readonly inputs?: Partial<Desired>
   readonly adopted?: Partial<AdoptedFact>
   readonly destination?: Partial<HostObserved>
+  readonly exposed?: HostObserved['exposed']
   readonly dropIn?: string
   readonly versions?: readonly string[]
   /** An earlier run has filled the new places. */
@@ -41,6 +42,7 @@ const theirs = ({ flags = '', dropIn, ...made }: Case): HostObserved[] =>
     return {
       ...host,
       unconfirmed: made.unconfirmed === true,
+      exposed: made.exposed ?? [],
       files: Object.fromEntries(files) as HostObserved['files'],
       service: {
         ...host.service,
@@ -153,10 +155,7 @@ const OBSTACLES: readonly (readonly [string, Case])[] = [
     'ca-dir-in-use',
     { destination: w.files({ ca: w.publicFile(w.otherCa.certPem) })(w.freshWorld.hosts[0]!) },
   ],
-  [
-    'data-owner-unsafe',
-    { destination: { exposed: [{ of: 'data', path: '/var/lib', how: '', isEtcds: false }] } },
-  ],
+  ['data-owner-unsafe', { exposed: [{ of: 'data', path: '/var/lib', how: '', isEtcds: false }] }],
   ['metrics-port-in-use', { destination: { listeners: [{ port: 2381, pid: 9, command: 'nginx' }] } }],
   ['setting-not-copied', { flags: '--cors=https://a:hunter22@b.example' }],
   ['listener-not-kept', { flags: '--listen-client-http-urls=https://127.0.0.1:2378' }],
@@ -172,6 +171,21 @@ const OBSTACLES: readonly (readonly [string, Case])[] = [
 
 it.each(OBSTACLES)('refuses %s', (kind, made) => {
   expect([...new Set(findingsOf(planFor(made)).map((finding) => finding.kind))]).toEqual([kind])
+})
+
+it('judges the directories that get another owner, and not those to which the data moves after that', () => {
+  const made: Case = {
+    flags: '--wal-dir /srv/log/wal',
+    adopted: { layout: { ...w.desired.layout, walDir: '/srv/log/wal', serviceUser: 'root' } },
+    exposed: [{ of: 'wal', path: '/srv/log', how: '', isEtcds: false }],
+  }
+  const kindsWith = (walDir: string) => {
+    const leftOut = KEPT_INPUTS.filter((input) => input !== 'wal-dir')
+    const inputs = { layout: { ...asked.layout, walDir }, leftOut, moveData: true as const }
+    return [...new Set(findingsOf(planFor({ ...made, inputs })).map(({ kind }) => kind))]
+  }
+  expect(kindsWith('/mnt/log')).toEqual(['data-owner-unsafe'])
+  expect(kindsWith('/srv/log')).toEqual([])
 })
 
 it('words each obstacle', () =>
@@ -229,6 +243,26 @@ describe('members that have our unit', () => {
     expect(adviceOn({ ...renamed, certificates }, observed)).toMatchObject([
       { set: { 'service-name': '' }, isFirst: true },
     ])
+  })
+
+  it('keep a user, a ca-dir or a name that they cannot leave', () => {
+    const adviceAt = (layout: Partial<Desired['layout']>, facts: Partial<HostObserved>) => {
+      const hosts = w.members.map((member) => ({
+        ...hasOldName(member),
+        ...(facts.files ? {} : facts),
+        destination: w.but(w.bareHost, facts)(member),
+      }))
+      return adviceOn({ ...renamed, layout: { ...renamed.layout, ...layout } }, withMembers(w.members, hosts))
+    }
+    const { serviceUser, caDir } = w.desired.layout
+    const exposed = [{ of: 'data', path: '/var/lib/etcd', how: '', isEtcds: true } as const]
+    expect(adviceAt({ serviceUser: 'other' }, { exposed })).toEqual([
+      { set: { 'service-user': serviceUser } },
+    ])
+    const taken = w.files({ ca: w.publicFile(w.otherCa.certPem) })(w.bareHost(one))
+    expect(adviceAt({ caDir: '/etc/pki' }, taken)).toEqual([{ set: { 'ca-dir': caDir } }])
+    const hiddenUnit = '/lib/systemd/system/etcd.service'
+    expect(adviceAt({}, { hiddenUnit })).toEqual([{ set: { 'service-name': 'etcd' } }])
   })
 
   it('get another member before a new name, unless some have that name already', () => {

@@ -3,10 +3,10 @@
  * certificates, user or service name. The new places are filled first. An ordinary rolling restart then hands
  * each member over. Release, members, CA and data stay as they are, and later steps change them.
  */
-import { type Desired, KEPT_INPUTS } from '../../cluster/desired.js'
+import { type Desired, KEPT_INPUTS, type KeptInput } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
-import { filePaths, toolPath, unitName } from '../../cluster/places.js'
+import { filePaths, toolPath, unitName, walFolder } from '../../cluster/places.js'
 import { formatName } from '../../pki/der.js'
 import { count } from '../../text.js'
 import { type AdoptedMember, isAdopted } from '../adopted/start.js'
@@ -53,7 +53,11 @@ const blockedIfAny = (findings: readonly Finding[]): Plan | undefined =>
 
 /** Returns the inputs with the release and the data directories that the members have. */
 const targetOf = (desired: Desired, { hosts, cluster }: Observed): Desired => {
-  const directories = keptDirectories({ ...desired, leftOut: KEPT_INPUTS }, presentMembers(desired, hosts))
+  const kept = (leftOut: readonly KeptInput[]) =>
+    keptDirectories({ ...desired, leftOut }, presentMembers(desired, hosts))
+  const found = kept(KEPT_INPUTS)
+  // An inherited unit does not show whether the directory above its log is etcd's. A `wal-dir` that fits does.
+  const directories = walFolder(found) === walFolder(desired.layout) ? kept(['data-dir']) : found
   const version = cluster?.statuses?.[0]?.version ?? ''
   return {
     ...desired,

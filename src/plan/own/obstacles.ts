@@ -137,7 +137,7 @@ export const memberObstacles = (
   destination: HostObserved,
 ): readonly HostFinding[] => [
   ...trustObstacles(target, host, destination),
-  ...dataObstacles(target, host, destination),
+  ...dataObstacles(target, host),
   ...sharedPlaceFindings(target, host, 'any'),
   ...(hasOurUnit(host.adopted)
     ? renameObstacles(target, host, destination)
@@ -173,6 +173,7 @@ const trustObstacles = (
   destination: HostObserved,
 ): readonly HostFinding[] => {
   const { layout, certificates } = target
+  const { caDir } = host.adopted.layout
   const { serverCertificate, serverKey } = filePaths(layout)
   const overwrites = Object.values(host.files).some(
     (file) => file?.path === serverCertificate || file?.path === serverKey,
@@ -192,17 +193,22 @@ const trustObstacles = (
       !keepsTlsFiles(target, host) && (overwrites || hasOtherCa(target, destination)),
       'ca-dir-in-use',
       `${layout.caDir} holds TLS files that would be overwritten`,
-      'set ca-dir to a directory of its own',
+      hasOurUnit(host.adopted)
+        ? {
+            next: `set ca-dir to ${caDir} as before, or to a directory of its own`,
+            advice: { set: { 'ca-dir': caDir } },
+          }
+        : 'set ca-dir to a directory of its own',
     ),
   ]
 }
 
 const dataObstacles = (
   { layout }: Desired,
-  { adopted: { layout: now } }: AdoptedMember,
-  { exposed = [] }: HostObserved,
+  { adopted: { layout: now }, exposed = [] }: AdoptedMember,
 ): readonly HostFinding[] => {
-  const open = exposed.find(({ of }) => of === 'data' || of === 'wal')
+  // A log in a folder below `wal-dir` is given away together with that directory, which is etcd's.
+  const open = exposed.find(({ of }) => of === 'data' || (of === 'wal' && now.walDir === layout.walDir))
   return [
     ...findingIf(
       now.dataDir !== layout.dataDir || now.walDir !== walFolder(layout),
@@ -214,14 +220,17 @@ const dataObstacles = (
       open !== undefined && now.serviceUser !== layout.serviceUser,
       'data-owner-unsafe',
       `its data cannot be given to ${layout.serviceUser} safely, because users other than root can write to ${open?.path}`,
-      `set service-user to ${now.serviceUser}`,
+      {
+        next: `set service-user to ${now.serviceUser}, and to change it, first move the data below directories of root`,
+        advice: { set: { 'service-user': now.serviceUser } },
+      },
     ),
   ]
 }
 
 const renameObstacles = (
   { layout }: Desired,
-  { adopted }: AdoptedMember,
+  { adopted, hiddenUnit }: AdoptedMember,
   { service }: HostObserved,
 ): readonly HostFinding[] =>
   adopted.layout.serviceName === layout.serviceName
@@ -232,6 +241,15 @@ const renameObstacles = (
           'service-name-in-use',
           `already has a unit ${layout.serviceName}.service`,
           'choose another service-name',
+        ),
+        ...findingIf(
+          hiddenUnit !== undefined,
+          'unit-would-come-back',
+          `its unit hides ${hiddenUnit}, which would come back and could start another etcd on its data`,
+          {
+            next: `set service-name to ${adopted.layout.serviceName}`,
+            advice: { set: { 'service-name': adopted.layout.serviceName } },
+          },
         ),
         ...localDropIns(adopted).flatMap(({ path }) =>
           findingIf(

@@ -6,6 +6,7 @@
 # - `first` CGROUP: PID 1
 # - `foreign` PID CGROUP ARGV: a process
 # - `dormant` NAME FILE TEXT: a unit with its drop-ins
+# - `hidden-unit` FILE: a unit that `$unit` hides
 # - `manifest` PATH FLAGS: a static pod
 # - `container` ID NAME FLAGS: a stopped container with data
 # - `start` KEY VARIABLES FOLDER, `config` KEY PATH LINES, `holds` KEY DIRECTORY: details of any of these
@@ -115,6 +116,8 @@ done
 found_globs=
 for found_root in $found_roots; do
   [ ! -d "$found_root" ] || found_globs="$found_globs $found_root/*.service $found_root/*.service.d/*.conf"
+  found=$found_root/$service.service
+  [ ! -f "$unit" ] || [ ! -f "$found" ] || [ "$found" -ef "$unit" ] || say hidden-unit "$found"
 done
 found_names=' '
 # shellcheck disable=SC2086 # patterns of files
@@ -146,8 +149,8 @@ for found_name in $found_names; do
     # An alias, like Debian's etcd2, is reported under the name of its file.
     case ${found_file##*/} in *@.service) ;; *.service) found_name=${found_file##*/} found_stem=${found_name%.service} ;; esac
     [ "$found_file" != "$unit" ] || continue
-    # Our unit hides a package's unit of the same name.
-    [ "$found_name" != "$service.service" ] || [ ! -f "$unit" ] || continue
+    # An administrator's unit, such as ours, hides a package's unit of the same name.
+    [ ! -f "$units/$found_name" ] || [ "$units/$found_name" -ef "$found_file" ] || continue
   fi
   case $found_name,$found_files in *@*,*) ;; *,*" $found_file "*) continue ;; esac
   found_count=$((found_count + 1)) found_files="$found_files$found_file " found_units="$found_units $found_name"

@@ -28,6 +28,8 @@ hand_over() {
   [ -e "$_saved/swapped" ] && [ -z "$(outcome)" ] && read_hand_over <"$state/next/hand-over" || return 1
   _obsolete=$(tail -n +9 -- "$state/next/hand-over") _new=$units/$new_service.service
   guard "$units" "${key%/*}/"
+  # Data that cannot be given away cannot be given back either, so the member must not be stopped for that.
+  [ "$old_user" = "$new_user" ] || guard "${data%/*}/" ${wal:+"${wal%/*}/"}
   while IFS= read -r _path; do
     [ -f "$_path" ] || continue
     _count=$((_count + 1))
