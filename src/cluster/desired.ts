@@ -333,13 +333,17 @@ export const everyoneIn = ({
 
 /** Returns the inputs with other names or URLs for the members, which are in the order of `everyoneIn`. */
 export const withEveryone = (desired: Desired, everyone: readonly Member[]): Desired => {
-  const { members, leaving, force } = desired
-  const survivor = everyone[members.findIndex(({ name }) => name === force?.member)]
+  const { members, leaving, force, etcd } = desired
+  const rename = <T extends { readonly member: string }>(about: T): T => {
+    const index = everyoneIn(desired).findIndex(({ name }) => name === about.member)
+    return { ...about, member: everyone[index]?.name ?? about.member }
+  }
   return {
     ...desired,
+    ...(etcd.inherited && { etcd: { ...etcd, inherited: etcd.inherited.map(rename) } }),
     members: everyone.slice(0, members.length),
     ...(leaving && { leaving: everyone.slice(members.length) }),
-    ...(force && survivor && { force: { ...force, member: survivor.name } }),
+    ...(force && { force: rename(force) }),
   }
 }
 

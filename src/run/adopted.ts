@@ -176,7 +176,7 @@ const inputsFor = (
     ...named,
     // A given name differs from the found one while the service is being renamed.
     layout: { ...desired.layout, serviceName: givenPlaces.serviceName ?? serviceName },
-    etcd: { ...desired.etcd, clientPort, peerPort: peerPortOf(model) },
+    etcd: { ...named.etcd, clientPort, peerPort: peerPortOf(model) },
   }
   const layouts = hosts.flatMap(({ facts }, index) =>
     facts ? [[everyone[index]!.name, facts.adopted.layout] as const] : [],

@@ -1,5 +1,5 @@
 /** The looks and the measurement that belong to clusters in our layout, or on their way to it. */
-import { type Desired, everyoneIn, isGiven, withEveryone } from '../cluster/desired.js'
+import { type Desired, isGiven } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import type { GivenPlaces } from '../cluster/places.js'
@@ -7,7 +7,7 @@ import { metricsPorts } from '../etcd/flags.js'
 import { readFacts } from '../host/facts.js'
 import { rateSandbox } from '../host/hand-over.js'
 import { observe } from '../observe/observe.js'
-import { keepLeftOut, needsAnotherLook } from '../plan/own/kept-inputs.js'
+import { keepLeftOut, needsAnotherLook, withNames } from '../plan/own/kept-inputs.js'
 import { portOfRenamed, otherServiceMeant, separateCaDir } from '../plan/own/neighbours.js'
 import { hasOtherCa, keepsTlsFiles } from '../plan/own/obstacles.js'
 import { hasOtherPlaces } from '../plan/own/old-unit.js'
@@ -66,9 +66,9 @@ export const withDestinations = async (
 ): Promise<Found> => {
   const { hosts } = found.observed
   const { serviceName } = found.desired.layout
-  const named = withEveryone(
+  const named = withNames(
     withService(asked, serviceName),
-    everyoneIn(asked).map((member, index) => ({ ...member, name: hosts[index]!.member })),
+    hosts.map(({ member }) => member),
   )
   const kept = keepLeftOut({ ...named, ownLayout: true }, found.observed)
   const look = async (desired: Desired): Promise<Found> => ({

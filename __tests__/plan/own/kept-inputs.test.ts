@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { parseExecStart } from '../../../src/etcd/parse-unit.js'
 import { issueForRequest, requestFor } from '../../../src/pki/issue.js'
-import { keepLeftOut, needsAnotherLook } from '../../../src/plan/own/kept-inputs.js'
+import { keepLeftOut, needsAnotherLook, withSettledInputs } from '../../../src/plan/own/kept-inputs.js'
 import { otherServiceMeant, portOfRenamed, sharedPlaceFindings } from '../../../src/plan/own/neighbours.js'
 import { withFoundUrls } from '../../../src/plan/places.js'
 import { wantedUnit } from '../../../src/plan/unit-differs.js'
@@ -89,6 +89,20 @@ describe('inputs that are left out', () => {
       return { ...host, service: { ...service, unit: w.publicFile(text) } }
     })
     expectKept(hosts, {}, texts)
+  })
+
+  it('keep the name of a member that is being replaced for the rest of the run', async () => {
+    const hosts = await deployed({ hosts: '10.0.0.1 name=a\n10.0.0.2\n10.0.0.3' })
+    const settled = withSettledInputs(asked(), keepLeftOut(asked(), w.world(hosts)))
+    const later = w.world(hosts.with(0, w.bareHost(w.members[0]!)))
+    expect(keepLeftOut(settled, later).members[0]?.name).toBe('a')
+  })
+
+  it('keep inherited flags with a member whose name is found later', async () => {
+    const hosts = await deployed({ hosts: '10.0.0.1 name=a\n10.0.0.2\n10.0.0.3' })
+    const inherited = [{ member: w.names[0]!, flags: [], urls: [], lines: [] }]
+    const settled = { ...asked(), etcd: { ...asked().etcd, inherited } }
+    expect(keepLeftOut(settled, w.world(hosts)).etcd.inherited).toMatchObject([{ member: 'a' }])
   })
 
   it('follow most members, and not the units of removed ones', async () => {

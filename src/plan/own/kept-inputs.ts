@@ -46,18 +46,27 @@ export const keepLeftOut = (asked: Desired, observed: Observed): Desired => {
 }
 
 /**
- * Makes the certificates and inherited flags that were found count for the rest of a run. A later look could
- * mistake a removed member's address for an extra name, or miss a flag that an upgrade overrides for a while.
+ * Makes the names, certificates and inherited flags that were found count for the rest of a run. A later look
+ * could miss the name of a member that is being replaced, mistake a removed member's address for an extra name,
+ * or miss a flag that an upgrade overrides for a while.
  */
-export const withSettledInputs = (
-  asked: Desired,
-  { certificates, etcd: { inherited } }: Desired,
-): Desired => ({
-  ...asked,
-  certificates,
-  etcd: { ...asked.etcd, ...(inherited && { inherited }) },
-  leftOut: (asked.leftOut ?? []).filter((input) => !input.startsWith('certificate-')),
-})
+export const withSettledInputs = (asked: Desired, found: Desired): Desired => {
+  const { certificates, etcd } = found
+  const names = everyoneIn(found).map(({ name }) => name)
+  return {
+    ...withNames(asked, names),
+    certificates,
+    etcd: { ...asked.etcd, ...(etcd.inherited && { inherited: etcd.inherited }) },
+    leftOut: (asked.leftOut ?? []).filter((input) => !input.startsWith('certificate-')),
+  }
+}
+
+/** Returns the inputs with other names for the members, in the order of `hosts`. */
+export const withNames = (asked: Desired, names: readonly string[]): Desired =>
+  withEveryone(
+    asked,
+    everyoneIn(asked).map((member, index) => ({ ...member, name: names[index]! })),
+  )
 
 /** Checks whether a look with the first inputs has missed something that the second ones need. */
 export const needsAnotherLook = (lookedWith: Desired, next: Desired): boolean => {
@@ -114,11 +123,8 @@ const withKeptUrls = (asked: Desired, { hosts, cluster }: Observed, present: rea
       listed?.name,
     )
   })
-  const everyone =
-    new Set(names).size < names.length
-      ? atPorts
-      : atPorts.map((member, index) => ({ ...member, name: names[index]! }))
-  return { ...withEveryone(asked, everyone), etcd: { ...asked.etcd, clientPort, peerPort } }
+  const located = withEveryone({ ...asked, etcd: { ...asked.etcd, clientPort, peerPort } }, atPorts)
+  return new Set(names).size < names.length ? located : withNames(located, names)
 }
 
 /** Returns a member's name. A unit with another address may be on a copy of another member's disk. */
