@@ -147,6 +147,17 @@ describe('the plan of a restore', () => {
     expect(outsiders(blank, w.cluster.members).map(({ name }) => name)).toEqual(w.names.slice(1))
     expect(outsiders(blank, w.cluster.members.slice(1))).toEqual([])
   })
+
+  it('knows a member that the snapshot lists elsewhere by its unit, unless something answers there', () => {
+    const kindsWith = (changes: Parameters<typeof scene>[0], answers = false) =>
+      outsiderFindings(scene(changes), [{ name: w.names[0]!, answers }]).map(({ kind }) => kind)
+    const unitText = w.runningHost(w.members[0]!).service.unit!.text
+    const destroyed = { serviceName: 'etcd', clusterId: OLD_ID, dataDir: '', unitText }
+    expect(kindsWith({ first: { hasMemberData: false } })).toEqual([])
+    expect(kindsWith({ all: w.bareHost, first: { destroyed } })).toEqual([])
+    expect(kindsWith({ all: w.bareHost })).toEqual(['member-may-return'])
+    expect(kindsWith({ first: { hasMemberData: false } }, true)).toEqual(['unlisted-member-answers'])
+  })
 })
 
 describe('a restore that ran before', () => {
@@ -217,10 +228,10 @@ describe('a restore is refused', () => {
       'several-clusters',
       identityFindings(scene({ first: { dataOf: { clusterId: 'beef', memberId: '1' } } })),
     ],
-    ['member-may-return', outsiderFindings(scene().asked, [{ name: 'a', answers: false }])],
+    ['member-may-return', outsiderFindings(scene(), [{ name: 'a', answers: false }])],
     [
       'unlisted-member-answers',
-      outsiderFindings({ ...scene().asked, gone: ['a', 'b'] }, [
+      outsiderFindings({ ...scene(), asked: { ...scene().asked, gone: ['a', 'b'] } }, [
         { name: 'a', answers: true },
         { name: 'b', answers: false },
       ]),

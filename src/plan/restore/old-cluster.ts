@@ -11,6 +11,7 @@ import {
   revisionAfter,
 } from '../../cluster/restore-record.js'
 import type { ChosenSnapshot, RestoreAsked } from '../../cluster/snapshots.js'
+import { readUnit } from '../../etcd/read-unit.js'
 import { hasPeerUrl } from '../membership.js'
 import { aboutInput, aboutMembers, type Finding } from '../plan.js'
 
@@ -180,10 +181,22 @@ export interface Outsider {
   readonly answers: boolean
 }
 
+/**
+ * Checks whether a listed host has had the member of that name, and has no data now. A snapshot of etcd 3.5
+ * may list a member at the address from which it has moved.
+ */
+const ranOnHosts = ({ observed }: RestoreScene, name: string): boolean =>
+  observed.hosts.some(
+    ({ member, hasMemberData, service, destroyed }) =>
+      member === name &&
+      !hasMemberData &&
+      readUnit(service.unit?.text ?? destroyed?.unitText ?? '').name === name,
+  )
+
 /** Reports old members that could go on serving the old data beside the restored cluster. */
-export const outsiderFindings = ({ gone }: RestoreAsked, found: readonly Outsider[]): readonly Finding[] =>
+export const outsiderFindings = (scene: RestoreScene, found: readonly Outsider[]): readonly Finding[] =>
   found
-    .filter(({ name, answers }) => answers || !gone.includes(name))
+    .filter(({ name, answers }) => answers || !(scene.asked.gone.includes(name) || ranOnHosts(scene, name)))
     .map(({ name, answers }) => ({
       kind: answers ? 'unlisted-member-answers' : 'member-may-return',
       about: aboutMembers(name),

@@ -106,7 +106,7 @@ export const planRestore = (scene: RestoreScene, proven: ProvenSnapshot, now: Da
   const { snapshot, contents } = proven
   const hosts = restoredHosts(scene, now)
   const refusal = refusalOfRestore([
-    ...outsiderFindings(scene.asked, proven.outsiders),
+    ...outsiderFindings(scene, proven.outsiders),
     ...quotaFindings(hosts, contents),
     ...emptyFindings(scene, proven),
   ])
