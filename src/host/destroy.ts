@@ -79,6 +79,7 @@ export const inspectHome = async (session: HostSession, home: MemberHome): Promi
     isMoving: coded('moving').length > 0,
     isEnabled: coded('enabled').length > 0,
     isFenced: coded('fenced').length > 0,
+    keepsRelease: coded('keeps-release').length > 0,
     wantedBy: units('wanted'),
     dependents: texts('dependent'),
     hasOurFiles: coded('ours').length > 0,

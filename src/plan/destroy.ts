@@ -237,5 +237,10 @@ const hostNotes = (
           `the drop-in etcd-deploy-destroyed.conf keeps ${one.home.serviceName}.service from starting; restore and deploy remove it, but another tool does not`,
         ]
       : []),
+    ...(one.keepsRelease
+      ? [
+          'the drop-in zz-etcd-deploy.conf stays, so that a restore finds the release of the data; remove it before a new cluster is set up there',
+        ]
+      : []),
   ]
 }

@@ -167,3 +167,14 @@ const USUAL: readonly FormName[] = ['kubespray', 'static-pod']
 
 for (const name of FORM_NAMES)
   describe(`the form ${name}`, longUnless(USUAL.includes(name)), () => testForm(name))
+
+test('a destroyed cluster is restored with the release that it had', async () => {
+  const one = await adopt(lab, 'etcdadm', [1])
+  await one.succeed('deploy', { version: VERSION, 'allow-downtime': 'true' })
+  await one.succeed('backup')
+  const confirm = { confirm: one.clusterId }
+  expect((await one.succeed('destroy', confirm)).log).toContain('zz-etcd-deploy.conf stays')
+  expect((await one.succeed('destroy', confirm)).outputs['changed']).toBe('false')
+  await one.succeed('restore', { 'restore-from': 'latest' })
+  expect(await versions(one)).toEqual([VERSION])
+}, 300_000)

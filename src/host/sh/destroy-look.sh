@@ -17,7 +17,8 @@ case $(property "$service" UnitFileState) in enabled*) say enabled yes ;; esac
 [ ! -f "$fence" ] || say fenced yes
 for name in WantedBy UpheldBy; do property "$service" $name | row wanted; done
 for name in $state_files; do [ ! -e "$state/$name" ] || say ours yes; done
-for file in "$drops"/zz-etcd-deploy.* "$drops"/zzz-etcd-deploy-join.* "$drops/etcd-deploy-restore.conf" "$notes/unfinished"; do
+if keeps_release; then say keeps-release yes; elif [ -e "$drops/zz-etcd-deploy.conf" ] || [ -e "$drops/zz-etcd-deploy.yml" ]; then say ours yes; fi
+for file in "$drops"/zzz-etcd-deploy-join.* "$drops/etcd-deploy-restore.conf" "$notes/unfinished"; do
   [ ! -e "$file" ] || say ours yes
 done
 for file in "$notes/unfinished" "$state/restore"; do [ ! -f "$file" ] || row note <"$file"; done
