@@ -168,6 +168,8 @@ test(
       'allow-downtime': 'true',
     }
     await cluster.succeed('deploy', two)
+    const renamed = await cluster.refusal('plan', { ...two, ...OWN, 'service-name': 'other' })
+    expect(kindsOf(renamed)).toContain('layout-with-other-name')
     await cluster.succeed('deploy', { ...two, ...OWN })
     await lab.on(2, 'systemctl stop etcd && rm -r /var/lib/etcd/member')
     const { failure } = await cluster.refusal('deploy', two)

@@ -28,7 +28,6 @@ interface Case {
   /** An earlier run has filled the new places. */
   readonly isPrepared?: true
   readonly unconfirmed?: true
-  readonly dependents?: readonly string[]
 }
 
 /** Returns three members that another tool runs as root, with nothing at our places. */
@@ -44,11 +43,7 @@ const theirs = ({ flags = '', dropIn, ...made }: Case): HostObserved[] =>
       unconfirmed: made.unconfirmed === true,
       exposed: made.exposed ?? [],
       files: Object.fromEntries(files) as HostObserved['files'],
-      service: {
-        ...host.service,
-        unit: w.publicFile(unitText),
-        ...(made.dependents && { dependents: made.dependents }),
-      },
+      service: { ...host.service, unit: w.publicFile(unitText) },
       process: { pid: 4711, exeSha256: '', argv: parseExecStart(unitText)! },
       wire: { kind: 'served', serial: 'abc' },
       account: { uid: '0', nameOfUid: 'root', groupExists: true },
@@ -161,11 +156,8 @@ const OBSTACLES: readonly (readonly [string, Case])[] = [
   ['listener-not-kept', { flags: '--listen-client-http-urls=https://127.0.0.1:2378' }],
   ['log-file-in-sandbox', { flags: '--log-outputs=/var/log/etcd.log' }],
   [
-    'dependent-of-former-service',
-    {
-      dependents: ['patroni.service'],
-      adopted: { layout: { ...w.desired.layout, serviceName: 'etcd3', serviceUser: 'root' } },
-    },
+    'layout-with-other-name',
+    { adopted: { layout: { ...w.desired.layout, serviceName: 'etcd3', serviceUser: 'root' } } },
   ],
 ]
 
@@ -235,6 +227,15 @@ describe('members that have our unit', () => {
     expect(
       planNewLayout({ ...renamed, members: [one, two], leaving: [three] }, observed, w.now),
     ).toBeUndefined()
+  })
+
+  it('keep their name while a unit depends on it', () => {
+    const hosts = w.members.map(w.butService(hasOldName, { dependents: ['patroni.service'] }))
+    const { plan } = planNewLayout(renamed, withMembers(w.members, hosts), w.now)!
+    expect(findingsOf(plan)[0]).toMatchObject({
+      kind: 'dependent-of-former-service',
+      next: expect.stringContaining('Wants=other.service') as string,
+    })
   })
 
   it('get a new CA in a run before that of the new places', () => {

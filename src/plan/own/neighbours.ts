@@ -106,7 +106,8 @@ export const otherServiceMeant = (asked: Desired, hosts: readonly HostObserved[]
 
 /**
  * Returns the peer port of members of ours that have the requested ports under another name than the given
- * one, which therefore renames them. Returns undefined if there are none.
+ * one, which therefore renames them. With `layout: own` those of other tools count too. Returns undefined if
+ * there are none.
  */
 export const portOfRenamed = (desired: Desired, hosts: readonly HostObserved[]): number | undefined => {
   if (!isGiven(desired, 'service-name')) return undefined
@@ -118,8 +119,9 @@ export const portOfRenamed = (desired: Desired, hosts: readonly HostObserved[]):
   const isBeside = ({ isOurs, peerPorts }: Neighbour): boolean =>
     isOurs && peerPorts.some((port) => port === renamed?.peerPort)
   if (running.flatMap(etcdsOn).some(isBeside)) return renamed?.peerPort
-  const isMeant = ({ isOurs, peerPorts }: Neighbour): boolean =>
-    isOurs && (isGiven(desired, 'client-port') || peerPorts.includes(desired.etcd.peerPort))
+  const isMeant = ({ isOurs, service, peerPorts }: Neighbour): boolean =>
+    (isOurs || (desired.ownLayout === true && service !== '')) &&
+    (isGiven(desired, 'client-port') || peerPorts.includes(desired.etcd.peerPort))
   return candidates(desired, running).find(isMeant)?.peerPorts[0]
 }
 

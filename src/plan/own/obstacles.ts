@@ -141,7 +141,12 @@ export const memberObstacles = (
   ...sharedPlaceFindings(target, host, 'any'),
   ...(hasOurUnit(host.adopted)
     ? renameObstacles(target, host, destination)
-    : [...pendingEditFindings(host), ...flagObstacles(target, host), ...listenerObstacles(host)]),
+    : [
+        ...takeOverObstacles(target, host),
+        ...pendingEditFindings(host),
+        ...flagObstacles(target, host),
+        ...listenerObstacles(host),
+      ]),
   ...dependentObstacles(target, host),
   ...destination.listeners.flatMap(({ port, pid, command }) =>
     findingIf(
@@ -260,6 +265,20 @@ const renameObstacles = (
           ),
         ),
       ]
+
+/** Reports a new name for another tool's service, whose unit would stay and could start on the same data. */
+const takeOverObstacles = ({ layout }: Desired, { adopted }: AdoptedMember): readonly HostFinding[] => {
+  const { serviceName } = adopted.layout
+  return findingIf(
+    serviceName !== layout.serviceName,
+    'layout-with-other-name',
+    `runs in ${serviceName}.service of another tool, which this action's unit must replace first`,
+    {
+      next: `first deploy with service-name: ${serviceName}, then change the name in another run`,
+      advice: { set: { 'service-name': serviceName }, isFirst: true },
+    },
+  )
+}
 
 /** Reports settings that cannot simply be copied into our unit, unless `etcd-args` replaces them. */
 const flagObstacles = ({ etcd }: Desired, host: AdoptedMember): readonly HostFinding[] =>
