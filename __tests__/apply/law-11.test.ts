@@ -17,6 +17,7 @@ const WRITES = [
   'correctHost',
   'disarm',
   'discardSnapshot',
+  'discardUnrecordedData',
   'disposeOfData',
   'enableAndStart',
   'endFirstStart',

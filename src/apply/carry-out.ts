@@ -1,5 +1,6 @@
 import { layoutOf } from '../cluster/desired.js'
 import { layoutOn } from '../cluster/places.js'
+import { discardUnrecordedData } from '../host/restore.js'
 import { clearStaged } from '../host/roll.js'
 import { removeTemporary } from '../host/temporary.js'
 import type { Stage, StageItems, StageKind, StageOf } from '../plan/stage.js'
@@ -100,18 +101,23 @@ const EXECUTORS: { readonly [K in StageKind]: Executor<K> } = {
 }
 
 /**
- * Removes the staged and temporary files of a dead run, which may hold a key or a snapshot. No member uses
- * them, so this is no change, and a host that refuses keeps them until the next run.
+ * Removes the staged and temporary files of a dead run, and the new data of a restore that it had not begun.
+ * They may hold a key or a snapshot. No member uses them, so this is no change, and a host that refuses keeps
+ * them until the next run.
  */
 export const clearAbandoned = async ({ desired, observed, cleanupSessions }: ApplyContext): Promise<void> => {
-  const left = cleanupSessions.filter(({ member }) =>
-    observed.hosts.some((host) => host.member === member && host.abandoned),
-  )
+  const isRestoring = observed.hosts.some(({ restoring }) => restoring)
   await Promise.allSettled(
-    left.flatMap((session) => {
+    cleanupSessions.flatMap((session) => {
+      const { abandoned, hasNewData } = observed.hosts.find(({ member }) => member === session.member) ?? {}
       const layout = layoutOn(session, desired.layout)
       const snapshotDir = desired.snapshot.dir
-      return [clearStaged(session, layout), removeTemporary(session, { layout, snapshotDir })]
+      return [
+        ...(abandoned
+          ? [clearStaged(session, layout), removeTemporary(session, { layout, snapshotDir })]
+          : []),
+        ...(hasNewData && !isRestoring ? [discardUnrecordedData({ session, layout })] : []),
+      ]
     }),
   )
 }

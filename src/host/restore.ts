@@ -250,6 +250,10 @@ export const openRestored = (
     },
   )
 
+/** Deletes new data, unless the host has a record of its restore. */
+export const discardUnrecordedData = (host: RestoreHost): Promise<unknown> =>
+  runStep(host, { label: 'delete the new data of a dead restore', script: sh['restore-discard'] })
+
 /** Deletes the new data, puts the old data back, and starts the member if it was running. */
 export const putOldDataBack = (
   host: RestoreHost,

@@ -91,6 +91,13 @@ describe('an interrupted restore', () => {
     expect(await processes(cluster)).toEqual(running)
   })
 
+  test('needs no cancel before it is recorded: the next deploy deletes its new data', async () => {
+    await killAt(['record the restore as begun', 1])
+    expect(await cluster.lab.on(1, 'ls -A /var/lib/etcd')).toContain('.etcd-deploy-restore')
+    expect((await cluster.succeed({})).outputs['changed']).toBe('false')
+    expect(await cluster.onAll('ls -A /var/lib/etcd')).toEqual(cluster.hosts.map(() => 'member'))
+  })
+
   test('is cancelled without a restart while the members still run', LONG, async () => {
     const running = await processes(cluster)
     for (const command of ['record the snapshot in use', 'record the restore as begun']) {
