@@ -47,8 +47,8 @@ export const keepLeftOut = (asked: Desired, observed: Observed): Desired => {
 
 /**
  * Makes the names, certificates and inherited flags that were found count for the rest of a run. A later look
- * could miss the name of a member that is being replaced, mistake a removed member's address for an extra name,
- * or miss a flag that an upgrade overrides for a while.
+ * could miss the name of a member that is being replaced, mistake a removed member's address for an extra
+ * name, or miss a flag that an upgrade overrides for a while.
  */
 export const withSettledInputs = (asked: Desired, found: Desired): Desired => {
   const { certificates, etcd } = found

@@ -56,7 +56,7 @@ const targetOf = (desired: Desired, { hosts, cluster }: Observed): Desired => {
   const kept = (leftOut: readonly KeptInput[]) =>
     keptDirectories({ ...desired, leftOut }, presentMembers(desired, hosts))
   const found = kept(KEPT_INPUTS)
-  // An inherited unit does not show whether the directory above its log is etcd's. A `wal-dir` that fits does.
+  // An inherited unit does not show whether the directory above its log is etcd's. A given `wal-dir` does.
   const directories = walFolder(found) === walFolder(desired.layout) ? kept(['data-dir']) : found
   const version = cluster?.statuses?.[0]?.version ?? ''
   return {
