@@ -92,7 +92,7 @@ describe('an interrupted restore', () => {
   })
 
   test('needs no cancel before it is recorded: the next deploy deletes its new data', async () => {
-    await killAt(['record the restore as begun', 1])
+    await killAt(['record the snapshot in use', 1])
     expect(await cluster.lab.on(1, 'ls -A /var/lib/etcd')).toContain('.etcd-deploy-restore')
     expect((await cluster.succeed({})).outputs['changed']).toBe('false')
     expect(await cluster.onAll('ls -A /var/lib/etcd')).toEqual(cluster.hosts.map(() => 'member'))
