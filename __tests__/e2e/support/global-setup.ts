@@ -1,12 +1,13 @@
 import { execFileSync } from 'node:child_process'
+import { availableParallelism } from 'node:os'
 import { resolve } from 'node:path'
 import type { TestProject } from 'vitest/node'
 import { labNames, RELEASES, SMOKE_RELEASES } from './lab.js'
 
 const LAB = resolve(import.meta.dirname, '../../../lab/lab')
 
-/** So many files run side by side, each in its own lab: most tests wait for something most of the time. */
-export const LABS = 3
+/** So many files run side by side, each in its own lab. A lab keeps a core busy. */
+export const LABS = Math.min(3, availableParallelism())
 
 /** Fetches all that the labs need before the first test, so that no test's time is spent on it. */
 export const setup = ({ name }: TestProject): void => {
