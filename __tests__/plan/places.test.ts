@@ -59,6 +59,15 @@ describe('the cluster that is meant', () => {
     expect(choice.kind === 'found' ? choice.etcds[0]?.owner : choice.kind).toBe(expected)
   })
 
+  it('keeps port 443, which a URL leaves out', () => {
+    const usual = running('usual', 444)
+    expect(chooseCluster([{ member, etcds: [main, usual] }], { clientPort: 443 })).toMatchObject({
+      model: usual,
+    })
+    expect(withFoundUrls(member, usual, usual).clientUrl).toBe('https://10.0.0.1:443')
+    expect(withFoundUrls(second, undefined, usual).clientUrl).toBe('https://10.0.0.2:443')
+  })
+
   it('lends its ports to a member whose host is unreachable', () => {
     expect(withFoundUrls(second, undefined, events)).toMatchObject({
       clientUrl: 'https://10.0.0.2:2383',

@@ -10,7 +10,7 @@ import type {
 } from '../cluster/answers.js'
 import type { Desired } from '../cluster/desired.js'
 import { parseAlarms } from '../cluster/health.js'
-import type { Member } from '../cluster/member.js'
+import { type Member, portOf } from '../cluster/member.js'
 import { layoutOn } from '../cluster/places.js'
 import { mostCompleteList } from '../cluster/raft-members.js'
 import { compareVersions, formatVersion, parseVersion } from '../cluster/version.js'
@@ -210,7 +210,7 @@ const nobodyListens = async (session: HostSession, { address, clientUrl }: Membe
   // sshd would resolve a name while everything else on the connection waits.
   if (isIP(address) === 0) return false
   try {
-    const stream = await session.openTcp(address, Number(new URL(clientUrl).port), COMMAND_MS)
+    const stream = await session.openTcp(address, portOf(clientUrl), COMMAND_MS)
     stream.destroy()
     return false
   } catch (error) {

@@ -29,6 +29,16 @@ export const bareHost = (hostname: string): string => hostname.replace(/^\[|\]$/
 export const urlHostname = (url: string): string =>
   URL.canParse(url) ? new URL(url).hostname.toLowerCase() : url
 
+/** Returns the port of an HTTP or HTTPS URL. `URL.port` is empty for the default of its scheme. */
+export const portOf = (url: string | URL): number => {
+  const { port, protocol } = new URL(url)
+  return Number(port || (protocol === 'http:' ? 80 : 443))
+}
+
+/** Returns scheme, host and port of a URL. Unlike `URL.origin` it keeps 443 and 80: etcd demands a port. */
+export const originOf = (url: URL, hostname = url.hostname): string =>
+  `${url.protocol}//${hostname}:${portOf(url)}`
+
 /** Checks whether a host is an IP address (IPv6 without brackets) rather than a DNS name. */
 export const isAddress = (host: string): boolean => /^\d+(?:\.\d+){3}$/.test(host) || host.includes(':')
 

@@ -1,7 +1,7 @@
 import { request, type Agent } from 'node:http'
 import type { Answer, MemberListReply, StatusEntry } from '../cluster/answers.js'
 import type { Desired } from '../cluster/desired.js'
-import type { Member } from '../cluster/member.js'
+import { type Member, portOf } from '../cluster/member.js'
 import { USUAL_REQUEST_MS } from '../etcd/etcdctl.js'
 import { parseGatewayStatus, parseMemberList } from '../etcd/replies.js'
 import { errorSentence, withoutStop } from '../failure.js'
@@ -147,7 +147,7 @@ const base64 = (text: string): string => Buffer.from(text, 'utf8').toString('bas
  * Returns an HTTP agent that reaches a member's client port through its own host. The caller must destroy it.
  */
 export const memberAgent = (session: HostSession, member: Member, tls: ForwardedTls): Agent =>
-  forwardedAgent(session, member.address, Number(new URL(member.clientUrl).port), tls)
+  forwardedAgent(session, member.address, portOf(member.clientUrl), tls)
 
 /** A member and the session to its host. */
 export interface MemberSession {

@@ -1,5 +1,5 @@
 import { type Agent, request } from 'node:http'
-import { bareHost } from '../cluster/member.js'
+import { bareHost, portOf } from '../cluster/member.js'
 import { METRICS_URL, metricsUrlAt } from '../etcd/flags.js'
 import { forwardedAgent } from '../ssh/forward.js'
 import { OpenFailure, type HostSession } from '../ssh/port.js'
@@ -35,8 +35,12 @@ export type AskLoopback = (request: LoopbackRequest) => Promise<LoopbackReply>
  */
 export const loopbackAgent = (session: Pick<HostSession, 'openTcp' | 'places' | 'metricsPort'>): Agent => {
   const { places } = session
-  const { hostname, port } = new URL(places?.metricsUrl ?? metricsUrlAt(session.metricsPort))
-  return forwardedAgent(places && !places.metricsUrl ? NO_METRICS : session, bareHost(hostname), Number(port))
+  const url = new URL(places?.metricsUrl ?? metricsUrlAt(session.metricsPort))
+  return forwardedAgent(
+    places && !places.metricsUrl ? NO_METRICS : session,
+    bareHost(url.hostname),
+    portOf(url),
+  )
 }
 
 /** The route to a found member without metrics. The usual port of its host may be another cluster's. */

@@ -1,6 +1,6 @@
 import type { MemberListed } from '../cluster/answers.js'
 import { type Desired, everyoneIn } from '../cluster/desired.js'
-import { bareHost, type Member } from '../cluster/member.js'
+import { bareHost, type Member, portOf, urlHostname } from '../cluster/member.js'
 import type { AdoptedHost, HostObserved, WireFact } from '../cluster/observed-host.js'
 import type { ClusterObserved, UpgradeFacts, V2Fact, OfflineData, Observed } from '../cluster/observed.js'
 import { walFolder, layoutOn } from '../cluster/places.js'
@@ -207,10 +207,7 @@ export const idIfReachable = async (
   const found = await Promise.all(
     peerUrls
       .filter((text) => URL.canParse(text))
-      .map((text) => {
-        const { hostname, port } = new URL(text)
-        return tryConnection(session, bareHost(hostname), Number(port) || 443, undefined)
-      }),
+      .map((url) => tryConnection(session, bareHost(urlHostname(url)), portOf(url), undefined)),
   )
   return found.some(({ outcome }) => outcome === 'reached') ? [id] : []
 }
@@ -293,7 +290,7 @@ export const observeServedCertificate = async (
   { address, clientUrl }: Pick<Member, 'address' | 'clientUrl'>,
 ): Promise<WireFact | undefined> => {
   try {
-    const serial = await servedSerial(session, address, Number(new URL(clientUrl).port))
+    const serial = await servedSerial(session, address, portOf(clientUrl))
     return serial === '' ? undefined : { kind: 'served', serial }
   } catch (error) {
     return isInternalErrorAlert(error) ? { kind: 'broken' } : undefined

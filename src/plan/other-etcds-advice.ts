@@ -1,4 +1,5 @@
 import type { Desired } from '../cluster/desired.js'
+import { portOf } from '../cluster/member.js'
 import type { EtcdPlaces } from '../etcd/found-start.js'
 
 /**
@@ -109,7 +110,7 @@ const inputAdvice = (desired: Desired, facts: FoundFacts): string =>
 
 /** Returns the port of the first URL, which is the advertised one; undefined if it has none. */
 const advertisedPort = ([url = '']: readonly string[]): number | undefined =>
-  URL.canParse(url) && new URL(url).port !== '' ? Number(new URL(url).port) : undefined
+  /^https?:/.test(url) && URL.canParse(url) ? portOf(url) : undefined
 
 /** Returns the `wal-dir` input whose subdirectory `wal` is this etcd's log; undefined if none can be. */
 const walInput = ({ walDir }: EtcdPlaces): string | undefined => {

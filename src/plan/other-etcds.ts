@@ -1,5 +1,5 @@
 import type { Desired } from '../cluster/desired.js'
-import { type Member, urlHostname } from '../cluster/member.js'
+import { type Member, urlHostname, portOf } from '../cluster/member.js'
 import type {
   DormantEtcdFact,
   ForeignEtcdFact,
@@ -78,7 +78,7 @@ const hostAndPort = (url: string): string => (URL.canParse(url) ? new URL(url).h
 const tcpPorts = (urls: readonly string[], standard: number): readonly number[] => {
   const tcp = urls.filter((url) => !url.startsWith('unix'))
   if (tcp.length === 0 || tcp.some((url) => !URL.canParse(url))) return [standard]
-  return tcp.map((url) => Number(new URL(url).port || standard))
+  return tcp.map(portOf)
 }
 
 /** Checks whether a path is this directory or lies below it. */

@@ -1,7 +1,7 @@
 /** Decides which etcd on the hosts is meant, and where its members live. A given input always wins. */
 import type { MemberListed } from '../cluster/answers.js'
 import type { Desired, Layout } from '../cluster/desired.js'
-import { bareHost, defaultName, type Member } from '../cluster/member.js'
+import { bareHost, defaultName, type Member, originOf, portOf } from '../cluster/member.js'
 import type { EtcdCandidate } from '../cluster/observed-host.js'
 import type { GivenPlaces } from '../cluster/places.js'
 import { METRICS_PORT } from '../etcd/flags.js'
@@ -39,7 +39,7 @@ const peerUrls = (etcd: EtcdCandidate): readonly URL[] => {
 const clientUrls = (etcd: EtcdCandidate) => urlsIn(etcd, 'advertise-client-urls')
 const hostnameOf = ({ peerUrl }: Member): string => new URL(peerUrl).hostname
 const hasPort = (urls: readonly URL[], port: number | undefined): boolean =>
-  port === undefined || urls.some((url) => Number(url.port) === port)
+  port === undefined || urls.some((url) => portOf(url) === port)
 const hasOwnName = ({ name, address }: Member): boolean => name !== defaultName(address)
 
 /**
@@ -132,7 +132,7 @@ const narrow = (hosts: readonly HostEtcds[], keep: (etcd: EtcdCandidate, member:
   hosts.map(({ member, etcds }) => ({ member, etcds: etcds.filter((etcd) => keep(etcd, member)) }))
 
 /** Returns the port that tells an etcd from the others on its host. */
-export const peerPortOf = (etcd: EtcdCandidate): number => Number(peerUrls(etcd)[0]?.port ?? USUAL_PEER_PORT)
+export const peerPortOf = (etcd: EtcdCandidate): number => portOf(peerUrls(etcd)[0] ?? DEFAULT_PEER_URL)
 
 const fitsInputs = (etcd: EtcdCandidate, member: Member, given: GivenPlaces): boolean =>
   [...peerUrls(etcd), ...clientUrls(etcd)].some(({ hostname }) => hostname === hostnameOf(member)) &&
@@ -143,7 +143,9 @@ const fitsInputs = (etcd: EtcdCandidate, member: Member, given: GivenPlaces): bo
 /** Returns a line for each host that names its etcds. */
 const describeHosts = (hosts: readonly HostEtcds[]): readonly string[] =>
   narrow(hosts, (etcd) => startSettings(etcd) !== undefined).map(({ member, etcds }) => {
-    const names = etcds.map((etcd) => `${etcd.owner} at ${peerUrls(etcd)[0]?.origin ?? 'localhost'}`)
+    const names = etcds.map(
+      (etcd) => `${etcd.owner} at ${peerUrls(etcd).map((url) => originOf(url))[0] ?? 'localhost'}`,
+    )
     return `${member.name}: ${[...new Set(names)].join(', ') || 'no systemd service or container has an etcd'}`
   })
 
@@ -156,8 +158,11 @@ export const withFoundUrls = (
   model: EtcdCandidate,
 ): Member => {
   const hostname = hostnameOf(member)
-  const atAddress = (url: URL | undefined) => url && `${url.protocol}//${hostname}:${url.port}`
-  const best = (urls: readonly URL[]) => (urls.find((url) => url.hostname === hostname) ?? urls[0])?.origin
+  const atAddress = (url: URL | undefined) => url && originOf(url, hostname)
+  const best = (urls: readonly URL[]) => {
+    const url = urls.find((one) => one.hostname === hostname) ?? urls[0]
+    return url && originOf(url)
+  }
   const clients = (etcd ? clientUrls(etcd) : []).filter((url) => !LOCAL_HOSTNAMES.includes(url.hostname))
   const clientUrl = best(clients) ?? atAddress(clientUrls(model)[0]) ?? member.clientUrl
   const peerUrl = best(etcd ? peerUrls(etcd) : []) ?? atAddress(peerUrls(model)[0]) ?? DEFAULT_PEER_URL
@@ -173,7 +178,7 @@ export const metricsUrlOf = (member: Member, etcd: EtcdCandidate): string | unde
   const urls = urlsIn(etcd, 'listen-metrics-urls').filter(({ protocol }) => protocol === 'http:')
   const local = urls.find(({ hostname }) => LOCAL_HOSTNAMES.includes(hostname))
   return local
-    ? `http://127.0.0.1:${local.port}`
+    ? `http://127.0.0.1:${portOf(local)}`
     : urls.find(({ hostname }) => bareHost(hostname) === member.address)?.origin
 }
 

@@ -4,7 +4,7 @@
  */
 import type { MemberListed } from '../cluster/answers.js'
 import type { Desired, Layout } from '../cluster/desired.js'
-import type { Member } from '../cluster/member.js'
+import { type Member, portOf } from '../cluster/member.js'
 import type { EtcdCandidate } from '../cluster/observed-host.js'
 import { filePaths, type Places, toolPath, UNIT_DIR, unitPath, overridePaths } from '../cluster/places.js'
 import { memberList } from '../etcd/etcdctl.js'
@@ -184,7 +184,7 @@ export const describeCluster = (
   dataDir = model.running?.dataDir ?? '',
 ): Desired => {
   const peerPort = peerPortOf(model)
-  const clientPort = Number(new URL(desired.members[0]!.clientUrl).port)
+  const clientPort = portOf(desired.members[0]!.clientUrl)
   const quota = {
     name: 'quota-backend-bytes',
     value: String(quotaOf(model)),
