@@ -9,6 +9,7 @@ import { minorOf } from '../cluster/version.js'
 import { blocked, refusalOfDivergence, refusalOfOtherCluster } from './blocked.js'
 import { snapshotToolFindings } from './change/upgrade.js'
 import { alarmFindings, authenticationFindings, checkHost, deniesAccess } from './checks.js'
+import { when, withSubject } from './findings.js'
 import { oldMembersIn } from './members/old.js'
 import { listedAt } from './membership.js'
 import { planOldDataRemoval } from './old-data.js'
@@ -83,8 +84,8 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
     summary: `take a snapshot of ${clusterNamed(cluster.clusterId)} on ${name}, without a restart`,
     units: [],
     clusterId: cluster.clusterId,
-    ...(notes.length === 0 ? {} : { notes }),
-    ...(warnings.length === 0 ? {} : { warnings }),
+    ...(notes.length > 0 && { notes }),
+    ...(warnings.length > 0 && { warnings }),
   }
 }
 
@@ -125,11 +126,10 @@ const divergenceWarnings = (
 
 /** Warns if a restore will need another release than the one that the cluster runs. */
 const releaseWarnings = (version: string): readonly string[] =>
-  canBump(version)
-    ? []
-    : [
-        `restore cannot use etcd ${version}, whose tools cannot raise the revision: restoring this snapshot will need etcd ${BUMPS_SINCE[minorOf(version)]} or later`,
-      ]
+  when(
+    !canBump(version),
+    `restore cannot use etcd ${version}, whose tools cannot raise the revision: restoring this snapshot will need etcd ${BUMPS_SINCE[minorOf(version)]} or later`,
+  )
 
 /**
  * Returns the voters that see a leader. A learner serves no snapshot
@@ -203,14 +203,14 @@ const hostFindings = (
   observed: Observed,
   { member, host, status: { dbSize = 0, version } }: SnapshotSource,
 ): readonly Finding[] =>
-  [
+  withSubject(aboutMembers(member.name), [
     ...checkHost({ desired, observed, host, works: new Set(['backup']), snapshotOf: dbSize }),
     ...snapshotToolFindings(
       { ...desired, release: { ...desired.release, kept: true } },
       { host, version },
       `run deploy with version ${version}, which installs it`,
     ),
-  ].map((finding) => ({ about: aboutMembers(member.name), ...finding }))
+  ])
 
 /** Returns warnings about members that are down or silent, and alarms. None of these blocks a backup. */
 const backupWarnings = (

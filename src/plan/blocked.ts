@@ -70,6 +70,10 @@ export const blocked = (
   { differences = [], findings = [] }: Partial<Pick<BlockedPlan, 'differences' | 'findings'>>,
 ): BlockedPlan => ({ kind: 'blocked', differences, findings, summary })
 
+/** Refuses the run if there are findings, and returns undefined otherwise. */
+export const blockedIfAny = (summary: string, findings: readonly Finding[]): BlockedPlan | undefined =>
+  findings.length === 0 ? undefined : blocked(summary, { findings })
+
 /** Members that have formed a cluster accept writes, so they are not changed all at once any more. */
 const FINISH_FIRST = 'finish the bootstrap with its original inputs, then deploy the changes'
 

@@ -10,6 +10,7 @@ import { checkHost } from './checks.js'
 import { releaseDifferences, differencesOf } from './differences.js'
 import { environmentFindings, environmentRemarks } from './environment.js'
 import { hostOf } from './evidence.js'
+import { when, withSubject } from './findings.js'
 import { bootstrapMarker, sameMarker } from './marker.js'
 import { conflictsWithMember, runningOthers } from './other-etcds.js'
 import { sharedPlaceFindings } from './own/neighbours.js'
@@ -40,19 +41,19 @@ export const hostFindings = (
   { begun } = { begun: false },
 ): readonly Finding[] => {
   const host = hostOf(observed, member)
-  return [
+  return withSubject(aboutMembers(member.name), [
     ...portFindings(desired, host),
     ...foreignFindings(desired, member, host),
     ...sharedPlaceFindings(desired, host, 'ours'),
     ...(begun ? [] : contentFindings(desired, host)),
     ...checkHost({ desired, observed, host, works: bootstrapWork(desired, host) }),
     ...(desired.layout.adopted ? [] : environmentFindings(desired, member, host)),
-  ].map((finding) => ({ about: aboutMembers(member.name), ...finding }))
+  ])
 }
 
 /** Returns the work that a host is checked for: the bootstrap, and the installation if one is needed. */
 const bootstrapWork = (desired: Desired, host: HostObserved): ReadonlySet<Work> =>
-  new Set<Work>(['found', ...(releaseDifferences(desired, host).length > 0 ? (['install'] as const) : [])])
+  new Set<Work>(['found', ...when(releaseDifferences(desired, host).length > 0, 'install')])
 
 /** Reports other running etcds that conflict with the member. */
 const foreignFindings = (desired: Desired, member: Member, host: HostObserved): readonly HostFinding[] =>
@@ -177,8 +178,8 @@ export const planBootstrap = (
       founding: foundingUnit(withRealToken, member, host),
       settled: unitForExistingMember(withRealToken, member, host, observed.cluster),
     })),
-    ...(notes.length === 0 ? {} : { notes }),
-    ...(warnings.length === 0 ? {} : { warnings }),
+    ...(notes.length > 0 && { notes }),
+    ...(warnings.length > 0 && { warnings }),
   }
 }
 

@@ -14,6 +14,7 @@ import { databaseQuota } from '../etcd/flags.js'
 import { archOfMachine } from '../etcd/release.js'
 import { formatDuration } from '../time/format.js'
 import { settingsCheck } from './environment.js'
+import { when } from './findings.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding } from './plan.js'
 import {
   type Check,
@@ -36,32 +37,24 @@ export const accountCheck: Check = {
     const { serviceUser: user, dataDir } = layout
     if (user === 'root') return []
     // A bootstrap creates the user.
-    if (!host.userExists) return works.has('found') ? [] : [missingUserFinding(user, dataDir)]
+    if (!host.userExists) return when(!works.has('found'), missingUserFinding(user, dataDir))
     if (host.account === undefined || layout.adopted) return []
     const { uid, nameOfUid, groupExists } = host.account
     return [
-      ...(groupExists
-        ? []
-        : [
-            {
-              kind: 'group-missing',
-              problem: `there is a user ${user}, but no group ${user}, which the unit also needs: systemd would not start it`,
-              next: `run groupadd --system ${user} there, or choose another service-user`,
-            },
-          ]),
-      ...(nameOfUid === '' || nameOfUid === user
-        ? []
-        : [
-            {
-              kind: 'uid-shared',
-              problem: `the users ${user} and ${nameOfUid} have the same UID (${uid}), so each can read and change the other's files`,
-              next: works.has('found')
-                ? 'choose another service-user'
-                : uid === '0'
-                  ? `during maintenance, one host at a time, give ${user} another UID (usermod --uid) and chown the member's data, log and key to it`
-                  : `give ${nameOfUid} another UID (usermod --uid); do not change the UID of ${user}, which owns the data`,
-            },
-          ]),
+      ...when(!groupExists, {
+        kind: 'group-missing',
+        problem: `there is a user ${user}, but no group ${user}, which the unit also needs: systemd would not start it`,
+        next: `run groupadd --system ${user} there, or choose another service-user`,
+      }),
+      ...when(nameOfUid !== '' && nameOfUid !== user, {
+        kind: 'uid-shared',
+        problem: `the users ${user} and ${nameOfUid} have the same UID (${uid}), so each can read and change the other's files`,
+        next: works.has('found')
+          ? 'choose another service-user'
+          : uid === '0'
+            ? `during maintenance, one host at a time, give ${user} another UID (usermod --uid) and chown the member's data, log and key to it`
+            : `give ${nameOfUid} another UID (usermod --uid); do not change the UID of ${user}, which owns the data`,
+      }),
     ]
   },
 }
@@ -116,7 +109,7 @@ export const authenticationFindings = (
 ): readonly Finding[] => {
   const known = refused.flatMap(({ members }) => members)
   const mute = silent.flatMap(({ member, reason }) =>
-    known.includes(member) ? [] : [{ members: [member], user: '', reason }],
+    when(!known.includes(member), { members: [member], user: '', reason }),
   )
   return [...refused, ...mute].flatMap(({ members, user, reason }): readonly Finding[] => {
     const refusal = authenticationRefusal(reason)
@@ -184,37 +177,30 @@ const hostSkewFindings = (host: HostObserved, hosts: readonly HostObserved[]): r
   const behind = hosts.find(
     (other) => !differsFromRunner(other) && !clocksAgree(host, other) && host.clockSkewMs > other.clockSkewMs,
   )
-  return behind === undefined
-    ? []
-    : [
-        {
-          kind: 'clock-skew-between-hosts',
-          problem: `its clock is ${describeSkew(host.clockSkewMs - behind.clockSkewMs)} that of ${behind.member}`,
-          next: CLOCK_ADVICE,
-        },
-      ]
+  if (behind === undefined) return []
+  return [
+    {
+      kind: 'clock-skew-between-hosts',
+      problem: `its clock is ${describeSkew(host.clockSkewMs - behind.clockSkewMs)} that of ${behind.member}`,
+      next: CLOCK_ADVICE,
+    },
+  ]
 }
 
 /** Formats a clock difference: "7.0 s behind". */
 const describeSkew = (ms: number): string =>
   `${formatDuration(Math.abs(ms))} ${ms > 0 ? 'ahead of' : 'behind'}`
 
-const singleFinding = (kind: string, problem: string, next: string): readonly HostFinding[] => [
-  { kind, problem, next },
-]
-
 /** Checks that the host runs systemd, through which the service is managed. */
 export const systemdCheck: Check = {
   name: 'init',
   stops: ['found', 'restart', 'start', 'correct'],
   find: ({ host }) =>
-    host.init === 'systemd'
-      ? []
-      : singleFinding(
-          'no-systemd',
-          `its init is ${host.init || 'unknown'}, not systemd`,
-          'use a host that runs systemd',
-        ),
+    when(host.init !== 'systemd', {
+      kind: 'no-systemd',
+      problem: `its init is ${host.init || 'unknown'}, not systemd`,
+      next: 'use a host that runs systemd',
+    }),
 }
 
 /** Checks that etcd has a release for the host's architecture, if one must be installed. */
@@ -222,13 +208,11 @@ export const architectureCheck: Check = {
   name: 'machine',
   stops: ['found', 'install'],
   find: ({ host }) =>
-    hasRelease(host.machine)
-      ? []
-      : singleFinding(
-          'unsupported-architecture',
-          `its architecture is ${host.machine || 'unknown'}, which etcd has no release for`,
-          'use an amd64, arm64, ppc64le or s390x host',
-        ),
+    when(!hasRelease(host.machine), {
+      kind: 'unsupported-architecture',
+      problem: `its architecture is ${host.machine || 'unknown'}, which etcd has no release for`,
+      next: 'use an amd64, arm64, ppc64le or s390x host',
+    }),
 }
 
 /** Checks that the unit is not masked, because systemd would neither start nor enable it. */
@@ -236,13 +220,11 @@ export const maskedUnitCheck: Check = {
   name: 'masked unit',
   stops: ['found', 'restart', 'start', 'correct'],
   find: ({ desired: { layout }, host: { service }, works }) =>
-    service.loadState === 'masked'
-      ? singleFinding(
-          'unit-masked',
-          `${layout.serviceName}.service is masked`,
-          `run systemctl unmask ${layout.serviceName} there${works.has('found') ? ', or choose another service-name' : ''}`,
-        )
-      : [],
+    when(service.loadState === 'masked', {
+      kind: 'unit-masked',
+      problem: `${layout.serviceName}.service is masked`,
+      next: `run systemctl unmask ${layout.serviceName} there${works.has('found') ? ', or choose another service-name' : ''}`,
+    }),
 }
 
 /** Checks whether etcd is released for the architecture that `uname -m` printed. */

@@ -9,6 +9,7 @@ import { refusalIfCannotStart } from './cannot-start.js'
 import { planChange, planCutOffFirst } from './change/change.js'
 import { planDefrag } from './defrag.js'
 import { evidenceOf } from './evidence.js'
+import { when } from './findings.js'
 import { planForce } from './force.js'
 import {
   unknownFlagFindings,
@@ -218,7 +219,7 @@ const planCluster = ({ asked, desired, observed: allHosts, ...options }: Questio
   if (!chosen.ok)
     return refuse(blocked('version is not set, and the hosts do not show which release to keep', chosen))
   const { release } = chosen
-  const logLines = chosen.logLine === '' ? [] : [chosen.logLine]
+  const logLines = when(chosen.logLine !== '', chosen.logLine)
   // The flags were checked with the inputs if `version` is set. Otherwise the release is known only now.
   const findings = asked.release.version === '' ? unknownFlagFindings(asked, release.version) : []
   if (findings.length > 0)

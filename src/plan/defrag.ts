@@ -6,6 +6,7 @@ import { spaceForDefragment, inMebibytes } from '../cluster/sizes.js'
 import { count } from '../text.js'
 import { blocked, refusalOfDivergence, refusalOfClusterState } from './blocked.js'
 import { alarmFindings, authenticationFindings, deniesAccess } from './checks.js'
+import { when } from './findings.js'
 import { oldMembersIn } from './members/old.js'
 import { membershipDifferences } from './membership.js'
 import { oldDataAdvice } from './old-data-advice.js'
@@ -148,16 +149,12 @@ const hostFindings = (
 
 /** Requires `allow-downtime` if the cluster cannot spare a member. */
 const downtimeFindings = ({ members: all, roll }: Desired, members: readonly string[]): readonly Finding[] =>
-  members.length === 0 || faultTolerance(all.length) > 0 || roll.allowDowntime
-    ? []
-    : [
-        {
-          kind: 'downtime-not-allowed',
-          about: aboutMembers(...members),
-          problem: `does not respond while it is defragmented, and with ${count(all.length, 'voter')} that may stop reads and writes`,
-          ...ALLOW_DOWNTIME,
-        },
-      ]
+  when(members.length > 0 && faultTolerance(all.length) === 0 && !roll.allowDowntime, {
+    kind: 'downtime-not-allowed',
+    about: aboutMembers(...members),
+    problem: `does not respond while it is defragmented, and with ${count(all.length, 'voter')} that may stop reads and writes`,
+    ...ALLOW_DOWNTIME,
+  })
 
 /** Plans the defragmentation of databases with enough unused space, or returns all reasons that block it. */
 export const planDefrag = (desired: Desired, observed: Observed): Plan => {
@@ -187,9 +184,9 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
         ? `nothing to change: no database of ${named} has enough unused space to defragment (${limit})`
         : `${recoversFromNoSpace(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${members.length} of ${count(desired.members.length, 'member')} of ${named}, one at a time`,
     units: hosts.map(({ member, service }) => ({ member, settled: service.unit?.text ?? '' })),
-    ...(cluster === undefined ? {} : { clusterId: cluster.clusterId }),
-    ...(members.length === 0 ? {} : { quorum: quorumPlan(desired.members.length) }),
-    ...(notes.length === 0 ? {} : { notes }),
+    clusterId: cluster?.clusterId,
+    quorum: members.length > 0 ? quorumPlan(desired.members.length) : undefined,
+    ...(notes.length > 0 && { notes }),
   }
 }
 

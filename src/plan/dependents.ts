@@ -1,6 +1,7 @@
 /** Derives from the stages of any operation what happens to the systemd units that depend on etcd. */
 import type { ServiceFact } from '../cluster/observed-host.js'
 import { visibleLine } from '../text.js'
+import { when } from './findings.js'
 import type { Plan, StepPlan } from './plan.js'
 import { membersIn, type Stage, type StageKind } from './stage.js'
 
@@ -70,10 +71,14 @@ export const dependentEffects = (
     const fate = fateOfRunning(stages, member)
     const stopped = notedDependents.filter((unit) => !dependents.includes(unit))
     return [
-      ...(fate && dependents.length > 0 ? [`${member}: ${listUnits(dependents)} will be ${fate}`] : []),
-      ...(stopped.length > 0 && startedIn(stages).includes(member)
-        ? [`${member}: ${listUnits(stopped)}, which an earlier run stopped with etcd, will be started`]
-        : []),
+      ...when(
+        fate !== undefined && dependents.length > 0,
+        `${member}: ${listUnits(dependents)} will be ${fate}`,
+      ),
+      ...when(
+        stopped.length > 0 && startedIn(stages).includes(member),
+        `${member}: ${listUnits(stopped)}, which an earlier run stopped with etcd, will be started`,
+      ),
     ]
   })
 

@@ -11,6 +11,7 @@ import { readCertificate } from '../pki/certificate.js'
 import { requestFor } from '../pki/issue.js'
 import { reviewCertificate } from '../pki/review.js'
 import { sameCaBundle, droppedCaNames } from '../pki/trust.js'
+import { when } from './findings.js'
 import type { Aspect, Difference, Takes } from './plan.js'
 import { reviewForeseen } from './steps/foreseen-certificate.js'
 import { type HostDifference, type MemberPhase, flagChanges, unitDifferences } from './unit-differs.js'
@@ -50,8 +51,8 @@ const describeCaMismatch = (text: string, { caPem, caChange }: Desired['certific
     return 'holds other CA certificates than ca-cert'
   }
   return [
-    ...(lacks.length === 0 ? [] : [`does not hold ${lacks.join(', ')} yet`]),
-    ...(surplus.length === 0 ? [] : [`still holds ${surplus.join(', ')}`]),
+    ...when(lacks.length > 0, `does not hold ${lacks.join(', ')} yet`),
+    ...when(surplus.length > 0, `still holds ${surplus.join(', ')}`),
   ].join(', and ')
 }
 
@@ -112,17 +113,11 @@ const keyDifferences = ({ layout }: Desired, key: FileFact | undefined): readonl
   const path = filePaths(layout).serverKey
   if (key === undefined) return [{ aspect: 'certificate', detail: `there is no ${path}` }]
   return [
-    ...(key.mode === '600'
-      ? []
-      : [{ aspect: 'modes' as const, detail: `${path} has mode 0${key.mode}, expected 0600` }]),
-    ...(key.owner === layout.serviceUser
-      ? []
-      : [
-          {
-            aspect: 'modes' as const,
-            detail: `${path} belongs to ${key.owner}, expected ${layout.serviceUser}`,
-          },
-        ]),
+    ...when(key.mode !== '600', { aspect: 'modes', detail: `${path} has mode 0${key.mode}, expected 0600` }),
+    ...when(key.owner !== layout.serviceUser, {
+      aspect: 'modes',
+      detail: `${path} belongs to ${key.owner}, expected ${layout.serviceUser}`,
+    }),
   ]
 }
 
@@ -142,17 +137,14 @@ const privateDirectoryDifferences = (
 ): readonly HostDifference[] => {
   if (!directory.exists) return [{ aspect: 'data', detail: `there is no ${path}` }]
   return [
-    ...(directory.mode === '700'
-      ? []
-      : [{ aspect: 'directories' as const, detail: `${path} has mode 0${directory.mode}, expected 0700` }]),
-    ...(directory.owner === owner
-      ? []
-      : [
-          {
-            aspect: 'directories' as const,
-            detail: `${path} belongs to ${directory.owner}, expected ${owner}`,
-          },
-        ]),
+    ...when(directory.mode !== '700', {
+      aspect: 'directories',
+      detail: `${path} has mode 0${directory.mode}, expected 0700`,
+    }),
+    ...when(directory.owner !== owner, {
+      aspect: 'directories',
+      detail: `${path} belongs to ${directory.owner}, expected ${owner}`,
+    }),
   ]
 }
 
@@ -193,19 +185,23 @@ export const processDifferences = (
       ? []
       : flagChanges(process.argv, asked.wanted, { founding })
   return [
-    ...(etcd?.version === release.version && (otherBinary || otherVersion)
-      ? [differs(`runs a different binary than the one at ${toolPath(layout, 'etcd')}`)]
-      : []),
-    ...(flags.length > 0
-      ? [differs(`its flags differ from those in its unit: ${flags.join(', ')}`, 'flags')]
-      : []),
+    ...when(
+      etcd?.version === release.version && (otherBinary || otherVersion),
+      differs(`runs a different binary than the one at ${toolPath(layout, 'etcd')}`),
+    ),
+    ...when(
+      flags.length > 0,
+      differs(`its flags differ from those in its unit: ${flags.join(', ')}`, 'flags'),
+    ),
     // A bootstrap rewrites and reloads the unit once the member is active.
-    ...(service.needsReload && asked.phase !== 'formed' && !unitNeedsRestart(asked)
-      ? [differs(`systemd has not read the latest ${name}, and it may run with an older one`)]
-      : []),
-    ...(!founding && process?.caChangedSince === true
-      ? [differs('runs with the CA it read before ca.pem was last changed')]
-      : []),
+    ...when(
+      service.needsReload && asked.phase !== 'formed' && !unitNeedsRestart(asked),
+      differs(`systemd has not read the latest ${name}, and it may run with an older one`),
+    ),
+    ...when(
+      !founding && process?.caChangedSince === true,
+      differs('runs with the CA it read before ca.pem was last changed'),
+    ),
   ]
 }
 
@@ -227,7 +223,7 @@ export const releaseDifferences = (
   if (release.kept === true) return []
   const version = parseVersion(release.version)
   const withEtcdutl = version !== undefined && compareVersions(version, FIRST_WITH_ETCDUTL) >= 0
-  const names = ['etcd', 'etcdctl', ...(withEtcdutl ? (['etcdutl'] as const) : [])] as const
+  const names = ['etcd', 'etcdctl', ...when(withEtcdutl, 'etcdutl')] as const
   const aspect = host.binaries.etcd?.version === release.version ? 'tools' : 'release'
   return names.flatMap((name): readonly HostDifference[] => {
     const binary = host.binaries[name]
@@ -236,9 +232,10 @@ export const releaseDifferences = (
     // A tool's version may be unknown, to save starting it. etcd itself is always asked.
     if (binary.version === '' && name !== 'etcd') return []
     if (binary.version === '') return [{ aspect, detail: `${path} does not run` }]
-    return binary.version === release.version
-      ? []
-      : [{ aspect, detail: `${path}: ${binary.version} -> ${release.version}` }]
+    return when(binary.version !== release.version, {
+      aspect,
+      detail: `${path}: ${binary.version} -> ${release.version}`,
+    })
   })
 }
 
@@ -335,13 +332,14 @@ const userDifferences = (
   { layout: { serviceUser } }: Desired,
   { userExists }: HostObserved,
 ): readonly HostDifference[] =>
-  serviceUser === 'root' || userExists ? [] : [{ aspect: 'user', detail: `there is no user ${serviceUser}` }]
+  when(serviceUser !== 'root' && !userExists, { aspect: 'user', detail: `there is no user ${serviceUser}` })
 
 /** Checks that the service is enabled, so that it starts at boot. */
 const bootDifferences = (
   { layout }: Desired,
   { service: { unitFileState } }: HostObserved,
 ): readonly HostDifference[] =>
-  unitFileState === 'enabled'
-    ? []
-    : [{ aspect: 'boot', detail: `${unitName(layout)} is ${unitFileState || 'not there'}, not enabled` }]
+  when(unitFileState !== 'enabled', {
+    aspect: 'boot',
+    detail: `${unitName(layout)} is ${unitFileState || 'not there'}, not enabled`,
+  })

@@ -3,6 +3,7 @@ import { clusterNamed, type Observed } from '../cluster/observed.js'
 import { unitSettings, configFileOf } from '../etcd/settings.js'
 import { blocked } from './blocked.js'
 import { dormantEvidence, type Evidence, evidenceOf, FINDING_KINDS, hostOf } from './evidence.js'
+import { when } from './findings.js'
 import {
   hasNewerLog,
   hasDataForQuorum,
@@ -99,16 +100,12 @@ export const survivorFindings = (
       },
     ]
   }
-  return hasNewerLog(best, survivor)
-    ? [
-        {
-          kind: 'survivor-not-newest',
-          about: aboutMembers(member),
-          problem: `holds older data (${describeExtent(survivor)}) than ${best.member} (${describeExtent(best)})`,
-          next: `set force-new-cluster to ${best.member}; if that member's data is damaged, move it aside there first`,
-        },
-      ]
-    : []
+  return when(hasNewerLog(best, survivor), {
+    kind: 'survivor-not-newest',
+    about: aboutMembers(member),
+    problem: `holds older data (${describeExtent(survivor)}) than ${best.member} (${describeExtent(best)})`,
+    next: `set force-new-cluster to ${best.member}; if that member's data is damaged, move it aside there first`,
+  })
 }
 
 const ADVICE: Partial<Record<Evidence['kind'], string>> = {

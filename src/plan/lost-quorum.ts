@@ -4,6 +4,7 @@ import { quorumOf } from '../cluster/member.js'
 import type { Observed, OfflineData } from '../cluster/observed.js'
 import { count } from '../text.js'
 import { blocked } from './blocked.js'
+import { when } from './findings.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan, bringsMembersBack } from './plan.js'
 
 /** The remains of a cluster that has lost its quorum. */
@@ -108,9 +109,10 @@ const majorityOf = (
   const voters = members.filter(({ isLearner }) => !isLearner)
   const present = usable.filter((entry) => isVoter(entry, voters))
   const quorum = quorumOf(voters.length)
-  return voters.length > 0 && present.length >= quorum
-    ? [{ members: present.map(({ member }) => member), quorum }]
-    : []
+  return when(voters.length > 0 && present.length >= quorum, {
+    members: present.map(({ member }) => member),
+    quorum,
+  })
 }
 
 /** Checks whether enough members have their data to form a quorum once they are started. */

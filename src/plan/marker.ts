@@ -1,6 +1,7 @@
 import type { Desired } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { formatVersion, parseVersion } from '../cluster/version.js'
+import { when } from './findings.js'
 
 /** The prefixes of a marker's lines. The version is informational, and does not identify a bootstrap. */
 const TOKEN = 'initial-cluster-token='
@@ -19,7 +20,7 @@ export const bootstrapMarker = (desired: Desired): string =>
   [
     `${TOKEN}${desired.etcd.clusterToken}`,
     membersLine(desired),
-    ...(desired.release.version === '' ? [] : [`${VERSION}${desired.release.version}`]),
+    ...when(desired.release.version !== '', `${VERSION}${desired.release.version}`),
     '',
   ].join('\n')
 

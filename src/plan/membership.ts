@@ -2,6 +2,7 @@ import type { MemberListed } from '../cluster/answers.js'
 import { type Desired, everyoneIn } from '../cluster/desired.js'
 import { type Member, urlHostname } from '../cluster/member.js'
 import { clusterNamed, type ClusterObserved } from '../cluster/observed.js'
+import { when } from './findings.js'
 import type { About, Remedy } from './plan.js'
 
 /** One difference between the member list and `hosts`. `detail` is a clause about its subject. */
@@ -57,21 +58,16 @@ const entryDifferences = (
   { id, name, isLearner, peerUrls }: MemberListed,
   wantedName: string,
 ): readonly Omit<MembershipDifference, 'about'>[] => [
-  ...(name === ''
-    ? [{ kind: 'never-started', detail: `was added as member ${id} but has never started` }]
-    : []),
-  ...(name !== '' && name !== wantedName
-    ? [{ kind: 'name-differs', detail: `is named ${name} in the member list` }]
-    : []),
-  ...(isLearner ? [{ kind: 'learner', detail: `is a learner (member ${id}), not a voter` }] : []),
-  ...(peerUrls.length > 1
-    ? [
-        {
-          kind: 'several-peer-urls',
-          detail: `has several peer URLs in the member list: ${peerUrls.join(', ')}`,
-        },
-      ]
-    : []),
+  ...when(name === '', { kind: 'never-started', detail: `was added as member ${id} but has never started` }),
+  ...when(name !== '' && name !== wantedName, {
+    kind: 'name-differs',
+    detail: `is named ${name} in the member list`,
+  }),
+  ...when(isLearner, { kind: 'learner', detail: `is a learner (member ${id}), not a voter` }),
+  ...when(peerUrls.length > 1, {
+    kind: 'several-peer-urls',
+    detail: `has several peer URLs in the member list: ${peerUrls.join(', ')}`,
+  }),
 ]
 
 /** Checks whether an entry has this peer URL, in any spelling of its IPv6 address or host name. */

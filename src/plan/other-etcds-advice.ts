@@ -1,6 +1,7 @@
 import type { Desired } from '../cluster/desired.js'
 import { portOf } from '../cluster/member.js'
 import type { EtcdPlaces } from '../etcd/found-start.js'
+import { when } from './findings.js'
 
 /**
  * The situation of an etcd that was found on a member's host.
@@ -94,14 +95,14 @@ const inputChanges = ({ layout, etcd }: Desired, { places, unit }: FoundFacts): 
   const wal = walInput(places)
   const [clientPort, peerPort] = [advertisedPort(places.clientUrls), advertisedPort(places.peerUrls)]
   const sets = [
-    ...(name === '' || name === layout.serviceName ? [] : [`service-name to ${name}`]),
-    ...(places.dataDir === '' || places.dataDir === layout.dataDir ? [] : [`data-dir to ${places.dataDir}`]),
-    ...(wal === undefined || wal === layout.walDir || wal === '' ? [] : [`wal-dir to ${wal}`]),
-    ...(clientPort === undefined || clientPort === etcd.clientPort ? [] : [`client-port to ${clientPort}`]),
-    ...(peerPort === undefined || peerPort === etcd.peerPort ? [] : [`peer-port to ${peerPort}`]),
+    ...when(name !== '' && name !== layout.serviceName, `service-name to ${name}`),
+    ...when(places.dataDir !== '' && places.dataDir !== layout.dataDir, `data-dir to ${places.dataDir}`),
+    ...when(wal !== undefined && wal !== '' && wal !== layout.walDir, `wal-dir to ${wal}`),
+    ...when(clientPort !== undefined && clientPort !== etcd.clientPort, `client-port to ${clientPort}`),
+    ...when(peerPort !== undefined && peerPort !== etcd.peerPort, `peer-port to ${peerPort}`),
   ]
-  const drops = wal === '' && layout.walDir !== '' ? ['leave wal-dir out'] : []
-  return [...(sets.length === 0 ? [] : [`set ${sets.join(', ')}`]), ...drops].join(' and ')
+  const drops = when(wal === '' && layout.walDir !== '', 'leave wal-dir out')
+  return [...when(sets.length > 0, `set ${sets.join(', ')}`), ...drops].join(' and ')
 }
 
 /** Returns `inputChanges`, or the inputs to check if there are none, followed by a comma. */

@@ -119,17 +119,17 @@ export interface StepPlan {
   /** One line for people: "bootstrap 3 members with etcd 3.6.14". */
   readonly summary: string
   /** The cluster that is changed; absent if it is not known, or there is none yet. */
-  readonly clusterId?: string
+  readonly clusterId?: string | undefined
   /** The value that `confirm` must have; absent if the operation needs none. */
-  readonly needsConfirm?: string
+  readonly needsConfirm?: string | undefined
   /** Absent if no member is restarted. */
-  readonly quorum?: QuorumPlan
+  readonly quorum?: QuorumPlan | undefined
   /** Absent if no version changes. */
-  readonly upgrade?: UpgradePlan
+  readonly upgrade?: UpgradePlan | undefined
   /** Text files that will be written differently; absent if there are none. */
   readonly files?: readonly FileChange[]
   /** The part of this step in a change of the CA; absent if there is none. */
-  readonly caStep?: CaStep
+  readonly caStep?: CaStep | undefined
   /** What clients will notice, one sentence each. It is not part of the digest. */
   readonly clientEffects?: readonly string[]
   /** Facts worth knowing before the step is carried out. */
@@ -178,7 +178,7 @@ export interface PlannedUnit {
   /** The text once the member has been active. For an adopted member it is our drop-in; empty for none. */
   readonly settled: string
   /** The copy of a config file that the drop-in names. It may hold secrets. */
-  readonly config?: string
+  readonly config?: string | undefined
   /** The flags that the drop-in adds, which the release must accept. */
   readonly flags?: readonly EtcdFlag[]
   /** Takes the place of the texts for a member that joins in another tool's layout. */

@@ -6,6 +6,7 @@ import { minorOf } from '../cluster/version.js'
 import { computeClusterId } from '../etcd/data.js'
 import type { MemberChange } from './change/member.js'
 import { authenticationFindings } from './checks.js'
+import { when } from './findings.js'
 import { listedAt } from './membership.js'
 import { aboutMembers, subjectName, type Finding } from './plan.js'
 
@@ -74,7 +75,7 @@ export const snapshotObstacle = (desired: Desired, observed: Observed): Finding 
   const silent = members.flatMap((row) => {
     const member = desired.members.find(({ peerUrl }) => cluster && listedAt(cluster, peerUrl) === row)
     const name = member?.name ?? (row.name || row.id)
-    return statuses.some((status) => status.member === name) ? [] : [name]
+    return when(!statuses.some((status) => status.member === name), name)
   })
   if (silent.length > 0) {
     return {

@@ -15,8 +15,9 @@ import { inMebibytes } from '../cluster/sizes.js'
 import type { ChosenSnapshot } from '../cluster/snapshots.js'
 import { count } from '../text.js'
 import { clusterFindings, refusalWithoutSource, snapshotSources } from './backup.js'
-import { blocked, refusalOfDivergence, refusalOfOtherCluster } from './blocked.js'
+import { blocked, refusalOfDivergence, refusalOfOtherCluster, blockedIfAny } from './blocked.js'
 import { alarmFindings } from './checks.js'
+import { when } from './findings.js'
 import { aboutInput, aboutMembers, type Finding, type Plan } from './plan.js'
 import { quotaOfMember } from './risks.js'
 import { NO_WORK } from './stages/facts.js'
@@ -43,21 +44,17 @@ export const refusalOfWrites = (desired: Desired, observed: Observed): Plan | un
     ...clusterFindings(observed, { ...cluster, alarms: [] }, PURPOSE),
     ...alarmFindings(cluster),
   ]
-  return findings.length > 0 ? blocked(REFUSED, { findings }) : undefined
+  return blockedIfAny(REFUSED, findings)
 }
 
 /** Checks that `confirm`, if it is set, names the cluster on the hosts. */
 export const confirmFindings = (confirm: string, clusterId: string): readonly Finding[] =>
-  confirm === '' || confirm === clusterId
-    ? []
-    : [
-        {
-          kind: 'confirm-mismatch',
-          about: aboutInput('confirm'),
-          problem: `names cluster ${confirm}, but the hosts have cluster ${clusterId}`,
-          next: 'check hosts, and set service-name if they have several clusters',
-        },
-      ]
+  when(confirm !== '' && confirm !== clusterId, {
+    kind: 'confirm-mismatch',
+    about: aboutInput('confirm'),
+    problem: `names cluster ${confirm}, but the hosts have cluster ${clusterId}`,
+    next: 'check hosts, and set service-name if they have several clusters',
+  })
 
 /** The result of comparing a snapshot with the cluster. */
 export interface KeysSurveyed {
@@ -79,7 +76,7 @@ export const planKeys = (desired: Desired, observed: Observed, surveyed: KeysSur
   const { clusterId = '', members: listed = [] } = observed.cluster ?? {}
   const overwrite = desired.restore?.overwrite === true
   const empty = surveys.filter(isEmpty)
-  const noKeys = empty.length > 0 ? [emptyPrefixes(empty)] : []
+  const noKeys = when(empty.length > 0, emptyPrefixes(empty))
   const findings = [
     ...questions.map(unclearLine),
     ...(empty.length === surveys.length ? noKeys : []),
@@ -116,12 +113,13 @@ export const planKeys = (desired: Desired, observed: Observed, surveyed: KeysSur
     clusterId,
     notes: [...notesOn(surveys, overwrite), ...(isLeftOutByWish ? leftOut : [])],
     warnings: [
-      ...(isForeign
-        ? [`${snapshot.name} is probably from another cluster: it has none of this one's members`]
-        : []),
-      ...(skipsVerdict ? ['not every member answers, so the run ends without a health check'] : []),
+      ...when(
+        isForeign,
+        `${snapshot.name} is probably from another cluster: it has none of this one's members`,
+      ),
+      ...when(skipsVerdict, 'not every member answers, so the run ends without a health check'),
       ...noKeys.map(({ problem }) => problem),
-      ...(total === 0 && desired.restore?.from.kind === 'latest' ? [NOTHING_IN_LATEST] : []),
+      ...when(total === 0 && desired.restore?.from.kind === 'latest', NOTHING_IN_LATEST),
       ...(isLeftOutByWish ? [] : leftOut),
     ],
   }

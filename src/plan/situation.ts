@@ -28,8 +28,8 @@ interface HostState {
   readonly member: Member
   readonly listed: MemberListed | undefined
   readonly lost: boolean
-  /** The reason why this host's data cannot count toward the quorum; absent if it can, or has none. */
-  readonly unusable?: UnusableData
+  /** The reason why this host's data cannot count toward the quorum; undefined if it can, or has none. */
+  readonly unusable: UnusableData | undefined
   /** True if its service has a process, which may be about to create its log. */
   readonly runs: boolean
 }
@@ -67,7 +67,7 @@ export const lostMembers = (
         listed,
         runs: host.process !== undefined,
         lost: gone || empty,
-        ...(unusable === undefined ? {} : { unusable }),
+        unusable,
       },
     ]
   })
@@ -87,7 +87,7 @@ export const lostMembers = (
         about: aboutMembers(host.evidence.member),
         problem: (host.unusable?.clause ?? host.evidence.clause) + membershipClause(cluster, host),
         next: host.lost ? adviceToLost(remaining, desired, host) : adviceToHolder(remaining, desired, host),
-        ...(host.lost ? {} : differentCaCause(desired, hostOf(observed, host.member), observed.hosts)),
+        ...(!host.lost && differentCaCause(desired, hostOf(observed, host.member), observed.hosts)),
       })),
   }
 }

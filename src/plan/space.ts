@@ -2,6 +2,7 @@ import type { Desired } from '../cluster/desired.js'
 import type { HostObserved, DirectoryFact } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import { spaceForSnapshot } from '../cluster/sizes.js'
+import { when } from './findings.js'
 import { oldDataAdvice } from './old-data-advice.js'
 import type { Finding } from './plan.js'
 
@@ -27,7 +28,7 @@ export interface WorkOnHost {
   readonly host: HostObserved
   readonly works: ReadonlySet<Work>
   /** Bytes of the database whose snapshot is taken there; absent: none is. */
-  readonly snapshotOf?: number
+  readonly snapshotOf?: number | undefined
   /** The number of releases that this run installs one after another; absent: at most one. */
   readonly rolls?: number
 }
@@ -262,15 +263,11 @@ export const noexecCheck: Check = {
   name: 'bin-dir can be executed from',
   stops: ['found', 'restart', 'start', 'install'],
   find: ({ desired: { layout }, host: { binDir } }) =>
-    binDir.mount?.noexec === true
-      ? [
-          {
-            kind: 'noexec',
-            problem: `${layout.binDir} is on a file system that is mounted noexec (${binDir.mount.point}), and no program can be started there`,
-            next: `mount it without noexec (mount -o remount,exec ${binDir.mount.point}, and in /etc/fstab), or choose another bin-dir`,
-          },
-        ]
-      : [],
+    when(binDir.mount?.noexec, {
+      kind: 'noexec',
+      problem: `${layout.binDir} is on a file system that is mounted noexec (${binDir.mount?.point}), and no program can be started there`,
+      next: `mount it without noexec (mount -o remount,exec ${binDir.mount?.point}, and in /etc/fstab), or choose another bin-dir`,
+    }),
 }
 
 /**
@@ -293,15 +290,11 @@ export const snapshotMountCheck: Check = {
   name: 'the disk for snapshots is mounted',
   stops: spaceCheck.stops,
   find: ({ host: { snapshotDir: { unmounted: point } = {} }, snapshotOf }) =>
-    point === undefined || snapshotOf === undefined
-      ? []
-      : [
-          {
-            kind: 'disk-not-mounted',
-            problem: `${point} is listed in /etc/fstab, but is not mounted`,
-            next: `mount it (mount ${point}) and run again, or choose another snapshot-dir`,
-          },
-        ],
+    when(point !== undefined && snapshotOf !== undefined, {
+      kind: 'disk-not-mounted',
+      problem: `${point} is listed in /etc/fstab, but is not mounted`,
+      next: `mount it (mount ${point}) and run again, or choose another snapshot-dir`,
+    }),
 }
 
 const IN_MEMORY = /^(?:tmpfs|ramfs)$/

@@ -9,6 +9,7 @@ import { identityFindings, foreignDataFindings } from './change/identity.js'
 import { isCutOff } from './change/links.js'
 import { checkHost, restartFindings } from './checks.js'
 import { hostOf } from './evidence.js'
+import { when, withSubject } from './findings.js'
 import { type Survivors, hasDataForQuorum, findSurvivors } from './lost-quorum.js'
 import { unprovenFindings } from './members/adopted.js'
 import { membershipChange, surplusFinding } from './members/seats.js'
@@ -49,16 +50,12 @@ export const unsafeFindings = (standing: Survivors, { remains = [] }: Observed):
         'has data, but according to most other members it has never started: they bootstrapped the cluster again without this data, and starting it would mix the data of both clusters',
       next: 'decide which data to keep, move the other data elsewhere on its hosts, and run again',
     })),
-    ...(rivals.length === 0
-      ? []
-      : [
-          {
-            kind: 'split-cluster',
-            about: aboutMembers(...rivals),
-            problem: `could serve without ${standing.holders.map(({ member }) => member).join(', ')}, whose newer data does not list them as members: the cluster was split, and there are two versions of the data`,
-            next: 'decide which version to keep, move the other data elsewhere on its hosts, and run again',
-          },
-        ]),
+    ...when(rivals.length > 0, {
+      kind: 'split-cluster',
+      about: aboutMembers(...rivals),
+      problem: `could serve without ${standing.holders.map(({ member }) => member).join(', ')}, whose newer data does not list them as members: the cluster was split, and there are two versions of the data`,
+      next: 'decide which version to keep, move the other data elsewhere on its hosts, and run again',
+    }),
   ]
 }
 
@@ -143,15 +140,11 @@ const adoptedDataFindings = (
   { layout }: Desired,
   { dataOf, dataDir }: HostObserved,
 ): readonly HostFinding[] =>
-  dataOf !== undefined && !dataDir.empty
-    ? []
-    : [
-        {
-          kind: 'data-missing',
-          problem: `holds no member data in ${layout.dataDir}`,
-          next: 'bring its disk back (is it mounted?)',
-        },
-      ]
+  when(dataOf === undefined || dataDir.empty, {
+    kind: 'data-missing',
+    problem: `holds no member data in ${layout.dataDir}`,
+    next: 'bring its disk back (is it mounted?)',
+  })
 
 /** Reports voters in an adopted cluster's data that `hosts` lacks, because another cluster may be meant. */
 const unlistedVoterFindings = (
@@ -172,24 +165,16 @@ const missingFileFindings = (
   { layout }: Desired,
   { service, binaries }: HostObserved,
 ): readonly HostFinding[] => [
-  ...(service.loadState === 'not-found'
-    ? [
-        {
-          kind: 'unit-missing',
-          problem: `has no ${unitName(layout)}, so nothing there can start its member`,
-          next: `restore that unit from a backup, or copy it from another member and change name and addresses; then run systemctl daemon-reload`,
-        },
-      ]
-    : []),
-  ...(binaries.etcd === undefined
-    ? [
-        {
-          kind: 'binary-missing',
-          problem: `has no ${toolPath(layout, 'etcd')}`,
-          next: 'install the release that its member last ran',
-        },
-      ]
-    : []),
+  ...when(service.loadState === 'not-found', {
+    kind: 'unit-missing',
+    problem: `has no ${unitName(layout)}, so nothing there can start its member`,
+    next: `restore that unit from a backup, or copy it from another member and change name and addresses; then run systemctl daemon-reload`,
+  }),
+  ...when(binaries.etcd === undefined, {
+    kind: 'binary-missing',
+    problem: `has no ${toolPath(layout, 'etcd')}`,
+    next: 'install the release that its member last ran',
+  }),
 ]
 
 /** Members to start, or why none may be started. */
@@ -337,9 +322,7 @@ const judgeWithoutQuorum = (
   }
   // New certificates may bring back the others.
   if (waiting.length + stopped.length < quorum) return undefined
-  const findings = stopped.flatMap((entry) =>
-    entry.findings.map((finding) => ({ about: aboutMembers(entry.member.name), ...finding })),
-  )
+  const findings = stopped.flatMap((entry) => withSubject(aboutMembers(entry.member.name), entry.findings))
   return { kind: 'blocked', plan: blocked(NOT_STARTED, { findings }) }
 }
 

@@ -94,9 +94,9 @@ const upgradePath = (asked: Desired, observed: Observed): Waypoints => {
   const [first, ...others] = direct.path.slice(1, -1).map((release, index, between) => ({
     ...asked,
     release: { ...asked.release, version: release },
-    ...(needsFreshLog(release, between[index + 1] ?? version)
-      ? { etcd: withFrequentRaftSnapshots(asked.etcd) }
-      : {}),
+    ...(needsFreshLog(release, between[index + 1] ?? version) && {
+      etcd: withFrequentRaftSnapshots(asked.etcd),
+    }),
   }))
   return first === undefined ? [asked] : [first, ...others, asked]
 }

@@ -10,6 +10,7 @@ import type { CertificateRequest } from '../../pki/issue.js'
 import { requestLike, whyNotReissuable } from '../../pki/reissue.js'
 import { reviewContent, reviewTime } from '../../pki/review.js'
 import { isFromSameAuthority, issuerIn, isTrustedBy } from '../../pki/trust.js'
+import { when } from '../findings.js'
 import type { HostFinding } from '../space.js'
 
 /** The key and certificate of the client port (`server`) or of the peer port. Both may be the same files. */
@@ -77,7 +78,7 @@ const requestedChanges = (desired: Desired, pair: FoundPair, others: readonly Ho
   const wantsOwn = isGiven(desired, 'certificate-mode') && desired.certificates.mode === 'per-member'
   return [
     ...reviewContent({ ...pair.leaf, key }, request),
-    ...(wantsOwn && isShared(pair, others) ? ['has the same key as another member'] : []),
+    ...when(wantsOwn && isShared(pair, others), 'has the same key as another member'),
   ]
 }
 
@@ -141,17 +142,18 @@ const keyWarnings = (desired: Desired, pair: FoundPair, isSharedAfter: boolean):
   const { path, mode } = pair.key
   const wantsShared = isGiven(desired, 'certificate-mode') && desired.certificates.mode === 'shared'
   return [
-    ...(/[4-7]$/.test(mode)
-      ? [`${path} has mode 0${mode}, which lets every user read it; change that, or set layout to own`]
-      : []),
-    ...(isSharedAfter && !wantsShared
-      ? [
-          `other members have the same key as ${path}; set certificate-mode to per-member to give each its own`,
-        ]
-      : []),
-    ...(!isSharedAfter && wantsShared
-      ? ['certificate-mode shared applies only if layout is own; in this layout each member gets its own key']
-      : []),
+    ...when(
+      /[4-7]$/.test(mode),
+      `${path} has mode 0${mode}, which lets every user read it; change that, or set layout to own`,
+    ),
+    ...when(
+      isSharedAfter && !wantsShared,
+      `other members have the same key as ${path}; set certificate-mode to per-member to give each its own`,
+    ),
+    ...when(
+      !isSharedAfter && wantsShared,
+      'certificate-mode shared applies only if layout is own; in this layout each member gets its own key',
+    ),
   ]
 }
 
@@ -192,12 +194,10 @@ export const adoptedRenewal = (
     pairs,
     renew: [...new Set(decided.flatMap((one) => one.renew))],
     findings: [...caFindings(desired, host), ...findings.values()],
-    notes:
-      pairs.length > 0 && host.foreignEtcd.length > 0
-        ? [
-            'another etcd on its host that reads the same files gets the new certificate too, without a restart',
-          ]
-        : [],
+    notes: when(
+      pairs.length > 0 && host.foreignEtcd.length > 0,
+      'another etcd on its host that reads the same files gets the new certificate too, without a restart',
+    ),
     warnings: [...new Set(decided.flatMap((one) => one.warnings))],
   }
 }

@@ -7,7 +7,7 @@ import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { lowestVersion } from '../../cluster/version.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { count } from '../../text.js'
-import { blocked, refusalOfDivergence, refusalOfOtherCluster } from '../blocked.js'
+import { blocked, refusalOfDivergence, refusalOfOtherCluster, blockedIfAny } from '../blocked.js'
 import { hostOf } from '../evidence.js'
 import { listMismatches } from '../places.js'
 import { aboutInput, aboutMembers, type Finding, type Plan, OWN_LAYOUT_FIRST } from '../plan.js'
@@ -117,7 +117,5 @@ export const refusalOfIncomplete = (desired: Desired, observed: Observed): Plan 
       advice: OWN_LAYOUT_FIRST,
     }
   })
-  return findings.length === 0
-    ? undefined
-    : blocked('the cluster of another tool is not complete', { findings })
+  return blockedIfAny('the cluster of another tool is not complete', findings)
 }

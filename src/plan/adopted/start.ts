@@ -5,6 +5,7 @@ import { flagForVariable, givenVariables, processVariables, type Variable } from
 import { startAfter } from '../../etcd/drop-in.js'
 import { type ForeignStart, startLine } from '../../etcd/foreign-start.js'
 import { flagsIn, isStray } from '../../etcd/settings.js'
+import { when } from '../findings.js'
 import type { PlannedUnit } from '../plan.js'
 import type { HostFinding } from '../space.js'
 import { ONLY_AT_BOOTSTRAP } from '../unit-differs.js'
@@ -89,16 +90,16 @@ export const pendingEditFindings = (host: AdoptedMember): readonly HostFinding[]
   const edited = [
     ...editedFlags(host),
     ...editedVariables(host),
-    ...(configChangedSince ? [(override.config ?? config)?.path ?? 'its config file'] : []),
+    ...when(configChangedSince, (override.config ?? config)?.path ?? 'its config file'),
   ]
   const missing = (host.environment?.given ?? []).filter(({ kind }) => kind === 'missing')
-  const pending = {
-    kind: 'edited-since-start',
-    problem: `its settings were edited after it started, and a restart would apply them: ${edited.join(', ')}`,
-    next: `check those edits, then run systemctl daemon-reload and systemctl restart ${layout.serviceName}, one member at a time`,
-  }
+
   return [
-    ...(edited.length === 0 ? [] : [pending]),
+    ...when(edited.length > 0, {
+      kind: 'edited-since-start',
+      problem: `its settings were edited after it started, and a restart would apply them: ${edited.join(', ')}`,
+      next: `check those edits, then run systemctl daemon-reload and systemctl restart ${layout.serviceName}, one member at a time`,
+    }),
     ...missing.map(({ file, by }) => ({
       kind: 'environment-file-missing',
       problem: `there is no ${file}, which ${by} needs to start it`,

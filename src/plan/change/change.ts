@@ -4,9 +4,10 @@ import { type Observed, clusterNamed } from '../../cluster/observed.js'
 import type { UpgradeJudgement } from '../../etcd/upgrade.js'
 import { overrideChanges } from '../adopted/differences.js'
 import { isAdopted } from '../adopted/start.js'
-import { blocked } from '../blocked.js'
+import { blocked, blockedIfAny } from '../blocked.js'
 import { environmentRemarks } from '../environment.js'
 import { hostOf } from '../evidence.js'
+import { withSubject } from '../findings.js'
 import { hasDataForQuorum, findSurvivors } from '../lost-quorum.js'
 import type { Moved } from '../members/moved.js'
 import { surplusFinding } from '../members/seats.js'
@@ -81,7 +82,7 @@ export const planCutOffFirst = (asked: Desired, observed: Observed, now: Date): 
     kind: 'ready',
     stages: stagesFor({ ...NO_WORK, desired, observed, changes, skipsVerdict: true }),
     summary: summariseChange({ clusterId, changes, rolling: [], upgrade: undefined }),
-    ...(clusterId === undefined ? {} : { clusterId }),
+    clusterId,
     notes,
     units: [],
   }
@@ -222,16 +223,11 @@ const deadLinkFindings = (
   return linkFindings(desired, observed, new Map(restored), rejected)
 }
 
-const blockedIfAny = (summary: string, findings: readonly Finding[]): BlockedPlan | undefined =>
-  findings.length === 0 ? undefined : blocked(summary, { findings })
-
 /** Refuses differences that no restart can change, such as a member's name or user. */
 const refusalOfImpossible = ({ desired, observed, changes, trust }: Assessment): BlockedPlan | undefined =>
   blockedIfAny('the cluster differs from the inputs in ways that restarting its members cannot change', [
     ...membershipFindings(desired, observed),
-    ...changes.flatMap(({ member, findings }) =>
-      findings.map((finding) => ({ about: aboutMembers(member.name), ...finding })),
-    ),
+    ...changes.flatMap(({ member, findings }) => withSubject(aboutMembers(member.name), findings)),
     ...trust.findings,
   ])
 
@@ -289,10 +285,7 @@ const refusalOfSnapshot = ({ desired, snapshotOn }: Assessment): BlockedPlan | u
   snapshotOn &&
   blockedIfAny(
     'the snapshot could not be verified',
-    snapshotToolFindings(desired, snapshotOn).map((finding) => ({
-      about: aboutMembers(snapshotOn.member.name),
-      ...finding,
-    })),
+    withSubject(aboutMembers(snapshotOn.member.name), snapshotToolFindings(desired, snapshotOn)),
   )
 
 /** Builds the plan of a change that has passed all checks. */
@@ -313,9 +306,9 @@ const planAllowedChange = (change: Assessment): ReadyPlan => {
   })
   const units = plannedUnits(changes)
   const common = {
-    ...(clusterId ? { clusterId } : {}),
+    clusterId: clusterId || undefined,
     ...notesAndWarnings(change, stages),
-    ...(desired.certificates.caChange && { caStep: desired.certificates.caChange.step }),
+    caStep: desired.certificates.caChange?.step,
   }
   if (changesNothing(stages))
     return { ...planWithoutChanges(desired, observed, { stages, units }), ...common }
@@ -340,9 +333,9 @@ const planAllowedChange = (change: Assessment): ReadyPlan => {
     }),
     ...common,
     units,
-    ...(rolling.length === 0 ? {} : { quorum: change.voters.quorum }),
-    ...(upgrade === undefined ? {} : { upgrade }),
-    ...(files.length === 0 ? {} : { files }),
+    quorum: rolling.length > 0 ? change.voters.quorum : undefined,
+    upgrade,
+    ...(files.length > 0 && { files }),
   }
 }
 
@@ -378,7 +371,7 @@ const notesAndWarnings = (
     ...ours.flatMap((member) => proxyWarnings(desired, observed, member)),
     ...change.deadLinks.map(({ about, problem, next }) => `${subjectName(about)} ${problem}: ${next}`),
   ]
-  return { ...(notes.length === 0 ? {} : { notes }), ...(warnings.length === 0 ? {} : { warnings }) }
+  return { ...(notes.length > 0 && { notes }), ...(warnings.length > 0 && { warnings }) }
 }
 
 /** Checks whether members lack accepted certificates, or the tools with which they are asked. */

@@ -11,6 +11,7 @@ import { isAdopted } from '../adopted/start.js'
 import { differencesOf } from '../differences.js'
 import { environmentFindings } from '../environment.js'
 import { hostOf } from '../evidence.js'
+import { when } from '../findings.js'
 import { servedVersion } from '../left-out.js'
 import type { Moved } from '../members/moved.js'
 import type { Aspect, Difference, PlannedUnit, Takes } from '../plan.js'
@@ -159,7 +160,7 @@ const changeInOurLayout = (
 
 /** Returns a reason to restart a member whose entry in the member list has another peer URL. */
 const movedReason = ({ member: { peerUrl }, row: { peerUrls } }: Moved): readonly string[] =>
-  peerUrls.includes(peerUrl) ? [] : [`listed at ${peerUrls.join(', ') || 'no URL'}, expected ${peerUrl}`]
+  when(!peerUrls.includes(peerUrl), `listed at ${peerUrls.join(', ') || 'no URL'}, expected ${peerUrl}`)
 
 /** Checks whether peers reject source addresses of the member that its new certificate would cover. */
 const renewalCoversRejectedSources = (
@@ -178,9 +179,7 @@ const matchingDetails = (
   takes: Takes,
   aspects: readonly Aspect[],
 ): readonly string[] =>
-  differences.flatMap((entry) =>
-    entry.takes === takes && aspects.includes(entry.aspect) ? [entry.detail] : [],
-  )
+  differences.flatMap((entry) => when(entry.takes === takes && aspects.includes(entry.aspect), entry.detail))
 
 /**
  * Reports differing flags that a drop-in may set. The action never edits drop-ins, so a restart would not
@@ -200,7 +199,7 @@ const dropInFindings = (
 
 /** Returns a note that names the drop-ins of the unit, if it has any. */
 const dropInNotes = ({ service: { dropIns = [] } }: HostObserved): readonly string[] =>
-  dropIns.length === 0 ? [] : [`${dropIns.join(', ')} changes its unit, and stays as it is`]
+  when(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is`)
 
 interface RenewalDecision {
   readonly renew: readonly string[]

@@ -8,6 +8,7 @@ import { count } from '../../text.js'
 import { formatDuration } from '../../time/format.js'
 import { describeFinding } from '../blocked.js'
 import { checkHost, restartFindings, restartNotes } from '../checks.js'
+import { when, withSubject } from '../findings.js'
 import { ALLOW_DOWNTIME, aboutMembers, type Finding, type QuorumPlan } from '../plan.js'
 import { type HostFinding, type Work, type WorkOnHost, storageNotes } from '../space.js'
 import { rejectedSourceCause } from './links.js'
@@ -105,16 +106,12 @@ export const judgeQuorum = (
               down: true,
             }))
         : []),
-      ...(tolerance === 0 && running.length > 0 && !roll.allowDowntime
-        ? [
-            {
-              kind: 'downtime-not-allowed',
-              about: aboutMembers(...running.map(({ member }) => member.name)),
-              problem: `must be restarted, and with ${count(voters, 'voter')} that stops writes`,
-              ...ALLOW_DOWNTIME,
-            },
-          ]
-        : []),
+      ...when(tolerance === 0 && running.length > 0 && !roll.allowDowntime, {
+        kind: 'downtime-not-allowed',
+        about: aboutMembers(...running.map(({ member }) => member.name)),
+        problem: `must be restarted, and with ${count(voters, 'voter')} that stops writes`,
+        ...ALLOW_DOWNTIME,
+      }),
     ],
   }
 }
@@ -168,7 +165,7 @@ export const judgeReadiness = (
   return {
     findings: [
       ...hosts.flatMap(({ change: { member }, planned }) =>
-        checkHost(planned).map((finding) => ({ about: aboutMembers(member.name), ...finding })),
+        withSubject(aboutMembers(member.name), checkHost(planned)),
       ),
       ...(restarts ? cluster : []),
     ],
@@ -196,10 +193,10 @@ const plannedWork = (
   isSnapshotTaken: boolean,
 ): WorkOnHost => {
   const works: readonly Work[] = [
-    ...(parts.size > 0 ? (['restart'] as const) : []),
-    ...(parts.has('release') || tools.length > 0 ? (['install'] as const) : []),
-    ...(renew.length > 0 ? (['renew'] as const) : []),
-    ...(correct.length > 0 ? (['correct'] as const) : []),
+    ...when(parts.size > 0, 'restart'),
+    ...when(parts.has('release') || tools.length > 0, 'install'),
+    ...when(renew.length > 0, 'renew'),
+    ...when(correct.length > 0, 'correct'),
   ]
   const dbSize = observed.cluster?.statuses?.find((status) => status.member === member.name)?.dbSize ?? 0
   return {
@@ -207,6 +204,6 @@ const plannedWork = (
     observed,
     host,
     works: new Set(works),
-    ...(isSnapshotTaken ? { snapshotOf: dbSize } : {}),
+    snapshotOf: isSnapshotTaken ? dbSize : undefined,
   }
 }

@@ -3,6 +3,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import { isDowngrade } from '../../cluster/version.js'
 import { caNames, droppedCaNames, isTrustedBy } from '../../pki/trust.js'
 import { count } from '../../text.js'
+import { when } from '../findings.js'
 import type { UpgradePlan } from '../plan.js'
 import type { MemberChange } from './member.js'
 
@@ -39,31 +40,17 @@ export const summariseChange = ({
   const membersWith = (reasons: (change: MemberChange) => readonly string[]): number =>
     changes.filter((change) => reasons(change).length > 0).length
   const withoutRestart = [
-    ...clauseIfAny(
-      membersWith(({ renew }) => renew),
-      'renew the certificate of',
-      'member',
-    ),
-    ...clauseIfAny(
-      membersWith(({ correct }) => correct),
-      'correct',
-      'host',
-    ),
-    ...clauseIfAny(
-      membersWith(({ tools }) => tools),
-      'install the tools on',
-      'host',
-    ),
-    ...clauseIfAny(saving, 'save a raft snapshot of', 'member'),
-  ]
-  const restarts =
-    rolling.length === 0
-      ? []
-      : [
-          `restart ${rolling.length} of ${count(changes.length, 'member')}${rolling.length === 1 ? '' : ', one at a time'}`,
-        ]
+    { verb: 'renew the certificate of', number: membersWith(({ renew }) => renew), noun: 'member' },
+    { verb: 'correct', number: membersWith(({ correct }) => correct), noun: 'host' },
+    { verb: 'install the tools on', number: membersWith(({ tools }) => tools), noun: 'host' },
+    { verb: 'save a raft snapshot of', number: saving, noun: 'member' },
+  ].flatMap(({ verb, number, noun }) => when(number > 0, `${verb} ${count(number, noun)}`))
+  const restarts = when(
+    rolling.length > 0,
+    `restart ${rolling.length} of ${count(changes.length, 'member')}${rolling.length === 1 ? '' : ', one at a time'}`,
+  )
   const parts = [...restarts, ...withoutRestart]
-  const then = [...(later.length === 0 ? [] : [`to ${later.join(' and ')} in the same way`]), ...last]
+  const then = [...when(later.length > 0, `to ${later.join(' and ')} in the same way`), ...last]
   return (
     `${verb}: ${parts.join(', ')}${restarts.length === 0 ? ', without a restart' : ''}` +
     then.map((what) => `; then ${what}`).join('')
@@ -73,9 +60,6 @@ export const summariseChange = ({
 /** Describes a restart of all members, in one clause. */
 export const describeRestartOfAll = ({ members }: Pick<Desired, 'members'>): string =>
   members.length === 1 ? 'restart its member' : `restart all ${members.length} members, one at a time`
-
-const clauseIfAny = (number: number, verb: string, noun: string): readonly string[] =>
-  number === 0 ? [] : [`${verb} ${count(number, noun)}`]
 
 /** Describes a step that changes only the CA or the certificates; undefined for any other step. */
 export const caSummary = (desired: Desired): string | undefined => {
@@ -90,16 +74,17 @@ export const caSummary = (desired: Desired): string | undefined => {
 export const caNotes = (desired: Desired, later: readonly Desired[]): readonly string[] => {
   const has = (step: string): boolean =>
     [desired, ...later].some(({ certificates }) => certificates.caChange?.step === step)
+  if (!has('renew') && !has('drop')) return []
   return [
-    ...(has('renew')
-      ? [
-          `clients that do not trust ${describeNewCa(desired)} reject each member once it has a certificate from it`,
-        ]
-      : []),
+    ...when(
+      has('renew'),
+      `clients that do not trust ${describeNewCa(desired)} reject each member once it has a certificate from it`,
+    ),
     // The step that drops the CA has its own note.
-    ...(later.length > 0 && has('drop')
-      ? [`clients with a certificate from ${describeOldCa(desired)} are rejected in the last step`]
-      : []),
+    ...when(
+      later.length > 0 && has('drop'),
+      `clients with a certificate from ${describeOldCa(desired)} are rejected in the last step`,
+    ),
   ]
 }
 

@@ -7,6 +7,7 @@ import { snapshotTool } from '../../etcd/data.js'
 import { memberFlags } from '../../etcd/flags.js'
 import { whyFlagUnknown } from '../../etcd/judge-flag.js'
 import { judgeUpgrade, type UpgradeJudgement, isInStore } from '../../etcd/upgrade.js'
+import { when } from '../findings.js'
 import { aboutInput, type Finding, type UpgradePlan, aboutMembers } from '../plan.js'
 import { canLoseMembers } from '../raft-snapshots.js'
 import type { HostFinding } from '../space.js'
@@ -125,16 +126,15 @@ const archiveFindings = ({ release }: Desired, later: readonly Desired[]): reado
 const flagFindings = ({ etcd, release }: Desired, last: Desired): readonly Finding[] =>
   etcd.args.flatMap((flag) => {
     const why = whyFlagUnknown(release.version, flag)
-    return why === undefined
-      ? []
-      : [
-          {
-            kind: 'flag-unknown-to-release',
-            about: aboutInput('etcd-args'),
-            problem: `on the way to ${last.release.version}, --${flag.name} ${why}`,
-            next: `leave it out, and set it once all members run ${last.release.version}`,
-          },
-        ]
+    if (why === undefined) return []
+    return [
+      {
+        kind: 'flag-unknown-to-release',
+        about: aboutInput('etcd-args'),
+        problem: `on the way to ${last.release.version}, --${flag.name} ${why}`,
+        next: `leave it out, and set it once all members run ${last.release.version}`,
+      },
+    ]
   })
 
 /** Checks the upgrade rules between two consecutive waypoints. */
@@ -148,7 +148,7 @@ const hopFindings = (
     to: waypoint.release.version,
     flags: [],
     // v2 data that is only in the log is gone by then, because each step writes a new raft snapshot.
-    facts: { ...(authentication === undefined ? {} : { authentication }), v2: v2.filter(isInStore) },
+    facts: { ...(authentication !== undefined && { authentication }), v2: v2.filter(isInStore) },
   })
   return judgement.ok ? [] : [releaseFinding(judgement)]
 }
@@ -205,13 +205,9 @@ export const snapshotToolFindings = (
   next = `set version to ${version}, which installs it, or snapshot to never`,
 ): readonly HostFinding[] => {
   const tool = snapshotTool(version)
-  return release.kept !== true || host.binaries[tool] !== undefined
-    ? []
-    : [
-        {
-          kind: 'snapshot-tool-missing',
-          problem: `there is no ${toolPath(layout, tool)}, which is needed to verify a snapshot`,
-          next,
-        },
-      ]
+  return when(release.kept === true && host.binaries[tool] === undefined, {
+    kind: 'snapshot-tool-missing',
+    problem: `there is no ${toolPath(layout, tool)}, which is needed to verify a snapshot`,
+    next,
+  })
 }

@@ -13,9 +13,10 @@ import { isPlainValue, renderFirstStart, valuesInEffect } from '../../etcd/rewri
 import { atCurrentAddress } from '../../etcd/settings.js'
 import { isOurUnit } from '../../etcd/unit.js'
 import { type AdoptedMember, isAdopted, startOf } from '../adopted/start.js'
-import { blocked } from '../blocked.js'
+import { blocked, blockedIfAny } from '../blocked.js'
 import { sha256 } from '../change/unit-diff.js'
 import { hostOf } from '../evidence.js'
+import { when } from '../findings.js'
 import { listedAt } from '../membership.js'
 import {
   aboutMembers,
@@ -55,7 +56,7 @@ interface Joiner {
 
 export interface PlannedSetup {
   /** May be absent if there are findings. */
-  readonly setup?: MemberSetup
+  readonly setup?: MemberSetup | undefined
   readonly findings: readonly HostFinding[]
 }
 
@@ -131,7 +132,7 @@ const planUnderOwnUnit = (
     ? renderFirstStart({ unitText, config: override.config ?? config }, joinFlags, paths.settings)
     : undefined
   const reasons = [
-    ...(firstStart ? [] : ['its list of members cannot be overridden']),
+    ...when(!firstStart, 'its list of members cannot be overridden'),
     ...whyUnfit(desired, observed, host, joiner),
   ]
   const findings = reasons.map((why) => ({
@@ -140,7 +141,7 @@ const planUnderOwnUnit = (
     next: 'correct that with the tool that set it up, or uninstall etcd there to have the host set up like the others',
   }))
   const folders = host.hasMemberData ? [] : foldersLike(model, layout, [])
-  return { findings, ...(firstStart && { setup: { layout, folders, firstStart, foreseen: { adopted } } }) }
+  return { findings, setup: firstStart && { layout, folders, firstStart, foreseen: { adopted } } }
 }
 
 /** Returns the reasons why a host's own files would not start this member, as clauses. */
@@ -161,30 +162,25 @@ const whyUnfit = (
       host.dataOf?.clusterId === cluster.clusterId ||
       isServiceOf(host, cluster) ||
       namesOnlyItself(settings, member))
-  const rows: readonly (readonly [applies: boolean, why: string])[] = [
-    [!isOfCluster, `it names no member of ${clusterNamed(cluster?.clusterId)}`],
-    [
+  const address = bareHost(new URL(member.peerUrl).hostname)
+  const reasons = [
+    ...when(!isOfCluster, `it names no member of ${clusterNamed(cluster?.clusterId)}`),
+    ...when(
       version === '' || minorOf(version) !== minorOf(release.version),
       `it starts ${version ? `etcd ${version}` : 'no etcd that works'}, and the others run ${release.version}`,
-    ],
-    [!['', member.name].includes(name) && !name.includes('%'), `it names the member ${name}`],
-    [/^(?:1|t|true)$/i.test(settings.get('force-new-cluster') ?? ''), 'it sets force-new-cluster'],
-    [usesDiscovery(host), 'it finds its peers by discovery'],
-    [
-      certificate !== undefined &&
-        !isValidFor(
-          { ...member, address: bareHost(new URL(member.peerUrl).hostname) },
-          certificate.text,
-          peerCaPem,
-          now,
-        ),
+    ),
+    ...when(!['', member.name].includes(name) && !name.includes('%'), `it names the member ${name}`),
+    ...when(/^(?:1|t|true)$/i.test(settings.get('force-new-cluster') ?? ''), 'it sets force-new-cluster'),
+    ...when(usesDiscovery(host), 'it finds its peers by discovery'),
+    ...when(
+      certificate && !isValidFor({ ...member, address }, certificate.text, peerCaPem, now),
       `${certificate?.path} is not valid for ${member.peerUrl}`,
-    ],
-    ...Object.values(layout.adopted?.files ?? {}).map(
-      ({ path, mode }) => [path !== '' && mode === '', `there is no ${path}`] as const,
+    ),
+    ...Object.values(layout.adopted?.files ?? {}).flatMap(({ path, mode }) =>
+      when(path !== '' && mode === '', `there is no ${path}`),
     ),
   ]
-  return [...new Set(rows.flatMap(([applies, why]) => (applies ? why : [])))]
+  return [...new Set(reasons)]
 }
 
 /** Checks whether these are the settings of a member that began a cluster by itself, as with etcdadm. */
@@ -348,5 +344,5 @@ export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan
         ]
       : []),
   ]
-  return findings.length === 0 ? undefined : blocked(NOT_IN_THEIR_LAYOUT, { findings })
+  return blockedIfAny(NOT_IN_THEIR_LAYOUT, findings)
 }

@@ -12,6 +12,7 @@ import { readCertificate } from '../../pki/certificate.js'
 import { whyNotReissuable } from '../../pki/reissue.js'
 import { daysLeft, isFromSameAuthority, isTrustedBy } from '../../pki/trust.js'
 import { withRenewedInPlace } from '../adopted/certificates.js'
+import { when } from '../findings.js'
 import type { HostFinding } from '../space.js'
 import {
   environmentPaths,
@@ -151,8 +152,8 @@ export const planCopy = (request: CopyRequest, folders: readonly AdoptedFile[]):
 
 /** Returns the reasons why no copy of the model's files would start another member, as clauses. */
 const whyNotCopyable = ({ model: { host }, flags }: CopyRequest): readonly string[] => [
-  ...(startsEtcd(host) ? [] : ['its unit starts a script']),
-  ...(usesDiscovery(host) ? ['it finds its peers by discovery'] : []),
+  ...when(!startsEtcd(host), 'its unit starts a script'),
+  ...when(usesDiscovery(host), 'it finds its peers by discovery'),
   ...environmentPaths(host).flatMap((path) =>
     /[%*?[]/.test(path) ? `${path} names other files on each host` : [],
   ),
@@ -199,20 +200,20 @@ const tlsFindings = (request: CopyRequest, port: TlsPort): readonly HostFinding[
   const { host, member, now } = request
   const [ca, certificate] = [factAt(host, port.ca.path), factAt(host, port.certificate.path)]
   const why = hasPair(host, port) ? undefined : whyNoPair(request, port)
-  const unsigned = {
-    kind: 'new-pair-not-issuable',
-    problem: `cannot get ${port.certificate.path}, because ${why}`,
-    next: `correct that, or put a certificate for ${member.address} there yourself, with its key in ${port.key.path}`,
-  }
   const distrusts = ca && ca.content !== port.caPem && !isTrustedBy(port.pem, ca.content)
   const isInvalid =
     certificate && !(hasPair(host, port) && isValidFor(member, certificate.content, port.caPem, now))
   return [
-    ...(why === undefined ? [] : [unsigned]),
-    ...(distrusts ? [inTheWay(ca.path, 'does not trust the members')] : []),
-    ...(isInvalid
-      ? [inTheWay(certificate.path, `lacks its key or is not valid for ${member.address} in this cluster`)]
-      : []),
+    ...when(why !== undefined, {
+      kind: 'new-pair-not-issuable',
+      problem: `cannot get ${port.certificate.path}, because ${why}`,
+      next: `correct that, or put a certificate for ${member.address} there yourself, with its key in ${port.key.path}`,
+    }),
+    ...when(distrusts, inTheWay(port.ca.path, 'does not trust the members')),
+    ...when(
+      isInvalid,
+      inTheWay(port.certificate.path, `lacks its key or is not valid for ${member.address} in this cluster`),
+    ),
   ]
 }
 
@@ -227,9 +228,10 @@ export const copyFindings = (request: CopyRequest): readonly HostFinding[] => {
       problem: `cannot be set up like ${model.member.name}, because ${why}`,
       next: 'add it with the tool that set up the others, or first deploy with layout set to own',
     })),
-    ...(host.service.loadState === 'loaded'
-      ? [inTheWay(unitName(layout), `does not advertise ${member.peerUrl}`)]
-      : []),
+    ...when(
+      host.service.loadState === 'loaded',
+      inTheWay(unitName(layout), `does not advertise ${member.peerUrl}`),
+    ),
     ...(program && program.content.trim() !== version
       ? [inTheWay(program.path, `is not etcd ${version}`)]
       : []),

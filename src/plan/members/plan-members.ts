@@ -13,6 +13,7 @@ import { differentCaCause } from '../change/quorum.js'
 import { restartFindings } from '../checks.js'
 import { differencesOf } from '../differences.js'
 import { hostOf } from '../evidence.js'
+import { when, withSubject } from '../findings.js'
 import { unknownFlagFindings, servedVersion, resolveRelease, type ResolvedRelease } from '../left-out.js'
 import {
   ALLOW_DOWNTIME,
@@ -89,16 +90,12 @@ const quorumFindings = (
   )
   const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? 0
   const [left, quorum] = [voters - down.length, quorumOf(voters)]
-  return down.length === 0 || left >= quorum
-    ? []
-    : [
-        {
-          kind: 'too-few-voters-to-replace',
-          about: aboutMembers(...down),
-          problem: `${down.length === 1 ? 'is' : 'are'} down or without data, which leaves ${left} of ${voters} voters: fewer than the quorum of ${quorum}, without which no member can be replaced`,
-          next: 'bring back any disks or hosts that you can, and start etcd there; see docs/lost-quorum.md',
-        },
-      ]
+  return when(down.length > 0 && left < quorum, {
+    kind: 'too-few-voters-to-replace',
+    about: aboutMembers(...down),
+    problem: `${down.length === 1 ? 'is' : 'are'} down or without data, which leaves ${left} of ${voters} voters: fewer than the quorum of ${quorum}, without which no member can be replaced`,
+    next: 'bring back any disks or hosts that you can, and start etcd there; see docs/lost-quorum.md',
+  })
 }
 
 /** Finds that stopping a member would stop writes (one or two voters) and `allow-downtime` is not set. */
@@ -108,38 +105,32 @@ export const downtimeFindings = (
   names: readonly string[],
 ): readonly Finding[] => {
   const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? 0
-  return voters > 2 || roll.allowDowntime
-    ? []
-    : [
-        {
-          kind: 'downtime-not-allowed',
-          about: aboutMembers(...names),
-          problem: `must be stopped, and with ${count(voters, 'voter')} that stops writes`,
-          ...ALLOW_DOWNTIME,
-        },
-      ]
+  return when(voters <= 2 && !roll.allowDowntime, {
+    kind: 'downtime-not-allowed',
+    about: aboutMembers(...names),
+    problem: `must be stopped, and with ${count(voters, 'voter')} that stops writes`,
+    ...ALLOW_DOWNTIME,
+  })
 }
 
 /** Finds that a member which stays is unhealthy. etcd itself adds no member while one is down. */
 const stayingFindings = (desired: Desired, observed: Observed, member: Member): readonly Finding[] => {
   const about = aboutMembers(member.name)
-  const { service } = hostOf(observed, member)
+  const host = hostOf(observed, member)
+  const { activeState } = host.service
   const answers = observed.cluster?.statuses?.some((status) => status.member === member.name) ?? true
-  const foreignData = foreignDataFindings(desired, member, hostOf(observed, member), observed.cluster)
+  const foreignData = withSubject(about, foreignDataFindings(desired, member, host, observed.cluster))
+  if (activeState === 'active' && answers) return foreignData
   return [
-    ...foreignData.map((finding) => ({ about, ...finding })),
-    ...(service.activeState === 'active' && answers
-      ? []
-      : [
-          {
-            kind: 'member-down',
-            about,
-            problem: `${service.activeState === 'active' ? 'does not answer at its client URL' : `its service is ${service.activeState}`}, and members are changed only while all that stay are healthy`,
-            next: `look at its journal and start it (systemctl start ${desired.layout.serviceName}); if its disk is permanently lost, empty its data directory to have the member replaced`,
-            ...differentCaCause(desired, hostOf(observed, member), observed.hosts),
-            down: true,
-          },
-        ]),
+    ...foreignData,
+    {
+      kind: 'member-down',
+      about,
+      problem: `${activeState === 'active' ? 'does not answer at its client URL' : `its service is ${activeState}`}, and members are changed only while all that stay are healthy`,
+      next: `look at its journal and start it (systemctl start ${desired.layout.serviceName}); if its disk is permanently lost, empty its data directory to have the member replaced`,
+      ...differentCaCause(desired, host, observed.hosts),
+      down: true,
+    },
   ]
 }
 
@@ -152,16 +143,12 @@ const trustFindings = (
 ): readonly Finding[] => {
   const { files } = hostOf(observed, member)
   const distrusted = droppedCaNames(desired.certificates.issuerPem ?? '', files.ca?.text ?? '')
-  return distrusted.length === 0
-    ? []
-    : [
-        {
-          kind: 'new-ca-not-trusted',
-          about: aboutMembers(member.name),
-          problem: `does not trust ${distrusted.join(', ')}, from which new members would get their certificates`,
-          ...remedy,
-        },
-      ]
+  return when(distrusted.length > 0, {
+    kind: 'new-ca-not-trusted',
+    about: aboutMembers(member.name),
+    problem: `does not trust ${distrusted.join(', ')}, from which new members would get their certificates`,
+    ...remedy,
+  })
 }
 
 /**
@@ -179,8 +166,8 @@ const adviceOnNewCa = (old: readonly Member[], joining: readonly Joining[]): Rem
   const names = listed.map(({ member }) => member.name).join(' and ')
   const consents = [
     'prune',
-    ...(old.length % 2 === 0 ? ['allow-even-members'] : []),
-    ...(old.length <= 2 ? ['allow-downtime'] : []),
+    ...when(old.length % 2 === 0, 'allow-even-members'),
+    ...when(old.length <= 2, 'allow-downtime'),
   ]
   const next =
     `deploy once with the previous ca-cert and its key, which brings ${names} into the cluster, and change the CA after that; ` +
@@ -206,16 +193,12 @@ const releaseFindings = (desired: Desired, asked: string): readonly Finding[] =>
   const begin = `new members begin with ${version}, which the others run`
   return [
     ...unknownFlagFindings(desired, version, `${begin}: set it once all members run ${asked}`),
-    ...(archive === '' || archive.includes('{version}')
-      ? []
-      : [
-          {
-            kind: 'archive-of-other-release',
-            about: aboutInput('archive'),
-            problem: `contains etcd ${asked}, but ${begin}`,
-            next: 'write {version} in its name, or change the release in a run of its own',
-          },
-        ]),
+    ...when(archive !== '' && !archive.includes('{version}'), {
+      kind: 'archive-of-other-release',
+      about: aboutInput('archive'),
+      problem: `contains etcd ${asked}, but ${begin}`,
+      next: 'write {version} in its name, or change the release in a run of its own',
+    }),
   ]
 }
 
@@ -256,9 +239,7 @@ export const planMembers = (
   const findings = [
     ...memberFindings(desired, observed, { ...change, serving, asked: asked.release.version }),
     ...unprovenFindings(observed, [...staying, ...serving]),
-    ...joiners.flatMap(({ member, findings = [] }) =>
-      findings.map((finding) => ({ about: aboutMembers(member.name), ...finding })),
-    ),
+    ...joiners.flatMap(({ member, findings = [] }) => withSubject(aboutMembers(member.name), findings)),
   ]
   if (findings.length > 0) return stop(blocked('the members cannot be changed now', { findings }))
 
@@ -293,11 +274,10 @@ export const planMembers = (
       notes: [
         ...joining.flatMap(({ member }) => storageNotes(hostOf(observed, member), desired.layout)),
         ...leaving.flatMap(({ member, up, reached }) =>
-          up && !reached
-            ? [
-                `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run systemctl disable --now ${desired.layout.serviceName} there)`,
-              ]
-            : [],
+          when(
+            up && !reached,
+            `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run systemctl disable --now ${desired.layout.serviceName} there)`,
+          ),
         ),
       ],
     },

@@ -10,7 +10,12 @@ import { filePaths, toolPath, unitName, walFolder } from '../../cluster/places.j
 import { formatName } from '../../pki/der.js'
 import { count } from '../../text.js'
 import { type AdoptedMember, isAdopted } from '../adopted/start.js'
-import { blocked, refusalOfClusterState, refusalOfDivergence, refusalOfOtherCluster } from '../blocked.js'
+import {
+  refusalOfClusterState,
+  refusalOfDivergence,
+  refusalOfOtherCluster,
+  blockedIfAny,
+} from '../blocked.js'
 import { linkFindings } from '../change/links.js'
 import type { MemberChange } from '../change/member.js'
 import { judgeQuorum } from '../change/quorum.js'
@@ -19,8 +24,9 @@ import { checkHost, restartFindings } from '../checks.js'
 import { differencesOf } from '../differences.js'
 import { environmentFindings } from '../environment.js'
 import { evidenceOf, hostOf } from '../evidence.js'
+import { when, withSubject } from '../findings.js'
 import { unknownFlagFindings } from '../left-out.js'
-import { aboutMembers, type Aspect, type Finding, type Plan } from '../plan.js'
+import { aboutMembers, type Aspect, type Plan } from '../plan.js'
 import { whileSnapshotsWait } from '../raft-snapshots.js'
 import { snapshotBeforeRoll, snapshotMember } from '../stages/change.js'
 import { type FoundingHost, NO_WORK } from '../stages/facts.js'
@@ -42,14 +48,13 @@ export const planNewLayout = (
   const target = targetOf(desired, observed)
   const refusal = refusalOfOtherCluster(target, observed) ?? refusalOfDivergence(observed)
   if (refusal) return { plan: refusal, desired: target }
-  const plan = blockedIfAny(clusterObstacles(target, observed)) ?? planMoves(target, observed, now)
+  const plan = blockedIfAny(REFUSED, clusterObstacles(target, observed)) ?? planMoves(target, observed, now)
   // A member that an interrupted run has left half-way is an obstacle only until it is reverted.
   const isInterrupted = plan.kind === 'blocked' && observed.hosts.some(({ unconfirmed }) => unconfirmed)
   return { plan: isInterrupted ? planLeftovers(target, observed) : plan, desired: target }
 }
 
-const blockedIfAny = (findings: readonly Finding[]): Plan | undefined =>
-  findings.length === 0 ? undefined : blocked('the layout of the members cannot be changed now', { findings })
+const REFUSED = 'the layout of the members cannot be changed now'
 
 /** Returns the inputs with the release and the data directories that the members have. */
 const targetOf = (desired: Desired, { hosts, cluster }: Observed): Desired => {
@@ -86,10 +91,8 @@ const planMoves = (target: Desired, observed: Observed, now: Date): Plan => {
   const evidence = target.members.map((member) => evidenceOf(target, observed, member))
   const refusal =
     refusalOfClusterState(target, observed, { kind: 'existing', evidence }) ??
-    blockedIfAny([
-      ...changes.flatMap(({ member, findings }) =>
-        findings.map((finding) => ({ about: aboutMembers(member.name), ...finding })),
-      ),
+    blockedIfAny(REFUSED, [
+      ...changes.flatMap(({ member, findings }) => withSubject(aboutMembers(member.name), findings)),
       ...unknownFlagFindings(
         target,
         target.release.version,
@@ -160,7 +163,7 @@ const moveOf = (target: Desired, observed: Observed, member: Member, now: Date):
     ],
     unit,
     rewritten: true,
-    notes: keepsTlsFiles(target, host) ? [] : [describeCertificates(target)],
+    notes: when(!keepsTlsFiles(target, host), describeCertificates(target)),
     warnings: oldUnitWarnings(host, adopted, target.layout, unit),
   }
   return { change, destination: { member, host: destination, differences } }
@@ -176,7 +179,7 @@ const describeMove = ({ layout: to }: Desired, { adopted }: AdoptedMember): read
     ['certificates', from.caDir, to.caDir],
   ]
   return [
-    ...(hasOurUnit(adopted) ? [] : [`this action's unit replaces ${adopted.units[0]?.path}`]),
+    ...when(!hasOurUnit(adopted), `this action's unit replaces ${adopted.units[0]?.path}`),
     ...places.flatMap(([what, before, after]) => (before === after ? [] : `${what}: ${before} -> ${after}`)),
     ...obsoleteFiles(adopted, to).map((path) => `${path} is removed`),
   ]

@@ -6,6 +6,7 @@ import { givenVariables } from '../../etcd/environment.js'
 import { parseUnit } from '../../etcd/parse-unit.js'
 import { readUnit } from '../../etcd/read-unit.js'
 import { isOurUnit } from '../../etcd/unit.js'
+import { when } from '../findings.js'
 
 /** Checks whether a unit of ours has other programs, certificates or another user than `layout`. */
 export const hasOtherPlaces = (unitText: string, layout: Layout): boolean => {
@@ -42,19 +43,19 @@ export const localDropIns = ({ units, layout }: AdoptedFact): readonly UnitFile[
 /** Returns the files that are removed when a member gets the unit of `to`. */
 export const obsoleteFiles = (adopted: AdoptedFact, to: Layout): readonly string[] => {
   const { layout, override } = adopted
-  if (hasOurUnit(adopted)) return layout.serviceName === to.serviceName ? [] : [unitPath(layout)]
+  if (hasOurUnit(adopted)) return when(layout.serviceName !== to.serviceName, unitPath(layout))
   return [
     ...localDropIns(adopted)
       .filter(setsStart)
       .map(({ path }) => path),
-    ...(override.unitText === undefined ? [] : [overridePaths(layout).dropIn]),
+    ...when(override.unitText !== undefined, overridePaths(layout).dropIn),
     ...(override.config === undefined ? [] : [override.config.path]),
   ]
 }
 
 /** Returns a host's environment and drop-ins as they are without the old unit and its obsolete files. */
 export const withoutOldUnit = (host: HostObserved, adopted: AdoptedFact, to: Layout): HostObserved => {
-  const gone = [...obsoleteFiles(adopted, to), ...(hasOurUnit(adopted) ? [] : [adopted.units[0]?.path])]
+  const gone = [...obsoleteFiles(adopted, to), ...when(!hasOurUnit(adopted), adopted.units[0]?.path)]
   const given = (host.environment?.given ?? []).filter(
     ({ file = '', by = '' }) => !gone.includes(file) && !gone.includes(by),
   )
@@ -85,11 +86,10 @@ export const oldUnitWarnings = (
     (name) => !kept.includes(name) && !REPLACED.test(name) && !name.startsWith('ETCD_'),
   )
   return [
-    ...(lost.length === 0
-      ? []
-      : [
-          `its new unit does not set ${[...new Set(lost)].join(', ')}: put what you still need into a drop-in`,
-        ]),
+    ...when(
+      lost.length > 0,
+      `its new unit does not set ${[...new Set(lost)].join(', ')}: put what you still need into a drop-in`,
+    ),
     adopted.units[0]?.path === unitPath(to)
       ? `do not run the tool that set it up again, which would overwrite ${unitPath(to)}; the old unit is kept in ${STATE_DIR}/${to.serviceName}/replaced`
       : `keep the package of ${adopted.units[0]?.path} installed and on hold: upgrading it restarts the member, removing it stops the member, and purging it may delete the data`,

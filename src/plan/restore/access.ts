@@ -1,12 +1,13 @@
 /** What a whole restore does to etcd's authentication. */
 import type { Access, Accounts } from '../../cluster/access.js'
 import { type Bytes, listSample, NO_KEYS, withKey } from '../../cluster/keys.js'
+import { when } from '../findings.js'
 
 /** Returns a clause for each way in which the users or the roles of a snapshot differ from the cluster's. */
 const changesOf = (noun: string, now: Accounts, then: Accounts): readonly string[] => {
   if (now === undefined || then === undefined) return [`the ${noun} could not be compared`]
   const clause = (fate: string, names: readonly Bytes[]): readonly string[] =>
-    names.length === 0 ? [] : [`${noun} that ${fate}: ${listSample(names.reduce(withKey, NO_KEYS))}`]
+    when(names.length > 0, `${noun} that ${fate}: ${listSample(names.reduce(withKey, NO_KEYS))}`)
   const [before, after] = [[...now.keys()], [...then.keys()]]
   return [
     ...clause(
@@ -41,9 +42,10 @@ export const accessWarnings = (old: readonly Access[], snapshot: Access): readon
   ]
   return [
     snapshot.isOn ? STAYS_ON : SWITCHED_OFF,
-    ...(now?.isOn === false
-      ? ['the restore switches authentication on: clients without a user are locked out']
-      : []),
+    ...when(
+      now?.isOn === false,
+      'the restore switches authentication on: clients without a user are locked out',
+    ),
     ...(changes?.length ? [changes.join('; ')] : []),
   ]
 }

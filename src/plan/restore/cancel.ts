@@ -3,7 +3,7 @@
  * goes on, and only if no host can have committed it: otherwise the hosts would hold two clusters.
  */
 import { type Desired, everyoneIn } from '../../cluster/desired.js'
-import { quorumOf } from '../../cluster/member.js'
+import { quorumOf, urlHostname } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import {
@@ -12,8 +12,9 @@ import {
   RESTORE_PAGE,
   type UnfinishedRestore,
 } from '../../cluster/restore-record.js'
-import { blocked, refusalOfOtherCluster } from '../blocked.js'
+import { blocked, refusalOfOtherCluster, blockedIfAny } from '../blocked.js'
 import { hostOf } from '../evidence.js'
+import { when } from '../findings.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/facts.js'
 import { cancel } from '../stages/restore.js'
@@ -28,10 +29,7 @@ const namesOf = (hosts: readonly HostObserved[]): readonly string[] => hosts.map
 /** Returns the first step of a deploy to hosts with an unfinished restore; undefined if they have none. */
 export const planUnfinishedRestore = (desired: Desired, observed: Observed): Plan | undefined => {
   const items = cancel.plan({ ...NO_WORK, desired, observed, skipsVerdict: true })
-  if (items.length === 0) {
-    const findings = unfinishedFindings(observed)
-    return findings.length === 0 ? undefined : blocked(UNFINISHED, { findings })
-  }
+  if (items.length === 0) return blockedIfAny(UNFINISHED, unfinishedFindings(observed))
   const findings = obstacles(desired, observed)
   if (findings.length > 0) return blocked('the restore cannot be cancelled', { findings })
   const clusterId = recordsOn(observed.hosts).find(({ oldClusterId }) => oldClusterId)?.oldClusterId
@@ -43,7 +41,7 @@ export const planUnfinishedRestore = (desired: Desired, observed: Observed): Pla
       units: [],
       stages: [{ kind: cancel.kind, items }],
       summary: `cancel the unfinished restore${clusterId ? `, and put cluster ${clusterId} back` : ''}`,
-      ...(clusterId && { clusterId }),
+      clusterId,
       openEnd: 'the state of the members is known only once the restore is cancelled',
     }
   )
@@ -70,15 +68,12 @@ export const withUnfinishedRestore = (plan: Plan, observed: Observed): Plan => {
 
 const unfinishedFindings = ({ hosts }: Observed): readonly Finding[] => {
   const names = namesOf(hosts.filter(({ restoring }) => restoring))
-  if (names.length === 0) return []
-  return [
-    {
-      kind: 'restore-unfinished',
-      about: aboutMembers(...names),
-      problem: 'is in the middle of a restore: etcd may still run there, but may be unable to start',
-      ...(committedHosts(hosts).length > 0 ? FINISH_COMMITTED_RESTORE : CANCEL_OR_FINISH_RESTORE),
-    },
-  ]
+  return when(names.length > 0, {
+    kind: 'restore-unfinished',
+    about: aboutMembers(...names),
+    problem: 'is in the middle of a restore: etcd may still run there, but may be unable to start',
+    ...(committedHosts(hosts).length > 0 ? FINISH_COMMITTED_RESTORE : CANCEL_OR_FINISH_RESTORE),
+  })
 }
 
 /** Returns the hosts that have recorded the commit, or have gone on to the restored cluster. */
@@ -106,36 +101,37 @@ const obstacles = (desired: Desired, observed: Observed): readonly Finding[] => 
 
 const hostObstacles = (host: HostObserved, hosts: readonly HostObserved[]): readonly Finding[] => {
   if (!host.restoring) return []
-  const finding = (kind: string, problem: string, next: string): readonly Finding[] => [
-    { kind, about: aboutMembers(host.member), problem, next },
-  ]
+  const about = aboutMembers(host.member)
   if (host.unfinishedRestore === undefined) {
-    return finding(
-      'restore-record-unreadable',
-      'its record of the restore cannot be read, so it may have committed',
-      `use the version of the action that wrote it, or see ${RESTORE_PAGE}`,
-    )
+    return [
+      {
+        kind: 'restore-record-unreadable',
+        about,
+        problem: 'its record of the restore cannot be read, so it may have committed',
+        next: `use the version of the action that wrote it, or see ${RESTORE_PAGE}`,
+      },
+    ]
   }
   const { oldClusterId } = host.unfinishedRestore
   const other = hosts.find(({ dataOf }) => oldClusterId && dataOf && dataOf.clusterId !== oldClusterId)
   if (other !== undefined) {
-    return finding(
-      'several-clusters',
-      `would get the data of cluster ${oldClusterId} back, but ${other.member} holds data of cluster ${other.dataOf?.clusterId}`,
-      'list only the hosts of one cluster in hosts',
-    )
+    return [
+      {
+        kind: 'several-clusters',
+        about,
+        problem: `would get the data of cluster ${oldClusterId} back, but ${other.member} holds data of cluster ${other.dataOf?.clusterId}`,
+        next: 'list only the hosts of one cluster in hosts',
+      },
+    ]
   }
   // Without its record, nothing would give the old data its name again once the disk is back.
-  return (host.unmounted ?? []).flatMap((point) =>
-    finding(
-      'disk-not-mounted',
-      `${point} is listed in /etc/fstab, but is not mounted`,
-      `mount it (mount ${point}) and run again: the old data may be on it; if that disk is gone, correct /etc/fstab`,
-    ),
-  )
+  return (host.unmounted ?? []).map((point) => ({
+    kind: 'disk-not-mounted',
+    about,
+    problem: `${point} is listed in /etc/fstab, but is not mounted`,
+    next: `mount it (mount ${point}) and run again: the old data may be on it; if that disk is gone, correct /etc/fstab`,
+  }))
 }
-
-const hostnameIn = (url: string): string => (URL.canParse(url) ? new URL(url).hostname : url)
 
 /**
  * Reports members of the restore whose hosts are not listed, and may have committed. A listed host that is
@@ -153,7 +149,8 @@ const unseenFindings = (desired: Desired, observed: Observed): readonly Finding[
   const hostFor = ([name, url]: readonly [string, string]): HostObserved | undefined => {
     const member = everyoneIn(desired).find(
       (one) =>
-        hostnameIn(one.peerUrl) === hostnameIn(url) || (one.name === name && hostOf(observed, one).restoring),
+        urlHostname(one.peerUrl) === urlHostname(url) ||
+        (one.name === name && hostOf(observed, one).restoring),
     )
     return member && hostOf(observed, member)
   }
@@ -166,7 +163,7 @@ const unseenFindings = (desired: Desired, observed: Observed): readonly Finding[
     .map(([name, url]) => ({
       kind: 'restore-host-unseen',
       about: aboutMembers(name),
-      problem: `takes part in the restore and may have committed it, but its host (${hostnameIn(url)}) is not listed in hosts`,
+      problem: `takes part in the restore and may have committed it, but its host (${urlHostname(url)}) is not listed in hosts`,
       next:
         'add its host to hosts; if it is permanently lost, list a blank host at its address, or finish the restore, which loses all ' +
         'writes since the snapshot: run operation: restore again without that host, and name it in gone-members',

@@ -3,6 +3,7 @@ import type { Clients } from '../../cluster/clients.js'
 import { listSample } from '../../cluster/keys.js'
 import type { RestoreAsked } from '../../cluster/snapshots.js'
 import { count } from '../../text.js'
+import { when } from '../findings.js'
 
 const listLeased = ({ leased }: Clients): string =>
   leased.map(({ prefix, keys }) => `${prefix} (${count(keys, 'key')})`).join(', ')
@@ -38,27 +39,35 @@ export const clientEffects = (
   const { leased, patroni, hasKubernetes, hasApisix, hasOthers, unread } = clients
   const isAnyKnown = patroni.length > 0 || hasKubernetes || hasApisix
   return [
-    leased.length > 0 && leaseEffect(clients, leases),
-    patroni.length > 0 && patroniEffect(clients, isServing),
-    hasKubernetes &&
+    ...when(leased.length > 0, leaseEffect(clients, leases)),
+    ...when(patroni.length > 0, patroniEffect(clients, isServing)),
+    ...when(
+      hasKubernetes,
       'Kubernetes needs the encryption keys of that time, a restart of its controllers, and a check of its nodes: see docs/backup.md#kubernetes',
+    ),
     // It does so when its watch is compacted (apisix/core/config_etcd.lua).
-    hasApisix &&
+    ...when(
+      hasApisix,
       'APISIX reads its configuration again by itself, and then serves the routes, consumers and certificates of that time',
-    (hasOthers || unread !== undefined) &&
+    ),
+    ...when(
+      hasOthers || unread !== undefined,
       `${isAnyKnown ? 'other clients' : 'clients'} lose their watches, and the leases that they got after the snapshot: restart those that do not read their keys again by themselves`,
-  ].filter((effect) => effect !== false)
+    ),
+  ]
 }
 
 /** Warns of locks that come back although nobody has asked for that, and of keys that were not seen. */
 export const leaseWarnings = (
   clients: Clients,
   { leases }: Pick<RestoreAsked, 'leases'>,
-): readonly string[] =>
-  [
-    clients.unread !== undefined &&
-      `the plan may not name all clients, locks and leader keys of the snapshot: ${clients.unread}`,
-    leases === undefined &&
-      clients.leased.length > 0 &&
-      `keys with a lease, such as old locks and leader keys, become valid again: ${listLeased(clients)}; set restore-leases to revoke to leave them out, or to keep if they are wanted`,
-  ].filter((warning) => warning !== false)
+): readonly string[] => [
+  ...when(
+    clients.unread !== undefined,
+    `the plan may not name all clients, locks and leader keys of the snapshot: ${clients.unread}`,
+  ),
+  ...when(
+    leases === undefined && clients.leased.length > 0,
+    `keys with a lease, such as old locks and leader keys, become valid again: ${listLeased(clients)}; set restore-leases to revoke to leave them out, or to keep if they are wanted`,
+  ),
+]

@@ -10,9 +10,10 @@ import { isDowngrade } from '../../cluster/version.js'
 import { computeClusterId, founderId } from '../../etcd/data.js'
 import { count } from '../../text.js'
 import { fileTimestamp } from '../../time/format.js'
-import { blocked } from '../blocked.js'
+import { blocked, blockedIfAny } from '../blocked.js'
 import { directoryDifferences } from '../differences.js'
 import { hostOf } from '../evidence.js'
+import { when, withSubject } from '../findings.js'
 import { blockNewRisks, unknownFlagFindings, withKeptFlags, withToken } from '../left-out.js'
 import { hasPeerUrl } from '../membership.js'
 import {
@@ -48,9 +49,8 @@ import {
   type RestoreScene,
 } from './old-cluster.js'
 
-/** Returns the refusal of a restore, or undefined if there is no finding. */
 export const refusalOfRestore = (findings: readonly Finding[]): BlockedPlan | undefined =>
-  findings.length === 0 ? undefined : blocked('the snapshot cannot be restored now', { findings })
+  blockedIfAny('the snapshot cannot be restored now', findings)
 
 /** Returns the scene with the release and token of the restored cluster in its inputs. */
 export const withRestoreTarget = <S extends RestoreScene>(
@@ -206,7 +206,7 @@ const lossNotes = (
   const age = snapshot.time && `, and was taken ${count(minutes, 'minute')} ago`
   return [
     `the snapshot has ${count(keys, 'key')} at revision ${revision}${age}`,
-    ...onlyIf(
+    ...when(
       holders(scene).length > 0,
       `all later writes are lost${lost === undefined ? '' : ` (${count(Number(lost), 'revision')} so far)`}, and keys that were deleted since come back`,
     ),
@@ -214,27 +214,25 @@ const lossNotes = (
   ]
 }
 
-const onlyIf = (isSo: boolean, line: string): readonly string[] => (isSo ? [line] : [])
-
 /** Returns notes on inputs that are missing, or that a restore does not apply. */
 const inputNotes = (scene: RestoreScene, hosts: readonly RestoredHost[]): readonly string[] => {
   const id = oldClusterId(scene)
   const destroyed = destroyedOn(scene.observed.hosts)
   return [
-    ...onlyIf(
+    ...when(
       Boolean(destroyed?.unitText) && hosts.every(({ host }) => host.service.unit === undefined),
       `cluster ${destroyed?.clusterId} was destroyed on these hosts: the members get its directories and ports unless inputs set others, but not its etcd-args`,
     ),
-    ...onlyIf(
+    ...when(
       begunRestore(scene) !== undefined,
       'an earlier restore was interrupted before it was committed: this one takes its place',
     ),
-    ...onlyIf(id !== '' && scene.asked.confirm === '', `the restore needs confirm: ${id}`),
-    ...onlyIf(
+    ...when(id !== '' && scene.asked.confirm === '', `the restore needs confirm: ${id}`),
+    ...when(
       hosts.some(({ unit, host }) => unit === host.service.unit?.text),
       'existing members keep their settings: only a deploy changes those',
     ),
-    ...onlyIf(
+    ...when(
       hosts.some(({ hasOtherCa }) => hasOtherCa),
       'the members keep their CA, which is not ca-cert: only a deploy changes it',
     ),
@@ -250,7 +248,7 @@ const restoreWarnings = (scene: RestoreScene, proven: ProvenSnapshot): readonly 
   return [
     ...[emptiness(scene, proven) ?? []].flat(),
     ...v2RestoreWarnings(scene.observed),
-    ...onlyIf(
+    ...when(
       isClone,
       'the snapshot comes from other hosts: this cluster will hold all their secrets, and programs that use it act on the same real systems; give a clone its own CA',
     ),
@@ -259,19 +257,19 @@ const restoreWarnings = (scene: RestoreScene, proven: ProvenSnapshot): readonly 
       contents.access,
     ),
     ...leaseWarnings(proven.clients, scene.asked),
-    ...onlyIf(
+    ...when(
       contents.alarms.includes('NOSPACE'),
       'the snapshot has the alarm NOSPACE: the new data is compacted and defragmented, and the alarm disarmed',
     ),
-    ...onlyIf(
+    ...when(
       contents.alarms.includes('CORRUPT'),
       'the snapshot has the alarm CORRUPT, which is disarmed: it may come from the member whose data was wrong',
     ),
-    ...onlyIf(
+    ...when(
       isDowngrade([snapshot.release], release.version),
       `the snapshot comes from etcd ${snapshot.release}, a later patch than ${release.version}`,
     ),
-    ...onlyIf(
+    ...when(
       !isClone && holders(scene).length === 0 && oldRevision(scene) === '',
       'no old data shows how far the revision had got: it is raised by a billion or more, but restart all clients if they may have seen a higher one',
     ),
@@ -337,12 +335,7 @@ export const planRestOfRestore = (scene: RestoreScene, record: RestoreRecord, no
     : [
         ...otherInputFindings(scene, record, closed),
         ...certificateFindings(desired, hosts),
-        ...hosts.flatMap((one) =>
-          keptUnitFindings(scene, one).map((finding) => ({
-            about: aboutMembers(one.member.name),
-            ...finding,
-          })),
-        ),
+        ...hosts.flatMap((one) => withSubject(aboutMembers(one.member.name), keptUnitFindings(scene, one))),
       ]
   if (findings.length > 0) return blocked('an earlier restore must be finished first', { findings })
   const opening = isDone ? [] : own.map(({ member }) => member)
@@ -356,7 +349,7 @@ export const planRestOfRestore = (scene: RestoreScene, record: RestoreRecord, no
       : `finish the restore of ${snapshot.name} as cluster ${clusterId}`,
     ...(!isDone && record.oldClusterId !== '' && { needsConfirm: record.oldClusterId }),
     warnings: [
-      ...onlyIf(
+      ...when(
         isDone,
         `nothing is restored, because a restore with these inputs has just ended: to restore again, which loses all writes since then, set confirm: ${clusterId}`,
       ),
@@ -374,7 +367,7 @@ const otherInputFindings = (
   record: RestoreRecord,
   closed: readonly string[],
 ): readonly Finding[] => {
-  const finding = (input: string, problem: string): Finding => ({
+  const otherInput = (input: string, problem: string): Finding => ({
     kind: 'restore-has-other-inputs',
     about: aboutInput(input),
     problem,
@@ -388,14 +381,17 @@ const otherInputFindings = (
   const leases = record.revokesLeases ? 'revoke' : 'keep'
   const confirm = record.oldClusterId && ` with confirm: ${record.oldClusterId}`
   return [
-    ...(asksFor(scene, record)
-      ? []
-      : [finding('restore-from', `the earlier restore is of ${record.snapshot.name}${confirm}`)]),
-    ...((scene.asked.leases ?? leases) === leases
-      ? []
-      : [finding('restore-leases', `the earlier restore has built its data with ${leases}`)]),
-    ...(hasOtherHosts
-      ? [finding('hosts', `the earlier restore has the members ${Object.keys(record.members).join(', ')}`)]
-      : []),
+    ...when(
+      !asksFor(scene, record),
+      otherInput('restore-from', `the earlier restore is of ${record.snapshot.name}${confirm}`),
+    ),
+    ...when(
+      (scene.asked.leases ?? leases) !== leases,
+      otherInput('restore-leases', `the earlier restore has built its data with ${leases}`),
+    ),
+    ...when(
+      hasOtherHosts,
+      otherInput('hosts', `the earlier restore has the members ${Object.keys(record.members).join(', ')}`),
+    ),
   ]
 }

@@ -54,7 +54,7 @@ export const correct: StageRecord<'correct'> = {
       .map(({ member, correct: reasons, rewritten, parts }) => ({
         member: member.name,
         reason: reasons.join('; '),
-        ...(rewritten && !parts.has('unit') ? { unit: true } : {}),
+        ...(rewritten && !parts.has('unit') && { unit: true }),
       })),
 }
 
@@ -111,7 +111,7 @@ const renewals = (changes: readonly MemberChange[]): readonly Renewal[] => {
   ].map(({ member, renew, cutOff }) => ({
     member: member.name,
     reason: renew.join('; '),
-    ...(cutOff ? { cutOff } : {}),
+    ...(cutOff && { cutOff }),
   }))
 }
 

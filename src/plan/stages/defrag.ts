@@ -91,7 +91,7 @@ export const defragment: StageRecord<'defragment'> = {
       ({ member, clause, isLeader }) => ({
         member,
         reason: `${clause}${all ? ' before the compaction' : ''}`,
-        ...(isLeader ? { turn: 'last' as const } : {}),
+        ...(isLeader && { turn: 'last' as const }),
       }),
     )
   },

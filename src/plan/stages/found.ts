@@ -1,5 +1,6 @@
 import type { Layout } from '../../cluster/desired.js'
 import { markerPath } from '../../cluster/places.js'
+import { when } from '../findings.js'
 import type { Aspect } from '../plan.js'
 import type { StageItems, Preparation } from '../stage.js'
 import type { FoundingHost } from './facts.js'
@@ -95,12 +96,7 @@ export const preparations = (
   )
   const member = host.member.name
   const directories: Prepared = { member, act: 'make-directories', reason: directoriesReason(layout) }
-  return [
-    ...preparationItem(host, 'create-user'),
-    ...(files.length === 0 ? [] : [directories]),
-    ...notes,
-    ...files,
-  ]
+  return [...preparationItem(host, 'create-user'), ...when(files.length > 0, directories), ...notes, ...files]
 }
 
 /** Checks whether a release must be installed on this host. */
@@ -114,7 +110,7 @@ const preparationItem = (
 ): readonly Prepared[] => {
   const aspects: readonly Aspect[] = RESOLVED_ASPECTS[act]
   const reasons = differences.filter(({ aspect }) => aspects.includes(aspect)).map(({ detail }) => detail)
-  return reasons.length === 0 ? [] : [{ member: member.name, act, reason: reasons.join('; ') }]
+  return when(reasons.length > 0, { member: member.name, act, reason: reasons.join('; ') })
 }
 
 /** Returns the reason that the plan shows for creating directories. */

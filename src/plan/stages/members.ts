@@ -1,5 +1,6 @@
 import type { FolderMove } from '../../cluster/places.js'
 import { incompleteRows } from '../change/upgrade.js'
+import { when } from '../findings.js'
 import { UNKNOWN_MEMBER_ID } from '../members/seats.js'
 import { PREPARATION_WORDS, preparations } from './found.js'
 import type { StageRecord } from './record.js'
@@ -87,7 +88,7 @@ export const takeOut: StageRecord<'take-out'> = {
       replaces?.listed ? [{ member: member.name, id: replaces.id, reason }] : [],
     ),
     ...(membership?.leaving ?? []).flatMap(({ member, id, listed, up, reason }) =>
-      listed && !up ? [{ member: member.name, id, reason: `${reason}; it does not answer` }] : [],
+      when(listed && !up, { member: member.name, id, reason: `${reason}; it does not answer` }),
     ),
   ],
 }

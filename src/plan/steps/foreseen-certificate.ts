@@ -3,6 +3,7 @@ import type { Member } from '../../cluster/member.js'
 import type { FileFact, PlacedFile } from '../../cluster/observed-host.js'
 import { filePaths } from '../../cluster/places.js'
 import { requestFor } from '../../pki/issue.js'
+import { when } from '../findings.js'
 
 /**
  * A certificate that an earlier step of the run will issue. The planner has no key to sign one. So its text
@@ -36,7 +37,7 @@ export const reviewForeseen = (
 ): readonly string[] | undefined => {
   if (!('names' in file)) return undefined
   const names = requestedNames(request, member)
-  return file.names === names ? [] : [`will be for ${file.names}, expected ${names}`]
+  return when(file.names !== names, `will be for ${file.names}, expected ${names}`)
 }
 
 const requestedNames = ({ members, certificates }: Request, member: Member): string => {
