@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type DropInWish, planDropIn, startAfter } from '../../src/etcd/drop-in.js'
-import { effectiveFlags, type ForeignStart } from '../../src/etcd/foreign-start.js'
-import { effectiveSetting } from '../../src/etcd/settings.js'
+import { foreignSettings, type ForeignStart } from '../../src/etcd/foreign-start.js'
+import { resolveSettings } from '../../src/etcd/settings.js'
 import { SNAPSHOT_COUNT } from '../../src/etcd/upgrade-flags.js'
 import { expectWording } from '../plan/findings.js'
 
@@ -34,7 +34,7 @@ const applied = (start: ForeignStart, wish: Wish): ForeignStart => {
   return startAfter(start, folder, files!)
 }
 const settings = (start: ForeignStart): Texts =>
-  Object.fromEntries(effectiveFlags(start).map(({ name, value }) => [name, value]))
+  Object.fromEntries(foreignSettings(start).all.map(({ name, value }) => [name, value]))
 const expectEmpty = (start: ForeignStart, wish: Wish = {}): void => {
   const { files, findings, changes } = plan(start, wish)
   expect({ files, findings, changes }).toEqual({ findings: [], changes: [] })
@@ -233,7 +233,7 @@ describe.each<[string, string, string, Wish, string, string]>([
 ])('one URL out of a list from %s', (_, line, running, wish, expected, input) => {
   const start = started(`/bin/etcd ${line}`, {}, `/bin/etcd ${running}`)
   const name = /[a-z-]+/.exec(running.slice(2))![0]
-  const inProcess = ({ argv = [] }: ForeignStart) => effectiveSetting(name, { argv, variables: [] }).value
+  const inProcess = ({ argv = [] }: ForeignStart) => resolveSettings({ argv }).get(name).value
 
   it('replaces the list, although etcd ignores a URL that it has already', () => {
     const after = applied(start, wish)

@@ -78,6 +78,11 @@ describe('findPlaces', () => {
       unit('/usr/bin/etcd --data-dir=/a\nExecStart=\nExecStart=/usr/bin/etcd --data-dir=/b'),
       { dataDir: '/b' },
     ],
+    [
+      'a variable that stands for several flags',
+      unit('/usr/bin/etcd $OPTIONS', 'Environment="OPTIONS=--name a --data-dir /a"\n'),
+      { dataDir: '/a' },
+    ],
     ['a unit with a prefix', unit('-/usr/bin/etcd --data-dir=/a'), { dataDir: '/a' }],
   ]
   it.each(cases)('reads %s', (_, start, places) =>

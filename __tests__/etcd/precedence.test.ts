@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { variableForFlag } from '../../src/etcd/environment.js'
 import { parseExecStart } from '../../src/etcd/parse-unit.js'
-import { execStart, effectiveSetting } from '../../src/etcd/settings.js'
+import { execStart, resolveSettings } from '../../src/etcd/settings.js'
 
 /** A flag on a command line: its name, its value, and how the two are written. */
 type Written = readonly [name: string, value: string, form: 'equals' | 'one dash' | 'two words']
@@ -49,7 +49,7 @@ it('takes every setting from where etcd takes it', () => {
         source: flag,
       }))
       const argv = ['/opt/kube/bin/etcd', ...flags.flatMap(wordsOf)]
-      const setting = effectiveSetting(asked, { argv, variables })
+      const setting = resolveSettings({ argv, variables }).get(asked)
       expect(setting.value).toBe(etcd(flags, given)(asked))
       expect(setting.value === undefined).toBe(setting.from === 'config file' || setting.from === 'default')
     }),

@@ -1,12 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { flagForVariable, formatVariable, variableForFlag } from '../../src/etcd/environment.js'
 import { whyVariableIgnored } from '../../src/etcd/judge-flag.js'
-import { listensAt, effectiveSetting } from '../../src/etcd/settings.js'
+import { listensAt, resolveSettings } from '../../src/etcd/settings.js'
 
-const listening = (...urls: readonly string[]) => ({
-  argv: ['etcd', ...urls.map((url) => `--listen-peer-urls=${url}`)],
-  variables: [],
-})
+const listening = (...urls: readonly string[]) =>
+  resolveSettings({ argv: ['etcd', ...urls.map((url) => `--listen-peer-urls=${url}`)] })
 
 it.each<[string, string, boolean]>([
   ['https://10.0.0.1:2380', 'https://10.0.0.1:2380', true],
@@ -19,6 +17,8 @@ it.each<[string, string, boolean]>([
   ['https://[fd00:0::1]:2380', 'https://[fd00::1]:2380', true],
   ['https://10.0.0.1:2380', 'https://etcd-1.example:2380', true],
   ['https://10.0.0.1:2380', 'https://etcd-1.example:2390', false],
+  ['http://10.0.0.1:443', 'https://10.0.0.1:443', true],
+  ['http://10.0.0.1:80', 'https://10.0.0.1:443', false],
   ['what is no URL', 'https://10.0.0.1:2380', true],
 ])('one that listens at %s, dialled at %s: %s', (url, peerUrl, hears) => {
   expect(listensAt(listening(url), peerUrl)).toBe(hears)
@@ -26,7 +26,7 @@ it.each<[string, string, boolean]>([
 
 it('who does not say where it listens is taken to listen', () => {
   expect(listensAt(listening(), 'https://10.0.0.1:2380')).toBe(true)
-  expect(listensAt({ argv: ['etcd', '--config-file=/etc/etcd.yml'], variables: [] }, 'https://a:1')).toBe(
+  expect(listensAt(resolveSettings({ argv: ['etcd', '--config-file=/etc/etcd.yml'] }), 'https://a:1')).toBe(
     true,
   )
 })
@@ -38,7 +38,7 @@ const flags = (...pairs: readonly (readonly [string, string])[]) => [
 ]
 
 /** Seen with 3.4.23, 3.5.33, 3.6.14 and 3.7.1. */
-describe('effectiveSetting', () => {
+describe('a setting', () => {
   it.each([
     ['the default', flags(), [], { from: 'default', value: undefined, source: '' }],
     ['a flag', flags(['name', 'a']), [], { from: 'flag', value: 'a', source: '--name' }],
@@ -70,11 +70,50 @@ describe('effectiveSetting', () => {
       'one that a variable names, too',
       flags(['name', 'a']),
       [variable('ETCD_CONFIG_FILE', '/etc/etcd.yml')],
-      { from: 'config file', value: undefined, source: '/etc/etcd.yml (/etc/default/etcd, line 1)' },
+      { from: 'config file', value: undefined, source: '/etc/etcd.yml' },
     ],
   ])('is %s', (_name, argv, variables, expected) => {
-    expect(effectiveSetting('name', { argv, variables })).toEqual(expected)
+    expect(resolveSettings({ argv, variables }).get('name')).toEqual({ name: 'name', ...expected })
   })
+})
+
+it('tells which variable names the config file, which an empty flag does not switch off', () => {
+  const variables = [variable('ETCD_CONFIG_FILE', 'etcd.yml')]
+  expect(resolveSettings({ argv: flags(['config-file', '']), variables, folder: '/etc' }).configFile).toEqual(
+    {
+      path: '/etc/etcd.yml',
+      source: 'etcd.yml (/etc/default/etcd, line 1)',
+      isRead: false,
+    },
+  )
+})
+
+it.each([
+  [flags(['data-dir', '/data/']), '/srv', '/data'],
+  [flags(['data-dir', './data/']), '/srv/', '/srv/data'],
+  [flags(['data-dir', '../data']), '/srv', '/srv/../data'],
+  [flags(['data-dir', 'data']), undefined, 'data'],
+  [flags(['name', 'a']), '/srv', '/srv/a.etcd'],
+  [flags(), '/', '/default.etcd'],
+])('%j, started in %s, has its data in %s', (argv, folder, dataDir) =>
+  expect(resolveSettings({ argv, folder }).dataDir).toBe(dataDir),
+)
+
+it.each([
+  ['', 2 * 1024 ** 3],
+  ['0', 2 * 1024 ** 3],
+  ['5000', 5000],
+  ['-1', Infinity],
+])('--quota-backend-bytes=%s is a quota of %d bytes', (value, quota) =>
+  expect(resolveSettings({ argv: flags(['quota-backend-bytes', value]) }).quota).toBe(quota),
+)
+
+it('takes a negative number for the value of the flag before it', () =>
+  expect(resolveSettings({ argv: ['etcd', '--quota-backend-bytes', '-1'] }).quota).toBe(Infinity))
+
+it('has the ports 443 and 80 like any others', () => {
+  const { ports } = listening('https://a:443, http://a:80,unix://a:1,https://a:2380')
+  expect(ports('listen-peer-urls')).toEqual([443, 80, 2380])
 })
 
 it('names variables as etcd does, and back', () => {

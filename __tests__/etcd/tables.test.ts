@@ -75,6 +75,8 @@ describe('the quota of members that keep an older one', () => {
     const args = [{ name, value: '5000' }]
     expect(databaseQuota({ etcd: { ...desired.etcd, kept, args } })).toBe(5000)
   })
+  it('is none, and not unknown, if etcd-args switch it off', () =>
+    expect(databaseQuota({ etcd: { ...desired.etcd, kept, args: [{ name, value: '-1' }] } })).toBe(Infinity))
   it('is the one of the action where no member keeps one', () =>
     expect(databaseQuota(desired)).toBe(8589934592))
 })

@@ -14,18 +14,17 @@ import {
   CONFIG_COPY,
   DROP_IN,
   type ForeignStart,
-  type FoundFlag,
   isOurFile,
   lineFlags,
-  mergeRepeated,
-  settingsWith,
-  type StartSettings,
+  foreignSettings,
+  type ForeignSettings,
   unquoted,
 } from './foreign-start.js'
 import { NOT_SHOWN, redactValue } from './hidden.js'
 import { whyFlagUnknown } from './judge-flag.js'
 import { quoteArgument, quoteProgram, quoteWord } from './parse-unit.js'
 import { replacing } from './repeated-flags.js'
+import { mergeRepeated, type Setting } from './settings.js'
 import { GATES, isDecidedBy, isDropped, SNAPSHOT_COUNT, successorOf, translateFlag } from './upgrade-flags.js'
 
 /** The requests that a drop-in records. One that is left out stays as the drop-in has it. */
@@ -139,7 +138,7 @@ interface Edits {
 }
 
 /** Returns `--listen-client-urls` with or without plain HTTP on loopback, if that is a change. */
-const listenerEdits = (flags: readonly FoundFlag[], wanted: boolean | undefined): Omit<Edits, 'removed'> => {
+const listenerEdits = (flags: readonly Setting[], wanted: boolean | undefined): Omit<Edits, 'removed'> => {
   const name = 'listen-client-urls'
   const urls = flags.find((flag) => flag.name === name)?.value?.split(',') ?? []
   const others = urls.filter((url) => !/^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\]):/.test(url))
@@ -157,10 +156,10 @@ const listenerEdits = (flags: readonly FoundFlag[], wanted: boolean | undefined)
   return { set: [{ name, value }], findings: [] }
 }
 
-const known = ({ name, value = '' }: FoundFlag): EtcdFlag => ({ name, value })
+const known = ({ name, value = '' }: Setting): EtcdFlag => ({ name, value })
 
 /** Decides which flags to set and which to remove, so that the release runs with the requested settings. */
-const editsFor = (theirs: readonly FoundFlag[], requests: Recorded, wish: DropInWish): Edits => {
+const editsFor = (theirs: readonly Setting[], requests: Recorded, wish: DropInWish): Edits => {
   const listener = listenerEdits(theirs, requests.localHttpListener)
   const { args = [], metricsUrls } = requests
   const asked = [
@@ -175,9 +174,9 @@ const editsFor = (theirs: readonly FoundFlag[], requests: Recorded, wish: DropIn
   const twins = left.filter((flag) => isTwin(known(flag), asked))
   const all = [
     ...left.filter((flag) => !twins.includes(flag)),
-    ...[...set].map(([name, value]): FoundFlag => ({ name, value, source: 'etcd-args', from: 'flag' })),
+    ...[...set].map(([name, value]): Setting => ({ name, value, source: 'etcd-args', from: 'flag' })),
   ]
-  const matters = (flag: FoundFlag): boolean =>
+  const matters = (flag: Setting): boolean =>
     flag.from === 'flag' || requests.translated.includes(flag.name) || !isDropped(wish.runs, known(flag))
   const dropped = all.filter((flag) => isDropped(wish.version, known(flag)) && matters(flag))
   const staying = all.filter((flag) => !dropped.includes(flag)).map(known)
@@ -207,7 +206,7 @@ const isTwin = (flag: EtcdFlag, asked: readonly EtcdFlag[]): boolean => {
   )
 }
 
-const lostSetting = ({ name, source }: FoundFlag, { runs, version }: DropInWish): Obstacle => ({
+const lostSetting = ({ name, source }: Setting, { runs, version }: DropInWish): Obstacle => ({
   kind: 'setting-dropped',
   problem: `it runs with --${name} (${source}), which etcd ${version} has dropped, and which cannot be translated`,
   next: isSwitch(name)
@@ -218,7 +217,7 @@ const lostSetting = ({ name, source }: FoundFlag, { runs, version }: DropInWish)
 /** Renders the drop-in. Words that systemd expands stay unless removed, and our flags override them. */
 const renderDropIn = (
   start: ForeignStart,
-  { line }: StartSettings,
+  { line }: ForeignSettings,
   requests: Recorded,
   edits: Edits,
 ): string => {
@@ -248,21 +247,21 @@ const renderDropIn = (
 }
 
 /** Adds the keys that make settings mean in a config file what they mean as flags. An upgrade keeps them. */
-const withImplied = (edits: Edits, theirs: StartSettings, now: StartSettings, version: string): Edits => {
+const withImplied = (edits: Edits, theirs: ForeignSettings, now: ForeignSettings, version: string): Edits => {
   if (theirs.config === undefined) return edits
   const isIn = (flags: readonly Pick<EtcdFlag, 'name'>[], flag: EtcdFlag): boolean =>
     flags.some(({ name }) => name === flag.name)
   const implied = edits.set
     .flatMap(impliedBy)
-    .filter((flag) => !isIn([...edits.set, ...theirs.flags], flag))
-    .filter((flag) => ['3.4', '3.5'].includes(minorOf(version)) || isIn(now.flags, flag))
+    .filter((flag) => !isIn([...edits.set, ...theirs.all], flag))
+    .filter((flag) => ['3.4', '3.5'].includes(minorOf(version)) || isIn(now.all, flag))
   return { ...edits, set: [...edits.set, ...implied] }
 }
 
 /** Moves the edits into a copy of the config file, and returns those that are left for the command line. */
 const throughConfig = (
   start: ForeignStart,
-  theirs: StartSettings,
+  theirs: ForeignSettings,
   edits: Edits,
   { version, folder }: DropInWish,
 ) => {
@@ -292,7 +291,7 @@ const throughConfig = (
 }
 
 /** Reports a command line that a drop-in cannot change as needed. */
-const lineFindings = (start: ForeignStart, { line }: StartSettings, { removed }: Edits): Obstacle[] => {
+const lineFindings = (start: ForeignStart, { line }: ForeignSettings, { removed }: Edits): Obstacle[] => {
   if (line.program === '') {
     const problem = `ExecStart= in ${line.path} starts etcd through a shell or a script, which a drop-in cannot change`
     return [{ kind: 'start-wrapped', problem, next: `start etcd directly there, ${OR_OWN}` }]
@@ -325,9 +324,9 @@ const unknownFindings = ({ set }: Edits, { version }: DropInWish): readonly Obst
 const BOOTSTRAP = /^(?:initial-cluster|initial-advertise-peer-urls|discovery)/
 
 /** Returns the settings that differ between two starts, each with its clause for the plan. */
-const settingChanges = (now: StartSettings, next: StartSettings) => {
-  const valuesOf = ({ flags }: StartSettings) =>
-    new Map(flags.map(({ name, value = NOT_SHOWN }) => [name, canonicalValue({ name, value })]))
+const settingChanges = (now: ForeignSettings, next: ForeignSettings) => {
+  const valuesOf = ({ all }: ForeignSettings) =>
+    new Map(all.map(({ name, value = NOT_SHOWN }) => [name, canonicalValue({ name, value })]))
   const [before, after] = [valuesOf(now), valuesOf(next)]
   return [...new Set([...before.keys(), ...after.keys()])]
     .filter((name) => !BOOTSTRAP.test(name) && before.get(name) !== after.get(name))
@@ -340,24 +339,24 @@ const settingChanges = (now: StartSettings, next: StartSettings) => {
 /** Returns the requests that are not in effect. `changed` names what a new drop-in would change. */
 const unmetRequests = (
   requests: Requests,
-  now: StartSettings,
+  now: ForeignSettings,
   changed: readonly string[],
 ): readonly RequestInput[] => {
   const { args = [], metricsUrls, localHttpListener } = requests
   const rows: readonly (readonly [RequestInput, boolean])[] = [
     ['etcd-args', [...args, ...args.flatMap(impliedBy)].some(({ name }) => changed.includes(name))],
     ['metrics-urls', metricsUrls !== undefined && changed.includes('listen-metrics-urls')],
-    ['local-http-listener', listenerEdits(now.flags, localHttpListener).set.length > 0],
+    ['local-http-listener', listenerEdits(now.all, localHttpListener).set.length > 0],
   ]
   return rows.flatMap(([input, isUnmet]) => (isUnmet ? input : []))
 }
 
 /** Returns the parts of a line whose effect only a start shows. */
-const opaqueWords = ({ line }: StartSettings): string =>
+const opaqueWords = ({ line }: ForeignSettings): string =>
   [line.lead, ...line.args.flatMap(({ written, value }) => (value === undefined ? [written] : []))].join(' ')
 
 /** Reports changes below the drop-in that move a member or endanger it, which no restart may bring in. */
-const movedFindings = (names: readonly string[], { config, line }: StartSettings): readonly Obstacle[] =>
+const movedFindings = (names: readonly string[], { config, line }: ForeignSettings): readonly Obstacle[] =>
   names
     .filter((name) => FLAG_CATALOGUE.get(name)?.owner !== undefined || name === 'force-new-cluster')
     .filter((name) => name !== 'listen-metrics-urls' && name !== 'listen-client-urls')
@@ -379,24 +378,23 @@ const withFiles = ({ units, configs = [] }: ForeignStart, folder: string, files?
 
 /** Plans the drop-in of one member. Only a change of the program or of a setting gives files to write. */
 export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan => {
-  const now = settingsWith(start, start)
-  const theirs = settingsWith(start, withFiles(start, wish.folder))
+  const now = foreignSettings(start)
+  const theirs = foreignSettings(start, withFiles(start, wish.folder))
   const requests = requestsFor(start, wish)
-  const programOf = ({ line }: StartSettings) => unquoted(line.program) || (start.argv?.[0] ?? '')
-  const edits = withImplied(editsFor(theirs.flags, requests, wish), theirs, now, wish.version)
-  const program = requests.program ?? programOf(theirs)
+  const edits = withImplied(editsFor(theirs.all, requests, wish), theirs, now, wish.version)
+  const program = requests.program ?? theirs.program
   const unchanged = {
     findings: [],
     changes: [],
     unmet: [],
     program,
-    theirProgram: programOf(theirs),
+    theirProgram: theirs.program,
     flags: edits.set,
   }
   const isSet = (flag: EtcdFlag): boolean =>
-    theirs.flags.some((one) => one.name === flag.name && canonicalValue(known(one)) === canonicalValue(flag))
+    theirs.all.some((one) => one.name === flag.name && canonicalValue(known(one)) === canonicalValue(flag))
   const isAsAsked = edits.set.every(isSet) && edits.removed.length + edits.findings.length === 0
-  if (isAsAsked && program === programOf(now) && !start.units.some(isOurFile)) return unchanged
+  if (isAsAsked && program === now.program && !start.units.some(isOurFile)) return unchanged
 
   const { onLine, config } = throughConfig(start, theirs, edits, wish)
   const obstacles = [
@@ -407,7 +405,7 @@ export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan =>
   if (obstacles.length > 0) return { ...unchanged, findings: obstacles }
   const dropIn = renderDropIn(start, theirs, { ...requests, translated: edits.removed }, onLine)
   const files = config === undefined ? { dropIn } : { dropIn, config }
-  const next = settingsWith(start, withFiles(start, wish.folder, files))
+  const next = foreignSettings(start, withFiles(start, wish.folder, files))
   const changed = settingChanges(now, next)
   const names = changed.map(({ name }) => name)
   // Without its copy the member cannot start, so every setting seems new.
@@ -417,7 +415,7 @@ export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan =>
     ...(isCopyLost ? [`${CONFIG_COPY} is missing`] : changed.map(({ clause }) => clause)),
     ...(opaqueWords(now) === opaqueWords(next) ? [] : [`ExecStart= in ${theirs.line.path} has changed`]),
   ]
-  const isChange = changes.length > 0 || programOf(next) !== programOf(now)
+  const isChange = changes.length > 0 || next.program !== now.program
   const unmet = isCopyLost ? [] : unmetRequests(requests, now, names)
   return { ...unchanged, findings, changes, unmet, ...(isChange && findings.length === 0 && { files }) }
 }
@@ -425,7 +423,7 @@ export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan =>
 /** Forecasts a member's start after it was restarted with these files. */
 export const startAfter = (start: ForeignStart, folder: string, files: DropInFiles): ForeignStart => {
   const after = withFiles(start, folder, files)
-  const { line } = settingsWith(start, after)
+  const { line } = foreignSettings(start, after)
   return {
     ...start,
     ...after,

@@ -3,6 +3,7 @@ import { type Member, bareHost, isAddress } from '../cluster/member.js'
 import { filePaths, walFolder } from '../cluster/places.js'
 import { Failure } from '../failure.js'
 import { isGoFalse } from './flag-catalogue.js'
+import { QUOTA_FLAG, quotaFor } from './quota.js'
 import { isDropped, translateFlag } from './upgrade-flags.js'
 
 /** The port for metrics, unless another cluster on the hosts has it. */
@@ -250,19 +251,13 @@ export const gatewayIsOff = ({ etcd }: Pick<Desired, 'etcd'>): boolean =>
 const lastFlag = ({ args, inherited }: Desired['etcd'], name: string) =>
   [...(inherited?.[0]?.flags ?? []), ...args].findLast((flag) => flag.name === name)
 
-/** Returns the members' database quota in bytes, or undefined if it is negative or not a number. */
-export const databaseQuota = ({
-  etcd,
-  layout,
-}: Pick<Desired, 'etcd'> & Partial<Desired>): number | undefined => {
-  const name = 'quota-backend-bytes'
-  const kept = (etcd.kept ?? []).flatMap(({ flags }) => flags.filter((flag) => flag.name === name))
-  const [smallest] = layout?.adopted
-    ? [layout.adopted.quotaBytes ?? 0]
-    : kept.map(({ value }) => Number(value)).sort((a, b) => a - b)
-  const set =
-    lastFlag(etcd, name) ?? (etcd.inherited ? { value: '0' } : TUNING.find((flag) => flag.name === name))
-  const bytes = lastFlag(etcd, name) === undefined && smallest !== undefined ? smallest : Number(set?.value)
-  // 0 stands for etcd's own default of 2 GiB (server/storage/quota.go).
-  return Number.isFinite(bytes) && bytes >= 0 ? bytes || 2 * 1024 ** 3 : undefined
+/** Returns the least quota in bytes that the members have once the inputs are applied; Infinity if none. */
+export const databaseQuota = ({ etcd, layout }: Pick<Desired, 'etcd'> & Partial<Desired>): number => {
+  const asked = lastFlag(etcd, QUOTA_FLAG)
+  if (asked) return quotaFor(asked.value)
+  if (layout?.adopted) return quotaFor(layout.adopted.quotaBytes)
+  const isQuota = ({ name }: EtcdFlag): boolean => name === QUOTA_FLAG
+  const kept = (etcd.kept ?? []).flatMap(({ flags }) => flags.filter(isQuota))
+  if (kept.length > 0) return Math.min(...kept.map(({ value }) => quotaFor(value)))
+  return quotaFor(etcd.inherited ? undefined : TUNING.find(isQuota)?.value)
 }

@@ -1,10 +1,8 @@
 /** Reads the settings of a member whose unit another tool wrote, with or without this action's drop-in. */
 import { flagsInConfig, isSwitch } from './config-keys.js'
-import { flagForVariable, type Variable } from './environment.js'
-import { FLAG_CATALOGUE } from './flag-catalogue.js'
+import type { Variable } from './environment.js'
 import { parseUnit, splitWords } from './parse-unit.js'
-import { valueAfter } from './repeated-flags.js'
-import { flagsIn, isStray } from './settings.js'
+import { flagsIn, isStray, resolveSettings, type Setting, type Settings } from './settings.js'
 
 /** The name of this action's drop-in in `NAME.service.d`. */
 export const DROP_IN = 'zz-etcd-deploy.conf'
@@ -101,17 +99,6 @@ const groupArguments = (words: readonly string[]): readonly Argument[] => {
 const literal = (word: string): string | undefined =>
   /[$%]/.test(word.replace(/\$\$|%%/g, '')) ? undefined : word.replace(/([$%])\1/g, '$1')
 
-/** A setting of a member, named like its flag. */
-export interface FoundFlag {
-  readonly name: string
-  /** Undefined if it may be secret and was not read, or if only a running process would show it. */
-  readonly value: string | undefined
-  /** The file that sets it, for messages. */
-  readonly source: string
-  /** `expansion` is a flag that only the process shows, for example from `$DAEMON_ARGS`. */
-  readonly from: 'flag' | 'expansion' | 'variable' | 'config file'
-}
-
 /** Returns the place of the first word, such as `$DAEMON_ARGS`, that may stand for any flags. */
 const openPlace = ({ args }: StartLine): number => {
   const at = args.findIndex(({ name }) => name === '')
@@ -122,7 +109,7 @@ const openPlace = ({ args }: StartLine): number => {
  * Returns the flags that a line passes to etcd, in their order. Our drop-in keeps all words that systemd
  * expands, so the running process shows what they stand for, with or without it.
  */
-export const lineFlags = (start: ForeignStart, line: StartLine): readonly FoundFlag[] => {
+export const lineFlags = (start: ForeignStart, line: StartLine): readonly Setting[] => {
   const running = flagsIn(start.argv ?? [])
   const inEffect = startLine(start.units)
   /** Tells the values of a flag in the process apart: from an open word, or from a value with a variable. */
@@ -143,67 +130,40 @@ export const lineFlags = (start: ForeignStart, line: StartLine): readonly FoundF
     .filter((flag) => hasMore && !isStray(flag))
     .map((flag) => flag.slice(2))
     .flatMap((name) =>
-      valuesOf(name).expanded.map((value): FoundFlag => ({ name, value, source, from: 'expansion' })),
+      valuesOf(name).expanded.map((value): Setting => ({ name, value, source, from: 'expansion' })),
     )
   const written = (args: readonly Argument[]) =>
     args
       .filter(({ name }) => name !== '')
-      .map(({ name, value = valuesOf(name).unwritten }): FoundFlag => ({ name, value, source, from: 'flag' }))
+      .map(({ name, value = valuesOf(name).unwritten }): Setting => ({ name, value, source, from: 'flag' }))
   const at = openPlace(line)
   return [...written(line.args.slice(0, at)), ...expanded, ...written(line.args.slice(at))]
 }
 
-/** Returns one flag for each name, with the value that etcd ends up with. */
-export const mergeRepeated = (flags: readonly FoundFlag[]): readonly FoundFlag[] => {
-  const merged = new Map<string, FoundFlag>()
-  for (const flag of flags) {
-    const { name, value } = flag
-    const before = merged.get(name)?.value
-    const isKnown = before !== undefined && value !== undefined
-    merged.set(name, isKnown ? { ...flag, value: valueAfter(before, { name, value }) } : flag)
-  }
-  return [...merged.values()]
-}
-
-/** The settings of one start. */
-export interface StartSettings {
+/** The settings of a start by another tool's unit. The source of a flag is the file that has it. */
+export interface ForeignSettings extends Settings {
   readonly line: StartLine
-  /** One for each name. With a config file, only those in the file. */
-  readonly flags: readonly FoundFlag[]
   /** The config file, without a text if it was not read. Absent if etcd uses none. */
   readonly config?: { readonly path: string; readonly text?: string }
 }
 
-const lastPerName = (flags: readonly FoundFlag[]): readonly FoundFlag[] => [
-  ...new Map(flags.map((flag) => [flag.name, flag])).values(),
-]
-
-/** Returns the settings that a member would start with if its files were `units` and `configs`. */
-export const settingsWith = (
+/** Returns the settings of a member's next start, with its present files or others. Some may be secret. */
+export const foreignSettings = (
   start: ForeignStart,
-  { units, configs = [] }: Pick<ForeignStart, 'units' | 'configs'>,
-): StartSettings => {
+  { units, configs = [] }: Pick<ForeignStart, 'units' | 'configs'> = start,
+): ForeignSettings => {
   const line = startLine(units)
   const unset = units.filter(isOurFile).flatMap((file) => serviceValues(file, 'UnsetEnvironment'))
-  const variables = start.variables.flatMap(({ name: variable, value, source }): FoundFlag[] => {
-    const name = flagForVariable(variable) ?? ''
-    const isSetting = (FLAG_CATALOGUE.has(name) && name !== 'version') || name.startsWith('experimental-')
-    return isSetting && value !== '' && !unset.includes(variable)
-      ? [{ name, value, source, from: 'variable' }]
-      : []
+  const configAt = (path: string) => configs.find((file) => isOurFile(file) === isOurFile({ path }))
+  const settings = resolveSettings({
+    argv: [unquoted(line.program) || (start.argv?.[0] ?? '')],
+    flags: lineFlags(start, line),
+    variables: start.variables.filter(({ name }) => !unset.includes(name)),
+    readConfig: (path) => {
+      const file = configAt(path)
+      return file && flagsInConfig(file.text)
+    },
   })
-  const flags = lastPerName([...variables, ...mergeRepeated(lineFlags(start, line))])
-  const named = flags.find(({ name, value }) => name === 'config-file' && value !== '')
-  if (named === undefined) return { line, flags }
-  const path = named.value ?? 'its config file'
-  const config = configs.find((file) => isOurFile(file) === isOurFile({ path }))
-  const keys = flagsInConfig(config?.text ?? '').map((flag): FoundFlag => ({
-    ...flag,
-    source: path,
-    from: 'config file',
-  }))
-  return { line, flags: lastPerName(keys), config: config ?? { path } }
+  const path = settings.configFile?.path
+  return { ...settings, line, ...(path !== undefined && { config: configAt(path) ?? { path } }) }
 }
-
-/** Returns the settings of a member's next start as flags, wherever they are set. Some may be secret. */
-export const effectiveFlags = (start: ForeignStart): readonly FoundFlag[] => settingsWith(start, start).flags

@@ -1,8 +1,7 @@
 import type { EtcdStart } from '../cluster/observed-host.js'
-import { withoutEndingSlashes, filePaths, folderOf } from '../cluster/places.js'
-import { configFile } from './config-file.js'
+import { filePaths, folderOf } from '../cluster/places.js'
 import { parseExecStart, parseUnit, splitWords } from './parse-unit.js'
-import { settingIgnoringConfigFile, effectiveSetting, type Sources } from './settings.js'
+import { onceForEach, resolveSettings, type Settings, settingsInConfig } from './settings.js'
 
 const WRAPPERS = [
   'sh',
@@ -71,50 +70,43 @@ export const UNKNOWN_PLACES: EtcdPlaces = {
   configFile: '',
 }
 
-/** Returns look-ups for the settings of an etcd found on a host. Undefined if its unit starts no etcd. */
-export const startSettings = (start: EtcdStart) => {
-  const { unitText } = start
-  const argv = unitText === undefined ? start.argv : etcdCommand(parseExecStart(unitText) ?? [])
-  if (argv === undefined) return undefined
-  const variables = { ...(unitText === undefined ? {} : unitVariables(unitText)), ...start.variables }
-  const { config } = start
-  const settings =
-    config && new Map(configFile.read(config.lines, config.path).map(({ name, value }) => [name, value]))
-  const sources = {
-    argv,
-    variables: Object.entries(variables).map(([name, value]) => ({ name, value, source: name })),
+/** Returns the settings of an etcd found on a host. Undefined if its unit starts no etcd. */
+export const startSettings = onceForEach((start: EtcdStart): Settings | undefined => {
+  const { unitText, config, folder } = start
+  const command = unitText === undefined ? start.argv : etcdCommand(parseExecStart(unitText) ?? [])
+  if (command === undefined) return undefined
+  const values = new Map(Object.entries({ ...unitVariables(unitText ?? ''), ...start.variables }))
+  const argv = command.flatMap((word) => expandVariables(word, values))
+  const variables = [...values].map(([name, value]) => ({ name, value, source: name }))
+  if (config !== undefined) {
+    // The host has found the file, even if the command line shows it only through an unknown variable.
+    const named = [argv[0] ?? '', `--config-file=${config.path}`]
+    return resolveSettings({ argv: named, folder, readConfig: () => settingsInConfig(config) })
   }
-  const value = (flag: string): string => {
-    // If no config file could be read, flags and variables are at least a hint.
-    const given =
-      settings === undefined
-        ? settingIgnoringConfigFile(flag, sources).value
-        : settings.get(configFile.nameOf(flag))
-    return (given ?? '').replace(
-      /\$(?:\{(\w+)\}|(\w+))/g,
-      (all, a?: string, b?: string) => variables[a ?? b ?? ''] ?? all,
-    )
-  }
-  const urls = (...flags: readonly string[]): readonly string[] => [
-    ...new Set(flags.flatMap((flag) => value(flag).split(',')).filter((url) => url !== '')),
-  ]
-  const path = (flag: string): string => {
-    const given = value(flag).startsWith('/') ? withoutEndingSlashes(value(flag)) || '/' : value(flag)
-    return given === '' || given.startsWith('/') || start.folder === undefined
-      ? given
-      : `${start.folder}/${given}`
-  }
-  return { value, urls, path }
+  // If no config file could be read, flags and variables are at least a hint.
+  return resolveSettings({ argv, variables, folder, ignoresUnreadConfig: true })
+})
+
+/**
+ * Expands the known variables in a word of a command line. A word that is only `$NAME` becomes as many words
+ * as its value has (systemd.service(5), COMMAND LINES).
+ */
+const expandVariables = (word: string, values: ReadonlyMap<string, string>): readonly string[] => {
+  const expanded = word.replace(
+    /\$(?:\{(\w+)\}|(\w+))/g,
+    (all, braced?: string, bare?: string) => values.get(braced ?? bare ?? '') ?? all,
+  )
+  return /^\$\w+$/.test(word) ? splitWords(expanded) : [expanded]
 }
 
 /** Returns the directories and URLs of an etcd found on a host. Undefined if its unit starts no etcd. */
 export const findPlaces = (start: EtcdStart): EtcdPlaces | undefined => {
   const settings = startSettings(start)
   if (settings === undefined) return undefined
-  const { path, urls } = settings
+  const urls = (...names: readonly string[]) => [...new Set(settings.urls(...names))]
   return {
-    dataDir: path('data-dir'),
-    walDir: path('wal-dir'),
+    dataDir: settings.path('data-dir'),
+    walDir: settings.path('wal-dir'),
     peerUrls: urls('initial-advertise-peer-urls', 'listen-peer-urls'),
     clientUrls: urls('advertise-client-urls', 'listen-client-urls'),
     configFile: start.config?.path ?? '',
@@ -131,11 +123,10 @@ const unitVariables = (unitText: string): Readonly<Record<string, string>> =>
   )
 
 /** Returns the directories of our layout that lead to these settings. Each is undefined if none does. */
-export const directoriesIn = (settings: Sources) => {
-  const path = (flag: string): string => effectiveSetting(flag, settings).value ?? ''
-  const binDir = /^(\/.+)\/etcd$/.exec(settings.argv[0] ?? '')?.[1]
-  const walDir = path('wal-dir') && /^(\/.+)\/wal\/?$/.exec(path('wal-dir'))?.[1]
-  const caDir = folderOf(path('cert-file'))
+export const directoriesIn = ({ program, value }: Settings) => {
+  const binDir = /^(\/.+)\/etcd$/.exec(program)?.[1]
+  const walDir = value('wal-dir') && /^(\/.+)\/wal\/?$/.exec(value('wal-dir'))?.[1]
+  const caDir = folderOf(value('cert-file'))
   const expected = filePaths({ caDir })
   const hasOurNames = Object.entries({
     'cert-file': expected.serverCertificate,
@@ -144,9 +135,9 @@ export const directoriesIn = (settings: Sources) => {
     'peer-cert-file': expected.peerCertificate,
     'peer-key-file': expected.peerKey,
     'peer-trusted-ca-file': expected.ca,
-  }).every(([flag, file]) => path(flag) === file)
+  }).every(([flag, file]) => value(flag) === file)
   const ifAbsolute = (dir: string) => (dir.startsWith('/') ? dir : undefined)
-  return { binDir, caDir: ifAbsolute(caDir), dataDir: ifAbsolute(path('data-dir')), walDir, hasOurNames }
+  return { binDir, caDir: ifAbsolute(caDir), dataDir: ifAbsolute(value('data-dir')), walDir, hasOurNames }
 }
 
 /** Checks whether a unit runs a container engine, and not etcd itself. */

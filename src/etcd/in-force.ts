@@ -1,6 +1,7 @@
 /** Compares the settings of a running etcd with what the kernel and etcd itself report about it. */
 import type { EtcdFlag } from '../cluster/desired.js'
 import { bareHost, canonicalAddress, isAddress, type Socket } from '../cluster/member.js'
+import { QUOTA_FLAG, quotaFor } from './quota.js'
 
 /** What was seen of a running etcd. Each is undefined if it could not be read. */
 export interface Seen {
@@ -19,9 +20,6 @@ export interface InForce {
   /** A clause for each thing that could not be checked. */
   readonly unchecked: readonly string[]
 }
-
-/** etcd's default quota (server/storage/quota.go, DefaultQuotaBytes). */
-export const DEFAULT_QUOTA = 2 * 1024 ** 3
 
 /** The settings that open sockets, with their defaults (server/embed/config.go). */
 const LISTENERS = {
@@ -94,12 +92,12 @@ const judgeSockets = (settings: readonly EtcdFlag[], sockets: Seen['sockets']): 
 }
 
 const judgeQuota = (settings: readonly EtcdFlag[], reported: Seen['quotaBytes']): InForce => {
-  const value = valueIn(settings, 'quota-backend-bytes')
+  const value = valueIn(settings, QUOTA_FLAG)
   // Go also reads octal and hex numbers. Without a quota there is nothing to report.
   const isDecimal = /^(?:[1-9]\d{0,14}|0|)$/.test(value)
   if (reported === undefined || !isDecimal)
     return { faults: [], unchecked: value === '' || value.startsWith('-') ? [] : ['which quota it has'] }
-  const expected = Number(value) || DEFAULT_QUOTA
+  const expected = quotaFor(value)
   const problem = `it reports a quota of ${reported} bytes, and its settings say ${expected}`
   return { faults: reported === expected ? [] : [{ kind: 'quota-not-in-force', problem }], unchecked: [] }
 }

@@ -5,7 +5,7 @@
  */
 import type { Desired } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
-import { effectiveSetting, unitSettings } from './settings.js'
+import { unitSettings } from './settings.js'
 
 /** Go's words for false (strconv.ParseBool). */
 const isOn = (value: string | undefined): boolean => value !== undefined && !/^(?:0|f|false)$/i.test(value)
@@ -14,7 +14,7 @@ const isOn = (value: string | undefined): boolean => value !== undefined && !/^(
 export const checksAtStart = ({ etcd }: Pick<Desired, 'etcd'>, host: HostObserved): boolean => {
   const settings = unitSettings(host)
   const valuesOf = (flag: string): readonly (string | undefined)[] => [
-    settings && effectiveSetting(flag, settings).value,
+    settings?.get(flag).value,
     etcd.args.findLast(({ name }) => name === flag)?.value,
   ]
   return (

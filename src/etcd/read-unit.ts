@@ -13,27 +13,19 @@ import {
 } from './flags.js'
 import { directoriesIn } from './found-start.js'
 import { parseExecStart, parseUnit } from './parse-unit.js'
-import { effectiveSetting, type Sources } from './settings.js'
+import { resolveSettings, type Settings } from './settings.js'
 import { INHERITED } from './unit.js'
 
-const urlsIn = (flag: string, settings: Sources): readonly string[] =>
-  (effectiveSetting(flag, settings).value ?? '')
-    .split(',')
-    .map((url) => url.trim())
-    .filter((url) => url !== '')
-
 /** Returns the first URL in a setting that other hosts can use, or else the first one, taken apart. */
-export const mainUrl = (flag: string, settings: Sources) => {
-  const urls = urlsIn(flag, settings).flatMap((url) => readMetricsUrl(url) ?? [])
+export const mainUrl = (flag: string, settings: Settings) => {
+  const urls = settings.urls(flag).flatMap((url) => readMetricsUrl(url) ?? [])
   const url = urls.find(({ host }) => !/^(?:127\.|localhost$|\[::1\]$)/.test(host)) ?? urls[0]
   return url && { ...url, address: bareHost(url.host) }
 }
 
 /** Returns the settings in a unit's command line. */
-export const settingsIn = (unitText: string): Sources => ({
-  argv: parseExecStart(unitText) ?? [],
-  variables: [],
-})
+export const settingsIn = (unitText: string): Settings =>
+  resolveSettings({ argv: parseExecStart(unitText) ?? [] })
 
 const serviceLines = (unitText: string) => parseUnit(unitText).filter(({ section }) => section === 'Service')
 
@@ -48,14 +40,14 @@ export const readUnit = (unitText: string, settings = settingsIn(unitText)) => {
     ...directoriesIn(settings),
     ...readMetrics(settings, client?.host ?? ''),
     settings,
-    name: effectiveSetting('name', settings).value,
+    name: settings.get('name').value,
     address: client?.address,
     /** The value of `--wal-dir`. */
-    log: withoutEndingSlashes(effectiveSetting('wal-dir', settings).value ?? ''),
+    log: withoutEndingSlashes(settings.value('wal-dir')),
     serviceUser: line('User') || 'root',
     clientPort: client?.port,
     peerPort: peer?.port,
-    localHttpListener: urlsIn('listen-client-urls', settings).includes(`http://127.0.0.1:${client?.port}`),
+    localHttpListener: settings.urls('listen-client-urls').includes(`http://127.0.0.1:${client?.port}`),
     hardening: line('ProtectSystem') === 'strict',
     keepProxy: !line('UnsetEnvironment')?.includes('HTTPS_PROXY'),
   }
@@ -64,8 +56,8 @@ export const readUnit = (unitText: string, settings = settingsIn(unitText)) => {
 export type UnitInputs = ReturnType<typeof readUnit>
 
 /** Returns the port at which the host can read a member's metrics, and the URLs of `metrics-urls`. */
-const readMetrics = (settings: Sources, host: string) => {
-  const urls = urlsIn('listen-metrics-urls', settings)
+const readMetrics = (settings: Settings, host: string) => {
+  const urls = settings.urls('listen-metrics-urls')
   const ports = urls.flatMap((url) => readMetricsUrl(url)?.port ?? [])
   const metricsPort = [METRICS_PORT, ...ports].find((port) => urls.some((url) => coversLoopback(url, port)))
   const metricsUrls = urls
@@ -88,12 +80,13 @@ export const inheritFrom = (
   const { clientPort, peerPort } = readUnit(unitText, settings)
   const host = mainUrl('advertise-client-urls', settings)?.host
   const flags = names.flatMap((name): readonly EtcdFlag[] => {
-    const { value } = effectiveSetting(name, settings)
+    const { value } = settings.get(name)
     return value === undefined ? [] : [{ name, value }]
   })
   const urls = URL_FLAGS.map((name) => {
     const port = name === 'listen-peer-urls' ? peerPort : clientPort
-    const templates = urlsIn(name, settings)
+    const templates = settings
+      .urls(name)
       .filter((url) => name !== 'listen-client-urls' || url !== `http://127.0.0.1:${port}`)
       .map((url) =>
         url.replace(`//${host}:`, `//${OWN_ADDRESS}:`).replace(new RegExp(`:${port}$`), `:${OWN_PORT}`),

@@ -1,17 +1,151 @@
+/** A member's settings as etcd resolves them from its flags, its variables and its config file. */
 import type { EtcdFlag } from '../cluster/desired.js'
-import { bareHost, isAddress, type Member } from '../cluster/member.js'
+import { bareHost, isAddress, type Member, portOf } from '../cluster/member.js'
 import type { ConfigText, HostObserved } from '../cluster/observed-host.js'
-import type { SettingsFormat, GivenSetting } from './config-file.js'
+import { withoutEndingSlashes } from '../cluster/places.js'
+import type { SettingsFormat } from './config-file.js'
 import { flagsInConfig } from './config-keys.js'
-import {
-  flagForVariable,
-  variableForFlag,
-  type Variable,
-  givenVariables,
-  processVariables,
-} from './environment.js'
+import { flagForVariable, type Variable, givenVariables, processVariables } from './environment.js'
+import { FLAG_CATALOGUE } from './flag-catalogue.js'
 import { quoteArgument, quoteProgram, parseExecStart } from './parse-unit.js'
+import { QUOTA_FLAG, quotaFor } from './quota.js'
 import { valueAfter } from './repeated-flags.js'
+
+/** One setting, named like its flag without dashes. */
+export interface Setting {
+  readonly name: string
+  /** Undefined for a default, and if it is unknown: it may be secret, or its config file was not read. */
+  readonly value: string | undefined
+  /** `expansion` is a flag that only the process shows, for example from `$DAEMON_ARGS`. */
+  readonly from: 'flag' | 'expansion' | 'variable' | 'config file' | 'default'
+  /** The flag, the file or the line that sets it, for messages; empty for a default. */
+  readonly source: string
+}
+
+/** The settings of one start of etcd. They have functions, so they belong in no plan and no report. */
+export interface Settings {
+  readonly program: string
+  /** Every setting that is not left to its default. With a config file, only those in the file. */
+  readonly all: readonly Setting[]
+  /** Those of `all` whose value is known. */
+  readonly known: readonly EtcdFlag[]
+  /** The file that replaces flags and variables, if any. `source` also tells which variable names it. */
+  readonly configFile:
+    { readonly path: string; readonly source: string; readonly isRead: boolean } | undefined
+  /** Returns a setting with its origin. */
+  readonly get: (name: string) => Setting
+  /** Returns the value of a setting; empty for a default and if it is unknown. */
+  readonly value: (name: string) => string
+  /** Returns a value as a path without an ending slash; absolute if the working directory is known. */
+  readonly path: (name: string) => string
+  /** Returns the URLs in settings that are lists of URLs. */
+  readonly urls: (...names: readonly string[]) => readonly string[]
+  /** Returns the ports of the HTTP and HTTPS URLs in a setting. */
+  readonly ports: (name: string) => readonly number[]
+  /** The path of the data directory, which is `NAME.etcd` by default (server/etcdmain/etcd.go). */
+  readonly dataDir: string
+  /** The quota of the database in bytes; Infinity if there is none. */
+  readonly quota: number
+}
+
+/** What etcd is started with. */
+export interface Sources {
+  readonly argv: readonly string[]
+  /** The flags, if they are known better than from `argv`. */
+  readonly flags?: readonly Setting[]
+  readonly variables?: readonly Variable[]
+  /** Returns the settings in the config file at a path, or undefined if it was not read. */
+  readonly readConfig?: (path: string) => readonly EtcdFlag[] | undefined
+  /** Lets flags and variables stand in for a config file that was not read. */
+  readonly ignoresUnreadConfig?: boolean
+  /** The working directory, if it is known. */
+  readonly folder?: string | undefined
+}
+
+/**
+ * Resolves settings as etcd 3.4 to 3.7 do (server/etcdmain/config.go parse, pkg/flags/flag.go). If there is a
+ * config file, only that counts. Otherwise the order is the flag, a variable that is not empty, and the
+ * default. etcd does not start if both a flag and its variable are set.
+ */
+export const resolveSettings = (sources: Sources): Settings => {
+  const flags = mergeRepeated(sources.flags ?? flagSettings(sources.argv))
+  const variables = (sources.variables ?? []).flatMap(variableSetting)
+  const given = [...variables, ...flags]
+  const named = given.findLast(({ name, value }) => name === 'config-file' && value !== '')
+  if (named === undefined) return withLookUps(sources, given, undefined)
+  const { value: path = 'its config file' } = named
+  const keys = sources
+    .readConfig?.(path)
+    ?.map((key): Setting => ({ ...key, from: 'config file', source: path }))
+  return withLookUps(sources, keys ?? (sources.ignoresUnreadConfig ? given : []), {
+    path: pathFrom(sources.folder, path),
+    source: named.from === 'variable' ? `${path} (${named.source})` : path,
+    isRead: keys !== undefined,
+  })
+}
+
+/** Builds the look-ups. Of two settings in `given` with one name, the later one counts. */
+const withLookUps = (
+  { argv, folder }: Sources,
+  given: readonly Setting[],
+  configFile: Settings['configFile'],
+): Settings => {
+  const byName = new Map(given.map((setting) => [setting.name, setting]))
+  const all = [...byName.values()]
+  const unset = configFile
+    ? ({ value: undefined, from: 'config file', source: configFile.path } as const)
+    : ({ value: undefined, from: 'default', source: '' } as const)
+  const value = (name: string): string => byName.get(name)?.value ?? ''
+  const urls = (...names: readonly string[]): readonly string[] =>
+    names.flatMap((name) => value(name).split(',')).flatMap((url) => url.trim() || [])
+  return {
+    program: argv[0] ?? '',
+    all,
+    known: all.flatMap(({ name, value }) => (value === undefined ? [] : { name, value })),
+    configFile,
+    get: (name) => byName.get(name) ?? { name, ...unset },
+    value,
+    path: (name) => pathFrom(folder, value(name)),
+    urls,
+    ports: (name) =>
+      urls(name).flatMap((url) => (/^https?:/.test(url) && URL.canParse(url) ? portOf(url) : [])),
+    dataDir: pathFrom(folder, value('data-dir') || `${value('name') || 'default'}.etcd`),
+    quota: quotaFor(value(QUOTA_FLAG)),
+  }
+}
+
+/** Returns a path as seen from a working directory. `..` stays, because a link may come before it. */
+const pathFrom = (folder: string | undefined, path: string): string => {
+  if (path.startsWith('/')) return withoutEndingSlashes(path) || '/'
+  if (path === '' || folder === undefined) return path
+  const parts = `${folder}/${path}`.split('/').filter((part) => part !== '' && part !== '.')
+  return `/${parts.join('/')}`
+}
+
+/** Returns the flags in a command line. */
+const flagSettings = (argv: readonly string[]): readonly Setting[] =>
+  execStart
+    .read(argv, '')
+    .map(({ name, value, source }) => ({ name: name.slice(2), value, from: 'flag', source }))
+
+/** Returns the setting that a variable makes. etcd ignores one that is empty, or that belongs to no flag. */
+const variableSetting = ({ name: variable, value, source }: Variable): readonly Setting[] => {
+  const name = flagForVariable(variable) ?? ''
+  const isFlag = (FLAG_CATALOGUE.has(name) && name !== 'version') || name.startsWith('experimental-')
+  return isFlag && value !== '' ? [{ name, value, from: 'variable', source }] : []
+}
+
+/** Returns one flag for each name, with the value that etcd ends up with. */
+export const mergeRepeated = (flags: readonly Setting[]): readonly Setting[] => {
+  const merged = new Map<string, Setting>()
+  for (const flag of flags) {
+    const { name, value } = flag
+    const before = merged.get(name)?.value
+    const isKnown = before !== undefined && value !== undefined
+    merged.set(name, isKnown ? { ...flag, value: valueAfter(before, { name, value }) } : flag)
+  }
+  return [...merged.values()]
+}
 
 /** Returns the values of each flag in an argv. Understands `--name=value`, `--name value` and `--name`. */
 export const flagsIn = (argv: readonly string[]): ReadonlyMap<string, readonly string[]> => {
@@ -22,7 +156,7 @@ export const flagsIn = (argv: readonly string[]): ReadonlyMap<string, readonly s
     const next = argv[at + 1]
     if (!word.startsWith('-')) pairs.push([strayWord(word), ''])
     else if (equals > 0) pairs.push([normalizeDashes(word.slice(0, equals)), word.slice(equals + 1)])
-    else if (next !== undefined && !next.startsWith('-')) {
+    else if (next !== undefined && !/^-(?!\d)/.test(next)) {
       pairs.push([normalizeDashes(word), next])
       at++
     } else pairs.push([normalizeDashes(word), 'true'])
@@ -73,112 +207,62 @@ export const execStart: ExecStart = {
   },
 }
 
-/** The command line and environment that etcd runs with, or will run with. */
-export interface Sources {
-  readonly argv: readonly string[]
-  readonly variables: readonly Variable[]
-  /** The settings in its config file, which is read only for an adopted member. */
-  readonly config?: readonly EtcdFlag[]
+/** Makes a function of unchanging facts compute its result only once for each object. */
+export const onceForEach = <Facts extends object, Result>(compute: (facts: Facts) => Result) => {
+  const results = new WeakMap<Facts, Result>()
+  return (facts: Facts): Result => {
+    if (!results.has(facts)) results.set(facts, compute(facts))
+    return results.get(facts) as Result
+  }
 }
 
-/** A setting as etcd resolves it. `value` is undefined for a default, an unread file or a possible secret. */
-export interface Setting {
-  readonly value: string | undefined
-  readonly from: 'config file' | 'flag' | 'variable' | 'default'
-  /** Path of the config file, the flag, or where the variable is set; empty for the default. */
-  readonly source: string
+/** Returns the settings in a config file. */
+export const settingsInConfig = onceForEach(({ lines }: ConfigText) => flagsInConfig(lines))
+
+interface ConfigFacts extends Pick<HostObserved, 'environment' | 'adopted'> {
+  /** The settings in the member's config file. They take the place of the files in `adopted`. */
+  readonly config?: readonly EtcdFlag[] | undefined
 }
 
-/** Returns etcd's config file as a source of settings, if it has one. etcd then reads no other source. */
-export const configFileOf = ({ argv, variables }: Sources): Setting | undefined => {
-  const flag = lastSetting(argvSettings(argv), execStart.nameOf(CONFIG_FILE))
-  if (flag?.value) return { value: undefined, from: 'config file', source: flag.value }
-  const variable = lastSetting(variables, variableForFlag(CONFIG_FILE))
-  if (!variable?.value) return undefined
-  return { value: undefined, from: 'config file', source: `${variable.value} (${variable.source})` }
-}
-
-const CONFIG_FILE = 'config-file'
-
-/**
- * Resolves a setting, named like its flag without dashes, as etcd 3.4 to 3.7 do (server/etcdmain/config.go
- * parse, pkg/flags/flag.go). If there is a config file, only that counts. Otherwise the order is the flag, a
- * variable that is not empty, and the default. etcd does not start if both a flag and its variable are set.
- */
-export const effectiveSetting = (name: string, sources: Sources): Setting => {
-  const file = configFileOf(sources)
-  if (file === undefined) return settingIgnoringConfigFile(name, sources)
-  return { ...file, value: sources.config?.findLast((flag) => flag.name === name)?.value }
-}
-
-/** Resolves a setting only from flags and variables. An etcd with a config file does not use this value. */
-export const settingIgnoringConfigFile = (name: string, sources: Sources): Setting => {
-  const source = execStart.nameOf(name)
-  const values = argvSettings(sources.argv).flatMap((given) =>
-    given.name === source ? (given.value ?? '') : [],
-  )
-  if (values.length > 0)
-    return {
-      value: values.reduce((before, value) => valueAfter(before, { name, value })),
-      from: 'flag',
-      source,
-    }
-  const variable = lastSetting(sources.variables, variableForFlag(name))
-  return variable !== undefined && variable.value !== ''
-    ? { value: variable.value, from: 'variable', source: variable.source }
-    : { value: undefined, from: 'default', source: '' }
-}
-
-/** Returns every setting that etcd uses and whose value is known, named like its flag. */
-export const effectiveSettings = (sources: Sources): readonly EtcdFlag[] => {
-  const names = [
-    ...argvSettings(sources.argv).map(({ name }) => name.slice(2)),
-    ...sources.variables.flatMap(({ name }) => flagForVariable(name) ?? []),
-    ...(sources.config ?? []).map(({ name }) => name),
-  ]
-  return [...new Set(names)].flatMap((name) => {
-    const { value } = effectiveSetting(name, sources)
-    return value === undefined ? [] : { name, value }
-  })
-}
-
-/** Returns the last setting with this name, which is the one that counts. */
-const lastSetting = (all: readonly GivenSetting[], name: string): GivenSetting | undefined =>
-  all.findLast((given) => given.name === name)
-
-/** A cache of parsed command lines, because callers look up many settings in the same one. */
-const PARSED_ARGV = new WeakMap<readonly string[], readonly GivenSetting[]>()
-
-/** Returns the settings in a command line, from the cache if possible. */
-const argvSettings = (argv: readonly string[]): readonly GivenSetting[] => {
-  const given = PARSED_ARGV.get(argv) ?? execStart.read(argv, '')
-  PARSED_ARGV.set(argv, given)
-  return given
-}
-
-const PARSED_CONFIG = new WeakMap<ConfigText, readonly EtcdFlag[]>()
-
-/** Returns the settings in the config file that an adopted member's command line leads to. */
-const configOf = (argv: readonly string[], adopted: HostObserved['adopted']): Pick<Sources, 'config'> => {
-  const copy = adopted?.override.config
-  const file = copy && argv.includes(`--${CONFIG_FILE}=${copy.path}`) ? copy : adopted?.config
-  if (file === undefined) return {}
-  const config = PARSED_CONFIG.get(file) ?? flagsInConfig(file.lines)
-  PARSED_CONFIG.set(file, config)
-  return { config }
-}
-
-type ProcessFacts = Pick<HostObserved, 'environment' | 'adopted'> & {
+interface ProcessFacts extends ConfigFacts {
   readonly process?: Pick<NonNullable<HostObserved['process']>, 'argv'> | undefined
 }
 
-/** Returns the command line and environment of a member's process, or undefined if none runs. */
-export const runningSettings = ({ process, environment, adopted }: ProcessFacts): Sources | undefined =>
-  process && {
-    argv: process.argv,
-    variables: (environment && processVariables(environment)) ?? [],
-    ...configOf(process.argv, adopted),
-  }
+type UnitFacts = ConfigFacts & Pick<HostObserved, 'service'>
+
+/** Returns the settings in the config file at `path`, which is either our copy or the other tool's file. */
+const configAt = (path: string, { config, adopted }: ConfigFacts): readonly EtcdFlag[] | undefined => {
+  const file = adopted?.override.config?.path === path ? adopted.override.config : adopted?.config
+  return config ?? (file && settingsInConfig(file))
+}
+
+/** Returns the settings of a member's process, or undefined if none runs. */
+export const runningSettings = onceForEach(
+  (host: ProcessFacts): Settings | undefined =>
+    host.process &&
+    resolveSettings({
+      argv: host.process.argv,
+      variables: (host.environment && processVariables(host.environment)) ?? [],
+      readConfig: (path) => configAt(path, host),
+    }),
+)
+
+/** Returns the settings of the unit on disk, or undefined if it starts nothing. */
+export const unitSettings = onceForEach((host: UnitFacts): Settings | undefined => {
+  const argv = host.service.unit && parseExecStart(host.service.unit.text)
+  return (
+    argv &&
+    resolveSettings({
+      argv,
+      variables: host.environment ? givenVariables(host.environment) : [],
+      readConfig: (path) => configAt(path, host),
+    })
+  )
+})
+
+/** Returns the settings that a host's service runs with, or would start with; undefined if it has none. */
+export const serviceSettings = (host: ProcessFacts & UnitFacts): Settings | undefined =>
+  runningSettings(host) ?? unitSettings(host)
 
 /**
  * Returns all settings of a member's process. `config` is its config file, unless `adopted` has it. Returns
@@ -188,25 +272,8 @@ export const knownSettings = (
   host: ProcessFacts,
   config?: readonly EtcdFlag[],
 ): readonly EtcdFlag[] | undefined => {
-  const running = runningSettings(host)
-  const sources = running && { ...running, ...(config && { config }) }
-  return sources && (sources.config || !configFileOf(sources)) ? effectiveSettings(sources) : undefined
-}
-
-/** Returns the command line and environment of the unit on disk, or undefined if it starts nothing. */
-export const unitSettings = ({
-  service,
-  environment,
-  adopted,
-}: Pick<HostObserved, 'service' | 'environment' | 'adopted'>): Sources | undefined => {
-  const argv = service.unit && parseExecStart(service.unit.text)
-  return (
-    argv && {
-      argv,
-      variables: (environment && givenVariables(environment)) ?? [],
-      ...configOf(argv, adopted),
-    }
-  )
+  const settings = runningSettings(config ? { ...host, config } : host)
+  return settings?.configFile?.isRead === false ? undefined : settings?.known
 }
 
 const WILDCARD_ADDRESSES = ['0.0.0.0', '::']
@@ -215,10 +282,10 @@ const WILDCARD_ADDRESSES = ['0.0.0.0', '::']
  * Checks whether an etcd with these settings listens at a peer or client URL. Also true if that is unknown: a
  * host name may resolve to any address, and a config file is not read.
  */
-export const listensAt = (sources: Sources, asked: string, to: 'peer' | 'client' = 'peer'): boolean => {
-  const urls = effectiveSetting(`listen-${to}-urls`, sources).value?.split(',').map(hostAndPort)
+export const listensAt = (settings: Settings, asked: string, to: 'peer' | 'client' = 'peer'): boolean => {
+  const urls = settings.urls(`listen-${to}-urls`).map(hostAndPort)
   const place = hostAndPort(asked)
-  if (urls === undefined || place === undefined) return true
+  if (urls.length === 0 || place === undefined) return true
   return urls.some(
     (url) =>
       url === undefined ||
@@ -231,25 +298,22 @@ export const listensAt = (sources: Sources, asked: string, to: 'peer' | 'client'
  * Returns the member with the address and URLs at which it responds now. They differ from `hosts` until it is
  * restarted with a new address or port. A member that does not run is returned unchanged.
  */
-export const atCurrentAddress = (member: Member, host: Parameters<typeof runningSettings>[0]): Member =>
+export const atCurrentAddress = (member: Member, host: ProcessFacts): Member =>
   atAddressIn(runningSettings(host), member)
 
 /** Returns the member with the address and URLs at which these settings make it respond. */
-export const atAddressIn = (settings: ReturnType<typeof runningSettings>, member: Member): Member => {
+export const atAddressIn = (settings: Settings | undefined, member: Member): Member => {
   if (settings === undefined) return member
   if (listensAt(settings, member.peerUrl) && listensAt(settings, member.clientUrl, 'client')) return member
   const first = (...flags: readonly string[]): string | undefined =>
-    flags
-      .flatMap((flag) => effectiveSetting(flag, settings).value?.split(',') ?? [])
-      .find((url) => !WILDCARD_ADDRESSES.includes(hostAndPort(url)?.host ?? '0.0.0.0'))
+    settings.urls(...flags).find((url) => !WILDCARD_ADDRESSES.includes(hostAndPort(url)?.host ?? '0.0.0.0'))
   const clientUrl = first('advertise-client-urls', 'listen-client-urls') ?? member.clientUrl
   const peerUrl = first('initial-advertise-peer-urls', 'listen-peer-urls') ?? member.peerUrl
   return { ...member, address: hostAndPort(clientUrl)?.host ?? member.address, clientUrl, peerUrl }
 }
 
 /** Returns the host (without brackets) and port of a URL, or undefined if it is not a URL. */
-const hostAndPort = (url: string): { readonly host: string; readonly port: string } | undefined => {
+const hostAndPort = (url: string): { readonly host: string; readonly port: number } | undefined => {
   if (!URL.canParse(url)) return undefined
-  const { hostname, port } = new URL(url)
-  return { host: bareHost(hostname), port }
+  return { host: bareHost(new URL(url).hostname), port: portOf(url) }
 }

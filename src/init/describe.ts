@@ -10,7 +10,7 @@ import { findPlaces } from '../etcd/found-start.js'
 import { redactValue } from '../etcd/hidden.js'
 import { judgeFlag } from '../etcd/judge-flag.js'
 import { mainUrl, readUnit } from '../etcd/read-unit.js'
-import { execStart, runningSettings, effectiveSetting, type Sources, unitSettings } from '../etcd/settings.js'
+import { resolveSettings, serviceSettings, type Settings } from '../etcd/settings.js'
 import { isOurUnit } from '../etcd/unit.js'
 import { INPUT_NAMES, type InputName } from '../inputs/table.js'
 import { readCertificate } from '../pki/certificate.js'
@@ -24,10 +24,6 @@ export interface Description {
   /** The facts that no input can express, one clause each. */
   readonly gaps: readonly string[]
 }
-
-/** Returns the settings that a host's service runs with, or would start with; undefined if it has none. */
-export const serviceSettings = (host: HostObserved): Sources | undefined =>
-  runningSettings(host) ?? unitSettings(host)
 
 /** Returns the names of the other systemd services on these hosts that run an etcd, or have its data. */
 export const otherServices = (hosts: readonly HostObserved[]): readonly string[] => {
@@ -90,13 +86,13 @@ const hostLine = (
   host: HostObserved | undefined,
   login: Omit<Member['ssh'], 'host'>,
 ): string => {
-  const settings = (host && serviceSettings(host)) ?? { argv: [], variables: [] }
+  const settings = (host && serviceSettings(host)) ?? resolveSettings({ argv: [] })
   const address =
     mainUrl(
       host && isOurUnit(unitTextOf(host)) ? 'advertise-client-urls' : 'initial-advertise-peer-urls',
       settings,
     )?.address ?? member.address
-  const foundName = /^[\w.:-]+$/.exec(effectiveSetting('name', settings).value ?? '')?.[0]
+  const foundName = /^[\w.:-]+$/.exec(settings.value('name'))?.[0]
   const name = member.name === defaultName(member.address) ? (foundName ?? member.name) : member.name
   const target = formatTarget(member.ssh)
   return [
@@ -110,7 +106,7 @@ const describeMember = (
   desired: Desired,
   member: Member,
   host: HostObserved,
-  settings: Sources,
+  settings: Settings,
 ): Description => {
   const ca = host.files.ca?.text ? { 'ca-cert': host.files.ca.text } : {}
   const unit = unitTextOf(host)
@@ -129,19 +125,17 @@ const describeMember = (
 }
 
 /** Returns `etcd-args`: the flags that no other input sets, and tuning values that are not the default. */
-const describeExtraFlags = (desired: Desired, member: Member, { argv }: Sources): Description => {
+const describeExtraFlags = (desired: Desired, member: Member, settings: Settings): Description => {
   const plain = { ...desired, etcd: { ...desired.etcd, args: [], localHttpListener: false } }
   const standard = new Set([TOKEN, ...memberFlags(plain, member).map(({ name }) => name)])
-  const flags = new Map(
-    execStart.read(argv, '').map(({ name, value = '' }) => [name.slice('--'.length), value]),
+  const flags = settings.configFile
+    ? [{ name: 'config-file', value: settings.configFile.path }]
+    : settings.known.filter(({ name }) => settings.get(name).from === 'flag')
+  const extra = flags.filter(
+    ({ name, value }) =>
+      !standard.has(name) ||
+      (!desired.etcd.inherited && TUNING.some((flag) => flag.name === name && flag.value !== value)),
   )
-  const extra = [...flags]
-    .map(([name, value]) => ({ name, value }))
-    .filter(
-      ({ name, value }) =>
-        !standard.has(name) ||
-        (!desired.etcd.inherited && TUNING.some((flag) => flag.name === name && flag.value !== value)),
-    )
   const lines: string[] = []
   const gaps: string[] = []
   for (const flag of extra) {

@@ -3,7 +3,7 @@ import type { Desired } from '../cluster/desired.js'
 import type { ClusterObserved } from '../cluster/observed.js'
 import type { Operation } from '../cluster/operations.js'
 import type { V2Keys } from '../cluster/v2-keys.js'
-import { configFileOf, effectiveSetting, runningSettings, unitSettings } from '../etcd/settings.js'
+import { serviceSettings } from '../etcd/settings.js'
 import { ENABLE_V2, hasV2Store, servesV2, tallyStoredV2Keys } from '../etcd/v2-keys.js'
 import { listV2Keys } from '../host/v2-keys.js'
 import { etcdctlAccess } from './cluster.js'
@@ -21,14 +21,12 @@ const CONCERNED: readonly Operation[] = ['backup', 'restore', 'deploy']
 const NOT_SERVED = 'response is invalid json'
 
 /** Reads whether a member's settings enable the v2 API. That is open if its config file is unknown. */
-const settingsOf = ({ host, session }: SeenHost, version: string) => {
-  const given = runningSettings(host) ?? unitSettings(host) ?? { argv: [], variables: [] }
-  const config = given.config ?? session.places?.config
-  const valueOf = (flag: string) => effectiveSetting(flag, { ...given, ...(config && { config }) }).value
+const v2SettingsOf = ({ host, session }: SeenHost, version: string) => {
+  const settings = serviceSettings(host.adopted?.config ? host : { ...host, config: session.places?.config })
   return {
-    isEnabled: servesV2(version, valueOf(ENABLE_V2)),
-    isOpen: config === undefined && configFileOf(given) !== undefined,
-    usesDatabase: Boolean(valueOf('experimental-enable-v2v3')),
+    isEnabled: servesV2(version, settings?.get(ENABLE_V2).value),
+    isOpen: settings?.configFile?.isRead === false,
+    usesDatabase: Boolean(settings?.value('experimental-enable-v2v3')),
   }
 }
 
@@ -46,7 +44,7 @@ export const observeV2Keys = async (
     const status = cluster?.statuses?.find(({ member }) => member === seen.member.name)
     const version = status?.version ?? seen.host.binaries.etcd?.version ?? ''
     const hasStore = seen.host.hasMemberData && hasV2Store(version)
-    return hasStore ? { ...seen, ...settingsOf(seen, version), status } : []
+    return hasStore ? { ...seen, ...v2SettingsOf(seen, version), status } : []
   })
   const askable = members.filter(({ status, isEnabled, isOpen }) => status && (isEnabled || isOpen))
   // A member without a leader may be out of date.

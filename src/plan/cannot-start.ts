@@ -2,7 +2,7 @@ import type { Desired } from '../cluster/desired.js'
 import { bareHost, canonicalAddress, isAddress } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
-import { unitSettings, effectiveSetting } from '../etcd/settings.js'
+import { unitSettings } from '../etcd/settings.js'
 import { blocked } from './blocked.js'
 import { findSurvivors } from './lost-quorum.js'
 import { stoppedMembersToMove } from './members/start-elsewhere.js'
@@ -81,9 +81,7 @@ const addressFindings = (host: HostObserved): readonly Finding[] => {
 const missingAddresses = (host: HostObserved): readonly string[] => {
   const settings = host.addresses === undefined ? undefined : unitSettings(host)
   if (settings === undefined) return []
-  const urls = ['listen-peer-urls', 'listen-client-urls'].flatMap(
-    (name) => effectiveSetting(name, settings).value?.split(',') ?? [],
-  )
+  const urls = settings.urls('listen-peer-urls', 'listen-client-urls')
   const listened = urls.flatMap((url) => (URL.canParse(url) ? [bareHost(new URL(url).hostname)] : []))
   const own = (host.addresses ?? []).map(canonicalAddress)
   return [...new Set(listened)].filter(

@@ -35,7 +35,7 @@ const isWithin = (path: string, folder: string): boolean => `${path}/`.startsWit
 
 /** Returns the service and directories of an etcd, or the reason why this action cannot name them. */
 export const homeOf = (member: string, etcd: EtcdCandidate): MemberHome | Finding => {
-  const { serviceName, running, owner, folder = '' } = etcd
+  const { serviceName, running, owner } = etcd
   const settings = startSettings(etcd)
   const refusal = { about: aboutMembers(member), next: 'remove it with the tool that set it up' }
   if (!serviceName || settings === undefined)
@@ -45,7 +45,7 @@ export const homeOf = (member: string, etcd: EtcdCandidate): MemberHome | Findin
       problem: `is run by ${owner}, which this action never changes`,
     }
   const { path, value } = settings
-  const dataDir = running?.dataDir ?? (path('data-dir') || `${folder}/${value('name') || 'default'}.etcd`)
+  const dataDir = running?.dataDir ?? settings.dataDir
   const logDir = isWithin(path('wal-dir'), `${dataDir}/member`) ? '' : path('wal-dir')
   if (!isPlainPath(dataDir) || (logDir !== '' && (!isPlainPath(logDir) || isWithin(dataDir, logDir))))
     return {
@@ -66,7 +66,7 @@ export const sharersOf = (home: MemberHome, etcds: readonly EtcdCandidate[]): Me
     )
     // A path inside a container is not that of the host.
     .filter(({ running }) => !running?.process.container)
-    .filter((etcd) => (etcd.running?.dataDir ?? startSettings(etcd)?.path('data-dir')) === home.dataDir)
+    .filter((etcd) => (etcd.running?.dataDir ?? startSettings(etcd)?.dataDir) === home.dataDir)
     .map(({ owner, running, enabled }) => ({ owner, isInUse: running !== undefined || enabled === true }))
 
 /** Plans what is left to do for the members that were found. */

@@ -14,7 +14,7 @@ import {
 } from '../etcd/environment.js'
 import { whyVariableIgnored } from '../etcd/judge-flag.js'
 import { parseExecStart } from '../etcd/parse-unit.js'
-import { configFileOf, effectiveSetting, type Sources, unitSettings } from '../etcd/settings.js'
+import { resolveSettings, type Settings, unitSettings } from '../etcd/settings.js'
 import { readCertificate } from '../pki/certificate.js'
 import { hostOf } from './evidence.js'
 import type { Check, HostFinding } from './space.js'
@@ -91,7 +91,7 @@ export const environmentFindings = (
     ...conflictFindings(start, wantedFlags(desired, member)),
     ...dropInCommandFindings(start, wantedUnit(desired, member), host),
     ...missingFileFindings(start),
-    ...forceFlagIn({ argv: start.replaced?.argv ?? [], variables: start.variables }),
+    ...forceFlagIn(resolveSettings({ argv: start.replaced?.argv ?? [], variables: start.variables })),
     ...droppedVariableFindings(desired, host, start),
   ]
 }
@@ -100,12 +100,13 @@ export const environmentFindings = (
 export const forceFlagFindings = (desired: Desired, host: HostObserved): readonly HostFinding[] => {
   const start = host.adopted ? undefined : nextStartOf(desired, host)
   // A drop-in may start another command than the unit.
-  return forceFlagIn(start?.replaced ? { ...start, argv: start.replaced.argv } : unitSettings(host))
+  return forceFlagIn(
+    start?.replaced ? resolveSettings({ ...start, argv: start.replaced.argv }) : unitSettings(host),
+  )
 }
 
-const forceFlagIn = (settings: Sources | undefined): readonly HostFinding[] => {
-  const { value = '', source } =
-    settings === undefined ? { source: '' } : effectiveSetting('force-new-cluster', settings)
+const forceFlagIn = (settings: Settings | undefined): readonly HostFinding[] => {
+  const { value = '', source } = settings?.get('force-new-cluster') ?? {}
   return /^(?:1|t|true)$/i.test(value)
     ? [
         {
@@ -131,7 +132,7 @@ const RELOAD = 'then run systemctl daemon-reload'
 
 /** Reports ETCD_CONFIG_FILE, which makes etcd ignore all flags. */
 const configFileFindings = ({ variables }: NextStart): readonly HostFinding[] => {
-  const file = configFileOf({ argv: [], variables })
+  const file = resolveSettings({ argv: [], variables }).configFile
   return file === undefined
     ? []
     : [

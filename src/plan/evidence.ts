@@ -4,7 +4,7 @@ import type { HostObserved } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import { logDirectory, unitName } from '../cluster/places.js'
 import { memberFlags } from '../etcd/flags.js'
-import { runningSettings, unitSettings, effectiveSetting, type Sources } from '../etcd/settings.js'
+import { runningSettings, type Settings, unitSettings } from '../etcd/settings.js'
 import { isGuarded, isOurUnit } from '../etcd/unit.js'
 import { bootstrapMarker, describeMarker, sameMarker } from './marker.js'
 import { listedAt } from './membership.js'
@@ -230,12 +230,12 @@ const unexplainedListener = (
 const usesRequestedDirectories = (
   desired: Desired,
   member: Member,
-  settings: Sources | undefined,
+  settings: Settings | undefined,
 ): boolean => {
   if (settings === undefined) return false
   const wanted = memberFlags(desired, member)
   return ['data-dir', 'wal-dir'].every((flag) => {
-    const { value = '', from } = effectiveSetting(flag, settings)
+    const { value = '', from } = settings.get(flag)
     const asked = wanted.find(({ name }) => name === flag)?.value ?? ''
     return (from === 'flag' || from === 'default') && value === asked
   })

@@ -10,7 +10,7 @@ import { TUNING, type TuningFlag, flagsToKeep, TOKEN } from '../etcd/flags.js'
 import { whyFlagUnknown, judgeFlag } from '../etcd/judge-flag.js'
 import { parseExecStart } from '../etcd/parse-unit.js'
 import { RECOMMENDED } from '../etcd/release.js'
-import { runningSettings, unitSettings, effectiveSetting } from '../etcd/settings.js'
+import { runningSettings, serviceSettings, unitSettings } from '../etcd/settings.js'
 import { blocked } from './blocked.js'
 import { begunVersion, bootstrapMarker, sameMarker, begunToken } from './marker.js'
 import { aboutInput, type Finding, type Plan, aboutMembers } from './plan.js'
@@ -60,9 +60,7 @@ export const blockNewRisks = (plan: Plan, desired: Desired, observed: Observed):
 /** Reports unsafe flags in `etcd-args`, unless all members already have them. */
 const newRiskFindings = ({ etcd }: Desired, { hosts }: Observed): readonly Finding[] => {
   // A unit on a host without data belongs to no cluster.
-  const members = hosts.filter(
-    (host) => host.hasMemberData && (runningSettings(host) ?? unitSettings(host)) !== undefined,
-  )
+  const members = hosts.filter((host) => host.hasMemberData && serviceSettings(host) !== undefined)
   return etcd.args.flatMap((flag) => {
     const judgement = judgeFlag('', flag, etcd.args)
     if (judgement?.verdict !== 'kept') return []
@@ -89,7 +87,7 @@ const hasUnsafeFlag = (host: HostObserved, { name }: EtcdFlag): boolean =>
     (settings) =>
       settings !== undefined &&
       flagAliases(name).some((known) => {
-        const { value } = effectiveSetting(known, settings)
+        const { value } = settings.get(known)
         return value !== undefined && judgeFlag('', { name: known, value })?.verdict === 'kept'
       }),
   )
@@ -269,5 +267,5 @@ export const withKeptFlags = (
 /** Returns a function that reads a flag from the host's unit, or from its process if it has no unit. */
 const flagReader = (host: HostObserved): ((name: string) => string | undefined) => {
   const settings = unitSettings(host) ?? runningSettings(host)
-  return (name) => settings && effectiveSetting(name, settings).value
+  return (name) => settings?.get(name).value
 }

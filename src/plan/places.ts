@@ -6,29 +6,28 @@ import type { EtcdCandidate } from '../cluster/observed-host.js'
 import type { GivenPlaces } from '../cluster/places.js'
 import { METRICS_PORT } from '../etcd/flags.js'
 import { startSettings } from '../etcd/found-start.js'
+import { QUOTA_FLAG } from '../etcd/quota.js'
 import { readUnit, settingsIn } from '../etcd/read-unit.js'
-import { listensAt } from '../etcd/settings.js'
+import { listensAt, resolveSettings } from '../etcd/settings.js'
 import type { FailureFacts } from '../failure.js'
 import { hasPeerUrl } from './membership.js'
 
 export const USUAL_PEER_PORT = 2380
 
-/** Returns a setting of an etcd; empty if it is not set. */
-const settingOf = (etcd: EtcdCandidate, flag: string): string => startSettings(etcd)?.value(flag) ?? ''
-
-/** Returns the quota of an etcd's database in bytes; 0 stands for etcd's default. */
-export const quotaOf = (etcd: EtcdCandidate): number => Number(settingOf(etcd, 'quota-backend-bytes')) || 0
+/** Returns the value of an etcd's `--quota-backend-bytes`, or 0. `quotaFor` tells what it means. */
+export const quotaOf = (etcd: EtcdCandidate): number => Number(startSettings(etcd)?.value(QUOTA_FLAG)) || 0
 
 /** Returns the HTTP and HTTPS URLs in a setting of an etcd. */
 const urlsIn = (etcd: EtcdCandidate, flag: string): readonly URL[] =>
-  settingOf(etcd, flag)
-    .split(',')
-    .flatMap((text) => (/^https?:/.test(text.trim()) && URL.canParse(text) ? [new URL(text)] : []))
+  (startSettings(etcd)?.urls(flag) ?? []).flatMap((url) =>
+    /^https?:/.test(url) && URL.canParse(url) ? new URL(url) : [],
+  )
 
 /** Returns an etcd's peer URLs. A member of ours that has moved still has its first one in that flag. */
 const peerUrls = (etcd: EtcdCandidate): readonly URL[] => {
   const advertised = urlsIn(etcd, 'initial-advertise-peer-urls')
-  const settings = etcd.argv.length > 0 ? { argv: etcd.argv, variables: [] } : settingsIn(etcd.unitText ?? '')
+  const settings =
+    etcd.argv.length > 0 ? resolveSettings({ argv: etcd.argv }) : settingsIn(etcd.unitText ?? '')
   const { hasOurNames, metricsPort, peerPort } = readUnit('', settings)
   const isOurs = etcd.serviceName !== undefined && hasOurNames && metricsPort !== undefined
   const moved = `https://${clientUrls(etcd)[0]?.hostname}:${peerPort}`
@@ -177,9 +176,9 @@ export const metricsUrlOf = (member: Member, etcd: EtcdCandidate): string | unde
   if (!etcd.running?.hasHostNetwork) return undefined
   const urls = urlsIn(etcd, 'listen-metrics-urls').filter(({ protocol }) => protocol === 'http:')
   const local = urls.find(({ hostname }) => LOCAL_HOSTNAMES.includes(hostname))
-  return local
-    ? `http://127.0.0.1:${portOf(local)}`
-    : urls.find(({ hostname }) => bareHost(hostname) === member.address)?.origin
+  if (local) return `http://127.0.0.1:${portOf(local)}`
+  const own = urls.find(({ hostname }) => bareHost(hostname) === member.address)
+  return own && originOf(own)
 }
 
 /**

@@ -5,8 +5,8 @@ import { isNearQuota } from '../cluster/sizes.js'
 import { flagForVariable, formatVariable, processVariables } from '../etcd/environment.js'
 import { matchingRules } from '../etcd/flag-catalogue.js'
 import { redactValue } from '../etcd/hidden.js'
-import { DEFAULT_QUOTA } from '../etcd/in-force.js'
-import { effectiveSetting, effectiveSettings, runningSettings } from '../etcd/settings.js'
+import { quotaFor } from '../etcd/quota.js'
+import { runningSettings } from '../etcd/settings.js'
 import { nextStartOf } from './environment.js'
 import { hostOf } from './evidence.js'
 import { dormantOthers, conflictsWithMember, runningOthers } from './other-etcds.js'
@@ -46,18 +46,14 @@ interface FlagRisk {
 }
 
 /** Returns the risky flags and keys of the running process, and whether `etcd-args` sets each. */
-const flagRisks = ({ etcd }: Pick<Desired, 'etcd'>, host: HostSettings): readonly FlagRisk[] => {
-  const running = runningSettings(host)
-  if (running === undefined) return []
-  const settings = { ...running, ...(host.config && { config: host.config }) }
-  return effectiveSettings(settings).flatMap(({ name, value }) => {
+const flagRisks = ({ etcd }: Pick<Desired, 'etcd'>, host: HostSettings): readonly FlagRisk[] =>
+  (runningSettings(host)?.all ?? []).flatMap(({ name, value, from }) => {
+    if (value === undefined || from === 'variable') return []
     const dashed = `--${name}`
     const isAsked = etcd.args.some((flag) => flag.name === name)
-    const isVariable = effectiveSetting(name, settings).from === 'variable'
-    const danger = isVariable ? undefined : describeRisk({ name, value }, isAsked)
+    const danger = describeRisk({ name, value }, isAsked)
     return danger === undefined ? [] : [{ flag: `${dashed}=${redactValue(dashed, value)}`, danger, isAsked }]
   })
-}
 
 /** Returns the risky variables of the running process and of its next start. */
 const variableRisks = (
@@ -111,10 +107,9 @@ export const fullDatabases = (observed: Pick<Observed, 'hosts' | 'cluster'>): re
     .filter(({ member, dbSize = 0 }) => isNearQuota(dbSize, quotaOfMember(observed, member)))
     .map(({ member }) => member)
 
-/** Returns the quota that a member runs with, in bytes. */
+/** Returns the quota that a member runs with, in bytes; Infinity if it has none. */
 export const quotaOfMember = ({ hosts }: Pick<Observed, 'hosts'>, member: string): number => {
   const host = hosts.find((one) => one.member === member)
-  if (host?.quotaBytes) return host.quotaBytes
-  const settings = host && runningSettings(host)
-  return Number((settings && effectiveSetting('quota-backend-bytes', settings).value) ?? 0) || DEFAULT_QUOTA
+  const settings = host?.quotaBytes ? undefined : host && runningSettings(host)
+  return settings?.quota ?? quotaFor(host?.quotaBytes)
 }

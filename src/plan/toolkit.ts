@@ -10,8 +10,8 @@ import {
   type Tool,
   type Toolkit,
 } from '../cluster/places.js'
-import { flagsInConfig } from '../etcd/config-keys.js'
 import { startSettings } from '../etcd/found-start.js'
+import { settingsInConfig } from '../etcd/settings.js'
 import { isTrustedBy } from '../pki/trust.js'
 import { metricsUrlOf, quotaOf } from './places.js'
 
@@ -79,7 +79,7 @@ export const decidePlaces = (
     process,
     dataDir: given.dataDir ?? dataDir,
     quotaBytes: quotaOf(etcd),
-    ...(etcd.config?.lines && { config: flagsInConfig(etcd.config.lines) }),
+    ...(etcd.config?.lines && { config: settingsInConfig(etcd.config) }),
     ...(metricsUrl !== undefined && { metricsUrl }),
     pems: {
       certificate: pemAt(files, served),

@@ -6,7 +6,7 @@ import { unitPath } from '../cluster/places.js'
 import { founderId } from '../etcd/data.js'
 import { NOT_SHOWN, redactValue } from '../etcd/hidden.js'
 import { parseExecStart, parseUnit } from '../etcd/parse-unit.js'
-import { isStray, flagsIn, groupValues, unitSettings, effectiveSetting } from '../etcd/settings.js'
+import { isStray, flagsIn, groupValues, unitSettings } from '../etcd/settings.js'
 import { isGuarded, renderUnit } from '../etcd/unit.js'
 import { listedAt } from './membership.js'
 import type { Difference } from './plan.js'
@@ -216,7 +216,7 @@ export const unitForExistingMember = (
   const kept = new Map(
     ONLY_AT_BOOTSTRAP.flatMap((dashed) => {
       const flag = dashed.slice(2)
-      const value = settings && effectiveSetting(flag, settings).value
+      const value = settings?.get(flag).value
       return value === undefined ? [] : [[flag, value] as const]
     }),
   )

@@ -6,8 +6,8 @@ import type { Desired } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import type { V2Keys } from '../cluster/v2-keys.js'
-import { effectiveFlags } from '../etcd/foreign-start.js'
-import { effectiveSetting, unitSettings } from '../etcd/settings.js'
+import { foreignSettings } from '../etcd/foreign-start.js'
+import { unitSettings } from '../etcd/settings.js'
 import { describeV2Keys, ENABLE_V2, servesV2 } from '../etcd/v2-keys.js'
 import { isAdopted, startOf } from './adopted/start.js'
 import { blocked } from './blocked.js'
@@ -76,11 +76,8 @@ export const v2RestoreWarnings = (observed: Observed): readonly string[] => {
 
 /** Checks whether a member that is started with its present files serves the v2 API. */
 const startsWithV2 = (host: HostObserved): boolean => {
-  const unit = unitSettings(host)
-  const value = isAdopted(host)
-    ? effectiveFlags(startOf(host)).find(({ name }) => name === ENABLE_V2)?.value
-    : unit && effectiveSetting(ENABLE_V2, unit).value
-  return servesV2(host.binaries.etcd?.version ?? '', value)
+  const settings = isAdopted(host) ? foreignSettings(startOf(host)) : unitSettings(host)
+  return servesV2(host.binaries.etcd?.version ?? '', settings?.get(ENABLE_V2).value)
 }
 
 /** Returns the members that serve the v2 API before a step, and that the step restarts without it. */

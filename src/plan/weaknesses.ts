@@ -9,7 +9,7 @@ import { weaknessOf } from '../etcd/flag-catalogue.js'
 import { memberFlags } from '../etcd/flags.js'
 import { redactValue } from '../etcd/hidden.js'
 import { isLoopbackAddress, type Listener, socketsOf } from '../etcd/in-force.js'
-import { effectiveSettings, runningSettings } from '../etcd/settings.js'
+import { resolveSettings, runningSettings } from '../etcd/settings.js'
 import { sandboxLines } from '../etcd/unit.js'
 import { settingsAfterRun } from './adopted/differences.js'
 import { isAdopted } from './adopted/start.js'
@@ -58,7 +58,7 @@ const ownWarnings = (desired: Desired, observed: Observed, member: Member): read
     : sandboxLines(desired).includes('ProtectHome=yes')
       ? []
       : ['its sandbox does not protect home directories, because one of its directories is among them']
-  return [...settingWarnings(effectiveSettings({ argv, variables })), ...sandbox]
+  return [...settingWarnings(resolveSettings({ argv, variables }).known), ...sandbox]
 }
 
 const memberWarnings = (desired: Desired, observed: Observed, member: Member): readonly string[] => {
@@ -67,7 +67,7 @@ const memberWarnings = (desired: Desired, observed: Observed, member: Member): r
     return settingWarnings(settingsAfterRun(desired, member, host, servedVersion(host, observed.cluster)))
   const running = runningSettings(host)
   if (observed.hosts.some(({ runBy }) => runBy !== undefined))
-    return running ? settingWarnings(effectiveSettings(running)) : []
+    return running ? settingWarnings(running.known) : []
   // A new member in another tool's layout becomes like the others, which are warned of.
   return desired.layout.adopted ? [] : ownWarnings(desired, observed, member)
 }

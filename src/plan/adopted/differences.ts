@@ -9,8 +9,8 @@ import { folderOf, overridePaths, unitName } from '../../cluster/places.js'
 import { snapshotTool } from '../../etcd/data.js'
 import { type DropInPlan, planDropIn, startAfter } from '../../etcd/drop-in.js'
 import { memberFlags } from '../../etcd/flags.js'
-import { effectiveFlags } from '../../etcd/foreign-start.js'
-import { effectiveSettings, runningSettings } from '../../etcd/settings.js'
+import { foreignSettings } from '../../etcd/foreign-start.js'
+import { runningSettings } from '../../etcd/settings.js'
 import { foreignDataFindings } from '../change/identity.js'
 import { isCutOff } from '../change/links.js'
 import { diffLines, sha256 } from '../change/unit-diff.js'
@@ -69,13 +69,15 @@ export const settingsAfterRun = (
   )
   const files = isAskedFor(desired, plans) ? plans.asked.files : undefined
   const running = runningSettings(host)
-  if (files === undefined && running !== undefined) return effectiveSettings(running)
+  if (files === undefined && running !== undefined) return running.known
   const start = startOf(host)
   const folder = folderOf(overridePaths(desired.layout).dropIn)
-  return effectiveFlags(files ? startAfter(start, folder, files) : start).map(({ name, value = '' }) => ({
-    name,
-    value,
-  }))
+  return foreignSettings(files ? startAfter(start, folder, files) : start).all.map(
+    ({ name, value = '' }) => ({
+      name,
+      value,
+    }),
+  )
 }
 
 /** Returns the reasons for a restart, by the part that it changes. `dropIn` is absent if ours stays. */

@@ -52,7 +52,7 @@ const nextStart = (service: FoundService, files: 'all' | 'theirs'): EtcdStart =>
   return {
     argv: etcdCommand(command) ?? command,
     variables: byName(givenVariables(service.environment, without)),
-    folder: folder.replace(/^-|\/$/g, ''),
+    folder: folder.replace(/^-/, ''),
   }
 }
 
@@ -62,11 +62,11 @@ const presentStart = ({ etcd, service }: Examined): EtcdStart =>
     ? {
         argv: etcd.argv,
         variables: { ...etcd.variables, ...byName(processVariables(service.environment)) },
-        folder: (etcd.folder ?? '').replace(/\/$/, ''),
+        folder: etcd.folder ?? '',
       }
     : nextStart(service, 'all')
 
-const configPath = (start: EtcdStart): string => startSettings(start)?.path('config-file') ?? ''
+const configPath = (start: EtcdStart): string => startSettings(start)?.configFile?.path ?? ''
 
 /** Returns the config files that must be read first, because they name the other files. */
 export const wantedConfigs = (examined: Examined): readonly WantedFile[] => {
@@ -102,8 +102,8 @@ export const asRunning = (examined: Examined) => {
   const { owner, running } = examined.etcd
   const { serviceName, rights } = examined.service
   const etcd = { ...start, ...(config && { config }), owner, serviceName }
-  const { value, path } = startSettings(etcd)!
-  const dataDir = path('data-dir') || running?.dataDir || `${start.folder}/${value('name') || 'default'}.etcd`
+  const settings = startSettings(etcd)!
+  const dataDir = settings.path('data-dir') || running?.dataDir || settings.dataDir
   const program = programOf(examined, 'theirs')
   return { ...etcd, running: { process: running?.process ?? rights, program, dataDir, hasHostNetwork: true } }
 }

@@ -3,7 +3,7 @@ import { type Desired, isGiven } from '../../cluster/desired.js'
 import { folderOf, overridePaths, unitName } from '../../cluster/places.js'
 import { isDowngrade } from '../../cluster/version.js'
 import type { DropInPlan } from '../../etcd/drop-in.js'
-import { effectiveFlags } from '../../etcd/foreign-start.js'
+import { foreignSettings } from '../../etcd/foreign-start.js'
 import { parseUnit } from '../../etcd/parse-unit.js'
 import { isGuarded } from '../../etcd/unit.js'
 import type { HostFinding } from '../space.js'
@@ -47,12 +47,12 @@ export const weaknessWarnings = (desired: Desired, host: AdoptedMember): readonl
   const { layout } = host.adopted
   const theirBinDir = folderOf(host.adopted.program.path)
   const { binDir = theirBinDir, caDir = layout.caDir } = desired.givenLayout ?? {}
-  const flags = effectiveFlags(startOf(host))
-  const valueOf = (flag: string): string => flags.find(({ name }) => name === flag)?.value ?? ''
+  const settings = foreignSettings(startOf(host))
   const rows: readonly (readonly [applies: boolean, warning: string])[] = [
     [!hasSandbox(host), `etcd runs as ${layout.serviceUser} without a sandbox; layout: own gives it one`],
     [
-      !isGuarded(host.service.unit?.text ?? '', layout) && valueOf('initial-cluster-state') !== 'existing',
+      !isGuarded(host.service.unit?.text ?? '', layout) &&
+        settings.value('initial-cluster-state') !== 'existing',
       'etcd would bootstrap an empty cluster if most members lost their disks; layout: own prevents that',
     ],
     [

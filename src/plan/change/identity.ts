@@ -6,13 +6,7 @@ import { withoutEndingSlashes } from '../../cluster/places.js'
 import { compareMinors, minorOf } from '../../cluster/version.js'
 import { memberFlags } from '../../etcd/flags.js'
 import { parseUnit } from '../../etcd/parse-unit.js'
-import {
-  listensAt,
-  runningSettings,
-  unitSettings,
-  configFileOf,
-  effectiveSetting,
-} from '../../etcd/settings.js'
+import { listensAt, serviceSettings } from '../../etcd/settings.js'
 import { listedAt } from '../membership.js'
 import { conflictsWithMember, type OtherEtcd, runningOthers, adviceOnMoved } from '../other-etcds.js'
 import type { HostFinding } from '../space.js'
@@ -75,8 +69,7 @@ const identityFlagFindings = (
   host: HostObserved,
   listed: boolean,
 ): readonly HostFinding[] => {
-  const settings = runningSettings(host) ?? unitSettings(host)
-  const file = settings && configFileOf(settings)
+  const file = serviceSettings(host)?.configFile
   // The name and directories are unknown then, so any advice on them could be wrong.
   if (file !== undefined) {
     return [
@@ -102,7 +95,7 @@ const identityFlagFindings = (
  * ignores that flag once it has data, and a member that moved keeps the old value.
  */
 const listensAtPeerUrl = ({ peerUrl }: Member, host: HostObserved): boolean => {
-  const settings = runningSettings(host) ?? unitSettings(host)
+  const settings = serviceSettings(host)
   return settings !== undefined && listensAt(settings, peerUrl)
 }
 
@@ -119,13 +112,13 @@ const changedIdentityFlags = (
   host: HostObserved,
 ): readonly ChangedFlag[] => {
   // Without a process or a unit there is nothing to compare.
-  const settings = runningSettings(host) ?? unitSettings(host)
+  const settings = serviceSettings(host)
   if (settings === undefined) return []
   const wanted = memberFlags(desired, member)
   return (Object.keys(IDENTITY_FLAGS) as readonly IdentityFlag[])
     .map((flag): ChangedFlag => ({
       flag,
-      from: withoutEndingSlashes(effectiveSetting(flag, settings).value ?? ''),
+      from: withoutEndingSlashes(settings.value(flag)),
       to: withoutEndingSlashes(wanted.find(({ name }) => name === flag)?.value ?? ''),
     }))
     .filter(({ from, to }) => from !== to)

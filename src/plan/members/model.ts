@@ -14,7 +14,7 @@ import { firstStartPaths, type PathQuestion } from '../../cluster/member-setup.j
 import { isAddress, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { folderOf, withoutEndingSlashes } from '../../cluster/places.js'
-import { effectiveFlags, startLine } from '../../etcd/foreign-start.js'
+import { foreignSettings, startLine } from '../../etcd/foreign-start.js'
 import { etcdCommand } from '../../etcd/found-start.js'
 import { isEveryAddress, isLoopbackAddress, socketsOf } from '../../etcd/in-force.js'
 import { parseExecStart } from '../../etcd/parse-unit.js'
@@ -47,7 +47,7 @@ export const chooseModel = (desired: Desired, hosts: readonly HostObserved[]): M
 
 /** Returns the settings of a member's next start. One whose value is unknown is empty. */
 export const settingsOf = (host: AdoptedMember): ReadonlyMap<string, string> =>
-  new Map(effectiveFlags(startOf(host)).map(({ name, value = '' }) => [name, value]))
+  new Map(foreignSettings(startOf(host)).all.map(({ name, value = '' }) => [name, value]))
 
 /** Checks whether a unit starts etcd itself, and not a script whose settings are unknown. */
 export const startsEtcd = (host: AdoptedMember): boolean =>
@@ -56,7 +56,7 @@ export const startsEtcd = (host: AdoptedMember): boolean =>
 
 /** Checks whether a member finds its peers by discovery. etcd then rejects `--initial-cluster`. */
 export const usesDiscovery = (host: AdoptedMember): boolean =>
-  effectiveFlags(startOf(host)).some(
+  foreignSettings(startOf(host)).all.some(
     ({ name, value }) => value !== '' && /^discovery(?:-srv|-endpoints)?$/.test(name),
   )
 

@@ -4,7 +4,7 @@ import { bareHost, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
 import { walFolder } from '../../cluster/places.js'
-import { listensAt, runningSettings, effectiveSetting, unitSettings } from '../../etcd/settings.js'
+import { listensAt, runningSettings, unitSettings } from '../../etcd/settings.js'
 import { sortSans } from '../../pki/der.js'
 import { blocked } from '../blocked.js'
 import { hostOf } from '../evidence.js'
@@ -65,8 +65,7 @@ const rowOfHost = (
   const settings = runningSettings(host) ?? (unitHolds?.length ? unitSettings(host) : undefined)
   if (settings === undefined) return undefined
   const isInPlace =
-    effectiveSetting('data-dir', settings).value === layout.dataDir &&
-    (effectiveSetting('wal-dir', settings).value ?? '') === walFolder(layout)
+    settings.value('data-dir') === layout.dataDir && settings.value('wal-dir') === walFolder(layout)
   return isInPlace
     ? undefined
     : members.find(

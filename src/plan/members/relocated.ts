@@ -4,7 +4,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../../cluster/observed.js'
 import { type FolderMove, walFolder } from '../../cluster/places.js'
 import { lowestVersion } from '../../cluster/version.js'
-import { runningSettings, unitSettings, effectiveSetting } from '../../etcd/settings.js'
+import { runningSettings, serviceSettings } from '../../etcd/settings.js'
 import type { AdvisedRun } from '../../failure.js'
 import { blocked } from '../blocked.js'
 import { foreignDataFindings, identityFindings } from '../change/identity.js'
@@ -97,9 +97,9 @@ const hasOwnData = (
 
 /** Returns the directories in a member's flags, of its process or else its unit; undefined without flags. */
 const currentDirectories = (host: HostObserved): Directories | undefined => {
-  const settings = runningSettings(host) ?? unitSettings(host)
-  const [data, log] = ['data-dir', 'wal-dir'].map((flag) => settings && effectiveSetting(flag, settings))
-  return data?.from === 'flag' ? { data: data.value ?? '', log: log?.value ?? '' } : undefined
+  const settings = serviceSettings(host)
+  if (settings?.get('data-dir').from !== 'flag') return undefined
+  return { data: settings.value('data-dir'), log: settings.value('wal-dir') }
 }
 
 /** Lists the moves from one pair of directories to another. A log inside the data moves with it. */
@@ -276,11 +276,7 @@ export const planAddressCorrection = (
   const unlisted = moved.filter(({ member, up }) => {
     const settings = runningSettings(hostOf(observed, member))
     // A member that listens on all addresses may not have a certificate for the new one yet.
-    return (
-      up &&
-      settings &&
-      effectiveSetting('listen-peer-urls', settings).value?.split(',').includes(member.peerUrl)
-    )
+    return up && settings?.urls('listen-peer-urls').includes(member.peerUrl)
   })
   if (unlisted.length === 0) return undefined
   const { clusterId } = observed.cluster!

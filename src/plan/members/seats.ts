@@ -3,7 +3,7 @@ import { type Desired, desiredFor, type EtcdFlag, everyoneIn } from '../../clust
 import { type Member, quorumOf, faultTolerance } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { type ClusterObserved, type Observed, clusterNamed } from '../../cluster/observed.js'
-import { unitSettings, effectiveSetting } from '../../etcd/settings.js'
+import { unitSettings } from '../../etcd/settings.js'
 import { count } from '../../text.js'
 import { blocked } from '../blocked.js'
 import { isAhead } from '../change/identity.js'
@@ -75,8 +75,7 @@ export const isServiceOf = (
   host: Pick<HostObserved, 'service' | 'environment'>,
   { members }: ClusterObserved,
 ): boolean => {
-  const settings = unitSettings(host)
-  const named = (settings && effectiveSetting('initial-cluster', settings).value) ?? ''
+  const named = unitSettings(host)?.value('initial-cluster') ?? ''
   const urls = named.split(',').map((pair) => pair.slice(pair.indexOf('=') + 1))
   return members.some(({ peerUrls }) => peerUrls.some((url) => urls.includes(url)))
 }

@@ -14,7 +14,6 @@ import {
 import { bareHost, defaultName, type Member, urlHostname } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { METRICS_PORT, metricsPorts } from '../../etcd/flags.js'
-import { effectiveSetting } from '../../etcd/settings.js'
 import { type CertificateFacts, readCertificate } from '../../pki/certificate.js'
 import { checkSubject, sortSans } from '../../pki/der.js'
 import { isTrustedBy, otherCasInAll } from '../../pki/trust.js'
@@ -334,7 +333,7 @@ const memberAddresses = (
   const urls = [
     ...(cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls),
     ...present
-      .flatMap(({ settings }) => (effectiveSetting('initial-cluster', settings).value ?? '').split(','))
+      .flatMap(({ settings }) => settings.value('initial-cluster').split(','))
       .map((founder) => founder.split('='))
       .flatMap(([name, url = '']) => (present.some((one) => one.name === name) ? [] : url)),
   ]

@@ -28,18 +28,15 @@ export interface Neighbour {
 const describe = (start: EtcdStart, unit: string, isOurs: boolean): readonly Neighbour[] => {
   const settings = startSettings(start)
   if (settings === undefined) return []
-  const urls = (...flags: string[]) => settings.urls(...flags).flatMap((url) => readMetricsUrl(url) ?? [])
-  const ports = (flag: string) => urls(flag).map(({ port }) => port)
+  const advertised = settings.urls('advertise-client-urls', 'initial-advertise-peer-urls')
   return [
     {
       service: /^(.+)\.service$/.exec(unit)?.[1] ?? '',
       isOurs,
-      addresses: urls('advertise-client-urls', 'initial-advertise-peer-urls').map(({ host }) =>
-        bareHost(host),
-      ),
-      clientPorts: ports('listen-client-urls'),
-      peerPorts: ports('listen-peer-urls'),
-      metricsPorts: ports('listen-metrics-urls'),
+      addresses: advertised.flatMap((url) => readMetricsUrl(url) ?? []).map(({ host }) => bareHost(host)),
+      clientPorts: settings.ports('listen-client-urls'),
+      peerPorts: settings.ports('listen-peer-urls'),
+      metricsPorts: settings.ports('listen-metrics-urls'),
       binDir: folderOf(start.argv[0] ?? parseExecStart(start.unitText ?? '')?.[0] ?? ''),
       caDir: folderOf(settings.path('cert-file')),
       dataDir: settings.path('data-dir'),

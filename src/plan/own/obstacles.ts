@@ -5,7 +5,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { filePaths, walFolder } from '../../cluster/places.js'
 import { metricsPorts } from '../../etcd/flags.js'
-import { effectiveFlags } from '../../etcd/foreign-start.js'
+import { foreignSettings } from '../../etcd/foreign-start.js'
 import { sameCaBundle } from '../../pki/trust.js'
 import { type AdoptedMember, pendingEditFindings, startOf } from '../adopted/start.js'
 import { listUnits } from '../dependents.js'
@@ -301,7 +301,7 @@ const flagObstacles = ({ etcd }: Desired, host: AdoptedMember): readonly HostFin
 
 /** Reports a separate port for HTTP clients, which our unit cannot keep. */
 const listenerObstacles = (host: AdoptedMember): readonly HostFinding[] =>
-  effectiveFlags(startOf(host)).flatMap(({ name, value, source }) =>
+  foreignSettings(startOf(host)).all.flatMap(({ name, value, source }) =>
     findingIf(
       name === 'listen-client-http-urls' && value !== '',
       'listener-not-kept',

@@ -2,10 +2,11 @@
 import type { Desired, Inherited } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { toolPath } from '../../cluster/places.js'
-import { effectiveFlags, type FoundFlag } from '../../etcd/foreign-start.js'
+import { foreignSettings } from '../../etcd/foreign-start.js'
 import { redactValue } from '../../etcd/hidden.js'
 import { judgeFlag } from '../../etcd/judge-flag.js'
 import { inheritedIn, inheritFrom, readUnit, type UnitInputs } from '../../etcd/read-unit.js'
+import type { Setting } from '../../etcd/settings.js'
 import { isOurUnit } from '../../etcd/unit.js'
 import { type AdoptedMember, isAdopted, startOf } from '../adopted/start.js'
 
@@ -25,8 +26,8 @@ export const unitTextOf = ({ adopted, service }: HostObserved): string =>
 const LEFT_BEHIND = /^(?:config-file|discovery.*|(?:peer-)?(?:client-(?:cert|key)-file|auto-tls))$/
 
 /** Returns the settings of another tool's member that no input but `etcd-args` could set. */
-export const flagsToInherit = (host: AdoptedMember): readonly FoundFlag[] => {
-  const all = effectiveFlags(startOf(host))
+export const flagsToInherit = (host: AdoptedMember): readonly Setting[] => {
+  const { all } = foreignSettings(startOf(host))
   const flags = all.map(({ name, value = '' }) => ({ name, value }))
   return all.filter(
     ({ name, value = '' }) =>
@@ -34,7 +35,7 @@ export const flagsToInherit = (host: AdoptedMember): readonly FoundFlag[] => {
   )
 }
 
-export const maybeSecret = ({ name, value }: Pick<FoundFlag, 'name' | 'value'>): boolean =>
+export const maybeSecret = ({ name, value }: Pick<Setting, 'name' | 'value'>): boolean =>
   value === undefined || redactValue(`--${name}`, value) !== value
 
 const ourMember = (host: HostObserved, text: string): Present | undefined =>
@@ -48,10 +49,7 @@ export const presentOn = (
   const ours = ourMember(host, unitTextOf(host))
   if (ours || !ownLayout || !isAdopted(host)) return ours
   const { layout } = host.adopted
-  const flags = effectiveFlags(startOf(host)).flatMap(({ name, value }) =>
-    value === undefined ? [] : `--${name}=${value}`,
-  )
-  const settings = { argv: [toolPath(layout, 'etcd'), ...flags], variables: [] }
+  const settings = { ...foreignSettings(startOf(host)), program: toolPath(layout, 'etcd') }
   const withDropIns = host.service.unit?.text ?? ''
   const names = flagsToInherit(host)
     .filter((flag) => !maybeSecret(flag))

@@ -6,10 +6,11 @@ import { folderOf, walFolder } from '../../cluster/places.js'
 import { inMebibytes, spaceForScratch } from '../../cluster/sizes.js'
 import type { ChosenSnapshot } from '../../cluster/snapshots.js'
 import { compareMinors, isDowngrade, minorOf, parseVersion } from '../../cluster/version.js'
-import { directoriesIn, startSettings } from '../../etcd/found-start.js'
-import { readUnit } from '../../etcd/read-unit.js'
+import { directoriesIn } from '../../etcd/found-start.js'
+import { QUOTA_FLAG, quotaFor } from '../../etcd/quota.js'
+import { readUnit, settingsIn } from '../../etcd/read-unit.js'
 import { RECOMMENDED } from '../../etcd/release.js'
-import { effectiveSetting, unitSettings } from '../../etcd/settings.js'
+import { unitSettings } from '../../etcd/settings.js'
 import { BEST_PATCH } from '../../etcd/upgrade-rules.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { hostFindings, reachabilityFindings } from '../bootstrap.js'
@@ -112,15 +113,9 @@ export interface RestoredHost extends FoundingHost {
   readonly quota: number
 }
 
-/** Returns the quota for a value of `--quota-backend-bytes` (server/storage/quota.go). */
-const quotaFor = (value: string | undefined): number =>
-  Number(value) < 0 ? Infinity : Number(value) || 2 * 1024 ** 3
-
 /** Returns the value that a flag has at a member's next start. */
-export const settingOn = (host: HostObserved, flag: string): string | undefined => {
-  const settings = unitSettings(host)
-  return settings && effectiveSetting(flag, settings).value
-}
+export const settingOn = (host: HostObserved, flag: string): string | undefined =>
+  unitSettings(host)?.get(flag).value
 
 /** Checks whether a host has only the unit of a member that left before the data of the others was moved. */
 const isLeftBehind = ({ layout }: Desired, host: HostObserved): boolean =>
@@ -139,7 +134,7 @@ export const restoredHost = (
 ): RestoredHost => {
   const host = hostOf(observed, member)
   const present = host.service.unit?.text ?? ''
-  const kept = { member, host, unit: present, quota: quotaFor(settingOn(host, 'quota-backend-bytes')) }
+  const kept = { member, host, unit: present, quota: quotaFor(settingOn(host, QUOTA_FLAG)) }
   if (layoutOf(desired, member).adopted) return { ...kept, differences: [], hasOtherCa: false }
   const keepsAddress = settingOn(host, 'advertise-client-urls') === member.clientUrl
   const keepsUnit =
@@ -170,7 +165,7 @@ export const restoredHost = (
     ...kept,
     ...(!keepsUnit && {
       unit,
-      quota: quotaFor(startSettings({ argv: [], unitText: unit })?.value('quota-backend-bytes')),
+      quota: settingsIn(unit).quota,
     }),
     hasOtherCa,
     differences: all.filter(({ aspect }) => !(keepsPair && TLS_ASPECTS.includes(aspect))),

@@ -1,0 +1,12 @@
+/** The limit on the size of a member's database (etcd server/storage/quota.go, NewBackendQuota). */
+
+export const QUOTA_FLAG = 'quota-backend-bytes'
+
+const DEFAULT_QUOTA = 2 * 1024 ** 3
+
+/**
+ * Returns the quota in bytes for a value of `--quota-backend-bytes`. 0 and no value stand for etcd's default.
+ * A negative value switches the quota off, which gives Infinity.
+ */
+export const quotaFor = (value: string | number | undefined): number =>
+  Number(value) < 0 ? Infinity : Number(value) || DEFAULT_QUOTA
