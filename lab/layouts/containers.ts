@@ -77,10 +77,9 @@ const stopContainer = ({ scope }: Container): string =>
 
 export const staticPod: Form = {
   summary: "kubeadm's static pod: a manifest, host paths as volumes, programs only in the container",
-  dataDir: '/var/lib/etcd',
-  ports: USUAL_PORTS,
-  async install(site) {
-    const { host, ca, version } = site
+  placesOn: () => ({ dataDir: '/var/lib/etcd', ports: USUAL_PORTS }),
+  async install(context) {
+    const { host, ca, version, dataDir } = context
     const pki = '/etc/kubernetes/pki/etcd'
     const name = `cp-${host.number}`
     const names = [...memberNames(host, name, 'localhost'), 'IP:::1']
@@ -88,15 +87,15 @@ export const staticPod: Form = {
     const peer = await ca.issue(`peer-${name}`, `/CN=${name}`, SERVER_AND_CLIENT, names, 365)
     const probe = await ca.issue(`probe-${name}`, '/CN=kube-etcd-healthcheck-client', 'clientAuth', [], 365)
     const settings = {
-      ...memberSettings(site, ({ number }) => `cp-${number}`),
-      'data-dir': this.dataDir,
+      ...memberSettings(context, ({ number }) => `cp-${number}`),
+      'data-dir': dataDir,
       'listen-client-urls': `https://127.0.0.1:2379,${url(host, 2379)}`,
       'listen-metrics-urls': 'http://127.0.0.1:2381',
       'snapshot-count': 10000,
       ...portTls('', `${pki}/server`),
       ...portTls('peer-', `${pki}/peer`),
     }
-    const volumes = Object.entries({ 'etcd-data': this.dataDir, 'etcd-certs': pki })
+    const volumes = Object.entries({ 'etcd-data': dataDir, 'etcd-certs': pki })
     const container: Container = {
       slice: `kubepods-burstable-pod${randomUUID().replaceAll('-', '')}.slice`,
       scope: `cri-containerd-${randomId()}.scope`,
@@ -134,7 +133,7 @@ export const staticPod: Form = {
     return {
       prepare: completeImage(container),
       files: [
-        ...programs(site, container.image + container.binDir),
+        ...programs(context, container.image + container.binDir),
         folder(pki, '755'),
         ...pairFiles(`${pki}/ca`, ca),
         ...pairFiles(`${pki}/server`, server),
@@ -148,7 +147,7 @@ export const staticPod: Form = {
       ],
       alsoOwns: [container.image, '/etc/kubernetes/manifests'],
       state: [
-        folder(this.dataDir),
+        folder(dataDir),
         folder('/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs'),
         launcher(container),
       ],
@@ -162,10 +161,9 @@ const VOLUME = '/var/lib/docker/volumes/etcd_etcd_data/_data'
 
 export const docker: Form = {
   summary: "Bitnami's image in Docker: variables, user 1001, a volume, other paths inside than on the host",
-  dataDir: `${VOLUME}/data`,
-  ports: USUAL_PORTS,
-  async install(site) {
-    const { host, ca, version } = site
+  placesOn: () => ({ dataDir: `${VOLUME}/data`, ports: USUAL_PORTS }),
+  async install(context) {
+    const { host, ca, version, dataDir } = context
     const id = randomId()
     const name = `etcd${host.number}`
     const certs = '/opt/bitnami/etcd/certs'
@@ -181,7 +179,7 @@ export const docker: Form = {
         { source: '/srv/etcd/certs', target: certs, mode: 'ro' },
       ],
       variables: asVariables({
-        ...memberSettings(site, ({ number }) => `etcd${number}`),
+        ...memberSettings(context, ({ number }) => `etcd${number}`),
         'data-dir': '/bitnami/etcd/data',
         'listen-client-urls': 'https://0.0.0.0:2379',
         'listen-peer-urls': 'https://0.0.0.0:2380',
@@ -218,7 +216,7 @@ export const docker: Form = {
     return {
       prepare: completeImage(container),
       files: [
-        ...programs(site, container.image + container.binDir),
+        ...programs(context, container.image + container.binDir),
         file('/srv/etcd/certs/ca.crt', ca.certificate),
         ...pairFiles('/srv/etcd/certs/server', pair, '644'),
         file(
@@ -230,7 +228,7 @@ export const docker: Form = {
       state: [
         folder('/var/lib/docker', '710'),
         folder(VOLUME, '755', '1001:0'),
-        folder(this.dataDir, '700', '1001:0'),
+        folder(dataDir, '700', '1001:0'),
         file(recordFile, JSON.stringify(record), '600'),
         launcher(container),
       ],

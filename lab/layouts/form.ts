@@ -19,8 +19,17 @@ export interface Ports {
   readonly peer: number
 }
 
+/** Where one member lives. */
+export interface MemberPlaces {
+  /** The unit without `.service`; absent for containers. */
+  readonly service?: string
+  /** An absolute path, as the host sees it. */
+  readonly dataDir: string
+  readonly ports: Ports
+}
+
 /** All that a form needs to know to describe one host. */
-export interface Site {
+export interface InstallContext extends MemberPlaces {
   readonly host: LabHost
   readonly hosts: readonly LabHost[]
   readonly version: string
@@ -49,15 +58,12 @@ export interface Installation {
 
 export interface Form {
   readonly summary: string
-  /** Absent for containers. */
-  readonly service?: string
-  /** As the host sees it. */
-  readonly dataDir: string
-  readonly ports: Ports
+  /** Returns the places of the member on the host with this number. */
+  placesOn(host: number): MemberPlaces
   /** The ports of a second cluster on the same hosts. */
   readonly eventsPorts?: Ports
   readonly packaged?: true
-  install(site: Site): Promise<Installation>
+  install(context: InstallContext): Promise<Installation>
 }
 
 /** Settings of etcd, by the names of their flags. */
@@ -81,8 +87,11 @@ export const file = (
 
 export const folder = (path: string, mode = '700', owner = 'root:root'): Entry => ({ path, mode, owner })
 
-export const programs = ({ stock }: Site, dir: string, names = ['etcd', 'etcdctl', 'etcdutl']): Entry[] =>
-  names.map((name) => ({ path: `${dir}/${name}`, mode: '755', copyOf: `${stock}/${name}` }))
+export const programs = (
+  { stock }: InstallContext,
+  dir: string,
+  names = ['etcd', 'etcdctl', 'etcdutl'],
+): Entry[] => names.map((name) => ({ path: `${dir}/${name}`, mode: '755', copyOf: `${stock}/${name}` }))
 
 /** Returns STEM.crt and STEM.key. */
 export const pairFiles = (stem: string, pair: Pair, keyMode = '600', owner = 'root:root'): Entry[] => [
@@ -101,11 +110,11 @@ export const url = ({ address }: LabHost, port: number): string => `https://${ad
 
 type Naming = (host: LabHost) => string
 
-export const initialCluster = (hosts: readonly LabHost[], name: Naming, ports = USUAL_PORTS): string =>
+export const initialCluster = (hosts: readonly LabHost[], name: Naming, ports: Ports): string =>
   hosts.map((host) => `${name(host)}=${url(host, ports.peer)}`).join(',')
 
 /** Returns a member's name, its URLs and its peers. */
-export const memberSettings = ({ host, hosts }: Site, name: Naming, ports = USUAL_PORTS): Settings => ({
+export const memberSettings = ({ host, hosts, ports }: InstallContext, name: Naming): Settings => ({
   name: name(host),
   'listen-client-urls': `${url(host, ports.client)},https://127.0.0.1:${ports.client}`,
   'advertise-client-urls': url(host, ports.client),
@@ -131,3 +140,16 @@ export const asVariables = (settings: Settings, quotes = ''): string[] =>
   Object.entries(settings).map(
     ([name, value]) => `ETCD_${name.toUpperCase().replaceAll('-', '_')}=${quotes}${value}${quotes}`,
   )
+
+/** Returns a unit with these lines in its sections `[Unit]` and `[Service]`. */
+export const unit = (name: string, head: readonly string[], service: readonly string[]): Entry =>
+  file(
+    `/etc/systemd/system/${name}.service`,
+    `[Unit]\n${head.join('\n')}\n\n[Service]\n${service.join('\n')}\n\n[Install]\nWantedBy=multi-user.target\n`,
+  )
+
+export const runBySystemd = (...services: string[]): Pick<Installation, 'enable' | 'start' | 'stop'> => ({
+  enable: services,
+  start: `systemctl start --no-block ${services.join(' ')}`,
+  stop: `systemctl stop ${services.join(' ')}`,
+})

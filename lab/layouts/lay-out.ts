@@ -7,7 +7,8 @@ import { promisify } from 'node:util'
 import type { Lab, LabHost } from '../lab.js'
 import { labAuthority, type Pair } from './authority.js'
 import { docker, staticPod } from './containers.js'
-import { type Entry, type Form, type Installation, type Ports, quote, url } from './form.js'
+import { type Entry, type Form, type Installation, type MemberPlaces, quote, url } from './form.js'
+import { motley } from './motley.js'
 import { byHand, configFile, debian, etcdadm, kubeasz, kubespray } from './services.js'
 
 export const FORMS = {
@@ -17,6 +18,7 @@ export const FORMS = {
   etcdadm,
   'config-file': configFile,
   'by-hand': byHand,
+  motley,
   'static-pod': staticPod,
   docker,
 } as const
@@ -55,7 +57,7 @@ export interface LaidOut extends Cluster {
   fingerprint(): Promise<string>
 }
 
-interface Member extends Installation {
+interface Member extends Installation, MemberPlaces {
   readonly host: LabHost
 }
 
@@ -91,7 +93,7 @@ const installMember = async (lab: Lab, member: Member): Promise<void> => {
   await runScript(lab, member, member.prepare ?? '', ...entries.flatMap(entryLines), enable)
 }
 
-const fingerprintMember = (lab: Lab, form: Form, member: Member): Promise<string> => {
+const fingerprintMember = (lab: Lab, member: Member): Promise<string> => {
   const links = (member.enable ?? []).map(
     (name) => `/etc/systemd/system/multi-user.target.wants/${name}.service`,
   )
@@ -101,7 +103,7 @@ const fingerprintMember = (lab: Lab, form: Form, member: Member): Promise<string
     member.host.number,
     `{
 find ${paths.join(' ')} -type f -printf '%p %m %U:%G %T@\\n' -exec cksum {} + -o -printf '%p %y %m %U:%G %l\\n'
-stat -c '%n %a %u:%g' ${form.dataDir}
+stat -c '%n %a %u:%g' ${member.dataDir}
 } 2>&1 | sort -u | sed 's/^/${member.host.number}: /'`,
   )
 }
@@ -142,10 +144,10 @@ export const layOut = async (
   const ca = await labAuthority(lab, await mkdtemp(join(lab.dir, `${name}-`)))
   const client = await ca.issue('client', '/CN=operator', 'clientAuth')
   const members = await finishAll(
-    hosts.map(async (host) => ({
-      host,
-      ...(await form.install({ host, hosts, ca, stock, version: LAYOUT_VERSION })),
-    })),
+    hosts.map(async (host): Promise<Member> => {
+      const placed = { host, ...form.placesOn(host.number) }
+      return { ...placed, ...(await form.install({ ...placed, hosts, ca, stock, version: LAYOUT_VERSION })) }
+    }),
   )
   const membersOn = (chosen: readonly number[]): Member[] =>
     chosen.map((number) => {
@@ -164,8 +166,8 @@ export const layOut = async (
   }
   const start = async (chosen = numbers): Promise<void> => {
     await finishAll(membersOn(chosen).map((member) => runScript(lab, member, member.start)))
-    for (const { host } of membersOn(chosen)) {
-      const urls = [form.ports, form.eventsPorts].flatMap((ports) => (ports ? [url(host, ports.client)] : []))
+    for (const { host, ports } of membersOn(chosen)) {
+      const urls = [ports, form.eventsPorts].flatMap((each) => (each ? [url(host, each.client)] : []))
       await waitUntilHealthy(lab, host, () => etcdctl(urls, 'endpoint', 'health', '--command-timeout=2s'))
     }
   }
@@ -173,8 +175,7 @@ export const layOut = async (
     // In turn, because a leader waits seconds for a successor that is stopping too.
     for (const member of membersOn(chosen)) await runScript(lab, member, member.stop)
   }
-  const clusterAt = async (ports: Ports): Promise<Cluster> => {
-    const clientUrls = hosts.map((host) => url(host, ports.client))
+  const clusterAt = async (clientUrls: readonly string[]): Promise<Cluster> => {
     const list = await etcdctl(clientUrls, 'member', 'list', '--hex', '--write-out=json')
     const { header } = JSON.parse(list) as { header: { cluster_id: string } }
     return { clusterId: header.cluster_id, clientUrls, etcdctl: (...args) => etcdctl(clientUrls, ...args) }
@@ -187,15 +188,16 @@ export const layOut = async (
       await runScript(lab, member, member.stop, ...(member.afterFounding ?? []).flatMap(entryLines))
     await start()
   }
+  const { eventsPorts } = form
   return {
-    ...(await clusterAt(form.ports)),
-    events: form.eventsPorts && (await clusterAt(form.eventsPorts)),
+    ...(await clusterAt(members.map(({ host, ports }) => url(host, ports.client)))),
+    events: eventsPorts && (await clusterAt(hosts.map((host) => url(host, eventsPorts.client)))),
     form,
     ca,
     client,
     stop,
     start,
     fingerprint: async () =>
-      (await finishAll(members.map((member) => fingerprintMember(lab, form, member)))).join(''),
+      (await finishAll(members.map((member) => fingerprintMember(lab, member)))).join(''),
   }
 }

@@ -10,7 +10,6 @@ import {
   folder,
   type Form,
   initialCluster,
-  type Installation,
   memberNames,
   memberSettings,
   newCluster,
@@ -18,47 +17,35 @@ import {
   type Ports,
   portTls,
   programs,
+  runBySystemd,
   type Settings,
+  unit,
   USUAL_PORTS,
 } from './form.js'
 
 const ADD_USER = 'useradd --system --user-group --shell /sbin/nologin etcd'
 const ETCD_USER = 'etcd:etcd'
 
-const unit = (name: string, head: readonly string[], service: readonly string[]): Entry =>
-  file(
-    `/etc/systemd/system/${name}.service`,
-    `[Unit]\n${head.join('\n')}\n\n[Service]\n${service.join('\n')}\n\n[Install]\nWantedBy=multi-user.target\n`,
-  )
-
-const runBySystemd = (...services: string[]): Pick<Installation, 'enable' | 'start' | 'stop'> => ({
-  enable: services,
-  start: `systemctl start --no-block ${services.join(' ')}`,
-  stop: `systemctl stop ${services.join(' ')}`,
-})
-
 const hostName = ({ name }: LabHost): string => name
 
 export const kubeasz: Form = {
   summary: 'kubeasz: flags, runs as root, one pair for all members, plain HTTP on loopback',
-  service: 'etcd',
-  dataDir: '/var/lib/etcd',
-  ports: USUAL_PORTS,
-  async install(site) {
-    const { host, hosts, ca } = site
+  placesOn: () => ({ service: 'etcd', dataDir: '/var/lib/etcd', ports: USUAL_PORTS }),
+  async install(context) {
+    const { host, hosts, ca, dataDir } = context
     const names = [...hosts.map(({ address }) => `IP:${address}`), 'IP:127.0.0.1']
     const subject = '/C=CN/ST=HangZhou/L=XS/O=k8s/OU=System/CN=etcd'
     const pair = await ca.issue('etcd', subject, SERVER_AND_CLIENT, names, 18250)
-    const cluster = initialCluster(hosts, ({ address }) => `etcd-${address}`)
+    const cluster = initialCluster(hosts, ({ address }) => `etcd-${address}`, context.ports)
     return {
       files: [
-        ...programs(site, '/opt/kube/bin'),
+        ...programs(context, '/opt/kube/bin'),
         file('/etc/kubernetes/ssl/ca.pem', ca.certificate),
         file('/etc/kubernetes/ssl/etcd.pem', pair.certificate),
         file('/etc/kubernetes/ssl/etcd-key.pem', pair.key),
         file('/etc/systemd/system/etcd.service', unitText(documentUnit(host.address, cluster))),
       ],
-      state: [folder(this.dataDir)],
+      state: [folder(dataDir)],
       ...runBySystemd('etcd'),
     }
   },
@@ -66,12 +53,10 @@ export const kubeasz: Form = {
 
 export const debian: Form = {
   summary: "Debian's package: its unit in /usr/lib with the alias etcd2, variables in /etc/default/etcd",
-  service: 'etcd',
-  dataDir: '/var/lib/etcd/default',
-  ports: USUAL_PORTS,
+  placesOn: () => ({ service: 'etcd', dataDir: '/var/lib/etcd/default', ports: USUAL_PORTS }),
   packaged: true,
-  async install(site) {
-    const { host, ca, stock } = site
+  async install(context) {
+    const { host, ca, stock, dataDir } = context
     const pair = await ca.issue(
       host.name,
       `/CN=${host.name}`,
@@ -79,8 +64,8 @@ export const debian: Form = {
       memberNames(host, host.name, 'localhost'),
     )
     const settings = {
-      ...memberSettings(site, hostName),
-      'data-dir': this.dataDir,
+      ...memberSettings(context, hostName),
+      'data-dir': dataDir,
       ...newCluster('prod'),
       ...portTls('', '/etc/etcd/server'),
       ...portTls('peer-', '/etc/etcd/server'),
@@ -121,12 +106,10 @@ const EVENTS_PORTS: Ports = { client: 2383, peer: 2382 }
 
 export const kubespray: Form = {
   summary: 'kubespray: variables in /etc/etcd.env, pairs named by host, a second cluster for events',
-  service: 'etcd',
-  dataDir: '/var/lib/etcd',
-  ports: USUAL_PORTS,
+  placesOn: () => ({ service: 'etcd', dataDir: '/var/lib/etcd', ports: USUAL_PORTS }),
   eventsPorts: EVENTS_PORTS,
-  async install(site) {
-    const { host, hosts, ca } = site
+  async install(context) {
+    const { host, hosts, ca, dataDir } = context
     const ssl = '/etc/ssl/etcd/ssl'
     const nodes = hosts.map(({ number }) => `node${number}`)
     const names = [
@@ -150,8 +133,8 @@ export const kubespray: Form = {
     )
     const clusterFiles = (suffix: string, ports: Ports, token: string, more: string[] = []): Entry[] => {
       const settings = {
-        ...memberSettings(site, ({ number }) => `etcd${number}${suffix}`, ports),
-        'data-dir': `${this.dataDir}${suffix}`,
+        ...memberSettings({ ...context, ports }, ({ number }) => `etcd${number}${suffix}`),
+        'data-dir': `${dataDir}${suffix}`,
         ...newCluster(token),
         'heartbeat-interval': 250,
         'election-timeout': 5000,
@@ -187,11 +170,11 @@ export const kubespray: Form = {
     return {
       prepare: ADD_USER,
       files: [
-        ...programs(site, '/usr/local/bin'),
+        ...programs(context, '/usr/local/bin'),
         folder(ssl, '700', 'etcd:root'),
         ...pemFiles('ca', ca),
         ...pairs.flat(),
-        ...clusterFiles('', this.ports, 'k8s_etcd', [
+        ...clusterFiles('', context.ports, 'k8s_etcd', [
           'ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK=True',
           'ETCD_EXPERIMENTAL_WATCH_PROGRESS_NOTIFY_INTERVAL=5s',
           'ETCDCTL_ENDPOINTS=https://127.0.0.1:2379',
@@ -201,7 +184,7 @@ export const kubespray: Form = {
         ]),
         ...clusterFiles('-events', EVENTS_PORTS, 'k8s_events_etcd'),
       ],
-      state: [folder(this.dataDir), folder(`${this.dataDir}-events`)],
+      state: [folder(dataDir), folder(`${dataDir}-events`)],
       ...runBySystemd('etcd', 'etcd-events'),
     }
   },
@@ -209,11 +192,9 @@ export const kubespray: Form = {
 
 export const etcdadm: Form = {
   summary: 'etcdadm: /opt/bin without etcdutl, variables in /etc/etcd/etcd.env, members that joined in turn',
-  service: 'etcd',
-  dataDir: '/var/lib/etcd',
-  ports: USUAL_PORTS,
-  async install(site) {
-    const { host, hosts, ca } = site
+  placesOn: () => ({ service: 'etcd', dataDir: '/var/lib/etcd', ports: USUAL_PORTS }),
+  async install(context) {
+    const { host, hosts, ca, dataDir } = context
     const pki = '/etc/etcd/pki'
     const pair = async (stem: string, subject: string, names?: string[]): Promise<Entry[]> =>
       pairFiles(
@@ -227,8 +208,8 @@ export const etcdadm: Form = {
         ),
       )
     const settings = {
-      ...memberSettings(site, hostName),
-      'data-dir': this.dataDir,
+      ...memberSettings(context, hostName),
+      'data-dir': dataDir,
       ...newCluster('5d1c7e42'),
       ...portTls('', `${pki}/server`),
       ...portTls('peer-', `${pki}/peer`),
@@ -238,7 +219,7 @@ export const etcdadm: Form = {
     const joinedSoFar = hosts.slice(0, hosts.indexOf(host) + 1)
     return {
       files: [
-        ...programs(site, '/opt/bin', ['etcd', 'etcdctl']),
+        ...programs(context, '/opt/bin', ['etcd', 'etcdctl']),
         folder('/etc/etcd', '755'),
         folder(pki),
         ...pairFiles(`${pki}/ca`, ca),
@@ -282,11 +263,11 @@ export const etcdadm: Form = {
       afterFounding: [
         environment({
           ...settings,
-          'initial-cluster': initialCluster(joinedSoFar, hostName),
+          'initial-cluster': initialCluster(joinedSoFar, hostName, context.ports),
           'initial-cluster-state': joinedSoFar.length === 1 ? 'new' : 'existing',
         }),
       ],
-      state: [folder(this.dataDir)],
+      state: [folder(dataDir)],
       ...runBySystemd('etcd'),
     }
   },
@@ -294,16 +275,18 @@ export const etcdadm: Form = {
 
 export const configFile: Form = {
   summary: 'a config file: etcd-prod.service, ports 12379 and 12380, the log in a folder of its own',
-  service: 'etcd-prod',
-  dataDir: '/srv/etcd/data',
-  ports: { client: 12379, peer: 12380 },
-  async install(site) {
-    const { host, ca } = site
+  placesOn: () => ({
+    service: 'etcd-prod',
+    dataDir: '/srv/etcd/data',
+    ports: { client: 12379, peer: 12380 },
+  }),
+  async install(context) {
+    const { host, ca, dataDir } = context
     const name = `db-${host.number}`
     const pair = await ca.issue(name, `/CN=${name}`, SERVER_AND_CLIENT, memberNames(host, name))
     const config = {
-      ...memberSettings(site, ({ number }) => `db-${number}`, this.ports),
-      'data-dir': this.dataDir,
+      ...memberSettings(context, ({ number }) => `db-${number}`),
+      'data-dir': dataDir,
       'wal-dir': '/srv/etcd/log',
       ...newCluster('db-prod'),
       'heartbeat-interval': 200,
@@ -315,7 +298,7 @@ export const configFile: Form = {
     return {
       prepare: ADD_USER,
       files: [
-        ...programs(site, '/opt/etcd/bin'),
+        ...programs(context, '/opt/etcd/bin'),
         folder('/etc/etcd/tls', '755', ETCD_USER),
         file('/etc/etcd/tls/ca.crt', ca.certificate, '644', ETCD_USER),
         ...pairFiles('/etc/etcd/tls/node', pair, '600', ETCD_USER),
@@ -332,7 +315,7 @@ export const configFile: Form = {
           ],
         ),
       ],
-      state: [folder('/srv/etcd', '755', ETCD_USER), folder(this.dataDir, '700', ETCD_USER)],
+      state: [folder('/srv/etcd', '755', ETCD_USER), folder(dataDir, '700', ETCD_USER)],
       ...runBySystemd('etcd-prod'),
     }
   },
@@ -340,18 +323,16 @@ export const configFile: Form = {
 
 export const byHand: Form = {
   summary: 'by hand: etcd3.service of Type=simple, flags without "=", a server pair without clientAuth',
-  service: 'etcd3',
-  dataDir: '/data/etcd',
-  ports: USUAL_PORTS,
-  async install(site) {
-    const { host, ca } = site
+  placesOn: () => ({ service: 'etcd3', dataDir: '/data/etcd', ports: USUAL_PORTS }),
+  async install(context) {
+    const { host, ca, dataDir } = context
     const certs = '/etc/etcd/certs'
     const [serverName, peerName] = [`server${host.number}`, `peer${host.number}`]
     const server = await ca.issue(serverName, `/CN=${serverName}`, 'serverAuth', memberNames(host))
     const peer = await ca.issue(peerName, `/CN=${peerName}`, SERVER_AND_CLIENT, [`IP:${host.address}`])
     const settings: Settings = {
-      ...memberSettings(site, ({ number }) => `node${number}`),
-      'data-dir': this.dataDir,
+      ...memberSettings(context, ({ number }) => `node${number}`),
+      'data-dir': dataDir,
       ...newCluster('my-etcd'),
       ...portTls('', `${certs}/server`),
       ...portTls('peer-', `${certs}/peer`),
@@ -362,7 +343,7 @@ export const byHand: Form = {
     return {
       prepare: ADD_USER,
       files: [
-        ...programs(site, '/usr/local/bin'),
+        ...programs(context, '/usr/local/bin'),
         folder(certs, '755', ETCD_USER),
         file(`${certs}/ca.crt`, ca.certificate, '644', ETCD_USER),
         ...pairFiles(`${certs}/server`, server, '600', ETCD_USER),
@@ -378,7 +359,7 @@ export const byHand: Form = {
           ],
         ),
       ],
-      state: [folder(this.dataDir, '700', ETCD_USER)],
+      state: [folder(dataDir, '700', ETCD_USER)],
       ...runBySystemd('etcd3'),
     }
   },

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
-import { FORM_NAMES, type FormName, FORMS, LAYOUT_VERSION } from '../../../lab/layouts/lay-out.js'
+import { type FormName, FORMS, LAYOUT_VERSION } from '../../../lab/layouts/lay-out.js'
 import { longUnless } from '../../long.js'
-import { adopt, type Adopted } from '../support/adopted.js'
+import { adopt, type Adopted, UNIFORM } from '../support/adopted.js'
 import { finding, findingsOf, kindsOf } from '../support/findings.js'
 import { disturbed, killing } from '../support/kill-at.js'
 import { blankHosts, e2eLab, LATEST, missingIn, VERSION } from '../support/lab.js'
@@ -110,7 +110,7 @@ const testReleases = (name: FormName, service: string): void => {
 }
 
 const testForm = (name: FormName): void => {
-  const { service } = FORMS[name]
+  const { service } = FORMS[name].placesOn(1)
   beforeAll(async () => {
     cluster = await adopt(lab, name)
   })
@@ -165,7 +165,7 @@ const testForm = (name: FormName): void => {
 
 const USUAL: readonly FormName[] = ['kubespray', 'static-pod']
 
-for (const name of FORM_NAMES)
+for (const name of UNIFORM)
   describe(`the form ${name}`, longUnless(USUAL.includes(name)), () => testForm(name))
 
 test('a destroyed cluster is restored with the release that it had', async () => {

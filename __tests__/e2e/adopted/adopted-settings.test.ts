@@ -46,8 +46,8 @@ const served = ({ client }: Adopted, port: number): Promise<X509Certificate[]> =
     }),
   )
 const allServed = async (cluster: Adopted) => [
-  ...(await served(cluster, cluster.form.ports.client)),
-  ...(await served(cluster, cluster.form.ports.peer)),
+  ...(await served(cluster, cluster.form.placesOn(1).ports.client)),
+  ...(await served(cluster, cluster.form.placesOn(1).ports.peer)),
 ]
 const serials = (all: X509Certificate[]) => all.map(({ serialNumber }) => serialNumber)
 const content = ({ subject, subjectAltName, keyUsage, publicKey }: X509Certificate) => [
@@ -65,7 +65,7 @@ const expectEmptyPlan = async (cluster: Adopted, more: Texts = {}): Promise<stri
 
 /** Checks the settings that each running etcd has logged at its start. */
 const expectInEffect = async ({ form }: Adopted, ...texts: string[]): Promise<void> => {
-  const pid = `$(systemctl show --value -p MainPID ${form.service})`
+  const pid = `$(systemctl show --value -p MainPID ${form.placesOn(1).service})`
   for (const log of await onAll(`journalctl -o cat _PID=${pid} | grep 'starting an etcd server'`))
     for (const text of texts) expect(log).toContain(text)
 }

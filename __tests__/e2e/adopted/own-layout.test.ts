@@ -45,7 +45,7 @@ for (const name of CHANGEABLE) {
     { ...longUnless(name === 'kubespray'), timeout: MINUTES },
     async () => {
       const cluster = await adopt(lab, name)
-      const { service } = cluster.form
+      const { service } = cluster.form.placesOn(1)
       const kept = () =>
         Promise.all([
           settings(service),
@@ -142,10 +142,11 @@ for (const name of ['debian', 'config-file'] as const) {
     async () => {
       const cluster = await adopt(lab, name)
       await cluster.succeed('deploy', OWN)
-      const before = await settings(cluster.form.service)
+      const { service } = cluster.form.placesOn(1)
+      const before = await settings(service)
       await blankHosts(lab, [3])
       await cluster.succeed('deploy')
-      expect(await settings(cluster.form.service)).toEqual(before)
+      expect(await settings(service)).toEqual(before)
       await cluster.succeed('backup')
       await cluster.succeed('restore', { 'restore-from': 'latest', confirm: cluster.clusterId })
       await cluster.underWrites(() =>

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
-import { FORM_NAMES, type FormName } from '../../../lab/layouts/lay-out.js'
+import type { FormName } from '../../../lab/layouts/lay-out.js'
 import { longUnless } from '../../long.js'
-import { adopt, type Adopted, CHANGEABLE } from '../support/adopted.js'
+import { adopt, type Adopted, CHANGEABLE, UNIFORM } from '../support/adopted.js'
 import { kindsOf } from '../support/findings.js'
 import { blankHosts, e2eLab } from '../support/lab.js'
 import { type Texts, withLogin, type WithLogin } from './with-login.js'
@@ -78,7 +78,7 @@ const testForm = (name: FormName): void => {
   )
 
   test('is restored while it is stopped', { tags: ['long'] }, async () => {
-    await action.onAll(`systemctl stop ${cluster.form.service}`)
+    await action.onAll(`systemctl stop ${cluster.form.placesOn(1).service}`)
     await restore({ confirm })
   })
 
@@ -94,7 +94,7 @@ const testForm = (name: FormName): void => {
     )
     expect(await eventsProcesses()).toEqual(events)
     await cluster.events?.etcdctl('endpoint', 'health')
-    const { service } = cluster.form
+    const { service } = cluster.form.placesOn(1)
     expect(await action.onAll(`systemctl is-enabled ${service}; systemctl -q enable ${service}`)).toEqual(
       HOSTS.map(() => 'disabled\n'),
     )
@@ -108,5 +108,5 @@ const testForm = (name: FormName): void => {
   })
 }
 
-for (const name of FORM_NAMES)
+for (const name of UNIFORM)
   describe(`a cluster in the form ${name}`, longUnless(name === 'kubespray'), () => testForm(name))

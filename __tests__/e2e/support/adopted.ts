@@ -10,8 +10,11 @@ import { shownLog } from './shape.js'
 
 type Texts = Readonly<Record<string, string>>
 
-/** The forms that systemd runs, which a deploy may change. */
-export const CHANGEABLE = FORM_NAMES.filter((name) => FORMS[name].service !== undefined)
+/** The forms whose hosts are alike. `motley` has a file of its own, with every operation. */
+export const UNIFORM = FORM_NAMES.filter((name) => name !== 'motley')
+
+/** Those of them that systemd runs, which a deploy may change. */
+export const CHANGEABLE: readonly FormName[] = UNIFORM.filter((name) => FORMS[name].placesOn(1).service)
 
 export interface Adopted extends LaidOut {
   /** Hosts, login, the CA, the lab's mirror and `soak: 0s`. */
