@@ -29,6 +29,12 @@ export const bareHost = (hostname: string): string => hostname.replace(/^\[|\]$/
 export const urlHostname = (url: string): string =>
   URL.canParse(url) ? new URL(url).hostname.toLowerCase() : url
 
+/** Checks whether a member has this peer URL, in any spelling of its IPv6 address or host name. */
+export const hasPeerUrl = ({ peerUrls }: { readonly peerUrls: readonly string[] }, url: string): boolean =>
+  peerUrls.some((peer) => canonicalUrl(peer) === canonicalUrl(url))
+
+const canonicalUrl = (url: string): string => (URL.canParse(url) ? new URL(url).href : url)
+
 /** Returns the port of an HTTP or HTTPS URL. `URL.port` is empty for the default of its scheme. */
 export const portOf = (url: string | URL): number => {
   const { port, protocol } = new URL(url)

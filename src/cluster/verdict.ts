@@ -21,6 +21,7 @@ import {
   type HealthVerdict,
   problemsOfKind,
 } from './health.js'
+import { hasPeerUrl } from './member.js'
 import type { AtOdds } from './raft-members.js'
 import { lowestVersion } from './version.js'
 
@@ -84,10 +85,6 @@ const findExpected = (
 ): MemberListed | undefined =>
   listed.find((member) => hasPeerUrl(member, peerUrl)) ?? listed.find((member) => member.name === name)
 
-/** Checks whether a member has this peer URL, in any spelling. */
-const hasPeerUrl = ({ peerUrls }: MemberListed, url: string): boolean =>
-  peerUrls.some((peer) => sameUrl(peer, url))
-
 /** Returns a sentence if a listed member has no name, is a learner, or advertises no client URL. */
 const stateProblems = (member: MemberListed, answers: ClusterAnswers): string[] => {
   if (!isStarted(member)) {
@@ -129,11 +126,6 @@ const isStarted = ({ name }: MemberListed): boolean => name !== ''
 /** Names a listed member for messages, by its peer URLs if it has no name. */
 const describeMember = ({ name, id, peerUrls }: MemberListed): string =>
   name === '' ? `the member ${id} at ${peerUrls.join(', ')}` : `member ${name} (${id})`
-
-/** Compares two URLs, regardless of the spelling of IPv6 addresses and the case of host names. */
-const sameUrl = (a: string, b: string): boolean => canonicalUrl(a) === canonicalUrl(b)
-
-const canonicalUrl = (url: string): string => (URL.canParse(url) ? new URL(url).href : url)
 
 /**
  * Judges a cluster's health from raw answers. Every endpoint must be healthy, and all must agree on leader,

@@ -236,7 +236,7 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
   const shown = shownPlan(withDependentEffects(made.plan, observed.hosts))
   const [was, is] = [plan, comparableTo(plan, planJson(shown))].map(throughJson)
   const again = planDigest(made.plan, { ...made.target, etcd: asked.etcd })
-  const differences = differencesOf(was, is, 'plan')
+  const differences = jsonDifferences(was, is, 'plan')
   const same = differences.length === 0
   return {
     same,
@@ -291,12 +291,12 @@ const GIVE_A_REPORT = 'give the JSON report of a deploy or plan (output report)'
 const throughJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value))
 
 /** Returns a line for each place where two documents differ. */
-const differencesOf = (was: unknown, is: unknown, path: string): readonly string[] => {
+const jsonDifferences = (was: unknown, is: unknown, path: string): readonly string[] => {
   if (JSON.stringify(was) === JSON.stringify(is)) return []
   if (!isObjectOrArray(was) || !isObjectOrArray(is) || Array.isArray(was) !== Array.isArray(is))
     return [`  ${path}: was ${shownOrMissing(was)}, is ${shownOrMissing(is)}`]
   const names = [...new Set([...Object.keys(was), ...Object.keys(is)])]
-  return names.flatMap((name) => differencesOf(was[name], is[name], `${path}.${name}`))
+  return names.flatMap((name) => jsonDifferences(was[name], is[name], `${path}.${name}`))
 }
 
 const isObjectOrArray = (value: unknown): value is Record<string, unknown> =>
