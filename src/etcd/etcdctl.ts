@@ -1,5 +1,5 @@
 import type { Desired } from '../cluster/desired.js'
-import { runningSettings, effectiveSetting } from './settings.js'
+import { runningSettings } from './settings.js'
 
 /** The result of a finished etcdctl process, in the same shape as that of a command over SSH. */
 export interface EtcdctlResult {
@@ -182,10 +182,7 @@ export const requestTimeoutMs = (
   { etcd }: { readonly etcd: Pick<Desired['etcd'], 'args'> },
   hosts: readonly Parameters<typeof runningSettings>[0][],
 ): number => {
-  const running = hosts.map((host) => {
-    const settings = runningSettings(host)
-    return settings && effectiveSetting(ELECTION_FLAG, settings).value
-  })
+  const running = hosts.map((host) => runningSettings(host)?.value(ELECTION_FLAG))
   const asked = etcd.args.findLast(({ name }) => name === ELECTION_FLAG)?.value
   const given = [asked, ...running].map(Number).filter((ms) => ms > 0)
   return 5000 + 2 * Math.max(DEFAULT_ELECTION_MS, ...given)

@@ -87,7 +87,7 @@ export const quotaFindings = (
   desired: Pick<Desired, 'etcd'>,
   cluster: ClusterObserved | undefined,
 ): readonly Finding[] => {
-  const quota = databaseQuota(desired) ?? 0
+  const quota = databaseQuota(desired)
   return (cluster?.statuses ?? [])
     .filter(({ dbSize = 0 }) => isNearQuota(dbSize, quota))
     .map(({ member, dbSize }) => ({

@@ -1,6 +1,6 @@
 import { type Desired, everyoneIn, type ForceNewCluster } from '../cluster/desired.js'
 import { clusterNamed, type Observed } from '../cluster/observed.js'
-import { unitSettings, configFileOf } from '../etcd/settings.js'
+import { unitSettings } from '../etcd/settings.js'
 import { blocked } from './blocked.js'
 import { dormantEvidence, type Evidence, evidenceOf, FINDING_KINDS, hostOf } from './evidence.js'
 import { when } from './findings.js'
@@ -89,7 +89,7 @@ export const survivorFindings = (
     ]
   }
   const settings = unitSettings(hosts.find((entry) => entry.member === member)!)
-  const file = settings && configFileOf(settings)
+  const file = settings?.configFile
   if (file !== undefined) {
     return [
       {

@@ -162,7 +162,7 @@ const overQuota = (observed: Observed, surveys: readonly PrefixSurvey[]): readon
   const need = 2 * surveys.reduce((sum, { bytes, writes }) => sum + bytes + ROW_BYTES * writes.size, 0)
   return (observed.cluster?.statuses ?? []).flatMap(({ member, dbSize = 0 }) => {
     const quota = quotaOfMember(observed, member)
-    if (need === 0 || quota < 0 || dbSize + need < quota) return []
+    if (need === 0 || dbSize + need < quota) return []
     return {
       kind: 'keys-exceed-quota',
       about: aboutMembers(member),

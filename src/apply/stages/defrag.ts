@@ -8,6 +8,7 @@ import {
   consensusTimeoutMs,
   requestTimeoutMs,
 } from '../../etcd/etcdctl.js'
+import { quotaFor } from '../../etcd/quota.js'
 import { toAnswer } from '../../etcd/replies.js'
 import { Failure, type FailureFacts } from '../../failure.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
@@ -86,7 +87,7 @@ export const disarm = async (
   const statuses = await Promise.all(context.hosts.map((each) => requireStatus(context, each)))
   for (const [index, { dbSize, dbSizeInUse, dbSizeQuota }] of statuses.entries()) {
     const { name } = context.hosts[index]!.member
-    const quota = dbSizeQuota ?? quotaOfMember(context.observed, name)
+    const quota = dbSizeQuota ? quotaFor(dbSizeQuota) : quotaOfMember(context.observed, name)
     if (dbSize >= quota) throw stillFullFailure(name, { dbSize, dbSizeInUse, quota })
   }
   const other = parseAlarms(statuses.flatMap(({ errors }) => errors)).find(({ alarm }) => alarm !== 'NOSPACE')

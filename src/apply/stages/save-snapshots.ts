@@ -11,7 +11,7 @@ import {
   type EtcdctlCommand,
 } from '../../etcd/etcdctl.js'
 import { toAnswer } from '../../etcd/replies.js'
-import { runningSettings, effectiveSetting } from '../../etcd/settings.js'
+import { runningSettings } from '../../etcd/settings.js'
 import { snapshotIndex, membersInSnapshot } from '../../etcd/wal.js'
 import { errorClause, Failure, type FailureFacts } from '../../failure.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
@@ -276,7 +276,7 @@ const steadySession = (context: ApplyContext, name: string): HostSession =>
 const runningDataDir = ({ desired, observed }: ApplyContext, name: string): string => {
   const host = observed.hosts.find(({ member }) => member === name)
   const settings = host && runningSettings(host)
-  return (settings && effectiveSetting('data-dir', settings)?.value) ?? desired.layout.dataDir
+  return settings?.get('data-dir').value ?? desired.layout.dataDir
 }
 
 /** Removes the notes of the downgrade from the hosts. After a cancel, one may stay until the next run. */
