@@ -1,4 +1,5 @@
 import { createHost, entriesOf, isOlder, noteHealth, quorumIn, replicate } from './host.js'
+import { restartsOnRevert, restoreFiles } from './host.js'
 import type { Build, Host } from './host.js'
 import { foundLife, hasWal, lifeFor, type Life } from './lives.js'
 import { boot, hasParted, notify, part } from './machine.js'
@@ -147,13 +148,9 @@ export class Cluster {
 
   /** What the timer does, and `revert`. */
   putBack(host: Host): void {
-    if (host.timerAt !== undefined) host.prepared = false
-    host.timerAt = undefined
-    if (!host.kept) return
-    host.files = host.kept
-    host.kept = undefined
-    host.putBack = true
-    if (host.process?.pid !== host.notedPid || host.activeState !== 'active') this.restart(host, 'us')
+    const restarts = restartsOnRevert(host)
+    restoreFiles(host)
+    if (restarts) this.restart(host, 'us')
   }
 
   #voting(): Host[] {
@@ -187,6 +184,7 @@ export class Cluster {
     if (!process.voting) {
       const refused = behaviour === 'no-start' || isOlder(version, this.clusterVersion)
       if (refused || host.seat === 'out') return this.#exit(host)
+      if (host.files.pair === 'refused') return
       if (behaviour === 'amnesia') host.otherWal = true
       else if (host.life === undefined) {
         // Whoever was added is told to take part in what is there, and founds nothing.

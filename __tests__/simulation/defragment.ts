@@ -5,10 +5,8 @@ import { Cluster } from './cluster.js'
 import { mendDisks } from './lives.js'
 import { CLUSTER_ID } from './look.js'
 import { buildOf, QUIET, randomFrom, type RunOfScenario, type Scenario } from './scenario.js'
-import type { Engine, Simulated } from './simulate.js'
+import { type Engine, policyOf, RUNS_TO_CONVERGE, type Simulated } from './simulate.js'
 import { startRun } from './world.js'
-
-const RUNS_TO_CONVERGE = 3
 
 const withRules: Engine = (task, policy, world, signal) =>
   defragment(task, policy, world, signal, DEFRAGMENT_RULES)
@@ -37,7 +35,10 @@ export const simulateDefragment = async (
     const task = taskOf(cluster)
     if (!task) return
     const { world, signal, died, done } = startRun(cluster, run, random)
-    const ended = await Promise.race([endOf(engine, task, policyOf(scenario), world, signal), died])
+    const ended = await Promise.race([
+      endOf(engine, task, policyOf(scenario.soakMs, cluster.hosts.length), world, signal),
+      died,
+    ])
     endings.push(typeof ended === 'string' ? ended : ended.kind)
     story.push(
       ...done
@@ -83,15 +84,6 @@ const endOf = async (
     return { kind: error.cancelled ? 'cancelled' : 'stopped', sentence: error.message }
   }
 }
-
-const policyOf = ({ soakMs, behaviours }: Scenario): RollPolicy => ({
-  timeoutMs: 20_000,
-  soakMs,
-  pollMs: 500,
-  cancelGraceMs: 3_000,
-  maxWriteGapMs: undefined,
-  allowDowntime: behaviours.length < 3,
-})
 
 /** As a plan would have it; undefined: every database has been written anew. */
 const taskOf = ({ hosts }: Cluster): RollTask | undefined =>

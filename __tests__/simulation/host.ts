@@ -25,6 +25,11 @@ export interface Build {
   /** From start to vote, milliseconds. */
   readonly startMs: number
   readonly crashAfterMs: number
+  /**
+   * Set where builds differ only in key and certificate. etcd reads these at each handshake, so the files count
+   * and not the process. A `refused` pair leaves open connections as they are, and makes no new one.
+   */
+  readonly pair?: 'accepted' | 'refused'
 }
 
 export interface Process {
@@ -125,6 +130,27 @@ export const createHost = (
   cutUntil: 0,
   stalledUntil: 0,
 })
+
+/** What revert.sh does to the files and the timer, also where nothing was swapped yet. */
+export const restoreFiles = (host: Host): void => {
+  if (host.timerAt === undefined) return
+  host.files = host.kept ?? host.files
+  host.kept = undefined
+  host.timerAt = undefined
+  host.prepared = false
+  host.putBack = true
+}
+
+/** revert.sh spares only the process from before the change, whether that serves or not. */
+export const restartsOnRevert = ({ kept, process, notedPid }: Host): boolean =>
+  kept !== undefined && process?.pid !== notedPid
+
+/** What left-change.sh prints. */
+export const leftChangeOf = (host: Host): 'same-process' | 'started' | undefined => {
+  if (host.timerAt === undefined) return undefined
+  if (!restartsOnRevert(host)) return 'same-process'
+  return host.notedPid === 0 && host.files.pair !== undefined ? 'started' : undefined
+}
 
 export const walOf = (process: Process): 'main' | 'other' =>
   process.build.behaviour === 'amnesia' ? 'other' : 'main'

@@ -28,12 +28,46 @@ export const judgeRun = (
   ...(ended.kind === 'rolled' ? asAsked(cluster) : []),
   ...untouched(cluster, ended),
   ...lookedBefore(ended),
-  ...afterRevert(ended),
-  ...afterCancel(ended),
+  ...afterRevert(ended, 'restart'),
+  ...afterCancel(ended, 'restart'),
   ...endsAfterCancel(cluster, ended),
   ...putBack(cluster, ended),
   ...(undisturbed ? inOrder(ended) : []),
 ]
+
+/** The same for a renewal. Those that concern a single call are watched by the world, in that call. */
+export const judgeRenewal = (cluster: Cluster, ended: Ended, { faults, events }: RunOfScenario): string[] => [
+  ...(ended.kind === 'rolled' && events.length === 0 ? renewedAreHealthy(cluster, ended) : []),
+  ...(ended.kind === 'rolled' ? asAsked(cluster) : []),
+  ...keepTheirPairs(cluster, ended),
+  ...afterRevert(ended, 'arm'),
+  ...afterCancel(ended, 'arm'),
+  ...(faults.some(({ kind }) => kind === 'suspended') ? [] : endsAfterCancel(cluster, ended)),
+  ...putBack(cluster, ended),
+  ...(faults.length + events.length === 0 ? leavesNoTimer(cluster, ended) : []),
+]
+
+/** Law 8. Where there is no quorum, a run that has done what it could leaves the verdict to the next plan. */
+const renewedAreHealthy = (cluster: Cluster, { result }: Ended): string[] =>
+  cluster.hosts
+    .filter((host) => cluster.leader && result?.rolled.includes(host.name) && !cluster.isHealthy(host))
+    .map(({ name }) => `law 8: ${name} is not healthy after success`)
+
+/** Law 3: who is said to be untouched has the pair of before, and no timer. */
+const keepTheirPairs = ({ hosts }: Cluster, { result, before }: Ended): string[] =>
+  hosts.flatMap(({ name, files, timerAt }, index) =>
+    result?.untouched.includes(name) &&
+    (timerAt !== undefined || (files !== before[index]!.files && files.id !== 'old'))
+      ? [`law 3: ${name} is said to be untouched but was changed`]
+      : [],
+  )
+
+/** A run that reaches its hosts confirms or reverts what it began, and leaves nothing to a timer. */
+const leavesNoTimer = ({ hosts }: Cluster, { done }: Ended): string[] =>
+  hosts
+    .filter(({ timerAt, cutUntil }) => timerAt !== undefined && cutUntil === 0)
+    .filter((host) => done.some(({ name, member }) => name === 'arm' && member === host.name))
+    .map(({ name }) => `law 3: ${name} was neither confirmed nor reverted`)
 
 /** Law 7: where nothing but the run before went wrong, the next one does all that was asked, whenever it begins. */
 export const convergesAtOnce = (
@@ -83,12 +117,12 @@ const lookedBefore = ({ done }: Ended): string[] =>
       : [],
   )
 
-/** Law 3: after a member of this run was reverted, no other one is touched. */
-const afterRevert = ({ done }: Ended): string[] => {
+/** Law 3: after a member of this run was reverted, no other one is touched. `begins` is the call that makes it one of this run. */
+const afterRevert = ({ done }: Ended, begins: string): string[] => {
   const reverted = done.findIndex(
     ({ name, member }, index) =>
       name === 'revert' &&
-      done.slice(0, index).some((earlier) => earlier.name === 'restart' && earlier.member === member),
+      done.slice(0, index).some((earlier) => earlier.name === begins && earlier.member === member),
   )
   if (reverted < 0) return []
   const next = done
@@ -100,10 +134,10 @@ const afterRevert = ({ done }: Ended): string[] => {
 const touches = (name: string): boolean => ['arm', 'swap', 'restart'].includes(name)
 
 /** After a cancel no member is begun. */
-const afterCancel = ({ done }: Ended): string[] => {
+const afterCancel = ({ done }: Ended, begins: string): string[] => {
   const first = done.findIndex(({ cancelled }) => cancelled)
-  const next = done.find(({ name }, index) => first >= 0 && index > first + 1 && name === 'restart')
-  return next ? [`${next.member} was restarted after the run was cancelled`] : []
+  const next = done.find(({ name }, index) => first >= 0 && index > first + 1 && name === begins)
+  return next ? [`${next.member} was begun (${begins}) after the run was cancelled`] : []
 }
 
 const CANCEL_MS = 15_000

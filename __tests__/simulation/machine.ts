@@ -1,5 +1,5 @@
 import { AUTO_RESTART_MS, type Cluster } from './cluster.js'
-import type { Host } from './host.js'
+import { type Host, restoreFiles } from './host.js'
 import { heldOf } from './lives.js'
 import { areLinked } from './raft.js'
 
@@ -56,13 +56,7 @@ export const switchOn = (cluster: Cluster, host: Host, ms: number): void => {
 /** A change that nobody confirmed is reverted before the service starts. */
 export const boot = (cluster: Cluster, host: Host): void => {
   host.bootedAt = undefined
-  if (host.timerAt !== undefined) host.prepared = false
-  if (host.kept !== undefined) {
-    host.files = host.kept
-    host.putBack = true
-  }
-  host.timerAt = undefined
-  host.kept = undefined
+  restoreFiles(host)
   host.restarts = 0
   cluster.start(host)
 }

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { expect } from 'vitest'
 import { simulateDefragment } from './defragment.js'
 import { memberScenarios, simulateMembers } from './members.js'
+import { renewals, simulateRenewal } from './renew.js'
 import { QUIET, type Scenario, scenarios } from './scenario.js'
 import { simulate } from './simulate.js'
 
@@ -39,14 +40,15 @@ interface Simulated {
 }
 
 /** Plays random scenarios, expects that none breaks a law, and that runs end in each of the `endings` often enough. */
-const play = async (
-  simulation: (scenario: Scenario) => Promise<Simulated>,
+const play = async <S>(
+  among: fc.Arbitrary<S>,
+  simulation: (scenario: S) => Promise<Simulated>,
   endings: readonly string[],
-  parameters: fc.Parameters<[Scenario]> & { readonly numRuns: number },
+  parameters: fc.Parameters<[S]> & { readonly numRuns: number },
 ): Promise<void> => {
   const seen: string[] = []
   await fc.assert(
-    fc.asyncProperty(scenarios, async (scenario) => {
+    fc.asyncProperty(among, async (scenario) => {
       const simulated = await simulation(scenario)
       seen.push(...simulated.endings)
       expect(simulated.violations, simulated.story.join('\n')).toEqual([])
@@ -61,15 +63,25 @@ const play = async (
 
 /** Expects that so many random rolls hold the laws. */
 export const playRolls = (count: number): Promise<void> =>
-  play(simulate, ['rolled', 'stopped', 'cancelled', 'died'], {
+  play(scenarios, simulate, ['rolled', 'stopped', 'cancelled', 'died'], {
     numRuns: count,
     seed: ROLL_SEED,
     examples: [[AHEAD]],
   })
 
+/** Expects that so many random renewals of certificates hold the laws. */
+export const playRenewals = (count: number): Promise<void> =>
+  play(renewals, simulateRenewal, ['rolled', 'stopped', 'cancelled', 'died'], {
+    numRuns: count,
+    seed: SEED,
+  })
+
 /** Expects that so many random defragmentations hold the laws. */
 export const playDefragmentations = (count: number): Promise<void> =>
-  play(simulateDefragment, ['done', 'stopped', 'cancelled', 'died'], { numRuns: count, seed: SEED })
+  play(scenarios, simulateDefragment, ['done', 'stopped', 'cancelled', 'died'], {
+    numRuns: count,
+    seed: SEED,
+  })
 
 /** Expects that so many random changes of members hold the laws. */
 export const playMemberChanges = (count: number): Promise<void> =>

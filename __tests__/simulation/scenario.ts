@@ -5,8 +5,11 @@ import type { Behaviour, Build } from './host.js'
 export interface Fault {
   /** Ordinal of the call, from 1; sleeps count. */
   readonly call: number
-  readonly kind: 'lost-before' | 'lost-after' | 'slow' | 'die-before' | 'die-after' | 'cancel'
+  /** `suspended`: the runner stands still until every revert timer has fired. */
+  readonly kind: (typeof FAULTS)[number] | 'suspended'
 }
+
+export const FAULTS = ['lost-before', 'lost-after', 'slow', 'die-before', 'die-after', 'cancel'] as const
 
 /** What somebody else does, or what happens to a host, at some time of a run. */
 export interface Event {
@@ -66,9 +69,7 @@ const behaviourAlone = behaviour.filter((kind) => kind !== 'amnesia')
 
 const fault: fc.Arbitrary<Fault> = fc.record({
   call: fc.integer({ min: 1, max: 120 }),
-  kind: fc.constantFrom(
-    ...(['lost-before', 'lost-after', 'slow', 'die-before', 'die-after', 'cancel'] as const),
-  ),
+  kind: fc.constantFrom(...FAULTS),
 })
 
 const event: fc.Arbitrary<Event> = fc.record({

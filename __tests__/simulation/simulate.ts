@@ -3,11 +3,12 @@ import type { RollPolicy, RollResult, RollTask, RollWorld } from '../../src/engi
 import { finishEarlier, roll } from '../../src/engine/roll.js'
 import { RollFailure } from '../../src/engine/stop.js'
 import { Cluster } from './cluster.js'
+import type { Build } from './host.js'
 import { convergesAtOnce, type Ended, judgeRun } from './laws.js'
 import { mendDisks } from './lives.js'
 import { CLUSTER_ID } from './look.js'
 import { buildOf, isUndisturbed, QUIET, randomFrom, type RunOfScenario, type Scenario } from './scenario.js'
-import { startRun } from './world.js'
+import { type SimulatedRun, startRun } from './world.js'
 
 export type Engine = (
   task: RollTask,
@@ -26,7 +27,7 @@ export interface Simulated {
 
 const TIMEOUT_MS = 20_000
 /** Runs after which a world without faults has to be as asked. */
-const RUNS_TO_CONVERGE = 3
+export const RUNS_TO_CONVERGE = 3
 
 /** Plays a scenario through: runs with faults, then a world that is put right, in which runs have to converge. */
 export const simulate = async (scenario: Scenario, engine: Engine = roll): Promise<Simulated> => {
@@ -46,10 +47,18 @@ export const simulate = async (scenario: Scenario, engine: Engine = roll): Promi
   const play = async (run: RunOfScenario): Promise<Ended | undefined> => {
     const task = taskOf(cluster, scenario)
     if (!task) return undefined
-    const ended = await playRun(cluster, scenario, task, run, random, engine)
+    // As a deploy does it: what was left unconfirmed is settled first, then it is looked, planned and prepared anew.
+    const ended = await playRun(cluster, task, run, random, async ({ world, signal }) => {
+      const policy = policyOf(scenario.soakMs, cluster.hosts.length)
+      const left = task.members.some(({ unconfirmed }) => unconfirmed)
+      const undone = left ? await finishEarlier(task, policy, world, signal) : []
+      const now = left ? taskOf(cluster, scenario) : task
+      if (!now) return { rolled: [], reverted: undefined, untouched: [] }
+      for (const host of cluster.hosts) host.prepared = true
+      return engine({ ...now, undone }, policy, world, signal)
+    })
     endings.push(ended.kind)
-    const calls = ended.done.map(({ at, name, member }) => `${at} ${name} ${member}`)
-    story.push(...calls.filter((line) => !line.includes('look')), `${ended.kind}: ${ended.sentence}`)
+    story.push(...storyOf(ended))
     cluster.violations.push(...judgeRun(cluster, ended, isUndisturbed(scenario), run.events.length > 0))
     cluster.violations.push(...convergesAtOnce(scenario, run, ended))
     return ended
@@ -59,37 +68,28 @@ export const simulate = async (scenario: Scenario, engine: Engine = roll): Promi
     await play(run)
     cluster.advance(run.delayMs)
   }
-  putRight(cluster, scenario)
+  putRight(cluster, buildOf(scenario, 'good', 'mended', scenario.to))
   for (let run = 0; run < RUNS_TO_CONVERGE; run++) await play(QUIET)
   if (taskOf(cluster, scenario)) cluster.violations.push('law 7: the runs did not converge')
   return { violations: [...new Set(cluster.violations)], story, endings }
 }
 
-const playRun = async (
+/** Plays one run of `deploy` to its end, or until its runner dies. `task` is what its first plan asks for. */
+export const playRun = async (
   cluster: Cluster,
-  scenario: Scenario,
   task: RollTask,
   run: RunOfScenario,
   random: () => number,
-  engine: Engine,
+  deploy: (run: SimulatedRun) => Promise<RollResult>,
 ): Promise<Ended> => {
-  const { world, signal, died, done } = startRun(cluster, run, random)
+  const started = startRun(cluster, run, random)
+  const { died, done } = started
   const before = cluster.hosts.map(({ stops, files }) => ({ stops, files }))
   const leader = cluster.leader?.name
   const slow = run.faults.filter(({ kind }) => kind === 'slow').length
   const common = { task, before, leader, done, slow }
   try {
-    const policy = policyOf(scenario)
-    /** As a deploy does it: what was left unconfirmed is settled first, then it is looked, planned and prepared anew. */
-    const deploy = async (): Promise<RollResult> => {
-      const left = task.members.some(({ unconfirmed }) => unconfirmed)
-      const undone = left ? await finishEarlier(task, policy, world, signal) : []
-      const now = left ? taskOf(cluster, scenario) : task
-      if (!now) return { rolled: [], reverted: undefined, untouched: [] }
-      for (const host of cluster.hosts) host.prepared = true
-      return engine({ ...now, undone }, policy, world, signal)
-    }
-    const result = await Promise.race([deploy(), died])
+    const result = await Promise.race([deploy(started), died])
     if (result === 'died') return { ...common, kind: 'died', sentence: '' }
     return { ...common, kind: 'rolled', result, sentence: result.rolled.join(', ') }
   } catch (error) {
@@ -99,13 +99,18 @@ const playRun = async (
   }
 }
 
-const policyOf = ({ soakMs, behaviours }: Scenario): RollPolicy => ({
+export const storyOf = ({ done, kind, sentence }: Ended): string[] => [
+  ...done.filter(({ name }) => name !== 'look').map(({ at, name, member }) => `${at} ${name} ${member}`),
+  `${kind}: ${sentence}`,
+]
+
+export const policyOf = (soakMs: number, size: number): RollPolicy => ({
   timeoutMs: TIMEOUT_MS,
   soakMs,
   pollMs: 500,
   cancelGraceMs: 3_000,
   maxWriteGapMs: undefined,
-  allowDowntime: behaviours.length < 3,
+  allowDowntime: size < 3,
 })
 
 /** What a plan would ask for, from what runs and what files are in place; undefined: all is as asked. */
@@ -124,13 +129,12 @@ const taskOf = (cluster: Cluster, { to }: Scenario): RollTask | undefined => {
 }
 
 /** The user mends what was wrong: a good build, disks, members started, strangers removed; and time for timers to have fired. */
-const putRight = (cluster: Cluster, scenario: Scenario): void => {
+export const putRight = (cluster: Cluster, good: Build): void => {
   cluster.strangers = 0
   cluster.advance(100_000)
-  const good = buildOf(scenario, 'good', 'mended', scenario.to)
   mendDisks(cluster.hosts, cluster.now)
   for (const host of cluster.hosts) {
-    if (host.staged.behaviour !== 'good') host.staged = good
+    if (host.staged.behaviour !== 'good' || host.staged.pair === 'refused') host.staged = good
     if (!host.process && host.againAt === undefined) cluster.start(host)
   }
   cluster.advance(20_000)

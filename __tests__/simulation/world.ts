@@ -1,13 +1,15 @@
 import type { ClusterView, RollWorld } from '../../src/engine/port.js'
+import type { Prove } from '../../src/engine/renew.js'
 import { NO_WORDS } from '../../src/etcd/last-words.js'
 import { Failure } from '../../src/failure.js'
 import type { Cluster } from './cluster.js'
 import { happen } from './events.js'
-import type { Host } from './host.js'
+import { type Host, leftChangeOf, restartsOnRevert } from './host.js'
 import type { Life } from './lives.js'
 import { viewOf } from './look.js'
 import { defragment } from './machine.js'
 import { membership } from './membership.js'
+import { provePair } from './pairs.js'
 import { worksOf } from './raft.js'
 import type { RunOfScenario } from './scenario.js'
 
@@ -26,6 +28,7 @@ export interface Done {
 /** One run's world: the model, reached over connections that fail, by a runner that may die. */
 export interface SimulatedRun {
   readonly world: RollWorld
+  readonly prove: Prove
   readonly signal: AbortSignal
   /** Resolves when the runner dies; the engine is never heard of again. */
   readonly died: Promise<'died'>
@@ -35,6 +38,8 @@ export interface SimulatedRun {
 
 const MAX_CALLS = 5_000
 const SLOW_MS = 9_000
+/** Longer than any revert timer runs. */
+const SUSPENDED_MS = 100_000
 const DEFRAGMENT_MS = 3_000
 
 export const startRun = (
@@ -82,6 +87,7 @@ export const startRun = (
     pass(5 + random() * 20)
     if (kinds.includes('die-before')) return dead()
     if (kinds.includes('slow')) pass(random() * SLOW_MS)
+    if (kinds.includes('suspended')) pass(SUSPENDED_MS)
     const cut = cluster.hosts.some((host) => host.name === member && host.cutUntil > cluster.now)
     if (kinds.includes('lost-before') || cut) throw lost()
     const value = effect()
@@ -188,9 +194,11 @@ export const startRun = (
       }),
     arm: (member, seconds) =>
       onHost('arm', member, (host) => {
+        const armed = cluster.hosts.find((other) => other !== host && other.timerAt !== undefined)
+        if (armed) cluster.violations.push(`law 2: ${member} was armed while ${armed.name} was unconfirmed`)
+        if (host.timerAt === undefined) host.notedPid = host.process?.pid ?? 0
         host.timerAt = cluster.now + seconds * 1000
         host.putBack = false
-        if (!host.kept) host.notedPid = host.process?.pid ?? 0
         return host.process?.pid ?? 0
       }),
     swap: (member) =>
@@ -198,11 +206,14 @@ export const startRun = (
         if (host.timerAt === undefined) throw new Failure({ what: 'no timer is armed' })
         if (!host.prepared) throw new Failure({ what: 'nothing is prepared there' })
         if (host.files === host.staged) return
+        if (host.files.pair === 'accepted') stops(host, 'got a new pair')
         host.kept ??= host.files
         host.files = host.staged
       }),
     restart: (member) =>
       onHost('restart', member, (host) => {
+        if (host.files.pair !== undefined && host.process && host.process.startedAt < lookedAt)
+          cluster.violations.push(`${member} was restarted for a new pair, though it ran`)
         stops(host)
         intoOtherLife(host)
         // One that was down at the last look may have come back since, which nobody can know.
@@ -213,14 +224,17 @@ export const startRun = (
         host.timerAt = undefined
         host.prepared = false
         if (host.putBack) return 'reverted'
+        if (host.kept?.pair === 'accepted' && host.files.pair === 'refused')
+          cluster.violations.push(`law 3: the refused pair of ${member} was confirmed`)
         host.kept = undefined
         return 'confirmed'
       }),
     revert: (member) =>
       onHost('revert', member, (host) => {
-        if (host.kept && (host.process?.pid !== host.notedPid || host.activeState !== 'active')) stops(host)
+        if (restartsOnRevert(host)) stops(host)
         cluster.putBack(host)
       }),
+    leftChange: (member) => onHost('leftChange', member, leftChangeOf),
     defragment: async (member) => {
       await onHost('defragment', member, (host) => {
         stops(host, 'defragmented')
@@ -235,5 +249,6 @@ export const startRun = (
     writeGap: () => undefined,
     say: (line) => void said.push(line),
   }
-  return { world, signal: controller.signal, died, done, said }
+  const prove: Prove = (member, about) => onHost('prove', member, (host) => provePair(cluster, host, about))
+  return { world, prove, signal: controller.signal, died, done, said }
 }

@@ -1,0 +1,18 @@
+import type { Prove } from '../../src/engine/renew.js'
+import type { Cluster } from './cluster.js'
+import type { Host } from './host.js'
+
+/** Throws what new connections to a member and from it would show, as `provePair` in src/apply does. */
+export const provePair = (
+  { hosts, now }: Cluster,
+  host: Host,
+  { beside, serves }: Parameters<Prove>[1],
+): void => {
+  for (const { name, process, cutUntil } of [host, ...hosts.filter(({ name }) => beside.includes(name))]) {
+    if (cutUntil > now) throw new Error(`${name}: no answer`)
+    if (!process || process.build.behaviour === 'no-start') throw new Error(`${name}: connection refused`)
+  }
+  if (host.files !== host.staged) throw new Error('it serves another certificate')
+  if (host.files.pair === 'refused') throw new Error('remote error: tls: bad certificate')
+  if (serves && host.activeState !== 'active') throw new Error('its client port timed out')
+}

@@ -1,0 +1,6 @@
+import { it } from 'vitest'
+import { playRenewals } from './play.js'
+
+// slow/simulations.test.ts plays more of them.
+it('renewals of certificates in a simulated world hold the laws in 200 random scenarios', () =>
+  playRenewals(200))

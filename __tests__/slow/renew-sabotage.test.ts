@@ -1,0 +1,101 @@
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import { PASSED, type RollWorld } from '../../src/engine/port.js'
+import { RENEW_RULES, renewWith } from '../../src/engine/renew.js'
+import { RollFailure } from '../../src/engine/stop.js'
+import { SEED } from '../simulation/play.js'
+import { ENGINES, type Engines, renewals, simulateRenewal } from '../simulation/renew.js'
+
+type Renew = Engines['renew']
+
+/** The real engine, with some of its calls replaced. */
+const withCalls =
+  (calls: (world: RollWorld) => Partial<RollWorld>): Renew =>
+  (task, policy, run) =>
+    ENGINES.renew(task, policy, { ...run, world: { ...run.world, ...calls(run.world) } })
+
+const withRestart = withCalls((world) => ({
+  swap: (member) => world.swap(member).then(() => world.restart(member)),
+}))
+
+const withoutRevert = withCalls(() => ({ revert: () => Promise.resolve() }))
+
+const withoutConfirmation = withCalls((world) => ({
+  disarm: () => Promise.resolve('confirmed'),
+  look: async (closely) => {
+    const view = await world.look(closely)
+    return { ...view, members: view.members.map((member) => ({ ...member, armed: false })) }
+  },
+}))
+
+const deafToTimer = withCalls((world) => ({
+  disarm: (member) => world.disarm(member).then(() => 'confirmed'),
+}))
+
+const withoutProof: Renew = (task, policy, run) =>
+  ENGINES.renew(task, policy, { ...run, prove: () => Promise.resolve() })
+
+const withoutCancel: Renew = (task, policy, run) =>
+  ENGINES.renew(task, policy, { ...run, signal: new AbortController().signal })
+
+const withoutGate: Renew = (task, policy, { world, prove, signal }) =>
+  renewWith(prove)(task, policy, world, signal, {
+    ...RENEW_RULES,
+    judgeMember: () => PASSED,
+    judgeCluster: () => PASSED,
+  })
+
+/** Goes on with the other members when one was reverted. */
+const withoutStop: Renew = (task, policy, run) =>
+  ENGINES.renew(task, policy, run).catch((error: unknown) => {
+    if (!(error instanceof RollFailure) || error.result.reverted === undefined) throw error
+    const { untouched } = error.result
+    const members = task.members.map((member) => ({ ...member, roll: untouched.includes(member.name) }))
+    return withoutStop({ ...task, members }, policy, run)
+  })
+
+/** Takes members that are cut off for ordinary ones, which wait for a healthy cluster. */
+const withoutRepair: Renew = (task, policy, run) =>
+  ENGINES.renew(
+    { ...task, members: task.members.map((member) => ({ ...member, cutOff: false })) },
+    policy,
+    run,
+  )
+
+const confirmingLeftovers: Engines['settle'] = (task, policy, run) =>
+  ENGINES.settle(task, policy, {
+    ...run,
+    world: { ...run.world, leftChange: () => Promise.resolve(undefined) },
+  })
+
+it.each<[what: string, engines: Partial<Engines>, law: RegExp]>([
+  ['restarts members', { renew: withRestart }, /was restarted for a new pair/],
+  ['leaves a refused pair in place', { renew: withoutRevert }, /neither confirmed nor reverted/],
+  ['has two pairs unconfirmed', { renew: withoutConfirmation }, /was armed while \S+ was unconfirmed/],
+  ['leaves a timer armed', { renew: withoutConfirmation }, /is armed after success/],
+  ['overlooks that the timer has fired', { renew: deafToTimer }, /is not as asked after success/],
+  ['proves nothing', { renew: withoutProof }, /the refused pair of \S+ was confirmed/],
+  ['goes on after a cancel', { renew: withoutCancel }, /after the run was cancelled/],
+  ['has no gate', { renew: withoutGate }, /got a new pair while \S+ was unhealthy/],
+  ['goes on after a revert', { renew: withoutStop }, /was touched after \S+ was reverted/],
+  ['waits for the quorum that only it can bring back', { renew: withoutRepair }, /law 7/],
+  [
+    'confirms what a killed run left',
+    { settle: confirmingLeftovers },
+    /the refused pair of \S+ was confirmed/,
+  ],
+])(
+  'a renewal that %s is caught',
+  async (_, engines, law) => {
+    const { failed, errorInstance } = await fc.check(
+      fc.asyncProperty(renewals, async (renewal) => {
+        const { violations } = await simulateRenewal(renewal, { ...ENGINES, ...engines })
+        if (violations.some((violation) => law.test(violation))) throw new Error('caught')
+      }),
+      { numRuns: 2_000, seed: SEED, endOnFailure: true },
+    )
+    // A simulation that throws by itself has shown nothing.
+    expect({ failed, errorInstance }).toEqual({ failed: true, errorInstance: new Error('caught') })
+  },
+  120_000,
+)
