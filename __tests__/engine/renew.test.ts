@@ -118,6 +118,24 @@ describe('a renewal', () => {
     expect(cluster.hosts.map(({ files }) => files.id)).toEqual(['old', 'old', 'old'])
   })
 
+  it.each(['prove', 'swap'] as const)(
+    'does not restart a member by a revert while another one is down, where its process is new and %s fails',
+    async (step) => {
+      const { go, run, calls, cluster } = renewing()
+      const swap = async (member: string): Promise<void> => {
+        await run.world.swap(member)
+        cluster.restart(cluster.hosts[1]!, 'other')
+        cluster.advance(2_000)
+        cluster.takeDown(cluster.hosts[2]!, 'other', true)
+        if (step === 'swap') throw new Error('the connection was lost')
+      }
+      const failure = await failureOf(go({ world: { swap }, prove: run.prove }))
+      expect(failure.facts).toMatchObject({ where: 'etcd-2', member: 'etcd-3' })
+      expect(calls()).not.toContain('revert etcd-2')
+      expect(cluster.hosts[1]).toMatchObject({ stops: 0, timerAt: undefined })
+    },
+  )
+
   it('says so where the host has reverted to the old pair first', async () => {
     const { go } = renewing()
     const failure = await failureOf(go({ world: { disarm: () => Promise.resolve('reverted') } }))

@@ -92,9 +92,8 @@ export const renewMember = async (work: EngineState, turn: Turn, prove: Prove): 
     member,
     version: seen?.status?.version,
     armedUntil: world.now() + seconds * 1000,
-    pid: seen?.mainPid,
   }
-  await replaceAndProve(work, turn, pending, { seconds, prove })
+  await replaceAndProve(work, turn, pending, { seconds, prove, starts: seen?.mainPid === 0 })
   if (!isCutOff(work, member)) await soakOrRevert(work, turn, pending, view)
   await confirmRenewal(work, pending)
   work.rolled.push(member)
@@ -125,6 +124,7 @@ const gateBefore = async (work: EngineState, { member, sick }: Turn): Promise<Cl
 interface ReplaceOptions {
   readonly seconds: number
   readonly prove: Prove
+  readonly starts: boolean
 }
 
 /**
@@ -135,16 +135,15 @@ const replaceAndProve = async (
   work: EngineState,
   turn: Turn,
   pending: PendingChange,
-  { seconds, prove }: ReplaceOptions,
+  { seconds, prove, starts }: ReplaceOptions,
 ): Promise<void> => {
   const { world } = work
   const { member } = turn
-  const starts = pending.pid === 0
   let what = 'the revert timer on its host could not be started'
   let failure: RollFailure | undefined
   try {
     enterPhase(work, member, 'arm')
-    await world.arm(member, seconds)
+    pending.pid = await world.arm(member, seconds)
     if (work.cancelledAt === undefined) {
       what = 'its new certificate could not be put in place'
       enterPhase(work, member, 'swap')
@@ -239,7 +238,6 @@ const soakOrRevert = async (
     { until, steadyMs: policy.soakMs, closely: [member], onCancel: 'finish' },
   )
   if (verdict.ok) return
-  const pid = view && findMember(view, member)?.mainPid
   throw await revertAndExplain(work, pending, {
     what: cancelled
       ? 'the run was cancelled before it was confirmed'
@@ -247,7 +245,6 @@ const soakOrRevert = async (
     ...(cancelled ? {} : { why: describeRefusal(verdict, member), blames: verdict.member }),
     seen: view,
     started: false,
-    startedAgain: pid !== undefined && pid !== 0 && pid !== pending.pid,
   })
 }
 

@@ -57,7 +57,7 @@ export interface PendingChange {
   readonly version: string | undefined
   /** The time by which its host reverts it, by the world's clock. */
   readonly armedUntil: number
-  /** The PID from before the change: 0 if no process ran, undefined if unknown. */
+  /** The PID that its host recorded with the timer: 0 if no process ran, undefined if unknown. */
   pid?: number | undefined
   /** Undoes changes outside the host, after the host is restored. Never rejects. */
   afterRevert?: () => Promise<void>
@@ -76,10 +76,8 @@ export interface RevertReason {
   readonly cause?: unknown
   /** The last look. */
   readonly seen?: ClusterView | undefined
-  /** True (the default) if the member may be running on the new files. */
+  /** True (the default) if this run may have restarted the member for its health check. */
   readonly started?: boolean
-  /** True if systemd restarted the process by itself, so that it may be serving on the new files. */
-  readonly startedAgain?: boolean
 }
 
 /**
@@ -90,7 +88,7 @@ export interface RevertReason {
 export const revertAndExplain = async (
   work: EngineState,
   pending: PendingChange,
-  { what, why: reason, blames, cause, seen, started = true, startedAgain = false }: RevertReason,
+  { what, why: reason, blames, cause, seen, started = true }: RevertReason,
 ): Promise<RollFailure> => {
   const { world } = work
   const { member } = pending
@@ -117,7 +115,9 @@ export const revertAndExplain = async (
       state: `it was not reverted because the cluster has moved to ${seen?.clusterVersion} and rejects the previous version${kept ? '' : '; the revert timer on its host could not be stopped and may still revert it'}`,
     })
   }
-  const obstacle = started || startedAgain ? await findRevertObstacle(work, pending) : undefined
+  // Once the timer runs, a revert restarts any new process, whether this run or systemd has started it.
+  const mayRestart = started || pending.pid !== undefined
+  const obstacle = mayRestart ? await findRevertObstacle(work, pending) : undefined
   if (obstacle?.silent)
     return rollFailure(work, { ...stop, state: `its host does not answer; ${describeTimer(work, pending)}` })
   if (obstacle) {
@@ -157,19 +157,21 @@ interface Obstacle {
 
 /**
  * Waits, as long as the timer allows, until a revert would not take a second member down. That is so if the
- * member itself is unhealthy or all others are healthy. Returns the remaining obstacle, if any.
+ * member still runs its old process, if it is unhealthy itself, or if all others are healthy. Returns the
+ * remaining obstacle, if any.
  */
 const findRevertObstacle = async (
   work: EngineState,
-  { member, armedUntil }: PendingChange,
+  { member, armedUntil, pid }: PendingChange,
 ): Promise<Obstacle | undefined> => {
   const judge = (view: ClusterView, index: string | undefined): Verdict => {
+    if (pid && pid === findMember(view, member)?.mainPid) return PASSED
     const sick = unhealthyMembers(work, view, index)
     const other = sick.find((each) => each.member !== member)
     const fails = sick.some((each) => each.member === member) && !isHostUnreachable(view, member)
     return other === undefined || fails ? PASSED : { ok: false, ...other, final: false }
   }
-  const wait = { until: armedUntil - RESERVE_MS, onCancel: 'shorten' } as const
+  const wait = { until: armedUntil - RESERVE_MS, closely: [member], onCancel: 'shorten' } as const
   const { verdict, view } = await waitFor(work, judge, wait)
   if (verdict.ok || !view) return undefined
   return { reason: describeRefusal(verdict), member: verdict.member, silent: isHostUnreachable(view, member) }

@@ -166,7 +166,6 @@ const checkBeforeRestart = async (
 ): Promise<RollFailure | undefined> => {
   const { world, policy, task } = work
   const what = 'it was not restarted'
-  const started = false
   const latest = pending.armedUntil - policy.timeoutMs - policy.soakMs - RESERVE_MS
   const until = Math.min(world.now() + policy.timeoutMs, latest)
   const wait = { until, closely: [turn.member] }
@@ -177,9 +176,7 @@ const checkBeforeRestart = async (
   }
   const waited = await waitFor(work, judge, wait)
   const { verdict, view } = waited
-  const pid = view && findMember(view, turn.member)?.mainPid
-  const startedAgain = pid !== undefined && pid !== 0 && pid !== pending.pid
-  const trouble = { what, started, startedAgain }
+  const trouble = { what, started: false }
   if (waited.cancelled)
     return revertAndExplain(work, pending, { ...trouble, what: `the run was cancelled and ${what}` })
   if (!verdict.ok)
