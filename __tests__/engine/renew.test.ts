@@ -118,7 +118,7 @@ describe('a renewal', () => {
     expect(cluster.hosts.map(({ files }) => files.id)).toEqual(['old', 'old', 'old'])
   })
 
-  it.each(['prove', 'swap'] as const)(
+  it.each(['the proof', 'the swap', 'its host'] as const)(
     'does not restart a member by a revert while another one is down, where its process is new and %s fails',
     async (step) => {
       const { go, run, calls, cluster } = renewing()
@@ -127,7 +127,8 @@ describe('a renewal', () => {
         cluster.restart(cluster.hosts[1]!, 'other')
         cluster.advance(2_000)
         cluster.takeDown(cluster.hosts[2]!, 'other', true)
-        if (step === 'swap') throw new Error('the connection was lost')
+        if (step === 'its host') cluster.hosts[1]!.cutUntil = cluster.now + 10_200
+        if (step === 'the swap') throw new Error('the connection was lost')
       }
       const failure = await failureOf(go({ world: { swap }, prove: run.prove }))
       expect(failure.facts).toMatchObject({ where: 'etcd-2', member: 'etcd-3' })

@@ -74,15 +74,28 @@ describe('a pair that a killed renewal has left unconfirmed', () => {
     expect(failure.result.reverted).toBe('etcd-2')
   })
 
-  it.each([undefined, 'started', new Error('the connection is lost')] as const)(
-    'is judged by a process that began with it (%s)',
-    async (left) => {
-      const { go, did, host } = await killed(left)
-      expect(await go(finishEarlier)).toEqual([])
-      expect(did()).toEqual(['disarm etcd-2'])
-      expect(host.files.id).toBe('new')
-    },
-  )
+  it.each([undefined, 'started'] as const)('is judged by a process that began with it (%s)', async (left) => {
+    const { go, did, host } = await killed(left)
+    expect(await go(finishEarlier)).toEqual([])
+    expect(did()).toEqual(['disarm etcd-2'])
+    expect(host.files.id).toBe('new')
+  })
+
+  it('is left to its timer where its host does not tell which process has used it', async () => {
+    const { go, did, host } = await killed(new Error('the connection is lost'))
+    const failure = await failureOf(go(finishEarlier))
+    expect(failure.facts).toMatchObject({ where: 'etcd-2', why: 'the connection is lost' })
+    expect(did()).toEqual([])
+    expect(host.timerAt).toBeDefined()
+  })
+
+  it('is asked about again where one answer was lost', async () => {
+    const { go, run } = await killed(undefined)
+    let asked = 0
+    const leftChange = (member: string) =>
+      ++asked === 1 ? Promise.reject(new Error('the connection is lost')) : run.world.leftChange!(member)
+    expect(await go(finishEarlier, { leftChange })).toEqual(['etcd-2'])
+  })
 
   it('waits for no quorum, which cannot be there yet, where it had ended before', async () => {
     const { go, did, run, took } = await killed('started', '')

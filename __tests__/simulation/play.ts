@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect } from 'vitest'
 import { simulateDefragment } from './defragment.js'
 import { memberScenarios, simulateMembers } from './members.js'
-import { type Renewal, renewals, simulateRenewal } from './renew.js'
+import { renewals, simulateRenewal } from './renew.js'
 import { QUIET, type Scenario, scenarios } from './scenario.js'
 import { simulate } from './simulate.js'
 
@@ -30,29 +30,6 @@ const AHEAD: Scenario = {
       ],
     },
     QUIET,
-  ],
-}
-
-/** Found among 6,000: systemd brings a member back while its host is cut off, and its revert would end the quorum. */
-const UNSEEN: Renewal = {
-  seed: 1_353_592_976,
-  members: [
-    { old: 'exits', next: 'accepted' },
-    { old: 'waits', next: 'accepted' },
-    { old: 'due', next: 'accepted' },
-  ],
-  leader: 1,
-  startMs: 1_000,
-  soakMs: 0,
-  runs: [
-    {
-      ...QUIET,
-      faults: [{ call: 26, kind: 'slow' }],
-      events: [
-        { atMs: 282, kind: 'stop', host: 1 },
-        { atMs: 1135, kind: 'cut', host: 0 },
-      ],
-    },
   ],
 }
 
@@ -97,7 +74,6 @@ export const playRenewals = (count: number): Promise<void> =>
   play(renewals, simulateRenewal, ['rolled', 'stopped', 'cancelled', 'died'], {
     numRuns: count,
     seed: SEED,
-    examples: [[UNSEEN]],
   })
 
 /** Expects that so many random defragmentations hold the laws. */

@@ -203,23 +203,21 @@ export const stateAfterRevert = async (
   return `it was reverted and is healthy${version === undefined ? '' : ` with ${version}`}`
 }
 
-/** Reverts a member, with retries. Returns the error of the last attempt, or undefined on success. */
-export const tryRevert = async (
-  { world, policy }: EngineState,
-  member: string,
-): Promise<string | undefined> => {
-  let why: string | undefined
-  for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-    if (attempt > 0) await world.sleep(policy.pollMs)
+/** Makes a call to a host up to `ATTEMPTS` times. Rejects with the last error. */
+const callWithRetries = async <T>({ world, policy }: EngineState, call: () => Promise<T>): Promise<T> => {
+  for (let attempt = 1; attempt < ATTEMPTS; attempt++) {
     try {
-      await world.revert(member)
-      return undefined
-    } catch (error) {
-      why = errorClause(error)
+      return await call()
+    } catch {
+      await world.sleep(policy.pollMs)
     }
   }
-  return why
+  return call()
 }
+
+/** Reverts a member, with retries. Returns the error of the last attempt, or undefined on success. */
+const tryRevert = (work: EngineState, member: string): Promise<string | undefined> =>
+  callWithRetries(work, () => work.world.revert(member)).then(() => undefined, errorClause)
 
 /**
  * Checks whether the cluster version has moved to the new minor, after which the old binary refuses to start.
@@ -234,6 +232,8 @@ const isPastReturn = (
   const asked = minorOf(targetVersion(work, member))
   return minorOf(version) !== asked && minorOf(seen?.clusterVersion ?? '') === asked
 }
+
+const STILL_UNCONFIRMED = 'an earlier run left it unconfirmed, and this run could not confirm it either'
 
 /**
  * Settles members that an earlier run left with a running revert timer, which could otherwise fire while
@@ -274,13 +274,12 @@ export const finishLeftovers = async (work: EngineState, then: 'continue' | 'rep
     }
     const outcome = await settleLeftover(work, pending, seen)
     if (outcome === 'confirmed') continue
-    const what = 'an earlier run left it unconfirmed, and this run could not confirm it either'
     const why =
       outcome === 'reverted'
         ? 'its host has reverted it since'
         : 'it was reverted because its process is older than the change, so the change cannot be checked'
     if (then === 'continue')
-      throw rollFailure(work, { what, why, member: name, inHand: true, reverted: true })
+      throw rollFailure(work, { what: STILL_UNCONFIRMED, why, member: name, inHand: true, reverted: true })
     if (outcome === 'reverted') await recordRevert(work, pending)
     else await recordCertificateRevert(work, name)
   }
@@ -308,10 +307,20 @@ const settleLeftover = async (
 ): Promise<'confirmed' | 'reverted' | 'taken back'> => {
   const { world, task } = work
   const { member } = pending
-  const change = await world.leftChange?.(member).catch((error: unknown) => {
-    world.say(`${member}: ${errorSentence(error)}`)
-    return undefined
-  })
+  // Without this answer, the health of an old process could confirm a certificate that it has never used.
+  const change = await callWithRetries(work, async () => world.leftChange?.(member)).catch(
+    (cause: unknown) => {
+      const state = 'its host reverts it on its own when its timer fires'
+      throw rollFailure(work, {
+        what: STILL_UNCONFIRMED,
+        why: errorClause(cause),
+        member,
+        inHand: true,
+        state,
+        cause,
+      })
+    },
+  )
   const startedWithoutQuorum = change === 'started' && task.clusterId === ''
   const runs = mainPid !== 0 && !subState.startsWith('auto-restart')
   if (startedWithoutQuorum && runs) return confirmLeftover(work, pending)
@@ -355,8 +364,8 @@ const confirmLeftover = async (
 ): Promise<'confirmed' | 'reverted'> => {
   const outcome = await confirm(work, pending)
   if (outcome !== 'unknown') return outcome
-  const what = 'an earlier run left it unconfirmed, and this run could not confirm it either'
-  throw rollFailure(work, { what, why: 'its host did not answer', member: pending.member, inHand: true })
+  const why = 'its host did not answer'
+  throw rollFailure(work, { what: STILL_UNCONFIRMED, why, member: pending.member, inHand: true })
 }
 
 /**
