@@ -10,15 +10,9 @@ import {
   type Verdict,
   type RollResult,
 } from './port.js'
-import {
-  confirm,
-  revertAndExplain,
-  RESERVE_MS,
-  stateAfterRevert,
-  type PendingChange,
-  finishLeftovers,
-} from './revert.js'
-import { cancelledBefore, rollFailure, type RollFailure } from './stop.js'
+import { revertAndExplain, RESERVE_MS, type PendingChange, finishLeftovers } from './revert.js'
+import { cancelledBefore, rollFailure } from './stop.js'
+import { armAndSwap, confirmSwap, stepOrRevert } from './swap.js'
 import { type Turn, oneByOne } from './turns.js'
 import { findLeader, findMember } from './view.js'
 import { waitFor } from './wait.js'
@@ -39,7 +33,7 @@ import {
  * are down already, and nothing else works before. Then come followers in the order of `hosts` and the leader
  * last, but none while another voter is unhealthy.
  */
-export const nextRenewal = (
+const nextRenewal = (
   view: ClusterView,
   task: RollTask,
   done: readonly string[],
@@ -72,8 +66,6 @@ export type Prove = (
   about: { readonly beside: readonly string[]; readonly serves: boolean },
 ) => Promise<void>
 
-/** Extra time on the revert timer beyond the health timeout and the soak, for slow connections and looks. */
-const SLACK_MS = 60_000
 /** etcd reads the certificate at each handshake, so one that is rejected for this long stays rejected. */
 const PROOF_MS = 10_000
 
@@ -82,20 +74,22 @@ const PROOF_MS = 10_000
  * process is not restarted; one that exited over its certificate is started. On a failure it restores the old
  * pair and throws RollFailure.
  */
-export const renewMember = async (work: EngineState, turn: Turn, prove: Prove): Promise<void> => {
+const renewMember = async (work: EngineState, turn: Turn, prove: Prove): Promise<void> => {
   const { member } = turn
-  const { world, policy } = work
+  const { world } = work
   const view = await gateBefore(work, turn)
-  const seen = findMember(view, member)
-  const seconds = Math.ceil((policy.timeoutMs + policy.soakMs + SLACK_MS) / 1000)
-  const pending: PendingChange = {
-    member,
-    version: seen?.status?.version,
-    armedUntil: world.now() + seconds * 1000,
+  const pending = await armAndSwap(work, member, view)
+  if (work.cancelledAt === undefined && findMember(view, member)?.mainPid === 0) {
+    const call = () => world.restart(member)
+    await stepOrRevert(work, pending, { phase: 'restart', what: 'it could not be started', call })
   }
-  await replaceAndProve(work, turn, pending, { seconds, prove, starts: seen?.mainPid === 0 })
+  if (work.cancelledAt !== undefined) {
+    const what = 'the run was cancelled before it was confirmed'
+    throw await revertAndExplain(work, pending, { what, started: false })
+  }
+  await proveOrRevert(work, turn, pending, prove)
   if (!isCutOff(work, member)) await soakOrRevert(work, turn, pending, view)
-  await confirmRenewal(work, pending)
+  await confirmSwap(work, pending, 'certificate renewed, without a restart')
   work.rolled.push(member)
   world.say(`${member}: its new certificate is served, accepted and confirmed`)
 }
@@ -121,50 +115,14 @@ const gateBefore = async (work: EngineState, { member, sick }: Turn): Promise<Cl
   })
 }
 
-interface ReplaceOptions {
-  readonly seconds: number
-  readonly prove: Prove
-  readonly starts: boolean
-}
-
-/**
- * Starts the revert timer, swaps the pair and verifies it. After any failure it restores the old pair and
- * throws RollFailure.
- */
-const replaceAndProve = async (
+/** Verifies the new pair on new connections. Otherwise restores the old one and throws RollFailure. */
+const proveOrRevert = async (
   work: EngineState,
   turn: Turn,
   pending: PendingChange,
-  { seconds, prove, starts }: ReplaceOptions,
+  prove: Prove,
 ): Promise<void> => {
-  const { world } = work
-  const { member } = turn
-  let what = 'the revert timer on its host could not be started'
-  let failure: RollFailure | undefined
-  try {
-    enterPhase(work, member, 'arm')
-    pending.pid = await world.arm(member, seconds)
-    if (work.cancelledAt === undefined) {
-      what = 'its new certificate could not be put in place'
-      enterPhase(work, member, 'swap')
-      await world.swap(member)
-    }
-    if (work.cancelledAt === undefined && starts) {
-      what = 'it could not be started'
-      enterPhase(work, member, 'restart')
-      await world.restart(member)
-    }
-    if (work.cancelledAt !== undefined) {
-      failure = await revertAndExplain(work, pending, {
-        what: 'the run was cancelled before it was confirmed',
-        started: false,
-      })
-    }
-  } catch (cause) {
-    failure = await revertAndExplain(work, pending, { what, why: errorClause(cause), cause, started: false })
-  }
-  if (failure) throw failure
-  enterPhase(work, member, 'prove')
+  enterPhase(work, turn.member, 'prove')
   const why = await proveWithRetries(work, turn, pending, prove)
   if (why === undefined) return
   throw await revertAndExplain(work, pending, {
@@ -245,32 +203,6 @@ const soakOrRevert = async (
     ...(cancelled ? {} : { why: describeRefusal(verdict, member), blames: verdict.member }),
     seen: view,
     started: false,
-  })
-}
-
-/** Stops the revert timer. Throws RollFailure if it has fired already or the host does not respond. */
-const confirmRenewal = async (work: EngineState, pending: PendingChange): Promise<void> => {
-  const { member } = pending
-  enterPhase(work, member, 'confirm')
-  const outcome = await confirm(work, pending, 'certificate renewed, without a restart')
-  if (outcome === 'confirmed') return
-  const inHand = true
-  if (outcome === 'reverted') {
-    const what = 'its host reverted its certificate before the new one could be confirmed'
-    throw rollFailure(work, {
-      what,
-      member,
-      inHand,
-      reverted: true,
-      state: await stateAfterRevert(work, pending),
-    })
-  }
-  throw rollFailure(work, {
-    what: 'its new certificate is served but could not be confirmed',
-    member,
-    inHand,
-    why: 'its host did not answer',
-    state: 'unless the confirmation reached it, its host reverts to the old one on its own',
   })
 }
 

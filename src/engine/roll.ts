@@ -1,19 +1,12 @@
 import { minorOf } from '../cluster/version.js'
 import { errorClause } from '../failure.js'
-import { formatDuration } from '../time/format.js'
 import { defineEngine, compareData, waitForCluster } from './engine.js'
 import type { MemberRequirements } from './gates.js'
 import { retryRequest, chooseCoordinator } from './members.js'
 import { type ClusterView, type RollTask, describeRefusal, type Verdict, type RollResult } from './port.js'
-import {
-  confirm,
-  revertAndExplain,
-  RESERVE_MS,
-  stateAfterRevert,
-  type PendingChange,
-  finishLeftovers,
-} from './revert.js'
-import { rollFailure, type RollFailure, causeFacts } from './stop.js'
+import { revertAndExplain, RESERVE_MS, type PendingChange, finishLeftovers } from './revert.js'
+import { rollFailure } from './stop.js'
+import { armAndSwap, confirmSwap, stepOrRevert } from './swap.js'
 import { type Turn, type Act, oneByOne, refuseDowntime, takeTurn } from './turns.js'
 import { findLeader, findMember, voterNames } from './view.js'
 import { waitFor, type WaitResult, whyUnhealthy } from './wait.js'
@@ -31,69 +24,29 @@ import {
   successResult,
 } from './work.js'
 
-/** Extra time on the revert timer beyond the health timeout and the soak, for slow connections and looks. */
-const SLACK_MS = 60_000
-
 /**
  * Rolls one member: timer, swap, restart, gate, soak, confirmation. On a failure it reverts the member, if
  * that is still possible, and throws RollFailure.
  */
-export const rollMember: Act = async (work, turn, view) => {
+const rollMember: Act = async (work, turn, view) => {
   const { member } = turn
-  const { world } = work
-  const seconds = Math.ceil((work.policy.timeoutMs + work.policy.soakMs + SLACK_MS) / 1000)
-  const pending: PendingChange = {
-    member,
-    version: findMember(view, member)?.status?.version,
-    armedUntil: world.now() + seconds * 1000,
-  }
   const moves = work.task.members.find(({ name }) => name === member)?.moves
   // Changing the member list needs a quorum, which may only return with this restart.
   const canReaddressNow = servingVoters(work, view).length > 0
-  await swapAndRestart(work, turn, pending, { seconds, moves: canReaddressNow ? moves : undefined })
+  const pending = await armAndSwap(work, member, view, async (armed) => {
+    if (moves && canReaddressNow) await readdressBeforeRestart(work, armed, moves)
+  })
+  await checkBeforeRestart(work, turn, pending)
+  await stepOrRevert(work, pending, {
+    phase: 'restart',
+    what: 'it could not be restarted',
+    call: () => work.world.restart(member),
+    started: true,
+  })
   const want: MemberRequirements = { ...memberRequirements(work, member), notPid: pending.pid }
   await gateAndConfirm(work, turn, pending, want)
   if (moves && !canReaddressNow) await readdressAfterRestart(work, member, moves)
   work.rolled.push(member)
-}
-
-/**
- * Starts the revert timer, swaps the files, checks the cluster again and restarts the member. After any
- * failure the outcome is unknown, so it reverts the member and throws RollFailure.
- */
-const swapAndRestart = async (
-  work: EngineState,
-  { member, sick }: Turn,
-  pending: PendingChange,
-  { seconds, moves }: { readonly seconds: number; readonly moves: AddressChange | undefined },
-): Promise<void> => {
-  const { world } = work
-  let what = 'the revert timer on its host could not be started'
-  let started = false
-  let failure: RollFailure | undefined
-  try {
-    enterPhase(work, member, 'arm')
-    pending.pid = await world.arm(member, seconds)
-    if (moves && work.cancelledAt === undefined) {
-      what = 'its new address could not be written to the member list'
-      await readdressBeforeRestart(work, pending, moves)
-    }
-    if (work.cancelledAt === undefined) {
-      what = 'its new files could not be put in place'
-      enterPhase(work, member, 'swap')
-      await world.swap(member)
-    }
-    what = 'it could not be restarted'
-    failure = await checkBeforeRestart(work, { member, sick }, pending)
-    started = true
-    if (!failure) {
-      enterPhase(work, member, 'restart')
-      await world.restart(member)
-    }
-  } catch (cause) {
-    failure = await revertAndExplain(work, pending, { what, why: causeFacts(cause).why, cause, started })
-  }
-  if (failure) throw failure
 }
 
 type AddressChange = NonNullable<RollTask['members'][number]['moves']>
@@ -108,12 +61,14 @@ const readdressBeforeRestart = async (
   pending: PendingChange,
   { id, from, to }: AddressChange,
 ): Promise<void> => {
-  const { world } = work
   const { member, version } = pending
-  enterPhase(work, member, 'move')
   // The old address is only worth restoring if the member served there.
   if (version !== undefined) pending.afterRevert = () => restoreOldAddress(work, member, { id, from, to })
-  await world.readdress(id, to, await chooseCoordinator(work, member))
+  await stepOrRevert(work, pending, {
+    phase: 'move',
+    what: 'its new address could not be written to the member list',
+    call: async () => work.world.readdress(id, to, await chooseCoordinator(work, member)),
+  })
 }
 
 /** Writes the new peer URL to the member list once the member's restart has restored the quorum. */
@@ -155,15 +110,11 @@ const restoreOldAddress = async (
 }
 
 /**
- * Checks the cluster between the swap and the restart. If that fails, it reverts the member and returns the
- * failure. Nothing is down yet, so it waits out a brief disturbance, such as a change of leader, as long as
- * the timer leaves enough time.
+ * Checks the cluster between the swap and the restart. If that fails, it reverts the member and throws
+ * RollFailure. Nothing is down yet, so it waits out a brief disturbance, such as a change of leader, as
+ * long as the timer leaves enough time.
  */
-const checkBeforeRestart = async (
-  work: EngineState,
-  turn: Turn,
-  pending: PendingChange,
-): Promise<RollFailure | undefined> => {
+const checkBeforeRestart = async (work: EngineState, turn: Turn, pending: PendingChange): Promise<void> => {
   const { world, policy, task } = work
   const what = 'it was not restarted'
   const latest = pending.armedUntil - policy.timeoutMs - policy.soakMs - RESERVE_MS
@@ -178,9 +129,9 @@ const checkBeforeRestart = async (
   const { verdict, view } = waited
   const trouble = { what, started: false }
   if (waited.cancelled)
-    return revertAndExplain(work, pending, { ...trouble, what: `the run was cancelled and ${what}` })
+    throw await revertAndExplain(work, pending, { ...trouble, what: `the run was cancelled and ${what}` })
   if (!verdict.ok)
-    return revertAndExplain(work, pending, {
+    throw await revertAndExplain(work, pending, {
       ...trouble,
       why: describeRefusal(verdict),
       blames: verdict.member,
@@ -191,15 +142,14 @@ const checkBeforeRestart = async (
     findLeader(view)?.name === turn.member &&
     turn.sick.length === 0
   ) {
-    return revertAndExplain(work, pending, { ...trouble, why: 'it has become the leader again' })
+    throw await revertAndExplain(work, pending, { ...trouble, why: 'it has become the leader again' })
   }
   if (world.now() > latest) {
-    return revertAndExplain(work, pending, {
+    throw await revertAndExplain(work, pending, {
       ...trouble,
       why: 'its host was too slow, so not enough time was left to restart it safely',
     })
   }
-  return undefined
 }
 
 /**
@@ -226,27 +176,8 @@ const gateAndConfirm = async (
   const waited = await waitFor(work, judge, { ...common, until, ...steady })
   if (!waited.verdict.ok) throw await revertAndExplain(work, pending, revertReason(waited, policy.timeoutMs))
 
-  enterPhase(work, member, 'confirm')
-  const send = () => confirm(work, pending, `rolled, serves ${targetVersion(work, member)}`)
-  const outcome = await (isLast ? send() : keepingLook(work, send))
-  if (outcome === 'reverted') {
-    throw rollFailure(work, {
-      what: 'its host reverted it before it could be confirmed',
-      member,
-      inHand: true,
-      reverted: true,
-      state: await stateAfterRevert(work, pending),
-    })
-  }
-  if (outcome === 'unknown') {
-    throw rollFailure(work, {
-      what: 'it became healthy but could not be confirmed',
-      member,
-      inHand: true,
-      why: 'its host did not answer',
-      state: `unless the confirmation reached it, its host reverts it on its own ${describeTimeLeft(pending.armedUntil - world.now())}`,
-    })
-  }
+  const confirm = () => confirmSwap(work, pending, `rolled, serves ${targetVersion(work, member)}`)
+  await (isLast ? confirm() : keepingLook(work, confirm))
   if (!isLast) return noteConfirmed(work, member)
   const wait = { until: world.now() + policy.timeoutMs, steadyMs: policy.soakMs }
   const soaked = await waitFor(work, judge, { ...common, ...wait })
@@ -270,9 +201,6 @@ const revertReason = ({ verdict, cancelled, view }: WaitResult, timeoutMs: numbe
   const late = !verdict.ok && verdict.final ? '' : ` within ${Math.round(timeoutMs / 1000)} s`
   return { what: `it did not become healthy after its restart${late}`, why, seen: view }
 }
-
-/** Returns "within 5.0 s", or "now" if no time is left. */
-const describeTimeLeft = (ms: number): string => (ms > 0 ? `within ${formatDuration(ms)}` : 'now')
 
 /**
  * Restarts members one at a time between gates, the leader last, and confirms or reverts each. It never takes
