@@ -1,7 +1,8 @@
 import type { ApplyContext } from '../../src/apply/context.js'
+import type { Site } from '../../src/host/site.js'
 import type { ReadyPlan } from '../../src/plan/plan.js'
 import { wantedUnit } from '../../src/plan/unit-differs.js'
-import type { Command, HostSession } from '../../src/ssh/port.js'
+import type { Command } from '../../src/ssh/port.js'
 import { convergedWorld, desired, members, now } from '../plan/world.js'
 
 export interface Answer {
@@ -17,22 +18,23 @@ export const hostsThat = (
 ) => {
   const ran: string[] = []
   const said: string[] = []
-  const sessions = members.map(
+  const sites = members.map(
     ({ name }) =>
       ({
         member: name,
+        layout: desired.layout,
         target: 'root@host:22',
         run: (command: Command) => {
           ran.push(`${name}: ${command.label}`)
           return Promise.resolve({ code: 0, stdout: '', stderr: '', ...answer(name, command) })
         },
         openTcp: () => Promise.reject(new Error('nothing is forwarded here')),
-      }) as unknown as HostSession,
+      }) as unknown as Site,
   )
   const context: ApplyContext = {
     desired,
     plan,
-    cleanupSessions: sessions,
+    cleanupSites: sites,
     startedAt: now,
     observed: convergedWorld,
     unchangedState: 'as before',
@@ -40,7 +42,7 @@ export const hostsThat = (
       member,
       currentMember: member,
       machine: 'x86_64',
-      session: sessions[index]!,
+      site: sites[index]!,
       unit: () => ({ member: member.name, settled: wantedUnit(desired, member) }),
     })),
     materials: {

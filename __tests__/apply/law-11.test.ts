@@ -67,6 +67,7 @@ const READS = [
   'describePaths',
   'etcdctlAtRest',
   'etcdctlOn',
+  'runEtcdctl',
   'fetchFile',
   'inspectSnapshot',
   'listSnapshots',

@@ -4,7 +4,8 @@ import { describe, expect, it } from 'vitest'
 import { lookOverSsh } from '../../src/apply/look.js'
 import type { Answer, StatusEntry } from '../../src/cluster/answers.js'
 import { parseGatewayStatus } from '../../src/etcd/replies.js'
-import { type Command, type CommandResult, type HostSession, OpenFailure } from '../../src/ssh/port.js'
+import type { Site } from '../../src/host/site.js'
+import { type Command, type CommandResult, OpenFailure } from '../../src/ssh/port.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
 import { hostWith } from '../observe/host.fixture.js'
 import { host, ok, statusOf } from './shut-host.fixture.js'
@@ -13,20 +14,20 @@ const desired = desiredOf()
 const names = desired.members.map(({ name }) => name)
 const [FIRST, SECOND, THIRD] = names as [string, string, string]
 
-const look = (hosts: readonly { session: HostSession }[]) =>
+const look = (hosts: readonly { site: Site }[]) =>
   lookOverSsh({
-    desired,
-    sessionOf: (name) => hosts.find(({ session }) => session.member === name)?.session,
+    members: desired.members,
+    siteOf: (name) => hosts.find(({ site }) => site.member === name)?.site,
   })
 
 /** What the gateways say of the member with that name; lists are answered as by a healthy one. */
 const throughGateways = (
-  hosts: readonly { session: HostSession }[],
+  hosts: readonly { site: Site }[],
   status: (name: string) => Promise<Answer<StatusEntry>>,
 ) =>
   lookOverSsh({
-    desired,
-    sessionOf: (name) => hosts.find(({ session }) => session.member === name)?.session,
+    members: desired.members,
+    siteOf: (name) => hosts.find(({ site }) => site.member === name)?.site,
     gatewayOf: (name) => ({
       status: () => status(name),
       members: () =>

@@ -1,20 +1,21 @@
 import { createServer } from 'node:tls'
 import { describe, expect, it } from 'vitest'
 import { correctAndCheckServing } from '../../src/apply/serving.js'
-import { type HostSession, OpenFailure } from '../../src/ssh/port.js'
+import type { Site } from '../../src/host/site.js'
+import { OpenFailure } from '../../src/ssh/port.js'
 import { hostWith } from '../observe/host.fixture.js'
 import { makeCa } from '../pki/openssl.js'
-import { desired, members } from '../plan/world.js'
+import { members } from '../plan/world.js'
 
 const member = members[0]!
 const ca = makeCa({ key: 'P-256', subject: '/CN=still' })
 const serving = () => hostWith(createServer({ cert: ca.certPem, key: ca.keyPem }))
 
 /** The first connection finds `before`, those after the correction `after`. */
-const corrected = async (before: HostSession['openTcp'], after: HostSession['openTcp']): Promise<boolean> => {
+const corrected = async (before: Site['openTcp'], after: Site['openTcp']): Promise<boolean> => {
   let done = false
-  const openTcp: HostSession['openTcp'] = (...at) => (done ? after : before)(...at)
-  await correctAndCheckServing({ desired }, { member, session: { openTcp } as HostSession }, () =>
+  const openTcp: Site['openTcp'] = (...at) => (done ? after : before)(...at)
+  await correctAndCheckServing({ member, site: { openTcp } as Site }, () =>
     Promise.resolve(void (done = true)),
   )
   return done

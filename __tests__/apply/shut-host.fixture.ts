@@ -1,4 +1,6 @@
-import { type Command, type CommandResult, type HostSession, OpenFailure } from '../../src/ssh/port.js'
+import type { Site } from '../../src/host/site.js'
+import { type Command, type CommandResult, OpenFailure } from '../../src/ssh/port.js'
+import { siteOf } from '../host/site.js'
 
 export const ok = (stdout: string): CommandResult => ({ code: 0, stdout, stderr: '' })
 export const statusOf = (endpoint: string): string =>
@@ -8,16 +10,13 @@ const health = (endpoint: string): string => `[{"endpoint":"${endpoint}","health
 interface Behaviour {
   /** Answers a command; undefined: as a healthy host does. */
   readonly run?: (command: Command, words: string) => Promise<CommandResult> | undefined
-  readonly openTcp?: HostSession['openTcp']
+  readonly openTcp?: Site['openTcp']
 }
 
 /** A host whose SSH server forwards nothing, so that everything goes through commands. */
-export const host = (
-  member: string,
-  { run, openTcp }: Behaviour = {},
-): { session: HostSession; ran: string[] } => {
+export const host = (member: string, { run, openTcp }: Behaviour = {}): { site: Site; ran: string[] } => {
   const ran: string[] = []
-  const session: HostSession = {
+  const site = siteOf({
     member,
     target: `root@${member}:22`,
     run: (command) => {
@@ -39,6 +38,6 @@ export const host = (
     hold: () => Promise.reject(new Error('not here')),
     openTcp: openTcp ?? (() => Promise.reject(new OpenFailure('prohibited', 'open failed'))),
     close: () => Promise.resolve(),
-  }
-  return { session, ran }
+  })
+  return { site, ran }
 }

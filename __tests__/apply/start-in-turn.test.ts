@@ -4,8 +4,9 @@ import { clearStagedOnFailure } from '../../src/apply/carry-out.js'
 import type { ApplyContext } from '../../src/apply/context.js'
 import { waitUntilActive } from '../../src/apply/serving.js'
 import { startsInTurn, timeToJoin } from '../../src/apply/start-in-turn.js'
+import { siteOf } from '../host/site.js'
 import { changed, unit } from '../plan/change/worlds.js'
-import { desired, names } from '../plan/world.js'
+import { names } from '../plan/world.js'
 import { hostsThat } from './context.fixture.js'
 
 const withFlag = (context: ApplyContext, flag: string): ApplyContext => {
@@ -22,7 +23,7 @@ describe('members that start together', () => {
       await nextTurn()
       if (index === broken) throw new Error('no')
     }
-    await Promise.allSettled(context.hosts.map(({ session }, index) => inTurn(session, () => start(index))))
+    await Promise.allSettled(context.hosts.map(({ site }, index) => inTurn(site, () => start(index))))
     return ran.map((line) => (line === 'start' ? line : 'wait')).join(' ')
   }
 
@@ -45,16 +46,17 @@ describe('members that start together', () => {
 })
 
 describe('members with a service name each', () => {
-  const layouts = Object.fromEntries(
-    names.map((name) => [name, { ...desired.layout, serviceName: `of-${name}` }]),
-  )
   const asking = () => {
     const asked: string[] = []
     const { context } = hostsThat((member, { args = [] }) => {
       if (args[0]?.endsWith(`of-${member}`)) asked.push(member)
       return { stdout: 'ActiveState=active' }
     })
-    return { asked, context: { ...context, desired: { ...desired, layouts } } }
+    const cleanupSites = context.cleanupSites.map((site) =>
+      siteOf(site, { serviceName: `of-${site.member}` }),
+    )
+    const hosts = context.hosts.map((host, index) => ({ ...host, site: cleanupSites[index]! }))
+    return { asked, context: { ...context, hosts, cleanupSites } }
   }
 
   it('are waited for by their own', async () => {

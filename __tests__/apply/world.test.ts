@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { moveLeadership, memberListEditor } from '../../src/apply/world.js'
-import type { CommandResult, HostSession } from '../../src/ssh/port.js'
+import type { Site } from '../../src/host/site.js'
+import type { CommandResult } from '../../src/ssh/port.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
+import { siteOf } from '../host/site.js'
 import { host, ok } from './shut-host.fixture.js'
 
 const desired = desiredOf()
@@ -16,13 +18,13 @@ it.each([
   'a new leader is waited for as long as etcd may need: %s elections',
   async (_, requestMs, limit, least) => {
     const asked: { words: string; timeoutMs: number }[] = []
-    const { session } = host(from.name, {
+    const { site } = host(from.name, {
       run: ({ timeoutMs = 0 }, words) => {
         asked.push({ words, timeoutMs })
         return Promise.resolve(ok('{}'))
       },
     })
-    await moveLeadership({ desired, requestMs }, session, from, { name: to.name, id: 'ab' })
+    await moveLeadership(site, from, { name: to.name, id: 'ab' }, requestMs)
     expect(asked.map(({ words }) => words)).toEqual([expect.stringMatching(`${limit} .*move-leader ab$`)])
     // The process on the host outlives the limit that it was given, so that it can say why.
     expect(asked[0]!.timeoutMs).toBeGreaterThanOrEqual(least)
@@ -54,7 +56,7 @@ describe('the member list is changed', () => {
     const asked: string[] = []
     const limits = new Set<string | undefined>()
     const left = [...answers]
-    const session: Pick<HostSession, 'member' | 'target' | 'run'> = {
+    const site: Pick<Site, 'member' | 'target' | 'run'> = {
       member: 'one',
       target: 'root@10.0.0.1:22',
       run: ({ args = [] }) => {
@@ -69,9 +71,8 @@ describe('the member list is changed', () => {
       },
     }
     const through = memberListEditor({
-      desired,
       requestMs,
-      session: session as HostSession,
+      site: siteOf(site as Site),
       member: desired.members[0]!,
     })
     return { through, asked, limits }

@@ -63,7 +63,7 @@ it.each([
 })
 
 const access = {
-  etcdctl: '/b/etcdctl',
+  etcdctl: 'etcdctl',
   endpoint: 'https://a:2379',
   caFile: 'ca',
   certFile: 'c',
@@ -74,12 +74,12 @@ const i64 = fc.bigInt({ min: 1n, max: (1n << 63n) - 1n })
 
 describe('snapshot status', () => {
   it.each([
-    ['3.4.23', '/b/etcdctl'],
-    ['3.5.0', '/b/etcdutl'],
-    ['3.6.14', '/b/etcdutl'],
-    ['4.0.0', '/b/etcdutl'],
+    ['3.4.23', 'etcdctl'],
+    ['3.5.0', 'etcdutl'],
+    ['3.6.14', 'etcdutl'],
+    ['4.0.0', 'etcdutl'],
   ])('is asked of the tool that %s has for it', (version, tool) => {
-    expect(snapshotStatus('/b', version, '/s.db').argv).toEqual([
+    expect(snapshotStatus(version, '/s.db').argv).toEqual([
       tool,
       '--write-out=json',
       'snapshot',
@@ -179,10 +179,8 @@ const ended = (code: number, stdout: string, stderr = '') => ({ code, stdout, st
 
 describe('etcdutl check v2store', () => {
   it('is told where the log is, where it is elsewhere', () => {
-    const places = { binDir: '/opt/kube/bin', dataDir: '/var/lib/etcd', walDir: '' }
-    expect(checkV2Store(places).argv.join(' ')).toBe(
-      '/opt/kube/bin/etcdutl check v2store --data-dir=/var/lib/etcd',
-    )
+    const places = { dataDir: '/var/lib/etcd', walDir: '' }
+    expect(checkV2Store(places).argv.join(' ')).toBe('etcdutl check v2store --data-dir=/var/lib/etcd')
     expect(checkV2Store({ ...places, walDir: '/wal/wal' }).argv).toContain('--wal-dir=/wal/wal')
   })
 
@@ -217,8 +215,7 @@ describe('etcdutl check v2store', () => {
 
 describe('whether authentication is switched on', () => {
   it('is asked in the name of nobody', () => {
-    const files = { caFile: '/ca', certFile: '/cert', keyFile: '/key' }
-    const { argv } = statusAsStranger({ etcdctl: '/bin/etcdctl', endpoint: 'https://h:2379', ...files })
+    const { argv } = statusAsStranger({ endpoint: 'https://h:2379' })
     expect(argv.slice(-3)).toEqual(['--user=etcd-deploy-nobody:nothing', 'endpoint', 'status'])
   })
 

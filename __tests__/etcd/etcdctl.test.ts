@@ -9,14 +9,11 @@ import {
   requestTimeoutMs,
   USUAL_REQUEST_MS,
 } from '../../src/etcd/etcdctl.js'
+import { commandAt } from '../../src/host/as-member.js'
+import { siteOf } from '../host/site.js'
 
-const access = {
-  etcdctl: '/opt/kube/bin/etcdctl',
-  endpoint: 'https://[2001:db8::1]:2379',
-  caFile: '/etc/kubernetes/ssl/ca.pem',
-  certFile: '/etc/kubernetes/ssl/etcd.pem',
-  keyFile: '/etc/kubernetes/ssl/etcd-key.pem',
-}
+const access = { endpoint: 'https://[2001:db8::1]:2379' }
+const onHost = (argv: readonly string[]) => commandAt(siteOf({}), argv)
 const COMMON = [
   '/opt/kube/bin/etcdctl',
   '--endpoints=https://[2001:db8::1]:2379',
@@ -40,12 +37,12 @@ describe('etcdctl command lines', () => {
       putLeased(access, '-key', '-value', '6b94c1'),
       ['put', '--lease=6b94c1', '--', '-key', '-value'],
     ],
-  ])('%s', (_, { argv }, words) => expect(argv).toEqual([...COMMON, ...words]))
+  ])('%s', (_, { argv }, words) => expect(onHost(argv)).toEqual([...COMMON, ...words]))
 
   it('no file is named for an endpoint without TLS', () => {
     const { argv } = endpointHealth({ ...access, endpoint: 'http://127.0.0.1:2379' })
     expect(argv).toContain('--endpoints=http://127.0.0.1:2379')
-    expect(argv.filter((word) => /^--(?:cacert|cert|key)/.test(word))).toEqual([])
+    expect(onHost(argv).filter((word) => /^--(?:cacert|cert|key)/.test(word))).toEqual([])
   })
 
   it('the process has longer than etcdctl itself', () => {

@@ -5,6 +5,7 @@ import { parseSyncTimes, measureSyncTimes } from '../../src/host/data.js'
 import sh from '../../src/host/sh.json'
 import type { Command } from '../../src/ssh/port.js'
 import { localSession, SHELLS } from './local-session.js'
+import { siteOf } from './site.js'
 
 const PATIENT_SECONDS = 25
 
@@ -34,7 +35,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('how fast a disk is, told
 
   it('is what each write took, and nothing is left of it, nor of one that was killed', async () => {
     writeFileSync(join(folder, 'data/.etcd-deploy-sync'), 'left')
-    const times = await measureSyncTimes(patient(), layout())
+    const times = await measureSyncTimes(siteOf(patient(), layout()))
     expect(times.length).toBeGreaterThan(0)
     expect(times.every((ms) => ms > 0 && ms < PATIENT_SECONDS * 1000)).toBe(true)
     expect(readdirSync(join(folder, 'data'))).toEqual([])
@@ -51,7 +52,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('how fast a disk is, told
   })
 
   it('is not known where it cannot be written to', async () => {
-    const asked = measureSyncTimes(localSession(argv), layout(join(folder, 'none')))
+    const asked = measureSyncTimes(siteOf(localSession(argv), layout(join(folder, 'none'))))
     await expect(asked).rejects.toThrow('cannot measure the speed of its disk')
   })
 })

@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { ensureDirectories } from '../../src/host/files.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './own-folder.js'
+import { siteOf } from './site.js'
 
 /** A user that every system has and that is not root. */
 const USER = 'daemon'
@@ -34,7 +35,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('ensureDirectories under 
 
   it('makes all of them with parents, and has nothing to do the second time', async () => {
     const { binDir, caDir, dataDir, walDir } = layout('ssd/wal')
-    expect(await ensureDirectories(session, layout('ssd/wal'))).toHaveLength(4)
+    expect(await ensureDirectories(siteOf(session, layout('ssd/wal')))).toHaveLength(4)
     expect([binDir, caDir, dataDir, walDir, join(folder, 'opt'), join(folder, 'ssd')].map(look)).toEqual([
       '755 root',
       '755 root',
@@ -44,7 +45,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('ensureDirectories under 
       '755 root',
     ])
     const before = [binDir, dataDir].map((path) => statSync(path).ctimeMs)
-    expect(await ensureDirectories(session, layout('ssd/wal'))).toEqual([])
+    expect(await ensureDirectories(siteOf(session, layout('ssd/wal')))).toEqual([])
     expect([binDir, dataDir].map((path) => statSync(path).ctimeMs)).toEqual(before)
   })
 
@@ -52,7 +53,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('ensureDirectories under 
     mkdirSync(join(folder, 'disk/etcd'), { recursive: true })
     mkdirSync(join(folder, 'var'))
     symlinkSync('../disk/./etcd', join(folder, 'var/etcd'))
-    await ensureDirectories(session, layout())
+    await ensureDirectories(siteOf(session, layout()))
     expect(look(join(folder, 'disk/etcd'))).toBe(`700 ${USER}`)
     expect(lstatSync(join(folder, 'var/etcd')).uid).toBe(0)
   })
@@ -60,7 +61,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('ensureDirectories under 
   it('closes a data directory that is open or belongs to another user', async () => {
     const { dataDir } = layout()
     mkdirSync(dataDir, { recursive: true, mode: 0o755 })
-    expect(await ensureDirectories(session, layout())).toEqual(
+    expect(await ensureDirectories(siteOf(session, layout()))).toEqual(
       expect.arrayContaining([`owner of ${dataDir}`, `mode of ${dataDir}`]),
     )
     expect(look(dataDir)).toBe(`700 ${USER}`)
@@ -70,13 +71,13 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('ensureDirectories under 
     const { caDir } = layout()
     mkdirSync(caDir, { recursive: true })
     chmodSync(caDir, 0o711)
-    await ensureDirectories(session, layout())
+    await ensureDirectories(siteOf(session, layout()))
     expect(look(caDir)).toBe('711 root')
   })
 
   it('names the directory the service user cannot pass', async () => {
     mkdirSync(join(folder, 'etc'), { mode: 0o700 })
-    await expect(ensureDirectories(session, layout())).rejects.toThrow(
+    await expect(ensureDirectories(siteOf(session, layout()))).rejects.toThrow(
       new RegExp(
         `the service user ${USER} cannot reach its files: ${join(folder, 'etc')} is drwx------, owner root`,
       ),
@@ -85,6 +86,8 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('ensureDirectories under 
 
   it('says what is in the way', async () => {
     execFileSync('touch', [join(folder, 'var')])
-    await expect(ensureDirectories(session, layout())).rejects.toThrow(/cannot create the directories: .*var/)
+    await expect(ensureDirectories(siteOf(session, layout()))).rejects.toThrow(
+      /cannot create the directories: .*var/,
+    )
   })
 })

@@ -8,6 +8,7 @@ import { explainExecError, prefetchingEtcdctl, etcdctlAtRest, etcdctlOn } from '
 import { commandFailure } from '../../src/host/refusal.js'
 import type { Command, HostSession } from '../../src/ssh/port.js'
 import { localSession, SHELLS } from './local-session.js'
+import { siteThatRuns } from './site.js'
 
 describe.each(SHELLS)('etcdctlOn under $name', ({ argv }) => {
   const session = localSession(argv, {
@@ -15,11 +16,14 @@ describe.each(SHELLS)('etcdctlOn under $name', ({ argv }) => {
     ETCDCTL_ENDPOINTS: 'elsewhere',
     https_proxy: 'http://proxy',
   })
-  const run = etcdctlOn(session)
+  const run = etcdctlOn(siteThatRuns(session))
 
   it('gives the program its words as they are, and no environment of the host', async () => {
     const words = ['a b', "c'd", '$HOME', '--', '', '"x"', 'ü']
-    const { code, stdout } = await run(['/bin/sh', '-c', 'printf "%s|" "$@"; env', 'x', ...words], 20_000)
+    const { code, stdout } = await run(
+      ['etcdctl', '/bin/sh', '-c', 'printf "%s|" "$@"; env', 'x', ...words],
+      20_000,
+    )
     expect(code).toBe(0)
     expect(stdout.startsWith(`${words.join('|')}|`)).toBe(true)
     expect(stdout).not.toMatch(/ETCDCTL_ENDPOINTS|proxy/)
@@ -27,7 +31,7 @@ describe.each(SHELLS)('etcdctlOn under $name', ({ argv }) => {
   })
 
   it('keeps stdout, stderr and exit status apart', async () => {
-    expect(await run(['/bin/sh', '-c', 'echo out; echo err >&2; exit 5'], 20_000)).toEqual({
+    expect(await run(['etcdctl', '/bin/sh', '-c', 'echo out; echo err >&2; exit 5'], 20_000)).toEqual({
       code: 5,
       stdout: 'out\n',
       stderr: 'err\n',
@@ -35,19 +39,20 @@ describe.each(SHELLS)('etcdctlOn under $name', ({ argv }) => {
   })
 
   it('says so where the program took too long', async () => {
-    const { code, stderr } = await run(['/bin/sleep', '30'], 200)
+    const { code, stderr } = await run(['etcdctl', '/bin/sleep', '30'], 200)
     expect(code).toBe(124)
     expect(stderr).toMatch(/Error: no answer within 200 ms/)
   })
 })
 
 describe.each(SHELLS)('etcdctlAtRest under $name', ({ argv }) => {
-  const says = ['/bin/echo', 'read']
+  const says = ['etcdctl', '/bin/echo', 'read']
 
   it('runs nothing while a process has the database, nor makes one that is not there', async () => {
     const dir = await mkdtemp(join(tmpdir(), 'at-rest-'))
     const database = join(dir, 'db')
-    const run = etcdctlAtRest(localSession(argv), database)
+    const run = (words: string[], timeoutMs: number) =>
+      etcdctlAtRest(siteThatRuns(localSession(argv)), database, { argv: words, timeoutMs })
     expect((await run(says, 20_000)).code).not.toBe(0)
     expect(existsSync(database)).toBe(false)
 
@@ -69,12 +74,12 @@ describe.each(SHELLS)('prefetchingEtcdctl under $name', ({ argv: shell }) => {
     const session = localSession(shell)
     let trips = 0
     return {
-      session: { ...session, run: (command: Command) => (trips++, session.run(command)) },
+      session: siteThatRuns({ ...session, run: (command: Command) => (trips++, session.run(command)) }),
       trips: () => trips,
     }
   }
   const says = (word: string, code = 0) => ({
-    argv: ['/bin/sh', '-c', `echo ${word}; echo ${word}! >&2; exit ${code}`],
+    argv: ['etcdctl', '/bin/sh', '-c', `echo ${word}; echo ${word}! >&2; exit ${code}`],
     timeoutMs: 20_000,
   })
 

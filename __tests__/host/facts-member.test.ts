@@ -4,6 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { readFacts } from '../../src/host/facts.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './own-folder.js'
+import { siteThatRuns } from './site.js'
 
 let folder: string
 beforeEach(() => (folder = ownFolder('asks-')))
@@ -28,12 +29,14 @@ const runCommands = async (
     ETCDCTL_ENDPOINTS: 'elsewhere',
     https_proxy: 'http://proxy',
   }
-  const places = { binDir: folder, caDir: folder, dataDir: folder, walDir: '' }
-  const found = await readFacts(localSession(shell, env), {
-    layout: { ...places, serviceName: 'etcd', serviceUser: 'root' },
-    ports: [],
-    commands: commands.map((argv) => ({ argv, timeoutMs })),
-  })
+  const places = { caDir: folder, dataDir: folder, walDir: '' }
+  const found = await readFacts(
+    siteThatRuns(localSession(shell, env), { ...places, serviceName: 'etcd', serviceUser: 'root' }),
+    {
+      ports: [],
+      commands: commands.map((argv) => ({ argv: ['etcdctl', ...argv], timeoutMs })),
+    },
+  )
   expect(found.host.service.activeState).toBe(state)
   return found.results
 }

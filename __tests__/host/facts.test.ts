@@ -6,8 +6,10 @@ import { userInfo } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { type FactsRequest, readFacts as readHost } from '../../src/host/facts.js'
+import type { Site } from '../../src/host/site.js'
 import { type LocalSession, localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './own-folder.js'
+import { siteOf } from './site.js'
 
 let folder: string
 
@@ -16,8 +18,10 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-const readFacts = async (session: LocalSession, request: FactsRequest) =>
-  (await readHost(session, request)).host
+const readFacts = async (
+  session: LocalSession,
+  { layout, ...request }: FactsRequest & Pick<Site, 'layout'>,
+) => (await readHost(siteOf(session, layout), request)).host
 
 const layout = (walDir = '') => ({
   binDir: join(folder, 'bin'),
@@ -190,7 +194,7 @@ describe.each(SHELLS)('readFacts under $name', ({ argv }) => {
   it('tells whose log it is by the one that is asked for, where an old one is left beside it', async () => {
     put(join(folder, 'data/member/wal/0.wal'), 'old')
     put(join(folder, 'wal/wal/0.wal'), 'new')
-    const { logHead } = await readHost(session, { layout: layout(join(folder, 'wal')), ports: [] })
+    const { logHead } = await readHost(siteOf(session, layout(join(folder, 'wal'))), { ports: [] })
     expect(logHead.toString()).toBe('new')
   })
 

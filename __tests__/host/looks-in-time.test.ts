@@ -10,6 +10,7 @@ import { checkMemberFiles } from '../../src/host/find-etcds.js'
 import { addressesOfName, decodeSocket, readRunning } from '../../src/host/network.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './own-folder.js'
+import { siteOf } from './site.js'
 
 let folder: string
 beforeEach(() => (folder = ownFolder('late-')))
@@ -41,7 +42,7 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     ['cmdline', 'processes'],
     ['-lsE', 'units'],
   ])('a host is not taken for blank if the search of %s runs out of time', async (word, what) => {
-    const look = () => readFacts(lateAt(word), { layout: layout(), ports: [] })
+    const look = () => readFacts(siteOf(lateAt(word), layout()), { ports: [] })
     await expect(look()).rejects.toMatchObject({ facts: { kinds: ['search-incomplete'] } })
     giveData()
     expect((await look()).host.unsearched).toEqual([what])
@@ -49,7 +50,9 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
 
   it('a log that was not read to its end does not show which members ran', async () => {
     giveData()
-    await expect(readDataExcerpts(lateAt('attributes'), layout())).rejects.toThrow('more than a minute')
+    await expect(readDataExcerpts(siteOf(lateAt('attributes'), layout()))).rejects.toThrow(
+      'more than a minute',
+    )
   })
 
   it('a file that was not read in time is not missing', async () => {
@@ -64,7 +67,8 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     await once(server, 'listening')
     const socket = { address: '127.0.0.2', port: (server.address() as AddressInfo).port }
     const of = async (pid: number) =>
-      (await readRunning(localSession(argv), { serviceName: `pid:${pid}`, caDir: folder })).sockets ?? []
+      (await readRunning(siteOf(localSession(argv), { serviceName: `pid:${pid}`, caDir: folder }))).sockets ??
+      []
     const [own, parents] = await Promise.all([of(process.pid), of(process.ppid)]).finally(() =>
       server.close(),
     )

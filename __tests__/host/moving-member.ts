@@ -5,6 +5,7 @@ import type { FolderMove } from '../../src/cluster/places.js'
 import { moveData, settleMove } from '../../src/host/move.js'
 import { localSession } from './local-session.js'
 import { oneMember, put } from './one-member.js'
+import { siteOf } from './site.js'
 
 const LIMITS = { copyMs: 30_000, startMs: 30_000 }
 export const MOVED = 'moved-20261219T005007Z'
@@ -69,8 +70,7 @@ esac`,
     /** Moves folders. `log` is where the log is afterwards. */
     move: (log: string, ...moves: readonly FolderMove[]) =>
       moveData(
-        session,
-        layout,
+        siteOf(session, layout),
         {
           ...LIMITS,
           at: new Date('2026-12-19T00:50:07.123Z'),
@@ -79,7 +79,7 @@ esac`,
         },
         host.roots,
       ),
-    settle: () => settleMove(session, layout, LIMITS, host.roots),
+    settle: () => settleMove(siteOf(session, layout), LIMITS, host.roots),
     /** Runs the revert as a boot does, before etcd starts. */
     boot: (): void => {
       for (const name of ['off', 'units/started']) rmSync(path(name), { force: true })

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { readClients, readRunning } from '../../src/host/network.js'
 import { localSession, SHELLS } from './local-session.js'
+import { siteOf } from './site.js'
 
 let folder: string
 beforeEach(() => {
@@ -51,7 +52,8 @@ const caDir = mkdtempSync(join(tmpdir(), 'running-'))
 afterAll(() => rmSync(caDir, { recursive: true }))
 
 it('a health check reads what a member shows and what it trusts, where they are there', async () => {
-  const read = async () => (await readRunning(localSession(), { serviceName: 'no-such-etcd', caDir })).pems
+  const read = async () =>
+    (await readRunning(siteOf(localSession(), { serviceName: 'no-such-etcd', caDir }))).pems
   expect(await read()).toEqual({ certificate: '', ca: '' })
   writeFileSync(join(caDir, 'ca.pem'), 'the CA\n')
   expect(await read()).toEqual({ certificate: '', ca: 'the CA\n' })

@@ -22,6 +22,7 @@ import { type NextFiles, stageNext, swapStaged } from '../../src/host/roll.js'
 import { changeState } from './change-state.js'
 import { localSession } from './local-session.js'
 import { ownFolder } from './own-folder.js'
+import { siteOf } from './site.js'
 import { stubSystemd } from './stub-systemd.js'
 
 export const OLD = 'v3.5.16-aaaaaaaaaaaa'
@@ -95,9 +96,9 @@ export const oneMember = (shell: readonly string[]) => {
   put(join(layout.caDir, 'etcd-key.pem'), 'old key\n', 0o400)
   chownSync(join(layout.caDir, 'etcd-key.pem'), 1, 1)
 
-  const stage = (files: NextFiles = NEXT) => stageNext(session, layout, files, roots)
-  const arm = (seconds = LONG) => armRevert(session, layout, seconds, roots)
-  const swap = () => swapStaged(session, layout, roots)
+  const stage = (files: NextFiles = NEXT) => stageNext(siteOf(session, layout), files, roots)
+  const arm = (seconds = LONG) => armRevert(siteOf(session, layout), seconds, roots)
+  const swap = () => swapStaged(siteOf(session, layout), roots)
   return {
     folder,
     layout,
@@ -111,8 +112,8 @@ export const oneMember = (shell: readonly string[]) => {
     arm,
     swap,
     state: join(roots.stateDir, 'etcd'),
-    confirm: () => disarm(session, layout, '', roots),
-    revert: () => revertNow(session, layout, roots),
+    confirm: () => disarm(siteOf(session, layout), '', roots),
+    revert: () => revertNow(siteOf(session, layout), roots),
     where: () => changeState(session, layout, roots),
     /** Stages, arms and swaps. */
     change: async (seconds = LONG): Promise<void> => {

@@ -6,13 +6,14 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { pruneReleases } from '../../src/host/release.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './own-folder.js'
+import { siteOf } from './site.js'
 
 let folder: string
 const bin = (): string => join(folder, 'bin')
 const states = (): string => join(folder, 'state')
 const left = async (): Promise<readonly string[]> => (await readdir(join(bin(), '.etcd'))).sort()
 const prune = (argv: readonly string[], ...keep: readonly string[]) =>
-  pruneReleases(localSession(argv), bin(), keep, states())
+  pruneReleases(siteOf(localSession(argv), { binDir: bin() }), keep, states())
 
 beforeEach(async () => {
   folder = ownFolder('etcd-deploy-store-')

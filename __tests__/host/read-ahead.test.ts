@@ -5,6 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { preloadDatabase } from '../../src/host/read-ahead.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './own-folder.js'
+import { siteOf } from './site.js'
 
 const DB = 'data/member/snap/db'
 
@@ -18,6 +19,6 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('reading ahead with $name
     const cwd = ownFolder('read-ahead-')
     onTestFinished(() => rmSync(cwd, { recursive: true }))
     execSync(`mkdir -p data/member/snap; ${create}; chown -hR daemon data`, { cwd })
-    expect(await preloadDatabase(localSession(argv), `${cwd}/data`)).toBe(isRead)
+    expect(await preloadDatabase(siteOf(localSession(argv), { dataDir: `${cwd}/data` }))).toBe(isRead)
   })
 })

@@ -9,6 +9,7 @@ import { GROWN } from '../etcd/database.fixture.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
 import { RECORDED } from '../etcd/wal.fixture.js'
 import { localSession, SHELLS } from './local-session.js'
+import { siteOf } from './site.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'remains-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -34,7 +35,7 @@ describe.each(SHELLS)('what is left of a member, read by $name', ({ name, argv }
       join(layout.dataDir, 'member/snap/0000000000000002-0000000000000005.snap'),
       '{"Path":"/0/members/8e9e05c521646942/attributes"} and its log: /0/members/8e9e05c521646942/attributes',
     )
-    const { head, end, published, database } = await readDataExcerpts(localSession(argv), layout)
+    const { head, end, published, database } = await readDataExcerpts(siteOf(localSession(argv), layout))
     expect(published).toContain('8e9e05c521646942')
     expect(head).toEqual(Buffer.concat([before, RECORDED]).subarray(0, 160))
     expect(lastEntry(end)).toEqual({ term: '2', index: '6' })
@@ -44,7 +45,7 @@ describe.each(SHELLS)('what is left of a member, read by $name', ({ name, argv }
 
   it('nothing', async () => {
     const layout = { ...desiredOf().layout, dataDir: join(folder, 'none'), walDir: '' }
-    expect(await readDataExcerpts(localSession(argv), layout)).toEqual({
+    expect(await readDataExcerpts(siteOf(localSession(argv), layout))).toEqual({
       head: Buffer.alloc(0),
       end: Buffer.alloc(0),
       published: [],

@@ -8,6 +8,7 @@ import { restartService } from '../../src/host/service.js'
 import type { Command } from '../../src/ssh/port.js'
 import { SHELLS } from './local-session.js'
 import { NEW, NEXT, oneMember, put } from './one-member.js'
+import { siteOf } from './site.js'
 
 let host: ReturnType<typeof oneMember>
 afterEach(() => host.remove())
@@ -51,7 +52,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     const before = host.world()
     const dying = { ...host.session, run: (command: Command) => host.session.run({ ...command, stdin: '' }) }
     await host.stage()
-    await armRevert(dying, host.layout, 300, host.roots)
+    await armRevert(siteOf(dying, host.layout), 300, host.roots)
     await host.swap()
     expect(await host.revert()).toBe('reverted')
     expect(host.world()).toEqual(before)
@@ -189,7 +190,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     expect(await host.revert()).toBe('reverted')
     expect([host.world(), host.restarts()]).toEqual([before, 0])
     await host.change()
-    await restartService(host.session, 'etcd')
+    await restartService(siteOf(host.session, { serviceName: 'etcd' }))
     await host.arm()
     expect(await host.revert()).toBe('reverted')
     expect([host.world(), host.restarts()]).toEqual([before, 2])

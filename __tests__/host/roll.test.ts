@@ -4,13 +4,14 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { readUnconfirmedChange } from '../../src/host/roll.js'
 import { SHELLS } from './local-session.js'
 import { NEXT, oneMember } from './one-member.js'
+import { siteOf } from './site.js'
 
 let host: ReturnType<typeof oneMember>
 afterEach(() => host.remove())
 
 /** A process runs since then, on the host's clock; none ran before. */
 const started = (at: number): void => writeFileSync(join(host.systemd.units, 'started'), `${at}\n`)
-const asked = () => readUnconfirmedChange(host.session, host.layout, host.roots)
+const asked = () => readUnconfirmedChange(siteOf(host.session, host.layout), host.roots)
 const PAIR = { pair: NEXT.pair }
 
 // Owners are part of it, so only root can try; the end-to-end tests do it on real hosts in any case.

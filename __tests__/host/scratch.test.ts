@@ -4,6 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { judgePair } from '../../src/host/scratch.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './own-folder.js'
+import { siteOf } from './site.js'
 
 let folder: string
 beforeEach(() => {
@@ -26,10 +27,10 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('judgePair under $name', 
   const judged = (caDir = '/nowhere', withKey = true) => {
     const parts = { caPem: 'ca\n', certificatePem: 'certificate\n' }
     return judgePair(
-      localSession(argv, { ...process.env, ETCD_NAME: 'x' }),
+      siteOf(localSession(argv, { ...process.env, ETCD_NAME: 'x' }), { serviceUser: 'daemon', caDir }),
       {
         etcd: join(folder, 'etcd'),
-        layout: { serviceName: 'etcd', serviceUser: 'daemon', caDir },
+
         ...parts,
         ...(withKey ? { privateKeyPem: () => 'secret key\n' } : {}),
       },

@@ -6,6 +6,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { clearStaged } from '../../src/host/roll.js'
 import { SHELLS } from './local-session.js'
 import { NEW, NEXT, oneMember } from './one-member.js'
+import { siteOf } from './site.js'
 
 let host: ReturnType<typeof oneMember>
 afterEach(() => host.remove())
@@ -25,18 +26,18 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a prepared change under 
     expect(readFileSync(join(staged, 'release'), 'utf8')).toBe(`${NEW}\n`)
     await host.stage({ unit: 'another unit\n' })
     expect(readdirSync(staged)).toEqual(['unit'])
-    await clearStaged(host.session, host.layout, host.roots)
-    await clearStaged(host.session, host.layout, host.roots)
+    await clearStaged(siteOf(host.session, host.layout), host.roots)
+    await clearStaged(siteOf(host.session, host.layout), host.roots)
     expect(readdirSync(host.state)).toEqual([])
   })
 
   test('keeps what was staged while a change of it is unconfirmed: it goes with that', async () => {
     await host.stage(NEXT)
     mkdirSync(join(host.state, 'previous'))
-    await clearStaged(host.session, host.layout, host.roots)
+    await clearStaged(siteOf(host.session, host.layout), host.roots)
     expect(readdirSync(host.state)).toContain('next')
     rmSync(join(host.state, 'previous'), { recursive: true })
-    await clearStaged(host.session, host.layout, host.roots)
+    await clearStaged(siteOf(host.session, host.layout), host.roots)
     expect(readdirSync(host.state)).not.toContain('next')
   })
 

@@ -7,6 +7,7 @@ import { withScratchFolder } from '../../src/host/scratch-member.js'
 import { removeTemporary } from '../../src/host/temporary.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './own-folder.js'
+import { siteOf } from './site.js'
 
 const TEMPORARY = [
   'var/.etcd-deploy-scratch-1/snapshot.db',
@@ -37,11 +38,10 @@ describe.each(SHELLS)('temporary files under $name', ({ argv }) => {
 
   const leftAfterRemoval = async (): Promise<readonly string[]> => {
     const places = { binDir: `${root}/opt/bin`, caDir: `${root}/pki`, dataDir: '', walDir: '' }
-    await removeTemporary(
-      session,
-      { layout: { ...places, serviceName: 'etcd', serviceUser: 'etcd' }, snapshotDir: `${root}/snapshots` },
-      { roots: { stateDir: `${root}/var/state`, unitDir: '' }, locks: `${root}/locks` },
-    )
+    await removeTemporary(siteOf(session, places), `${root}/snapshots`, {
+      roots: { stateDir: `${root}/var/state`, unitDir: '' },
+      locks: `${root}/locks`,
+    })
     return [...TEMPORARY, ...LASTING].filter((path) => existsSync(`${root}/${path}`))
   }
 

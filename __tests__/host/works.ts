@@ -9,6 +9,7 @@ import { clearStaged, stageNext, swapStaged } from '../../src/host/roll.js'
 import { judgePair } from '../../src/host/scratch.js'
 import { fetchFile, keepSnapshot, prepareSnapshot } from '../../src/host/snapshot.js'
 import { NEXT, oneMember } from './one-member.js'
+import { siteOf } from './site.js'
 
 export type Host = ReturnType<typeof oneMember>
 
@@ -41,7 +42,7 @@ export const WORKS: Readonly<Record<string, Work>> = {
       `making ${name}`,
       {
         where: (host) => withWal(host)[name],
-        go: (host) => ensureDirectories(host.session, withWal(host)),
+        go: (host) => ensureDirectories(siteOf(host.session, withWal(host))),
       },
     ]),
   ),
@@ -51,11 +52,11 @@ export const WORKS: Readonly<Record<string, Work>> = {
   },
   'correcting modes': {
     where: ({ layout }) => layout.caDir,
-    go: ({ session, layout }) => correctHost(session, layout),
+    go: ({ session, layout }) => correctHost(siteOf(session, layout)),
   },
   'putting the unit': {
     where: ({ roots }) => roots.unitDir,
-    go: ({ session, roots }) => putUnit(session, { serviceName: 'etcd' }, 'new', roots.unitDir),
+    go: ({ session, roots }) => putUnit(siteOf(session, { serviceName: 'etcd' }), 'new', roots.unitDir),
   },
   'sending a release': {
     where: ({ layout }) => join(layout.binDir, '.etcd'),
@@ -78,7 +79,8 @@ export const WORKS: Readonly<Record<string, Work>> = {
   },
   'deleting releases': {
     where: ({ layout }) => join(layout.binDir, '.etcd'),
-    go: ({ session, layout }) => pruneReleases(session, layout.binDir, ['3.7.1'], '/nonexistent'),
+    go: ({ session, layout }) =>
+      pruneReleases(siteOf(session, { binDir: layout.binDir }), ['3.7.1'], '/nonexistent'),
   },
   'preparing a snapshot': {
     where: snapshots,
@@ -108,16 +110,16 @@ export const WORKS: Readonly<Record<string, Work>> = {
   'judging a pair with the key that is there': {
     where: ({ layout }) => layout.caDir,
     go: async ({ session, layout, folder }) => {
-      const pair = { etcd: '/bin/false', layout, caPem: '', certificatePem: '' }
-      const judged = await judgePair(session, pair, join(folder, 'scratch'))
+      const pair = { etcd: '/bin/false', caPem: '', certificatePem: '' }
+      const judged = await judgePair(siteOf(session, layout), pair, join(folder, 'scratch'))
       throw new Error(judged.kind === 'untried' ? judged.why : judged.kind)
     },
   },
   'judging a pair': {
     where: ({ folder }) => join(folder, 'scratches'),
     go: async ({ session, layout, folder }) => {
-      const pair = { etcd: '/bin/false', layout, caPem: '', certificatePem: '', privateKeyPem: () => '' }
-      const judged = await judgePair(session, pair, join(folder, 'scratches', 'next'))
+      const pair = { etcd: '/bin/false', caPem: '', certificatePem: '', privateKeyPem: () => '' }
+      const judged = await judgePair(siteOf(session, layout), pair, join(folder, 'scratches', 'next'))
       throw new Error(judged.kind === 'untried' ? judged.why : judged.kind)
     },
   },
@@ -132,11 +134,11 @@ export const WORKS: Readonly<Record<string, Work>> = {
   },
   'staging a change': {
     where: ({ roots }) => roots.stateDir,
-    go: ({ session, layout, roots }) => stageNext(session, layout, NEXT, roots),
+    go: ({ session, layout, roots }) => stageNext(siteOf(session, layout), NEXT, roots),
   },
   'clearing what was staged': {
     where: ({ state }) => state,
-    go: ({ session, layout, roots }) => clearStaged(session, layout, roots),
+    go: ({ session, layout, roots }) => clearStaged(siteOf(session, layout), roots),
   },
   ...Object.fromEntries(
     (['state', 'caDir', 'binDir', 'unitDir'] as const).flatMap((name): [string, Work][] => {
@@ -145,11 +147,11 @@ export const WORKS: Readonly<Record<string, Work>> = {
       return [
         [
           `arming (${name})`,
-          { where, go: ({ session, layout, roots }) => armRevert(session, layout, 9, roots) },
+          { where, go: ({ session, layout, roots }) => armRevert(siteOf(session, layout), 9, roots) },
         ],
         [
           `swapping (${name})`,
-          { where, go: ({ session, layout, roots }) => swapStaged(session, layout, roots) },
+          { where, go: ({ session, layout, roots }) => swapStaged(siteOf(session, layout), roots) },
         ],
         [
           `taking back (${name})`,
@@ -157,7 +159,7 @@ export const WORKS: Readonly<Record<string, Work>> = {
             where,
             go: ({ session, layout, roots, state }) =>
               name === 'state'
-                ? revertNow(session, layout, roots)
+                ? revertNow(siteOf(session, layout), roots)
                 : session
                     .run({ label: 'revert', script: `sh '${state}/previous/revert'`, timeoutMs: 30_000 })
                     .then(({ code, stderr }) => {
@@ -170,7 +172,7 @@ export const WORKS: Readonly<Record<string, Work>> = {
   ),
   'confirming a change': {
     where: ({ state }) => state,
-    go: ({ session, layout, roots }) => disarm(session, layout, '', roots),
+    go: ({ session, layout, roots }) => disarm(siteOf(session, layout), '', roots),
   },
 }
 

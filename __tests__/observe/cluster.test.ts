@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Layout } from '../../src/cluster/desired.js'
 import type { HostObserved } from '../../src/cluster/observed-host.js'
+import type { Site } from '../../src/host/site.js'
 import {
   commonNameOf,
   observeAccess,
@@ -10,18 +10,11 @@ import {
   type HostWithResults,
 } from '../../src/observe/cluster.js'
 import type { SeenHost } from '../../src/observe/links.js'
-import type { CommandResult, HostSession } from '../../src/ssh/port.js'
+import type { CommandResult } from '../../src/ssh/port.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
+import { siteOf } from '../host/site.js'
 import { makeCa } from '../pki/openssl.js'
 
-const layout: Layout = {
-  binDir: '/opt/kube/bin',
-  caDir: '/etc/kubernetes/ssl',
-  dataDir: '/var/lib/etcd',
-  walDir: '',
-  serviceName: 'etcd',
-  serviceUser: 'etcd',
-}
 const list = (clusterId: string): CommandResult => ({
   code: 0,
   stdout: `{"header":{"cluster_id":${BigInt(`0x${clusterId}`)}},"members":[{"ID":1,"name":"etcd-${clusterId}"}]}`,
@@ -46,7 +39,7 @@ const hosts = (
         peerUrl: `https://10.0.0.${index + 1}:2380`,
         ssh: { user: 'root', host: name, port: 22 },
       },
-      session: { member: name } as HostSession,
+      site: siteOf({ member: name }),
       host: { service: { activeState: answer === undefined ? 'inactive' : 'active' } } as HostObserved,
       results: answer === undefined ? [] : [answer, statusOf(index + 1)],
     }
@@ -125,9 +118,7 @@ describe('observeCluster', () => {
 
   it('asks each member for itself', () => {
     const [{ member }] = hosts([undefined]) as [HostWithResults]
-    expect(
-      memberCommands({ layout }, member).map(({ argv }) => `${argv.slice(-2).join(' ')} of ${argv[1]}`),
-    ).toEqual([
+    expect(memberCommands(member).map(({ argv }) => `${argv.slice(-2).join(' ')} of ${argv[1]}`)).toEqual([
       'member list of --endpoints=https://10.0.0.1:2379',
       'endpoint status of --endpoints=https://10.0.0.1:2379',
     ])
@@ -145,10 +136,10 @@ describe('observeCluster', () => {
     )
     const asked: string[] = []
     const run =
-      (session: string): HostSession['run'] =>
+      (site: string): Site['run'] =>
       ({ args = [] }) => {
         asked.push(
-          `${session}: ${args
+          `${site}: ${args
             .filter((word) => !word.startsWith('--'))
             .slice(2)
             .join(' ')}`,
@@ -157,10 +148,10 @@ describe('observeCluster', () => {
       }
     const seen = hosts([list('abc'), list('abc'), down], status).map((host) => ({
       ...host,
-      session: { ...host.session, run: run(host.member.name) },
+      site: { ...host.site, run: run(host.member.name) },
     }))
     const { cluster, silent, serving } = observeCluster(seen)
-    const { data, granted } = await observeData({ layout }, serving)
+    const { data, granted } = await observeData(serving)
     expect(silent).toEqual([{ member: 'etcd-3', reason: 'context deadline exceeded' }])
     expect(cluster?.statuses?.map(({ member }) => member)).toEqual(['etcd-1', 'etcd-2', 'etcd-3'])
     expect(data).toEqual({})
@@ -196,14 +187,14 @@ const askedBut = async (
     }
     return {
       member,
-      session: { member: member.name, run } as unknown as HostSession,
+      site: siteOf({ member: member.name, run }),
       host: {
         service: { activeState: says === undefined ? 'failed' : 'active' },
         files: { serverCertificate: { path: 'etcd.pem', mode: '644', owner: 'root', text } },
       } as unknown as HostObserved,
     }
   })
-  return { refused: await observeAccess(desired, seen, granted), calls }
+  return { refused: await observeAccess(seen, granted), calls }
 }
 
 describe('observeAccess', () => {

@@ -242,7 +242,7 @@ describe('queryKeyHashes', () => {
     let turn = 0
     return {
       name,
-      access: { etcdctl: '/b/etcdctl', endpoint, caFile: 'a', certFile: 'c', keyFile: 'k' },
+      access: { endpoint },
       run: (argv) => {
         const revision = argv.at(-1)!.replace('--rev=', '')
         asked.push(`${name}@${revision}`)

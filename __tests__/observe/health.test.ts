@@ -1,18 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import type { HealthVerdict } from '../../src/cluster/health.js'
-import type { EtcdctlAccess, EtcdctlResult, RunEtcdctl } from '../../src/etcd/etcdctl.js'
+import type { EtcdctlResult, RunEtcdctl } from '../../src/etcd/etcdctl.js'
 import { probeHealth, waitHealthy, withReadsAhead } from '../../src/observe/health.js'
 
 const URLS = ['https://10.0.0.1:2379', 'https://10.0.0.2:2379', 'https://10.0.0.3:2379']
 const endpoints = URLS.map((endpoint, index) => ({ endpoint, name: `etcd-${index + 1}` }))
-const accessTo = (endpoint: string): EtcdctlAccess => ({
-  etcdctl: '/bin/etcdctl',
-  endpoint,
-  caFile: 'ca',
-  certFile: 'cert',
-  keyFile: 'key',
-})
 
 /**
  * The behaviour of an endpoint towards one runner: answers, fails at once, or fails once three questions hang
@@ -77,7 +70,7 @@ const healthOf = (answers: Awaited<ReturnType<typeof probeHealth>>): (boolean | 
 describe('probeHealth', () => {
   it('asks all endpoints for their health together, then for their statuses and the list once, all from the first place', async () => {
     const [first, second] = [place('healthy', 'healthy', 'healthy'), place('healthy', 'healthy', 'healthy')]
-    const answers = await probeHealth({ endpoints, from: [first.run, second.run], accessTo })
+    const answers = await probeHealth({ endpoints, from: [first.run, second.run] })
     expect(healthOf(answers)).toEqual([true, true, true])
     expect(answers.endpoints.map(({ endpoint, name }) => [endpoint, name])).toEqual(
       endpoints.map(({ endpoint, name }) => [endpoint, name]),
@@ -95,7 +88,7 @@ describe('probeHealth', () => {
 
   it('takes the list from an endpoint that is healthy', async () => {
     const { run, asked } = place('down', 'down', 'healthy')
-    const answers = await probeHealth({ endpoints, from: [run], accessTo })
+    const answers = await probeHealth({ endpoints, from: [run] })
     expect(healthOf(answers)).toEqual([false, false, true])
     expect([answers.members.ok, answers.alarms.ok]).toEqual([true, true])
     expect(asked.filter((call) => /list/.test(call))).toEqual(['member list 3'])
@@ -107,12 +100,12 @@ describe('probeHealth', () => {
     ['is cut off from all of them', place('down', 'down', 'down').run],
   ])('asks from the other places where the first one %s', async (_name, first) => {
     const second = place('healthy', 'down', 'healthy')
-    const answers = await probeHealth({ endpoints, from: [first, second.run], accessTo })
+    const answers = await probeHealth({ endpoints, from: [first, second.run] })
     expect(healthOf(answers)).toEqual([true, false, true])
   })
 
   it('gives the reason where no place works', async () => {
-    const answers = await probeHealth({ endpoints, from: [broken, lost], accessTo })
+    const answers = await probeHealth({ endpoints, from: [broken, lost] })
     expect(healthOf(answers)[0]).toMatch(/No such file|connection is lost/)
     expect([answers.members.ok, answers.alarms.ok]).toEqual([false, false])
   })
@@ -120,7 +113,7 @@ describe('probeHealth', () => {
   it('waits for a hanging endpoint once, not for each question in turn, and asks no other place', async () => {
     const first = place('healthy', 'hangs', 'healthy')
     const second = place('healthy', 'healthy', 'healthy')
-    const answers = await probeHealth({ endpoints, from: [first.run, second.run], accessTo })
+    const answers = await probeHealth({ endpoints, from: [first.run, second.run] })
     expect(healthOf(answers)).toEqual([true, false, true])
     // Three questions: the joint health check, the separate one, and the status.
     expect(first.most()).toBe(3)
@@ -184,18 +177,18 @@ describe('waitHealthy', () => {
 describe('withReadsAhead', () => {
   it('asks at once only what writes nothing, and none of that again', async () => {
     const { run, asked } = place('healthy', 'healthy', 'healthy')
-    const probe = withReadsAhead({ endpoints, from: [run], accessTo })
+    const probe = withReadsAhead({ endpoints, from: [run] })
     expect(asked).toEqual(['endpoint status 1 2 3', 'member list 1'])
     const answers = await probeHealth(probe)
     expect(asked.slice(2)).toEqual(['endpoint health 1 2 3'])
-    expect(answers).toEqual(await probeHealth({ endpoints, from: [run], accessTo }))
+    expect(answers).toEqual(await probeHealth({ endpoints, from: [run] }))
   })
 
   it('asks again what was lost on the way', async () => {
     const { run } = place('healthy', 'healthy', 'healthy')
     let calls = 0
     const shaky: RunEtcdctl = (argv, timeoutMs) => (calls++ < 2 ? lost : run)(argv, timeoutMs)
-    const answers = await probeHealth(withReadsAhead({ endpoints, from: [shaky], accessTo }))
-    expect(answers).toEqual(await probeHealth({ endpoints, from: [run], accessTo }))
+    const answers = await probeHealth(withReadsAhead({ endpoints, from: [shaky] }))
+    expect(answers).toEqual(await probeHealth({ endpoints, from: [run] }))
   })
 })

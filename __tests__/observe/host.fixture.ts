@@ -1,19 +1,20 @@
 import { once } from 'node:events'
 import { connect, type AddressInfo, type Server } from 'node:net'
 import { onTestFinished } from 'vitest'
-import type { HostSession } from '../../src/ssh/port.js'
+import type { Site } from '../../src/host/site.js'
+import { siteOf } from '../host/site.js'
 
 /** A host whose every port is this server of ours, for as long as the test takes. */
-export const hostWith = async (server: Server): Promise<Pick<HostSession, 'openTcp'>> => {
+export const hostWith = async (server: Server): Promise<Site> => {
   onTestFinished(() => void server.close())
   server.listen(0, '127.0.0.1')
   await once(server, 'listening')
   const { port } = server.address() as AddressInfo
-  return {
+  return siteOf({
     openTcp: async () => {
       const socket = connect(port, '127.0.0.1')
       await once(socket, 'connect')
       return socket
     },
-  }
+  })
 }

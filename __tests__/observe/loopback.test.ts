@@ -2,6 +2,7 @@ import { createServer, type RequestListener } from 'node:http'
 import type { Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, describe, expect, it } from 'vitest'
+import type { Site } from '../../src/host/site.js'
 import {
   askLoopback,
   isReady,
@@ -11,16 +12,16 @@ import {
   parseClusterVersion,
   readMetricsPort,
 } from '../../src/observe/loopback.js'
-import { type HostSession, OpenFailure } from '../../src/ssh/port.js'
+import { OpenFailure } from '../../src/ssh/port.js'
+import { siteOf } from '../host/site.js'
 import { hostWith } from './host.fixture.js'
 
-type Host = Pick<HostSession, 'openTcp'>
-
 /** A host whose metrics port is this listener. */
-const host = (listener: RequestListener): Promise<Host> => hostWith(createServer(listener))
-const without = (kind: OpenFailure['kind']): Host => ({
-  openTcp: () => Promise.reject(new OpenFailure(kind, 'open failed')),
-})
+const host = (listener: RequestListener): Promise<Site> => hostWith(createServer(listener))
+const without = (kind: OpenFailure['kind']): Site =>
+  siteOf({
+    openTcp: () => Promise.reject(new OpenFailure(kind, 'open failed')),
+  })
 /** Answers these paths with these status codes, all others with 404. */
 const paths =
   (statuses: Readonly<Record<string, number>>): RequestListener =>
@@ -71,7 +72,9 @@ describe('isReady', () => {
 
   it('does not wait for ever', async () => {
     expect(await isReady(askLoopback(await host(() => undefined)), 50)).toBe(false)
-    expect(await isReady(askLoopback({ openTcp: () => new Promise(() => undefined) }), 50)).toBe(false)
+    expect(await isReady(askLoopback(siteOf({ openTcp: () => new Promise(() => undefined) })), 50)).toBe(
+      false,
+    )
   })
 })
 
@@ -112,10 +115,10 @@ const member = async (listener: (answered: number, ...of: Parameters<RequestList
   server.on('connection', (socket) => sockets.set(socket, 0))
   const host = await hostWith(server)
   let isDown = false
-  const session: Pick<HostSession, 'openTcp'> = {
+  const session = siteOf({
     openTcp: (...to) =>
       isDown ? Promise.reject(new OpenFailure('refused', 'open failed')) : host.openTcp(...to),
-  }
+  })
   const kept = keptLoopback(session)
   opened.push(kept)
   return {

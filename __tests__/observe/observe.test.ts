@@ -3,6 +3,7 @@ import { createServer as createTcpServer, type Server } from 'node:net'
 import { createServer } from 'node:tls'
 import { describe, expect, it } from 'vitest'
 import type { ClusterObserved } from '../../src/cluster/observed.js'
+import type { Site } from '../../src/host/site.js'
 import type { SeenHost } from '../../src/observe/links.js'
 import {
   observeUpgrade,
@@ -10,7 +11,8 @@ import {
   observeExitReason,
   observeServedCertificate,
 } from '../../src/observe/observe.js'
-import { type CommandResult, type HostSession, OpenFailure } from '../../src/ssh/port.js'
+import { type CommandResult, OpenFailure } from '../../src/ssh/port.js'
+import { siteOf } from '../host/site.js'
 import { memberAt } from '../pki/members.js'
 import { makeCa } from '../pki/openssl.js'
 import { desired, members, runningHost } from '../plan/world.js'
@@ -27,11 +29,11 @@ const world = (...answers: readonly (readonly [version: string, answer: CommandR
   const ran: string[] = []
   const hosts = answers.map(([, answer], index): SeenHost => {
     const member = members[index]!
-    const run: HostSession['run'] = ({ args = [] }) => {
+    const run: Site['run'] = ({ args = [] }) => {
       ran.push(`${member.name}: ${args.slice(1).join(' ')}`)
       return answer instanceof Error ? Promise.reject(answer) : Promise.resolve(answer)
     }
-    return { member, host: runningHost(member), session: { run } as HostSession }
+    return { member, host: runningHost(member), site: siteOf({ member: member.name, run }) }
   })
   const statuses = answers.map(([version], index) => ({
     member: members[index]!.name,
@@ -102,15 +104,14 @@ const journal = (line: string): string =>
   ].join('\n')
 
 const seen = (activeState: string, subState: string, line: string, runs = false) => {
-  const session = {
+  const site = siteOf({
     run: () => Promise.resolve({ code: 0, stdout: journal(line), stderr: '' }),
-  } as unknown as HostSession
+  })
   const { service, process } = host
-  return observeExitReason(
-    session,
-    { service: { ...service, activeState, subState }, process: runs ? process : undefined },
-    'etcd',
-  )
+  return observeExitReason(site, {
+    service: { ...service, activeState, subState },
+    process: runs ? process : undefined,
+  })
 }
 const NO_PAIR =
   '{"level":"fatal","msg":"discovery failed","error":"tls: private key does not match public key"}'
@@ -185,9 +186,9 @@ describe('what a member serves', () => {
 describe('retryAtCurrentAddress', () => {
   const member = members[0]!
   const moving = { ...member, clientUrl: 'https://10.0.0.99:2379', peerUrl: 'https://10.0.0.99:2380' }
-  const run: HostSession['run'] = ({ args = [] }) => Promise.resolve(ok(args.join(' ')))
+  const run: Site['run'] = ({ args = [] }) => Promise.resolve(ok(args.join(' ')))
   const retry = (wanted: typeof member, results: readonly CommandResult[]) =>
-    retryAtCurrentAddress(desired, wanted, { run } as HostSession, {
+    retryAtCurrentAddress(wanted, siteOf({ member: member.name, run }), {
       host: runningHost(member),
       results,
       logHead: Buffer.alloc(0),

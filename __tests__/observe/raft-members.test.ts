@@ -6,6 +6,7 @@ import { observeRaftMembers } from '../../src/observe/raft-members.js'
 import { snapshotFile } from '../etcd/raft-snapshot.fixture.js'
 import { localSession, SHELLS } from '../host/local-session.js'
 import { ownFolder } from '../host/own-folder.js'
+import { siteOf } from '../host/site.js'
 
 const OLD = { voters: ['1', '3'], learners: [] }
 const RIGHT = { voters: ['1', '4'], learners: [] }
@@ -66,10 +67,10 @@ describe.each(SHELLS)('the members that the raft of a member works with, under $
     host: Host = {},
     { version = '3.6.14', runs = true } = {},
   ) => {
-    const session = hostOf(argv, host)
+    const site = hostOf(argv, host)
     const layout = { serviceName: 'etcd', dataDir: join(folder, 'data') }
-    const found = await observeRaftMembers(session, layout, { version, runs, snapshotFile })
-    return { works: worksWithListed(found, LISTED), asked: session.ran.length > 0 }
+    const found = await observeRaftMembers(siteOf(site, layout), { version, runs, snapshotFile })
+    return { works: worksWithListed(found, LISTED), asked: site.ran.length > 0 }
   }
 
   it.each(['3.5.30', '3.7.1', ''])('are not looked for in etcd %s', async (version) =>

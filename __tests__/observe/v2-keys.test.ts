@@ -8,6 +8,7 @@ import { servesV2 } from '../../src/etcd/v2-keys.js'
 import { observeUpgrade } from '../../src/observe/observe.js'
 import { observeV2Keys } from '../../src/observe/v2-keys.js'
 import { localSession, SHELLS } from '../host/local-session.js'
+import { siteOf } from '../host/site.js'
 import * as w from '../plan/world.js'
 
 const folder = mkdtempSync(join(tmpdir(), 'v2-keys-'))
@@ -47,19 +48,19 @@ describe.each(SHELLS)('keys of the v2 API under $name', ({ argv }) => {
     const binDir = mkdtempSync(join(folder, 'bin-'))
     const script = `#!/bin/sh\necho "$ETCDCTL_API $*" >${binDir}/call\n${etcdctl}\n`
     writeFileSync(join(binDir, 'etcdctl'), script, { mode: 0o755 })
-    const session = localSession(argv)
+    const site = localSession(argv)
     const host = {
       ...w.runningHost(member!),
       binaries: { etcd: { sha256: '', version } },
       process: { pid: 7, exeSha256: '', argv: ['etcd', ...flags] },
     }
-    const hosts = [{ member: { ...member!, clientUrl }, session, host, raftSnapshot }]
+    const hosts = [{ member: { ...member!, clientUrl }, site: siteOf(site, { binDir }), host, raftSnapshot }]
     const statuses = [{ member: member!.name, version, storageVersion: '', isLeader: true }]
     const cluster = answers ? { ...w.cluster, statuses } : undefined
-    const desired = { ...w.desired, operation, layout: { ...w.desired.layout, binDir } }
+    const desired = { ...w.desired, operation }
     const keys = observeV2Keys(desired, hosts, cluster)
     const call = () => readFileSync(join(binDir, 'call'), 'utf8')
-    return { keys, session, call, upgrade: () => observeUpgrade(desired, hosts, cluster, keys) }
+    return { keys, site, call, upgrade: () => observeUpgrade(desired, hosts, cluster, keys) }
   }
   const enabledOn = [member!.name]
   const failing = (error: string) => `echo 'Error:  ${error}' >&2; exit 4`
@@ -71,8 +72,8 @@ describe.each(SHELLS)('keys of the v2 API under $name', ({ argv }) => {
     ['the release has none', { version: '3.6.14', flags: ['--config-file=/x'], raftSnapshot: STORED }],
     ['they do not concern the operation', { operation: 'defrag' }],
   ])('costs no command if %s', async (_, given) => {
-    const { keys, session } = world(given)
-    expect([await keys, session.ran]).toEqual([undefined, []])
+    const { keys, site } = world(given)
+    expect([await keys, site.ran]).toEqual([undefined, []])
   })
 
   it.each([

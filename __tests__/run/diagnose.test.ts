@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { HealthVerdict } from '../../src/cluster/health.js'
 import { Failure } from '../../src/failure.js'
+import type { Site } from '../../src/host/site.js'
 import { withDiagnosis } from '../../src/run/diagnose.js'
 import type { Run } from '../../src/run/run.js'
-import type { HostSession } from '../../src/ssh/port.js'
 import * as w from '../plan/world.js'
 import { endpoint, verdict } from '../report/samples.js'
 
@@ -32,9 +32,10 @@ const ended = (status: string, said: string): Host => ({
 })
 
 /** What a host answers to the commands of a diagnosis. */
-const sessionOf = (member: string, { show, journal = '', log = 'there' }: Host): HostSession =>
+const siteOf = (member: string, { show, journal = '', log = 'there' }: Host): Site =>
   ({
     member,
+    layout: w.desired.layout,
     run: ({ label, args }: { label: string; args?: readonly string[] }) => {
       const stdout = label.startsWith('look at ')
         ? show.join('\n')
@@ -47,7 +48,7 @@ const sessionOf = (member: string, { show, journal = '', log = 'there' }: Host):
               : journal
       return Promise.resolve({ code: 0, stdout, stderr: '' })
     },
-  }) as unknown as HostSession
+  }) as unknown as Site
 
 /** Three members, as their hosts are; gives the failure and the page's part. */
 const diagnose = async (hosts: readonly Host[], failure: Failure, seen?: HealthVerdict) => {
@@ -61,8 +62,8 @@ const diagnose = async (hosts: readonly Host[], failure: Failure, seen?: HealthV
     signal: new AbortController().signal,
     part: (_: string, work: () => Promise<unknown>) => work(),
   } as unknown as Run
-  const sessions = hosts.map((host, index) => sessionOf(w.names[index]!, host))
-  const error = await withDiagnosis(run, sessions, () => Promise.reject(failure)).catch(
+  const sites = hosts.map((host, index) => siteOf(w.names[index]!, host))
+  const error = await withDiagnosis(run, sites, () => Promise.reject(failure)).catch(
     (caught: unknown) => caught,
   )
   return { error: error as Failure, service: progress.service }

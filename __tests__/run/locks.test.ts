@@ -26,7 +26,6 @@ const runOf = () => {
   const controller = new AbortController()
   const reasons: Failure[] = []
   const run = {
-    inputs: { desired: { layout: { serviceName: 'etcd' } } },
     place: { runUrl: '', actor: '' },
     startedAt: new Date(),
     live: liveLines(() => {}),
@@ -45,8 +44,8 @@ describe('locks', () => {
   it('end the run, naming the host, where one is lost', async () => {
     const hosts = ['etcd-1', 'etcd-2', 'etcd-3'].map(hostOf)
     const { run, reasons } = runOf()
-    const sessions = hosts.map(({ session }) => session)
-    await withLocks(run, sessions, async () => {
+    const locks = hosts.map(({ session }) => ({ session, serviceName: 'etcd' }))
+    await withLocks(run, locks, async () => {
       hosts[1]!.lose()
       await settle()
       expect(run.signal.aborted).toBe(true)
@@ -61,9 +60,9 @@ describe('locks', () => {
   it('are no reason to end it once they are released', async () => {
     const hosts = ['etcd-1', 'etcd-2'].map(hostOf)
     const { run, reasons } = runOf()
-    const sessions = hosts.map(({ session }) => session)
-    expect(await withLocks(run, sessions, () => Promise.resolve('done'))).toBe('done')
-    await expect(withLocks(run, sessions, () => Promise.reject(new Error('x')))).rejects.toThrow('x')
+    const locks = hosts.map(({ session }) => ({ session, serviceName: 'etcd' }))
+    expect(await withLocks(run, locks, () => Promise.resolve('done'))).toBe('done')
+    await expect(withLocks(run, locks, () => Promise.reject(new Error('x')))).rejects.toThrow('x')
     await settle()
     expect(reasons).toEqual([])
   })

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { correctHost } from '../../src/host/files.js'
 import { discardSnapshot } from '../../src/host/snapshot.js'
+import { siteOf } from '../host/site.js'
 import { type Host, hostFor, saved, snapshots, WORKS } from '../host/works.js'
 
 /** A user that every system has and that is not root. */
@@ -78,7 +79,7 @@ describe.skipIf(process.getuid?.() !== 0)('a directory that somebody else may ex
     symlinkSync(real, key)
     chmodSync(real, 0o644)
     // Here is no systemd, which comes last.
-    await correctHost(host.session, host.layout).catch(() => undefined)
+    await correctHost(siteOf(host.session, host.layout)).catch(() => undefined)
     expect(look(real)).toMatch(/ f 600 daemon /)
     expect(look(key)).toMatch(/ l 777 root /)
   })

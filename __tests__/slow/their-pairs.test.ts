@@ -5,6 +5,7 @@ import { checkMemberFiles } from '../../src/host/find-etcds.js'
 import { stagePairsInPlace } from '../../src/host/their-pairs.js'
 import { SHELLS } from '../host/local-session.js'
 import { oneMember } from '../host/one-member.js'
+import { siteOf } from '../host/site.js'
 
 const pem = (label: string, text: string): string => `-----BEGIN ${label}-----\n${text}\n`
 let host: ReturnType<typeof oneMember>
@@ -34,7 +35,7 @@ const stage = async (): Promise<void> => {
     certificatePem: pem('CERTIFICATE', role),
     privateKeyPem: () => pem('PRIVATE KEY', role),
   }))
-  await stagePairsInPlace(host.session, { serviceName: 'etcd', rights }, pairs, host.roots)
+  await stagePairsInPlace(siteOf(host.session), rights, pairs, host.roots)
 }
 const BENCH = 'tls/.etcd-deploy-etcd'
 const LINK = 'mv tls/peer.key other/key; ln -s ../other/key tls/peer.key'

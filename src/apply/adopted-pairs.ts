@@ -1,6 +1,6 @@
 /** Issues and stages the new pairs of members that keep another tool's layout. */
-import { layoutOf } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
+import { toolkitOf } from '../host/as-member.js'
 import { type PairInPlace, stagePairsInPlace } from '../host/their-pairs.js'
 import { adoptedRenewal } from '../plan/adopted/certificates.js'
 import { hostOf } from '../plan/evidence.js'
@@ -28,8 +28,8 @@ const issueInPlace = (
 export type NewPairs = Readonly<Partial<Record<PairInPlace['role'], CertificatePair>>>
 
 /** Returns the pairs that a renewal gives a member, in any layout. Throws Failure. */
-export const newPairsOf = async (context: Issuing, member: Member): Promise<NewPairs> => {
-  if (layoutOf(context.desired, member).adopted) {
+export const newPairsOf = async (context: Issuing, { member, site }: HostContext): Promise<NewPairs> => {
+  if (site.layout.adopted) {
     return Object.fromEntries((await issueInPlace(context, member)).map((pair) => [pair.role, pair]))
   }
   const pair = await context.materials.certificateFor(member)
@@ -37,15 +37,11 @@ export const newPairsOf = async (context: Issuing, member: Member): Promise<NewP
 }
 
 /** Adds an adopted member's new pairs to its staged files. Throws Failure. */
-export const stageAdoptedPairs = async (
-  context: Issuing,
-  { member, session }: HostContext,
-): Promise<void> => {
-  const { toolkit, process } = session.places ?? {}
-  const rights = typeof toolkit === 'object' ? toolkit.process : process
+export const stageAdoptedPairs = async (context: Issuing, { member, site }: HostContext): Promise<void> => {
+  const rights = toolkitOf(site)?.process ?? site.discovery?.process
   if (rights === undefined) throw new Error(`the user of ${member.name} is not known`)
   const pairs = await issueInPlace(context, member)
   const distinct = new Map(pairs.map((pair) => [`${pair.keyPath}\t${pair.certificatePath}`, pair]))
-  const { serviceName } = layoutOf(context.desired, member)
-  await stagePairsInPlace(session, { serviceName, rights }, [...distinct.values()])
+
+  await stagePairsInPlace(site, rights, [...distinct.values()])
 }

@@ -1,5 +1,3 @@
-import { layoutOf } from '../cluster/desired.js'
-import { layoutOn } from '../cluster/places.js'
 import { discardUnrecordedData } from '../host/restore.js'
 import { clearStaged } from '../host/roll.js'
 import { removeTemporary } from '../host/temporary.js'
@@ -31,15 +29,13 @@ const CLEANUP_AFTER_CANCEL_MS = 1200
  * may include a new key, and rethrows the error.
  */
 export const clearStagedOnFailure = async <T>(
-  { desired, cleanupSessions, signal }: Pick<ApplyContext, 'desired' | 'cleanupSessions' | 'signal'>,
+  { cleanupSites, signal }: Pick<ApplyContext, 'cleanupSites' | 'signal'>,
   work: () => Promise<T>,
 ): Promise<T> => {
   try {
     return await work()
   } catch (error) {
-    const clearing = Promise.allSettled(
-      cleanupSessions.map((session) => clearStaged(session, layoutOf(desired, { name: session.member }))),
-    )
+    const clearing = Promise.allSettled(cleanupSites.map((site) => clearStaged(site)))
     await (signal.aborted ? waitAtMost(clearing, CLEANUP_AFTER_CANCEL_MS) : clearing)
     throw error
   }
@@ -105,18 +101,15 @@ const EXECUTORS: { readonly [K in StageKind]: Executor<K> } = {
  * They may hold a key or a snapshot. No member uses them, so this is no change, and a host that refuses keeps
  * them until the next run.
  */
-export const clearAbandoned = async ({ desired, observed, cleanupSessions }: ApplyContext): Promise<void> => {
+export const clearAbandoned = async ({ desired, observed, cleanupSites }: ApplyContext): Promise<void> => {
   const isRestoring = observed.hosts.some(({ restoring }) => restoring)
   await Promise.allSettled(
-    cleanupSessions.flatMap((session) => {
-      const { abandoned, hasNewData } = observed.hosts.find(({ member }) => member === session.member) ?? {}
-      const layout = layoutOn(session, desired.layout)
-      const snapshotDir = desired.snapshot.dir
+    cleanupSites.flatMap((site) => {
+      const { abandoned, hasNewData } = observed.hosts.find(({ member }) => member === site.member) ?? {}
+
       return [
-        ...(abandoned
-          ? [clearStaged(session, layout), removeTemporary(session, { layout, snapshotDir })]
-          : []),
-        ...(hasNewData && !isRestoring ? [discardUnrecordedData({ session, layout })] : []),
+        ...(abandoned ? [clearStaged(site), removeTemporary(site, desired.snapshot.dir)] : []),
+        ...(hasNewData && !isRestoring ? [discardUnrecordedData(site)] : []),
       ]
     }),
   )

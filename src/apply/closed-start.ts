@@ -22,8 +22,9 @@ import {
 } from '../etcd/replies.js'
 import { parseLeases } from '../etcd/transactions.js'
 import { errorClause, Failure } from '../failure.js'
-import { askClosed, CLOSED_EXITED, type RestoreHost, revokeClosed, whileClosed } from '../host/restore.js'
+import { askClosed, CLOSED_EXITED, revokeClosed, whileClosed } from '../host/restore.js'
 import { revokeOverConnection } from '../host/restore-leases.js'
+import type { Site } from '../host/site.js'
 import { settingOn } from '../plan/restore/hosts.js'
 import type { SharedRecord } from '../plan/restore/restore.js'
 import { count, visibleLine } from '../text.js'
@@ -31,8 +32,9 @@ import { pause } from '../time/abort.js'
 import { type ApplyContext, awaitAllThenThrowFirst } from './context.js'
 import { type RestoreSource, withinAll } from './restore-work.js'
 
-export interface ClosedMember extends RestoreHost {
+export interface ClosedMember {
   readonly member: Member
+  readonly site: Site
   readonly observed: HostObserved
   readonly programs: { readonly etcd: string; readonly etcdctl: string }
 }
@@ -50,7 +52,7 @@ export interface ClosedStart
 export const proveClosed = (start: ClosedStart): Promise<void> =>
   withinAll<ClosedMember, void, void>(
     start.members,
-    (one, inside) => whileClosed(one, closedCommand(one, start.record.version), inside),
+    (one, inside) => whileClosed(one.site, closedCommand(one, start.record.version), inside),
     async () => {
       // No client is served meanwhile, so requests that do not depend on each other are sent together.
       const serving = start.members.map((one) => firstStatus(start, one))
@@ -112,7 +114,7 @@ const ask = async <T>(
   parse: (stdout: string) => T,
   ms: number,
 ): Promise<Answer<T>> => {
-  const result = await askClosed(one, [one.programs.etcdctl, ...words], ms)
+  const result = await askClosed(one.site, [one.programs.etcdctl, ...words], ms)
   if (result.code !== CLOSED_EXITED) return toAnswer(result, parse)
   throw failure(
     `etcd exited: ${mainComplaint(result.stderr) || 'it logged no reason'}`,
@@ -235,7 +237,7 @@ const revokeOnHosts = async ({ members }: ClosedStart, ids: readonly string[]): 
   await awaitAllThenThrowFirst(
     members.map(async (one) => {
       while (left.length > 0) {
-        const said = await revokeClosed(one, one.programs.etcdctl, left.splice(0, share))
+        const said = await revokeClosed(one.site, one.programs.etcdctl, left.splice(0, share))
         complaint = said.trim().split('\n').at(-1) || complaint
       }
     }),
@@ -251,7 +253,7 @@ const revokeLeases = async (start: ClosedStart): Promise<void> => {
   const { members, pems, say, signal } = start
   const all = await listLeases(start)
   if (all.length === 0) return say('there is no lease to revoke')
-  await revokeOverConnection(members[0]!, pems(), all, signal).catch((error: unknown) => {
+  await revokeOverConnection(members[0]!.site, pems(), all, signal).catch((error: unknown) => {
     if (signal.aborted) throw error
     say(`leases are revoked with etcdctl, which is slow if there are many: ${errorClause(error)}`)
   })

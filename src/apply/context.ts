@@ -6,6 +6,7 @@ import type { RollResult, RollTask } from '../engine/port.js'
 import type { RollRules } from '../engine/work.js'
 import { databaseQuota } from '../etcd/flags.js'
 import { Failure, errorSentence } from '../failure.js'
+import type { Site } from '../host/site.js'
 import type { Seal } from '../host/snapshot.js'
 import { linksMendedBy } from '../plan/change/links.js'
 import { findMovedMembers } from '../plan/members/moved.js'
@@ -16,7 +17,6 @@ import { listedAt } from '../plan/membership.js'
 import { bringsMembersBack, type PlannedUnit, type ReadyPlan } from '../plan/plan.js'
 import { fullDatabases } from '../plan/risks.js'
 import { type Item, membersIn, type Renewal } from '../plan/stage.js'
-import type { HostSession } from '../ssh/port.js'
 import { formatDuration } from '../time/format.js'
 import type { Live } from '../time/live.js'
 import type { RestoreWork } from './restore-work.js'
@@ -49,12 +49,13 @@ export interface Materials {
   archiveFor(machine: string, version: string): Promise<ReleaseArchive>
 }
 
-/** A host, with its member and its session. */
+/** A host, with its member and its site. */
 export interface HostContext {
   readonly member: Member
   /** The member with the address that it has now. The roll of this step may change that. */
   readonly currentMember: Member
-  readonly session: HostSession
+  /** With the layout that this step gives the member, if it gives it one. */
+  readonly site: Site
   /** `uname -m`. */
   readonly machine: string
   /** Returns the member's planned unit. Throws Error for a plan that writes no units, such as a backup. */
@@ -71,8 +72,8 @@ export interface ApplyContext {
   readonly unchangedState: string
   /** In the order of `hosts`. */
   readonly hosts: readonly HostContext[]
-  /** Sessions that keep working after a cancel, to finish or revert what was begun. */
-  readonly cleanupSessions: readonly HostSession[]
+  /** The sites with sessions that keep working after a cancel, to finish or revert what was begun. */
+  readonly cleanupSites: readonly Site[]
   readonly materials: Materials
   readonly startedAt: Date
   /** Writes a line to the log. */

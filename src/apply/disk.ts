@@ -16,11 +16,11 @@ const SLOW_MS = 10
  */
 export const startDiskCheck = (
   { desired, say, warn }: Pick<ApplyContext, 'desired' | 'say' | 'warn'>,
-  { member, session }: Pick<HostContext, 'member' | 'session'>,
+  { member, site }: Pick<HostContext, 'member' | 'site'>,
 ): (() => Promise<void>) => {
-  const { maxFsyncMs, layout } = desired
+  const { maxFsyncMs } = desired
   const measure = (): Promise<Answer<Percentiles>> =>
-    measureSyncTimes(session, layout).then(
+    measureSyncTimes(site).then(
       (times) => ({ ok: true, value: percentilesOf(times) }),
       (error: unknown) => ({ ok: false, reason: errorClause(error) }),
     )

@@ -3,11 +3,11 @@
  * will use a certificate judges it, in a scratch member on the host (host/scratch.ts). If that cannot be
  * tried, the run continues: a restart or renewal that fails is still reverted.
  */
-import { layoutOf } from '../cluster/desired.js'
 import { pairRefusal } from '../etcd/last-words.js'
 import { Failure } from '../failure.js'
 import { describeHost } from '../host/refusal.js'
 import { judgePair, type PairToJudge } from '../host/scratch.js'
+import type { Site } from '../host/site.js'
 import { membersIn } from '../plan/stage.js'
 import { formatDuration } from '../time/format.js'
 import type { ApplyContext, CertificatePair, HostContext } from './context.js'
@@ -28,15 +28,15 @@ export const judgeNewPair = async (
   setup: Setup,
 ): Promise<void> => {
   const { say } = context
-  const { member, session } = host
-  const result = await tryPair(context, host, pair, setup)
+  const { member, site } = host
+  const result = await tryPair(site, pair, setup)
   if (result.kind === 'accepted')
     return say(`${member.name}: etcd accepts its new certificate, checked in ${result.took}`)
   if (result.kind === 'untried')
     return say(`${member.name}: could not check whether etcd accepts its new certificate: ${result.why}`)
   throw new Failure({
     what: 'etcd rejects its new certificate',
-    where: describeHost(session),
+    where: describeHost(site),
     why: result.why,
     next: adviceOnNewPair(result.why),
   })
@@ -63,7 +63,7 @@ export const judgeKeptPair = async (
   { release, caChanges }: Pick<Setup, 'release'> & { readonly caChanges: boolean },
 ): Promise<void> => {
   const { desired, observed, plan, materials, say } = context
-  const { member, session } = host
+  const { member, site } = host
   const files = observed.hosts.find((seen) => seen.member === member.name)?.files
   // An earlier stage may have replaced the certificate that was observed.
   const certificatePem = membersIn(plan.stages, 'certificates').includes(member.name)
@@ -73,17 +73,17 @@ export const judgeKeptPair = async (
 
   const { caPem } = desired.certificates
   const etcd = `etcd ${desired.release.version}${caChanges ? ' with the new ca-cert' : ''}`
-  const after = await tryPair(context, host, { certificatePem }, { release, caPem })
+  const after = await tryPair(site, { certificatePem }, { release, caPem })
   if (after.kind === 'accepted')
     return say(`${member.name}: ${etcd} accepts the member's current certificate, checked in ${after.took}`)
   if (after.kind === 'rejected') {
     // The scratch member also rejects pairs that a real one can use, such as one without 127.0.0.1. The
     // change is to blame only if the same test passes without it.
-    const before = await tryPair(context, host, { certificatePem }, { caPem: files?.ca?.text ?? caPem })
+    const before = await tryPair(site, { certificatePem }, { caPem: files?.ca?.text ?? caPem })
     if (before.kind === 'accepted') {
       throw new Failure({
         what: `${etcd} rejects the member's current certificate`,
-        where: describeHost(session),
+        where: describeHost(site),
         why: after.why,
         state: 'no member was restarted for this change',
         next: after.why.includes('not yet valid') ? CLOCK_ADVICE : KEPT_ADVICE,
@@ -104,14 +104,12 @@ type Trial =
 
 /** Tries a pair in a scratch member, as server and as client. Only a TLS error counts as a rejection. */
 const tryPair = async (
-  { desired }: ApplyContext,
-  { member, session }: HostContext,
+  site: Site,
   pair: Pick<PairToJudge, 'certificatePem' | 'privateKeyPem'>,
   { release, caPem }: Setup,
 ): Promise<Trial> => {
-  const layout = layoutOf(desired, member)
   const start = performance.now()
-  const judged = await judgePair(session, { etcd: etcdBinary(layout, release), layout, caPem, ...pair })
+  const judged = await judgePair(site, { etcd: etcdBinary(site.layout, release), caPem, ...pair })
   if (judged.kind === 'accepted') return { kind: 'accepted', took: formatDuration(performance.now() - start) }
   if (judged.kind === 'untried') return judged
   const why = pairRefusal(judged.said)

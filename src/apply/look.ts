@@ -8,19 +8,23 @@ import type {
   AlarmEntry,
   MemberListed,
 } from '../cluster/answers.js'
-import type { Desired } from '../cluster/desired.js'
 import { parseAlarms } from '../cluster/health.js'
 import { type Member, portOf } from '../cluster/member.js'
-import { layoutOn } from '../cluster/places.js'
 import { mostCompleteList } from '../cluster/raft-members.js'
 import { compareVersions, formatVersion, parseVersion } from '../cluster/version.js'
 import type { ClusterView, MemberView } from '../engine/port.js'
-import { endpointHealth, endpointStatus, memberList, type EtcdctlCommand } from '../etcd/etcdctl.js'
+import {
+  endpointHealth,
+  endpointStatus,
+  memberList,
+  type EtcdctlCommand,
+  type EtcdctlAccess,
+} from '../etcd/etcdctl.js'
 import { toAnswer, healthAnswer, statusAnswer, parseMemberList } from '../etcd/replies.js'
 import { errorClause, Failure } from '../failure.js'
 import { etcdctlOn } from '../host/etcdctl.js'
 import { memberState, type MemberState } from '../host/roll.js'
-import { etcdctlAccess } from '../observe/cluster.js'
+import type { Site } from '../host/site.js'
 import type { GatewayReader } from '../observe/gateway.js'
 import { withOpenStreams } from '../observe/links.js'
 import {
@@ -30,14 +34,14 @@ import {
   type MemberMetrics,
   readMetricsPort,
 } from '../observe/loopback.js'
-import { OpenFailure, type HostSession } from '../ssh/port.js'
+import { OpenFailure } from '../ssh/port.js'
 import { undefinedIfLate } from '../time/abort.js'
 
 /** The members to look at, and the connections to them. */
 export interface LookTargets {
-  readonly desired: Pick<Desired, 'layout' | 'members'>
-  /** Returns the session to a member's host, if there is one. */
-  readonly sessionOf: (name: string) => HostSession | undefined
+  readonly members: readonly Member[]
+  /** Returns a member's site, if there is a session to its host. */
+  readonly siteOf: (name: string) => Site | undefined
   /** Returns a member's HTTP gateway, if it can be used. The gateway is faster than etcdctl. */
   readonly gatewayOf?: (name: string) => GatewayReader | undefined
   /** Returns open connections to a member's metrics port, if there are any. */
@@ -59,14 +63,11 @@ export const SLOW_MS = 1500
 export const QUICK_MS = 500
 
 /** Reads a member's systemd state, and whether its last change is confirmed. */
-export const readServiceState = (
-  { desired, sessionOf }: LookTargets,
-  { name }: Member,
-): Promise<Answer<MemberState>> => {
-  const session = sessionOf(name)
+export const readServiceState = ({ siteOf }: LookTargets, { name }: Member): Promise<Answer<MemberState>> => {
+  const site = siteOf(name)
   return answerInTime(
-    session &&
-      memberState(session, layoutOn(session, desired.layout), LOOK_MS).then((value) => ({
+    site &&
+      memberState(site, LOOK_MS).then((value) => ({
         ok: true as const,
         value,
       })),
@@ -80,9 +81,9 @@ export const readMetrics = async (hosts: LookTargets, member: Member): Promise<M
 }
 
 /** Returns a client for a member's metrics port, or undefined without a session to its host. */
-const loopbackTo = ({ sessionOf, loopbackOf }: LookTargets, { name }: Member): AskLoopback | undefined => {
-  const session = sessionOf(name)
-  return session && (loopbackOf?.(name) ?? askLoopback(session))
+const loopbackTo = ({ siteOf, loopbackOf }: LookTargets, { name }: Member): AskLoopback | undefined => {
+  const site = siteOf(name)
+  return site && (loopbackOf?.(name) ?? askLoopback(site))
 }
 
 /**
@@ -106,9 +107,9 @@ const servesReads = async (
   member: Member,
   isLearner: Promise<boolean>,
 ): Promise<boolean> => {
-  const session = hosts.sessionOf(member.name)
+  const site = hosts.siteOf(member.name)
   const ask = loopbackTo(hosts, member)
-  if (!session || !ask) {
+  if (!site || !ask) {
     const health = await askFromOtherHosts(hosts, member, endpointHealth, (result) =>
       healthAnswer(result, member.clientUrl),
     )
@@ -116,7 +117,7 @@ const servesReads = async (
   }
   const ready = await isReady(ask, COMMAND_MS)
   if (ready !== undefined) return ready
-  if (await Promise.race([nobodyListens(session, member), sleep(COMMAND_MS, false, UNREF)])) return false
+  if (await Promise.race([nobodyListens(site, member), sleep(COMMAND_MS, false, UNREF)])) return false
   if (await Promise.race([isLearner, sleep(QUICK_MS, false, UNREF)])) return false
   const health = await answerInTime(
     askFrom(hosts, member, member, endpointHealth, (result) => healthAnswer(result, member.clientUrl)),
@@ -135,10 +136,10 @@ const readSucceeded = ({ healthy, error }: HealthEntry): boolean =>
 const askFromOtherHosts = async <T>(
   hosts: LookTargets,
   member: Member,
-  command: (access: ReturnType<typeof etcdctlAccess>) => EtcdctlCommand,
+  command: (access: EtcdctlAccess) => EtcdctlCommand,
   read: (result: { code: number; stdout: string; stderr: string }) => Answer<T>,
 ): Promise<Answer<T>> => {
-  const others = hosts.desired.members.filter(({ name }) => name !== member.name && hosts.sessionOf(name))
+  const others = hosts.members.filter(({ name }) => name !== member.name && hosts.siteOf(name))
   let answer: Answer<T> = { ok: false, reason: NO_SESSION }
   for (const other of others) {
     answer = await answerInTime(askFrom(hosts, other, member, command, read))
@@ -170,13 +171,13 @@ const gatewayOrEtcdctl = async <T>(
  * port first, because etcdctl waits for its whole timeout if nothing listens.
  */
 const statusByEtcdctl = async (hosts: LookTargets, member: Member): Promise<Answer<StatusEntry>> => {
-  const session = hosts.sessionOf(member.name)
-  if (!session) {
+  const site = hosts.siteOf(member.name)
+  if (!site) {
     return askFromOtherHosts(hosts, member, endpointStatus, (result) =>
       statusAnswer(result, member.clientUrl),
     )
   }
-  if (await Promise.race([nobodyListens(session, member), sleep(COMMAND_MS, false, UNREF)])) {
+  if (await Promise.race([nobodyListens(site, member), sleep(COMMAND_MS, false, UNREF)])) {
     return { ok: false, reason: `nothing listens on ${member.clientUrl}` }
   }
   const ask = (from: Member): Promise<Answer<StatusEntry>> =>
@@ -184,10 +185,10 @@ const statusByEtcdctl = async (hosts: LookTargets, member: Member): Promise<Answ
       askFrom(hosts, from, member, endpointStatus, (result) => statusAnswer(result, member.clientUrl)),
     )
   const own = ask(member)
-  const { members } = hosts.desired
+  const { members } = hosts
   const index = members.indexOf(member)
   const other = [...members.slice(index + 1), ...members.slice(0, index)].find(({ name }) =>
-    hosts.sessionOf(name),
+    hosts.siteOf(name),
   )
   const early = await Promise.race([own, sleep(SLOW_MS, undefined, UNREF)])
   if (early?.ok || !other) return own
@@ -206,11 +207,11 @@ const orThrow = async <T>(asked: Promise<Answer<T>>): Promise<Answer<T>> => {
 }
 
 /** Checks whether a member's client port refuses connections. Returns false if that is unknown. */
-const nobodyListens = async (session: HostSession, { address, clientUrl }: Member): Promise<boolean> => {
+const nobodyListens = async (site: Site, { address, clientUrl }: Member): Promise<boolean> => {
   // sshd would resolve a name while everything else on the connection waits.
   if (isIP(address) === 0) return false
   try {
-    const stream = await session.openTcp(address, portOf(clientUrl), COMMAND_MS)
+    const stream = await site.openTcp(address, portOf(clientUrl), COMMAND_MS)
     stream.destroy()
     return false
   } catch (error) {
@@ -227,7 +228,7 @@ export const readMemberList = async (
   const lists: MemberListReply[] = []
   for (;;) {
     const found = await Promise.any(
-      hosts.desired.members.map(async (member, index) => {
+      hosts.members.map(async (member, index) => {
         if (asked.has(member) || !(await readiness[index]!)) throw new Error('not that one')
         return member
       }),
@@ -246,15 +247,15 @@ export const readMemberList = async (
 
 /** Runs etcdctl on the host of `from` against `to`. Returns undefined without a session to that host. */
 const askFrom = <T>(
-  { desired, sessionOf }: LookTargets,
+  { siteOf }: LookTargets,
   from: Member,
   to: Member,
-  command: (access: ReturnType<typeof etcdctlAccess>) => EtcdctlCommand,
+  command: (access: EtcdctlAccess) => EtcdctlCommand,
   read: (result: { code: number; stdout: string; stderr: string }) => Answer<T>,
 ): Promise<Answer<T>> | undefined => {
-  const session = sessionOf(from.name)
-  const { argv } = command(etcdctlAccess(desired, to.clientUrl, COMMAND_MS))
-  return session && etcdctlOn(session)(argv, PROCESS_MS).then(read)
+  const site = siteOf(from.name)
+  const { argv } = command({ endpoint: to.clientUrl, commandTimeoutMs: COMMAND_MS })
+  return site && etcdctlOn(site)(argv, PROCESS_MS).then(read)
 }
 
 /** Waits for an answer, and turns a timeout, an error or a missing session (undefined) into a reason. */
@@ -273,7 +274,7 @@ const answerInTime = async <T>(work: Promise<Answer<T>> | undefined): Promise<An
  * own host. See RollWorld.look for `closely`. Throws Failure if no host answers at all.
  */
 export const lookOverSsh = async (hosts: LookTargets, closely?: readonly string[]): Promise<ClusterView> => {
-  const { members } = hosts.desired
+  const { members } = hosts
   const asked = members.map((member) => startAsking(hosts, member))
   const asking = Promise.all(
     members.map((member, index) => {
@@ -297,15 +298,14 @@ export const lookOverSsh = async (hosts: LookTargets, closely?: readonly string[
       memberId: status?.memberId ?? '',
       peers: status && peers,
     })),
-    hosts.sessionOf,
-    hosts.desired.layout,
+    hosts.siteOf,
   )
   const views = seen.map(({ view }, index) => {
     const { peers } = reports[index]!
     return { ...view, ...(peers && { peers }) }
   })
   const shown = views.map((view) =>
-    hosts.sessionOf(view.name) || view.status ? view : inferFromPeers(view, views, list?.members),
+    hosts.siteOf(view.name) || view.status ? view : inferFromPeers(view, views, list?.members),
   )
   return { members: shown, listed: list?.members, alarms: reportedAlarms(shown), clusterVersion }
 }
@@ -399,7 +399,7 @@ const stateUnlessServing = async (
   { ready, status }: PendingAnswers,
 ): Promise<Answer<Pick<MemberState, keyof typeof SERVING>>> => {
   const serving = Promise.all([ready, status]).then(([isReady, reported]) => isReady && reported.ok)
-  const isServing = hosts.sessionOf(member.name) ? undefinedIfLate(serving, QUICK_MS) : serving
+  const isServing = hosts.siteOf(member.name) ? undefinedIfLate(serving, QUICK_MS) : serving
   return (await isServing) === true ? { ok: true, value: SERVING } : readServiceState(hosts, member)
 }
 
@@ -412,7 +412,7 @@ const lookAtMemberOnce = async (
 ): Promise<MemberLook> => {
   const [state, isUp, status, reported] = await Promise.all([
     // Without a session to the host, a look can only find out whether the member serves.
-    close && hosts.sessionOf(member.name)
+    close && hosts.siteOf(member.name)
       ? readServiceState(hosts, member)
       : stateUnlessServing(hosts, member, asked),
     asked.ready,

@@ -16,15 +16,14 @@ export const setUpMember = async (
   host: HostContext,
   setup: MemberSetup,
 ): Promise<void> => {
-  const { layout, folders, copy, firstStart } = setup
-  for (const user of copy?.users ?? []) await ensureUser(host.session, user)
-  await putEntries(host.session, folders)
-  await ensureDirectories(host.session, layout)
-  if (folders.length > 0)
-    await startDiskCheck({ ...context, desired: { ...context.desired, layout } }, host)()
+  const { folders, copy, firstStart } = setup
+  for (const user of copy?.users ?? []) await ensureUser(host.site, user)
+  await putEntries(host.site, folders)
+  await ensureDirectories(host.site)
+  if (folders.length > 0) await startDiskCheck(context, host)()
   if (firstStart) await putFirstStart(host, setup, firstStart)
   if (copy) await putCopy(context, host, setup, copy)
-  await reloadUnits(host.session)
+  await reloadUnits(host.site)
 }
 
 const putCopy = async (
@@ -40,19 +39,19 @@ const putCopy = async (
     ...(await readEnvironment(context, copy)),
     ...copy.files,
   ]
-  await putEntries(host.session, [
+  await putEntries(host.site, [
     ...programs(setup, copy),
     ...files.map((file) => ({ ...file, kind: 'file' as const })),
   ])
 }
 
 const putFirstStart = (
-  { session }: HostContext,
+  { site }: HostContext,
   { layout }: MemberSetup,
   { dropIn, settings }: FirstStart,
 ): Promise<void> => {
   const paths = firstStartPaths(layout)
-  return putFiles(session, [
+  return putFiles(site, [
     {
       path: paths.settings,
       mode: '640',
@@ -96,9 +95,9 @@ const readEnvironment = async (
   context: ApplyContext,
   { model, environmentFiles, flags }: Copy,
 ): Promise<readonly NewFile[]> => {
-  const { session } = withHosts(context, [{ member: model, reason: '' }])[0]!.host
+  const { site } = withHosts(context, [{ member: model, reason: '' }])[0]!.host
   const read = await describePaths(
-    session,
+    site,
     environmentFiles.map(({ path }) => ({ kind: 'text', path })),
   )
   return environmentFiles.map((file) => {

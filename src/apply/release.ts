@@ -1,4 +1,4 @@
-import { type Layout, desiredFor } from '../cluster/desired.js'
+import type { Layout } from '../cluster/desired.js'
 import { toolPath } from '../cluster/places.js'
 import { timeForBytes } from '../cluster/sizes.js'
 import { ensureDirectories } from '../host/files.js'
@@ -22,12 +22,12 @@ const MIN_UPLOAD_RATE = 50_000
 /** Uploads, checks and unpacks the release into a host's store, without activating it. Throws Failure. */
 export const sendRelease = async (
   { desired, materials, say, live }: ApplyContext,
-  { member, machine, session }: HostContext,
+  { member, machine, site }: HostContext,
 ): Promise<StoredRelease> => {
-  const { layout, release } = desiredFor(desired, member)
+  const [{ layout }, { release }] = [site, desired]
   const { path, sha256, size, arch } = await materials.archiveFor(machine, release.version)
   const place = { binDir: layout.binDir, version: release.version, sha256 }
-  if (await releaseInstalled(session, place)) say(`${member.name}: etcd ${release.version} is already there`)
+  if (await releaseInstalled(site, place)) say(`${member.name}: etcd ${release.version} is already there`)
   else {
     const timeoutMs = timeForBytes(size, MIN_UPLOAD_RATE)
     const onBytes = (bytes: number): void =>
@@ -37,7 +37,7 @@ export const sendRelease = async (
       )
     onBytes(0)
     const recordsDigest = layout.adopted !== undefined
-    await uploadArchive(session, {
+    await uploadArchive(site, {
       ...place,
       archive: path,
       size,
@@ -53,8 +53,8 @@ export const sendRelease = async (
 
 /** Sends the release and switches `bin-dir` to it. Throws Failure. */
 export const installRelease = async (context: ApplyContext, host: HostContext): Promise<void> => {
-  const { layout } = desiredFor(context.desired, host.member)
-  if (layout.adopted) await ensureDirectories(host.session, layout)
+  const { layout } = host.site
+  if (layout.adopted) await ensureDirectories(host.site)
   const release = await sendRelease(context, host)
-  await activateRelease(host.session, { binDir: layout.binDir, ...release })
+  await activateRelease(host.site, { binDir: layout.binDir, ...release })
 }

@@ -1,4 +1,4 @@
-import { layoutOf } from '../cluster/desired.js'
+import { portOf } from '../cluster/member.js'
 import { Failure, errorSentence } from '../failure.js'
 import { serviceState, type ServiceState } from '../host/service.js'
 import { OpenFailure } from '../ssh/port.js'
@@ -13,11 +13,10 @@ import { timeToJoin } from './start-in-turn.js'
  * longer does. etcd reads its key at each handshake, so a wrong mode or owner breaks new connections.
  */
 export const correctAndCheckServing = async (
-  { desired }: Pick<ApplyContext, 'desired'>,
-  { member, session }: Pick<HostContext, 'member' | 'session'>,
+  { member, site }: Pick<HostContext, 'member' | 'site'>,
   correct: () => Promise<void>,
 ): Promise<void> => {
-  const served = () => servedSerial(session, member.address, desired.etcd.peerPort)
+  const served = () => servedSerial(site, member.address, portOf(member.peerUrl))
   const before = await served().catch(() => undefined)
   await correct()
   if (before === undefined) return
@@ -45,22 +44,21 @@ export const waitUntilActive = async (
   context: ApplyContext,
   onActive: (host: HostContext) => void,
 ): Promise<void> => {
-  const { desired, hosts, live, signal } = context
-  const serviceOf = ({ member }: HostContext): string => layoutOf(desired, member).serviceName
+  const { hosts, live, signal } = context
+
   const timeoutMs = timeToJoin(context)
   const end = Date.now() + timeoutMs
   let waiting: readonly HostContext[] = hosts
   for (;;) {
     const states = await Promise.all(
-      waiting.map(async (host) => ({ host, state: await serviceState(host.session, serviceOf(host)) })),
+      waiting.map(async (host) => ({ host, state: await serviceState(host.site) })),
     )
     for (const { host, state } of states) if (state.activeState === 'active') onActive(host)
-    for (const { host, state } of states)
-      if (hasFailed(state)) throw startFailure(host, state, serviceOf(host))
+    for (const { host, state } of states) if (hasFailed(state)) throw startFailure(host, state)
     waiting = states.filter(({ state }) => state.activeState !== 'active').map(({ host }) => host)
     if (waiting.length === 0) return
     const names = waiting.map(({ member }) => member.name).join(', ')
-    if (Date.now() >= end) throw timeoutFailure(waiting[0]!, names, timeoutMs, serviceOf(waiting[0]!))
+    if (Date.now() >= end) throw timeoutFailure(waiting[0]!, names, timeoutMs)
     live.set(`waiting for ${names} to join the cluster`)
     await pause(LOOK_EVERY_MS, signal)
   }
@@ -71,25 +69,20 @@ const hasFailed = ({ activeState, subState }: ServiceState): boolean =>
   activeState === 'failed' || subState.startsWith('auto-restart')
 
 /** Returns the Failure for a member whose process exited after its start. */
-const startFailure = ({ member, session }: HostContext, state: ServiceState, serviceName: string): Failure =>
+const startFailure = ({ member, site }: HostContext, state: ServiceState): Failure =>
   new Failure({
     what: `etcd did not start`,
-    where: `${member.name} (${session.target})`,
+    where: `${member.name} (${site.target})`,
     why: `systemd reports ${state.activeState}/${state.subState}, result ${state.result || 'unknown'}`,
-    next: `see the last lines of its journal (journalctl -u ${serviceName}) in the log and fix what it names`,
+    next: `see the last lines of its journal (journalctl -u ${site.layout.serviceName}) in the log and fix what it names`,
     member: member.name,
   })
 
 /** Returns the Failure for members that did not become active in time. */
-const timeoutFailure = (
-  { member }: HostContext,
-  names: string,
-  timeoutMs: number,
-  serviceName: string,
-): Failure =>
+const timeoutFailure = ({ member, site }: HostContext, names: string, timeoutMs: number): Failure =>
   new Failure({
     what: `etcd was started but did not join the cluster within ${formatDuration(timeoutMs)}`,
     where: names,
-    next: `see the last lines of the journal (journalctl -u ${serviceName}) in the log, and check that the peer port is open between the hosts`,
+    next: `see the last lines of the journal (journalctl -u ${site.layout.serviceName}) in the log, and check that the peer port is open between the hosts`,
     member: member.name,
   })

@@ -4,7 +4,7 @@
  * `snapshot status` ignores it (tried with 3.5.16 to 3.6.14).
  */
 import type { Answer, HashKvEntry, StatusEntry } from '../cluster/answers.js'
-import type { Layout, SnapshotPolicy } from '../cluster/desired.js'
+import type { SnapshotPolicy } from '../cluster/desired.js'
 import { folderOf } from '../cluster/places.js'
 import { inMebibytes, spaceForScratch, spaceForSnapshot, timeForBytes } from '../cluster/sizes.js'
 import { isUnreadable, type SourceCompared, withoutRecord } from '../cluster/snapshots.js'
@@ -15,16 +15,15 @@ import {
   type EtcdctlAccess,
   endpointStatus,
   endpointHealth,
-  type EtcdctlCommand,
-  type EtcdctlResult,
   snapshotSave,
 } from '../etcd/etcdctl.js'
 import { mainComplaint } from '../etcd/last-words.js'
 import { toAnswer, hashKvAnswer, parseEndpointHashKv, statusAnswer, healthAnswer } from '../etcd/replies.js'
 import { Failure } from '../failure.js'
-import { etcdctlOn } from '../host/etcdctl.js'
+import { runEtcdctl } from '../host/etcdctl.js'
 import { explainStderr } from '../host/refusal.js'
 import { restoreScratch } from '../host/scratch.js'
+import type { Site } from '../host/site.js'
 import {
   queryFreeSpace,
   checkSnapshot,
@@ -34,7 +33,6 @@ import {
   type SnapshotToKeep,
 } from '../host/snapshot.js'
 import { NEWEST } from '../observe/ask.js'
-import type { HostSession } from '../ssh/port.js'
 
 /** The revisions of a member around the saving of its snapshot, in decimal. */
 export interface RevisionsAround {
@@ -81,10 +79,10 @@ export const judgeAge = async (
 }
 
 export interface SnapshotToProve {
-  readonly session: HostSession
+  readonly site: Site
   /** Access to the member that the snapshot came from. */
   readonly access: EtcdctlAccess
-  readonly layout: Layout
+
   /** X.Y.Z that the member runs. */
   readonly version: string
   /** The temporary path of the snapshot. */
@@ -117,22 +115,23 @@ type Hashed = Pick<HashKvEntry, 'hash' | 'compactRevision' | 'revision'>
  * Returns the revision compared. Throws Failure if the restore fails, cannot be tried, or has other data.
  */
 export const proveSnapshot = async (snapshot: SnapshotToProve): Promise<string> => {
-  const { session, access, layout, version, saved, size, revision, age, verify, stepMs } = snapshot
+  const { site, access, version, saved, size, revision, age, verify, stepMs } = snapshot
   const fail = (why: string, next: string, kinds?: readonly string[]): Failure =>
     new Failure({
       kinds,
       what: TEST_FAILED,
-      where: session.member,
+      where: site.member,
       why,
       next,
       state: 'no member was touched',
     })
-  const hashAt = async (at: string): Promise<Answer<HashKvEntry>> => {
-    const { argv, timeoutMs } = endpointHashKv({ ...access, commandTimeoutMs: stepMs }, at)
-    return hashKvAnswer(await etcdctlOn(session)(argv, timeoutMs), access.endpoint)
-  }
+  const hashAt = async (at: string): Promise<Answer<HashKvEntry>> =>
+    hashKvAnswer(
+      await runEtcdctl(site, endpointHashKv({ ...access, commandTimeoutMs: stepMs }, at)),
+      access.endpoint,
+    )
   const folder = folderOf(saved)
-  const [free, need] = [await queryFreeSpace(session, folder), spaceForScratch(size)]
+  const [free, need] = [await queryFreeSpace(site, folder), spaceForScratch(size)]
   if (free < need) {
     throw fail(
       `${inMebibytes(free)} are free beside it, and ${inMebibytes(need)} are needed to restore it there`,
@@ -148,7 +147,7 @@ export const proveSnapshot = async (snapshot: SnapshotToProve): Promise<string> 
   if (!member.ok) throw fail(`its member returned no hash of its keys: ${member.reason}`, 'run again')
   const { compactRevision } = member.value
   const tool = snapshotTool(version)
-  const result = await restoreScratch(session, { saved, layout, tool, revision: at, compactRevision, stepMs })
+  const result = await restoreScratch(site, { saved, tool, revision: at, compactRevision, stepMs })
   const restored = toAnswer(result, parseEndpointHashKv)
   const scratch = restored.ok ? restored.value[0] : undefined
   if (scratch === undefined) {
@@ -200,17 +199,16 @@ export const judgeSnapshot = async (
   snapshot: Omit<SnapshotToProve, 'age'>,
   { before, after }: AnswersAround,
 ): Promise<string | undefined> => {
-  const { session, access, saved, revision, verify, stepMs } = snapshot
+  const { site, access, saved, revision, verify, stepMs } = snapshot
   const fail = (what: string, why: string, next: string): Failure =>
-    new Failure({ what, where: session.member, why, state: 'no member was touched', next })
+    new Failure({ what, where: site.member, why, state: 'no member was touched', next })
   const valueOrThrow = <T>(answer: Answer<T>): T => {
     if (answer.ok) return answer.value
     throw fail('cannot check the snapshot against the data of its member', answer.reason, 'run again')
   }
   const compacted = async (): Promise<string> => {
-    const { argv, timeoutMs } = endpointHashKv({ ...access, commandTimeoutMs: stepMs }, NEWEST)
-    return valueOrThrow(hashKvAnswer(await etcdctlOn(session)(argv, timeoutMs), access.endpoint))
-      .compactRevision
+    const result = await runEtcdctl(site, endpointHashKv({ ...access, commandTimeoutMs: stepMs }, NEWEST))
+    return valueOrThrow(hashKvAnswer(result, access.endpoint)).compactRevision
   }
   const age = await judgeAge(revision, { before, after: valueOrThrow(after).revision, compacted })
   if (typeof age !== 'object') {
@@ -224,22 +222,17 @@ export const judgeSnapshot = async (
 }
 
 /** Reads a member's status with etcdctl on a host. Throws only if the session is lost or cancelled. */
-export const readStatusOn = async (
-  session: HostSession,
-  access: EtcdctlAccess,
-): Promise<Answer<StatusEntry>> => {
-  const { argv, timeoutMs } = endpointStatus(access)
-  return statusAnswer(await etcdctlOn(session)(argv, timeoutMs), access.endpoint)
-}
+export const readStatusOn = async (site: Site, access: EtcdctlAccess): Promise<Answer<StatusEntry>> =>
+  statusAnswer(await runEtcdctl(site, endpointStatus(access)), access.endpoint)
 
 export interface SnapshotSource {
   /** The member's own host; the snapshot stays there. */
-  readonly session: HostSession
+  readonly site: Site
   /** A session to the same host that keeps working after a cancel, to remove a partial file. */
-  readonly cleanupSessions: HostSession
-  /** Access to the member's endpoint, with the tools of the running release. */
+  readonly cleanupSite: Site
+
   readonly access: EtcdctlAccess
-  readonly layout: Layout
+
   /** The status that the member has just reported. */
   readonly status: Pick<StatusEntry, 'clusterId' | 'dbSize' | 'revision' | 'version'>
 }
@@ -280,18 +273,17 @@ const UNTOUCHED = 'no member was touched'
  * committed writes, so its snapshot will hold them. The alarm NOSPACE is tolerated, because a snapshot is
  * wanted before anything is deleted.
  */
-const mustBeHealthy = async (session: HostSession, access: EtcdctlAccess): Promise<void> => {
-  const { argv, timeoutMs } = endpointHealth(access)
-  const answer = healthAnswer(await etcdctlOn(session)(argv, timeoutMs), access.endpoint)
+const mustBeHealthy = async (site: Site, access: EtcdctlAccess): Promise<void> => {
+  const answer = healthAnswer(await runEtcdctl(site, endpointHealth(access)), access.endpoint)
   if (answer.ok && (answer.value.healthy || ONLY_NOSPACE.test(answer.value.error))) return
   const why = answer.ok ? [answer.value.error, answer.value.cause].filter(Boolean).join(': ') : answer.reason
   throw new Failure({
     what: 'cannot take a snapshot: its member is not healthy',
-    where: session.member,
+    where: site.member,
     why,
     state: UNTOUCHED,
     next: 'bring that member back, then run again',
-    member: session.member,
+    member: site.member,
   })
 }
 
@@ -327,19 +319,18 @@ export interface SnapshotOrder
  * were planned. Throws Failure, after removing the partial file.
  */
 export const takeSnapshot = async (
-  { session, cleanupSessions, access, layout, status }: SnapshotSource,
+  { site, cleanupSite, access, status }: SnapshotSource,
   { dir, verify, deletes, compared, record: asked }: SnapshotOrder,
   now: Date,
 ): Promise<Snapshot> => {
-  await mustBeHealthy(session, access)
-  const saved = await prepareSnapshot(session, dir, spaceForSnapshot(status.dbSize, verify))
-  const run = ({ argv, timeoutMs }: EtcdctlCommand): Promise<EtcdctlResult> =>
-    etcdctlOn(session)(argv, timeoutMs)
+  await mustBeHealthy(site, access)
+  const saved = await prepareSnapshot(site, dir, spaceForSnapshot(status.dbSize, verify))
+
   const valueOrThrow = <T>(what: string, answer: Answer<T>): T => {
     if (answer.ok) return answer.value
     throw new Failure({
       what,
-      where: session.member,
+      where: site.member,
       why: withoutRecord(answer.reason),
       state: UNTOUCHED,
       next: explainStderr(answer.reason)?.next ?? 'look at the disk and the journal there, then run again',
@@ -349,14 +340,17 @@ export const takeSnapshot = async (
   try {
     const stepMs = timeForBytes(status.dbSize, MIN_SAVE_RATE)
     const slowAccess = { ...access, commandTimeoutMs: stepMs }
-    valueOrThrow('cannot save a snapshot', toAnswer(await run(snapshotSave(slowAccess, saved)), String))
-    const [checked, later] = await Promise.all([checkSnapshot(session, saved), readStatusOn(session, access)])
+    valueOrThrow(
+      'cannot save a snapshot',
+      toAnswer(await runEtcdctl(site, snapshotSave(slowAccess, saved)), String),
+    )
+    const [checked, later] = await Promise.all([checkSnapshot(site, saved), readStatusOn(site, access)])
     const { revision, hash, totalKeys } = valueOrThrow(
       'the snapshot cannot be read back',
-      toAnswer(await run(snapshotStatus(layout.binDir, status.version, saved)), parseSnapshotStatus),
+      toAnswer(await runEtcdctl(site, snapshotStatus(status.version, saved)), parseSnapshotStatus),
     )
     const { version } = status
-    const snapshot = { session, access, layout, version, saved, ...checked, revision, verify, stepMs }
+    const snapshot = { site, access, version, saved, ...checked, revision, verify, stepMs }
     const judged = await judgeSnapshot(snapshot, { before: status.revision, after: later })
     const isCompared = compared.kind === 'same'
     const isRead = judged !== undefined || isCompared || compareMinors(version, '3.6.0') >= 0
@@ -369,9 +363,9 @@ export const takeSnapshot = async (
       proven: proven !== undefined,
       compared: isCompared,
     }
-    const deleted = await keepSnapshot(session, { dir, saved, name, deletes, record })
+    const deleted = await keepSnapshot(site, { dir, saved, name, deletes, record })
     return {
-      member: session.member,
+      member: site.member,
       path: `${dir}/${name}`,
       ...checked,
       revision,
@@ -379,14 +373,14 @@ export const takeSnapshot = async (
       totalKeys,
       deleted,
       proven,
-      comparedWith: isCompared ? compared.members.filter((member) => member !== session.member) : [],
+      comparedWith: isCompared ? compared.members.filter((member) => member !== site.member) : [],
       unchecked: [
         ...(isCompared ? [] : [`its data was not compared with another member (${compared.reason})`]),
         ...(unchecked === undefined ? [] : [unchecked]),
       ],
     }
   } catch (error) {
-    const gone = await discardSnapshot(cleanupSessions, saved)
+    const gone = await discardSnapshot(cleanupSite, saved)
     throw gone && error instanceof Failure ? error.withState('no partial file was left behind') : error
   }
 }

@@ -1,16 +1,15 @@
 /** Keeps members that check for corruption at their start from waiting for each other. */
-import { layoutOf } from '../cluster/desired.js'
 import { requestTimeoutMs } from '../etcd/etcdctl.js'
 import { checksAtStart } from '../etcd/initial-check.js'
 import { awaitInitialCheck } from '../host/service.js'
-import type { HostSession } from '../ssh/port.js'
+import type { Site } from '../host/site.js'
 import { waitAtMost } from '../time/abort.js'
 import type { ApplyContext } from './context.js'
 
 type Cluster = Pick<ApplyContext, 'desired' | 'observed'>
 
-/** Runs `start`, which starts the member of a session, when it is that member's turn. */
-export type InTurn = <T>(session: HostSession, start: () => Promise<T>) => Promise<T>
+/** Runs `start`, which starts the member of a site, when it is that member's turn. */
+export type InTurn = <T>(site: Site, start: () => Promise<T>) => Promise<T>
 
 /**
  * Returns a queue for members that are started together. One with the check starts once the one before it is
@@ -24,15 +23,15 @@ export const startsInTurn = ({
 }: Cluster & Pick<ApplyContext, 'signal'>): InTurn => {
   const { timeoutMs } = desired.health
   let afterPrevious = (): Promise<unknown> => Promise.resolve()
-  return (session, start) => {
-    const host = observed.hosts.find(({ member }) => member === session.member)
+  return (site, start) => {
+    const host = observed.hosts.find(({ member }) => member === site.member)
     if (signal.aborted || !host || !checksAtStart(desired, host)) return start()
     const turn = afterPrevious()
     const started = turn.then(start)
-    const { serviceName } = layoutOf(desired, { name: session.member })
+
     afterPrevious = async () => {
       await turn
-      const checked = started.then(() => awaitInitialCheck(session, serviceName, timeoutMs))
+      const checked = started.then(() => awaitInitialCheck(site, timeoutMs))
       await waitAtMost(Promise.allSettled([checked]), timeoutMs)
     }
     return started

@@ -1,17 +1,14 @@
 import { setTimeout as pause } from 'node:timers/promises'
-import { adviceOnRefusal, type Answer, type MemberListed } from '../cluster/answers.js'
-import { type Desired, layoutOf } from '../cluster/desired.js'
+import { adviceOnRefusal, type MemberListed } from '../cluster/answers.js'
 import type { Member } from '../cluster/member.js'
-import { dataDirOnHost, layoutOn } from '../cluster/places.js'
+import { dataDirOnHost } from '../cluster/places.js'
 import { findRaftMismatch } from '../cluster/raft-members.js'
 import { spaceForDefragment, inMebibytes } from '../cluster/sizes.js'
 import type { Successor, RollWorld, WriteGap } from '../engine/port.js'
 import {
   defrag,
-  endpointStatus,
   moveLeader,
   type EtcdctlCommand,
-  type EtcdctlResult,
   consensusTimeoutMs,
   memberAdd,
   memberList,
@@ -20,21 +17,20 @@ import {
   memberUpdate,
 } from '../etcd/etcdctl.js'
 import { NO_WORDS, type LastWords } from '../etcd/last-words.js'
-import { toAnswer, statusAnswer, parseMemberList } from '../etcd/replies.js'
+import { toAnswer, parseMemberList } from '../etcd/replies.js'
 import { Failure } from '../failure.js'
-import { etcdctlOn } from '../host/etcdctl.js'
+import { etcdctlOn, runEtcdctl } from '../host/etcdctl.js'
 import { preloadDatabase } from '../host/read-ahead.js'
 import { armRevert, disarm, revertNow } from '../host/revert.js'
 import { readUnconfirmedChange, swapStaged } from '../host/roll.js'
 import { audit, type AuditEntry, auditLine, enableAndStart, restartService } from '../host/service.js'
+import type { Site } from '../host/site.js'
 import { queryFreeSpace } from '../host/snapshot.js'
 import { syncDatabase } from '../host/sync-database.js'
-import { etcdctlAccess } from '../observe/cluster.js'
 import { queryKeyHashes } from '../observe/data.js'
 import type { GatewayReader } from '../observe/gateway.js'
 import type { KeptLoopback } from '../observe/loopback.js'
 import { askRaftMembers } from '../observe/raft-members.js'
-import type { HostSession } from '../ssh/port.js'
 import { untilAborted } from '../time/abort.js'
 import { type LookTargets, lookOverSsh } from './look.js'
 import { readStatusOn } from './snapshot.js'
@@ -45,31 +41,27 @@ import { readStatusOn } from './snapshot.js'
  * not be synced into place. Throws Failure.
  */
 export const defragmentOn = async (
-  desired: Pick<Desired, 'layout'>,
-  session: HostSession,
+  site: Site,
   { name, clientUrl }: Member,
   { timeoutMs, wake }: { readonly timeoutMs: number; readonly wake: AbortSignal },
 ): Promise<string | undefined> => {
   const failure = (why: string, next?: string): Failure =>
     new Failure({ what: 'cannot defragment it', where: name, why, next })
-  const status = await readStatusOn(session, etcdctlAccess(desired, clientUrl))
+  const status = await readStatusOn(site, { endpoint: clientUrl })
   if (!status.ok) throw failure(status.reason)
-  const dataDir = session.places ? dataDirOnHost(session.places) : desired.layout.dataDir
+  const dataDir = site.discovery ? dataDirOnHost(site.discovery) : site.layout.dataDir
   const need = spaceForDefragment(status.value.dbSizeInUse)
-  const free = await queryFreeSpace(session, dataDir)
+  const free = await queryFreeSpace(site, dataDir)
   if (free < need) {
     throw failure(
       `${dataDir} has ${inMebibytes(free)} free, and ${inMebibytes(need)} are needed, because etcd writes the new database beside the old one`,
       'free some space there',
     )
   }
-  const { argv, timeoutMs: processMs } = defrag({
-    ...etcdctlAccess(desired, clientUrl),
-    commandTimeoutMs: timeoutMs,
-  })
-  const answer = toAnswer(await untilAborted(etcdctlOn(session)(argv, processMs), wake), () => undefined)
+  const command = defrag({ endpoint: clientUrl, commandTimeoutMs: timeoutMs })
+  const answer = toAnswer(await untilAborted(runEtcdctl(site, command), wake), () => undefined)
   if (!answer.ok) throw failure(answer.reason, adviceOnRefusal(answer.reason))
-  const unsynced = await syncDatabase(session, dataDir)
+  const unsynced = await syncDatabase(site, dataDir)
   return (
     unsynced &&
     `${name}: its new database file could not be synced into place (${unsynced}); run sync on that host, so that a power failure cannot bring the old one back`
@@ -81,16 +73,12 @@ export const defragmentOn = async (
  * leads afterwards. Throws Failure with etcd's reason.
  */
 export const moveLeadership = async (
-  { desired, requestMs }: { readonly desired: Pick<Desired, 'layout'>; readonly requestMs: number },
-  session: HostSession,
+  site: Site,
   from: Member,
   to: Successor,
+  requestMs: number,
 ): Promise<void> => {
-  const access = etcdctlAccess(desired, from.clientUrl, consensusTimeoutMs(requestMs))
-  const call = async <T>(
-    { argv, timeoutMs }: EtcdctlCommand,
-    read: (result: EtcdctlResult) => Answer<T>,
-  ): Promise<Answer<T>> => read(await etcdctlOn(session)(argv, timeoutMs))
+  const access = { endpoint: from.clientUrl, commandTimeoutMs: consensusTimeoutMs(requestMs) }
   const failure = (why: string): Failure =>
     new Failure({
       what: `cannot move the leadership to ${to.name}`,
@@ -100,16 +88,15 @@ export const moveLeadership = async (
       next: adviceOnRefusal(why) ?? 'look at the health of both members, then run again',
     })
 
-  const moved = await call(moveLeader(access, to.id), (result) => toAnswer(result, () => undefined))
+  const moved = toAnswer(await runEtcdctl(site, moveLeader(access, to.id)), () => undefined)
   if (moved.ok) return
-  const status = await call(endpointStatus(access), (result) => statusAnswer(result, from.clientUrl))
+  const status = await readStatusOn(site, access)
   if (!status.ok || status.value.leader !== to.id) throw failure(moved.reason)
 }
 
-/** A member that answers, and the session to its host. */
+/** A member that answers, and the site from which it is asked. */
 export interface MemberAccess {
-  readonly desired: Pick<Desired, 'layout'>
-  readonly session: HostSession
+  readonly site: Site
   readonly member: Member
   /** Time that etcd works on a request before it gives up. */
   readonly requestMs: number
@@ -157,8 +144,10 @@ export const memberListEditor = (through: MemberAccess) => ({
 })
 
 /** Returns etcdctl's access to a member, with enough time for the cluster to agree on a change. */
-const accessTo = ({ desired, member, requestMs }: MemberAccess) =>
-  etcdctlAccess(desired, member.clientUrl, consensusTimeoutMs(requestMs))
+const accessTo = ({ member, requestMs }: MemberAccess) => ({
+  endpoint: member.clientUrl,
+  commandTimeoutMs: consensusTimeoutMs(requestMs),
+})
 
 /** Runs a command that changes the member list, and returns the new list. Throws Failure unless `isDone`. */
 const changeMemberList = async (
@@ -166,16 +155,12 @@ const changeMemberList = async (
   command: EtcdctlCommand,
   isDone: (rows: readonly MemberListed[]) => boolean,
 ): Promise<readonly MemberListed[]> => {
-  const call = async <T>(
-    { argv, timeoutMs }: EtcdctlCommand,
-    read: (stdout: string) => T,
-  ): Promise<Answer<T>> => toAnswer(await etcdctlOn(through.session)(argv, timeoutMs), read)
   const list = async (): Promise<readonly MemberListed[]> => {
-    const listed = await call(memberList(accessTo(through)), parseMemberList)
+    const listed = toAnswer(await runEtcdctl(through.site, memberList(accessTo(through))), parseMemberList)
     if (!listed.ok) throw failure(through, listed.reason)
     return listed.value.members
   }
-  const changed = await call(command, () => undefined)
+  const changed = toAnswer(await runEtcdctl(through.site, command), () => undefined)
   if (!changed.ok && NOT_YET.test(changed.reason)) throw failure(through, changed.reason)
   const rows = await list()
   if (!isDone(rows)) throw failure(through, changed.ok ? 'the member list did not change' : changed.reason)
@@ -195,13 +180,13 @@ const failure = ({ member }: MemberAccess, why: string): Failure =>
   })
 
 export interface SshWorld {
-  readonly desired: Pick<Desired, 'layout' | 'layouts' | 'members'>
+  readonly members: readonly Member[]
   /** Members that are down and being removed. Hooks run for them, but their health is not checked. */
   readonly gone?: readonly Member[]
   /** Members with the address that they answer at until their restart, if it is not the desired one. */
   readonly places?: readonly Member[]
-  /** The sessions, in any order. A member without one cannot be changed, and is observed from other hosts. */
-  readonly sessions: readonly HostSession[]
+  /** The sites, in any order. A member without one cannot be changed, and is observed from other hosts. */
+  readonly sites: readonly Site[]
   /** Time that etcd works on a request before it gives up. */
   readonly requestMs: number
   /** Returns a member's HTTP gateway, if it can be used. The gateway is faster than etcdctl. */
@@ -215,7 +200,7 @@ export interface SshWorld {
   /** Returns the canary's figures, or undefined if no canary runs. */
   readonly writeGap: () => WriteGap | undefined
   /** Logs the member's journal since its last start, and returns the main error in it. */
-  readonly lastWords?: (session: HostSession) => Promise<LastWords>
+  readonly lastWords?: (site: Site) => Promise<LastWords>
   readonly say: (line: string) => void
 }
 
@@ -224,10 +209,10 @@ export interface SshWorld {
  * host. All calls throw Failure.
  */
 export const sshWorld = ({
-  desired,
+  members,
   gone = [],
   places = [],
-  sessions,
+  sites,
   requestMs,
   gatewayOf = () => undefined,
   loopbackOf = () => undefined,
@@ -237,12 +222,11 @@ export const sshWorld = ({
   lastWords,
   say,
 }: SshWorld): RollWorld => {
-  const { layout, members } = desired
-  const byName = new Map(sessions.map((session) => [session.member, session]))
-  const sessionOf = (name: string): HostSession => {
-    const session = byName.get(name)
-    if (!session) throw new Error(`there is no session for ${name}`)
-    return session
+  const byName = new Map(sites.map((site) => [site.member, site]))
+  const siteOf = (name: string): Site => {
+    const site = byName.get(name)
+    if (!site) throw new Error(`there is no site for ${name}`)
+    return site
   }
   /** The old addresses of members that have not been restarted yet. */
   const oldAddresses = new Map(places.map((member) => [member.name, member]))
@@ -264,70 +248,62 @@ export const sshWorld = ({
   }
   // A member without a session is asked from another host.
   const through = (name: string) =>
-    memberListEditor({
-      desired,
-      requestMs,
-      session: byName.get(name) ?? sessions[0]!,
-      member: memberOf(name),
-    })
+    memberListEditor({ requestMs, site: byName.get(name) ?? sites[0]!, member: memberOf(name) })
   const auditEntry = (what: string): AuditEntry => ({ what, run: run.url, actor: run.actor })
-  const lookAt: Omit<LookTargets, 'desired'> = {
+  const lookAt: Omit<LookTargets, 'members'> = {
     // Gateways connect to the desired addresses, so they cannot reach a member at its old one.
     gatewayOf: (name) => (oldAddresses.has(name) ? undefined : gatewayOf(name)),
-    sessionOf: (name) => byName.get(name),
+    siteOf: (name) => byName.get(name),
     loopbackOf: (name) => loopbackOf(name)?.ask,
   }
   return {
     now: () => performance.now(),
     sleep: (ms, wake) => pause(ms, undefined, wake ? { signal: wake } : {}).catch(() => undefined),
-    look: (closely) => lookOverSsh({ ...lookAt, desired: { layout, members: currentMembers() } }, closely),
+    look: (closely) => lookOverSsh({ ...lookAt, members: currentMembers() }, closely),
     hashKv: (revision, pace) =>
       queryKeyHashes(
         currentMembers().map(({ name, clientUrl }) => ({
           name,
-          run: etcdctlOn(sessionOf(name)),
-          access: etcdctlAccess(desired, clientUrl),
-          preloadDatabase: () => preloadDatabase(sessionOf(name), layoutOn(sessionOf(name), layout).dataDir),
+          run: etcdctlOn(siteOf(name)),
+          access: { endpoint: clientUrl },
+          preloadDatabase: () => preloadDatabase(siteOf(name)),
         })),
         revision,
         pace,
       ),
     moveLeader: (from, to) =>
-      moveLeadership({ desired, requestMs }, byName.get(from) ?? sessionOf(to.name), memberOf(from), to),
-    arm: (name, seconds) => armRevert(sessionOf(name), layoutOf(desired, { name }), Math.ceil(seconds)),
-    swap: (name) => swapStaged(sessionOf(name), layoutOf(desired, { name })),
-    restart: (name) =>
-      restartService(sessionOf(name), layoutOf(desired, { name }).serviceName).finally(() =>
-        onRestarted(name),
-      ),
+      moveLeadership(byName.get(from) ?? siteOf(to.name), memberOf(from), to, requestMs),
+    arm: (name, seconds) => armRevert(siteOf(name), Math.ceil(seconds)),
+    swap: (name) => swapStaged(siteOf(name)),
+    restart: (name) => restartService(siteOf(name)).finally(() => onRestarted(name)),
     disarm: async (name, done) => {
-      const session = sessionOf(name)
-      const line = done === undefined ? '' : auditLine(session, auditEntry(done))
-      const outcome = await disarm(session, layoutOf(desired, { name }), line)
+      const site = siteOf(name)
+      const line = done === undefined ? '' : auditLine(site, auditEntry(done))
+      const outcome = await disarm(site, line)
       if (outcome === 'reverted') onReverted(name)
       return outcome
     },
     revert: async (name) => {
-      await revertNow(sessionOf(name), layoutOf(desired, { name })).finally(() => onReverted(name))
+      await revertNow(siteOf(name)).finally(() => onReverted(name))
     },
-    leftChange: (name) => readUnconfirmedChange(sessionOf(name), layoutOf(desired, { name })),
+    leftChange: (name) => readUnconfirmedChange(siteOf(name)),
     defragment: async (name, timeoutMs, wake) => {
-      const warning = await defragmentOn(desired, sessionOf(name), memberOf(name), { timeoutMs, wake })
+      const warning = await defragmentOn(siteOf(name), memberOf(name), { timeoutMs, wake })
       if (warning !== undefined) say(warning)
     },
     addLearner: (name, by) => through(by).add(memberOf(name)),
-    found: (name) => enableAndStart(sessionOf(name), layoutOf(desired, { name }).serviceName),
+    found: (name) => enableAndStart(siteOf(name)),
     promote: (_, id, by) => through(by).promote(id),
     readdress: (id, peerUrl, by) => through(by).readdress(id, peerUrl),
     remove: (id, by) => through(by).remove(id),
     oldMembers: async (name, version, listed) => {
-      const seen = await askRaftMembers(sessionOf(name), layoutOn(sessionOf(name), layout), version)
+      const seen = await askRaftMembers(siteOf(name), version)
       const found = findRaftMismatch(name, seen, listed)
       return found?.works === 'no' ? found.says : undefined
     },
-    lastWords: (name) => lastWords?.(sessionOf(name)) ?? Promise.resolve(NO_WORDS),
+    lastWords: (name) => lastWords?.(siteOf(name)) ?? Promise.resolve(NO_WORDS),
     hook: (when, name) => hook(when, memberOf(name)),
-    audit: (name, what) => audit(sessionOf(name), auditEntry(what)),
+    audit: (name, what) => audit(siteOf(name), auditEntry(what)),
     writeGap,
     say,
   }

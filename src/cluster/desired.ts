@@ -1,5 +1,5 @@
 import { count } from '../text.js'
-import type { Member, SshTarget } from './member.js'
+import { type Member, type SshTarget, portOf } from './member.js'
 import type { Asked } from './operations.js'
 import type { DestroyAsked, RestoreAsked } from './snapshots.js'
 
@@ -353,11 +353,15 @@ export const layoutOf = (
   { name }: Pick<Member, 'name'>,
 ): Layout => (Object.hasOwn(layouts, name) ? layouts[name]! : layout)
 
-/** Returns the inputs with one member's layout, for functions that are about only that member. */
-export const desiredFor = <D extends Pick<Desired, 'layout' | 'layouts'>>(
-  desired: D,
-  member: Pick<Member, 'name'>,
-): D => (desired.layouts ? { ...desired, layout: layoutOf(desired, member) } : desired)
+/** Returns the inputs with one member's layout and client port, for functions that are about only that member. */
+export const desiredFor = (desired: Desired, member: Pick<Member, 'name' | 'clientUrl'>): Desired =>
+  desired.layouts
+    ? {
+        ...desired,
+        layout: layoutOf(desired, member),
+        etcd: { ...desired.etcd, clientPort: portOf(member.clientUrl) },
+      }
+    : desired
 
 /** Describes a cluster: "3 members with etcd 3.6.14". */
 export const describeCluster = ({ members, release }: Desired): string =>

@@ -156,28 +156,6 @@ export interface Places {
   readonly layout?: Layout
 }
 
-/** A path at which scripts find nothing, and nobody can put anything. */
-const NOWHERE = '/dev/null/none'
-
-/**
- * Returns the layout for scripts that read a host as root. If found places have no layout, it leads to no
- * program, no TLS file and no file of a container. A container stands in for a service as `pid:PID`
- * (sh/lib/show-service.sh).
- */
-export const layoutOn = <L extends Partial<Layout>>(
-  { places }: { readonly places?: Places },
-  layout: L,
-): L =>
-  places === undefined || places.layout
-    ? { ...layout, ...places?.layout }
-    : {
-        ...layout,
-        serviceName: places.serviceName ?? `pid:${places.process?.pid ?? 0}`,
-        binDir: NOWHERE,
-        caDir: NOWHERE,
-        dataDir: (places.serviceName && places.dataDir) || NOWHERE,
-      }
-
 /** Returns the path at which a host can measure the free space of its member's data directory. */
 export const dataDirOnHost = ({ process, dataDir }: Places): string =>
   process?.container ? `/proc/${process.pid}/root${dataDir}` : dataDir

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto'
 import type { V2Fact } from '../cluster/observed.js'
-import { toolPath } from '../cluster/places.js'
 import { parseVersion } from '../cluster/version.js'
 import { fileTimestamp } from '../time/format.js'
 import type { EtcdctlCommand, EtcdctlResult } from './etcdctl.js'
@@ -83,9 +82,9 @@ export const snapshotTool = (version: string): 'etcdctl' | 'etcdutl' => {
   return major > 3 || minor >= 5 ? 'etcdutl' : 'etcdctl'
 }
 
-/** Builds the command `snapshot status` for a file. `version` is the release of the tools in `binDir`. */
-export const snapshotStatus = (binDir: string, version: string, path: string): EtcdctlCommand => ({
-  argv: [toolPath({ binDir }, snapshotTool(version)), '--write-out=json', 'snapshot', 'status', path],
+/** Builds the command `snapshot status` for a file. `version` is the release of the host's tools. */
+export const snapshotStatus = (version: string, path: string): EtcdctlCommand => ({
+  argv: [snapshotTool(version), '--write-out=json', 'snapshot', 'status', path],
   timeoutMs: STATUS_TIMEOUT_MS,
 })
 
@@ -111,9 +110,8 @@ export const snapshotPrefix = (clusterId: string): string => `etcd-${clusterId}-
 /** The check reads a member's log from its latest raft snapshot on, which takes long on a slow disk. */
 const CHECK_TIMEOUT_MS = 60_000
 
-/** The directories of a member's tools and data. An empty `walDir` means that the log is in `dataDir`. */
+/** The directories of a member's data. An empty `walDir` means that the log is in `dataDir`. */
 export interface V2CheckPaths {
-  readonly binDir: string
   readonly dataDir: string
   readonly walDir: string
 }
@@ -123,9 +121,9 @@ export interface V2CheckPaths {
  * command only reads, so the member may keep running. Early releases of 3.5 lack it, and before 3.5.32 it
  * does not read the log (etcd CHANGELOG-3.5).
  */
-export const checkV2Store = ({ binDir, dataDir, walDir }: V2CheckPaths): EtcdctlCommand => ({
+export const checkV2Store = ({ dataDir, walDir }: V2CheckPaths): EtcdctlCommand => ({
   argv: [
-    toolPath({ binDir }, 'etcdutl'),
+    'etcdutl',
     'check',
     'v2store',
     `--data-dir=${dataDir}`,

@@ -17,24 +17,18 @@ export type RunEtcdctl = (argv: readonly string[], timeoutMs: number) => Promise
 
 /** One call of etcdctl as a value. */
 export interface EtcdctlCommand {
-  /** The absolute path of the program, then its arguments. */
+  /** `etcdctl` or `etcdutl`, then its arguments. Whoever runs it puts in the path of its own program. */
   readonly argv: readonly string[]
   /** The limit for the whole process. It is longer than etcdctl's own limits, so that its error arrives. */
   readonly timeoutMs: number
 }
 
-/** The program, endpoint and TLS files for a call of etcdctl. */
+/** The endpoint of a call of etcdctl. Whoever runs the call adds its own TLS files. */
 export interface EtcdctlAccess {
-  /** Absolute path of etcdctl. */
-  readonly etcdctl: string
   /** A client URL, or several with commas between them. With several, one failure can hide others. */
   readonly endpoint: string
-  /** The three TLS files are not passed for an `http://` endpoint, because etcdctl would still read them. */
-  readonly caFile: string
-  readonly certFile: string
-  readonly keyFile: string
   /** etcdctl's `--command-timeout`. The default is etcdctl's own, 5 s. */
-  readonly commandTimeoutMs?: number
+  readonly commandTimeoutMs?: number | undefined
 }
 
 const COMMAND_TIMEOUT_MS = 5000
@@ -89,12 +83,6 @@ export const leaseRevoke = (access: EtcdctlAccess, lease: string): EtcdctlComman
 export const putLeased = (access: EtcdctlAccess, key: string, value: string, lease: string): EtcdctlCommand =>
   buildCommand(access, 'put', `--lease=${lease}`, '--', key, value)
 
-const tlsFlags = ({ caFile, certFile, keyFile }: EtcdctlAccess): readonly string[] => [
-  `--cacert=${caFile}`,
-  `--cert=${certFile}`,
-  `--key=${keyFile}`,
-]
-
 /** Builds `endpoint hashkv`, which scans all keys at a decimal revision. "0" means the member's newest. */
 export const endpointHashKv = (access: EtcdctlAccess, revision: string): EtcdctlCommand =>
   buildCommand(access, 'endpoint', 'hashkv', `--rev=${revision}`)
@@ -145,13 +133,13 @@ export const downgradeValidate = (access: EtcdctlAccess, minor: string): Etcdctl
 export const snapshotSave = (access: EtcdctlAccess, path: string): EtcdctlCommand =>
   buildCommand(access, 'snapshot', 'save', path)
 
-/** Builds an etcdctl call with the flags that all calls share: endpoint, TLS, timeouts and JSON output. */
+/** Builds an etcdctl call with the flags that all calls share: endpoint, timeouts and JSON output. */
 const buildCommand = (access: EtcdctlAccess, ...words: readonly string[]): EtcdctlCommand => {
   const commandTimeoutMs = access.commandTimeoutMs ?? COMMAND_TIMEOUT_MS
   const argv = [
-    access.etcdctl,
+    'etcdctl',
     `--endpoints=${access.endpoint}`,
-    ...(access.endpoint.startsWith('http:') ? [] : tlsFlags(access)),
+
     `--command-timeout=${commandTimeoutMs}ms`,
     `--dial-timeout=${DIAL_TIMEOUT_MS}ms`,
     '--write-out=json',

@@ -1,9 +1,19 @@
 /**
- * Commands of etcdctl and etcdutl are built once, and may then run on any host. A host with found places
- * has its own programs and TLS files, so they are put in here, just before a command is sent.
+ * Commands of etcdctl and etcdutl are built once, and may then run on any host. Each host has its own programs
+ * and TLS files, so they are put in here, just before a command is sent.
  */
-import { type EtcdProcess, folderOf, type Places, type Tool, type Toolkit } from '../cluster/places.js'
+import {
+  type EtcdProcess,
+  folderOf,
+  type Tool,
+  type Toolkit,
+  filePaths,
+  toolPath,
+} from '../cluster/places.js'
 import sh from './sh.json'
+import type { Site } from './site.js'
+
+type ClientFiles = NonNullable<Toolkit['tls']>
 
 /** Returns the five values of sh/lib/member-rights.sh. */
 export const processArguments = ({ pid, uid, gid, groups, container }: EtcdProcess): readonly string[] =>
@@ -16,7 +26,7 @@ export const memberPrefix = ({ process, tls }: Toolkit, folder = ''): readonly s
 }
 
 /** Returns the paths at which a program after `memberPrefix` finds the TLS files; empty without TLS. */
-export const tlsPaths = ({ process, tls }: Toolkit): NonNullable<Toolkit['tls']> => {
+export const tlsPaths = ({ process, tls }: Toolkit): ClientFiles => {
   if (tls === undefined) return { ca: '', certificate: '', key: '' }
   return process.container !== '' && process.uid === 0
     ? { ca: '/proc/self/fd/3', certificate: '/proc/self/fd/4', key: '/proc/self/fd/5' }
@@ -29,17 +39,45 @@ const FIRST_THAT_EXISTS = 'program=$0; [ -x "$program" ] || program=$1; shift; e
 const programWords = ({ programs, store }: Toolkit, tool: Tool): readonly string[] =>
   store ? ['sh', '-c', FIRST_THAT_EXISTS, `${store.folder}/${tool}`, store.fallback[tool]] : [programs[tool]]
 
-/** Returns a command of etcdctl or etcdutl as it must run on a host. Without found places it is unchanged. */
-export const commandAt = (places: Places | undefined, argv: readonly string[]): readonly string[] => {
-  if (places === undefined) return argv
-  const { toolkit } = places
+/** Returns the toolkit of a member that a search has found, if it has one. */
+export const toolkitOf = ({ discovery }: Site): Toolkit | undefined =>
+  typeof discovery?.toolkit === 'object' ? discovery.toolkit : undefined
+
+/** Checks whether a host has what it needs to query the cluster. */
+export const canQuery = ({ discovery }: Site): boolean => typeof discovery?.toolkit !== 'string'
+
+/** Returns the TLS files with which a host queries the cluster, as `toolCommand` sees them. */
+export const clientFiles = (site: Site): ClientFiles => {
+  const toolkit = toolkitOf(site)
+  const { ca, serverCertificate: certificate, serverKey: key } = filePaths(site.layout)
+  return toolkit ? tlsPaths(toolkit) : { ca, certificate, key }
+}
+
+/** Adds TLS files to a command of etcdctl that has an https endpoint. With another, it would still read them. */
+export const withClientFiles = (
+  argv: readonly string[],
+  { ca, certificate, key }: ClientFiles,
+): readonly string[] =>
+  /^--endpoints=(?!http:)/.test(argv[1] ?? '')
+    ? argv.toSpliced(2, 0, `--cacert=${ca}`, `--cert=${certificate}`, `--key=${key}`)
+    : argv
+
+/** Returns a command of `etcdctl` or `etcdutl` with a host's own program, and the rights to run it with. */
+export const toolCommand = (
+  { layout, discovery }: Site,
+  [name, ...words]: readonly string[],
+): readonly string[] => {
+  const tool = name === 'etcdutl' ? name : 'etcdctl'
+  if (discovery === undefined) return [toolPath(layout, tool), ...words]
+  const { toolkit } = discovery
   if (typeof toolkit === 'string') return ['sh', '-c', 'printf "Error: %s\\n" "$0" >&2; exit 127', toolkit]
-  const { ca, certificate, key } = tlsPaths(toolkit)
-  const flags = Object.entries({ '--cacert=': ca, '--cert=': certificate, '--key=': key })
-  const program = programWords(toolkit, argv[0]?.endsWith('/etcdutl') ? 'etcdutl' : 'etcdctl')
-  const words = argv.slice(1).map((word) => flags.find(([flag]) => word.startsWith(flag))?.join('') ?? word)
+  const program = programWords(toolkit, tool)
   const [command, action, file = ''] = words.slice(-3)
   if (command !== 'snapshot') return [...memberPrefix(toolkit), ...program, ...words]
   const snapshot = action === 'save' ? 'snapshot.db' : '/proc/self/fd/6'
   return [...memberPrefix(toolkit, folderOf(file)), ...program, ...words.slice(0, -1), snapshot]
 }
+
+/** Returns a command of `etcdctl` or `etcdutl` as it must run on a host. */
+export const commandAt = (site: Site, argv: readonly string[]): readonly string[] =>
+  toolCommand(site, withClientFiles(argv, clientFiles(site)))

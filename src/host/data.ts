@@ -1,10 +1,10 @@
 import type { Layout } from '../cluster/desired.js'
 import { folderOf, logDirectory, hasForeignDirectories, walFolder } from '../cluster/places.js'
-import type { HostSession } from '../ssh/port.js'
 import { formatDuration, fileTimestamp } from '../time/format.js'
 import { linesIn } from './etcdctl.js'
 import { mustSucceed } from './refusal.js'
 import sh from './sh.json'
+import type { Site } from './site.js'
 
 export interface ForceRequest {
   /** The member's ID, in hex. */
@@ -28,11 +28,11 @@ const COPY_MS = 900_000
  * may come back during this. Returns the paths of the copies. Throws Failure.
  */
 export const forceNewCluster = async (
-  session: HostSession,
-  { serviceName, serviceUser, dataDir, ...layout }: Layout,
+  site: Site,
   { id, at, timeoutMs, members }: ForceRequest,
 ): Promise<readonly string[]> => {
-  const result = await session.run({
+  const { serviceName, serviceUser, dataDir, ...layout } = site.layout
+  const result = await site.run({
     label: 'rebuild the cluster from this member',
     script: sh['force-new-cluster'],
     args: [
@@ -51,9 +51,9 @@ export const forceNewCluster = async (
     state: 'its data is still there, with a copy from before this attempt next to it',
     next: 'fix the error that etcd reports, then run again with the same inputs',
     // The member's name lets the diagnosis add etcd's own error from the journal.
-    member: session.member,
+    member: site.member,
   }
-  mustSucceed(session, 'cannot rebuild the cluster from this member', result, {
+  mustSucceed(site, 'cannot rebuild the cluster from this member', result, {
     21: {
       why: `its data could not be copied first: ${result.stderr.trim()}`,
       state: 'the member is unchanged',
@@ -85,15 +85,15 @@ export interface DataExcerpts {
  * Reads the database pages that hold the member list, in the form that readDatabase parses. Returns none if
  * the database keeps changing while it is read. Throws Failure.
  */
-export const readMemberRows = async (session: HostSession, layout: Layout): Promise<readonly string[]> => {
-  const result = await session.run({
+export const readMemberRows = async (site: Site): Promise<readonly string[]> => {
+  const result = await site.run({
     label: 'read the members in its database',
     script: sh['member-rows'],
-    args: [databasePath(layout)],
+    args: [databasePath(site.layout)],
     timeoutMs: 60_000,
     mostBytes: 4 * 1024 * 1024,
   })
-  mustSucceed(session, 'cannot read the members in its database', result)
+  mustSucceed(site, 'cannot read the members in its database', result)
   return result.stdout.split('\n').filter((line) => line !== '')
 }
 
@@ -103,15 +103,15 @@ export const databasePath = ({ dataDir }: Pick<Layout, 'dataDir'>): string => `$
 /**
  * Reads the parts of WAL and database that show how far a member got, whether it runs or not. Throws Failure.
  */
-export const readDataExcerpts = async (session: HostSession, layout: Layout): Promise<DataExcerpts> => {
-  const result = await session.run({
+export const readDataExcerpts = async (site: Site): Promise<DataExcerpts> => {
+  const result = await site.run({
     label: 'read the log position of its member',
     script: sh.remains,
-    args: [logDirectory(layout), databasePath(layout)],
+    args: [logDirectory(site.layout), databasePath(site.layout)],
     timeoutMs: 120_000,
     mostBytes: 4 * 1024 * 1024,
   })
-  mustSucceed(session, 'cannot read the log position of its member', result)
+  mustSucceed(site, 'cannot read the log position of its member', result)
   const [head = '', end = '', published = '', ...database] = result.stdout.split('\n')
   return {
     head: Buffer.from(head, 'hex'),
@@ -131,12 +131,9 @@ export interface RemovedMember {
  * Stops and disables the service of a removed member, and renames its data to `member.removed-ID-TIME`.
  * Deletes nothing. Returns the new paths, or none if there was no data. Throws Failure.
  */
-export const setAside = async (
-  session: HostSession,
-  layout: Layout,
-  { id, at }: RemovedMember,
-): Promise<readonly string[]> => {
-  const result = await session.run({
+export const setAside = async (site: Site, { id, at }: RemovedMember): Promise<readonly string[]> => {
+  const { layout } = site
+  const result = await site.run({
     label: 'set the data of a removed member aside',
     script: sh['set-aside'],
     args: hasForeignDirectories(layout)
@@ -144,7 +141,7 @@ export const setAside = async (
       : [layout.serviceName, layout.dataDir, layout.walDir, id, fileTimestamp(at)],
     timeoutMs: 120_000,
   })
-  mustSucceed(session, 'cannot set the data of the removed member aside', result)
+  mustSucceed(site, 'cannot set the data of the removed member aside', result)
   return linesIn(result.stdout)
 }
 
@@ -159,13 +156,11 @@ const MAX_SECONDS = 2
  * The test runs at the lowest CPU priority, for at most two seconds. It ends after a hundred writes. The
  * directory and the service user must exist. Leaves no file behind. Throws Failure.
  */
-export const measureSyncTimes = async (
-  session: HostSession,
-  layout: Pick<Layout, 'serviceUser' | 'dataDir' | 'walDir' | 'adopted'>,
-): Promise<readonly number[]> => {
+export const measureSyncTimes = async (site: Site): Promise<readonly number[]> => {
+  const { layout } = site
   const { serviceUser, dataDir, walDir } = layout
   const amount = [String(ENOUGH_WRITES), String(MAX_SECONDS)]
-  const result = await session.run({
+  const result = await site.run({
     label: 'check how fast its disk is',
     script: sh['sync-times'],
     args: hasForeignDirectories(layout)
@@ -175,7 +170,7 @@ export const measureSyncTimes = async (
   })
   const times = parseSyncTimes(result.stdout)
   const why = times.length === 0 ? `${result.stdout}${result.stderr}` : ''
-  mustSucceed(session, 'cannot measure the speed of its disk', {
+  mustSucceed(site, 'cannot measure the speed of its disk', {
     ...result,
     stderr: why,
     code: result.code || (times.length === 0 ? 1 : 0),

@@ -1,9 +1,9 @@
 /** The units that depend on a member's service. sh/lib/dependents.sh notes and starts them. */
 import { STATE_DIR } from '../cluster/places.js'
-import type { HostSession } from '../ssh/port.js'
 import { linesIn } from './etcdctl.js'
 import { mustSucceed } from './refusal.js'
 import sh from './sh.json'
+import type { Site } from './site.js'
 
 /** A unit with its `ActiveState`. */
 export interface UnitState {
@@ -16,27 +16,31 @@ export interface UnitState {
  * Returns their states, and none if the service is not active. Throws Failure.
  */
 export const resumeDependents = async (
-  session: HostSession,
-  serviceName: string,
+  site: Site,
   { units, timeoutMs }: { readonly units: readonly string[]; readonly timeoutMs: number },
 ): Promise<readonly UnitState[]> => {
   const label = 'start the units that depend on etcd'
-  const result = await session.run({
+  const result = await site.run({
     label,
     script: sh['resume-dependents'],
-    args: [`${STATE_DIR}/${serviceName}`, serviceName, String(Math.ceil(timeoutMs / 1000)), ...units],
+    args: [
+      `${STATE_DIR}/${site.layout.serviceName}`,
+      site.layout.serviceName,
+      String(Math.ceil(timeoutMs / 1000)),
+      ...units,
+    ],
     timeoutMs: timeoutMs + 30_000,
   })
-  return linesIn(mustSucceed(session, `cannot ${label}`, result).stdout).map((line) => {
+  return linesIn(mustSucceed(site, `cannot ${label}`, result).stdout).map((line) => {
     const [unit = '', state = ''] = line.split('\t')
     return { unit, state }
   })
 }
 
 /** Keeps later runs from starting the units that were stopped with the service. Throws Failure. */
-export const forgetDependents = async (session: HostSession, serviceName: string): Promise<void> => {
+export const forgetDependents = async (site: Site): Promise<void> => {
   const label = 'forget the units that depended on etcd'
-  const args = [`${STATE_DIR}/${serviceName}`, serviceName]
-  const result = await session.run({ label, script: sh['forget-dependents'], args, timeoutMs: 30_000 })
-  mustSucceed(session, `cannot ${label}`, result)
+  const args = [`${STATE_DIR}/${site.layout.serviceName}`, site.layout.serviceName]
+  const result = await site.run({ label, script: sh['forget-dependents'], args, timeoutMs: 30_000 })
+  mustSucceed(site, `cannot ${label}`, result)
 }

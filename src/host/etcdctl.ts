@@ -1,8 +1,8 @@
-import type { Places } from '../cluster/places.js'
-import type { CommandResult, HostSession } from '../ssh/port.js'
+import type { CommandResult } from '../ssh/port.js'
 import { formatDuration } from '../time/format.js'
 import { commandAt } from './as-member.js'
 import sh from './sh.json'
+import type { Site } from './site.js'
 
 /** Decodes text that a script printed in base64. Returns an empty string for a missing field. */
 export const fromBase64 = (coded: string | undefined): string =>
@@ -20,35 +20,40 @@ const EXIT_KILLED = 137
 const GRACE_MS = 5_000
 
 /**
- * Returns a function that runs etcdctl or etcdutl on a host. The first word of `argv` is the program's path.
- * A timeout gives exit code 124 or 137. The function throws Failure only if the session is lost.
+ * Runs etcdctl or etcdutl on a host. A timeout gives exit code 124 or 137. Throws Failure only if the session
+ * is lost.
  */
+export const runEtcdctl = (site: Site, { argv, timeoutMs }: TimedCommand): Promise<CommandResult> =>
+  runWithTimeout(site, sh.etcdctl, argv, timeoutMs, [])
+
+/** Returns `runEtcdctl` for one host, for code that may also run etcdctl on the runner. */
 export const etcdctlOn =
-  (session: HostSession) =>
+  (site: Site) =>
   (argv: readonly string[], timeoutMs: number): Promise<CommandResult> =>
-    runWithTimeout(session, sh.etcdctl, argv, timeoutMs, [])
+    runWithTimeout(site, sh.etcdctl, argv, timeoutMs, [])
 
 /**
- * Returns a function that runs a tool on the database of a stopped member. If a process has the database
- * locked after all, nothing runs and the exit code is 21.
+ * Runs a tool on the database of a stopped member. If a process has the database locked after all, nothing
+ * runs and the exit code is 21.
  */
-export const etcdctlAtRest =
-  (session: HostSession, database: string) =>
-  (argv: readonly string[], timeoutMs: number): Promise<CommandResult> =>
-    runWithTimeout(session, sh['etcdctl-at-rest'], argv, timeoutMs, [database])
+export const etcdctlAtRest = (
+  site: Site,
+  database: string,
+  { argv, timeoutMs }: TimedCommand,
+): Promise<CommandResult> => runWithTimeout(site, sh['etcdctl-at-rest'], argv, timeoutMs, [database])
 
 /** Runs `argv` through a wrapper script that enforces the timeout on the host. */
 const runWithTimeout = async (
-  session: HostSession,
+  site: Site,
   script: string,
   argv: readonly string[],
   timeoutMs: number,
   scriptArgs: readonly string[],
 ): Promise<CommandResult> => {
-  const result = await session.run({
+  const result = await site.run({
     label: commandLabel(argv),
     script,
-    args: [...scriptArgs, formatSeconds(timeoutMs), ...commandAt(session.places, argv)],
+    args: [...scriptArgs, formatSeconds(timeoutMs), ...commandAt(site, argv)],
     timeoutMs: timeoutMs + GRACE_MS,
   })
   return { ...result, stderr: result.stderr + timeoutMessage(result, timeoutMs) }
@@ -59,15 +64,15 @@ const runWithTimeout = async (
  * `commands` succeeds, the others run in parallel in the same trip. Their results are kept until they are
  * asked for.
  */
-export const prefetchingEtcdctl = (session: HostSession, commands: readonly TimedCommand[]) => {
-  const run = etcdctlOn(session)
+export const prefetchingEtcdctl = (site: Site, commands: readonly TimedCommand[]) => {
+  const run = etcdctlOn(site)
   const [first] = commands
   const prefetched = new Map<string, CommandResult>()
   const runBatch = async (): Promise<CommandResult | undefined> => {
-    const { stdout } = await session.run({
+    const { stdout } = await site.run({
       label: 'run etcdctl',
       script: sh['etcdctl-in-turn'],
-      args: batchArguments(commands, session.places),
+      args: batchArguments(site, commands),
       timeoutMs: commands.reduce((sum, { timeoutMs }) => sum + timeoutMs, GRACE_MS),
     })
     const [answer, ...others] = batchResults(commands, batchRows(stdout))
@@ -92,9 +97,9 @@ export interface TimedCommand {
 }
 
 /** Encodes a batch of commands as arguments for sh/lib/ask-etcdctl.sh. */
-export const batchArguments = (commands: readonly TimedCommand[], places?: Places): readonly string[] =>
+export const batchArguments = (site: Site, commands: readonly TimedCommand[]): readonly string[] =>
   commands.flatMap(({ argv, timeoutMs }) => {
-    const words = commandAt(places, argv)
+    const words = commandAt(site, argv)
     return [formatSeconds(timeoutMs), String(words.length), ...words]
   })
 
@@ -115,7 +120,7 @@ export const batchResults = (
     return { ...result, stderr: result.stderr + timeoutMessage(result, commands[index]?.timeoutMs ?? 0) }
   })
 
-const commandLabel = ([program = 'etcdctl']: readonly string[]): string => `run ${program.split('/').at(-1)}`
+const commandLabel = ([program = 'etcdctl']: readonly string[]): string => `run ${program}`
 
 const formatSeconds = (timeoutMs: number): string => (timeoutMs / 1000).toFixed(3)
 

@@ -1,13 +1,13 @@
-import type { Layout } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { markerPath, UNIT_DIR } from '../cluster/places.js'
 import { Failure } from '../failure.js'
-import type { CommandResult, HostSession } from '../ssh/port.js'
+import type { CommandResult } from '../ssh/port.js'
 import { batchRows, type TimedCommand, batchResults, batchArguments } from './etcdctl.js'
 import { unsearchedFailure } from './find-etcds.js'
 import { extractWalHead, parseFacts } from './parse-facts.js'
 import { extractRaftSnapshot } from './raft-members.js'
 import sh from './sh.json'
+import type { Site } from './site.js'
 
 const TEMP_DIR = '/tmp'
 const TIMEOUT_MS = 30_000
@@ -16,7 +16,6 @@ const TIMEOUT_MS = 30_000
 const MAX_BYTES = 4 * 1024 * 1024
 
 export interface FactsRequest {
-  readonly layout: Layout
   /** TCP ports whose listeners matter. */
   readonly ports: readonly number[]
   /** The directory for snapshots; absent if none is ever taken. */
@@ -42,13 +41,13 @@ export interface FactsReply {
  * brings etcdctl's view of the member and of the member list. Throws Failure.
  */
 export const readFacts = async (
-  session: HostSession,
-  { layout: asked, ports, snapshotDir, commands = [], now = Date.now }: FactsRequest,
+  site: Site,
+  { ports, snapshotDir, commands = [], now = Date.now }: FactsRequest,
 ): Promise<FactsReply> => {
   // Root does not read another tool's TLS files, which are often in a folder of etcd's user.
-  const layout = asked.adopted ? { ...asked, caDir: asked.binDir } : asked
+  const layout = site.layout.adopted ? { ...site.layout, caDir: site.layout.binDir } : site.layout
   const sentMs = now()
-  const { code, stdout, stderr } = await session.run({
+  const { code, stdout, stderr } = await site.run({
     label: 'read host facts',
     script: sh.facts,
     args: [
@@ -63,7 +62,7 @@ export const readFacts = async (
       UNIT_DIR,
       TEMP_DIR,
       snapshotDir ?? '',
-      ...batchArguments(commands, session.places),
+      ...batchArguments(site, commands),
     ],
     timeoutMs: commands.reduce((sum, { timeoutMs }) => sum + timeoutMs, TIMEOUT_MS),
     mostBytes: MAX_BYTES,
@@ -73,13 +72,13 @@ export const readFacts = async (
   if (code !== 0) {
     throw new Failure({
       what: 'cannot read the facts of the host',
-      where: `${session.member} (${session.target})`,
+      where: `${site.member} (${site.target})`,
       why: stderr.trim() || `exit status ${code}`,
       next: 'the host needs a POSIX sh and coreutils; log in and try them by hand',
     })
   }
   const host = parseFacts({
-    member: session.member,
+    member: site.member,
     layout,
     tempDir: TEMP_DIR,
     snapshotDir,
@@ -87,7 +86,7 @@ export const readFacts = async (
     text: stdout,
   })
   // A host without data would pass for a blank one, and get a member beside an etcd that was not seen.
-  if (host.unsearched && !host.hasMemberData) throw unsearchedFailure(session, host.unsearched)
+  if (host.unsearched && !host.hasMemberData) throw unsearchedFailure(site, host.unsearched)
   return {
     host,
     results: batchResults(commands, batchRows(stdout)),

@@ -1,4 +1,3 @@
-import type { Layout } from '../cluster/desired.js'
 import {
   folderOf,
   filePaths,
@@ -12,6 +11,7 @@ import type { Command, HostSession } from '../ssh/port.js'
 import { linesIn, fromBase64 } from './etcdctl.js'
 import { mustSucceed, describeHost } from './refusal.js'
 import sh from './sh.json'
+import type { Site } from './site.js'
 
 /** A file to be written on a host. */
 export interface FileToPut {
@@ -76,14 +76,15 @@ export const putFiles = async (session: HostSession, files: readonly FileToPut[]
 /**
  * Sets mode and owner of the private key, and enables the service at boot. Restarts nothing. Throws Failure.
  */
-export const correctHost = async (session: HostSession, layout: Layout): Promise<void> => {
-  const result = await session.run({
+export const correctHost = async (site: Site): Promise<void> => {
+  const { layout } = site
+  const result = await site.run({
     label: 'correct modes, owners and the start at boot',
     script: sh.correct,
     args: [layout.serviceName, layout.serviceUser, filePaths(layout).serverKey],
     timeoutMs: 30_000,
   })
-  mustSucceed(session, 'cannot correct modes, owners and the start at boot', result)
+  mustSucceed(site, 'cannot correct modes, owners and the start at boot', result)
 }
 
 /**
@@ -91,9 +92,8 @@ export const correctHost = async (session: HostSession, layout: Layout): Promise
  * missing; existing ones are never changed. `data-dir` and `wal-dir` get 0700 and the service user, who must
  * exist. Returns a line for each change. Throws Failure, also if the service user cannot reach one of them.
  */
-export const ensureDirectories = async (
-  session: HostSession,
-  {
+export const ensureDirectories = async (site: Site): Promise<readonly string[]> => {
+  const {
     binDir,
     caDir,
     dataDir,
@@ -103,14 +103,13 @@ export const ensureDirectories = async (
     adopted,
     inheritsDirectories,
     isLogInWalDir,
-  }: Layout,
-): Promise<readonly string[]> => {
+  } = site.layout
   // Another tool's directories stay as they are.
   const shared = [binDir, adopted ? folderOf(overridePaths({ serviceName }).dropIn) : caDir]
   const own = (adopted ? [] : [dataDir, walDir])
     .filter((path) => path !== '')
     .sort((a, b) => a.length - b.length)
-  const result = await session.run({
+  const result = await site.run({
     label: 'create directories',
     script: sh.directories,
     args: [
@@ -122,7 +121,7 @@ export const ensureDirectories = async (
     ],
     timeoutMs: 30_000,
   })
-  mustSucceed(session, 'cannot create the directories', result, {
+  mustSucceed(site, 'cannot create the directories', result, {
     21: {
       what: `the service user ${serviceUser} cannot reach its files`,
       why: result.stderr.trim(),
@@ -136,26 +135,23 @@ export const ensureDirectories = async (
  * Records on the host that a bootstrap has begun. Call it before the first start: the marker shows a later
  * run that the data there belongs to this unfinished bootstrap.
  */
-export const writeBootstrapMarker = (
-  session: HostSession,
-  serviceName: string,
-  text: string,
-): Promise<void> => writeNote(session, markerPath(serviceName), text)
+export const writeBootstrapMarker = (site: Site, text: string): Promise<void> =>
+  writeNote(site, markerPath(site.layout.serviceName), text)
 
 /** Removes the bootstrap marker, if any. Call it once the cluster was seen healthy. */
-export const removeBootstrapMarker = (session: HostSession, serviceName: string): Promise<void> =>
-  removeNote(session, markerPath(serviceName))
+export const removeBootstrapMarker = (site: Site): Promise<void> =>
+  removeNote(site, markerPath(site.layout.serviceName))
 
 /**
  * Records on the host that this run is about to enable a downgrade of the cluster. If the run dies, the next
  * one knows that it may cancel the downgrade.
  */
-export const writeDowngradeNote = (session: HostSession, serviceName: string): Promise<void> =>
-  writeNote(session, downgradeNotePath(serviceName), 'to be cancelled\n')
+export const writeDowngradeNote = (site: Site): Promise<void> =>
+  writeNote(site, downgradeNotePath(site.layout.serviceName), 'to be cancelled\n')
 
 /** Removes the downgrade note, if any. Call it once the downgrade is cancelled. */
-export const removeDowngradeNote = (session: HostSession, serviceName: string): Promise<void> =>
-  removeNote(session, downgradeNotePath(serviceName))
+export const removeDowngradeNote = (site: Site): Promise<void> =>
+  removeNote(site, downgradeNotePath(site.layout.serviceName))
 
 /** Writes a file into the action's state folder, which is created if needed. Only root can read either. */
 const writeNote = async (session: HostSession, path: string, text: string): Promise<void> => {
@@ -220,22 +216,17 @@ export const readPublicFile = async (session: HostSession, path: string): Promis
 const OLD_UNIT_KEPT = 'the old unit is untouched'
 
 /** Replaces the service's unit file and reloads systemd. Restarts nothing. Throws Failure. */
-export const putUnit = async (
-  session: HostSession,
-  layout: Pick<Layout, 'serviceName'>,
-  text: string,
-  unitDir?: string,
-): Promise<void> => {
-  const path = unitPath(layout, unitDir)
+export const putUnit = async (site: Site, text: string, unitDir?: string): Promise<void> => {
+  const path = unitPath(site.layout, unitDir)
   const content = Buffer.from(text)
-  const result = await session.run({
+  const result = await site.run({
     label: `write ${path} and have systemd read it`,
     script: sh['put-unit'],
     args: [path, String(content.length)],
     stdin: content,
     timeoutMs: 60_000,
   })
-  mustSucceed(session, `cannot write ${path}`, result, {
+  mustSucceed(site, `cannot write ${path}`, result, {
     23: { state: OLD_UNIT_KEPT },
     24: { why: 'the transfer was cut off', state: OLD_UNIT_KEPT, next: 'run again' },
     25: { state: 'the new unit is in place, but may be gone after a power loss; no service was restarted' },

@@ -1,26 +1,30 @@
 /** Hands a member over to our unit within a restart, under its revert timer (sh/lib/hand-over.sh). */
 import type { Layout } from '../cluster/desired.js'
 import { filePaths, unitPath } from '../cluster/places.js'
-import type { HostSession } from '../ssh/port.js'
 import { putFiles } from './files.js'
 import { rollStateDir, ROOTS, stageNext } from './roll.js'
 import sh from './sh.json'
+import type { Site } from './site.js'
 
 export interface HandOver {
   readonly from: Pick<Layout, 'serviceName' | 'serviceUser'>
-  readonly to: Layout
+
   /** Text of the new unit. */
   readonly unit: string
   /** Paths of the units and drop-ins that must no longer start or change the member. */
   readonly obsolete: readonly string[]
 }
 
-/** Stages a hand-over for the member's next restart. Does not touch the running member. Throws Failure. */
+/**
+ * Stages a hand-over to the layout of `site`, for the member's next restart. Does not touch the running member.
+ * Throws Failure.
+ */
 export const stageHandOver = async (
-  session: HostSession,
-  { from, to, unit, obsolete }: HandOver,
+  site: Site,
+  { from, unit, obsolete }: HandOver,
   roots = ROOTS,
 ): Promise<void> => {
+  const to = site.layout
   const file = (name: string, lines: readonly string[]) => ({
     path: `${rollStateDir(to, roots)}/${name}`,
     mode: '600',
@@ -29,8 +33,8 @@ export const stageHandOver = async (
     content: `${lines.join('\n')}\n`,
   })
   const places = [roots.unitDir, to.dataDir, to.walDir, filePaths(to).serverKey]
-  await stageNext(session, to, {}, roots)
-  await putFiles(session, [
+  await stageNext(site, {}, roots)
+  await putFiles(site, [
     file('next/new-unit', [unit.trimEnd()]),
     file('next/hand-over', [
       from.serviceName,
@@ -47,13 +51,13 @@ export const stageHandOver = async (
 }
 
 /** Returns systemd's rating of a service, such as "9.6 UNSAFE", or "unknown". Never throws. */
-export const rateSandbox = async (session: HostSession, serviceName: string): Promise<string> => {
+export const rateSandbox = async (site: Site): Promise<string> => {
   const command = {
-    label: `rate the sandbox of ${serviceName}`,
+    label: `rate the sandbox of ${site.layout.serviceName}`,
     script: sh.exposure,
-    args: [serviceName],
+    args: [site.layout.serviceName],
     timeoutMs: 15_000,
   }
-  const result = await session.run(command).catch(() => undefined)
+  const result = await site.run(command).catch(() => undefined)
   return /: (\d{1,2}\.\d [A-Z]{2,12})\b/.exec(result?.stdout ?? '')?.[1] ?? 'unknown'
 }

@@ -1,7 +1,5 @@
 /** Moves a member's data under its revert timer (sh/lib/move.sh). */
-import type { Layout } from '../cluster/desired.js'
 import type { FolderMove } from '../cluster/places.js'
-import type { HostSession } from '../ssh/port.js'
 import { fileTimestamp, formatDuration } from '../time/format.js'
 import { linesIn } from './etcdctl.js'
 import { putFiles } from './files.js'
@@ -9,6 +7,7 @@ import { mustSucceed } from './refusal.js'
 import { armRevert } from './revert.js'
 import { lockFailures, revertUnit, rollStateDir, ROOTS, stageNext } from './roll.js'
 import sh from './sh.json'
+import type { Site } from './site.js'
 
 /** The time limits of a move, in milliseconds. */
 export interface MoveLimits {
@@ -38,29 +37,22 @@ const timeForMove = ({ copyMs, startMs }: MoveLimits): number => STOP_MS + copyM
  * that moves to another disk is copied, and its original is kept under a new name. Returns the paths of those
  * originals. Throws Failure. In both cases the host ends the move by itself, and `settleMove` says how.
  */
-export const moveData = async (
-  session: HostSession,
-  layout: Layout,
-  move: DataMove,
-  roots = ROOTS,
-): Promise<readonly string[]> => {
-  const { serviceName, serviceUser } = layout
-  const state = rollStateDir(layout, roots)
+export const moveData = async (site: Site, move: DataMove, roots = ROOTS): Promise<readonly string[]> => {
+  const { serviceName, serviceUser } = site.layout
+  const state = rollStateDir(site.layout, roots)
   const content = `${serviceUser}\n${fileTimestamp(move.at)}\n`
-  await stageNext(session, layout, { unit: move.unit }, roots)
-  await putFiles(session, [
-    { path: `${state}/next/moves`, mode: '600', owner: 'root', group: 'root', content },
-  ])
-  await armRevert(session, layout, Math.ceil((timeForMove(move) + TIMER_SLACK_MS) / 1000), roots)
+  await stageNext(site, { unit: move.unit }, roots)
+  await putFiles(site, [{ path: `${state}/next/moves`, mode: '600', owner: 'root', group: 'root', content }])
+  await armRevert(site, Math.ceil((timeForMove(move) + TIMER_SLACK_MS) / 1000), roots)
   const seconds = String(Math.ceil(move.startMs / 1000))
-  const result = await session.run({
+  const result = await site.run({
     label: 'move the data of the member',
     script: sh['move-data'],
     args: [state, revertUnit(serviceName), roots.unitDir, serviceName, seconds, ...move.moves.flat()],
     timeoutMs: timeForMove(move),
   })
   const next = `see the last lines of its journal (journalctl -u ${serviceName}) in the log and fix what it names`
-  mustSucceed(session, 'cannot move the data of the member', result, {
+  mustSucceed(site, 'cannot move the data of the member', result, {
     ...lockFailures(state),
     21: { why: 'the timer that reverts a failed move is not running' },
     23: { why: 'etcd did not start in the new directories', next },
@@ -77,20 +69,16 @@ export const moveData = async (
  * serves from its new place, and otherwise brings the data back and starts the member there. Returns whether
  * the move was kept. Throws Failure.
  */
-export const settleMove = async (
-  session: HostSession,
-  layout: Pick<Layout, 'serviceName'>,
-  limits: MoveLimits,
-  roots = ROOTS,
-): Promise<boolean> => {
+export const settleMove = async (site: Site, limits: MoveLimits, roots = ROOTS): Promise<boolean> => {
+  const { layout } = site
   const state = rollStateDir(layout, roots)
-  const result = await session.run({
+  const result = await site.run({
     label: 'finish or undo the move of the data',
     script: sh['revert-now'],
     args: [state, revertUnit(layout.serviceName), roots.unitDir, layout.serviceName],
     timeoutMs: 2 * timeForMove(limits),
   })
-  mustSucceed(session, 'cannot finish or undo the move of the data', result, {
+  mustSucceed(site, 'cannot finish or undo the move of the data', result, {
     ...lockFailures(state),
     21: {
       why: 'the data could not be brought back to its old directory',

@@ -1,4 +1,3 @@
-import type { Layout } from '../cluster/desired.js'
 import { canonicalAddress, isAddress, type Socket } from '../cluster/member.js'
 import type { HostObserved, ProcessFact } from '../cluster/observed-host.js'
 import { filePaths, unitPath } from '../cluster/places.js'
@@ -7,6 +6,7 @@ import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { parseEnvironment } from './parse-facts.js'
 import { mustSucceed } from './refusal.js'
 import sh from './sh.json'
+import type { Site } from './site.js'
 
 /** The open connections to etcd's client port that one host can see. */
 export interface ClientsSeen {
@@ -120,11 +120,9 @@ export const decodeSocket = (text: string, machine = ''): Socket | undefined => 
 }
 
 /** Reads the few facts of a host that a health check needs. Throws Failure if the host cannot be reached. */
-export const readRunning = async (
-  session: HostSession,
-  layout: Pick<Layout, 'serviceName' | 'caDir'>,
-): Promise<RunningFacts> => {
-  const { stdout } = await session.run({
+export const readRunning = async (site: Site): Promise<RunningFacts> => {
+  const { layout } = site
+  const { stdout } = await site.run({
     label: 'read what runs',
     script: sh.running,
     args: [layout.serviceName, filePaths(layout).serverCertificate, filePaths(layout).ca, unitPath(layout)],
@@ -137,7 +135,7 @@ export const readRunning = async (
     ([word, hex = '']) => (word === 'socket' && decodeSocket(hex, first('machine'))) || [],
   )
   return {
-    member: session.member,
+    member: site.member,
     ...(argv ? { process: { argv: decodeArgv(argv) } } : {}),
     environment: parseEnvironment(rows.filter(([word]) => word === 'env').map((row) => row.slice(1))),
     ...(sockets.length > 0 && { sockets }),

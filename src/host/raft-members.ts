@@ -1,6 +1,5 @@
-import type { Layout } from '../cluster/desired.js'
-import type { HostSession } from '../ssh/port.js'
 import sh from './sh.json'
+import type { Site } from './site.js'
 
 /** Evidence of which members the raft of a running etcd works with. */
 export type RaftNow =
@@ -15,11 +14,9 @@ export type RaftNow =
  * Searches the journal of the running etcd for raft's current members, which may take seconds. Changes
  * nothing. Throws Failure if the host cannot be reached.
  */
-export const readRaftNow = async (
-  session: HostSession,
-  { serviceName, dataDir }: Pick<Layout, 'serviceName' | 'dataDir'>,
-): Promise<RaftNow> => {
-  const { stdout } = await session.run({
+export const readRaftNow = async (site: Site): Promise<RaftNow> => {
+  const { serviceName, dataDir } = site.layout
+  const { stdout } = await site.run({
     label: 'read which members its raft works with',
     script: sh['raft-now'],
     args: [serviceName, dataDir],
@@ -34,11 +31,9 @@ export const readRaftNow = async (
  * Reads a member's newest raft snapshot. The result is empty if it has none yet, and undefined if there is no
  * member. Throws Failure if the host cannot be reached.
  */
-export const readRaftSnapshot = async (
-  session: HostSession,
-  { dataDir }: Pick<Layout, 'dataDir'>,
-): Promise<Buffer | undefined> => {
-  const { stdout } = await session.run({
+export const readRaftSnapshot = async (site: Site): Promise<Buffer | undefined> => {
+  const { dataDir } = site.layout
+  const { stdout } = await site.run({
     label: 'read its newest raft snapshot',
     script: sh['raft-snapshot'],
     args: [dataDir],

@@ -1,5 +1,5 @@
-import type { HostSession } from '../ssh/port.js'
 import sh from './sh.json'
+import type { Site } from './site.js'
 
 const MAX_SECONDS = 60
 
@@ -9,12 +9,12 @@ const MAX_SECONDS = 60
  * etcd turns the kernel's read-ahead off (go.etcd.io/bbolt bolt_unix.go, MADV_RANDOM). So it hashes a
  * database that is not cached with one disk read for each page, and applies no write during that time.
  */
-export const preloadDatabase = (session: HostSession, dataDir: string): Promise<boolean> =>
-  session
+export const preloadDatabase = (site: Site): Promise<boolean> =>
+  site
     .run({
       label: 'read the database into memory',
       script: sh['read-ahead'],
-      args: [dataDir, String(MAX_SECONDS)],
+      args: [site.layout.dataDir, String(MAX_SECONDS)],
       timeoutMs: (MAX_SECONDS + 5) * 1000,
     })
     .then(

@@ -11,6 +11,7 @@ import type { HostSession } from '../ssh/port.js'
 import { explainExecError, linesIn } from './etcdctl.js'
 import { mustSucceed, describeHost } from './refusal.js'
 import sh from './sh.json'
+import type { Site } from './site.js'
 
 /** The values that determine the folder of a release on a host. */
 export interface ReleasePlace {
@@ -142,18 +143,17 @@ export const activateRelease = async (session: HostSession, place: ReleasePlace)
  * the deleted releases. Throws Failure.
  */
 export const pruneReleases = async (
-  session: HostSession,
-  binDir: string,
+  site: Site,
   keep: readonly string[],
   stateDir = STATE_DIR,
 ): Promise<readonly string[]> => {
-  const result = await session.run({
+  const result = await site.run({
     label: 'delete older releases',
     script: sh['prune-releases'],
-    args: [binDir, STORE, stateDir, ...keep.map((version) => `v${version}`)],
+    args: [site.layout.binDir, STORE, stateDir, ...keep.map((version) => `v${version}`)],
     timeoutMs: 60_000,
   })
-  mustSucceed(session, 'cannot delete older releases', result)
+  mustSucceed(site, 'cannot delete older releases', result)
   return linesIn(result.stdout)
 }
 

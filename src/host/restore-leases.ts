@@ -6,8 +6,8 @@ import { type ClientHttp2Session, connect } from 'node:http2'
 import { connect as tlsConnect } from 'node:tls'
 import { STATE_DIR } from '../cluster/places.js'
 import { mustSucceed } from './refusal.js'
-import type { RestoreHost } from './restore.js'
 import sh from './sh.json'
+import type { Site } from './site.js'
 
 const SILENCE_MS = 30_000
 /** Requests that arrive together share a write to the disk. */
@@ -40,16 +40,16 @@ const revoke = (client: ClientHttp2Session, id: string): Promise<void> =>
  * closed start. Rejects if sshd forbids forwarding, or the connection fails.
  */
 export const revokeOverConnection = async (
-  { session, layout }: RestoreHost,
+  site: Site,
   [ca, cert, key]: readonly string[],
   ids: readonly string[],
   signal: AbortSignal,
 ): Promise<void> => {
   const label = 'read the port of the new member'
-  const args = [`${STATE_DIR}/${layout.serviceName}/restore-port`]
-  const printed = await session.run({ label, script: sh['print-file'], args, timeoutMs: SILENCE_MS })
-  const [host, port] = ['127.0.0.1', Number(mustSucceed(session, `cannot ${label}`, printed).stdout)]
-  const socket = await session.openTcp(host, port, SILENCE_MS)
+  const args = [`${STATE_DIR}/${site.layout.serviceName}/restore-port`]
+  const printed = await site.run({ label, script: sh['print-file'], args, timeoutMs: SILENCE_MS })
+  const [host, port] = ['127.0.0.1', Number(mustSucceed(site, `cannot ${label}`, printed).stdout)]
+  const socket = await site.openTcp(host, port, SILENCE_MS)
   const client = connect(`https://${host}:${port}`, {
     createConnection: () => tlsConnect({ socket, host, ca, cert, key, ALPNProtocols: ['h2'] }),
   })

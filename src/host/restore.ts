@@ -8,12 +8,7 @@ import { linesIn } from './etcdctl.js'
 import { type FailuresByExitCode, mustSucceed } from './refusal.js'
 import { MAX_ANSWER_BYTES, whileHeld } from './scratch-member.js'
 import sh from './sh.json'
-
-/** A host with the layout of its member. */
-export interface RestoreHost {
-  readonly session: HostSession
-  readonly layout: Layout
-}
+import type { Site } from './site.js'
 
 /** Returns the arguments of sh/lib/restore.sh. */
 const placeArguments = (layout: Layout): readonly string[] => {
@@ -33,16 +28,16 @@ const STEP_MS = 180_000
 
 /** Runs a script and returns its output. `workMs` is the time for work that grows with the database. */
 const runStep = async (
-  { session, layout }: RestoreHost,
+  site: Site,
   { args = [], workMs = 0, ...command }: Omit<Command, 'timeoutMs'> & { readonly workMs?: number },
   known?: FailuresByExitCode,
 ): Promise<string> => {
-  const result = await session.run({
+  const result = await site.run({
     ...command,
-    args: [...placeArguments(layout), ...args],
+    args: [...placeArguments(site.layout), ...args],
     timeoutMs: STEP_MS + workMs,
   })
-  return mustSucceed(session, `cannot ${command.label}`, result, known).stdout
+  return mustSucceed(site, `cannot ${command.label}`, result, known).stdout
 }
 
 const seconds = (ms: number): string => String(Math.ceil(ms / 1000))
@@ -107,10 +102,10 @@ export const parseRestoreSite = (member: string, stdout: string): RestoreSite =>
 }
 
 /** Reads the record of the host's latest restore, and what could hinder a new one. */
-export const readRestoreSite = async (host: RestoreHost): Promise<RestoreSite> =>
+export const readRestoreSite = async (site: Site): Promise<RestoreSite> =>
   parseRestoreSite(
-    host.session.member,
-    await runStep(host, { label: 'look at the places for a restore', script: sh['restore-look'] }),
+    site.member,
+    await runStep(site, { label: 'look at the places for a restore', script: sh['restore-look'] }),
   )
 
 /** Reads the records of the unfinished restores of all services on a host. */
@@ -133,10 +128,10 @@ export interface DataToBuild {
 
 /** Builds a member's new data beside the old, which it does not touch. */
 export const buildRestoredData = (
-  host: RestoreHost,
+  site: Site,
   { file, token, command, pems, workMs }: DataToBuild,
 ): Promise<unknown> =>
-  runStep(host, {
+  runStep(site, {
     label: 'build the new data',
     script: sh['restore-build'],
     args: [file, token, ...command],
@@ -147,25 +142,25 @@ export const buildRestoredData = (
   })
 
 /** Writes the first record. From then on the service cannot start until it is opened or put back. */
-export const fenceForRestore = (host: RestoreHost, record: RestoreRecord): Promise<unknown> =>
-  runStep(host, {
+export const fenceForRestore = (site: Site, record: RestoreRecord): Promise<unknown> =>
+  runStep(site, {
     label: 'record the restore as begun',
     script: sh['restore-fence'],
     args: [JSON.stringify(record)],
   })
 
 /** Stops the service after `fenceForRestore`. `kill` ends an etcd that takes more than a second for that. */
-export const stopForRestore = (host: RestoreHost, ifSlow: 'kill' | 'wait'): Promise<unknown> =>
-  runStep(host, { label: 'stop the old member', script: sh['restore-stop'], args: [ifSlow] })
+export const stopForRestore = (site: Site, ifSlow: 'kill' | 'wait'): Promise<unknown> =>
+  runStep(site, { label: 'stop the old member', script: sh['restore-stop'], args: [ifSlow] })
 
 /** Renames the old data. Returns what `tool` prints as its `snapshot status`; empty if it is unreadable. */
 export const setOldDataAside = (
-  host: RestoreHost,
+  site: Site,
   { suffix }: RestoreRecord,
   tool: string,
   workMs: number,
 ): Promise<string> =>
-  runStep(host, {
+  runStep(site, {
     label: 'set the old data aside',
     script: sh['restore-set-aside'],
     args: [suffix, tool, seconds(workMs)],
@@ -173,57 +168,45 @@ export const setOldDataAside = (
   })
 
 /** Runs etcd on the new data during `work`, closed to clients. The host ends it if the run dies. */
-export const whileClosed = <T>(
-  { session, layout }: RestoreHost,
-  argv: readonly string[],
-  work: () => Promise<T>,
-): Promise<T> => {
+export const whileClosed = <T>(site: Site, argv: readonly string[], work: () => Promise<T>): Promise<T> => {
   const command = {
     script: sh['restore-closed'],
-    args: [...placeArguments(layout), ...argv],
+    args: [...placeArguments(site.layout), ...argv],
     timeoutMs: STEP_MS,
   }
-  return whileHeld(session, { label: 'start the new member without clients', ...command }, work)
+  return whileHeld(site, { label: 'start the new member without clients', ...command }, work)
 }
 
 /** The exit code of `askClosed` if etcd has exited. stderr then has the end of its log. */
 export const CLOSED_EXITED = 22
 
 /** Runs etcdctl against the member of `whileClosed`. `argv` has no flags for the connection. */
-export const askClosed = (
-  { session, layout }: RestoreHost,
-  argv: readonly string[],
-  timeoutMs: number,
-): Promise<CommandResult> =>
-  session.run({
+export const askClosed = (site: Site, argv: readonly string[], timeoutMs: number): Promise<CommandResult> =>
+  site.run({
     label: `ask the new member: ${argv
       .slice(1, 3)
       .filter((word) => /^[a-z]+$/.test(word))
       .join(' ')}`,
     script: sh['restore-ask'],
-    args: [...placeArguments(layout), seconds(timeoutMs), ...argv],
+    args: [...placeArguments(site.layout), seconds(timeoutMs), ...argv],
     timeoutMs: timeoutMs + 15_000,
     mostBytes: MAX_ANSWER_BYTES,
   })
 
 /** Tries to revoke leases in the member of `whileClosed`. Returns what etcdctl said of those that failed. */
-export const revokeClosed = async (
-  { session, layout }: RestoreHost,
-  etcdctl: string,
-  ids: readonly string[],
-): Promise<string> => {
-  const result = await session.run({
+export const revokeClosed = async (site: Site, etcdctl: string, ids: readonly string[]): Promise<string> => {
+  const result = await site.run({
     label: 'revoke leases',
     script: sh['revoke-leases'],
-    args: [...placeArguments(layout), etcdctl, ...ids],
+    args: [...placeArguments(site.layout), etcdctl, ...ids],
     timeoutMs: STEP_MS,
   })
-  return mustSucceed(session, 'cannot revoke leases', result).stderr
+  return mustSucceed(site, 'cannot revoke leases', result).stderr
 }
 
 /** Records on a host that the restore is committed or done. */
-export const writeRestoreRecord = (host: RestoreHost, record: RestoreRecord): Promise<unknown> =>
-  runStep(host, {
+export const writeRestoreRecord = (site: Site, record: RestoreRecord): Promise<unknown> =>
+  runStep(site, {
     label: `record the restore as ${record.phase}`,
     script: sh['restore-record'],
     args: [record.phase === 'done' ? 'restored' : 'restore', JSON.stringify(record)],
@@ -231,12 +214,12 @@ export const writeRestoreRecord = (host: RestoreHost, record: RestoreRecord): Pr
 
 /** Moves the new data into place and starts the service. `disable` is for a host that leaves. */
 export const openRestored = (
-  host: RestoreHost,
+  site: Site,
   record: RestoreRecord,
   how: 'start' | 'enable' | 'disable',
 ): Promise<unknown> =>
   runStep(
-    host,
+    site,
     {
       label: 'start the restored member',
       script: sh['restore-open'],
@@ -244,23 +227,23 @@ export const openRestored = (
     },
     {
       21: {
-        why: `its new data in ${host.layout.dataDir} is missing, or is not the data that was verified`,
+        why: `its new data in ${site.layout.dataDir} is missing, or is not the data that was verified`,
         next: 'mount its disk and run again; if the disk is lost, see docs/backup.md#an-interrupted-restore',
       },
     },
   )
 
 /** Deletes new data, unless the host has a record of its restore. */
-export const discardUnrecordedData = (host: RestoreHost): Promise<unknown> =>
-  runStep(host, { label: 'delete the new data of a dead restore', script: sh['restore-discard'] })
+export const discardUnrecordedData = (site: Site): Promise<unknown> =>
+  runStep(site, { label: 'delete the new data of a dead restore', script: sh['restore-discard'] })
 
 /** Deletes the new data, puts the old data back, and starts the member if it was running. */
 export const putOldDataBack = (
-  host: RestoreHost,
+  site: Site,
   { suffix, wasRunning }: Pick<RestoreRecord, 'suffix' | 'wasRunning'>,
   { keepsRecord = false } = {},
 ): Promise<unknown> =>
-  runStep(host, {
+  runStep(site, {
     label: 'put the old data back',
     script: sh['restore-put-back'],
     args: [suffix, wasRunning ? 'start' : '', keepsRecord ? 'keep' : ''],

@@ -1,10 +1,11 @@
 import type { Layout } from '../cluster/desired.js'
 import { STORE } from '../cluster/places.js'
 import { Failure } from '../failure.js'
-import type { Command, HostSession } from '../ssh/port.js'
+import type { Command } from '../ssh/port.js'
 import { mustSucceed, describeHost } from './refusal.js'
 import { revertUnit, rolledFiles, rollStateDir, ROOTS, lockFailures } from './roll.js'
 import sh from './sh.json'
+import type { Site } from './site.js'
 
 const SEE_JOURNAL = 'see the journal of that host (journalctl -t etcd-deploy)'
 
@@ -16,14 +17,10 @@ const SEE_JOURNAL = 'see the journal of that host (journalctl -t etcd-deploy)'
  * If an earlier change is still unconfirmed, its saved files are kept and the timer starts again. Returns the
  * PID of the main process, or 0 if none runs. Throws Failure; the member is then unchanged.
  */
-export const armRevert = async (
-  session: HostSession,
-  layout: Layout,
-  seconds: number,
-  roots = ROOTS,
-): Promise<number> => {
+export const armRevert = async (site: Site, seconds: number, roots = ROOTS): Promise<number> => {
+  const { layout } = site
   const state = rollStateDir(layout, roots)
-  const result = await session.run(
+  const result = await site.run(
     command('set the timer that reverts a failed change', sh['arm-revert'], [
       state,
       layout.serviceName,
@@ -37,7 +34,7 @@ export const armRevert = async (
     ]),
   )
   mustSucceed(
-    session,
+    site,
     'cannot set the timer that reverts a failed change',
     result,
     {
@@ -57,16 +54,11 @@ export const armRevert = async (
  * Returns `reverted` if the host has already reverted the change. Otherwise returns `confirmed`, even if no
  * timer was set, so the call can be repeated. Throws Failure, also while a revert is in progress.
  */
-export const disarm = async (
-  session: HostSession,
-  layout: Layout,
-  line = '',
-  roots = ROOTS,
-): Promise<'confirmed' | 'reverted'> => {
-  const args = [...revertArguments(layout, roots), line]
-  const result = await session.run(command('confirm the change', sh.disarm, args))
-  mustSucceed(session, 'cannot confirm the change', result, {
-    ...lockFailures(rollStateDir(layout, roots)),
+export const disarm = async (site: Site, line = '', roots = ROOTS): Promise<'confirmed' | 'reverted'> => {
+  const args = [...revertArguments(site.layout, roots), line]
+  const result = await site.run(command('confirm the change', sh.disarm, args))
+  mustSucceed(site, 'cannot confirm the change', result, {
+    ...lockFailures(rollStateDir(site.layout, roots)),
     21: {
       why: 'it was not confirmed in time, and the host is already reverting it',
       next: SEE_JOURNAL,
@@ -83,19 +75,16 @@ export const disarm = async (
  * Returns `none` if there was nothing to revert. Throws Failure if the change was already confirmed, or the
  * revert fails.
  */
-export const revertNow = async (
-  session: HostSession,
-  layout: Layout,
-  roots = ROOTS,
-): Promise<'reverted' | 'none'> => {
+export const revertNow = async (site: Site, roots = ROOTS): Promise<'reverted' | 'none'> => {
+  const { layout } = site
   const state = rollStateDir(layout, roots)
   const args = [...revertArguments(layout, roots), layout.serviceName]
-  const result = await session.run({
+  const result = await site.run({
     ...command('revert the change', sh['revert-now'], args),
     timeoutMs: 180_000,
   })
   mustSucceed(
-    session,
+    site,
     'cannot revert the change',
     result,
     {
@@ -111,7 +100,7 @@ export const revertNow = async (
   if (outcome === 'confirmed') {
     throw new Failure({
       what: 'cannot revert the change',
-      where: describeHost(session),
+      where: describeHost(site),
       why: 'it was already confirmed',
       state: 'the member keeps the change',
     })

@@ -13,6 +13,7 @@ import { putFiles, type FileToPut } from './files.js'
 import { mustSucceed } from './refusal.js'
 import { parseServiceState, type ServiceState } from './service.js'
 import sh from './sh.json'
+import type { Site } from './site.js'
 
 /** Folders that are the same on every host. They are parameters so that tests can use their own. */
 export interface Roots {
@@ -69,17 +70,16 @@ export const revertUnit = (serviceName: string): string => `etcd-deploy-revert-$
  * - undefined: any other case, or no change is unconfirmed.
  */
 export const readUnconfirmedChange = async (
-  session: HostSession,
-  layout: Pick<Layout, 'serviceName'>,
+  site: Site,
   roots = ROOTS,
 ): Promise<'same-process' | 'started' | undefined> => {
-  const result = await session.run({
+  const result = await site.run({
     label: 'read the state of an unconfirmed change',
     script: sh['left-change'],
-    args: [rollStateDir(layout, roots), layout.serviceName],
+    args: [rollStateDir(site.layout, roots), site.layout.serviceName],
     timeoutMs: 15_000,
   })
-  mustSucceed(session, 'cannot read the state of an unconfirmed change', result)
+  mustSucceed(site, 'cannot read the state of an unconfirmed change', result)
   const output = result.stdout.trim()
   return output === 'same-process' || output === 'started' ? output : undefined
 }
@@ -90,19 +90,15 @@ export interface MemberState extends ServiceState {
 }
 
 /** Reads the state of the service and whether a change is unconfirmed, in one round trip. Throws Failure. */
-export const memberState = async (
-  session: HostSession,
-  layout: Pick<Layout, 'serviceName'>,
-  timeoutMs: number,
-  roots = ROOTS,
-): Promise<MemberState> => {
-  const result = await session.run({
+export const memberState = async (site: Site, timeoutMs: number, roots = ROOTS): Promise<MemberState> => {
+  const { layout } = site
+  const result = await site.run({
     label: `look at ${layout.serviceName}`,
     script: sh['member-state'],
     args: [layout.serviceName, rollStateDir(layout, roots)],
     timeoutMs,
   })
-  mustSucceed(session, `cannot read the state of the service ${layout.serviceName}`, result)
+  mustSucceed(site, `cannot read the state of the service ${layout.serviceName}`, result)
   const lines = result.stdout.split('\n')
   return { ...parseServiceState(lines), unconfirmed: lines.includes('Unconfirmed=yes') }
 }
@@ -127,18 +123,17 @@ export interface NextFiles {
  * (`uploadArchive`) by the time of the swap. Throws Failure.
  */
 export const stageNext = async (
-  session: HostSession,
-  layout: Layout,
+  site: Site,
   { release, unit, config, ca, pair }: NextFiles,
   roots = ROOTS,
 ): Promise<void> => {
-  const state = rollStateDir(layout, roots)
+  const state = rollStateDir(site.layout, roots)
   const file = (name: string, content: string | undefined): readonly FileToPut[] =>
     content === undefined
       ? []
       : [{ path: `${state}/next/${name}`, mode: '600', owner: 'root', group: 'root', content }]
-  await runOnState(session, state, 'prepare the change of the member', sh['fresh-staging'])
-  await putFiles(session, [
+  await runOnState(site, state, 'prepare the change of the member', sh['fresh-staging'])
+  await putFiles(site, [
     ...file('unit', unit),
     ...file('config', config),
     ...file('ca.pem', ca),
@@ -149,10 +144,10 @@ export const stageNext = async (
 }
 
 /** Removes staged files that were never installed. Does nothing while a change is unconfirmed. */
-export const clearStaged = (session: HostSession, layout: Layout, roots = ROOTS): Promise<void> =>
+export const clearStaged = (site: Site, roots = ROOTS): Promise<void> =>
   runOnState(
-    session,
-    rollStateDir(layout, roots),
+    site,
+    rollStateDir(site.layout, roots),
     'remove the files staged for the member',
     sh['clear-staging'],
   )
@@ -189,10 +184,11 @@ const HOST_REVERTS = 'the host reverts any replaced files by itself'
  * Installs the staged files, each with one rename, and reloads systemd if the unit is new. Restarts nothing.
  * The revert timer must be running (`armRevert`). Safe to repeat. Throws Failure.
  */
-export const swapStaged = async (session: HostSession, layout: Layout, roots = ROOTS): Promise<void> => {
+export const swapStaged = async (site: Site, roots = ROOTS): Promise<void> => {
+  const { layout } = site
   const state = rollStateDir(layout, roots)
   const files = rolledFiles(layout, roots)
-  const result = await session.run({
+  const result = await site.run({
     label: 'put the new files of the member in place',
     script: sh.swap,
     args: [
@@ -205,7 +201,7 @@ export const swapStaged = async (session: HostSession, layout: Layout, roots = R
     timeoutMs: 90_000,
   })
   mustSucceed(
-    session,
+    site,
     'cannot put the new files of the member in place',
     result,
     {

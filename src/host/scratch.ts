@@ -1,13 +1,13 @@
-import type { Layout } from '../cluster/desired.js'
 import { SCRATCH, filePaths, toolPath, folderOf, type Tool } from '../cluster/places.js'
-import type { HostSession, CommandResult } from '../ssh/port.js'
-import { memberPrefix, tlsPaths } from './as-member.js'
+import type { CommandResult } from '../ssh/port.js'
+import { memberPrefix, toolkitOf, clientFiles } from './as-member.js'
 import sh from './sh.json'
+import type { Site } from './site.js'
 
 export interface PairToJudge {
   /** Path of etcd on the host, with its etcdctl beside it. */
   readonly etcd: string
-  readonly layout: Pick<Layout, 'serviceName' | 'serviceUser' | 'caDir'>
+
   /** The CA file that the pair must work with, as PEM. */
   readonly caPem: string
   readonly certificatePem: string
@@ -28,22 +28,22 @@ export type Judged =
  * Leaves nothing behind, and does not touch the running member. Throws Failure if the session is lost.
  */
 export const judgePair = async (
-  session: HostSession,
-  { etcd, layout, caPem, certificatePem, privateKeyPem }: PairToJudge,
-  scratch = `${SCRATCH}-${layout.serviceName}`,
+  site: Site,
+  { etcd, caPem, certificatePem, privateKeyPem }: PairToJudge,
+  scratch = `${SCRATCH}-${site.layout.serviceName}`,
 ): Promise<Judged> => {
   const parts = [caPem, certificatePem, ...(privateKeyPem ? [privateKeyPem()] : [])].map((text) =>
     Buffer.from(text),
   )
-  const { code, stdout, stderr } = await session.run({
+  const { code, stdout, stderr } = await site.run({
     label: 'check the key and certificate with etcd',
     script: sh['judge-pair'],
     args: [
       scratch,
       etcd,
       etcd.replace(/etcd$/, 'etcdctl'),
-      layout.serviceUser,
-      privateKeyPem ? '' : filePaths(layout).serverKey,
+      site.layout.serviceUser,
+      privateKeyPem ? '' : filePaths(site.layout).serverKey,
       ...parts.map(({ length }) => String(length)),
     ],
     stdin: Buffer.concat(parts),
@@ -59,7 +59,7 @@ export const judgePair = async (
 export interface ScratchToRestore {
   /** The snapshot's path, as `prepareSnapshot` returned it. */
   readonly saved: string
-  readonly layout: Layout
+
   /** The tool that restores snapshots of this release. */
   readonly tool: 'etcdctl' | 'etcdutl'
   /** The revision to hash, in decimal. "0" means the newest. */
@@ -77,22 +77,19 @@ export interface ScratchToRestore {
  * session is lost.
  */
 export const restoreScratch = (
-  session: HostSession,
-  { saved, layout, tool, revision, compactRevision, stepMs }: ScratchToRestore,
+  site: Site,
+  { saved, tool, revision, compactRevision, stepMs }: ScratchToRestore,
 ): Promise<CommandResult> => {
-  const toolkit = typeof session.places?.toolkit === 'object' ? session.places.toolkit : undefined
+  const [{ layout }, toolkit] = [site, toolkitOf(site)]
   if (toolkit && !toolkit.tls)
     return Promise.resolve({
       code: 21,
       stdout: '',
       stderr: 'the member has no certificate to protect a temporary etcd',
     })
-  const own = filePaths(layout)
-  const { ca, certificate, key } = toolkit
-    ? tlsPaths(toolkit)
-    : { ca: own.ca, certificate: own.serverCertificate, key: own.serverKey }
+  const { ca, certificate, key } = clientFiles(site)
   const program = (name: Tool): string => toolkit?.programs[name] ?? toolPath(layout, name)
-  return session.run({
+  return site.run({
     label: 'test the restore of the snapshot',
     script: sh['restore-scratch'],
     args: [

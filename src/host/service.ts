@@ -3,6 +3,7 @@ import { STATE_DIR } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { mustSucceed } from './refusal.js'
 import sh from './sh.json'
+import type { Site } from './site.js'
 
 /** The properties of a service from `systemctl show`, without the unit file. */
 export type ServiceState = Omit<ServiceFact, 'unit'>
@@ -51,58 +52,52 @@ const splitOnce = (line: string, separator: string): readonly [string, string] =
 }
 
 /** Reads the current state of the service from systemd. Throws Failure. */
-export const serviceState = async (session: HostSession, serviceName: string): Promise<ServiceState> => {
-  const result = await session.run({
+export const serviceState = async (site: Site): Promise<ServiceState> => {
+  const { serviceName } = site.layout
+  const result = await site.run({
     label: `look at ${serviceName}`,
     script: sh['service-state'],
     args: [serviceName],
     timeoutMs: 15_000,
   })
-  mustSucceed(session, `cannot read the state of the service ${serviceName}`, result)
+  mustSucceed(site, `cannot read the state of the service ${serviceName}`, result)
   return parseServiceState(result.stdout.split('\n'))
 }
 
 /** Waits up to `timeoutMs` until a member that was just started is past its initial check for corruption. */
-export const awaitInitialCheck = (
-  session: HostSession,
-  serviceName: string,
-  timeoutMs: number,
-): Promise<unknown> =>
-  session.run({
+export const awaitInitialCheck = (site: Site, timeoutMs: number): Promise<unknown> =>
+  site.run({
     label: 'look whether the initial check for corruption is over',
     script: sh['await-initial-check'],
-    args: [serviceName, String(Math.ceil(timeoutMs / 1000))],
+    args: [site.layout.serviceName, String(Math.ceil(timeoutMs / 1000))],
     timeoutMs: timeoutMs + 15_000,
   })
 
 /** Returns `systemctl status` without log lines, for display; at most 8 KiB. */
-export const serviceStatus = async (session: HostSession, serviceName: string): Promise<string> =>
-  readDiagnostic(session, `status of ${serviceName}`, sh['service-status'], [serviceName])
+export const serviceStatus = async (site: Site): Promise<string> =>
+  readDiagnostic(site, `status of ${site.layout.serviceName}`, sh['service-status'], [
+    site.layout.serviceName,
+  ])
 
 /** Returns the last lines of the service's journal, oldest first, for display; at most 32 KiB. */
-export const serviceJournal = async (
-  session: HostSession,
-  serviceName: string,
-  lines: number,
-): Promise<string> =>
-  readDiagnostic(session, `journal of ${serviceName}`, sh['service-journal'], [serviceName, String(lines)])
+export const serviceJournal = async (site: Site, lines: number): Promise<string> =>
+  readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh['service-journal'], [
+    site.layout.serviceName,
+    String(lines),
+  ])
 
 /** Returns the journal of the service's last start, including its exit; at most 500 lines and 128 KiB. */
-export const lastStartJournal = async (session: HostSession, serviceName: string): Promise<string> =>
-  readDiagnostic(session, `journal of ${serviceName}`, sh['last-start'], [serviceName])
+export const lastStartJournal = async (site: Site): Promise<string> =>
+  readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh['last-start'], [site.layout.serviceName])
 
 /** Returns etcd's log lines of the last minute about connections rejected for their source address. */
-export const rejectedConnections = async (session: HostSession, serviceName: string): Promise<string> =>
-  readDiagnostic(session, `journal of ${serviceName}`, sh.rejected, [serviceName])
+export const rejectedConnections = async (site: Site): Promise<string> =>
+  readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh.rejected, [site.layout.serviceName])
 
 /** Returns those of these members to which this etcd has an open stream, by its journal. Never rejects. */
-export const ownStreams = async (
-  session: HostSession,
-  serviceName: string,
-  ids: readonly string[],
-): Promise<readonly string[]> => {
-  const args = [serviceName, ...ids]
-  const lines = await readDiagnostic(session, `journal of ${serviceName}`, sh['own-streams'], args)
+export const ownStreams = async (site: Site, ids: readonly string[]): Promise<readonly string[]> => {
+  const args = [site.layout.serviceName, ...ids]
+  const lines = await readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh['own-streams'], args)
   return ids.filter((id) => lines.split('\n').includes(id))
 }
 
@@ -174,44 +169,43 @@ export const walDirectoryExists = async (session: HostSession, directory: string
  * member of a new cluster needs the others for that. With `until`, waits up to a second for that port to
  * open. Throws Failure.
  */
-export const enableAndStart = async (
-  session: HostSession,
-  serviceName: string,
-  until?: { readonly listensOn: number },
-): Promise<void> => {
-  const result = await session.run({
+export const enableAndStart = async (site: Site, until?: { readonly listensOn: number }): Promise<void> => {
+  const { serviceName } = site.layout
+  const result = await site.run({
     label: `start ${serviceName}`,
     script: sh['start-service'],
     args: [serviceName, ...(until ? [String(until.listensOn)] : [])],
     timeoutMs: 60_000,
   })
-  mustSucceed(session, `cannot start the service ${serviceName}`, result)
+  mustSucceed(site, `cannot start the service ${serviceName}`, result)
 }
 
 /**
  * Enables and starts a stopped service with its existing files; a running one is left alone. Waits until the
  * process exists or systemd has given up, but not until it is ready. Throws Failure.
  */
-export const startStopped = async (session: HostSession, serviceName: string): Promise<void> => {
-  const result = await session.run({
+export const startStopped = async (site: Site): Promise<void> => {
+  const { serviceName } = site.layout
+  const result = await site.run({
     label: `start ${serviceName} again`,
     script: sh['start-stopped'],
-    args: [serviceName, ...(session.places?.layout?.adopted ? ['adopted'] : [])],
+    args: [serviceName, ...(site.layout.adopted ? ['adopted'] : [])],
     timeoutMs: 120_000,
   })
-  mustSucceed(session, `cannot start the service ${serviceName}`, result)
+  mustSucceed(site, `cannot start the service ${serviceName}`, result)
 }
 
 /**
  * Restarts the service and waits until systemd reports on the new process; etcd may take seconds to stop.
  * Waits for readiness only during the first 2 s. Throws Failure.
  */
-export const restartService = async (session: HostSession, serviceName: string): Promise<void> => {
-  const result = await session.run({
+export const restartService = async (site: Site): Promise<void> => {
+  const { serviceName } = site.layout
+  const result = await site.run({
     label: `restart ${serviceName}`,
     script: sh['restart-service'],
     args: [serviceName, `${STATE_DIR}/${serviceName}`],
     timeoutMs: 120_000,
   })
-  mustSucceed(session, `cannot restart the service ${serviceName}`, result)
+  mustSucceed(site, `cannot restart the service ${serviceName}`, result)
 }

@@ -1,11 +1,10 @@
-import type { Layout } from '../cluster/desired.js'
 import type { EtcdProcess } from '../cluster/places.js'
-import type { HostSession } from '../ssh/port.js'
 import { processArguments } from './as-member.js'
 import { putFiles } from './files.js'
 import { mustSucceed } from './refusal.js'
 import { lockFailures, rollStateDir, ROOTS } from './roll.js'
 import sh from './sh.json'
+import type { Site } from './site.js'
 
 /** A new key and certificate for the paths that another tool chose. */
 export interface PairInPlace {
@@ -21,12 +20,12 @@ export interface PairInPlace {
  * that they replace. `rights` are the member's. Throws Failure if a file cannot be replaced safely.
  */
 export const stagePairsInPlace = async (
-  session: HostSession,
-  { rights, ...layout }: Pick<Layout, 'serviceName'> & { readonly rights: EtcdProcess },
+  site: Site,
+  rights: EtcdProcess,
   pairs: readonly PairInPlace[],
   roots = ROOTS,
 ): Promise<void> => {
-  const state = rollStateDir(layout, roots)
+  const state = rollStateDir(site.layout, roots)
   const file = (name: string, content: string) => ({
     path: `${state}/next/${name}`,
     mode: '600',
@@ -34,14 +33,14 @@ export const stagePairsInPlace = async (
     group: 'root',
     content,
   })
-  await putFiles(session, [
+  await putFiles(site, [
     ...pairs.flatMap(({ role, privateKeyPem, certificatePem }) => [
       file(`${role}.key`, privateKeyPem()),
       file(`${role}.crt`, certificatePem),
     ]),
     file('pairs', pairs.map((pair) => `${pair.role}\t${pair.keyPath}\t${pair.certificatePath}\n`).join('')),
   ])
-  const result = await session.run({
+  const result = await site.run({
     label: 'check the places of its key and certificate',
     script: sh['check-pairs'],
     args: [state, ...processArguments(rights)],
@@ -49,7 +48,7 @@ export const stagePairsInPlace = async (
   })
   const why = result.stderr.trim().split('\n')[0] || 'one of them is not a regular file'
   mustSucceed(
-    session,
+    site,
     'cannot replace its key and certificate',
     result,
     { ...lockFailures(state), 21: { why, next: 'correct that, or set layout to own' } },

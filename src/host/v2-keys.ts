@@ -1,32 +1,25 @@
 import type { Answer } from '../cluster/answers.js'
 import { MOST_V2_NAMES, type V2Tally } from '../cluster/v2-keys.js'
-import type { HostSession } from '../ssh/port.js'
 import { visibleLine } from '../text.js'
-import { commandAt, tlsPaths } from './as-member.js'
+import { clientFiles, toolCommand } from './as-member.js'
 import { linesIn } from './etcdctl.js'
 import sh from './sh.json'
+import type { Site } from './site.js'
 
 /** etcd sends the whole store in one answer. */
 const LIST_SECONDS = 20
-
-/** The program, the client URL and the TLS files. Those of a found member take their place. */
-export type V2Access = Readonly<Record<'etcdctl' | 'endpoint' | 'caFile' | 'certFile' | 'keyFile', string>>
 
 /**
  * Lists a member's keys of the v2 API, and counts them on its host. The read needs no quorum, and adds
  * nothing to the log, where a v2 request keeps etcd 3.6 from starting. Throws only if the session is lost.
  */
-export const listV2Keys = async (session: HostSession, access: V2Access): Promise<Answer<V2Tally>> => {
-  const { places } = session
-  const { ca, certificate, key } =
-    typeof places?.toolkit === 'object'
-      ? tlsPaths(places.toolkit)
-      : { ca: access.caFile, certificate: access.certFile, key: access.keyFile }
+export const listV2Keys = async (site: Site, endpoint: string): Promise<Answer<V2Tally>> => {
+  const { ca, certificate, key } = clientFiles(site)
   const tls = [`--ca-file=${ca}`, `--cert-file=${certificate}`, `--key-file=${key}`]
   const argv = [
-    access.etcdctl,
-    `--endpoints=${access.endpoint}`,
-    ...(access.endpoint.startsWith('https:') ? tls : []),
+    'etcdctl',
+    `--endpoints=${endpoint}`,
+    ...(endpoint.startsWith('https:') ? tls : []),
     '--no-sync',
     `--timeout=${LIST_SECONDS}s`,
     `--total-timeout=${LIST_SECONDS}s`,
@@ -36,10 +29,10 @@ export const listV2Keys = async (session: HostSession, access: V2Access): Promis
     '-p',
     '/',
   ]
-  const { code, stdout, stderr } = await session.run({
+  const { code, stdout, stderr } = await site.run({
     label: 'count the keys of the v2 API',
     script: sh['v2-keys'],
-    args: [String(LIST_SECONDS + 5), String(MOST_V2_NAMES), ...commandAt(places, argv)],
+    args: [String(LIST_SECONDS + 5), String(MOST_V2_NAMES), ...toolCommand(site, argv)],
     timeoutMs: (LIST_SECONDS + 10) * 1000,
   })
   const lines = linesIn(stdout)

@@ -10,7 +10,9 @@ import { createCa } from '../pki/new-ca.js'
 import { blockedFailure } from '../plan/blocked.js'
 import { makePlan } from '../plan/make-plan.js'
 import type { ReadyPlan } from '../plan/plan.js'
-import { finder } from '../run/look.js'
+
+import { finder } from '../run/locate/for-changes.js'
+import { makeSite } from '../run/locate/sites.js'
 import type { HostSession } from '../ssh/port.js'
 import { describeMembers, otherServices } from './describe.js'
 import { ask, type Dialog } from './dialog.js'
@@ -85,8 +87,10 @@ const findCluster = async (
   }
   const look = async (texts: InputTexts) => {
     const { desired } = parseFound(() => parseForLook(texts, env))
-    const request = { layout: desired.layout, ports: [desired.etcd.clientPort, desired.etcd.peerPort] }
-    const hosts = await Promise.all(sessions.map(async (session) => (await readFacts(session, request)).host))
+    const request = { ports: [desired.etcd.clientPort, desired.etcd.peerPort] }
+    const hosts = await Promise.all(
+      sessions.map(async (session) => (await readFacts(makeSite(session, desired), request)).host),
+    )
     return { hosts, lines: describeMembers(desired, hosts, login).inputs.hosts ?? '' }
   }
   const first = await look(given)

@@ -91,7 +91,7 @@ export const askTogether = <T>(
   })
 }
 
-/** Builds one command for several endpoints, with the etcdctl and the certificates of the first. */
+/** Builds one command for several endpoints. */
 export const joinEndpoints = (
   [first, ...others]: readonly EtcdctlAccess[],
   command: (access: EtcdctlAccess) => EtcdctlCommand,

@@ -5,15 +5,13 @@ import {
   type StatusEntry,
   authenticationRefusal,
 } from '../cluster/answers.js'
-import type { Desired } from '../cluster/desired.js'
 import { parseAlarms } from '../cluster/health.js'
 import type { Member } from '../cluster/member.js'
 import type { ClusterObserved, MemberStatus, SilentMember, AccessRefused } from '../cluster/observed.js'
-import { filePaths, toolPath } from '../cluster/places.js'
 import { mostCompleteList } from '../cluster/raft-members.js'
-import { memberList, type EtcdctlAccess, type EtcdctlCommand, endpointHashKv } from '../etcd/etcdctl.js'
+import { memberList, type EtcdctlCommand, endpointHashKv } from '../etcd/etcdctl.js'
 import { toAnswer, parseMemberList } from '../etcd/replies.js'
-import { etcdctlOn } from '../host/etcdctl.js'
+import { etcdctlOn, runEtcdctl } from '../host/etcdctl.js'
 import type { CommandResult } from '../ssh/port.js'
 import { askTogether, type EndpointRoute, hashAt, type Question, STATUS } from './ask.js'
 import { compareData, type DataMember } from './data.js'
@@ -21,23 +19,6 @@ import type { SeenHost } from './links.js'
 
 /** A short limit: a live member answers in milliseconds, and a dead one must not hold up the others. */
 const COMMAND_TIMEOUT_MS = 3000
-
-/** Returns the settings with which etcdctl on a host reaches `endpoint`, using the host's own certificate. */
-export const etcdctlAccess = (
-  { layout }: Pick<Desired, 'layout'>,
-  endpoint: string,
-  commandTimeoutMs?: number,
-): EtcdctlAccess => {
-  const { ca, serverCertificate, serverKey } = filePaths(layout)
-  return {
-    etcdctl: toolPath(layout, 'etcdctl'),
-    endpoint,
-    caFile: ca,
-    certFile: serverCertificate,
-    keyFile: serverKey,
-    ...(commandTimeoutMs === undefined ? {} : { commandTimeoutMs }),
-  }
-}
 
 /** A host with the results of the commands of `memberCommands`. */
 export interface HostWithResults extends SeenHost {
@@ -48,11 +29,8 @@ export interface HostWithResults extends SeenHost {
  * Returns the commands that each running member is asked: member list and status. A member without a quorum
  * returns only its status.
  */
-export const memberCommands = (
-  desired: Pick<Desired, 'layout'>,
-  { clientUrl }: Pick<Member, 'clientUrl'>,
-): readonly EtcdctlCommand[] => {
-  const access = etcdctlAccess(desired, clientUrl, COMMAND_TIMEOUT_MS)
+export const memberCommands = ({ clientUrl }: Pick<Member, 'clientUrl'>): readonly EtcdctlCommand[] => {
+  const access = { endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS }
   return [memberList(access), STATUS.command(access)]
 }
 
@@ -128,17 +106,16 @@ export const observeCluster = (hosts: readonly HostWithResults[]): ClusterSeen =
  * Returns the IDs of listed members that are on none of `hosts`, but answer when a serving host asks them.
  */
 export const observeMembersOutsideHosts = async (
-  desired: Pick<Desired, 'layout'>,
   hosts: readonly SeenHost[],
   { cluster, serving }: Pick<ClusterSeen, 'cluster' | 'serving'>,
 ): Promise<readonly string[]> => {
   const isOnKnownHost = ({ id, peerUrls }: MemberListed): boolean =>
     hosts.some(({ host, member }) => host.dataOf?.memberId === id || peerUrls.includes(member.peerUrl))
   const responds = async ({ clientUrls: [clientUrl = ''] }: MemberListed): Promise<boolean> => {
-    const { argv, timeoutMs } = STATUS.command(etcdctlAccess(desired, clientUrl, COMMAND_TIMEOUT_MS))
+    const command = STATUS.command({ endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS })
     // All hosts ask in parallel, because a dead member costs each of them the full timeout.
     const results = await Promise.all(
-      serving.map(({ seen }) => etcdctlOn(seen.session)(argv, timeoutMs).catch(() => undefined)),
+      serving.map(({ seen }) => runEtcdctl(seen.site, command).catch(() => undefined)),
     )
     return results.some((result) => result !== undefined && STATUS.read(result, clientUrl).ok)
   }
@@ -153,16 +130,13 @@ export const observeMembersOutsideHosts = async (
  * divergenceIn requires that they have applied their log. They have returned the member list, which is a
  * linearizable read since 3.5. Older releases serve nobody until the log is applied (server/embed/serve.go).
  */
-export const observeData = async (
-  desired: Pick<Desired, 'layout'>,
-  members: readonly Serving[],
-): Promise<DataSeen> => {
+export const observeData = async (members: readonly Serving[]): Promise<DataSeen> => {
   const hostsByName = new Map(members.map(({ seen }) => [seen.member.name, seen]))
   const granted = new Set<string>()
   const askAll = <T>(group: readonly DataMember[], question: Question<T>): Promise<readonly Answer<T>[]> =>
     Promise.all(
       askTogether(
-        group.map(({ name }) => routeFromOwnHost(desired, hostsByName.get(name)!)),
+        group.map(({ name }) => routeFromOwnHost(hostsByName.get(name)!)),
         question,
       ),
     )
@@ -201,12 +175,9 @@ const toMemberStatus = (member: string, entry: StatusEntry): MemberStatus => ({
 })
 
 /** Returns the route that asks a member from its own host. */
-const routeFromOwnHost = (
-  desired: Pick<Desired, 'layout'>,
-  { member, session }: SeenHost,
-): EndpointRoute => ({
-  run: etcdctlOn(session),
-  access: etcdctlAccess(desired, member.clientUrl, COMMAND_TIMEOUT_MS),
+const routeFromOwnHost = ({ member, site }: SeenHost): EndpointRoute => ({
+  run: etcdctlOn(site),
+  access: { endpoint: member.clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS },
 })
 
 /**
@@ -221,7 +192,6 @@ const UNREACHABLE_REVISION = '9223372036854775807'
  * common name, and skips the names of the members in `granted`. A host that does not answer is not reported.
  */
 export const observeAccess = async (
-  desired: Pick<Desired, 'layout'>,
   hosts: readonly SeenHost[],
   granted: readonly string[] = [],
 ): Promise<readonly AccessRefused[]> => {
@@ -233,7 +203,7 @@ export const observeAccess = async (
   const asked = await Promise.all(
     [...byName].map(async ([user, group]): Promise<readonly AccessRefused[]> => {
       if (group.some(({ member }) => granted.includes(member.name))) return []
-      const reason = await probeRootAccess(desired, group[0]!)
+      const reason = await probeRootAccess(group[0]!)
       return reason === undefined ? [] : [{ members: group.map(({ member }) => member.name), user, reason }]
     }),
   )
@@ -241,15 +211,9 @@ export const observeAccess = async (
 }
 
 /** Returns etcd's error if authentication denies this host's certificate a call that needs the role root. */
-const probeRootAccess = async (
-  desired: Pick<Desired, 'layout'>,
-  { member, session }: SeenHost,
-): Promise<string | undefined> => {
-  const { argv, timeoutMs } = endpointHashKv(
-    etcdctlAccess(desired, member.clientUrl, COMMAND_TIMEOUT_MS),
-    UNREACHABLE_REVISION,
-  )
-  const stderr = await etcdctlOn(session)(argv, timeoutMs).then(
+const probeRootAccess = async ({ member, site }: SeenHost): Promise<string | undefined> => {
+  const access = { endpoint: member.clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS }
+  const stderr = await runEtcdctl(site, endpointHashKv(access, UNREACHABLE_REVISION)).then(
     (result) => result.stderr,
     () => '',
   )

@@ -1,12 +1,12 @@
 /** Completes the facts of members that were found, with those that the facts script must not read as root. */
 import type { AdoptedHost, HostObserved } from '../cluster/observed-host.js'
 import { dataDirOnHost, unitName } from '../cluster/places.js'
+import type { Site } from '../host/site.js'
 import { queryFreeSpace } from '../host/snapshot.js'
-import type { HostSession } from '../ssh/port.js'
 
-/** Checks whether root may read the data of a host's member, which needs its layout (see `layoutOn`). */
-export const hasLayout = ({ places }: HostSession): boolean =>
-  places === undefined || places.layout !== undefined
+/** Checks whether root may read the data of a host's member, which needs to know its whole layout. */
+export const hasLayout = ({ discovery }: Site): boolean =>
+  discovery === undefined || discovery.layout !== undefined
 
 /** Adds the unit, programs and TLS files of an adopted member. */
 export const withAdoptedFacts = (
@@ -27,19 +27,24 @@ export const withAdoptedFacts = (
 }
 
 /** Adds what the places of a member without a layout show. */
-export const withFoundFacts = async (session: HostSession, seen: HostObserved): Promise<HostObserved> => {
-  const { places } = session
-  const host = places?.owner && places.serviceName === undefined ? { ...seen, runBy: places.owner } : seen
-  if (typeof places?.toolkit !== 'object') return host
-  const { programs, tls } = places.toolkit
+export const withFoundFacts = async (site: Site, seen: HostObserved): Promise<HostObserved> => {
+  const { discovery } = site
+  const host =
+    discovery?.owner && discovery.serviceName === undefined ? { ...seen, runBy: discovery.owner } : seen
+  if (typeof discovery?.toolkit !== 'object') return host
+  const { programs, tls } = discovery.toolkit
   const unversioned = { sha256: '-', version: '' }
   const file = (text: string) => tls && { path: '', mode: '', owner: '', text }
   return {
     ...host,
     hasMemberData: true,
-    ...(places.quotaBytes ? { quotaBytes: places.quotaBytes } : {}),
-    dataDir: { ...host.dataDir, availableBytes: await queryFreeSpace(session, dataDirOnHost(places)) },
+    ...(discovery.quotaBytes ? { quotaBytes: discovery.quotaBytes } : {}),
+    dataDir: { ...host.dataDir, availableBytes: await queryFreeSpace(site, dataDirOnHost(discovery)) },
     binaries: { etcdctl: unversioned, ...(programs.etcdutl !== '' && { etcdutl: unversioned }) },
-    files: { ...host.files, ca: file(places.pems.ca), serverCertificate: file(places.pems.certificate) },
+    files: {
+      ...host.files,
+      ca: file(discovery.pems.ca),
+      serverCertificate: file(discovery.pems.certificate),
+    },
   }
 }

@@ -5,8 +5,8 @@ import { type Member, portOf } from '../cluster/member.js'
 import { USUAL_REQUEST_MS } from '../etcd/etcdctl.js'
 import { parseGatewayStatus, parseMemberList } from '../etcd/replies.js'
 import { errorSentence, withoutStop } from '../failure.js'
+import type { Site } from '../host/site.js'
 import { forwardedAgent, type ForwardedTls } from '../ssh/forward.js'
-import type { HostSession } from '../ssh/port.js'
 
 /** Time on top of etcd's own request timeout, so that etcd's error arrives before ours. */
 const SLACK_MS = 3000
@@ -146,23 +146,23 @@ const base64 = (text: string): string => Buffer.from(text, 'utf8').toString('bas
 /**
  * Returns an HTTP agent that reaches a member's client port through its own host. The caller must destroy it.
  */
-export const memberAgent = (session: HostSession, member: Member, tls: ForwardedTls): Agent =>
-  forwardedAgent(session, member.address, portOf(member.clientUrl), tls)
+export const memberAgent = (site: Site, member: Member, tls: ForwardedTls): Agent =>
+  forwardedAgent(site, member.address, portOf(member.clientUrl), tls)
 
 /** A member and the session to its host. */
-export interface MemberSession {
+export interface MemberSite {
   readonly member: Member
-  readonly session: HostSession
+  readonly site: Site
 }
 
 /** Pairs each session with its member. Drops sessions of hosts that are not among the desired members. */
-export const memberSessions = (
+export const memberSites = (
   { members }: Pick<Desired, 'members'>,
-  sessions: readonly HostSession[],
-): readonly MemberSession[] =>
-  sessions.flatMap((session) => {
-    const member = members.find(({ name }) => name === session.member)
-    return member ? [{ member, session }] : []
+  sites: readonly Site[],
+): readonly MemberSite[] =>
+  sites.flatMap((site) => {
+    const member = members.find(({ name }) => name === site.member)
+    return member ? [{ member, site }] : []
   })
 
 export interface Gateways {
@@ -174,12 +174,12 @@ export interface Gateways {
 /** Opens a gateway reader for each member that has a session. Opens none without a client certificate. */
 export const openGateways = (
   desired: Pick<Desired, 'members'>,
-  sessions: readonly HostSession[],
+  sites: readonly Site[],
   tls: ForwardedTls | undefined,
 ): Gateways => {
   const opened = tls
-    ? memberSessions(desired, sessions).map(({ member, session }) => {
-        const agent = memberAgent(session, member, tls)
+    ? memberSites(desired, sites).map(({ member, site }) => {
+        const agent = memberAgent(site, member, tls)
         return { name: member.name, agent, reader: gatewayReader(agent, member.clientUrl) }
       })
     : []

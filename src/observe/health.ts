@@ -7,7 +7,7 @@ import type {
   MemberListReply,
 } from '../cluster/answers.js'
 import { parseAlarms, type HealthVerdict, problemTexts } from '../cluster/health.js'
-import { memberList, type EtcdctlAccess, type EtcdctlCommand, type RunEtcdctl } from '../etcd/etcdctl.js'
+import { memberList, type EtcdctlCommand, type RunEtcdctl } from '../etcd/etcdctl.js'
 import { toAnswer, parseMemberList } from '../etcd/replies.js'
 import { undefinedIfLate, pause, untilAborted } from '../time/abort.js'
 import {
@@ -32,8 +32,8 @@ export interface HealthProbe {
    * Returns a variant of the first runner that fetches all `commands` in one trip. Absent: a trip for each.
    */
   readonly prefetch?: (commands: readonly EtcdctlCommand[]) => RunEtcdctl
-  /** Returns etcdctl's settings for an endpoint. Their `commandTimeoutMs` limits the wait for a dead one. */
-  readonly accessTo: (endpoint: string) => EtcdctlAccess
+  /** The limit for each question, and so for the wait for a dead endpoint. Absent: etcdctl's own. */
+  readonly commandTimeoutMs?: number
 }
 
 /**
@@ -41,15 +41,11 @@ export interface HealthProbe {
  * finds no healthy endpoint in time (etcdctl is broken, or its host is cut off), the other runners ask too,
  * and the best view wins. Errors of endpoints and runners are part of the answers, and never thrown.
  */
-export const probeHealth = async ({
-  endpoints,
-  from: [first, ...further],
-  prefetch,
-  accessTo,
-}: HealthProbe): Promise<ClusterAnswers> => {
+export const probeHealth = async (probe: HealthProbe): Promise<ClusterAnswers> => {
+  const [first, ...further] = probe.from
   if (!first) throw new Error('there is no place to ask from')
-  const asked = askFrom(prefetch?.(commandsIfHealthy(endpoints, accessTo)) ?? first, endpoints, accessTo)
-  const others = further.map((run) => () => askFrom(run, endpoints, accessTo))
+  const asked = askFrom(probe.prefetch?.(commandsIfHealthy(probe)) ?? first, probe)
+  const others = further.map((run) => () => askFrom(run, probe))
   if (others.length === 0 || (await undefinedIfLate(asked.healthy, SLOW_MS)) !== undefined)
     return asked.answers
   const views = await Promise.all([asked, ...others.map((ask) => ask())].map(({ answers }) => answers))
@@ -60,24 +56,21 @@ export const probeHealth = async ({
  * Starts the queries for status and member list now, and returns a probe for one check that uses their
  * answers. Health is left to that check: `endpoint health` lists the alarms, which adds an entry to the log.
  */
-export const withReadsAhead = ({ endpoints, from, accessTo }: HealthProbe): HealthProbe => {
-  const [run, ...further] = from
-  if (!run) return { endpoints, from, accessTo }
-  const [, ...reads] = commandsIfHealthy(endpoints, accessTo)
+export const withReadsAhead = ({ prefetch, ...probe }: HealthProbe): HealthProbe => {
+  const [run, ...further] = probe.from
+  if (!run) return probe
+  const [, ...reads] = commandsIfHealthy(probe)
   const ahead = new Map(
     reads.map(({ argv, timeoutMs }) => [argv.join('\0'), run(argv, timeoutMs).catch(() => undefined)]),
   )
   const first: RunEtcdctl = async (argv, timeoutMs) =>
     (await ahead.get(argv.join('\0'))) ?? run(argv, timeoutMs)
-  return { endpoints, from: [first, ...further], accessTo }
+  return { ...probe, from: [first, ...further] }
 }
 
 /** Returns the commands that askFrom runs, in order, if every endpoint is healthy. */
-const commandsIfHealthy = (
-  endpoints: HealthProbe['endpoints'],
-  accessTo: HealthProbe['accessTo'],
-): readonly EtcdctlCommand[] => {
-  const accesses = endpoints.map(({ endpoint }) => accessTo(endpoint))
+const commandsIfHealthy = ({ endpoints, commandTimeoutMs }: HealthProbe): readonly EtcdctlCommand[] => {
+  const accesses = endpoints.map(({ endpoint }) => ({ endpoint, commandTimeoutMs }))
   return [
     joinEndpoints(accesses, HEALTH.command),
     joinEndpoints(accesses, STATUS.command),
@@ -100,14 +93,17 @@ export const comparableMembers = ({ endpoints, members }: ClusterAnswers): reado
 /**
  * Returns the queries for a data comparison. A member that does not answer one runner is asked by the next.
  */
-export const dataQueries = ({ from, accessTo }: HealthProbe): DataQueries => {
+export const dataQueries = ({ from, commandTimeoutMs }: HealthProbe): DataQueries => {
   const askAll = async <T>(
     members: readonly DataMember[],
     question: Question<T>,
     [run, ...others] = from,
   ): Promise<readonly Answer<T>[]> => {
     if (!run) return members.map(() => ({ ok: false, reason: 'there is no place to ask from' }))
-    const routes = members.map(({ status }) => ({ run, access: accessTo(status.endpoint) }))
+    const routes = members.map(({ status }) => ({
+      run,
+      access: { endpoint: status.endpoint, commandTimeoutMs },
+    }))
     const answers = await Promise.all(askTogether(routes, question))
     const silent = members.filter((_, index) => !answers[index]!.ok)
     if (silent.length === 0 || others.length === 0) return answers
@@ -146,12 +142,11 @@ interface PendingView {
  * Asks all questions of a health check with one runner. Health comes first and by itself, so that the starts
  * of other etcdctl processes do not inflate its latency.
  */
-const askFrom = (
-  run: RunEtcdctl,
-  endpoints: HealthProbe['endpoints'],
-  accessTo: HealthProbe['accessTo'],
-): PendingView => {
-  const routes = endpoints.map(({ endpoint }): EndpointRoute => ({ run, access: accessTo(endpoint) }))
+const askFrom = (run: RunEtcdctl, { endpoints, commandTimeoutMs }: HealthProbe): PendingView => {
+  const routes = endpoints.map(({ endpoint }): EndpointRoute => ({
+    run,
+    access: { endpoint, commandTimeoutMs },
+  }))
   const healths = askTogether(routes, HEALTH)
   const healthy = Promise.any(
     healths.map(async (asked, index) => {
@@ -161,7 +156,9 @@ const askFrom = (
   ).catch(() => undefined)
 
   const listMembersAt = (endpoint: string): Promise<Answer<MemberListReply>> =>
-    runAndParse(run, memberList(accessTo(endpoint)), (result) => toAnswer(result, parseMemberList))
+    runAndParse(run, memberList({ endpoint, commandTimeoutMs }), (result) =>
+      toAnswer(result, parseMemberList),
+    )
   const members = async (): Promise<Answer<MemberListReply>> => {
     const best = await undefinedIfLate(healthy, SLOW_MS)
     const found = await listMembersAt(best ?? endpoints[0]?.endpoint ?? '')

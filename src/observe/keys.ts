@@ -36,6 +36,7 @@ import { errorClause, Failure } from '../failure.js'
 import { commandAt } from '../host/as-member.js'
 import { describeHost } from '../host/refusal.js'
 import { dataEtcdctl, type DataEtcdctl, MAX_ANSWER_BYTES, type ScratchEtcd } from '../host/scratch-member.js'
+import type { Site } from '../host/site.js'
 import type { HostSession } from '../ssh/port.js'
 import { visibleLine } from '../text.js'
 
@@ -60,11 +61,11 @@ export interface ScratchMember {
 }
 
 /** Returns the keys of a running cluster, as the etcdctl of one host reaches them. */
-export const clusterKeys = (session: HostSession, access: EtcdctlAccess): KeyStore => ({
+export const clusterKeys = (site: Site, access: EtcdctlAccess): KeyStore => ({
   name: 'the cluster',
-  where: describeHost(session),
+  where: describeHost(site),
   // Without its last two words, the command is only the program and the flags for the connection.
-  etcdctl: dataEtcdctl(session, commandAt(session.places, endpointStatus(access).argv.slice(0, -2))),
+  etcdctl: dataEtcdctl(site, commandAt(site, endpointStatus(access).argv.slice(0, -2))),
   revision: '0',
   isLocal: false,
   maxRanges: MAX_OPERATIONS,
@@ -322,12 +323,12 @@ export const countClients = async (
  */
 export const lossAgainst = async (
   { contents, keys }: ScratchMember,
-  session: HostSession,
+  site: Site,
   access: EtcdctlAccess,
   onGone?: (key: Bytes) => void,
 ): Promise<Answer<Loss>> => {
   try {
-    const cluster = { ...clusterKeys(session, access), isLocal: true }
+    const cluster = { ...clusterKeys(site, access), isLocal: true }
     const [status, total] = await Promise.all([statusOf(cluster), countKeys(cluster)])
     const liveBytes = status.dbSizeInUse || status.dbSize
     const withValues = Math.max(contents.sizeInUseBytes, liveBytes) <= MAX_COMPARED_BYTES

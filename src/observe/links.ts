@@ -2,16 +2,16 @@ import { randomBytes } from 'node:crypto'
 import { isIP } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Desired, Layout } from '../cluster/desired.js'
+import type { Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { PeerLink, ClusterObserved } from '../cluster/observed.js'
-import { layoutOn } from '../cluster/places.js'
 import { deadLinks, type PeerReport } from '../cluster/verdict.js'
 import { Failure } from '../failure.js'
 import { reachFromHost, holdProbeListener } from '../host/network.js'
 import { ownStreams } from '../host/service.js'
-import { OpenFailure, type HostSession, type HeldCommand } from '../ssh/port.js'
+import type { Site } from '../host/site.js'
+import { OpenFailure, type HeldCommand, type HostSession } from '../ssh/port.js'
 import { undefinedIfLate } from '../time/abort.js'
 import { readActivePeers } from './loopback.js'
 
@@ -93,10 +93,10 @@ const firstLine = (stream: Duplex): Promise<string> =>
     stream.once('error', done)
   })
 
-/** A member with its session and the facts of its host. */
+/** A member with its site and the facts of its host. */
 export interface SeenHost {
   readonly member: Member
-  readonly session: HostSession
+  readonly site: Site
   readonly host: HostObserved
 }
 
@@ -128,7 +128,7 @@ export const observeLinks = async (
     return await Promise.all(
       pairs.map(async ({ from, to }) => {
         const word = listeners.get(to.member.name)?.word
-        const found = await tryConnection(from.session, to.member.address, etcd.peerPort, word)
+        const found = await tryConnection(from.site, to.member.address, etcd.peerPort, word)
         return { from: from.member.name, to: to.member.name, ...found }
       }),
     )
@@ -138,7 +138,7 @@ export const observeLinks = async (
 }
 
 /** Starts a probe listener on a host's peer port. Returns undefined if the port is in use or that fails. */
-const listenOn = async ({ member, session, host }: SeenHost, port: number): Promise<Listener | undefined> => {
+const listenOn = async ({ member, site, host }: SeenHost, port: number): Promise<Listener | undefined> => {
   const taken = host.listeners.some((listener) => listener.port === port)
   // A member in a restart loop may need its port at any moment.
   const ours = host.process !== undefined || host.service.activeState === 'activating'
@@ -146,7 +146,7 @@ const listenOn = async ({ member, session, host }: SeenHost, port: number): Prom
   const word = randomBytes(16).toString('hex')
   try {
     const address = isIP(member.address) === 0 ? '' : member.address
-    return { word, held: await holdProbeListener(session, address, port, word) }
+    return { word, held: await holdProbeListener(site, address, port, word) }
   } catch (error) {
     // A connection attempt shows whether the route is open even without a listener.
     if (error instanceof Failure) return undefined
@@ -165,8 +165,7 @@ type Peers = readonly string[] | undefined
 /**
  * Reads the IDs of the peers that a host's member is connected to; undefined if its metrics are unavailable.
  */
-export const readPeers = (session: SeenHost['session']): Promise<Peers> =>
-  readActivePeers(session, METRICS_MS)
+export const readPeers = (site: Site): Promise<Peers> => readActivePeers(site, METRICS_MS)
 
 /**
  * Adds the links that the metrics miss. One failed message marks a peer as inactive until the next new
@@ -175,18 +174,17 @@ export const readPeers = (session: SeenHost['session']): Promise<Peers> =>
  */
 export const withOpenStreams = (
   reports: readonly PeerReport[],
-  sessionOf: (name: string) => HostSession | undefined,
-  layout: Layout,
+  siteOf: (name: string) => Site | undefined,
 ): Promise<readonly PeerReport[]> => {
   const dead = deadLinks(reports)
   return Promise.all(
     reports.map(async (report) => {
       const to = dead.find(({ from }) => from === report.name)?.to
-      const session = to && sessionOf(report.name)
-      if (!session) return report
+      const site = to && siteOf(report.name)
+      if (!site) return report
       const ids = reports.flatMap(({ name, memberId }) => (to.includes(name) ? memberId : []))
-      const { serviceName } = layoutOn(session, layout)
-      const open = (await undefinedIfLate(ownStreams(session, serviceName, ids), METRICS_MS)) ?? []
+
+      const open = (await undefinedIfLate(ownStreams(site, ids), METRICS_MS)) ?? []
       return { ...report, peers: [...(report.peers ?? []), ...open] }
     }),
   )
@@ -197,22 +195,19 @@ export const withOpenStreams = (
  * reading. A member that has just started has not opened all its links yet, which must not stop a run.
  */
 export const waitForPeerLinks = async (
-  { layout }: Pick<Desired, 'layout'>,
   hosts: readonly SeenHost[],
   cluster: ClusterObserved | undefined,
   peers: readonly Peers[],
   patienceMs = PATIENCE_MS,
 ): Promise<readonly Peers[]> => {
   const end = performance.now() + patienceMs
-  const sessionOf = (name: string) => hosts.find(({ member }) => member.name === name)?.session
+  const siteOf = (name: string) => hosts.find(({ member }) => member.name === name)?.site
   for (let seen = peers; ;) {
-    const reports = await withOpenStreams(peerReports(hosts, cluster, seen), sessionOf, layout)
+    const reports = await withOpenStreams(peerReports(hosts, cluster, seen), siteOf)
     if (deadLinks(reports).length === 0 || performance.now() >= end) return reports.map((one) => one.peers)
     await sleep(LOOK_EVERY_MS)
     seen = await Promise.all(
-      hosts.map(({ session, host }) =>
-        host.service.activeState === 'active' ? readPeers(session) : undefined,
-      ),
+      hosts.map(({ site, host }) => (host.service.activeState === 'active' ? readPeers(site) : undefined)),
     )
   }
 }

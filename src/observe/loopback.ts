@@ -1,8 +1,9 @@
 import { type Agent, request } from 'node:http'
 import { bareHost, portOf } from '../cluster/member.js'
-import { METRICS_URL, metricsUrlAt } from '../etcd/flags.js'
+import { METRICS_URL } from '../etcd/flags.js'
+import type { Site } from '../host/site.js'
 import { forwardedAgent } from '../ssh/forward.js'
-import { OpenFailure, type HostSession } from '../ssh/port.js'
+import { OpenFailure } from '../ssh/port.js'
 import { undefinedIfLate } from '../time/abort.js'
 
 /**
@@ -27,24 +28,21 @@ const MAX_CHARACTERS = 4 * 1024 * 1024
 /** The longest line that `enough` needs to match, in characters. */
 const MAX_LINE_LENGTH = 1000
 
+type MetricsRoute = Pick<Site, 'openTcp' | 'metricsUrl'>
+
 /** Sends a GET to the metrics port of one member. Never rejects. */
 export type AskLoopback = (request: LoopbackRequest) => Promise<LoopbackReply>
 
 /**
  * Returns an HTTP agent that reaches a member's metrics port through its host, and can keep connections open.
  */
-export const loopbackAgent = (session: Pick<HostSession, 'openTcp' | 'places' | 'metricsPort'>): Agent => {
-  const { places } = session
-  const url = new URL(places?.metricsUrl ?? metricsUrlAt(session.metricsPort))
-  return forwardedAgent(
-    places && !places.metricsUrl ? NO_METRICS : session,
-    bareHost(url.hostname),
-    portOf(url),
-  )
+export const loopbackAgent = (site: MetricsRoute): Agent => {
+  const url = new URL(site.metricsUrl ?? METRICS_URL)
+  return forwardedAgent(site.metricsUrl ? site : NO_METRICS, bareHost(url.hostname), portOf(url))
 }
 
 /** The route to a found member without metrics. The usual port of its host may be another cluster's. */
-const NO_METRICS: Pick<HostSession, 'openTcp'> = {
+const NO_METRICS: Pick<Site, 'openTcp'> = {
   openTcp: () => Promise.reject(new OpenFailure('refused', 'the member serves no metrics')),
 }
 
@@ -53,9 +51,9 @@ const NO_METRICS: Pick<HostSession, 'openTcp'> = {
  * takes a few milliseconds, and starts no process on the host.
  */
 export const askLoopback =
-  (session: Pick<HostSession, 'openTcp' | 'places' | 'metricsPort'>): AskLoopback =>
+  (site: MetricsRoute): AskLoopback =>
   async (request) => {
-    const agent = loopbackAgent(session)
+    const agent = loopbackAgent(site)
     try {
       return await askThrough(agent, request).reply
     } finally {
@@ -175,13 +173,11 @@ export interface KeptLoopback {
  * connection that fails, or is silent for half of the timeout, proves nothing about the member. The request
  * is then repeated on a new one.
  */
-export const keptLoopback = (
-  session: Pick<HostSession, 'openTcp' | 'places' | 'metricsPort'>,
-): KeptLoopback => {
-  let agent: Agent = loopbackAgent(session)
+export const keptLoopback = (site: MetricsRoute): KeptLoopback => {
+  let agent: Agent = loopbackAgent(site)
   const renew = (): void => {
     agent.destroy()
-    agent = loopbackAgent(session)
+    agent = loopbackAgent(site)
   }
   return {
     ask: async (request) => {
@@ -190,7 +186,7 @@ export const keptLoopback = (
       const early = await undefinedIfLate(first.reply, request.timeoutMs / 2)
       if (early?.kind === 'answered' || !first.reused()) return first.reply
       const timeoutMs = Math.max(1, request.timeoutMs - (performance.now() - began))
-      const second = askLoopback(session)({ ...request, timeoutMs })
+      const second = askLoopback(site)({ ...request, timeoutMs })
       return Promise.any([first.reply, second].map(requireAnswer)).catch(() => second)
     },
     renew,
@@ -223,9 +219,9 @@ const AFTER_ACTIVE_PEERS = /^# HELP etcd_network_(?!active_peers )\w+ /m
  * there never was a connection. This holds from 3.4 to 3.7.
  */
 export const readActivePeers = async (
-  session: Pick<HostSession, 'openTcp' | 'places' | 'metricsPort'>,
+  site: MetricsRoute,
   timeoutMs: number,
-): Promise<readonly string[] | undefined> => (await readMetricsPort(askLoopback(session), timeoutMs)).peers
+): Promise<readonly string[] | undefined> => (await readMetricsPort(askLoopback(site), timeoutMs)).peers
 
 /** The results of `parseActivePeers` and `parseClusterVersion` for one reading of a member's metrics. */
 export interface MemberMetrics {
@@ -255,10 +251,7 @@ export const parseActivePeers = (metrics: string): readonly string[] | undefined
 const QUOTA = /^etcd_server_quota_backend_bytes ([\d.e+]{1,30})\n/m
 
 /** Reads the quota that a member reports, in bytes. Returns undefined without metrics. Never rejects. */
-export const readQuota = async (
-  session: Pick<HostSession, 'openTcp' | 'places' | 'metricsPort'>,
-  timeoutMs: number,
-): Promise<number | undefined> => {
-  const reply = await askLoopback(session)({ path: '/metrics', timeoutMs, enough: QUOTA })
+export const readQuota = async (site: MetricsRoute, timeoutMs: number): Promise<number | undefined> => {
+  const reply = await askLoopback(site)({ path: '/metrics', timeoutMs, enough: QUOTA })
   return (reply.kind === 'answered' && Number(QUOTA.exec(reply.body)?.[1])) || undefined
 }

@@ -3,7 +3,7 @@ import { type Desired, everyoneIn } from '../cluster/desired.js'
 import { bareHost, type Member, portOf, urlHostname } from '../cluster/member.js'
 import type { AdoptedHost, HostObserved, WireFact } from '../cluster/observed-host.js'
 import type { ClusterObserved, UpgradeFacts, V2Fact, OfflineData, Observed } from '../cluster/observed.js'
-import { walFolder, layoutOn } from '../cluster/places.js'
+import { walFolder } from '../cluster/places.js'
 import type { V2Keys } from '../cluster/v2-keys.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
 import { checkV2Store, parseV2Check, parseSnapshotStatus, snapshotStatus, isDamage } from '../etcd/data.js'
@@ -17,19 +17,20 @@ import { describeV2Keys, hasV2Content } from '../etcd/v2-keys.js'
 import { lastEntry, walIdentity } from '../etcd/wal.js'
 import { errorSentence, withoutStop } from '../failure.js'
 import { databasePath, readDataExcerpts } from '../host/data.js'
-import { etcdctlOn, etcdctlAtRest } from '../host/etcdctl.js'
+import { etcdctlAtRest, runEtcdctl } from '../host/etcdctl.js'
 import { type FactsReply, readFacts } from '../host/facts.js'
 import { lastStartJournal } from '../host/service.js'
+import type { Site } from '../host/site.js'
 import type { HostSession } from '../ssh/port.js'
 import { isInternalErrorAlert, servedSerial } from '../ssh/tls.js'
 import {
-  etcdctlAccess,
   memberCommands,
   type HostWithResults,
   observeAccess,
   observeCluster,
   observeData,
   observeMembersOutsideHosts,
+  type ClusterSeen,
 } from './cluster.js'
 import { hasLayout, withAdoptedFacts, withFoundFacts } from './found.js'
 import {
@@ -50,7 +51,7 @@ import { type HostWithRaftSnapshot, observeV2Keys } from './v2-keys.js'
  * ahead. Changes nothing.
  */
 export const observeUpgrade = async (
-  desired: Pick<Desired, 'layout' | 'release'>,
+  desired: Pick<Desired, 'release'>,
   hosts: readonly HostWithRaftSnapshot[],
   cluster: ClusterObserved | undefined,
   v2Keys?: Promise<V2Keys | undefined>,
@@ -69,10 +70,10 @@ export const observeUpgrade = async (
     (seen) => seen.host.hasMemberData && on35.length > 0 && (on35.includes(seen) || isDown(seen)),
   )
   const [authentications, keys, checked, rows] = await Promise.all([
-    Promise.all(on34.map((seen) => isAuthenticationOn(desired, seen))),
+    Promise.all(on34.map((seen) => isAuthenticationOn(seen))),
     v2Keys,
-    Promise.all(on35.map((seen) => runV2Check(desired, seen))),
-    Promise.all(withDatabaseOf35.map((seen) => memberRowsOn(desired, seen))),
+    Promise.all(on35.map((seen) => runV2Check(seen))),
+    Promise.all(withDatabaseOf35.map((seen) => memberRowsOn(seen.site))),
   ])
   const authentication = authentications.find((answer) => answer !== undefined)
   const v2 = [
@@ -94,14 +95,14 @@ const memberVersion = ({ member, host }: SeenHost, cluster: ClusterObserved | un
   ''
 
 /** Checks whether a member has authentication switched on. Returns undefined if it cannot be asked. */
-const isAuthenticationOn = async (
-  desired: Pick<Desired, 'layout'>,
-  { member, session, host }: SeenHost,
-): Promise<boolean | undefined> => {
+const isAuthenticationOn = async ({ member, site, host }: SeenHost): Promise<boolean | undefined> => {
   if (host.service.activeState !== 'active') return undefined
-  const { argv, timeoutMs } = statusAsStranger(etcdctlAccess(desired, member.clientUrl))
+
   // The plan mentions it if this stays unknown.
-  return etcdctlOn(session)(argv, timeoutMs).then(parseAuthenticationStatus, () => undefined)
+  return runEtcdctl(site, statusAsStranger({ endpoint: member.clientUrl })).then(
+    parseAuthenticationStatus,
+    () => undefined,
+  )
 }
 
 /**
@@ -122,36 +123,27 @@ const seenV2Data = (
 }
 
 /** Runs etcd's own check for v2 data on a 3.5 member. Never throws: an error gives `unknown`. */
-const runV2Check = async (
-  { layout }: Pick<Desired, 'layout'>,
-  { member, session }: SeenHost,
-): Promise<V2Fact> => {
-  const present = layoutOn(session, layout)
-  const { argv, timeoutMs } = checkV2Store({ ...present, walDir: walFolder(present) })
+const runV2Check = async ({ member, site }: SeenHost): Promise<V2Fact> => {
+  const command = checkV2Store({ dataDir: site.layout.dataDir, walDir: walFolder(site.layout) })
   try {
-    return { member: member.name, ...parseV2Check(await etcdctlOn(session)(argv, timeoutMs)) }
+    return { member: member.name, ...parseV2Check(await runEtcdctl(site, command)) }
   } catch (error) {
     return { member: member.name, kind: 'unknown', reason: withoutStop(errorSentence(error)) }
   }
 }
-
-type Layout = Desired['layout']
 
 /**
  * Reads from disk what each member still holds of a cluster without a quorum. Returns undefined if there is a
  * quorum, an unfinished bootstrap, or no data at all. Changes nothing.
  */
 export const observeOfflineData = async (
-  { layout }: Pick<Desired, 'layout'>,
   hosts: readonly SeenHost[],
   cluster: ClusterObserved | undefined,
 ): Promise<readonly OfflineData[] | undefined> => {
-  const holding = hosts.filter(({ host, session }) => host.hasMemberData && hasLayout(session))
+  const holding = hosts.filter(({ host, site }) => host.hasMemberData && hasLayout(site))
   const begun = hosts.some(({ host }) => host.bootstrapMarker !== undefined)
   if (begun || holding.length === 0 || !hasNoLeader(cluster)) return undefined
-  return (
-    await Promise.all(holding.map((seen) => readOfflineData(layoutOn(seen.session, layout), seen, hosts)))
-  ).flat()
+  return (await Promise.all(holding.map((seen) => readOfflineData(seen, hosts)))).flat()
 }
 
 /** Checks that no member sees a leader. A member list does not prove a quorum: 3.4 returns it without one. */
@@ -163,14 +155,13 @@ const hasNoLeader = (cluster: ClusterObserved | undefined): boolean =>
  * unreadable.
  */
 const readOfflineData = async (
-  layout: Layout,
   seen: SeenHost,
   hosts: readonly SeenHost[],
 ): Promise<readonly OfflineData[]> => {
-  const { session, host } = seen
+  const { site, host } = seen
   const [excerpts, revision] = await Promise.all([
-    readDataExcerpts(session, layout).catch(() => undefined),
-    readRevision(layout, seen).catch(() => undefined),
+    readDataExcerpts(site).catch(() => undefined),
+    readRevision(seen).catch(() => undefined),
   ])
   const identity = excerpts && walIdentity(excerpts.head)
   if (identity === undefined) return []
@@ -181,7 +172,7 @@ const readOfflineData = async (
     ({ id, peerUrls }) =>
       !hosts.some(({ host, member }) => host.dataOf?.memberId === id || peerUrls.includes(member.peerUrl)),
   )
-  const answering = (await Promise.all(elsewhere.map((row) => idIfReachable(seen, row)))).flat()
+  const answering = (await Promise.all(elsewhere.map((row) => idIfReachable(site, row)))).flat()
   return [
     {
       member: host.member,
@@ -201,7 +192,7 @@ const readOfflineData = async (
  * member may still be serving together with others.
  */
 export const idIfReachable = async (
-  { session }: Pick<SeenHost, 'session'>,
+  session: HostSession,
   { id, peerUrls }: MemberListed,
 ): Promise<readonly string[]> => {
   const found = await Promise.all(
@@ -216,19 +207,15 @@ export const idIfReachable = async (
  * Reads a member's newest revision from its database file, or else from the metrics. The fallback also covers
  * a stopped member whose database the etcd of another service has open.
  */
-const readRevision = async (layout: Layout, seen: SeenHost): Promise<string | undefined> =>
-  (seen.host.process === undefined ? await revisionFromDatabase(layout, seen) : undefined) ??
+const readRevision = async (seen: SeenHost): Promise<string | undefined> =>
+  (seen.host.process === undefined ? await revisionFromDatabase(seen) : undefined) ??
   revisionFromMetrics(seen)
 
 /** Reads the revision in a stopped member's database, which may lack the last commits of the WAL. */
-const revisionFromDatabase = async (
-  layout: Layout,
-  { session, host }: SeenHost,
-): Promise<string | undefined> => {
+const revisionFromDatabase = async ({ site, host }: SeenHost): Promise<string | undefined> => {
   const version = host.binaries.etcd?.version ?? ''
-  const database = databasePath(layout)
-  const { argv, timeoutMs } = snapshotStatus(layout.binDir, version, database)
-  const { code, stdout } = await etcdctlAtRest(session, database)(argv, timeoutMs)
+  const database = databasePath(site.layout)
+  const { code, stdout } = await etcdctlAtRest(site, database, snapshotStatus(version, database))
   return code === 0 ? parseSnapshotStatus(stdout).revision : undefined
 }
 
@@ -238,8 +225,8 @@ const REVISION = /^etcd_debugging_mvcc_current_revision (\d{1,19})$/m
 /**
  * Reads the revision from the metrics. A member without a quorum answers no client, and locks its database.
  */
-const revisionFromMetrics = async ({ session }: SeenHost): Promise<string | undefined> => {
-  const reply = await askLoopback(session)({ path: '/metrics', timeoutMs: METRICS_MS, enough: REVISION })
+const revisionFromMetrics = async ({ site }: SeenHost): Promise<string | undefined> => {
+  const reply = await askLoopback(site)({ path: '/metrics', timeoutMs: METRICS_MS, enough: REVISION })
   return reply.kind === 'answered' ? REVISION.exec(reply.body)?.[1] : undefined
 }
 
@@ -249,17 +236,14 @@ const revisionFromMetrics = async ({ session }: SeenHost): Promise<string | unde
  * members all change address would not be seen.
  */
 export const retryAtCurrentAddress = async (
-  desired: Pick<Desired, 'layout'>,
   member: Member,
-  session: HostSession,
+  site: Site,
   { host, results }: FactsReply,
 ): Promise<Partial<Pick<HostWithResults, 'member' | 'results'>>> => {
   if (results.length === 0 || results.every(({ code }) => code === 0)) return {}
   const { clientUrl } = atCurrentAddress(member, host)
   if (clientUrl === member.clientUrl) return {}
-  const again = await Promise.all(
-    memberCommands(desired, { clientUrl }).map(({ argv, timeoutMs }) => etcdctlOn(session)(argv, timeoutMs)),
-  )
+  const again = await Promise.all(memberCommands({ clientUrl }).map((command) => runEtcdctl(site, command)))
   return { member: { ...member, clientUrl }, results: again }
 }
 
@@ -269,13 +253,12 @@ export const retryAtCurrentAddress = async (
  * throws.
  */
 export const observeExitReason = async (
-  session: HostSession,
+  site: Site,
   { service, process }: Pick<HostObserved, 'service' | 'process'>,
-  serviceName: string,
 ): Promise<Pick<HostObserved, 'pairRefused' | 'damaged'>> => {
   const ended = service.activeState === 'failed' || service.subState.startsWith('auto-restart')
   if (process !== undefined || !ended) return {}
-  const { said } = lastWords(await lastStartJournal(session, serviceName))
+  const { said } = lastWords(await lastStartJournal(site))
   const pairRefused = pairRefusal(said)
   if (pairRefused !== '') return { pairRefused }
   return isDamage(said) ? { damaged: said } : {}
@@ -286,75 +269,91 @@ export const observeExitReason = async (
  * if nothing listens or SSH forwarding is off. Never throws.
  */
 export const observeServedCertificate = async (
-  session: Pick<HostSession, 'openTcp'>,
+  site: Pick<Site, 'openTcp'>,
   { address, clientUrl }: Pick<Member, 'address' | 'clientUrl'>,
 ): Promise<WireFact | undefined> => {
   try {
-    const serial = await servedSerial(session, address, portOf(clientUrl))
+    const serial = await servedSerial(site, address, portOf(clientUrl))
     return serial === '' ? undefined : { kind: 'served', serial }
   } catch (error) {
     return isInternalErrorAlert(error) ? { kind: 'broken' } : undefined
   }
 }
 
+/** The first round trip of a look: enough to tell whether it is made in the right places. */
+export interface Glance {
+  /** It has only the facts of the hosts, and the cluster as its members report it. */
+  readonly observed: Observed
+  /** Finds out the rest, which takes more round trips and may read the members' data. Throws Failure. */
+  complete(): Promise<Observed>
+}
+
 /**
- * Observes the hosts and the cluster, and changes nothing. Reads all hosts in parallel, in one round trip
- * each, and then asks their etcd. Links between hosts are tested only if one has no data yet, because a
- * bootstrap may follow. Facts for an upgrade are read only if it is requested.
- *
- * `sessions` has one for each member of `desired`, in any order. `adopted` is in the order of `hosts`.
- * Throws Failure if a host cannot be read.
+ * Reads all hosts in parallel, in one round trip each, and changes nothing. `sites` has one for each member of
+ * `desired`, in any order. `adopted` is in the order of `hosts`. Throws Failure if a host cannot be read.
  */
-export const observe = async (
+export const glanceAt = async (
   desired: Desired,
-  sessions: readonly HostSession[],
+  sites: readonly Site[],
   adopted: readonly (AdoptedHost | undefined)[] = [],
-): Promise<Observed> => {
-  const { layout } = desired
+): Promise<Glance> => {
   const hosts = await Promise.all(
-    everyoneIn(desired).map((member, index) => observeHost(desired, member, sessions, adopted[index])),
+    everyoneIn(desired).map((member, index) => observeHost(desired, member, sites, adopted[index])),
   )
-  const { cluster: reported, silent, serving } = observeCluster(hosts)
-  const comparing = observeData(desired, serving)
+  const seen = observeCluster(hosts)
+  return {
+    observed: { hosts: hosts.map(({ host }) => host), cluster: seen.cluster, links: [] },
+    complete: () => observeRest(desired, hosts, seen),
+  }
+}
+
+/** Observes the hosts and the cluster, and changes nothing. Throws Failure if a host cannot be read. */
+export const observe = async (desired: Desired, sites: readonly Site[]): Promise<Observed> =>
+  (await glanceAt(desired, sites)).complete()
+
+/**
+ * Asks the etcd of hosts whose facts are known. Links between hosts are tested only if one has no data yet,
+ * because a bootstrap may follow. Facts for an upgrade are read only if it is requested.
+ */
+const observeRest = async (
+  desired: Desired,
+  hosts: readonly Awaited<ReturnType<typeof observeHost>>[],
+  { cluster: reported, silent, serving }: ClusterSeen,
+): Promise<Observed> => {
+  const comparing = observeData(serving)
   const listing = observeV2Keys(desired, hosts, reported)
   const [{ data }, answering, refused, upgrade, links, wire, exitReasons, peers, raftMembers] =
     await Promise.all([
       comparing,
-      observeMembersOutsideHosts(desired, hosts, { cluster: reported, serving }),
-      comparing.then(({ granted }) => observeAccess(desired, hosts, granted)),
+      observeMembersOutsideHosts(hosts, { cluster: reported, serving }),
+      comparing.then(({ granted }) => observeAccess(hosts, granted)),
       observeUpgrade(
         desired,
-        hosts.filter(({ session }) => hasLayout(session)),
+        hosts.filter(({ site }) => hasLayout(site)),
         reported,
         listing,
       ),
-      hosts.every(({ host, session }) => host.hasMemberData || !hasLayout(session))
+      hosts.every(({ host, site }) => host.hasMemberData || !hasLayout(site))
         ? []
         : observeLinks(desired, hosts),
       Promise.all(hosts.map(servedCertificate)),
-      Promise.all(
-        hosts.map(({ session, host }) =>
-          observeExitReason(session, host, layoutOn(session, layout).serviceName),
-        ),
-      ),
+      Promise.all(hosts.map(({ site, host }) => observeExitReason(site, host))),
       Promise.all(hosts.map((seen) => (isActive(seen) ? seen.peers : undefined))).then((first) =>
-        waitForPeerLinks(desired, hosts, reported, first),
+        waitForPeerLinks(hosts, reported, first),
       ),
       Promise.all(
-        hosts.map(({ session, host, raftSnapshot }) => {
+        hosts.map(({ site, host, raftSnapshot }) => {
           const { version = host.binaries.etcd?.version ?? '' } =
             reported?.statuses?.find(({ member }) => member === host.member) ?? {}
           const source = { version, runs: host.process !== undefined, snapshotFile: raftSnapshot }
-          return observeRaftMembers(session, layoutOn(session, layout), source)
+          return observeRaftMembers(site, source)
         }),
       ),
     ])
   const cluster = reported && { ...reported, ...data, ...(answering.length > 0 ? { answering } : {}) }
   const v2Keys = await listing
-  const remains = await observeOfflineData(desired, hosts, reported)
-  const rejected = mayBePartitioned(hosts, reported, peers)
-    ? await observeRejected(hosts, layout.serviceName)
-    : []
+  const remains = await observeOfflineData(hosts, reported)
+  const rejected = mayBePartitioned(hosts, reported, peers) ? await observeRejected(hosts) : []
   return {
     hosts: hosts.map(({ host }, index) => ({
       ...host,
@@ -378,28 +377,28 @@ export const observe = async (
 const observeHost = async (
   desired: Desired,
   member: Member,
-  sessions: readonly HostSession[],
+  sites: readonly Site[],
   adopted?: AdoptedHost,
 ) => {
-  const session = sessions.find((candidate) => candidate.member === member.name)
-  if (!session) throw new Error(`there is no session for ${member.name}`)
+  const site = sites.find((candidate) => candidate.member === member.name)
+  if (!site) throw new Error(`there is no site for ${member.name}`)
   const { etcd, snapshot } = desired
-  const layout = layoutOn(session, desired.layout)
+
   const snapshotDir = snapshot.when === 'never' ? undefined : snapshot.dir
-  const ports = [etcd.clientPort, etcd.peerPort, ...metricsPorts(etcd)]
+  const ports = [portOf(member.clientUrl), portOf(member.peerUrl), ...metricsPorts(etcd)]
   // These two are not awaited here: a member that does not serve may never answer, and only the facts show
   // which members serve.
-  const [wire, peers] = [observeServedCertificate(session, member), readPeers(session)]
-  const commands = memberCommands(desired, member)
-  const facts = withIdentity(await readFacts(session, { layout, ports, snapshotDir, commands }))
+  const [wire, peers] = [observeServedCertificate(site, member), readPeers(site)]
+  const commands = memberCommands(member)
+  const facts = withIdentity(await readFacts(site, { ports, snapshotDir, commands }))
   return {
     member,
-    session,
+    site,
     wire,
     peers,
     ...facts,
-    host: adopted ? withAdoptedFacts(facts.host, adopted) : await withFoundFacts(session, facts.host),
-    ...(await retryAtCurrentAddress(desired, member, session, facts)),
+    host: adopted ? withAdoptedFacts(facts.host, adopted) : await withFoundFacts(site, facts.host),
+    ...(await retryAtCurrentAddress(member, site, facts)),
   }
 }
 
@@ -416,10 +415,10 @@ const isActive = ({ host }: Pick<SeenHost, 'host'>): boolean => host.service.act
  * needed, because it may have joined since the first try.
  */
 const servedCertificate = async (seen: HostWithTlsCheck): Promise<WireFact | undefined> => {
-  const { host, member, session } = seen
+  const { host, member, site } = seen
   if (host.process === undefined) return undefined
-  if (isActive(seen)) return (await seen.wire) ?? observeServedCertificate(session, member)
-  return observeServedCertificate(session, { address: member.address, clientUrl: member.peerUrl })
+  if (isActive(seen)) return (await seen.wire) ?? observeServedCertificate(site, member)
+  return observeServedCertificate(site, { address: member.address, clientUrl: member.peerUrl })
 }
 
 /** Adds the cluster ID and member ID from the head of the WAL to a host's facts, if they can be read. */

@@ -1,7 +1,4 @@
-import type { Layout, Desired } from '../cluster/desired.js'
-import type { Member } from '../cluster/member.js'
 import type { MemberRows } from '../cluster/observed.js'
-import { layoutOn } from '../cluster/places.js'
 import {
   sameRaftMembers,
   canLoseMembers,
@@ -14,7 +11,7 @@ import { membersInSnapshot, membersSwitchedTo, type SnapshotMembers } from '../e
 import { readMemberRows } from '../host/data.js'
 import { type RaftNow, readRaftNow, readRaftSnapshot } from '../host/raft-members.js'
 import { rejectedConnections } from '../host/service.js'
-import type { HostSession } from '../ssh/port.js'
+import type { Site } from '../host/site.js'
 import type { SeenHost } from './links.js'
 
 /** The facts about a member that observeRaftMembers starts from. */
@@ -37,8 +34,7 @@ export interface RaftSource {
  * snapshot, which is replayed from its first entry.
  */
 export const observeRaftMembers = async (
-  session: HostSession,
-  layout: Pick<Layout, 'serviceName' | 'dataDir'>,
+  site: Site,
   { version, runs, snapshotFile }: RaftSource,
 ): Promise<RaftMembersSeen | undefined> => {
   if (!canLoseMembers(version) || snapshotFile === undefined) return undefined
@@ -46,7 +42,7 @@ export const observeRaftMembers = async (
   const snapshot = membersInSnapshot(snapshotFile)
   if (snapshot !== undefined && (!runs || sameRaftMembers(snapshot.raft, snapshot.listed)))
     return { snapshot }
-  const evidence = runs ? await readRaftNow(session, layout).catch(() => 'unknown' as const) : 'unknown'
+  const evidence = runs ? await readRaftNow(site).catch(() => 'unknown' as const) : 'unknown'
   const now = currentRaftMembers(evidence, snapshot)
   if (snapshot === undefined) return now && { now }
   return now === undefined ? { snapshot } : { snapshot, now }
@@ -56,14 +52,10 @@ export const observeRaftMembers = async (
  * Fetches a running member's raft snapshot, and finds out which members its raft works with. Returns
  * undefined like observeRaftMembers, and also if the host does not answer.
  */
-export const askRaftMembers = async (
-  session: HostSession,
-  layout: Pick<Layout, 'serviceName' | 'dataDir'>,
-  version: string,
-): Promise<RaftMembersSeen | undefined> => {
+export const askRaftMembers = async (site: Site, version: string): Promise<RaftMembersSeen | undefined> => {
   if (!canLoseMembers(version)) return undefined
-  const snapshotFile = await readRaftSnapshot(session, layout).catch(() => undefined)
-  return observeRaftMembers(session, layout, { version, runs: true, snapshotFile })
+  const snapshotFile = await readRaftSnapshot(site).catch(() => undefined)
+  return observeRaftMembers(site, { version, runs: true, snapshotFile })
 }
 
 /**
@@ -80,12 +72,9 @@ const currentRaftMembers = (
 /**
  * Reads the member list from a member's database, even while it runs. Never throws: an error gives no rows.
  */
-export const memberRowsOn = async (
-  { layout }: Pick<Desired, 'layout'>,
-  { member, session }: { readonly member: Pick<Member, 'name'>; readonly session: HostSession },
-): Promise<MemberRows> => {
-  const lines = await readMemberRows(session, layoutOn(session, layout)).catch(() => [])
-  return { member: member.name, rows: knownMembers(lines, '').rows }
+export const memberRowsOn = async (site: Site): Promise<MemberRows> => {
+  const lines = await readMemberRows(site).catch(() => [])
+  return { member: site.member, rows: knownMembers(lines, '').rows }
 }
 
 /**
@@ -95,11 +84,10 @@ export const memberRowsOn = async (
  */
 export const observeRejected = async (
   hosts: readonly SeenHost[],
-  serviceName: string,
 ): Promise<readonly (readonly string[])[]> => {
   const rejectionsByHost = await Promise.all(
-    hosts.map(async ({ session, host }) =>
-      host.process === undefined ? [] : rejectedPeers(await rejectedConnections(session, serviceName)),
+    hosts.map(async ({ site, host }) =>
+      host.process === undefined ? [] : rejectedPeers(await rejectedConnections(site)),
     ),
   )
   return hosts.map(({ member }) => {

@@ -5,20 +5,17 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Answer, HashKvEntry, StatusEntry } from '../cluster/answers.js'
-import type { Desired } from '../cluster/desired.js'
 import { type Divergence, hashPaceFor, hashSides, type MemberHash } from '../cluster/divergence.js'
 import type { Member } from '../cluster/member.js'
 import type { ClusterObserved } from '../cluster/observed.js'
-import { layoutOn } from '../cluster/places.js'
 import { timeForDatabase } from '../cluster/sizes.js'
 import type { SourceCompared } from '../cluster/snapshots.js'
 import { endpointHashKv } from '../etcd/etcdctl.js'
 import { hashKvAnswer } from '../etcd/replies.js'
-import { etcdctlOn } from '../host/etcdctl.js'
+import { runEtcdctl } from '../host/etcdctl.js'
 import { preloadDatabase } from '../host/read-ahead.js'
-import type { HostSession } from '../ssh/port.js'
+import type { Site } from '../host/site.js'
 import { NEWEST, STATUS } from './ask.js'
-import { etcdctlAccess } from './cluster.js'
 
 /** A member that can be asked for its data. Both calls reject only if a session is lost or cancelled. */
 export interface Witness {
@@ -29,23 +26,18 @@ export interface Witness {
 
 const STATUS_TIMEOUT_MS = 3000
 
-/** Returns a witness that is asked from the host of `session`, which may be that of another member. */
-export const witnessAt = (
-  desired: Pick<Desired, 'layout'>,
-  { name, clientUrl }: Pick<Member, 'name' | 'clientUrl'>,
-  session: HostSession,
-): Witness => ({
+/** Returns a witness that is asked from the host of `site`, which may be that of another member. */
+export const witnessAt = ({ name, clientUrl }: Pick<Member, 'name' | 'clientUrl'>, site: Site): Witness => ({
   name,
-  status: async () => {
-    const { argv, timeoutMs } = STATUS.command(etcdctlAccess(desired, clientUrl, STATUS_TIMEOUT_MS))
-    return STATUS.read(await etcdctlOn(session)(argv, timeoutMs), clientUrl)
-  },
+  status: async () =>
+    STATUS.read(
+      await runEtcdctl(site, STATUS.command({ endpoint: clientUrl, commandTimeoutMs: STATUS_TIMEOUT_MS })),
+      clientUrl,
+    ),
   hash: async (revision, status) => {
-    if (session.member === name && hashPaceFor([status]) === 'one by one')
-      await preloadDatabase(session, layoutOn(session, desired.layout).dataDir)
-    const access = etcdctlAccess(desired, clientUrl, timeForDatabase(status.dbSize))
-    const { argv, timeoutMs } = endpointHashKv(access, revision)
-    return hashKvAnswer(await etcdctlOn(session)(argv, timeoutMs), clientUrl)
+    if (site.member === name && hashPaceFor([status]) === 'one by one') await preloadDatabase(site)
+    const access = { endpoint: clientUrl, commandTimeoutMs: timeForDatabase(status.dbSize) }
+    return hashKvAnswer(await runEtcdctl(site, endpointHashKv(access, revision)), clientUrl)
   },
 })
 

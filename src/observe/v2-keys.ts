@@ -6,7 +6,6 @@ import type { V2Keys } from '../cluster/v2-keys.js'
 import { serviceSettings } from '../etcd/settings.js'
 import { ENABLE_V2, hasV2Store, servesV2, tallyStoredV2Keys } from '../etcd/v2-keys.js'
 import { listV2Keys } from '../host/v2-keys.js'
-import { etcdctlAccess } from './cluster.js'
 import type { SeenHost } from './links.js'
 
 /** A host, with the beginning of its member's newest raft snapshot. */
@@ -21,8 +20,8 @@ const CONCERNED: readonly Operation[] = ['backup', 'restore', 'deploy']
 const NOT_SERVED = 'response is invalid json'
 
 /** Reads whether a member's settings enable the v2 API. That is open if its config file is unknown. */
-const v2SettingsOf = ({ host, session }: SeenHost, version: string) => {
-  const settings = serviceSettings(host.adopted?.config ? host : { ...host, config: session.places?.config })
+const v2SettingsOf = ({ host, site }: SeenHost, version: string) => {
+  const settings = serviceSettings(host.adopted?.config ? host : { ...host, config: site.discovery?.config })
   return {
     isEnabled: servesV2(version, settings?.get(ENABLE_V2).value),
     isOpen: settings?.configFile?.isRead === false,
@@ -35,7 +34,7 @@ const v2SettingsOf = ({ host, session }: SeenHost, version: string) => {
  * snapshot has such keys, and for operations that they do not concern. Changes nothing.
  */
 export const observeV2Keys = async (
-  desired: Pick<Desired, 'layout' | 'operation'>,
+  desired: Pick<Desired, 'operation'>,
   hosts: readonly HostWithRaftSnapshot[],
   cluster: ClusterObserved | undefined,
 ): Promise<V2Keys | undefined> => {
@@ -49,7 +48,7 @@ export const observeV2Keys = async (
   const askable = members.filter(({ status, isEnabled, isOpen }) => status && (isEnabled || isOpen))
   // A member without a leader may be out of date.
   const asked = askable.find(({ status }) => status?.raft) ?? askable[0]
-  const answer = asked && (await listV2Keys(asked.session, etcdctlAccess(desired, asked.member.clientUrl)))
+  const answer = asked && (await listV2Keys(asked.site, asked.member.clientUrl))
   const isServed = answer !== undefined && (answer.ok || !answer.reason.includes(NOT_SERVED))
   const enabled = members.filter(({ isEnabled, isOpen }) => isEnabled || (isOpen && isServed))
   const known = {

@@ -1,35 +1,34 @@
 import { carryOut } from '../apply/carry-out.js'
 import type { Observed } from '../cluster/observed.js'
+import type { Site } from '../host/site.js'
 import { answeringFirst, compareSource, witnessAt } from '../observe/snapshot-source.js'
 import { agreeingMajority, countVoters } from '../plan/backup.js'
 import { stateBefore } from '../plan/blocked.js'
 import { makePlan } from '../plan/make-plan.js'
 import { listedAt } from '../plan/membership.js'
 import { membersIn } from '../plan/stage.js'
-import type { HostSession } from '../ssh/port.js'
 import { createApplyContext } from './context.js'
 import { decide } from './deploy.js'
 import { lookAtHosts } from './look.js'
-import { findOldData } from './old-data.js'
+import { findOldData, withGivenDirectories } from './locate/old-data.js'
 import { type Run, runFor } from './run.js'
 import { withHosts } from './sessions.js'
 import { snapshotsForPlan } from './snapshots.js'
 
 /** Looks at the reachable members and plans which one provides the snapshot. Throws Failure if none can. */
-const decideBackup = async (asked: Run, run: Run, sessions: readonly HostSession[]) => {
+const decideBackup = async (asked: Run, run: Run, sites: readonly Site[]) => {
   const { members, snapshot, ...desired } = run.inputs.desired
-  const reached = members.filter(({ name }) => sessions.some(({ member }) => member === name))
+  const reached = members.filter(({ name }) => sites.some(({ member }) => member === name))
   // The input `snapshot` only applies to changes. A backup always takes one.
   const always = { ...snapshot, when: 'always' } as const
-  const seen = await lookAtHosts(runFor(run, { ...desired, members: reached, snapshot: always }), sessions)
-  // The directories of the inputs may be those from which the data has moved.
-  const layout = { ...asked.inputs.desired.layout, serviceName: desired.layout.serviceName }
-  const searching = runFor(run, { ...run.inputs.desired, layout })
+  const seen = await lookAtHosts(runFor(run, { ...desired, members: reached, snapshot: always }), sites)
   return run.part('Plan', async () => {
     const [compared, listing, oldData] = await Promise.all([
-      withSourceCompared(run, sessions, seen),
-      snapshotsForPlan(run, sessions),
-      desired.removeOldDataMs === undefined ? undefined : findOldData(searching, sessions),
+      withSourceCompared(run, sites, seen),
+      snapshotsForPlan(run, sites),
+      desired.removeOldDataMs === undefined
+        ? undefined
+        : findOldData(runFor(run, withGivenDirectories(run.inputs.desired, asked.inputs.desired)), sites),
     ])
     const observed = { ...compared, snapshots: listing, ...(oldData && { oldData }) }
     return { observed, ...decide(run, observed) }
@@ -42,7 +41,7 @@ const decideBackup = async (asked: Run, run: Run, sessions: readonly HostSession
  */
 const withSourceCompared = async (
   run: Run,
-  sessions: readonly HostSession[],
+  sites: readonly Site[],
   observed: Observed,
 ): Promise<Observed> => {
   const { desired } = run.inputs
@@ -50,7 +49,7 @@ const withSourceCompared = async (
   const plan = makePlan(desired, observed, { now: run.startedAt })
   const [name] = plan.kind === 'ready' ? membersIn(plan.stages, 'snapshot') : []
   const reached = desired.members.flatMap((member) =>
-    sessions.filter((session) => session.member === member.name).map((session) => ({ member, session })),
+    sites.filter((site) => site.member === member.name).map((site) => ({ member, site })),
   )
   const source = reached.find(({ member }) => member.name === name)
   if (cluster === undefined || source === undefined) return observed
@@ -60,13 +59,13 @@ const withSourceCompared = async (
   const beyond = cluster.members
     .filter((row) => !reached.some(({ member }) => listedAt(cluster, member.peerUrl) === row))
     .flatMap(({ name, clientUrls: [clientUrl] }) =>
-      clientUrl === undefined ? [] : { member: { name, clientUrl }, session: source.session },
+      clientUrl === undefined ? [] : { member: { name, clientUrl }, site: source.site },
     )
   const others = [...reached.filter((one) => one !== source), ...beyond]
     .filter(({ member }) => agreeing?.includes(member.name) ?? true)
-    .map(({ member, session }) => witnessAt(desired, member, session))
+    .map(({ member, site }) => witnessAt(member, site))
   const compared = await compareSource(
-    witnessAt(desired, source.member, source.session),
+    witnessAt(source.member, source.site),
     answeringFirst(others, cluster),
     { voters: countVoters(cluster) },
   )
@@ -78,13 +77,13 @@ const withSourceCompared = async (
 
 /** Shows where `backup` would take its snapshot, and changes nothing. Throws Failure if it could not. */
 export const planBackup = (asked: Run): Promise<void> =>
-  withHosts(asked, async (run, sessions) => void (await decideBackup(asked, run, sessions)))
+  withHosts(asked, async (run, sites) => void (await decideBackup(asked, run, sites)))
 
 /** Takes a snapshot of a healthy member, verifies it and keeps it on that host. Throws Failure. */
 export const backup = (asked: Run): Promise<void> =>
-  withHosts(asked, async (run, sessions, cleanupSessions) => {
-    const { observed, plan } = await decideBackup(asked, run, sessions)
+  withHosts(asked, async (run, sites, cleanupSites) => {
+    const { observed, plan } = await decideBackup(asked, run, sites)
     const verify = (): Promise<never> => Promise.reject(new Error('a backup ends without a verdict'))
-    const hosts = { observed, sessions, cleanupSessions, undone: [], untouched: stateBefore(), verify }
+    const hosts = { observed, sites, cleanupSites, undone: [], untouched: stateBefore(), verify }
     await carryOut(plan.stages, createApplyContext(run, plan, hosts))
   })

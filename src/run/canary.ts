@@ -9,11 +9,10 @@ import {
 import type { Member } from '../cluster/member.js'
 import { gatewayIsOff } from '../etcd/flags.js'
 import { etcdctlOn } from '../host/etcdctl.js'
-import { etcdctlAccess } from '../observe/cluster.js'
+import type { Site } from '../host/site.js'
 import { etcdctlWriter } from '../observe/commit-probe.js'
-import { gatewayWriter, memberAgent, type MemberSession, memberSessions } from '../observe/gateway.js'
+import { gatewayWriter, memberAgent, type MemberSite, memberSites } from '../observe/gateway.js'
 import type { ForwardedTls } from '../ssh/forward.js'
-import type { HostSession } from '../ssh/port.js'
 import type { Run } from './run.js'
 
 /** etcdctl starts a process on a host for each write, so it writes less often and gets more time. */
@@ -29,14 +28,11 @@ const ETCDCTL_TIMEOUT_MS = 2000
  */
 export const beginCanary = async (
   run: Run,
-  sessions: readonly HostSession[],
+  sites: readonly Site[],
   tls: ForwardedTls | undefined,
   places: readonly Member[] = [],
 ): Promise<Canary | undefined> => {
-  const members = [
-    ...memberSessions({ members: places }, sessions),
-    ...memberSessions(run.inputs.desired, sessions),
-  ]
+  const members = [...memberSites({ members: places }, sites), ...memberSites(run.inputs.desired, sites)]
   if (members.length === 0) return undefined
   const first: CanaryStart = gatewayIsOff(run.inputs.desired)
     ? { kind: 'unusable', reason: 'the inputs switch off the JSON gateway' }
@@ -45,12 +41,12 @@ export const beginCanary = async (
   run.ci.info(
     `The canary writes with etcdctl on the hosts, ${1000 / BY_ETCDCTL.everyMs} times a second at most, so its gaps are coarse: ${first.reason}`,
   )
-  return canaryOrLogReason(run, await startEtcdctlCanary(run, members))
+  return canaryOrLogReason(run, await startEtcdctlCanary(members))
 }
 
 /** Starts a canary that writes through the members' JSON gateways, forwarded over SSH. */
 const startGatewayCanary = async (
-  members: readonly MemberSession[],
+  members: readonly MemberSite[],
   tls: ForwardedTls | undefined,
   everyMs: number,
 ): Promise<CanaryStart> => {
@@ -59,8 +55,8 @@ const startGatewayCanary = async (
       kind: 'unusable',
       reason: 'the runner has no client certificate that every member accepts',
     }
-  const endpoints = members.map(({ member, session }): CanaryEndpoint => {
-    const agent = memberAgent(session, member, tls)
+  const endpoints = members.map(({ member, site }): CanaryEndpoint => {
+    const agent = memberAgent(site, member, tls)
     return {
       member: member.name,
       writer: gatewayWriter(agent, member.clientUrl),
@@ -71,12 +67,12 @@ const startGatewayCanary = async (
 }
 
 /** Starts a canary that writes with etcdctl on the hosts. */
-const startEtcdctlCanary = (run: Run, members: readonly MemberSession[]): Promise<CanaryStart> => {
-  const endpoints = members.map(({ member, session }): CanaryEndpoint => {
-    const access = etcdctlAccess(run.inputs.desired, member.clientUrl, ETCDCTL_TIMEOUT_MS)
+const startEtcdctlCanary = (members: readonly MemberSite[]): Promise<CanaryStart> => {
+  const endpoints = members.map(({ member, site }): CanaryEndpoint => {
+    const access = { endpoint: member.clientUrl, commandTimeoutMs: ETCDCTL_TIMEOUT_MS }
     return {
       member: member.name,
-      writer: etcdctlWriter({ run: etcdctlOn(session), access }),
+      writer: etcdctlWriter({ run: etcdctlOn(site), access }),
       close: () => {},
     }
   })

@@ -1,9 +1,9 @@
 import { filePaths } from '../cluster/places.js'
 import { readPublicFile } from '../host/files.js'
+import type { Site } from '../host/site.js'
 import { issueClientCertificate } from '../pki/issue.js'
 import { otherCasInAll, isTrustedBy } from '../pki/trust.js'
 import type { ForwardedTls } from '../ssh/forward.js'
-import type { HostSession } from '../ssh/port.js'
 import type { Run } from './run.js'
 
 /** The shortest possible validity, because the certificate serves only this run. */
@@ -38,12 +38,7 @@ export const clientTls = async (
 }
 
 /** Reads each member's CA file as PEM; empty if it has none. */
-export const readMemberCas = (
-  { inputs: { desired } }: Run,
-  sessions: readonly HostSession[],
-): Promise<readonly string[]> =>
+export const readMemberCas = (sites: readonly Site[]): Promise<readonly string[]> =>
   Promise.all(
-    sessions.map(
-      async (session) => session.places?.pems.ca ?? readPublicFile(session, filePaths(desired.layout).ca),
-    ),
+    sites.map(async (site) => site.discovery?.pems.ca ?? readPublicFile(site, filePaths(site.layout).ca)),
   )

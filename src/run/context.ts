@@ -12,12 +12,12 @@ import { requestTimeoutMs } from '../etcd/etcdctl.js'
 import { atCurrentAddress } from '../etcd/settings.js'
 import { errorSentence } from '../failure.js'
 import { audit } from '../host/service.js'
+import type { Site } from '../host/site.js'
 import { openGateways } from '../observe/gateway.js'
 import { keptLoopback } from '../observe/loopback.js'
 import type { PlannedUnit, ReadyPlan } from '../plan/plan.js'
 import { encryptStream } from '../runner/files.js'
 import { runHook } from '../runner/shell.js'
-import type { HostSession } from '../ssh/port.js'
 import { waitAtMost } from '../time/abort.js'
 import { beginCanary } from './canary.js'
 import { clientTls } from './client-tls.js'
@@ -132,8 +132,8 @@ const STEPS: Readonly<Record<NonNullable<RollTask['act']>, Step>> = {
 }
 
 export interface EngineHosts {
-  /** Sessions that survive a cancel, because work in progress must be finished or reverted. */
-  readonly cleanupSessions: readonly HostSession[]
+  /** Sites whose sessions survive a cancel, because work in progress must be finished or reverted. */
+  readonly cleanupSites: readonly Site[]
   /** Members that this run has already reverted because an earlier run left them unconfirmed. */
   readonly undone?: readonly string[]
   /** PEM of the CA file of each member, as it was when the plan was made. */
@@ -151,16 +151,16 @@ export interface EngineHosts {
  */
 export const runEngine = async <T>(
   run: Run,
-  { cleanupSessions: all, undone = [], memberCas, requestMs, places = [], gone = [] }: EngineHosts,
+  { cleanupSites: all, undone = [], memberCas, requestMs, places = [], gone = [] }: EngineHosts,
   task: RollTask,
   engine: Engine<T>,
   rules = ROLL_RULES,
 ): Promise<T> => {
   const { desired } = run.inputs
-  const cleanupSessions = all.filter(({ member }) => desired.members.some(({ name }) => name === member))
+  const cleanupSites = all.filter(({ member }) => desired.members.some(({ name }) => name === member))
   const tls = await clientTls(run, memberCas)
-  const gateways = openGateways(desired, cleanupSessions, tls)
-  const loopbacks = new Map(cleanupSessions.map((session) => [session.member, keptLoopback(session)]))
+  const gateways = openGateways(desired, cleanupSites, tls)
+  const loopbacks = new Map(cleanupSites.map((site) => [site.member, keptLoopback(site)]))
   // Without a quorum no member accepts writes.
   const writes = desired.roll.canary && task.clusterId !== ''
   const { full = [] } = task
@@ -169,25 +169,24 @@ export const runEngine = async <T>(
       `No canary, so the write gap is not measured: the database of ${full.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`,
     )
   }
-  const canary =
-    writes && full.length === 0 ? await beginCanary(run, cleanupSessions, tls, places) : undefined
+  const canary = writes && full.length === 0 ? await beginCanary(run, cleanupSites, tls, places) : undefined
   const recorder = rollListener(run, canary)
   // An open connection proves nothing about a new certificate. The renewed member is therefore queried with
   // etcdctl, which connects for each call.
   let renewedMember = ''
   try {
     const world = sshWorld({
-      desired,
+      members: desired.members,
       gone,
       places,
       requestMs,
-      sessions: cleanupSessions,
+      sites: cleanupSites,
       gatewayOf: (name) => (name === renewedMember ? undefined : gateways.readerFor(name)),
       loopbackOf: (name) => loopbacks.get(name),
       run: { url: run.place.runUrl, actor: run.place.actor },
       hook: (when, member) => runMemberHook(run, when, member, STEPS[task.act ?? 'roll']),
       writeGap: () => canary?.gap(),
-      lastWords: (session) => showLastStart(run, session),
+      lastWords: (site) => showLastStart(run, site),
       say: (line) => run.ci.info(line),
     })
     const swap = (member: string): Promise<void> => {
@@ -267,9 +266,9 @@ export const runMemberHook = async (
 
 export interface StepContext {
   readonly observed: Observed
-  readonly sessions: readonly HostSession[]
-  /** Sessions that survive a cancel. */
-  readonly cleanupSessions: readonly HostSession[]
+  readonly sites: readonly Site[]
+  /** Sites whose sessions survive a cancel. */
+  readonly cleanupSites: readonly Site[]
   /** Members that this run reverted because an earlier run left them unconfirmed. Stages append to it. */
   readonly undone: string[]
   /** The state to report if this step fails before it changes anything, as one clause. */
@@ -288,7 +287,7 @@ const plannedUnit = ({ units }: ReadyPlan, { name }: Member): PlannedUnit => {
 export const createApplyContext = (
   run: Run,
   plan: ReadyPlan,
-  { observed, sessions, cleanupSessions, undone, untouched: unchangedState, verify }: StepContext,
+  { observed, sites, cleanupSites, undone, untouched: unchangedState, verify }: StepContext,
 ): ApplyContext => {
   const { ci, progress, place, inputs, live, signal, startedAt, part } = run
   let rolled: readonly string[] = []
@@ -302,7 +301,7 @@ export const createApplyContext = (
     desired: inputs.desired,
     observed,
     plan,
-    cleanupSessions,
+    cleanupSites,
     live,
     signal,
     startedAt,
@@ -310,11 +309,11 @@ export const createApplyContext = (
     unchangedState,
     verify,
     hosts: everyoneIn(inputs.desired).flatMap((member) => {
-      const session = sessions.find((candidate) => candidate.member === member.name)
+      const site = sites.find((candidate) => candidate.member === member.name)
       const host = observed.hosts.find((candidate) => candidate.member === member.name)
       const unit = (): PlannedUnit => plannedUnit(plan, member)
-      if (!session || !host) return []
-      const known = { member, session, machine: host.machine, unit }
+      if (!site || !host) return []
+      const known = { member, site, machine: host.machine, unit }
       return {
         ...known,
         get currentMember() {
@@ -326,8 +325,8 @@ export const createApplyContext = (
     say: (line) => ci.info(line),
     notice: (text) => ci.notice(text),
     warn: (text) => ci.warning(text),
-    audit: ({ member, session }, what) =>
-      audit(session, { what, run: place.runUrl, actor: place.actor }).catch((error: unknown) =>
+    audit: ({ member, site }, what) =>
+      audit(site, { what, run: place.runUrl, actor: place.actor }).catch((error: unknown) =>
         ci.info(`${member.name}: could not write the audit line to its journal: ${errorSentence(error)}`),
       ),
     markChanged: () => {
@@ -340,7 +339,7 @@ export const createApplyContext = (
       const places = members.filter((member) => placeOf(member) !== member).map(placeOf)
       return runEngine(
         narrowed,
-        { cleanupSessions, undone, memberCas, requestMs, places, gone },
+        { cleanupSites, undone, memberCas, requestMs, places, gone },
         task,
         engine,
         rules,

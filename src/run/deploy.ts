@@ -4,6 +4,7 @@ import { withState } from '../apply/context.js'
 import type { Target } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
 import { Failure, kindsOf } from '../failure.js'
+import type { Site } from '../host/site.js'
 import { releaseWarning } from '../inputs/etcd.js'
 import {
   describeFinding,
@@ -25,13 +26,14 @@ import { certifiedIn } from '../plan/stages/planners.js'
 import { compareWithShown } from '../plan/steps/compare.js'
 import { planLines } from '../report/lines.js'
 import { mergeSentences, stageLines } from '../report/steps.js'
-import type { HostSession } from '../ssh/port.js'
 import { pause } from '../time/abort.js'
 import { createApplyContext } from './context.js'
-import { type Look, withCluster, withNewPlaces } from './look.js'
+import { sitesForStep } from './locate/sites.js'
+import { type Look, withCluster } from './look.js'
 import { issueClientCertificates, makeMaterials, signAhead } from './materials.js'
-import { atNewPlaces, rateSandboxes } from './own-layout.js'
+
 import { type Run, runFor } from './run.js'
+import { rateSandboxes } from './sandbox.js'
 import { snapshotsForPlan } from './snapshots.js'
 import { finalChecks, readWhilePlanning } from './verdict-end.js'
 import { logConnectedClients } from './verdict.js'
@@ -235,8 +237,8 @@ export const progressGuard = (): ((stages: readonly Stage[]) => void) => {
  */
 export const plan = (asked: Run): Promise<void> =>
   withCluster(asked, async (look) => {
-    const { run, sessions, observed } = await look()
-    const decided = await run.part('Plan', () => decideAndLogClients(run, sessions, observed))
+    const { run, sites, observed } = await look()
+    const decided = await run.part('Plan', () => decideAndLogClients(run, sites, observed))
     mustBeWithoutAlarms(observed, decided.plan)
     await checkReleases(run, decided.plan, { observed, next: [], state: stateBefore() })
   })
@@ -252,15 +254,12 @@ export const deploy = (asked: Run): Promise<void> =>
     for (let done: Decision | undefined; ;) {
       const { run, observed, ...seen } = await lookPatiently(look)
       requireSigner(run, observed)
-      const earlyProbe = await readWhilePlanning(run, seen.sessions, observed)
+      const earlyProbe = await readWhilePlanning(run, seen.sites, observed)
       const title = done === undefined ? 'Plan' : 'Plan the rest'
-      const decided = await run.part(title, () => decideAndLogClients(run, seen.sessions, observed, done))
+      const decided = await run.part(title, () => decideAndLogClients(run, seen.sites, observed, done))
       const stages = stagesBeforeNextLook(decided.plan.stages)
-      const sessions = withNewPlaces(atNewPlaces(seen.sessions, stages, observed), decided.target)
-      const cleanupSessions = withNewPlaces(
-        atNewPlaces(seen.cleanupSessions, stages, observed),
-        decided.target,
-      )
+      const step = { target: decided.target, stages, observed }
+      const [sites, cleanupSites] = [sitesForStep(seen.sites, step), sitesForStep(seen.cleanupSites, step)]
       const onlyLeftovers = stages.length < decided.plan.stages.length
       mustProgress(stages)
       const untouched = stateBefore(done?.plan)
@@ -268,16 +267,18 @@ export const deploy = (asked: Run): Promise<void> =>
       if (decided.isPublished)
         await checkReleases(run, decided.plan, { observed, next: stages, state: untouched })
       const stepRun = runFor(run, decided.target)
-      const end = finalChecks(stepRun, { plan: decided.plan, observed, sessions, earlyProbe })
-      const hosts = { observed, sessions, cleanupSessions, undone, untouched, verify: end.verify }
+      const end = finalChecks(stepRun, { plan: decided.plan, observed, sites, earlyProbe })
+      const hosts = { observed, sites, cleanupSites, undone, untouched, verify: end.verify }
       const context = createApplyContext(stepRun, decided.plan, hosts)
       await clearAbandoned(context)
       await signAhead(stepRun, stages, context)
-      await rateSandboxes(stepRun, { stages, sessions: seen.sessions }, () => carryOut(stages, context))
+      await rateSandboxes(stepRun, stages, { before: seen.sites, after: sites }, () =>
+        carryOut(stages, context),
+      )
       if (onlyLeftovers) continue
       if (decided.target.isFinal) {
         await end.close()
-        return issueClientCertificates(stepRun, sessions)
+        return issueClientCertificates(stepRun, sites)
       }
       done = decided
     }
@@ -303,25 +304,21 @@ const requireSigner = (
  * Adds the stored snapshots if the first step takes one. Later steps delete none: the host of their snapshot
  * depends on who leads by then, so the plan could not list them.
  */
-const withSnapshots = async (
-  run: Run,
-  sessions: readonly HostSession[],
-  observed: Observed,
-): Promise<Observed> => {
+const withSnapshots = async (run: Run, sites: readonly Site[], observed: Observed): Promise<Observed> => {
   const { plan } = planRun(run.inputs.desired, observed, { now: run.startedAt })
   if (plan.kind === 'blocked' || membersIn(plan.stages, 'snapshot').length === 0) return observed
-  return { ...observed, snapshots: await snapshotsForPlan(run, sessions) }
+  return { ...observed, snapshots: await snapshotsForPlan(run, sites) }
 }
 
 /** Decides on the next step. Before a change of the CA it also logs the connected clients. */
 const decideAndLogClients = async (
   run: Run,
-  sessions: readonly HostSession[],
+  sites: readonly Site[],
   observed: Observed,
   done?: Decision,
 ): Promise<Decision> => {
-  const decided = decide(run, done ? observed : await withSnapshots(run, sessions, observed), done)
+  const decided = decide(run, done ? observed : await withSnapshots(run, sites, observed), done)
   if (done === undefined && stepsIn(decided.plan).some(({ caStep }) => caStep !== undefined))
-    await logConnectedClients(run, sessions)
+    await logConnectedClients(run, sites)
   return decided
 }

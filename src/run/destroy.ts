@@ -5,8 +5,7 @@ import { knownMembers } from '../etcd/database.js'
 import { startSettings } from '../etcd/found-start.js'
 import { isOurUnit } from '../etcd/unit.js'
 import { walIdentity } from '../etcd/wal.js'
-import { findDestroyed, inspectHome } from '../host/destroy.js'
-import { findEtcds } from '../host/find-etcds.js'
+import { inspectHome } from '../host/destroy.js'
 import { blocked, stateBefore } from '../plan/blocked.js'
 import {
   CANNOT_DESTROY,
@@ -20,8 +19,10 @@ import { chooseCluster } from '../plan/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { fileTimestamp } from '../time/format.js'
 import { createApplyContext } from './context.js'
-import { findOldData } from './old-data.js'
-import { refusal } from './places.js'
+import { findOldData } from './locate/old-data.js'
+
+import { searchHost, refusal } from './locate/search.js'
+import { asDescribed, overSessions } from './locate/sites.js'
 import { type Run, runFor } from './run.js'
 import { withLocks, withSessions } from './sessions.js'
 import { showPlan } from './show-plan.js'
@@ -37,7 +38,8 @@ export const destroy = (asked: Run): Promise<void> => {
   return withSessions(run, async (sessions, cleanupSessions) => {
     const homes = await findHomes(run, sessions)
     const work = (): Promise<void> => planAndDestroy(run, homes, { sessions, cleanupSessions })
-    return given.mode === 'plan' ? work() : withServicesLocked(run, homes, work)
+    const locks = homes.map(({ session, home: { serviceName } }) => ({ session, serviceName }))
+    return given.mode === 'plan' ? work() : withLocks(run, locks, work)
   })
 }
 
@@ -46,10 +48,12 @@ const findHomes = async (run: Run, sessions: readonly HostSession[]): Promise<re
   const { desired, givenPlaces } = run.inputs
   const hosts = await run.part('Find the members', () =>
     Promise.all(
-      sessions.map(async (session, index) => ({
-        member: desired.members[index]!,
-        etcds: withDestroyed(...(await Promise.all([findEtcds(session), findDestroyed(session)]))),
-      })),
+      sessions.map(async (session, index) => {
+        const { member, etcds, destroyed } = await searchHost(session, desired.members[index]!, {
+          withDestroyed: true,
+        })
+        return { member, etcds: withDestroyed(etcds, destroyed) }
+      }),
     ),
   )
   if (hosts.every(({ etcds }) => etcds.every((etcd) => startSettings(etcd) === undefined))) return []
@@ -68,21 +72,6 @@ const findHomes = async (run: Run, sessions: readonly HostSession[]): Promise<re
     if ((givenPlaces.dataDir ?? home.dataDir) !== home.dataDir)
       run.ci.warning(`${session.member}: data-dir is not used, because its service has ${home.dataDir}`)
   return homes
-}
-
-/** Runs `work` under the lock of each member's service. Other tools may give each its own name. */
-const withServicesLocked = (
-  run: Run,
-  homes: readonly FoundHome[],
-  work: () => Promise<void>,
-): Promise<void> => {
-  const serviceName = homes[0]?.home.serviceName
-  if (serviceName === undefined) return work()
-  const { desired } = run.inputs
-  const sessions = homes.flatMap(({ session, home }) => (home.serviceName === serviceName ? session : []))
-  const others = homes.filter(({ session }) => !sessions.includes(session))
-  const named = runFor(run, { ...desired, layout: { ...desired.layout, serviceName } })
-  return withLocks(named, sessions, () => withServicesLocked(run, others, work))
 }
 
 const lookAtHome = async ({ session, home, sharers }: FoundHome): Promise<MemberToDestroy> => {
@@ -114,11 +103,20 @@ const planAndDestroy = async (
   const found = await run.part('Look at the hosts', () => Promise.all(homes.map(lookAtHome)))
   const plan = await showPlan(run, NOTHING_OBSERVED, planDestroy(desired, found))
   if (desired.mode === 'plan') return
-  const step = { ...opened, observed: NOTHING_OBSERVED, undone: [], untouched: stateBefore(), verify: unused }
+  const { sites } = asDescribed(desired, opened.sessions)
+  const cleanupSites = overSessions(sites, opened.cleanupSessions)
+  const step = {
+    sites,
+    cleanupSites,
+    observed: NOTHING_OBSERVED,
+    undone: [],
+    untouched: stateBefore(),
+    verify: unused,
+  }
   const hosts = desired.members.map((member, index) => ({
     member,
     currentMember: member,
-    session: opened.sessions[index]!,
+    site: sites[index]!,
     machine: '',
     unit: unused,
   }))

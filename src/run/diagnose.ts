@@ -1,11 +1,11 @@
 // A failure says why etcd exited. The reason comes from the journal of the last start, which is found by
 // systemd's invocation ID and parsed by etcd/last-words.ts.
 
-import { layoutOf } from '../cluster/desired.js'
 import { raisedAlarms } from '../cluster/health-advice.js'
 import type { HealthVerdict } from '../cluster/health.js'
 import { quorumOf } from '../cluster/member.js'
-import { logDirectory, layoutOn } from '../cluster/places.js'
+import { logDirectory } from '../cluster/places.js'
+import { unitName } from '../cluster/places.js'
 import { redactWords } from '../etcd/hidden.js'
 import { lastWords, type LastWords } from '../etcd/last-words.js'
 import { Failure, type FailureFacts } from '../failure.js'
@@ -17,13 +17,14 @@ import {
   serviceJournal,
   serviceStatus,
 } from '../host/service.js'
+import { type Site, serviceNames } from '../host/site.js'
 import { failureDetails } from '../report/annotations.js'
-import type { HostSession } from '../ssh/port.js'
 import type { Run } from './run.js'
 
 /** A member whose service is not active, with the reason from its host. */
 export interface DownMember {
   readonly member: string
+  readonly site: Site
   /**
    * `refused`: systemd will not start it without its WAL. `stopped`: somebody stopped it. `other`: it exited
    * or is not ready.
@@ -39,44 +40,41 @@ export interface DownMember {
  * Returns the members whose service is not active. Unreachable hosts are skipped: they are reported
  * elsewhere.
  */
-export const downMembers = async (
-  run: Run,
-  sessions: readonly HostSession[],
-): Promise<readonly DownMember[]> => {
-  const found = await Promise.allSettled(sessions.map((session) => diagnoseService(run, session)))
+export const downMembers = async (sites: readonly Site[]): Promise<readonly DownMember[]> => {
+  const found = await Promise.allSettled(sites.map(diagnoseService))
   return found.flatMap((one) => (one.status === 'fulfilled' && one.value !== undefined ? [one.value] : []))
 }
 
 /** Finds out why a member's service is not active; returns undefined if it is. */
-const diagnoseService = async (run: Run, session: HostSession): Promise<DownMember | undefined> => {
-  const layout = layoutOn(session, run.inputs.desired.layout)
+const diagnoseService = async (site: Site): Promise<DownMember | undefined> => {
+  const { member, layout, discovery } = site
   const { serviceName } = layout
-  const { member, places } = session
-  const state = await serviceState(session, serviceName)
+  const state = await serviceState(site)
   if (state.activeState === 'active') return undefined
   // A deploy does not start a container, so it gets none of the kinds that advise one.
-  if (places && places.serviceName === undefined) {
-    const why = places.owner
-      ? `${places.owner} on ${member} is stopped`
+  if (discovery && discovery.serviceName === undefined) {
+    const why = discovery.owner
+      ? `${discovery.owner} on ${member} is stopped`
       : `${member} has no etcd of this cluster`
-    return { member, kind: 'other', why }
+    return { member, site, kind: 'other', why }
   }
   const unit = `${serviceName}.service on ${member}`
-  if (state.loadState === 'not-found') return { member, kind: 'other', why: `there is no ${unit}` }
-  if (state.loadState === 'masked') return { member, kind: 'other', why: `${unit} is masked` }
+  if (state.loadState === 'not-found') return { member, site, kind: 'other', why: `there is no ${unit}` }
+  if (state.loadState === 'masked') return { member, site, kind: 'other', why: `${unit} is masked` }
   const since = state.downSince === undefined ? '' : ` since ${state.downSince}`
-  if (state.startRefused === 'assert' && !(await walDirectoryExists(session, logDirectory(layout)))) {
-    return { member, kind: 'refused', why: '' }
+  if (state.startRefused === 'assert' && !(await walDirectoryExists(site, logDirectory(layout)))) {
+    return { member, site, kind: 'refused', why: '' }
   }
-  if (isStopped(state)) return { member, kind: 'stopped', why: `${unit} is stopped${since}` }
-  const journal = await lastStartJournal(session, serviceName)
+  if (isStopped(state)) return { member, site, kind: 'stopped', why: `${unit} is stopped${since}` }
+  const journal = await lastStartJournal(site)
   const { ended, said } = lastWords(journal)
   const because = said === '' ? '' : ` (${said})`
   if (ended !== '') {
-    return { member, kind: 'other', why: `etcd on ${member} ${ended}${because}${since}`, journal }
+    return { member, site, kind: 'other', why: `etcd on ${member} ${ended}${because}${since}`, journal }
   }
   return {
     member,
+    site,
     kind: 'other',
     journal,
     why: said === '' ? '' : `${unit} is ${state.activeState}, and etcd logged: ${said}`,
@@ -114,7 +112,7 @@ const JOURNAL_LINES = 50
  */
 export const withDiagnosis = async <T>(
   run: Run,
-  sessions: readonly HostSession[],
+  sites: readonly Site[],
   work: () => Promise<T>,
 ): Promise<T> => {
   try {
@@ -123,13 +121,13 @@ export const withDiagnosis = async <T>(
     // A cancelled run has no time for a diagnosis and needs none.
     if (run.signal.aborted || !(error instanceof Failure) || error.facts.member === undefined) throw error
     const { member } = error.facts
-    const down = await downMembers(run, sessions)
+    const down = await downMembers(sites)
     const culprit = memberToShow(run, member, down)
-    const session = sessions.find((candidate) => candidate.member === culprit)
+    const site = sites.find((candidate) => candidate.member === culprit)
     // A container has no status or journal in systemd.
-    if (session && (!session.places || session.places.serviceName))
-      await run.part(`Status and journal of ${session.member}`, () =>
-        showService(run, session, down.find((one) => one.member === culprit)?.journal),
+    if (site && (!site.discovery || site.discovery.serviceName))
+      await run.part(`Status and journal of ${site.member}`, () =>
+        showService(run, site, down.find((one) => one.member === culprit)?.journal),
       )
     const relevant = error.facts.isDiagnosed ? down.filter((one) => one.member === member) : down
     throw error.withFacts(withCauses(run, error.facts, relevant))
@@ -154,14 +152,11 @@ const withCauses = (
   { why, next }: FailureFacts,
   down: readonly DownMember[],
 ): Partial<FailureFacts> => {
-  const { serviceName } = run.inputs.desired.layout
-  const log = logDirectory(run.inputs.desired.layout)
-  const refused = down.filter(({ kind }) => kind === 'refused').map(({ member }) => member)
-  const lost =
-    refused.length === 0
-      ? ''
-      : `systemd refuses to start ${serviceName}.service on ${refused.join(', ')} without ${log}, the member's write-ahead log: ${refused.length === 1 ? 'its disk is' : 'their disks are'} lost, or not mounted`
-  const causes = [...down.map((one) => one.why), lost].filter(
+  const refused = down.filter(({ kind }) => kind === 'refused').map(({ site }) => site)
+  const lost = [...new Set(refused.map(describeLog))].map((log) =>
+    describeLostLog(refused.filter((site) => describeLog(site) === log)),
+  )
+  const causes = [...down.map((one) => one.why), ...lost].filter(
     (cause) => cause !== '' && why?.includes(cause) !== true,
   )
   return {
@@ -169,6 +164,12 @@ const withCauses = (
     next: adviceForDown(run, down) ?? next,
   }
 }
+
+const describeLog = ({ layout }: Site): string => `${layout.serviceName} ${logDirectory(layout)}`
+
+/** Returns a clause about members with one service and log directory that systemd will not start. */
+const describeLostLog = (sites: readonly Site[]): string =>
+  `systemd refuses to start ${unitName(sites[0]!.layout)} on ${sites.map(({ member }) => member).join(', ')} without ${logDirectory(sites[0]!.layout)}, the member's write-ahead log: ${sites.length === 1 ? 'its disk is' : 'their disks are'} lost, or not mounted`
 
 /** Returns what to do about members that lost their disk or were stopped; undefined for other causes. */
 const adviceForDown = (
@@ -190,43 +191,35 @@ const adviceForDown = (
   // Started by hand, the etcd of a host that has not joined would only exit.
   if (verdict.members.length > 0 && !down.every(isListed) && deployStarts(down, verdict))
     return 'operation deploy adds the hosts that are no voters yet, and starts the members that are stopped'
-  const start = `systemctl start ${inputs.desired.layout.serviceName} on ${down.map(({ member }) => member).join(', ')}`
+  const start = `systemctl start ${serviceNames(down.map(({ site }) => site))} on ${down.map(({ member }) => member).join(', ')}`
   return deployStarts(down, verdict)
     ? `operation deploy starts ${down.length === 1 ? 'it' : 'them'} (or ${start})`
     : `run ${start}: deploy starts no member while an alarm is raised or the members' data differs`
 }
 
 /** Reads the member's service status and last journal lines, and shows them in the log and on the page. */
-const showService = async (run: Run, session: HostSession, lastStart = ''): Promise<void> => {
-  const { serviceName } = layoutOn(session, run.inputs.desired.layout)
-  const [status, journal] = await Promise.all([
-    serviceStatus(session, serviceName),
-    serviceJournal(session, serviceName, JOURNAL_LINES),
-  ])
+const showService = async (run: Run, site: Site, lastStart = ''): Promise<void> => {
+  const [status, journal] = await Promise.all([serviceStatus(site), serviceJournal(site, JOURNAL_LINES)])
   // journald cannot always attribute a short-lived process to its unit. Its lines are then only in
   // `lastStart`.
   const known = journal.split('\n')
   const lines = [...known, ...lastStart.split('\n').filter((line) => !known.includes(line))]
-  logService(run, { member: session.member, serviceName }, [status, lines.join('\n')])
+  logService(run, site, [status, lines.join('\n')])
 }
 
 /**
  * Shows the service status and the journal of the member's last start. Returns whether and why etcd exited.
  */
-export const showLastStart = async (run: Run, session: HostSession): Promise<LastWords> => {
-  const { serviceName } = layoutOf(run.inputs.desired, { name: session.member })
-  const [status, journal] = await Promise.all([
-    serviceStatus(session, serviceName),
-    lastStartJournal(session, serviceName),
-  ])
-  logService(run, { member: session.member, serviceName }, [status, journal])
+export const showLastStart = async (run: Run, site: Site): Promise<LastWords> => {
+  const [status, journal] = await Promise.all([serviceStatus(site), lastStartJournal(site)])
+  logService(run, site, [status, journal])
   return lastWords(journal)
 }
 
 /** Writes a service status and journal to the log, and keeps them for the summary page. */
 const logService = (
   run: Run,
-  { member, serviceName }: { readonly member: string; readonly serviceName: string },
+  { member, layout: { serviceName } }: Site,
   [status, journal]: readonly [string, string],
 ): void => {
   // A hand-written unit may pass a password as a flag, which both the status and the journal would show.

@@ -1,8 +1,9 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { HealthVerdict } from '../cluster/health.js'
-import type { EtcdctlAccess } from '../etcd/etcdctl.js'
+import type { RunEtcdctl } from '../etcd/etcdctl.js'
 import { RECOMMENDED, archOfMachine } from '../etcd/release.js'
+import { withClientFiles } from '../host/as-member.js'
 import { obtainArchive } from '../runner/archive.js'
 import {
   runEtcdctlHere,
@@ -48,19 +49,12 @@ export const healthFromRunner = async (run: Run): Promise<void> => {
     await writeFile(certFile, secrets.clientCert)
     warnOfClientCertificate(run)
     await withSecretFile(secrets.clientKey, run.place.tempDir, async (keyFile) => {
-      const accessTo = (endpoint: string): EtcdctlAccess => ({
-        etcdctl,
-        endpoint,
-        caFile,
-        certFile,
-        keyFile,
-      })
-      await gateOnHealth(run, {
-        endpoints: desired.endpoints.map((endpoint) => ({ endpoint, name: '' })),
-        from: [runEtcdctlHere],
-        accessTo,
-      })
-      await probeCommitsFromRunner(run, { run: runEtcdctlHere, accessTo })
+      const files = { ca: caFile, certificate: certFile, key: keyFile }
+      const here: RunEtcdctl = ([, ...words], timeoutMs) =>
+        runEtcdctlHere(withClientFiles([etcdctl, ...words], files), timeoutMs)
+      const endpoints = desired.endpoints.map((endpoint) => ({ endpoint, name: '' }))
+      await gateOnHealth(run, { endpoints, from: [here] })
+      await probeCommitsFromRunner(run, here)
     })
   } finally {
     await rm(folder, { recursive: true, force: true })
@@ -105,26 +99,26 @@ const MACHINES: Readonly<Record<string, string>> = {
 export const health = (asked: Run): Promise<void> =>
   asked.inputs.desired.endpoints.length > 0
     ? healthFromRunner(asked).then(() => issueClientCertificates(asked, []))
-    : withHosts(asked, async (run, sessions) => {
-        const running = lookAtRunning(run, sessions)
-        const unfinished = unfinishedRestoreWarning(sessions)
+    : withHosts(asked, async (run, sites) => {
+        const running = lookAtRunning(run, sites)
+        const unfinished = unfinishedRestoreWarning(sites)
         let first: ReturnType<typeof readPeerLinks> | undefined
         const whileComparing = ({ endpoints }: HealthVerdict): void => {
-          first = readPeerLinks(endpoints, sessions)
+          first = readPeerLinks(endpoints, sites)
         }
-        await withLostQuorumAdvice(run, sessions, () =>
-          gateOnHealth(run, probeFromHosts(run, sessions), {
+        await withLostQuorumAdvice(run, sites, () =>
+          gateOnHealth(run, probeFromHosts(run, sites), {
             whileComparing,
-            isStopped: () => isClusterStopped(run, sessions),
-            checkRaft: raftMembershipCheck(run, sessions),
+            isStopped: () => isClusterStopped(run, sites),
+            checkRaft: raftMembershipCheck(sites),
           }).finally(async () => {
             noteCertificateDays(run, (await running).certificates)
           }),
         )
         const warning = await unfinished
         if (warning !== undefined) run.ci.warning(warning)
-        await checkLinks(run, sessions, { strict: false, first })
-        await probeCommits(run, sessions, (await running).requestMs)
-        await checkSnapshotAge(run, sessions)
-        await issueClientCertificates(run, sessions)
+        await checkLinks(run, sites, { strict: false, first })
+        await probeCommits(run, sites, (await running).requestMs)
+        await checkSnapshotAge(run, sites)
+        await issueClientCertificates(run, sites)
       })

@@ -1,33 +1,27 @@
-/**
- * Connects to a cluster, locks it and looks at it. The first look uses the inputs, and is the only one if
- * they describe the hosts. Otherwise it shows where to look next.
- */
-import type { Desired } from '../cluster/desired.js'
+/** Connects to a cluster, locks it and looks at it. */
 import type { HostObserved } from '../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../cluster/observed.js'
 import { OPERATIONS } from '../cluster/operations.js'
-import type { GivenPlaces } from '../cluster/places.js'
 import { Failure } from '../failure.js'
+import type { Site } from '../host/site.js'
 import { observe } from '../observe/observe.js'
-import { placesOfNew } from '../plan/adopted/layout.js'
-import { searchAfter } from '../plan/adopted/search.js'
 import { holdsDataOfUnit } from '../plan/evidence.js'
 import { ownPlaces } from '../plan/other-etcds.js'
-import { withSettledInputs } from '../plan/own/kept-inputs.js'
-import type { HostSession } from '../ssh/port.js'
 import { formatDuration } from '../time/format.js'
-import { type Found, lookAtAdopted, placeSessions } from './adopted.js'
-import { withDiagnosis } from './diagnose.js'
-import { formerPlaces, lookAtOurs, withDestinations } from './own-layout.js'
-import { type Run, runFor, type Looking } from './run.js'
-import { withHosts, withLocks, withSessions, lockedServices } from './sessions.js'
 
-/** The cluster as it was a moment ago, with the inputs and sessions that match it. */
+import { withDiagnosis } from './diagnose.js'
+
+import { finder } from './locate/for-changes.js'
+import { overSessions, asDescribed, locksOf } from './locate/sites.js'
+import { type Run, runFor } from './run.js'
+import { withHosts, withLocks, withSessions } from './sessions.js'
+
+/** The cluster as it was a moment ago, with the inputs and sites that match it. */
 export interface Look {
   readonly run: Run
-  readonly sessions: readonly HostSession[]
-  /** Sessions that survive a cancel. */
-  readonly cleanupSessions: readonly HostSession[]
+  readonly sites: readonly Site[]
+  /** The same sites, with sessions that survive a cancel. */
+  readonly cleanupSites: readonly Site[]
   readonly observed: Observed
 }
 
@@ -38,61 +32,39 @@ type ClusterWork = (look: () => Promise<Look>) => Promise<void>
 export const withCluster = (asked: Run, work: ClusterWork): Promise<void> => {
   const { operation, mode } = asked.inputs.desired
   if (!OPERATIONS[operation].configuresMembers) {
-    return withHosts(asked, (run, sessions, cleanupSessions) =>
-      work(async () => ({ run, sessions, cleanupSessions, observed: await lookAtHosts(run, sessions) })),
+    return withHosts(asked, (run, sites, cleanupSites) =>
+      work(async () => ({ run, sites, cleanupSites, observed: await lookAtHosts(run, sites) })),
     )
   }
   return withSessions(asked, (sessions, cleanupSessions) => {
     const find = finder(asked, sessions)
     const look = (): Promise<Look> =>
       asked.part(TITLE, async () => {
-        const found = await find()
-        for (const host of found.observed.hosts) asked.ci.info(`${host.member}: ${describeHost(host)}`)
-        logCluster(asked, found.observed)
+        const { desired, sites, observed } = await find()
+        for (const host of observed.hosts) asked.ci.info(`${host.member}: ${summarizeHost(host)}`)
+        logCluster(asked, observed)
         return {
-          run: runFor(asked, found.desired),
-          sessions: placeSessions(sessions, found),
-          cleanupSessions: placeSessions(cleanupSessions, found),
-          observed: found.observed,
+          run: runFor(asked, desired),
+          sites,
+          cleanupSites: overSessions(sites, cleanupSessions),
+          observed,
         }
       })
-    return mode === 'plan' ? work(look) : workLocked({ run: asked, sessions }, look, work)
+    const guess = { run: asked, sites: asDescribed(asked.inputs.desired, sessions).sites }
+    return mode === 'plan' ? work(look) : workLocked(guess, look, work)
   })
 }
 
 const TITLE = 'Look at the hosts'
 
-/** Returns a function that finds and observes the members. It begins where it found them the last time. */
-export const finder = (run: Looking, sessions: readonly HostSession[]): (() => Promise<Found>) => {
-  let asked = run.inputs.desired
-  let desired = asked
-  let search: GivenPlaces | undefined
-  const adopted = async () => {
-    const found = search && (await lookAtAdopted(runFor(run, desired), sessions, search))
-    if (!found?.desired.ownLayout || !found.observed.hosts.some((host) => host.adopted)) return found
-    const completed = await withDestinations(asked, found, sessions)
-    desired = completed.desired
-    return completed
-  }
-  return async () => {
-    const again = await adopted()
-    if (again) return again
-    const own = await lookAtOurs(asked, desired, sessions)
-    const former = formerPlaces(own)
-    desired = former ? { ...own.desired, ownLayout: true } : own.desired
-    search = former ?? searchAfter(desired, own.observed, run.inputs.givenPlaces)
-    const found = await adopted()
-    if (found) return found
-    search = undefined
-    asked = withSettledInputs(asked, desired)
-    return own
-  }
-}
+type Lockable = Pick<Look, 'run' | 'sites'>
 
-type Lockable = Pick<Look, 'run' | 'sessions'>
+const locksFor = ({ run, sites }: Lockable) => locksOf({ desired: run.inputs.desired, sites })
 
-const lockNames = ({ run, sessions }: Lockable): string =>
-  sessions.map((session) => lockedServices(run, session)).join()
+const lockNames = (lockable: Lockable): string =>
+  locksFor(lockable)
+    .map(({ serviceName }) => serviceName)
+    .join()
 
 /**
  * Runs `work` under the locks of the cluster's service. Its name is a guess until the first look, so a wrong
@@ -105,12 +77,12 @@ const workLocked = async (
   isFirstGuess = true,
 ): Promise<void> => {
   const state = { wasLocked: false }
-  const better = await withLocks(guess.run, guess.sessions, async () => {
+  const better = await withLocks(guess.run, locksFor(guess), async () => {
     state.wasLocked = true
     const first = await look()
     if (lockNames(first) !== lockNames(guess)) return first
     const unused = [first]
-    await withDiagnosis(first.run, first.sessions, () => work(async () => unused.pop() ?? look()))
+    await withDiagnosis(first.run, first.sites, () => work(async () => unused.pop() ?? look()))
     return undefined
   }).catch(async (error: unknown) => {
     // If only a port names the cluster, the lock that was refused may be that of another one.
@@ -129,24 +101,13 @@ const workLocked = async (
   })
 }
 
-/** Adds places to the sessions of blank hosts that a step sets up in an adopted layout. */
-export const withNewPlaces = (
-  sessions: readonly HostSession[],
-  { layouts = {} }: Desired,
-): readonly HostSession[] =>
-  sessions.map((session) => {
-    const layout = layouts[session.member]
-    const places = typeof session.places?.toolkit === 'object' ? undefined : layout && placesOfNew(layout)
-    return places ? { ...session, places } : session
-  })
-
 /** Looks at hosts whose members were found before, and logs what it shows. */
-export const lookAtHosts = (run: Run, sessions: readonly HostSession[]): Promise<Observed> =>
+export const lookAtHosts = (run: Run, sites: readonly Site[]): Promise<Observed> =>
   run.part(TITLE, async () => {
-    const observed = await observe(run.inputs.desired, sessions)
+    const observed = await observe(run.inputs.desired, sites)
     // Found members were described when they were found.
-    if (!sessions.some(({ places }) => places))
-      for (const host of observed.hosts) run.ci.info(`${host.member}: ${describeHost(host)}`)
+    if (!sites.some(({ discovery }) => discovery))
+      for (const host of observed.hosts) run.ci.info(`${host.member}: ${summarizeHost(host)}`)
     logCluster(run, observed)
     return observed
   })
@@ -165,7 +126,7 @@ const describeMissingData = (host: HostObserved): string =>
       ? `its unit has the data in ${ownPlaces(host)?.dataDir}`
       : 'no data'
 
-const describeHost = (host: HostObserved): string => {
+const summarizeHost = (host: HostObserved): string => {
   const { machine, service, binaries, hasMemberData, adopted, runBy } = host
   if (runBy !== undefined) return `${machine}, ${runBy}, ${host.process ? 'running' : 'stopped'}`
   const offset = Math.round(host.clockSkewMs)

@@ -6,6 +6,7 @@ import type { ClientAsked } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import { archOfMachine } from '../etcd/release.js'
 import { Failure } from '../failure.js'
+import type { Site } from '../host/site.js'
 import {
   generateKey,
   type CertificateRequest,
@@ -21,7 +22,6 @@ import { certifiedIn } from '../plan/stages/planners.js'
 import { obtainArchive } from '../runner/archive.js'
 import { writePrivately } from '../runner/files.js'
 import { runSigner, signerFailure } from '../runner/shell.js'
-import type { HostSession } from '../ssh/port.js'
 import { count } from '../text.js'
 import { readMemberCas } from './client-tls.js'
 import type { Run } from './run.js'
@@ -80,7 +80,7 @@ export const signAhead = async (
     const outcomes = await Promise.allSettled(
       waiting.map((host) => {
         const copy = membersIn(stages, 'join').includes(host.member.name) && host.unit().setup?.copy
-        return copy ? issuePairs(context, host, copy) : newPairsOf(context, host.member)
+        return copy ? issuePairs(context, host, copy) : newPairsOf(context, host)
       }),
     )
     const failed = outcomes.find((outcome) => outcome.status === 'rejected')
@@ -172,11 +172,11 @@ const archiveFor = async (run: Run, machine: string, version: string): Promise<R
  * Issues the pairs for `client-certificates` into their folders on the runner. Each gets the CAs that members
  * may use: both of them during a CA change. Must run last, on a healthy cluster. Throws Failure.
  */
-export const issueClientCertificates = async (run: Run, sessions: readonly HostSession[]): Promise<void> => {
+export const issueClientCertificates = async (run: Run, sites: readonly Site[]): Promise<void> => {
   const { clients = [], caPem } = run.inputs.desired.certificates
   if (clients.length === 0) return
   await run.part('Issue client certificates', async () => {
-    const memberCas = await readMemberCas(run, sessions)
+    const memberCas = await readMemberCas(sites)
     const trusted = [caPem, ...otherCasInAll(memberCas, caPem).map(({ pem }) => pem)].join('')
     for (const client of clients) await issueClientFiles(run, client, { memberCas, trusted })
   })

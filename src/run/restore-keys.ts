@@ -5,12 +5,12 @@ import { describeContents, prefixRange, widestPrefixes } from '../cluster/keys.j
 import type { Member } from '../cluster/member.js'
 import { prefixesInQuestion, settlePrefixes } from '../cluster/prefixes.js'
 import type { ChosenSnapshot, RestoreAsked } from '../cluster/snapshots.js'
+import { canQuery } from '../host/as-member.js'
 import { withScratchFolder } from '../host/scratch-member.js'
-import { etcdctlAccess } from '../observe/cluster.js'
+import type { Site } from '../host/site.js'
 import { clusterKeys, countKeysIn, type KeyStores, surveyPrefixes } from '../observe/keys.js'
 import { stateBefore } from '../plan/blocked.js'
 import { isWhole, planKeys, refusalOfWrites, writableMembers } from '../plan/restore-keys.js'
-import type { HostSession } from '../ssh/port.js'
 import { createApplyContext } from './context.js'
 import { type Look, lookAtHosts } from './look.js'
 import { type Run, runFor } from './run.js'
@@ -23,20 +23,20 @@ import { finalChecks } from './verdict-end.js'
 /** The host that opens the snapshot, and whose member gets the writes. */
 interface Workplace {
   readonly member: Member
-  readonly session: HostSession
+  readonly site: Site
 }
 
 /** Shows the keys that the cluster lacks and, unless this is a plan, writes them. Throws Failure. */
 export const restoreKeys = async (asked: Run): Promise<void> => {
   const choose = await prepareSource(asked)
-  return withHosts(asked, async (run, sessions, cleanupSessions) => {
+  return withHosts(asked, async (run, sites, cleanupSites) => {
     const { desired } = run.inputs
-    const members = desired.members.filter(({ name }) => sessions.some(({ member }) => member === name))
-    const observed = await lookAtHosts(runFor(run, { ...desired, members }), sessions)
+    const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name))
+    const observed = await lookAtHosts(runFor(run, { ...desired, members }), sites)
     const refusal = refusalOfWrites(desired, observed)
     if (refusal) await showPlan(run, observed, refusal)
-    const source = await choose(sessions, { placed: run, clusterId: observed.cluster?.clusterId ?? '' })
-    const look = { run, sessions, cleanupSessions, observed }
+    const source = await choose(sites, { placed: run, clusterId: observed.cluster?.clusterId ?? '' })
+    const look = { run, sites, cleanupSites, observed }
     const place = chooseWorkplace(look, source.snapshot)
     await withOpenSnapshot(run, place, source, (scratch) =>
       planAndWrite(look, place, source.snapshot, scratch),
@@ -49,31 +49,31 @@ export const restoreKeys = async (asked: Run): Promise<void> => {
 /**
  * Prefers the host that has the snapshot. The leader plays no part, because the digest must not follow it.
  */
-const chooseWorkplace = ({ run, sessions, observed }: Look, snapshot: ChosenSnapshot): Workplace => {
+const chooseWorkplace = ({ run, sites, observed }: Look, snapshot: ChosenSnapshot): Workplace => {
   const places = writableMembers(run.inputs.desired, observed).map((member) => ({
     member,
-    session: sessions.find((session) => session.member === member.name)!,
+    site: sites.find((site) => site.member === member.name)!,
   }))
-  const equipped = places.filter(({ session }) => typeof session.places?.toolkit !== 'string')
+  const equipped = places.filter(({ site }) => canQuery(site))
   return equipped.find(({ member }) => member.name === snapshot.member) ?? equipped[0] ?? places[0]!
 }
 
 const withOpenSnapshot = (
   run: Run,
-  { session }: Workplace,
+  { site }: Workplace,
   source: SnapshotSource,
   work: (scratch: ScratchMember) => Promise<void>,
 ): Promise<void> => {
   const { snapshot } = source
   const open = (path: string): Promise<void> => {
-    run.ci.info(`${session.member}: opening the snapshot in a temporary etcd`)
-    return withScratchMember(run, session, { path, programs: 'installed', skipHash: !snapshot.hasHash }, work)
+    run.ci.info(`${site.member}: opening the snapshot in a temporary etcd`)
+    return withScratchMember(run, site, { path, programs: 'installed', skipHash: !snapshot.hasHash }, work)
   }
   // The user of etcd controls the path to old data, so that is copied first.
-  if (snapshot.member === session.member && !snapshot.isOldData) return open(snapshot.path)
-  return withScratchFolder(session, async (folder) => {
+  if (snapshot.member === site.member && !snapshot.isOldData) return open(snapshot.path)
+  return withScratchFolder(site, async (folder) => {
     const path = `${folder}/snapshot.db`
-    await run.part('Send the snapshot', () => source.deliver([{ session, path }]))
+    await run.part('Send the snapshot', () => source.deliver([{ session: site, path }]))
     return open(path)
   })
 }
@@ -91,14 +91,14 @@ const surveyAll = async (stores: KeyStores, asked: RestoreAsked) => {
 
 const planAndWrite = async (
   { run, ...hosts }: Look,
-  { member, session }: Workplace,
+  { member, site }: Workplace,
   snapshot: ChosenSnapshot,
   { contents, keys }: ScratchMember,
 ): Promise<void> => {
   const { desired } = run.inputs
   const { observed } = hosts
   run.ci.info(`${snapshot.name}: ${describeContents(contents)}`)
-  const stores = { snapshot: keys, cluster: clusterKeys(session, etcdctlAccess(desired, member.clientUrl)) }
+  const stores = { snapshot: keys, cluster: clusterKeys(site, { endpoint: member.clientUrl }) }
   const { questions, surveys } = await run.part('Compare the keys', () => surveyAll(stores, desired.restore!))
   const differences = surveys.map(({ prefix, added, missing, different }) => ({
     prefix,

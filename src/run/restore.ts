@@ -5,7 +5,7 @@ import { withState } from '../apply/context.js'
 import { type RestoreSource, type RestoreWork, withinAll } from '../apply/restore-work.js'
 import { putBack } from '../apply/stages/restore.js'
 import { type ClientCounter, clientCounter } from '../cluster/clients.js'
-import { type Desired, layoutOf } from '../cluster/desired.js'
+import type { Desired } from '../cluster/desired.js'
 import { destroyedOn } from '../cluster/history.js'
 import { lossLines } from '../cluster/keys.js'
 import {
@@ -23,7 +23,7 @@ import { readMemberRows } from '../host/data.js'
 import { sinceRestore } from '../host/history.js'
 import { readRestoreSite } from '../host/restore.js'
 import { withScratchFolder } from '../host/scratch-member.js'
-import { etcdctlAccess } from '../observe/cluster.js'
+import type { Site } from '../host/site.js'
 import { countClients, lossAgainst } from '../observe/keys.js'
 import { idIfReachable } from '../observe/observe.js'
 import { pastRevision } from '../observe/past-revision.js'
@@ -75,7 +75,7 @@ import {
 } from './snapshot-source.js'
 import { finalChecks } from './verdict-end.js'
 
-type Scene = Look & RestoreScene
+type Scene = RestoreScene & { readonly run: Run; readonly look: Look }
 
 /** Makes `hosts` a cluster with the data of a snapshot, or only shows the plan. Throws Failure. */
 export const restore = async (asked: Run): Promise<void> => {
@@ -96,29 +96,27 @@ const readScene = async (look: Look): Promise<Scene> => {
   const asked = desired.restore!
   // A file on the runner may have another path in the next run, or other content at the same path.
   const from = progress.restored?.snapshot.sha256 ?? JSON.stringify(asked.from)
-  const scene = { ...look, desired, asked, from, sites: [] }
+  const scene = { look, run: look.run, observed: look.observed, desired, asked, from, sites: [] }
   mustHaveNone(scene, unchangeableFindings(scene))
-  return { ...scene, sites: await Promise.all(look.sessions.map((session) => readSite(scene, session))) }
+  return { ...scene, sites: await Promise.all(look.sites.map((site) => readSite(scene, site))) }
 }
 
-const readSite = async ({ desired, observed }: Scene, session: HostSession): Promise<RestoreSite> => {
-  const member = { name: session.member }
-  const layout = layoutOf(desired, member)
-  const { destroyed, restored, hasMemberData } = hostOf(observed, member)
-  const [site, since, destroyedRevision, access] = await Promise.all([
-    readRestoreSite({ session, layout }),
+const readSite = async ({ desired, observed }: Scene, site: Site): Promise<RestoreSite> => {
+  const { destroyed, restored, hasMemberData } = hostOf(observed, { name: site.member })
+  const [traces, since, destroyedRevision, access] = await Promise.all([
+    readRestoreSite(site),
     restored &&
-      sinceRestore(session, {
+      sinceRestore(site, {
         ...restored,
-        serviceName: layout.serviceName,
+        serviceName: site.layout.serviceName,
         snapshotDir: desired.snapshot.dir,
       }),
-    destroyed && pastRevision(session, destroyed),
+    destroyed && pastRevision(site, destroyed),
     // A restore is the remedy for a damaged database, so it must do without this.
-    hasMemberData ? readMemberRows(session, layout).then(accessIn, () => undefined) : undefined,
+    hasMemberData ? readMemberRows(site).then(accessIn, () => undefined) : undefined,
   ])
   return {
-    ...site,
+    ...traces,
     ...(since && { since }),
     ...(destroyedRevision && { destroyedRevision }),
     ...(access && { access }),
@@ -172,17 +170,17 @@ const continueRestore = async (scene: Scene, record: RestoreRecord): Promise<voi
 
 /** Plans and carries out a restore from its start, also after one that was interrupted before its commit. */
 const beginRestore = async (seen: Scene, choose: ChooseSource): Promise<void> => {
-  const { run, sessions } = seen
+  const { run, look } = seen
   mustHaveNone(seen, ownershipFindings(seen))
   mustHaveNone(seen, identityFindings(seen))
   const begun = begunRestore(seen)
   const pinned = begun && asksFor(seen, begun) ? begun.snapshot : undefined
-  const source = await choose(sessions, { ...sourceContext(seen), pinned })
+  const source = await choose(look.sites, { ...sourceContext(seen), pinned })
   const token = randomBytes(16).toString('hex')
   const scene = withRestoreTarget(seen, { version: restoreVersion(seen, source.snapshot), token })
   mustHaveNone(scene, preflightFindings(scene, source.snapshot, run.startedAt))
   const { members, mode } = scene.desired
-  const receivers = sessions.slice(0, mode === 'plan' ? 1 : members.length)
+  const receivers = look.sites.slice(0, mode === 'plan' ? 1 : members.length)
   await withinAll<HostSession, string, void>(receivers, withScratchFolder, async (folders) => {
     const copies = receivers.map((session, index) => ({ session, path: `${folders[index]}/snapshot.db` }))
     const proven = await run.part('Test the snapshot in a temporary etcd', () =>
@@ -225,7 +223,7 @@ const isSameRestore = (...records: readonly SharedRecord[]): boolean =>
 
 /** A temporary copy of the snapshot on a host. */
 interface Copy {
-  readonly session: HostSession
+  readonly session: Site
   readonly path: string
 }
 
@@ -253,7 +251,7 @@ const proveSnapshot = async (
       const { contents } = scratch
       const probes = outsiders(scene, contents.members).map(async (row) => ({
         name: row.name || row.id,
-        answers: (await idIfReachable(copy, row)).length > 0,
+        answers: (await idIfReachable(copy.session, row)).length > 0,
       }))
       return {
         snapshot,
@@ -283,7 +281,7 @@ const readKeys = async (
 
 /** Returns lines on the keys that the restore changes, if an old member answers, and reports their counts. */
 const compareKeys = async (
-  { run, desired, observed, sessions }: Scene,
+  { run, desired, observed, look }: Scene,
   scratch: ScratchMember,
   counter: ClientCounter,
 ): Promise<Pick<ProvenSnapshot, 'loss' | 'goneKeys'>> => {
@@ -292,8 +290,8 @@ const compareKeys = async (
   const { clientUrl } = atCurrentAddress(member, hostOf(observed, member))
   const loss = await lossAgainst(
     scratch,
-    sessions[desired.members.indexOf(member)]!,
-    etcdctlAccess(desired, clientUrl),
+    look.sites[desired.members.indexOf(member)]!,
+    { endpoint: clientUrl },
     counter.add,
   )
   if (!loss.ok) return { loss: [`its keys could not be compared with those of the cluster: ${loss.reason}`] }
@@ -327,7 +325,7 @@ const sourceForStages = async (
       withScratchMember(
         run,
         session,
-        { path, bump, programs: session.places ? 'installed' : { folder }, skipHash: !snapshot.hasHash },
+        { path, bump, programs: session.discovery ? 'installed' : { folder }, skipHash: !snapshot.hasHash },
         (scratch) => Promise.resolve(scratch.contents),
       ),
   }
@@ -366,7 +364,8 @@ const carryOutRestore = async (
   plan: ReadyPlan,
   given: Pick<RestoreWork, 'record' | 'source'>,
 ): Promise<void> => {
-  const { desired, observed, sessions } = scene
+  const { desired, observed, look } = scene
+  const { sites } = look
   const { clusterId: expectClusterId, token } = given.record
   const run = runFor(scene.run, { ...desired, health: { ...desired.health, expectClusterId } })
   const work: RestoreWork = {
@@ -375,9 +374,9 @@ const carryOutRestore = async (
     formerState: (name) => formerState(scene, name, { token, now: run.startedAt }),
     hook: (when, member) => runMemberHook(run, when, member, 'restore'),
   }
-  const end = finalChecks(run, { plan, observed, sessions })
+  const end = finalChecks(run, { plan, observed, sites })
   const usual = createApplyContext(run, plan, {
-    ...scene,
+    ...look,
     undone: [],
     untouched: unchangedState(scene),
     verify: end.verify,
@@ -401,7 +400,7 @@ const carryOutRestore = async (
   })
   if (plan.stages.length > 0 && membersIn(plan.stages, 'verify').length === 0) return
   await end.close()
-  await issueClientCertificates(run, sessions)
+  await issueClientCertificates(run, sites)
 }
 
 /** Replaces the state in a failure after the commit, which a stage of other operations may have worded. */

@@ -8,9 +8,9 @@ import {
   withScratchEtcd,
   withScratchRelease,
 } from '../host/scratch-member.js'
+import type { Site } from '../host/site.js'
 import { examineScratch, type ScratchMember } from '../observe/keys.js'
 import { createCa } from '../pki/new-ca.js'
-import type { HostSession } from '../ssh/port.js'
 import { makeMaterials } from './materials.js'
 import type { Run } from './run.js'
 
@@ -33,7 +33,7 @@ const MIN_UPLOAD_RATE = 50_000
  */
 export const withScratchMember = async <T>(
   run: Run,
-  session: HostSession,
+  site: Site,
   { programs, ...snapshot }: SnapshotToOpen,
   work: (member: ScratchMember) => Promise<T>,
 ): Promise<T> => {
@@ -42,25 +42,25 @@ export const withScratchMember = async <T>(
   const { certificatePem, privateKeyPem } = await createCa(new Date(), 'root', 'ecdsa-p256')
   const pair = (): string => certificatePem + privateKeyPem()
   const open = (toolkit: Toolkit): Promise<T> =>
-    withScratchEtcd(session, { ...snapshot, toolkit, pair }, async (etcd) =>
-      work(await examineScratch(session, etcd)),
+    withScratchEtcd(site, { ...snapshot, toolkit, pair }, async (etcd) =>
+      work(await examineScratch(site, etcd)),
     )
-  const { binDir } = run.inputs.desired.layout
-  if (programs === 'installed') return open(installedToolkit(session, binDir))
+  const { binDir } = site.layout
+  if (programs === 'installed') return open(installedToolkit(site))
   if ('folder' in programs) return open(toolkitIn(programs.folder))
   const { machine, version } = programs
   const { path: archive, ...facts } = await makeMaterials(run).archiveFor(machine, version)
   const release = { ...facts, archive, binDir, version, timeoutMs: timeForBytes(facts.size, MIN_UPLOAD_RATE) }
-  return withScratchRelease(session, release, (folder) => open(toolkitIn(folder)))
+  return withScratchRelease(site, release, (folder) => open(toolkitIn(folder)))
 }
 
 /** Returns the programs of a host's member. Throws Failure if they were searched for and not found. */
-const installedToolkit = (session: HostSession, binDir: string): Toolkit => {
-  const toolkit = session.places?.toolkit ?? toolkitIn(binDir)
+const installedToolkit = (site: Site): Toolkit => {
+  const toolkit = site.discovery?.toolkit ?? toolkitIn(site.layout.binDir)
   if (typeof toolkit !== 'string' && toolkit.programs.etcd !== '') return toolkit
   throw new Failure({
     what: 'cannot open the snapshot in a temporary etcd',
-    where: describeHost(session),
+    where: describeHost(site),
     why: typeof toolkit === 'string' ? toolkit : 'the program etcd was not found',
     next: 'set bin-dir to the directory with etcd, etcdctl and etcdutl',
   })

@@ -3,6 +3,7 @@ import { type Operation, OPERATIONS } from '../cluster/operations.js'
 import { Failure, errorSentence } from '../failure.js'
 import { isHarmless } from '../host/harmless.js'
 import { holdLock } from '../host/lock.js'
+import type { Site } from '../host/site.js'
 import { environmentWithCredentials, startCommand } from '../runner/shell.js'
 import { isUnreachable } from '../ssh/connect-failure.js'
 import type { HostSession } from '../ssh/port.js'
@@ -11,8 +12,11 @@ import { withCancellation, withTranscript } from '../ssh/wrappers.js'
 import { count } from '../text.js'
 import { untilAborted } from '../time/abort.js'
 import { withDiagnosis } from './diagnose.js'
-import { findMembers, unitQuery, withoutPlaces } from './places.js'
-import type { Run } from './run.js'
+
+import { findMembers } from './locate/for-queries.js'
+import { type ServiceLock, overSessions, locksOf } from './locate/sites.js'
+import { unitQuery } from './locate/units.js'
+import { type Run, runFor } from './run.js'
 import { explainUnfinishedRestore } from './unfinished-restore.js'
 
 /**
@@ -138,7 +142,7 @@ const sshOptions = ({ ci, inputs: { desired, secrets, commands }, place }: Run):
   knownHosts: desired.ssh.knownHosts,
   hostKeyChecking: desired.ssh.hostKeyChecking,
   jumps: desired.ssh.jumps,
-  firstCommand: OPERATIONS[desired.operation].configuresMembers ? undefined : unitQuery(desired.layout),
+  firstCommand: unitQuery(desired),
   ...(commands.sshProxy !== '' && {
     proxy: {
       command: commands.sshProxy,
@@ -152,40 +156,29 @@ const sshOptions = ({ ci, inputs: { desired, secrets, commands }, place }: Run):
     ),
 })
 
-/** Returns the services that a run locks on a host: that of its member, and the one that it is renamed to. */
-export const lockedServices = ({ inputs: { desired } }: Run, { places }: HostSession): readonly string[] => {
-  const { serviceName } = desired.layout
-  return [...new Set([places?.serviceName ?? serviceName, ...(desired.ownLayout ? [serviceName] : [])])]
-}
-
 /**
- * Holds the service's lock on every host during `work`, so that two runs never change one cluster. A lost
+ * Holds these locks during `work`, so that two runs never change one cluster. A lost
  * lock aborts the run like a cancel, because another run may hold it by then.
  */
 export const withLocks = async <T>(
   run: Run,
-  sessions: readonly HostSession[],
+  wanted: readonly ServiceLock[],
   work: () => Promise<T>,
 ): Promise<T> => {
-  const { serviceName } = run.inputs.desired.layout
   const info = {
     run: run.place.runUrl || 'a run from a command line',
     actor: run.place.actor || 'someone',
     since: run.startedAt.toISOString(),
   }
-  const wanted = sessions.flatMap((session) =>
-    lockedServices(run, session).map((name) => ({ session, name })),
-  )
   const outcomes = await Promise.allSettled(
-    wanted.map(({ session, name }) => holdLock(session, { serviceName: name, info })),
+    wanted.map(({ session, serviceName }) => holdLock(session, { serviceName, info })),
   )
   const locks = outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []))
   let releasing = false
   outcomes.forEach((outcome, index) => {
-    const session = wanted[index]?.session
-    if (outcome.status !== 'fulfilled' || !session) return
+    if (outcome.status !== 'fulfilled') return
     void outcome.value.ended.then(() => {
-      if (!releasing) run.abort(lostLockFailure(session, serviceName))
+      if (!releasing) run.abort(lostLockFailure(wanted[index]!))
     })
   })
   try {
@@ -204,7 +197,7 @@ export const withLocks = async <T>(
 }
 
 /** Returns the failure for a host lock that ended while the run still needed it. */
-const lostLockFailure = ({ member, target }: HostSession, serviceName: string): Failure =>
+const lostLockFailure = ({ session: { member, target }, serviceName }: ServiceLock): Failure =>
   new Failure({
     what: `the lock of ${serviceName} was lost`,
     where: `${member} (${target})`,
@@ -214,12 +207,8 @@ const lostLockFailure = ({ member, target }: HostSession, serviceName: string): 
       'hosts first and continues from there',
   })
 
-/** Work on the hosts. `run` has the members' real paths, and `cleanupSessions` survive a cancel. */
-type HostWork = (
-  run: Run,
-  sessions: readonly HostSession[],
-  cleanupSessions: readonly HostSession[],
-) => Promise<void>
+/** Work on the hosts. `run` has the members' real names and URLs, and `cleanupSites` survive a cancel. */
+type HostWork = (run: Run, sites: readonly Site[], cleanupSites: readonly Site[]) => Promise<void>
 
 /**
  * Connects to the hosts that the operation needs, locks them if it changes them, and runs `work`. Except in a
@@ -227,20 +216,18 @@ type HostWork = (
  */
 export const withHosts = (asked: Run, work: HostWork): Promise<void> => {
   const { operation, mode } = asked.inputs.desired
-  const { hosts, locks, configuresMembers } = OPERATIONS[operation]
+  const { hosts, locks } = OPERATIONS[operation]
   const open = hosts === 'all' ? withSessions : withReachable
   const findAndWork: Work<void> = async (opened, openedForCleanup) => {
-    const { run, place } = configuresMembers
-      ? withoutPlaces(asked)
-      : await findMembers(asked, opened).catch(async (error: unknown) => {
-          // Any failure of `health` is explained below.
-          throw operation === 'health' ? error : await explainUnfinishedRestore(asked, opened, error)
-        })
-    const [sessions, cleanupSessions] = [opened.map(place), openedForCleanup.map(place)]
-    if (mode === 'plan') return work(run, sessions, cleanupSessions)
-    const diagnosed = (): Promise<void> =>
-      withDiagnosis(run, sessions, () => work(run, sessions, cleanupSessions))
-    return locks ? withLocks(run, sessions, diagnosed) : diagnosed()
+    const located = await findMembers(asked, opened).catch(async (error: unknown) => {
+      // Any failure of `health` is explained below.
+      throw operation === 'health' ? error : await explainUnfinishedRestore(asked, opened, error)
+    })
+    const [run, { sites }] = [runFor(asked, located.desired), located]
+    const doWork = (): Promise<void> => work(run, sites, overSessions(sites, openedForCleanup))
+    if (mode === 'plan') return doWork()
+    const diagnosed = (): Promise<void> => withDiagnosis(run, sites, doWork)
+    return locks ? withLocks(run, locksOf(located), diagnosed) : diagnosed()
   }
   return open(asked, (opened, openedForCleanup) =>
     findAndWork(opened, openedForCleanup).catch(async (error: unknown) => {

@@ -7,7 +7,7 @@ import { newestFirst, requireRecentSnapshot, storedSnapshot } from '../plan/choo
 import { oldDataLines, snapshotLines } from '../report/snapshots.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatAge } from '../time/format.js'
-import { findOldData } from './old-data.js'
+import { findOldData } from './locate/old-data.js'
 import type { Run } from './run.js'
 import { withReachable } from './sessions.js'
 

@@ -8,7 +8,7 @@ import { findFile, inspectSnapshot } from '../host/stored-snapshots.js'
 import { chooseOldData } from '../plan/old-data.js'
 import { unusableFile } from '../runner/snapshot-file.js'
 import type { HostSession } from '../ssh/port.js'
-import { findOldData } from './old-data.js'
+import { findOldData } from './locate/old-data.js'
 import type { Run } from './run.js'
 
 /** A file that was read to its end. */

@@ -1,6 +1,5 @@
-import { layoutOn } from '../cluster/places.js'
 import { serviceState, type ServiceState } from '../host/service.js'
-import type { HostSession } from '../ssh/port.js'
+import type { Site } from '../host/site.js'
 import type { Run } from './run.js'
 
 /** Checks whether systemd will leave a service stopped. An enabled one may still be queued after a boot. */
@@ -20,14 +19,14 @@ export const staysStopped = ({
  */
 export const isClusterStopped = async (
   { inputs: { desired } }: Run,
-  sessions: readonly HostSession[],
+  sites: readonly Site[],
 ): Promise<boolean> => {
   // A container engine may start its containers at any moment.
-  const services = sessions.filter(({ places }) => places === undefined || places.serviceName !== undefined)
+  const services = sites.filter(
+    ({ discovery }) => discovery === undefined || discovery.serviceName !== undefined,
+  )
   const stopped = await Promise.all(
-    services.map((session) =>
-      serviceState(session, layoutOn(session, desired.layout).serviceName).then(staysStopped, () => false),
-    ),
+    services.map((site) => serviceState(site).then(staysStopped, () => false)),
   )
   return 2 * stopped.filter(Boolean).length > desired.members.length
 }

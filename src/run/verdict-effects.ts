@@ -2,17 +2,17 @@
 import type { EndpointHealth } from '../cluster/health.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
-import { layoutOn, overridePaths } from '../cluster/places.js'
+import { overridePaths } from '../cluster/places.js'
 import { type InForce, judgeInForce } from '../etcd/in-force.js'
 import { knownSettings } from '../etcd/settings.js'
 import { Failure, kindsOf } from '../failure.js'
 import { readRunning } from '../host/network.js'
+import type { Site } from '../host/site.js'
 import { readQuota } from '../observe/loopback.js'
 import type { ReadyPlan } from '../plan/plan.js'
 import { membersIn } from '../plan/stage.js'
 import { settingWarnings } from '../plan/weaknesses.js'
 import { mergeSentences } from '../report/steps.js'
-import type { HostSession } from '../ssh/port.js'
 import type { Run } from './run.js'
 
 const METRICS_MS = 3000
@@ -26,7 +26,7 @@ interface Step {
   readonly plan: ReadyPlan
   /** The hosts before the step. */
   readonly observed: Observed
-  readonly sessions: readonly HostSession[]
+  readonly sites: readonly Site[]
 }
 
 /** Returns the files of an adopted member after the step; undefined if its process may have read others. */
@@ -45,12 +45,12 @@ export const lookAtEffects = (
   endpoints: readonly EndpointHealth[],
 ): Promise<readonly MemberEffects[]> =>
   Promise.all(
-    step.sessions.map(async (session) => {
-      const { member } = session
+    step.sites.map(async (site) => {
+      const { member } = site
       const [running, quotaBytes] = await Promise.all([
-        readRunning(session, layoutOn(session, desired.layout)).catch(() => undefined),
+        readRunning(site).catch(() => undefined),
         // Before 3.6, only the metrics have it.
-        endpoints.find(({ name }) => name === member)?.dbSizeQuota || readQuota(session, METRICS_MS),
+        endpoints.find(({ name }) => name === member)?.dbSizeQuota || readQuota(site, METRICS_MS),
       ])
       const adopted = filesAfter(step, member)
       // Without its variables, a setting that one of them makes would seem to be ignored.

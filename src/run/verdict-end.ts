@@ -3,17 +3,16 @@ import { Agent as HttpsAgent } from 'node:https'
 import { setImmediate } from 'node:timers/promises'
 import type { HealthVerdict, EndpointHealth } from '../cluster/health.js'
 import type { Observed } from '../cluster/observed.js'
-import { layoutOn } from '../cluster/places.js'
 import { type AtOdds, findRaftMismatch } from '../cluster/raft-members.js'
 import { deadLinks, type PeerReport } from '../cluster/verdict.js'
-import { type EtcdctlAccess, type RunEtcdctl, consensusTimeoutMs, requestTimeoutMs } from '../etcd/etcdctl.js'
+import { type RunEtcdctl, consensusTimeoutMs, requestTimeoutMs } from '../etcd/etcdctl.js'
 import { metricsPorts } from '../etcd/flags.js'
 import { Failure } from '../failure.js'
 import { etcdctlOn } from '../host/etcdctl.js'
-import { etcdctlAccess } from '../observe/cluster.js'
+import type { Site } from '../host/site.js'
 import { commitProbe, type CommitProbe } from '../observe/commit-probe.js'
 import { type DataCompared, observedComparison } from '../observe/data.js'
-import { memberAgent, memberSessions } from '../observe/gateway.js'
+import { memberAgent, memberSites } from '../observe/gateway.js'
 import type { HealthProbe } from '../observe/health.js'
 import { withOpenStreams } from '../observe/links.js'
 import { readActivePeers } from '../observe/loopback.js'
@@ -22,7 +21,6 @@ import { touchesMembers } from '../plan/plan-kind.js'
 import { type ReadyPlan } from '../plan/plan.js'
 import { certifiedIn } from '../plan/stages/planners.js'
 import { commitLines } from '../report/lines.js'
-import type { HostSession } from '../ssh/port.js'
 import { pause } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
 import { clientTls, readMemberCas } from './client-tls.js'
@@ -35,16 +33,14 @@ import { noteCertificateDays, readAhead, readCertificates, gateOnHealth, probeFr
  * member that does not respond is reported elsewhere.
  */
 export const raftMembershipCheck =
-  ({ inputs: { desired } }: Run, sessions: readonly HostSession[]) =>
+  (sites: readonly Site[]) =>
   async ({ endpoints, members }: HealthVerdict): Promise<readonly AtOdds[]> => {
     // Without a quorum there is no member list.
     if (members.length === 0) return []
     const replies = await Promise.all(
       endpoints.map(async ({ name, version }) => {
-        const session = sessions.find(({ member }) => member === name)
-        const seen =
-          session &&
-          (await askRaftMembers(session, layoutOn(session, desired.layout), version).catch(() => undefined))
+        const site = sites.find(({ member }) => member === name)
+        const seen = site && (await askRaftMembers(site, version).catch(() => undefined))
         return findRaftMismatch(name, seen, members)
       }),
     )
@@ -55,33 +51,24 @@ export const raftMembershipCheck =
  * Measures real writes through every reachable member, if `commit-probe` is set. `requestMs` is etcd's own
  * request timeout.
  */
-export const probeCommits = async (
-  run: Run,
-  sessions: readonly HostSession[],
-  requestMs: number,
-): Promise<void> => {
+export const probeCommits = async (run: Run, sites: readonly Site[], requestMs: number): Promise<void> => {
   const { desired } = run.inputs
   if (desired.health.commitProbe === 0) return
-  const tls = await clientTls(run, await readMemberCas(run, sessions))
-  const targets = memberSessions(desired, sessions).map(({ member, session }): ProbeTarget => {
+  const tls = await clientTls(run, await readMemberCas(sites))
+  const targets = memberSites(desired, sites).map(({ member, site }): ProbeTarget => {
     const { name, clientUrl } = member
-    const agent = tls && memberAgent(session, member, tls)
+    const agent = tls && memberAgent(site, member, tls)
     const fallback = {
-      run: etcdctlOn(session),
-      access: etcdctlAccess(desired, clientUrl, consensusTimeoutMs(requestMs)),
+      run: etcdctlOn(site),
+      access: { endpoint: clientUrl, commandTimeoutMs: consensusTimeoutMs(requestMs) },
     }
     return { name, endpoint: clientUrl, agent, fallback, requestMs }
   })
   await measureCommits(run, targets)
 }
 
-export interface RunnerEtcdctl {
-  readonly run: RunEtcdctl
-  readonly accessTo: (endpoint: string) => EtcdctlAccess
-}
-
 /** Measures real writes from the runner through each of `endpoints`, if `commit-probe` is set. */
-export const probeCommitsFromRunner = async (run: Run, etcdctl: RunnerEtcdctl): Promise<void> => {
+export const probeCommitsFromRunner = async (run: Run, etcdctl: RunEtcdctl): Promise<void> => {
   const { desired, secrets } = run.inputs
   if (desired.health.commitProbe === 0) return
   const tls = { ca: desired.certificates.caPem, cert: secrets.clientCert, key: secrets.clientKey }
@@ -93,7 +80,7 @@ export const probeCommitsFromRunner = async (run: Run, etcdctl: RunnerEtcdctl): 
     agent: endpoint.startsWith('https:')
       ? new HttpsAgent({ keepAlive: true, ...tls })
       : new HttpAgent({ keepAlive: true }),
-    fallback: { run: etcdctl.run, access: etcdctl.accessTo(endpoint) },
+    fallback: { run: etcdctl, access: { endpoint } },
   }))
   await measureCommits(run, targets)
 }
@@ -133,7 +120,7 @@ const LINK_WAIT_MS = 5000
  */
 export const checkLinks = async (
   run: Run,
-  sessions: readonly HostSession[],
+  sites: readonly Site[],
   {
     strict,
     first,
@@ -143,9 +130,8 @@ export const checkLinks = async (
   if (endpoints.length < 2) return
   const { timeoutMs } = run.inputs.desired.health
   const end = performance.now() + (strict ? timeoutMs : Math.min(timeoutMs, LINK_WAIT_MS))
-  const sessionOf = (name: string) => sessions.find(({ member }) => member === name)
-  const read = async (reading = readPeerLinks(endpoints, sessions)) =>
-    withOpenStreams(await reading, sessionOf, run.inputs.desired.layout)
+  const siteOf = (name: string) => sites.find(({ member }) => member === name)
+  const read = async (reading = readPeerLinks(endpoints, sites)) => withOpenStreams(await reading, siteOf)
   let peers = await read(first)
   while (deadLinks(peers).length > 0 && performance.now() + LOOK_EVERY_MS <= end) {
     await pause(LOOK_EVERY_MS, run.signal)
@@ -157,12 +143,12 @@ export const checkLinks = async (
 /** Reads each member's active peer connections from its metrics. Never rejects. */
 export const readPeerLinks = (
   endpoints: readonly EndpointHealth[],
-  sessions: readonly HostSession[],
+  sites: readonly Site[],
 ): Promise<readonly PeerReport[]> =>
   Promise.all(
     endpoints.map(async ({ name, memberId }) => {
-      const session = sessions.find(({ member }) => member === name)
-      return { name, memberId, peers: session && (await readActivePeers(session, METRICS_MS)) }
+      const site = sites.find(({ member }) => member === name)
+      return { name, memberId, peers: site && (await readActivePeers(site, METRICS_MS)) }
     }),
   )
 
@@ -206,14 +192,14 @@ const rollComparison = ({ progress }: Run, { stages }: ReadyPlan): DataCompared 
  */
 export const readWhilePlanning = async (
   run: Run,
-  sessions: readonly HostSession[],
+  sites: readonly Site[],
   { cluster, hosts }: Observed,
 ): Promise<HealthProbe | undefined> => {
   const { operation, members, release } = run.inputs.desired
   const serving = cluster?.statuses?.filter(({ version }) => ['', version].includes(release.version)) ?? []
   const isComplete = [serving, hosts, cluster?.members].every((list) => list?.length === members.length)
   if (operation !== 'deploy' || !isComplete) return undefined
-  const probe = readAhead(run, sessions)
+  const probe = readAhead(run, sites)
   // Planning blocks the event loop, so the commands must be sent first.
   await setImmediate()
   return probe
@@ -224,42 +210,42 @@ export interface FinishedPlan {
   readonly earlyProbe?: HealthProbe | undefined
   readonly plan: ReadyPlan
   readonly observed: Observed
-  readonly sessions: readonly HostSession[]
+  readonly sites: readonly Site[]
 }
 
 /**
  * Returns the last two steps of a deploy. `verify` checks the health, and is a stage of every plan that
  * changes something. `close` runs it for an empty plan, then records certificate expiry and commit latency.
  */
-export const finalChecks = (run: Run, { plan, observed, sessions: all, earlyProbe }: FinishedPlan) => {
+export const finalChecks = (run: Run, { plan, observed, sites: all, earlyProbe }: FinishedPlan) => {
   const isMember = ({ member }: { readonly member: string }): boolean =>
     run.inputs.desired.members.some(({ name }) => name === member)
-  const sessions = all.filter(isMember)
+  const sites = all.filter(isMember)
   // These are slow and independent of the verdict, so they are read while the data is compared.
   let replies: ReturnType<typeof readPeerLinks> | undefined
   let certificates: ReturnType<typeof readCertificates> | undefined
   let effects: ReturnType<typeof lookAtEffects> | undefined
   /** Throws Failure if the cluster is unhealthy, members cannot reach each other, or a setting is ignored. */
   const verify = async (): Promise<void> => {
-    await gateOnHealth(run, probeFromHosts(run, sessions), {
-      checkRaft: raftMembershipCheck(run, sessions),
+    await gateOnHealth(run, probeFromHosts(run, sites), {
+      checkRaft: raftMembershipCheck(sites),
       ...(plan.stages.length === 0
         ? { first: earlyProbe, compared: observedComparison(observed) }
         : { compared: rollComparison(run, plan) }),
       whileComparing: ({ endpoints }) => {
         // An empty plan may end a run whose earlier steps have started members.
         if (touchesMembers(plan) || (plan.stages.length === 0 && run.progress.changed))
-          effects = lookAtEffects(run, { plan, observed, sessions }, endpoints)
+          effects = lookAtEffects(run, { plan, observed, sites }, endpoints)
         if (plan.stages.length === 0) return
-        replies = readPeerLinks(endpoints, sessions)
+        replies = readPeerLinks(endpoints, sites)
         if (certifiedIn(plan.stages).length === 0) return
-        certificates = readCertificates(run, sessions)
+        certificates = readCertificates(sites)
         // `close` gets the error. If the verdict fails, nothing awaits this promise.
         certificates.catch(() => undefined)
       },
     })
     // If no member was started or got a new certificate, the plan has already warned about missing links.
-    if (touchesMembers(plan)) await checkLinks(run, sessions, { strict: true, first: replies })
+    if (touchesMembers(plan)) await checkLinks(run, sites, { strict: true, first: replies })
     requireEffects(run, (await effects) ?? [])
   }
   const close = async (): Promise<void> => {
@@ -273,7 +259,7 @@ export const finalChecks = (run: Run, { plan, observed, sessions: all, earlyProb
           ca: files.ca?.text ?? '',
         })),
     )
-    await probeCommits(run, sessions, requestTimeoutMs(run.inputs.desired, observed.hosts))
+    await probeCommits(run, sites, requestTimeoutMs(run.inputs.desired, observed.hosts))
   }
   return { verify, close }
 }

@@ -1,10 +1,10 @@
 import type { ClusterAnswers } from '../cluster/answers.js'
-import type { Desired, DesiredCertificates } from '../cluster/desired.js'
+import { type Desired, type DesiredCertificates, everyoneIn } from '../cluster/desired.js'
 import { healthAdvice, memberToBlame, worksWithOldMembers, healthWarnings } from '../cluster/health-advice.js'
 import { type HealthVerdict, problemTexts } from '../cluster/health.js'
-import type { Member } from '../cluster/member.js'
+import { type Member, portOf } from '../cluster/member.js'
 import { OPERATIONS } from '../cluster/operations.js'
-import { type Places, filePaths, layoutOn } from '../cluster/places.js'
+import { type Places, filePaths } from '../cluster/places.js'
 import type { AtOdds } from '../cluster/raft-members.js'
 import { judge, withDataComparison, withRaftMismatches } from '../cluster/verdict.js'
 import { requestTimeoutMs } from '../etcd/etcdctl.js'
@@ -13,13 +13,15 @@ import { judgeInForce } from '../etcd/in-force.js'
 import { knownSettings } from '../etcd/settings.js'
 import { isOurUnit } from '../etcd/unit.js'
 import { errorClause, Failure, type FailureFacts, kindsOf } from '../failure.js'
+import { canQuery } from '../host/as-member.js'
 import { prefetchingEtcdctl, etcdctlOn } from '../host/etcdctl.js'
 import { readPublicFile } from '../host/files.js'
 import { checkMemberFiles } from '../host/find-etcds.js'
 import { type ClientsSeen, readClients, readRunning, type RunningFacts } from '../host/network.js'
+import type { Site } from '../host/site.js'
 import { releaseWarning } from '../inputs/etcd.js'
-import { etcdctlAccess } from '../observe/cluster.js'
 import { compareData, type DataCompared } from '../observe/data.js'
+import { memberSites } from '../observe/gateway.js'
 import {
   dataQueries,
   comparableMembers,
@@ -37,7 +39,6 @@ import { startedByDeploy } from '../plan/stopped.js'
 import { sandboxWarning, settingWarnings } from '../plan/weaknesses.js'
 import { verdictLines } from '../report/lines.js'
 import { mergeSentences } from '../report/steps.js'
-import type { HostSession } from '../ssh/port.js'
 import { untilAborted } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
 import type { Run } from './run.js'
@@ -51,27 +52,23 @@ export interface MemberPems {
 }
 
 /** Reads each member's certificate and CA file from its host. */
-export const readCertificates = (
-  { inputs: { desired } }: Run,
-  sessions: readonly HostSession[],
-): Promise<readonly MemberPems[]> => {
-  const paths = filePaths(desired.layout)
-  return Promise.all(
-    sessions.map(async (session) => {
-      if (session.places) return currentPems(session, session.places)
+export const readCertificates = (sites: readonly Site[]): Promise<readonly MemberPems[]> =>
+  Promise.all(
+    sites.map(async (site) => {
+      if (site.discovery) return currentPems(site, site.discovery)
+      const paths = filePaths(site.layout)
       const [certificate, ca] = await Promise.all(
-        [paths.serverCertificate, paths.ca].map((path) => readPublicFile(session, path)),
+        [paths.serverCertificate, paths.ca].map((path) => readPublicFile(site, path)),
       )
       return { certificate: certificate ?? '', ca: ca ?? '' }
     }),
   )
-}
 
 /** Returns the certificate and CA of a found member. A deploy may have renewed it since the look. */
-const currentPems = async (session: HostSession, { pems, layout, toolkit }: Places): Promise<MemberPems> => {
+const currentPems = async (site: Site, { pems, layout, toolkit }: Places): Promise<MemberPems> => {
   const path = layout && filePaths(layout).serverCertificate
   if (!path || typeof toolkit === 'string') return pems
-  const [file] = await checkMemberFiles(session, toolkit.process, [{ kind: 'certificate', path }])
+  const [file] = await checkMemberFiles(site, toolkit.process, [{ kind: 'certificate', path }])
   return { ...pems, certificate: file?.pem ?? '' }
 }
 
@@ -137,13 +134,14 @@ const DAY_MS = 86_400_000
  * Logs the clients that are connected now, to help find all of them before their CA is removed. etcd does not
  * report which CA a client uses or trusts. Never rejects.
  */
-export const logConnectedClients = async (run: Run, sessions: readonly HostSession[]): Promise<void> => {
-  const { members, etcd } = run.inputs.desired
+export const logConnectedClients = async (run: Run, sites: readonly Site[]): Promise<void> => {
+  const { desired } = run.inputs
+  const { members } = desired
   const replies = await Promise.all(
-    sessions.map((session) =>
-      readClients(session, etcd.clientPort).then(
-        (seen) => ({ member: session.member, seen, why: 'ss is not installed' }),
-        (error: unknown) => ({ member: session.member, seen: undefined, why: errorClause(error) }),
+    memberSites({ members: everyoneIn(desired) }, sites).map(({ member, site }) =>
+      readClients(site, portOf(member.clientUrl)).then(
+        (seen) => ({ member: site.member, seen, why: 'ss is not installed' }),
+        (error: unknown) => ({ member: site.member, seen: undefined, why: errorClause(error) }),
       ),
     ),
   )
@@ -172,15 +170,12 @@ const commandTimeoutMs = (timeoutMs: number): number => Math.min(5000, Math.max(
 /** Returns the probe with the time limit of one query. */
 const withTimeLimit = ({ inputs: { desired } }: Run, probe: HealthProbe): HealthProbe => ({
   ...probe,
-  accessTo: (endpoint) => ({
-    commandTimeoutMs: commandTimeoutMs(desired.health.timeoutMs),
-    ...probe.accessTo(endpoint),
-  }),
+  commandTimeoutMs: commandTimeoutMs(desired.health.timeoutMs),
 })
 
 /** Starts the reads of a health check from the hosts, and returns the probe for `GateOptions.first`. */
-export const readAhead = (run: Run, sessions: readonly HostSession[]): HealthProbe =>
-  withReadsAhead(withTimeLimit(run, probeFromHosts(run, sessions)))
+export const readAhead = (run: Run, sites: readonly Site[]): HealthProbe =>
+  withReadsAhead(withTimeLimit(run, probeFromHosts(run, sites)))
 
 export interface GateOptions {
   /** The probe for the first check, if its reads began a moment ago and nothing has changed since. */
@@ -292,7 +287,7 @@ const unhealthyFailure = ({ inputs: { desired } }: Run, verdict: HealthVerdict):
  */
 export const withLostQuorumAdvice = async (
   run: Run,
-  sessions: readonly HostSession[],
+  sites: readonly Site[],
   judge: () => Promise<void>,
 ): Promise<void> => {
   try {
@@ -301,8 +296,8 @@ export const withLostQuorumAdvice = async (
     const serves = run.progress.verdict?.endpoints.some(({ healthy }) => healthy) !== false
     if (run.signal.aborted || !(error instanceof Failure) || serves) throw error
     // The advice needs the members' data, which is not read at found places.
-    if (sessions.some(({ places }) => places)) throw error
-    throw error.withFacts(await lostQuorumAdvice(run, sessions, error.facts).catch(() => ({})))
+    if (sites.some(({ discovery }) => discovery)) throw error
+    throw error.withFacts(await lostQuorumAdvice(run, sites, error.facts).catch(() => ({})))
   }
 }
 
@@ -311,11 +306,11 @@ export const withLostQuorumAdvice = async (
  */
 const lostQuorumAdvice = async (
   { inputs: { desired }, startedAt }: Run,
-  sessions: readonly HostSession[],
+  sites: readonly Site[],
   { each = [], kinds = [] }: FailureFacts,
 ): Promise<Partial<FailureFacts>> => {
-  const members = desired.members.filter(({ name }) => sessions.some(({ member }) => member === name))
-  const observed = await observe({ ...desired, members }, sessions)
+  const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name))
+  const observed = await observe({ ...desired, members }, sites)
   const started = startedByDeploy(desired, observed, startedAt)
   if (started.length > 0) {
     return { next: `operation deploy starts ${started.join(', ')} with the data that is there` }
@@ -329,16 +324,12 @@ const lostQuorumAdvice = async (
  * Returns a probe that queries all endpoints from the cluster's hosts, with their own etcdctl and
  * certificate.
  */
-export const probeFromHosts = (
-  { inputs: { desired } }: Run,
-  sessions: readonly HostSession[],
-): HealthProbe => {
-  const able = sessions.filter(({ places }) => typeof places?.toolkit !== 'string')
+export const probeFromHosts = ({ inputs: { desired } }: Run, sites: readonly Site[]): HealthProbe => {
+  const able = sites.filter(canQuery)
   return {
     endpoints: desired.members.map(({ name, clientUrl }) => ({ name, endpoint: clientUrl })),
     from: able.map(etcdctlOn),
     ...(able[0] && { prefetch: (commands) => prefetchingEtcdctl(able[0]!, commands) }),
-    accessTo: (endpoint) => etcdctlAccess(desired, endpoint),
   }
 }
 
@@ -353,10 +344,10 @@ export interface Running {
 const runningWarnings = (
   desired: Desired,
   host: RunningFacts,
-  places: Places | undefined,
+  config: Places['config'],
 ): readonly string[] => {
   const isOurs = isOurUnit(host.heading)
-  const settings = knownSettings(host, places?.config)
+  const settings = knownSettings(host, config)
   const { faults } = judgeInForce({ settings, sockets: host.sockets, quotaBytes: undefined })
   const weaknesses = [
     ...settingWarnings(settings ?? []),
@@ -364,7 +355,7 @@ const runningWarnings = (
     ...faults.map(({ problem }) => problem),
   ]
   return [
-    ...riskWarnings(desired, { ...host, config: places?.config }, !isOurs),
+    ...riskWarnings(desired, { ...host, config }, !isOurs),
     ...weaknesses.map((text) => `${host.member}: ${text}`),
   ]
 }
@@ -375,22 +366,22 @@ const runningWarnings = (
  */
 export const lookAtRunning = async (
   { ci, inputs: { desired } }: Run,
-  sessions: readonly HostSession[],
+  sites: readonly Site[],
 ): Promise<Running> => {
   const replies = await Promise.all(
-    sessions.map((session) =>
-      readRunning(session, layoutOn(session, desired.layout)).then(
+    sites.map((site) =>
+      readRunning(site).then(
         (host) => ({
           ...host,
-          pems: session.places?.pems ?? host.pems,
-          warnings: runningWarnings(desired, host, session.places),
+          pems: site.discovery?.pems ?? host.pems,
+          warnings: runningWarnings(desired, host, site.discovery?.config),
           silent: '',
         }),
         (error: unknown) => ({
           pems: { certificate: '', ca: '' },
           process: undefined,
           warnings: [],
-          silent: `${session.member}: ${errorClause(error)}`,
+          silent: `${site.member}: ${errorClause(error)}`,
         }),
       ),
     ),

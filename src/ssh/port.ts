@@ -1,5 +1,4 @@
 import type { Duplex, Readable, Writable } from 'node:stream'
-import type { Places } from '../cluster/places.js'
 
 /**
  * A command for a host: a constant POSIX sh script and its data. Data never enters the script. It is passed
@@ -51,10 +50,6 @@ export interface HostSession {
   readonly member: string
   /** `USER@HOST:PORT`, for messages. */
   readonly target: string
-  /** The places of that member, if they were searched for. Absent if the run's layout describes it. */
-  readonly places?: Places
-  /** The port of loopback with the metrics of a member in our layout; absent: the usual one. */
-  readonly metricsPort?: number | undefined
   /**
    * Runs a command as root, through `sudo -n` if the login is another user. A non-zero exit is a result, not
    * an error. Output of the login is not part of the result.

@@ -8,6 +8,7 @@ import type { CertificatePair } from '../../../src/apply/context.js'
 import { caInForce, correct, provePair, prune, staging } from '../../../src/apply/stages/change.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
 import { localSession } from '../../host/local-session.js'
+import { siteOf } from '../../host/site.js'
 import { changed } from '../../plan/change/worlds.js'
 import * as w from '../../plan/world.js'
 import { members, names } from '../../plan/world.js'
@@ -54,15 +55,19 @@ const prove = async ({
 }: { allowed?: string; caOfSecond?: string; second?: Identity } = {}): Promise<void> => {
   const port = await peerPort('127.0.0.1', 0, certificates.server, allowed)
   await peerPort('127.0.0.2', port, certificates.server, allowed)
-  const { members, etcd } = desiredOf()
+  const { members } = desiredOf()
   const names = ['first', 'second'] as const
   const pairs = { first: certificates.server, second }
   const proof = provePair({
     desired: {
-      etcd: { ...etcd, peerPort: port },
-      members: names.map((name, index) => ({ ...members[0]!, name, address: `127.0.0.${index + 1}` })),
+      members: names.map((name, index) => ({
+        ...members[0]!,
+        name,
+        address: `127.0.0.${index + 1}`,
+        peerUrl: `https://127.0.0.${index + 1}:${port}`,
+      })),
     },
-    sessions: names.map((member) => ({ ...localSession(), member })),
+    sites: names.map((member) => siteOf({ ...localSession(), member })),
     pairsOf: (name) => {
       const pair = pairs[name as keyof typeof pairs]
       return pair && Promise.resolve({ server: pairOf(pair), peer: pairOf(pair) })
@@ -133,17 +138,17 @@ const items = members.map(({ name }) => ({ member: name, reason: '', keep: ['3.5
 it('asks all hosts at once, and tells what went in the order of the hosts', async () => {
   const { said, context } = hostsThat()
   let asked = 0
-  const cleanupSessions = context.cleanupSessions.map((session) => ({
-    ...session,
+  const cleanupSites = context.cleanupSites.map((site) => ({
+    ...site,
     run: async () => {
       asked += 1
       // Whoever is asked first answers last.
-      await sleep(session.member === FIRST ? 50 : 10)
+      await sleep(site.member === FIRST ? 50 : 10)
       expect(asked).toBe(3)
-      return { code: 0, stdout: `v3.5.16-${session.member}\n`, stderr: '' }
+      return { code: 0, stdout: `v3.5.16-${site.member}\n`, stderr: '' }
     },
   }))
-  await prune(items, { ...context, cleanupSessions })
+  await prune(items, { ...context, cleanupSites })
   expect(said).toEqual(members.map(({ name }) => `${name}: deleted older releases: v3.5.16-${name}`))
 })
 

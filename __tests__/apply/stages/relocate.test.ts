@@ -28,7 +28,7 @@ const failureWith = async (moves: readonly FolderMove[]): Promise<string> => {
   const within: ApplyContext = {
     ...context,
     runEngine,
-    cleanupSessions: [],
+    cleanupSites: [],
     desired: { ...context.desired, members },
     hosts: context.hosts.map((host, index) => ({ ...host, member: members[index]! })),
   }

@@ -6,6 +6,7 @@ import { run, type RunResult, start } from '../../../lab/runner.js'
 import { lastStartJournal, serviceJournal } from '../../../src/host/service.js'
 import { openAll } from '../../../src/ssh/session.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
+import { siteOf } from '../../host/site.js'
 import { finding, findingsOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { failed, refused } from '../support/refusal.js'
@@ -201,8 +202,8 @@ test('no local user puts words into the mouth of etcd or of systemd', async () =
       .toContain('1/FORGED')
     expect(await lab.on(1, `journalctl -b INVOCATION_ID=${id} -o cat`)).toContain('1/FORGED')
     for (const shown of [
-      await lastStartJournal(session!, 'etcd'),
-      await serviceJournal(session!, 'etcd', 200),
+      await lastStartJournal(siteOf(session!, { serviceName: 'etcd' })),
+      await serviceJournal(siteOf(session!, { serviceName: 'etcd' }), 200),
     ]) {
       expect(shown).toContain('ready to serve')
       expect(shown).toContain('systemd[1]')

@@ -19,17 +19,12 @@ import {
 import { createCa } from '../../../src/pki/new-ca.js'
 import type { HostSession } from '../../../src/ssh/port.js'
 import { openSession } from '../../../src/ssh/session.js'
+import { siteOf } from '../../host/site.js'
 import { longUnless } from '../../long.js'
 import { blankHosts, e2eLab, LATEST, missingIn, OLD, VERSION } from '../support/lab.js'
 
 const EVERY_BYTE = String.fromCharCode(...Array.from({ length: 256 }, (_, byte) => byte))
-const ACCESS = {
-  etcdctl: '/srv/bin/etcdctl',
-  endpoint: 'http://127.0.0.1:2379',
-  caFile: '',
-  certFile: '',
-  keyFile: '',
-}
+const ACCESS = { endpoint: 'http://127.0.0.1:2379' }
 
 let lab: Lab
 beforeAll(async () => {
@@ -91,7 +86,14 @@ for (const version of [VERSION, OLD, '3.5.16', LATEST[1], LATEST[2]]) {
       ] as [string, string][]
       const puts = saved.map(([key, value]) => ({ key, value, lease: '', ifRevision: '0' }))
       const put = async () =>
-        parseWritten((await clusterKeys(session, ACCESS).etcdctl(['txn'], putTransaction(puts))).stdout)
+        parseWritten(
+          (
+            await clusterKeys(siteOf(session, { binDir: '/srv/bin' }), ACCESS).etcdctl(
+              ['txn'],
+              putTransaction(puts),
+            )
+          ).stdout,
+        )
       expect([await put(), await put()]).toEqual([true, false])
       const hashed = await onHost(`etcdctl lease grant 600; etcdctl endpoint hashkv -w json
 etcdctl user add root:word; etcdctl auth enable; etcdctl --user root:word snapshot save /root/good.db
@@ -115,7 +117,7 @@ etcdctl del --prefix /registry/pods/19; etcdctl put /registry/pods/100 new; etcd
         for await (const { key, value } of keysIn(member.keys, { ranges: [ALL_KEYS], withValues: true }))
           found.push([key, value])
         expect(found).toEqual(saved)
-        const loss = await lossAgainst(member, session, ACCESS)
+        const loss = await lossAgainst(member, siteOf(session, { binDir: '/srv/bin' }), ACCESS)
         expect(loss.ok ? [loss.value.liveRevision, ...lossLines(loss.value)] : loss).toEqual([
           '5',
           '/registry/pods: the restore sets 1 key back to an older value, brings back 10 deleted keys',

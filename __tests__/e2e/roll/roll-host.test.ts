@@ -7,6 +7,7 @@ import { stageNext } from '../../../src/host/roll.js'
 import { lastStartJournal } from '../../../src/host/service.js'
 import type { HostSession } from '../../../src/ssh/port.js'
 import { changeState } from '../../host/change-state.js'
+import { siteOf } from '../../host/site.js'
 import { VERSION } from '../support/lab.js'
 import { DEPLOYED as OLD, threeMembers, type ThreeMembers } from './three-members.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
@@ -25,7 +26,9 @@ const use = (now: HostSession[]): void => {
 const name = (host: number): string => members.desired.members[host - 1]!.name
 const session = (host: number): HostSession => sessions[host - 1]!
 const stage = (host: number): Promise<void> =>
-  stageNext(session(host), members.desired.layout, { release: { version: VERSION, sha256: members.sha256 } })
+  stageNext(siteOf(session(host), members.desired.layout), {
+    release: { version: VERSION, sha256: members.sha256 },
+  })
 const versions = async (): Promise<readonly (string | undefined)[]> =>
   (await world.look()).members.map(({ ready, status }) => (ready ? status?.version : undefined))
 /** Looks until the members serve these versions; fails after the time, with what was seen last. */
@@ -59,7 +62,7 @@ describe('a member in the middle of a change', () => {
     await lab.on(1, `cat >/etc/systemd/system/lab-short.service <<'U'\n${unit}\nU\nsystemctl daemon-reload`)
     for (let start = 1; start <= 20; start++) {
       await lab.on(1, 'systemctl reset-failed lab-short 2>/dev/null; systemctl start lab-short || true')
-      const journal = await lastStartJournal(session(1), 'lab-short')
+      const journal = await lastStartJournal(siteOf(session(1), { serviceName: 'lab-short' }))
       expect(lastWords(journal), `${start}: ${journal}`).toEqual({
         ended: 'exited with status 3',
         said: expect.stringMatching(/^\d+ is not what I want$/) as string,
@@ -108,7 +111,7 @@ describe('a member in the middle of a change', () => {
     const key = await lab.on(1, 'cat /etc/kubernetes/ssl/etcd-key.pem')
     const [own] = await members.connect([1])
     const dying = members.worldOver([own!])
-    await stageNext(own!, members.desired.layout, {
+    await stageNext(siteOf(own!, members.desired.layout), {
       release: { version: VERSION, sha256: members.sha256 },
       pair: {
         certificatePem: await lab.on(1, 'cat /etc/kubernetes/ssl/etcd.pem'),

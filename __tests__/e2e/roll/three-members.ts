@@ -8,6 +8,7 @@ import { uploadArchive } from '../../../src/host/release.js'
 import type { HostSession } from '../../../src/ssh/port.js'
 import { openAll } from '../../../src/ssh/session.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
+import { siteOf } from '../../host/site.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 
 /** What the members are deployed with; VERSION is in their stores. */
@@ -53,8 +54,8 @@ export const threeMembers = async (): Promise<ThreeMembers> => {
     connect,
     worldOver: (over) =>
       sshWorld({
-        desired,
-        sessions: over,
+        members: desired.members,
+        sites: over.map((session) => siteOf(session, desired.layout)),
         requestMs: 7000,
         run: { url: 'https://ci.test/run/7', actor: 'octocat' },
         hook: () => Promise.resolve(false),

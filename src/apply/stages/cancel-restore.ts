@@ -2,7 +2,7 @@
  * Cancels a restore that an earlier run has left uncommitted. The records are removed last, so a run that
  * dies in between leaves the same work to the next one.
  */
-import { type Layout, layoutOf } from '../../cluster/desired.js'
+import type { Layout } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { FINISH_COMMITTED_RESTORE, isUnfinished } from '../../cluster/restore-record.js'
 import { readUnit } from '../../etcd/read-unit.js'
@@ -17,9 +17,8 @@ import { type ApplyContext, awaitAll, type HostContext, withHosts } from '../con
 import { startsInTurn, timeToJoin } from '../start-in-turn.js'
 import { servingHosts } from './start.js'
 
-/** A host, with the places of its old data and what its record says about that. */
+/** A host whose site has the places of its old data, with what its record says about that. */
 interface Host extends HostContext {
-  readonly layout: Layout
   readonly former: { readonly suffix: string; readonly wasRunning: boolean }
 }
 
@@ -31,7 +30,11 @@ export const cancelRestore = async (
   const hosts = withHosts(context, items).map(({ host }): Host => {
     const observed = hostOf(context.observed, host.member)
     const former = observed.unfinishedRestore ?? { suffix: '', wasRunning: false }
-    return { ...host, layout: layoutOfRestore(context, observed), former }
+    return {
+      ...host,
+      site: { ...host.site, layout: layoutOfRestore(context, observed) ?? host.site.layout },
+      former,
+    }
   })
   await Promise.all(hosts.map((host) => mustNotBeCommitted(context, host)))
   await putBackAll(context, hosts).catch((error: unknown) => {
@@ -43,10 +46,10 @@ export const cancelRestore = async (
   })
 }
 
-/** Returns the places that the restore has used: those of the units. A deploy may ask for others. */
-const layoutOfRestore = ({ desired, observed }: ApplyContext, host: HostObserved): Layout => {
+/** Returns the places that the restore has used: those of the units, if any. A deploy may ask for others. */
+const layoutOfRestore = ({ desired, observed }: ApplyContext, host: HostObserved): Layout | undefined => {
   const model = [host, ...observed.hosts].find(({ service }) => service.unit)
-  if (model === undefined) return layoutOf(desired, { name: host.member })
+  if (model === undefined) return undefined
   if (model.adopted) return model.adopted.layout
   const { serviceUser } = readUnit(model.service.unit?.text ?? '')
   return { ...layoutInUnit(desired, model), serviceUser }
@@ -54,7 +57,7 @@ const layoutOfRestore = ({ desired, observed }: ApplyContext, host: HostObserved
 
 /** Reads the record again. Unlike the look, this waits for a script that a dead run has left running. */
 const mustNotBeCommitted = async ({ unchangedState }: ApplyContext, host: Host): Promise<void> => {
-  const { record } = await readRestoreSite(host)
+  const { record } = await readRestoreSite(host.site)
   if (!isUnfinished(record) || record?.phase === 'begun') return
   throw new Failure({
     what: 'the restore cannot be cancelled',
@@ -72,7 +75,7 @@ const putBackAll = async (context: ApplyContext, hosts: readonly Host[]): Promis
   const inTurn = startsInTurn(context)
   await awaitAll(
     hosts.map(async (host) => {
-      await inTurn(host.session, () => putOldDataBack(host, host.former, { keepsRecord: true }))
+      await inTurn(host.site, () => putOldDataBack(host.site, host.former, { keepsRecord: true }))
       void context.audit(host, 'cancelled an unfinished restore')
     }),
     { signal },
@@ -81,15 +84,15 @@ const putBackAll = async (context: ApplyContext, hosts: readonly Host[]): Promis
     context,
     hosts.filter(({ former }) => former.wasRunning),
   )
-  for (const { member, session } of context.hosts) {
-    await unprotectSnapshots(session, desired.snapshot.dir)
+  for (const { member, site } of context.hosts) {
+    await unprotectSnapshots(site, desired.snapshot.dir)
     await context.afterRestore(member).catch((reason: unknown) => {
       signal.throwIfAborted()
       warn(`after-member did not complete for ${member.name}: ${errorSentence(reason)}`)
     })
   }
   await awaitAll(
-    hosts.map(async (host) => void (await putOldDataBack(host, { ...host.former, wasRunning: false }))),
+    hosts.map(async (host) => void (await putOldDataBack(host.site, { ...host.former, wasRunning: false }))),
     { signal },
   )
 }
@@ -103,7 +106,7 @@ const LOOK_EVERY_MS = 200
 const awaitService = async (context: ApplyContext, started: readonly Host[]): Promise<void> => {
   const end = performance.now() + timeToJoin(context)
   const isSettled = async (host: Host): Promise<boolean> => {
-    const { activeState, subState } = await serviceState(host.session, host.layout.serviceName)
+    const { activeState, subState } = await serviceState(host.site)
     if (activeState === 'activating') return subState.startsWith('auto-restart')
     if (activeState !== 'active') return true
     return (await servingHosts(context, [{ ...host, member: host.currentMember }])).length > 0

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto'
-import { type Desired, layoutOf, desiredFor } from '../../cluster/desired.js'
-import type { Member } from '../../cluster/member.js'
+import type { Desired } from '../../cluster/desired.js'
+import { type Member, portOf } from '../../cluster/member.js'
 import { type Prove, RENEW_RULES, renewWith } from '../../engine/renew.js'
 import { finishEarlier, roll as rollEngine } from '../../engine/roll.js'
 import { parseExecStart } from '../../etcd/parse-unit.js'
@@ -8,8 +8,9 @@ import { errorClause, Failure, errorSentence } from '../../failure.js'
 import { correctHost, ensureDirectories, putUnit } from '../../host/files.js'
 import { pruneReleases, tryFlags } from '../../host/release.js'
 import { stageNext, type NextFiles } from '../../host/roll.js'
+import type { Site } from '../../host/site.js'
 import { membersIn, type Renewal, type StageItems } from '../../plan/stage.js'
-import { OpenFailure, type HostSession } from '../../ssh/port.js'
+import { OpenFailure } from '../../ssh/port.js'
 import { httpsStatus, type TlsClient, servedSerial, verifyServer } from '../../ssh/tls.js'
 import { type NewPairs, newPairsOf, stageAdoptedPairs } from '../adopted-pairs.js'
 import {
@@ -31,8 +32,8 @@ import { stageNewLayout } from './new-layout.js'
 export { snapshot } from './snapshot.js'
 
 export interface ProofOverSsh {
-  readonly desired: Pick<Desired, 'members' | 'etcd'>
-  readonly sessions: readonly HostSession[]
+  readonly desired: Pick<Desired, 'members'>
+  readonly sites: readonly Site[]
   /** Returns the pairs that this run gives a member, or undefined if the member keeps its own. */
   readonly pairsOf: (member: string) => Promise<NewPairs> | undefined
   /** Returns the CA file for peers on a member's host, as PEM. */
@@ -55,26 +56,29 @@ const PATH = '/version'
 export const provePair =
   (proof: ProofOverSsh): Prove =>
   async (name, { beside, serves }) => {
-    const { desired, sessions, pairsOf } = proof
-    const { peerPort, clientPort } = desired.etcd
+    const { sites, pairsOf } = proof
     const member = memberNamed(proof, name)
     const pairs = await pairsOf(name)
-    const session = sessions.find((candidate) => candidate.member === name)
-    if (!pairs || !session) throw new Error(`${name} has no new certificate, or no session`)
-    const at = (peer: Member) => ({ address: peer.address, port: peerPort, path: PATH })
+    const site = sites.find((candidate) => candidate.member === name)
+    if (!pairs || !site) throw new Error(`${name} has no new certificate, or no session`)
+    const at = (peer: Member) => ({ address: peer.address, port: portOf(peer.peerUrl), path: PATH })
     try {
-      for (const port of serves ? [peerPort, clientPort] : [peerPort]) {
-        const pair = port === peerPort ? pairs.peer : pairs.server
+      const ports = [
+        [member.peerUrl, pairs.peer],
+        [member.clientUrl, serves && pairs.server],
+      ] as const
+      for (const [url, pair] of ports) {
         if (!pair) continue
+        const port = portOf(url)
         const wanted = serialOf(pair.certificatePem)
-        const served = await servedSerial(session, member.address, port)
+        const served = await servedSerial(site, member.address, port)
         if (served !== wanted) throw new Error(`port ${port} serves the certificate with serial ${served}`)
       }
       if (!pairs.peer) return
       const own = { cert: pairs.peer.certificatePem, key: pairs.peer.privateKeyPem() }
-      await expectHttpOk(session, at(member), { ...own, ca: proof.caOf(name) }, `${name} itself`)
+      await expectHttpOk(site, at(member), { ...own, ca: proof.caOf(name) }, `${name} itself`)
       for (const other of beside) {
-        const from = sessions.find((candidate) => candidate.member === other)
+        const from = sites.find((candidate) => candidate.member === other)
         const given = (await pairsOf(other))?.peer
         if (!from) continue
         const ca = proof.caOf(other)
@@ -82,7 +86,7 @@ export const provePair =
           const theirs = { cert: given.certificatePem, key: given.privateKeyPem(), ca }
           await expectHttpOk(from, at(member), theirs, `${other} as its peer`)
         } else await explainFailure(verifyServer(from, at(member), ca), `${other}, which must trust it,`)
-        await expectHttpOk(session, at(memberNamed(proof, other)), own, `it as a peer of ${other}`)
+        await expectHttpOk(site, at(memberNamed(proof, other)), own, `it as a peer of ${other}`)
       }
     } catch (error) {
       if (!(error instanceof OpenFailure) || error.kind !== 'prohibited') throw error
@@ -105,7 +109,7 @@ const serialOf = (pem: string): string =>
 
 /** Sends an HTTPS request from a host with a client certificate. Throws Failure unless the status is 200. */
 const expectHttpOk = async (
-  from: HostSession,
+  from: Site,
   at: Parameters<typeof httpsStatus>[1],
   as: TlsClient,
   who: string,
@@ -145,28 +149,26 @@ const renewPairs = async (
   context: ApplyContext,
   rolled: readonly string[],
 ): Promise<void> => {
-  const { desired, materials, cleanupSessions, say } = context
+  const { desired, materials, cleanupSites, say } = context
   const caOf = caInForce(context, rolled)
   const renewing = withHosts(context, items).map(({ host }) => host)
   const stageOne = async (host: HostContext): Promise<void> => {
-    const layout = layoutOf(desired, host.member)
-    if (layout.adopted)
-      return stageNext(host.session, layout, {}).then(() => stageAdoptedPairs(context, host))
+    if (host.site.layout.adopted) return stageNext(host.site, {}).then(() => stageAdoptedPairs(context, host))
     const pair = await materials.certificateFor(host.member)
     await judgeNewPair(context, host, pair, { caPem: caOf(host.member.name) })
-    await stageNext(host.session, layout, { pair })
+    await stageNext(host.site, { pair })
   }
   await awaitAllThenThrowFirst(
     renewing.map((host) => logDuration(context, host, 'new certificate staged', () => stageOne(host))),
   )
   const prove = provePair({
     desired,
-    sessions: cleanupSessions,
+    sites: cleanupSites,
     caOf,
     say,
     pairsOf: (name) => {
       const host = renewing.find(({ member }) => member.name === name)
-      return host && newPairsOf(context, host.member)
+      return host && newPairsOf(context, host)
     },
   })
   const result = await context.runEngine(renewalTask(context, items), renewWith(prove), RENEW_RULES)
@@ -198,15 +200,14 @@ export const correct = async (
   items: readonly StageItems['correct'][],
   context: ApplyContext,
 ): Promise<void> => {
-  const { layout } = context.desired
   for (const { item, host } of withHosts(context, items)) {
-    const { session, unit } = host
+    const { site, unit } = host
     const work = async (): Promise<void> => {
-      await ensureDirectories(session, layout)
-      if (item.unit === true) await putUnit(session, layout, unit().settled)
-      await correctHost(session, layout)
+      await ensureDirectories(site)
+      if (item.unit === true) await putUnit(site, unit().settled)
+      await correctHost(site)
     }
-    await logDuration(context, host, 'correct host: done', () => correctAndCheckServing(context, host, work))
+    await logDuration(context, host, 'correct host: done', () => correctAndCheckServing(host, work))
     await context.audit(host, `correct host: ${item.reason}`)
   }
 }
@@ -214,16 +215,16 @@ export const correct = async (
 /** Deletes old releases on all hosts at once. A failure is logged and does not fail the run. */
 export const prune = async (
   items: readonly StageItems['prune'][],
-  { desired, cleanupSessions, say, signal }: ApplyContext,
+  { cleanupSites, say, signal }: ApplyContext,
 ): Promise<void> => {
   if (signal.aborted) return
   const outcomes = await Promise.all(
-    cleanupSessions.map(async (session) => {
-      const { member } = session
+    cleanupSites.map(async (site) => {
+      const { member } = site
       const keep = items.find((item) => item.member === member)?.keep
       if (keep === undefined) return undefined
       try {
-        const deleted = await pruneReleases(session, layoutOf(desired, { name: member }).binDir, keep)
+        const deleted = await pruneReleases(site, keep)
         return deleted.length > 0 ? `${member}: deleted older releases: ${deleted.join(', ')}` : undefined
       } catch (error) {
         return `${member}: ${errorSentence(error)}`
@@ -251,21 +252,19 @@ type Staged = StageItems['staging']
 export const staging = (items: readonly Staged[], context: ApplyContext): Promise<void> =>
   awaitAllThenThrowFirst(
     withHosts(context, items).map(({ item, host }) =>
-      logDuration(context, host, 'stage: done', () =>
-        stageMember(item, { ...context, desired: desiredFor(context.desired, host.member) }, host),
-      ),
+      logDuration(context, host, 'stage: done', () => stageMember(item, context, host)),
     ),
   )
 
 /** Prepares the restart of one member, and has the etcd that will run judge its flags and certificate. */
 const stageMember = async ({ parts }: Staged, context: ApplyContext, host: HostContext): Promise<void> => {
   if (parts.includes('layout')) return stageNewLayout(context, host)
-  await ensureDirectories(host.session, context.desired.layout)
+  await ensureDirectories(host.site)
   const release = parts.includes('release') ? await sendRelease(context, host) : undefined
   const caChanges = parts.includes('ca')
   const work = [stageFiles(context, host, parts, release)]
   // The files need not wait for this verdict: a failure removes everything that was staged.
-  if ((release || caChanges) && !parts.includes('certificate') && !context.desired.layout.adopted)
+  if ((release || caChanges) && !parts.includes('certificate') && !host.site.layout.adopted)
     work.push(judgeKeptPair(context, host, { release, caChanges }))
   await awaitAllThenThrowFirst(work)
 }
@@ -278,14 +277,14 @@ const stageFiles = async (
   release: StoredRelease | undefined,
 ): Promise<void> => {
   const { desired, materials } = context
-  const { member, session } = host
+  const { member, site } = host
   const { settled: unit, config, flags } = host.unit()
-  await tryFlags(session, {
-    binary: etcdBinary(desired.layout, release),
+  await tryFlags(site, {
+    binary: etcdBinary(site.layout, release),
     version: desired.release.version,
     flags: flags?.map(({ name, value }) => `--${name}=${value}`) ?? (parseExecStart(unit) ?? []).slice(1),
   })
-  const inPlace = parts.includes('certificate') && layoutOf(desired, member).adopted !== undefined
+  const inPlace = parts.includes('certificate') && site.layout.adopted !== undefined
   const pair = parts.includes('certificate') && !inPlace ? await materials.certificateFor(member) : undefined
   if (pair) await judgeNewPair(context, host, pair, { release, caPem: desired.certificates.caPem })
   const next: NextFiles = {
@@ -294,7 +293,7 @@ const stageFiles = async (
     ...(parts.includes('ca') ? { ca: desired.certificates.caPem } : {}),
     ...(pair ? { pair } : {}),
   }
-  await stageNext(session, desired.layout, next)
+  await stageNext(site, next)
   if (inPlace) await stageAdoptedPairs(context, host)
 }
 

@@ -11,8 +11,7 @@ import {
 import { quotaFor } from '../../etcd/quota.js'
 import { toAnswer } from '../../etcd/replies.js'
 import { Failure, type FailureFacts } from '../../failure.js'
-import { etcdctlOn } from '../../host/etcdctl.js'
-import { etcdctlAccess } from '../../observe/cluster.js'
+import { etcdctlOn, runEtcdctl } from '../../host/etcdctl.js'
 import { commitProbe } from '../../observe/commit-probe.js'
 import { quotaOfMember } from '../../plan/risks.js'
 import type { StageItems } from '../../plan/stage.js'
@@ -44,12 +43,11 @@ export const compact = async (
 
 /** Compacts to a revision through one member, and waits until that member is done. Throws Failure. */
 const compactThrough = async (context: ApplyContext, host: HostContext, revision: string): Promise<void> => {
-  const { member, session } = host
-  const { desired, observed } = context
+  const { member, site } = host
+  const { observed } = context
   const { dbSize = 0 } = observed.cluster?.statuses?.find((status) => status.member === member.name) ?? {}
-  const access = { ...etcdctlAccess(desired, member.clientUrl), commandTimeoutMs: timeForDatabase(dbSize) }
-  const { argv, timeoutMs } = compactTo(access, revision)
-  const answer = toAnswer(await etcdctlOn(session)(argv, timeoutMs), () => undefined)
+  const access = { endpoint: member.clientUrl, commandTimeoutMs: timeForDatabase(dbSize) }
+  const answer = toAnswer(await runEtcdctl(site, compactTo(access, revision)), () => undefined)
   if (!answer.ok && !ALREADY_COMPACTED.test(answer.reason)) {
     throw new Failure({
       what: 'could not confirm that the history was compacted',
@@ -84,7 +82,7 @@ export const disarm = async (
   const hosts = withHosts(context, items).map(({ host }) => host)
   const [host] = hosts
   if (host === undefined) return
-  const statuses = await Promise.all(context.hosts.map((each) => requireStatus(context, each)))
+  const statuses = await Promise.all(context.hosts.map(requireStatus))
   for (const [index, { dbSize, dbSizeInUse, dbSizeQuota }] of statuses.entries()) {
     const { name } = context.hosts[index]!.member
     const quota = dbSizeQuota ? quotaFor(dbSizeQuota) : quotaOfMember(context.observed, name)
@@ -94,10 +92,8 @@ export const disarm = async (
   if (other)
     throw disarmFailure({ why: `the alarm ${other.alarm} has been raised as well`, next: RUN_HEALTH })
   const requestMs = requestTimeoutMs(desired, context.observed.hosts)
-  const access = etcdctlAccess(desired, host.member.clientUrl, consensusTimeoutMs(requestMs))
-  const run = etcdctlOn(host.session)
-  const { argv, timeoutMs } = alarmDisarm(access)
-  const answer = toAnswer(await run(argv, timeoutMs), () => undefined)
+  const access = { endpoint: host.member.clientUrl, commandTimeoutMs: consensusTimeoutMs(requestMs) }
+  const answer = toAnswer(await runEtcdctl(host.site, alarmDisarm(access)), () => undefined)
   if (!answer.ok) throw disarmFailure({ where: host.member.name, why: answer.reason, next: RUN_AGAIN })
   await Promise.all(hosts.map((each) => context.audit(each, 'alarm NOSPACE disarmed')))
   await commitProbe({
@@ -105,7 +101,7 @@ export const disarm = async (
     name: host.member.name,
     count: 1,
     agent: undefined,
-    fallback: { run, access },
+    fallback: { run: etcdctlOn(host.site), access },
     signal,
   })
   say('the alarm NOSPACE is disarmed, and a key was written: the cluster accepts writes again')
@@ -143,11 +139,8 @@ const stillFullFailure = (name: string, { dbSize, dbSizeInUse, quota }: Fullness
   })
 
 /** Reads a member's status before the alarm is disarmed. Throws Failure if the member does not answer. */
-const requireStatus = async (
-  { desired }: ApplyContext,
-  { member, session }: HostContext,
-): Promise<StatusEntry> => {
-  const answer = await readStatusOn(session, etcdctlAccess(desired, member.clientUrl))
+const requireStatus = async ({ member, site }: HostContext): Promise<StatusEntry> => {
+  const answer = await readStatusOn(site, { endpoint: member.clientUrl })
   if (!answer.ok) throw disarmFailure({ where: member.name, why: answer.reason, next: RUN_AGAIN })
   return answer.value
 }

@@ -29,17 +29,17 @@ export const shutDown = (items: readonly StageItems['shut-down'][], context: App
     items,
     context,
     'some members may be stopped, this run has not touched any data',
-    async ({ home }, { session }, id) => {
-      await shutDownMember(session, home, id, await pastRevision(session, { ...home, clusterId: id }))
+    async ({ home }, { site }, id) => {
+      await shutDownMember(site, home, id, await pastRevision(site, { ...home, clusterId: id }))
       return `${home.serviceName}.service is stopped and disabled`
     },
   )
 
 /** Sets the data of all members aside, or deletes it. Throws Failure. */
 export const dispose = (items: readonly Destruction[], context: ApplyContext): Promise<void> =>
-  onEach(items, context, 'all members were stopped', async (item, { session }, clusterId) => {
+  onEach(items, context, 'all members were stopped', async (item, { site }, clusterId) => {
     const at = context.startedAt
-    await disposeOfData(session, { ...item, clusterId, at })
+    await disposeOfData(site, { ...item, clusterId, at })
     return item.act === 'delete'
       ? 'its data is deleted'
       : `any data that it had is kept as ${item.home.dataDir}/member.removed-${clusterId}-${fileTimestamp(at)}`

@@ -42,7 +42,7 @@ export const found = async (items: readonly StageItems['found'][], context: Appl
   say(`starting ${starting.map(({ member }) => member.name).join(', ')}`)
   const start = async (host: HostContext, waits = false): Promise<void> => {
     const until = waits ? { listensOn: desired.etcd.peerPort } : undefined
-    await enableAndStart(host.session, desired.layout.serviceName, until)
+    await enableAndStart(host.site, until)
     // The journal line is not awaited, because members may already be active.
     void context.audit(host, `started as a member of a new cluster, etcd ${desired.release.version}`)
   }
@@ -65,7 +65,7 @@ export const confirm = (items: readonly StageItems['confirm'][], context: ApplyC
   onAllHosts(
     withHosts(context, items).map(({ host }) => host),
     'the cluster is healthy; the next run removes the bootstrap markers',
-    ({ session }) => removeBootstrapMarker(session, context.desired.layout.serviceName),
+    ({ site }) => removeBootstrapMarker(site),
     context.signal,
   )
 
@@ -90,10 +90,10 @@ const STARTED = 'members were started and are left as they are'
  * it. A member that was never active can be bootstrapped again. Throws Failure.
  */
 export const guard = async (items: readonly StageItems['guard'][], context: ApplyContext): Promise<void> => {
-  const { desired, say, signal } = context
+  const { say, signal } = context
   const guarding: Promise<void>[] = []
-  const guardOne = ({ member, session, unit }: HostContext): void => {
-    const guarded = putUnit(session, desired.layout, unit().settled)
+  const guardOne = ({ member, site, unit }: HostContext): void => {
+    const guarded = putUnit(site, unit().settled)
     // The error is logged at once, because the run may go on to fail with another member's error.
     guarded.catch((error: unknown) =>
       say(`${member.name}: its unit does not yet check that the data exists: ${errorSentence(error)}`),
@@ -179,39 +179,38 @@ const withLog =
 
 /** The work of each preparation on one host. */
 const PREPARATIONS: Readonly<Record<Preparation, Act>> = {
-  'create-user': withLog('create user', async ({ desired }, { session }) => {
-    await ensureUser(session, desired.layout.serviceUser)
+  'create-user': withLog('create user', async (_, { site }) => {
+    await ensureUser(site, site.layout.serviceUser)
   }),
 
-  'make-directories': async ({ desired }, { session }) => {
-    await ensureDirectories(session, desired.layout)
+  'make-directories': async (_, { site }) => {
+    await ensureDirectories(site)
   },
 
-  'note-bootstrap': ({ desired }, { session }) =>
-    writeBootstrapMarker(session, desired.layout.serviceName, bootstrapMarker(desired)),
+  'note-bootstrap': ({ desired }, { site }) => writeBootstrapMarker(site, bootstrapMarker(desired)),
 
-  'clear-failed-start': async ({ desired, startedAt, say }, { member, session }) => {
-    const paths = await setAside(session, desired.layout, { id: UNKNOWN_MEMBER_ID, at: startedAt })
+  'clear-failed-start': async ({ startedAt, say }, { member, site }) => {
+    const paths = await setAside(site, { id: UNKNOWN_MEMBER_ID, at: startedAt })
     for (const path of paths) say(`${member.name}: the files of its failed start are kept in ${path}`)
   },
 
   'install-release': withLog('install release', installRelease),
 
-  'place-certificates': withLog('place certificates', async ({ desired, materials }, { member, session }) => {
-    const { serviceUser } = desired.layout
-    const paths = filePaths(desired.layout)
+  'place-certificates': withLog('place certificates', async ({ desired, materials }, { member, site }) => {
+    const { serviceUser } = site.layout
+    const paths = filePaths(site.layout)
     const { certificatePem, privateKeyPem } = await materials.certificateFor(member)
     // Key and certificate go in one call: etcd reads both at each handshake, and they must match.
-    await putFiles(session, [
+    await putFiles(site, [
       { path: paths.ca, mode: '644', owner: 'root', group: 'root', content: desired.certificates.caPem },
       { path: paths.serverKey, mode: '600', owner: serviceUser, group: '', content: privateKeyPem() },
       { path: paths.serverCertificate, mode: '644', owner: 'root', group: 'root', content: certificatePem },
     ])
   }),
 
-  'write-unit': withLog('write unit', async ({ desired }, { session, unit }) => {
-    const path = unitPath(desired.layout)
+  'write-unit': withLog('write unit', async (_, { site, unit }) => {
+    const path = unitPath(site.layout)
     const content = unit().founding ?? unit().settled
-    await putFiles(session, [{ path, mode: '644', owner: 'root', group: 'root', content }])
+    await putFiles(site, [{ path, mode: '644', owner: 'root', group: 'root', content }])
   }),
 }

@@ -1,6 +1,7 @@
 import { sameMembers } from '../../cluster/raft-members.js'
 import { requestTimeoutMs } from '../../etcd/etcdctl.js'
 import { Failure } from '../../failure.js'
+import { serviceNames } from '../../host/site.js'
 import { memberRowsOn } from '../../observe/raft-members.js'
 import type { StageItems } from '../../plan/stage.js'
 import { pause } from '../../time/abort.js'
@@ -26,7 +27,6 @@ export const memberRows = async (
   const [through] = incomplete
   if (through === undefined) return
   const membership = memberListEditor({
-    desired,
     requestMs: requestTimeoutMs(desired, observed.hosts),
     ...through,
   })
@@ -34,7 +34,7 @@ export const memberRows = async (
   const until = performance.now() + WRITE_TIMEOUT_MS
   let pending = incomplete
   for (;;) {
-    const seen = await Promise.all(pending.map((host) => memberRowsOn(desired, host)))
+    const seen = await Promise.all(pending.map(({ site }) => memberRowsOn(site)))
     // A database that cannot be read right now has received the same updates as the others.
     pending = pending.filter((_, index) => {
       const { rows } = seen[index]!
@@ -47,7 +47,7 @@ export const memberRows = async (
         what: 'the members in its database still differ from the member list',
         where: names,
         state: 'no member was restarted',
-        next: `run systemctl restart ${desired.layout.serviceName} on one host after the other, then run again`,
+        next: `run systemctl restart ${serviceNames(pending.map(({ site }) => site))} on one host after the other, then run again`,
       })
     }
     await pause(POLL_MS, signal)

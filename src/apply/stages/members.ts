@@ -1,7 +1,6 @@
 import { everyoneIn } from '../../cluster/desired.js'
 import { firstStartPaths } from '../../cluster/member-setup.js'
 import type { Member } from '../../cluster/member.js'
-import { layoutOn } from '../../cluster/places.js'
 import { sameRaftMembers, canLoseMembers } from '../../cluster/raft-members.js'
 import { joinWith, remove as removeEngine, MEMBER_RULES } from '../../engine/members.js'
 import { requestTimeoutMs } from '../../etcd/etcdctl.js'
@@ -77,20 +76,20 @@ const removeAll = async (
 
 /** Adds new members one at a time. Throws Failure. */
 export const join = async (items: readonly StageItems['join'][], context: ApplyContext): Promise<void> => {
-  const { desired, runEngine, say } = context
+  const { runEngine, say } = context
   const joining = withHosts(context, items).map(({ host }) => host)
   const staying = membersBeforeJoin(context)
   const moving = joining.map(({ member }) => ({ member, joins: member.peerUrl }))
   const settle = async (name: string): Promise<void> => {
-    const { session, unit } = joining.find(({ member }) => member.name === name)!
+    const { site, unit } = joining.find(({ member }) => member.name === name)!
     say(`${name} is a member, and votes`)
     // From now on the unit does not start the member without its WAL.
-    if (!unit().setup) await putUnit(session, desired.layout, unit().settled)
+    if (!unit().setup) await putUnit(site, unit().settled)
   }
   const beforePromotion = async (name: string): Promise<void> => {
-    const { session, unit } = joining.find(({ member }) => member.name === name)!
+    const { site, unit } = joining.find(({ member }) => member.name === name)!
     const { setup } = unit()
-    if (setup?.firstStart) await endFirstStart(session, firstStartPaths(setup.layout))
+    if (setup?.firstStart) await endFirstStart(site, firstStartPaths(setup.layout))
   }
   await runEngine(
     memberTask(context, 'join', { staying, moving }),
@@ -120,8 +119,8 @@ const clearHost = async (context: ApplyContext, host: HostContext, id: string): 
   const { desired, observed, startedAt, say } = context
   const seen = hostOf(observed, host.member)
   // A member that leaves is not moved with the others.
-  const layout = holdsDataOfUnit(seen) ? layoutInUnit(desired, seen) : desired.layout
-  const paths = await setAside(host.session, layoutOn(host.session, layout), { id, at: startedAt })
+  const layout = !seen.adopted && holdsDataOfUnit(seen) ? layoutInUnit(desired, seen) : host.site.layout
+  const paths = await setAside({ ...host.site, layout }, { id, at: startedAt })
   for (const path of paths) say(`${host.member.name}: the data of member ${id} is kept in ${path}`)
   await context.audit(host, `member ${id}, which was removed: service stopped and disabled, data set aside`)
 }
@@ -163,7 +162,7 @@ export const disband = async (
   items: readonly StageItems['disband'][],
   context: ApplyContext,
 ): Promise<void> => {
-  const { desired, startedAt, say, signal } = context
+  const { startedAt, say, signal } = context
   const disbanding = withHosts(context, items)
   const state = 'the cluster was not rebuilt yet; the other hosts still have their data, possibly set aside'
   await onAllHosts(
@@ -172,7 +171,7 @@ export const disband = async (
     (host) =>
       logDuration(context, host, 'stopped and disabled', async () => {
         const { id } = disbanding.find((each) => each.host === host)!.item
-        const paths = await setAside(host.session, layoutOn(host.session, desired.layout), {
+        const paths = await setAside(host.site, {
           id,
           at: startedAt,
         })
@@ -191,7 +190,7 @@ export const force = async (items: readonly StageItems['force'][], context: Appl
   const { desired, startedAt, say, notice } = context
   for (const { item, host } of withHosts(context, items)) {
     const members = judgeSnapshotMembers(context, item)
-    const kept = await forceNewCluster(host.session, layoutOn(host.session, desired.layout), {
+    const kept = await forceNewCluster(host.site, {
       id: item.id,
       at: startedAt,
       timeoutMs: desired.health.timeoutMs,
@@ -201,7 +200,7 @@ export const force = async (items: readonly StageItems['force'][], context: Appl
     if (members !== undefined) {
       // Without a new raft snapshot, the next start would bring back the old members and wait for them.
       await saveSnapshots([item], context)
-      await restartService(host.session, layoutOn(host.session, desired.layout).serviceName)
+      await restartService(host.site)
       await waitUntilActive({ ...context, hosts: [host] }, () => undefined)
     }
     await context.audit(
@@ -256,8 +255,8 @@ export const readdress = async (
   const { desired, observed, say } = context
   const requestMs = requestTimeoutMs(desired, observed.hosts)
   for (const { item, host } of withHosts(context, items)) {
-    const { member, session } = host
-    await memberListEditor({ desired, requestMs, session, member }).readdress(item.id, member.peerUrl)
+    const { member, site } = host
+    await memberListEditor({ requestMs, site, member }).readdress(item.id, member.peerUrl)
     say(`${member.name} is listed at ${member.peerUrl}`)
     await context.audit(host, `listed at ${member.peerUrl}`)
   }

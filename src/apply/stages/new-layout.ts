@@ -16,12 +16,11 @@ export const newPlaces = async (
   items: readonly StageItems['new-places'][],
   context: ApplyContext,
 ): Promise<void> => {
-  const { layout } = context.desired
   const hosts = context.hosts.filter(({ member }) => items.some((item) => item.member === member.name))
-  const makeDirectories = async ({ session }: HostContext): Promise<void> => {
-    await ensureUser(session, layout.serviceUser)
+  const makeDirectories = async ({ site }: HostContext): Promise<void> => {
+    await ensureUser(site, site.layout.serviceUser)
     // The data keeps its owner until its member is stopped.
-    await ensureDirectories(session, { ...layout, dataDir: '', walDir: '' })
+    await ensureDirectories({ ...site, layout: { ...site.layout, dataDir: '', walDir: '' } })
   }
   await onAllHosts(hosts, UNTOUCHED, makeDirectories, context.signal)
   await prepare(
@@ -33,16 +32,16 @@ export const newPlaces = async (
 /** Stages the restart of a member into a new layout, once etcd has accepted its flags. Throws Failure. */
 export const stageNewLayout = async (
   { desired, observed }: ApplyContext,
-  { member, session, unit }: HostContext,
+  { member, site, unit }: HostContext,
 ): Promise<void> => {
-  const { layout, release } = desired
+  const [{ layout }, { release }] = [site, desired]
   const { adopted } = hostOf(observed, member)
   if (adopted === undefined) throw new Error(`${member.name} has no layout to leave`)
   const flags = (parseExecStart(unit().settled) ?? []).slice(1)
-  await tryFlags(session, { binary: etcdBinary(layout), version: release.version, flags })
-  await stageHandOver(session, {
+  await tryFlags(site, { binary: etcdBinary(layout), version: release.version, flags })
+  await stageHandOver(site, {
     from: adopted.layout,
-    to: layout,
+
     unit: unit().settled,
     obsolete: obsoleteFiles(adopted, layout),
   })

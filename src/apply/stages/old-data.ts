@@ -8,7 +8,7 @@ export const removeOldData = (items: readonly OldDataRemoval[], context: ApplyCo
   const remove = async (host: HostContext): Promise<void> => {
     const { member, serviceName, paths } = items[hosts.indexOf(host)]!
     for (const path of paths) {
-      await removeOldFolder(host.session, { serviceName, path })
+      await removeOldFolder(host.site, { serviceName, path })
       context.say(`${member}: deleted ${path}`)
       await context.audit(host, `deleted ${path}, because of remove-old-data`)
     }

@@ -1,4 +1,4 @@
-import { type FolderMove, layoutOn, logDirectory } from '../../cluster/places.js'
+import { type FolderMove, logDirectory } from '../../cluster/places.js'
 import { timeForDatabase } from '../../cluster/sizes.js'
 import { MEMBER_RULES, moveWith } from '../../engine/members.js'
 import { Failure, errorSentence } from '../../failure.js'
@@ -18,15 +18,15 @@ export const relocate = async (
   items: readonly StageItems['relocate'][],
   context: ApplyContext,
 ): Promise<void> => {
-  const { cleanupSessions, runEngine } = context
+  const { cleanupSites, runEngine } = context
   const relocating = withHosts(context, items)
   const staying = otherListedMembers(context, items)
   const moving = relocating.map(({ host: { member } }) => ({ member }))
   const move = (name: string): Promise<void> => {
     const { item, host } = relocating.find(({ host }) => host.member.name === name)!
     // A cancelled run still waits for the move that has begun, as long as it can.
-    const session = cleanupSessions.find(({ member }) => member === name) ?? host.session
-    return relocateOne(context, { ...host, session }, item.moves)
+    const site = cleanupSites.find(({ member }) => member === name) ?? host.site
+    return relocateOne(context, { ...host, site }, item.moves)
   }
   const engine = mindingDependents(context, moveWith(move))
   await runEngine(memberTask(context, 'move', { staying, moving }), engine, MEMBER_RULES, {
@@ -42,16 +42,16 @@ const relocateOne = async (
   host: HostContext,
   moves: readonly FolderMove[],
 ): Promise<void> => {
-  const { desired, startedAt: at, say } = context
-  const { member, session } = host
-  const { layout } = desired
-  await ensureDirectories(session, layout)
-  if (moves.some(([, to]) => `${logDirectory(layout)}/`.startsWith(`${to}/`))) {
+  const { startedAt: at, say } = context
+  const { member, site } = host
+
+  await ensureDirectories(site)
+  if (moves.some(([, to]) => `${logDirectory(site.layout)}/`.startsWith(`${to}/`))) {
     await startDiskCheck(context, host)()
   }
   let failure: unknown = new Failure({ what: 'etcd exited right after its start in the new directories' })
   const move = { ...limitsOf(context), moves, at, unit: host.unit().settled }
-  const originals = await moveData(session, layout, move).catch((error: unknown) => {
+  const originals = await moveData(site, move).catch((error: unknown) => {
     failure = error
     return undefined
   })
@@ -105,17 +105,14 @@ const limitsOf = ({ desired, observed }: ApplyContext): MoveLimits => ({
 })
 
 /** Has a host end its move, and returns whether the move was kept. Throws Failure. */
-const settle = (context: ApplyContext, { session }: HostContext): Promise<boolean> =>
-  settleMove(session, layoutOn(session, context.desired.layout), limitsOf(context)).catch(
-    (error: unknown) => {
-      throw withState(error, HOST_GOES_ON)
-    },
-  )
+const settle = (context: ApplyContext, { site }: HostContext): Promise<boolean> =>
+  settleMove(site, limitsOf(context)).catch((error: unknown) => {
+    throw withState(error, HOST_GOES_ON)
+  })
 
 /** Waits for a member whose move was undone, even after a cancel. Returns whether it serves. */
 const comesBack = (context: ApplyContext, host: HostContext): Promise<boolean> => {
-  const desired = { ...context.desired, layout: layoutOn(host.session, context.desired.layout) }
-  const waiting = { ...context, desired, hosts: [host], signal: new AbortController().signal }
+  const waiting = { ...context, hosts: [host], signal: new AbortController().signal }
   return waitUntilActive(waiting, () => undefined).then(
     () => true,
     () => false,

@@ -2,7 +2,6 @@
  * The stages of a restore. The new data keeps a name of its own until every host has recorded the commit, and
  * no service can start in between. So clients find the old data or the new, whenever a run dies.
  */
-import { layoutOf } from '../../cluster/desired.js'
 import {
   CANCEL_OR_FINISH_RESTORE,
   highestKnown,
@@ -15,6 +14,7 @@ import { parseSnapshotStatus, snapshotTool } from '../../etcd/data.js'
 import { parseExecStart, parseUnit } from '../../etcd/parse-unit.js'
 import { toAnswer } from '../../etcd/replies.js'
 import { errorSentence, Failure } from '../../failure.js'
+import { toolkitOf } from '../../host/as-member.js'
 import { ensureDirectories, ensureUser } from '../../host/files.js'
 import { releasePath, tryFlags } from '../../host/release.js'
 import {
@@ -22,7 +22,6 @@ import {
   fenceForRestore,
   openRestored,
   putOldDataBack,
-  type RestoreHost,
   setOldDataAside,
   stopForRestore,
   writeRestoreRecord,
@@ -51,7 +50,6 @@ import { waitUntilActive } from '../serving.js'
 import { startsInTurn } from '../start-in-turn.js'
 import { servingHosts } from './start.js'
 
-type Host = HostContext & RestoreHost
 type Executor = (items: readonly Item[], context: ApplyContext) => Promise<void>
 
 const workOf = ({ restore }: ApplyContext): RestoreWork => {
@@ -65,16 +63,16 @@ const sourceOf = (context: ApplyContext): RestoreSource => {
   return source
 }
 
-const hostsOf = (context: ApplyContext, items: readonly Item[]): readonly Host[] =>
-  withHosts(context, items).map(({ host }) => ({ ...host, layout: layoutOf(context.desired, host.member) }))
+const hostsOf = (context: ApplyContext, items: readonly Item[]): readonly HostContext[] =>
+  withHosts(context, items).map(({ host }) => host)
 
-const stays = ({ desired }: ApplyContext, { member }: Host): boolean =>
+const stays = ({ desired }: ApplyContext, { member }: HostContext): boolean =>
   desired.members.some(({ name }) => name === member.name)
 
 const onEach = (
   { signal }: ApplyContext,
-  hosts: readonly Host[],
-  work: (host: Host, index: number) => Promise<unknown>,
+  hosts: readonly HostContext[],
+  work: (host: HostContext, index: number) => Promise<unknown>,
 ): Promise<void> =>
   awaitAll(
     hosts.map(async (host, index) => void (await work(host, index))),
@@ -87,7 +85,7 @@ const recordFor = (context: ApplyContext, name: string, phase: RestorePhase): Re
 }
 
 /** Checks whether a host gets something once the restore is committed. */
-const gets = ({ plan }: ApplyContext, { member }: Host, act: Preparation): boolean =>
+const gets = ({ plan }: ApplyContext, { member }: HostContext, act: Preparation): boolean =>
   plan.stages.some(
     (stage) =>
       stage.kind === 'restore-install' &&
@@ -95,17 +93,17 @@ const gets = ({ plan }: ApplyContext, { member }: Host, act: Preparation): boole
   )
 
 /** Returns the folder with our programs for the restored member. A new release is still only in the store. */
-const binDirOn = async (context: ApplyContext, host: Host): Promise<string> => {
-  const [{ binDir }, { version }] = [host.layout, context.desired.release]
+const binDirOn = async (context: ApplyContext, host: HostContext): Promise<string> => {
+  const [{ binDir }, { version }] = [host.site.layout, context.desired.release]
   if (!gets(context, host, 'install-release')) return binDir
   const { sha256 } = await context.materials.archiveFor(host.machine, version)
   return releasePath({ binDir, version, sha256 })
 }
 
 /** Returns the programs of the restored member. `tool` works on snapshot files. */
-const programsOn = async (context: ApplyContext, host: Host) => {
-  const toolkit = host.session.places?.toolkit
-  if (typeof toolkit === 'object') {
+const programsOn = async (context: ApplyContext, host: HostContext) => {
+  const toolkit = toolkitOf(host.site)
+  if (toolkit) {
     const { etcd, etcdctl, etcdutl } = toolkit.programs
     return { etcd, etcdctl, tool: etcdutl || etcdctl }
   }
@@ -121,13 +119,14 @@ const programsOn = async (context: ApplyContext, host: Host) => {
 export const prepare: Executor = (items, context) =>
   onEach(context, hostsOf(context, items), async (host) => {
     const { desired, materials } = context
-    const { session, layout, member } = host
-    if (!hostOf(context.observed, member).userExists) await ensureUser(session, layout.serviceUser)
-    await ensureDirectories(session, layout)
+    const { site, member } = host
+    const { layout } = site
+    if (!hostOf(context.observed, member).userExists) await ensureUser(site, layout.serviceUser)
+    await ensureDirectories(site)
     if (desired.maxFsyncMs !== undefined) await startDiskCheck(context, host)()
     const release = gets(context, host, 'install-release') ? await sendRelease(context, host) : undefined
     const flags = (parseExecStart(host.unit().settled) ?? []).slice(1)
-    await tryFlags(session, { binary: etcdBinary(layout, release), version: desired.release.version, flags })
+    await tryFlags(site, { binary: etcdBinary(layout, release), version: desired.release.version, flags })
     if (gets(context, host, 'place-certificates'))
       await judgeNewPair(context, host, await materials.certificateFor(member), {
         release,
@@ -138,12 +137,12 @@ export const prepare: Executor = (items, context) =>
 /** Builds the new data on all hosts, and the scratch member that it is compared with. Throws Failure. */
 export const build: Executor = (items, context) => buildOn(context, hostsOf(context, items))
 
-const buildOn = async (context: ApplyContext, hosts: readonly Host[]): Promise<void> => {
+const buildOn = async (context: ApplyContext, hosts: readonly HostContext[]): Promise<void> => {
   const [work, { deliver, examine, pems }] = [workOf(context), sourceOf(context)]
   const { token, snapshot, members } = work.record
   const bump = revisionBump(work.record)
   const files = await deliver()
-  const buildOne = async (host: Host, file: string): Promise<void> => {
+  const buildOne = async (host: HostContext, file: string): Promise<void> => {
     const command = [
       (await programsOn(context, host)).tool,
       `--name=${host.member.name}`,
@@ -155,7 +154,7 @@ const buildOn = async (context: ApplyContext, hosts: readonly Host[]): Promise<v
       '--mark-compacted',
       ...(snapshot.hasHash ? [] : ['--skip-hash-check']),
     ]
-    await buildRestoredData(host, { file, token, command, pems, workMs: timeForDatabase(snapshot.size) })
+    await buildRestoredData(host.site, { file, token, command, pems, workMs: timeForDatabase(snapshot.size) })
   }
   const readReference = async (): Promise<void> => {
     work.reference = await examine(bump, await binDirOn(context, hosts[0]!))
@@ -181,16 +180,18 @@ export const stop: Executor = async (items, context) => {
   }
   work.hasBegun = true
   // This takes a reload of systemd, so it is done on all hosts while the members still serve.
-  await onEach(context, hosts, (host) => fenceForRestore(host, recordFor(context, host.member.name, 'begun')))
+  await onEach(context, hosts, (host) =>
+    fenceForRestore(host.site, recordFor(context, host.member.name, 'begun')),
+  )
   const leader = context.observed.cluster?.statuses?.find(({ isLeader }) => isLeader)?.member
-  const leads = ({ member }: Host): boolean => member.name === leader
+  const leads = ({ member }: HostContext): boolean => member.name === leader
   if (leader !== undefined) work.stoppedAt = performance.now()
   // A stopping leader would wait for a follower that is stopping too (server/etcdserver/server.go, Stop).
   for (const group of [hosts.filter((host) => !leads(host)), hosts.filter(leads)])
     await onEach(context, group, (host) => {
       // An undo reads only the database. With this setting, that can be seconds behind until etcd has ended.
       const isBehind = settingOn(hostOf(context.observed, host.member), 'backend-batch-interval')
-      return stopForRestore(host, isBehind ? 'wait' : 'kill')
+      return stopForRestore(host.site, isBehind ? 'wait' : 'kill')
     })
 }
 
@@ -202,10 +203,10 @@ export const setAside: Executor = async (items, context) => {
   const [work, hosts] = [workOf(context), hostsOf(context, items)]
   const built = revisionBump(work.record)
   await onEach(context, hosts, async (host) => {
-    const { member, layout } = host
+    const { member, site } = host
     const record = recordFor(context, member.name, 'begun')
     const stdout = await setOldDataAside(
-      host,
+      site,
       record,
       (await programsOn(context, host)).tool,
       timeForDatabase(LARGEST_DATABASE),
@@ -215,7 +216,7 @@ export const setAside: Executor = async (items, context) => {
     work.record = { ...work.record, oldRevision: highestKnown([work.record.oldRevision, revision]) }
     if (status.ok || hostOf(context.observed, member).hasMemberData)
       context.say(
-        `${member.name}: its old data (revision ${revision ?? 'unreadable'}) is kept as ${layout.dataDir}/member.${record.suffix}`,
+        `${member.name}: its old data (revision ${revision ?? 'unreadable'}) is kept as ${site.layout.dataDir}/member.${record.suffix}`,
       )
   })
   if (revisionBump(work.record) !== built)
@@ -255,7 +256,7 @@ export const commit: Executor = async (items, context) => {
   for (const isStaying of [true, false]) {
     const group = hosts.filter((host) => stays(context, host) === isStaying)
     await onEach(context, group, (host) =>
-      writeRestoreRecord(host, recordFor(context, host.member.name, 'committed')),
+      writeRestoreRecord(host.site, recordFor(context, host.member.name, 'committed')),
     )
   }
 }
@@ -269,10 +270,10 @@ export const open: Executor = async (items, context) => {
     // Another tool's service that was running may be disabled on purpose.
     const how = !stays(context, host)
       ? 'disable'
-      : host.layout.adopted && opened.wasRunning
+      : host.site.layout.adopted && opened.wasRunning
         ? 'start'
         : 'enable'
-    await inTurn(host.session, () => openRestored(host, opened, how))
+    await inTurn(host.site, () => openRestored(host.site, opened, how))
     void context.audit(host, `restored ${record.snapshot.name} as cluster ${record.clusterId}`)
   })
   // There is no verdict if members are missing, and the others may then lack a quorum.
@@ -285,7 +286,7 @@ export const open: Executor = async (items, context) => {
 }
 
 /** Waits until the restored members are active, and reports how long none served. Throws Failure. */
-const awaitService = async (context: ApplyContext, hosts: readonly Host[]): Promise<void> => {
+const awaitService = async (context: ApplyContext, hosts: readonly HostContext[]): Promise<void> => {
   const { stoppedAt } = workOf(context)
   let firstActiveAt: number | undefined
   await waitUntilActive({ ...context, hosts }, () => (firstActiveAt ??= performance.now()))
@@ -294,7 +295,7 @@ const awaitService = async (context: ApplyContext, hosts: readonly Host[]): Prom
   const first = hosts[0]!
   const unit = parseUnit(hostOf(context.observed, first.member).service.unit?.text ?? '')
   const notifies = unit.findLast(({ key }) => key === 'Type')?.value === 'notify'
-  if (first.layout.adopted && !notifies) {
+  if (first.site.layout.adopted && !notifies) {
     const end = performance.now() + context.desired.health.timeoutMs
     while ((await servingHosts(context, [first])).length === 0) {
       if (performance.now() > end) return
@@ -310,33 +311,30 @@ const awaitService = async (context: ApplyContext, hosts: readonly Host[]): Prom
 /** Lets the snapshot be deleted in its turn again, and records the restore as done. Throws Failure. */
 export const finish: Executor = async (items, context) => {
   const hosts = hostsOf(context, items)
-  await onEach(context, hosts, ({ session }) => unprotectSnapshots(session, context.desired.snapshot.dir))
+  await onEach(context, hosts, ({ site }) => unprotectSnapshots(site, context.desired.snapshot.dir))
   await onEach(context, hosts, (host) =>
-    writeRestoreRecord(host, recordFor(context, host.member.name, 'done')),
+    writeRestoreRecord(host.site, recordFor(context, host.member.name, 'done')),
   )
 }
 
 /** Undoes the stages before the commit, also after a cancel. Returns `error` with the state of the hosts. */
 export const putBack = async (context: ApplyContext, error: unknown): Promise<unknown> => {
-  const { desired, cleanupSessions, warn } = context
+  const { desired, cleanupSites, warn } = context
   const { hasBegun, hooked, hook } = workOf(context)
   const stuck: string[] = []
   const inTurn = startsInTurn(context)
   await Promise.all(
-    cleanupSessions.map((session) => {
-      const { member: name } = session
-      const work = () =>
-        putOldDataBack({ session, layout: layoutOf(desired, { name }) }, recordFor(context, name, 'begun'))
-      return (hasBegun ? inTurn(session, work) : work()).catch((reason: unknown) => {
+    cleanupSites.map((site) => {
+      const { member: name } = site
+      const work = () => putOldDataBack(site, recordFor(context, name, 'begun'))
+      return (hasBegun ? inTurn(site, work) : work()).catch((reason: unknown) => {
         stuck.push(name)
         warn(errorSentence(reason))
       })
     }),
   )
   if (stuck.length === 0 && (hasBegun || hooked))
-    await Promise.allSettled(
-      cleanupSessions.map((session) => unprotectSnapshots(session, desired.snapshot.dir)),
-    )
+    await Promise.allSettled(cleanupSites.map((site) => unprotectSnapshots(site, desired.snapshot.dir)))
   for (const member of hasBegun ? context.hosts.map(({ member }) => member) : (hooked ?? []))
     await hook('after', member).catch((reason: unknown) =>
       warn(`after-member did not complete for ${member.name}: ${errorSentence(reason)}`),

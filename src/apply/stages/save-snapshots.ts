@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Answer, type StatusEntry, adviceOnRefusal } from '../../cluster/answers.js'
-import { layoutOn } from '../../cluster/places.js'
 import { sameRaftMembers } from '../../cluster/raft-members.js'
 import { formatVersion, minorOf, parseVersion } from '../../cluster/version.js'
 import {
@@ -11,16 +10,16 @@ import {
   type EtcdctlCommand,
 } from '../../etcd/etcdctl.js'
 import { toAnswer } from '../../etcd/replies.js'
-import { runningSettings } from '../../etcd/settings.js'
 import { snapshotIndex, membersInSnapshot } from '../../etcd/wal.js'
 import { errorClause, Failure, type FailureFacts } from '../../failure.js'
-import { etcdctlOn } from '../../host/etcdctl.js'
+import { runEtcdctl } from '../../host/etcdctl.js'
 import { removeDowngradeNote, writeDowngradeNote } from '../../host/files.js'
 import { readRaftSnapshot } from '../../host/raft-members.js'
-import { etcdctlAccess } from '../../observe/cluster.js'
+import type { Site } from '../../host/site.js'
+import { hostOf } from '../../plan/evidence.js'
+import { ownPlaces } from '../../plan/other-etcds.js'
 import { isOurLeftoverDowngrade } from '../../plan/raft-snapshots.js'
 import { type Item, membersIn } from '../../plan/stage.js'
-import type { HostSession } from '../../ssh/port.js'
 import { pause, waitAtMost } from '../../time/abort.js'
 import { formatDuration } from '../../time/format.js'
 import { type ApplyContext, type HostContext, withHosts, withState } from '../context.js'
@@ -43,14 +42,13 @@ const MIN_TIMEOUT_MS = 30_000
 /** Time for cancelling the downgrade after the run was cancelled, out of 6 s in all. */
 const AFTER_CANCEL_MS = 2500
 
-/** A member, with sessions that outlive a cancel of the run: an enabled downgrade must still be cancelled. */
+/** A member, with sites whose sessions outlive a cancel of the run: an enabled downgrade must still be cancelled. */
 export interface SavingMember {
   readonly name: string
-  readonly session: HostSession
-  /** Sessions to the other members' hosts, whose etcdctl can reach this member too. */
-  readonly others: readonly HostSession[]
+  readonly site: Site
+  /** The sites of the other members, whose etcdctl can reach this member too. */
+  readonly others: readonly Site[]
   readonly access: EtcdctlAccess
-  readonly dataDir: string
 }
 
 /** Returns the minor version before the one that the members run, as X.Y.0. */
@@ -67,10 +65,9 @@ export const saveFailure = (facts: Omit<FailureFacts, 'what'>): Failure =>
  * Runs etcdctl against a member, and tries the other hosts if the command is unknown. An upgrade by hand may
  * have left an older etcdctl.
  */
-const runEtcdctl = async ({ session, others }: SavingMember, { argv, timeoutMs }: EtcdctlCommand) => {
-  const ask = async (through: HostSession) =>
-    toAnswer(await etcdctlOn(through)(argv, timeoutMs), () => undefined)
-  let answer = await ask(session)
+const tellMember = async ({ site, others }: SavingMember, command: EtcdctlCommand) => {
+  const ask = async (through: Site) => toAnswer(await runEtcdctl(through, command), () => undefined)
+  let answer = await ask(site)
   for (const other of others) {
     if (answer.ok || !answer.reason.includes('unknown command')) break
     answer = await ask(other)
@@ -80,11 +77,11 @@ const runEtcdctl = async ({ session, others }: SavingMember, { argv, timeoutMs }
 
 /** Reads the status of all these members at once. */
 export const readStatuses = (savers: readonly SavingMember[]): Promise<readonly Answer<StatusEntry>[]> =>
-  Promise.all(savers.map(({ session, access }) => readStatusOn(session, access)))
+  Promise.all(savers.map(({ site, access }) => readStatusOn(site, access)))
 
 /** Enables a downgrade of the cluster to the version `before`. Throws Failure if etcd rejects it. */
 export const enableDowngrade = async (saver: SavingMember, before: string): Promise<void> => {
-  const answer = await runEtcdctl(saver, downgradeEnable(saver.access, before))
+  const answer = await tellMember(saver, downgradeEnable(saver.access, before))
   if (answer.ok) return
   throw saveFailure({
     where: saver.name,
@@ -102,7 +99,7 @@ export const waitForClusterVersion = (
   waitForAll(context, savers, {
     doing: 'waiting for the cluster version to be updated on',
     check: async (saver) => {
-      const answer = await runEtcdctl(saver, downgradeValidate(saver.access, before))
+      const answer = await tellMember(saver, downgradeValidate(saver.access, before))
       return answer.ok ? undefined : `its cluster version does not match its release yet: ${answer.reason}`
     },
   })
@@ -158,7 +155,7 @@ export const cancelDowngrade = async (
   for (let turn = 0; turn === 0 || performance.now() < end; turn++) {
     const saver = savers[turn % savers.length]!
     try {
-      await runEtcdctl(saver, downgradeCancel(saver.access))
+      await tellMember(saver, downgradeCancel(saver.access))
       const answers = await readStatuses(savers)
       const statuses = answers.flatMap((answer) => (answer.ok ? [answer.value] : []))
       const isQuorum = statuses.length > savers.length / 2
@@ -199,11 +196,7 @@ export const saveSnapshots = async (items: readonly Item[], context: ApplyContex
   await waitForClusterVersion(context, savers, before)
   let enabling = false
   try {
-    await Promise.all(
-      savers.map(({ session }) =>
-        writeDowngradeNote(session, layoutOn(session, context.desired.layout).serviceName),
-      ),
-    )
+    await Promise.all(savers.map(({ site }) => writeDowngradeNote(site)))
     enabling = true
     await enableDowngrade(savers[0]!, before)
     await waitForAll(context, savers, {
@@ -247,7 +240,7 @@ export const cancelLeftDowngrade = async (_: readonly Item[], context: ApplyCont
   await removeNotes(context, hosts)
 }
 
-/** Returns the sessions, endpoint and data directory of each item's member. */
+/** Returns the sites and the endpoint of each item's member. */
 const savingMembers = (
   context: ApplyContext,
   items: readonly Pick<Item, 'member'>[],
@@ -257,10 +250,9 @@ const savingMembers = (
     const { clientUrl } = membersIn(context.plan.stages, 'join').includes(name) ? member : currentMember
     return {
       name,
-      session: steadySession(context, name),
-      others: items.flatMap((other) => (other.member === name ? [] : [steadySession(context, other.member)])),
-      access: etcdctlAccess(context.desired, clientUrl),
-      dataDir: runningDataDir(context, name),
+      site: withDataInUse(context, steadySite(context, name)),
+      others: items.flatMap((other) => (other.member === name ? [] : [steadySite(context, other.member)])),
+      access: { endpoint: clientUrl },
     }
   })
 
@@ -268,31 +260,28 @@ const savingMembers = (
 const hostNamed = ({ hosts }: ApplyContext, name: string): HostContext =>
   hosts.find(({ member }) => member.name === name)!
 
-/** Returns the session to a member's host that keeps working after a cancel of the run. */
-const steadySession = (context: ApplyContext, name: string): HostSession =>
-  context.cleanupSessions.find(({ member }) => member === name) ?? hostNamed(context, name).session
+/** Returns a member's site with the session that keeps working after a cancel of the run. */
+const steadySite = (context: ApplyContext, name: string): Site =>
+  context.cleanupSites.find(({ member }) => member === name) ?? hostNamed(context, name).site
 
-/** Returns the data directory that a member runs with. The desired one differs if a move is planned. */
-const runningDataDir = ({ desired, observed }: ApplyContext, name: string): string => {
-  const host = observed.hosts.find(({ member }) => member === name)
-  const settings = host && runningSettings(host)
-  return settings?.get('data-dir').value ?? desired.layout.dataDir
+/** Returns a site with the data directory that its member runs with. That of a planned move is still empty. */
+const withDataInUse = ({ observed }: ApplyContext, site: Site): Site => {
+  const dataDir = site.discovery ? undefined : ownPlaces(hostOf(observed, { name: site.member }))?.dataDir
+  return dataDir?.startsWith('/') ? { ...site, layout: { ...site.layout, dataDir } } : site
 }
 
 /** Removes the notes of the downgrade from the hosts. After a cancel, one may stay until the next run. */
 const removeNotes = async (
-  { desired: { layout }, signal }: ApplyContext,
-  on: readonly Pick<SavingMember, 'session'>[],
+  { signal }: ApplyContext,
+  on: readonly Pick<SavingMember, 'site'>[],
 ): Promise<void> => {
-  const done = Promise.all(
-    on.map(({ session }) => removeDowngradeNote(session, layoutOn(session, layout).serviceName)),
-  )
+  const done = Promise.all(on.map(({ site }) => removeDowngradeNote(site)))
   await (signal.aborted ? waitAtMost(done, NOTES_AFTER_CANCEL_MS) : done)
 }
 
 /** Reads a member's status. Throws Failure if the member does not answer. */
 const requireStatus = async (saver: SavingMember): Promise<StatusEntry> => {
-  const answer = await readStatusOn(saver.session, saver.access)
+  const answer = await readStatusOn(saver.site, saver.access)
   if (answer.ok) return answer.value
   throw saveFailure({
     where: saver.name,
@@ -303,11 +292,8 @@ const requireStatus = async (saver: SavingMember): Promise<StatusEntry> => {
 }
 
 /** Returns why a member's newest raft snapshot does not count yet, or undefined if it does. */
-const whyNotSaved = async (
-  { session, dataDir }: SavingMember,
-  committed: bigint,
-): Promise<string | undefined> => {
-  const file = await readRaftSnapshot(session, { dataDir })
+const whyNotSaved = async ({ site }: SavingMember, committed: bigint): Promise<string | undefined> => {
+  const file = await readRaftSnapshot(site)
   const last = (file && snapshotIndex(file)) ?? 0n
   if (last <= committed)
     return `its newest raft snapshot ends at entry ${last}, but must be newer than entry ${committed}`

@@ -4,7 +4,6 @@ import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../../cluster/diver
 import type { SourceCompared } from '../../cluster/snapshots.js'
 import { Failure } from '../../failure.js'
 import { fetchFile } from '../../host/snapshot.js'
-import { etcdctlAccess } from '../../observe/cluster.js'
 import { answeringFirst, compareSource, witnessAt } from '../../observe/snapshot-source.js'
 import { membersIn, type StageItems } from '../../plan/stage.js'
 import { v2KeysNotInSnapshot } from '../../plan/v2-keys.js'
@@ -30,15 +29,12 @@ export const snapshot = async (
  * Compares the member that gives the snapshot with others, unless the plan of a backup has done so. Throws
  * Failure if they differ, whoever has the majority: such a cluster is not changed.
  */
-const mustAgree = async (
-  { desired, observed, hosts, plan }: ApplyContext,
-  name: string,
-): Promise<SourceCompared> => {
+const mustAgree = async ({ observed, hosts, plan }: ApplyContext, name: string): Promise<SourceCompared> => {
   if (observed.source) return observed.source
   const joining = membersIn(plan.stages, 'join')
   const witnesses = hosts
     .filter(({ member }) => !joining.includes(member.name))
-    .map(({ currentMember, session }) => witnessAt(desired, currentMember, session))
+    .map(({ currentMember, site }) => witnessAt(currentMember, site))
   const others = witnesses.filter((witness) => witness.name !== name)
   const compared = await compareSource(
     witnesses.find((witness) => witness.name === name)!,
@@ -58,13 +54,13 @@ const mustAgree = async (
 /** Takes and checks a snapshot of one member, and logs the result. Throws Failure. */
 const takeAndLogSnapshot = async (
   context: ApplyContext,
-  { member, currentMember, session }: HostContext,
+  { member, currentMember, site }: HostContext,
   { deletes = [], keeps }: StageItems['snapshot'],
 ): Promise<Snapshot> => {
   const { desired, say, live, startedAt } = context
   const compared = await mustAgree(context, member.name)
-  const access = etcdctlAccess(desired, currentMember.clientUrl)
-  const answer = await readStatusOn(session, access)
+  const access = { endpoint: currentMember.clientUrl }
+  const answer = await readStatusOn(site, access)
   if (!answer.ok) {
     throw new Failure({
       what: 'cannot take a snapshot',
@@ -75,9 +71,8 @@ const takeAndLogSnapshot = async (
       member: member.name,
     })
   }
-  const cleanupSessions =
-    context.cleanupSessions.find((candidate) => candidate.member === member.name) ?? session
-  const source = { session, cleanupSessions, access, layout: desired.layout, status: answer.value }
+  const cleanupSite = context.cleanupSites.find((candidate) => candidate.member === member.name) ?? site
+  const source = { site, cleanupSite, access, status: answer.value }
   live.set(
     `taking a snapshot of ${member.name}, whose database has ${formatByteProgress(answer.value.dbSize, undefined)}`,
     PROGRESS_KEY,
@@ -112,7 +107,7 @@ const PROGRESS_KEY = 'snapshot'
 /** Copies a snapshot to the runner and returns the path there. Returns undefined if no copy is requested. */
 const downloadSnapshot = async (
   { desired: { snapshot: policy }, say, live, seal }: ApplyContext,
-  { session }: HostContext,
+  { site }: HostContext,
   { path, sha256, size }: Snapshot,
 ): Promise<string | undefined> => {
   if (policy.download === '') return undefined
@@ -124,7 +119,7 @@ const downloadSnapshot = async (
     live.set(`copying ${basename(to)}: ${formatByteProgress(bytes, size)}`, PROGRESS_KEY)
     line(bytes, size)
   }
-  await fetchFile(session, { path, to, sha256, size, onProgress, seal: sealed ? seal : undefined })
+  await fetchFile(site, { path, to, sha256, size, onProgress, seal: sealed ? seal : undefined })
   live.clear(PROGRESS_KEY)
   say(`copied to ${to}${sealed ? ', encrypted' : ''}`)
   return to

@@ -1,11 +1,9 @@
-import { layoutOn } from '../../cluster/places.js'
 import { thenRunAgain } from '../../engine/stop.js'
 import { atAddressIn, unitSettings } from '../../etcd/settings.js'
 import { Failure, errorSentence } from '../../failure.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
 import { serviceState, type ServiceState, startStopped } from '../../host/service.js'
 import { ask, HEALTH } from '../../observe/ask.js'
-import { etcdctlAccess } from '../../observe/cluster.js'
 import { hostOf } from '../../plan/evidence.js'
 import type { StageItems } from '../../plan/stage.js'
 import { quorumShortfall } from '../../plan/stopped.js'
@@ -34,7 +32,7 @@ interface Started {
  * next plan repairs that one. Throws Failure if there is no quorum in the end. Nothing is stopped again.
  */
 export const start = async (items: readonly StageItems['start'][], context: ApplyContext): Promise<void> => {
-  const { desired, observed, say, signal } = context
+  const { observed, say, signal } = context
   // They start with the units that they have, whatever ports the inputs ask for.
   const starting = withHosts(context, items).map(({ host }) => ({
     ...host,
@@ -46,8 +44,7 @@ export const start = async (items: readonly StageItems['start'][], context: Appl
   await Promise.all(
     starting.map(async (host) => {
       try {
-        const { serviceName } = layoutOn(host.session, desired.layout)
-        await inTurn(host.session, () => startStopped(host.session, serviceName))
+        await inTurn(host.site, () => startStopped(host.site))
         void context.audit(host, 'started, because it was stopped')
       } catch (error) {
         signal.throwIfAborted()
@@ -83,11 +80,9 @@ const waitUntilServing = async (
   }
   const end = Date.now() + timeToJoin(context)
   for (;;) {
-    const members = await Promise.all(
-      starting.map((host) => readStartState(context, host, refused.get(host))),
-    )
+    const members = await Promise.all(starting.map((host) => readStartState(host, refused.get(host))))
     const ended = members.filter(({ is }) => is === 'ended')
-    if (before + members.length - ended.length < quorum) throw startFailure(context, ended)
+    if (before + members.length - ended.length < quorum) throw startFailure(ended)
     const running = members.filter(({ is }) => is !== 'ended').map(({ host }) => host)
     const isOver = Date.now() >= end
     const isReady = members.every(({ is }) => is !== 'waiting')
@@ -102,13 +97,9 @@ const waitUntilServing = async (
 }
 
 /** Asks systemd whether a started member is active, still waiting, or has exited. */
-const readStartState = async (
-  { desired: { layout } }: ApplyContext,
-  host: HostContext,
-  refused: string | undefined,
-): Promise<Started> => {
+const readStartState = async (host: HostContext, refused: string | undefined): Promise<Started> => {
   if (refused !== undefined) return { host, is: 'ended', why: refused }
-  const state = await serviceState(host.session, layoutOn(host.session, layout).serviceName)
+  const state = await serviceState(host.site)
   const { activeState, subState, result } = state
   return hasEnded(state)
     ? { host, is: 'ended', why: `systemd reports ${activeState}/${subState}, result ${result || 'unknown'}` }
@@ -121,18 +112,18 @@ const hasEnded = ({ activeState, subState }: ServiceState): boolean =>
 
 /** Returns the hosts whose member serves a read, which proves a quorum. Not every unit reports readiness. */
 export const servingHosts = async (
-  { desired, observed, hosts: all }: ApplyContext,
+  { observed, hosts: all }: ApplyContext,
   hosts: readonly HostContext[],
 ): Promise<readonly HostContext[]> => {
   const serve = await Promise.all(
-    hosts.map(async ({ member, session }) => {
+    hosts.map(async ({ member, site }) => {
       const { binaries, adopted } = hostOf(observed, member)
       // Our unit is active only with a quorum, and the next step installs the tool.
       if (!binaries.etcdctl && !adopted) return true
       const asker = binaries.etcdctl
-        ? session
-        : (all.find((host) => hostOf(observed, host.member).binaries.etcdctl)?.session ?? session)
-      const access = etcdctlAccess(desired, member.clientUrl, ANSWER_MS)
+        ? site
+        : (all.find((host) => hostOf(observed, host.member).binaries.etcdctl)?.site ?? site)
+      const access = { endpoint: member.clientUrl, commandTimeoutMs: ANSWER_MS }
       const answer = await ask({ run: etcdctlOn(asker), access }, HEALTH)
       return answer.ok && answer.value.healthy
     }),
@@ -141,14 +132,14 @@ export const servingHosts = async (
 }
 
 /** Returns the Failure for members that exited and are needed for the quorum. */
-const startFailure = ({ desired }: ApplyContext, ended: readonly Started[]): Failure =>
+const startFailure = (ended: readonly Started[]): Failure =>
   new Failure({
     what: 'etcd did not start, and the cluster cannot serve without it',
     where: joinNames(ended.map(({ host }) => host)),
     why: ended[0]?.why,
     state: KEEP_RUNNING,
     next: thenRunAgain(
-      `read the last lines of its journal in the log (journalctl -u ${layoutOn(ended[0]?.host.session ?? {}, desired.layout).serviceName}) and fix what they name`,
+      `read the last lines of its journal in the log (journalctl -u ${ended[0]?.host.site.layout.serviceName}) and fix what they name`,
     ),
     member: ended[0]?.host.member.name,
   })
@@ -160,7 +151,7 @@ const noQuorumFailure = (context: ApplyContext, hosts: readonly HostContext[]): 
     where: joinNames(hosts),
     state: KEEP_RUNNING,
     next: thenRunAgain(
-      `read the last lines of the journal in the log (journalctl -u ${layoutOn(hosts[0]?.session ?? {}, context.desired.layout).serviceName}), and check that the peer port is open between the hosts`,
+      `read the last lines of the journal in the log (journalctl -u ${hosts[0]?.site.layout.serviceName}), and check that the peer port is open between the hosts`,
     ),
     member: hosts[0]?.member.name,
   })

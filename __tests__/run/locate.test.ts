@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
 import type { Layout } from '../../src/cluster/desired.js'
 import { wantedUnit } from '../../src/plan/unit-differs.js'
-import { findMembers } from '../../src/run/places.js'
+import { findMembers } from '../../src/run/locate/for-queries.js'
 import type { Run } from '../../src/run/run.js'
 import type { HostSession } from '../../src/ssh/port.js'
 import { localSession } from '../host/local-session.js'
@@ -44,7 +44,7 @@ const found = async (givenPlaces: Partial<Layout>) => {
       return local.run(command)
     },
   }
-  const { binDir, caDir } = (await findMembers(run, [host], folder)).run.inputs.desired.layout
+  const { binDir, caDir } = (await findMembers(run, [host], folder)).sites[0]!.layout
   return { binDir, caDir, trips }
 }
 

@@ -1,15 +1,15 @@
 /** Finds the data that this action has set aside. It needs only hosts and a login, and no running etcd. */
-import { everyoneIn } from '../cluster/desired.js'
-import { formerPath, type OldDataListing } from '../cluster/old-data.js'
-import { errorSentence } from '../failure.js'
-import { findDestroyed } from '../host/destroy.js'
-import { findEtcds } from '../host/find-etcds.js'
-import { oldDataOn } from '../observe/old-data.js'
-import { withDestroyed } from '../plan/destroy.js'
-import { oldDataPlaces } from '../plan/old-data-places.js'
-import { chooseCluster } from '../plan/places.js'
-import type { HostSession } from '../ssh/port.js'
-import type { Run } from './run.js'
+import { everyoneIn, type Desired } from '../../cluster/desired.js'
+import { formerPath, type OldDataListing } from '../../cluster/old-data.js'
+import { errorSentence } from '../../failure.js'
+import type { Site } from '../../host/site.js'
+import { oldDataOn } from '../../observe/old-data.js'
+import { withDestroyed } from '../../plan/destroy.js'
+import { oldDataPlaces } from '../../plan/old-data-places.js'
+import { chooseCluster } from '../../plan/places.js'
+import type { HostSession } from '../../ssh/port.js'
+import type { Run } from '../run.js'
+import { searchHost } from './search.js'
 
 /**
  * Lists the old data of the cluster that the inputs mean, the newest first. It also looks beside `folders`.
@@ -17,7 +17,7 @@ import type { Run } from './run.js'
  */
 export const findOldData = async (
   { ci, inputs: { desired, givenPlaces }, signal, startedAt }: Run,
-  sessions: readonly HostSession[],
+  sessions: readonly (HostSession & Pick<Site, 'discovery'>)[],
   folders: readonly string[] = [],
 ): Promise<OldDataListing> => {
   const warn = (error: unknown): never[] => {
@@ -28,7 +28,7 @@ export const findOldData = async (
   const searches = everyoneIn(desired).map(async (member) => {
     const session = sessions.find((one) => one.member === member.name)
     if (session === undefined) return []
-    const [present, destroyed] = await Promise.all([findEtcds(session), findDestroyed(session)])
+    const { etcds: present, destroyed } = await searchHost(session, member, { withDestroyed: true })
     return { member, session, etcds: withDestroyed(present, destroyed), all: [...present, ...destroyed] }
   })
   const hosts = (await Promise.all(searches.map((search) => search.catch(warn)))).flat()
@@ -46,7 +46,7 @@ export const findOldData = async (
       foreign.includes(formerPath(one.path)) ? { ...one, isShared: true as const } : one,
     )
     // Only the service whose lock a run holds may lose data.
-    const isLocked = serviceName === (session.places?.serviceName ?? desired.layout.serviceName)
+    const isLocked = serviceName === (session.discovery?.serviceName ?? desired.layout.serviceName)
     return { member: session.member, serviceName, isLocked, found }
   })
   const read = (await Promise.all(listings.map((listing) => listing.catch(warn)))).flat()
@@ -59,3 +59,9 @@ export const findOldData = async (
     now: startedAt.toISOString(),
   }
 }
+
+/** Returns a found cluster with the directories that were asked for. Its data may have moved away from those. */
+export const withGivenDirectories = (found: Desired, asked: Desired): Desired => ({
+  ...found,
+  layout: { ...asked.layout, serviceName: found.layout.serviceName },
+})

@@ -1,0 +1,16 @@
+import { join } from 'node:path'
+import type { Layout } from '../../src/cluster/desired.js'
+import { METRICS_URL } from '../../src/etcd/flags.js'
+import type { Site } from '../../src/host/site.js'
+import type { HostSession } from '../../src/ssh/port.js'
+import { desiredOf } from '../etcd/desired.fixture.js'
+
+const USUAL = desiredOf().layout
+
+/** The site of a member in our layout on this session's host. What `layout` leaves out is the default. */
+export const siteOf = (session: Partial<HostSession>, layout: Partial<Layout> = {}): Site =>
+  ({ metricsUrl: METRICS_URL, ...session, layout: { ...USUAL, ...layout } }) as Site
+
+/** A site whose etcdctl runs its arguments as a command. */
+export const siteThatRuns = (session: HostSession, layout: Partial<Layout> = {}): Site =>
+  siteOf(session, { ...layout, binDir: join(import.meta.dirname, 'any-program') })

@@ -1,0 +1,170 @@
+/** Looks at a cluster that another tool has set up, for the operations that configure members. */
+import type { MemberListed } from '../../cluster/answers.js'
+import { type Desired, everyoneIn, withEveryone } from '../../cluster/desired.js'
+import { isAddress, type Member } from '../../cluster/member.js'
+import type { AdoptedHost, EtcdCandidate, WantedFile } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import type { GivenPlaces, Places } from '../../cluster/places.js'
+import { startSettings, startsContainer } from '../../etcd/found-start.js'
+import { describePaths } from '../../host/entries.js'
+import { checkMemberFiles, readService } from '../../host/find-etcds.js'
+import { addressesOfName } from '../../host/network.js'
+import { glanceAt } from '../../observe/observe.js'
+import {
+  asRunning,
+  describeAdopted,
+  type Examined,
+  wantedByAdopted,
+  wantedConfigs,
+} from '../../plan/adopted/layout.js'
+import { pathQuestions } from '../../plan/members/model.js'
+import { staysOurs } from '../../plan/own/old-unit.js'
+import { chooseCluster, withFoundUrls, withListedNames } from '../../plan/places.js'
+import type { HostSession } from '../../ssh/port.js'
+import type { Looking } from '../run.js'
+import { searchHost, withPortsOf, refusal, discover, requireToolkits } from './search.js'
+import { type Located, makeSites } from './sites.js'
+
+/** A cluster whose members were found, and what they showed. */
+export interface Sighted extends Located {
+  readonly observed: Observed
+}
+
+interface ExaminedHost {
+  readonly member: Member
+  /** The name in its settings; empty if unknown. */
+  readonly etcdName: string
+  readonly discovery?: Places
+  readonly facts?: AdoptedHost
+}
+
+/** Kubernetes keeps events in a second cluster, which is meant only if an input chooses it. */
+const isUnaskedEvents = (etcd: EtcdCandidate, { serviceName, peerPort, clientPort }: GivenPlaces): boolean =>
+  (serviceName ?? peerPort ?? clientPort) === undefined && /events/i.test(etcd.owner)
+
+/**
+ * Searches the hosts for the cluster that `given` describes, and observes it at its own places. Returns
+ * undefined if no member is another tool's. Changes nothing. Throws Failure.
+ */
+export const lookAtAdopted = async (
+  run: Looking,
+  sessions: readonly HostSession[],
+  given: GivenPlaces,
+): Promise<Sighted | undefined> => {
+  const members = everyoneIn(run.inputs.desired)
+  const searched = await Promise.all(
+    members.map(async (member, index) => {
+      const { etcds } = await searchHost(sessions[index]!, member)
+      return { member, etcds: etcds.filter((etcd) => !isUnaskedEvents(etcd, given)) }
+    }),
+  )
+  const choice = chooseCluster(searched, given, 'running or stopped')
+  if (choice.kind === 'several') throw refusal(choice.facts)
+  if (choice.kind !== 'found') return undefined
+  const { etcds, model } = choice
+  const hosts = await Promise.all(
+    members.map((member, index) =>
+      examine(run, sessions[index]!, withFoundUrls(member, etcds[index], model), etcds[index]),
+    ),
+  )
+  if (hosts.every(({ discovery }) => discovery === undefined)) return undefined
+  const glanceAs = async (desired: Desired) => {
+    const sites = makeSites(
+      sessions,
+      desired,
+      hosts.map(({ discovery }) => discovery),
+    )
+    const facts = hosts.map((host) => host.facts)
+    return { desired, sites, glance: await glanceAt(desired, sites, facts) }
+  }
+  const first = await glanceAs(inputsFor(run, hosts, model, []))
+  // Only the member list has the name of a member whose host was wiped.
+  const listed = inputsFor(run, hosts, model, first.glance.observed.cluster?.members ?? [])
+  const { glance, ...located } = namesIn(listed) === namesIn(first.desired) ? first : await glanceAs(listed)
+  requireToolkits(
+    run,
+    located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running),
+  )
+  return withPathFacts({ ...located, observed: await glance.complete() })
+}
+
+const namesIn = (desired: Desired): string =>
+  everyoneIn(desired)
+    .map(({ name }) => name)
+    .join()
+
+/** Adds the facts that are needed to set a member up like the others. */
+const withPathFacts = async (found: Sighted): Promise<Sighted> => {
+  const { desired, sites, observed } = found
+  const hosts = pathQuestions(desired, observed.hosts).map(async (questions, index) => {
+    const [host, session] = [observed.hosts[index]!, sites[index]!]
+    if (questions.length === 0) return host
+    const { address } = everyoneIn(desired)[index]!
+    const [paths, addresses] = await Promise.all([
+      describePaths(session, questions),
+      host.hasMemberData || isAddress(address) ? undefined : addressesOfName(session, address),
+    ])
+    return { ...host, paths, ...(addresses && { addressesOfName: addresses }) }
+  })
+  return { ...found, observed: { ...observed, hosts: await Promise.all(hosts) } }
+}
+
+/** Reads the service and the files of one host's member. A blank host and a unit of ours need no more. */
+const examine = async (
+  run: Looking,
+  session: HostSession,
+  member: Member,
+  etcd: EtcdCandidate | undefined,
+): Promise<ExaminedHost> => {
+  if (etcd === undefined) return { member, etcdName: '' }
+  const named = (start: EtcdCandidate) => ({ member, etcdName: startSettings(start)?.value('name') ?? '' })
+  const { serviceName, ...container } = etcd
+  if (serviceName === undefined || startsContainer(etcd))
+    return { ...named(etcd), discovery: await discover(run, session, member, container) }
+  const service = await readService(session, serviceName)
+  if (service === undefined || staysOurs(run.inputs.desired, service)) return named(etcd)
+  const read = async (before: Examined, wanted: readonly WantedFile[]): Promise<Examined> => {
+    const rights = etcd.running?.process ?? service.rights
+    const files = wanted.length === 0 ? [] : await checkMemberFiles(session, rights, wanted, serviceName)
+    return { ...before, files: [...before.files, ...files] }
+  }
+  // With `layout: own` the inputs say where the files must go, and not where they are.
+  const given = run.inputs.desired.ownLayout ? {} : run.inputs.givenPlaces
+  const unread = { etcd, service, files: [] }
+  const configured = await read(unread, wantedConfigs(unread))
+  const examined = await read(configured, wantedByAdopted(configured, given))
+  const { places: discovery, facts } = describeAdopted(member, examined, given)
+  return { ...named(asRunning(examined)), discovery, facts }
+}
+
+/** Returns the inputs with the names, URLs, ports and layouts that were found. */
+const inputsFor = (
+  { inputs: { desired, givenPlaces } }: Looking,
+  hosts: readonly ExaminedHost[],
+  model: EtcdCandidate,
+  listed: readonly MemberListed[],
+): Desired => {
+  const own = hosts.flatMap(({ member, etcdName: name }) =>
+    name === '' ? [] : { id: '', name, peerUrls: [member.peerUrl], clientUrls: [], isLearner: false },
+  )
+  const everyone = withListedNames(
+    hosts.map(({ member }) => member),
+    [...listed.filter(({ name }) => name !== ''), ...own],
+  )
+  const atPorts = withPortsOf(withEveryone(desired, everyone), model)
+  // A given name differs from the found one while the service is being renamed.
+  const { serviceName = atPorts.layout.serviceName } = givenPlaces
+  const located = { ...atPorts, layout: { ...atPorts.layout, serviceName } }
+  const layouts = hosts.flatMap(({ facts }, index) =>
+    facts ? [[everyone[index]!.name, facts.adopted.layout] as const] : [],
+  )
+  const [first] = layouts
+  if (desired.ownLayout || first === undefined) return located
+  const hasOurs = hosts.some(({ etcdName, discovery }) => etcdName !== '' && discovery === undefined)
+  return {
+    ...located,
+    layout: hasOurs ? located.layout : first[1],
+    layouts: Object.fromEntries(layouts),
+    givenLayout: givenPlaces,
+  }
+}

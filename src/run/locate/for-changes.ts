@@ -1,0 +1,136 @@
+/**
+ * Finds and observes the members for the operations that configure them. The first glance follows the inputs
+ * and the units, and is the only one if they describe the hosts. Otherwise it shows where to look next. Only
+ * the last one is completed, because at wrong places healthy members seem to have lost their quorum.
+ */
+import { type Desired, isGiven } from '../../cluster/desired.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import type { GivenPlaces } from '../../cluster/places.js'
+import { metricsPorts } from '../../etcd/flags.js'
+import { readFacts } from '../../host/facts.js'
+import { type Glance, glanceAt } from '../../observe/observe.js'
+import { searchAfter } from '../../plan/adopted/search.js'
+import { keepLeftOut, needsAnotherLook, withNames, withSettledInputs } from '../../plan/own/kept-inputs.js'
+import { portOfRenamed, otherServiceMeant, separateCaDir } from '../../plan/own/neighbours.js'
+import { hasOtherCa, keepsTlsFiles } from '../../plan/own/obstacles.js'
+import { hasOtherPlaces } from '../../plan/own/old-unit.js'
+import { presentMembers } from '../../plan/own/present.js'
+import type { HostSession } from '../../ssh/port.js'
+import { type Looking, runFor } from '../run.js'
+import { lookAtAdopted, type Sighted } from './adopted.js'
+import { makeSites, makeSite } from './sites.js'
+
+/** Returns a function that finds and observes the members. It begins where it found them the last time. */
+export const finder = (run: Looking, sessions: readonly HostSession[]): (() => Promise<Sighted>) => {
+  let asked = run.inputs.desired
+  let last: Desired | undefined
+  let search: GivenPlaces | undefined
+  const adopted = async (desired: Desired) => {
+    const found = search && (await lookAtAdopted(runFor(run, desired), sessions, search))
+    if (!found?.desired.ownLayout || !found.observed.hosts.some((host) => host.adopted)) return found
+    const completed = await withDestinations(asked, found)
+    last = completed.desired
+    return completed
+  }
+  return async () => {
+    const again = last && (await adopted(last))
+    if (again) return again
+    const { desired, glance } = await glanceAtOurs(asked, last, sessions)
+    const former = formerPlaces(desired, glance.observed)
+    last = former ? { ...desired, ownLayout: true } : desired
+    search = former ?? searchAfter(desired, glance.observed, run.inputs.givenPlaces)
+    const found = await adopted(last)
+    if (found) return found
+    search = undefined
+    asked = withSettledInputs(asked, last)
+    return { desired, sites: makeSites(sessions, desired), observed: await glance.complete() }
+  }
+}
+
+/** Each glance may show one more thing: the service, its places, and the name of a member without a unit. */
+const MAX_GLANCES = 4
+
+const withService = (desired: Desired, serviceName: string): Desired => ({
+  ...desired,
+  layout: { ...desired.layout, serviceName },
+})
+
+/**
+ * Glances at the hosts in our layout, and fills in the inputs that `asked` leaves out. `last` is the result of
+ * an earlier look of this run. Throws Failure.
+ */
+const glanceAtOurs = async (
+  asked: Desired,
+  last: Desired | undefined,
+  sessions: readonly HostSession[],
+): Promise<{ readonly desired: Desired; readonly glance: Glance }> => {
+  let desired = last ?? asked
+  for (let glances = 1; ; glances++) {
+    const glance = await glanceAt(desired, makeSites(sessions, desired))
+    const service = !last && glances === 1 ? otherServiceMeant(asked, glance.observed.hosts) : undefined
+    const next = service
+      ? withService(asked, service)
+      : keepLeftOut(withService(asked, desired.layout.serviceName), glance.observed)
+    if (!needsAnotherLook(desired, next)) return { desired: next, glance }
+    if (glances === MAX_GLANCES) return { desired, glance }
+    desired = next
+  }
+}
+
+/** Returns what to search for if members of ours run at other places than the inputs ask for. */
+const formerPlaces = (desired: Desired, { hosts }: Observed): GivenPlaces | undefined => {
+  if (desired.operation !== 'deploy') return undefined
+  const peerPort = portOfRenamed(desired, hosts)
+  if (peerPort !== undefined) return { peerPort }
+  const moves = hosts.some(
+    ({ process, service }) => process && hasOtherPlaces(service.unit?.text ?? '', desired.layout),
+  )
+  return moves ? { serviceName: desired.layout.serviceName } : undefined
+}
+
+/** Completes a look at members that must leave their layout with the new one, and the facts of its places. */
+const withDestinations = async (asked: Desired, found: Sighted): Promise<Sighted> => {
+  const { hosts } = found.observed
+  const { serviceName } = found.desired.layout
+  const named = withNames(
+    withService(asked, serviceName),
+    hosts.map(({ member }) => member),
+  )
+  const kept = keepLeftOut({ ...named, ownLayout: true }, found.observed)
+  const look = async (desired: Desired): Promise<Sighted> => ({
+    desired,
+    sites: found.sites.map((site) => makeSite(site, desired, site.discovery)),
+    observed: {
+      ...found.observed,
+      hosts: await Promise.all(
+        hosts.map((host, index) => withDestination(desired, host, found.sites[index]!)),
+      ),
+    },
+  })
+  const first = await look(kept)
+  const isChosen = isGiven(asked, 'ca-dir') || presentMembers(kept, hosts).some(({ isOurs }) => isOurs)
+  // The default directory is often Kubernetes' own.
+  const isTaken = ({ destination, ...host }: HostObserved): boolean =>
+    destination !== undefined &&
+    ((hasOtherCa(kept, destination) && !keepsTlsFiles(kept, host)) ||
+      (destination.exposed ?? []).some(({ of }) => of === 'ca'))
+  return isChosen || !first.observed.hosts.some(isTaken)
+    ? first
+    : look({ ...kept, layout: { ...kept.layout, caDir: separateCaDir(serviceName) } })
+}
+
+const withDestination = async (
+  desired: Desired,
+  host: HostObserved,
+  session: HostSession,
+): Promise<HostObserved> => {
+  if (host.adopted === undefined) return host
+  const { etcd, snapshot } = desired
+  const request = {
+    ports: metricsPorts(etcd),
+    snapshotDir: snapshot.when === 'never' ? undefined : snapshot.dir,
+  }
+  const { host: destination } = await readFacts(makeSite(session, desired), request)
+  return { ...host, destination, ...(destination.unconfirmed && { unconfirmed: true }) }
+}

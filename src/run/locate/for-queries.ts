@@ -1,0 +1,178 @@
+/**
+ * Finds the members for the operations that change no configuration, before any lock is taken. A unit that
+ * follows our rules tells all in one round trip. Otherwise the hosts are searched.
+ */
+import type { MemberListed } from '../../cluster/answers.js'
+import type { Desired, Layout } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
+import type { EtcdCandidate } from '../../cluster/observed-host.js'
+import { type Places, UNIT_DIR, overridePaths } from '../../cluster/places.js'
+import { memberList } from '../../etcd/etcdctl.js'
+import { parseMemberList, toAnswer } from '../../etcd/replies.js'
+import { canQuery } from '../../host/as-member.js'
+import { etcdctlOn } from '../../host/etcdctl.js'
+import type { MissingFiles } from '../../host/files.js'
+import type { Site } from '../../host/site.js'
+import { runAndParse } from '../../observe/ask.js'
+import {
+  chooseCluster,
+  layoutInUnits,
+  listMismatches,
+  quotaOf,
+  USUAL_PEER_PORT,
+  withFoundUrls,
+  withListedNames,
+} from '../../plan/places.js'
+import type { HostSession } from '../../ssh/port.js'
+import type { Run } from '../run.js'
+import { memberOn, searchHost, requireToolkits, withPortsOf, refusal, discover } from './search.js'
+import { type Located, asDescribed, makeSite } from './sites.js'
+import { NEEDED_FILES, readUnits } from './units.js'
+
+const missingEverywhere = (layout: Layout, replies: readonly MissingFiles[]) =>
+  NEEDED_FILES.filter(({ fileIn }) => replies.every(({ missing }) => missing.includes(fileIn(layout))))
+
+/**
+ * Finds the cluster that is meant. Throws Failure if there is none, or if it cannot be queried however long
+ * one waits. Only tests pass `unitDir`.
+ */
+export const findMembers = async (
+  run: Run,
+  sessions: readonly HostSession[],
+  unitDir = UNIT_DIR,
+): Promise<Located> => {
+  const { desired, givenPlaces: given } = run.inputs
+  const { dropIn } = overridePaths(desired.layout, unitDir)
+  const unitsIn = async (layout: Layout) =>
+    (await readUnits(sessions, { layout }, unitDir)).flatMap((reply, index) =>
+      reply ? { member: memberOn(desired, sessions[index]!), ...reply } : [],
+    )
+  const units = await unitsIn(desired.layout)
+  if (units.length === 0) return asDescribed(desired, sessions)
+  const missing = missingEverywhere(desired.layout, units)
+  // Our drop-in may start another release than the one that the unit names.
+  const inUnits = units.some((reply) => !reply.missing.includes(dropIn))
+    ? 'other'
+    : layoutInUnits(desired, units)
+  if (typeof inUnits === 'object') {
+    const layout = mergeLayout(run, inUnits, missing)
+    if (missing.length === 0 || missingEverywhere(layout, await unitsIn(layout)).length === 0)
+      return asDescribed({ ...desired, layout }, sessions)
+  }
+  // People have copied the files of another tool's cluster to our names, and set the inputs for them.
+  const hasCopies = inUnits === undefined && missing.length === 0
+  const isSpelledOut = NEEDED_FILES.every(({ key }) => key in given) && units.every(({ unit }) => unit !== '')
+  if (hasCopies && isSpelledOut && desired.etcd.peerPort === USUAL_PEER_PORT)
+    return asDescribed(desired, sessions)
+  return run.part('Find the members', () => searchHosts(run, sessions, hasCopies))
+}
+
+/** Returns the units' layout with the given inputs. Throws Failure if a given directory lacks its file. */
+const mergeLayout = (
+  { ci, inputs: { desired, givenPlaces: given } }: Run,
+  inUnits: Layout,
+  missing: ReturnType<typeof missingEverywhere>,
+): Layout => {
+  const elsewhere = missing.filter(({ key }) => inUnits[key] !== desired.layout[key])
+  const wrong = elsewhere.filter(({ key }) => key in given)
+  if (wrong.length > 0) {
+    throw refusal({
+      what: 'the members cannot be queried with these inputs',
+      why: wrong.map(({ fileIn }) => `no host has ${fileIn(desired.layout)}`).join(', and '),
+      next: `set ${wrong.map(({ input, key }) => `${input} to ${inUnits[key]}`).join(' and ')}, to match the members' units`,
+    })
+  }
+  if (elsewhere.length > 0)
+    ci.info(`the members have ${elsewhere.map(({ input, key }) => `${input} ${inUnits[key]}`).join(' and ')}`)
+  // Any etcdctl will do, whereas certificates in the default directory may be another cluster's.
+  const { binDir } = missing.some(({ key }) => key === 'binDir') ? inUnits : desired.layout
+  return {
+    ...inUnits,
+    binDir,
+    ...Object.fromEntries(Object.entries(given).filter(([key]) => key in inUnits)),
+  }
+}
+
+/** Searches the hosts for the cluster. With `hasCopies`, the inputs are used if that finds no access. */
+const searchHosts = async (
+  run: Run,
+  sessions: readonly HostSession[],
+  hasCopies: boolean,
+): Promise<Located> => {
+  const { desired, givenPlaces } = run.inputs
+  const hosts = await Promise.all(sessions.map((session) => searchHost(session, memberOn(desired, session))))
+  const choice = chooseCluster(hosts, givenPlaces)
+  if (choice.kind === 'none' && hasCopies) return asDescribed(desired, sessions)
+  if (choice.kind !== 'found') throw refusal(choice.facts)
+  const { etcds, model } = choice
+  const etcdOf = (member: Member) => etcds[hosts.findIndex((host) => host.member === member)]
+  const atUrls = { ...desired, members: desired.members.map((one) => withFoundUrls(one, etcdOf(one), model)) }
+  const unnamed = await Promise.all(
+    sessions.map(async (session, index) =>
+      makeSite(session, desired, await discover(run, session, memberOn(atUrls, session), etcds[index])),
+    ),
+  )
+  if (hasCopies && !unnamed.some(canQuery)) return asDescribed(desired, sessions)
+  requireToolkits(run, unnamed)
+  const members = withListedNames(atUrls.members, await requireMemberList(atUrls, unnamed.filter(canQuery)))
+  const found = withDataOf(withPortsOf({ ...desired, members }, model), model, givenPlaces.dataDir)
+  const sites = unnamed.map((site, index) => {
+    const { name } = members[desired.members.indexOf(hosts[index]!.member)]!
+    return makeSite({ ...site, member: name }, found, site.discovery)
+  })
+  for (const site of sites)
+    run.ci.info(`${site.member}: ${describeAccess(site.discovery!, memberOn(found, site))}`)
+  if ('serviceUser' in givenPlaces)
+    run.ci.info('service-user is not used: the programs run as the user of etcd')
+  return { desired: found, sites }
+}
+
+const describeAccess = ({ owner, toolkit }: Places, { clientUrl }: Member): string =>
+  typeof toolkit === 'string' ? toolkit : `${owner} at ${clientUrl}, queried with ${toolkit.programs.etcdctl}`
+
+/** Returns the inputs with the data directory and the quota of a running member. */
+const withDataOf = (
+  desired: Desired,
+  model: EtcdCandidate,
+  dataDir = model.running?.dataDir ?? '',
+): Desired => {
+  const quota = { name: 'quota-backend-bytes', value: String(quotaOf(model)) }
+  return {
+    ...desired,
+    layout: { ...desired.layout, dataDir },
+    etcd: { ...desired.etcd, args: [quota, ...desired.etcd.args] },
+  }
+}
+
+/**
+ * Returns the member list. Throws Failure if it differs from `hosts`. Only `health` goes on without a list:
+ * the cluster may regain its quorum, and the verdict compares the list then.
+ */
+const requireMemberList = async (
+  desired: Desired,
+  sites: readonly Site[],
+): Promise<readonly MemberListed[]> => {
+  const answers = await Promise.all(
+    sites.map((site) => {
+      const command = memberList({ endpoint: memberOn(desired, site).clientUrl })
+      return runAndParse(etcdctlOn(site), command, (result) => toAnswer(result, parseMemberList))
+    }),
+  )
+  const lists = answers.flatMap((answer) => (answer.ok ? [answer.value.members] : []))
+  const each = [...new Set(lists.flatMap((list) => listMismatches(desired.members, list)))]
+  if (each.length > 0) {
+    throw refusal({
+      what: 'the member list does not match hosts',
+      next: 'list exactly the members of the cluster in hosts',
+      each,
+    })
+  }
+  if (lists.length > 0 || desired.operation === 'health') return lists.flat()
+  throw refusal({
+    what: 'no member returned the member list',
+    next: 'run operation: health, which shows the state of each member',
+    each: answers.flatMap((answer, index) =>
+      answer.ok ? [] : [`${sites[index]!.member}: ${answer.reason}`],
+    ),
+  })
+}

@@ -1,0 +1,92 @@
+/** Searches the hosts for the cluster that is meant, and for what it takes to query its members. */
+import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import { type Member, portOf } from '../../cluster/member.js'
+import type { EtcdCandidate } from '../../cluster/observed-host.js'
+import type { Places } from '../../cluster/places.js'
+import { Failure, type FailureFacts } from '../../failure.js'
+import { canQuery } from '../../host/as-member.js'
+import { findDestroyed } from '../../host/destroy.js'
+import { runEtcdctl } from '../../host/etcdctl.js'
+import { checkMemberFiles, findEtcds } from '../../host/find-etcds.js'
+import type { Site } from '../../host/site.js'
+import { peerPortOf, USUAL_PEER_PORT, type HostEtcds } from '../../plan/places.js'
+import { decidePlaces, wantedFiles } from '../../plan/toolkit.js'
+import type { HostSession } from '../../ssh/port.js'
+import type { Looking } from '../run.js'
+import { makeSite } from './sites.js'
+
+export const refusal = (facts: FailureFacts): Failure =>
+  new Failure({ ...facts, state: 'nothing was changed on any host' })
+
+/** A host with the member that the inputs have for it, and all its etcds. */
+export interface SearchedHost extends HostEtcds {
+  readonly session: HostSession
+  /** The etcds that `destroy` has removed from it; empty unless they were asked for. */
+  readonly destroyed: readonly EtcdCandidate[]
+}
+
+/** Returns the member that the inputs have for a session's host. */
+export const memberOn = (desired: Desired, session: HostSession): Member =>
+  everyoneIn(desired).find(({ name }) => name === session.member)!
+
+/** Finds the services and containers on a host that run etcd, or would. Throws Failure. */
+export const searchHost = async (
+  session: HostSession,
+  member: Member,
+  { withDestroyed = false } = {},
+): Promise<SearchedHost> => {
+  const [etcds, destroyed] = await Promise.all([
+    findEtcds(session),
+    withDestroyed ? findDestroyed(session) : [],
+  ])
+  return { session, member, etcds, destroyed }
+}
+
+/** Returns the inputs with the ports and the lock of a found cluster. `model` is one of its members. */
+export const withPortsOf = (desired: Desired, model: EtcdCandidate): Desired => {
+  const peerPort = peerPortOf(model)
+  // The service names the lock. A container's own name changes when it is created again.
+  const serviceName = model.serviceName ?? (peerPort === USUAL_PEER_PORT ? 'etcd' : `etcd-${peerPort}`)
+  return {
+    ...desired,
+    layout: { ...desired.layout, serviceName },
+    etcd: { ...desired.etcd, clientPort: portOf(desired.members[0]!.clientUrl), peerPort },
+  }
+}
+
+/** Checks the files of a host's etcd, and returns what is then known of its member. Throws Failure. */
+export const discover = async (
+  { inputs: { desired, givenPlaces } }: Looking,
+  session: HostSession,
+  member: Member,
+  etcd: EtcdCandidate | undefined,
+): Promise<Places> => {
+  const files = etcd?.running
+    ? await checkMemberFiles(session, etcd.running.process, wantedFiles(etcd, givenPlaces))
+    : []
+  const discovery = decidePlaces(member, etcd, givenPlaces, files)
+  if (desired.operation !== 'backup') return discovery
+  return { ...discovery, toolkit: await withSnapshotTool(makeSite(session, desired, discovery), discovery) }
+}
+
+/** Returns a host's toolkit for a backup. Before 3.6, etcdctl can stand in for a missing etcdutl. */
+const withSnapshotTool = async (site: Site, { toolkit }: Places): Promise<Places['toolkit']> => {
+  if (typeof toolkit === 'string' || toolkit.programs.etcdutl !== '') return toolkit
+  const { etcdctl } = toolkit.programs
+  const { stdout } = await runEtcdctl(site, { argv: ['etcdctl', 'version'], timeoutMs: 10_000 })
+  return /^etcdctl version: 3\.[45]\./.test(stdout)
+    ? { ...toolkit, programs: { ...toolkit.programs, etcdutl: etcdctl } }
+    : `there is no etcdutl, which is needed to verify a snapshot (install it beside ${etcdctl})`
+}
+
+/** Throws Failure unless enough hosts can query their running members: all for `defrag`, otherwise one. */
+export const requireToolkits = ({ ci, inputs: { desired } }: Looking, sites: readonly Site[]): void => {
+  const each = sites.flatMap(({ member, discovery }) =>
+    discovery?.process && typeof discovery.toolkit === 'string' ? [`${member}: ${discovery.toolkit}`] : [],
+  )
+  if (each.length > 0 && (desired.operation === 'defrag' || !sites.some(canQuery))) {
+    const what = 'etcd is running, but a program or certificate to query it is missing'
+    throw refusal({ what, next: 'fix the problems listed here, then run again', each })
+  }
+  for (const line of each) ci.warning(`${line}; the other hosts are used`)
+}

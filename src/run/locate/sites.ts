@@ -1,0 +1,100 @@
+/** Makes each member's `Site`. Beyond this folder, only the planners know a layout of the whole cluster. */
+import { type Desired, everyoneIn, type Layout, layoutOf } from '../../cluster/desired.js'
+import type { Observed } from '../../cluster/observed.js'
+import type { Places } from '../../cluster/places.js'
+import { metricsUrlAt } from '../../etcd/flags.js'
+import { toolkitOf } from '../../host/as-member.js'
+import type { Site } from '../../host/site.js'
+import { placesOfNew } from '../../plan/adopted/layout.js'
+import { hostOf } from '../../plan/evidence.js'
+import { handedOver, type Stage } from '../../plan/stage.js'
+import type { HostSession } from '../../ssh/port.js'
+
+/** A cluster whose members were found. */
+export interface Located {
+  /** The inputs with the names, URLs and ports that the members have. */
+  readonly desired: Desired
+  /** One for each session, in the same order. */
+  readonly sites: readonly Site[]
+}
+
+/** Returns the site of a session's member. Without a discovery, it lives where `desired` says. */
+export const makeSite = (session: HostSession, desired: Desired, discovery?: Places): Site => {
+  const { member, target, run, hold, openTcp, close } = session
+  const wanted = layoutOf(desired, { name: member })
+  return {
+    ...{ member, target, run, hold, openTcp, close },
+    layout: discovery ? (discovery.layout ?? withoutFiles(wanted, discovery)) : wanted,
+    metricsUrl: discovery ? discovery.metricsUrl : metricsUrlAt(desired.etcd.metricsPort),
+    ...(discovery && { discovery }),
+  }
+}
+
+/** A path at which scripts find nothing, and nobody can put anything. */
+const NOWHERE = '/dev/null/none'
+
+/**
+ * Returns the layout of a member that is known only by its process. Scripts use a layout as root, so it leads
+ * to no program, no TLS file and no file of a container. A container stands in for a service as `pid:PID`
+ * (sh/lib/show-service.sh).
+ */
+const withoutFiles = (layout: Layout, { serviceName, process, dataDir }: Places): Layout => ({
+  ...layout,
+  serviceName: serviceName ?? `pid:${process?.pid ?? 0}`,
+  binDir: NOWHERE,
+  caDir: NOWHERE,
+  dataDir: (serviceName && dataDir) || NOWHERE,
+})
+
+/** Returns the sites of all hosts, with the names in `desired`. Both lists are in the order of `hosts`. */
+export const makeSites = (
+  sessions: readonly HostSession[],
+  desired: Desired,
+  discoveries: readonly (Places | undefined)[] = [],
+): readonly Site[] =>
+  everyoneIn(desired).map(({ name }, index) =>
+    makeSite({ ...sessions[index]!, member: name }, desired, discoveries[index]),
+  )
+
+/** Returns a cluster that is where its inputs say. Some hosts may lack a session. */
+export const asDescribed = (desired: Desired, sessions: readonly HostSession[]): Located => ({
+  desired,
+  sites: sessions.map((session) => makeSite(session, desired)),
+})
+
+/** Returns the same sites over other sessions to their hosts, such as those that survive a cancel. */
+export const overSessions = (sites: readonly Site[], sessions: readonly HostSession[]): readonly Site[] =>
+  sites.map((site, index) => {
+    const { run, hold, openTcp } = sessions[index]!
+    return { ...site, run, hold, openTcp }
+  })
+
+/**
+ * Returns the sites on which a step works. A member that it sets up or hands over has its new places already,
+ * which work before and after that. Any other one is where it was found.
+ */
+export const sitesForStep = (
+  sites: readonly Site[],
+  { target, stages, observed }: { target: Desired; stages: readonly Stage[]; observed: Observed },
+): readonly Site[] =>
+  sites.map((site) => {
+    const { member: name } = site
+    const { unconfirmed, binaries, files } = hostOf(observed, { name }).destination ?? {}
+    const wasInterrupted = unconfirmed && binaries?.etcdctl && files?.serverKey
+    if (wasInterrupted || handedOver(stages).includes(name)) return makeSite(site, target)
+    const isSetUp = Object.hasOwn(target.layouts ?? {}, name) && toolkitOf(site) === undefined
+    return makeSite(site, target, (isSetUp && placesOfNew(layoutOf(target, { name }))) || site.discovery)
+  })
+
+/** A lock that a run takes: that of a service on a host. */
+export interface ServiceLock {
+  readonly session: HostSession
+  readonly serviceName: string
+}
+
+/** Returns the locks of a cluster: of each member's service, and of the one that it is renamed to. */
+export const locksOf = ({ desired: { layout, ownLayout }, sites }: Located): readonly ServiceLock[] =>
+  sites.flatMap((session) => {
+    const names = [session.discovery?.serviceName ?? layout.serviceName, ownLayout ? layout.serviceName : []]
+    return [...new Set(names.flat())].map((serviceName) => ({ session, serviceName }))
+  })

@@ -1,0 +1,31 @@
+/** The first thing that every finder knows: the unit of the service that the inputs name. */
+import type { Desired, Layout } from '../../cluster/desired.js'
+import { filePaths, overridePaths, toolPath, UNIT_DIR, unitPath } from '../../cluster/places.js'
+import { filesQuery, type MissingFiles, missingFiles } from '../../host/files.js'
+import type { Command, HostSession } from '../../ssh/port.js'
+
+/** The inputs for directories, each with a file that is needed to query the members. */
+export const NEEDED_FILES = [
+  { input: 'bin-dir', key: 'binDir', fileIn: (layout: Layout) => toolPath(layout, 'etcdctl') },
+  { input: 'ca-dir', key: 'caDir', fileIn: (layout: Layout) => filePaths(layout).serverCertificate },
+] as const
+
+/** Returns the command of `readUnits`. It is sent with the login, and so costs no round trip. */
+export const unitQuery = ({ layout }: Pick<Desired, 'layout'>, unitDir = UNIT_DIR): Command =>
+  filesQuery(unitPath(layout, unitDir), [
+    ...NEEDED_FILES.map(({ fileIn }) => fileIn(layout)),
+    overridePaths(layout, unitDir).dropIn,
+  ])
+
+/**
+ * Reads each host's unit, and which of the needed files and our drop-in it lacks. A host that does not answer
+ * has no reply, and the operation itself reports it.
+ */
+export const readUnits = (
+  sessions: readonly HostSession[],
+  desired: Pick<Desired, 'layout'>,
+  unitDir = UNIT_DIR,
+): Promise<readonly (MissingFiles | undefined)[]> =>
+  Promise.all(
+    sessions.map((session) => missingFiles(session, unitQuery(desired, unitDir)).catch(() => undefined)),
+  )
