@@ -1,7 +1,7 @@
 import { adviceOnRefusal, type StatusEntry } from '../../cluster/answers.js'
 import { parseAlarms } from '../../cluster/health.js'
 import { timeForDatabase, inMebibytes } from '../../cluster/sizes.js'
-import { DEFRAGMENT_RULES, defragment as defragmentAll } from '../../engine/defragment.js'
+import { DEFRAGMENT_RULES, defragmentEngine } from '../../engine/defragment.js'
 import {
   compact as compactTo,
   alarmDisarm,
@@ -67,7 +67,7 @@ export const defragment = async (
   items: readonly StageItems['defragment'][],
   context: ApplyContext,
 ): Promise<void> => {
-  await context.runEngine(defragmentTask(context, items), defragmentAll, DEFRAGMENT_RULES)
+  await context.runEngine(defragmentTask(context, items), defragmentEngine, DEFRAGMENT_RULES)
 }
 
 /**
