@@ -24,6 +24,8 @@ interface Case {
   readonly destination?: Partial<HostObserved>
   readonly exposed?: HostObserved['exposed']
   readonly dropIn?: string
+  /** The service and the client port of the last member, if they are not those of the others. */
+  readonly last?: { readonly serviceName?: string; readonly clientPort?: number }
   readonly versions?: readonly string[]
   /** An earlier run has filled the new places. */
   readonly isPrepared?: true
@@ -49,7 +51,13 @@ const theirs = ({ flags = '', dropIn, ...made }: Case): HostObserved[] =>
       account: { uid: '0', nameOfUid: 'root', groupExists: true },
       destination: { ...(made.isPrepared ? host : w.bareHost(member)), ...made.destination },
       adopted: {
-        layout: { ...w.desired.layout, binDir: '/usr/bin', caDir: '/tls', serviceUser: 'root' },
+        layout: {
+          ...w.desired.layout,
+          binDir: '/usr/bin',
+          caDir: '/tls',
+          serviceUser: 'root',
+          serviceName: (member === w.members.at(-1) && made.last?.serviceName) || 'etcd',
+        },
         units: [
           { path: UNIT, unitText },
           ...(dropIn ? [{ path: `${UNIT}.d/a.conf`, unitText: `[Service]\n${dropIn}` }] : []),
@@ -72,7 +80,11 @@ const planFor = (made: Case = {}) => {
     storageVersion: '',
     isLeader: index === 0,
   }))
-  const observed = w.world(theirs(made), { cluster: { ...w.cluster, statuses } })
+  const port = made.last?.clientPort ?? 2379
+  const members = w.cluster.members.map((row) =>
+    row.name === w.names.at(-1) ? { ...row, clientUrls: [`https://10.0.0.3:${port}`] } : row,
+  )
+  const observed = w.world(theirs(made), { cluster: { ...w.cluster, members, statuses } })
   return makePlan(keepLeftOut({ ...asked, ...made.inputs }, observed), observed, { now: w.now })
 }
 
@@ -159,6 +171,8 @@ const OBSTACLES: readonly (readonly [string, Case])[] = [
     'layout-with-other-name',
     { adopted: { layout: { ...w.desired.layout, serviceName: 'etcd3', serviceUser: 'root' } } },
   ],
+  ['layout-with-unlike-members', { last: { serviceName: 'etcd3' } }],
+  ['layout-with-unlike-members', { last: { clientPort: 443 } }],
 ]
 
 it.each(OBSTACLES)('refuses %s', (kind, made) => {

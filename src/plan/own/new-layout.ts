@@ -36,6 +36,7 @@ import { keptDirectories } from './kept-inputs.js'
 import { clusterObstacles, keepsTlsFiles, memberObstacles } from './obstacles.js'
 import { hasOurUnit, obsoleteFiles, oldUnitWarnings, withoutOldUnit } from './old-unit.js'
 import { presentMembers } from './present.js'
+import { unlikeMemberFindings } from './unlike-members.js'
 
 /** Returns the step with its target, or undefined if no member must leave its layout. */
 export const planNewLayout = (
@@ -48,7 +49,10 @@ export const planNewLayout = (
   const target = targetOf(desired, observed)
   const refusal = refusalOfOtherCluster(target, observed) ?? refusalOfDivergence(observed)
   if (refusal) return { plan: refusal, desired: target }
-  const plan = blockedIfAny(REFUSED, clusterObstacles(target, observed)) ?? planMoves(target, observed, now)
+  const plan =
+    blockedIfAny(REFUSED, unlikeMemberFindings(target, observed)) ??
+    blockedIfAny(REFUSED, clusterObstacles(target, observed)) ??
+    planMoves(target, observed, now)
   // A member that an interrupted run has left half-way is an obstacle only until it is reverted.
   const isInterrupted = plan.kind === 'blocked' && observed.hosts.some(({ unconfirmed }) => unconfirmed)
   return { plan: isInterrupted ? planLeftovers(target, observed) : plan, desired: target }
