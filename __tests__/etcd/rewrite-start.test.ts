@@ -45,3 +45,11 @@ it('starts etcd with a config file only if the changed copy is mounted over it',
   expect(dropIn).toContain(`ExecStartPre=/bin/grep -qxF "${mark}" /etcd.yml`)
   expect(render('- a list')).toBeUndefined()
 })
+
+it.each([
+  ['ETCD_NAME = a\n', 'ETCD_NAME = b\n'],
+  ['A=1\nETCD_NAME= "a"\n', 'A=1\nETCD_NAME= "b"\n'],
+  ['Environment=ETCD_NAME= A=1', 'Environment=ETCD_NAME=b A=1'],
+])('replaces the value in %j, with blanks around =', (text, changed) =>
+  expect(withValues(text, [{ name: 'name', value: 'b' }])).toBe(changed),
+)

@@ -230,6 +230,17 @@ describe.each(SHELLS)('the facts script under $name finds', ({ argv }) => {
     expect(JSON.stringify(dormantEtcd)).not.toContain('/secret')
   })
 
+  it('an instance once, with the drop-ins of its template and the file that a specifier names', async () => {
+    const data = member('one')
+    put('units/many@.service', '[Service]\nExecStart=/usr/bin/etcd\n')
+    put('units/many@.service.d/10.conf', `[Service]\nEnvironmentFile=${folder}/%p-%i.*\n`)
+    put('units/many@one.service.d/20.conf', '[Service]\nExecStart=\nExecStart=/opt/etcd --wal-dir=%S/%i\n')
+    put('many-one.env', `ETCD_DATA_DIR = "${folder}/\\\none"\n`)
+    const { unit, dormantEtcd } = await look()
+    expect(unit('many@one.service')).toMatchObject({ dataDir: data, walDir: '/var/lib/one', dataIn: [data] })
+    expect(dormantEtcd.filter(({ name }) => name.startsWith('many@'))).toHaveLength(1)
+  })
+
   it("an administrator's unit, and not the package's that it hides and that an alias still links to", async () => {
     const packaged = put('lib/db.service', '[Service]\nExecStart=/usr/bin/etcd --name=packaged\n')
     symlinkSync(packaged, join(folder, 'units/db2.service'))

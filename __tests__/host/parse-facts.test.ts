@@ -1,10 +1,11 @@
 import { spawn } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { shellScript } from '../../script/generators/shell-json.js'
 import type { EnvironmentFact } from '../../src/cluster/observed-host.js'
+import { environmentFile, givenVariables } from '../../src/etcd/environment.js'
 import { estimateClockSkew, parseEnvironment, parseFacts } from '../../src/host/parse-facts.js'
 import { localSession, SHELLS } from './local-session.js'
 
@@ -24,11 +25,11 @@ const put = (path: string, ...lines: readonly string[]): string => {
 
 describe.each(SHELLS)('what a host tells of an environment, under $name', ({ argv }) => {
   const session = localSession(argv)
-  const read = async (pid = 0): Promise<EnvironmentFact> => {
+  const read = async (pid = 0, service = 'etcd'): Promise<EnvironmentFact> => {
     const { stdout, stderr } = await session.run({
       label: 'environment',
       script: shellScript('service=$1 units=$2 pid=$3 unit=$2/$1.service\n. facts/environment.sh'),
-      args: ['etcd', folder, String(pid)],
+      args: [service, folder, String(pid)],
       timeoutMs: 30_000,
     })
     // Without systemd there is nothing to be said for it.
@@ -38,7 +39,8 @@ describe.each(SHELLS)('what a host tells of an environment, under $name', ({ arg
     const rows = stdout.split('\n').map((line) => line.split('\t'))
     return parseEnvironment(rows.filter(([key]) => key === 'env').map((row) => row.slice(1)))
   }
-  const ofFiles = ({ given }: EnvironmentFact) => given.filter(({ kind }) => kind !== 'manager')
+  const ofFiles = ({ given }: EnvironmentFact) =>
+    given.filter(({ kind }) => kind !== 'manager' && kind !== 'specifier')
   const textsIn = (fact: EnvironmentFact): readonly string[] => ofFiles(fact).map(({ text }) => text)
 
   it('is nothing where nothing is set', async () => {
@@ -120,6 +122,60 @@ describe.each(SHELLS)('what a host tells of an environment, under $name', ({ arg
       ['start', 7, '/opt/etcd \\'],
       ['start', 8, '--name=a'],
     ])
+  })
+
+  const valuesIn = (variables: readonly { name: string; value: string | undefined }[]) =>
+    Object.fromEntries(variables.map(({ name, value }) => [name, value]))
+  const variablesOf = async (service?: string) =>
+    valuesIn(
+      givenVariables({ given: (await read(0, service)).given.filter(({ kind }) => kind !== 'manager') }),
+    )
+
+  it('sends whole assignments, which mean what they mean in their file', async () => {
+    const lines = [
+      ...['ETCD_A="x,\\', 'y"', 'ETCD_B = 2 ', 'ETCD_C=x\\', 'ETCD_X=y', 'ETCD_D=\\', '  "x"', 'ETCD_E=5\r'],
+      ...[
+        `ETCD_F= 'x\\' "\\"y" z`,
+        'ETCD_G=x\\\\',
+        "; it's a comment",
+        'ETCD_H=x"y',
+        'ETCD_I=',
+        'ETCD_J=x#y',
+      ],
+    ]
+    put('etcd.service', '[Service]', 'EnvironmentFile=\\', `  ${put('etcd.env', ...lines)}`)
+    const variables = await variablesOf()
+    expect(variables).toMatchObject({ ETCD_A: 'x,y', ETCD_B: '2', ETCD_C: 'xETCD_X=y', ETCD_D: '  "x"' })
+    expect(variables).toEqual(valuesIn(environmentFile.read(lines.join('\n'), '')))
+  })
+
+  it('reads a quoted variable of a unit that goes on in the next line', async () => {
+    put('etcd.service', '[Service]', 'Environment="ETCD_A=x \\', ' y" "DB=a \\', 'ETCD_B=hush" ETCD_C=3')
+    expect(await variablesOf()).toEqual({ ETCD_A: 'x   y', ETCD_C: '3' })
+  })
+
+  it('expands specifiers, and reads the drop-ins of a template and of a prefix', async () => {
+    put(`${hostname()}/kv-etcd/100%i/one.env`, 'ETCD_A=%i')
+    put('kv-etcd@.service.d/10.conf', '[Service]', `EnvironmentFile=${folder}/%H/%p/100%%i/%i.env`)
+    put('kv-.service.d/20.conf', '[Service]', 'Environment=ETCD_B=%S/%j/%I ETCD_C=%%i%a')
+    put('kv-etcd@.service.d/30.conf', '[Service]', 'Environment=ETCD_D=template')
+    put('kv-etcd@one.service.d/30.conf', '[Service]', 'Environment=ETCD_E=%N')
+    expect(await variablesOf('kv-etcd@one')).toEqual({
+      ETCD_A: '%i',
+      ETCD_B: '/var/lib/etcd/one',
+      ETCD_C: '%i%a',
+      ETCD_E: 'kv-etcd@one',
+    })
+  })
+
+  it('sends no secret that goes on in the next line, or that follows a forgotten quote', async () => {
+    const file = put(
+      'etcd.env',
+      ...['KEY="a', 'ETCD_A=hush1"', 'OTHER=a\\', 'ETCD_B=hush2', 'ETCD_AUTH_TOKEN = a\\', 'hush3'],
+      ...['HTTPS_PROXY=http:/\\', '/me:hush4\\', '@p:1', 'ETCD_NAME="a', 'PASSWORD=hush5'],
+    )
+    put('etcd.service', '[Service]', `EnvironmentFile=${file}`)
+    expect(textsIn(await read())).toEqual(['ETCD_AUTH_TOKEN=', 'HTTPS_PROXY=http://p:1', 'ETCD_NAME="a'])
   })
 
   it('lets no secret leave the host', async () => {

@@ -3,7 +3,7 @@ import type { EnvironmentFact, EnvironmentRow } from '../cluster/observed-host.j
 import { withoutTail } from '../text.js'
 import type { SettingsFormat, GivenSetting } from './config-file.js'
 import { isSecretVariable } from './hidden.js'
-import { splitWords } from './parse-unit.js'
+import { expandSpecifiers, type Specifiers, splitWords } from './parse-unit.js'
 
 const PREFIX = 'ETCD_'
 
@@ -121,7 +121,7 @@ const MANAGER = 'the environment of systemd (systemctl show-environment)'
 
 /** Returns the variables of the running process, or undefined if they could not be read. */
 export const processVariables = ({ process }: EnvironmentFact): readonly Variable[] | undefined =>
-  process && lastPerName(process.flatMap(parseVariables))
+  process && lastPerName(process.flatMap((row) => parseVariables(row)))
 
 /**
  * Returns the variables that a service gets at its next start. Later sources override earlier ones
@@ -134,6 +134,7 @@ export const givenVariables = (
   { without, unset = [] }: { readonly without?: string; readonly unset?: readonly string[] } = {},
 ): readonly Variable[] => {
   const rows = given.filter(({ file, by }) => without === undefined || (file !== without && by !== without))
+  const specifiers = specifiersIn({ given })
   const removed = new Set([
     ...unset,
     ...rows.filter(({ kind }) => kind === 'unset').map(({ text }) => withoutQuotes(text)),
@@ -144,9 +145,17 @@ export const givenVariables = (
       ...rows.filter(({ kind }) => kind === 'passed'),
       ...sinceReset(rows, 'unit', 'Environment'),
       ...sinceReset(rows, 'file', 'EnvironmentFile'),
-    ].flatMap(parseVariables),
+    ].flatMap((row) => parseVariables(row, specifiers)),
   ).filter(({ name }) => !removed.has(name))
 }
+
+/** Returns what the specifiers in a service's unit and drop-ins stand for on its host. */
+export const specifiersIn = (environment: EnvironmentFact | undefined): Specifiers =>
+  new Map(
+    environment?.given.flatMap(({ kind, text }) =>
+      kind === 'specifier' ? [[text.slice(0, 1), text.slice(2)] as const] : [],
+    ),
+  )
 
 /** Returns the rows of one kind after the last empty `key=`, which makes systemd forget earlier ones. */
 const sinceReset = (
@@ -164,8 +173,8 @@ const lastPerName = (variables: readonly Variable[]): readonly Variable[] => [
 ]
 
 /** Returns the variables that a row of a host's facts sets, without secret values or logins in URLs. */
-const parseVariables = (row: EnvironmentRow): readonly Variable[] =>
-  (row.kind === 'file' ? environmentFile.read(row.text, '') : parseAssignment(row)).map(
+const parseVariables = (row: EnvironmentRow, specifiers?: Specifiers): readonly Variable[] =>
+  (row.kind === 'file' ? environmentFile.read(row.text, '') : parseAssignment(row, specifiers)).map(
     ({ name, value = '' }) => ({
       name,
       value: row.hidden ? undefined : withoutUser(name, value),
@@ -176,21 +185,22 @@ const parseVariables = (row: EnvironmentRow): readonly Variable[] =>
 /** Splits a row into name and value. Returns nothing if the row is not an assignment. */
 const parseAssignment = (
   row: EnvironmentRow,
+  specifiers?: Specifiers,
 ): readonly { readonly name: string; readonly value: string }[] => {
-  const text = row.kind === 'process' ? row.text : unquoteAssignment(row)
+  const text = row.kind === 'process' ? row.text : unquoteAssignment(row, specifiers)
   const equals = text.indexOf('=')
   return equals <= 0 ? [] : [{ name: text.slice(0, equals), value: text.slice(equals + 1) }]
 }
 
 /** Removes quotes and escapes from a row by the rules of its source: systemd's, or the shell's (`$'...'`). */
-const unquoteAssignment = ({ kind, text }: EnvironmentRow): string => {
+const unquoteAssignment = ({ kind, text }: EnvironmentRow, specifiers?: Specifiers): string => {
   if (kind === 'manager') {
     const equals = text.indexOf('=') + 1
     const value = text.slice(equals).replace(/^\$?(["'])(.*)\1$/s, '$2')
     return (text.slice(0, equals) + value).replaceAll(/\\(.)/g, '$1')
   }
   if (kind === 'passed') return text
-  return splitWords(text).join(' ').replaceAll('%%', '%')
+  return expandSpecifiers(splitWords(text).join(' '), specifiers)
 }
 
 /** Removes the login from a URL in a variable. The host's filter does so too, but may miss a spelling. */

@@ -48,22 +48,29 @@ export const parseUnit = (text: string): UnitSetting[] => {
 const sectionName = (line: string): string | undefined =>
   line.length > 2 && line.startsWith('[') && line.endsWith(']') ? line.slice(1, -1) : undefined
 
+/** What the specifiers of a unit stand for, by their letters. */
+export type Specifiers = ReadonlyMap<string, string>
+
+/** Expands `%%` and the known specifiers in a word or a path of a unit. Others stay as written. */
+export const expandSpecifiers = (text: string, specifiers?: Specifiers): string =>
+  text.replace(/%(.)/g, (all, letter: string) => (letter === '%' ? '%' : (specifiers?.get(letter) ?? all)))
+
 /**
  * Returns the argv of a unit's ExecStart=, or undefined if there is none. An empty ExecStart= resets earlier
- * ones, as in systemd. Specifiers and variables stay as written, except `%%` and `$$`.
+ * ones, as in systemd. Variables and unknown specifiers stay as written, except `$$`.
  */
-export const parseExecStart = (unitText: string): readonly string[] | undefined => {
+export const parseExecStart = (unitText: string, specifiers?: Specifiers): readonly string[] | undefined => {
   let argv: readonly string[] | undefined
   for (const { section, key, value } of parseUnit(unitText)) {
     if (section !== 'Service' || key !== 'ExecStart') continue
-    argv = value === '' ? undefined : (argv ?? parseCommandLine(value))
+    argv = value === '' ? undefined : (argv ?? parseCommandLine(value, specifiers))
   }
   return argv
 }
 
 /** Splits the value of ExecStart= into an argv, without systemd's prefixes before the program. */
-const parseCommandLine = (line: string): string[] => {
-  const words = splitWords(line).map((word) => word.replaceAll('%%', '%'))
+const parseCommandLine = (line: string, specifiers?: Specifiers): string[] => {
+  const words = splitWords(line).map((word) => expandSpecifiers(word, specifiers))
   const [program = '', ...rest] = words
   return [program.replace(/^[@\-:+!|]+/, ''), ...rest.map((word) => word.replaceAll('$$', '$'))]
 }

@@ -13,8 +13,12 @@ const VALUE = String.raw`(?:(\\?["'])(?=\S)[^"']*?\2|[^\s"'\\]*(?:(?<=,)\\\n(?!-
 const flagPattern = (name: string): RegExp =>
   new RegExp(String.raw`(?<=[\s"'=])(--?${name}(?:=|[ \t\\][\s\\]*(?<!\\)))${VALUE}`, 'g')
 
-const variablePattern = (name: string): RegExp =>
-  new RegExp(String.raw`(?<=^|[\s"'=])(${variableForFlag(name)}=)${VALUE}`, 'g')
+/** An environment file may have blanks around `=`. In a unit, a blank after it ends the assignment. */
+const variablePattern = (name: string): RegExp => {
+  const variable = variableForFlag(name)
+  const equals = String.raw`[ \t]+=[ \t]*|=(?:(?<=^${variable}=)[ \t]+)?`
+  return new RegExp(String.raw`(?<=^|[\s"'=])(${variable}(?:${equals}))${VALUE}`, 'gm')
+}
 
 /**
  * Replaces the values of flags and of their variables in a unit or an environment file. It adds no setting.

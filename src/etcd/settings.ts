@@ -5,7 +5,13 @@ import type { ConfigText, HostObserved } from '../cluster/observed-host.js'
 import { withoutEndingSlashes } from '../cluster/places.js'
 import type { SettingsFormat } from './config-file.js'
 import { flagsInConfig } from './config-keys.js'
-import { flagForVariable, type Variable, givenVariables, processVariables } from './environment.js'
+import {
+  flagForVariable,
+  type Variable,
+  givenVariables,
+  processVariables,
+  specifiersIn,
+} from './environment.js'
 import { FLAG_CATALOGUE } from './flag-catalogue.js'
 import { quoteArgument, quoteProgram, parseExecStart } from './parse-unit.js'
 import { QUOTA_FLAG, quotaFor } from './quota.js'
@@ -249,7 +255,7 @@ export const runningSettings = onceForEach(
 
 /** Returns the settings of the unit on disk, or undefined if it starts nothing. */
 export const unitSettings = onceForEach((host: UnitFacts): Settings | undefined => {
-  const argv = host.service.unit && parseExecStart(host.service.unit.text)
+  const argv = host.service.unit && parseExecStart(host.service.unit.text, specifiersIn(host.environment))
   return (
     argv &&
     resolveSettings({

@@ -1,5 +1,6 @@
 import type { DormantEtcdFact, EtcdStart, ForeignEtcdFact, FoundDataFact } from '../cluster/observed-host.js'
 import { SCRATCH, UNIT_HEADING } from '../cluster/places.js'
+import { environmentFile } from '../etcd/environment.js'
 import { withoutEnds } from '../text.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 
@@ -86,7 +87,7 @@ export const parseEtcds = (all: RowsByKey): EtcdsFound => {
 /** Returns the other etcd processes of the host, each with the unit or container that it runs in. */
 const parseRunningEtcds = (all: RowsByKey): readonly ForeignEtcdFact[] => {
   const states = parseUnitStates(all('unit-show'))
-  const startSettings = indexStartSettings(all)
+  const startDetails = indexStarts(all)
   const root = fromBase64(all('first')[0]?.[0])
   const etcdUnits = new Map(all('dormant').map(([name = '', , text]) => [name, fromBase64(text)]))
   // An exiting process no longer has a command line.
@@ -101,7 +102,7 @@ const parseRunningEtcds = (all: RowsByKey): readonly ForeignEtcdFact[] => {
         pid: Number(pid),
         ...owner,
         argv: decodeArgv(line),
-        ...startSettings(pid),
+        ...startDetails(pid),
         ...(byHand ? { byHand } : {}),
         ...(etcdUnits.get(owner.unit)?.startsWith(UNIT_HEADING) && { hasOurUnit: true }),
       }
@@ -119,7 +120,7 @@ const isOurTemporaryEtcd = (argv: readonly string[]): boolean =>
 /** Returns the stopped units, static pod manifests and stopped containers that could start an etcd. */
 const parseDormantEtcds = (all: RowsByKey, runningUnits: ReadonlySet<string>): readonly DormantEtcdFact[] => {
   const states = parseUnitStates(all('unit-show'))
-  const startSettings = indexStartSettings(all)
+  const startDetails = indexStarts(all)
   const units = all('dormant').map(([name = '', , text]) => ({ name, unitText: fromBase64(text) }))
   const holds = all('holds')
   const dataIn = (key: string) => holds.filter(([owner]) => owner === key).map(([, dir = '']) => dir)
@@ -135,7 +136,7 @@ const parseDormantEtcds = (all: RowsByKey, runningUnits: ReadonlySet<string>): r
         dataIn: dataIn(name),
         argv: [],
         unitText,
-        ...startSettings(name),
+        ...startDetails(name),
       }
     })
   const manifests = all('manifest').map(([path = '', flags]): DormantEtcdFact => ({
@@ -155,7 +156,7 @@ const parseDormantEtcds = (all: RowsByKey, runningUnits: ReadonlySet<string>): r
       enabled: false,
       dataIn: dataDirs,
       argv: ['etcd', ...decodeLines(flags), ...dataDirs.slice(0, 1).map((dir) => `--data-dir=${dir}`)],
-      ...startSettings(id),
+      ...startDetails(id),
     }
   })
   return [...stopped, ...manifests, ...containers]
@@ -195,12 +196,12 @@ const parseUnitStates = (rows: Rows): ReadonlyMap<string, UnitState> =>
 /**
  * Returns a look-up of an etcd's variables, config file and working directory by PID, unit or container ID.
  */
-const indexStartSettings = (all: RowsByKey) => {
+const indexStarts = (all: RowsByKey) => {
   const starts = new Map(all('start').map(([key = '', text, folder = '']) => [key, { text, folder }]))
   const configs = new Map(all('config').map(([key = '', path = '', lines]) => [key, { path, lines }]))
   return (key: string): Omit<EtcdStart, 'argv'> => {
     const { text, folder = '' } = starts.get(key) ?? {}
-    const variables = parseEtcdVariables(fromBase64(text))
+    const variables = (key.endsWith('.service') ? parseAssignments : parseEtcdVariables)(fromBase64(text))
     const config = configs.get(key)
     return {
       ...(Object.keys(variables).length === 0 ? {} : { variables }),
@@ -209,6 +210,15 @@ const indexStartSettings = (all: RowsByKey) => {
     }
   }
 }
+
+/** Parses assignments from environment files. Each has a line of its own, and may lack its closing quote. */
+const parseAssignments = (text: string): Readonly<Record<string, string>> =>
+  Object.fromEntries(
+    text
+      .split('\n')
+      .flatMap((line) => environmentFile.read(line, ''))
+      .map(({ name, value = '' }) => [name, value]),
+  )
 
 /** Parses the `ETCD_*=VALUE` lines of a text, and strips quotes from the values. */
 export const parseEtcdVariables = (text: string): Readonly<Record<string, string>> =>

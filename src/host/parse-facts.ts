@@ -26,7 +26,7 @@ export const parseAccount = (row: readonly string[] | undefined): AccountFact | 
 }
 
 const KINDS = ['manager', 'passed', 'unit', 'file', 'process'] as const
-const NOTES = ['reset', 'unset', 'start', 'missing'] as const
+const NOTES = ['reset', 'unset', 'start', 'missing', 'specifier'] as const
 
 /**
  * Parses the rows of sh/facts/environment.sh. Their fields are kind, file, line, the unit that names the

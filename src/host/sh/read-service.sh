@@ -8,12 +8,13 @@
 
 service=$1 units=$2
 . lib/coded.sh
+. lib/unit-files.sh
 exec 2>/dev/null
 
-unit='' drops='' user='' group='' more='' pid=0
+unit='' loaded_drop_ins='' user='' group='' more='' pid=0
 while IFS='=' read -r key value; do
   case $key in
-    FragmentPath) unit=$value ;; DropInPaths) drops=$value ;; MainPID) pid=$value ;;
+    FragmentPath) unit=$value ;; DropInPaths) loaded_drop_ins=$value ;; MainPID) pid=$value ;;
     User) user=$value ;; Group) group=$value ;; SupplementaryGroups) more=$value ;;
   esac
 done <<EOF
@@ -25,9 +26,8 @@ case $unit in /run/systemd/transient/*) exit 0 ;; esac
 [ -f "$unit" ] || exit 0
 {
   echo "$unit"
-  for file in "$units/$service.service.d"/*.conf $drops; do
-    [ ! -f "$file" ] || printf '%s\t%s\n' "${file##*/}" "$file"
-  done | sort -s -u -t '	' -k 1,1 | cut -f 2
+  # shellcheck disable=SC2086 # a list of paths
+  drop_ins "$service" $loaded_drop_ins
 } | while IFS= read -r file; do
   printf 'unit\t%s\t' "$file"
   coded 262144 "$file"

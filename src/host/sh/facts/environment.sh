@@ -1,35 +1,53 @@
 # Prints the variables that systemd gives `$service`, in the order in which it applies them, and those of the
 # process `$pid`. Lines are `env<TAB>KIND<TAB>FILE<TAB>LINE<TAB>NAMED BY<TAB>TEXT`, with the text as written.
+# `$loaded_drop_ins` may have the drop-ins that systemd reports.
 
 . lib/environment-rows.sh
+. lib/unit-files.sh
 
 env_file() { # PATH LINE NAMED-BY
-  case $1 in -*) env_path=${1#-} env_needed=no ;; *) env_path=$1 env_needed=yes ;; esac
-  env_path=$(printf '%s' "$env_path" | sed "s/%n/$service.service/g; s/%[Np]/$service/g; s/%%/%/g")
+  case $1 in -*) env_needed=no ;; *) env_needed=yes ;; esac
+  env_path=$(environment_path "$service" "$1")
   env_there=no env_ifs=$IFS IFS=''
   set +f
   for env_each in $env_path; do
     [ -f "$env_each" ] || continue
     env_there=yes
-    head -c 65536 "$env_each" | grep -nE "^[[:space:]]*(ETCD_[A-Z0-9_]+|$env_words)=" | while IFS=: read -r env_at env_text; do
-      printf '%s\n' "$env_text" | sed 's/^[[:space:]]*//' | env_all file "$env_each" "$env_at" "$3"
+    assignments "$env_each" "ETCD_[A-Z0-9_]+|$env_words" | while IFS= read -r env_text; do
+      env_redacted_row file "$env_each" "${env_text%%:*}" "$3" "${env_text#*:}"
     done
   done
   set -f
   IFS=$env_ifs
   [ $env_there = yes ] || [ $env_needed = no ] || env_row missing "$env_path" "$2" "$3" ''
 }
+env_specifier() { ! specifier "$service" "$1" || env_row specifier '' '' '' "$1=$meaning"; } # LETTER
+# A word of a unit, or a part of one, with its quotes.
+env_unit_word='"([^"\\]|\\.)*"|'"'([^'\\\\]|\\\\.)*'"'|\\.|[^[:space:]"'"'"'\\]'
+env_is_unfinished() { # KEY VALUE: succeeds if a continued value cannot be read without its next line
+  case $1,$2 in
+    EnvironmentFile,*) ;;
+    Environment,*[\"\']*) ! printf '%s\n' "${2%\\}" | grep -qE "^($env_unit_word|[[:space:]])*\$" ;;
+    *) false ;;
+  esac
+}
 env_unit() { # PATH
-  env_number=0 env_key='' env_more=no
-  while read -r env_line || [ -n "$env_line" ]; do
+  env_number=0 env_key='' env_more=no env_begun=''
+  while IFS= read -r env_whole || [ -n "$env_whole" ]; do
     env_number=$((env_number + 1))
-    case $env_line in '#'* | ';'*) continue ;; esac
-    env_given=$env_line
+    env_whole=${env_whole%"${env_whole##*[![:space:]]}"}
+    env_line=${env_whole#"${env_whole%%[![:space:]]*}"}
+    case $env_line in '#'* | ';'*) continue ;; *%*) each_specifier "$env_line" env_specifier ;; esac
+    env_given=$env_begun$env_whole env_begun=
     if [ $env_more = no ]; then
       env_key=${env_line%%=*} env_given=${env_line#*=}
       env_key=${env_key%%[!A-Za-z]*}
     fi
     case $env_line in *\\) env_more=yes ;; *) env_more=no ;; esac
+    if [ $env_more = yes ] && env_is_unfinished "$env_key" "$env_given"; then
+      env_begun="${env_given%\\} "
+      continue
+    fi
     env_first=${env_given#"${env_given%%[![:space:]]*}"}
     case $env_key in
       Environment)
@@ -37,7 +55,7 @@ env_unit() { # PATH
         case $env_given in
           *ETCD_* | *_PROXY* | *_proxy* | *GO*)
             printf '%s\n' "$env_given" |
-              grep -oE '("([^"\\]|\\.)*"|'"'([^'\\\\]|\\\\.)*'"'|\\.|[^[:space:]"'"'"'\\])+' |
+              grep -oE "($env_unit_word)+" |
               env_all unit "$1" "$env_number" "$1" ;;
         esac ;;
       EnvironmentFile)
@@ -61,17 +79,8 @@ $(systemctl show-environment)
 EOF
 [ ! -f "$unit" ] || head -c 65536 "$unit" | env_unit "$unit"
 set +f
-env_drops=
-for env_folder in "$service.service.d" service.d; do
-  for env_root in "$units" /run/systemd/system /usr/local/lib/systemd/system /usr/lib/systemd/system /lib/systemd/system; do
-    for env_each in "$env_root/$env_folder"/*.conf; do
-      [ ! -e "$env_each" ] || env_drops="$env_drops${env_each##*/}	$env_each
-"
-    done
-  done
-done
-[ -z "$env_drops" ] || printf %s "$env_drops" | sort -s -u -t '	' -k 1,1 | while IFS='	' read -r _ env_each; do
-  [ -f "$env_each" ] || continue
+# shellcheck disable=SC2086 # a list of paths
+drop_ins "$service" ${loaded_drop_ins-} | while IFS= read -r env_each; do
   set -f
   head -c 65536 "$env_each" | env_unit "$env_each"
   set +f

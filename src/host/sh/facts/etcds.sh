@@ -14,6 +14,8 @@
 # - `found-data` DIRECTORY PID COMMAND
 # - `unsearched` WHAT: the time ran out, so an etcd may be missing from the rows
 
+. lib/unit-files.sh
+
 # Settings that locate an etcd. No others leave the host.
 found_flags='name|data-dir|wal-dir|config-file|listen-peer-urls|listen-client-urls|initial-advertise-peer-urls|advertise-client-urls'
 # systemd's unit directories; the first match wins (systemd.unit(5)).
@@ -120,18 +122,22 @@ for found_root in $found_roots; do
   [ ! -f "$unit" ] || [ ! -f "$found" ] || [ "$found" -ef "$unit" ] || say hidden-unit "$found"
 done
 found_names=' '
+found_unit() { case $found_names in *" $1 "*) ;; *) found_names="$found_names$1 " ;; esac; } # NAME
 # shellcheck disable=SC2086 # patterns of files
 found_hits=$(timeout 10 grep -lsE "(^|[[:space:]=@:+!|\"'-])(/[^[:space:]]*/)?etcd(:[[:alnum:]_.-]+)?([\"';[:space:]\\]|$)" $found_globs)
 found_late $? units
 for found in $found_hits; do
   found_name=${found%/*.conf} found_name=${found_name%.d} found_name=${found_name##*/}
   case $found_name in *@.service)
-    for found_want in "$units"/*.wants/"${found_name%.service}"*.service; do
-      [ ! -L "$found_want" ] || found_names="$found_names${found_want##*/} "
+    # An instance shows by its link, if it is enabled, or by its own drop-ins.
+    for found_want in "$units"/*.wants/"${found_name%.service}"?*.service "$units/${found_name%.service}"?*.service.d; do
+      [ -L "$found_want" ] || [ -d "$found_want" ] || continue
+      found_want=${found_want%.d}
+      found_unit "${found_want##*/}"
     done
     continue ;;
   esac
-  case $found_names in *" $found_name "*) ;; *) found_names="$found_names$found_name " ;; esac
+  found_unit "$found_name"
 done
 found_count=0 found_files=' '
 for found_name in $found_names; do
@@ -155,21 +161,19 @@ for found_name in $found_names; do
   case $found_name,$found_files in *@*,*) ;; *,*" $found_file "*) continue ;; esac
   found_count=$((found_count + 1)) found_files="$found_files$found_file " found_units="$found_units $found_name"
   [ $found_count -le 24 ] || break
-  found_instance=${found_stem#*@}
-  case $found_instance in *[!A-Za-z0-9._-]*) found_instance=%i ;; esac
   found_text=$(
     [ -z "$found_file" ] || head -c 16384 -- "$found_file"
-    for found_root in $found_roots; do
-      for found in "$found_root/$found_name.d"/*.conf; do
-        [ ! -f "$found" ] || { echo; head -c 16384 -- "$found"; }
-      done
-    done
+    drop_ins "$found_stem" | while IFS= read -r found; do echo; head -c 16384 -- "$found"; done
   )
-  found_text=$(printf '%s\n' "$found_text" | sed "s/%[iI]/$found_instance/g; s/%n/$found_name/g; s/%N/$found_stem/g; s/%p/${found_stem%%@*}/g")
+  # The backslash of an escaped name would be read as an escape in the text.
+  case $found_stem in *\\*) ;; *) found_text=$(with_specifiers "$found_stem" "$found_text") ;; esac
   say dormant "$found_name" "$found_file" "$(printf '%s\n' "$found_text" | head -c 65536 | base64 -w0)"
   found_given=$(
     printf '%s\n' "$found_text" | sed -nE 's/^[[:space:]]*EnvironmentFile[[:space:]]*=[[:space:]]*-?//p' | while IFS= read -r found; do
-      [ ! -f "$found" ] || head -c 65536 -- "$found" | sed -E 's/^[[:space:]]*//' | found_vars
+      IFS=
+      for found in $(environment_path "$found_stem" "$found"); do
+        [ ! -f "$found" ] || assignments "$found" 'ETCD_[A-Z_]+' | cut -d : -f 2- | found_vars
+      done
     done
   )
   # shellcheck disable=SC2020 # four characters, a line end for each
