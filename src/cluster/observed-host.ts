@@ -193,10 +193,12 @@ export interface ListenerFact {
  * - `unset`: UnsetEnvironment=.
  * - `start`: ExecStart= of a drop-in.
  * - `missing`: a required EnvironmentFile= that does not exist.
+ * - `specifier`: what a specifier in the unit stands for, such as `i=main` for `%i`.
  */
 export interface EnvironmentRow {
-  readonly kind: 'manager' | 'passed' | 'unit' | 'file' | 'process' | 'reset' | 'unset' | 'start' | 'missing'
-  /** Absent for `manager` and `process`. */
+  readonly kind:
+    'manager' | 'passed' | 'unit' | 'file' | 'process' | 'reset' | 'unset' | 'start' | 'missing' | 'specifier'
+  /** Absent for `manager`, `process` and `specifier`. */
   readonly file?: string
   /** The line number, from 1. */
   readonly line?: number

@@ -20,9 +20,9 @@ import {
   overridePaths,
   type Places,
 } from '../../cluster/places.js'
-import { givenVariables, processVariables, type Variable } from '../../etcd/environment.js'
+import { givenVariables, processVariables, specifiersIn, type Variable } from '../../etcd/environment.js'
 import { etcdCommand, startSettings } from '../../etcd/found-start.js'
-import { parseExecStart, parseUnit } from '../../etcd/parse-unit.js'
+import { expandSpecifiers, parseExecStart, parseUnit } from '../../etcd/parse-unit.js'
 import { quotaOf } from '../places.js'
 import { decidePlaces, wantedFiles } from '../toolkit.js'
 
@@ -46,13 +46,14 @@ const byName = (variables: readonly Variable[] = []) =>
 /** Returns the next start of a service, with or without our drop-in. */
 const nextStart = (service: FoundService, files: 'all' | 'theirs'): EtcdStart => {
   const unitText = joinUnits(files === 'all' ? service.units : theirUnits(service))
-  const command = parseExecStart(unitText) ?? []
+  const specifiers = specifiersIn(service.environment)
+  const command = parseExecStart(unitText, specifiers) ?? []
   const without = files === 'all' ? {} : { without: overridePaths(service).dropIn }
   const folder = parseUnit(unitText).findLast(({ key }) => key === 'WorkingDirectory')?.value ?? ''
   return {
     argv: etcdCommand(command) ?? command,
     variables: byName(givenVariables(service.environment, without)),
-    folder: folder.replace(/^-/, ''),
+    folder: expandSpecifiers(folder.replace(/^-/, ''), specifiers),
   }
 }
 
