@@ -106,6 +106,22 @@ const rulesOf = (room) => {
   }
 }
 
+const NESTED_LITERAL = {
+  selector:
+    ':matches(ObjectExpression, ArrayExpression) > SpreadElement > :matches(ObjectExpression, ArrayExpression)',
+  message: 'Write the members of this literal into the one around it.',
+}
+
+const LAYOUT = '/^(layouts?|givenLayout)$/'
+
+/** The ways to the layout in `Desired`, which is right for only some members of another tool's cluster. */
+const CLUSTER_LAYOUT = [
+  `MemberExpression[property.name=${LAYOUT}]:matches([object.name=/^(desired|target)$/], [object.property.name=/^(desired|target)$/])`,
+  `:matches(VariableDeclarator[init.name='desired'], VariableDeclarator[init.property.name='desired'], Property[key.name='desired']) > ObjectPattern > Property[key.name=${LAYOUT}]`,
+  `ObjectPattern[typeAnnotation.typeAnnotation.typeName.name=/^(Desired|Target)$/] > Property[key.name=${LAYOUT}]`,
+  'ImportSpecifier[imported.name=/^(layoutOf|desiredFor)$/]',
+].map((selector) => ({ selector, message: "Take the layout from the member's Site." }))
+
 /** What takes the types of the whole project is in .oxlintrc.json: that takes six seconds there, and a minute and a half here. */
 export default tseslint.config(
   { ignores: ['dist/', 'node_modules/', 'coverage/', '.cache/'] },
@@ -117,15 +133,13 @@ export default tseslint.config(
       '@typescript-eslint/consistent-type-imports': 'error',
       '@typescript-eslint/no-unused-vars': ['error', { ignoreRestSiblings: true }],
       'max-lines': ['error', { max: 450 }],
-      'no-restricted-syntax': [
-        'error',
-        {
-          selector:
-            ':matches(ObjectExpression, ArrayExpression) > SpreadElement > :matches(ObjectExpression, ArrayExpression)',
-          message: 'Write the members of this literal into the one around it.',
-        },
-      ],
+      'no-restricted-syntax': ['error', NESTED_LITERAL],
     },
+  },
+  {
+    files: ['src/{apply,host,init,observe,report,run}/**/*.ts'],
+    ignores: ['src/run/locate/**'],
+    rules: { 'no-restricted-syntax': ['error', NESTED_LITERAL, ...CLUSTER_LAYOUT] },
   },
   {
     // Text of hosts goes through these patterns: none may take more time than in proportion to it. What these rules do not see,

@@ -98,7 +98,7 @@ const findCluster = async (
   const service = given['service-name'] ?? (await chooseService(services, dialog))
   const atService = { ...given, ...(service && { 'service-name': service }) }
   const hosts = (await look(atService)).lines
-  const { desired, observed } = await lookAsDeploy(
+  const { desired, sites, observed } = await lookAsDeploy(
     parseFound(() => parseForLook({ ...atService, hosts }, env)),
     sessions,
     around,
@@ -106,7 +106,7 @@ const findCluster = async (
   const member = observed.hosts.find((host) => host.runBy ?? serviceSettings(host))
   if (member === undefined) return undefined
   const { inputs, gaps } = describeMembers(desired, observed.hosts, login)
-  dialog.print(`Found etcd as ${member.runBy ?? unitName(desired.layout)}.`)
+  dialog.print(`Found etcd as ${member.runBy ?? unitName(sites[observed.hosts.indexOf(member)]!.layout)}.`)
   if (gaps.length > 0) dialog.print(['No input can describe this:', ...gaps].join('\n  - '))
   const needed = { ...inputs, ...(services.length > 1 ? atService : given), hosts }
   if (needed['ca-cert']) return needed
