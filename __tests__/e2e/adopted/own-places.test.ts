@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
+import { run } from '../../../lab/runner.js'
 import { adopt, type Adopted, underWrites } from '../support/adopted.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { disturbed, killing } from '../support/kill-at.js'
@@ -61,6 +62,14 @@ test(
   },
   MINUTES,
 )
+
+test('places that are left out cost no second look, and no data is read', async () => {
+  const inputs = { ...first.inputs, operation: 'plan', 'service-name': 'etcd-b' }
+  const { log, exitCode } = await run(inputs, { env: { RUNNER_DEBUG: '1' } })
+  expect(exitCode).toBe(0)
+  expect(log.match(/: read host facts with /g)).toHaveLength(HOSTS.length)
+  expect(log).not.toContain('read the log position')
+})
 
 const ELSEWHERE = {
   'service-name': 'etcd-c',

@@ -2,7 +2,12 @@ import { describe, expect, it } from 'vitest'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { parseExecStart } from '../../../src/etcd/parse-unit.js'
 import { issueForRequest, requestFor } from '../../../src/pki/issue.js'
-import { keepLeftOut, needsAnotherLook, withSettledInputs } from '../../../src/plan/own/kept-inputs.js'
+import {
+  keepLeftOut,
+  needsAnotherLook,
+  withSettledInputs,
+  guessLeftOut,
+} from '../../../src/plan/own/kept-inputs.js'
 import { otherServiceMeant, portOfRenamed, sharedPlaceFindings } from '../../../src/plan/own/neighbours.js'
 import { withFoundUrls } from '../../../src/plan/places.js'
 import { wantedUnit } from '../../../src/plan/unit-differs.js'
@@ -59,6 +64,11 @@ describe('inputs that are left out', () => {
     expectKept(hosts.with(2, w.bareHost(w.members[2]!)), {}, texts)
     const given = asked(texts)
     expect(needsAnotherLook(given, keepLeftOut(given, w.world(hosts)))).toBe(false)
+    const guess = guessLeftOut(
+      asked(),
+      hosts.map(({ service }) => service.unit!.text),
+    )
+    expect(needsAnotherLook(guess, keepLeftOut(asked(), w.world(hosts)))).toBe(false)
   })
 
   it.each([

@@ -19,7 +19,7 @@ import { checkSubject, sortSans } from '../../pki/der.js'
 import { isTrustedBy, otherCasInAll } from '../../pki/trust.js'
 import { USUAL_PEER_PORT } from '../places.js'
 import { freePlaces } from './neighbours.js'
-import { mostCommon, type Present, presentMembers } from './present.js'
+import { mostCommon, type Present, presentMembers, readOurUnit, type PresentUnit } from './present.js'
 
 /** Returns a function that chooses between a given input and the values of the members. */
 const chooser =
@@ -41,6 +41,26 @@ export const keepLeftOut = (asked: Desired, observed: Observed): Desired => {
       ...keptInheritance(located, observed, present),
     },
     certificates: keptCertificates(asked, observed, present),
+  }
+}
+
+/**
+ * Foresees from the hosts' units alone where `keepLeftOut` will find the members, so that the first look is made
+ * there. `unitTexts` is in the order of `hosts`. A wrong guess only costs another look.
+ */
+export const guessLeftOut = (asked: Desired, unitTexts: readonly string[]): Desired => {
+  const units = unitTexts.map(readOurUnit)
+  const known = units.filter((unit) => unit !== undefined)
+  if (known.length === 0) return asked
+  const atPorts = withKeptPorts(asked, known)
+  const located = withDistinctNames(
+    atPorts,
+    everyoneIn(atPorts).map((member, index) => keptName(member, units[index])),
+  )
+  return {
+    ...located,
+    layout: keptLayout(asked, known, asked.layout),
+    etcd: keptSettings(located, known, METRICS_PORT),
   }
 }
 
@@ -92,8 +112,8 @@ const withLeavingAsListed = (asked: Desired, { cluster }: Observed, present: rea
   return asked.leaving ? { ...asked, leaving: asked.leaving.map(asListed) } : asked
 }
 
-/** Gives the members the ports of the cluster, and the names that they have unless `hosts` names them. */
-const withKeptUrls = (asked: Desired, { hosts, cluster }: Observed, present: readonly Present[]): Desired => {
+/** Gives the members the ports of the cluster. */
+const withKeptPorts = (asked: Desired, present: readonly PresentUnit[]): Desired => {
   const keep = chooser(asked)
   const clientPort = keep(
     'client-port',
@@ -110,7 +130,13 @@ const withKeptUrls = (asked: Desired, { hosts, cluster }: Observed, present: rea
     clientUrl: member.clientUrl.replace(/:\d+$/, `:${clientPort}`),
     peerUrl: member.peerUrl.replace(/:\d+$/, `:${peerPort}`),
   }))
-  const names = atPorts.map((member, index) => {
+  return withEveryone({ ...asked, etcd: { ...asked.etcd, clientPort, peerPort } }, atPorts)
+}
+
+/** Gives the members the ports of the cluster, and the names that they have unless `hosts` names them. */
+const withKeptUrls = (asked: Desired, { hosts, cluster }: Observed, present: readonly Present[]): Desired => {
+  const atPorts = withKeptPorts(asked, present)
+  const names = everyoneIn(atPorts).map((member, index) => {
     // Only the member list has the name of a member whose host was wiped.
     const listed =
       present.length > 0
@@ -122,19 +148,21 @@ const withKeptUrls = (asked: Desired, { hosts, cluster }: Observed, present: rea
       listed?.name,
     )
   })
-  const located = withEveryone({ ...asked, etcd: { ...asked.etcd, clientPort, peerPort } }, atPorts)
-  return new Set(names).size < names.length ? located : withNames(located, names)
+  return withDistinctNames(atPorts, names)
 }
 
+const withDistinctNames = (asked: Desired, names: readonly string[]): Desired =>
+  new Set(names).size < names.length ? asked : withNames(asked, names)
+
 /** Returns a member's name. A unit with another address may be on a copy of another member's disk. */
-const keptName = ({ name, address }: Member, own: Present | undefined, listed = ''): string => {
+const keptName = ({ name, address }: Member, own: PresentUnit | undefined, listed = ''): string => {
   const found = listed || (own?.address === address ? (own.name ?? '') : '')
   return name === defaultName(address) && /^[\w.:@-]{1,253}$/.test(found) ? found : name
 }
 
 const keptLayout = (
   asked: Desired,
-  present: readonly Present[],
+  present: readonly PresentUnit[],
   free: Pick<Layout, 'binDir' | 'caDir' | 'dataDir'>,
 ): Layout => {
   const keep = chooser(asked)
@@ -166,7 +194,7 @@ const keptLayout = (
 /** Returns the directories of data and log, which even `layout: own` moves only if an input asks for it. */
 export const keptDirectories = (
   asked: Desired,
-  present: readonly Present[],
+  present: readonly PresentUnit[],
   usual = asked.layout.dataDir,
 ) => {
   const dataDir = chooser(asked)(
@@ -189,7 +217,7 @@ export const keptDirectories = (
   }
 }
 
-const keptSettings = (asked: Desired, present: readonly Present[], freePort: number): Desired['etcd'] => {
+const keptSettings = (asked: Desired, present: readonly PresentUnit[], freePort: number): Desired['etcd'] => {
   const keep = chooser(asked)
   const { metricsUrls: askedUrls = [], ...etcd } = asked.etcd
   const ours = present.filter(({ isOurs }) => isOurs)

@@ -10,12 +10,16 @@ import type { Setting } from '../../etcd/settings.js'
 import { isOurUnit } from '../../etcd/unit.js'
 import { type AdoptedMember, isAdopted, startOf } from '../adopted/start.js'
 
-/** A member whose unit is ours, or is about to become ours. */
-export interface Present extends UnitInputs {
-  readonly host: HostObserved
+/** A unit that is ours, or is about to become ours. */
+export interface PresentUnit extends UnitInputs {
   readonly isOurs: boolean
   /** Undefined if this action has set the member up. */
   readonly inherited: Inherited | undefined
+}
+
+/** A member with such a unit. */
+export interface Present extends PresentUnit {
+  readonly host: HostObserved
 }
 
 /** Returns the text of a host's unit without its drop-ins; empty if it has none. */
@@ -38,8 +42,14 @@ export const flagsToInherit = (host: AdoptedMember): readonly Setting[] => {
 export const maybeSecret = ({ name, value }: Pick<Setting, 'name' | 'value'>): boolean =>
   value === undefined || redactValue(`--${name}`, value) !== value
 
-const ourMember = (host: HostObserved, text: string): Present | undefined =>
-  isOurUnit(text) ? { ...readUnit(text), host, isOurs: true, inherited: inheritedIn(text) } : undefined
+/** Describes a unit; undefined unless it is ours. */
+export const readOurUnit = (text: string): PresentUnit | undefined =>
+  isOurUnit(text) ? { ...readUnit(text), isOurs: true, inherited: inheritedIn(text) } : undefined
+
+const ourMember = (host: HostObserved, text: string): Present | undefined => {
+  const unit = readOurUnit(text)
+  return unit && { ...unit, host }
+}
 
 /** Describes the member on a host. Returns undefined if it has none, or keeps another tool's unit. */
 export const presentOn = (

@@ -11,7 +11,13 @@ import { metricsPorts } from '../../etcd/flags.js'
 import { readFacts } from '../../host/facts.js'
 import { type Glance, glanceAt } from '../../observe/observe.js'
 import { searchAfter } from '../../plan/adopted/search.js'
-import { keepLeftOut, needsAnotherLook, withNames, withSettledInputs } from '../../plan/own/kept-inputs.js'
+import {
+  keepLeftOut,
+  needsAnotherLook,
+  withNames,
+  withSettledInputs,
+  guessLeftOut,
+} from '../../plan/own/kept-inputs.js'
 import { portOfRenamed, otherServiceMeant, separateCaDir } from '../../plan/own/neighbours.js'
 import { hasOtherCa, keepsTlsFiles } from '../../plan/own/obstacles.js'
 import { hasOtherPlaces } from '../../plan/own/old-unit.js'
@@ -20,6 +26,7 @@ import type { HostSession } from '../../ssh/port.js'
 import { type Looking, runFor } from '../run.js'
 import { lookAtAdopted, type Sighted } from './adopted.js'
 import { makeSites, makeSite } from './sites.js'
+import { readUnits } from './units.js'
 
 /** Returns a function that finds and observes the members. It begins where it found them the last time. */
 export const finder = (run: Looking, sessions: readonly HostSession[]): (() => Promise<Sighted>) => {
@@ -56,6 +63,13 @@ const withService = (desired: Desired, serviceName: string): Desired => ({
   layout: { ...desired.layout, serviceName },
 })
 
+/** Returns the inputs with the places, ports and names in the units, for those that they leave out. */
+const guessFromUnits = async (asked: Desired, sessions: readonly HostSession[]): Promise<Desired> =>
+  guessLeftOut(
+    asked,
+    (await readUnits(sessions, asked)).map((reply) => reply?.unit ?? ''),
+  )
+
 /**
  * Glances at the hosts in our layout, and fills in the inputs that `asked` leaves out. `last` is the result of
  * an earlier look of this run. Throws Failure.
@@ -65,12 +79,12 @@ const glanceAtOurs = async (
   last: Desired | undefined,
   sessions: readonly HostSession[],
 ): Promise<{ readonly desired: Desired; readonly glance: Glance }> => {
-  let desired = last ?? asked
+  let desired = last ?? (await guessFromUnits(asked, sessions))
   for (let glances = 1; ; glances++) {
     const glance = await glanceAt(desired, makeSites(sessions, desired))
     const service = !last && glances === 1 ? otherServiceMeant(asked, glance.observed.hosts) : undefined
     const next = service
-      ? withService(asked, service)
+      ? await guessFromUnits(withService(asked, service), sessions)
       : keepLeftOut(withService(asked, desired.layout.serviceName), glance.observed)
     if (!needsAnotherLook(desired, next)) return { desired: next, glance }
     if (glances === MAX_GLANCES) return { desired, glance }

@@ -23,7 +23,12 @@ export const makeSite = (session: HostSession, desired: Desired, discovery?: Pla
   const { member, target, run, hold, openTcp, close } = session
   const wanted = layoutOf(desired, { name: member })
   return {
-    ...{ member, target, run, hold, openTcp, close },
+    member,
+    target,
+    run,
+    hold,
+    openTcp,
+    close,
     layout: discovery ? (discovery.layout ?? withoutFiles(wanted, discovery)) : wanted,
     metricsUrl: discovery ? discovery.metricsUrl : metricsUrlAt(desired.etcd.metricsPort),
     ...(discovery && { discovery }),
