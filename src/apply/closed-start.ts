@@ -28,7 +28,7 @@ import type { Site } from '../host/site.js'
 import { settingOn } from '../plan/restore/hosts.js'
 import type { SharedRecord } from '../plan/restore/restore.js'
 import { count, visibleLine } from '../text.js'
-import { pause } from '../time/abort.js'
+import { pollUntil } from '../time/poll.js'
 import { type ApplyContext, awaitAllThenThrowFirst } from './context.js'
 import { type RestoreSource, withinAll } from './restore-work.js'
 
@@ -158,18 +158,15 @@ const [readStatus, readHash] = [firstRow(parseEndpointStatus), firstRow(parseEnd
 
 /** Waits until a member serves, which needs a quorum, and returns its status. */
 const firstStatus = async (start: ClosedStart, one: ClosedMember): Promise<StatusEntry> => {
-  const end = performance.now() + start.timeoutMs + slowMs(start) - timeForDatabase(0)
-  for (;;) {
-    const status = await ask(one, STATUS, readStatus, 3000)
-    if (status.ok) return status.value
-    if (performance.now() > end)
-      throw failure(
-        `it did not join the others: ${status.reason}`,
-        one.member.name,
-        'check that the peer port is open between the hosts, or raise health-timeout',
-      )
-    await pause(100, start.signal)
-  }
+  const timeoutMs = start.timeoutMs + slowMs(start) - timeForDatabase(0)
+  const look = () => ask(one, STATUS, readStatus, 3000)
+  const status = await pollUntil(look, ({ ok }) => ok, { timeoutMs, everyMs: 100, signal: start.signal })
+  if (status.ok) return status.value
+  throw failure(
+    `it did not join the others: ${status.reason}`,
+    one.member.name,
+    'check that the peer port is open between the hosts, or raise health-timeout',
+  )
 }
 
 /** Checks the cluster's ID, its member list and its revision. */

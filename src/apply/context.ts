@@ -138,6 +138,10 @@ export const withHosts = <I extends Item>(
     return { item, host }
   })
 
+/** Joins the names of the hosts' members with commas. */
+export const memberNames = (hosts: readonly Pick<HostContext, 'member'>[]): string =>
+  hosts.map(({ member }) => member.name).join(', ')
+
 type TaskInput = Pick<ApplyContext, 'desired' | 'observed' | 'plan'>
 
 /** Builds the engine's task for the members that the plan restarts. */

@@ -3,9 +3,9 @@ import { Failure, errorSentence } from '../failure.js'
 import { serviceState, type ServiceState } from '../host/service.js'
 import { OpenFailure } from '../ssh/port.js'
 import { servedSerial } from '../ssh/tls.js'
-import { pause } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
-import type { ApplyContext, HostContext } from './context.js'
+import { pollUntil } from '../time/poll.js'
+import { type ApplyContext, type HostContext, memberNames } from './context.js'
 import { timeToJoin } from './start-in-turn.js'
 
 /**
@@ -47,21 +47,24 @@ export const waitUntilActive = async (
   const { hosts, live, signal } = context
 
   const timeoutMs = timeToJoin(context)
-  const end = Date.now() + timeoutMs
-  let waiting: readonly HostContext[] = hosts
-  for (;;) {
+  let waiting = hosts
+  const look = async (): Promise<readonly HostContext[]> => {
     const states = await Promise.all(
       waiting.map(async (host) => ({ host, state: await serviceState(host.site) })),
     )
+    // A member that has become active is told of even if another one has failed.
     for (const { host, state } of states) if (state.activeState === 'active') onActive(host)
-    for (const { host, state } of states) if (hasFailed(state)) throw startFailure(host, state)
-    waiting = states.filter(({ state }) => state.activeState !== 'active').map(({ host }) => host)
-    if (waiting.length === 0) return
-    const names = waiting.map(({ member }) => member.name).join(', ')
-    if (Date.now() >= end) throw timeoutFailure(waiting[0]!, names, timeoutMs)
-    live.set(`waiting for ${names} to join the cluster`)
-    await pause(LOOK_EVERY_MS, signal)
+    for (const { host, state } of states) if (hasFailed(state)) throw exitFailure(host, state)
+    return (waiting = states.filter(({ state }) => state.activeState !== 'active').map(({ host }) => host))
   }
+  const onWaiting = (): void => live.set(`waiting for ${memberNames(waiting)} to join the cluster`)
+  const [late] = await pollUntil(look, ({ length }) => length === 0, {
+    timeoutMs,
+    everyMs: LOOK_EVERY_MS,
+    signal,
+    onWaiting,
+  })
+  if (late) throw timeoutFailure(late, memberNames(waiting), timeoutMs)
 }
 
 /** Checks whether a service has failed, or has exited and waits for its automatic restart. */
@@ -69,7 +72,7 @@ const hasFailed = ({ activeState, subState }: ServiceState): boolean =>
   activeState === 'failed' || subState.startsWith('auto-restart')
 
 /** Returns the Failure for a member whose process exited after its start. */
-const startFailure = ({ member, site }: HostContext, state: ServiceState): Failure =>
+const exitFailure = ({ member, site }: HostContext, state: ServiceState): Failure =>
   new Failure({
     what: `etcd did not start`,
     where: `${member.name} (${site.target})`,

@@ -9,7 +9,8 @@ import type {
 import { parseAlarms, type HealthVerdict, problemTexts } from '../cluster/health.js'
 import { memberList, type EtcdctlCommand, type RunEtcdctl } from '../etcd/etcdctl.js'
 import { toAnswer, parseMemberList } from '../etcd/replies.js'
-import { undefinedIfLate, pause, untilAborted } from '../time/abort.js'
+import { undefinedIfLate, untilAborted } from '../time/abort.js'
+import { pollUntil } from '../time/poll.js'
 import {
   ask,
   askTogether,
@@ -223,16 +224,17 @@ export const waitHealthy = async ({
   isHopeless,
   signal,
 }: WaitHealthy): Promise<HealthVerdict> => {
-  const end = performance.now() + timeoutMs
   let reported = ''
-  for (;;) {
-    signal?.throwIfAborted()
-    const verdict = await untilAborted(look(), signal)
-    if (verdict.healthy || performance.now() + everyMs > end) return verdict
-    if (await isHopeless?.(verdict)) return verdict
-    const text = problemTexts(verdict.problems).join('; ')
+  const report = ({ problems }: HealthVerdict): void => {
+    const text = problemTexts(problems).join('; ')
     if (text !== reported) onWaiting(text)
     reported = text
-    await pause(everyMs, signal)
   }
+  const lookUnlessAborted = (): Promise<HealthVerdict> => {
+    signal?.throwIfAborted()
+    return untilAborted(look(), signal)
+  }
+  const isSettled = async (verdict: HealthVerdict) =>
+    verdict.healthy || (await isHopeless?.(verdict)) === true
+  return pollUntil(lookUnlessAborted, isSettled, { timeoutMs, everyMs, signal, onWaiting: report })
 }

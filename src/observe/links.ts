@@ -1,7 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { isIP } from 'node:net'
 import type { Duplex } from 'node:stream'
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
@@ -13,6 +12,7 @@ import { ownStreams } from '../host/service.js'
 import type { Site } from '../host/site.js'
 import { OpenFailure, type HeldCommand, type HostSession } from '../ssh/port.js'
 import { undefinedIfLate } from '../time/abort.js'
+import { pollUntil } from '../time/poll.js'
 import { readActivePeers } from './loopback.js'
 
 const OPEN_MS = 3000
@@ -200,17 +200,20 @@ export const waitForPeerLinks = async (
   peers: readonly Peers[],
   patienceMs = PATIENCE_MS,
 ): Promise<readonly Peers[]> => {
-  const end = performance.now() + patienceMs
   const siteOf = (name: string) => hosts.find(({ member }) => member.name === name)?.site
-  for (let seen = peers; ;) {
-    const reports = await withOpenStreams(peerReports(hosts, cluster, seen), siteOf)
-    if (deadLinks(reports).length === 0 || performance.now() >= end) return reports.map((one) => one.peers)
-    await sleep(LOOK_EVERY_MS)
-    seen = await Promise.all(
+  const unused = [peers]
+  const readAll = () =>
+    Promise.all(
       hosts.map(({ site, host }) => (host.service.activeState === 'active' ? readPeers(site) : undefined)),
     )
-  }
+  const look = async () =>
+    withOpenStreams(peerReports(hosts, cluster, unused.pop() ?? (await readAll())), siteOf)
+  const reports = await pollUntil(look, areAllLinked, { timeoutMs: patienceMs, everyMs: LOOK_EVERY_MS })
+  return reports.map((report) => report.peers)
 }
+
+/** Checks that no member reports a missing link. */
+export const areAllLinked = (reports: readonly PeerReport[]): boolean => deadLinks(reports).length === 0
 
 /**
  * Checks whether running members may be cut off from each other: one reports a missing link, or several run

@@ -14,15 +14,15 @@ import { commitProbe, type CommitProbe } from '../observe/commit-probe.js'
 import { type DataCompared, observedComparison } from '../observe/data.js'
 import { memberAgent, memberSites } from '../observe/gateway.js'
 import type { HealthProbe } from '../observe/health.js'
-import { withOpenStreams } from '../observe/links.js'
+import { withOpenStreams, areAllLinked } from '../observe/links.js'
 import { readActivePeers } from '../observe/loopback.js'
 import { askRaftMembers } from '../observe/raft-members.js'
 import { touchesMembers } from '../plan/plan-kind.js'
 import { type ReadyPlan } from '../plan/plan.js'
 import { certifiedIn } from '../plan/stages/planners.js'
 import { commitLines } from '../report/lines.js'
-import { pause } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
+import { pollUntil } from '../time/poll.js'
 import { clientTls, readMemberCas } from './client-tls.js'
 import type { Run } from './run.js'
 import { lookAtEffects, requireEffects } from './verdict-effects.js'
@@ -129,15 +129,15 @@ export const checkLinks = async (
   const endpoints = run.progress.verdict?.endpoints ?? []
   if (endpoints.length < 2) return
   const { timeoutMs } = run.inputs.desired.health
-  const end = performance.now() + (strict ? timeoutMs : Math.min(timeoutMs, LINK_WAIT_MS))
   const siteOf = (name: string) => sites.find(({ member }) => member === name)
-  const read = async (reading = readPeerLinks(endpoints, sites)) => withOpenStreams(await reading, siteOf)
-  let peers = await read(first)
-  while (deadLinks(peers).length > 0 && performance.now() + LOOK_EVERY_MS <= end) {
-    await pause(LOOK_EVERY_MS, run.signal)
-    peers = await read()
+  const unused = [first]
+  const look = async () => withOpenStreams(await (unused.pop() ?? readPeerLinks(endpoints, sites)), siteOf)
+  const patience = {
+    timeoutMs: strict ? timeoutMs : Math.min(timeoutMs, LINK_WAIT_MS),
+    everyMs: LOOK_EVERY_MS,
+    signal: run.signal,
   }
-  reportLinks(run, peers, strict)
+  reportLinks(run, await pollUntil(look, areAllLinked, patience), strict)
 }
 
 /** Reads each member's active peer connections from its metrics. Never rejects. */

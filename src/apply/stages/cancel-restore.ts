@@ -12,8 +12,8 @@ import { serviceState } from '../../host/service.js'
 import { unprotectSnapshots } from '../../host/stored-snapshots.js'
 import { hostOf, layoutInUnit } from '../../plan/evidence.js'
 import type { StageItems } from '../../plan/stage.js'
-import { pause } from '../../time/abort.js'
-import { type ApplyContext, awaitAll, type HostContext, withHosts } from '../context.js'
+import { pollEach } from '../../time/poll.js'
+import { type ApplyContext, awaitAll, type HostContext, withHosts, memberNames } from '../context.js'
 import { startsInTurn, timeToJoin } from '../start-in-turn.js'
 import { servingHosts } from './start.js'
 
@@ -80,7 +80,7 @@ const putBackAll = async (context: ApplyContext, hosts: readonly Host[]): Promis
     }),
     { signal },
   )
-  await awaitService(
+  await letOldMembersServe(
     context,
     hosts.filter(({ former }) => former.wasRunning),
   )
@@ -103,18 +103,17 @@ const LOOK_EVERY_MS = 200
  * Gives the started members time to serve. The old cluster may have been broken before the restore, so it is
  * no failure if they do not: the next plan deals with that.
  */
-const awaitService = async (context: ApplyContext, started: readonly Host[]): Promise<void> => {
-  const end = performance.now() + timeToJoin(context)
+const letOldMembersServe = async (context: ApplyContext, started: readonly Host[]): Promise<void> => {
   const isSettled = async (host: Host): Promise<boolean> => {
     const { activeState, subState } = await serviceState(host.site)
     if (activeState === 'activating') return subState.startsWith('auto-restart')
     if (activeState !== 'active') return true
     return (await servingHosts(context, [{ ...host, member: host.currentMember }])).length > 0
   }
-  for (let waiting = started; ; await pause(LOOK_EVERY_MS, context.signal)) {
-    const settled = await Promise.all(waiting.map(isSettled))
-    waiting = waiting.filter((_, index) => !settled[index])
-    if (waiting.length === 0 || performance.now() > end) return
-    context.live.set(`waiting for ${waiting.map(({ member }) => member.name).join(', ')} to serve`)
-  }
+  await pollEach(started, isSettled, {
+    timeoutMs: timeToJoin(context),
+    everyMs: LOOK_EVERY_MS,
+    signal: context.signal,
+    onWaiting: (waiting) => context.live.set(`waiting for ${memberNames(waiting)} to serve`),
+  })
 }

@@ -4,8 +4,8 @@ import { Failure } from '../../failure.js'
 import { serviceNames } from '../../host/site.js'
 import { memberRowsOn } from '../../observe/raft-members.js'
 import type { StageItems } from '../../plan/stage.js'
-import { pause } from '../../time/abort.js'
-import { type ApplyContext, withHosts } from '../context.js'
+import { pollEach } from '../../time/poll.js'
+import { type ApplyContext, withHosts, type HostContext, memberNames } from '../context.js'
 import { memberListEditor } from '../world.js'
 
 /** Time limit for an update to reach the database. etcd commits ten times a second, if the disk keeps up. */
@@ -31,26 +31,23 @@ export const memberRows = async (
     ...through,
   })
   for (const member of listed) await membership.rewrite(member)
-  const until = performance.now() + WRITE_TIMEOUT_MS
-  let pending = incomplete
-  for (;;) {
-    const seen = await Promise.all(pending.map(({ site }) => memberRowsOn(site)))
+  const isComplete = async ({ site }: HostContext): Promise<boolean> => {
+    const { rows } = await memberRowsOn(site)
     // A database that cannot be read right now has received the same updates as the others.
-    pending = pending.filter((_, index) => {
-      const { rows } = seen[index]!
-      return rows.length > 0 && !sameMembers(rows, listed)
+    return rows.length === 0 || sameMembers(rows, listed)
+  }
+  const pending = await pollEach(incomplete, isComplete, {
+    timeoutMs: WRITE_TIMEOUT_MS,
+    everyMs: POLL_MS,
+    signal,
+  })
+  if (pending.length > 0) {
+    throw new Failure({
+      what: 'the members in its database still differ from the member list',
+      where: memberNames(pending),
+      state: 'no member was restarted',
+      next: `run systemctl restart ${serviceNames(pending.map(({ site }) => site))} on one host after the other, then run again`,
     })
-    if (pending.length === 0) break
-    if (performance.now() > until) {
-      const names = pending.map(({ member }) => member.name).join(', ')
-      throw new Failure({
-        what: 'the members in its database still differ from the member list',
-        where: names,
-        state: 'no member was restarted',
-        next: `run systemctl restart ${serviceNames(pending.map(({ site }) => site))} on one host after the other, then run again`,
-      })
-    }
-    await pause(POLL_MS, signal)
   }
   for (const host of incomplete) {
     say(`${host.member.name}: its database now lists all members correctly`)

@@ -30,8 +30,8 @@ import { unprotectSnapshots } from '../../host/stored-snapshots.js'
 import { hostOf } from '../../plan/evidence.js'
 import { settingOn } from '../../plan/restore/hosts.js'
 import { type Item, membersIn, type Preparation } from '../../plan/stage.js'
-import { pause } from '../../time/abort.js'
 import { formatDuration } from '../../time/format.js'
+import { pollUntil } from '../../time/poll.js'
 import { proveClosed } from '../closed-start.js'
 import {
   type ApplyContext,
@@ -296,11 +296,9 @@ const awaitService = async (context: ApplyContext, hosts: readonly HostContext[]
   const unit = parseUnit(hostOf(context.observed, first.member).service.unit?.text ?? '')
   const notifies = unit.findLast(({ key }) => key === 'Type')?.value === 'notify'
   if (first.site.layout.adopted && !notifies) {
-    const end = performance.now() + context.desired.health.timeoutMs
-    while ((await servingHosts(context, [first])).length === 0) {
-      if (performance.now() > end) return
-      await pause(100, context.signal)
-    }
+    const serves = async (): Promise<boolean> => (await servingHosts(context, [first])).length > 0
+    const patience = { timeoutMs: context.desired.health.timeoutMs, everyMs: 100, signal: context.signal }
+    if (!(await pollUntil(serves, Boolean, patience))) return
     firstActiveAt = performance.now()
   }
   const ms = Math.ceil(firstActiveAt - stoppedAt)

@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises'
 import { type Answer, type StatusEntry, adviceOnRefusal } from '../../cluster/answers.js'
 import { sameRaftMembers } from '../../cluster/raft-members.js'
 import { formatVersion, minorOf, parseVersion } from '../../cluster/version.js'
@@ -20,8 +19,9 @@ import { hostOf } from '../../plan/evidence.js'
 import { ownPlaces } from '../../plan/other-etcds.js'
 import { isOurLeftoverDowngrade } from '../../plan/raft-snapshots.js'
 import { type Item, membersIn } from '../../plan/stage.js'
-import { pause, waitAtMost } from '../../time/abort.js'
+import { waitAtMost } from '../../time/abort.js'
 import { formatDuration } from '../../time/format.js'
+import { pollEach, pollUntil } from '../../time/poll.js'
 import { type ApplyContext, type HostContext, withHosts, withState } from '../context.js'
 import { readStatusOn } from '../snapshot.js'
 
@@ -117,27 +117,24 @@ export const waitForAll = async (
   { doing, check }: WaitCondition,
 ): Promise<void> => {
   const timeoutMs = Math.max(health.timeoutMs, MIN_TIMEOUT_MS)
-  const end = performance.now() + timeoutMs
-  let waiting = savers
-  for (;;) {
+  const reasons = new Map<SavingMember, string | undefined>()
+  const isDone = async (saver: SavingMember): Promise<boolean> => {
     signal.throwIfAborted()
-    const why = await Promise.all(waiting.map(check))
-    const first = why.find((reason) => reason !== undefined)
-    waiting = waiting.filter((_, index) => why[index] !== undefined)
-    if (first === undefined) return live.clear(PROGRESS_KEY)
-    const names = waiting.map(({ name }) => name).join(', ')
-    live.set(`${doing} ${names}`, PROGRESS_KEY)
-    if (performance.now() >= end) {
-      live.clear(PROGRESS_KEY)
-      throw saveFailure({
-        where: names,
-        why: `${first}, after ${formatDuration(timeoutMs)}`,
-        next: adviceOnRefusal(first) ?? 'look at the journals of all members, then run again',
-        member: waiting[0]!.name,
-      })
-    }
-    await pause(LOOK_EVERY_MS, signal)
+    return reasons.set(saver, await check(saver)).get(saver) === undefined
   }
+  const namesOf = (some: readonly SavingMember[]): string => some.map(({ name }) => name).join(', ')
+  const onWaiting = (waiting: readonly SavingMember[]): void =>
+    live.set(`${doing} ${namesOf(waiting)}`, PROGRESS_KEY)
+  const late = await pollEach(savers, isDone, { timeoutMs, everyMs: LOOK_EVERY_MS, signal, onWaiting })
+  live.clear(PROGRESS_KEY)
+  const why = late[0] && reasons.get(late[0])
+  if (why === undefined) return
+  throw saveFailure({
+    where: namesOf(late),
+    why: `${why}, after ${formatDuration(timeoutMs)}`,
+    next: adviceOnRefusal(why) ?? 'look at the journals of all members, then run again',
+    member: late[0]?.name,
+  })
 }
 
 const PROGRESS_KEY = 'raft snapshots'
@@ -150,22 +147,24 @@ export const cancelDowngrade = async (
   { desired: { health }, signal }: ApplyContext,
   savers: readonly SavingMember[],
 ): Promise<void> => {
-  const end = performance.now() + (signal.aborted ? AFTER_CANCEL_MS : health.timeoutMs)
-  let why = ''
-  for (let turn = 0; turn === 0 || performance.now() < end; turn++) {
-    const saver = savers[turn % savers.length]!
-    try {
-      await tellMember(saver, downgradeCancel(saver.access))
-      const answers = await readStatuses(savers)
-      const statuses = answers.flatMap((answer) => (answer.ok ? [answer.value] : []))
-      const isQuorum = statuses.length > savers.length / 2
-      if (isQuorum && statuses.every(({ downgradeTo }) => downgradeTo === undefined)) return
-      why = answers.flatMap((answer) => (answer.ok ? [] : [answer.reason]))[0] ?? 'it is still enabled'
-    } catch (error) {
-      why = errorClause(error)
-    }
-    await sleep(LOOK_EVERY_MS)
+  let turn = 0
+  /** Returns why the downgrade may still be enabled, or undefined once it is not. */
+  const cancel = async (): Promise<string | undefined> => {
+    const saver = savers[turn++ % savers.length]!
+    await tellMember(saver, downgradeCancel(saver.access))
+    const answers = await readStatuses(savers)
+    const statuses = answers.flatMap((answer) => (answer.ok ? [answer.value] : []))
+    const isQuorum = statuses.length > savers.length / 2
+    if (isQuorum && statuses.every(({ downgradeTo }) => downgradeTo === undefined)) return undefined
+    return answers.flatMap((answer) => (answer.ok ? [] : [answer.reason]))[0] ?? 'it is still enabled'
   }
+  const patience = { timeoutMs: signal.aborted ? AFTER_CANCEL_MS : health.timeoutMs, everyMs: LOOK_EVERY_MS }
+  const why = await pollUntil(
+    () => cancel().catch(errorClause),
+    (reason) => reason === undefined,
+    patience,
+  )
+  if (why === undefined) return
   throw new Failure({
     what: 'a downgrade of the cluster is still enabled',
     why: `it was enabled so that members save raft snapshots, and could not be cancelled: ${why}`,

@@ -7,9 +7,9 @@ import { ask, HEALTH } from '../../observe/ask.js'
 import { hostOf } from '../../plan/evidence.js'
 import type { StageItems } from '../../plan/stage.js'
 import { quorumShortfall } from '../../plan/stopped.js'
-import { pause } from '../../time/abort.js'
 import { formatDuration } from '../../time/format.js'
-import { type ApplyContext, type HostContext, withHosts } from '../context.js'
+import { pollUntil } from '../../time/poll.js'
+import { type ApplyContext, type HostContext, withHosts, memberNames } from '../context.js'
 import { startsInTurn, timeToJoin } from '../start-in-turn.js'
 
 const LOOK_EVERY_MS = 200
@@ -38,7 +38,7 @@ export const start = async (items: readonly StageItems['start'][], context: Appl
     ...host,
     member: atAddressIn(unitSettings(hostOf(observed, host.member)), host.member),
   }))
-  say(`starting ${joinNames(starting)}`)
+  say(`starting ${memberNames(starting)}`)
   const refused = new Map<HostContext, string>()
   const inTurn = startsInTurn(context)
   await Promise.all(
@@ -53,7 +53,7 @@ export const start = async (items: readonly StageItems['start'][], context: Appl
     }),
   )
   const { serving, others } = await waitUntilServing(context, starting, refused)
-  say(`${joinNames(serving)} ${serving.length === 1 ? 'serves' : 'serve'} again`)
+  say(`${memberNames(serving)} ${serving.length === 1 ? 'serves' : 'serve'} again`)
   for (const { member } of others)
     context.warn(`${member.name}: etcd was started and does not serve; the cluster has a quorum without it`)
 }
@@ -78,22 +78,28 @@ const waitUntilServing = async (
     quorum: starting.length,
     waiting: 0,
   }
-  const end = Date.now() + timeToJoin(context)
-  for (;;) {
+  const look = async () => {
     const members = await Promise.all(starting.map((host) => readStartState(host, refused.get(host))))
     const ended = members.filter(({ is }) => is === 'ended')
     if (before + members.length - ended.length < quorum) throw startFailure(ended)
     const running = members.filter(({ is }) => is !== 'ended').map(({ host }) => host)
-    const isOver = Date.now() >= end
     const isReady = members.every(({ is }) => is !== 'waiting')
-    const serving = isReady || isOver ? await servingHosts(context, running) : []
-    if (serving.length > 0 && (serving.length === running.length || isOver)) {
-      return { serving, others: starting.filter((host) => !serving.includes(host)) }
-    }
-    if (isOver) throw noQuorumFailure(context, running)
-    live.set(`waiting for ${joinNames(running.filter((host) => !serving.includes(host)))} to serve`)
-    await pause(LOOK_EVERY_MS, signal)
+    return { running, serving: isReady ? await servingHosts(context, running) : undefined }
   }
+  const last = await pollUntil(
+    look,
+    ({ running, serving }) => running.length > 0 && serving?.length === running.length,
+    {
+      timeoutMs: timeToJoin(context),
+      everyMs: LOOK_EVERY_MS,
+      signal,
+      onWaiting: ({ running, serving }) =>
+        live.set(`waiting for ${memberNames(running.filter((host) => !serving?.includes(host)))} to serve`),
+    },
+  )
+  const serving = last.serving ?? (await servingHosts(context, last.running))
+  if (serving.length === 0) throw noQuorumFailure(context, last.running)
+  return { serving, others: starting.filter((host) => !serving.includes(host)) }
 }
 
 /** Asks systemd whether a started member is active, still waiting, or has exited. */
@@ -135,7 +141,7 @@ export const servingHosts = async (
 const startFailure = (ended: readonly Started[]): Failure =>
   new Failure({
     what: 'etcd did not start, and the cluster cannot serve without it',
-    where: joinNames(ended.map(({ host }) => host)),
+    where: memberNames(ended.map(({ host }) => host)),
     why: ended[0]?.why,
     state: KEEP_RUNNING,
     next: thenRunAgain(
@@ -148,13 +154,10 @@ const startFailure = (ended: readonly Started[]): Failure =>
 const noQuorumFailure = (context: ApplyContext, hosts: readonly HostContext[]): Failure =>
   new Failure({
     what: `etcd was started but does not serve after ${formatDuration(timeToJoin(context))} (health-timeout)`,
-    where: joinNames(hosts),
+    where: memberNames(hosts),
     state: KEEP_RUNNING,
     next: thenRunAgain(
       `read the last lines of the journal in the log (journalctl -u ${hosts[0]?.site.layout.serviceName}), and check that the peer port is open between the hosts`,
     ),
     member: hosts[0]?.member.name,
   })
-
-/** Joins the names of the hosts' members with commas. */
-const joinNames = (hosts: readonly HostContext[]): string => hosts.map(({ member }) => member.name).join(', ')

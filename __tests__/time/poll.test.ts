@@ -1,0 +1,44 @@
+import { describe, expect, it } from 'vitest'
+import { pollEach, pollUntil } from '../../src/time/poll.js'
+
+const PATIENT = { timeoutMs: 60_000, everyMs: 1 }
+const counter = () => {
+  let looks = 0
+  return () => Promise.resolve(++looks)
+}
+
+describe('pollUntil', () => {
+  it('returns the result that it waits for, and tells of those before', async () => {
+    const before: number[] = []
+    const onWaiting = (looks: number) => void before.push(looks)
+    expect(await pollUntil(counter(), (looks) => looks === 3, { ...PATIENT, onWaiting })).toBe(3)
+    expect(before).toEqual([1, 2])
+  })
+
+  it('looks once even without any time', async () => {
+    expect(await pollUntil(counter(), () => false, { ...PATIENT, timeoutMs: 0 })).toBe(1)
+  })
+
+  it('ends with the reason of a cancel', async () => {
+    const reason = new Error('cancelled')
+    const signal = AbortSignal.abort(reason)
+    await expect(pollUntil(counter(), () => false, { ...PATIENT, signal })).rejects.toBe(reason)
+  })
+})
+
+describe('pollEach', () => {
+  it('asks only those that are left', async () => {
+    const asked: number[] = []
+    const isDone = (needs: number) => {
+      asked.push(needs)
+      return Promise.resolve(asked.filter((one) => one === needs).length === needs)
+    }
+    expect(await pollEach([1, 3, 2], isDone, PATIENT)).toEqual([])
+    expect(asked).toEqual([1, 3, 2, 3, 2, 3])
+  })
+
+  it('returns those that are left when the time is up', async () => {
+    const isDone = (name: string) => Promise.resolve(name === 'a')
+    expect(await pollEach(['a', 'b'], isDone, { ...PATIENT, timeoutMs: 0 })).toEqual(['b'])
+  })
+})

@@ -1,0 +1,47 @@
+import { pause } from './abort.js'
+
+/** How long and how often to look, in milliseconds. */
+export interface Patience<T> {
+  /** No look begins after a look that has ended later than this. */
+  readonly timeoutMs: number
+  /** The pause between two looks. */
+  readonly everyMs: number
+  readonly signal?: AbortSignal | undefined
+  /** Called with each result after which there is another look. */
+  readonly onWaiting?: (result: T) => void
+}
+
+/**
+ * Repeats `look` until its result is the one that is waited for, or the time is up, and returns the last
+ * result. Looks at least once. An abort during a pause rejects with the signal's reason.
+ */
+export const pollUntil = async <T>(
+  look: () => Promise<T>,
+  isDone: (result: T) => boolean | Promise<boolean>,
+  { timeoutMs, everyMs, signal, onWaiting }: Patience<T>,
+): Promise<T> => {
+  const end = performance.now() + timeoutMs
+  for (;;) {
+    const result = await look()
+    if ((await isDone(result)) || performance.now() >= end) return result
+    onWaiting?.(result)
+    await pause(everyMs, signal)
+  }
+}
+
+/**
+ * Waits until each item is done, and returns those that are not when the time is up. `isDone` is called for
+ * all that are left at once, and never again for one that was done.
+ */
+export const pollEach = <I>(
+  items: readonly I[],
+  isDone: (item: I) => Promise<boolean>,
+  patience: Patience<readonly I[]>,
+): Promise<readonly I[]> => {
+  let left = items
+  const look = async (): Promise<readonly I[]> => {
+    const done = await Promise.all(left.map(isDone))
+    return (left = left.filter((_, index) => !done[index]))
+  }
+  return pollUntil(look, ({ length }) => length === 0, patience)
+}
