@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { timeForDatabase } from '../../src/cluster/sizes.js'
-import { defragment, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
+import { defragmentEngine, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
 import type { ClusterView, RollListener, RollTask, RollWorld } from '../../src/engine/port.js'
 import { wordsForTask } from '../../src/engine/stop.js'
 import { Failure } from '../../src/failure.js'
@@ -21,7 +21,7 @@ const defragmenting = () => {
     minorUpgrade: false,
   }
   const go = (world: Partial<RollWorld> = {}, signal = run.signal, listener: RollListener = {}) =>
-    defragment(task, POLICY, { ...run.world, ...world }, signal, DEFRAGMENT_RULES, listener)
+    defragmentEngine(task, POLICY, { ...run.world, ...world }, signal, DEFRAGMENT_RULES, listener)
   const touched = () => calls().filter((call) => /^(?:defragment|moveLeader) /.test(call))
   return { cluster, run, go, touched }
 }

@@ -3,7 +3,7 @@ import { MEMBER_CONDITIONS } from '../../src/cluster/roll-phase.js'
 import {
   type ClusterRequirements,
   judgeCluster,
-  judgeHashes,
+  judgeSameData,
   judgeMember,
   type MemberRequirements,
 } from '../../src/engine/gates.js'
@@ -233,7 +233,7 @@ const hash = (member: string, value = '1', compactRevision = '5') => ({
 })
 const cIsNewer = viewOf([memberOf('c', { status: statusOf('c', { version: '3.6.14' }) })])
 
-describe('judgeHashes', () => {
+describe('judgeSameData', () => {
   it.each([
     { name: 'equal hashes', view: viewOf(), hashes: [hash('a'), hash('b'), hash('c')] },
     {
@@ -241,10 +241,10 @@ describe('judgeHashes', () => {
       view: cIsNewer,
       hashes: [hash('a'), hash('b'), hash('c', '2')],
     },
-  ])('passes $name', ({ view, hashes }) => expect(judgeHashes(hashes, view)).toEqual({ ok: true }))
+  ])('passes $name', ({ view, hashes }) => expect(judgeSameData(hashes, view)).toEqual({ ok: true }))
 
   it('finds a member whose data differ, for good', () =>
-    expect(judgeHashes([hash('a'), hash('b'), hash('c', '2')], viewOf())).toMatchObject({
+    expect(judgeSameData([hash('a'), hash('b'), hash('c', '2')], viewOf())).toMatchObject({
       ok: false,
       member: 'c',
       reason: expect.stringMatching(/HashKV/),
@@ -252,7 +252,7 @@ describe('judgeHashes', () => {
     }))
 
   it('asks again while a compaction is under way', () =>
-    expect(judgeHashes([hash('a'), hash('b', '2', '6')], viewOf())).toMatchObject({
+    expect(judgeSameData([hash('a'), hash('b', '2', '6')], viewOf())).toMatchObject({
       ok: false,
       member: 'b',
       reason: expect.stringMatching(/compact revision/),

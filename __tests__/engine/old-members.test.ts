@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { OLD_MEMBERS_ADVICE } from '../../src/cluster/raft-members.js'
 import type { RollTask } from '../../src/engine/port.js'
-import { roll } from '../../src/engine/roll.js'
+import { rollEngine } from '../../src/engine/roll.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
 const SAYS = 'works with old members: it leaves out etcd-3'
@@ -61,7 +61,7 @@ describe('a member that works with old members', () => {
       given.push(to.name)
       return run.world.moveLeader(from, to)
     }
-    await roll({ ...task, members }, POLICY, { ...run.world, moveLeader }, run.signal)
+    await rollEngine({ ...task, members }, POLICY, { ...run.world, moveLeader }, run.signal)
     return given
   }
 

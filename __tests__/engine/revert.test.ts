@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterView, RollTask, RollWorld } from '../../src/engine/port.js'
-import { finishEarlier, roll } from '../../src/engine/roll.js'
+import { finishEarlier, rollEngine } from '../../src/engine/roll.js'
 import { CLUSTER_ID } from '../simulation/look.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
@@ -67,7 +67,7 @@ describe('a pair that a killed renewal has left unconfirmed', () => {
 
   it('stops whoever has taken it for granted', async () => {
     const { go } = await killed('same-process')
-    const failure = await failureOf(go(roll))
+    const failure = await failureOf(go(rollEngine))
     expect(failure.message).toMatch(
       /^etcd-2: an earlier run left it unconfirmed, and this run could not confirm it either: it was reverted because its process is older/,
     )

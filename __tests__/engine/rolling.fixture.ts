@@ -1,6 +1,6 @@
 import { ROLL_RULES } from '../../src/engine/engine.js'
 import type { RollListener, RollPolicy, RollTask, RollWorld } from '../../src/engine/port.js'
-import { roll } from '../../src/engine/roll.js'
+import { rollEngine } from '../../src/engine/roll.js'
 import { RollFailure, rollFailure } from '../../src/engine/stop.js'
 import { createState } from '../../src/engine/work.js'
 import { mentioning } from '../plan/findings.js'
@@ -47,7 +47,7 @@ export const setUp = (behaviours: readonly Behaviour[], version = '3.5.30', hook
     policy: Partial<RollPolicy> = {},
     signal = run.signal,
     listener: RollListener = {},
-  ) => roll(task, { ...POLICY, ...policy }, { ...run.world, ...world }, signal, ROLL_RULES, listener)
+  ) => rollEngine(task, { ...POLICY, ...policy }, { ...run.world, ...world }, signal, ROLL_RULES, listener)
   /** Is cancelled when that call has been done. */
   const goUntil = (name: 'arm' | 'restart', policy: Partial<RollPolicy> = {}) => {
     const controller = new AbortController()

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { defragment, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
+import { defragmentEngine, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
 import { PASSED, type RollResult, type RollTask } from '../../src/engine/port.js'
 import { simulateDefragment } from './defragment.js'
 import { playDefragmentations } from './play.js'
@@ -35,7 +35,7 @@ const together: Engine = async (task, _, world, signal) => {
 }
 
 const withoutGate: Engine = (task, policy, world, signal) =>
-  defragment(task, policy, world, signal, {
+  defragmentEngine(task, policy, world, signal, {
     ...DEFRAGMENT_RULES,
     judgeMember: () => PASSED,
     judgeCluster: () => PASSED,

@@ -1,4 +1,4 @@
-import { defragment, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
+import { defragmentEngine, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
 import type { RollPolicy, RollResult, RollTask, RollWorld } from '../../src/engine/port.js'
 import { RollFailure } from '../../src/engine/stop.js'
 import { Cluster } from './cluster.js'
@@ -9,7 +9,7 @@ import { type Engine, policyOf, RUNS_TO_CONVERGE, type Simulated } from './simul
 import { startRun } from './world.js'
 
 const withRules: Engine = (task, policy, world, signal) =>
-  defragment(task, policy, world, signal, DEFRAGMENT_RULES)
+  defragmentEngine(task, policy, world, signal, DEFRAGMENT_RULES)
 
 /**
  * Plays a scenario in which databases are written anew, whatever the builds in it are: runs with faults, then a world that is put

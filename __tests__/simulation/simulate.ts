@@ -1,6 +1,6 @@
 import { minorOf } from '../../src/cluster/version.js'
 import type { RollPolicy, RollResult, RollTask, RollWorld } from '../../src/engine/port.js'
-import { finishEarlier, roll } from '../../src/engine/roll.js'
+import { finishEarlier, rollEngine } from '../../src/engine/roll.js'
 import { RollFailure } from '../../src/engine/stop.js'
 import { Cluster } from './cluster.js'
 import type { Build } from './host.js'
@@ -30,7 +30,7 @@ const TIMEOUT_MS = 20_000
 export const RUNS_TO_CONVERGE = 3
 
 /** Plays a scenario through: runs with faults, then a world that is put right, in which runs have to converge. */
-export const simulate = async (scenario: Scenario, engine: Engine = roll): Promise<Simulated> => {
+export const simulate = async (scenario: Scenario, engine: Engine = rollEngine): Promise<Simulated> => {
   const random = randomFrom(scenario.seed)
   const old = buildOf(scenario, 'good', 'old', scenario.from)
   const staged = scenario.behaviours.map((kind, index) =>

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { ROLL_RULES } from '../../src/engine/engine.js'
 import { type ClusterView, PASSED, type RollTask, type RollWorld } from '../../src/engine/port.js'
-import { roll } from '../../src/engine/roll.js'
+import { rollEngine } from '../../src/engine/roll.js'
 import { RollFailure } from '../../src/engine/stop.js'
 import { findLeader } from '../../src/engine/view.js'
 import { nextMember } from '../../src/engine/work.js'
@@ -11,14 +11,14 @@ import { type Engine, simulate } from '../simulation/simulate.js'
 
 /** Every member passes, whatever it is. */
 const withoutGate: Engine = (task, policy, world, signal) =>
-  roll(task, policy, world, signal, {
+  rollEngine(task, policy, world, signal, {
     ...ROLL_RULES,
     judgeMember: () => PASSED,
     judgeCluster: () => PASSED,
   })
 
 const leaderFirst: Engine = (task, policy, world, signal) =>
-  roll(task, policy, world, signal, {
+  rollEngine(task, policy, world, signal, {
     ...ROLL_RULES,
     nextMember: (view, asked, done, sick) => {
       const next = nextMember(view, asked, done, sick)
@@ -41,13 +41,13 @@ const withOldEyes: Engine = (task, policy, world, signal) => {
     return outcome
   }
   const look = async (): Promise<ClusterView> => seen ?? world.look()
-  return roll(task, policy, { ...world, restart, disarm, look }, signal)
+  return rollEngine(task, policy, { ...world, restart, disarm, look }, signal)
 }
 
 /** Goes on with the members that are left when one has failed, as if it were as asked. */
 const withoutStop: Engine = async (task, policy, world, signal) => {
   try {
-    return await roll(task, policy, world, signal)
+    return await rollEngine(task, policy, world, signal)
   } catch (error) {
     const failed = error instanceof RollFailure && !error.cancelled ? error.result.reverted : undefined
     if (failed === undefined) throw error
@@ -62,7 +62,7 @@ const withoutStop: Engine = async (task, policy, world, signal) => {
 
 /** Takes every member for one that has been up in the life of the cluster that answers. */
 const intoAnyLife: Engine = (task, policy, world, signal) =>
-  roll(task, policy, world, signal, {
+  rollEngine(task, policy, world, signal, {
     ...ROLL_RULES,
     judgeCluster: (view, want) => {
       const listed = view.listed?.map((row) => ({ ...row, clientUrls: ['https://somewhere:2379'] }))
@@ -112,7 +112,7 @@ const INTO_ANOTHER = /law 1: \S+ was started with its data into a cluster that w
 
 describe('where units have no guard and disks are exchanged', () => {
   it('the simulation catches the writes that go when a quorum founds an empty cluster', async () => {
-    expect(await isCaught(roll, FOUNDED_ANEW, unguarded)).toBe(true)
+    expect(await isCaught(rollEngine, FOUNDED_ANEW, unguarded)).toBe(true)
   }, 120_000)
 
   it('it catches an engine that starts the survivor into that cluster', async () => {
@@ -120,6 +120,6 @@ describe('where units have no guard and disks are exchanged', () => {
   }, 120_000)
 
   it('the engine never does', async () => {
-    expect(await isCaught(roll, INTO_ANOTHER, unguarded)).toBe(false)
+    expect(await isCaught(rollEngine, INTO_ANOTHER, unguarded)).toBe(false)
   }, 120_000)
 })

@@ -1,6 +1,6 @@
 import { inMebibytes, timeForDatabase } from '../cluster/sizes.js'
 import { errorClause, errorSentence } from '../failure.js'
-import { defineEngine, compareData, waitForCluster } from './engine.js'
+import { defineEngine, requireSameData, waitForCluster } from './engine.js'
 import { judgeCluster, judgeMember } from './gates.js'
 import { type ClusterView, refusalFacts, type Verdict, type RollResult } from './port.js'
 import { cancelledBefore, rollFailure, type RollFailure } from './stop.js'
@@ -167,11 +167,11 @@ export const DEFRAGMENT_RULES: RollRules = {
  * Defragments members one at a time between gates, never while they lead, and the leader last. Needs
  * `DEFRAGMENT_RULES`. Throws RollFailure; a new run continues from there.
  */
-export const defragment = defineEngine<RollResult>(async (work) => {
+export const defragmentEngine = defineEngine<RollResult>(async (work) => {
   refuseDowntime(work)
-  await compareData(work, 'before the first member was defragmented')
+  await requireSameData(work, 'before the first member was defragmented')
   await oneByOne(work, (turn) => takeTurn(work, turn, defragmentMember))
   await waitForCluster(work, [], 'all members were defragmented, but the cluster is not healthy', false)
-  await compareData(work, 'after the last member was defragmented')
+  await requireSameData(work, 'after the last member was defragmented')
   return successResult(work)
 })

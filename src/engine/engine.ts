@@ -1,6 +1,6 @@
 import { DIVERGED_NEXT, hashPaceFor } from '../cluster/divergence.js'
 import { errorClause } from '../failure.js'
-import { judgeCluster, judgeMember, judgeHashes } from './gates.js'
+import { judgeCluster, judgeMember, judgeSameData } from './gates.js'
 import {
   notYet,
   PASSED,
@@ -33,7 +33,7 @@ import {
 
 export const ROLL_RULES: RollRules = { judgeMember, judgeCluster, nextMember }
 
-/** A procedure that changes members one at a time, such as `roll`. */
+/** A procedure that changes members one at a time, such as `rollEngine`. */
 export type Engine<T> = (
   task: RollTask,
   policy: RollPolicy,
@@ -108,7 +108,7 @@ const HASH_ATTEMPTS = 4
  * Compares the HashKV of all members at one revision, and throws RollFailure unless they match. Returns false
  * if it skipped the comparison because an unhealthy member is about to be repaired; `always` forbids that.
  */
-export const compareData = async (
+export const requireSameData = async (
   work: EngineState,
   when: string,
   compare: 'if all are healthy' | 'always' = 'if all are healthy',
@@ -129,7 +129,7 @@ export const compareData = async (
       }
       const pace = hashPaceFor(view.members.flatMap(({ status }) => status ?? []))
       const hashes = await keepingLook(work, () => world.hashKv(newestRevision(view), pace))
-      const verdict = judgeHashes(hashes, view)
+      const verdict = judgeSameData(hashes, view)
       if (verdict.ok) return true
       why = describeRefusal(verdict)
       if (verdict.final) {

@@ -170,7 +170,6 @@ const someoneReachesQuorum = (up: readonly MemberView[], want: LinkRequirements)
   })
 }
 
-/** The requirements for the cluster as a whole. */
 export interface ClusterRequirements {
   readonly task: RollTask
   /** Member ids by name, as before the roll. */
@@ -298,7 +297,6 @@ const judgeLeader = ({ members, listed }: ClusterView): Verdict => {
     : notYet(`the leader ${leader} is not in the member list`)
 }
 
-/** Checks that no alarm is raised. */
 const judgeAlarms = ({ alarms, members }: ClusterView): Verdict => {
   if (!alarms) return notYet('no healthy member returned the alarms')
   const alarm = alarms[0]
@@ -308,7 +306,7 @@ const judgeAlarms = ({ alarms, members }: ClusterView): Verdict => {
 }
 
 /** Checks that every database is below 80 % of its quota. */
-const judgeQuota = ({ members }: ClusterView, { task }: ClusterRequirements): Verdict => {
+const judgeRoomInDatabase = ({ members }: ClusterView, { task }: ClusterRequirements): Verdict => {
   for (const { name, status } of members) {
     // The requested quota takes precedence: the roll may be raising one that is nearly reached.
     const quota = task.quotaBytes ?? status?.dbSizeQuota
@@ -353,7 +351,7 @@ const JUDGES: Readonly<Record<ClusterCondition, (view: ClusterView, want: Curren
     'members healthy': judgeEachMember,
     'one leader': judgeLeader,
     'no alarms': judgeAlarms,
-    'room in the database': judgeQuota,
+    'room in the database': judgeRoomInDatabase,
     'no timer armed': judgeTimers,
     'links up': judgeAllLinks,
     'cluster version': judgeClusterVersion,
@@ -364,7 +362,7 @@ const JUDGES: Readonly<Record<ClusterCondition, (view: ClusterView, want: Curren
  * differs between minors. Different compact revisions mean that a compaction is in progress, and call for a
  * retry (etcd tests/robustness/client/kvhash.go).
  */
-export const judgeHashes = (hashes: readonly KeysHash[], view: ClusterView): Verdict => {
+export const judgeSameData = (hashes: readonly KeysHash[], view: ClusterView): Verdict => {
   const firsts = new Map<string, KeysHash>()
   for (const hash of hashes) {
     const version = findMember(view, hash.member)?.status?.version ?? ''

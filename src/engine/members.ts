@@ -272,7 +272,7 @@ export const moveWith = (move: Move) =>
  *
  * Needs `MEMBER_RULES`. Throws RollFailure; a new run continues from there.
  */
-export const remove = defineEngine<RollResult>(async (work) => {
+export const removeEngine = defineEngine<RollResult>(async (work) => {
   await oneByOne(work, (turn) => takeTurn(work, turn, removeMember))
   return successResult(work)
 })

@@ -287,7 +287,6 @@ export interface RollListener {
   decided?(what: string): void
 }
 
-/** The phase under way. */
 export interface CurrentPhase {
   readonly member: string
   readonly phase: RollPhase

@@ -14,7 +14,7 @@ import { revertAndExplain, RESERVE_MS, type PendingChange, finishLeftovers } fro
 import { cancelledBefore, rollFailure } from './stop.js'
 import { armAndSwap, confirmSwap, stepOrRevert } from './swap.js'
 import { type Turn, oneByOne } from './turns.js'
-import { findLeader, findMember } from './view.js'
+import { findLeader, findMember, isHostUnreachable } from './view.js'
 import { waitFor } from './wait.js'
 import {
   type Next,
@@ -41,7 +41,7 @@ const nextRenewal = (
 ): Next => {
   const waiting = task.members.filter(({ name, roll }) => roll && !done.includes(name))
   if (waiting.length === 0) return { kind: 'finished' }
-  const cutOff = waiting.find(({ name, cutOff }) => cutOff === true && hostResponds(view, name))
+  const cutOff = waiting.find(({ name, cutOff }) => cutOff === true && !isHostUnreachable(view, name))
   if (cutOff) return { kind: 'next', member: cutOff.name }
   const other = sick.find(({ member }) => sick.length > 1 || !waiting.some(({ name }) => name === member))
   if (other) return { kind: 'blocked', ...other }
@@ -51,10 +51,6 @@ const nextRenewal = (
   const next = waiting.find(({ name }) => name !== leader) ?? waiting[0]!
   return { kind: 'next', member: next.name }
 }
-
-/** Checks whether the member's host responded, so that it can be worked on. */
-const hostResponds = (view: ClusterView, name: string): boolean =>
-  !['', undefined].includes(findMember(view, name)?.activeState)
 
 /**
  * Verifies on new connections that a member serves its new certificate, and that the members in `beside`
@@ -77,7 +73,7 @@ const PROOF_MS = 10_000
 const renewMember = async (work: EngineState, turn: Turn, prove: Prove): Promise<void> => {
   const { member } = turn
   const { world } = work
-  const view = await gateBefore(work, turn)
+  const view = await gateBeforeRenewal(work, turn)
   const pending = await armAndSwap(work, member, view)
   if (work.cancelledAt === undefined && findMember(view, member)?.mainPid === 0) {
     const call = () => world.restart(member)
@@ -88,24 +84,24 @@ const renewMember = async (work: EngineState, turn: Turn, prove: Prove): Promise
     throw await revertAndExplain(work, pending, { what, started: false })
   }
   await proveOrRevert(work, turn, pending, prove)
-  if (!isCutOff(work, member)) await soakOrRevert(work, turn, pending, view)
+  if (!wasCutOff(work, member)) await soakOrRevert(work, turn, pending, view)
   await confirmSwap(work, pending, 'certificate renewed, without a restart')
   work.rolled.push(member)
   world.say(`${member}: its new certificate is served, accepted and confirmed`)
 }
 
-/** Checks whether the other members reject this member's current certificate. */
-const isCutOff = ({ task }: EngineState, member: string): boolean =>
+/** Checks whether the plan found that the other members reject this member's old certificate. */
+const wasCutOff = ({ task }: EngineState, member: string): boolean =>
   task.members.some(({ name, cutOff }) => name === member && cutOff === true)
 
 /**
  * Waits until the cluster is healthy, and returns that view. A member that is cut off is down already and
  * does not wait.
  */
-const gateBefore = async (work: EngineState, { member, sick }: Turn): Promise<ClusterView> => {
+const gateBeforeRenewal = async (work: EngineState, { member, sick }: Turn): Promise<ClusterView> => {
   enterPhase(work, member, 'gate')
   const until = work.world.now() + work.policy.timeoutMs
-  const judge = isCutOff(work, member) ? () => ({ ok: true }) as const : judgeAllExcept(work, sick)
+  const judge = wasCutOff(work, member) ? () => ({ ok: true }) as const : judgeAllExcept(work, sick)
   const { verdict, view, cancelled } = await waitFor(work, judge, { until, closely: [member] })
   if (cancelled) throw cancelledBefore(work, `${member} was touched`)
   if (verdict.ok && view) return view
@@ -148,7 +144,7 @@ const proveWithRetries = async (
   prove: Prove,
 ): Promise<string | undefined> => {
   const { world, policy, task } = work
-  const timeoutMs = isCutOff(work, member) ? policy.timeoutMs : Math.min(PROOF_MS, policy.timeoutMs)
+  const timeoutMs = wasCutOff(work, member) ? policy.timeoutMs : Math.min(PROOF_MS, policy.timeoutMs)
   const until = Math.min(world.now() + timeoutMs, pending.armedUntil - RESERVE_MS)
   const beside = task.members
     .map(({ name }) => name)
@@ -168,7 +164,7 @@ const proveWithRetries = async (
 
 /** Checks whether a member is cut off or unhealthy, so that it cannot verify another member's certificate. */
 const isUnfitAsPeer = (work: EngineState, sick: readonly string[], name: string): boolean =>
-  isCutOff(work, name) || sick.includes(name)
+  wasCutOff(work, name) || sick.includes(name)
 
 /**
  * Waits until the member, on new connections, and all others have stayed healthy for the soak time. Otherwise

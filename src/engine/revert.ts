@@ -32,7 +32,7 @@ import {
  * Stops the host's revert timer and writes `done` to its journal, retrying while the outcome is unknown.
  * Returns `unknown` if no response comes before the timer fires or the grace period of a cancel ends.
  */
-export const confirm = async (
+export const sendConfirmation = async (
   work: EngineState,
   { member, armedUntil }: { readonly member: string; readonly armedUntil: number },
   done?: string,
@@ -67,7 +67,6 @@ const ATTEMPTS = 3
 /** A change must be confirmed at least this long before the timer fires. */
 export const RESERVE_MS = 15_000
 
-/** The reason for reverting a member. */
 export interface RevertReason {
   readonly what: string
   readonly why?: string
@@ -109,7 +108,7 @@ export const revertAndExplain = async (
     cancelled: cancelled && reason === undefined,
   }
   if (isPastReturn(work, pending, seen)) {
-    const kept = (await confirm(work, pending)) === 'confirmed'
+    const kept = (await sendConfirmation(work, pending)) === 'confirmed'
     return rollFailure(work, {
       ...stop,
       state: `it was not reverted because the cluster has moved to ${seen?.clusterVersion} and rejects the previous version${kept ? '' : '; the revert timer on its host could not be stopped and may still revert it'}`,
@@ -121,7 +120,7 @@ export const revertAndExplain = async (
   if (obstacle?.silent)
     return rollFailure(work, { ...stop, state: `its host does not answer; ${describeTimer(work, pending)}` })
   if (obstacle) {
-    const kept = (await confirm(work, pending)) === 'confirmed'
+    const kept = (await sendConfirmation(work, pending)) === 'confirmed'
     return rollFailure(work, {
       ...stop,
       blames: obstacle.member,
@@ -285,7 +284,6 @@ export const finishLeftovers = async (work: EngineState, then: 'continue' | 'rep
   }
 }
 
-/** Checks that the host of every member responds. */
 const judgeHostsRespond = ({ members }: ClusterView): Verdict => {
   const silent = members.find(({ activeState }) => activeState === '')
   if (!silent) return PASSED
@@ -362,7 +360,7 @@ const confirmLeftover = async (
   work: EngineState,
   pending: PendingChange,
 ): Promise<'confirmed' | 'reverted'> => {
-  const outcome = await confirm(work, pending)
+  const outcome = await sendConfirmation(work, pending)
   if (outcome !== 'unknown') return outcome
   const why = 'its host did not answer'
   throw rollFailure(work, { what: STILL_UNCONFIRMED, why, member: pending.member, inHand: true })
@@ -410,7 +408,6 @@ const recordRevert = async (work: EngineState, pending: PendingChange): Promise<
   work.world.say(`${pending.member}: ${await stateAfterRevert(work, pending)}`)
 }
 
-/** Records and logs that an unverified certificate was reverted. */
 const recordCertificateRevert = async (work: EngineState, member: string): Promise<void> => {
   const { world } = work
   work.revertedLeftovers.push(member)

@@ -1,6 +1,6 @@
 import { minorOf } from '../cluster/version.js'
 import { errorClause } from '../failure.js'
-import { defineEngine, compareData, waitForCluster } from './engine.js'
+import { defineEngine, requireSameData, waitForCluster } from './engine.js'
 import type { MemberRequirements } from './gates.js'
 import { retryRequest, chooseCoordinator } from './members.js'
 import { type ClusterView, type RollTask, describeRefusal, type Verdict, type RollResult } from './port.js'
@@ -176,8 +176,8 @@ const gateAndConfirm = async (
   const waited = await waitFor(work, judge, { ...common, until, ...steady })
   if (!waited.verdict.ok) throw await revertAndExplain(work, pending, revertReason(waited, policy.timeoutMs))
 
-  const confirm = () => confirmSwap(work, pending, `rolled, serves ${targetVersion(work, member)}`)
-  await (isLast ? confirm() : keepingLook(work, confirm))
+  const send = () => confirmSwap(work, pending, `rolled, serves ${targetVersion(work, member)}`)
+  await (isLast ? send() : keepingLook(work, send))
   if (!isLast) return noteConfirmed(work, member)
   const wait = { until: world.now() + policy.timeoutMs, steadyMs: policy.soakMs }
   const soaked = await waitFor(work, judge, { ...common, ...wait })
@@ -209,7 +209,7 @@ const revertReason = ({ verdict, cancelled, view }: WaitResult, timeoutMs: numbe
  * Throws RollFailure with the state of every member; a new run continues from there. After a cancel, the
  * current member is finished or reverted and no other is touched.
  */
-export const roll = defineEngine<RollResult>((work) => rollAll(work))
+export const rollEngine = defineEngine<RollResult>((work) => rollAll(work))
 
 /**
  * Confirms or reverts the members that an earlier run left unconfirmed, and returns the reverted ones. The
@@ -228,12 +228,12 @@ const rollAll = async (work: EngineState): Promise<RollResult> => {
   await finishLeftovers(work, 'continue')
   if (remainingMembers(work).length === 0) return successResult(work)
   refuseDowntime(work)
-  let compared = await compareData(work, 'before the rolling restart')
+  let compared = await requireSameData(work, 'before the rolling restart')
   await oneByOne(work, async (turn) => {
     if (work.task.minorUpgrade && remainingMembers(work).length === 1)
       await checkBeforeLastMember(work, turn.sick)
     if (!compared && turn.sick.length === 0) {
-      compared = await compareData(work, `before ${turn.member} was touched`, 'always')
+      compared = await requireSameData(work, `before ${turn.member} was touched`, 'always')
     }
     await takeTurn(work, turn, rollMember)
     // A member that was down may come back with different data.
@@ -257,11 +257,11 @@ const checkBeforeLastMember = async (work: EngineState, sick: readonly string[])
     sick,
     `${last} was not touched: its upgrade cannot be undone, and the cluster is not stable`,
   )
-  if (sick.length === 0) await compareData(work, `before the last member`)
+  if (sick.length === 0) await requireSameData(work, `before the last member`)
 }
 
 /** Checks that the cluster is healthy on the target version and that all members have the same data. */
 const verifyAfterRoll = async (work: EngineState): Promise<void> => {
   await waitForCluster(work, [], 'all members were updated, but the cluster is not healthy', false)
-  await compareData(work, 'after the rolling restart')
+  await requireSameData(work, 'after the rolling restart')
 }

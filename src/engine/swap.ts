@@ -5,7 +5,7 @@ import type { RollPhase } from '../cluster/roll-phase.js'
 import { errorClause } from '../failure.js'
 import { formatDuration } from '../time/format.js'
 import type { ClusterView } from './port.js'
-import { confirm, type PendingChange, revertAndExplain, stateAfterRevert } from './revert.js'
+import { type PendingChange, revertAndExplain, sendConfirmation, stateAfterRevert } from './revert.js'
 import { causeFacts, rollFailure } from './stop.js'
 import { findMember } from './view.js'
 import { type EngineState, enterPhase } from './work.js'
@@ -98,7 +98,7 @@ export const confirmSwap = async (work: EngineState, pending: PendingChange, don
   const { member, armedUntil } = pending
   const words = swapWords(work)
   enterPhase(work, member, 'confirm')
-  const outcome = await confirm(work, pending, done)
+  const outcome = await sendConfirmation(work, pending, done)
   if (outcome === 'confirmed') return
   if (outcome === 'reverted') {
     const state = await stateAfterRevert(work, pending)

@@ -73,7 +73,6 @@ export const transferLeadership = async (
   })
 }
 
-/** Checks whether the member's raft is known to have an outdated membership. */
 const hasOldMembership = ({ task }: EngineState, member: string): boolean =>
   task.members.some((candidate) => candidate.name === member && candidate.isOld === true)
 
@@ -270,7 +269,7 @@ const gateAfter = async (work: EngineState, { member, sick }: Turn): Promise<voi
 const runBeforeHook = async (work: EngineState, member: string): Promise<void> => {
   enterPhase(work, member, 'before-member')
   try {
-    await runHook(work, 'before', member)
+    await callHook(work, 'before', member)
   } catch (cause) {
     if (work.signal.aborted) throw cancelledBefore(work, `${member} was touched`)
     throw rollFailure(work, { what: 'before-member failed', member, ...causeFacts(cause), cause })
@@ -278,7 +277,7 @@ const runBeforeHook = async (work: EngineState, member: string): Promise<void> =
 }
 
 /** Runs a hook. Anything can happen during one, so the cached look survives only if no hook is set. */
-const runHook = async (work: EngineState, when: 'before' | 'after', member: string): Promise<void> => {
+const callHook = async (work: EngineState, when: 'before' | 'after', member: string): Promise<void> => {
   const { cachedLook } = work
   work.cachedLook = undefined
   if (!(await work.world.hook(when, member))) work.cachedLook = cachedLook
@@ -288,7 +287,7 @@ const runHook = async (work: EngineState, when: 'before' | 'after', member: stri
 const runAfterHook = async (work: EngineState, member: string): Promise<void> => {
   enterPhase(work, member, 'after-member')
   try {
-    await runHook(work, 'after', member)
+    await callHook(work, 'after', member)
   } catch (cause) {
     if (work.signal.aborted) throw cancelledBefore(work, 'the next member was touched')
     throw rollFailure(work, {

@@ -21,7 +21,6 @@ export type Next =
   | { readonly kind: 'blocked'; readonly member: string; readonly reason: string }
   | { readonly kind: 'finished' }
 
-/** An unhealthy member, and why. */
 export interface Unhealthy {
   readonly member: string
   readonly reason: string
@@ -135,7 +134,7 @@ export const createState = (
 
 /**
  * Wraps the world so that `onAction` runs before every call that changes something or takes time. Hooks are
- * left to `runHook` in turns.ts, because only their result shows whether there was one.
+ * left to `callHook` in turns.ts, because only their result shows whether there was one.
  */
 const watchActions = (world: RollWorld, onAction: () => void): RollWorld => {
   const action =
