@@ -53,7 +53,7 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
     const ifDown = 'there is no healthy member to take a snapshot from'
     return refusalWithoutSource(desired, observed, { purpose: PURPOSE, ifDenied: REFUSED, ifDown })
   }
-  const findings = [...clusterFindings(observed, cluster), ...hostFindings(desired, observed, source)]
+  const findings = [...clusterFindings(observed, cluster), ...snapshotHostFindings(desired, observed, source)]
   if (findings.length > 0) return blocked(REFUSED, { findings })
   const { name } = source.member
   const snapshotOn = {
@@ -69,7 +69,7 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
     ...kept.warnings,
     ...backupWarnings(observed, cluster),
     ...divergenceWarnings(cluster, agreeing ?? []),
-    ...releaseWarnings(source.status.version),
+    ...restoreReleaseWarnings(source.status.version),
     ...old.map(({ member, says }) => `${member} ${says}; ${OLD_MEMBERS_ADVICE}`),
   ]
   const compared = observed.source
@@ -89,7 +89,6 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
   }
 }
 
-/** Counts the members that vote. */
 export const countVoters = ({ members }: ClusterObserved): number =>
   members.filter(({ isLearner }) => !isLearner).length
 
@@ -125,7 +124,7 @@ const divergenceWarnings = (
 }
 
 /** Warns if a restore will need another release than the one that the cluster runs. */
-const releaseWarnings = (version: string): readonly string[] =>
+const restoreReleaseWarnings = (version: string): readonly string[] =>
   when(
     !canBump(version),
     `restore cannot use etcd ${version}, whose tools cannot raise the revision: restoring this snapshot will need etcd ${BUMPS_SINCE[minorOf(version)]} or later`,
@@ -198,7 +197,7 @@ export const clusterFindings = (
 ]
 
 /** Checks that the chosen host can store and verify the snapshot. */
-const hostFindings = (
+const snapshotHostFindings = (
   desired: Desired,
   observed: Observed,
   { member, host, status: { dbSize = 0, version } }: SnapshotSource,

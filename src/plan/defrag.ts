@@ -60,8 +60,8 @@ export const defragFindings = (
       ...cluster,
       alarms: (cluster.alarms ?? []).filter(({ alarm }) => alarm !== 'NOSPACE'),
     }),
-    ...desired.members.flatMap((member) => hostFindings(desired, observed, member, members)),
-    ...downtimeFindings(desired, members),
+    ...desired.members.flatMap((member) => defragHostFindings(desired, observed, member, members)),
+    ...defragDowntimeFindings(desired, members),
   ]
 }
 
@@ -107,9 +107,10 @@ const silentFindings = (
     })
 
 /**
- * Reports an unconfirmed change on a host, and for one of `members` also missing data or too little space.
+ * Reports a host that has an unconfirmed change. If its member is among the `members` to defragment, it also
+ * reports missing data, and too little space for the new database.
  */
-const hostFindings = (
+const defragHostFindings = (
   desired: Desired,
   observed: Observed,
   { name }: Member,
@@ -148,7 +149,10 @@ const hostFindings = (
 }
 
 /** Requires `allow-downtime` if the cluster cannot spare a member. */
-const downtimeFindings = ({ members: all, roll }: Desired, members: readonly string[]): readonly Finding[] =>
+const defragDowntimeFindings = (
+  { members: all, roll }: Desired,
+  members: readonly string[],
+): readonly Finding[] =>
   when(members.length > 0 && faultTolerance(all.length) === 0 && !roll.allowDowntime, {
     kind: 'downtime-not-allowed',
     about: aboutMembers(...members),

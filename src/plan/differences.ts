@@ -205,7 +205,6 @@ export const processDifferences = (
   ]
 }
 
-/** Checks whether the unit differs in settings that need a restart. */
 const unitNeedsRestart = ({ unit }: Pick<ProcessOptions, 'unit'>): boolean =>
   unit.some(({ needsNoRestart }) => needsNoRestart === undefined)
 

@@ -73,7 +73,6 @@ const plansIfBusy = (plan: ReadyPlan, { upgrade, cluster }: Observed): readonly 
 /** Goes up when the same plan gets another digest. */
 const DIGEST_SCHEMA = 2
 
-/** Collects everything that the digest covers. */
 const digestedFacts = (plan: ReadyPlan, desired: Desired & Partial<Target>): object => ({
   schema: DIGEST_SCHEMA,
   clusterId: plan.clusterId ?? '',

@@ -10,7 +10,7 @@ import {
   type Survivors,
   describeExtent,
   findSurvivors,
-  describeLoss,
+  describeLostWrites,
 } from './lost-quorum.js'
 import { aboutInput, aboutMembers, type Finding, type Plan } from './plan.js'
 import { NO_WORK } from './stages/facts.js'
@@ -214,7 +214,7 @@ export const planForce = (
         force: { survivor: force.member, reason: `it holds the most recent data (${extent})` },
       }),
       summary: `${clusterNamed(standing.clusterId)}: rebuild it from ${force.member}, and set aside the data of the other members`,
-      notes: [describeLoss(standing.missing), 'the other hosts then rejoin with empty data'],
+      notes: [describeLostWrites(standing.missing), 'the other hosts then rejoin with empty data'],
     },
   }
 }

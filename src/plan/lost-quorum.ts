@@ -55,7 +55,7 @@ export const findSurvivors = (
     // A copy on another host is not a second vote.
     .filter(({ of }, at, all) => all.findIndex((other) => other.of.memberId === of.memberId) === at)
   // Removed members and learners may have data too. The most recent voter has the best member list.
-  const best = usable.find((entry) => isVoter(entry, entry.members)) ?? usable[0]
+  const best = usable.find((entry) => isDataOfVoter(entry, entry.members)) ?? usable[0]
   const reference = best ?? found[0]
   if (clusterId === undefined || reference === undefined) return undefined
   const everyone = everyoneIn(desired)
@@ -66,7 +66,7 @@ export const findSurvivors = (
   const voters = reference.members
     .filter(({ isLearner }) => !isLearner)
     .sort((one, other) => indexInHosts(one) - indexInHosts(other))
-  const holders = usable.filter((entry) => entry === best || isVoter(entry, reference.members))
+  const holders = usable.filter((entry) => entry === best || isDataOfVoter(entry, reference.members))
   const without = voters.filter(({ id }) => !holders.some(({ of }) => of.memberId === id))
   const asked = everyone.map(({ name }) => name)
   const nameOf = (entry: MemberListed): string =>
@@ -107,7 +107,7 @@ const majorityOf = (
   usable: readonly OfflineData[],
 ): readonly Majority[] => {
   const voters = members.filter(({ isLearner }) => !isLearner)
-  const present = usable.filter((entry) => isVoter(entry, voters))
+  const present = usable.filter((entry) => isDataOfVoter(entry, voters))
   const quorum = quorumOf(voters.length)
   return when(voters.length > 0 && present.length >= quorum, {
     members: present.map(({ member }) => member),
@@ -128,7 +128,6 @@ export const mayRegainQuorum = (standing: Survivors): boolean => {
   return hasDataForQuorum(standing) || holders.length + unread.length + answering.length >= quorum
 }
 
-/** Checks whether the log of `one` is more recent than that of `other`. */
 export const hasNewerLog = (one: OfflineData, other: OfflineData): boolean => compareLogs(one, other) > 0
 
 /** Returns the preferred cluster ID if any host has data of it, otherwise the most common one. */
@@ -139,7 +138,7 @@ const chooseClusterId = (remains: readonly OfflineData[], preferred = ''): strin
 }
 
 /** Checks whether the data belongs to a voter in `members`. An empty list means unknown, and returns true. */
-const isVoter = ({ of }: OfflineData, members: readonly MemberListed[]): boolean =>
+const isDataOfVoter = ({ of }: OfflineData, members: readonly MemberListed[]): boolean =>
   members.length === 0 || members.some(({ id, isLearner }) => id === of.memberId && !isLearner)
 
 const newestLogFirst = (one: OfflineData, other: OfflineData): number => compareLogs(other, one)
@@ -176,7 +175,7 @@ export const recoveryOptions = (
           {
             kind: 'option-force-new-cluster',
             about: aboutMembers(best.member),
-            problem: `holds the most recent data (${describeExtent(best)})${others.map((entry) => describeComparison(entry, best)).join('')}; a cluster rebuilt from it keeps all of that, and ${describeLoss(missing)}`,
+            problem: `holds the most recent data (${describeExtent(best)})${others.map((entry) => describeComparison(entry, best)).join('')}; a cluster rebuilt from it keeps all of that, and ${describeLostWrites(missing)}`,
             next: `second option, if ${missing.length === 0 ? `${unstarted.join(' and ')} cannot be started` : 'the missing members are permanently lost'}: deploy with ${forceInputs(best.member, standing, observed)}; see ${DOCS}`,
           },
         ]),
@@ -208,7 +207,7 @@ const losslessOption = ({ holders, missing, unstarted, quorum }: Survivors): Fin
 }
 
 /** Returns a clause on the writes that are lost with the missing members. */
-export const describeLoss = (missing: Survivors['missing']): string =>
+export const describeLostWrites = (missing: Survivors['missing']): string =>
   missing.length === 0 ? 'nothing is lost' : `writes that only ${missing.join(' and ')} had are lost`
 
 /**

@@ -39,7 +39,7 @@ export const describeMarker = (text: string): string => text.trim().split(/\s+/)
 
 /** Returns the version in a marker, X.Y.Z; undefined if it has none, like those of older actions. */
 export const begunVersion = (text: string): string | undefined => {
-  const version = parseVersion(valueAfter(text, VERSION) ?? '')
+  const version = parseVersion(restOfLine(text, VERSION) ?? '')
   return version && formatVersion(version)
 }
 
@@ -52,7 +52,7 @@ export const begunToken = (
   hosts: readonly Pick<HostObserved, 'bootstrapMarker' | 'hasMemberData'>[],
 ): string | undefined => {
   const tokenOf = ({ bootstrapMarker: text = '' }: (typeof hosts)[number]): readonly string[] => {
-    const token = trimmedLines(text).includes(membersLine(desired)) ? valueAfter(text, TOKEN) : undefined
+    const token = trimmedLines(text).includes(membersLine(desired)) ? restOfLine(text, TOKEN) : undefined
     return token === undefined || !PLAIN_TOKEN.test(token) ? [] : [token]
   }
   const [founded] = hosts.filter(({ hasMemberData }) => hasMemberData).flatMap(tokenOf)
@@ -74,7 +74,7 @@ const withoutVersion = (text: string): string =>
     .join('\n')
 
 /** Returns the rest of the first line that has this prefix. */
-const valueAfter = (text: string, prefix: string): string | undefined =>
+const restOfLine = (text: string, prefix: string): string | undefined =>
   trimmedLines(text)
     .find((line) => line.startsWith(prefix))
     ?.slice(prefix.length)

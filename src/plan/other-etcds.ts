@@ -31,7 +31,7 @@ export const relationOf = (desired: Desired, member: Member, places: EtcdPlaces)
   const urls = [...places.peerUrls, ...places.clientUrls]
   if (
     urls.some((url) =>
-      [member.peerUrl, member.clientUrl].some((own) => hostAndPort(own) === hostAndPort(url)),
+      [member.peerUrl, member.clientUrl].some((own) => hostWithPort(own) === hostWithPort(url)),
     )
   ) {
     return 'member'
@@ -72,7 +72,7 @@ export const relationBeforeBootstrap: Relate = (desired, member, places, called)
 }
 
 /** Returns `10.0.0.1:2380` for a URL of any scheme. */
-const hostAndPort = (url: string): string => (URL.canParse(url) ? new URL(url).host.toLowerCase() : url)
+const hostWithPort = (url: string): string => (URL.canParse(url) ? new URL(url).host.toLowerCase() : url)
 
 /** Returns the ports of these URLs, or the standard port if they are unknown. */
 const tcpPorts = (urls: readonly string[], standard: number): readonly number[] => {

@@ -36,7 +36,6 @@ export const recordFacts = (desired: Desired, observed: Observed, now: Date): Re
   return { now: now.toISOString(), ...shown, hides }
 }
 
-/** Restores the inputs from a record. */
 export const recordedInputs = ({ desired }: Pick<Recorded, 'desired'>): Desired => ({
   ...desired,
   ...operationAndMode(desired.operation, Boolean(desired.restore?.keys.length)),

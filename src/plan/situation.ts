@@ -59,7 +59,7 @@ export const lostMembers = (
     const gone = entry.kind === 'lost' || entry.kind === 'unlinked'
     if (member === undefined) return []
     const host = hostOf(observed, member)
-    const unusable = whyUnusable(host, cluster?.clusterId ?? standing?.clusterId, standing)
+    const unusable = whyDataIsUnusable(host, cluster?.clusterId ?? standing?.clusterId, standing)
     return [
       {
         evidence: entry,
@@ -147,7 +147,7 @@ const adviceToHolder = (remaining: Remaining, { layout }: Desired, { runs, unusa
 }
 
 /** Returns why a host's data cannot count toward the quorum: it is damaged, foreign, or not a voter's. */
-const whyUnusable = (
+const whyDataIsUnusable = (
   { member, hasMemberData, dataOf, damaged }: HostObserved,
   clusterId: string | undefined,
   standing: Survivors | undefined,

@@ -120,12 +120,12 @@ export const startFindings = (
   const desired = withPresentLayout(asked, host)
   // Without a unit, the data that was found may be that of another service.
   const taken = host.service.loadState === 'not-found' ? otherServiceFindings(desired, member, host) : []
-  const missing = taken.length > 0 ? taken : missingFileFindings(desired, host)
+  const missing = taken.length > 0 ? taken : missingUnitOrBinaryFindings(desired, host)
   return missing.length > 0
     ? missing
     : [
         ...(host.adopted
-          ? adoptedDataFindings(desired, host)
+          ? incompleteDataFindings(desired, host)
           : identityFindings(desired, member, host, true)),
         ...checkHost({ desired, observed, host, works: new Set(['start'] as const) }),
       ]
@@ -136,7 +136,7 @@ const withPresentLayout = (desired: Desired, { adopted }: HostObserved): Desired
   adopted ? { ...desired, layout: adopted.layout } : desired
 
 /** Reports an adopted member without its log or database. Its unit would bootstrap a cluster then. */
-const adoptedDataFindings = (
+const incompleteDataFindings = (
   { layout }: Desired,
   { dataOf, dataDir }: HostObserved,
 ): readonly HostFinding[] =>
@@ -160,8 +160,7 @@ const unlistedVoterFindings = (
         )
         .map((row) => surplusFinding(desired, observed, row))
 
-/** Reports a missing unit or etcd binary. */
-const missingFileFindings = (
+const missingUnitOrBinaryFindings = (
   { layout }: Desired,
   { service, binaries }: HostObserved,
 ): readonly HostFinding[] => [
@@ -246,8 +245,8 @@ const hasConflictingEtcd = (desired: Desired, observed: Observed): boolean =>
     runningOthers(desired, member, hostOf(observed, member)).some(conflictsWithMember),
   )
 
-/** Checks whether the service has no process: it was stopped, has exited, or waits to be restarted. */
-const isStopped = ({ process }: HostObserved): boolean => process === undefined
+/** Such a service was stopped, has exited, or waits to be restarted. */
+const hasNoProcess = ({ process }: HostObserved): boolean => process === undefined
 
 /** The size of the quorum, and how much of it is running. */
 export interface QuorumShortfall {
@@ -264,7 +263,7 @@ export const quorumShortfall = (
 ): QuorumShortfall | undefined => {
   const standing = findSurvivors(desired, observed)
   if (standing === undefined) return undefined
-  const waiting = usableVoters(desired, observed, standing, now).filter(({ host }) => !isStopped(host))
+  const waiting = usableVoters(desired, observed, standing, now).filter(({ host }) => !hasNoProcess(host))
   return { quorum: standing.quorum, waiting: waiting.length }
 }
 
@@ -299,7 +298,7 @@ const judgeWithoutQuorum = (
   now: Date,
 ): Judgement | undefined => {
   const isAnyStopped = standing.holders.some(({ member }) =>
-    observed.hosts.some((host) => host.member === member && isStopped(host)),
+    observed.hosts.some((host) => host.member === member && hasNoProcess(host)),
   )
   if (!hasDataForQuorum(standing) || !isAnyStopped) return undefined
   const { clusterId, quorum } = standing
@@ -311,9 +310,9 @@ const judgeWithoutQuorum = (
   const other = refusalOfOtherCluster(desired, { cluster: { clusterId, members: [] } })
   if (other !== undefined) return { kind: 'blocked', plan: other }
   const holders = usableVoters(desired, observed, standing, now)
-  const waiting = holders.filter(({ host }) => !isStopped(host))
+  const waiting = holders.filter(({ host }) => !hasNoProcess(host))
   const stopped = holders
-    .filter(({ host }) => isStopped(host))
+    .filter(({ host }) => hasNoProcess(host))
     .map(({ member, host }) => ({ member, findings: startFindings(desired, observed, member, host) }))
   const members = stopped.flatMap(({ member, findings }) => (findings.length === 0 ? [member] : []))
   if (waiting.length + members.length >= quorum) {
@@ -334,7 +333,7 @@ const judgeBeforeReplacement = (desired: Desired, observed: Observed, now: Date)
   const change = cluster && membershipChange(desired, observed)
   if (change === undefined || change.findings.length > 0) return undefined
   // A member that starts could not connect to these: they get other certificates first.
-  if (hosts.some((host) => !isStopped(host) && isCutOff(host, hosts, now))) return undefined
+  if (hosts.some((host) => !hasNoProcess(host) && isCutOff(host, hosts, now))) return undefined
   const { staying, joining, leaving } = change
   const isReplaced =
     joining.some(({ replaces, added }) => replaces?.listed === true || added !== undefined) ||
@@ -385,7 +384,7 @@ const startableMembers = (
   return members.filter((member) => {
     const host = hostOf(observed, member)
     return (
-      isStopped(host) &&
+      hasNoProcess(host) &&
       !isCutOff(host, observed.hosts, now) &&
       foreignDataFindings(desired, member, host, observed.cluster).length === 0 &&
       startFindings(desired, observed, member, host).length === 0

@@ -57,7 +57,6 @@ export const summariseChange = ({
   )
 }
 
-/** Describes a restart of all members, in one clause. */
 export const describeRestartOfAll = ({ members }: Pick<Desired, 'members'>): string =>
   members.length === 1 ? 'restart its member' : `restart all ${members.length} members, one at a time`
 

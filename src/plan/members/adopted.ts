@@ -28,7 +28,7 @@ import {
   OWN_LAYOUT_FIRST,
 } from '../plan.js'
 import type { HostFinding } from '../space.js'
-import { copyFindings, factAt, foreseenWithCopy, isValidFor, ownedLike, planCopy } from './copy.js'
+import { blankHostFindings, factAt, forecastOfNewHost, isValidFor, ownedLike, planCopy } from './copy.js'
 import {
   boundAddresses,
   chooseModel,
@@ -84,8 +84,8 @@ export const planSetup = (desired: Desired, observed: Observed, joiner: Joiner):
   const folders = foldersLike(model, layout, fileFolders(model.host))
   const copy = planCopy(request, folders)
   return {
-    setup: { layout, folders, copy, foreseen: foreseenWithCopy(request, copy) },
-    findings: copyFindings(request),
+    setup: { layout, folders, copy, foreseen: forecastOfNewHost(request, copy) },
+    findings: blankHostFindings(request),
   }
 }
 

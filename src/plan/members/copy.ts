@@ -218,7 +218,7 @@ const tlsFindings = (request: CopyRequest, port: TlsPort): readonly HostFinding[
 }
 
 /** Reports why a blank host cannot be made like the model's. */
-export const copyFindings = (request: CopyRequest): readonly HostFinding[] => {
+export const blankHostFindings = (request: CopyRequest): readonly HostFinding[] => {
   const { desired, model, member, host, layout } = request
   const { version } = desired.release
   const program = factAt(host, layout.adopted.program)
@@ -247,8 +247,11 @@ export const copyFindings = (request: CopyRequest): readonly HostFinding[] => {
   return oncePer(findings, ({ problem }) => problem)
 }
 
-/** Forecasts the facts of a blank host once it has the copy and runs it. */
-export const foreseenWithCopy = (
+/**
+ * Returns what will be seen on a blank host once it has its files, made from those of the model, and runs its
+ * new member. Later steps of the run are planned from that.
+ */
+export const forecastOfNewHost = (
   { desired, model, host, layout }: CopyRequest,
   { files, flags }: Copy,
 ): Partial<HostObserved> => {

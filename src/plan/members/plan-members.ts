@@ -75,8 +75,8 @@ export const memberFindings = (
       }),
     ),
     ...reachabilityFindings([...old, ...coming], observed),
-    ...nameFindings(coming, leaving),
-    ...(joining.length > 0 ? releaseFindings(desired, asked) : []),
+    ...takenNameFindings(coming, leaving),
+    ...(joining.length > 0 ? joinReleaseFindings(desired, asked) : []),
   ]
 }
 
@@ -176,7 +176,10 @@ const adviceOnNewCa = (old: readonly Member[], joining: readonly Joining[]): Rem
 }
 
 /** Finds new members named like one that still serves. `--initial-cluster` could not tell them apart. */
-const nameFindings = (coming: readonly Member[], leaving: MembershipChange['leaving']): readonly Finding[] =>
+const takenNameFindings = (
+  coming: readonly Member[],
+  leaving: MembershipChange['leaving'],
+): readonly Finding[] =>
   coming
     .filter(({ name }) => leaving.some(({ member, up }) => up && member.name === name))
     .map((member) => ({
@@ -187,7 +190,7 @@ const nameFindings = (coming: readonly Member[], leaving: MembershipChange['leav
     }))
 
 /** Finds flags and archives that do not fit the running release, with which new members begin. */
-const releaseFindings = (desired: Desired, asked: string): readonly Finding[] => {
+const joinReleaseFindings = (desired: Desired, asked: string): readonly Finding[] => {
   const { archive, version } = desired.release
   if (['', version].includes(asked)) return []
   const begin = `new members begin with ${version}, which the others run`

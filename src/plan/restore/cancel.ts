@@ -21,7 +21,7 @@ import { cancel } from '../stages/restore.js'
 
 const UNFINISHED = 'a restore is unfinished'
 
-const recordsOn = (hosts: readonly HostObserved[]): readonly UnfinishedRestore[] =>
+const unfinishedRestoresOn = (hosts: readonly HostObserved[]): readonly UnfinishedRestore[] =>
   hosts.flatMap(({ unfinishedRestore }) => unfinishedRestore ?? [])
 
 const namesOf = (hosts: readonly HostObserved[]): readonly string[] => hosts.map(({ member }) => member)
@@ -32,7 +32,9 @@ export const planUnfinishedRestore = (desired: Desired, observed: Observed): Pla
   if (items.length === 0) return blockedIfAny(UNFINISHED, unfinishedFindings(observed))
   const findings = obstacles(desired, observed)
   if (findings.length > 0) return blocked('the restore cannot be cancelled', { findings })
-  const clusterId = recordsOn(observed.hosts).find(({ oldClusterId }) => oldClusterId)?.oldClusterId
+  const clusterId = unfinishedRestoresOn(observed.hosts).find(
+    ({ oldClusterId }) => oldClusterId,
+  )?.oldClusterId
   return (
     refusalOfOtherCluster(desired, {
       cluster: clusterId ? { clusterId, members: [] } : observed.cluster,
@@ -78,7 +80,9 @@ const unfinishedFindings = ({ hosts }: Observed): readonly Finding[] => {
 
 /** Returns the hosts that have recorded the commit, or have gone on to the restored cluster. */
 const committedHosts = (hosts: readonly HostObserved[]): readonly HostObserved[] => {
-  const newIds: readonly (string | undefined)[] = recordsOn(hosts).map(({ clusterId }) => clusterId)
+  const newIds: readonly (string | undefined)[] = unfinishedRestoresOn(hosts).map(
+    ({ clusterId }) => clusterId,
+  )
   return hosts.filter(
     ({ unfinishedRestore, restored, dataOf }) =>
       (unfinishedRestore && unfinishedRestore.phase !== 'begun') ??
@@ -142,7 +146,7 @@ const hostObstacles = (host: HostObserved, hosts: readonly HostObserved[]): read
  * others could have been restored without these.
  */
 const unseenFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
-  const records = recordsOn(observed.hosts)
+  const records = unfinishedRestoresOn(observed.hosts)
   const members = Object.entries(
     Object.assign({}, ...records.map((one) => one.members)) as Record<string, string>,
   )

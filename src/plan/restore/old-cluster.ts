@@ -28,7 +28,6 @@ export interface RestoreScene {
 const recordsIn = ({ sites }: RestoreScene): readonly RestoreRecord[] =>
   sites.flatMap(({ record }) => record ?? [])
 
-/** Returns the record on a member's host, if it has one. */
 export const recordOn = ({ sites }: Pick<RestoreScene, 'sites'>, name: string): RestoreRecord | undefined =>
   sites.find(({ member }) => member === name)?.record
 

@@ -62,7 +62,6 @@ export const withRestoreTarget = <S extends RestoreScene>(
   return { ...scene, desired: { ...kept, release: { ...desired.release, version } } }
 }
 
-/** Returns the hosts of the restored members. */
 export const restoredHosts = (scene: RestoreScene, now: Date): readonly RestoredHost[] =>
   scene.desired.members.map((member) => restoredHost(scene, member, now))
 
@@ -107,7 +106,7 @@ export const planRestore = (scene: RestoreScene, proven: ProvenSnapshot, now: Da
   const hosts = restoredHosts(scene, now)
   const refusal = refusalOfRestore([
     ...outsiderFindings(scene, proven.outsiders),
-    ...quotaFindings(hosts, contents),
+    ...snapshotQuotaFindings(hosts, contents),
     ...emptyFindings(scene, proven),
   ])
   if (refusal) return refusal
@@ -162,7 +161,7 @@ const readyPlan = (
 }
 
 /** A database that was full is always tried, because only dropping its history shows how much is left. */
-const quotaFindings = (
+const snapshotQuotaFindings = (
   hosts: readonly RestoredHost[],
   { sizeInUseBytes, alarms }: SnapshotContents,
 ): readonly Finding[] =>

@@ -76,6 +76,5 @@ export const NO_WORK: Pick<Facts, 'later' | 'founding' | 'changes' | 'snapshotOn
   upgrade: undefined,
 }
 
-/** Returns the changes that need a restart. */
 export const changesWithRestart = ({ changes }: Pick<Facts, 'changes'>): readonly MemberChange[] =>
   changes.filter(({ parts }) => parts.size > 0)

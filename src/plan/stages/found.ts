@@ -99,7 +99,6 @@ export const preparations = (
   return [...preparationItem(host, 'create-user'), ...when(files.length > 0, directories), ...notes, ...files]
 }
 
-/** Checks whether a release must be installed on this host. */
 export const needsRelease = (host: FoundingHost): boolean =>
   preparationItem(host, 'install-release').length > 0
 
@@ -113,7 +112,6 @@ const preparationItem = (
   return when(reasons.length > 0, { member: member.name, act, reason: reasons.join('; ') })
 }
 
-/** Returns the reason that the plan shows for creating directories. */
 const directoriesReason = ({ binDir, caDir, dataDir, walDir }: Layout): string =>
   `if missing: ${[binDir, caDir, dataDir, walDir].filter((path) => path !== '').join(', ')}`
 
