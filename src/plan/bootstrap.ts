@@ -10,13 +10,13 @@ import { checkHost } from './checks.js'
 import { releaseDifferences, differencesOf } from './differences.js'
 import { environmentFindings, environmentRemarks } from './environment.js'
 import { hostOf } from './evidence.js'
-import { when, withSubject } from './findings.js'
+import { type HostFinding, when, withSubject } from './findings.js'
 import { bootstrapMarker, sameMarker } from './marker.js'
 import { conflictsWithMember, runningOthers } from './other-etcds.js'
 import { sharedPlaceFindings } from './own/neighbours.js'
 import { aboutMembers, type Finding, type Plan } from './plan.js'
 import { otherEtcdNotes, riskWarnings } from './risks.js'
-import { type HostFinding, type Work, storageNotes } from './space.js'
+import { type Work, storageNotes } from './space.js'
 import { type FoundingHost, NO_WORK } from './stages/facts.js'
 import { stagesFor } from './stages/planners.js'
 import { foundingUnit, unitForExistingMember } from './unit-differs.js'
@@ -26,26 +26,26 @@ import { foundingUnit, unitForExistingMember } from './unit-differs.js'
  * free ports, empty directories, and that the hosts reach each other.
  */
 export const preflight = (desired: Desired, observed: Observed): readonly Finding[] => [
-  ...desired.members.flatMap((member) => hostFindings(desired, observed, member)),
+  ...desired.members.flatMap((member) => newMemberFindings(desired, observed, member)),
   ...reachabilityFindings(desired.members, observed),
 ]
 
 /**
- * Reports what would keep a new member from starting on its host. `begun` allows files in its directories,
- * whose origin is known.
+ * Reports what would keep a new member from starting on its host. Its data and log directories must be empty,
+ * unless `expectsFiles` says that an interrupted run, or a member that it replaces, has left files there.
  */
-export const hostFindings = (
+export const newMemberFindings = (
   desired: Desired,
   observed: Observed,
   member: Member,
-  { begun } = { begun: false },
+  { expectsFiles } = { expectsFiles: false },
 ): readonly Finding[] => {
   const host = hostOf(observed, member)
   return withSubject(aboutMembers(member.name), [
     ...portFindings(desired, host),
     ...foreignFindings(desired, member, host),
     ...sharedPlaceFindings(desired, host, 'ours'),
-    ...(begun ? [] : contentFindings(desired, host)),
+    ...(expectsFiles ? [] : contentFindings(desired, host)),
     ...checkHost({ desired, observed, host, works: bootstrapWork(desired, host) }),
     ...(desired.layout.adopted ? [] : environmentFindings(desired, member, host)),
   ])

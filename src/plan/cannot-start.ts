@@ -3,7 +3,8 @@ import { bareHost, canonicalAddress, isAddress } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import { unitSettings } from '../etcd/settings.js'
-import { blocked } from './blocked.js'
+import { blockedIfAny } from './blocked.js'
+import { when } from './findings.js'
 import { findSurvivors } from './lost-quorum.js'
 import { stoppedMembersToMove } from './members/start-elsewhere.js'
 import { aboutMembers, type Finding, type Plan } from './plan.js'
@@ -20,11 +21,10 @@ export const refusalIfCannotStart = (desired: Desired, observed: Observed): Plan
     // With a quorum, now or after one start, the member list can be given the new address.
     ...(isLost ? addressFindings(host) : []),
   ])
-  return findings.length === 0
-    ? undefined
-    : blocked('members still have their data, but a problem on their hosts keeps them from starting', {
-        findings,
-      })
+  return blockedIfAny(
+    'members still have their data, but a problem on their hosts keeps them from starting',
+    findings,
+  )
 }
 
 /**
@@ -51,7 +51,7 @@ const unwritableDataFindings = (
 ): readonly Finding[] => {
   if (locked === undefined) return []
   const { path, user, owner } = locked
-  const folders = [dataDir, ...(walDir === '' ? [] : [walDir])].join(' ')
+  const folders = [dataDir, ...when(walDir !== '', walDir)].join(' ')
   return [
     {
       kind: 'data-not-writable',
@@ -65,16 +65,12 @@ const unwritableDataFindings = (
 /** Reports a member that listens on an address which its host has lost. */
 const addressFindings = (host: HostObserved): readonly Finding[] => {
   const missing = missingAddresses(host)
-  return missing.length === 0
-    ? []
-    : [
-        {
-          kind: 'address-lost',
-          about: aboutMembers(host.member),
-          problem: `its member listens on ${missing.join(' and ')}, which its host does not have any more (it has ${routableAddresses(host).join(', ')}), and without a quorum no member can be given another address`,
-          next: `add the old one back as a second address (ip address add ${missing[0]}/PREFIX dev DEVICE), make it the host's source address, because its certificate covers no other (ip route replace NETWORK dev DEVICE src ${missing[0]}), and start etcd; then run again with the old and the new addresses of all members in certificate-sans: the members then move to the new ones, one at a time`,
-        },
-      ]
+  return when(missing.length > 0, {
+    kind: 'address-lost',
+    about: aboutMembers(host.member),
+    problem: `its member listens on ${missing.join(' and ')}, which its host does not have any more (it has ${routableAddresses(host).join(', ')}), and without a quorum no member can be given another address`,
+    next: `add the old one back as a second address (ip address add ${missing[0]}/PREFIX dev DEVICE), make it the host's source address, because its certificate covers no other (ip route replace NETWORK dev DEVICE src ${missing[0]}), and start etcd; then run again with the old and the new addresses of all members in certificate-sans: the members then move to the new ones, one at a time`,
+  })
 }
 
 /** Returns the listen addresses of the unit that the host does not have; none if either is unknown. */

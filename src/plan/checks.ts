@@ -14,11 +14,10 @@ import { databaseQuota } from '../etcd/flags.js'
 import { archOfMachine } from '../etcd/release.js'
 import { formatDuration } from '../time/format.js'
 import { settingsCheck } from './environment.js'
-import { when } from './findings.js'
+import { type HostFinding, when } from './findings.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding } from './plan.js'
 import {
   type Check,
-  type HostFinding,
   type WorkOnHost,
   noexecCheck,
   mountCheck,

@@ -3,12 +3,14 @@
  */
 import type { Desired } from '../cluster/desired.js'
 import type { MemberHome, MemberToDestroy } from '../cluster/destroy.js'
+import { urlHostname } from '../cluster/member.js'
 import type { EtcdCandidate } from '../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../cluster/observed.js'
 import { startSettings } from '../etcd/found-start.js'
 import { count, visibleLine } from '../text.js'
 import { blocked, refusalOfOtherCluster } from './blocked.js'
 import { dependentEffects } from './dependents.js'
+import { type HostFinding, when, withSubject } from './findings.js'
 import { aboutMembers, type Finding, type Plan } from './plan.js'
 import { confirmFindings } from './restore-keys.js'
 import { NO_WORK } from './stages/facts.js'
@@ -77,7 +79,7 @@ export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[])
   if (other) return other
   const findings = [
     ...(clusterId === '' ? [] : confirmFindings(confirm, clusterId)),
-    ...found.flatMap((one) => memberFindings(one, clusterId)),
+    ...found.flatMap((one) => destroyFindings(one, clusterId)),
     ...unlistedMembers(desired, found),
   ]
   if (findings.length > 0) return blocked(CANNOT_DESTROY, { findings })
@@ -136,46 +138,41 @@ const clusterIdOf = (found: readonly MemberToDestroy[], confirm: string): string
   return ids.includes(confirm) ? confirm : (ids[0] ?? '')
 }
 
-const memberFindings = (one: MemberToDestroy, clusterId: string): readonly Finding[] => {
-  const about = aboutMembers(one.member)
-  const findings: Finding[] = one.fixed.map((path) => ({
-    kind: 'destroy-fixed-data',
-    about,
-    problem: `${visibleLine(path)} cannot be renamed: it is a link or a mount point, is read-only, or another user controls the path to it`,
-    next: 'correct that, or stop the member and remove its data manually',
-  }))
-  if (one.isMoving) {
-    findings.push({
+const destroyFindings = (one: MemberToDestroy, clusterId: string): readonly Finding[] =>
+  withSubject(aboutMembers(one.member), [
+    ...one.fixed.map((path) => ({
+      kind: 'destroy-fixed-data',
+      problem: `${visibleLine(path)} cannot be renamed: it is a link or a mount point, is read-only, or another user controls the path to it`,
+      next: 'correct that, or stop the member and remove its data manually',
+    })),
+    ...when(one.isMoving, {
       kind: 'change-unconfirmed',
-      about,
       problem: 'its data is being moved, and may not be where its unit says',
       next: 'wait until its host has finished or undone that, or run deploy',
-    })
-  }
+    }),
+    ...sharedDataFindings(one),
+    ...when(one.clusterId !== '' && one.clusterId !== clusterId, {
+      kind: 'destroy-mixed',
+      problem: `has data of cluster ${one.clusterId}, not of cluster ${clusterId}`,
+      next: 'destroy each cluster in a run of its own',
+    }),
+    ...when(clusterId === '' && (one.isActive || one.data.length > 0), {
+      kind: 'destroy-unknown-id',
+      problem: "runs or has data, but no member has a readable log with the cluster's ID",
+      next: 'stop the member and remove its data manually',
+    }),
+  ])
+
+/** Reports data that another service on the host uses too. */
+const sharedDataFindings = (one: MemberToDestroy): readonly HostFinding[] => {
   // A new layout leaves the old unit disabled. Without a unit of its own, a member has no claim to the data.
   const sharer = one.sharers.find(({ isInUse }) => isInUse || one.unit === '')
-  if (sharer && one.data.length > 0) {
-    findings.push({
-      kind: 'destroy-shared-data',
-      about,
-      problem: `${visibleLine(one.home.dataDir)} is the data directory of ${visibleLine(sharer.owner)} too`,
-      next: 'if that is the cluster you mean, set service-name to its name; if both run the same member, stop and disable one of them',
-    })
-  }
-  if (one.clusterId !== '' && one.clusterId !== clusterId) {
-    const problem = `has data of cluster ${one.clusterId}, not of cluster ${clusterId}`
-    findings.push({ kind: 'destroy-mixed', about, problem, next: 'destroy each cluster in a run of its own' })
-  }
-  if (clusterId === '' && (one.isActive || one.data.length > 0)) {
-    const problem = "runs or has data, but no member has a readable log with the cluster's ID"
-    findings.push({
-      kind: 'destroy-unknown-id',
-      about,
-      problem,
-      next: 'stop the member and remove its data manually',
-    })
-  }
-  return findings
+  if (sharer === undefined) return []
+  return when(one.data.length > 0, {
+    kind: 'destroy-shared-data',
+    problem: `${visibleLine(one.home.dataDir)} is the data directory of ${visibleLine(sharer.owner)} too`,
+    next: 'if that is the cluster you mean, set service-name to its name; if both run the same member, stop and disable one of them',
+  })
 }
 
 /** Finds the members that `hosts` leaves out. Destroying only the others could cost them their quorum. */
@@ -183,18 +180,17 @@ const unlistedMembers = (
   { members, destroy }: Desired,
   found: readonly MemberToDestroy[],
 ): readonly Finding[] => {
-  const hostname = (url: string): string => (URL.canParse(url) ? new URL(url).hostname : url)
   const urls = [
     ...members.map(({ peerUrl }) => peerUrl),
     ...found.flatMap(({ home }) => home.peerUrls.split(',')),
   ]
-  const hostnames = urls.map(hostname)
+  const hostnames = urls.map(urlHostname)
   // The list of a stopped member may be out of date.
   const running = found.filter(({ isActive, members: rows }) => isActive && rows.length > 0)
   const rows = (running.length > 0 ? running : found).flatMap((one) => one.members)
   return [...new Map(rows.map((row) => [row.id, row])).values()]
     .filter(({ id }) => !found.some(({ memberId }) => memberId === id))
-    .filter(({ peerUrls }) => !peerUrls.some((url) => hostnames.includes(hostname(url))))
+    .filter(({ peerUrls }) => !peerUrls.some((url) => hostnames.includes(urlHostname(url))))
     .filter(({ id, name }) => !destroy?.gone.some((gone) => gone === name || gone === id))
     .map((row) => ({
       kind: 'destroy-unlisted',
@@ -212,13 +208,10 @@ const dependentWarnings = ({ member, home, wantedBy }: MemberToDestroy): readonl
 
 const generalNotes = (clusterId: string, confirm: string): readonly string[] => [
   'snapshots, certificates, releases and the service user stay on the hosts',
-  ...(confirm !== ''
-    ? []
-    : [
-        clusterId === ''
-          ? 'no host has data, so confirm accepts any ID'
-          : `destroy needs confirm: ${clusterId}`,
-      ]),
+  ...when(
+    confirm === '',
+    clusterId === '' ? 'no host has data, so confirm accepts any ID' : `destroy needs confirm: ${clusterId}`,
+  ),
 ]
 
 const hostNotes = (
@@ -228,19 +221,19 @@ const hostNotes = (
   if (one === undefined) return ['no service of this cluster was found, so nothing is changed there']
   const kept = one.setAside.filter((path) => !isDeleted(path))
   return [
-    ...(kept.length > 0
-      ? [`data that was set aside earlier stays, and only rm -r deletes it afterwards: ${listPaths(kept)}`]
-      : []),
+    ...when(
+      kept.length > 0,
+      `data that was set aside earlier stays, and only rm -r deletes it afterwards: ${listPaths(kept)}`,
+    ),
     ...(one.unit !== '' && !one.isOurUnit
       ? [
           `${one.unit} belongs to another tool and stays; remove it before deploy bootstraps a new cluster there`,
           `the drop-in etcd-deploy-destroyed.conf keeps ${one.home.serviceName}.service from starting; restore and deploy remove it, but another tool does not`,
         ]
       : []),
-    ...(one.keepsRelease
-      ? [
-          'the drop-in zz-etcd-deploy.conf stays, so that a restore finds the release of the data; remove it before a new cluster is set up there',
-        ]
-      : []),
+    ...when(
+      one.keepsRelease,
+      'the drop-in zz-etcd-deploy.conf stays, so that a restore finds the release of the data; remove it before a new cluster is set up there',
+    ),
   ]
 }

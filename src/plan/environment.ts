@@ -17,7 +17,8 @@ import { parseExecStart } from '../etcd/parse-unit.js'
 import { resolveSettings, type Settings, unitSettings } from '../etcd/settings.js'
 import { readCertificate } from '../pki/certificate.js'
 import { hostOf } from './evidence.js'
-import type { Check, HostFinding } from './space.js'
+import { type HostFinding, when } from './findings.js'
+import type { Check } from './space.js'
 import { flagChanges, ONLY_AT_BOOTSTRAP, wantedUnit } from './unit-differs.js'
 
 /** The settings from outside its unit that a member gets at its next start. */
@@ -43,11 +44,11 @@ export const nextStartOf = (
   return {
     variables: givenVariables(environment, { without: unit, unset }),
     replaced: dropInCommand(environment),
-    missing: missingFiles(environment.given.filter(({ by }) => by !== unit)),
+    missing: missingEnvironmentFiles(environment.given.filter(({ by }) => by !== unit)),
   }
 }
 
-const missingFiles = (rows: EnvironmentFact['given']): NextStart['missing'] =>
+const missingEnvironmentFiles = (rows: EnvironmentFact['given']): NextStart['missing'] =>
   rows
     .filter(({ kind }) => kind === 'missing')
     .map(({ file = '', by = '', line = 0 }) => ({ path: file, source: `${by}, line ${line}` }))
@@ -107,15 +108,11 @@ export const forceFlagFindings = (desired: Desired, host: HostObserved): readonl
 
 const forceFlagIn = (settings: Settings | undefined): readonly HostFinding[] => {
   const { value = '', source } = settings?.get('force-new-cluster') ?? {}
-  return /^(?:1|t|true)$/i.test(value)
-    ? [
-        {
-          kind: 'force-flag-left',
-          problem: `is started with force-new-cluster (${source}), which removes all other members from the cluster`,
-          next: 'remove that setting there, then run systemctl daemon-reload',
-        },
-      ]
-    : []
+  return when(/^(?:1|t|true)$/i.test(value), {
+    kind: 'force-flag-left',
+    problem: `is started with force-new-cluster (${source}), which removes all other members from the cluster`,
+    next: 'remove that setting there, then run systemctl daemon-reload',
+  })
 }
 
 /** Checks the settings of a member that is started with the unit that it has, whoever wrote that. */
@@ -124,7 +121,7 @@ export const settingsCheck: Check = {
   stops: ['start'],
   find: ({ desired, host }) => [
     ...forceFlagFindings(desired, host),
-    ...missingFileFindings({ missing: missingFiles(host.environment?.given ?? []) }),
+    ...missingFileFindings({ missing: missingEnvironmentFiles(host.environment?.given ?? []) }),
   ],
 }
 
@@ -133,15 +130,14 @@ const RELOAD = 'then run systemctl daemon-reload'
 /** Reports ETCD_CONFIG_FILE, which makes etcd ignore all flags. */
 const configFileFindings = ({ variables }: NextStart): readonly HostFinding[] => {
   const file = resolveSettings({ argv: [], variables }).configFile
-  return file === undefined
-    ? []
-    : [
-        {
-          kind: 'config-file-variable',
-          problem: `ETCD_CONFIG_FILE makes etcd read all settings from ${file.source} and ignore its flags`,
-          next: `remove that variable, move the settings that you need from the file to etcd-args, ${RELOAD}`,
-        },
-      ]
+  if (file === undefined) return []
+  return [
+    {
+      kind: 'config-file-variable',
+      problem: `ETCD_CONFIG_FILE makes etcd read all settings from ${file.source} and ignore its flags`,
+      next: `remove that variable, move the settings that you need from the file to etcd-args, ${RELOAD}`,
+    },
+  ]
 }
 
 /**
@@ -152,15 +148,14 @@ const conflictFindings = ({ variables }: NextStart, flags: readonly string[]): r
   const taken = new Map(flags.map((flag) => [variableForFlag(flag), flag]))
   return variables.flatMap((variable) => {
     const flag = taken.get(variable.name)
-    return flag === undefined
-      ? []
-      : [
-          {
-            kind: 'variable-conflicts-with-flag',
-            problem: `${formatVariable(variable)} is set in ${variable.source}, and etcd does not start if both a variable and its flag --${flag} are set, even to the same value`,
-            next: `unset it there, ${RELOAD}; the flag keeps the value from the inputs`,
-          },
-        ]
+    if (flag === undefined) return []
+    return [
+      {
+        kind: 'variable-conflicts-with-flag',
+        problem: `${formatVariable(variable)} is set in ${variable.source}, and etcd does not start if both a variable and its flag --${flag} are set, even to the same value`,
+        next: `unset it there, ${RELOAD}; the flag keeps the value from the inputs`,
+      },
+    ]
   })
 }
 
@@ -175,15 +170,11 @@ const dropInCommandFindings = (
   const differs =
     replaced.argv[0] !== wanted[0] ||
     flagChanges(replaced.argv, unitText, { founding: !host.hasMemberData }).length > 0
-  return differs
-    ? [
-        {
-          kind: 'drop-in-replaces-command',
-          problem: `a drop-in overrides the command in its unit (${replaced.source})`,
-          next: `move the flags that you need to etcd-args, remove ExecStart= from the drop-in, ${RELOAD}`,
-        },
-      ]
-    : []
+  return when(differs, {
+    kind: 'drop-in-replaces-command',
+    problem: `a drop-in overrides the command in its unit (${replaced.source})`,
+    next: `move the flags that you need to etcd-args, remove ExecStart= from the drop-in, ${RELOAD}`,
+  })
 }
 
 /** Reports required environment files that do not exist. */
@@ -209,15 +200,14 @@ const droppedVariableFindings = (
   return variables.flatMap((variable) => {
     const why = whyIgnored(variable, version)
     const inUse = used.some(({ name }) => name === variable.name)
-    return why === undefined || !inUse || runs === '' || whyIgnored(variable, runs) !== undefined
-      ? []
-      : [
-          {
-            kind: 'variable-dropped',
-            problem: `${formatVariable(variable)} (${variable.source}) is in use, and etcd ${version} ignores it (${why})`,
-            next: `unset it there, put what you still need in etcd-args, in the form that ${version} accepts, ${RELOAD}`,
-          },
-        ]
+    if (why === undefined || !inUse || runs === '' || whyIgnored(variable, runs) !== undefined) return []
+    return [
+      {
+        kind: 'variable-dropped',
+        problem: `${formatVariable(variable)} (${variable.source}) is in use, and etcd ${version} ignores it (${why})`,
+        next: `unset it there, put what you still need in etcd-args, in the form that ${version} accepts, ${RELOAD}`,
+      },
+    ]
   })
 }
 
@@ -249,27 +239,24 @@ export const tlsPolicyWarnings = (
   const settings = new Map(value.split(',').map((one) => splitSetting(one)))
   const unknown = Object.entries(TLS_POLICIES).flatMap(([name, values]) => {
     const policy = settings.get(name) ?? ''
-    return policy === '' || (values as readonly string[]).includes(policy)
-      ? []
-      : [
-          `GODEBUG has ${name}=${policy} (${source}), with which newer releases of etcd do not start; unset it there, then run systemctl daemon-reload`,
-        ]
+    return when(
+      policy !== '' && !(values as readonly string[]).includes(policy),
+      `GODEBUG has ${name}=${policy} (${source}), with which newer releases of etcd do not start; unset it there, then run systemctl daemon-reload`,
+    )
   })
   if (settings.get('tlsauth') !== 'no256ecc') return unknown
   const refuses = `GODEBUG has tlsauth=no256ecc (${source}), with which newer releases of etcd reject`
   const ca = readCertificate(certificates.issuerPem ?? certificates.caPem)?.key ?? ''
   return [
     ...unknown,
-    ...(REJECTED_KEY_TYPES.includes(certificates.key)
-      ? [
-          `${refuses} members' certificates with a key of type ${certificates.key}; set certificate-key to ecdsa-p384, or unset it there, then run systemctl daemon-reload`,
-        ]
-      : []),
-    ...(REJECTED_KEY_TYPES.includes(ca)
-      ? [
-          `${refuses} all certificates of a CA whose key is of type ${ca}; change the CA to one with ecdsa-p384, or unset it there, then run systemctl daemon-reload`,
-        ]
-      : []),
+    ...when(
+      REJECTED_KEY_TYPES.includes(certificates.key),
+      `${refuses} members' certificates with a key of type ${certificates.key}; set certificate-key to ecdsa-p384, or unset it there, then run systemctl daemon-reload`,
+    ),
+    ...when(
+      REJECTED_KEY_TYPES.includes(ca),
+      `${refuses} all certificates of a CA whose key is of type ${ca}; change the CA to one with ecdsa-p384, or unset it there, then run systemctl daemon-reload`,
+    ),
   ]
 }
 

@@ -37,7 +37,7 @@ export interface Evidence {
   /** A clause that follows the member's name. */
   readonly clause: string
   /** Advice in one clause; absent if it depends on the other hosts. */
-  readonly next?: string
+  readonly next?: string | undefined
   /** The kind of its finding, if more is known than `FINDING_KINDS` says. */
   readonly findingKind?: string
 }
@@ -89,7 +89,7 @@ export const evidenceOf = (desired: Desired, observed: Observed, member: Member)
     member: member.name,
     kind,
     clause,
-    ...(next === undefined ? {} : { next }),
+    next,
   })
   if (host.hasMemberData) {
     if (marker === undefined) return evidence('member', `holds the data of an etcd member in ${dataDir}`)

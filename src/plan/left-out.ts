@@ -12,6 +12,7 @@ import { parseExecStart } from '../etcd/parse-unit.js'
 import { RECOMMENDED } from '../etcd/release.js'
 import { runningSettings, serviceSettings, unitSettings } from '../etcd/settings.js'
 import { blocked } from './blocked.js'
+import { when } from './findings.js'
 import { begunVersion, bootstrapMarker, sameMarker, begunToken } from './marker.js'
 import { aboutInput, type Finding, type Plan, aboutMembers } from './plan.js'
 
@@ -23,16 +24,15 @@ export const unknownFlagFindings = (
 ): readonly Finding[] =>
   etcd.args.flatMap((flag) => {
     const why = whyFlagUnknown(version, flag)
-    return why === undefined
-      ? []
-      : [
-          {
-            kind: 'flag-unknown-to-release',
-            about: aboutInput('etcd-args'),
-            problem: `--${flag.name} ${why}`,
-            next,
-          },
-        ]
+    if (why === undefined) return []
+    return [
+      {
+        kind: 'flag-unknown-to-release',
+        about: aboutInput('etcd-args'),
+        problem: `--${flag.name} ${why}`,
+        next,
+      },
+    ]
   })
 
 /** Returns the version that a member reports, X.Y.Z, or else the one that is installed. */
@@ -96,7 +96,7 @@ const hasUnsafeFlag = (host: HostObserved, { name }: EtcdFlag): boolean =>
 const flagAliases = (name: string): readonly string[] => [
   name,
   name.startsWith('experimental-') ? name.slice('experimental-'.length) : `experimental-${name}`,
-  ...(name === 'log-outputs' ? ['log-output'] : []),
+  ...when(name === 'log-outputs', 'log-output'),
 ]
 
 /** The release to use, or the findings that explain why `version` must be set. */
@@ -133,19 +133,15 @@ const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed): Resol
   const versions = new Set(members.map(({ runs }) => runs))
   const findings = members.flatMap(({ host, runs }) => {
     const problems = [
-      ...(versions.size > 1 && runs !== '' ? [describeVersion(host, runs)] : []),
+      ...when(versions.size > 1 && runs !== '', describeVersion(host, runs)),
       ...whyNotKept(desired, host, runs),
     ]
-    return problems.length === 0
-      ? []
-      : [
-          {
-            kind: 'version-ambiguous',
-            about: aboutMembers(host.member),
-            problem: problems.join(', and '),
-            next: SET_VERSION,
-          },
-        ]
+    return when(problems.length > 0, {
+      kind: 'version-ambiguous',
+      about: aboutMembers(host.member),
+      problem: problems.join(', and '),
+      next: SET_VERSION,
+    })
   })
   const [version = ''] = versions
   if (findings.length > 0 || version === '') return { ok: false, findings }
@@ -177,8 +173,8 @@ const whyNotKept = ({ layout }: Desired, host: HostObserved, runs: string): read
   if (runs === '')
     return [`does not report its version, and runs a different binary than ${path} (${etcd.version})`]
   return [
-    ...(etcd.version === runs ? [] : [`${path} is ${etcd.version}, which it would run after a restart`]),
-    ...(etcdctl === undefined ? [`there is no ${path}ctl to ask it with`] : []),
+    ...when(etcd.version !== runs, `${path} is ${etcd.version}, which it would run after a restart`),
+    ...when(etcdctl === undefined, `there is no ${path}ctl to ask it with`),
   ]
 }
 
@@ -236,7 +232,6 @@ export const withBegunToken = (asked: Desired, { hosts }: Observed): Desired =>
 export const withNewToken = (desired: Desired, generated: string): Desired =>
   desired.etcd.clusterToken === NEW_TOKEN ? withToken(desired, generated) : desired
 
-/** Returns the inputs with this cluster token. */
 export const withToken = (desired: Desired, clusterToken: string): Desired => ({
   ...desired,
   etcd: { ...desired.etcd, clusterToken },
@@ -256,12 +251,12 @@ export const withKeptFlags = (
     const host = hosts.find(({ member }) => member === name)
     if (host === undefined) return []
     const flags = flagsToKeep(asked.etcd, flagReader(host), tuning)
-    return flags.length === 0 ? [] : [{ member: host.member, flags }]
+    return when(flags.length > 0, { member: host.member, flags })
   })
   const tokens = kept.flatMap(({ flags }) => flags.filter(({ name }) => name === TOKEN))
   const { etcd } = desired
   const clusterToken = etcd.clusterToken === NEW_TOKEN ? (tokens[0]?.value ?? '') : etcd.clusterToken
-  return { ...desired, etcd: { ...etcd, clusterToken, ...(kept.length === 0 ? {} : { kept }) } }
+  return { ...desired, etcd: { ...etcd, clusterToken, ...(kept.length > 0 && { kept }) } }
 }
 
 /** Returns a function that reads a flag from the host's unit, or from its process if it has no unit. */

@@ -1,6 +1,6 @@
 import type { MemberListed } from '../cluster/answers.js'
 import { type Desired, everyoneIn } from '../cluster/desired.js'
-import { quorumOf } from '../cluster/member.js'
+import { quorumOf, hasPeerUrl } from '../cluster/member.js'
 import type { Observed, OfflineData } from '../cluster/observed.js'
 import { count } from '../text.js'
 import { blocked } from './blocked.js'
@@ -59,8 +59,8 @@ export const findSurvivors = (
   const reference = best ?? found[0]
   if (clusterId === undefined || reference === undefined) return undefined
   const everyone = everyoneIn(desired)
-  const indexInHosts = ({ peerUrls }: MemberListed): number => {
-    const place = everyone.findIndex(({ peerUrl }) => peerUrls.includes(peerUrl))
+  const indexInHosts = (row: MemberListed): number => {
+    const place = everyone.findIndex(({ peerUrl }) => hasPeerUrl(row, peerUrl))
     return place < 0 ? everyone.length : place
   }
   const voters = reference.members

@@ -1,6 +1,6 @@
 import type { MemberListed } from '../cluster/answers.js'
 import { type Desired, everyoneIn } from '../cluster/desired.js'
-import { type Member, urlHostname } from '../cluster/member.js'
+import { type Member, urlHostname, hasPeerUrl } from '../cluster/member.js'
 import { clusterNamed, type ClusterObserved } from '../cluster/observed.js'
 import { when } from './findings.js'
 import type { About, Remedy } from './plan.js'
@@ -69,12 +69,6 @@ const entryDifferences = (
     detail: `has several peer URLs in the member list: ${peerUrls.join(', ')}`,
   }),
 ]
-
-/** Checks whether an entry has this peer URL, in any spelling of its IPv6 address or host name. */
-export const hasPeerUrl = ({ peerUrls }: MemberListed, url: string): boolean =>
-  peerUrls.some((peer) => canonicalUrl(peer) === canonicalUrl(url))
-
-const canonicalUrl = (url: string): string => (URL.canParse(url) ? new URL(url).href : url)
 
 /** Checks whether a line of `hosts` has the name or the address of an entry, whatever its ports. */
 export const seemsMeantBy = ({ name, peerUrl }: Member, row: MemberListed): boolean =>

@@ -5,6 +5,7 @@ import type { EtcdCandidate } from '../cluster/observed-host.js'
 import { walFolder } from '../cluster/places.js'
 import { startSettings } from '../etcd/found-start.js'
 import { homeOf } from './destroy.js'
+import { when } from './findings.js'
 
 export interface OldDataPlaces {
   readonly serviceName: string
@@ -17,7 +18,7 @@ export interface OldDataPlaces {
 const foldersOf = ({ dataDir, logDir }: Pick<MemberHome, 'dataDir' | 'logDir'>): readonly string[] => [
   `${dataDir}/member`,
   `${dataDir}/member/wal`,
-  ...(logDir === '' ? [] : [logDir]),
+  ...when(logDir !== '', logDir),
 ]
 
 const foldersOfEtcd = (etcd: EtcdCandidate): readonly string[] => {

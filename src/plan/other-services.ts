@@ -4,8 +4,8 @@ import type { Member } from '../cluster/member.js'
 import type { EtcdStart, HostObserved } from '../cluster/observed-host.js'
 import { unitName } from '../cluster/places.js'
 import { findPlaces } from '../etcd/found-start.js'
+import type { HostFinding } from './findings.js'
 import { conflictsWithMember, dormantOthers, ownPlaces, runningOthers } from './other-etcds.js'
-import type { HostFinding } from './space.js'
 
 /** Checks whether the member's own service has the requested ports, so that it takes them from nobody. */
 const isSettled = ({ etcd }: Desired, host: HostObserved): boolean => {

@@ -1,7 +1,7 @@
 /** Decides which etcd on the hosts is meant, and where its members live. A given input always wins. */
 import type { MemberListed } from '../cluster/answers.js'
 import type { Desired, Layout } from '../cluster/desired.js'
-import { bareHost, defaultName, type Member, originOf, portOf } from '../cluster/member.js'
+import { bareHost, defaultName, type Member, originOf, portOf, hasPeerUrl } from '../cluster/member.js'
 import type { EtcdCandidate } from '../cluster/observed-host.js'
 import type { GivenPlaces } from '../cluster/places.js'
 import { METRICS_PORT } from '../etcd/flags.js'
@@ -10,7 +10,6 @@ import { QUOTA_FLAG } from '../etcd/quota.js'
 import { readUnit, settingsIn } from '../etcd/read-unit.js'
 import { listensAt, resolveSettings } from '../etcd/settings.js'
 import type { FailureFacts } from '../failure.js'
-import { hasPeerUrl } from './membership.js'
 
 export const USUAL_PEER_PORT = 2380
 

@@ -2,12 +2,8 @@ import type { Desired } from '../cluster/desired.js'
 import type { HostObserved, DirectoryFact } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import { spaceForSnapshot } from '../cluster/sizes.js'
-import { when } from './findings.js'
+import { type HostFinding, when } from './findings.js'
 import { oldDataAdvice } from './old-data-advice.js'
-import type { Finding } from './plan.js'
-
-/** A finding before its subject is added. */
-export type HostFinding = Omit<Finding, 'about'>
 
 /**
  * A kind of work on a host.

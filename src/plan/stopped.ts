@@ -1,23 +1,22 @@
 import { type Desired, everyoneIn } from '../cluster/desired.js'
-import { type Member, quorumOf } from '../cluster/member.js'
+import { type Member, quorumOf, hasPeerUrl } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { clusterNamed, type Observed, type OfflineData } from '../cluster/observed.js'
 import { toolPath, unitName } from '../cluster/places.js'
 import { count } from '../text.js'
 import { blocked, refusalOfOtherCluster } from './blocked.js'
-import { identityFindings, foreignDataFindings } from './change/identity.js'
+import { memberIdentityFindings, foreignDataFindings } from './change/identity.js'
 import { isCutOff } from './change/links.js'
 import { checkHost, restartFindings } from './checks.js'
 import { hostOf } from './evidence.js'
-import { when, withSubject } from './findings.js'
+import { type HostFinding, when, withSubject } from './findings.js'
 import { type Survivors, hasDataForQuorum, findSurvivors } from './lost-quorum.js'
 import { unprovenFindings } from './members/adopted.js'
 import { membershipChange, surplusFinding } from './members/seats.js'
-import { hasPeerUrl, listedAt, membershipDifferences } from './membership.js'
+import { listedAt, membershipDifferences } from './membership.js'
 import { conflictsWithMember, runningOthers } from './other-etcds.js'
 import { otherServiceFindings } from './other-services.js'
 import { aboutMembers, type Finding, type Plan } from './plan.js'
-import type { HostFinding } from './space.js'
 import { NO_WORK } from './stages/facts.js'
 import { stagesFor } from './stages/planners.js'
 
@@ -126,7 +125,7 @@ export const startFindings = (
     : [
         ...(host.adopted
           ? incompleteDataFindings(desired, host)
-          : identityFindings(desired, member, host, true)),
+          : memberIdentityFindings(desired, member, host, true)),
         ...checkHost({ desired, observed, host, works: new Set(['start'] as const) }),
       ]
 }

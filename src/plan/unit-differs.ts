@@ -8,6 +8,7 @@ import { NOT_SHOWN, redactValue } from '../etcd/hidden.js'
 import { parseExecStart, parseUnit } from '../etcd/parse-unit.js'
 import { isStray, flagsIn, groupValues, unitSettings } from '../etcd/settings.js'
 import { isGuarded, renderUnit } from '../etcd/unit.js'
+import { when } from './findings.js'
 import { listedAt } from './membership.js'
 import type { Difference } from './plan.js'
 
@@ -39,7 +40,7 @@ export const changesBetween = (
   const names = [...new Set([...old.keys(), ...wanted.keys()])]
   const changes = names.flatMap((name) => {
     const [from, to] = [old.get(name), wanted.get(name)]
-    return describeValues(from) === describeValues(to) ? [] : [describeChange(name, from, to)]
+    return describeValues(from) === describeValues(to) ? [] : [describeSettingChange(name, from, to)]
   })
   const more = changes.length - MAX_SHOWN
   return more > 0 ? [...changes.slice(0, MAX_SHOWN), `and ${more} more`] : changes
@@ -48,7 +49,7 @@ export const changesBetween = (
 type Values = readonly string[] | undefined
 
 /** Formats one change as `name: old -> new`, with possible secrets hidden. */
-const describeChange = (name: string, from: Values, to: Values): string => {
+const describeSettingChange = (name: string, from: Values, to: Values): string => {
   const shown = (values: Values): string => describeValues(values?.map((value) => redactValue(name, value)))
   return `${isStray(name) ? `an argument that is not a flag ${NOT_SHOWN}` : name}: ${shown(from)} -> ${shown(to)}`
 }
@@ -81,7 +82,6 @@ const AT_NEXT_START: Readonly<Record<string, { readonly added: string; readonly 
   UnsetEnvironment: { added: 'so that members do not connect through a proxy' },
 }
 
-/** Options for comparing units and flags. */
 export interface UnitComparison {
   /** True if the member has yet to be bootstrapped, so that `ONLY_AT_BOOTSTRAP` is compared too. */
   readonly founding: boolean
@@ -113,15 +113,11 @@ export const unitDifferences = (
     }))
   }
   const same = !comparison.founding && withoutBootstrapFlags(text) === withoutBootstrapFlags(wanted)
-  return same
-    ? []
-    : [
-        {
-          aspect: 'unit',
-          needsNoRestart: 'text',
-          detail: 'its unit differs only in comments, whitespace or line order',
-        },
-      ]
+  return when(!same, {
+    aspect: 'unit',
+    needsNoRestart: 'text',
+    detail: 'its unit differs only in comments, whitespace or line order',
+  })
 }
 
 /** Returns one clause for each flag that differs between a command line and a unit. */
@@ -138,7 +134,6 @@ export const flagChanges = (
 
 type Settings = ReadonlyMap<string, readonly string[]>
 
-/** Drops the settings in `AT_NEXT_START`. */
 const withoutNextStartSettings = (settings: Settings): Settings =>
   new Map([...settings].filter(([name]) => !Object.hasOwn(AT_NEXT_START, name)))
 

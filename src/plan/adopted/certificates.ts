@@ -10,8 +10,7 @@ import type { CertificateRequest } from '../../pki/issue.js'
 import { requestLike, whyNotReissuable } from '../../pki/reissue.js'
 import { reviewContent, reviewTime } from '../../pki/review.js'
 import { isFromSameAuthority, issuerIn, isTrustedBy } from '../../pki/trust.js'
-import { when } from '../findings.js'
-import type { HostFinding } from '../space.js'
+import { type HostFinding, when } from '../findings.js'
 
 /** The key and certificate of the client port (`server`) or of the peer port. Both may be the same files. */
 interface FoundPair {

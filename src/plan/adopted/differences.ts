@@ -15,9 +15,9 @@ import { foreignDataFindings } from '../change/identity.js'
 import { isCutOff } from '../change/links.js'
 import { diffLines, sha256 } from '../change/unit-diff.js'
 import { forceFlagFindings } from '../environment.js'
+import { type HostFinding, when } from '../findings.js'
 import { servedVersion } from '../left-out.js'
 import type { FileChange } from '../plan.js'
-import type { HostFinding } from '../space.js'
 import type { Restarted } from '../stage.js'
 import { adoptedRenewal } from './certificates.js'
 import { layoutFindings, overrideRemarks, weaknessWarnings } from './remarks.js'
@@ -101,16 +101,12 @@ const restartParts = (
   return parts
 }
 
-const dataFindings = ({ layout }: Desired, { hasMemberData }: AdoptedMember): readonly HostFinding[] =>
-  hasMemberData
-    ? []
-    : [
-        {
-          kind: 'data-missing',
-          problem: `holds no member data in ${layout.dataDir}`,
-          next: 'bring its disk back (is it mounted?)',
-        },
-      ]
+const adoptedDataFindings = ({ layout }: Desired, { hasMemberData }: AdoptedMember): readonly HostFinding[] =>
+  when(!hasMemberData, {
+    kind: 'data-missing',
+    problem: `holds no member data in ${layout.dataDir}`,
+    next: 'bring its disk back (is it mounted?)',
+  })
 
 /**
  * Returns the changes to an adopted member, as a `MemberChange`. `desired` must have that member's layout.
@@ -152,10 +148,10 @@ export const adoptedChange = (
     version,
     parts,
     correct: [],
-    tools: keepsRelease && !release.kept && !host.binaries[tool] ? [`there is no ${tool}`] : [],
+    tools: when(keepsRelease && !release.kept && !host.binaries[tool], `there is no ${tool}`),
     renew: parts.has('certificate') ? [] : renewal.renew,
     findings: [
-      ...dataFindings(desired, host),
+      ...adoptedDataFindings(desired, host),
       ...foreignDataFindings(desired, member, host, cluster),
       ...layoutFindings(desired, host),
       ...renewal.findings,
@@ -163,10 +159,7 @@ export const adoptedChange = (
       ...(parts.size > 0 ? pending : []),
     ],
     unit: dropIn?.files?.dropIn ?? host.adopted.override.unitText ?? '',
-    override: {
-      flags: asked.flags,
-      ...(dropIn?.files?.config !== undefined && { config: dropIn.files.config }),
-    },
+    override: { flags: asked.flags, config: dropIn?.files?.config },
     rewritten: parts.has('unit'),
     warnings: [
       ...pending.map(({ problem, next }) => `${problem}; ${next}`),

@@ -85,7 +85,7 @@ const wanted = (kind: WantedFile['kind'], paths: readonly string[]): readonly Wa
 const fileAt = ({ files }: Examined, path: string, kind?: WantedFile['kind']): CheckedFile | undefined =>
   files.find((file) => file.path === path && file.state === 'ok' && (kind ?? file.kind) === file.kind)
 
-const configAt = (examined: Examined, path: string): ConfigText | undefined => {
+const configTextAt = (examined: Examined, path: string): ConfigText | undefined => {
   const file = fileAt(examined, path, 'text')
   return file && { path, lines: file.pem }
 }
@@ -99,7 +99,7 @@ const programOf = ({ etcd, service }: Examined, files: 'all' | 'theirs'): string
 /** Describes a service like a running etcd with the other tool's program, so that it gets a toolkit. */
 export const asRunning = (examined: Examined) => {
   const start = presentStart(examined)
-  const config = configAt(examined, configPath(start))
+  const config = configTextAt(examined, configPath(start))
   const { owner, running } = examined.etcd
   const { serviceName, rights } = examined.service
   const etcd = { ...start, ...(config && { config }), owner, serviceName }
@@ -180,8 +180,8 @@ const factFor = (examined: Examined, layout: Layout, { metricsUrl }: Places): Ad
   const ours = overridePaths(service)
   const path = programOf(examined, 'theirs')
   const dropIn = service.units.find((unit) => unit.path === ours.dropIn)
-  const config = configAt(examined, configPath(nextStart(service, 'theirs')))
-  const copy = configAt(examined, ours.config)
+  const config = configTextAt(examined, configPath(nextStart(service, 'theirs')))
+  const copy = configTextAt(examined, ours.config)
   return {
     layout,
     units: theirUnits(service),

@@ -6,7 +6,7 @@ import type { DropInPlan } from '../../etcd/drop-in.js'
 import { foreignSettings } from '../../etcd/foreign-start.js'
 import { parseUnit } from '../../etcd/parse-unit.js'
 import { isGuarded } from '../../etcd/unit.js'
-import type { HostFinding } from '../space.js'
+import { type HostFinding, when } from '../findings.js'
 import { type AdoptedMember, startOf } from './start.js'
 
 const unitValue = ({ service }: AdoptedMember, name: string): string =>
@@ -48,23 +48,25 @@ export const weaknessWarnings = (desired: Desired, host: AdoptedMember): readonl
   const theirBinDir = folderOf(host.adopted.program.path)
   const { binDir = theirBinDir, caDir = layout.caDir } = desired.givenLayout ?? {}
   const settings = foreignSettings(startOf(host))
-  const rows: readonly (readonly [applies: boolean, warning: string])[] = [
-    [!hasSandbox(host), `etcd runs as ${layout.serviceUser} without a sandbox; layout: own gives it one`],
-    [
+  return [
+    ...when(
+      !hasSandbox(host),
+      `etcd runs as ${layout.serviceUser} without a sandbox; layout: own gives it one`,
+    ),
+    ...when(
       !isGuarded(host.service.unit?.text ?? '', layout) &&
         settings.value('initial-cluster-state') !== 'existing',
       'etcd would bootstrap an empty cluster if most members lost their disks; layout: own prevents that',
-    ],
-    [
+    ),
+    ...when(
       host.service.unitFileState === 'disabled',
       `${unitName(layout)} does not start at boot; run systemctl enable ${layout.serviceName} there`,
-    ],
-    [
+    ),
+    ...when(
       binDir !== theirBinDir || caDir !== layout.caDir,
       'bin-dir and ca-dir are only used to query it; layout: own moves its files there',
-    ],
+    ),
   ]
-  return rows.flatMap(([applies, warning]) => (applies ? warning : []))
 }
 
 /** The traces of tools that write a member's files again whenever they run. */
@@ -96,17 +98,16 @@ export const overrideRemarks = (host: AdoptedMember, runs: string, unasked: Drop
   const { changes = [], findings = [], unmet = [] } = unasked ?? {}
   const inputs = unmet.join(' and ')
   return {
-    notes: [ownerNote(host), ...(isHidden && !isNewer ? [hidden] : [])],
+    notes: [ownerNote(host), ...when(isHidden && !isNewer, hidden)],
     warnings: [
-      ...(isNewer ? [`${hidden}; set version to ${program.version} to follow it`] : []),
+      ...when(isNewer, `${hidden}; set version to ${program.version} to follow it`),
       ...findings.map(({ problem, next }) => `${problem}; ${next}`),
-      ...(changes.length === 0 || findings.length > 0
-        ? []
-        : [
-            unmet.length > 0
-              ? `${dropIn} does not have the effect that ${inputs} once asked for (${changes.join(', ')}); deploy with ${inputs} again to correct that`
-              : `${dropIn} hides later edits of its settings (${changes.join(', ')}); the next change of version or etcd-args applies them`,
-          ]),
+      ...when(
+        changes.length > 0 && findings.length === 0,
+        unmet.length > 0
+          ? `${dropIn} does not have the effect that ${inputs} once asked for (${changes.join(', ')}); deploy with ${inputs} again to correct that`
+          : `${dropIn} hides later edits of its settings (${changes.join(', ')}); the next change of version or etcd-args applies them`,
+      ),
     ],
   }
 }

@@ -5,9 +5,8 @@ import { flagForVariable, givenVariables, processVariables, type Variable } from
 import { startAfter } from '../../etcd/drop-in.js'
 import { type ForeignStart, startLine } from '../../etcd/foreign-start.js'
 import { flagsIn, isStray } from '../../etcd/settings.js'
-import { when } from '../findings.js'
+import { type HostFinding, when } from '../findings.js'
 import type { PlannedUnit } from '../plan.js'
-import type { HostFinding } from '../space.js'
 import { ONLY_AT_BOOTSTRAP } from '../unit-differs.js'
 import { joinUnits } from './layout.js'
 

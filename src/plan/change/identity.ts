@@ -7,22 +7,22 @@ import { compareMinors, minorOf } from '../../cluster/version.js'
 import { memberFlags } from '../../etcd/flags.js'
 import { parseUnit } from '../../etcd/parse-unit.js'
 import { listensAt, serviceSettings } from '../../etcd/settings.js'
+import { type HostFinding, when } from '../findings.js'
 import { listedAt } from '../membership.js'
 import { conflictsWithMember, type OtherEtcd, runningOthers, adviceOnMoved } from '../other-etcds.js'
-import type { HostFinding } from '../space.js'
 
 /**
  * Reports differences that a restart cannot fix, because it would no longer be the same member: its data,
  * name, directories, peer URL or user. `listed` means that the member list is known, which then decides on
  * the peer URL instead of the flag.
  */
-export const identityFindings = (
+export const memberIdentityFindings = (
   desired: Desired,
   member: Member,
   host: HostObserved,
   listed: boolean,
 ): readonly HostFinding[] => [
-  ...dataFindings(desired, member, host),
+  ...lostDataFindings(desired, member, host),
   ...identityFlagFindings(desired, member, host, listed),
   ...userFindings(desired, host),
   ...conflictingEtcds(desired, member, host).map(({ clause, next }) => ({
@@ -32,12 +32,10 @@ export const identityFindings = (
   })),
 ]
 
-/** Returns the other running etcds on the host that conflict with the member. */
 const conflictingEtcds = (desired: Desired, member: Member, host: HostObserved): readonly OtherEtcd[] =>
   runningOthers(desired, member, host).filter(conflictsWithMember)
 
-/** Reports a member whose data or log is missing. */
-const dataFindings = (desired: Desired, member: Member, host: HostObserved): readonly HostFinding[] => {
+const lostDataFindings = (desired: Desired, member: Member, host: HostObserved): readonly HostFinding[] => {
   const { layout } = desired
   // Data in another directory is not lost, and has its own finding.
   if (
@@ -51,15 +49,14 @@ const dataFindings = (desired: Desired, member: Member, host: HostObserved): rea
   if (!host.hasMemberData || !host.dataDir.exists) {
     return [{ kind: 'data-missing', problem: `holds no member data in ${layout.dataDir}`, next: lost }]
   }
-  return layout.walDir !== '' && (host.walDir === undefined || !host.walDir.exists || host.walDir.empty)
-    ? [
-        {
-          kind: 'log-missing',
-          problem: `holds data in ${layout.dataDir}, but no log in ${layout.walDir}`,
-          next: lost,
-        },
-      ]
-    : []
+  return when(
+    layout.walDir !== '' && (host.walDir === undefined || !host.walDir.exists || host.walDir.empty),
+    {
+      kind: 'log-missing',
+      problem: `holds data in ${layout.dataDir}, but no log in ${layout.walDir}`,
+      next: lost,
+    },
+  )
 }
 
 /** Reports a name, directory or peer URL that differs from the inputs, or a config file that hides them. */
@@ -156,16 +153,12 @@ const userFindings = ({ layout }: Desired, { service, dataDir }: HostObserved): 
   const unit = service.loadState === 'masked' ? undefined : service.unit
   const users = unit && parseUnit(unit.text).filter(({ key }) => key === 'User')
   const user = users === undefined ? dataDir.owner : (users.at(-1)?.value ?? 'root')
-  return user === layout.serviceUser
-    ? []
-    : [
-        {
-          kind: 'service-user-differs',
-          problem: `runs as ${user}, expected ${layout.serviceUser}, who could not read its data`,
-          next: `set service-user to ${user}, as it runs now`,
-          advice: { set: { 'service-user': user } },
-        },
-      ]
+  return when(user !== layout.serviceUser, {
+    kind: 'service-user-differs',
+    problem: `runs as ${user}, expected ${layout.serviceUser}, who could not read its data`,
+    next: `set service-user to ${user}, as it runs now`,
+    advice: { set: { 'service-user': user } },
+  })
 }
 
 /**
@@ -288,7 +281,6 @@ const highestRaftPosition = ({ statuses = [] }: ClusterObserved) => {
       }
 }
 
-/** Returns a clause with the cluster's term and index. */
 const describeRaftPosition = (cluster: ClusterObserved): string => {
   const raft = highestRaftPosition(cluster)
   return `and the cluster is at term ${raft?.term}, index ${raft?.index}`

@@ -9,6 +9,7 @@ import { readCertificate } from '../../pki/certificate.js'
 import { sortSans } from '../../pki/der.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { hostOf } from '../evidence.js'
+import { when } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
 
 /**
@@ -88,7 +89,7 @@ export const proxyReasons = (desired: Desired, observed: Observed, member: Membe
   const proxy = peerProxyVariable(observed, member, cut)
   return proxy === undefined
     ? []
-    : [`runs with ${formatVariable(proxy)}, and has no live connection of its own to ${joinNames(cut)}`]
+    : [`runs with ${formatVariable(proxy)}, and has no live connection of its own to ${namesWithCommas(cut)}`]
 }
 
 /**
@@ -137,7 +138,7 @@ export const linkFindings = (
   refused: readonly string[] = [],
 ): readonly Finding[] => {
   const uncovered = desired.members.flatMap(({ name }) =>
-    uncoveredSourceAddresses(hostOf(observed, { name })).length > 0 ? [name] : [],
+    when(uncoveredSourceAddresses(hostOf(observed, { name })).length > 0, name),
   )
   const cut = new Map(
     desired.members.map((member) => [member.name, unreachedPeers(desired, observed, member)]),
@@ -153,17 +154,14 @@ export const linkFindings = (
       if (isMended && isOtherMended) return false
       return isCut(other.name, name) || !(isMended || mended.get(other.name) === 'all')
     })
-    return others.length === 0
-      ? []
-      : [
-          {
-            kind: 'peer-link-missing',
-            about: aboutMembers(name),
-            problem: `has no live connection of its own to ${joinNames(others)}`,
-            next: LINK_ADVICE,
-            ...rejectedSourceCause(hostOf(observed, { name })),
-          },
-        ]
+    if (others.length === 0) return []
+    return {
+      kind: 'peer-link-missing',
+      about: aboutMembers(name),
+      problem: `has no live connection of its own to ${namesWithCommas(others)}`,
+      next: LINK_ADVICE,
+      ...rejectedSourceCause(hostOf(observed, { name })),
+    }
   })
 }
 
@@ -184,4 +182,4 @@ export const rejectedSourceCause = (
 const LINK_ADVICE =
   'look in its journal for "dial"; check firewalls and routes to their peer port, and whether its environment sets a proxy'
 
-const joinNames = (members: readonly Member[]): string => members.map(({ name }) => name).join(', ')
+const namesWithCommas = (members: readonly Member[]): string => members.map(({ name }) => name).join(', ')

@@ -1,5 +1,5 @@
 import { type Desired, desiredFor } from '../../cluster/desired.js'
-import type { Member } from '../../cluster/member.js'
+import { type Member, hasPeerUrl } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { MendsLinks } from '../../cluster/verdict.js'
@@ -11,14 +11,13 @@ import { isAdopted } from '../adopted/start.js'
 import { differencesOf } from '../differences.js'
 import { environmentFindings } from '../environment.js'
 import { hostOf } from '../evidence.js'
-import { when } from '../findings.js'
+import { type HostFinding, when } from '../findings.js'
 import { servedVersion } from '../left-out.js'
 import type { Moved } from '../members/moved.js'
 import type { Aspect, Difference, PlannedUnit, Takes } from '../plan.js'
-import type { HostFinding } from '../space.js'
 import type { Restarted } from '../stage.js'
 import { unitForExistingMember } from '../unit-differs.js'
-import { foreignDataFindings, identityFindings } from './identity.js'
+import { foreignDataFindings, memberIdentityFindings } from './identity.js'
 import { isCutOff, uncoveredSourceAddresses, linksMendedBy, proxyReasons } from './links.js'
 import type { Trust } from './trust.js'
 
@@ -141,7 +140,7 @@ const changeInOurLayout = (
     tools: liveReasons('tools'),
     renew: canSwapWhileRunning ? renewal.renew : [],
     findings: [
-      ...identityFindings(desired, member, host, observed.cluster !== undefined || moves.length > 0),
+      ...memberIdentityFindings(desired, member, host, observed.cluster !== undefined || moves.length > 0),
       ...foreignDataFindings(desired, member, host, observed.cluster),
       ...renewal.findings,
       ...(restarts && inherited.length > 0 ? inherited : dropInFindings(host, restartReasons('flags'))),
@@ -159,8 +158,8 @@ const changeInOurLayout = (
 }
 
 /** Returns a reason to restart a member whose entry in the member list has another peer URL. */
-const movedReason = ({ member: { peerUrl }, row: { peerUrls } }: Moved): readonly string[] =>
-  when(!peerUrls.includes(peerUrl), `listed at ${peerUrls.join(', ') || 'no URL'}, expected ${peerUrl}`)
+const movedReason = ({ member: { peerUrl }, row }: Moved): readonly string[] =>
+  when(!hasPeerUrl(row, peerUrl), `listed at ${row.peerUrls.join(', ') || 'no URL'}, expected ${peerUrl}`)
 
 /** Checks whether peers reject source addresses of the member that its new certificate would cover. */
 const renewalCoversRejectedSources = (

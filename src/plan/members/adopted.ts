@@ -16,7 +16,7 @@ import { type AdoptedMember, isAdopted, startOf } from '../adopted/start.js'
 import { blocked, blockedIfAny } from '../blocked.js'
 import { sha256 } from '../change/unit-diff.js'
 import { hostOf } from '../evidence.js'
-import { when } from '../findings.js'
+import { type HostFinding, when } from '../findings.js'
 import { listedAt } from '../membership.js'
 import {
   aboutMembers,
@@ -27,7 +27,6 @@ import {
   type Plan,
   OWN_LAYOUT_FIRST,
 } from '../plan.js'
-import type { HostFinding } from '../space.js'
 import { blankHostFindings, factAt, forecastOfNewHost, isValidFor, ownedLike, planCopy } from './copy.js'
 import {
   boundAddresses,

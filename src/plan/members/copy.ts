@@ -12,8 +12,7 @@ import { readCertificate } from '../../pki/certificate.js'
 import { whyNotReissuable } from '../../pki/reissue.js'
 import { daysLeft, isFromSameAuthority, isTrustedBy } from '../../pki/trust.js'
 import { withRenewedInPlace } from '../adopted/certificates.js'
-import { when } from '../findings.js'
-import type { HostFinding } from '../space.js'
+import { type HostFinding, when } from '../findings.js'
 import {
   environmentPaths,
   type LayoutLike,

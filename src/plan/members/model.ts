@@ -24,6 +24,7 @@ import { readCertificate } from '../../pki/certificate.js'
 import type { CertificateRequest } from '../../pki/issue.js'
 import { requestLike } from '../../pki/reissue.js'
 import { type AdoptedMember, isAdopted, startOf } from '../adopted/start.js'
+import { when } from '../findings.js'
 
 export interface Model {
   readonly member: Member
@@ -189,7 +190,7 @@ export const requestForNew = (
   const addresses = leaf.sans.ips
     .filter((ip) => dropped.includes(ip) && !isLoopbackAddress(ip))
     .flatMap((ip) => addressLike(ip, reachableAt(member, blank)) ?? [])
-  const add = [...new Set([member.address, ...addresses]), ...(hasName ? [member.name] : []), ...sans]
+  const add = [...new Set([member.address, ...addresses]), ...when(hasName, member.name), ...sans]
   const request = requestLike(leaf, { replace: new Map(dropped.map((name) => [name, ''])), add })
   const commonName = (text: string): string =>
     renamed(text, other?.subject.find(([type]) => type === 'CN')?.[1] ?? text, from, member).slice(0, 64)

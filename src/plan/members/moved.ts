@@ -6,8 +6,9 @@ import type { ClusterObserved, Observed } from '../../cluster/observed.js'
 import { walFolder } from '../../cluster/places.js'
 import { listensAt, runningSettings, unitSettings } from '../../etcd/settings.js'
 import { sortSans } from '../../pki/der.js'
-import { blocked } from '../blocked.js'
+import { blockedIfAny } from '../blocked.js'
 import { hostOf } from '../evidence.js'
+import { when } from '../findings.js'
 import { listedAt, seemsMeantBy } from '../membership.js'
 import { type Finding, type Plan, aboutMembers } from '../plan.js'
 
@@ -90,11 +91,11 @@ export const refusalOfMoving = (
   moved: readonly Moved[],
 ): Plan | undefined => {
   const findings = [
-    ...moved.flatMap(nameFindings),
+    ...moved.flatMap(otherNameFindings),
     ...oldAddressFindings(desired, observed, moved),
     ...leavingFindings(desired, observed),
   ]
-  return findings.length === 0 ? undefined : blocked('members cannot get other addresses now', { findings })
+  return blockedIfAny('members cannot get other addresses now', findings)
 }
 
 /** Finds members whose hosts keep an address that their new certificates would lack. */
@@ -139,17 +140,13 @@ const leavingFindings = (desired: Desired, observed: Observed): readonly Finding
 }
 
 /** Finds a moved member whose name in `hosts` differs from its name in the member list. */
-const nameFindings = ({ member, row }: Moved): readonly Finding[] =>
-  row.name === member.name
-    ? []
-    : [
-        {
-          kind: 'moved-under-other-name',
-          about: { kind: 'asked', member },
-          problem: `holds the data of ${row.name}, member ${row.id}, which is listed at ${row.peerUrls.join(', ')}`,
-          next: `to move that member there, write name=${row.name} after its new address`,
-        },
-      ]
+const otherNameFindings = ({ member, row }: Moved): readonly Finding[] =>
+  when(row.name !== member.name, {
+    kind: 'moved-under-other-name',
+    about: { kind: 'asked', member },
+    problem: `holds the data of ${row.name}, member ${row.id}, which is listed at ${row.peerUrls.join(', ')}`,
+    next: `to move that member there, write name=${row.name} after its new address`,
+  })
 
 /** Returns the inputs with the moved members at their old addresses. */
 export const withOldAddresses = (desired: Desired, moved: readonly Moved[]): Desired => ({
@@ -182,26 +179,23 @@ export const withNewAddresses = (observed: Observed, moved: readonly Moved[]): O
  * takes its id from its data, so that member would vote twice. Two could lead at once, and acknowledged
  * writes could be lost.
  */
-export const refusalOfCopies = (desired: Desired, observed: Observed): Plan | undefined => {
-  const findings = copyFindings(desired, observed)
-  return findings.length === 0 ? undefined : blocked('a member would be in two places at once', { findings })
-}
+export const refusalOfCopies = (desired: Desired, observed: Observed): Plan | undefined =>
+  blockedIfAny('a member would be in two places at once', clonedDataFindings(desired, observed))
 
-const copyFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
+const clonedDataFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
   everyoneIn(desired).flatMap((member) => {
     const host = hostOf(observed, member)
     const copied = host.service.activeState === 'active' ? undefined : whyCopied(observed, member, host)
     const { dataDir, walDir } = desired.layout
-    return copied === undefined
-      ? []
-      : [
-          {
-            kind: 'data-copied',
-            about: aboutMembers(member.name),
-            problem: `${copied}; if started, it would vote a second time for that member`,
-            next: `do not start etcd there; move what is in ${dataDir}${walDir && ` and ${walDir}`} elsewhere, and run again`,
-          },
-        ]
+    if (copied === undefined) return []
+    return [
+      {
+        kind: 'data-copied',
+        about: aboutMembers(member.name),
+        problem: `${copied}; if started, it would vote a second time for that member`,
+        next: `do not start etcd there; move what is in ${dataDir}${walDir && ` and ${walDir}`} elsewhere, and run again`,
+      },
+    ]
   })
 
 /** Explains whose data a host has a copy of, as a clause after its name; undefined if the data is its own. */

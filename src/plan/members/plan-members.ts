@@ -6,7 +6,7 @@ import { renderUnit } from '../../etcd/unit.js'
 import { droppedCaNames } from '../../pki/trust.js'
 import { count } from '../../text.js'
 import { blocked } from '../blocked.js'
-import { hostFindings, reachabilityFindings } from '../bootstrap.js'
+import { newMemberFindings, reachabilityFindings } from '../bootstrap.js'
 import { foreignDataFindings } from '../change/identity.js'
 import { linkFindings } from '../change/links.js'
 import { differentCaCause } from '../change/quorum.js'
@@ -53,7 +53,7 @@ interface ChangeToCheck extends MembershipChange {
 }
 
 /** Finds every reason why members cannot be added, removed or moved now. */
-export const memberFindings = (
+export const memberChangeFindings = (
   desired: Desired,
   observed: Observed,
   { staying, joining, leaving, findings, serving = [], asked }: ChangeToCheck,
@@ -70,8 +70,8 @@ export const memberFindings = (
     ...linkFindings({ ...desired, members: old }, observed, new Map()),
     ...restartFindings(desired, observed),
     ...joining.flatMap(({ member, replaces, added }) =>
-      hostFindings(desiredFor(desired, member), observed, member, {
-        begun: (replaces ?? added) !== undefined,
+      newMemberFindings(desiredFor(desired, member), observed, member, {
+        expectsFiles: (replaces ?? added) !== undefined,
       }),
     ),
     ...reachabilityFindings([...old, ...coming], observed),
@@ -240,7 +240,7 @@ export const planMembers = (
       ? target
       : { ...target, layouts: { ...target.layouts, ...Object.fromEntries(layouts) } }
   const findings = [
-    ...memberFindings(desired, observed, { ...change, serving, asked: asked.release.version }),
+    ...memberChangeFindings(desired, observed, { ...change, serving, asked: asked.release.version }),
     ...unprovenFindings(observed, [...staying, ...serving]),
     ...joiners.flatMap(({ member, findings = [] }) => withSubject(aboutMembers(member.name), findings)),
   ]

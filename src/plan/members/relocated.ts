@@ -1,16 +1,17 @@
 import { type Desired, everyoneIn, layoutOf } from '../../cluster/desired.js'
-import type { Member } from '../../cluster/member.js'
+import { type Member, hasPeerUrl } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../../cluster/observed.js'
 import { type FolderMove, walFolder } from '../../cluster/places.js'
 import { lowestVersion } from '../../cluster/version.js'
 import { runningSettings, serviceSettings } from '../../etcd/settings.js'
 import type { AdvisedRun } from '../../failure.js'
-import { blocked } from '../blocked.js'
-import { foreignDataFindings, identityFindings } from '../change/identity.js'
+import { blocked, blockedIfAny } from '../blocked.js'
+import { foreignDataFindings, memberIdentityFindings } from '../change/identity.js'
 import { linksMendedBy } from '../change/links.js'
 import { unitChange } from '../change/unit-diff.js'
 import { hostOf } from '../evidence.js'
+import { when } from '../findings.js'
 import { unknownFlagFindings, servedVersion } from '../left-out.js'
 import { listedAt, remedyAtOldPort, seemsMeantBy } from '../membership.js'
 import { aboutMembers, type Finding, type Plan, type Remedy } from '../plan.js'
@@ -18,7 +19,7 @@ import { NO_WORK, type Relocated } from '../stages/facts.js'
 import { stagesFor } from '../stages/planners.js'
 import { unitForExistingMember } from '../unit-differs.js'
 import type { Moved } from './moved.js'
-import { downtimeFindings, memberFindings } from './plan-members.js'
+import { downtimeFindings, memberChangeFindings } from './plan-members.js'
 import { membershipChange, remedyWithoutData } from './seats.js'
 
 /** A member's `--data-dir` and `--wal-dir`. */
@@ -43,7 +44,7 @@ export const findDataMoves = (desired: Desired, observed: Observed): readonly Re
     if (from === undefined || listedAt(cluster, member.peerUrl) === undefined) return []
     const moves = movesBetween(from, to)
     const waits = host.service.activeState === 'inactive' && hasOwnData(desired, cluster, member, host)
-    return moves.length > 0 || waits ? [{ member, moves }] : []
+    return when(moves.length > 0 || waits, { member, moves })
   })
   return found.some(({ moves }) => moves.length > 0) ? found : []
 }
@@ -71,15 +72,13 @@ export const refusalWithoutMoveData = (desired: Desired, observed: Observed): Pl
   if (!changesMembers && !isSplit) return undefined
   const next = `the members have different directories: set move-data to true, which brings the data of all to ${layout.dataDir}`
   const findings = elsewhere.flatMap(({ member }) =>
-    identityFindings(desired, member, hostOf(observed, member), true).map((finding) => ({
+    memberIdentityFindings(desired, member, hostOf(observed, member), true).map((finding) => ({
       about: aboutMembers(member.name),
       ...finding,
       ...(isSplit && finding.next.includes('move-data') && { next }),
     })),
   )
-  return findings.length === 0
-    ? undefined
-    : blocked('members keep their data in other directories than the inputs name', { findings })
+  return blockedIfAny('members keep their data in other directories than the inputs name', findings)
 }
 
 /** Checks that a host has the complete data of its own member, so that it may be started. */
@@ -134,7 +133,13 @@ export const planDataMoves = (
     ...(runs === ''
       ? []
       : unknownFlagFindings(desired, runs, 'move the data first, and set it in a run after that')),
-    ...memberFindings(desired, observed, { staying, joining: [], leaving: [], findings: [], asked: '' }),
+    ...memberChangeFindings(desired, observed, {
+      staying,
+      joining: [],
+      leaving: [],
+      findings: [],
+      asked: '',
+    }),
     ...unreachedFindings(desired, observed, observed.cluster!),
     ...downtimeFindings(desired, observed, names),
   ]
@@ -252,17 +257,13 @@ const missingDataFindings = (
   { layout }: Desired,
   { member, hasMemberData, unitHolds }: HostObserved,
 ): readonly Finding[] =>
-  hasMemberData || unitHolds === undefined || unitHolds.length > 0
-    ? []
-    : [
-        {
-          kind: 'no-data-to-move',
-          about: aboutMembers(member),
-          problem: `has no data in its old directory or in ${layout.dataDir}`,
-          next: 'if a run was interrupted while it moved this data, repeat that run first; otherwise bring its disk back (is it mounted?); if it is permanently lost, deploy with the old data-dir and wal-dir, which replaces the member, and move the data after that',
-          advice: WITH_OLD_DIRECTORIES,
-        },
-      ]
+  when(!hasMemberData && unitHolds !== undefined && unitHolds.length === 0, {
+    kind: 'no-data-to-move',
+    about: aboutMembers(member),
+    problem: `has no data in its old directory or in ${layout.dataDir}`,
+    next: 'if a run was interrupted while it moved this data, repeat that run first; otherwise bring its disk back (is it mounted?); if it is permanently lost, deploy with the old data-dir and wal-dir, which replaces the member, and move the data after that',
+    advice: WITH_OLD_DIRECTORIES,
+  })
 
 /**
  * Plans the step that corrects the member list for members that already serve at a new address; undefined if
@@ -274,9 +275,9 @@ export const planAddressCorrection = (
   moved: readonly Moved[],
 ): Plan | undefined => {
   const unlisted = moved.filter(({ member, up }) => {
-    const settings = runningSettings(hostOf(observed, member))
+    const peerUrls = runningSettings(hostOf(observed, member))?.urls('listen-peer-urls') ?? []
     // A member that listens on all addresses may not have a certificate for the new one yet.
-    return up && settings?.urls('listen-peer-urls').includes(member.peerUrl)
+    return up && hasPeerUrl({ peerUrls }, member.peerUrl)
   })
   if (unlisted.length === 0) return undefined
   const { clusterId } = observed.cluster!

@@ -1,14 +1,15 @@
 import type { MemberListed } from '../../cluster/answers.js'
 import { type Desired, desiredFor, type EtcdFlag, everyoneIn } from '../../cluster/desired.js'
-import { type Member, quorumOf, faultTolerance } from '../../cluster/member.js'
+import { type Member, quorumOf, faultTolerance, hasPeerUrl } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { type ClusterObserved, type Observed, clusterNamed } from '../../cluster/observed.js'
 import { unitSettings } from '../../etcd/settings.js'
 import { count } from '../../text.js'
-import { blocked } from '../blocked.js'
+import { blockedIfAny } from '../blocked.js'
 import { isAhead } from '../change/identity.js'
 import { linksMendedBy } from '../change/links.js'
 import { dormantEvidence, evidenceOf, holdsDataOfUnit, hostOf } from '../evidence.js'
+import { when } from '../findings.js'
 import { listedAt, remedyAtOldPort } from '../membership.js'
 import { aboutMembers, type Finding, aboutInput, type Plan, type QuorumPlan, type Remedy } from '../plan.js'
 import { memberOfRow, type Moved } from './moved.js'
@@ -77,7 +78,7 @@ export const isServiceOf = (
 ): boolean => {
   const named = unitSettings(host)?.value('initial-cluster') ?? ''
   const urls = named.split(',').map((pair) => pair.slice(pair.indexOf('=') + 1))
-  return members.some(({ peerUrls }) => peerUrls.some((url) => urls.includes(url)))
+  return members.some((row) => urls.some((url) => hasPeerUrl(row, url)))
 }
 
 const UNFINISHED = 'an earlier run added it and did not finish'
@@ -291,13 +292,11 @@ const isUp = ({ cluster, hosts }: Observed, { id, name }: Row): boolean =>
  * cluster would serve without any of its keys.
  */
 export const refusalOfBootstrap = (desired: Desired, observed: Observed): Plan | undefined => {
-  const findings = [...leavingHostFindings(desired, observed), ...(desired.prune === true ? [PRUNE] : [])]
-  return findings.length === 0
-    ? undefined
-    : blocked(
-        'the inputs remove members, but no cluster answers; no new cluster is bootstrapped in its place',
-        { findings },
-      )
+  const findings = [...leavingHostFindings(desired, observed), ...when(desired.prune === true, PRUNE)]
+  return blockedIfAny(
+    'the inputs remove members, but no cluster answers; no new cluster is bootstrapped in its place',
+    findings,
+  )
 }
 
 const PRUNE: Finding = {
@@ -312,16 +311,15 @@ const leavingHostFindings = (desired: Desired, observed: Observed): readonly Fin
   (desired.leaving ?? []).flatMap((member) => {
     const seen = evidenceOf(desired, observed, member)
     const left = seen.kind === 'bare' ? dormantEvidence(desired, observed, member) : seen
-    return left === undefined || left.kind === 'marked'
-      ? []
-      : [
-          {
-            kind: 'leave-without-cluster',
-            about: aboutMembers(member.name),
-            problem: `is marked to leave, and ${left.clause}`,
-            next: `start etcd there (systemctl start ${desired.layout.serviceName}), because new members get their data from it; if you do not need its data, leave it out of hosts`,
-          },
-        ]
+    if (left === undefined || left.kind === 'marked') return []
+    return [
+      {
+        kind: 'leave-without-cluster',
+        about: aboutMembers(member.name),
+        problem: `is marked to leave, and ${left.clause}`,
+        next: `start etcd there (systemctl start ${desired.layout.serviceName}), because new members get their data from it; if you do not need its data, leave it out of hosts`,
+      },
+    ]
   })
 
 /** Summarises a change of members, with the number of voters after each step. */
@@ -376,11 +374,10 @@ const describeAction = (
   verb: string,
   members: readonly { readonly member: { readonly name: string } }[],
 ): readonly string[] =>
-  members.length === 0
-    ? []
-    : [
-        `${verb} ${members.length > 3 ? count(members.length, 'member') : members.map(({ member }) => member.name).join(' and ')}`,
-      ]
+  when(
+    members.length > 0,
+    `${verb} ${members.length > 3 ? count(members.length, 'member') : members.map(({ member }) => member.name).join(' and ')}`,
+  )
 
 /** Drops each number that equals the one before it. */
 const withoutRepeats = (numbers: readonly number[]): readonly number[] =>

@@ -7,8 +7,8 @@ import { METRICS_PORT, readMetricsUrl } from '../../etcd/flags.js'
 import { startSettings } from '../../etcd/found-start.js'
 import { parseExecStart } from '../../etcd/parse-unit.js'
 import { isOurUnit } from '../../etcd/unit.js'
+import { type HostFinding, when } from '../findings.js'
 import { USUAL_PEER_PORT } from '../places.js'
-import { type HostFinding } from '../space.js'
 import { presentMembers } from './present.js'
 
 /** An etcd on a host, running or not. */
@@ -25,7 +25,7 @@ export interface Neighbour {
   readonly dataDir: string
 }
 
-const describe = (start: EtcdStart, unit: string, isOurs: boolean): readonly Neighbour[] => {
+const asNeighbour = (start: EtcdStart, unit: string, isOurs: boolean): readonly Neighbour[] => {
   const settings = startSettings(start)
   if (settings === undefined) return []
   const advertised = settings.urls('advertise-client-urls', 'initial-advertise-peer-urls')
@@ -46,10 +46,10 @@ const describe = (start: EtcdStart, unit: string, isOurs: boolean): readonly Nei
 
 /** Returns the etcds of a host, except the service that was looked at and units that are no longer used. */
 export const etcdsOn = ({ foreignEtcd, dormantEtcd = [] }: HostObserved): readonly Neighbour[] => [
-  ...foreignEtcd.flatMap((etcd) => describe(etcd, etcd.unit, etcd.hasOurUnit === true)),
+  ...foreignEtcd.flatMap((etcd) => asNeighbour(etcd, etcd.unit, etcd.hasOurUnit === true)),
   ...dormantEtcd
     .filter(({ enabled, dataIn }) => enabled || dataIn.length > 0)
-    .flatMap((etcd) => describe(etcd, etcd.name, isOurUnit(etcd.unitText ?? ''))),
+    .flatMap((etcd) => asNeighbour(etcd, etcd.name, isOurUnit(etcd.unitText ?? ''))),
 ]
 
 /** Returns the etcds of other clusters on a host, which have another service and other ports. */
@@ -73,7 +73,9 @@ const candidates = (asked: Desired, hosts: readonly HostObserved[], on = etcdsOn
 const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }: HostObserved): readonly Neighbour[] =>
   [destroyed ?? [], destroyedOthers]
     .flat()
-    .flatMap(({ serviceName, unitText }) => describe({ argv: [], unitText }, `${serviceName}.service`, true))
+    .flatMap(({ serviceName, unitText }) =>
+      asNeighbour({ argv: [], unitText }, `${serviceName}.service`, true),
+    )
 
 /**
  * Returns the service of ours that the inputs mean, if it is not the one that was looked at. A given port
@@ -160,7 +162,7 @@ export const freePlaces = (
     ...hosts.flatMap(({ listeners, foreignEtcd }) =>
       listeners.filter(({ pid }) => foreignEtcd.some((other) => other.pid === pid)).map(({ port }) => port),
     ),
-    ...(isSecond ? [METRICS_PORT] : []),
+    ...when(isSecond, METRICS_PORT),
   ]
   const above = taken.map((_, index) => Math.min(etcd.peerPort, 65_000) + 1 + index)
   const name = layout.serviceName

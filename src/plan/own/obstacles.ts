@@ -10,21 +10,13 @@ import { sameCaBundle } from '../../pki/trust.js'
 import { type AdoptedMember, pendingEditFindings, startOf } from '../adopted/start.js'
 import { listUnits } from '../dependents.js'
 import { hostOf } from '../evidence.js'
+import { type HostFinding, when, withSubject } from '../findings.js'
 import { oldMembersIn } from '../members/old.js'
 import { listedAt } from '../membership.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type Remedy } from '../plan.js'
-import type { HostFinding } from '../space.js'
 import { sharedPlaceFindings } from './neighbours.js'
 import { hasOurUnit, localDropIns } from './old-unit.js'
 import { flagsToInherit, maybeSecret } from './present.js'
-
-const findingIf = (
-  applies: boolean,
-  kind: string,
-  problem: string,
-  next: string | Remedy,
-): readonly HostFinding[] =>
-  applies ? [{ kind, problem, ...(typeof next === 'string' ? { next } : next) }] : []
 
 const SEPARATELY: Remedy = {
   next: 'first deploy without layout, bin-dir, ca-dir, service-user and service-name, then change these in another run',
@@ -63,40 +55,34 @@ export const clusterObstacles = (desired: Desired, observed: Observed): readonly
   const { members } = desired
   const { members: listed = [], statuses = [] } = observed.cluster ?? {}
   const remedies = remediesFor(desired, observed)
+  const hasLearner = listed.some(({ isLearner }) => isLearner)
   const whole = [
-    ...findingIf(
-      oldMembersIn(observed).length > 0,
-      'layout-with-old-members',
-      'its members do not agree on the member list',
-      SEPARATELY,
-    ),
-    ...findingIf(
-      listed.length > members.length,
-      'layout-with-members',
-      'it has members that are not in hosts, or are marked to leave',
-      remedies.members,
-    ),
-    ...findingIf(
-      listed.some(({ isLearner }) => isLearner),
-      'layout-with-learner',
-      'one of its members is still a learner',
-      SEPARATELY,
-    ),
-    ...findingIf(
-      new Set(statuses.map(({ version }) => version)).size > 1,
-      'layout-with-releases',
-      'its members run different releases',
-      SEPARATELY,
-    ),
+    ...when(oldMembersIn(observed).length > 0, {
+      kind: 'layout-with-old-members',
+      problem: 'its members do not agree on the member list',
+      ...SEPARATELY,
+    }),
+    ...when(listed.length > members.length, {
+      kind: 'layout-with-members',
+      problem: 'it has members that are not in hosts, or are marked to leave',
+      ...remedies.members,
+    }),
+    ...when(hasLearner, {
+      kind: 'layout-with-learner',
+      problem: 'one of its members is still a learner',
+      ...SEPARATELY,
+    }),
+    ...when(new Set(statuses.map(({ version }) => version)).size > 1, {
+      kind: 'layout-with-releases',
+      problem: 'its members run different releases',
+      ...SEPARATELY,
+    }),
   ]
   return [
     ...members.flatMap((member) =>
-      seatObstacles(member, observed, remedies).map((finding) => ({
-        about: aboutMembers(member.name),
-        ...finding,
-      })),
+      withSubject(aboutMembers(member.name), seatObstacles(member, observed, remedies)),
     ),
-    ...whole.map((finding) => ({ about: ABOUT_CLUSTER, ...finding })),
+    ...withSubject(ABOUT_CLUSTER, whole),
   ]
 }
 
@@ -109,17 +95,14 @@ const seatObstacles = (
   const row = cluster && listedAt(cluster, member.peerUrl)
   if (!cluster?.statuses?.some((status) => status.member === member.name)) {
     const remedy = row ? SEPARATELY : remedies.members
-    return findingIf(true, 'layout-while-down', 'does not serve as a member of the cluster', remedy)
+    return [{ kind: 'layout-while-down', problem: 'does not serve as a member of the cluster', ...remedy }]
   }
-  return findingIf(
-    row?.clientUrls.includes(member.clientUrl) !== true || row.name !== member.name,
-    'layout-with-urls',
-    `is not in the member list with this name, ${member.peerUrl} and ${member.clientUrl}`,
-    {
-      ...remedies.urls,
-      next: `this action's layout needs TLS, and one address for peers and clients; to change an address or a port, ${remedies.urls.next}`,
-    },
-  )
+  return when(row?.clientUrls.includes(member.clientUrl) !== true || row.name !== member.name, {
+    kind: 'layout-with-urls',
+    problem: `is not in the member list with this name, ${member.peerUrl} and ${member.clientUrl}`,
+    ...remedies.urls,
+    next: `this action's layout needs TLS, and one address for peers and clients; to change an address or a port, ${remedies.urls.next}`,
+  })
 }
 
 /** Checks whether a member already reads all its TLS files from the places of the new layout. */
@@ -149,12 +132,11 @@ export const memberObstacles = (
       ]),
   ...dependentObstacles(target, host),
   ...destination.listeners.flatMap(({ port, pid, command }) =>
-    findingIf(
-      metricsPorts(target.etcd).includes(port) && pid !== host.service.mainPid,
-      'metrics-port-in-use',
-      `port ${port} is taken by ${command || 'a process'} (pid ${pid})`,
-      'give that process another port: etcd serves its metrics on this one',
-    ),
+    when(metricsPorts(target.etcd).includes(port) && pid !== host.service.mainPid, {
+      kind: 'metrics-port-in-use',
+      problem: `port ${port} is taken by ${command || 'a process'} (pid ${pid})`,
+      next: 'give that process another port: etcd serves its metrics on this one',
+    }),
   ),
 ]
 
@@ -164,12 +146,11 @@ const dependentObstacles = (
   { adopted, service }: AdoptedMember,
 ): readonly HostFinding[] => {
   const { serviceName: former } = adopted.layout
-  return findingIf(
-    former !== layout.serviceName && service.dependents !== undefined,
-    'dependent-of-former-service',
-    `${listUnits(service.dependents ?? [])} would stop with ${former}.service, and could not start without it`,
-    `set service-name: ${former}, or change Requires=, BindsTo= or PartOf= there to Wants=${layout.serviceName}.service and run systemctl daemon-reload`,
-  )
+  return when(former !== layout.serviceName && service.dependents !== undefined, {
+    kind: 'dependent-of-former-service',
+    problem: `${listUnits(service.dependents ?? [])} would stop with ${former}.service, and could not start without it`,
+    next: `set service-name: ${former}, or change Requires=, BindsTo= or PartOf= there to Wants=${layout.serviceName}.service and run systemctl daemon-reload`,
+  })
 }
 
 const trustObstacles = (
@@ -183,28 +164,29 @@ const trustObstacles = (
   const overwrites = Object.values(host.files).some(
     (file) => file?.path === serverCertificate || file?.path === serverKey,
   )
+  const trusted = [host.files.ca?.text ?? '', host.adopted.peerCaPem]
+  const trustsCaCert = trusted.every((pem) => sameCaBundle(pem, certificates.caPem))
+  const isOurs = hasOurUnit(host.adopted)
   return [
-    ...findingIf(
-      ![host.files.ca?.text ?? '', host.adopted.peerCaPem].every((pem) =>
-        sameCaBundle(pem, certificates.caPem),
-      ),
-      'layout-with-other-ca',
-      'does not trust exactly the CAs in ca-cert, for both clients and peers',
-      hasOurUnit(host.adopted)
+    ...when(!trustsCaCert, {
+      kind: 'layout-with-other-ca',
+      problem: 'does not trust exactly the CAs in ca-cert, for both clients and peers',
+      ...(isOurs
         ? SEPARATELY
-        : 'set ca-cert to the CA file of the members, and change the CA in another run; separate CAs for clients and peers need the present layout',
-    ),
-    ...findingIf(
-      !keepsTlsFiles(target, host) && (overwrites || hasOtherCa(target, destination)),
-      'ca-dir-in-use',
-      `${layout.caDir} holds TLS files that would be overwritten`,
-      hasOurUnit(host.adopted)
+        : {
+            next: 'set ca-cert to the CA file of the members, and change the CA in another run; separate CAs for clients and peers need the present layout',
+          }),
+    }),
+    ...when(!keepsTlsFiles(target, host) && (overwrites || hasOtherCa(target, destination)), {
+      kind: 'ca-dir-in-use',
+      problem: `${layout.caDir} holds TLS files that would be overwritten`,
+      ...(isOurs
         ? {
             next: `set ca-dir to ${caDir} as before, or to a directory of its own`,
             advice: { set: { 'ca-dir': caDir } },
           }
-        : 'set ca-dir to a directory of its own',
-    ),
+        : { next: 'set ca-dir to a directory of its own' }),
+    }),
   ]
 }
 
@@ -215,21 +197,17 @@ const dataObstacles = (
   // A log in a folder below `wal-dir` is given away together with that directory, which is etcd's.
   const open = exposed.find(({ of }) => of === 'data' || (of === 'wal' && now.walDir === layout.walDir))
   return [
-    ...findingIf(
-      now.dataDir !== layout.dataDir || now.walDir !== walFolder(layout),
-      'layout-with-directories',
-      `keeps its data or log in another directory than the other members (${[now.dataDir, now.walDir].join(' ').trim()})`,
-      "this action's layout has the same directories on all hosts: move them first, or keep the present layout",
-    ),
-    ...findingIf(
-      open !== undefined && now.serviceUser !== layout.serviceUser,
-      'data-owner-unsafe',
-      `its data cannot be given to ${layout.serviceUser} safely, because users other than root can write to ${open?.path}`,
-      {
-        next: `set service-user to ${now.serviceUser}, and to change it, first move the data below directories of root`,
-        advice: { set: { 'service-user': now.serviceUser } },
-      },
-    ),
+    ...when(now.dataDir !== layout.dataDir || now.walDir !== walFolder(layout), {
+      kind: 'layout-with-directories',
+      problem: `keeps its data or log in another directory than the other members (${[now.dataDir, now.walDir].join(' ').trim()})`,
+      next: "this action's layout has the same directories on all hosts: move them first, or keep the present layout",
+    }),
+    ...when(open !== undefined && now.serviceUser !== layout.serviceUser, {
+      kind: 'data-owner-unsafe',
+      problem: `its data cannot be given to ${layout.serviceUser} safely, because users other than root can write to ${open?.path}`,
+      next: `set service-user to ${now.serviceUser}, and to change it, first move the data below directories of root`,
+      advice: { set: { 'service-user': now.serviceUser } },
+    }),
   ]
 }
 
@@ -237,47 +215,37 @@ const renameObstacles = (
   { layout }: Desired,
   { adopted, hiddenUnit }: AdoptedMember,
   { service }: HostObserved,
-): readonly HostFinding[] =>
-  adopted.layout.serviceName === layout.serviceName
-    ? []
-    : [
-        ...findingIf(
-          service.loadState !== 'not-found',
-          'service-name-in-use',
-          `already has a unit ${layout.serviceName}.service`,
-          'choose another service-name',
-        ),
-        ...findingIf(
-          hiddenUnit !== undefined,
-          'unit-would-come-back',
-          `its unit hides ${hiddenUnit}, which would come back and could start another etcd on its data`,
-          {
-            next: `set service-name to ${adopted.layout.serviceName}`,
-            advice: { set: { 'service-name': adopted.layout.serviceName } },
-          },
-        ),
-        ...localDropIns(adopted).flatMap(({ path }) =>
-          findingIf(
-            true,
-            'drop-in-left-behind',
-            `${path} would no longer apply to it`,
-            `move it to ${layout.serviceName}.service.d and run systemctl daemon-reload`,
-          ),
-        ),
-      ]
+): readonly HostFinding[] => {
+  if (adopted.layout.serviceName === layout.serviceName) return []
+  return [
+    ...when(service.loadState !== 'not-found', {
+      kind: 'service-name-in-use',
+      problem: `already has a unit ${layout.serviceName}.service`,
+      next: 'choose another service-name',
+    }),
+    ...when(hiddenUnit !== undefined, {
+      kind: 'unit-would-come-back',
+      problem: `its unit hides ${hiddenUnit}, which would come back and could start another etcd on its data`,
+      next: `set service-name to ${adopted.layout.serviceName}`,
+      advice: { set: { 'service-name': adopted.layout.serviceName } },
+    }),
+    ...localDropIns(adopted).map(({ path }) => ({
+      kind: 'drop-in-left-behind',
+      problem: `${path} would no longer apply to it`,
+      next: `move it to ${layout.serviceName}.service.d and run systemctl daemon-reload`,
+    })),
+  ]
+}
 
 /** Reports a new name for another tool's service, whose unit would stay and could start on the same data. */
 const takeOverObstacles = ({ layout }: Desired, { adopted }: AdoptedMember): readonly HostFinding[] => {
   const { serviceName } = adopted.layout
-  return findingIf(
-    serviceName !== layout.serviceName,
-    'layout-with-other-name',
-    `runs in ${serviceName}.service of another tool, which this action's unit must replace first`,
-    {
-      next: `first deploy with service-name: ${serviceName}, then change the name in another run`,
-      advice: { set: { 'service-name': serviceName }, isFirst: true },
-    },
-  )
+  return when(serviceName !== layout.serviceName, {
+    kind: 'layout-with-other-name',
+    problem: `runs in ${serviceName}.service of another tool, which this action's unit must replace first`,
+    next: `first deploy with service-name: ${serviceName}, then change the name in another run`,
+    advice: { set: { 'service-name': serviceName }, isFirst: true },
+  })
 }
 
 /** Reports settings that cannot simply be copied into our unit, unless `etcd-args` replaces them. */
@@ -285,27 +253,24 @@ const flagObstacles = ({ etcd }: Desired, host: AdoptedMember): readonly HostFin
   flagsToInherit(host)
     .filter(({ name }) => !etcd.args.some((flag) => flag.name === name))
     .flatMap(({ name, value, source }) => [
-      ...findingIf(
-        maybeSecret({ name, value }),
-        'setting-not-copied',
-        `${source} sets ${name}, which may be secret, and every user of the host can read a unit`,
-        `set --${name} in etcd-args`,
-      ),
-      ...findingIf(
-        etcd.hardening && /^log-outputs?$/.test(name) && /(?:^|,)\//.test(value ?? ''),
-        'log-file-in-sandbox',
-        `${source} makes it log to a file, which the sandbox does not allow`,
-        `set --${name}=stderr in etcd-args, or hardening to false`,
-      ),
+      ...when(maybeSecret({ name, value }), {
+        kind: 'setting-not-copied',
+        problem: `${source} sets ${name}, which may be secret, and every user of the host can read a unit`,
+        next: `set --${name} in etcd-args`,
+      }),
+      ...when(etcd.hardening && /^log-outputs?$/.test(name) && /(?:^|,)\//.test(value ?? ''), {
+        kind: 'log-file-in-sandbox',
+        problem: `${source} makes it log to a file, which the sandbox does not allow`,
+        next: `set --${name}=stderr in etcd-args, or hardening to false`,
+      }),
     ])
 
 /** Reports a separate port for HTTP clients, which our unit cannot keep. */
 const listenerObstacles = (host: AdoptedMember): readonly HostFinding[] =>
   foreignSettings(startOf(host)).all.flatMap(({ name, value, source }) =>
-    findingIf(
-      name === 'listen-client-http-urls' && value !== '',
-      'listener-not-kept',
-      `${source} sets ${name}, which this action's unit does not support`,
-      'point its clients at the client port and remove that setting, or keep the present layout',
-    ),
+    when(name === 'listen-client-http-urls' && value !== '', {
+      kind: 'listener-not-kept',
+      problem: `${source} sets ${name}, which this action's unit does not support`,
+      next: 'point its clients at the client port and remove that setting, or keep the present layout',
+    }),
   )

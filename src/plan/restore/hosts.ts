@@ -13,16 +13,16 @@ import { RECOMMENDED } from '../../etcd/release.js'
 import { unitSettings } from '../../etcd/settings.js'
 import { BEST_PATCH } from '../../etcd/upgrade-rules.js'
 import { readCertificate } from '../../pki/certificate.js'
-import { hostFindings, reachabilityFindings } from '../bootstrap.js'
+import { newMemberFindings, reachabilityFindings } from '../bootstrap.js'
 import { checkHost } from '../checks.js'
 import { differencesOf } from '../differences.js'
 import { settingsCheck } from '../environment.js'
 import { dormantEvidence, evidenceOf, hasSpentUnit, hostOf } from '../evidence.js'
+import { type HostFinding, when, withSubject } from '../findings.js'
 import { oldDataAdvice } from '../old-data-advice.js'
 import { othersBeforeBootstrap } from '../other-etcds.js'
 import { otherServiceFindings } from '../other-services.js'
 import { aboutInput, aboutMembers, type Aspect, type Finding } from '../plan.js'
-import type { HostFinding } from '../space.js'
 import type { FoundingHost } from '../stages/facts.js'
 import { unitForExistingMember } from '../unit-differs.js'
 import { begunRestore, recordOn, type RestoreScene } from './old-cluster.js'
@@ -69,38 +69,27 @@ export const releaseFindings = (
     isAdopted
       ? `replace etcd and its tools on each host with those of ${release} and run again, or restore to blank hosts with version: ${release}`
       : `set version to ${release}`
-  const finding = (kind: string, problem: string, better: string): readonly Finding[] => [
-    {
-      kind,
-      about: aboutInput('version'),
-      problem,
-      next:
-        advice(BEST_PATCH[better] ?? better) +
-        (better === '3.5' && minor === '3.4'
-          ? `; ${BEST_PATCH[minor]} would do too, but 3.4 is at its end of life`
-          : ''),
-    },
-  ]
+  const remedy = (better: string): string =>
+    advice(BEST_PATCH[better] ?? better) +
+    (better === '3.5' && minor === '3.4'
+      ? `; ${BEST_PATCH[minor]} would do too, but 3.4 is at its end of life`
+      : '')
+  const about = aboutInput('version')
   const ahead = parseVersion(`${minor}.0`) ? compareMinors(version, `${minor}.0`) : 0
-  if (ahead < 0)
-    return finding(
-      'snapshot-too-new',
-      `etcd ${version} is older than the snapshot, which comes from etcd ${minor}`,
-      minor,
-    )
-  if (ahead > 1)
-    return finding(
-      'snapshot-too-old',
-      `etcd ${version} would skip a minor release: the snapshot comes from etcd ${minor}`,
-      nextMinor(minor),
-    )
-  return canBump(version)
-    ? []
-    : finding(
-        'release-cannot-bump',
-        `etcd ${version} cannot raise the revision of a snapshot, so clients would see it go backwards`,
-        minorOf(version) === '3.4' && minor === '3.4' ? '3.5' : minorOf(version),
-      )
+  if (ahead < 0) {
+    const problem = `etcd ${version} is older than the snapshot, which comes from etcd ${minor}`
+    return [{ kind: 'snapshot-too-new', about, problem, next: remedy(minor) }]
+  }
+  if (ahead > 1) {
+    const problem = `etcd ${version} would skip a minor release: the snapshot comes from etcd ${minor}`
+    return [{ kind: 'snapshot-too-old', about, problem, next: remedy(nextMinor(minor)) }]
+  }
+  return when(!canBump(version), {
+    kind: 'release-cannot-bump',
+    about,
+    problem: `etcd ${version} cannot raise the revision of a snapshot, so clients would see it go backwards`,
+    next: remedy(minorOf(version) === '3.4' && minor === '3.4' ? '3.5' : minorOf(version)),
+  })
 }
 
 /** A member of the restored cluster, with the files that its host lacks. */
@@ -202,35 +191,29 @@ export const certificateFindings = (
   })
 }
 
-const reportIf = (isSo: unknown, kind: string, problem: string, next: string): readonly HostFinding[] =>
-  isSo ? [{ kind, problem, next }] : []
-
 /** Reports members that this action cannot stop and start. It needs no more than the first look. */
 export const unchangeableFindings = ({
   desired,
   observed,
 }: Pick<RestoreScene, 'desired' | 'observed'>): readonly Finding[] =>
   observed.hosts.flatMap(({ member, runBy, adopted, unconfirmed }) =>
-    [
-      ...reportIf(
-        runBy,
-        'not-ours-to-change',
-        `is run by ${runBy}, which this action cannot stop and start`,
-        'restore it with the tool that runs it, restore to other hosts, or use restore-keys',
-      ),
-      ...reportIf(
-        unconfirmed,
-        'change-unconfirmed',
-        'has a change of an earlier deploy that its host is about to revert',
-        'wait for that, or run deploy',
-      ),
-      ...reportIf(
-        adopted && !layoutOf(desired, { name: member }).adopted,
-        'restore-keeps-layout',
-        'has the layout of another tool, which a restore does not change',
-        'leave layout out, and deploy with it afterwards',
-      ),
-    ].map((finding) => ({ about: aboutMembers(member), ...finding })),
+    withSubject(aboutMembers(member), [
+      ...when(runBy !== undefined, {
+        kind: 'not-ours-to-change',
+        problem: `is run by ${runBy}, which this action cannot stop and start`,
+        next: 'restore it with the tool that runs it, restore to other hosts, or use restore-keys',
+      }),
+      ...when(unconfirmed, {
+        kind: 'change-unconfirmed',
+        problem: 'has a change of an earlier deploy that its host is about to revert',
+        next: 'wait for that, or run deploy',
+      }),
+      ...when(adopted && !layoutOf(desired, { name: member }).adopted, {
+        kind: 'restore-keeps-layout',
+        problem: 'has the layout of another tool, which a restore does not change',
+        next: 'leave layout out, and deploy with it afterwards',
+      }),
+    ]),
   )
 
 /** Reports data and ports of other services. That comes first, or the plan would ask to confirm their ID. */
@@ -239,10 +222,10 @@ export const ownershipFindings = ({ desired, observed }: RestoreScene): readonly
     const host = hostOf(observed, member)
     // A host that leaves starts nothing, and only its data is set aside.
     if (!desired.members.includes(member) && !host.hasMemberData) return []
-    return otherServiceFindings(desiredFor(desired, member), member, host).map((finding) => ({
-      about: aboutMembers(member.name),
-      ...finding,
-    }))
+    return withSubject(
+      aboutMembers(member.name),
+      otherServiceFindings(desiredFor(desired, member), member, host),
+    )
   })
 
 /** Reports the settings with which a deploy would not start a member either, if that keeps its unit. */
@@ -269,9 +252,10 @@ export const siteFindings = (
   ]
   return [
     ...everyoneIn(desired).flatMap((member) =>
-      [...folderFindings(scene, member), ...(desired.members.includes(member) ? ofMember(member) : [])].map(
-        (finding) => ({ about: aboutMembers(member.name), ...finding }),
-      ),
+      withSubject(aboutMembers(member.name), [
+        ...folderFindings(scene, member),
+        ...(desired.members.includes(member) ? ofMember(member) : []),
+      ]),
     ),
     ...reachabilityFindings(desired.members, observed),
   ]
@@ -303,14 +287,13 @@ const folderFindings = (
     (key) => found && found[key] !== wanted[key] && !isLeftBehind(desired, host),
   )
   return [
-    ...reportIf(
-      moved.length > 0,
-      'restore-keeps-places',
-      `its unit has another ${moved.map((key) => inputs[key]).join(' and ')}, which a restore does not change`,
-      haveSameDirectories(observed.hosts)
+    ...when(moved.length > 0, {
+      kind: 'restore-keeps-places',
+      problem: `its unit has another ${moved.map((key) => inputs[key]).join(' and ')}, which a restore does not change`,
+      next: haveSameDirectories(observed.hosts)
         ? 'restore with the values in the unit, and deploy the new ones afterwards'
         : 'the members have different directories: first deploy with move-data; if the cluster cannot run, stop etcd on this host, leave it out of hosts and name its member in gone-members',
-    ),
+    }),
     ...fixed.map((path) => ({
       kind: 'data-not-renamable',
       problem: `${path} is a link or a mount point, so it cannot be set aside`,
@@ -335,13 +318,17 @@ const ownFindings = (scene: RestoreScene, member: Member, now: Date): readonly H
   const { desired, observed } = scene
   const { service, hasMemberData } = hostOf(observed, member)
   const begun = service.unit !== undefined || recordOn(scene, member.name) !== undefined
-  const ofNew = hostFindings(desired, observed, member, { begun })
+  const ofNew = newMemberFindings(desired, observed, member, { expectsFiles: begun })
   const ofKept = keptUnitFindings(scene, restoredHost(scene, member, now))
   const findings = [...ofNew, ...ofKept.filter(({ kind }) => !ofNew.some((one) => one.kind === kind))]
   if (findings.length > 0 || hasMemberData || begun) return findings
   const other =
     dormantEvidence(desired, observed, member, othersBeforeBootstrap) ?? evidenceOf(desired, observed, member)
-  return reportIf(other.kind === 'foreign', 'other-etcd', other.clause, other.next ?? 'choose another host')
+  return when(other.kind === 'foreign', {
+    kind: 'other-etcd',
+    problem: other.clause,
+    next: other.next ?? 'choose another host',
+  })
 }
 
 const adoptedFindings = (
@@ -351,28 +338,27 @@ const adoptedFindings = (
 ): readonly HostFinding[] => {
   const host = hostOf(observed, member)
   if (host.adopted === undefined) {
-    return reportIf(
-      true,
-      'restore-needs-service',
-      'has no etcd service, and the other members were set up by another tool',
-      'restore without this host, then add it with deploy',
-    )
+    return [
+      {
+        kind: 'restore-needs-service',
+        problem: 'has no etcd service, and the other members were set up by another tool',
+        next: 'restore without this host, then add it with deploy',
+      },
+    ]
   }
   const [has, wanted] = [host.binaries.etcd?.version ?? '', desired.release.version]
   return [
     ...checkHost({ desired: desiredFor(desired, member), observed, host, works: new Set(['start']) }),
-    ...reportIf(
-      hasExpired(host, now),
-      'certificate-expired',
-      'its certificate has expired, so the restored members could not connect',
-      'renew it first',
-    ),
-    ...reportIf(
-      has !== wanted,
-      'restore-keeps-release',
-      `has ${has ? `etcd ${has}` : 'no working etcd'} instead of ${wanted}, and a restore does not change the release of another tool's cluster`,
-      'leave version out and deploy it afterwards, or replace etcd and its tools on that host with that release',
-    ),
+    ...when(hasExpired(host, now), {
+      kind: 'certificate-expired',
+      problem: 'its certificate has expired, so the restored members could not connect',
+      next: 'renew it first',
+    }),
+    ...when(has !== wanted, {
+      kind: 'restore-keeps-release',
+      problem: `has ${has ? `etcd ${has}` : 'no working etcd'} instead of ${wanted}, and a restore does not change the release of another tool's cluster`,
+      next: 'leave version out and deploy it afterwards, or replace etcd and its tools on that host with that release',
+    }),
   ]
 }
 
@@ -392,11 +378,10 @@ const spaceFindings = (
     { path: layout.dataDir, free: dataDir.availableBytes + left, need: size + copy + forLogs },
     { path: walFolder(layout), free: walDir?.availableBytes ?? Infinity, need: forLogs },
   ].flatMap(({ path, free, need }) =>
-    reportIf(
-      free < need,
-      'no-space',
-      `${path} has ${inMebibytes(free)} free, and ${inMebibytes(need)} are needed for the new data beside the old`,
-      `free up space there${oldDataAdvice(host, layout, path === layout.dataDir ? dataDir : walDir)}`,
-    ),
+    when(free < need, {
+      kind: 'no-space',
+      problem: `${path} has ${inMebibytes(free)} free, and ${inMebibytes(need)} are needed for the new data beside the old`,
+      next: `free up space there${oldDataAdvice(host, layout, path === layout.dataDir ? dataDir : walDir)}`,
+    }),
   )
 }

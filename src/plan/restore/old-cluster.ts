@@ -2,6 +2,7 @@
 import type { MemberListed } from '../../cluster/answers.js'
 import { type Desired, everyoneIn } from '../../cluster/desired.js'
 import { destroyedOn, isRestoredFrom } from '../../cluster/history.js'
+import { hasPeerUrl } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import {
   highestKnown,
@@ -12,7 +13,6 @@ import {
 } from '../../cluster/restore-record.js'
 import type { ChosenSnapshot, RestoreAsked } from '../../cluster/snapshots.js'
 import { readUnit } from '../../etcd/read-unit.js'
-import { hasPeerUrl } from '../membership.js'
 import { aboutInput, aboutMembers, type Finding } from '../plan.js'
 
 /** The inputs and the hosts, as a restore sees them. */

@@ -3,6 +3,7 @@ import type { Clients } from '../../cluster/clients.js'
 import { type Desired, describeCluster, everyoneIn, layoutOf } from '../../cluster/desired.js'
 import { destroyedOn } from '../../cluster/history.js'
 import type { SnapshotContents } from '../../cluster/keys.js'
+import { hasPeerUrl } from '../../cluster/member.js'
 import { isUnfinished, lostRevisions, type RestoreRecord } from '../../cluster/restore-record.js'
 import { inMebibytes } from '../../cluster/sizes.js'
 import type { ChosenSnapshot } from '../../cluster/snapshots.js'
@@ -15,7 +16,6 @@ import { directoryDifferences } from '../differences.js'
 import { hostOf } from '../evidence.js'
 import { when, withSubject } from '../findings.js'
 import { blockNewRisks, unknownFlagFindings, withKeptFlags, withToken } from '../left-out.js'
-import { hasPeerUrl } from '../membership.js'
 import {
   aboutInput,
   aboutMembers,

@@ -1,0 +1,27 @@
+import { describe, expect, it } from 'vitest'
+import { findSurvivors } from '../../src/plan/lost-quorum.js'
+import { isServiceOf } from '../../src/plan/members/seats.js'
+import * as w from './world.js'
+
+const members = w.members.map((member, at) => ({ ...member, peerUrl: `https://[fd00::${at + 1}]:2380` }))
+const listed = w.cluster.members.map((row, at) => ({
+  ...row,
+  name: `listed-${at}`,
+  peerUrls: [`https://[FD00:0:0:0:0:0:0:${at + 1}]:2380`],
+}))
+
+describe('a member that is listed with another spelling of its peer URL', () => {
+  it('has its name in hosts when it is missing for the quorum', () => {
+    const of = { clusterId: w.cluster.clusterId, memberId: listed[0]!.id }
+    const observed = w.world([], { remains: [{ member: w.names[0]!, of, members: listed }] })
+    expect(findSurvivors({ members }, observed)?.missing).toEqual(w.names.slice(1))
+  })
+
+  it('shows that a unit which names it belongs to the cluster', () => {
+    const unit = w.publicFile(
+      `[Service]\nExecStart=/usr/bin/etcd --initial-cluster=a=${members[0]!.peerUrl}\n`,
+    )
+    const host = w.butService(w.readyHost, { unit })(w.members[1]!)
+    expect(isServiceOf(host, { ...w.cluster, members: listed })).toBe(true)
+  })
+})
