@@ -103,6 +103,10 @@ export const SCRATCH = '/var/lib/.etcd-deploy-judge'
 /** Removes trailing slashes from a path or URL. */
 export const withoutEndingSlashes = (path: string): string => withoutTail(path, /\//)
 
+/** Checks whether `path` is the directory or below it. Both must be absolute and normalized. */
+export const isWithin = (path: string, directory: string): boolean =>
+  path === directory || path.startsWith(`${directory}/`)
+
 /** Returns the parent folder of a path. */
 export const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/'))
 

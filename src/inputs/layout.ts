@@ -1,8 +1,8 @@
 import { type Desired, KEPT_INPUTS, type KeptInput, type Layout } from '../cluster/desired.js'
 import { type Asked, operationNeeds } from '../cluster/operations.js'
-import type { GivenPlaces } from '../cluster/places.js'
+import { type GivenPlaces, isWithin } from '../cluster/places.js'
 import { ifComplete, type Form } from './form.js'
-import { isWithin, oneOf, parseServiceName, parseServiceUser, parseDirectory } from './parse.js'
+import { oneOf, parseServiceName, parseServiceUser, parseDirectory } from './parse.js'
 
 export type DirectoryInput = 'bin-dir' | 'ca-dir' | 'data-dir' | 'wal-dir'
 /** Inputs that name a directory on the hosts. The same rules apply to snapshots. */

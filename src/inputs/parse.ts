@@ -280,10 +280,6 @@ export const parseDirectory = (text: string): Parsed<string> => {
   return good(path)
 }
 
-/** Checks whether `path` is the directory or below it. Both must be absolute and normalized. */
-export const isWithin = (path: string, directory: string): boolean =>
-  path === directory || path.startsWith(`${directory}/`)
-
 const SAN_EXAMPLE = 'etcd.example.com'
 
 /** Parses a subject alternative name: an IP address, or a DNS name that may begin with `*.`. */

@@ -6,6 +6,7 @@ import type { MemberHome, MemberToDestroy } from '../cluster/destroy.js'
 import { urlHostname } from '../cluster/member.js'
 import type { EtcdCandidate } from '../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../cluster/observed.js'
+import { isWithin } from '../cluster/places.js'
 import { startSettings } from '../etcd/found-start.js'
 import { count, visibleLine } from '../text.js'
 import { blocked, refusalOfOtherCluster } from './blocked.js'
@@ -32,8 +33,6 @@ export const withDestroyed = (
 
 /** Checks for an absolute path without `..`, and without a variable that was not expanded. */
 const isPlainPath = (path: string): boolean => /^\/./.test(path) && !/[$%\p{Cc}]|\/\.\.(?:\/|$)/u.test(path)
-
-const isWithin = (path: string, folder: string): boolean => `${path}/`.startsWith(`${folder}/`)
 
 /** Returns the service and directories of an etcd, or the reason why this action cannot name them. */
 export const homeOf = (member: string, etcd: EtcdCandidate): MemberHome | Finding => {

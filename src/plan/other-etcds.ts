@@ -6,7 +6,7 @@ import type {
   FoundDataFact,
   HostObserved,
 } from '../cluster/observed-host.js'
-import { unitName } from '../cluster/places.js'
+import { unitName, isWithin } from '../cluster/places.js'
 import { givenVariables, processVariables, type Variable } from '../etcd/environment.js'
 import { metricsPorts } from '../etcd/flags.js'
 import { type EtcdPlaces, UNKNOWN_PLACES, findPlaces } from '../etcd/found-start.js'
@@ -80,9 +80,6 @@ const tcpPorts = (urls: readonly string[], standard: number): readonly number[] 
   if (tcp.length === 0 || tcp.some((url) => !URL.canParse(url))) return [standard]
   return tcp.map(portOf)
 }
-
-/** Checks whether a path is this directory or lies below it. */
-const isWithin = (path: string, folder: string): boolean => path === folder || path.startsWith(`${folder}/`)
 
 /** An etcd on the host of a member that is not the one its service runs. */
 export interface OtherEtcd {

@@ -11,7 +11,7 @@ import {
   type Layout,
   withEveryone,
 } from '../../cluster/desired.js'
-import { bareHost, defaultName, type Member, urlHostname } from '../../cluster/member.js'
+import { bareHost, defaultName, type Member, urlHostname, hasPeerUrl } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { METRICS_PORT, metricsPorts } from '../../etcd/flags.js'
 import { type CertificateFacts, readCertificate } from '../../pki/certificate.js'
@@ -139,9 +139,7 @@ const withKeptUrls = (asked: Desired, { hosts, cluster }: Observed, present: rea
   const names = everyoneIn(atPorts).map((member, index) => {
     // Only the member list has the name of a member whose host was wiped.
     const listed =
-      present.length > 0
-        ? cluster?.members.find(({ peerUrls }) => peerUrls.includes(member.peerUrl))
-        : undefined
+      present.length > 0 ? cluster?.members.find((row) => hasPeerUrl(row, member.peerUrl)) : undefined
     return keptName(
       member,
       present.find(({ host }) => host === hosts[index]),
