@@ -68,6 +68,7 @@ const READS = [
   'etcdctlAtRest',
   'etcdctlOn',
   'runEtcdctl',
+  'runScript',
   'fetchFile',
   'inspectSnapshot',
   'listSnapshots',
@@ -133,7 +134,8 @@ const runningIn = (text: string): readonly string[] => {
   }))
   const running = new Set<string>()
   const runs = (code: string): boolean =>
-    /\.(run|hold)\(/.test(code) || [...running].some((name) => new RegExp(`\\b${name}\\b`).test(code))
+    /(\.run|\.hold|\brunScript)\(/.test(code) ||
+    [...running].some((name) => new RegExp(`\\b${name}\\b`).test(code))
   for (let before = -1; before < running.size;) {
     before = running.size
     for (const { name, code } of parts) if (name !== undefined && runs(code)) running.add(name)

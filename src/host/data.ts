@@ -2,7 +2,7 @@ import type { Layout } from '../cluster/desired.js'
 import { folderOf, logDirectory, hasForeignDirectories, walFolder } from '../cluster/places.js'
 import { formatDuration, fileTimestamp } from '../time/format.js'
 import { linesIn } from './etcdctl.js'
-import { mustSucceed } from './refusal.js'
+import { runScript, commandFailure } from './refusal.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
 
@@ -32,7 +32,13 @@ export const forceNewCluster = async (
   { id, at, timeoutMs, members }: ForceRequest,
 ): Promise<readonly string[]> => {
   const { serviceName, serviceUser, dataDir, ...layout } = site.layout
-  const result = await site.run({
+  const afterStart = {
+    state: 'its data is still there, with a copy from before this attempt next to it',
+    next: 'fix the error that etcd reports, then run again with the same inputs',
+    // The member's name lets the diagnosis add etcd's own error from the journal.
+    member: site.member,
+  }
+  const { stdout } = await runScript(site, {
     label: 'rebuild the cluster from this member',
     script: sh['force-new-cluster'],
     args: [
@@ -46,26 +52,20 @@ export const forceNewCluster = async (
       ...(layout.inheritsDirectories ? ['inherited'] : []),
     ],
     timeoutMs: COPY_MS + 2 * timeoutMs,
+    failures: ({ stderr }) => ({
+      21: {
+        why: `its data could not be copied first: ${stderr.trim()}`,
+        state: 'the member is unchanged',
+        next: 'free some space on that disk, then run again',
+      },
+      22: { why: 'etcd did not start as a single-member cluster', ...afterStart },
+      23: {
+        why: `the single-member cluster was not ready within ${formatDuration(timeoutMs)} (health-timeout)`,
+        ...afterStart,
+      },
+    }),
   })
-  const afterStart = {
-    state: 'its data is still there, with a copy from before this attempt next to it',
-    next: 'fix the error that etcd reports, then run again with the same inputs',
-    // The member's name lets the diagnosis add etcd's own error from the journal.
-    member: site.member,
-  }
-  mustSucceed(site, 'cannot rebuild the cluster from this member', result, {
-    21: {
-      why: `its data could not be copied first: ${result.stderr.trim()}`,
-      state: 'the member is unchanged',
-      next: 'free some space on that disk, then run again',
-    },
-    22: { why: 'etcd did not start as a single-member cluster', ...afterStart },
-    23: {
-      why: `the single-member cluster was not ready within ${formatDuration(timeoutMs)} (health-timeout)`,
-      ...afterStart,
-    },
-  })
-  return linesIn(result.stdout)
+  return linesIn(stdout)
 }
 
 /** Raw excerpts of a member's WAL and database. */
@@ -86,15 +86,14 @@ export interface DataExcerpts {
  * the database keeps changing while it is read. Throws Failure.
  */
 export const readMemberRows = async (site: Site): Promise<readonly string[]> => {
-  const result = await site.run({
+  const { stdout } = await runScript(site, {
     label: 'read the members in its database',
     script: sh['member-rows'],
     args: [databasePath(site.layout)],
     timeoutMs: 60_000,
     mostBytes: 4 * 1024 * 1024,
   })
-  mustSucceed(site, 'cannot read the members in its database', result)
-  return result.stdout.split('\n').filter((line) => line !== '')
+  return stdout.split('\n').filter((line) => line !== '')
 }
 
 /** Returns the path of a member's database file. */
@@ -104,15 +103,14 @@ export const databasePath = ({ dataDir }: Pick<Layout, 'dataDir'>): string => `$
  * Reads the parts of WAL and database that show how far a member got, whether it runs or not. Throws Failure.
  */
 export const readDataExcerpts = async (site: Site): Promise<DataExcerpts> => {
-  const result = await site.run({
+  const { stdout } = await runScript(site, {
     label: 'read the log position of its member',
     script: sh.remains,
     args: [logDirectory(site.layout), databasePath(site.layout)],
     timeoutMs: 120_000,
     mostBytes: 4 * 1024 * 1024,
   })
-  mustSucceed(site, 'cannot read the log position of its member', result)
-  const [head = '', end = '', published = '', ...database] = result.stdout.split('\n')
+  const [head = '', end = '', published = '', ...database] = stdout.split('\n')
   return {
     head: Buffer.from(head, 'hex'),
     end: Buffer.from(end, 'base64'),
@@ -133,16 +131,16 @@ export interface RemovedMember {
  */
 export const setAside = async (site: Site, { id, at }: RemovedMember): Promise<readonly string[]> => {
   const { layout } = site
-  const result = await site.run({
+  const { stdout } = await runScript(site, {
     label: 'set the data of a removed member aside',
     script: sh['set-aside'],
     args: hasForeignDirectories(layout)
       ? [layout.serviceName, layout.dataDir, walFolder(layout), id, fileTimestamp(at), 'adopted']
       : [layout.serviceName, layout.dataDir, layout.walDir, id, fileTimestamp(at)],
     timeoutMs: 120_000,
+    what: 'cannot set the data of the removed member aside',
   })
-  mustSucceed(site, 'cannot set the data of the removed member aside', result)
-  return linesIn(result.stdout)
+  return linesIn(stdout)
 }
 
 /** Enough samples for p99 to ignore one outlier. A disk that needs more than MAX_SECONDS for them is slow. */
@@ -169,13 +167,13 @@ export const measureSyncTimes = async (site: Site): Promise<readonly number[]> =
     timeoutMs: 30_000,
   })
   const times = parseSyncTimes(result.stdout)
-  const why = times.length === 0 ? `${result.stdout}${result.stderr}` : ''
-  mustSucceed(site, 'cannot measure the speed of its disk', {
+  if (result.code === 0 && times.length > 0) return times
+  const stderr = times.length === 0 ? `${result.stdout}${result.stderr}` : ''
+  throw commandFailure(site, 'cannot measure the speed of its disk', {
     ...result,
-    stderr: why,
-    code: result.code || (times.length === 0 ? 1 : 0),
+    stderr,
+    code: result.code || 1,
   })
-  return times
 }
 
 /**

@@ -1,7 +1,7 @@
 /** The units that depend on a member's service. sh/lib/dependents.sh notes and starts them. */
 import { STATE_DIR } from '../cluster/places.js'
 import { linesIn } from './etcdctl.js'
-import { mustSucceed } from './refusal.js'
+import { runScript } from './refusal.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
 
@@ -20,7 +20,7 @@ export const resumeDependents = async (
   { units, timeoutMs }: { readonly units: readonly string[]; readonly timeoutMs: number },
 ): Promise<readonly UnitState[]> => {
   const label = 'start the units that depend on etcd'
-  const result = await site.run({
+  const { stdout } = await runScript(site, {
     label,
     script: sh['resume-dependents'],
     args: [
@@ -31,7 +31,7 @@ export const resumeDependents = async (
     ],
     timeoutMs: timeoutMs + 30_000,
   })
-  return linesIn(mustSucceed(site, `cannot ${label}`, result).stdout).map((line) => {
+  return linesIn(stdout).map((line) => {
     const [unit = '', state = ''] = line.split('\t')
     return { unit, state }
   })
@@ -41,6 +41,5 @@ export const resumeDependents = async (
 export const forgetDependents = async (site: Site): Promise<void> => {
   const label = 'forget the units that depended on etcd'
   const args = [`${STATE_DIR}/${site.layout.serviceName}`, site.layout.serviceName]
-  const result = await site.run({ label, script: sh['forget-dependents'], args, timeoutMs: 30_000 })
-  mustSucceed(site, `cannot ${label}`, result)
+  await runScript(site, { label, script: sh['forget-dependents'], args, timeoutMs: 30_000 })
 }

@@ -8,7 +8,7 @@ import type { HostSession } from '../ssh/port.js'
 import { fileTimestamp } from '../time/format.js'
 import { fromBase64, linesIn } from './etcdctl.js'
 import { fieldOf, idIn } from './history.js'
-import { mustSucceed } from './refusal.js'
+import { runScript } from './refusal.js'
 import sh from './sh.json'
 
 /** Time limit for stopping a member or deleting a large database. */
@@ -28,13 +28,13 @@ const BOOT_TARGETS = ['multi-user.target', 'graphical.target', 'default.target']
 /** Returns the members that earlier runs have destroyed, as if they were stopped. Throws Failure. */
 export const findDestroyed = async (session: HostSession): Promise<readonly EtcdCandidate[]> => {
   const label = 'look for destroyed members'
-  const result = await session.run({
+  const { stdout } = await runScript(session, {
     label,
     script: sh['destroy-notes'],
     args: [STATE_DIR],
     timeoutMs: 30_000,
   })
-  return linesIn(mustSucceed(session, `cannot ${label}`, result).stdout).map((note) => ({
+  return linesIn(stdout).map((note) => ({
     owner: `${fieldOf(note, 'serviceName')}.service (destroyed)`,
     serviceName: fieldOf(note, 'serviceName'),
     argv: [
@@ -58,13 +58,13 @@ export interface HomeReply extends Omit<HomeState, 'isOurUnit' | 'clusterId' | '
 export const inspectHome = async (session: HostSession, home: MemberHome): Promise<HomeReply> => {
   const label = `look at ${home.serviceName} and its data`
   const limits = { timeoutMs: 60_000, mostBytes: 4 * 1024 * 1024 } as const
-  const result = await session.run({
+  const { stdout } = await runScript(session, {
     label,
     script: sh['destroy-look'],
     args: homeArguments(home),
     ...limits,
   })
-  const lines = linesIn(mustSucceed(session, `cannot ${label}`, result).stdout)
+  const lines = linesIn(stdout)
   const coded = (name: string) =>
     lines.flatMap((line) => (line.startsWith(`${name}\t`) ? line.slice(name.length + 1) : []))
   const texts = (name: string) => coded(name).map(fromBase64)
@@ -101,11 +101,7 @@ export const shutDownMember = async (
 ): Promise<void> => {
   const label = 'stop and disable the member'
   const args = [...homeArguments(home), JSON.stringify({ ...home, clusterId, revision })]
-  mustSucceed(
-    session,
-    `cannot ${label}`,
-    await session.run({ label, script: sh['destroy-stop'], args, timeoutMs: TIMEOUT_MS }),
-  )
+  await runScript(session, { label, script: sh['destroy-stop'], args, timeoutMs: TIMEOUT_MS })
 }
 
 export interface Disposal {
@@ -126,11 +122,16 @@ export const disposeOfData = async (
 ): Promise<void> => {
   const label = act === 'delete' ? 'delete the data' : 'set the data aside'
   const args = [...homeArguments(home), clusterId, fileTimestamp(at), act, isOurUnit ? 'ours' : '']
-  const result = await session.run({ label, script: sh['destroy-data'], args, timeoutMs: TIMEOUT_MS })
-  mustSucceed(session, `cannot ${label}`, result, {
-    21: {
-      why: `a process uses ${home.dataDir} again`,
-      next: 'stop whatever starts etcd there, then run again',
+  await runScript(session, {
+    label,
+    script: sh['destroy-data'],
+    args,
+    timeoutMs: TIMEOUT_MS,
+    failures: {
+      21: {
+        why: `a process uses ${home.dataDir} again`,
+        next: 'stop whatever starts etcd there, then run again',
+      },
     },
   })
 }

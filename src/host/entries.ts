@@ -2,7 +2,7 @@
 import type { PathFact, PathQuestion } from '../cluster/member-setup.js'
 import type { HostSession } from '../ssh/port.js'
 import { fromBase64 } from './etcdctl.js'
-import { mustSucceed } from './refusal.js'
+import { runScript } from './refusal.js'
 import sh from './sh.json'
 
 /** Describes those of the paths that exist. Changes nothing. Throws Failure. */
@@ -10,14 +10,14 @@ export const describePaths = async (
   session: HostSession,
   questions: readonly PathQuestion[],
 ): Promise<readonly PathFact[]> => {
-  const result = await session.run({
+  const { stdout } = await runScript(session, {
     label: 'look at the files of a member',
     script: sh['describe-paths'],
     args: questions.flatMap(({ kind, path }) => [kind, path]),
     timeoutMs: 60_000,
     mostBytes: 4 * 1024 * 1024,
   })
-  const lines = mustSucceed(session, 'cannot look at the files of a member', result).stdout.split('\n')
+  const lines = stdout.split('\n')
   return questions.flatMap(({ path }, index) => {
     const [mode = '', owner = '', group = '', content] = lines[index]?.split('\t') ?? []
     const isUnsafe = !/^[0-7]{1,4}$/.test(mode)
@@ -38,15 +38,15 @@ export const putEntries = async (session: HostSession, entries: readonly EntryTo
   for (const entry of entries) {
     const { kind, path, mode, owner, group } = entry
     const stdin = Buffer.from(kind === 'file' ? entry.content : '')
-    const result = await session.run({
+    await runScript(session, {
       label: `create ${path}`,
       script: sh['put-entry'],
       args: [kind, path, mode, owner, group, kind === 'program' ? entry.source : String(stdin.length)],
       ...(kind === 'file' && { stdin }),
       timeoutMs: 60_000,
-    })
-    mustSucceed(session, `cannot create ${path}`, result, {
-      24: { why: 'the transfer was cut off', next: 'run again' },
+      failures: {
+        24: { why: 'the transfer was cut off', next: 'run again' },
+      },
     })
   }
 }
@@ -56,22 +56,21 @@ export const endFirstStart = async (
   session: HostSession,
   { dropIn, settings }: { readonly dropIn: string; readonly settings: string },
 ): Promise<void> => {
-  const result = await session.run({
+  await runScript(session, {
     label: `remove ${dropIn}`,
     script: sh['end-first-start'],
     args: [dropIn, settings],
     timeoutMs: 60_000,
   })
-  mustSucceed(session, `cannot remove ${dropIn}`, result)
 }
 
 /** Makes systemd read new units and drop-ins. Restarts nothing. Throws Failure. */
 export const reloadUnits = async (session: HostSession): Promise<void> => {
-  const result = await session.run({
+  await runScript(session, {
     label: 'reload systemd',
     script: sh['reload-units'],
     args: [],
     timeoutMs: 60_000,
+    what: 'systemctl daemon-reload failed',
   })
-  mustSucceed(session, 'systemctl daemon-reload failed', result)
 }

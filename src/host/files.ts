@@ -9,7 +9,7 @@ import {
 import { Failure } from '../failure.js'
 import type { Command, HostSession } from '../ssh/port.js'
 import { linesIn, fromBase64 } from './etcdctl.js'
-import { mustSucceed, describeHost } from './refusal.js'
+import { describeHost, commandFailure, runScript } from './refusal.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
 
@@ -64,7 +64,7 @@ export const putFiles = async (session: HostSession, files: readonly FileToPut[]
   const isNamedInError = ({ path }: FileToPut): boolean =>
     result.stderr.split('\n').includes(path) || result.stderr.includes(temporaryPrefix(path))
   const { path } = files.find(isNamedInError) ?? files[0]!
-  mustSucceed(session, `cannot write ${path}`, result, {
+  throw commandFailure(session, `cannot write ${path}`, result, {
     21: { why: 'a directory is in its place', next: 'move that directory away', state: OLD_KEPT },
     22: { why: `its folder ${folderOf(path)} does not exist`, state: OLD_KEPT },
     23: { state: OLD_KEPT },
@@ -78,13 +78,12 @@ export const putFiles = async (session: HostSession, files: readonly FileToPut[]
  */
 export const correctHost = async (site: Site): Promise<void> => {
   const { layout } = site
-  const result = await site.run({
+  await runScript(site, {
     label: 'correct modes, owners and the start at boot',
     script: sh.correct,
     args: [layout.serviceName, layout.serviceUser, filePaths(layout).serverKey],
     timeoutMs: 30_000,
   })
-  mustSucceed(site, 'cannot correct modes, owners and the start at boot', result)
 }
 
 /**
@@ -109,7 +108,7 @@ export const ensureDirectories = async (site: Site): Promise<readonly string[]> 
   const own = (adopted ? [] : [dataDir, walDir])
     .filter((path) => path !== '')
     .sort((a, b) => a.length - b.length)
-  const result = await site.run({
+  const { stdout } = await runScript(site, {
     label: 'create directories',
     script: sh.directories,
     args: [
@@ -120,15 +119,16 @@ export const ensureDirectories = async (site: Site): Promise<readonly string[]> 
       ...own.flatMap((path) => [inheritsDirectories ? 'inherited' : 'own', '700', serviceUser, path]),
     ],
     timeoutMs: 30_000,
+    what: 'cannot create the directories',
+    failures: ({ stderr }) => ({
+      21: {
+        what: `the service user ${serviceUser} cannot reach its files`,
+        why: stderr.trim(),
+        next: `give it access (chmod o+x on that directory), or use service-user: root`,
+      },
+    }),
   })
-  mustSucceed(site, 'cannot create the directories', result, {
-    21: {
-      what: `the service user ${serviceUser} cannot reach its files`,
-      why: result.stderr.trim(),
-      next: `give it access (chmod o+x on that directory), or use service-user: root`,
-    },
-  })
-  return linesIn(result.stdout)
+  return linesIn(stdout)
 }
 
 /**
@@ -156,25 +156,23 @@ export const removeDowngradeNote = (site: Site): Promise<void> =>
 /** Writes a file into the action's state folder, which is created if needed. Only root can read either. */
 const writeNote = async (session: HostSession, path: string, text: string): Promise<void> => {
   const folder = folderOf(path)
-  const result = await session.run({
+  await runScript(session, {
     label: `create ${folder}`,
     script: sh['own-folder'],
     args: [folder],
     timeoutMs: 15_000,
   })
-  mustSucceed(session, `cannot create ${folder}`, result)
   await putFiles(session, [{ path, mode: '600', owner: 'root', group: 'root', content: text }])
 }
 
 /** Removes a file from the action's state folder, if it exists. */
 const removeNote = async (session: HostSession, path: string): Promise<void> => {
-  const result = await session.run({
+  await runScript(session, {
     label: `remove ${path}`,
     script: sh['remove-marker'],
     args: [path],
     timeoutMs: 15_000,
   })
-  mustSucceed(session, `cannot remove ${path}`, result)
 }
 
 export interface MissingFiles {
@@ -219,22 +217,23 @@ const OLD_UNIT_KEPT = 'the old unit is untouched'
 export const putUnit = async (site: Site, text: string, unitDir?: string): Promise<void> => {
   const path = unitPath(site.layout, unitDir)
   const content = Buffer.from(text)
-  const result = await site.run({
+  await runScript(site, {
     label: `write ${path} and have systemd read it`,
     script: sh['put-unit'],
     args: [path, String(content.length)],
     stdin: content,
     timeoutMs: 60_000,
-  })
-  mustSucceed(site, `cannot write ${path}`, result, {
-    23: { state: OLD_UNIT_KEPT },
-    24: { why: 'the transfer was cut off', state: OLD_UNIT_KEPT, next: 'run again' },
-    25: { state: 'the new unit is in place, but may be gone after a power loss; no service was restarted' },
-    26: {
-      why: `systemctl daemon-reload failed: ${result.stderr.trim()}`,
-      state: 'the new unit is in place, and no service was restarted',
-      next: 'run systemctl daemon-reload there, then run again',
-    },
+    what: `cannot write ${path}`,
+    failures: ({ stderr }) => ({
+      23: { state: OLD_UNIT_KEPT },
+      24: { why: 'the transfer was cut off', state: OLD_UNIT_KEPT, next: 'run again' },
+      25: { state: 'the new unit is in place, but may be gone after a power loss; no service was restarted' },
+      26: {
+        why: `systemctl daemon-reload failed: ${stderr.trim()}`,
+        state: 'the new unit is in place, and no service was restarted',
+        next: 'run systemctl daemon-reload there, then run again',
+      },
+    }),
   })
 }
 
@@ -242,17 +241,18 @@ export const putUnit = async (site: Site, text: string, unitDir?: string): Promi
  * Creates the service's system user and group, without home or login. Returns true if the user was missing.
  */
 export const ensureUser = async (session: HostSession, user: string): Promise<boolean> => {
-  const result = await session.run({
+  const { stdout } = await runScript(session, {
     label: `create user ${user}`,
     script: sh['make-user'],
     args: [user],
     timeoutMs: 30_000,
-  })
-  mustSucceed(session, `cannot create the system user ${user}`, result, {
-    21: {
-      why: 'the host has neither useradd nor adduser',
-      next: `create the user ${user}, then run again`,
+    what: `cannot create the system user ${user}`,
+    failures: {
+      21: {
+        why: 'the host has neither useradd nor adduser',
+        next: `create the user ${user}, then run again`,
+      },
     },
   })
-  return result.stdout.includes('made')
+  return stdout.includes('made')
 }

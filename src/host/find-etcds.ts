@@ -6,7 +6,7 @@ import { processArguments } from './as-member.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { cgroupOwner, parseEtcds, parseEtcdVariables } from './parse-etcds.js'
 import { parseEnvironment } from './parse-facts.js'
-import { mustSucceed } from './refusal.js'
+import { runScript } from './refusal.js'
 import sh from './sh.json'
 
 const LIMITS = { timeoutMs: 60_000, mostBytes: 4 * 1024 * 1024 } as const
@@ -23,13 +23,13 @@ export const unsearchedFailure = ({ member, target }: HostSession, unsearched: r
 
 /** Finds the etcds that root has set up on a host. Changes nothing. Throws Failure. */
 export const findEtcds = async (session: HostSession): Promise<readonly EtcdCandidate[]> => {
-  const result = await session.run({
+  const { stdout } = await runScript(session, {
     label: 'look for etcd',
     script: sh['find-etcds'],
     args: [UNIT_DIR],
     ...LIMITS,
   })
-  const { stdout } = mustSucceed(session, 'cannot look for etcd', result)
+
   const candidates = parseCandidates(stdout)
   const { unsearched } = parseEtcds(rowsByKey(stdout))
   // Running etcds are found without a time limit, and one of them is enough to go on with.
@@ -100,17 +100,18 @@ export const checkMemberFiles = async (
   files: readonly WantedFile[],
   serviceName = '',
 ): Promise<readonly CheckedFile[]> => {
-  const result = await session.run({
+  const { stdout } = await runScript(session, {
     label: 'look for the programs and certificates of etcd',
     script: sh['member-files'],
     args: [...processArguments(process), serviceName, ...files.flatMap(({ kind, path }) => [kind, path])],
     ...LIMITS,
+    what: 'cannot work with the rights of its etcd',
+    failures: ({ stderr }) => ({
+      21: { why: `the host has no ${stderr.trim()}`, next: 'install util-linux there' },
+      22: { why: 'reading its files took too long', next: 'check the load and the file systems of the host' },
+    }),
   })
-  mustSucceed(session, 'cannot work with the rights of its etcd', result, {
-    21: { why: `the host has no ${result.stderr.trim()}`, next: 'install util-linux there' },
-    22: { why: 'reading its files took too long', next: 'check the load and the file systems of the host' },
-  })
-  const lines = result.stdout.split('\n')
+  const lines = stdout.split('\n')
   return files.map((file, index) => {
     const [state, pem, mode, owner = '', group = '', modified, obstacle] = lines[index]?.split('\t') ?? []
     return {
@@ -129,13 +130,13 @@ export const readService = async (
   serviceName: string,
 ): Promise<FoundService | undefined> => {
   const label = `read the unit of ${serviceName}`
-  const result = await session.run({
+  const { stdout } = await runScript(session, {
     label,
     script: sh['read-service'],
     args: [serviceName, UNIT_DIR],
     ...LIMITS,
   })
-  return parseService(serviceName, mustSucceed(session, `cannot ${label}`, result).stdout)
+  return parseService(serviceName, stdout)
 }
 
 /** Parses the output of sh/read-service.sh. */

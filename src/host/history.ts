@@ -11,7 +11,7 @@ import {
 } from '../cluster/restore-record.js'
 import type { HostSession } from '../ssh/port.js'
 import { fromBase64, linesIn } from './etcdctl.js'
-import { mustSucceed } from './refusal.js'
+import { runScript } from './refusal.js'
 import { recordIn } from './restore.js'
 import sh from './sh.json'
 
@@ -68,14 +68,14 @@ export const inspectPast = async (
   { serviceName, dataDir, clusterId }: Omit<DestroyedFact, 'unitText'>,
 ): Promise<{ readonly noted: string; readonly pages: readonly string[] }> => {
   const label = 'read the revision of the old data'
-  const result = await session.run({
+  const { stdout } = await runScript(session, {
     label,
     script: sh['past-revision'],
     args: [`${STATE_DIR}/${serviceName}`, dataDir, clusterId],
     timeoutMs: 60_000,
     mostBytes: 4 * 1024 * 1024,
   })
-  const [notes = '', ...pages] = linesIn(mustSucceed(session, `cannot ${label}`, result).stdout)
+  const [notes = '', ...pages] = linesIn(stdout)
   const [, note = '', record = ''] = notes.split('\t').map(fromBase64)
   const restored = {
     revision: revisionIn(record, 'revision'),
@@ -93,7 +93,7 @@ export const sinceRestore = async (
 ): Promise<NonNullable<RestoreSite['since']>> => {
   const label = 'look at the time of the last restore'
   const args = [`${stateDir}/${serviceName}/restored`, snapshotDir, clusterId]
-  const result = await session.run({ label, script: sh['since-restore'], args, timeoutMs: 30_000 })
-  const [seconds, later] = linesIn(mustSucceed(session, `cannot ${label}`, result).stdout)
+  const { stdout } = await runScript(session, { label, script: sh['since-restore'], args, timeoutMs: 30_000 })
+  const [seconds, later] = linesIn(stdout)
   return { ms: (Number(seconds) || 0) * 1000, hasBackup: later !== undefined }
 }

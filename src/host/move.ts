@@ -3,7 +3,7 @@ import type { FolderMove } from '../cluster/places.js'
 import { fileTimestamp, formatDuration } from '../time/format.js'
 import { linesIn } from './etcdctl.js'
 import { putFiles } from './files.js'
-import { mustSucceed } from './refusal.js'
+import { runScript } from './refusal.js'
 import { armRevert } from './revert.js'
 import { lockFailures, revertUnit, rollStateDir, ROOTS, stageNext } from './roll.js'
 import sh from './sh.json'
@@ -45,23 +45,23 @@ export const moveData = async (site: Site, move: DataMove, roots = ROOTS): Promi
   await putFiles(site, [{ path: `${state}/next/moves`, mode: '600', owner: 'root', group: 'root', content }])
   await armRevert(site, Math.ceil((timeForMove(move) + TIMER_SLACK_MS) / 1000), roots)
   const seconds = String(Math.ceil(move.startMs / 1000))
-  const result = await site.run({
+  const next = `see the last lines of its journal (journalctl -u ${serviceName}) in the log and fix what it names`
+  const { stdout } = await runScript(site, {
     label: 'move the data of the member',
     script: sh['move-data'],
     args: [state, revertUnit(serviceName), roots.unitDir, serviceName, seconds, ...move.moves.flat()],
     timeoutMs: timeForMove(move),
-  })
-  const next = `see the last lines of its journal (journalctl -u ${serviceName}) in the log and fix what it names`
-  mustSucceed(site, 'cannot move the data of the member', result, {
-    ...lockFailures(state),
-    21: { why: 'the timer that reverts a failed move is not running' },
-    23: { why: 'etcd did not start in the new directories', next },
-    24: {
-      why: `etcd did not join the cluster within ${formatDuration(move.startMs)} (health-timeout)`,
-      next,
+    failures: {
+      ...lockFailures(state),
+      21: { why: 'the timer that reverts a failed move is not running' },
+      23: { why: 'etcd did not start in the new directories', next },
+      24: {
+        why: `etcd did not join the cluster within ${formatDuration(move.startMs)} (health-timeout)`,
+        next,
+      },
     },
   })
-  return linesIn(result.stdout)
+  return linesIn(stdout)
 }
 
 /**
@@ -72,20 +72,20 @@ export const moveData = async (site: Site, move: DataMove, roots = ROOTS): Promi
 export const settleMove = async (site: Site, limits: MoveLimits, roots = ROOTS): Promise<boolean> => {
   const { layout } = site
   const state = rollStateDir(layout, roots)
-  const result = await site.run({
+  const { stdout } = await runScript(site, {
     label: 'finish or undo the move of the data',
     script: sh['revert-now'],
     args: [state, revertUnit(layout.serviceName), roots.unitDir, layout.serviceName],
     timeoutMs: 2 * timeForMove(limits),
-  })
-  mustSucceed(site, 'cannot finish or undo the move of the data', result, {
-    ...lockFailures(state),
-    21: {
-      why: 'the data could not be brought back to its old directory',
-      next:
-        'fix what journalctl -t etcd-deploy names on that host, such as a disk that is full or not mounted; if ' +
-        `the disk with the data is permanently lost, delete ${state}/previous/move-* to have the member replaced`,
+    failures: {
+      ...lockFailures(state),
+      21: {
+        why: 'the data could not be brought back to its old directory',
+        next:
+          'fix what journalctl -t etcd-deploy names on that host, such as a disk that is full or not mounted; if ' +
+          `the disk with the data is permanently lost, delete ${state}/previous/move-* to have the member replaced`,
+      },
     },
   })
-  return result.stdout.trim() === 'confirmed'
+  return stdout.trim() === 'confirmed'
 }

@@ -4,7 +4,7 @@ import { filePaths, unitPath } from '../cluster/places.js'
 import type { HostSession, HeldCommand } from '../ssh/port.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { parseEnvironment } from './parse-facts.js'
-import { mustSucceed } from './refusal.js'
+import { runScript } from './refusal.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
 
@@ -59,13 +59,13 @@ export const holdProbeListener = (
 /** Returns those of a host's own addresses that a name has there, the preferred one first. Throws Failure. */
 export const addressesOfName = async (session: HostSession, name: string): Promise<readonly string[]> => {
   const label = `look up ${name}`
-  const result = await session.run({
+  const { stdout } = await runScript(session, {
     label,
     script: sh['addresses-of-name'],
     args: [name],
     timeoutMs: 30_000,
   })
-  return [...new Set(mustSucceed(session, `cannot ${label}`, result).stdout.split('\n').filter(isAddress))]
+  return [...new Set(stdout.split('\n').filter(isAddress))]
 }
 
 /** The result of a connection attempt from a host. `word` is the first line received, if any. */

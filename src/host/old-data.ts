@@ -2,7 +2,7 @@
 import { STATE_DIR } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { fromBase64, linesIn } from './etcdctl.js'
-import { mustSucceed } from './refusal.js'
+import { runScript } from './refusal.js'
 import sh from './sh.json'
 
 /** A folder whose WAL and database are still undecoded. */
@@ -43,14 +43,14 @@ export const listOldFolders = async (
   stateDir = STATE_DIR,
 ): Promise<readonly OldFolder[]> => {
   const label = 'list the data that was set aside'
-  const result = await session.run({
+  const { stdout } = await runScript(session, {
     label,
     script: sh['list-old-data'],
     args: [`${stateDir}/${serviceName}`, ...folders],
     timeoutMs: 300_000,
     mostBytes: 64 * 1024 * 1024,
   })
-  return parseOldFolders(mustSucceed(session, `cannot ${label}`, result).stdout)
+  return parseOldFolders(stdout)
 }
 
 /** Deletes one folder that a service has set aside. Throws Failure. */
@@ -60,9 +60,14 @@ export const removeOldFolder = async (
   stateDir = STATE_DIR,
 ): Promise<void> => {
   const command = { script: sh['remove-old-data'], args: [`${stateDir}/${serviceName}`, path] }
-  const result = await session.run({ label: 'delete old data', ...command, timeoutMs: 600_000 })
-  mustSucceed(session, `cannot delete ${path}`, result, {
-    21: { why: 'a restore or a change of its member is unfinished', next: 'finish that, then run again' },
-    22: { why: 'it is a link or a mount point', next: 'look at it, and remove it manually' },
+  await runScript(session, {
+    label: 'delete old data',
+    ...command,
+    timeoutMs: 600_000,
+    what: `cannot delete ${path}`,
+    failures: {
+      21: { why: 'a restore or a change of its member is unfinished', next: 'finish that, then run again' },
+      22: { why: 'it is a link or a mount point', next: 'look at it, and remove it manually' },
+    },
   })
 }

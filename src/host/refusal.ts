@@ -1,6 +1,6 @@
 import { adviceOnRefusal } from '../cluster/answers.js'
 import { Failure, type FailureFacts } from '../failure.js'
-import type { CommandResult, HostSession } from '../ssh/port.js'
+import type { CommandResult, HostSession, Command } from '../ssh/port.js'
 
 /** Names the host of a session for messages: "member (user@host:port)". */
 export const describeHost = (session: HostSession): string => `${session.member} (${session.target})`
@@ -81,14 +81,22 @@ export const explainStderr = (
   return why === undefined || next === undefined ? undefined : { why, next }
 }
 
-/** Returns the result if the exit code is 0, and otherwise throws the Failure of `commandFailure`. */
-export const mustSucceed = (
+/** A command that must succeed, with what to say if it does not. */
+export interface Script extends Command {
+  /** What has failed; absent: "cannot" and the label. */
+  readonly what?: string
+  /** The state that a failure leaves, unless `failures` has another. */
+  readonly state?: string
+  readonly failures?: FailuresByExitCode | ((result: CommandResult) => FailuresByExitCode) | undefined
+}
+
+/** Runs a script on a host, and returns its output. Throws Failure unless the exit code is 0. */
+export const runScript = async (
   session: HostSession,
-  what: string,
-  result: CommandResult,
-  known: FailuresByExitCode = {},
-  state?: string,
-): CommandResult => {
-  if (result.code !== 0) throw commandFailure(session, what, result, known, state)
-  return result
+  { what, state, failures, ...command }: Script,
+): Promise<CommandResult> => {
+  const result = await session.run(command)
+  if (result.code === 0) return result
+  const known = typeof failures === 'function' ? failures(result) : failures
+  throw commandFailure(session, what ?? `cannot ${command.label}`, result, known, state)
 }

@@ -9,7 +9,7 @@ import { releaseName, STORE, STATE_DIR, folderOf } from '../cluster/places.js'
 import { Failure } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { explainExecError, linesIn } from './etcdctl.js'
-import { mustSucceed, describeHost } from './refusal.js'
+import { describeHost, runScript, type FailuresByExitCode } from './refusal.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
 
@@ -70,50 +70,45 @@ export const releaseInstalled = async (session: HostSession, place: ReleasePlace
  * touch the running release. Throws Failure; the host then has what it had before.
  */
 export const uploadArchive = async (session: HostSession, release: ReleaseArchive): Promise<void> => {
-  const { version, sha256, size, arch } = release
+  const { version, sha256, size } = release
   const file = createReadStream(release.archive, { highWaterMark: 1 << 20 })
   const timer = setInterval(() => release.onBytes?.(file.bytesRead), 1000)
-  const result = await session
-    .run({
-      label: `send etcd ${version}`,
-      script: sh['upload-release'],
-      args: [
-        `${release.binDir}/${STORE}`,
-        releasePath(release),
-        sha256,
-        String(size),
-        version,
-        release.recordsDigest ? 'yes' : 'no',
-      ],
-      stdin: file,
-      timeoutMs: release.timeoutMs,
-    })
-    .finally(() => clearInterval(timer))
-  const errorLine = result.stderr.trim().split('\n').at(-1) ?? ''
-  mustSucceed(
-    session,
-    `cannot install etcd ${version}`,
-    result,
-    {
-      21: {
-        why: `the archive that arrived is not the one asked for: ${errorLine}`,
-        next: 'check the archive, download-base-url and archive-sha256',
-      },
-      22: { why: `the upload of the archive was cut off: ${errorLine}`, next: 'run again' },
-      24: { why: `the archive does not contain ${errorLine}`, next: 'use an official etcd release archive' },
-      25: explainExecError(errorLine, release.binDir) ?? {
-        why: `its etcd does not run on this host: ${errorLine}`,
-        next: `check that the archive is the one for this host's architecture (${arch}) and that its libraries are there`,
-      },
-      27: {
-        why: `its etcd is built for ${ELF_MACHINES[errorLine] ?? `another architecture (ELF machine ${errorLine})`}, and this host is ${arch}`,
-        next: `use the archive for ${arch}; in the name of archive, {arch} stands for the architecture of each host`,
-      },
-      26: { why: `the archive contains another version: ${errorLine}`, next: 'check archive and version' },
-    },
-    'the release that was there is untouched',
-  )
+  await runScript(session, {
+    label: `send etcd ${version}`,
+    script: sh['upload-release'],
+    args: [
+      `${release.binDir}/${STORE}`,
+      releasePath(release),
+      sha256,
+      String(size),
+      version,
+      release.recordsDigest ? 'yes' : 'no',
+    ],
+    stdin: file,
+    timeoutMs: release.timeoutMs,
+    what: `cannot install etcd ${version}`,
+    state: 'the release that was there is untouched',
+    failures: ({ stderr }) => uploadFailures(release, stderr.trim().split('\n').at(-1) ?? ''),
+  }).finally(() => clearInterval(timer))
 }
+
+const uploadFailures = ({ binDir, arch }: ReleaseArchive, errorLine: string): FailuresByExitCode => ({
+  21: {
+    why: `the archive that arrived is not the one asked for: ${errorLine}`,
+    next: 'check the archive, download-base-url and archive-sha256',
+  },
+  22: { why: `the upload of the archive was cut off: ${errorLine}`, next: 'run again' },
+  24: { why: `the archive does not contain ${errorLine}`, next: 'use an official etcd release archive' },
+  25: explainExecError(errorLine, binDir) ?? {
+    why: `its etcd does not run on this host: ${errorLine}`,
+    next: `check that the archive is the one for this host's architecture (${arch}) and that its libraries are there`,
+  },
+  27: {
+    why: `its etcd is built for ${ELF_MACHINES[errorLine] ?? `another architecture (ELF machine ${errorLine})`}, and this host is ${arch}`,
+    next: `use the archive for ${arch}; in the name of archive, {arch} stands for the architecture of each host`,
+  },
+  26: { why: `the archive contains another version: ${errorLine}`, next: 'check archive and version' },
+})
 
 /**
  * Points the links `bin-dir/{etcd,etcdctl,etcdutl}` at an unpacked release, each with one rename. Removes the
@@ -121,20 +116,20 @@ export const uploadArchive = async (session: HostSession, release: ReleaseArchiv
  * Running processes keep their binary. Returns true if anything changed.
  */
 export const activateRelease = async (session: HostSession, place: ReleasePlace): Promise<boolean> => {
-  const result = await session.run({
+  const { stdout } = await runScript(session, {
     label: `switch to etcd ${place.version}`,
     script: sh['activate-release'],
     args: [place.binDir, STORE, releaseName(place.version, place.sha256)],
     timeoutMs: 30_000,
+    failures: ({ stderr }) => ({
+      21: { why: `${releasePath(place)} is not there`, next: 'run again: that uploads the archive again' },
+      22: {
+        why: `${stderr.trim()} is a directory`,
+        next: 'move it away: the binary of that name belongs there',
+      },
+    }),
   })
-  mustSucceed(session, `cannot switch to etcd ${place.version}`, result, {
-    21: { why: `${releasePath(place)} is not there`, next: 'run again: that uploads the archive again' },
-    22: {
-      why: `${result.stderr.trim()} is a directory`,
-      next: 'move it away: the binary of that name belongs there',
-    },
-  })
-  return result.stdout.includes('changed')
+  return stdout.includes('changed')
 }
 
 /**
@@ -147,14 +142,13 @@ export const pruneReleases = async (
   keep: readonly string[],
   stateDir = STATE_DIR,
 ): Promise<readonly string[]> => {
-  const result = await site.run({
+  const { stdout } = await runScript(site, {
     label: 'delete older releases',
     script: sh['prune-releases'],
     args: [site.layout.binDir, STORE, stateDir, ...keep.map((version) => `v${version}`)],
     timeoutMs: 60_000,
   })
-  mustSucceed(site, 'cannot delete older releases', result)
-  return linesIn(result.stdout)
+  return linesIn(stdout)
 }
 
 export interface FlagsToTry {

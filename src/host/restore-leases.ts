@@ -5,7 +5,7 @@
 import { type ClientHttp2Session, connect } from 'node:http2'
 import { connect as tlsConnect } from 'node:tls'
 import { STATE_DIR } from '../cluster/places.js'
-import { mustSucceed } from './refusal.js'
+import { runScript } from './refusal.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
 
@@ -47,8 +47,8 @@ export const revokeOverConnection = async (
 ): Promise<void> => {
   const label = 'read the port of the new member'
   const args = [`${STATE_DIR}/${site.layout.serviceName}/restore-port`]
-  const printed = await site.run({ label, script: sh['print-file'], args, timeoutMs: SILENCE_MS })
-  const [host, port] = ['127.0.0.1', Number(mustSucceed(site, `cannot ${label}`, printed).stdout)]
+  const { stdout } = await runScript(site, { label, script: sh['print-file'], args, timeoutMs: SILENCE_MS })
+  const [host, port] = ['127.0.0.1', Number(stdout)]
   const socket = await site.openTcp(host, port, SILENCE_MS)
   const client = connect(`https://${host}:${port}`, {
     createConnection: () => tlsConnect({ socket, host, ca, cert, key, ALPNProtocols: ['h2'] }),

@@ -5,7 +5,7 @@ import { RESTORE_PHASES, type RestoreRecord, type RestoreSite } from '../cluster
 import { Failure } from '../failure.js'
 import type { Command, CommandResult, HostSession } from '../ssh/port.js'
 import { linesIn } from './etcdctl.js'
-import { type FailuresByExitCode, mustSucceed } from './refusal.js'
+import { type FailuresByExitCode, runScript } from './refusal.js'
 import { MAX_ANSWER_BYTES, whileHeld } from './scratch-member.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
@@ -30,14 +30,15 @@ const STEP_MS = 180_000
 const runStep = async (
   site: Site,
   { args = [], workMs = 0, ...command }: Omit<Command, 'timeoutMs'> & { readonly workMs?: number },
-  known?: FailuresByExitCode,
+  failures?: FailuresByExitCode,
 ): Promise<string> => {
-  const result = await site.run({
+  const { stdout } = await runScript(site, {
     ...command,
     args: [...placeArguments(site.layout), ...args],
     timeoutMs: STEP_MS + workMs,
+    failures,
   })
-  return mustSucceed(site, `cannot ${command.label}`, result, known).stdout
+  return stdout
 }
 
 const seconds = (ms: number): string => String(Math.ceil(ms / 1000))
@@ -195,13 +196,13 @@ export const askClosed = (site: Site, argv: readonly string[], timeoutMs: number
 
 /** Tries to revoke leases in the member of `whileClosed`. Returns what etcdctl said of those that failed. */
 export const revokeClosed = async (site: Site, etcdctl: string, ids: readonly string[]): Promise<string> => {
-  const result = await site.run({
+  const { stderr } = await runScript(site, {
     label: 'revoke leases',
     script: sh['revoke-leases'],
     args: [...placeArguments(site.layout), etcdctl, ...ids],
     timeoutMs: STEP_MS,
   })
-  return mustSucceed(site, 'cannot revoke leases', result).stderr
+  return stderr
 }
 
 /** Records on a host that the restore is committed or done. */

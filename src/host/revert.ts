@@ -2,7 +2,7 @@ import type { Layout } from '../cluster/desired.js'
 import { STORE } from '../cluster/places.js'
 import { Failure } from '../failure.js'
 import type { Command } from '../ssh/port.js'
-import { mustSucceed, describeHost } from './refusal.js'
+import { describeHost, runScript } from './refusal.js'
 import { revertUnit, rolledFiles, rollStateDir, ROOTS, lockFailures } from './roll.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
@@ -20,8 +20,8 @@ const SEE_JOURNAL = 'see the journal of that host (journalctl -t etcd-deploy)'
 export const armRevert = async (site: Site, seconds: number, roots = ROOTS): Promise<number> => {
   const { layout } = site
   const state = rollStateDir(layout, roots)
-  const result = await site.run(
-    command('set the timer that reverts a failed change', sh['arm-revert'], [
+  const { stdout } = await runScript(site, {
+    ...command('set the timer that reverts a failed change', sh['arm-revert'], [
       state,
       layout.serviceName,
       revertUnit(layout.serviceName),
@@ -32,19 +32,14 @@ export const armRevert = async (site: Site, seconds: number, roots = ROOTS): Pro
       sh.revert,
       ...rolledFiles(layout, roots).flatMap(({ name, path }) => [name, path]),
     ]),
-  )
-  mustSucceed(
-    site,
-    'cannot set the timer that reverts a failed change',
-    result,
-    {
+    state: 'the member was not touched',
+    failures: {
       ...lockFailures(state),
       21: { why: 'an earlier change is still being reverted', next: SEE_JOURNAL },
       23: { why: 'the host has no systemd-run', next: 'install the full systemd package there' },
     },
-    'the member was not touched',
-  )
-  return Number(result.stdout.trim()) || 0
+  })
+  return Number(stdout.trim()) || 0
 }
 
 /**
@@ -56,15 +51,17 @@ export const armRevert = async (site: Site, seconds: number, roots = ROOTS): Pro
  */
 export const disarm = async (site: Site, line = '', roots = ROOTS): Promise<'confirmed' | 'reverted'> => {
   const args = [...revertArguments(site.layout, roots), line]
-  const result = await site.run(command('confirm the change', sh.disarm, args))
-  mustSucceed(site, 'cannot confirm the change', result, {
-    ...lockFailures(rollStateDir(site.layout, roots)),
-    21: {
-      why: 'it was not confirmed in time, and the host is already reverting it',
-      next: SEE_JOURNAL,
+  const { stdout } = await runScript(site, {
+    ...command('confirm the change', sh.disarm, args),
+    failures: {
+      ...lockFailures(rollStateDir(site.layout, roots)),
+      21: {
+        why: 'it was not confirmed in time, and the host is already reverting it',
+        next: SEE_JOURNAL,
+      },
     },
   })
-  return result.stdout.trim() === 'reverted' ? 'reverted' : 'confirmed'
+  return stdout.trim() === 'reverted' ? 'reverted' : 'confirmed'
 }
 
 /**
@@ -79,24 +76,19 @@ export const revertNow = async (site: Site, roots = ROOTS): Promise<'reverted' |
   const { layout } = site
   const state = rollStateDir(layout, roots)
   const args = [...revertArguments(layout, roots), layout.serviceName]
-  const result = await site.run({
+  const { stdout } = await runScript(site, {
     ...command('revert the change', sh['revert-now'], args),
     timeoutMs: 180_000,
-  })
-  mustSucceed(
-    site,
-    'cannot revert the change',
-    result,
-    {
+    state: `the previous files are kept in ${state}/previous`,
+    failures: ({ stderr }) => ({
       ...lockFailures(state),
       21: {
-        why: result.stderr.trim().split('\n').slice(-3).join(' / ') || 'its script ended with an error',
+        why: stderr.trim().split('\n').slice(-3).join(' / ') || 'its script ended with an error',
         next: `fix that error: the host keeps retrying by itself (systemctl status ${revertUnit(layout.serviceName)}-again)`,
       },
-    },
-    `the previous files are kept in ${state}/previous`,
-  )
-  const outcome = result.stdout.trim()
+    }),
+  })
+  const outcome = stdout.trim()
   if (outcome === 'confirmed') {
     throw new Failure({
       what: 'cannot revert the change',

@@ -10,7 +10,7 @@ import {
 } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { putFiles, type FileToPut } from './files.js'
-import { mustSucceed } from './refusal.js'
+import { runScript } from './refusal.js'
 import { parseServiceState, type ServiceState } from './service.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
@@ -73,14 +73,13 @@ export const readUnconfirmedChange = async (
   site: Site,
   roots = ROOTS,
 ): Promise<'same-process' | 'started' | undefined> => {
-  const result = await site.run({
+  const { stdout } = await runScript(site, {
     label: 'read the state of an unconfirmed change',
     script: sh['left-change'],
     args: [rollStateDir(site.layout, roots), site.layout.serviceName],
     timeoutMs: 15_000,
   })
-  mustSucceed(site, 'cannot read the state of an unconfirmed change', result)
-  const output = result.stdout.trim()
+  const output = stdout.trim()
   return output === 'same-process' || output === 'started' ? output : undefined
 }
 
@@ -92,14 +91,14 @@ export interface MemberState extends ServiceState {
 /** Reads the state of the service and whether a change is unconfirmed, in one round trip. Throws Failure. */
 export const memberState = async (site: Site, timeoutMs: number, roots = ROOTS): Promise<MemberState> => {
   const { layout } = site
-  const result = await site.run({
+  const { stdout } = await runScript(site, {
     label: `look at ${layout.serviceName}`,
     script: sh['member-state'],
     args: [layout.serviceName, rollStateDir(layout, roots)],
     timeoutMs,
+    what: `cannot read the state of the service ${layout.serviceName}`,
   })
-  mustSucceed(site, `cannot read the state of the service ${layout.serviceName}`, result)
-  const lines = result.stdout.split('\n')
+  const lines = stdout.split('\n')
   return { ...parseServiceState(lines), unconfirmed: lines.includes('Unconfirmed=yes') }
 }
 
@@ -159,8 +158,14 @@ const runOnState = async (
   label: string,
   script: string,
 ): Promise<void> => {
-  const result = await session.run({ label, script, args: [state], timeoutMs: 90_000 })
-  mustSucceed(session, `cannot ${label}`, result, lockFailures(state), 'the running member is untouched')
+  await runScript(session, {
+    label,
+    script,
+    args: [state],
+    timeoutMs: 90_000,
+    state: 'the running member is untouched',
+    failures: lockFailures(state),
+  })
 }
 
 /** Returns the lock file of a state folder: `.NAME.lock` next to it. */
@@ -188,7 +193,7 @@ export const swapStaged = async (site: Site, roots = ROOTS): Promise<void> => {
   const { layout } = site
   const state = rollStateDir(layout, roots)
   const files = rolledFiles(layout, roots)
-  const result = await site.run({
+  await runScript(site, {
     label: 'put the new files of the member in place',
     script: sh.swap,
     args: [
@@ -199,12 +204,8 @@ export const swapStaged = async (site: Site, roots = ROOTS): Promise<void> => {
       ...files.flatMap(({ name, path, mode, owner }) => [name, path, mode, owner]),
     ],
     timeoutMs: 90_000,
-  })
-  mustSucceed(
-    site,
-    'cannot put the new files of the member in place',
-    result,
-    {
+    state: HOST_REVERTS,
+    failures: ({ stderr }) => ({
       ...lockFailures(state),
       21: {
         why: 'the timer that reverts a failed change is not running',
@@ -213,15 +214,14 @@ export const swapStaged = async (site: Site, roots = ROOTS): Promise<void> => {
       },
       22: { why: 'no files are staged on the host', state: 'the member was not touched', next: 'run again' },
       23: {
-        why: `the release ${result.stderr.trim()} is missing, or has changed since it was verified`,
+        why: `the release ${stderr.trim()} is missing, or has changed since it was verified`,
         state: 'the member was not touched',
         next: 'run again: that uploads the archive again',
       },
       25: {
-        why: `${result.stderr.trim()} is a directory`,
+        why: `${stderr.trim()} is a directory`,
         next: 'move it away: the binary of that name belongs there',
       },
-    },
-    HOST_REVERTS,
-  )
+    }),
+  })
 }

@@ -11,7 +11,7 @@ import type { Command, CommandResult, HostSession } from '../ssh/port.js'
 import { visibleLine } from '../text.js'
 import { memberPrefix } from './as-member.js'
 import { linesIn } from './etcdctl.js'
-import { explainStderr, mustSucceed } from './refusal.js'
+import { explainStderr, runScript } from './refusal.js'
 import { type ReleaseArchive, releasePath, uploadArchive } from './release.js'
 import sh from './sh.json'
 
@@ -92,7 +92,7 @@ export const withScratchRelease = async <T>(
 ): Promise<T> => {
   const label = `look for ${release.binDir}`
   const command = { label, script: sh['nearest-folder'], args: [release.binDir], timeoutMs: 15_000 }
-  const [parent = ''] = linesIn(mustSucceed(session, `cannot ${label}`, await session.run(command)).stdout)
+  const [parent = ''] = linesIn((await runScript(session, command)).stdout)
   return withFolder(session, { parent, mode: '0711' }, async (binDir) => {
     await uploadArchive(session, { ...release, binDir })
     return work(releasePath({ ...release, binDir }))
@@ -183,14 +183,14 @@ export const withScratchEtcd = <T>(
     timeoutMs: 4 * STEP_S * 1000,
   }
   return whileHeld(session, command, async () => {
-    const facts = await session.run({
+    const { stdout } = await runScript(session, {
       label: 'read the snapshot',
       script: sh['print-file'],
       args: [`${folder}/facts`],
       timeoutMs: 30_000,
       mostBytes: MAX_ANSWER_BYTES,
     })
-    const [status = '', ...pages] = linesIn(mustSucceed(session, 'cannot read the snapshot', facts).stdout)
+    const [status = '', ...pages] = linesIn(stdout)
     return work({
       etcdctl: dataEtcdctl(session, [...prefix, programs.etcdctl, ...CONNECTION]),
       status,

@@ -1,7 +1,7 @@
 import type { ServiceFact } from '../cluster/observed-host.js'
 import { STATE_DIR } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
-import { mustSucceed } from './refusal.js'
+import { runScript } from './refusal.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
 
@@ -54,14 +54,14 @@ const splitOnce = (line: string, separator: string): readonly [string, string] =
 /** Reads the current state of the service from systemd. Throws Failure. */
 export const serviceState = async (site: Site): Promise<ServiceState> => {
   const { serviceName } = site.layout
-  const result = await site.run({
+  const { stdout } = await runScript(site, {
     label: `look at ${serviceName}`,
     script: sh['service-state'],
     args: [serviceName],
     timeoutMs: 15_000,
+    what: `cannot read the state of the service ${serviceName}`,
   })
-  mustSucceed(site, `cannot read the state of the service ${serviceName}`, result)
-  return parseServiceState(result.stdout.split('\n'))
+  return parseServiceState(stdout.split('\n'))
 }
 
 /** Waits up to `timeoutMs` until a member that was just started is past its initial check for corruption. */
@@ -143,25 +143,25 @@ export const auditLine = (
  * Writes an entry to the host's journal (`journalctl -t etcd-deploy`), for later debugging. Throws Failure.
  */
 export const audit = async (session: HostSession, entry: AuditEntry): Promise<void> => {
-  const result = await session.run({
+  await runScript(session, {
     label: 'write a line into the journal',
     script: sh.audit,
     args: [auditLine(session, entry)],
     timeoutMs: 15_000,
+    what: 'cannot write into the journal',
   })
-  mustSucceed(session, 'cannot write into the journal', result)
 }
 
 /** Checks that the member's WAL directory exists, as systemd does before a start. Throws Failure. */
 export const walDirectoryExists = async (session: HostSession, directory: string): Promise<boolean> => {
-  const result = await session.run({
+  const { stdout } = await runScript(session, {
     label: 'look for the log of the member',
     script: sh['log-there'],
     args: [directory],
     timeoutMs: 15_000,
+    what: `cannot look for ${directory}`,
   })
-  mustSucceed(session, `cannot look for ${directory}`, result)
-  return result.stdout.trim() === 'there'
+  return stdout.trim() === 'there'
 }
 
 /**
@@ -171,13 +171,13 @@ export const walDirectoryExists = async (session: HostSession, directory: string
  */
 export const enableAndStart = async (site: Site, until?: { readonly listensOn: number }): Promise<void> => {
   const { serviceName } = site.layout
-  const result = await site.run({
+  await runScript(site, {
     label: `start ${serviceName}`,
     script: sh['start-service'],
     args: [serviceName, ...(until ? [String(until.listensOn)] : [])],
     timeoutMs: 60_000,
+    what: `cannot start the service ${serviceName}`,
   })
-  mustSucceed(site, `cannot start the service ${serviceName}`, result)
 }
 
 /**
@@ -186,13 +186,13 @@ export const enableAndStart = async (site: Site, until?: { readonly listensOn: n
  */
 export const startStopped = async (site: Site): Promise<void> => {
   const { serviceName } = site.layout
-  const result = await site.run({
+  await runScript(site, {
     label: `start ${serviceName} again`,
     script: sh['start-stopped'],
     args: [serviceName, ...(site.layout.adopted ? ['adopted'] : [])],
     timeoutMs: 120_000,
+    what: `cannot start the service ${serviceName}`,
   })
-  mustSucceed(site, `cannot start the service ${serviceName}`, result)
 }
 
 /**
@@ -201,11 +201,11 @@ export const startStopped = async (site: Site): Promise<void> => {
  */
 export const restartService = async (site: Site): Promise<void> => {
   const { serviceName } = site.layout
-  const result = await site.run({
+  await runScript(site, {
     label: `restart ${serviceName}`,
     script: sh['restart-service'],
     args: [serviceName, `${STATE_DIR}/${serviceName}`],
     timeoutMs: 120_000,
+    what: `cannot restart the service ${serviceName}`,
   })
-  mustSucceed(site, `cannot restart the service ${serviceName}`, result)
 }

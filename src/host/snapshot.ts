@@ -10,7 +10,7 @@ import { errorClause, Failure } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatByteProgress } from '../time/format.js'
 import { linesIn } from './etcdctl.js'
-import { mustSucceed, explainStderr, describeHost } from './refusal.js'
+import { explainStderr, describeHost, runScript } from './refusal.js'
 import sh from './sh.json'
 
 /** Time limit for reading or syncing a large file on a slow disk. */
@@ -22,25 +22,21 @@ const LONG_MS = 900_000
  * Throws Failure, also if there is not enough space.
  */
 export const prepareSnapshot = async (session: HostSession, dir: string, need: number): Promise<string> => {
-  const result = await session.run({
+  const { stdout } = await runScript(session, {
     label: 'prepare a snapshot',
     script: sh['prepare-snapshot'],
     args: [dir, String(need)],
     timeoutMs: 30_000,
-  })
-  mustSucceed(
-    session,
-    'cannot take a snapshot',
-    result,
-    {
+    what: 'cannot take a snapshot',
+    state: 'no member was touched',
+    failures: ({ stderr }) => ({
       21: {
-        why: `${dir} has ${inMebibytes(Number(result.stderr.trim()))} free, the snapshot needs ${inMebibytes(need)}`,
+        why: `${dir} has ${inMebibytes(Number(stderr.trim()))} free, the snapshot needs ${inMebibytes(need)}`,
         next: 'free some space there, or choose another snapshot-dir',
       },
-    },
-    'no member was touched',
-  )
-  return `${result.stdout.trim()}/snapshot.db`
+    }),
+  })
+  return `${stdout.trim()}/snapshot.db`
 }
 
 /** A snapshot whose digest was verified. */
@@ -57,18 +53,20 @@ export interface CheckedSnapshot {
  * notice.
  */
 export const checkSnapshot = async (session: HostSession, saved: string): Promise<CheckedSnapshot> => {
-  const result = await session.run({
-    label: 'check the snapshot',
-    script: sh['check-snapshot'],
-    args: [saved],
-    timeoutMs: LONG_MS,
-  })
   const broken = {
     why: 'the file does not match the digest that etcd sent with it: it was damaged during or after the write to disk',
     next: 'look at that disk (dmesg), then run again',
   }
-  mustSucceed(session, 'cannot keep the snapshot', result, { 22: broken }, 'no member was touched')
-  const [sha256 = '', size = ''] = result.stdout.trim().split(' ')
+  const { stdout } = await runScript(session, {
+    label: 'check the snapshot',
+    script: sh['check-snapshot'],
+    args: [saved],
+    timeoutMs: LONG_MS,
+    what: 'cannot keep the snapshot',
+    state: 'no member was touched',
+    failures: { 22: broken },
+  })
+  const [sha256 = '', size = ''] = stdout.trim().split(' ')
   return { sha256, size: Number(size) }
 }
 
@@ -118,7 +116,7 @@ export const keepSnapshot = async (
   session: HostSession,
   { dir, saved, name, deletes, record }: SnapshotToKeep,
 ): Promise<readonly string[]> => {
-  const result = await session.run({
+  const { stdout } = await runScript(session, {
     label: 'keep the snapshot',
     script: sh['keep-snapshot'],
     args: [
@@ -129,9 +127,9 @@ export const keepSnapshot = async (
       ...deletes.map((path) => path.slice(path.lastIndexOf('/') + 1)),
     ],
     timeoutMs: LONG_MS,
+    state: 'no member was touched',
   })
-  mustSucceed(session, 'cannot keep the snapshot', result, {}, 'no member was touched')
-  return linesIn(result.stdout)
+  return linesIn(stdout)
 }
 
 /**
@@ -268,14 +266,13 @@ export const streamFromHost = async (
   content: Transform,
 ): Promise<void> => {
   try {
-    const result = await session.run({
+    await runScript(session, {
       label: `read ${path}`,
       script: sh['print-file'],
       args: [path],
       timeoutMs: timeForTransfer(size),
       stdout: content,
     })
-    mustSucceed(session, `cannot read ${path}`, result)
     content.end()
   } catch (error) {
     content.destroy(error as Error)
@@ -284,11 +281,12 @@ export const streamFromHost = async (
 
 /** Returns the free bytes on the file system of a directory. Throws Failure. */
 export const queryFreeSpace = async (session: HostSession, directory: string): Promise<number> => {
-  const result = await session.run({
+  const { stdout } = await runScript(session, {
     label: 'read the free space',
     script: sh['free-room'],
     args: [directory],
     timeoutMs: 15_000,
+    what: `cannot read the free space of ${directory}`,
   })
-  return Number(mustSucceed(session, `cannot read the free space of ${directory}`, result).stdout.trim())
+  return Number(stdout.trim())
 }

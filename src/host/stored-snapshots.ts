@@ -5,7 +5,7 @@ import { inMebibytes, timeForDatabase } from '../cluster/sizes.js'
 import type { ChosenSnapshot, SnapshotFileFacts, SnapshotListed } from '../cluster/snapshots.js'
 import { Failure } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
-import { describeHost, mustSucceed } from './refusal.js'
+import { describeHost, runScript } from './refusal.js'
 import sh from './sh.json'
 import { streamFromHost, timeForTransfer } from './snapshot.js'
 
@@ -41,14 +41,15 @@ export const listSnapshots = async (
   session: HostSession,
   dir: string,
 ): Promise<readonly SnapshotListed[]> => {
-  const result = await session.run({
+  const { stdout } = await runScript(session, {
     label: 'list the snapshots',
     script: sh['list-snapshots'],
     args: [dir],
     timeoutMs: 60_000,
     mostBytes: 8 * MIB,
+    what: `cannot list the snapshots in ${dir}`,
   })
-  return parseListedSnapshots(mustSucceed(session, `cannot list the snapshots in ${dir}`, result).stdout)
+  return parseListedSnapshots(stdout)
 }
 
 /** Returns the file that a path leads to, or undefined if the host has nothing there. Throws Failure. */
@@ -57,7 +58,7 @@ export const findFile = async (
   path: string,
 ): Promise<Pick<ChosenSnapshot, 'path' | 'size'> | undefined> => {
   const command = { label: 'look for the snapshot', script: sh['find-file'], args: [path], timeoutMs: 30_000 }
-  const { stdout } = mustSucceed(session, `cannot look for ${path}`, await session.run(command))
+  const { stdout } = await runScript(session, { ...command, what: `cannot look for ${path}` })
   const [kind, detail = '', real = ''] = stdout.slice(0, -1).split('\t')
   if (kind === '') return undefined
   if (kind === 'file') return { path: real, size: Number(detail) }
@@ -78,14 +79,14 @@ export const inspectSnapshot = async (
   session: HostSession,
   { path, size: listedSize }: Pick<ChosenSnapshot, 'path' | 'size'>,
 ): Promise<SnapshotFileFacts> => {
-  const result = await session.run({
+  const { stdout } = await runScript(session, {
     label: 'read the snapshot',
     script: sh['inspect-snapshot'],
     args: [path],
     timeoutMs: 2 * timeForDatabase(listedSize),
     mostBytes: 8 * MIB,
+    what: `cannot read ${path}`,
   })
-  const { stdout } = mustSucceed(session, `cannot read ${path}`, result)
   const [size, head = '', end, ofPages = '', ofFile = '', ...pages] = stdout.trimEnd().split('\n')
   return {
     size: Number(size),
@@ -99,8 +100,11 @@ export const inspectSnapshot = async (
 /** Keeps later backups from deleting one snapshot in `dir`. Throws Failure. */
 export const protectSnapshot = async (session: HostSession, dir: string, name: string): Promise<void> => {
   const command = { script: sh['protect-snapshot'], args: [dir, name], timeoutMs: 30_000 }
-  const result = await session.run({ label: 'record the snapshot in use', ...command })
-  mustSucceed(session, `cannot record which snapshot in ${dir} is in use`, result)
+  await runScript(session, {
+    label: 'record the snapshot in use',
+    ...command,
+    what: `cannot record which snapshot in ${dir} is in use`,
+  })
 }
 
 /** Undoes `protectSnapshot`, if it was called on this host. Throws Failure. */
@@ -139,22 +143,23 @@ const receiveSnapshot = async (
   stdin: PassThrough | undefined,
 ): Promise<void> => {
   const { size, sha256 } = snapshot
-  const result = await session.run({
+  await runScript(session, {
     label: 'receive the snapshot',
     script: sh['receive-snapshot'],
     args: [path, String(size), sha256, stdin ? '' : snapshot.path],
     timeoutMs: timeForTransfer(size),
     ...(stdin && { stdin }),
-  })
-  mustSucceed(session, 'cannot copy the snapshot there', result, {
-    21: {
-      why: `${folderOf(path)} has ${inMebibytes(Number(result.stderr.trim()))} free, the snapshot needs ${inMebibytes(size)}`,
-      next: 'free some space there, then run again',
-    },
-    22: {
-      why: `the copy does not have the SHA-256 ${sha256}`,
-      next: `make sure that nothing writes to ${snapshot.path}, then run again`,
-    },
+    what: 'cannot copy the snapshot there',
+    failures: ({ stderr }) => ({
+      21: {
+        why: `${folderOf(path)} has ${inMebibytes(Number(stderr.trim()))} free, the snapshot needs ${inMebibytes(size)}`,
+        next: 'free some space there, then run again',
+      },
+      22: {
+        why: `the copy does not have the SHA-256 ${sha256}`,
+        next: `make sure that nothing writes to ${snapshot.path}, then run again`,
+      },
+    }),
   })
 }
 

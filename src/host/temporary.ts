@@ -1,5 +1,5 @@
 /** Deletes what a loss of power or a dead run has left of temporary files and folders. */
-import { mustSucceed } from './refusal.js'
+import { runScript } from './refusal.js'
 import { rollStateDir, ROOTS } from './roll.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
@@ -13,6 +13,5 @@ export const removeTemporary = async (
   const { layout } = site
   const label = 'delete the temporary files of an earlier run'
   const args = [rollStateDir(layout, roots), layout.binDir, layout.caDir, snapshotDir, locks]
-  const result = await site.run({ label, script: sh['remove-temporary'], args, timeoutMs: 90_000 })
-  mustSucceed(site, `cannot ${label}`, result)
+  await runScript(site, { label, script: sh['remove-temporary'], args, timeoutMs: 90_000 })
 }

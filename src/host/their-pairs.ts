@@ -1,7 +1,7 @@
 import type { EtcdProcess } from '../cluster/places.js'
 import { processArguments } from './as-member.js'
 import { putFiles } from './files.js'
-import { mustSucceed } from './refusal.js'
+import { runScript } from './refusal.js'
 import { lockFailures, rollStateDir, ROOTS } from './roll.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
@@ -40,18 +40,19 @@ export const stagePairsInPlace = async (
     ]),
     file('pairs', pairs.map((pair) => `${pair.role}\t${pair.keyPath}\t${pair.certificatePath}\n`).join('')),
   ])
-  const result = await site.run({
+  await runScript(site, {
     label: 'check the places of its key and certificate',
     script: sh['check-pairs'],
     args: [state, ...processArguments(rights)],
     timeoutMs: 90_000,
+    what: 'cannot replace its key and certificate',
+    state: 'the running member is untouched',
+    failures: ({ stderr }) => ({
+      ...lockFailures(state),
+      21: {
+        why: stderr.trim().split('\n')[0] || 'one of them is not a regular file',
+        next: 'correct that, or set layout to own',
+      },
+    }),
   })
-  const why = result.stderr.trim().split('\n')[0] || 'one of them is not a regular file'
-  mustSucceed(
-    site,
-    'cannot replace its key and certificate',
-    result,
-    { ...lockFailures(state), 21: { why, next: 'correct that, or set layout to own' } },
-    'the running member is untouched',
-  )
 }
