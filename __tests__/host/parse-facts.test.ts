@@ -157,13 +157,13 @@ describe.each(SHELLS)('what a host tells of an environment, under $name', ({ arg
   it('expands specifiers, and reads the drop-ins of a template and of a prefix', async () => {
     put(`${hostname()}/kv-etcd/100%i/one.env`, 'ETCD_A=%i')
     put('kv-etcd@.service.d/10.conf', '[Service]', `EnvironmentFile=${folder}/%H/%p/100%%i/%i.env`)
-    put('kv-.service.d/20.conf', '[Service]', 'Environment=ETCD_B=%S/%j/%I ETCD_C=%%i%a')
+    put('kv-.service.d/20.conf', '[Service]', 'Environment=ETCD_B=%S/%j/%I ETCD_C=%%i%z')
     put('kv-etcd@.service.d/30.conf', '[Service]', 'Environment=ETCD_D=template')
     put('kv-etcd@one.service.d/30.conf', '[Service]', 'Environment=ETCD_E=%N')
     expect(await variablesOf('kv-etcd@one')).toEqual({
       ETCD_A: '%i',
       ETCD_B: '/var/lib/etcd/one',
-      ETCD_C: '%i%a',
+      ETCD_C: '%i%z',
       ETCD_E: 'kv-etcd@one',
     })
   })

@@ -6,6 +6,8 @@ import { kindsOf } from '../support/findings.js'
 import { blankHosts, e2eLab } from '../support/lab.js'
 
 const SUITES = ['TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256', 'TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256']
+/** Each must mean to the action what it means to systemd, or the variable would seem to be edited. */
+const SPECIFIERS = [...'nNpPjJiIfHlqmbvaowWBMAyYhugUGCELStTVd'].map((letter) => `%${letter}`).join(' ')
 const CHANGE = { 'etcd-args': '--max-wals=7', 'allow-downtime': 'true' }
 
 let lab: Lab
@@ -16,7 +18,6 @@ afterAll(() => blankHosts(lab, [1]))
 
 test('continued lines, blanks around = and specifiers are no edits, and a real edit is one', async () => {
   const cluster = await adopt(lab, 'by-hand', [1])
-  // Only systemd knows what %v stands for.
   await lab.on(
     1,
     `cat >/etc/etcd/$(uname -n).env <<'END'
@@ -25,6 +26,7 @@ ETCD_SNAPSHOT_COUNT = 20000
 END
 echo ETCD_MAX_SNAPSHOTS=6 >/etc/etcd/$(uname -r).env
 sed -i -e 's|^User=etcd|&\\nEnvironmentFile=/etc/etcd/%H.env\\nEnvironmentFile=/etc/etcd/%v.env|' \\
+  -e 's|^Restart=|Environment="ETCD_NOTE=${SPECIFIERS}"\\n&|' \\
   -e 's|/etc/etcd/certs|%E/etcd/certs|' /etc/systemd/system/etcd3.service
 systemctl daemon-reload; systemctl restart etcd3`,
   )

@@ -1,6 +1,8 @@
 # Reads units and environment files as systemd does. The files on disk count, and not what systemd has loaded,
 # because every start by this action follows a daemon-reload. SERVICE is a unit's name without `.service`.
 
+. lib/property.sh
+
 # `drop_ins SERVICE [PATH...]` prints the drop-ins of a service in the order in which systemd applies them. Of
 # several with one name, the most specific counts (systemd.unit(5)). Further paths come last in that choice.
 drop_ins() {
@@ -30,7 +32,7 @@ note_drop_ins() { # PATH...
 }
 
 # `specifier SERVICE LETTER` sets `$meaning` to what a specifier stands for in a system service
-# (systemd.unit(5), SPECIFIERS). Fails for the few that describe the operating system or the unit's file.
+# (systemd.unit(5), SPECIFIERS). Fails for a letter that is none.
 specifier() {
   meaning=${1%%@*}
   case $2 in
@@ -43,19 +45,36 @@ specifier() {
     H) read -r meaning </proc/sys/kernel/hostname ;;
     l) read -r meaning </proc/sys/kernel/hostname && meaning=${meaning%%.*} ;;
     m) read -r meaning </etc/machine-id ;;
+    q) meaning=$(value_in /etc/machine-info PRETTY_HOSTNAME) && [ -n "$meaning" ] || specifier "$1" l ;;
+    b) meaning=$(tr -d - </proc/sys/kernel/random/boot_id) ;;
+    v) meaning=$(uname -r) ;;
+    a) meaning=$(uname -m | sed 's/x86_64/x86-64/; s/aarch64/arm64/; s/ppc64le/ppc64-le/') ;;
+    o) meaning=$(value_in /etc/os-release ID) ;;
+    w) meaning=$(value_in /etc/os-release VERSION_ID) ;;
+    W) meaning=$(value_in /etc/os-release VARIANT_ID) ;;
+    B) meaning=$(value_in /etc/os-release BUILD_ID) ;;
+    M) meaning=$(value_in /etc/os-release IMAGE_ID) ;;
+    A) meaning=$(value_in /etc/os-release IMAGE_VERSION) ;;
+    y) meaning=$(property "$1" FragmentPath) ;;
+    Y) meaning=$(property "$1" FragmentPath) meaning=${meaning%/*} ;;
+    s) meaning=/bin/sh ;;
     h) meaning=/root ;;
     u | g) meaning=root ;;
     U | G) meaning=0 ;;
     C) meaning=/var/cache ;;
+    D) meaning=/usr/share ;;
     E) meaning=/etc ;;
     L) meaning=/var/log ;;
     S) meaning=/var/lib ;;
     t) meaning=/run ;;
+    T) meaning=/tmp ;;
+    V) meaning=/var/tmp ;;
     d) meaning=/run/credentials/$1.service ;;
     *) return 1 ;;
   esac || return
   case $2,$meaning in [PJIf],*[-\\]*) meaning=$(systemd-escape --unescape -- "$meaning") ;; esac
 }
+value_in() { [ ! -f "$1" ] || sed -n "s/^$2=//p" "$1" | tr -d "\"'"; } # PATH NAME
 
 # `each_specifier TEXT COMMAND...` runs the command for each piece of a text, with two more arguments: the
 # letter of the specifier that begins the piece, or nothing, and the rest. `%%` stays in the rest.
@@ -66,13 +85,13 @@ each_specifier() (
   # The last sign keeps an empty piece at the end.
   spec_text=$spec_text%
   for spec_piece in $spec_text; do
-    if [ $spec_is_plain = yes ]; then "$@" '' "$spec_piece"; spec_is_plain=no
+    if [ "$spec_is_plain" = yes ]; then "$@" '' "$spec_piece"; spec_is_plain=no
     elif [ -z "$spec_piece" ]; then "$@" '' %%; spec_is_plain=yes
     else "$@" "${spec_piece%"${spec_piece#?}"}" "${spec_piece#?}"; fi
   done
 )
 
-# `with_specifiers SERVICE TEXT` prints a text with the specifiers expanded that `specifier` knows.
+# `with_specifiers SERVICE TEXT` prints a text with its specifiers expanded. `%%` stays.
 with_specifiers() {
   case $2 in *%*) each_specifier "$2" print_expanded "$1" ;; *) printf %s "$2" ;; esac
 }
@@ -81,20 +100,9 @@ print_expanded() { # SERVICE LETTER REST
   printf %s "$meaning$3"
 }
 
-# `environment_path SERVICE VALUE` prints the path or the pattern in a value of EnvironmentFile=. If a
-# specifier is left in it, the path is taken from those that systemd has expanded.
+# `environment_path SERVICE VALUE` prints the path or the pattern in a value of EnvironmentFile=.
 environment_path() {
-  case $2 in *%*) ;; *) printf %s "${2#-}"; return ;; esac
-  path_own=$(with_specifiers "$1" "${2#-}")
-  path_like=$(printf %s "$path_own" | sed 's/%./*/g')
-  [ "$path_like" = "$path_own" ] || systemctl show -p EnvironmentFiles -- "$1.service" | {
-    while IFS='=' read -r _ path_loaded; do
-      path_loaded=${path_loaded% (*}
-      # shellcheck disable=SC2254 # a pattern is intended
-      case $path_loaded in $path_like) printf %s "$path_loaded"; exit 1 ;; esac
-    done
-  } || return 0
-  printf %s "$path_own" | sed 's/%%/%/g'
+  case $2 in *%*) with_specifiers "$1" "${2#-}" | sed 's/%%/%/g' ;; *) printf %s "${2#-}" ;; esac
 }
 
 # `assignments PATH NAMES` prints `LINE:NAME=VALUE` for the variables of an environment file whose names match
