@@ -15,6 +15,18 @@ export interface Site extends HostSession {
   readonly discovery?: Places
 }
 
-/** Names the services of some members for a command in a message: "etcd", or "etcd1 or etcd2". */
-export const serviceNames = (sites: readonly Site[]): string =>
-  [...new Set(sites.map(({ layout }) => layout.serviceName))].join(' or ')
+/** Groups the sites that have the same key, in their order. */
+export const groupSites = (
+  sites: readonly Site[],
+  keyOf: (site: Site) => string,
+): readonly (readonly Site[])[] =>
+  [...new Set(sites.map(keyOf))].map((key) => sites.filter((site) => keyOf(site) === key))
+
+/** Words a command for a message: "systemctl start etcd on a, b and systemctl start etcd3 on c". */
+export const systemctlOn = (verb: string, sites: readonly Site[]): string =>
+  groupSites(sites, ({ layout }) => layout.serviceName)
+    .map(
+      (alike) =>
+        `systemctl ${verb} ${alike[0]!.layout.serviceName} on ${alike.map(({ member }) => member).join(', ')}`,
+    )
+    .join(' and ')

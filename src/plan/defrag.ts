@@ -77,7 +77,7 @@ const fullFindings = ({ defrag }: Desired, observed: Observed): readonly Finding
     return {
       kind: 'database-full',
       about: aboutMembers(name),
-      problem: `its database is full: ${inMebibytes(dbSize)} of a quota of ${inMebibytes(quota)}, and the cluster accepts no writes (the alarm NOSPACE)`,
+      problem: `its database is full: ${inMebibytes(dbSize)}${quota === Infinity ? '' : ` of a quota of ${inMebibytes(quota)}`}, and the cluster accepts no writes (the alarm NOSPACE)`,
       next: 'run defrag with recover-space: true, which compacts the history, defragments every member and disarms the alarm; plan-defrag with the same input shows the steps first',
     }
   })

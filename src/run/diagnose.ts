@@ -17,7 +17,7 @@ import {
   serviceJournal,
   serviceStatus,
 } from '../host/service.js'
-import { type Site, serviceNames } from '../host/site.js'
+import { type Site, groupSites, systemctlOn } from '../host/site.js'
 import { failureDetails } from '../report/annotations.js'
 import type { Run } from './run.js'
 
@@ -153,8 +153,8 @@ const withCauses = (
   down: readonly DownMember[],
 ): Partial<FailureFacts> => {
   const refused = down.filter(({ kind }) => kind === 'refused').map(({ site }) => site)
-  const lost = [...new Set(refused.map(describeLog))].map((log) =>
-    describeLostLog(refused.filter((site) => describeLog(site) === log)),
+  const lost = groupSites(refused, ({ layout }) => `${layout.serviceName} ${logDirectory(layout)}`).map(
+    describeRefusedStart,
   )
   const causes = [...down.map((one) => one.why), ...lost].filter(
     (cause) => cause !== '' && why?.includes(cause) !== true,
@@ -165,10 +165,8 @@ const withCauses = (
   }
 }
 
-const describeLog = ({ layout }: Site): string => `${layout.serviceName} ${logDirectory(layout)}`
-
 /** Returns a clause about members with one service and log directory that systemd will not start. */
-const describeLostLog = (sites: readonly Site[]): string =>
+const describeRefusedStart = (sites: readonly Site[]): string =>
   `systemd refuses to start ${unitName(sites[0]!.layout)} on ${sites.map(({ member }) => member).join(', ')} without ${logDirectory(sites[0]!.layout)}, the member's write-ahead log: ${sites.length === 1 ? 'its disk is' : 'their disks are'} lost, or not mounted`
 
 /** Returns what to do about members that lost their disk or were stopped; undefined for other causes. */
@@ -191,7 +189,10 @@ const adviceForDown = (
   // Started by hand, the etcd of a host that has not joined would only exit.
   if (verdict.members.length > 0 && !down.every(isListed) && deployStarts(down, verdict))
     return 'operation deploy adds the hosts that are no voters yet, and starts the members that are stopped'
-  const start = `systemctl start ${serviceNames(down.map(({ site }) => site))} on ${down.map(({ member }) => member).join(', ')}`
+  const start = systemctlOn(
+    'start',
+    down.map(({ site }) => site),
+  )
   return deployStarts(down, verdict)
     ? `operation deploy starts ${down.length === 1 ? 'it' : 'them'} (or ${start})`
     : `run ${start}: deploy starts no member while an alarm is raised or the members' data differs`

@@ -1,7 +1,7 @@
 import { sameMembers } from '../../cluster/raft-members.js'
 import { requestTimeoutMs } from '../../etcd/etcdctl.js'
 import { Failure } from '../../failure.js'
-import { serviceNames } from '../../host/site.js'
+import { systemctlOn } from '../../host/site.js'
 import { memberRowsOn } from '../../observe/raft-members.js'
 import type { StageItems } from '../../plan/stage.js'
 import { pollEach } from '../../time/poll.js'
@@ -46,7 +46,10 @@ export const memberRows = async (
       what: 'the members in its database still differ from the member list',
       where: memberNames(pending),
       state: 'no member was restarted',
-      next: `run systemctl restart ${serviceNames(pending.map(({ site }) => site))} on one host after the other, then run again`,
+      next: `run ${systemctlOn(
+        'restart',
+        pending.map(({ site }) => site),
+      )}, one host after the other, then run again`,
     })
   }
   for (const host of incomplete) {
