@@ -131,7 +131,8 @@ const instance: Style = {
           'Restart=always',
         ]),
       ],
-      state: [folder(dirname(dataDir), '755', owner), folder(dataDir, '700', owner)],
+      // force-new-cluster needs a data directory whose parents only root can write to.
+      state: [folder(dirname(dataDir), '755'), folder(dataDir, '700', owner)],
       ...runBySystemd(service),
     }
   },
