@@ -1,7 +1,7 @@
 import type { ApplyContext } from '../../src/apply/context.js'
 import type { Site } from '../../src/host/site.js'
+import { wantedUnit } from '../../src/plan/differences/unit.js'
 import type { ReadyPlan } from '../../src/plan/plan.js'
-import { wantedUnit } from '../../src/plan/unit-differs.js'
 import type { Command } from '../../src/ssh/port.js'
 import { convergedWorld, desired, members, now } from '../plan/world.js'
 

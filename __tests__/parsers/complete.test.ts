@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { PARSERS } from './registry.js'
 import { readersIn, signsIn } from './readers.js'
+import { PARSERS } from './registry.js'
 
 const SRC = join(import.meta.dirname, '../../src')
 
@@ -17,7 +17,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   'pki/review.ts':
     'what a command of the user prints, of which 1 MiB is taken, by the readers of PEM and certificates',
   'host/history.ts': 'notes of our own making, which the scripts cut off after 64 KiB',
-  'plan/members/copy.ts': 'the name of an owner and a line of our drop-in, each anchored, one run',
+  'plan/members/copy-model.ts': 'the name of an owner and a line of our drop-in, each anchored, one run',
   'plan/members/model.ts': 'names, URLs and paths with which an etcd runs, each anchored, one run',
   'host/files.ts': 'paths of our own making',
   'host/lock.ts': 'who holds the lock: its script cuts that off after 4096 bytes',
@@ -30,14 +30,14 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   'report/steps.ts': 'sentences of our own making, their names anchored, one run',
   'report/json.ts': 'a file that somebody names at a terminal of their own: it hangs nobody else',
   'plan/adopted/remarks.ts': 'comment lines of a unit, anchored, one run each',
-  'plan/own/kept-inputs.ts': 'the port of a URL that the inputs have let pass',
-  'plan/own/neighbours.ts': 'the name of a unit, anchored, one run',
-  'plan/own/old-unit.ts': 'keys of a unit, anchored, one run',
-  'plan/own/present.ts': 'names of flags, anchored, one run',
-  'plan/differences.ts': 'a serial number that node:crypto has read',
+  'plan/unset-inputs/kept-inputs.ts': 'the port of a URL that the inputs have let pass',
+  'plan/other-etcds/neighbours.ts': 'the name of a unit, anchored, one run',
+  'plan/new-layout/old-unit.ts': 'keys of a unit, anchored, one run',
+  'plan/unset-inputs/present.ts': 'names of flags, anchored, one run',
+  'plan/differences/differences.ts': 'a serial number that node:crypto has read',
   'plan/change/links.ts': 'the port of a peer URL: what stands between two colons is gone over once',
-  'plan/other-etcds-advice.ts': 'a path, anchored, one run',
-  'plan/environment.ts': 'words of an argv, anchored, one run up to the first =',
+  'plan/other-etcds/advice.ts': 'a path, anchored, one run',
+  'plan/checks/environment.ts': 'words of an argv, anchored, one run up to the first =',
   'runner/shell.ts': 'names of variables of the runner, each anchored',
   'runner/archive.ts': 'the first 64 bytes of a file',
   'ssh/tls.ts': 'a serial number that node:tls has read, and its own messages',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { storedSnapshot } from '../../src/plan/choose-snapshot.js'
+import { storedSnapshot } from '../../src/plan/restore/choose-snapshot.js'
 import { headline } from '../../src/report/lines.js'
 import type { Outcome } from '../../src/report/outcome.js'
 import { renderOutputs } from '../../src/report/outputs.js'

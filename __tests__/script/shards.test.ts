@@ -27,7 +27,7 @@ describe('the shards', () => {
   it.each([
     [[], []],
     [
-      ['src/plan/defrag.ts', 'dist/index.js', 'CHANGELOG.md'],
+      ['src/plan/data/defrag.ts', 'dist/index.js', 'CHANGELOG.md'],
       ['data', 'slow'],
     ],
     [
@@ -41,7 +41,7 @@ describe('the shards', () => {
     ],
     [['action.yml'], ['bootstrap', 'compat']],
     [['docs/backup.md'], ['recovery']],
-    [['docs/hosts.md', '__tests__/plan/checks.test.ts'], []],
+    [['docs/hosts.md', '__tests__/plan/checks/checks.test.ts'], []],
     [['__tests__/e2e/roll/cancel.test.ts'], ['roll']],
     [['__tests__/simulation/scenario.ts'], ['slow']],
     [['src/engine/defragment.ts'], SHARDS],

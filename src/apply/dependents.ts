@@ -4,8 +4,8 @@ import { DEPENDENTS_DOWN } from '../engine/turns.js'
 import { Failure } from '../failure.js'
 import { forgetDependents, resumeDependents } from '../host/dependents.js'
 import type { Site } from '../host/site.js'
-import { listUnits, startedIn, stoppedForGood } from '../plan/dependents.js'
 import type { Stage } from '../plan/stage.js'
+import { listUnits, startedIn, stoppedForGood } from '../plan/warnings/dependents.js'
 import type { ApplyContext } from './context.js'
 
 interface HostWithUnits {

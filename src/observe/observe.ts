@@ -32,7 +32,7 @@ import {
   observeMembersOutsideHosts,
   type ClusterSeen,
 } from './cluster.js'
-import { hasLayout, withAdoptedFacts, withFoundFacts } from './found.js'
+import { hasLayout, withAdoptedFacts, withFoundFacts } from './discovered.js'
 import {
   type SeenHost,
   tryConnection,

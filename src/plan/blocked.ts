@@ -5,7 +5,7 @@ import type { Observed } from '../cluster/observed.js'
 import { type Operation, operationWord } from '../cluster/operations.js'
 import { causedBy, Failure } from '../failure.js'
 import { visibleLine } from '../text.js'
-import type { Evidence } from './evidence.js'
+import type { Evidence } from './bootstrap/evidence.js'
 import {
   type ReadyPlan,
   subjectName,

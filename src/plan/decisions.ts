@@ -2,24 +2,23 @@ import type { Desired, Target } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
 import type { Operation } from '../cluster/operations.js'
 import { planContainers, refusalOfIncomplete } from './adopted/not-ours.js'
-import { planBackup } from './backup.js'
 import { blocked, refusalOfDivergence, refusalOfClusterState, refusalOfOtherCluster } from './blocked.js'
-import { planBootstrap } from './bootstrap.js'
-import { refusalIfCannotStart } from './cannot-start.js'
+import { planBootstrap } from './bootstrap/bootstrap.js'
+import { evidenceOf } from './bootstrap/evidence.js'
+import { judgeSituation } from './bootstrap/situation.js'
 import { planChange, planCutOffFirst } from './change/change.js'
-import { planDefrag } from './defrag.js'
-import { evidenceOf } from './evidence.js'
+import { snapshotsMustWait } from './change/raft-snapshots.js'
+import { planBackup } from './data/backup.js'
+import { planDefrag } from './data/defrag.js'
 import { when } from './findings.js'
-import { planForce } from './force.js'
-import {
-  unknownFlagFindings,
-  resolveRelease,
-  NEW_TOKEN,
-  withBegunToken,
-  withKeptFlags,
-  withNewToken,
-} from './left-out.js'
 import { refusalInOtherLayout } from './members/adopted.js'
+import {
+  planAddressCorrection,
+  planDataMoves,
+  refusalWithoutMoveData,
+  findDataMoves,
+  withRunningRelease,
+} from './members/move-data.js'
 import {
   hasOldAddress,
   refusalOfCopies,
@@ -28,26 +27,31 @@ import {
   type Moved,
   findMovedMembers,
   refusalOfMoving,
-} from './members/moved.js'
-import { planRepair } from './members/old.js'
+} from './members/new-address.js'
+import { planRepair } from './members/outdated-list.js'
 import { planMembers } from './members/plan-members.js'
-import {
-  planAddressCorrection,
-  planDataMoves,
-  refusalWithoutMoveData,
-  findDataMoves,
-  withRunningRelease,
-} from './members/relocated.js'
-import { refusalOfBootstrap, membershipChange, withPresentMembersOnly } from './members/seats.js'
-import { planStartElsewhere } from './members/start-elsewhere.js'
 import { distrustsCa, learnerOf, planUnfinishedMoves, planWholeCluster } from './members/unfinished.js'
-import { planNewLayout } from './own/new-layout.js'
+import {
+  refusalOfBootstrap,
+  membershipChange,
+  withPresentMembersOnly,
+} from './members/who-joins-and-leaves.js'
+import { planNewLayout } from './new-layout/new-layout.js'
 import { bringsMembersBack, type Plan, type PlanOptions } from './plan.js'
-import { snapshotsMustWait } from './raft-snapshots.js'
-import { judgeSituation } from './situation.js'
+import { refusalIfCannotStart } from './recovery/cannot-start.js'
+import { planForce } from './recovery/force.js'
+import { planStartElsewhere } from './recovery/start-elsewhere.js'
+import { planStart, withAdviceToDeploy } from './recovery/stopped.js'
 import { membersIn } from './stage.js'
-import { planStart, withAdviceToDeploy } from './stopped.js'
-import { type Waypoints, waypointsTo } from './waypoints.js'
+import { type Waypoints, waypointsTo } from './steps/waypoints.js'
+import {
+  unknownFlagFindings,
+  resolveRelease,
+  NEW_TOKEN,
+  withBegunToken,
+  withKeptFlags,
+  withNewToken,
+} from './unset-inputs/release-and-token.js'
 
 /** A plan, and the target of its first step. */
 export interface PlanFor {

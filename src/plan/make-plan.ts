@@ -1,17 +1,14 @@
 /*
- * Plans a whole run: plan a step (decisions.ts), forecast the world after it (steps/after.ts), and plan again
+ * Plans a whole run: plan a step (decisions.ts), forecast the world after it (steps/forecast.ts), and plan again
  * until nothing is left. A forecast never stands in the way of a repair.
  */
 import { type Desired, everyoneIn, type Target } from '../cluster/desired.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../cluster/observed.js'
 import { describeFinding } from './blocked.js'
+import { withoutOurDowngrade } from './change/raft-snapshots.js'
 import { describeWaypoint } from './change/upgrade.js'
 import { type PlanFor, planNextStep } from './decisions.js'
-import { workFingerprint } from './digest.js'
-import { refusalOfUnknownSurvivor } from './force.js'
-import { blockNewRisks } from './left-out.js'
-import { withRecoveryOptions } from './lost-quorum.js'
-import { oldMembersIn } from './members/old.js'
+import { oldMembersIn } from './members/outdated-list.js'
 import {
   type BlockedPlan,
   bringsMembersBack,
@@ -20,12 +17,15 @@ import {
   type ReadyPlan,
   type RunStep,
 } from './plan.js'
-import { withoutOurDowngrade } from './raft-snapshots.js'
+import { refusalOfUnknownSurvivor } from './recovery/force.js'
+import { withRecoveryOptions } from './recovery/lost-quorum.js'
 import { planUnfinishedRestore, withUnfinishedRestore } from './restore/cancel.js'
 import { membersIn } from './stage.js'
-import { after } from './steps/after.js'
-import { withV2Keys } from './v2-keys.js'
-import { withWeaknesses } from './weaknesses.js'
+import { workFingerprint } from './steps/digest.js'
+import { after } from './steps/forecast.js'
+import { blockNewRisks } from './unset-inputs/release-and-token.js'
+import { withV2Keys } from './warnings/v2-keys.js'
+import { withWeaknesses } from './warnings/weaknesses.js'
 
 export type { PlanFor }
 

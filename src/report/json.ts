@@ -2,8 +2,6 @@ import type { CaStep } from '../cluster/desired.js'
 import { type HealthVerdict, problemTexts } from '../cluster/health.js'
 import { type ReportedFailure, failureText, errorClause, Failure } from '../failure.js'
 import { aspectTitle } from '../plan/blocked.js'
-import { withDependentEffects } from '../plan/dependents.js'
-import { planDigest } from '../plan/digest.js'
 import { planRun } from '../plan/make-plan.js'
 import { planKind } from '../plan/plan-kind.js'
 import {
@@ -18,6 +16,8 @@ import {
 } from '../plan/plan.js'
 import { recordedInputs, type Recorded } from '../plan/record.js'
 import { membersIn, type Stage } from '../plan/stage.js'
+import { planDigest } from '../plan/steps/digest.js'
+import { withDependentEffects } from '../plan/warnings/dependents.js'
 import { planLines } from './lines.js'
 import type { Outcome } from './outcome.js'
 

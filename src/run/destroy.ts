@@ -14,8 +14,8 @@ import {
   planDestroy,
   sharersOf,
   withDestroyed,
-} from '../plan/destroy.js'
-import { chooseCluster } from '../plan/places.js'
+} from '../plan/data/destroy.js'
+import { chooseCluster } from '../plan/locate/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { fileTimestamp } from '../time/format.js'
 import { createApplyContext } from './context.js'

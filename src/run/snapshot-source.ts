@@ -21,7 +21,7 @@ import {
   refuseNeighbour,
   refuseSuccessor,
   type SnapshotWanted,
-} from '../plan/choose-snapshot.js'
+} from '../plan/restore/choose-snapshot.js'
 import { describeChosen } from '../report/snapshots.js'
 import { findSnapshotFile, openSnapshotFile, unusableFile } from '../runner/snapshot-file.js'
 import type { HostSession } from '../ssh/port.js'

@@ -5,8 +5,8 @@ import { INHERITED } from '../../../src/etcd/unit.js'
 import { parseCandidates, parseService } from '../../../src/host/find-etcds.js'
 import { parseEtcdVariables } from '../../../src/host/parse-etcds.js'
 import { parseFacts } from '../../../src/host/parse-facts.js'
-import { describeAdopted } from '../../../src/plan/adopted/layout.js'
-import { chooseCluster } from '../../../src/plan/places.js'
+import { describeAdopted } from '../../../src/plan/locate/adopted-layout.js'
+import { chooseCluster } from '../../../src/plan/locate/places.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
 import type { Parser } from '../parser.js'
 
@@ -81,13 +81,13 @@ const RUNNING_TEXTS = [
 export const FACTS_OF_HOSTS: readonly Parser[] = [
   {
     name: 'parseCandidates',
-    files: ['host/find-etcds.ts', 'plan/places.ts'],
+    files: ['host/find-etcds.ts', 'plan/locate/places.ts'],
     read: (text) => chooseCluster([{ member: desired.members[0]!, etcds: parseCandidates(text) }], {}),
     samples: [`running\t7\t998\t998\t4,5\tservice\thost\t${RUNNING_TEXTS.map(coded).join('\t')}\n`],
   },
   {
     name: 'parseService, readService',
-    files: ['host/find-etcds.ts', 'plan/adopted/layout.ts'],
+    files: ['host/find-etcds.ts', 'plan/locate/adopted-layout.ts'],
     read: (text) => {
       const service = parseService(
         'etcd',

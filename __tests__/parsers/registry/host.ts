@@ -15,14 +15,14 @@ import { parseRestoreSite } from '../../../src/host/restore.js'
 import { parseServiceState } from '../../../src/host/service.js'
 import { jsonFields } from '../../../src/observe/gateway.js'
 import { parseActivePeers, parseClusterVersion } from '../../../src/observe/loopback.js'
-import { diffLines } from '../../../src/plan/change/unit-diff.js'
 import {
   begunToken,
   begunVersion,
   bootstrapMarker,
   describeMarker,
   sameMarker,
-} from '../../../src/plan/marker.js'
+} from '../../../src/plan/bootstrap/marker.js'
+import { diffLines } from '../../../src/plan/differences/text-diff.js'
 import { publicUrl } from '../../../src/runner/download.js'
 import type { HostSession } from '../../../src/ssh/port.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
@@ -168,7 +168,7 @@ export const HOST: readonly Parser[] = [
   },
   {
     name: 'describeMarker, sameMarker, begunVersion, begunToken',
-    files: ['plan/marker.ts'],
+    files: ['plan/bootstrap/marker.ts'],
     read: (text) => [
       describeMarker(text),
       sameMarker(text, MARKER),

@@ -8,13 +8,13 @@ import type {
   WantedFile,
 } from '../../../src/cluster/observed-host.js'
 import { parseExecStart } from '../../../src/etcd/parse-unit.js'
-import { withAdoptedFacts } from '../../../src/observe/found.js'
-import { describeAdopted, wantedByAdopted, wantedConfigs } from '../../../src/plan/adopted/layout.js'
-import { searchAfter } from '../../../src/plan/adopted/search.js'
-import { isApprovedBy, planDigest } from '../../../src/plan/digest.js'
+import { withAdoptedFacts } from '../../../src/observe/discovered.js'
+import { describeAdopted, wantedByAdopted, wantedConfigs } from '../../../src/plan/locate/adopted-layout.js'
+import { searchAfter } from '../../../src/plan/locate/search.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { shownPlan } from '../../../src/plan/plan.js'
 import { recordFacts } from '../../../src/plan/record.js'
+import { isApprovedBy, planDigest } from '../../../src/plan/steps/digest.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { expectWording, mentioning } from '../findings.js'
 import {

@@ -4,7 +4,7 @@ import type { Observed } from '../../../src/cluster/observed.js'
 import { founderId } from '../../../src/etcd/data.js'
 import { parseExecStart } from '../../../src/etcd/parse-unit.js'
 import { flagsIn } from '../../../src/etcd/settings.js'
-import { unitForExistingMember, wantedUnit } from '../../../src/plan/unit-differs.js'
+import { unitForExistingMember, wantedUnit } from '../../../src/plan/differences/unit.js'
 import * as w from '../world.js'
 
 const member = w.members[1]!

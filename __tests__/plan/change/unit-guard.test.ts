@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { unitDifferences, wantedUnit } from '../../../src/plan/unit-differs.js'
+import { unitDifferences, wantedUnit } from '../../../src/plan/differences/unit.js'
 import * as w from '../world.js'
 
 const member = w.members[1]!

@@ -9,7 +9,7 @@ import { renamed } from '../../../src/plan/members/model.js'
 import type { Plan } from '../../../src/plan/plan.js'
 import { authorityOf } from '../../pki/members.js'
 import { expectWording, mentioning } from '../findings.js'
-import { type Build, world as withoutQuorum } from '../stopped/worlds.js'
+import { type Build, world as withoutQuorum } from '../recovery/worlds.js'
 import * as w from '../world.js'
 import { CLUSTER, planOf, rowOf, rows, toldBy, worldOf } from './worlds.js'
 

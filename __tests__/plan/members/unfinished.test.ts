@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
+import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
-import { wantedUnit } from '../../../src/plan/unit-differs.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { advice, expectWording, finding } from '../findings.js'
 import * as w from '../world.js'

@@ -8,9 +8,9 @@ import { setAside, forceNewCluster } from '../../host/data.js'
 import { endFirstStart } from '../../host/entries.js'
 import { putUnit } from '../../host/files.js'
 import { restartService } from '../../host/service.js'
-import { holdsDataOfUnit, hostOf, layoutInUnit } from '../../plan/evidence.js'
-import { memberOfRow } from '../../plan/members/moved.js'
-import { listedAt } from '../../plan/membership.js'
+import { holdsDataOfUnit, hostOf, layoutInUnit } from '../../plan/bootstrap/evidence.js'
+import { listedAt } from '../../plan/members/member-list.js'
+import { memberOfRow } from '../../plan/members/new-address.js'
 import { type Item, membersIn, type StageItems } from '../../plan/stage.js'
 import {
   type ApplyContext,
@@ -24,7 +24,7 @@ import {
 import { setUpMember } from '../member-setup.js'
 import { waitUntilActive } from '../serving.js'
 import { memberListEditor } from '../world.js'
-import { prepare } from './found.js'
+import { prepare } from './bootstrap.js'
 import { saveSnapshots } from './save-snapshots.js'
 
 type Removal = StageItems['remove']

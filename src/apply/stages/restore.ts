@@ -27,7 +27,7 @@ import {
   writeRestoreRecord,
 } from '../../host/restore.js'
 import { unprotectSnapshots } from '../../host/stored-snapshots.js'
-import { hostOf } from '../../plan/evidence.js'
+import { hostOf } from '../../plan/bootstrap/evidence.js'
 import { settingOn } from '../../plan/restore/hosts.js'
 import { type Item, membersIn, type Preparation } from '../../plan/stage.js'
 import { formatDuration } from '../../time/format.js'

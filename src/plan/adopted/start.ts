@@ -1,14 +1,14 @@
 /** Compares how an adopted member runs with how it would start again. */
 import type { AdoptedFact, HostObserved } from '../../cluster/observed-host.js'
 import { folderOf, overridePaths } from '../../cluster/places.js'
-import { flagForVariable, givenVariables, processVariables, type Variable } from '../../etcd/environment.js'
 import { startAfter } from '../../etcd/drop-in.js'
+import { flagForVariable, givenVariables, processVariables, type Variable } from '../../etcd/environment.js'
 import { type ForeignStart, startLine } from '../../etcd/foreign-start.js'
 import { flagsIn, isStray } from '../../etcd/settings.js'
+import { ONLY_AT_BOOTSTRAP } from '../differences/unit.js'
 import { type HostFinding, when } from '../findings.js'
+import { joinUnits } from '../locate/adopted-layout.js'
 import type { PlannedUnit } from '../plan.js'
-import { ONLY_AT_BOOTSTRAP } from '../unit-differs.js'
-import { joinUnits } from './layout.js'
 
 export type AdoptedMember = HostObserved & { readonly adopted: AdoptedFact }
 

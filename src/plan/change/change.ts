@@ -5,13 +5,13 @@ import type { UpgradeJudgement } from '../../etcd/upgrade.js'
 import { overrideChanges } from '../adopted/differences.js'
 import { isAdopted } from '../adopted/start.js'
 import { blocked, blockedIfAny } from '../blocked.js'
-import { environmentRemarks } from '../environment.js'
-import { hostOf } from '../evidence.js'
+import { hostOf } from '../bootstrap/evidence.js'
+import { environmentRemarks } from '../checks/environment.js'
+import { unitChange } from '../differences/text-diff.js'
 import { withSubject } from '../findings.js'
-import { hasDataForQuorum, findSurvivors } from '../lost-quorum.js'
-import type { Moved } from '../members/moved.js'
-import { surplusFinding } from '../members/seats.js'
-import { listedAt, membershipDifferences } from '../membership.js'
+import { listedAt, membershipDifferences } from '../members/member-list.js'
+import type { Moved } from '../members/new-address.js'
+import { surplusFinding } from '../members/who-joins-and-leaves.js'
 import { changesNothing } from '../plan-kind.js'
 import {
   type BlockedPlan,
@@ -23,18 +23,18 @@ import {
   type Finding,
   type PlanOptions,
 } from '../plan.js'
-import { whileSnapshotsWait, type WhileSnapshotsWait } from '../raft-snapshots.js'
-import { otherEtcdNotes, riskWarnings } from '../risks.js'
+import { hasDataForQuorum, findSurvivors } from '../recovery/lost-quorum.js'
 import { type Stage, membersIn } from '../stage.js'
 import { snapshotBeforeRoll, snapshotMember } from '../stages/change.js'
-import { NO_WORK } from '../stages/facts.js'
+import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
+import { otherEtcdNotes, riskWarnings } from '../warnings/risks.js'
 import { linkFindings, proxyWarnings } from './links.js'
 import { type MemberChange, memberChange } from './member.js'
 import { judgeReadiness, judgeQuorum, type QuorumJudgement, type Readiness } from './quorum.js'
+import { whileSnapshotsWait, type WhileSnapshotsWait } from './raft-snapshots.js'
 import { summariseChange, caNotes, caSummary, caWarnings } from './summary.js'
 import { judgeTrust, type Trust } from './trust.js'
-import { unitChange } from './unit-diff.js'
 import {
   laterFindings,
   laterReleases,

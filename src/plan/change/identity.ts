@@ -8,8 +8,13 @@ import { memberFlags } from '../../etcd/flags.js'
 import { parseUnit } from '../../etcd/parse-unit.js'
 import { listensAt, serviceSettings } from '../../etcd/settings.js'
 import { type HostFinding, when } from '../findings.js'
-import { listedAt } from '../membership.js'
-import { conflictsWithMember, type OtherEtcd, runningOthers, adviceOnMoved } from '../other-etcds.js'
+import { listedAt } from '../members/member-list.js'
+import {
+  conflictsWithMember,
+  type OtherEtcd,
+  runningOthers,
+  adviceOnMoved,
+} from '../other-etcds/other-etcds.js'
 
 /**
  * Reports differences that a restart cannot fix, because it would no longer be the same member: its data,

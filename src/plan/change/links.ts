@@ -8,7 +8,7 @@ import { listensAt, runningSettings } from '../../etcd/settings.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { sortSans } from '../../pki/der.js'
 import { isTrustedBy } from '../../pki/trust.js'
-import { hostOf } from '../evidence.js'
+import { hostOf } from '../bootstrap/evidence.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
 

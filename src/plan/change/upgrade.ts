@@ -9,8 +9,8 @@ import { whyFlagUnknown } from '../../etcd/judge-flag.js'
 import { judgeUpgrade, type UpgradeJudgement, isInStore } from '../../etcd/upgrade.js'
 import { type HostFinding, when } from '../findings.js'
 import { aboutInput, type Finding, type UpgradePlan, aboutMembers } from '../plan.js'
-import { canLoseMembers } from '../raft-snapshots.js'
 import type { MemberChange } from './member.js'
+import { canLoseMembers } from './raft-snapshots.js'
 import { caSummary, describeRestartOfAll } from './summary.js'
 
 /**

@@ -14,10 +14,9 @@ import { atCurrentAddress } from '../../etcd/settings.js'
 import { isOurUnit } from '../../etcd/unit.js'
 import { type AdoptedMember, isAdopted, startOf } from '../adopted/start.js'
 import { blocked, blockedIfAny } from '../blocked.js'
-import { sha256 } from '../change/unit-diff.js'
-import { hostOf } from '../evidence.js'
+import { hostOf } from '../bootstrap/evidence.js'
+import { sha256 } from '../differences/text-diff.js'
 import { type HostFinding, when } from '../findings.js'
-import { listedAt } from '../membership.js'
 import {
   aboutMembers,
   type Aspect,
@@ -27,7 +26,15 @@ import {
   type Plan,
   OWN_LAYOUT_FIRST,
 } from '../plan.js'
-import { blankHostFindings, factAt, forecastOfNewHost, isValidFor, ownedLike, planCopy } from './copy.js'
+import {
+  blankHostFindings,
+  factAt,
+  forecastOfNewHost,
+  isValidFor,
+  ownedLike,
+  planCopy,
+} from './copy-model.js'
+import { listedAt } from './member-list.js'
 import {
   boundAddresses,
   chooseModel,
@@ -42,9 +49,9 @@ import {
   usesDiscovery,
   withParents,
 } from './model.js'
-import { findMovedMembers } from './moved.js'
-import { isServiceOf, type MembershipChange } from './seats.js'
+import { findMovedMembers } from './new-address.js'
 import type { MemberSetup } from './setup.js'
+import { isServiceOf, type MembershipChange } from './who-joins-and-leaves.js'
 
 /** A member that joins, with the settings that name the members at its turn. */
 interface Joiner {

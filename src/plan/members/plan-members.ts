@@ -6,15 +6,15 @@ import { renderUnit } from '../../etcd/unit.js'
 import { droppedCaNames } from '../../pki/trust.js'
 import { count } from '../../text.js'
 import { blocked } from '../blocked.js'
-import { newMemberFindings, reachabilityFindings } from '../bootstrap.js'
+import { newMemberFindings, reachabilityFindings } from '../bootstrap/bootstrap.js'
+import { hostOf } from '../bootstrap/evidence.js'
 import { foreignDataFindings } from '../change/identity.js'
 import { linkFindings } from '../change/links.js'
 import { differentCaCause } from '../change/quorum.js'
-import { restartFindings } from '../checks.js'
-import { differencesOf } from '../differences.js'
-import { hostOf } from '../evidence.js'
+import { restartFindings } from '../checks/checks.js'
+import { storageNotes } from '../checks/space.js'
+import { differencesOf } from '../differences/differences.js'
 import { when, withSubject } from '../findings.js'
-import { unknownFlagFindings, servedVersion, resolveRelease, type ResolvedRelease } from '../left-out.js'
 import {
   ALLOW_DOWNTIME,
   aboutInput,
@@ -24,11 +24,16 @@ import {
   type PlannedUnit,
   type Remedy,
 } from '../plan.js'
-import { storageNotes } from '../space.js'
 import { followerFirst } from '../stages/change.js'
-import { type FoundingHost, NO_WORK } from '../stages/facts.js'
+import { type FoundingHost, NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
-import { caChangeSteps } from '../waypoints.js'
+import { caChangeSteps } from '../steps/waypoints.js'
+import {
+  unknownFlagFindings,
+  servedVersion,
+  resolveRelease,
+  type ResolvedRelease,
+} from '../unset-inputs/release-and-token.js'
 import {
   copiedFiles,
   inventoryWarnings,
@@ -43,7 +48,7 @@ import {
   describeMembershipChange,
   type Joining,
   joiningFlags,
-} from './seats.js'
+} from './who-joins-and-leaves.js'
 
 interface ChangeToCheck extends MembershipChange {
   /** Members that serve until the new ones are added, and are removed then. */

@@ -6,13 +6,13 @@ import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { refusalOfOtherCluster } from '../blocked.js'
-import { holdsDataOfUnit, hostOf, layoutInUnit } from '../evidence.js'
-import { listedAt } from '../membership.js'
+import { holdsDataOfUnit, hostOf, layoutInUnit } from '../bootstrap/evidence.js'
 import type { Plan } from '../plan.js'
-import { NO_WORK } from '../stages/facts.js'
+import { NO_WORK } from '../stages/planned-work.js'
 import { certifiedIn, stagesFor } from '../stages/planners.js'
+import { listedAt } from './member-list.js'
 import { type Planned, planMembers } from './plan-members.js'
-import { membershipChange } from './seats.js'
+import { membershipChange } from './who-joins-and-leaves.js'
 
 /**
  * Plans to end the moves of data that hosts have on record; undefined if there are none. No other decision

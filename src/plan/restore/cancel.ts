@@ -13,10 +13,10 @@ import {
   type UnfinishedRestore,
 } from '../../cluster/restore-record.js'
 import { blocked, refusalOfOtherCluster, blockedIfAny } from '../blocked.js'
-import { hostOf } from '../evidence.js'
+import { hostOf } from '../bootstrap/evidence.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
-import { NO_WORK } from '../stages/facts.js'
+import { NO_WORK } from '../stages/planned-work.js'
 import { cancel } from '../stages/restore.js'
 
 const UNFINISHED = 'a restore is unfinished'

@@ -12,10 +12,9 @@ import { computeClusterId, founderId } from '../../etcd/data.js'
 import { count } from '../../text.js'
 import { fileTimestamp } from '../../time/format.js'
 import { blocked, blockedIfAny } from '../blocked.js'
-import { directoryDifferences } from '../differences.js'
-import { hostOf } from '../evidence.js'
+import { hostOf } from '../bootstrap/evidence.js'
+import { directoryDifferences } from '../differences/differences.js'
 import { when, withSubject } from '../findings.js'
-import { blockNewRisks, unknownFlagFindings, withKeptFlags, withToken } from '../left-out.js'
 import {
   aboutInput,
   aboutMembers,
@@ -24,9 +23,15 @@ import {
   type Plan,
   type ReadyPlan,
 } from '../plan.js'
-import { NO_WORK, type RestoreFacts } from '../stages/facts.js'
+import { NO_WORK, type RestoreFacts } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
-import { v2RestoreFindings, v2RestoreWarnings } from '../v2-keys.js'
+import {
+  blockNewRisks,
+  unknownFlagFindings,
+  withKeptFlags,
+  withToken,
+} from '../unset-inputs/release-and-token.js'
+import { v2RestoreFindings, v2RestoreWarnings } from '../warnings/v2-keys.js'
 import { accessWarnings } from './access.js'
 import { clientEffects, leaseWarnings } from './clients.js'
 import {

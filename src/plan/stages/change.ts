@@ -1,8 +1,8 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { MemberChange } from '../change/member.js'
-import { planRetention, type Retention } from '../retention.js'
+import { planRetention, type Retention } from '../data/retention.js'
 import type { Renewal, InTurn, Item } from '../stage.js'
-import { type Facts, changesWithRestart } from './facts.js'
+import { type Facts, changesWithRestart } from './planned-work.js'
 import type { StageRecord } from './record.js'
 
 declare module '../stage.js' {

@@ -16,7 +16,7 @@ declare module '../stage.js' {
   }
 }
 
-declare module './facts.js' {
+declare module './planned-work.js' {
   interface Facts {
     readonly destructions?: readonly Destruction[]
   }

@@ -18,7 +18,7 @@ declare module '../stage.js' {
   }
 }
 
-declare module './facts.js' {
+declare module './planned-work.js' {
   interface Facts {
     readonly keysToWrite?: readonly KeysToWrite[]
   }

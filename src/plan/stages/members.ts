@@ -1,8 +1,8 @@
 import type { FolderMove } from '../../cluster/places.js'
 import { incompleteRows } from '../change/upgrade.js'
 import { when } from '../findings.js'
-import { UNKNOWN_MEMBER_ID } from '../members/seats.js'
-import { PREPARATION_WORDS, preparations } from './found.js'
+import { UNKNOWN_MEMBER_ID } from '../members/who-joins-and-leaves.js'
+import { PREPARATION_WORDS, preparations } from './bootstrap.js'
 import type { StageRecord } from './record.js'
 
 declare module '../stage.js' {

@@ -1,4 +1,4 @@
-import { PREPARATION_WORDS, preparations } from './found.js'
+import { PREPARATION_WORDS, preparations } from './bootstrap.js'
 import type { StageRecord } from './record.js'
 
 declare module '../stage.js' {

@@ -13,7 +13,7 @@ declare module '../stage.js' {
   }
 }
 
-declare module './facts.js' {
+declare module './planned-work.js' {
   interface Facts {
     readonly removals?: readonly OldDataRemoval[]
   }

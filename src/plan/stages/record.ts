@@ -1,5 +1,5 @@
 import type { StageItems, StageKind } from '../stage.js'
-import type { Facts } from './facts.js'
+import type { Facts } from './planned-work.js'
 
 /**
  * Everything about one kind of stage, except its executor (apply/carry-out.ts).

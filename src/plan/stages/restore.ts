@@ -1,6 +1,6 @@
 import type { Item, StageKind } from '../stage.js'
-import type { Facts, RestoreFacts } from './facts.js'
-import { PREPARATION_WORDS, preparations } from './found.js'
+import { PREPARATION_WORDS, preparations } from './bootstrap.js'
+import type { Facts, RestoreFacts } from './planned-work.js'
 import type { StageRecord } from './record.js'
 
 declare module '../stage.js' {

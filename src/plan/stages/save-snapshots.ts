@@ -1,7 +1,7 @@
 import { minorOf } from '../../cluster/version.js'
-import { listedAt } from '../membership.js'
-import { canLoseMembers, owedSnapshots, snapshotObstacle } from '../raft-snapshots.js'
-import type { Facts } from './facts.js'
+import { canLoseMembers, owedSnapshots, snapshotObstacle } from '../change/raft-snapshots.js'
+import { listedAt } from '../members/member-list.js'
+import type { Facts } from './planned-work.js'
 import type { StageRecord } from './record.js'
 
 declare module '../stage.js' {

@@ -16,10 +16,10 @@ import {
   type Examined,
   wantedByAdopted,
   wantedConfigs,
-} from '../../plan/adopted/layout.js'
+} from '../../plan/locate/adopted-layout.js'
+import { chooseCluster, withFoundUrls, withListedNames } from '../../plan/locate/places.js'
 import { pathQuestions } from '../../plan/members/model.js'
-import { staysOurs } from '../../plan/own/old-unit.js'
-import { chooseCluster, withFoundUrls, withListedNames } from '../../plan/places.js'
+import { staysOurs } from '../../plan/new-layout/old-unit.js'
 import type { HostSession } from '../../ssh/port.js'
 import type { Looking } from '../run.js'
 import { searchHost, withPortsOf, refusal, discover, requireToolkits } from './search.js'

@@ -10,18 +10,18 @@ import type { GivenPlaces } from '../../cluster/places.js'
 import { metricsPorts } from '../../etcd/flags.js'
 import { readFacts } from '../../host/facts.js'
 import { type Glance, glanceAt } from '../../observe/observe.js'
-import { searchAfter } from '../../plan/adopted/search.js'
+import { searchAfter } from '../../plan/locate/search.js'
+import { hasOtherCa, keepsTlsFiles } from '../../plan/new-layout/obstacles.js'
+import { hasOtherPlaces } from '../../plan/new-layout/old-unit.js'
+import { portOfRenamed, otherServiceMeant, separateCaDir } from '../../plan/other-etcds/neighbours.js'
 import {
   keepLeftOut,
   needsAnotherLook,
   withNames,
   withSettledInputs,
   guessLeftOut,
-} from '../../plan/own/kept-inputs.js'
-import { portOfRenamed, otherServiceMeant, separateCaDir } from '../../plan/own/neighbours.js'
-import { hasOtherCa, keepsTlsFiles } from '../../plan/own/obstacles.js'
-import { hasOtherPlaces } from '../../plan/own/old-unit.js'
-import { presentMembers } from '../../plan/own/present.js'
+} from '../../plan/unset-inputs/kept-inputs.js'
+import { presentMembers } from '../../plan/unset-inputs/present.js'
 import type { HostSession } from '../../ssh/port.js'
 import { type Looking, runFor } from '../run.js'
 import { lookAtAdopted, type Sighted } from './adopted.js'

@@ -22,7 +22,7 @@ import {
   USUAL_PEER_PORT,
   withFoundUrls,
   withListedNames,
-} from '../../plan/places.js'
+} from '../../plan/locate/places.js'
 import type { HostSession } from '../../ssh/port.js'
 import type { Run } from '../run.js'
 import { memberOn, searchHost, requireToolkits, withPortsOf, refusal, discover } from './search.js'

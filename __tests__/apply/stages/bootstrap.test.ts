@@ -1,0 +1,89 @@
+import { describe, expect, it } from 'vitest'
+import { found, guard, prepare } from '../../../src/apply/stages/bootstrap.js'
+import { names } from '../../plan/world.js'
+import { hostsThat } from '../context.fixture.js'
+
+const items = names.map((member) => ({ member, reason: 'all at once' }))
+
+it('waits for no journal: a host that is slow to take a line holds up nobody', async () => {
+  const { context, ran } = hostsThat()
+  const lines: string[] = []
+  const audit = ({ member }: { readonly member: { readonly name: string } }): Promise<void> => {
+    lines.push(member.name)
+    return new Promise(() => undefined)
+  }
+  await found(items, { ...context, audit })
+  expect(ran).toHaveLength(names.length)
+  expect(lines.sort()).toEqual([...names])
+})
+
+it('starts the member that all others ask first ahead of them, until it listens', async () => {
+  const waits: string[] = []
+  const { context, ran } = hostsThat((member, { args = [] }) => {
+    if (args[1] !== undefined) waits.push(`${member} ${args[1]}`)
+    return {}
+  })
+  const order = context.hosts.map(({ member }) => member)
+  const first = order[1]!
+  const hosts = context.hosts.map((host) =>
+    host.member === first ? { ...host, member: { ...first, peerUrl: 'https://0.example:2380' } } : host,
+  )
+  await found(items, { ...context, hosts })
+  expect(waits).toEqual([`${first.name} ${context.desired.etcd.peerPort}`])
+  expect(ran.filter((line) => !line.includes('audit'))[0]).toContain(first.name)
+  expect(ran.filter((line) => !line.includes('audit'))).toHaveLength(names.length)
+})
+
+it('starts the others where the first one cannot be started, and fails', async () => {
+  const { context, ran } = hostsThat((member) => ({ code: member === names[0] ? 1 : 0 }))
+  await expect(found(items, context)).rejects.toThrow(names[0])
+  expect(ran.filter((line) => !line.includes('audit'))).toHaveLength(names.length)
+})
+
+const [first, , last] = names
+
+/** The first member is active, but its unit cannot be written; the last one fails once it was looked at a few times. */
+const hosts = () => {
+  let looks = 0
+  return hostsThat((member, { label }) => {
+    if (member === first && label.includes('have systemd read it')) return { code: 26, stderr: 'no space' }
+    if (!label.startsWith('look at')) return {}
+    const state = member === last ? (++looks > 4 ? 'failed' : 'activating') : 'active'
+    return { stdout: `LoadState=loaded\nActiveState=${state}\nSubState=x\nResult=exit-code\nMainPID=7\n` }
+  })
+}
+
+it('tells of a unit that could not be guarded, also where the run fails with another member', async () => {
+  const { said, context } = hosts()
+  const items = names.map((member) => ({ member, reason: '' }))
+  await expect(guard(items, context)).rejects.toThrow(`${last} (root@host:22): etcd did not start`)
+  expect(said.join('\n')).toContain(`${first}: its unit does not yet check that the data exists: `)
+})
+
+const ASKED = 'check how fast its disk is'
+
+describe('the host of a new member', () => {
+  it('gets no unit where its disk is too slow, so that the next run asks again', async () => {
+    const written = async (seconds: string) => {
+      const { context, ran } = hostsThat((_, { label }) =>
+        label === ASKED ? { stdout: `8192 bytes (8.2 kB, 8.0 KiB) copied, ${seconds} s, 1 MB/s\n` } : {},
+      )
+      const [{ member }] = context.hosts as [(typeof context.hosts)[0]]
+      const items = (['make-directories', 'write-unit'] as const).map((act) => ({ member: member.name, act }))
+      const failure = await prepare(items, {
+        ...context,
+        desired: { ...context.desired, maxFsyncMs: 5 },
+      }).then(
+        () => '',
+        (error: Error) => error.message,
+      )
+      return { failure, last: ran.filter((line) => !line.includes('audit')).at(-1) }
+    }
+    const slow = await written('0.03')
+    expect(slow.failure).toContain('max-fsync is 5 ms')
+    expect(slow.last).toContain(ASKED)
+    const quick = await written('0.0004')
+    expect(quick.failure).toBe('')
+    expect(quick.last).not.toContain(ASKED)
+  })
+})

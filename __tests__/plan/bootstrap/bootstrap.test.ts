@@ -1,0 +1,293 @@
+import { describe, expect, it } from 'vitest'
+import type { DirectoryFact, HostObserved } from '../../../src/cluster/observed-host.js'
+import type { Observed } from '../../../src/cluster/observed.js'
+import { preflight } from '../../../src/plan/bootstrap/bootstrap.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { planKind } from '../../../src/plan/plan-kind.js'
+import { actsOf, blockedOf, findingsOf, shortly, told } from '../acts.js'
+import { expectWording, finding } from '../findings.js'
+import * as w from '../world.js'
+
+const [first, second, third] = w.names as [string, string, string]
+const marked = w.but(w.readyHost, { bootstrapMarker: w.marker })
+const stepsOf = (observed: Observed, desired = w.desired): string[] => {
+  const plan = makePlan(desired, observed, { now: w.now })
+  expect(planKind(plan)).toBe('bootstrap')
+  return actsOf(plan).map(shortly)
+}
+const started = (name: string): string => `found ${name}`
+const allSteps = (name: string): string[] =>
+  ['create-user', 'install-release', 'place-certificates', 'write-unit'].map((kind) => `${kind} ${name}`)
+
+describe('a fresh bootstrap', () => {
+  it('makes each host ready, in order, then starts all members at once', () => {
+    expect(stepsOf(w.freshWorld)).toEqual([
+      ...w.names.flatMap(allSteps),
+      ...[first, second, third].map(started),
+    ])
+  })
+
+  it('gives a reason for each step', () => {
+    const plan = makePlan(w.desired, w.freshWorld, { now: w.now })
+    expect(plan.summary).toBe('bootstrap 3 members with etcd 3.6.14')
+    expect(
+      actsOf(plan)
+        .slice(0, 4)
+        .map(({ reason }) => reason),
+    ).toMatchInlineSnapshot(`
+  [
+    "there is no user etcd",
+    "there is no /opt/kube/bin/etcd; there is no /opt/kube/bin/etcdctl; there is no /opt/kube/bin/etcdutl",
+    "there is no /etc/kubernetes/ssl/ca.pem; there is no /etc/kubernetes/ssl/etcd.pem; there is no /etc/kubernetes/ssl/etcd-key.pem",
+    "there is no /etc/systemd/system/etcd.service",
+  ]
+`)
+  })
+
+  it('makes no user for root', () => {
+    const desired = { ...w.desired, layout: { ...w.desired.layout, serviceUser: 'root' } }
+    expect(stepsOf(w.freshWorld, desired)).not.toContain(`create-user ${first}`)
+  })
+
+  it('asks 3.4 for no etcdutl', () => {
+    const desired = { ...w.desired, release: { ...w.desired.release, version: '3.4.23' } }
+    const old = w.but(w.bareHost, {
+      binaries: { etcd: { sha256: 'aa', version: '3.4.23' }, etcdctl: { sha256: 'bb', version: '' } },
+    })
+    const steps = stepsOf(w.world(w.hostsOf(old)), desired)
+    expect(steps).not.toContain(`install-release ${first}`)
+    expect(steps).toContain(`install-release ${second}`)
+  })
+
+  it('leaves out what is right already', () => {
+    expect(stepsOf(w.world(w.hostsOf(w.readyHost, w.bareHost, w.readyHost)))).toEqual([
+      ...allSteps(second),
+      ...[first, second, third].map(started),
+    ])
+  })
+})
+
+describe('an unfinished bootstrap', () => {
+  it('leaves members alone that run, and goes on with the others', () => {
+    expect(stepsOf(w.world(w.hostsOf(w.waitingHost, marked, marked)))).toEqual([
+      ...[second, third].map(started),
+    ])
+  })
+
+  it('starts a member again that stopped', () => {
+    const stopped = w.but(w.butService(w.waitingHost, { activeState: 'failed', mainPid: 0 }), {
+      process: undefined,
+      listeners: [],
+    })
+    expect(stepsOf(w.world(w.hostsOf(w.waitingHost, w.waitingHost, stopped)))).toEqual([started(third)])
+  })
+
+  it('leaves a unit alone that lacks only what counts at the next start, of members that run', () => {
+    const older = (member: (typeof w.members)[number]) => {
+      const unit = w.waitingHost(member).service.unit!
+      const text = unit.text.replace(/^UnsetEnvironment=.*\n/m, '')
+      expect(text).not.toBe(unit.text)
+      return w.butService(w.waitingHost, { unit: { ...unit, text } })(member)
+    }
+    expect(stepsOf(w.world(w.hostsOf(older, older, older)))).toEqual([])
+  })
+
+  it('writes the unit anew where the inputs were mended, and restarts the member that waits with the old one', () => {
+    const desired = {
+      ...w.desired,
+      etcd: { ...w.desired.etcd, args: [{ name: 'snapshot-count', value: '10000' }] },
+    }
+    expect(stepsOf(w.world(w.hostsOf(w.waitingHost, marked, marked)), desired)).toEqual([
+      ...w.names.map((name) => `write-unit ${name}`),
+      ...[first, second, third].map(started),
+    ])
+  })
+
+  it('has no step left where all run and only the markers are to be taken away', () => {
+    const done = w.but(w.runningHost, { bootstrapMarker: w.marker })
+    expect(stepsOf(w.world(w.hostsOf(done, done, done), { cluster: w.cluster }))).toEqual([])
+    expect(stepsOf(w.world(w.hostsOf(w.runningHost, done, w.runningHost), { cluster: w.cluster }))).toEqual(
+      [],
+    )
+  })
+
+  it('does not touch members that have become a cluster, but names what differs', () => {
+    const done = w.but(w.runningHost, { bootstrapMarker: w.marker })
+    const desired = { ...w.desired, release: { ...w.desired.release, version: '3.6.15' } }
+    const plan = makePlan(desired, w.world(w.hostsOf(done, done, done), { cluster: w.cluster }), {
+      now: w.now,
+    })
+    expect(plan).toMatchObject({ kind: 'blocked' })
+    expect(blockedOf(plan).differences).toContainEqual({
+      member: third,
+      aspect: 'release',
+      takes: 'impossible',
+      detail: '/opt/kube/bin/etcd: 3.6.14 -> 3.6.15',
+    })
+  })
+})
+
+const MIB = 1024 * 1024
+const bare = w.bareHost(w.members[0]!)
+const place = (of: DirectoryFact, change: Partial<DirectoryFact>): DirectoryFact => ({ ...of, ...change })
+
+describe('preflight', () => {
+  const cases: readonly [name: string, change: Partial<HostObserved>, kind: string, ...facts: string[]][] = [
+    ['no systemd', { init: 'openrc-init' }, 'no-systemd', 'openrc-init'],
+    ['a machine without releases', { machine: 'riscv64' }, 'unsupported-architecture', 'riscv64'],
+    ['a masked unit', { service: { ...bare.service, loadState: 'masked' } }, 'unit-masked', 'etcd.service'],
+    ['a clock ahead', { clockSkewMs: 3_600_000 }, 'clock-skew', '60 min 0 s ahead'],
+    ['a clock behind', { clockSkewMs: -7000 }, 'clock-skew', '7.0 s behind'],
+    [
+      'a client port taken',
+      { listeners: [{ port: 2379, pid: 17, command: 'nginx' }] },
+      'port-in-use',
+      '2379',
+      'nginx',
+      'pid 17',
+    ],
+    ['a peer port taken', { listeners: [{ port: 2380, pid: 0, command: '' }] }, 'port-in-use', '2380'],
+    [
+      'the metrics port taken',
+      { listeners: [{ port: 2381, pid: 9, command: '' }] },
+      'port-in-use',
+      '2381',
+      'pid 9',
+    ],
+    [
+      'files in the data directory',
+      { dataDir: place(bare.dataDir, { empty: false }) },
+      'directory-not-empty',
+      '/var/lib/etcd',
+    ],
+    [
+      'little room for binaries',
+      { binDir: place(bare.binDir, { availableBytes: 20.5 * MIB }) },
+      'no-space',
+      '/opt/kube/bin',
+      '20 MiB',
+      '200 MiB',
+    ],
+    [
+      'little room for data',
+      { dataDir: place(bare.dataDir, { availableBytes: 511 * MIB }) },
+      'no-space',
+      '/var/lib/etcd',
+      '511 MiB',
+      '512 MiB',
+    ],
+    [
+      'no room for temporary files',
+      { tempDir: place(bare.tempDir, { availableBytes: 0 }) },
+      'no-space',
+      'temporary',
+      ' 0 MiB',
+    ],
+    [
+      'a read-only unit directory',
+      { unitDir: place(bare.unitDir, { writable: false }) },
+      'not-writable',
+      'units',
+    ],
+    [
+      'a read-only certificate directory',
+      { caDir: place(bare.caDir, { writable: false }) },
+      'not-writable',
+      '/etc/kubernetes/ssl',
+    ],
+    [
+      'another etcd',
+      { foreignEtcd: [{ pid: 5, unit: 'x.service', argv: [] }] },
+      'other-etcd',
+      'pid 5',
+      'x.service',
+    ],
+  ]
+  it.each(cases)('finds %s, and that alone', (_, change, kind, ...facts) => {
+    const found = preflight(w.desired, w.world(w.hostsOf(w.bareHost, w.but(w.bareHost, change)))).map(told)
+    expect(found).toEqual([finding(kind, second, ...facts)])
+    expect(found[0]!.next).not.toBe('')
+  })
+
+  it('words ports and directories that are in use', () =>
+    expectWording(
+      'bootstrap',
+      cases
+        .filter(([, , kind]) => kind === 'port-in-use' || kind === 'directory-not-empty')
+        .flatMap(([, change]) => preflight(w.desired, w.world(w.hostsOf(w.but(w.bareHost, change))))),
+    ))
+
+  const fine: readonly [name: string, change: Partial<HostObserved>][] = [
+    ['a bare host', {}],
+    ['a clock off within what the way takes', { clockSkewMs: 6000, clockErrorMs: 1000 }],
+    ['a listener on another port', { listeners: [{ port: 22, pid: 1, command: 'sshd' }] }],
+    ['a directory with lost+found alone', { dataDir: place(bare.dataDir, { exists: true, empty: true }) }],
+    [
+      'what a first start of ours left behind',
+      { bootstrapMarker: w.marker, dataDir: place(bare.dataDir, { exists: true, empty: false }) },
+    ],
+  ]
+  it.each(fine)('finds nothing on %s', (_, change) => {
+    expect(preflight(w.desired, w.world(w.hostsOf(w.but(w.bareHost, change))))).toEqual([])
+  })
+
+  it('looks at wal-dir where there is one', () => {
+    const desired = { ...w.desired, layout: { ...w.desired.layout, walDir: '/wal' } }
+    const full = w.but(w.bareHost, { walDir: place(bare.dataDir, { empty: false, availableBytes: MIB }) })
+    expect(preflight(desired, w.world(w.hostsOf(full))).map(told)).toEqual([
+      finding('directory-not-empty', first, '/wal'),
+      finding('no-space', first, '/wal', ' 1 MiB', '320 MiB'),
+    ])
+  })
+
+  it('asks for no room for binaries that are there', () => {
+    const full = w.but(w.readyHost, { binDir: place(bare.binDir, { availableBytes: 0 }) })
+    expect(preflight(w.desired, w.world(w.hostsOf(full)))).toEqual([])
+  })
+
+  it('lets a member that runs keep its ports and data', () => {
+    expect(preflight(w.desired, w.world(w.hostsOf(w.waitingHost)))).toEqual([])
+  })
+
+  it('names both ends of a link that fails, and no others', async () => {
+    const link = (outcome: Observed['links'][number]['outcome']) => ({
+      from: w.names[0]!,
+      to: w.names[2]!,
+      outcome,
+      reason: 'no route to host',
+    })
+    const found = preflight(w.desired, {
+      ...w.freshWorld,
+      links: [link('failed'), link('refused'), link('not-checked')],
+    })
+    expect(found.map(told)).toEqual([
+      finding('peer-unreachable', first, 'https://10.0.0.3:2380', third, 'no route to host'),
+    ])
+    await expectWording('bootstrap-link', found)
+  })
+})
+
+describe('makePlan', () => {
+  it('reports the findings of all hosts together', () => {
+    const plan = makePlan(
+      w.desired,
+      w.world(
+        w.hostsOf(w.but(w.bareHost, { init: 'init' }), w.bareHost, w.but(w.bareHost, { machine: 'i686' })),
+      ),
+      { now: w.now },
+    )
+    expect(plan.summary).toMatchInlineSnapshot(`"the hosts are not ready for a bootstrap"`)
+    expect(findingsOf(plan)).toEqual([
+      finding('no-systemd', first),
+      finding('unsupported-architecture', third),
+    ])
+  })
+
+  it('does not ask a converged cluster for free ports, room or empty directories', () => {
+    const full = w.but(w.runningHost, {
+      dataDir: place(w.runningHost(w.members[0]!).dataDir, { availableBytes: 0 }),
+    })
+    const observed = w.world(w.hostsOf(full, full, full), { cluster: w.cluster })
+    expect(planKind(makePlan(w.desired, observed, { now: w.now }))).toBe('none')
+  })
+})

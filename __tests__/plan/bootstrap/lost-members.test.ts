@@ -1,0 +1,180 @@
+import { describe, expect, it } from 'vitest'
+import type { Member } from '../../../src/cluster/member.js'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
+import type { Observed } from '../../../src/cluster/observed.js'
+import { blockedFailure, stateBefore } from '../../../src/plan/blocked.js'
+import { judgeSituation } from '../../../src/plan/bootstrap/situation.js'
+import { wantedUnit } from '../../../src/plan/differences/unit.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { planKind } from '../../../src/plan/plan-kind.js'
+import { actsOf, blockedOf, findingsOf } from '../acts.js'
+import { advice, expectWording, finding, mentioning } from '../findings.js'
+import { advises, DESTROYS } from '../other-etcds/destroys.js'
+import * as w from '../world.js'
+
+const stopped = w.but(
+  w.butService(w.runningHost, { activeState: 'inactive', subState: 'dead', mainPid: 0 }),
+  { process: undefined, listeners: [] },
+)
+/** Its unit asks for a log, and there is none. */
+const lost = w.but(stopped, { hasMemberData: false })
+const refusedByHost = w.butService(lost, { startRefused: 'assert' })
+const marked = w.but(lost, { bootstrapMarker: w.marker })
+const unlinked = w.but(w.runningHost, { hasMemberData: false })
+/** As an older deploy left it: nothing tells that there was a log. */
+const unguarded = w.but(w.readyHost, {})
+const elsewhere = (member: Member): HostObserved => {
+  const host = lost(member)
+  const text = wantedUnit(w.desired, member).replaceAll('/var/lib/etcd', '/data')
+  return { ...host, service: { ...host.service, unit: { ...host.service.unit!, text } } }
+}
+const answers = { cluster: w.cluster }
+const hosts = w.hostsOf
+const findingsIn = (observed: Observed) => findingsOf(makePlan(w.desired, observed, { now: w.now }))
+const sentence = (observed: Observed): string =>
+  blockedFailure(blockedOf(makePlan(w.desired, observed, { now: w.now }))).message
+
+describe('hosts that have lost the data of their members', () => {
+  const LOST = 'log-missing'
+  const DELETED = 'log-deleted-while-running'
+  const NONE =
+    'the cluster existed before, but no host has its data; no new cluster is bootstrapped in its place'
+  const two =
+    '2 of 3 hosts hold no data of their members, and the 1 that does is fewer than the quorum of 2; no new cluster is bootstrapped in its place'
+  const one = '1 of 3 hosts holds no data of its member; the 2 that do are enough for the quorum of 2'
+  const cases: readonly [name: string, observed: Observed, summary: string, kinds: readonly string[]][] = [
+    ['all of them', w.world(hosts(lost, lost, lost)), NONE, [LOST, LOST, LOST]],
+    [
+      'all, with the note of a bootstrap that was seen healthy',
+      w.world(hosts(marked, marked, marked)),
+      NONE,
+      [LOST, LOST, LOST],
+    ],
+    ['all, one of them reinstalled', w.world(hosts(lost, w.bareHost, lost)), NONE, [LOST, 'no-data', LOST]],
+    [
+      'a majority, the rest stopped',
+      w.world(hosts(stopped, refusedByHost, lost)),
+      two,
+      ['has-data', LOST, LOST],
+    ],
+    [
+      'a majority, the rest waits for it',
+      w.world(hosts(w.but(w.waitingHost, { bootstrapMarker: undefined }), lost, lost)),
+      two,
+      ['has-data', LOST, LOST],
+    ],
+    [
+      'a majority, with the note on all',
+      w.world(hosts(w.but(stopped, { bootstrapMarker: w.marker }), marked, marked)),
+      two,
+      ['data-of-this-bootstrap', LOST, LOST],
+    ],
+    [
+      'a majority of units that ask for no log',
+      w.world(hosts(stopped, unguarded, unguarded)),
+      two,
+      ['has-data', 'no-data', 'no-data'],
+    ],
+    [
+      'one under its own process',
+      w.world(hosts(w.runningHost, w.runningHost, unlinked), answers),
+      one,
+      ['has-data', 'has-data', DELETED],
+    ],
+    [
+      'all under their own processes',
+      w.world(hosts(unlinked, unlinked, unlinked), answers),
+      NONE,
+      [DELETED, DELETED, DELETED],
+    ],
+  ]
+  it.each(cases)('%s', (_, observed, summary, kinds) => {
+    expect(judgeSituation(w.desired, observed).kind).toBe('mixed')
+    const text = sentence(observed)
+    expect(text.startsWith(summary)).toBe(true)
+    expect(findingsIn(observed)).toEqual(kinds.map((kind, at) => finding(kind, w.names[at]!)))
+    expect(text).toContain(stateBefore())
+  })
+
+  it('get advice that fits what is left', () =>
+    expectWording(
+      'lost-members',
+      cases.flatMap(([, observed]) => findingsIn(observed)),
+    ))
+
+  it('are judged by whose data the others hold', () => {
+    const of = (memberId: string, clusterId = w.cluster.clusterId) =>
+      w.but(stopped, { dataOf: { clusterId, memberId } })
+    const [first] = w.cluster.members
+    const remains = ['8e9e05c521646940', 'dead'].map((memberId, at) => ({
+      member: w.names[at]!,
+      of: { clusterId: w.cluster.clusterId, memberId },
+      members: [first!, w.cluster.members[2]!],
+    }))
+    const removed = w.world(hosts(of('8e9e05c521646940'), of('dead'), lost), { remains })
+    expect(sentence(removed)).toContain(two)
+    expect(findingsIn(removed)).toContainEqual(finding('data-of-non-voter', w.names[1]!, 'dead'))
+    expect(findingsIn(w.world(hosts(stopped, stopped, lost)))).toContainEqual(
+      advice('has-data', w.names[0]!, 'systemctl start etcd'),
+    )
+  })
+
+  it.each<[string, Partial<HostObserved>, string]>([
+    ['data-damaged', { damaged: 'crc mismatch' }, 'crc mismatch'],
+    ['data-of-other-cluster', { dataOf: { clusterId: 'c0ffee', memberId: 'ab' } }, 'c0ffee'],
+  ])('do not count %s toward the quorum', (kind, change, fact) => {
+    const observed = w.world(hosts(w.runningHost, w.but(stopped, change), lost), answers)
+    expect(judgeSituation(w.desired, observed)).toMatchObject({
+      summary: two,
+      findings: [{ kind: 'has-data' }, { kind, problem: mentioning(fact) }, { kind: LOST }],
+    })
+  })
+
+  it('are never told to delete data, nor to stop a member unless its log is gone and a snapshot is taken', () => {
+    for (const { kind, next } of cases.flatMap(([, observed]) => findingsIn(observed))) {
+      // A unit holds no data.
+      const rest = next.replace('delete /etc/systemd/system/etcd.service', '')
+      const unsaved = kind === DELETED ? rest.replace(/etcdctl snapshot save(.*)systemctl stop/, '$1') : rest
+      expect(advises(unsaved), next).not.toMatch(DESTROYS)
+    }
+  })
+
+  it.each([
+    [
+      'a unit that asks for a log elsewhere',
+      w.world(hosts(elsewhere, elsewhere, elsewhere)),
+      'another etcd is on the hosts',
+    ],
+  ])('not %s', (_, observed, summary) => {
+    expect(sentence(observed).startsWith(summary)).toBe(true)
+  })
+
+  it('not hosts that were made ready and never started', () => {
+    const ready = w.but(w.readyHost, { bootstrapMarker: w.marker })
+    expect(judgeSituation(w.desired, w.world(hosts(ready, ready, w.bareHost))).kind).toBe('fresh')
+    expect(judgeSituation(w.desired, w.world(hosts(w.waitingHost, ready, ready))).kind).toBe('unfinished')
+  })
+})
+
+describe('an unfinished bootstrap that was about to be confirmed', () => {
+  const confirmed = w.but(w.runningHost, { bootstrapMarker: w.marker })
+  it.each([
+    ['the unit asks for a log on one host', hosts(confirmed, w.waitingHost, w.waitingHost)],
+    ['on all', hosts(confirmed, confirmed, confirmed)],
+  ])('goes on where %s', (_, all) => {
+    const plan = makePlan(w.desired, w.world(all), { now: w.now })
+    expect(planKind(plan)).toBe('bootstrap')
+    expect(actsOf(plan)).toEqual([])
+  })
+
+  it('goes on where it was confirmed on some hosts only', () => {
+    const before = (member: Member): HostObserved => {
+      const host = confirmed(member)
+      const unit = w.readyHost(member).service.unit
+      return { ...host, service: { ...host.service, unit } }
+    }
+    const plan = makePlan(w.desired, w.world(hosts(w.runningHost, before, before), answers), { now: w.now })
+    expect(plan).toMatchObject({ kind: 'ready', summary: expect.stringContaining('without a restart') })
+    expect(actsOf(plan).map((step) => step.kind)).toEqual(['correct', 'correct'])
+  })
+})

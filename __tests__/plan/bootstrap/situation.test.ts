@@ -1,0 +1,256 @@
+import { describe, expect, it } from 'vitest'
+import type { Desired } from '../../../src/cluster/desired.js'
+import type { Observed } from '../../../src/cluster/observed.js'
+import { blockedFailure, stateBefore } from '../../../src/plan/blocked.js'
+import { judgeSituation } from '../../../src/plan/bootstrap/situation.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { planKind } from '../../../src/plan/plan-kind.js'
+import { type PlanKind } from '../../../src/plan/plan.js'
+import { blockedOf, findingsOf } from '../acts.js'
+import { expectWording, finding } from '../findings.js'
+import * as w from '../world.js'
+
+const foreign = [{ pid: 99, unit: 'etcd3.service', argv: ['etcd', '--data-dir=/data/etcd3'] }]
+/** Of the service itself, begun after it was asked for its main process. */
+const newer = [{ pid: 98, unit: 'etcd.service', argv: ['etcd'] }]
+const marked = w.but(w.readyHost, { bootstrapMarker: w.marker })
+const stopped = w.but(w.butService(w.waitingHost, { activeState: 'failed', mainPid: 0 }), {
+  process: undefined,
+  listeners: [],
+})
+const member = w.but(stopped, { bootstrapMarker: undefined })
+const startedOnce = w.but(w.runningHost, { bootstrapMarker: w.marker })
+const elsewhere = w.but(w.runningHost, {
+  hasMemberData: false,
+  process: { pid: 4711, exeSha256: 'aa', argv: ['/opt/kube/bin/etcd', '--data-dir', '/data'] },
+})
+const oldUnit = w.butService(w.bareHost, {
+  unit: { mode: '644', owner: 'root', text: '[Service]\nExecStart=/usr/bin/etcd --data-dir=/data\n' },
+})
+const hosts = w.hostsOf
+const answering: Observed['links'] = [{ from: w.names[0]!, to: w.names[1]!, outcome: 'reached', reason: '' }]
+
+describe('judgeSituation', () => {
+  const cases: readonly [name: string, observed: Observed, kind: string][] = [
+    ['nothing anywhere', w.freshWorld, 'fresh'],
+    [
+      'markers but no data: killed before the first start',
+      w.world(hosts(marked, marked, w.bareHost)),
+      'fresh',
+    ],
+    [
+      'the marker of something else but no data',
+      w.world(hosts(w.but(w.bareHost, { bootstrapMarker: w.otherMarker }))),
+      'fresh',
+    ],
+    ['some started, all marked', w.world(hosts(w.waitingHost, marked, marked)), 'unfinished'],
+    ['some stopped again, all marked', w.world(hosts(stopped, w.waitingHost, marked)), 'unfinished'],
+    ['all started, none confirmed', w.world(hosts(startedOnce, startedOnce, startedOnce)), 'unfinished'],
+    ['data everywhere, nobody answers', w.world(hosts(member, member, member)), 'existing'],
+    ['a cluster that answers', w.convergedWorld, 'existing'],
+    [
+      'killed while markers were taken away',
+      w.world(hosts(w.runningHost, startedOnce, startedOnce)),
+      'existing',
+    ],
+    [
+      'a cluster in another data directory',
+      w.world(hosts(elsewhere, elsewhere, elsewhere), { cluster: w.cluster }),
+      'existing',
+    ],
+    ['data on one host', w.world(hosts(member)), 'mixed'],
+    ['a member that runs on one host', w.world(hosts(w.runningHost)), 'mixed'],
+    ['another etcd', w.world(hosts(w.but(w.bareHost, { foreignEtcd: foreign }))), 'mixed'],
+    ['an etcd in our unit and no marker', w.world(hosts(w.but(w.bareHost, { foreignEtcd: newer }))), 'mixed'],
+    [
+      'markers but no data yet: the first start goes on',
+      w.world(hosts(marked, marked, w.but(marked, { foreignEtcd: newer }))),
+      'fresh',
+    ],
+    ['our service with other data', w.world(hosts(elsewhere)), 'mixed'],
+    ['a unit with other data', w.world(hosts(oldUnit)), 'mixed'],
+    [
+      'a process but no data and no marker',
+      w.world(hosts(w.but(w.runningHost, { hasMemberData: false }))),
+      'mixed',
+    ],
+    [
+      'probes of our own that answered',
+      { ...w.freshWorld, links: answering.map((link) => ({ ...link, outcome: 'probed' as const })) },
+      'fresh',
+    ],
+    ['a peer port that answers', { ...w.freshWorld, links: answering }, 'mixed'],
+    [
+      'an unfinished bootstrap of other members',
+      w.world(hosts(w.but(w.waitingHost, { bootstrapMarker: w.otherMarker }), marked, marked)),
+      'mixed',
+    ],
+    [
+      'data without a marker beside an unfinished bootstrap',
+      w.world(hosts(member, w.waitingHost, marked)),
+      'mixed',
+    ],
+    // The hosts without data may have lost it: they never had a marker, or the cluster was up before.
+    [
+      'data with a marker beside a host without one',
+      w.world(hosts(w.waitingHost, marked, w.readyHost)),
+      'mixed',
+    ],
+    [
+      'a majority that lost its data, the rest still ready',
+      w.world(hosts(startedOnce, marked, marked)),
+      'mixed',
+    ],
+    [
+      'a host without data that the cluster knows as started',
+      w.world(hosts(startedOnce, startedOnce, marked), { cluster: w.cluster }),
+      'mixed',
+    ],
+  ]
+  it.each(cases)('%s', (_, observed, kind) => {
+    expect(judgeSituation(w.desired, observed).kind).toBe(kind)
+    if (kind === 'mixed') expect(planKind(makePlan(w.desired, observed, { now: w.now }))).toBe('blocked')
+  })
+
+  it('goes on with a majority that is up where the last member was never started', () => {
+    const listed = w.cluster.members.map((row, index) =>
+      index === 2 ? { ...row, name: '', clientUrls: [] } : row,
+    )
+    const observed = w.world(hosts(startedOnce, startedOnce, marked), {
+      cluster: { ...w.cluster, members: listed },
+    })
+    expect(judgeSituation(w.desired, observed).kind).toBe('unfinished')
+  })
+})
+
+describe('what a mixed situation says', () => {
+  const sentence = (observed: Observed): string =>
+    blockedFailure(blockedOf(makePlan(w.desired, observed, { now: w.now }))).message
+
+  const findingsIn = (observed: Observed) => findingsOf(makePlan(w.desired, observed, { now: w.now }))
+  const [one, two, three] = w.names as [string, string, string]
+
+  it('names each host and what is on it', () => {
+    const observed = w.world(hosts(member, w.bareHost, w.but(w.bareHost, { foreignEtcd: foreign })))
+    expect(findingsIn(observed)).toEqual([
+      finding('has-data', one, '/var/lib/etcd'),
+      finding('no-data', two, '/var/lib/etcd'),
+      finding('other-etcd', three, 'pid 99', 'etcd3.service', '/data/etcd3'),
+    ])
+    expect(sentence(observed)).toContain(stateBefore())
+  })
+
+  it('names hosts that were only prepared', () => {
+    expect(findingsIn(w.world(hosts(startedOnce, marked, marked)))).toContainEqual(
+      finding('prepared-without-data', two),
+    )
+  })
+
+  it('tells a lost disk from a host of another cluster', () => {
+    const others = { ...w.cluster, members: w.cluster.members.slice(0, 2) }
+    const findings = findingsIn(w.world(hosts(w.runningHost, w.readyHost, member), { cluster: others }))
+    expect(findings).toContainEqual(finding('no-data', two, 'is member 8e9e05c521646941'))
+    expect(findings).toContainEqual(finding('has-data', three, 'is not a member'))
+  })
+
+  it('names the cluster of each host where there are several', () => {
+    const elsewhere = [{ member: w.names[2]!, clusterId: 'abc' }]
+    const observed = { ...w.convergedWorld, cluster: { ...w.cluster, elsewhere } }
+    expect(judgeSituation(w.desired, observed).kind).toBe('mixed')
+    const text = sentence(observed)
+    expect(text).toContain('the hosts belong to several clusters')
+    expect(findingsIn(observed)).toContainEqual(
+      finding('has-data', one, '8e9e05c521646940', 'cdf818194e3a8c32'),
+    )
+    expect(findingsIn(observed)).toContainEqual(finding('has-data', three, 'cluster abc'))
+  })
+
+  it('says how to go on after an unfinished bootstrap that was asked for otherwise', async () => {
+    const observed = w.world(hosts(w.but(w.waitingHost, { bootstrapMarker: w.otherMarker })))
+    const findings = findingsIn(observed).filter(({ member }) => member === one)
+    expect(findings).toEqual([
+      finding('data-of-other-bootstrap', one, 'initial-cluster=etcd-10.0.0.1=https://10.0.0.1:2380'),
+    ])
+    expect(makePlan(w.desired, observed, { now: w.now }).summary).toMatchInlineSnapshot(
+      `"an unfinished bootstrap with different inputs was found"`,
+    )
+    await expectWording('situation-bootstrap', findings)
+  })
+
+  it('says where a peer port answers', async () => {
+    const findings = findingsIn({ ...w.freshWorld, links: answering }).filter(({ member }) => member === two)
+    expect(findings).toEqual([finding('other-etcd', two, 'https://10.0.0.2:2380', one)])
+    await expectWording('situation-peer-port', findings)
+  })
+})
+
+describe('cluster-state and expect-cluster-id', () => {
+  const asked = (change: {
+    clusterState?: Desired['etcd']['clusterState']
+    expectClusterId?: string
+  }): Desired => ({
+    ...w.desired,
+    etcd: { ...w.desired.etcd, clusterState: change.clusterState ?? 'auto' },
+    health: { ...w.desired.health, expectClusterId: change.expectClusterId ?? '' },
+  })
+  const unfinished = w.world(hosts(w.waitingHost, marked, marked))
+  const cases: readonly [name: string, desired: Desired, observed: Observed, kind: PlanKind, says: string][] =
+    [
+      ['new on bare hosts', asked({ clusterState: 'new' }), w.freshWorld, 'bootstrap', 'bootstrap 3 members'],
+      [
+        'new goes on with its own',
+        asked({ clusterState: 'new' }),
+        unfinished,
+        'bootstrap',
+        'finish the bootstrap',
+      ],
+      [
+        'new on a cluster',
+        asked({ clusterState: 'new' }),
+        w.convergedWorld,
+        'blocked',
+        'cluster-state is new, but',
+      ],
+      [
+        'existing on bare hosts',
+        asked({ clusterState: 'existing' }),
+        w.freshWorld,
+        'blocked',
+        'but there is no cluster',
+      ],
+      [
+        'existing, unfinished',
+        asked({ clusterState: 'existing' }),
+        unfinished,
+        'blocked',
+        'was never finished',
+      ],
+      [
+        'existing on a cluster',
+        asked({ clusterState: 'existing' }),
+        w.convergedWorld,
+        'none',
+        'nothing to change',
+      ],
+      [
+        'an id, no cluster',
+        asked({ expectClusterId: 'abc' }),
+        w.freshWorld,
+        'blocked',
+        'expect-cluster-id names cluster abc',
+      ],
+      ['another id', asked({ expectClusterId: 'abc' }), w.convergedWorld, 'blocked', 'another cluster'],
+      [
+        'the id',
+        asked({ expectClusterId: w.cluster.clusterId }),
+        w.convergedWorld,
+        'none',
+        'nothing to change',
+      ],
+    ]
+  it.each(cases)('%s', (_, desired, observed, kind, says) => {
+    const plan = makePlan(desired, observed, { now: w.now })
+    expect(planKind(plan)).toBe(kind)
+    expect(plan.summary).toContain(says)
+  })
+})

@@ -1,0 +1,238 @@
+import { describe, expect, it, test } from 'vitest'
+import type {
+  DirectoryFact,
+  ExposedFact,
+  HostObserved,
+  MountFact,
+} from '../../../src/cluster/observed-host.js'
+import { CHECKS, checkHost, restartNotes } from '../../../src/plan/checks/checks.js'
+import type { Work, WorkOnHost } from '../../../src/plan/checks/space.js'
+import { expectWording, mentioning } from '../findings.js'
+import * as w from '../world.js'
+
+const MIB = 1024 * 1024
+const WORKS: readonly Work[] = ['found', 'restart', 'install', 'renew', 'correct']
+const mount = (more: Partial<MountFact> = {}): MountFact => ({
+  device: '8:1',
+  point: '/',
+  type: 'ext4',
+  noexec: false,
+  ...more,
+})
+
+const [member] = w.members
+const at = (work: Work): HostObserved => (work === 'found' ? w.bareHost : w.runningHost)(member!)
+const place = (change: Partial<DirectoryFact>) => (of: DirectoryFact) => ({ ...of, ...change })
+const asked = (work: Work, change: (host: HostObserved) => Partial<HostObserved>): WorkOnHost => {
+  const host = { ...at(work), ...change(at(work)) }
+  return { desired: w.desired, observed: w.world([host]), host, works: new Set([work]) }
+}
+
+/** A fault of a host, what is said of it, and the works that it stops: all others go on. */
+const FAULTS: readonly [
+  name: string,
+  change: (host: HostObserved) => Partial<HostObserved>,
+  found: readonly [kind: string, ...facts: string[]],
+  stops: readonly Work[],
+][] = [
+  [
+    'a disk that is not mounted',
+    () => ({ unmounted: ['/var/lib'] }),
+    ['disk-not-mounted', '/var/lib'],
+    ['found'],
+  ],
+  ['another init', () => ({ init: 'runit' }), ['no-systemd', 'runit'], ['found', 'restart', 'correct']],
+  [
+    'a machine without a release',
+    () => ({ machine: 'riscv64' }),
+    ['unsupported-architecture', 'riscv64'],
+    ['found', 'install'],
+  ],
+  [
+    'a masked unit',
+    ({ service }) => ({ service: { ...service, loadState: 'masked' } }),
+    ['unit-masked', 'etcd.service'],
+    ['found', 'restart', 'correct'],
+  ],
+  [
+    'a clock hours ahead',
+    () => ({ clockSkewMs: 3 * 3_600_000 }),
+    ['clock-skew', 'ahead'],
+    ['found', 'restart', 'install', 'renew'],
+  ],
+  [
+    'bin-dir mounted noexec',
+    ({ binDir }) => ({ binDir: { ...binDir, mount: mount({ noexec: true, point: '/opt' }) } }),
+    ['noexec', '/opt/kube/bin', '/opt'],
+    ['found', 'restart', 'install'],
+  ],
+  [
+    'a user without a group of the same name',
+    () => ({ userExists: true, account: { uid: '998', nameOfUid: 'etcd', groupExists: false } }),
+    ['group-missing', 'etcd'],
+    ['found', 'restart', 'renew', 'correct'],
+  ],
+  [
+    'a user with the id of another one',
+    () => ({ userExists: true, account: { uid: '0', nameOfUid: 'root', groupExists: true } }),
+    ['uid-shared', 'etcd', 'root', '(0)'],
+    ['found', 'restart', 'renew', 'correct'],
+  ],
+  [
+    'a user with the id of another one that is not root',
+    () => ({ userExists: true, account: { uid: '998', nameOfUid: 'db', groupExists: true } }),
+    ['uid-shared', 'etcd', 'db', '(998)'],
+    ['found', 'restart', 'renew', 'correct'],
+  ],
+  [
+    'a user that is gone',
+    () => ({ userExists: false }),
+    ['user-missing', 'etcd'],
+    ['restart', 'renew', 'correct'],
+  ],
+  [
+    'a full data-dir',
+    ({ dataDir }) => ({ dataDir: place({ availableBytes: 191 * MIB })(dataDir) }),
+    ['no-space', '/var/lib/etcd', '191 MiB'],
+    ['found', 'restart'],
+  ],
+  [
+    'a data-dir without inodes',
+    ({ dataDir }) => ({ dataDir: place({ availableInodes: 3 })(dataDir) }),
+    ['no-inodes', '/var/lib/etcd', '3', '16'],
+    ['found', 'restart'],
+  ],
+  [
+    'a data-dir that is read-only',
+    ({ dataDir }) => ({ dataDir: place({ writable: false })(dataDir) }),
+    ['not-writable', '/var/lib/etcd'],
+    ['found', 'restart', 'correct'],
+  ],
+  [
+    'a full ca-dir',
+    ({ caDir }) => ({ caDir: place({ availableBytes: 60 * 1024 })(caDir) }),
+    ['no-space', '/etc/kubernetes/ssl'],
+    ['found', 'restart', 'renew'],
+  ],
+  [
+    'a full bin-dir',
+    ({ binDir }) => ({ binDir: place({ availableBytes: 199 * MIB })(binDir) }),
+    ['no-space', '/opt/kube/bin', '199 MiB', '200 MiB'],
+    ['install'],
+  ],
+  [
+    'no room for our own notes',
+    ({ tempDir }) => ({ stateDir: place({ availableBytes: 0 })(tempDir) }),
+    ['no-space', 'state directory', ' 0 MiB'],
+    ['found', 'restart'],
+  ],
+]
+
+describe('a host that is asked before something is done there', () => {
+  it.each(FAULTS)('%s', (_, change, [kind, ...facts], stops) => {
+    for (const work of WORKS) {
+      const found = checkHost(asked(work, change))
+      expect(found, work).toMatchObject(stops.includes(work) ? [{ kind, problem: mentioning(...facts) }] : [])
+    }
+  })
+
+  it('is never advised to change the UID of root', () => {
+    const account = { uid: '0', nameOfUid: 'root', groupExists: true }
+    expect(checkHost(asked('restart', () => ({ account })))).toMatchObject([
+      { kind: 'uid-shared', next: expect.not.stringContaining('root') },
+    ])
+  })
+
+  it('words each fault', () =>
+    expectWording(
+      'checks',
+      FAULTS.flatMap(([, change, , stops]) => stops.flatMap((work) => checkHost(asked(work, change)))),
+    ))
+
+  it('words a file system that two directories share', async () => {
+    const shared = place({ availableBytes: 300 * MIB, mount: mount() })
+    const work = asked('restart', ({ dataDir, binDir }) => ({
+      dataDir: shared(dataDir),
+      binDir: shared(binDir),
+    }))
+    await expectWording('checks-shared', checkHost({ ...work, works: new Set(['restart', 'install']) }))
+  })
+
+  it('has nothing to answer for where all is well, and every finding says what to do', () => {
+    for (const work of WORKS) expect(checkHost(asked(work, () => ({})))).toEqual([])
+    for (const [, change, , [work]] of FAULTS)
+      for (const { next } of checkHost(asked(work!, change))) expect(next).not.toBe('')
+  })
+
+  it('stops no work by a check that does not name it', () => {
+    for (const { stops } of CHECKS) expect(stops.length).toBeGreaterThan(0)
+    expect(new Set(CHECKS.map(({ name }) => name)).size).toBe(CHECKS.length)
+  })
+
+  it('is told of what would stop its next restart, whoever does it', () => {
+    const full = asked('renew', ({ dataDir }) => ({ dataDir: place({ availableBytes: MIB })(dataDir) }))
+    expect(checkHost(full)).toEqual([])
+    expect(restartNotes(full)).toEqual([mentioning('/var/lib/etcd', ' 1 MiB', '192 MiB')])
+  })
+})
+
+describe('a way that others can change', () => {
+  const WORKS: readonly Work[] = ['found', 'restart', 'install', 'renew', 'correct']
+  const [member] = w.members
+  const exposed = (change: Partial<ExposedFact> = {}): ExposedFact => ({
+    of: 'data',
+    path: '/srv',
+    how: 'drwxrwxr-x, owner root',
+    isEtcds: false,
+    ...change,
+  })
+  const find = (facts: readonly ExposedFact[], work: Work = 'restart', more: Partial<WorkOnHost> = {}) => {
+    const host = { ...(work === 'found' ? w.bareHost : w.runningHost)(member!), exposed: facts }
+    const of = { desired: w.desired, observed: w.world([host]), host, works: new Set([work]), ...more }
+    return checkHost(of).filter(({ kind }) => kind === 'unsafe-directory')
+  }
+
+  it.each(WORKS)('stops the work "%s"', (work) => {
+    expect(find([exposed()], work)).toEqual([
+      {
+        kind: 'unsafe-directory',
+        problem: mentioning('/srv', 'data-dir /var/lib/etcd', 'drwxrwxr-x, owner root'),
+        next: mentioning('chmod a+x,go-w /srv && chown root /srv'),
+      },
+    ])
+  })
+
+  it('is worded', () =>
+    expectWording(
+      'unsafe-directory',
+      [
+        exposed(),
+        exposed({ of: 'ca', path: w.desired.layout.caDir }),
+        exposed({ of: 'unit' }),
+        exposed({ how: 'drwxrwxrwt, owner root' }),
+      ].flatMap((fact) => find([fact])),
+    ))
+
+  it('is named by its input where it is one of our own directories, and once where it leads to several', () => {
+    const ca = exposed({ of: 'ca', path: w.desired.layout.caDir })
+    expect(find([ca])[0]?.problem).toEqual(mentioning('ca-dir /etc/kubernetes/ssl', 'drwxrwxr-x'))
+    expect(find([exposed({ of: 'state' }), exposed({ of: 'bin' })])).toHaveLength(1)
+    expect(find([exposed({ of: 'unit' })])[0]?.problem).toEqual(mentioning('/srv', 'systemd'))
+  })
+
+  it('to snapshots counts where one is taken', () => {
+    const fact = exposed({ of: 'snapshot' })
+    expect(find([fact])).toEqual([])
+    expect(find([fact], 'restart', { snapshotOf: 0 })).toHaveLength(1)
+  })
+
+  test.each([
+    ["is etcd's own directory", exposed({ of: 'wal', how: 'drwx------, owner etcd', isEtcds: true })],
+    ['is for everybody', exposed({ how: 'drwxrwxrwt, owner root' })],
+    ['is for everybody, and not to be passed', exposed({ how: 'drwxrwxrwT, owner root' })],
+  ])('gets no advice to take it away from others where it %s', (_name, fact) => {
+    const [finding] = find([fact])
+    expect(finding?.next).toMatch(/^leave that directory/)
+    expect(finding?.next).not.toMatch(/chown|chmod/)
+  })
+})

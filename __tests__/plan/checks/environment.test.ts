@@ -1,0 +1,266 @@
+import { describe, expect, it } from 'vitest'
+import type { EnvironmentRow, HostObserved } from '../../../src/cluster/observed-host.js'
+import { variableForFlag } from '../../../src/etcd/environment.js'
+import { environmentFindings, environmentRemarks } from '../../../src/plan/checks/environment.js'
+import { flagChanges, wantedUnit } from '../../../src/plan/differences/unit.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { planKind } from '../../../src/plan/plan-kind.js'
+import { makeCa } from '../../pki/openssl.js'
+import { findingsOf, readyOf } from '../acts.js'
+import { changed, planOf, unit } from '../change/worlds.js'
+import { expectWording, finding, mentioning } from '../findings.js'
+import * as w from '../world.js'
+
+const DROP_IN = '/etc/systemd/system/etcd.service.d/10.conf'
+const UNIT = '/etc/systemd/system/etcd.service'
+const row = (
+  kind: EnvironmentRow['kind'],
+  text: string,
+  more: Partial<EnvironmentRow> = {},
+): EnvironmentRow => ({
+  kind,
+  text,
+  hidden: false,
+  ...(kind === 'manager' || kind === 'process' ? {} : { file: DROP_IN, line: 2, by: DROP_IN }),
+  ...more,
+})
+const having = (...rows: readonly EnvironmentRow[]): Pick<HostObserved, 'environment'> => ({
+  environment: {
+    given: rows.filter(({ kind }) => kind !== 'process'),
+    process: rows.filter(({ kind }) => kind === 'process'),
+  },
+})
+const large = makeCa({ key: 'P-384', subject: '/CN=large' }).certPem
+const rolls = unit('--snapshot-count=50000', '--snapshot-count=1')
+
+const CONFLICT = 'variable-conflicts-with-flag'
+const FATAL: readonly [name: string, row: EnvironmentRow, kind: string, ...facts: string[]][] = [
+  [
+    'a variable of a flag',
+    row('unit', 'ETCD_DATA_DIR=/x'),
+    CONFLICT,
+    'ETCD_DATA_DIR=/x',
+    '10.conf, line 2',
+    '--data-dir',
+  ],
+  ['one with the same value', row('unit', 'ETCD_CLIENT_CERT_AUTH=true'), CONFLICT, '--client-cert-auth'],
+  ['one that is empty', row('unit', 'ETCD_WAL_DIR='), CONFLICT, '--wal-dir'],
+  ['one of systemd itself', row('manager', 'ETCD_NAME=a'), CONFLICT, 'ETCD_NAME=a', 'environment of systemd'],
+  [
+    'one in a file',
+    row('file', 'ETCD_NAME=a', { file: '/etc/default/etcd' }),
+    CONFLICT,
+    '/etc/default/etcd, line 2',
+  ],
+  ['one that was passed on', row('passed', 'ETCD_NAME=a'), CONFLICT, '10.conf, line 2 (PassEnvironment=)'],
+  [
+    'a token, whose value is not told',
+    row('unit', 'ETCD_INITIAL_CLUSTER_TOKEN=', { hidden: true }),
+    CONFLICT,
+    'ETCD_INITIAL_CLUSTER_TOKEN ',
+  ],
+  ['a config file', row('unit', 'ETCD_CONFIG_FILE=/etc/e.yml'), 'config-file-variable', '/etc/e.yml'],
+  ['another command', row('start', '/usr/bin/etcd --name=x'), 'drop-in-replaces-command', '10.conf, line 2'],
+  [
+    'a file that is not there',
+    row('missing', '', { file: '/etc/gone' }),
+    'environment-file-missing',
+    '/etc/gone',
+    '10.conf, line 2',
+  ],
+]
+
+describe('what a member would fail at', () => {
+  it.each(FATAL)('%s: blocks the roll, and is warned of where none is', (_name, one, kind, ...facts) => {
+    const plan = planOf(changed({ 1: (host) => ({ ...rolls(host), ...having(one) }) }))
+    expect(planKind(plan)).toBe('blocked')
+    expect(findingsOf(plan)).toEqual([finding(kind, 'etcd-10.0.0.2', ...facts)])
+
+    const idle = planOf(changed({ 1: () => having(one) }))
+    expect(planKind(idle)).toBe('none')
+    expect(readyOf(idle).warnings?.[0]).toMatch(/^etcd-10.0.0.2 would not come back from its next restart: /)
+    expect(readyOf(idle).warnings?.[0]).toContain(findingsOf(plan)[0]!.problem)
+  })
+
+  it.each(FATAL)('%s: blocks the bootstrap', (_name, one, kind, ...facts) => {
+    const plan = makePlan(
+      w.desired,
+      w.world(w.hostsOf(w.bareHost, w.but(w.bareHost, having(one)), w.bareHost)),
+      {
+        now: w.now,
+      },
+    )
+    expect(planKind(plan)).toBe('blocked')
+    expect(findingsOf(plan)).toEqual([finding(kind, 'etcd-10.0.0.2', ...facts)])
+  })
+
+  it.each<[string, readonly EnvironmentRow[]]>([
+    ['a variable of no flag of ours', [row('unit', 'ETCD_HEARTBEAT_INTERVAL=200')]],
+    ['one that is taken away again', [row('manager', 'ETCD_NAME=a'), row('unset', 'ETCD_NAME')]],
+    ['one in a unit that is about to be replaced', [row('unit', 'ETCD_NAME=a', { file: UNIT, by: UNIT })]],
+    [
+      'a file that such a unit names and that is not there',
+      [row('missing', '', { file: '/etc/gone', by: UNIT })],
+    ],
+    ['a proxy, which the unit takes away', [row('manager', 'HTTPS_PROXY=http://p:1')]],
+  ])('is not %s', (_name, rows) => {
+    const host = { ...w.bareHost(w.members[0]!), ...having(...rows) }
+    expect(environmentFindings(w.desired, w.members[0]!, host)).toEqual([])
+  })
+
+  it('is worded', () => {
+    const member = w.members[0]!
+    return expectWording(
+      'environment',
+      FATAL.flatMap(([, one]) =>
+        environmentFindings(w.desired, member, { ...w.bareHost(member), ...having(one) }),
+      ),
+    )
+  })
+
+  it('is not the same command, started by a drop-in', () => {
+    const member = w.members[0]!
+    const argv = w.runningHost(member).process!.argv
+    const same = row('start', argv.map((word) => `"${word}"`).join(' '))
+    expect(environmentFindings(w.desired, member, { ...w.bareHost(member), ...having(same) })).toEqual([])
+  })
+
+  it('is what a release goes by and the next one takes no notice of', async () => {
+    const check = 'ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK'
+    const to = (version: string) => ({ ...w.desired, release: { ...w.desired.release, version } })
+    const host = (value: string) => ({
+      ...w.runningHost(w.members[0]!),
+      ...having(row('file', `${check}=${value}`), row('process', `${check}=${value}`)),
+    })
+    const [lost] = environmentFindings(to('3.7.1'), w.members[0]!, host('True'))
+    expect(lost).toMatchObject({
+      kind: 'variable-dropped',
+      problem: mentioning(check, '3.7.1', 'since 3.7', '--feature-gates'),
+    })
+    await expectWording('environment-dropped', [lost!])
+    expect(environmentFindings(to('3.7.1'), w.members[0]!, host('false'))).toEqual([])
+    expect(environmentFindings(to('3.6.14'), w.members[0]!, host('True'))).toEqual([])
+  })
+})
+
+describe('what members take from their environment', () => {
+  const said = (...hosts: readonly Pick<HostObserved, 'environment'>[]) =>
+    environmentRemarks(
+      w.desired,
+      changed(Object.fromEntries(hosts.map((host, index) => [index, () => host]))),
+    )
+  const both = (text: string) => having(row('unit', text), row('process', text))
+
+  it('is warned of where it is not the same for all', () => {
+    expect(said(having(), both('ETCD_HEARTBEAT_INTERVAL=200'), having()).warnings).toEqual([
+      'the members do not run with the same ETCD_HEARTBEAT_INTERVAL: etcd-10.0.0.1 without it, ' +
+        'etcd-10.0.0.2 200 (the environment of its process), etcd-10.0.0.3 without it; set it for all members in etcd-args, ' +
+        'and remove the variable',
+    ])
+  })
+
+  it.each(['GODEBUG=http2server=0', 'ETCD_QUOTA_BACKEND_BYTES=5', 'GOMAXPROCS=1'])(
+    'counts %s too',
+    (text) => {
+      expect(said(both(text), having(), having()).warnings).toHaveLength(1)
+    },
+  )
+
+  it.each([
+    [
+      'tlsauth=no256ecc',
+      'ecdsa-p256',
+      /^etcd-10.0.0.1: .* reject members' certificates .* ecdsa-p256; set certificate-key to ecdsa-p384/,
+    ],
+    ['http2server=0,tlsauth=all,tlsauth=no256ecc', 'ecdsa-p256', /10\.conf, line 2/],
+    ['tlsauth=no256ecc', 'ecdsa-p384', undefined],
+    ['tlsauth=no256ecc', 'rsa-2048', undefined],
+    ['tlsauth=no256ecc,tlsauth=all', 'ecdsa-p256', undefined],
+    ['tlskex=no256ecc', 'ecdsa-p256', undefined],
+    ['tlsauth=pq', 'rsa-2048', /tlsauth=pq .* do not start/],
+    ['tlskex=p521', 'rsa-2048', /tlskex=p521 .* do not start/],
+  ] as const)('is held against the keys of certificates: GODEBUG=%s and %s', (text, key, warning) => {
+    const desired = { ...w.desired, certificates: { ...w.desired.certificates, key, issuerPem: large } }
+    const host = () => both(`GODEBUG=${text}`)
+    const { warnings } = environmentRemarks(desired, changed({ 0: host, 1: host, 2: host }))
+    expect(warnings).toHaveLength(warning === undefined ? 0 : 3)
+    if (warning) expect(warnings[0]).toMatch(warning)
+  })
+
+  it('is held against the key of the CA too', () => {
+    const host = () => both('GODEBUG=tlsauth=no256ecc')
+    const { warnings } = environmentRemarks(w.desired, changed({ 0: host, 1: host, 2: host }))
+    expect(warnings.at(-1)).toMatch(
+      /^etcd-10.0.0.3: .* reject all certificates of a CA whose key is of type ecdsa-p256/,
+    )
+  })
+
+  it('is noted where it is', () => {
+    const one = both('ETCD_LOG_LEVEL=debug')
+    expect(said(one, one, one)).toEqual({
+      warnings: [],
+      notes: w.names.map(
+        (name) => `${name}: ETCD_LOG_LEVEL=debug comes from ${DROP_IN}, line 2, and is in effect`,
+      ),
+    })
+  })
+
+  it('is the same where it is true and True', () => {
+    const [a, b] = [both('ETCD_STRICT_RECONFIG_CHECK=true'), both('ETCD_STRICT_RECONFIG_CHECK=True')]
+    expect(said(a, b, a).warnings).toEqual([])
+  })
+
+  it('is noted where the next start changes it', () => {
+    const host = having(row('unit', 'GOGC=50'), row('process', 'GOGC=100'))
+    expect(said(host, host, host).notes).toContain(
+      `etcd-10.0.0.1: its next start changes GOGC: 50 (${DROP_IN}, line 2)`,
+    )
+  })
+
+  it('is noted where the release takes no notice of it', () => {
+    const host = both('ETCD_ENABLE_V2=true')
+    expect(said(host, host, host).notes.at(-1)).toBe(
+      `etcd-10.0.0.3: etcd 3.6.14 ignores ETCD_ENABLE_V2=true in ${DROP_IN}, line 2 (gone since 3.6: leave it out)`,
+    )
+  })
+
+  it.each(['ETCD_INITIAL_CLUSTER_STATE=new', 'NO_PROXY=10.0.0.1', 'HTTPS_PROXY=http://p:1'])(
+    'is no word worth: %s',
+    (text) => {
+      expect(said(both(text), having(), having())).toEqual({ notes: [], warnings: [] })
+    },
+  )
+})
+
+describe.each([
+  ['heartbeat-interval', true],
+  ['initial-election-tick-advance', true],
+  ['experimental-initial-corrupt-check', true],
+  ['initial-cluster', false],
+  ['initial-cluster-state', false],
+  ['initial-cluster-token', false],
+  ['initial-advertise-peer-urls', false],
+])('--%s matters to a member with data: %s', (flag, matters) => {
+  const member = w.members[0]!
+  const host = w.runningHost(member)
+  const argv = [...host.process!.argv, `--${flag}=0`]
+  const dropIn = having(row('start', argv.map((word) => `"${word}"`).join(' ')))
+  const reports = matters ? 1 : 0
+
+  it('on the command line of its process', () => {
+    expect(flagChanges(argv, wantedUnit(w.desired, member), { founding: false })).toHaveLength(reports)
+  })
+
+  it('in a drop-in', () => {
+    expect(environmentFindings(w.desired, member, { ...host, ...dropIn })).toHaveLength(reports)
+  })
+
+  it('as a variable', () => {
+    const observed = changed({ 0: () => having(row('process', `${variableForFlag(flag)}=0`)) })
+    expect(environmentRemarks(w.desired, observed).warnings).toHaveLength(reports)
+  })
+
+  it('and always matters in a drop-in on a host without data', () => {
+    expect(environmentFindings(w.desired, member, { ...w.bareHost(member), ...dropIn })).toHaveLength(1)
+  })
+})

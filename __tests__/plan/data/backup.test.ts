@@ -1,0 +1,204 @@
+import { describe, expect, it } from 'vitest'
+import { DIVERGED } from '../../../src/cluster/divergence.js'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
+import type { ClusterObserved, MemberStatus, Observed } from '../../../src/cluster/observed.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { planDigest } from '../../../src/plan/steps/digest.js'
+import { findingsOf, readyOf } from '../acts.js'
+import { running } from '../change/worlds.js'
+import { expectWording, finding, mentioning } from '../findings.js'
+import * as w from '../world.js'
+
+const desired = { ...w.desired, operation: 'backup' } as const
+const seen = running('3.5.30', '3.5.30', '3.5.30')
+const cluster = seen.cluster!
+const [first, second, third] = w.names
+
+/** Members as they answer; the one that leads by its place, and those that see no leader. */
+const answering = (leader: number, lost: readonly number[] = []): readonly MemberStatus[] =>
+  w.names.map((member, index) => ({
+    member,
+    version: '3.5.30',
+    storageVersion: '',
+    dbSize: 20_480,
+    isLeader: index === leader,
+    ...(lost.includes(index) ? {} : { raft: { term: '2', index: '40' } }),
+  }))
+const world = (change: Partial<ClusterObserved>, more: Partial<Observed> = {}): Observed => ({
+  ...seen,
+  cluster: { ...cluster, statuses: answering(0), ...change },
+  ...more,
+})
+const plan = (observed: Observed, asked = {}) => makePlan({ ...desired, ...asked }, observed, { now: w.now })
+const placeIn = (observed: Observed): unknown => {
+  const made = plan(observed)
+  return made.kind === 'ready' ? made.stages : made.findings
+}
+/** Members that work with old members, by their places. */
+const withOld = (observed: Observed, ...old: readonly number[]): Observed => {
+  const raftMembers = { now: { voters: ['abc'], learners: [] } }
+  return {
+    ...observed,
+    hosts: observed.hosts.map((host, at) => (old.includes(at) ? { ...host, raftMembers } : host)),
+  }
+}
+const on = (member: string | undefined, reason: string) => [{ kind: 'snapshot', items: [{ member, reason }] }]
+
+describe('planBackup', () => {
+  it.each<readonly [string, Observed, string | undefined, string]>([
+    ['the first follower', world({}), second, 'it is a follower'],
+    ['the first follower, whoever leads', world({ statuses: answering(1) }), first, 'it is a follower'],
+    ['a follower that sees a leader', world({ statuses: answering(0, [1]) }), third, 'it is a follower'],
+    [
+      'the leader where no other is healthy',
+      world({ statuses: answering(0, [1, 2]) }),
+      first,
+      'no other member is healthy',
+    ],
+    [
+      'a follower whose host can be reached',
+      world({}, { hosts: seen.hosts.filter(({ member }) => member !== second) }),
+      third,
+      'it is a follower',
+    ],
+    [
+      'no learner',
+      world({
+        members: cluster.members.map((row) => ({ ...row, isLearner: row.name === second })),
+      }),
+      third,
+      'it is a follower',
+    ],
+    ['none that works with old members', withOld(world({}), 1), third, 'it is a follower'],
+    ['the leader before those', withOld(world({}), 1, 2), first, 'all others work with old members'],
+    ['one of those where all do', withOld(world({}), 0, 1, 2), second, 'it is a follower'],
+  ])('takes it on %s', (_, observed, member, reason) => {
+    expect(placeIn(observed)).toEqual(on(member, reason))
+  })
+
+  it('restarts nothing, writes no unit, and names the cluster', () => {
+    expect(plan(world({}))).toMatchObject({ units: [], clusterId: cluster.clusterId })
+    expect(planDigest(plan(world({})), desired)).toMatch(/^[0-9a-f]{64}$/)
+  })
+
+  it('goes on beside a member that is down and under the alarm NOSPACE, and warns of both', () => {
+    const alarms = [{ memberId: '', alarm: 'NOSPACE' }]
+    const made = plan(world({ alarms }, { silent: [{ member: third!, reason: 'connection refused' }] }))
+    expect(made).toMatchObject({
+      warnings: [`${third} does not answer: connection refused`, expect.stringContaining('NOSPACE')],
+    })
+  })
+
+  it('warns of a member whose service is stopped', () => {
+    const [stopped, ...others] = seen.hosts.toReversed()
+    const hosts = [...others, { ...stopped!, service: { ...stopped!.service, activeState: 'inactive' } }]
+    expect(plan(world({}, { hosts }))).toMatchObject({
+      warnings: [expect.stringContaining(`${third} is down`)],
+    })
+  })
+
+  const withDir = (availableBytes: number): readonly HostObserved[] =>
+    seen.hosts.map((host) => ({ ...host, snapshotDir: { ...host.binDir, availableBytes } }))
+  const refusals: readonly [string, Observed, unknown][] = [
+    ['there is no cluster', { ...seen, cluster: undefined }, finding('member-down', first!)],
+    ['no member sees a leader', world({ statuses: answering(0, [0, 1, 2]) }), finding('member-down', third!)],
+    [
+      'hosts are of two clusters',
+      world({ elsewhere: [{ member: third!, clusterId: 'ab' }] }),
+      finding('several-clusters', third!, 'cluster ab', cluster.clusterId),
+    ],
+  ]
+  it.each<readonly [string, Observed, unknown]>([
+    ...refusals,
+    [
+      'data may be corrupt',
+      world({ alarms: [{ memberId: '', alarm: 'CORRUPT' }] }),
+      finding('alarm', 'the cluster', 'CORRUPT'),
+    ],
+    [
+      'there is no space',
+      world({}, { hosts: withDir(1024 ** 2) }),
+      finding('no-space', second!, '/var/backups/etcd', ' 1 MiB', '65 MiB'),
+    ],
+    [
+      'the tool is missing that reads it back',
+      world({}, { hosts: seen.hosts.map((host) => ({ ...host, binaries: {} })) }),
+      expect.objectContaining({
+        kind: 'snapshot-tool-missing',
+        problem: mentioning('/opt/kube/bin/etcdutl'),
+        next: mentioning('deploy', '3.5.30'),
+      }),
+    ],
+  ])('refuses if %s', (_, observed, expected) => {
+    expect(findingsOf(plan(observed))).toContainEqual(expected)
+  })
+
+  it('words its refusals', async () => {
+    expect(plan({ ...seen, cluster: undefined }).summary).toBe(
+      'there is no healthy member to take a snapshot from',
+    )
+    await expectWording(
+      'backup',
+      refusals.flatMap(([, observed]) => findingsOf(plan(observed))),
+    )
+  })
+
+  it('refuses if members hold different data', () => {
+    expect(plan(world({ divergence: { shownBy: 'hashes', sides: [] } }))).toMatchObject({
+      kind: 'blocked',
+      summary: DIVERGED,
+    })
+  })
+
+  /** Members in groups by their places, and the revision of each. */
+  const diverged = (groups: readonly (readonly number[])[], revisions = [9, 9, 9], more = {}): Observed =>
+    world({
+      statuses: answering(0).map((status, at) => ({ ...status, revision: String(revisions[at]) })),
+      divergence: {
+        shownBy: 'hashes',
+        sides: groups.map((group) => ({ members: group.map((at) => w.names[at]!), holds: 'differ' })),
+        ...more,
+      },
+    })
+
+  it.each([
+    ['a follower has other keys', diverged([[1], [0, 2]]), third, second],
+    ['the leader has other keys', diverged([[0], [1, 2]]), second, first],
+    [
+      'a follower has missed writes',
+      diverged([[1], [0, 2]], [9, 7, 9], { shownBy: 'revisions' }),
+      third,
+      second,
+    ],
+  ])('takes it from the majority, and names the other member, if %s', (_, observed, member, outvoted) => {
+    expect(plan(observed)).toMatchObject({
+      stages: on(member, 'it is a follower'),
+      warnings: [mentioning(`passes over ${outvoted}`)],
+    })
+  })
+
+  it.each([
+    ['all three differ', diverged([[0], [1], [2]])],
+    ['two differ and the third is down', diverged([[0], [1]])],
+    ['the majority lacks writes', diverged([[1], [0, 2]], [3, 61, 3], { historiesDiffer: true })],
+  ])('refuses if %s', (_, observed) => {
+    expect(findingsOf(plan(observed))).toEqual([finding('data-diverged', 'the cluster')])
+  })
+
+  it.each([
+    ['3.4.23', [mentioning('3.4.23', '3.4.27')]],
+    ['3.5.9', [mentioning('3.5.9', '3.5.10')]],
+    ['3.5.10', undefined],
+  ])('says whether a restore can use %s', (version, warnings) => {
+    const statuses = answering(0).map((status) => ({ ...status, version }))
+    expect(readyOf(plan(world({ statuses }))).warnings).toEqual(warnings)
+  })
+
+  it('refuses another cluster than the one that is expected', () => {
+    const health = { ...desired.health, expectClusterId: 'abc' }
+    expect(plan(world({}), { health })).toMatchObject({
+      kind: 'blocked',
+      summary: 'the hosts belong to another cluster than the expected one',
+    })
+  })
+})

@@ -1,0 +1,211 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import type { Desired } from '../../../src/cluster/desired.js'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
+import type { MemberStatus, Observed } from '../../../src/cluster/observed.js'
+import { defragFindings } from '../../../src/plan/data/defrag.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import type { Plan } from '../../../src/plan/plan.js'
+import { planDigest } from '../../../src/plan/steps/digest.js'
+import { findingsOf, readyOf, stagesOf } from '../acts.js'
+import { changed, cluster, down, statuses } from '../change/worlds.js'
+import { expectWording, finding, mentioning } from '../findings.js'
+import * as w from '../world.js'
+
+const MIB = 1024 ** 2
+const [one, two, three] = w.names as [string, string, string]
+
+type Sizes = readonly [file: number, inUse: number]
+/** Members with databases of these sizes in MiB, led by the first one. */
+const holding = (sizes: readonly Sizes[], more: Partial<MemberStatus> = {}): Observed =>
+  changed(
+    {},
+    {
+      cluster: {
+        ...cluster,
+        statuses: statuses(0).map((status, index) => {
+          const [file, inUse] = sizes[index]!
+          return {
+            ...status,
+            dbSize: file * MIB,
+            dbSizeInUse: inUse * MIB,
+            revision: `${70 + index}`,
+            ...more,
+          }
+        }),
+      },
+    },
+  )
+const AIRY: Sizes = [500, 100]
+const DENSE: Sizes = [500, 400]
+const alarmed = (alarm: string, world = holding([AIRY, AIRY, AIRY])): Observed => ({
+  ...world,
+  cluster: { ...world.cluster!, alarms: [{ memberId: cluster.members[1]!.id, alarm }] },
+})
+const withHost = (index: number, change: (host: HostObserved) => Partial<HostObserved>): Observed => {
+  const world = holding([AIRY, AIRY, AIRY])
+  return {
+    ...world,
+    hosts: world.hosts.map((host, at) => (at === index ? { ...host, ...change(host) } : host)),
+  }
+}
+const defragOf = (more: Partial<Desired['defrag']> = {}): Desired => ({
+  ...w.desired,
+  operation: 'defrag' as const,
+  defrag: { ...w.desired.defrag, ...more },
+})
+const planOf = (observed: Observed, desired = defragOf()): Plan => makePlan(desired, observed, { now: w.now })
+const shown = (plan: Plan): readonly string[] =>
+  stagesOf(plan).flatMap(({ kind, items }) => `${kind}: ${items.map(({ member }) => member).join(' ')}`)
+const ALL = w.names.join(' ')
+
+describe('a plan to defragment', () => {
+  it.each<readonly [string, readonly Sizes[], string]>([
+    ['all, the leader last', [AIRY, AIRY, AIRY], `${two} ${three} ${one}`],
+    ['only those where it pays', [DENSE, AIRY, DENSE], two],
+    ['not where the share is large and the room small', [[120, 30], AIRY, DENSE], two],
+    ['not where the room is large and the share small', [[4000, 3000], AIRY, DENSE], two],
+    ['at the very limit', [[250, 150], DENSE, DENSE], one],
+  ])('takes %s', (_, sizes, members) => {
+    const plan = readyOf(planOf(holding(sizes)))
+    expect(shown(plan)).toEqual([`defragment: ${members}`, `verify: ${ALL}`])
+  })
+
+  it('names those that are left alone with their figures, and changes nothing where that is all', () => {
+    const plan = readyOf(planOf(holding([DENSE, DENSE, DENSE])))
+    expect(plan.stages).toEqual([])
+    expect(plan.summary).toMatch(/^nothing to change: .*\(defrag-threshold: 40 % and 100\.0 MiB\)$/)
+    expect(plan.notes?.[1]).toBe(`${two} is left alone: 100.0 MiB of 500.0 MiB (20 %) are unused`)
+  })
+
+  const oneDown = withHost(1, down)
+  const others = oneDown.cluster!.statuses!.filter(({ member }) => member !== two)
+  const refusals: readonly [string, Observed, unknown][] = [
+    [
+      'a member that is down',
+      { ...oneDown, cluster: { ...cluster, statuses: others } },
+      finding('member-down', two, 'failed'),
+    ],
+
+    ['a full database', alarmed('NOSPACE'), finding('database-full', two, '500.0 MiB', '8192.0 MiB')],
+    [
+      'an unconfirmed change',
+      withHost(2, () => ({ unconfirmed: true })),
+      finding('unconfirmed-change', three),
+    ],
+    [
+      'a disk without room for the new file',
+      withHost(1, ({ dataDir }) => ({ dataDir: { ...dataDir, availableBytes: 100 * MIB } })),
+      finding('no-space', two, '100.0 MiB', '184.0 MiB'),
+    ],
+    [
+      'data in another place',
+      withHost(1, () => ({ hasMemberData: false })),
+      finding('data-missing', two, '/var/lib/etcd'),
+    ],
+    ['no cluster', w.freshWorld, finding('no-member-answers', 'the cluster')],
+  ]
+  it.each<readonly [string, Observed, unknown]>([
+    ...refusals,
+    ['an alarm for corruption', alarmed('CORRUPT'), finding('alarm', two, 'CORRUPT')],
+    [
+      'authentication',
+      {
+        ...holding([AIRY, AIRY, AIRY]),
+        refused: [{ members: [one], user: 'etcd', reason: 'etcdserver: permission denied' }],
+      },
+      finding('authentication', one, 'defragment'),
+    ],
+  ])('is blocked by %s', (_, seen, expected) => {
+    expect(findingsOf(planOf(seen))[0]).toEqual(expected)
+  })
+
+  it('words its refusals', () =>
+    expectWording(
+      'defrag',
+      refusals.flatMap(([, seen]) => defragFindings(defragOf(), seen, w.names)),
+    ))
+
+  it('needs allow-downtime where one member is all there is', () => {
+    const world = holding([AIRY, AIRY, AIRY])
+    const only = w.desired.members.slice(0, 1)
+    const alone: Observed = {
+      ...world,
+      hosts: world.hosts.slice(0, 1),
+      cluster: {
+        ...world.cluster!,
+        members: cluster.members.slice(0, 1),
+        statuses: world.cluster!.statuses!.slice(0, 1),
+      },
+    }
+    const desired = { ...defragOf(), members: only }
+    expect(findingsOf(planOf(alone, desired))).toMatchObject([
+      { kind: 'downtime-not-allowed', member: one, next: mentioning('allow-downtime') },
+    ])
+    const allowed = { ...desired, roll: { ...desired.roll, allowDowntime: true } }
+    expect(shown(planOf(alone, allowed))[0]).toBe(`defragment: ${one}`)
+  })
+})
+
+describe('a plan to recover a full database', () => {
+  const recovering = defragOf({ recoverSpace: true })
+
+  it('compacts to the newest revision, defragments every member, and disarms then', () => {
+    const plan = readyOf(planOf(alarmed('NOSPACE', holding([AIRY, DENSE, DENSE])), recovering))
+    expect(shown(plan)).toEqual([
+      `compact: ${ALL}`,
+      `defragment: ${two} ${three} ${one}`,
+      `disarm: ${two}`,
+      `verify: ${ALL}`,
+    ])
+    expect(plan.stages[0]?.items[0]?.reason).toContain('to revision 72, the newest one')
+  })
+
+  it('is none where nothing is full, and never one where data differ', () => {
+    expect(shown(planOf(holding([AIRY, DENSE, DENSE]), recovering))[0]).toBe(`defragment: ${one}`)
+    expect(planOf(alarmed('CORRUPT'), recovering).kind).toBe('blocked')
+  })
+})
+
+describe('whatever the sizes are', () => {
+  const sizes = fc.tuple(fc.integer({ min: 1, max: 9000 }), fc.integer({ min: 1, max: 100 }))
+  const world = fc.tuple(sizes, sizes, sizes, fc.constantFrom('', 'NOSPACE', 'CORRUPT', 'alarm 7'))
+
+  it('is worth what is done, the leader goes last, and no alarm but NOSPACE is worked under', () => {
+    fc.assert(
+      fc.property(world, fc.boolean(), ([a, b, c, alarm], recoverSpace) => {
+        const given = [a, b, c].map(([file, percent]): Sizes => [file, (file * percent) / 100])
+        const quiet = holding(given)
+        const seen = alarm === '' ? quiet : alarmed(alarm, quiet)
+        const plan = planOf(seen, defragOf({ recoverSpace }))
+        const members = stagesOf(plan).flatMap(({ kind, items }) =>
+          kind === 'defragment' ? items.map(({ member }) => member) : [],
+        )
+        if (!['', 'NOSPACE'].includes(alarm) || (alarm === 'NOSPACE' && !recoverSpace)) {
+          expect(plan.kind).toBe('blocked')
+          return
+        }
+        if (members.includes(one)) expect(members.at(-1)).toBe(one)
+        const recovers = alarm === 'NOSPACE'
+        for (const [index, name] of w.names.entries()) {
+          const [file, inUse] = given[index]!
+          const pays = file - inUse >= 100 && file - inUse >= 0.4 * file
+          expect(members.includes(name)).toBe(recovers || pays)
+        }
+        // Another order of answers is the same world.
+        const turned = {
+          ...seen,
+          cluster: { ...seen.cluster!, statuses: seen.cluster!.statuses!.toReversed() },
+        }
+        const desired = defragOf({ recoverSpace })
+        expect(planDigest(planOf(turned, desired), desired)).toBe(planDigest(plan, desired))
+      }),
+      { numRuns: 500 },
+    )
+  })
+})
+
+it('is refused while a member works with old members', () => {
+  const raftMembers = { now: { voters: ['abc'], learners: [] } }
+  expect(findingsOf(planOf(withHost(1, () => ({ raftMembers }))))).toEqual([finding('old-members', two)])
+})

@@ -1,0 +1,154 @@
+import { describe, expect, it } from 'vitest'
+import type { MemberHome, MemberToDestroy } from '../../../src/cluster/destroy.js'
+import type { DestroyAsked } from '../../../src/cluster/snapshots.js'
+import { homeOf, planDestroy, sharersOf } from '../../../src/plan/data/destroy.js'
+import type { Finding, Plan } from '../../../src/plan/plan.js'
+import { planLines } from '../../../src/report/lines.js'
+import { expectWording } from '../findings.js'
+import * as w from '../world.js'
+
+type Change = Partial<MemberToDestroy>
+const rows = w.desired.members.map(({ name, peerUrl }, index) => ({
+  id: `a${index}`,
+  name,
+  peerUrls: [peerUrl],
+  clientUrls: [],
+  isLearner: false,
+}))
+const FOURTH = {
+  members: [...rows, { ...rows[0]!, id: 'a9', name: 'fourth', peerUrls: ['https://192.0.2.9:2380'] }],
+}
+const DESTROYED: Change = {
+  unit: '',
+  isOurUnit: false,
+  isActive: false,
+  isEnabled: false,
+  data: [],
+  clusterId: '',
+  members: [],
+  notedClusterId: 'c1',
+  setAside: ['/d/member.removed-c1-1'],
+}
+
+/** Plans for three running members of cluster c1, with changes to all and to the first one. */
+const plan = (all: Change = {}, first: Change = {}, asked: Partial<DestroyAsked> = {}): Plan =>
+  planDestroy(
+    { ...w.desired, operation: 'destroy', destroy: { confirm: 'c1', gone: [], removeData: false, ...asked } },
+    rows.map(({ id, name, peerUrls }, index) => ({
+      member: name,
+      home: { serviceName: 'etcd', dataDir: '/d', logDir: '', peerUrls: peerUrls.join(), clientUrls: '' },
+      unit: '/etc/systemd/system/etcd.service',
+      isOurUnit: true,
+      isActive: true,
+      isEnabled: true,
+      isFenced: false,
+      wantedBy: [],
+      sharers: [],
+      hasOurFiles: false,
+      data: ['/d/member'],
+      setAside: [],
+      fixed: [],
+      clusterId: 'c1',
+      memberId: id,
+      notedClusterId: '',
+      members: rows,
+      ...all,
+      ...(index === 0 && first),
+    })),
+  )
+const findingsIn = (made: Plan): readonly Finding[] => (made.kind === 'blocked' ? made.findings : [])
+const service = (...flags: string[]) =>
+  homeOf('one', { owner: 'etcd.service', serviceName: 'etcd', argv: ['etcd', ...flags], folder: '/srv' })
+
+describe('the plan of destroy', () => {
+  it.each([
+    ['a running cluster', plan(), 3],
+    ['a member without data', plan({}, { data: [], clusterId: '' }), 3],
+    ['a half-destroyed cluster', plan({}, DESTROYED), 2],
+    ['a script that was cut off', plan(DESTROYED, { hasOurFiles: true }), 1],
+    ['a destroyed cluster', plan(DESTROYED), 0],
+    ["another tool's unit that an earlier release only disabled", plan({ ...DESTROYED, unit: '/u' }), 3],
+    ['the same once it cannot start', plan({ ...DESTROYED, unit: '/u', isFenced: true }), 0],
+    ['data that a former unit names too', plan({ sharers: [{ owner: 'old.service', isInUse: false }] }), 3],
+    ['a destroyed cluster with remove-data', plan(DESTROYED, {}, { removeData: true }), 3],
+    [
+      'old data of another cluster',
+      plan({ ...DESTROYED, setAside: ['/d/member.removed-c12-1'] }, {}, { removeData: true }),
+      0,
+    ],
+    ['a member in gone-members', plan(FOURTH, {}, { gone: ['fourth'] }), 3],
+    ['the outdated list of a stopped member', plan({}, { ...FOURTH, isActive: false }), 3],
+  ])('for %s', (_, made, hosts) =>
+    expect(made.kind === 'ready' && made.stages.map(({ items }) => items.length)).toEqual(
+      hosts === 0 ? [] : [hosts, hosts],
+    ),
+  )
+
+  const REFUSED = [
+    ['confirm-mismatch', plan({ clusterId: 'c2', notedClusterId: 'c1' })],
+    ['confirm-mismatch', plan({ ...DESTROYED, notedClusterId: 'c2' })],
+    ['destroy-mixed', plan({}, { clusterId: 'c2' })],
+    ['destroy-unknown-id', plan({ clusterId: '' })],
+    ['destroy-fixed-data', plan({}, { fixed: ['/d/member'] })],
+    ['change-unconfirmed', plan({}, { isMoving: true })],
+    ['destroy-unlisted', plan(FOURTH)],
+    ['destroy-shared-data', plan({}, { sharers: [{ owner: 'main.service', isInUse: true }] })],
+    ['destroy-shared-data', plan({}, { unit: '', sharers: [{ owner: 'main.service', isInUse: false }] })],
+  ] as const
+  it.each(REFUSED)('is refused as %s (%#)', (kind, made) => expect(findingsIn(made)[0]?.kind).toBe(kind))
+
+  it.each([
+    [[], { dataDir: '/srv/default.etcd', logDir: '' }],
+    [['--data-dir=/d/', '--wal-dir=/d/member/wal'], { dataDir: '/d', logDir: '' }],
+    [['--data-dir=/d', '--wal-dir=/w'], { dataDir: '/d', logDir: '/w' }],
+    [['--data-dir=/w/d', '--wal-dir=/w'], { kind: 'destroy-unknown-data' }],
+    [['--data-dir=/d', '--wal-dir=/'], { kind: 'destroy-unknown-data' }],
+    [['--data-dir=/d/${UNSET}'], { kind: 'destroy-unknown-data' }],
+  ])('finds the directories of %j', (flags, expected) => expect(service(...flags)).toMatchObject(expected))
+
+  it('finds the other services with the same data, except destroyed ones', () => {
+    const etcd = (serviceName: string, dir: string, more = {}) => ({
+      owner: serviceName,
+      serviceName,
+      argv: ['etcd', `--data-dir=${dir}`],
+      ...more,
+    })
+    const on = { enabled: true }
+    const etcds = [etcd('etcd', '/d', on), etcd('a', '/d/', on), etcd('b', '/e', on), etcd('c', '/d')]
+    expect(sharersOf(service('--data-dir=/d') as MemberHome, etcds)).toEqual([{ owner: 'a', isInUse: true }])
+  })
+
+  it('names the confirm that it needs, and the units that want or require a member', () =>
+    expect(plan({}, { wantedBy: ['a.service'], dependents: ['b.service'] }, { confirm: '' })).toMatchObject({
+      needsConfirm: 'c1',
+      warnings: [expect.stringContaining('a.service')],
+      clientEffects: [expect.stringMatching(/b\.service .* not started again/)],
+    }))
+
+  it('words its findings', () =>
+    expectWording('destroy', [
+      ...REFUSED.slice(2).flatMap(([, made]) => findingsIn(made)),
+      service('--data-dir=/') as Finding,
+      homeOf('one', { owner: 'the container etcd', argv: ['etcd'] }) as Finding,
+    ]))
+
+  it('names what is deleted and what stays', () =>
+    expect(
+      planLines(
+        plan({}, { isOurUnit: false, setAside: ['/d/member.kept-1'] }, { confirm: '', removeData: true }),
+      ),
+    ).toMatchInlineSnapshot(`
+      [
+        "destroy cluster c1: stop 3 members, and delete the data permanently",
+        "  Stops: all members, permanently",
+        "  - stop and disable etcd.service on etcd-10.0.0.1, etcd-10.0.0.2, etcd-10.0.0.3: the cluster serves no client after that",
+        "  - permanently delete the data of etcd-10.0.0.1: /d/member",
+        "  - remove the unit and permanently delete the data of etcd-10.0.0.2, etcd-10.0.0.3: /d/member",
+        "  note: snapshots, certificates, releases and the service user stay on the hosts",
+        "  note: destroy needs confirm: c1",
+        "  note: etcd-10.0.0.1: data that was set aside earlier stays, and only rm -r deletes it afterwards: /d/member.kept-1",
+        "  note: etcd-10.0.0.1: /etc/systemd/system/etcd.service belongs to another tool and stays; remove it before deploy bootstraps a new cluster there",
+        "  note: etcd-10.0.0.1: the drop-in etcd-deploy-destroyed.conf keeps etcd.service from starting; restore and deploy remove it, but another tool does not",
+      ]
+    `))
+})

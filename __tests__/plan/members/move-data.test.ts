@@ -1,0 +1,145 @@
+import { describe, expect, it } from 'vitest'
+import type { Desired } from '../../../src/cluster/desired.js'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
+import type { Observed } from '../../../src/cluster/observed.js'
+import type { FolderMove } from '../../../src/cluster/places.js'
+import { parseExecStart } from '../../../src/etcd/parse-unit.js'
+import { wantedUnit } from '../../../src/plan/differences/unit.js'
+import { findingsOf, readyOf, stagesOf } from '../acts.js'
+import { advice, expectWording, finding, mentioning } from '../findings.js'
+import * as w from '../world.js'
+import { planOf, toldBy } from './worlds.js'
+
+const layoutOf = (dataDir: string, walDir: string): Pick<Desired, 'layout'> => ({
+  layout: { ...w.desired.layout, dataDir, walDir },
+})
+/** All run with these directories, and others are looked at. */
+const worldIn = (dataDir: string, walDir: string, hasMemberData = false) => {
+  const desired = { ...w.desired, ...layoutOf(dataDir, walDir) }
+  const hosts = w.members.map((member) => {
+    const host = w.runningHost(member)
+    const text = wantedUnit(desired, member)
+    return {
+      ...host,
+      hasMemberData,
+      service: { ...host.service, unit: { mode: '644', owner: 'root', text } },
+      process: { ...host.process!, argv: parseExecStart(text) ?? [] },
+    }
+  })
+  return w.world(hosts, { cluster: w.cluster })
+}
+const [DATA, WAL] = ['/var/lib/etcd', '/var/lib/etcd/member/wal']
+
+describe('data that are to be elsewhere', () => {
+  it.each<
+    [
+      name: string,
+      from: readonly [string, string],
+      to: readonly [string, string],
+      moves: readonly FolderMove[],
+    ]
+  >([
+    ['the log, to a disk of its own', [DATA, ''], [DATA, '/fast'], [[WAL, '/fast/wal']]],
+    ['the log, and back', [DATA, '/fast'], [DATA, ''], [['/fast/wal', WAL]]],
+    ['the data with the log in them', [DATA, ''], ['/data', ''], [[`${DATA}/member`, '/data/member']]],
+    ['the data without the log', [DATA, '/fast'], ['/data', '/fast'], [[`${DATA}/member`, '/data/member']]],
+    [
+      'both, apart',
+      [DATA, ''],
+      ['/data', '/fast'],
+      [
+        [`${DATA}/member`, '/data/member'],
+        ['/data/member/wal', '/fast/wal'],
+      ],
+    ],
+  ])('%s', (_, from, to, moves) => {
+    const plan = planOf(worldIn(...from), { ...layoutOf(...to), moveData: true })
+    expect(findingsOf(plan)).toEqual([])
+    expect(toldBy(plan)).toEqual(['relocate: 1 2 3'])
+    expect(stagesOf(plan)[0]?.items[0]).toMatchObject({ moves })
+    expect(readyOf(plan).units[0]?.settled).toContain(`--data-dir=${to[0]}`)
+  })
+
+  it('stay where they are unless that is asked for, and the plan says how', () => {
+    const plan = planOf(worldIn(DATA, '', true), layoutOf(DATA, '/fast'))
+    expect(findingsOf(plan)[0]).toEqual(advice('identity-flag-differs', w.names[0]!, 'move-data', 'true'))
+  })
+
+  const toFast = { ...layoutOf(DATA, '/fast'), moveData: true } as const
+
+  it('are moved before new members come', async () => {
+    const { hosts, ...world } = worldIn(DATA, '')
+    const members = w.cluster.members.slice(0, 2)
+    const growing = {
+      ...world,
+      hosts: [...hosts.slice(0, 2), w.bareHost(w.members[2]!)],
+      cluster: { ...w.cluster, members },
+    }
+    const plan = planOf(growing, { ...toFast, roll: { ...w.desired.roll, allowDowntime: true } })
+    expect(findingsOf(plan)).toEqual([])
+    expect(toldBy(plan)).toEqual(['relocate: 1 2'])
+    const refused = findingsOf(planOf(growing, toFast))
+    expect(refused).toMatchObject([{ kind: 'downtime-not-allowed', next: mentioning('allow-downtime') }])
+    await expectWording('relocated-downtime', refused)
+  })
+
+  it('are there already of one that a run left stopped, which is started before any other is stopped', () => {
+    const [{ hosts: there }, { hosts, ...world }] = [worldIn(DATA, '/fast', true), worldIn(DATA, '', true)]
+    const dataOf = { clusterId: w.cluster.clusterId, memberId: w.cluster.members[0]!.id }
+    const stopped = { ...there[0]!, process: undefined, dataOf }
+    const first = { ...stopped, service: { ...stopped.service, activeState: 'inactive', mainPid: 0 } }
+    const planWith = (host: HostObserved) => planOf({ ...world, hosts: [host, ...hosts.slice(1)] }, toFast)
+    const plan = planWith(first)
+    expect(findingsOf(plan)).toEqual([])
+    expect(stagesOf(plan).flatMap(({ items }) => items)).toMatchObject([
+      { member: w.names[0], moves: [], reason: 'its data is already moved, so it is only started' },
+      { member: w.names[1], moves: [[WAL, '/fast/wal']] },
+      { member: w.names[2], moves: [[WAL, '/fast/wal']] },
+    ])
+    expect(readyOf(plan).summary).toContain(`move the data of ${w.names[1]} and ${w.names[2]}, one`)
+    for (const other of [
+      { hasMemberData: false },
+      { damaged: 'crc mismatch' },
+      { dataOf: { ...dataOf, memberId: 'f00' } },
+      { dataOf: { ...dataOf, clusterId: 'f00' } },
+    ])
+      expect(planWith({ ...first, ...other }).kind, JSON.stringify(other)).toBe('blocked')
+  })
+
+  it('are not while one has lost its own, which is replaced first', async () => {
+    const { hosts, ...world } = worldIn(DATA, '')
+    const lost = hosts.map((host) =>
+      host.member === w.names[2] ? { ...host, process: undefined, unitHolds: [] } : host,
+    )
+    expect(findingsOf(planOf({ ...world, hosts: lost }, toFast))).toMatchObject([
+      finding('no-data-to-move', w.names[2]!, DATA),
+    ])
+    await expectWording('relocated-no-data', findingsOf(planOf({ ...world, hosts: lost }, toFast)))
+  })
+
+  it('are not while the release that runs would end at a new flag', () => {
+    const args = [{ name: 'feature-gates', value: 'InitialCorruptCheck=true' }]
+    const { hosts, ...world } = worldIn(DATA, '')
+    const older = hosts.map(({ binaries, ...host }) => ({
+      ...host,
+      binaries: { ...binaries, etcd: { ...binaries.etcd!, version: '3.5.30' } },
+    }))
+    const plan = planOf({ ...world, hosts: older }, { ...toFast, etcd: { ...w.desired.etcd, args } })
+    const [first] = findingsOf(plan)
+    expect(first).toEqual(finding('flag-unknown-to-release', 'etcd-args', '--feature-gates', '3.5.30'))
+    expect(first?.next).toMatchInlineSnapshot(`"move the data first, and set it in a run after that"`)
+  })
+})
+
+describe('members whose data are not the same', () => {
+  it('are not stopped to move them, nor those of another cluster than the expected one', () => {
+    const world = worldIn(DATA, '')
+    const asked = { ...layoutOf(DATA, '/fast'), moveData: true } as const
+    const differ = { ...world, cluster: { ...world.cluster!, divergence: { shownBy: 'hashes', sides: [] } } }
+    expect(planOf(differ as Observed, asked).kind).toBe('blocked')
+    const health = { ...w.desired.health, expectClusterId: 'f00' }
+    expect(findingsOf(planOf(world, { ...asked, health }))).toMatchObject([
+      { kind: 'unexpected-cluster', problem: mentioning('f00') },
+    ])
+  })
+})

@@ -1,0 +1,289 @@
+import { describe, expect, it } from 'vitest'
+import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
+import type { Member } from '../../../src/cluster/member.js'
+import type { AdoptedFact, HostObserved } from '../../../src/cluster/observed-host.js'
+import type { Observed } from '../../../src/cluster/observed.js'
+import { parseExecStart } from '../../../src/etcd/parse-unit.js'
+import { blockedFailure } from '../../../src/plan/blocked.js'
+import { wantedUnit } from '../../../src/plan/differences/unit.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { planNewLayout } from '../../../src/plan/new-layout/new-layout.js'
+import { keepLeftOut } from '../../../src/plan/unset-inputs/kept-inputs.js'
+import { findingsOf, readyOf } from '../acts.js'
+import { expectWording } from '../findings.js'
+import { deployedWith } from '../members/interrupted.js'
+import * as w from '../world.js'
+
+const RUNS = '3.5.30'
+const UNIT = '/etc/systemd/system/etcd.service'
+
+interface Case {
+  readonly flags?: string
+  readonly inputs?: Partial<Desired>
+  readonly adopted?: Partial<AdoptedFact>
+  readonly destination?: Partial<HostObserved>
+  readonly exposed?: HostObserved['exposed']
+  readonly dropIn?: string
+  /** The service and the client port of the last member, if they are not those of the others. */
+  readonly last?: { readonly serviceName?: string; readonly clientPort?: number }
+  readonly versions?: readonly string[]
+  /** An earlier run has filled the new places. */
+  readonly isPrepared?: true
+  readonly unconfirmed?: true
+}
+
+/** Returns three members that another tool runs as root, with nothing at our places. */
+const theirs = ({ flags = '', dropIn, ...made }: Case): HostObserved[] =>
+  w.members.map((member) => {
+    const { name, clientUrl, peerUrl } = member
+    const host = w.runningHost(member)
+    const urls = `--listen-client-urls https://127.0.0.1:2379,${clientUrl} --advertise-client-urls ${clientUrl} --listen-peer-urls ${peerUrl}`
+    const unitText = `[Service]\nNice=-10\nExecStartPre=/bin/true\nExecStart=/usr/bin/etcd --name ${name} --data-dir /var/lib/etcd ${urls} ${flags}\n`
+    const files = Object.entries(host.files).map(([role, file]) => [role, { ...file, path: `/tls/${role}` }])
+    return {
+      ...host,
+      unconfirmed: made.unconfirmed === true,
+      exposed: made.exposed ?? [],
+      files: Object.fromEntries(files) as HostObserved['files'],
+      service: { ...host.service, unit: w.publicFile(unitText) },
+      process: { pid: 4711, exeSha256: '', argv: parseExecStart(unitText)! },
+      wire: { kind: 'served', serial: 'abc' },
+      account: { uid: '0', nameOfUid: 'root', groupExists: true },
+      destination: { ...(made.isPrepared ? host : w.bareHost(member)), ...made.destination },
+      adopted: {
+        layout: {
+          ...w.desired.layout,
+          binDir: '/usr/bin',
+          caDir: '/tls',
+          serviceUser: 'root',
+          serviceName: (member === w.members.at(-1) && made.last?.serviceName) || 'etcd',
+        },
+        units: [
+          { path: UNIT, unitText },
+          ...(dropIn ? [{ path: `${UNIT}.d/a.conf`, unitText: `[Service]\n${dropIn}` }] : []),
+        ],
+        program: { path: '/usr/bin/etcd', version: RUNS },
+        override: {},
+        peerCaPem: w.testCa.certPem,
+        ...made.adopted,
+      },
+    }
+  })
+
+const release = (version: string) => ({ ...w.desired.release, version })
+const asked: Desired = { ...w.desired, release: release(''), leftOut: KEPT_INPUTS, ownLayout: true }
+
+const planFor = (made: Case = {}) => {
+  const statuses = (made.versions ?? [RUNS, RUNS, RUNS]).map((version, index) => ({
+    member: w.names[index]!,
+    version,
+    storageVersion: '',
+    isLeader: index === 0,
+  }))
+  const port = made.last?.clientPort ?? 2379
+  const members = w.cluster.members.map((row) =>
+    row.name === w.names.at(-1) ? { ...row, clientUrls: [`https://10.0.0.3:${port}`] } : row,
+  )
+  const observed = w.world(theirs(made), { cluster: { ...w.cluster, members, statuses } })
+  return makePlan(keepLeftOut({ ...asked, ...made.inputs }, observed), observed, { now: w.now })
+}
+
+it('fills the new places, restarts each member once, and leaves nothing to do', () => {
+  const { stages, steps, openEnd, warnings } = readyOf(planFor())
+  expect(stages.map(({ kind }) => kind)).toEqual(['fetch', 'new-places', 'staging', 'roll'])
+  expect([steps, openEnd]).toEqual([undefined, undefined])
+  expect(warnings?.slice(0, 2)).toMatchInlineSnapshot(`
+    [
+      "etcd-10.0.0.1: its new unit does not set ExecStartPre: put what you still need into a drop-in",
+      "etcd-10.0.0.1: do not run the tool that set it up again, which would overwrite /etc/systemd/system/etcd.service; the old unit is kept in /var/lib/etcd-deploy/etcd/replaced",
+    ]
+  `)
+})
+
+it('keeps flags, listeners and priority, adds no tuning, and reads all that back from the unit', () => {
+  const { units } = readyOf(
+    planFor({ flags: '--heartbeat-interval 250 --proxy=off --experimental-initial-corrupt-check' }),
+  )
+  const unit = units[0]!.settled
+  expect(unit).toMatch(
+    /Nice=-10.*=https:\/\/127.0.0.1:2379,https:\/\/10.0.0.1:2379 .*--heartbeat-interval=250/s,
+  )
+  expect(unit).not.toMatch(/auto-compaction|quota/)
+  const hosts = w.convergedWorld.hosts.map((host, index) => ({
+    ...host,
+    service: { ...host.service, unit: w.publicFile(units[index]!.settled) },
+  }))
+  const later = (inputs: Partial<Desired>) => {
+    const desired = keepLeftOut({ ...asked, ...inputs }, w.world(hosts))
+    return wantedUnit(desired, desired.members[0]!)
+  }
+  expect(later({})).toBe(unit.replace('state=existing', 'state=new'))
+  expect(
+    later({ etcd: { ...asked.etcd, args: [{ name: 'heartbeat-interval', value: '120' }] } }).match(
+      /heartbeat\S*/g,
+    ),
+  ).toEqual(['heartbeat-interval=120'])
+  expect(later({ release: release('3.7.1') }).match(/--(proxy|experimental|feature)\S*/g)).toEqual([
+    '--feature-gates=InitialCorruptCheck=true',
+  ])
+})
+
+it.each([
+  ['EnvironmentFile=/etc/etcd.env', true],
+  ['Environment=GOGC=50', false],
+])('a drop-in with %s is removed: %s', (dropIn, isRemoved) => {
+  expect(readyOf(planFor({ dropIn })).stages.at(-1)?.items[0]?.reason.includes('a.conf is removed')).toBe(
+    isRemoved,
+  )
+})
+
+it('forecasts no renewal of certificates that an earlier run has placed', () => {
+  expect(readyOf(planFor({ isPrepared: true })).steps).toBeUndefined()
+})
+
+it('shows the upgrade that follows in the same run', () => {
+  const { steps = [] } = readyOf(planFor({ inputs: { release: release('3.5.33') } }))
+  expect(steps.map(({ version }) => version)).toEqual([RUNS, '3.5.33'])
+})
+
+it('first settles a member that an interrupted run has left stopped', () => {
+  expect(readyOf(planFor({ versions: [RUNS, RUNS], unconfirmed: true })).stages[0]?.kind).toBe(
+    'revert-leftovers',
+  )
+})
+
+const OBSTACLES: readonly (readonly [string, Case])[] = [
+  ['layout-while-down', { versions: [RUNS, RUNS] }],
+  ['layout-with-releases', { versions: [RUNS, RUNS, '3.5.16'] }],
+  ['layout-with-members', { inputs: { members: w.members.slice(0, 2), leaving: w.members.slice(2) } }],
+  ['layout-with-urls', { inputs: { leftOut: [], etcd: { ...asked.etcd, clientPort: 4001 } } }],
+  ['layout-with-other-ca', { adopted: { peerCaPem: w.otherCa.certPem } }],
+  [
+    'ca-dir-in-use',
+    { destination: w.files({ ca: w.publicFile(w.otherCa.certPem) })(w.freshWorld.hosts[0]!) },
+  ],
+  ['data-owner-unsafe', { exposed: [{ of: 'data', path: '/var/lib', how: '', isEtcds: false }] }],
+  ['metrics-port-in-use', { destination: { listeners: [{ port: 2381, pid: 9, command: 'nginx' }] } }],
+  ['setting-not-copied', { flags: '--cors=https://a:hunter22@b.example' }],
+  ['listener-not-kept', { flags: '--listen-client-http-urls=https://127.0.0.1:2378' }],
+  ['log-file-in-sandbox', { flags: '--log-outputs=/var/log/etcd.log' }],
+  [
+    'layout-with-other-name',
+    { adopted: { layout: { ...w.desired.layout, serviceName: 'etcd3', serviceUser: 'root' } } },
+  ],
+  ['layout-with-unlike-members', { last: { serviceName: 'etcd3' } }],
+  ['layout-with-unlike-members', { last: { clientPort: 443 } }],
+]
+
+it.each(OBSTACLES)('refuses %s', (kind, made) => {
+  expect([...new Set(findingsOf(planFor(made)).map((finding) => finding.kind))]).toEqual([kind])
+})
+
+it('judges the directories that get another owner, and not those to which the data moves after that', () => {
+  const made: Case = {
+    flags: '--wal-dir /srv/log/wal',
+    adopted: { layout: { ...w.desired.layout, walDir: '/srv/log/wal', serviceUser: 'root' } },
+    exposed: [{ of: 'wal', path: '/srv/log', how: '', isEtcds: false }],
+  }
+  const kindsWith = (walDir: string) => {
+    const leftOut = KEPT_INPUTS.filter((input) => input !== 'wal-dir')
+    const inputs = { layout: { ...asked.layout, walDir }, leftOut, moveData: true as const }
+    return [...new Set(findingsOf(planFor({ ...made, inputs })).map(({ kind }) => kind))]
+  }
+  expect(kindsWith('/mnt/log')).toEqual(['data-owner-unsafe'])
+  expect(kindsWith('/srv/log')).toEqual([])
+})
+
+it('words each obstacle', () =>
+  expectWording(
+    'new-layout',
+    OBSTACLES.flatMap(([, made]) => findingsOf(planFor(made)).slice(0, 1)),
+  ))
+
+describe('members that have our unit', () => {
+  const [one, two, three] = w.members as [Member, Member, Member]
+  const renamed: Desired = {
+    ...w.desired,
+    ownLayout: true,
+    layout: { ...w.desired.layout, serviceName: 'other' },
+  }
+  const hasNewName = deployedWith(renamed, w.runningHost)
+  const hasOldName = (member: Member): HostObserved => ({
+    ...w.runningHost(member),
+    destination: w.bareHost(member),
+    adopted: {
+      layout: w.desired.layout,
+      units: [{ path: UNIT, unitText: wantedUnit(w.desired, member) }],
+      program: { path: '/opt/kube/bin/etcd', version: RUNS },
+      override: {},
+      peerCaPem: w.testCa.certPem,
+    },
+  })
+  const withMembers = (members: readonly Member[], hosts: readonly HostObserved[]): Observed => {
+    const isListed = (name: string): boolean => members.some((member) => member.name === name)
+    const statuses = members.map(({ name }) => ({
+      member: name,
+      version: RUNS,
+      storageVersion: '',
+      isLeader: name === one.name,
+    }))
+    return w.world(hosts, {
+      cluster: { ...w.cluster, statuses, members: w.cluster.members.filter(({ name }) => isListed(name)) },
+    })
+  }
+  const adviceOn = (desired: Desired, observed: Observed) => {
+    const { plan } = planNewLayout(desired, observed, w.now)!
+    return plan.kind === 'blocked' ? blockedFailure(plan).facts.advice : plan.kind
+  }
+
+  it('are done although a host that has left has the old places', () => {
+    const observed = withMembers([one, two], [hasNewName(one), hasNewName(two), hasOldName(three)])
+    expect(
+      planNewLayout({ ...renamed, members: [one, two], leaving: [three] }, observed, w.now),
+    ).toBeUndefined()
+  })
+
+  it('keep their name while a unit depends on it', () => {
+    const hosts = w.members.map(w.butService(hasOldName, { dependents: ['patroni.service'] }))
+    const { plan } = planNewLayout(renamed, withMembers(w.members, hosts), w.now)!
+    expect(findingsOf(plan)[0]).toMatchObject({
+      kind: 'dependent-of-former-service',
+      next: expect.stringContaining('Wants=other.service') as string,
+    })
+  })
+
+  it('get a new CA in a run before that of the new places', () => {
+    const certificates = { ...renamed.certificates, caPem: w.otherCa.certPem }
+    const observed = withMembers(w.members, w.members.map(hasOldName))
+    expect(adviceOn({ ...renamed, certificates }, observed)).toMatchObject([
+      { set: { 'service-name': '' }, isFirst: true },
+    ])
+  })
+
+  it('keep a user, a ca-dir or a name that they cannot leave', () => {
+    const adviceAt = (layout: Partial<Desired['layout']>, facts: Partial<HostObserved>) => {
+      const hosts = w.members.map((member) => ({
+        ...hasOldName(member),
+        ...(facts.files ? {} : facts),
+        destination: w.but(w.bareHost, facts)(member),
+      }))
+      return adviceOn({ ...renamed, layout: { ...renamed.layout, ...layout } }, withMembers(w.members, hosts))
+    }
+    const { serviceUser, caDir } = w.desired.layout
+    const exposed = [{ of: 'data', path: '/var/lib/etcd', how: '', isEtcds: true } as const]
+    expect(adviceAt({ serviceUser: 'other' }, { exposed })).toEqual([
+      { set: { 'service-user': serviceUser } },
+    ])
+    const taken = w.files({ ca: w.publicFile(w.otherCa.certPem) })(w.bareHost(one))
+    expect(adviceAt({ caDir: '/etc/pki' }, taken)).toEqual([{ set: { 'ca-dir': caDir } }])
+    const hiddenUnit = '/lib/systemd/system/etcd.service'
+    expect(adviceAt({}, { hiddenUnit })).toEqual([{ set: { 'service-name': 'etcd' } }])
+  })
+
+  it('get another member before a new name, unless some have that name already', () => {
+    const adviceIfFirst = (first: HostObserved) =>
+      adviceOn(renamed, withMembers([one, two], [first, hasOldName(two), w.bareHost(three)]))
+    expect(adviceIfFirst(hasOldName(one))).toMatchObject([{ set: { 'service-name': '' } }])
+    expect(adviceIfFirst(hasNewName(one))).toEqual([{ onlyHosts: [one.address, two.address], isFirst: true }])
+  })
+})

@@ -1,0 +1,76 @@
+import { describe, expect, it } from 'vitest'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { findingsOf } from '../acts.js'
+import { expectWording, finding, mentioning } from '../findings.js'
+import * as w from '../world.js'
+
+const [one, two] = w.names as [string, string, string]
+const stopped = w.but(
+  w.butService(w.runningHost, { activeState: 'failed', subState: 'failed', mainPid: 0 }),
+  { process: undefined, listeners: [] },
+)
+const locked: Partial<HostObserved> = {
+  locked: { path: '/var/lib/etcd/member', user: 'etcd', owner: 'root' },
+}
+
+describe('members that hold their data and cannot start', () => {
+  it('are named with what gives the data back to etcd, also where one is to be made the cluster again', async () => {
+    const hosts = w.hostsOf(stopped, w.but(stopped, locked), stopped)
+    const force = { member: one, clusterId: w.cluster.clusterId, gone: [] }
+    for (const desired of [w.desired, { ...w.desired, force }]) {
+      expect(findingsOf(makePlan(desired, w.world(hosts), { now: w.now }))).toEqual([
+        {
+          kind: 'data-not-writable',
+          member: two,
+          problem: mentioning('/var/lib/etcd/member', 'root', 'etcd'),
+          next: mentioning('chown -R etcd: /var/lib/etcd '),
+        },
+      ])
+    }
+    await expectWording('cannot-write', findingsOf(makePlan(w.desired, w.world(hosts), { now: w.now })))
+  })
+
+  it('are named with the address that their host has lost', async () => {
+    const moved = w.but(stopped, { addresses: ['127.0.0.1', '::1', '10.9.9.9'] })
+    const stays = (member: (typeof w.members)[number]): HostObserved => ({
+      ...stopped(member),
+      addresses: ['127.0.0.1', member.address],
+    })
+    const findings = findingsOf(makePlan(w.desired, w.world(w.hostsOf(moved, stays, stays)), { now: w.now }))
+    expect(findings).toEqual([finding('address-lost', one, '10.0.0.1', '10.9.9.9')])
+    await expectWording('cannot-start', findings)
+  })
+
+  it('may get another address while the others are a quorum', () => {
+    const moved = w.but(stopped, { addresses: ['10.9.9.9'] })
+    const seen = w.world(w.hostsOf(moved, w.runningHost, w.runningHost), { cluster: w.cluster })
+    expect(findingsOf(makePlan(w.desired, seen, { now: w.now }))).not.toContainEqual(
+      finding('address-lost', one),
+    )
+  })
+
+  it('may be started at another address where that brings the quorum back', () => {
+    const [member] = w.members as [(typeof w.members)[number]]
+    const host = { ...stopped(member), addresses: ['10.9.9.9'] }
+    const row = w.cluster.members[0]!
+    const remains = [
+      {
+        member: one,
+        of: { clusterId: w.cluster.clusterId, memberId: row.id },
+        last: { term: '2', index: '9' },
+        members: [row],
+      },
+    ]
+    const moved = {
+      ...member,
+      address: '10.9.9.9',
+      peerUrl: 'https://10.9.9.9:2380',
+      clientUrl: 'https://10.9.9.9:2379',
+    }
+    const said = (members: typeof w.members) =>
+      findingsOf(makePlan({ ...w.desired, members }, w.world([host], { remains }), { now: w.now }))
+    expect(said([moved])).not.toContainEqual(finding('address-lost', one))
+    expect(said([member])).toContainEqual(finding('address-lost', one))
+  })
+})

@@ -1,0 +1,71 @@
+import { describe, expect, it } from 'vitest'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
+import type { Observed, OfflineData } from '../../../src/cluster/observed.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { findingsOf } from '../acts.js'
+import { finding, mentioning } from '../findings.js'
+import * as w from '../world.js'
+
+const [one, two, three] = w.names as [string, string, string]
+const { clusterId, members } = w.cluster
+const stopped = w.but(
+  w.butService(w.runningHost, { activeState: 'inactive', subState: 'dead', mainPid: 0 }),
+  {
+    process: undefined,
+    listeners: [],
+  },
+)
+const lost = w.but(stopped, { hasMemberData: false })
+const remains = (
+  index: number,
+  term: string,
+  entry: string,
+  more: Partial<OfflineData> = {},
+): OfflineData => ({
+  member: w.names[index]!,
+  of: { clusterId, memberId: members[index]!.id },
+  last: { term, index: entry },
+  members,
+  ...more,
+})
+const left = (hosts: readonly HostObserved[], ...of: readonly OfflineData[]): Observed =>
+  w.world(hosts, { remains: of })
+const force = { member: one, clusterId, gone: [] }
+const forced = (observed: Observed) => makePlan({ ...w.desired, force }, observed, { now: w.now })
+
+it('force-new-cluster is refused for a name that no member has, also while the cluster serves', () => {
+  const asked = { ...w.desired, force: { ...force, member: 'infra9' } }
+  const serving = w.world(w.members.map(w.runningHost), { cluster: w.cluster })
+  for (const observed of [serving, left(w.hostsOf(stopped, lost, lost), remains(0, '3', '120'))])
+    expect(findingsOf(makePlan(asked, observed, { now: w.now }))).toMatchObject([
+      { kind: 'survivor-unknown', next: mentioning(one) },
+    ])
+})
+
+describe('force-new-cluster, where data contradict each other,', () => {
+  it('is refused where others are a quorum of what was before one was made the only member by hand', () => {
+    const alone = remains(0, '4', '200', { members: members.slice(0, 1) })
+    const others = [remains(1, '3', '120'), remains(2, '3', '120')]
+    expect(findingsOf(forced(left(w.hostsOf(stopped, stopped, stopped), alone, ...others)))).toContainEqual(
+      expect.objectContaining({ kind: 'force-not-needed', problem: mentioning('2 of them') }),
+    )
+    // What an earlier run has begun is gone on with.
+    expect(forced(left(w.hostsOf(stopped, lost, lost), alone)).kind).toBe('ready')
+  })
+
+  it('is refused where others are a quorum by what only some of the data name', () => {
+    const unclear = { members: members.slice(0, 1), perhaps: members.slice(1) }
+    const all = [0, 1].map((index) => remains(index, '3', '120', unclear))
+    expect(findingsOf(forced(left(w.hostsOf(stopped, stopped, lost), ...all)))).toContainEqual(
+      expect.objectContaining({ kind: 'force-not-needed', problem: mentioning('2 of them') }),
+    )
+  })
+
+  it('counts those for members that only some of the data name', () => {
+    const desired = { ...w.desired, members: w.members.slice(0, 1) }
+    const alone = { members: members.slice(0, 1), perhaps: members.slice(1) }
+    const seen = left(w.hostsOf(stopped).slice(0, 1), remains(0, '3', '120', alone))
+    const plan = makePlan({ ...desired, force }, seen, { now: w.now })
+    expect(findingsOf(plan)).toEqual([two, three].map((name) => finding('member-may-return', name)))
+  })
+})

@@ -1,0 +1,251 @@
+import { describe, expect, it } from 'vitest'
+import type { ForceNewCluster } from '../../../src/cluster/desired.js'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
+import type { Observed, OfflineData } from '../../../src/cluster/observed.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { planKind } from '../../../src/plan/plan-kind.js'
+import { recoveryOptions } from '../../../src/plan/recovery/lost-quorum.js'
+import { findingsOf, readyOf, told } from '../acts.js'
+import { advice, expectWording, finding } from '../findings.js'
+import * as w from '../world.js'
+
+const [one, two, three] = w.names as [string, string, string]
+const { clusterId, members } = w.cluster
+const stopped = w.but(
+  w.butService(w.runningHost, { activeState: 'inactive', subState: 'dead', mainPid: 0 }),
+  { process: undefined, listeners: [] },
+)
+const lost = w.but(stopped, { hasMemberData: false })
+const waits = w.but(w.waitingHost, { bootstrapMarker: undefined })
+
+const remains = (
+  index: number,
+  term: string,
+  entry: string,
+  more: Partial<OfflineData> = {},
+): OfflineData => ({
+  member: w.names[index]!,
+  of: { clusterId, memberId: members[index]!.id },
+  last: { term, index: entry },
+  members,
+  revision: '61',
+  ...more,
+})
+const left = (hosts: readonly HostObserved[], ...of: readonly OfflineData[]): Observed =>
+  w.world(hosts, { remains: of })
+const oneIsLeft = left(w.hostsOf(waits, lost, lost), remains(0, '3', '120'))
+const ways = (observed: Observed) => recoveryOptions(w.desired, observed).map(told)
+
+describe('what is left of a cluster without a quorum', () => {
+  it('is told with each way out, what it loses and what it takes', async () => {
+    const expected = [
+      finding('option-bring-members-back', 'the cluster'),
+      finding('option-force-new-cluster', one),
+      finding('option-restore-snapshot', 'the cluster'),
+    ]
+    await expectWording('lost-quorum', ways(oneIsLeft))
+    expect(ways(oneIsLeft)).toEqual(expected)
+    const plan = makePlan(w.desired, oneIsLeft, { now: w.now })
+    expect(findingsOf(plan).slice(-3)).toEqual(expected)
+  })
+
+  it('names members whose hosts are not reached', () => {
+    const hosts = w.hostsOf(waits, lost).slice(0, 2)
+    expect(ways(left(hosts, remains(0, '3', '120')))[1]?.next).toContain(`gone-members: ${three}`)
+  })
+
+  it('is nothing to speak of where enough members have their data', () => {
+    expect(ways(left(w.hostsOf(stopped, stopped, lost), remains(0, '3', '1'), remains(1, '3', '1')))).toEqual(
+      [],
+    )
+    expect(ways(w.convergedWorld)).toEqual([])
+    // Two that are in no line of hosts live on without this one.
+    const answering = members.slice(1).map(({ id }) => id)
+    expect(ways(left(w.hostsOf(waits).slice(0, 1), remains(0, '3', '1', { answering })))).toEqual([])
+    // Nobody could read what the second one has.
+    expect(ways(left(w.hostsOf(stopped, stopped, lost), remains(0, '3', '1')))).toEqual([])
+  })
+
+  it('is one vote where two hosts hold the data of one member', () => {
+    const copy = remains(1, '3', '120', { of: remains(0, '', '').of })
+    expect(ways(left(w.hostsOf(stopped, stopped, lost), remains(0, '3', '121'), copy))[0]?.next).toContain(
+      `${two} or ${three}`,
+    )
+  })
+
+  it('is not what cannot be read any more', () => {
+    const broken = w.but(stopped, { damaged: 'walpb: crc mismatch' })
+    const both = [remains(0, '3', '120'), remains(1, '3', '121')] as const
+    expect(ways(left(w.hostsOf(stopped, broken, lost), ...both))[1]).toEqual(
+      finding('option-force-new-cluster', one),
+    )
+    expect(ways(left(w.hostsOf(broken, broken, lost), ...both)).map(({ kind }) => kind)).toEqual([
+      'option-bring-members-back',
+      'option-restore-snapshot',
+    ])
+  })
+
+  it('loses nothing by a member that was added and never started', async () => {
+    const added = { ...members[1]!, name: '', clientUrls: [] }
+    const seen = left(w.hostsOf(waits, w.bareHost), remains(0, '3', '120', { members: [members[0]!, added] }))
+    expect(ways(seen)[0]).toEqual(finding('option-start-added-member', 'the cluster', 'quorum of 2', two))
+    expect(ways(seen)[1]).toEqual(finding('option-force-new-cluster', one, 'nothing is lost'))
+    await expectWording('lost-quorum-added', ways(seen).slice(0, 1))
+  })
+
+  it('stops a deploy that would find nothing to do on the hosts that are left', () => {
+    const desired = { ...w.desired, members: w.members.slice(0, 1) }
+    const seen = { ...left([w.runningHost(w.members[0]!)], remains(0, '3', '120')) }
+    expect(makePlan(desired, seen, { now: w.now }).summary).toBe('the cluster has lost its quorum')
+    expect(makePlan(desired, { ...seen, remains: [] }, { now: w.now }).kind).toBe('ready')
+  })
+
+  it.each([
+    ['by the term of the last entry', ['9', '200'], ['10', '100'], 'ahead of'],
+    ['then by its index', ['10', '99'], ['10', '100'], 'ahead of'],
+    ['and says where nobody has more', ['10', '100'], ['10', '100'], 'level with'],
+  ] as const)('compares members as raft does: %s', (_, less, most, word) => {
+    const five = { ...w.cluster.members[0]!, id: 'e5', name: 'etcd-5' }
+    const of = { members: [...members, { ...five, id: 'e4', name: 'etcd-4' }, five] }
+    const seen = left(
+      w.hostsOf(stopped, stopped, lost),
+      remains(0, less[0], less[1], of),
+      remains(1, most[0], most[1], of),
+    )
+    const [best, other] = word === 'ahead of' ? [two, one] : [one, two]
+    expect(ways(seen)[1]).toEqual(finding('option-force-new-cluster', best, `${word} ${other}`))
+  })
+})
+
+describe('force-new-cluster', () => {
+  const planFor = (observed: Observed, force: Partial<ForceNewCluster> = {}) =>
+    makePlan({ ...w.desired, force: { member: one, clusterId, gone: [], ...force } }, observed, {
+      now: w.now,
+    })
+
+  it('disarms the other hosts before anything else, and has the rest planned anew', () => {
+    const plan = readyOf(planFor(oneIsLeft))
+    expect(plan.stages.map(({ kind, items }) => [kind, ...items.map(({ member }) => member)])).toEqual([
+      ['disband', two, three],
+      ['force', one],
+    ])
+    expect(plan).toMatchObject({ openEnd: expect.any(String) as string, clusterId })
+    expect(planKind(plan)).toBe('change')
+  })
+
+  it('leaves a host alone that nothing was ever done to', () => {
+    const plan = readyOf(planFor(left(w.hostsOf(waits, lost, w.bareHost), remains(0, '3', '120'))))
+    expect(plan.stages[0]).toMatchObject({ kind: 'disband', items: [{ member: two }] })
+  })
+
+  it('does nothing where there is a quorum', () => {
+    expect(planKind(planFor(w.convergedWorld))).toBe('none')
+  })
+
+  it('is no part of a plan that did not ask for it', () => {
+    expect(makePlan(w.desired, oneIsLeft, { now: w.now }).kind).toBe('blocked')
+  })
+
+  const elsewhere = remains(1, '3', '1', { of: { clusterId: 'c0ffee', memberId: 'ab' } })
+  const foreign = w.but(w.bareHost, {
+    foreignEtcd: [{ pid: 9, unit: '', argv: ['etcd', '--listen-peer-urls=https://10.0.0.3:2380'] }],
+  })
+  const refusals: readonly [string, Observed, Partial<ForceNewCluster>, unknown][] = [
+    [
+      'beside data that cannot be read',
+      left(w.hostsOf(stopped, stopped, lost), remains(0, '3', '9')),
+      {},
+      finding('data-unreadable', two),
+    ],
+    [
+      'of another cluster',
+      oneIsLeft,
+      { clusterId: 'c0ffee' },
+      finding('confirm-mismatch', 'confirm', 'c0ffee'),
+    ],
+    ['for a member without data', oneIsLeft, { member: two }, finding('data-missing', two)],
+    [
+      'for the one that holds less',
+      left(
+        w.hostsOf(stopped, lost, lost),
+        remains(0, '3', '1', { members: [...members, ...members, ...members] }),
+        {
+          ...remains(1, '3', '2', { members: [...members, ...members, ...members] }),
+        },
+      ),
+      {},
+      finding('survivor-not-newest', one, 'index 1', two, 'index 2'),
+    ],
+    [
+      'where enough members have their data',
+      left(w.hostsOf(stopped, stopped, lost), remains(0, '3', '1'), remains(1, '3', '1')),
+      {},
+      finding('force-not-needed', `${one}, ${two}`),
+    ],
+    [
+      'for damaged data',
+      left(
+        w.hostsOf(w.but(stopped, { damaged: 'walpb: crc mismatch' }), stopped, lost),
+        remains(0, '3', '9'),
+        remains(1, '3', '1'),
+      ),
+      {},
+      finding('data-damaged', one, 'walpb: crc mismatch'),
+    ],
+    [
+      'where nobody knows who else could come back',
+      left(w.hostsOf(stopped, lost, lost), remains(0, '3', '9', { members: [] })),
+      {},
+      finding('member-list-unknown', one),
+    ],
+    [
+      'for a member that takes no flags',
+      left(
+        w.hostsOf(
+          w.butService(stopped, {
+            unit: w.publicFile('[Service]\nExecStart=/opt/kube/bin/etcd --config-file=/etc/etcd.yml\n'),
+          }),
+          lost,
+          lost,
+        ),
+        remains(0, '3', '9'),
+      ),
+      {},
+      finding('config-file', one, '/etc/etcd.yml'),
+    ],
+    [
+      'beside data of another cluster',
+      left(w.hostsOf(stopped, stopped, lost), remains(0, '3', '9'), elsewhere),
+      {},
+      finding('data-of-other-cluster', two, 'c0ffee'),
+    ],
+    [
+      'beside an etcd of others',
+      left(w.hostsOf(waits, lost, foreign), remains(0, '3', '1')),
+      {},
+      finding('other-etcd', three, 'pid 9'),
+    ],
+  ]
+  it.each(refusals)('is refused %s', (_, observed, force, expected) => {
+    expect(findingsOf(planFor(observed, force))).toContainEqual(expected)
+  })
+
+  it('words its refusals', () =>
+    expectWording(
+      'force',
+      refusals
+        .flatMap(([, observed, force]) => findingsOf(planFor(observed, force)))
+        .filter(({ kind }) => kind !== 'other-etcd'),
+    ))
+
+  it('needs the word of a person that a member is gone whose host nobody can stop', async () => {
+    const desired = { ...w.desired, members: w.members.slice(0, 2) }
+    const seen = left(w.hostsOf(waits, lost).slice(0, 2), remains(0, '3', '120'))
+    const force = { member: one, clusterId, gone: [] }
+    const plan = (gone: readonly string[]) =>
+      makePlan({ ...desired, force: { ...force, gone } }, seen, { now: w.now })
+    expect(findingsOf(plan([]))).toEqual([advice('member-may-return', three, 'gone-members')])
+    await expectWording('force-gone', findingsOf(plan([])))
+    expect(plan([three]).kind).toBe('ready')
+  })
+})

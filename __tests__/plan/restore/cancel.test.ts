@@ -1,0 +1,87 @@
+import { describe, expect, it } from 'vitest'
+import type { Desired } from '../../../src/cluster/desired.js'
+import type { RestorePhase } from '../../../src/cluster/restore-record.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import type { Plan } from '../../../src/plan/plan.js'
+import * as w from '../world.js'
+import { findingsIn, holding, OLD_ID, record, shared } from './scenes.js'
+
+type Host = typeof w.bareHost
+
+const recording = (host: Host, phase: RestorePhase, wasRunning = true): Host =>
+  w.but(host, { restoring: true, unfinishedRestore: { ...record(phase), wasRunning } })
+
+const OLD = holding(OLD_ID)
+const FENCED = recording(OLD, 'begun')
+const ASIDE = recording(w.readyHost, 'begun')
+const COMMITTED = recording(w.readyHost, 'committed')
+const BLANK = w.bareHost
+
+/** Plans for as many members as there are hosts. The restore has three. */
+const planFor = (hosts: readonly Host[], inputs: Partial<Desired> = { cancelRestore: true }): Plan => {
+  const desired = { ...w.desired, members: w.members.slice(0, hosts.length), ...inputs }
+  const seen = hosts.map((host, index) => host(w.members[index]!))
+  return makePlan(desired, w.world(seen), { now: w.now })
+}
+
+describe('cancel-restore', () => {
+  it.each<[string, readonly Host[], readonly (boolean | undefined)[]]>([
+    ['all have set their data aside', [ASIDE, ASIDE, ASIDE], [true, true, true]],
+    ['two were put back already', [OLD, OLD, ASIDE], [undefined, undefined, true]],
+    ['one is fenced while it runs', [FENCED, OLD, OLD], [true, undefined, undefined]],
+    ['one is blank by now', [ASIDE, ASIDE, BLANK], [true, true, undefined]],
+    ['one was blank before', [ASIDE, ASIDE, recording(BLANK, 'begun', false)], [true, true, false]],
+    ['one is not listed, and another has its old data in place', [ASIDE, FENCED], [true, true]],
+    [
+      'only the new data was built',
+      [w.but(OLD, { hasNewData: true }), OLD, OLD],
+      [false, undefined, undefined],
+    ],
+  ])('is the whole first step if %s', (_, hosts, starts) => {
+    const items = starts.flatMap((one, index) =>
+      one === undefined ? [] : { member: w.names[index], starts: one },
+    )
+    expect(planFor(hosts)).toMatchObject({
+      stages: [{ kind: 'restore-cancel', items }],
+      openEnd: expect.any(String) as unknown,
+    })
+  })
+
+  const opened = w.but(w.readyHost, { restored: { clusterId: shared.clusterId, oldClusterId: OLD_ID } })
+  it.each<[string, string, readonly Host[]]>([
+    ['one has committed', 'restore-committed', [ASIDE, COMMITTED, ASIDE]],
+    ['one has opened', 'restore-committed', [ASIDE, ASIDE, opened]],
+    ['one has the new data, and no record', 'restore-committed', [ASIDE, ASIDE, holding(shared.clusterId)]],
+    ['one is not listed', 'restore-host-unseen', [ASIDE, ASIDE]],
+    ['most are not listed', 'restore-host-unseen', [FENCED]],
+    ['the others are another cluster by now', 'several-clusters', [ASIDE, holding('beef'), holding('beef')]],
+    ['a record is damaged', 'restore-record-unreadable', [ASIDE, ASIDE, w.but(BLANK, { restoring: true })]],
+    ['a disk is not mounted', 'disk-not-mounted', [ASIDE, ASIDE, w.but(ASIDE, { unmounted: ['/var/lib'] })]],
+  ])('is refused if %s', (_, kind, hosts) =>
+    expect([...new Set(findingsIn(planFor(hosts)).map((one) => one.kind))]).toEqual([kind]),
+  )
+
+  it('is refused for another cluster than the expected one', () => {
+    const health = { ...w.desired.health, expectClusterId: 'beef' }
+    expect(findingsIn(planFor([ASIDE, ASIDE, ASIDE], { cancelRestore: true, health }))).toMatchObject([
+      { kind: 'unexpected-cluster' },
+    ])
+  })
+
+  it('changes no plan if there is nothing to cancel', () => {
+    const plan = (desired: Desired) => makePlan(desired, w.convergedWorld, { now: w.now })
+    expect(plan({ ...w.desired, cancelRestore: true })).toEqual(plan(w.desired))
+  })
+
+  describe.each(['deploy', 'backup', 'defrag'] as const)('is advised by a refused %s', (operation) => {
+    it.each([
+      ['while nothing is committed', ASIDE, true],
+      ['but not after a commit', COMMITTED, false],
+    ])('%s', (_, third, isAdvised) => {
+      const findings = findingsIn(planFor([ASIDE, ASIDE, third], { operation }))
+      expect(findings.map(({ kind, next }) => [kind, next.includes('cancel-restore')])).toEqual([
+        ['restore-unfinished', isAdvised],
+      ])
+    })
+  })
+})

@@ -1,0 +1,116 @@
+import { describe, expect, it } from 'vitest'
+import { clientCounter, type Clients } from '../../../src/cluster/clients.js'
+import type { RestoreAsked } from '../../../src/cluster/snapshots.js'
+import type { ReadyPlan } from '../../../src/plan/plan.js'
+import type { RestoreScene } from '../../../src/plan/restore/old-cluster.js'
+import { newRecord, planRestOfRestore, planRestore } from '../../../src/plan/restore/restore.js'
+import { planDigest } from '../../../src/plan/steps/digest.js'
+import * as w from '../world.js'
+import { findingsIn, interrupted, proven, record, scene } from './scenes.js'
+
+type Leases = RestoreAsked['leases']
+
+/** A key that ends in `*` has a lease. */
+const clientsOf = (...keys: readonly string[]): Clients => {
+  const counter = clientCounter()
+  for (const key of keys) counter.add(key.replace(/\*$/, ''), key.endsWith('*'))
+  return counter.result()
+}
+const patroniIn = (folder: string): string[] =>
+  ['config', 'initialize', 'leader*', 'members/a*', 'optime/leader', 'status'].map(
+    (name) => `${folder}/${name}`,
+  )
+const PATRONI = patroniIn('/service/pg')
+
+const asking = (leases: Leases, seen: RestoreScene = scene()): RestoreScene => ({
+  ...seen,
+  asked: { ...seen.asked, ...(leases && { leases }) },
+})
+const planOf = (clients: Clients, seen = scene()) =>
+  planRestore(seen, { ...proven, clients }, w.now) as ReadyPlan
+
+describe('the clients that keys show', () => {
+  const NONE = { hasKubernetes: false, hasApisix: false, hasOthers: false, patroni: [] }
+  it.each<[string, string[], Partial<Clients>]>([
+    ['only keys of this action', ['etcd-deploy/canary/a*'], { leased: [] }],
+    ['Kubernetes', ['/registry/pods/a/b', 'compact_rev_key'], { hasKubernetes: true }],
+    ['APISIX', ['/apisix/routes/1'], { hasApisix: true }],
+    ['Patroni', PATRONI, { patroni: ['/service/pg'], leased: [{ prefix: '/service/pg', keys: 2 }] }],
+    ['other namespaces', [...patroniIn('/pg'), ...patroniIn('/a/b/c/0')], { patroni: ['/a/b/c/0', '/pg'] }],
+    ['a Patroni that is stopped', ['/db/x/config', '/db/x/initialize'], { patroni: ['/db/x'] }],
+    ['a scope with a line break', patroniIn('/a\nb'), { patroni: ['/a\\x0ab'] }],
+    ['similar names', ['/app/config', '/app/leader', '/registry-of-cars/1'], { hasOthers: true }],
+    ['a lock in no folder', ['lock*'], { hasOthers: true, leased: [{ prefix: 'other keys', keys: 1 }] }],
+  ])('are found for %s', (_, keys, found) => expect(clientsOf(...keys)).toMatchObject({ ...NONE, ...found }))
+})
+
+describe('the plan of a restore', () => {
+  it.each([
+    [[], []],
+    [['/registry/pods/a'], ['Kubernetes']],
+    [
+      ['/apisix/routes/1', '/mine'],
+      ['APISIX', 'other'],
+    ],
+    [PATRONI, ['keys', 'Patroni']],
+    [['/mine'], ['clients']],
+  ])('advises only on the clients of %j', (keys, subjects) =>
+    expect((planOf(clientsOf(...keys)).clientEffects ?? []).map((line) => line.split(' ')[0])).toEqual(
+      subjects,
+    ),
+  )
+
+  it.each<[Leases, number]>([
+    [undefined, 1],
+    ['keep', 0],
+    ['revoke', 0],
+  ])('names leased keys with restore-leases %s, and warns %i times', (leases, warnings) => {
+    const plan = planOf(clientsOf('/locks/job/1*', '/locks/job/2*'), asking(leases))
+    expect(plan.clientEffects?.[0]).toContain('/locks/job (2 keys)')
+    expect(plan.warnings?.filter((line) => line.includes('/locks/job (2 keys)'))).toHaveLength(warnings)
+  })
+
+  it('has another digest only if leases are revoked', () => {
+    const digest = (leases: Leases, ...keys: string[]) =>
+      planDigest(planOf(clientsOf(...keys), asking(leases)), w.desired)
+    expect(digest('keep', ...PATRONI)).toBe(digest(undefined))
+    expect(digest('revoke')).not.toBe(digest(undefined))
+  })
+
+  it('words what clients notice', () => {
+    const clients = { ...clientsOf(...PATRONI, '/registry/a', '/apisix/a'), unread: 'it timed out' }
+    const statuses = [{ member: w.names[0]!, version: '3.6.14', storageVersion: '', isLeader: true }]
+    const observed = { ...scene().observed, cluster: { ...w.cluster, statuses } }
+    const { clientEffects, warnings } = planOf(clients, { ...scene(), observed })
+    const down = planOf(clientsOf(...PATRONI), asking('revoke'))
+    expect([clientEffects, warnings, down.clientEffects].flat()).toMatchInlineSnapshot(`
+      [
+        "keys with a lease come back, so locks and leader keys belong to their holders of that time until the lease runs out: /service/pg (2 keys)",
+        "Patroni (/service/pg) gets its settings of that time, and fails over to the primary of that time if its leader key comes back. To keep the primary, run patronictl pause --wait, stop Patroni on the replicas, and restore with restore-leases: revoke. Once patronictl list shows the leader, start Patroni on the replicas, and run patronictl resume if it is still paused; see docs/backup.md#patroni",
+        "Kubernetes needs the encryption keys of that time, a restart of its controllers, and a check of its nodes: see docs/backup.md#kubernetes",
+        "APISIX reads its configuration again by itself, and then serves the routes, consumers and certificates of that time",
+        "other clients lose their watches, and the leases that they got after the snapshot: restart those that do not read their keys again by themselves",
+        "the plan may not name all clients, locks and leader keys of the snapshot: it timed out",
+        "keys with a lease, such as old locks and leader keys, become valid again: /service/pg (2 keys); set restore-leases to revoke to leave them out, or to keep if they are wanted",
+        "all leases are revoked, which deletes their keys, so clients must take locks and register anew: /service/pg (2 keys)",
+        "Patroni (/service/pg) gets its settings of that time, and fails over to the primary of that time if its leader key comes back. It cannot be paused while etcd has no leader: keep it running on all nodes, and restore with restore-leases: revoke, so that they elect a node with the newest data; see docs/backup.md#patroni",
+      ]
+    `)
+  })
+
+  it.each<[Leases, Leases, string[]]>([
+    ['revoke', 'revoke', []],
+    ['revoke', undefined, []],
+    [undefined, 'keep', []],
+    [undefined, 'revoke', ['restore-has-other-inputs']],
+    ['revoke', 'keep', ['restore-has-other-inputs']],
+  ])('that was committed with restore-leases %s is finished with %s, unless %j', (first, second, kinds) => {
+    const committed = { ...record('committed'), ...newRecord(asking(first), proven, 'token') }
+    const plan = planRestOfRestore(
+      asking(second, interrupted(['committed', 'begun', 'begun'])),
+      committed,
+      w.now,
+    )
+    expect(findingsIn(plan).map(({ kind }) => kind)).toEqual(kinds)
+  })
+})

@@ -1,0 +1,209 @@
+/** A restore touches only what was meant, and uses what the hosts remember. */
+import { describe, expect, it } from 'vitest'
+import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
+import type { DormantEtcdFact, EnvironmentRow, HostObserved } from '../../../src/cluster/observed-host.js'
+import type { RestoreRecord } from '../../../src/cluster/restore-record.js'
+import { renderUnit } from '../../../src/etcd/unit.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { otherServiceMeant } from '../../../src/plan/other-etcds/neighbours.js'
+import type { Finding } from '../../../src/plan/plan.js'
+import { startFindings } from '../../../src/plan/recovery/stopped.js'
+import { ownershipFindings, releaseFindings } from '../../../src/plan/restore/hosts.js'
+import { identityFindings, oldRevision, repeatedRestore } from '../../../src/plan/restore/old-cluster.js'
+import { planRestOfRestore, planRestore, preflightFindings } from '../../../src/plan/restore/restore.js'
+import { keepLeftOut } from '../../../src/plan/unset-inputs/kept-inputs.js'
+import * as w from '../world.js'
+import {
+  type Changes,
+  contents,
+  findingsIn,
+  holding,
+  interrupted,
+  OLD_ID,
+  proven,
+  record,
+  scene,
+  shared,
+  snapshot,
+} from './scenes.js'
+
+const kinds = (findings: readonly Pick<Finding, 'kind'>[]) => findings.map(({ kind }) => kind)
+const HOUR = 3_600_000
+
+describe('the inputs of a finished restore', () => {
+  const { confirm: _, ...ofEarlierRelease } = record('done')
+  const ON_BLANK = { ...ofEarlierRelease, oldClusterId: '' }
+  it.each<[string, RestoreRecord, string, number, boolean, boolean]>([
+    ['the same confirm', ofEarlierRelease, OLD_ID, HOUR, false, true],
+    ['the same confirm, which latest follows', record('done'), OLD_ID, HOUR, true, true],
+    ['the same confirm, days later', ofEarlierRelease, OLD_ID, 50 * HOUR, false, false],
+    ['no confirm any more', ofEarlierRelease, '', 0, false, false],
+    ['no confirm any more, and no last record', record('open'), '', 0, false, false],
+    ['no confirm any more, after a destroy', { ...ON_BLANK, confirm: OLD_ID }, '', 0, false, false],
+    ['no confirm, as before', ON_BLANK, '', HOUR, false, true],
+    ['no confirm, and its own first backup', { ...ON_BLANK, phase: 'open' }, '', HOUR, true, true],
+    ['no confirm, and a later backup', ON_BLANK, '', HOUR, true, false],
+    ['no confirm, days later', ON_BLANK, '', 50 * HOUR, false, false],
+  ])('with %s', (_, one, confirm, ms, hasBackup, isRepeat) => {
+    const site = { since: { ms, hasBackup } }
+    const seen = scene({ all: holding(shared.clusterId), records: [one, one, one], confirm, site })
+    expect(repeatedRestore(seen) !== undefined).toBe(isRepeat)
+  })
+})
+
+describe('another service on the host', () => {
+  const other = (dataDir: string, peerPort: number, enabled = true): Partial<HostObserved> => {
+    const urls = `--listen-peer-urls=https://10.0.0.1:${peerPort} --listen-client-urls=https://10.0.0.1:${peerPort - 1}`
+    const unitText = `[Service]\nExecStart=/usr/bin/etcd --data-dir=${dataDir} ${urls}\n`
+    const unit: DormantEtcdFact = {
+      kind: 'unit',
+      name: 'main.service',
+      state: 'inactive',
+      enabled,
+      dataIn: [dataDir],
+      argv: [],
+      unitText,
+    }
+    return { dormantEtcd: [unit] }
+  }
+  const { dataDir } = w.desired.layout
+  const withData = w.but(w.bareHost, { hasMemberData: true })
+  const ports = { etcd: { ...w.desired.etcd, clientPort: 2389, peerPort: 2390 } }
+  it.each<[string, Changes, boolean]>([
+    ['has the data', { all: withData, first: other(dataDir, 2390) }, true],
+    ['has the data, and is disabled', { all: withData, first: other(dataDir, 2390, false) }, true],
+    ['has the ports', { all: withData, first: other('/srv/main', 2380) }, true],
+    ['has the ports that are new to the member', { first: other('/srv/main', 2390), desired: ports }, true],
+    ['would start on the same data', { first: other(dataDir, 2380) }, true],
+    ['is the unit that ours has replaced', { first: other(dataDir, 2380, false) }, false],
+    [
+      'is a container with the same path inside',
+      {
+        first: {
+          foreignEtcd: [{ pid: 9, unit: '', container: 'app', argv: ['etcd', `--data-dir=${dataDir}`] }],
+        },
+      },
+      false,
+    ],
+    ['has places of its own', { all: withData, first: other('/srv/main', 2390) }, false],
+  ])('that %s', (_, changes, isRefused) =>
+    expect(kinds(ownershipFindings(scene(changes)))).toEqual(isRefused ? ['other-etcd'] : []),
+  )
+
+  it('is named by a deploy too, which would start its data', () => {
+    const { desired, observed } = scene({ all: withData, first: other(dataDir, 2380) })
+    expect(kinds(startFindings(desired, observed, w.members[0]!, observed.hosts[0]!))).toEqual(['other-etcd'])
+  })
+})
+
+describe('a destroyed cluster', () => {
+  const layout = {
+    ...w.desired.layout,
+    serviceName: 'store',
+    binDir: '/usr/local/bin',
+    caDir: '/etc/pki/etcd',
+    dataDir: '/srv/etcd',
+  }
+  const factOf = (member: (typeof w.members)[number]) => ({
+    serviceName: 'store',
+    clusterId: OLD_ID,
+    dataDir: layout.dataDir,
+    unitText: renderUnit({ ...w.desired, layout }, member, { founded: true }),
+  })
+  const all: typeof w.bareHost = (member) => ({ ...w.bareHost(member), destroyed: factOf(member) })
+  const asking = (operation: Desired['operation']): Desired => ({
+    ...w.desired,
+    operation,
+    leftOut: KEPT_INPUTS,
+  })
+
+  it.each([
+    ['restore', { ...layout, serviceName: 'etcd' }],
+    ['deploy', w.desired.layout],
+  ] as const)('decides the places of a %s or not', (operation, expected) =>
+    expect(keepLeftOut(asking(operation), scene({ all }).observed).layout).toEqual(expected),
+  )
+
+  it('gives a restore the name of its service', () => {
+    const hosts = w.members.map((member) => ({ ...w.bareHost(member), destroyedOthers: [factOf(member)] }))
+    expect([otherServiceMeant(asking('restore'), hosts), otherServiceMeant(asking('deploy'), hosts)]).toEqual(
+      ['store', undefined],
+    )
+  })
+
+  it('keeps the revision from going back, also past a new cluster', () => {
+    const site = { destroyedRevision: '1000000004' }
+    const anew = scene({ all: holding('beef'), first: { destroyed: factOf(w.members[0]!) }, site })
+    expect(oldRevision(scene({ all, site }))).toBe('1000000004')
+    expect([oldRevision(anew, snapshot), oldRevision(anew, { clusterId: 'beef' })]).toEqual([
+      '1000000004',
+      '',
+    ])
+  })
+
+  it('is named to a deploy that expects it', () => {
+    const desired = { ...w.desired, health: { ...w.desired.health, expectClusterId: OLD_ID } }
+    const [finding] = findingsIn(makePlan(desired, scene({ all }).observed, { now: w.now }))
+    expect(finding?.next).toContain(`/srv/etcd/member.removed-${OLD_ID}`)
+  })
+})
+
+describe('the ID that a restore has replaced', () => {
+  const first = { restored: { clusterId: OLD_ID, oldClusterId: 'beef' } }
+  it('is explained to a deploy and to a restore', () => {
+    const seen = scene({ first, confirm: 'beef' })
+    const desired = { ...w.desired, health: { ...w.desired.health, expectClusterId: 'beef' } }
+    const plan = makePlan(desired, { ...seen.observed, cluster: w.cluster }, { now: w.now })
+    expect([...findingsIn(plan), ...identityFindings(seen)].map(({ next }) => next)).toEqual([
+      expect.stringContaining(`set expect-cluster-id to ${OLD_ID}`),
+      expect.stringContaining(`set confirm to ${OLD_ID}`),
+    ])
+  })
+})
+
+describe('what keeps a deploy from starting a member', () => {
+  const UNIT = '/etc/systemd/system/etcd.service'
+  const DROP_IN = `${UNIT}.d/mine.conf`
+  const FORCE = { text: 'ETCD_FORCE_NEW_CLUSTER=true', line: 2, hidden: false }
+  const MISSING = { kind: 'missing', file: '/etc/etcd.env', text: '', line: 2, hidden: false } as const
+  it.each<[string, EnvironmentRow]>([
+    ['force-flag-left', { ...FORCE, kind: 'unit', file: DROP_IN, by: DROP_IN }],
+    ['force-flag-left', { ...FORCE, kind: 'file', file: '/etc/etcd.env', by: UNIT }],
+    ['environment-file-missing', { ...MISSING, by: DROP_IN }],
+    ['environment-file-missing', { ...MISSING, by: UNIT }],
+  ])('keeps a restore from it too: %s (%#)', (kind, row) => {
+    const first = { environment: { given: [row] } }
+    const seen = scene({ first })
+    const rest = planRestOfRestore(interrupted(['committed'], { first }), record('committed'), w.now)
+    const ofDeploy = startFindings(w.desired, seen.observed, w.members[0]!, seen.observed.hosts[0]!)
+    for (const findings of [ofDeploy, preflightFindings(seen, snapshot, w.now), findingsIn(rest)])
+      expect(kinds(findings)).toEqual([kind])
+  })
+})
+
+describe('a snapshot without keys', () => {
+  const named = { ...scene(), asked: { ...scene().asked, from: { kind: 'name', name: 'etcd.db' } } } as const
+  it.each([
+    ['chosen as the latest', scene(), 5, 'snapshot-empty'],
+    ['chosen for a cluster that does not answer', scene(), undefined, 'snapshot-empty'],
+    ['named', named, 5, 'warned'],
+    ['for a cluster without keys', scene(), 0, ''],
+    ['for blank hosts', scene({ all: w.bareHost }), undefined, ''],
+  ])('%s', (_, seen, goneKeys, expected) => {
+    const plan = planRestore(seen, { ...proven, contents: { ...contents, keys: 0 }, goneKeys }, w.now)
+    const isWarned = plan.kind === 'ready' && plan.warnings?.some((line) => line.includes('has no keys'))
+    expect(isWarned ? 'warned' : kinds(findingsIn(plan)).join()).toBe(expected)
+  })
+})
+
+it.each([
+  ['3.6.15', '3.4'],
+  ['3.7.1', '3.4'],
+  ['3.4.23', '3.4'],
+])(
+  'instead of etcd %s for a snapshot of %s, a maintained release is advised, and passes',
+  (version, minor) => {
+    const advised = /set version to ([\d.]+)/.exec(releaseFindings(version, { minor })[0]!.next)![1]!
+    expect([advised.slice(0, 3), releaseFindings(advised, { minor })]).toEqual(['3.5', []])
+  },
+)

@@ -1,0 +1,289 @@
+import { describe, expect, it } from 'vitest'
+import { type RestorePhase, revisionBump } from '../../../src/cluster/restore-record.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import type { Finding } from '../../../src/plan/plan.js'
+import { releaseFindings, restoreVersion, unchangeableFindings } from '../../../src/plan/restore/hosts.js'
+import {
+  committedRestore,
+  identityFindings,
+  oldRevision,
+  outsiderFindings,
+  outsiders,
+  repeatedRestore,
+  type RestoreScene,
+} from '../../../src/plan/restore/old-cluster.js'
+import {
+  formerState,
+  planRestOfRestore,
+  planRestore,
+  preflightFindings,
+  withRestoreTarget,
+} from '../../../src/plan/restore/restore.js'
+import { planDigest } from '../../../src/plan/steps/digest.js'
+import { expectWording } from '../findings.js'
+import * as w from '../world.js'
+import {
+  type Changes,
+  contents,
+  findingsIn,
+  holding,
+  interrupted,
+  kindsIn,
+  OLD_ID,
+  proven,
+  record,
+  scene,
+  shared,
+  snapshot,
+} from './scenes.js'
+
+describe('the revision of a restore', () => {
+  it.each([
+    ['40', '', '1000000000'],
+    ['40', '7', '1000000000'],
+    ['40', '499999999', '1000000000'],
+    ['40', '999999999', '2000000000'],
+    ['3000000040', '3000000900', '1000000000'],
+    ['1', '9007199254740993', '9007200000000000'],
+  ])('rises from %s over %j by %s', (revision, old, bump) =>
+    expect(revisionBump({ revision, oldRevision: old })).toBe(bump),
+  )
+
+  it('is above that of an earlier restore whose data is lost', () =>
+    expect(oldRevision(interrupted(['done']))).toBe('1000000040'))
+})
+
+describe('the plan of a restore', () => {
+  const PLAIN = 'build stop set-aside prove commit open verify snapshot finish'
+  const WITH_FILES = 'prepare build stop set-aside prove commit install open verify snapshot finish'
+  it.each<[string, Changes, string]>([
+    ['existing members', {}, PLAIN],
+    ['another sandbox', { desired: { etcd: { ...w.desired.etcd, hardening: false } } }, PLAIN],
+    [
+      'another CA',
+      { desired: { certificates: { ...w.desired.certificates, caPem: w.otherCa.certPem } } },
+      PLAIN,
+    ],
+    [
+      'etcd-args',
+      { desired: { etcd: { ...w.desired.etcd, args: [{ name: 'snapshot-count', value: '9' }] } } },
+      WITH_FILES,
+    ],
+    ['blank hosts', { all: w.bareHost, confirm: '' }, `fetch ${WITH_FILES}`],
+  ])('has its stages for %s', (_, changes, stages) => {
+    expect([
+      ...identityFindings(scene(changes)),
+      ...preflightFindings(scene(changes), snapshot, w.now),
+    ]).toEqual([])
+    expect(kindsIn(planRestore(scene(changes), proven, w.now))).toBe(stages)
+  })
+
+  it("keeps the hosts' release, and gives blank hosts the snapshot's", () => {
+    const desired = { release: { ...w.desired.release, version: '' } }
+    expect(
+      [w.runningHost, w.bareHost].map((all) => restoreVersion(scene({ all, desired }), snapshot)),
+    ).toEqual(['3.6.14', '3.6.9'])
+  })
+
+  it('has a digest that depends on the file and the cluster, but not on the loss or the token', () => {
+    const digest = (changes: Changes, more = {}, token = 'a'): string => {
+      const target = withRestoreTarget(scene(changes), { version: '3.6.14', token })
+      return planDigest(planRestore(target, { ...proven, ...more }, w.now), w.desired)
+    }
+    expect(digest({ confirm: '' }, { loss: ['/a: 1 gone'] }, 'b')).toBe(digest({}))
+    expect(digest({}, { snapshot: { ...snapshot, sha256: 'cd' } })).not.toBe(digest({}))
+    expect(digest({ all: holding('beef') })).not.toBe(digest({}))
+  })
+
+  describe('of authentication', () => {
+    const accounts = (text: string) => new Map(text.split(' ').map((one) => [one.split('=')[0]!, one]))
+    const on = { isOn: true, users: accounts('root app=1 new'), roles: accounts('app=1') }
+    const off = { ...on, isOn: false }
+    const earlier = { ...on, users: accounts('root app=0 fired'), roles: accounts('app=0') }
+    it.each([
+      ['it goes off', on, off, ['switches authentication off']],
+      ['it comes on', off, on, ['is on in the snapshot', 'switches authentication on']],
+      ['it stays as it is', on, on, ['is on in the snapshot']],
+      ['it stays off', off, { ...earlier, isOn: false }, []],
+      [
+        'accounts differ',
+        on,
+        earlier,
+        [
+          'is on in the snapshot',
+          'users that come back: fired; users that go: new; users that change: app; roles that change: app',
+        ],
+      ],
+      ['users are unread', on, { ...on, users: undefined }, ['is on', 'users could not be compared']],
+    ])('warns if %s', (_, now, access, said) => {
+      const seen = scene({ site: { access: now } })
+      const plan = planRestore(seen, { ...proven, contents: { ...contents, access } }, w.now)
+      expect(plan).toMatchObject({ warnings: said.map((words) => expect.stringContaining(words)) })
+    })
+  })
+
+  it('says what comes with the snapshot', () => {
+    const access = { ...contents.access, isOn: true }
+    const all = { ...contents, alarms: ['NOSPACE', 'CORRUPT'], access, members: [] }
+    const plan = planRestore(scene({ confirm: '' }), { ...proven, contents: all }, w.now)
+    expect(plan.kind === 'ready' && [plan.summary, plan.notes, plan.warnings].flat()).toMatchInlineSnapshot(`
+      [
+        "restore etcd.db to 3 members with etcd 3.6.14, in place of cluster cdf818194e3a8c32",
+        "the snapshot has 7 keys at revision 40, and was taken 10 minutes ago",
+        "all later writes are lost, and keys that were deleted since come back",
+        "the restore needs confirm: cdf818194e3a8c32",
+        "existing members keep their settings: only a deploy changes those",
+        "the cluster gets a new ID from a random token: update expect-cluster-id wherever it is set",
+        "the snapshot comes from other hosts: this cluster will hold all their secrets, and programs that use it act on the same real systems; give a clone its own CA",
+        "authentication is on in the snapshot: users, passwords and roles will be those of that time, and the final check and backup need the role root for the name (CN) in the members' certificates",
+        "the snapshot has the alarm NOSPACE: the new data is compacted and defragmented, and the alarm disarmed",
+        "the snapshot has the alarm CORRUPT, which is disarmed: it may come from the member whose data was wrong",
+      ]
+    `)
+  })
+
+  it("minds the snapshot's members only if a blank host was one of them", () => {
+    const blank = scene({ all: w.bareHost, desired: { members: w.members.slice(0, 1) } })
+    expect(outsiders(blank, w.cluster.members).map(({ name }) => name)).toEqual(w.names.slice(1))
+    expect(outsiders(blank, w.cluster.members.slice(1))).toEqual([])
+  })
+
+  it('knows a member that the snapshot lists elsewhere by its unit, unless something answers there', () => {
+    const kindsWith = (changes: Parameters<typeof scene>[0], answers = false) =>
+      outsiderFindings(scene(changes), [{ name: w.names[0]!, answers }]).map(({ kind }) => kind)
+    const unitText = w.runningHost(w.members[0]!).service.unit!.text
+    const destroyed = { serviceName: 'etcd', clusterId: OLD_ID, dataDir: '', unitText }
+    expect(kindsWith({ first: { hasMemberData: false } })).toEqual([])
+    expect(kindsWith({ all: w.bareHost, first: { destroyed } })).toEqual([])
+    expect(kindsWith({ all: w.bareHost })).toEqual(['member-may-return'])
+    expect(kindsWith({ first: { hasMemberData: false } }, true)).toEqual(['unlisted-member-answers'])
+  })
+})
+
+describe('a restore that ran before', () => {
+  const restored = holding(shared.clusterId)
+  const next = (seen: RestoreScene): string => {
+    const earlier = committedRestore(seen) ?? repeatedRestore(seen)
+    return earlier ? kindsIn(planRestOfRestore(seen, earlier, w.now)) : 'begins'
+  }
+  it.each<[RestorePhase[], Changes, string]>([
+    [['begun'], {}, 'begins'],
+    [['begun', 'begun', 'begun'], {}, 'begins'],
+    [['begun', 'begun', 'committed'], {}, 'commit open verify snapshot finish'],
+    [['open', 'committed', 'open'], {}, 'commit open verify snapshot finish'],
+    [['committed', 'committed'], {}, 'commit open finish'],
+    [['open', 'open', 'open'], { all: restored }, 'open verify snapshot finish'],
+    [['open', 'done', 'open'], { all: restored }, ''],
+    [['done', 'done', 'done'], { all: restored, confirm: shared.clusterId }, 'begins'],
+    [['done', 'done', 'done'], {}, 'begins'],
+  ])('goes on from %j (case %#)', (phases, more, stages) =>
+    expect(next(interrupted(phases, more))).toBe(stages),
+  )
+
+  it('remembers where the old data is, and that its member ran', () =>
+    expect(formerState(interrupted(['begun']), w.names[0]!, { token: 'new', now: w.now })).toEqual({
+      suffix: 'removed-1',
+      wasRunning: true,
+    }))
+})
+
+describe('a restore is refused', () => {
+  const preflight = (changes: Changes) => preflightFindings(scene(changes), snapshot, w.now)
+  const rest = (more: Changes) =>
+    findingsIn(planRestOfRestore(interrupted(['committed'], more), record('committed'), w.now))
+  const { dataDir, files } = w.runningHost(w.members[0]!)
+  const file = { path: '', mode: '', owner: '', group: '' }
+  const layout = {
+    ...w.desired.layout,
+    adopted: {
+      program: '/usr/bin/etcd',
+      serviceGroup: 'etcd',
+      files: {
+        ca: file,
+        peerCa: file,
+        serverCertificate: file,
+        serverKey: file,
+        peerCertificate: file,
+        peerKey: file,
+      },
+    },
+  }
+  const adopted = {
+    layout,
+    units: [],
+    program: { path: '/usr/bin/etcd', version: '' },
+    override: {},
+    peerCaPem: '',
+  }
+  const theirs = { all: w.but(holding(OLD_ID), { adopted }), desired: { layout } }
+  const CASES: [string, readonly Finding[]][] = [
+    ['confirm-missing', identityFindings(scene({ confirm: '' }))],
+    ['confirm-missing', identityFindings(interrupted(['begun'], { confirm: '' }))],
+    ['confirm-mismatch', identityFindings(scene({ confirm: 'beef' }))],
+    [
+      'unexpected-cluster',
+      identityFindings(scene({ desired: { health: { ...w.desired.health, expectClusterId: 'beef' } } })),
+    ],
+    [
+      'several-clusters',
+      identityFindings(scene({ first: { dataOf: { clusterId: 'beef', memberId: '1' } } })),
+    ],
+    ['member-may-return', outsiderFindings(scene(), [{ name: 'a', answers: false }])],
+    [
+      'unlisted-member-answers',
+      outsiderFindings({ ...scene(), asked: { ...scene().asked, gone: ['a', 'b'] } }, [
+        { name: 'a', answers: true },
+        { name: 'b', answers: false },
+      ]),
+    ],
+    ['snapshot-too-new', releaseFindings('3.4.40', { minor: '3.5' })],
+    ['snapshot-too-old', releaseFindings('3.7.1', { minor: '3.5' })],
+    ['release-cannot-bump', releaseFindings('3.5.9', { minor: '' })],
+    ['release-cannot-bump', releaseFindings('3.4.23', { minor: '3.4' }, true)],
+    ['not-ours-to-change', unchangeableFindings(scene({ first: { runBy: 'the container etcd' } }))],
+    ['change-unconfirmed', unchangeableFindings(scene({ first: { unconfirmed: true } }))],
+    ['restore-keeps-layout', unchangeableFindings(scene({ first: { adopted } }))],
+    [
+      'restore-keeps-places',
+      preflight({ desired: { layout: { ...w.desired.layout, dataDir: '/srv/etcd' } } }),
+    ],
+    [
+      'restore-keeps-release',
+      preflight({ ...theirs, first: { binaries: { etcd: { sha256: '', version: '3.5.30' } } } }),
+    ],
+    ['certificate-expired', preflightFindings(scene(theirs), snapshot, new Date('2200-01-01'))],
+    ['restore-needs-service', preflight({ ...theirs, all: w.bareHost })],
+    ['not-writable', preflight({ ...theirs, site: { closed: ['/var/lib/etcd'] } })],
+    ['data-not-renamable', preflight({ site: { fixed: ['/var/lib/etcd/member'] } })],
+    ['no-space', preflight({ first: { dataDir: { ...dataDir, availableBytes: 300 * 1024 ** 2 } } })],
+    [
+      'certificate-needed',
+      preflight({
+        first: { files: { ...files, serverKey: undefined } },
+        desired: { certificates: { ...w.desired.certificates, caPem: '' } },
+      }),
+    ],
+    [
+      'snapshot-above-quota',
+      findingsIn(
+        planRestore(scene(), { ...proven, contents: { ...contents, sizeInUseBytes: 9 * 1024 ** 3 } }, w.now),
+      ),
+    ],
+    ['restore-has-other-inputs', rest({ confirm: 'beef' })],
+    ['restore-has-other-inputs', rest({ all: holding('beef') })],
+    [
+      'restore-unfinished',
+      findingsIn(
+        makePlan(w.desired, scene({ all: w.bareHost, first: { restoring: true } }).observed, { now: w.now }),
+      ),
+    ],
+  ]
+  it.each(CASES)('with %s (case %#)', (kind, findings) =>
+    expect([...new Set(findings.map((one) => one.kind))]).toEqual([kind]),
+  )
+  it('in these words', () =>
+    expectWording(
+      'restore',
+      CASES.flatMap(([, findings]) => findings),
+    ))
+})

@@ -1,0 +1,91 @@
+/** Hosts, inputs and records for the tests of a restore's plan. */
+import { clientCounter } from '../../../src/cluster/clients.js'
+import type { Desired } from '../../../src/cluster/desired.js'
+import type { SnapshotContents } from '../../../src/cluster/keys.js'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
+import type { RestorePhase, RestoreRecord, RestoreSite } from '../../../src/cluster/restore-record.js'
+import type { ChosenSnapshot } from '../../../src/cluster/snapshots.js'
+import type { Finding, Plan } from '../../../src/plan/plan.js'
+import type { RestoreScene } from '../../../src/plan/restore/old-cluster.js'
+import { newRecord } from '../../../src/plan/restore/restore.js'
+import * as w from '../world.js'
+
+export const OLD_ID = w.cluster.clusterId
+export const snapshot: ChosenSnapshot = {
+  name: 'etcd.db',
+  member: '',
+  path: 'etcd.db',
+  sha256: 'ab',
+  size: 1024 ** 2,
+  hasHash: true,
+  minor: '3.6',
+  release: '3.6.9',
+  clusterId: OLD_ID,
+  revision: '40',
+  time: new Date(w.now.getTime() - 600_000).toISOString(),
+}
+export const contents: SnapshotContents = {
+  revision: '40',
+  compactRevision: '0',
+  keys: 7,
+  hash: '1',
+  sizeBytes: 4096,
+  sizeInUseBytes: 4096,
+  release: '3.6',
+  alarms: [],
+  access: { isOn: false, users: new Map(), roles: new Map() },
+  leases: 0,
+  members: w.cluster.members,
+}
+export const proven = { snapshot, contents, clients: clientCounter().result(), outsiders: [], loss: [] }
+
+export const holding = (clusterId: string) => w.but(w.runningHost, { dataOf: { clusterId, memberId: 'a1' } })
+
+export interface Changes {
+  readonly all?: typeof w.bareHost
+  readonly first?: Partial<HostObserved>
+  readonly desired?: Partial<Desired>
+  readonly confirm?: string
+  readonly records?: readonly (RestoreRecord | undefined)[]
+  readonly site?: Partial<RestoreSite>
+}
+
+export const scene = ({
+  all = holding(OLD_ID),
+  first = {},
+  desired,
+  confirm = OLD_ID,
+  records = [],
+  site,
+}: Changes = {}): RestoreScene => ({
+  desired: {
+    ...w.desired,
+    operation: 'restore',
+    certificates: { ...w.desired.certificates, issuerPem: w.testCa.certPem },
+    ...desired,
+  },
+  asked: { from: { kind: 'latest' }, confirm, gone: [], allowUnhashed: false, keys: [], overwrite: false },
+  from: 'latest',
+  observed: w.world(w.hostsOf(w.but(all, first), all, all)),
+  sites: w.names.map((member, index) => ({
+    member,
+    fixed: [],
+    closed: [],
+    leftBytes: 0,
+    ...site,
+    ...(records[index] && { record: records[index] }),
+  })),
+})
+
+export const shared = newRecord(scene(), proven, 'token')
+export const record = (phase: RestorePhase): RestoreRecord => ({
+  ...shared,
+  phase,
+  suffix: 'removed-1',
+  wasRunning: true,
+})
+export const interrupted = (phases: readonly RestorePhase[], more: Changes = {}): RestoreScene =>
+  scene({ all: w.readyHost, records: phases.map(record), ...more })
+export const findingsIn = (plan: Plan): readonly Finding[] => (plan.kind === 'blocked' ? plan.findings : [])
+export const kindsIn = (plan: Plan): string =>
+  plan.kind === 'ready' ? plan.stages.map(({ kind }) => kind.replace('restore-', '')).join(' ') : plan.summary

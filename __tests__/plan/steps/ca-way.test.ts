@@ -1,0 +1,226 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { firstStep } from '../../../src/plan/make-plan.js'
+import { planKind } from '../../../src/plan/plan-kind.js'
+import { type ReadyPlan, type RunStep } from '../../../src/plan/plan.js'
+import { compareWithShown } from '../../../src/plan/steps/compare.js'
+import { planDigest } from '../../../src/plan/steps/digest.js'
+import { planJson } from '../../../src/report/json.js'
+import { IS_LONG_RUN } from '../../long.js'
+import { actsOf, findingsOf, readyOf, shortly } from '../acts.js'
+import { mentioning } from '../findings.js'
+import * as w from '../world.js'
+import * as r from './rotation.js'
+import { asking, begun, old, planned, young } from './rotation.js'
+
+const both = young + old
+const at = (change: Partial<r.State>): readonly r.State[] =>
+  begun.map((state) => ({ ...state, ...change, read: change.read ?? change.ca ?? state.read }))
+const acts = (plan: ReadyPlan) => actsOf(plan).map(shortly)
+const rolled = (part: string) => [1, 2, 0].map((index) => `roll ${w.names[index]} ${part}`)
+const renewed = [1, 2, 0].map((index) => `certificates ${w.names[index]}`)
+
+describe('a new CA', () => {
+  it('is trusted beside the old one first, which is where it pauses', () => {
+    const { plan, target: desired } = planned(asking('pause'), begun)
+    const ready = readyOf(plan)
+    expect(acts(ready).slice(3)).toEqual(rolled('ca'))
+    expect(desired.certificates.caPem).toBe(both)
+    expect(planJson(ready).later).toBeUndefined()
+    expect(ready.warnings).toEqual([mentioning('CN=plan', 'CN=other', 'ca-rotation', 'finish')])
+    expect(ready.warnings?.[0]).toMatchInlineSnapshot(
+      `"the change of the CA pauses once every member trusts both the old CA (CN=plan) and the new CA (CN=other); members' certificates are from the old one. Have every client trust the new CA too, and give it a certificate from it: then set ca-rotation to finish, which locks out all other clients"`,
+    )
+  })
+
+  it('changes nothing more while it pauses, and goes on saying so', () => {
+    const ready = readyOf(planned(asking('pause'), at({ ca: both })).plan)
+    expect(planKind(ready)).toBe('none')
+    expect(ready.warnings?.[0]).toEqual(mentioning('CN=plan', 'CN=other', 'ca-rotation', 'finish'))
+  })
+
+  it('signs nothing while it pauses, as clients may not trust it, but for a member that nobody takes', () => {
+    const asked = asking('pause', { sans: ['new.example.com'] })
+    const paused = readyOf(planned(asked, at({ ca: both })).plan)
+    expect(planKind(paused)).toBe('none')
+    expect(paused.notes).toHaveLength(3)
+    expect(paused.notes?.[0]).toMatch(/its certificate stays until .* the new CA: .*new\.example\.com/)
+    const finished = planned(asking('finish', { sans: ['new.example.com'] }), at({ ca: both })).plan
+    expect(finished).toMatchObject({ caStep: 'renew' })
+
+    const seen = r.observedOf(at({ ca: both }))
+    const [first, ...others] = seen.hosts
+    const without = {
+      ...seen,
+      hosts: [{ ...first!, ...w.files({ certificate: undefined })(first!) }, ...others],
+    }
+    const mended = readyOf(r.plannedFrom(asking('pause'), without).plan)
+    expect(acts(mended)).toEqual([`certificates ${w.names[0]}`])
+    expect(mended.warnings?.[0]).toContain('from the old one, except for etcd-10.0.0.1')
+  })
+
+  it('is finished with certificates of its own, and without the old one', () => {
+    const renewal = readyOf(planned(asking('finish'), at({ ca: both })).plan)
+    expect(acts(renewal)).toEqual(renewed)
+    expect(planJson(renewal).later).toMatchObject([{ caStep: 'drop' }])
+    const last = readyOf(planned(asking('finish'), at({ ca: both, leaf: 'young' })).plan)
+    expect(acts(last).slice(3)).toEqual(rolled('ca'))
+    expect(last.notes).toEqual([
+      expect.stringMatching(/^clients with a certificate from CN=plan are rejected/),
+    ])
+    expect(planKind(planned(asking('finish'), at({ ca: young, leaf: 'young' })).plan)).toBe('none')
+  })
+
+  it('can be taken back with the key of the old one, in two deploys', () => {
+    const back = asking('pause', { caPem: both })
+    const desired = { ...back, certificates: { ...back.certificates, issuerPem: old } }
+    const first = readyOf(planned(desired, at({ ca: young, leaf: 'young' })).plan)
+    expect(acts(first).slice(3)).toEqual(rolled('ca'))
+    expect(acts(readyOf(planned(desired, at({ ca: both, leaf: 'young' })).plan))).toEqual(renewed)
+  })
+
+  it('tells the whole way where one run goes to its end, and whom each leg shuts out', () => {
+    const ready = readyOf(planned(asking('finish'), begun).plan)
+    expect(planJson(ready).later?.map(({ caStep }) => caStep)).toEqual(['renew', 'drop'])
+    expect(ready.summary).toMatchInlineSnapshot(
+      `"change cluster cdf818194e3a8c32: restart 3 of 3 members, one at a time; then give members certificates from the new CA (CN=other), without a restart; then restart all 3 members, one at a time, to trust only the new CA (CN=other)"`,
+    )
+    expect(ready.notes).toMatchInlineSnapshot(`
+  [
+    "clients that do not trust the new CA (CN=other) reject each member once it has a certificate from it",
+    "clients with a certificate from the old CA (CN=plan) are rejected in the last step",
+  ]
+`)
+  })
+
+  it('comes with another release in the same roll, and after all releases on the way', () => {
+    const states = at({ version: '3.4.23' })
+    const ready = readyOf(planned(asking('finish'), states).plan)
+    expect(acts(ready).slice(-3)).toEqual(rolled('release,unit,ca'))
+    expect(planJson(ready).later?.map(({ version, caStep }) => `${version} ${caStep}`)).toEqual([
+      '3.6.14 trust',
+      '3.6.14 renew',
+      '3.6.14 drop',
+    ])
+  })
+
+  it('is approved as a whole: who approved the pause has not approved the end', () => {
+    const digest = (rotation: 'pause' | 'finish', caPem = young) => {
+      const { plan, target: desired } = planned(asking(rotation, { caPem }), begun)
+      return planDigest(plan, desired)
+    }
+    expect(digest('finish')).not.toBe(digest('pause'))
+    // As by hand: it is the same work.
+    expect(digest('pause')).toBe(digest('pause', young + old))
+  })
+})
+
+describe('in one step', () => {
+  it('no CA is changed: where hosts do not agree on the old one, that is refused, with the reason', () => {
+    const [first, ...others] = begun
+    const plan = planned(asking('finish'), [{ ...first!, ca: young, read: young }, ...others]).plan
+    expect(findingsOf(plan)).toContainEqual(
+      expect.objectContaining({
+        kind: 'ca-still-in-use',
+        problem: mentioning('ca-cert'),
+        next: mentioning('ca-cert'),
+      }),
+    )
+  })
+
+  it('a CA goes that one host alone has, and is spread to no other', () => {
+    const [first, ...others] = begun
+    const strange = { ...first!, ca: old + young, read: old + young }
+    const { plan, target: desired } = planned(w.desired, [strange, ...others])
+    expect(acts(readyOf(plan)).slice(1)).toEqual([`roll ${w.names[0]} ca`])
+    expect(desired.certificates.caPem).toBe(old)
+  })
+
+  it('a certificate of the same CA is exchanged, as nobody is shut out', () => {
+    const desired = asking('pause', { caPem: r.oldAgain })
+    const again = { ...desired, certificates: { ...desired.certificates, issuerPem: r.oldAgain } }
+    const { plan, target: leg } = planned(again, begun)
+    expect(acts(readyOf(plan)).slice(3)).toEqual(rolled('ca'))
+    expect(leg.certificates.caPem).toBe(r.oldAgain)
+    expect(readyOf(plan).warnings).toBeUndefined()
+  })
+})
+
+describe('whatever happens on the way', () => {
+  const someRun = fc.record({
+    rotation: fc.constantFrom('pause' as const, 'finish' as const),
+    /** After how many changes of a member it is killed. */
+    killedAfter: fc.nat({ max: 7 }),
+    leader: fc.nat({ max: 2 }),
+    sans: fc.constantFrom([], ['new.example.com']),
+    version: fc.constantFrom('3.5.33', '3.6.14'),
+  })
+
+  it('members never refuse each other, clients that are ready are always served, and the next run goes on', () => {
+    fc.assert(
+      fc.property(
+        fc.constantFrom('3.4.23', '3.5.33', '3.6.14'),
+        fc.array(someRun, { maxLength: 3 }),
+        (version, runs) => {
+          let states: readonly r.State[] = begun.map((state) => ({ ...state, version }))
+          let isPaused = true
+          let newest: string = version
+          const all = [
+            ...runs,
+            { rotation: 'finish' as const, killedAfter: 99, leader: 0, version: '3.6.14', sans: [] },
+          ]
+          for (const run of all) {
+            // Nobody asks for an older release than before.
+            newest = [newest, run.version].sort().at(-1)!
+            if (run.rotation === 'finish') isPaused = false
+            let left = run.killedAfter
+            let shown: readonly RunStep[] | undefined
+            for (let legs = 0; left > 0; legs++) {
+              expect(legs).toBeLessThan(8)
+              const { plan, target: desired } = planned(
+                asking(run.rotation, { version: newest, sans: run.rotation === 'pause' ? run.sans : [] }),
+                states,
+                run.leader,
+              )
+              const ready = readyOf(plan)
+              if (ready.stages.length === 0) break
+              // Whoever approved the first leg has approved this one.
+              if (shown)
+                expect(compareWithShown(firstStep(ready, desired), shown)).toMatchObject({ kind: 'as-shown' })
+              for (const now of r.carriedOut(ready, desired, states)) {
+                states = now
+                expect(r.refusalsIn(states)).toEqual([])
+                // It trusts both, and shows the new certificate from when every member takes that.
+                const isReady = states.every(({ read }) => read.includes(young))
+                expect(r.serves(states, both, isReady ? 'young' : 'old')).toBe(true)
+                if (isPaused) expect(r.serves(states, old, 'old')).toBe(true)
+                if (--left === 0) break
+              }
+              if (desired.isFinal) break
+              shown ??= ready.steps ?? []
+            }
+          }
+          expect(states.every(({ read, leaf }) => read === young && leaf === 'young')).toBe(true)
+          expect(r.serves(states, young, 'young')).toBe(true)
+          expect(r.serves(states, old, 'old')).toBe(false)
+        },
+      ),
+      { numRuns: IS_LONG_RUN ? 15 : 4 },
+    )
+  }, 120_000)
+
+  it('the plan is the same in any order of answers', () => {
+    fc.assert(
+      fc.property(
+        fc.constantFrom(begun, at({ ca: both })),
+        fc.shuffledSubarray([0, 1, 2], { minLength: 3 }),
+        (states, order) => {
+          const seen = r.observedOf(states)
+          const shuffled = { ...seen, hosts: order.map((index) => seen.hosts[index]!) }
+          expect(r.plannedFrom(asking('finish'), shuffled)).toEqual(r.plannedFrom(asking('finish'), seen))
+        },
+      ),
+      { numRuns: IS_LONG_RUN ? 8 : 3 },
+    )
+  })
+})

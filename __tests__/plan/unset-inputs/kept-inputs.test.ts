@@ -1,0 +1,238 @@
+import { describe, expect, it } from 'vitest'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
+import { parseExecStart } from '../../../src/etcd/parse-unit.js'
+import { issueForRequest, requestFor } from '../../../src/pki/issue.js'
+import { wantedUnit } from '../../../src/plan/differences/unit.js'
+import { withFoundUrls } from '../../../src/plan/locate/places.js'
+import {
+  otherServiceMeant,
+  portOfRenamed,
+  sharedPlaceFindings,
+} from '../../../src/plan/other-etcds/neighbours.js'
+import {
+  keepLeftOut,
+  needsAnotherLook,
+  withSettledInputs,
+  guessLeftOut,
+} from '../../../src/plan/unset-inputs/kept-inputs.js'
+import { deploy, readWith, type Texts } from '../../inputs/setting.js'
+import { authorityOf } from '../../pki/members.js'
+import * as w from '../world.js'
+
+const asked = (texts: Texts = {}) =>
+  readWith({ ...deploy, hosts: '10.0.0.1,10.0.0.2,10.0.0.3', ...texts }).desired
+const QUICK = { 'certificate-key': 'ecdsa-p256' }
+
+/** Returns hosts with the units and certificates of these inputs. */
+const deployed = async (texts: Texts): Promise<HostObserved[]> => {
+  const desired = asked({ ...QUICK, ...texts })
+  const pairs = await Promise.all(
+    desired.members.map((member) =>
+      issueForRequest(authorityOf(w.testCa, w.now), requestFor({ ...desired, member }), {
+        days: 9,
+        now: w.now,
+      }),
+    ),
+  )
+  return w.members.map(w.runningHost).map((host, index) => ({
+    ...host,
+    ...w.files({
+      certificate: w.publicFile(pairs[desired.certificates.mode === 'shared' ? 0 : index]!.certificatePem),
+    })(host),
+    service: { ...host.service, unit: w.publicFile(wantedUnit(desired, desired.members[index]!)) },
+  }))
+}
+
+const expectKept = (hosts: readonly HostObserved[], given: Texts, expected: Texts): void =>
+  expect({ ...keepLeftOut(asked(given), w.world(hosts)), leftOut: [] }).toEqual({
+    ...asked({ ...QUICK, ...expected }),
+    leftOut: [],
+  })
+
+describe('inputs that are left out', () => {
+  it.each<Texts>([
+    {},
+    { hosts: '10.0.0.1 name=a\n10.0.0.2 name=b\n10.0.0.3' },
+    { 'bin-dir': '/opt/e/bin', 'ca-dir': '/opt/e/pki', 'data-dir': '/srv/e', 'wal-dir': '/srv/wal' },
+    { 'service-user': 'root', hardening: 'false' },
+    { 'client-port': '443', 'peer-port': '7001', 'local-http-listener': 'true' },
+    { 'metrics-urls': 'http://{address}:9379' },
+    { 'metrics-urls': 'http://127.0.0.1:9379\nhttp://127.0.0.1:2381' },
+    { 'metrics-urls': 'http://0.0.0.0:2381' },
+    { 'certificate-mode': 'shared', 'certificate-sans': 'lb.example\n10.0.0.9' },
+    { 'certificate-sans': '10.0.0.1\n10.0.0.2' },
+    { 'certificate-subject': 'O=A\\, B,CN=kv', 'certificate-key': 'ecdsa-p384' },
+  ])('keep %j, also for a blank host', async (texts) => {
+    const hosts = await deployed(texts)
+    expectKept(hosts, {}, texts)
+    expectKept(hosts.with(2, w.bareHost(w.members[2]!)), {}, texts)
+    const given = asked(texts)
+    expect(needsAnotherLook(given, keepLeftOut(given, w.world(hosts)))).toBe(false)
+    const guess = guessLeftOut(
+      asked(),
+      hosts.map(({ service }) => service.unit!.text),
+    )
+    expect(needsAnotherLook(guess, keepLeftOut(asked(), w.world(hosts)))).toBe(false)
+  })
+
+  it.each([
+    ['wal-dir', '/srv/wal', 'none'],
+    ['metrics-urls', 'http://0.0.0.0:2381', 'None'],
+    ['certificate-sans', 'lb.example', 'none'],
+    ['hardening', 'false', 'true'],
+    ['peer-port', '7001', '2380'],
+  ])('%s goes from %s back to the default with %s', async (input, before, word) => {
+    expectKept(await deployed({ [input]: before }), { [input]: word }, {})
+  })
+
+  it('give a new cluster the defaults', () => expect(keepLeftOut(asked(), w.freshWorld)).toEqual(asked()))
+
+  it('do not take a copied certificate or disk for a shared certificate', async () => {
+    const hosts = await deployed({})
+    for (const copy of [{ ...hosts[1]!, files: hosts[0]!.files }, { ...hosts[0]! }])
+      expectKept(hosts.with(1, copy), {}, {})
+  })
+
+  it('keep the first address of a member that has moved in a shared certificate', async () => {
+    const texts = { 'certificate-mode': 'shared', 'certificate-sans': '10.0.0.9' }
+    const hosts = (await deployed(texts)).map(({ service, ...host }) => {
+      const text = service.unit!.text.replace(
+        'etcd-10.0.0.1=https://10.0.0.1:',
+        'etcd-10.0.0.1=https://10.0.0.9:',
+      )
+      return { ...host, service: { ...service, unit: w.publicFile(text) } }
+    })
+    expectKept(hosts, {}, texts)
+  })
+
+  it('keep the name of a member that is being replaced for the rest of the run', async () => {
+    const hosts = await deployed({ hosts: '10.0.0.1 name=a\n10.0.0.2\n10.0.0.3' })
+    const settled = withSettledInputs(asked(), keepLeftOut(asked(), w.world(hosts)))
+    const later = w.world(hosts.with(0, w.bareHost(w.members[0]!)))
+    expect(keepLeftOut(settled, later).members[0]?.name).toBe('a')
+  })
+
+  it('keep inherited flags with a member whose name is found later', async () => {
+    const hosts = await deployed({ hosts: '10.0.0.1 name=a\n10.0.0.2\n10.0.0.3' })
+    const inherited = [{ member: w.names[0]!, flags: [], urls: [], lines: [] }]
+    const settled = { ...asked(), etcd: { ...asked().etcd, inherited } }
+    expect(keepLeftOut(settled, w.world(hosts)).etcd.inherited).toMatchObject([{ member: 'a' }])
+  })
+
+  it('follow most members, and not the units of removed ones', async () => {
+    const [usual, odd] = await Promise.all([
+      deployed({}),
+      deployed({ hardening: 'false', 'certificate-sans': 'a.example' }),
+    ])
+    expectKept(usual.with(0, odd[0]!), {}, {})
+    const removed = odd.map((host): HostObserved => ({
+      ...host,
+      process: undefined,
+      service: { ...host.service, unitFileState: 'disabled' },
+    }))
+    expectKept(removed.with(2, usual[2]!), {}, {})
+  })
+})
+
+describe('a line with leave and another address', () => {
+  const STAYING = '10.0.0.1\n10.0.0.2\n'
+  const LINE = '10.9.9.9 name=etcd-10.0.0.3 leave'
+  const leavingAt = (hosts: string, third: HostObserved) =>
+    keepLeftOut(asked({ hosts, 'allow-even-members': 'true' }), {
+      ...w.convergedWorld,
+      hosts: w.convergedWorld.hosts.with(2, third),
+    }).leaving?.[0]
+  const third = w.convergedWorld.hosts[2]!
+
+  it('means the listed member of that name, on the host that it names', () =>
+    expect(leavingAt(STAYING + LINE, third)).toEqual({
+      ...w.members[2],
+      ssh: expect.objectContaining({ host: '10.9.9.9' }) as unknown,
+    }))
+
+  it.each([
+    ['whose host is blank', STAYING + LINE, w.bareHost(w.members[2]!)],
+    ['that another line has', `10.0.0.1\n10.0.0.3 name=b\n${LINE}`, third],
+  ])('does not mean one %s', (_, hosts, host) => expect(leavingAt(hosts, host)?.address).toBe('10.9.9.9'))
+})
+
+describe('other clusters of ours on the hosts', () => {
+  const SECOND = { 'service-name': 'b', 'client-port': '12379', 'peer-port': '12380' }
+  const THIRD = { 'service-name': 'c', 'client-port': '22379', 'peer-port': '22380' }
+  const running = (...clusters: Texts[]): HostObserved[] =>
+    w.members.map((member, index) => ({
+      ...w.bareHost(member),
+      foreignEtcd: clusters.map(asked).map((desired) => ({
+        pid: 9,
+        unit: `${desired.layout.serviceName}.service`,
+        hasOurUnit: true,
+        argv: parseExecStart(wantedUnit(desired, desired.members[index]!))!,
+      })),
+    }))
+
+  it.each<[Texts, Texts[], string | undefined]>([
+    [{}, [SECOND], 'b'],
+    [{}, [{ ...SECOND, 'service-name': 'etcd-events' }], undefined],
+    [{}, [SECOND, THIRD], undefined],
+    [{}, [SECOND, { 'service-name': 'a' }], 'a'],
+    [{ 'client-port': '22379' }, [SECOND, THIRD], 'c'],
+    [{ 'service-name': 'etcd' }, [SECOND], undefined],
+  ])('%j among %j means %s', (given, clusters, service) => {
+    expect(otherServiceMeant(asked(given), running(...clusters))).toBe(service)
+  })
+
+  it('are renamed only at their own ports', () => {
+    expect(portOfRenamed(asked({ 'service-name': 'c', 'client-port': '12379' }), running(SECOND))).toBe(12380)
+    for (const given of [THIRD, { 'service-name': 'c' }])
+      expect(portOfRenamed(asked(given), running(SECOND))).toBeUndefined()
+  })
+
+  it('go on being renamed at the port of the first, whatever ports are asked for', () => {
+    const hosts = running({ 'service-name': 'old' }).with(0, w.convergedWorld.hosts[0]!)
+    expect(portOfRenamed(asked({ ...THIRD, 'service-name': 'etcd' }), hosts)).toBe(2380)
+  })
+
+  it.each(['https://10.0.0.1:7001', 'https://10.0.0.9:12380'])(
+    'are found where they listen, though they began at %s',
+    (first) => {
+      const argv = [...running(SECOND)[0]!.foreignEtcd[0]!.argv, `--initial-advertise-peer-urls=${first}`]
+      const etcd = { owner: 'b.service', serviceName: 'b', argv }
+      expect(withFoundUrls(w.members[0]!, etcd, etcd).peerUrl).toBe('https://10.0.0.1:12380')
+      const unit = { ...etcd, argv: [], unitText: `[Service]\nExecStart=${argv.join(' ')}\n` }
+      expect(withFoundUrls(w.members[0]!, unit, unit).peerUrl).toBe('https://10.0.0.1:12380')
+    },
+  )
+
+  it('keep their places for themselves', () => {
+    const hosts = running({})
+    expect(keepLeftOut(asked(SECOND), w.world(hosts))).toMatchObject({
+      layout: { binDir: '/opt/etcd-deploy/b/bin', caDir: '/etc/etcd-deploy/b', dataDir: '/var/lib/etcd-b' },
+      etcd: { metricsPort: 12381 },
+    })
+    expect(sharedPlaceFindings(asked({ ...SECOND, 'bin-dir': '/opt/b' }), hosts[0]!, 'ours')).toMatchObject([
+      { kind: 'place-of-other-cluster' },
+    ])
+  })
+})
+
+describe('a certificate that a host has made for itself', () => {
+  const WANTED = {
+    ...QUICK,
+    'certificate-subject': 'O=system:masters,CN=root',
+    'certificate-sans': 'api.example',
+  }
+
+  it('gets neither its subject nor its names signed, even on most hosts', async () => {
+    const desired = asked(WANTED)
+    const { certificatePem } = await issueForRequest(
+      authorityOf(w.otherCa, w.now),
+      requestFor({ ...desired, member: desired.members[0]! }),
+      { days: 9, now: w.now },
+    )
+    const hosts = (await deployed({})).map((host, index) => ({
+      ...host,
+      ...(index < 2 && w.files({ certificate: w.publicFile(certificatePem) })(host)),
+    }))
+    expect(keepLeftOut(asked(), w.world(hosts)).certificates).toEqual(asked(QUICK).certificates)
+  })
+})

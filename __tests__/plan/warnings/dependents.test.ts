@@ -1,0 +1,84 @@
+import { describe, expect, it } from 'vitest'
+import type { Observed } from '../../../src/cluster/observed.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { type Stage, stagesBeforeNextLook } from '../../../src/plan/stage.js'
+import { planDigest } from '../../../src/plan/steps/digest.js'
+import {
+  dependentEffects,
+  idleWarnings,
+  withDependentEffects,
+} from '../../../src/plan/warnings/dependents.js'
+import { planLines } from '../../../src/report/lines.js'
+import { readyOf } from '../acts.js'
+import { changed, running, service } from '../change/worlds.js'
+import * as w from '../world.js'
+
+const shown = (observed: Observed) =>
+  readyOf(withDependentEffects(makePlan(w.desired, observed, { now: w.now }), observed.hosts))
+
+/** Returns stages with one item each, from words like `roll:a`. */
+const stagesOf = (words: string): readonly Stage[] =>
+  words.split(' ').map((word) => {
+    const [kind, member, act] = word.split(':')
+    return { kind, items: [{ member, act, reason: '' }] } as Stage
+  })
+
+describe('units that depend on etcd', () => {
+  const hosts = [{ member: 'a', service: { dependents: ['patroni.service'] } }]
+
+  it.each([
+    ['roll:a', 'restarted'],
+    ['relocate:a', 'and started again'],
+    ['force:a', 'and started again'],
+    ['disband:a', 'and started again'],
+    ['make-ready:a:clear join:a', 'and started again'],
+    ['restore-stop:a restore-open:a verify:a', 'and started again'],
+    ['restore-stop:a restore-open:a verify:b', 'not started again'],
+    ['remove:a retire:a', 'not started again'],
+    ['shut-down:a', 'not started again'],
+  ])('are named for %s', (stages, fate) =>
+    expect(dependentEffects(stagesOf(stages), hosts)).toEqual([
+      expect.stringMatching(new RegExp(`^a: patroni.service .*${fate}`)),
+    ]),
+  )
+
+  it.each(['roll:b', 'certificates:a', 'defragment:a', 'start:a'])('are not named for %s', (stages) =>
+    expect(dependentEffects(stagesOf(stages), hosts)).toEqual([]),
+  )
+
+  it('are in the plan, and not in its digest', () => {
+    const plain = running('3.6.13', '3.6.13', '3.6.13')
+    const dependents = ['patroni.service', 'haproxy.service']
+    const used = {
+      ...plain,
+      hosts: plain.hosts.map((host) => ({ ...host, ...service({ dependents })(host) })),
+    }
+    expect(planLines(shown(used))).toContain(
+      `  clients will notice: ${w.names.join(', ')}: haproxy.service, patroni.service will be restarted with etcd`,
+    )
+    expect(planDigest(shown(used), w.desired)).toBe(planDigest(shown(plain), w.desired))
+  })
+
+  it.each([
+    ['restore-stop:a restore-open:a verify:a', [], 1],
+    ['start:a', [], 1],
+    ['force:a', [], 1],
+    ['start:a', ['patroni.service'], 0],
+    ['shut-down:a', [], 0],
+    ['start:b', [], 0],
+  ])('that stay down after %s are warned of, unless noted in %j', (stages, notedDependents, warnings) => {
+    const service = { idleDependents: ['patroni.service'], notedDependents }
+    expect(idleWarnings(stagesOf(stages), [{ member: 'a', service }])).toEqual(
+      Array(warnings).fill(expect.stringMatching(/^a: .*systemctl start: patroni.service$/)),
+    )
+  })
+
+  it('give a run nothing to do', () =>
+    expect(shown(changed({ 0: service({ dependents: ['patroni.service'] }) })).stages).toEqual([]))
+
+  it('are started first if an earlier run has stopped them', () => {
+    const { stages, clientEffects } = shown(changed({ 1: service({ notedDependents: ['patroni.service'] }) }))
+    expect(stagesBeforeNextLook(stages)).toMatchObject([{ kind: 'resume', items: [{ member: w.names[1] }] }])
+    expect(clientEffects).toEqual([expect.stringContaining('patroni.service, which an earlier run stopped')])
+  })
+})

@@ -1,0 +1,135 @@
+import { describe, expect, it } from 'vitest'
+import type { EnvironmentRow, HostObserved } from '../../../src/cluster/observed-host.js'
+import type { Observed } from '../../../src/cluster/observed.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { planKind } from '../../../src/plan/plan-kind.js'
+import { fullDatabases } from '../../../src/plan/warnings/risks.js'
+import { findingsOf, readyOf } from '../acts.js'
+import { changed, planOf } from '../change/worlds.js'
+import { finding } from '../findings.js'
+import * as w from '../world.js'
+
+const DROP_IN = '/etc/systemd/system/etcd.service.d/10.conf'
+const [, second] = w.names
+
+const runningWith =
+  (...flags: readonly string[]) =>
+  (host: HostObserved): Partial<HostObserved> => ({
+    process: { ...host.process!, argv: [...host.process!.argv, ...flags] },
+  })
+
+const given =
+  (text: string, kind: EnvironmentRow['kind'] = 'unit') =>
+  (): Partial<HostObserved> => ({
+    environment: {
+      given: kind === 'process' ? [] : [{ kind, text, hidden: false, file: DROP_IN, line: 2, by: DROP_IN }],
+      process: kind === 'process' ? [{ kind, text, hidden: false }] : [],
+    },
+  })
+
+const warnings = (change: (host: HostObserved) => Partial<HostObserved>): readonly string[] =>
+  (readyOf(planOf(changed({ 1: change }))).warnings ?? []).filter(
+    (line) => !line.includes('do not run with the same'),
+  )
+
+describe('what a member runs with by its own hand', () => {
+  it.each([
+    ['--listen-client-http-urls=http://0.0.0.0:2400', 'opens another port to all data'],
+    ['--unsafe-no-fsync', 'loses writes'],
+    ['--experimental-peer-skip-client-san-verification=true', 'from any address'],
+    ['--peer-client-cert-auth=false', 'without a certificate'],
+    ['--auto-tls', 'creates itself'],
+  ])('%s is warned of, and taken out', (flag, says) => {
+    const plan = planOf(changed({ 1: runningWith(flag) }))
+    expect(planKind(plan)).toBe('change')
+    const [warning] = warnings(runningWith(flag))
+    expect(warning).toMatch(new RegExp(`^${second}: its etcd runs with ${flag}`))
+    expect(warning).toContain(says)
+    expect(warning).toMatch(/; the next deploy that restarts the member removes the flag$/)
+  })
+
+  it.each([
+    ['ETCD_LISTEN_CLIENT_HTTP_URLS=http://0.0.0.0:2400', 'unit'],
+    ['ETCD_UNSAFE_NO_FSYNC=true', 'file'],
+    ['ETCD_STRICT_RECONFIG_CHECK=false', 'process'],
+    ['ETCD_PEER_AUTO_TLS=1', 'manager'],
+  ] as const)('%s in its environment is warned of, and refused by nobody', (text, kind) => {
+    const plan = planOf(changed({ 1: given(text, kind) }))
+    expect(planKind(plan)).toBe('none')
+    expect(warnings(given(text, kind))).toEqual([
+      expect.stringMatching(new RegExp(`^${second}: ${text} \\(.*; unset it there, then`)),
+    ])
+  })
+
+  it.each([
+    '--listen-client-http-urls=',
+    '--unsafe-no-fsync=false',
+    '--auto-tls=false',
+    '--log-outputs=/x',
+    '--enable-pprof',
+  ])('%s is not: it opens nothing, and risks nothing', (flag) =>
+    expect(warnings(runningWith(flag))).toEqual([]),
+  )
+
+  it('is warned of before a bootstrap too', () => {
+    const host = { ...w.readyHost(w.members[1]!), ...given('ETCD_UNSAFE_NO_FSYNC=true')() }
+    const world = w.world([w.readyHost(w.members[0]!), host, w.readyHost(w.members[2]!)])
+    const plan = makePlan(w.desired, world, { now: w.now })
+    expect(planKind(plan)).toBe('bootstrap')
+    expect(readyOf(plan).warnings?.join('\n')).toContain(
+      `${second}: ETCD_UNSAFE_NO_FSYNC=true (${DROP_IN}, line 2) loses`,
+    )
+  })
+})
+
+describe('a flag that the release does not have, where version is left out', () => {
+  const asking = (name: string) => ({
+    ...w.desired,
+    release: { ...w.desired.release, version: '' },
+    etcd: { ...w.desired.etcd, args: [{ name, value: '1' }] },
+  })
+  it.each([
+    ['a bootstrap', w.freshWorld],
+    ['a change', changed({})],
+  ])('blocks %s', (_, world) => {
+    const plan = makePlan(asking('enable-v2'), world, { now: w.now })
+    expect(planKind(plan)).toBe('blocked')
+    expect(plan.summary).toMatch(/^etcd 3\.6\.\d+ would not start with etcd-args$/)
+    expect(findingsOf(plan)[0]).toEqual(
+      finding('flag-unknown-to-release', 'etcd-args', '--enable-v2', 'since 3.6'),
+    )
+    expect(planKind(makePlan(asking('max-wals'), world, { now: w.now }))).not.toBe('blocked')
+  })
+})
+
+const GIB = 1024 ** 3
+
+const fullOf = (dbSize: number, ...flags: readonly string[]): readonly string[] =>
+  fullDatabases({
+    hosts: [{ member: 'a', process: { argv: ['etcd', ...flags] } } as unknown as HostObserved],
+    cluster: { statuses: [{ member: 'a', dbSize }] } as unknown as Observed['cluster'],
+  })
+
+it.each([
+  ['near what is given', 0.9 * GIB, ['--quota-backend-bytes', `${GIB}`], true],
+  [
+    'far from what is given last',
+    0.9 * GIB,
+    [`--quota-backend-bytes=${GIB}`, '--quota-backend-bytes=9999999999'],
+    false,
+  ],
+  ['near the default', 1.7 * GIB, [], true],
+  ['far from the default', GIB, [], false],
+  ['near the default, by 0', 1.7 * GIB, ['--quota-backend-bytes=0'], true],
+  ['without a quota', 99 * GIB, ['--quota-backend-bytes=-1'], false],
+])('a database %s', (_, dbSize, flags, full) => {
+  expect(fullOf(dbSize, ...flags)).toEqual(full ? ['a'] : [])
+})
+
+it('is near what a variable gives', () => {
+  const text = `ETCD_QUOTA_BACKEND_BYTES=${GIB}`
+  const environment = { given: [], process: [{ kind: 'process', text, hidden: false }] }
+  const hosts = [{ member: 'a', process: { argv: ['etcd'] }, environment } as unknown as HostObserved]
+  const statuses = [{ member: 'a', dbSize: 0.9 * GIB }]
+  expect(fullDatabases({ hosts, cluster: { statuses } as unknown as Observed['cluster'] })).toEqual(['a'])
+})

@@ -1,0 +1,159 @@
+import { describe, expect, it } from 'vitest'
+import { type Desired, type EtcdFlag, KEPT_INPUTS } from '../../../src/cluster/desired.js'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
+import type { Observed } from '../../../src/cluster/observed.js'
+import type { V2Keys } from '../../../src/cluster/v2-keys.js'
+import { parseExecStart } from '../../../src/etcd/parse-unit.js'
+import { wantedUnit } from '../../../src/plan/differences/unit.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { planRestore, preflightFindings } from '../../../src/plan/restore/restore.js'
+import { keepLeftOut } from '../../../src/plan/unset-inputs/kept-inputs.js'
+import { findingsOf, readyOf } from '../acts.js'
+import { running } from '../change/worlds.js'
+import { expectWording, finding, mentioning } from '../findings.js'
+import { interrupted, proven, scene, snapshot } from '../restore/scenes.js'
+import * as w from '../world.js'
+
+const RUNS = '3.5.30'
+const TALLY = { keys: 3, names: ['/flag', '/service'], moreNames: 0 }
+const KEYS = '3 keys of the v2 API (/flag, /service)'
+const LISTED: V2Keys = { enabledOn: w.names, listed: TALLY }
+const EMPTY: V2Keys = { enabledOn: w.names, listed: { keys: 0, names: ['/service'], moreNames: 0 } }
+const DENIED: V2Keys = { enabledOn: w.names, error: 'Insufficient credentials' }
+const OFF: V2Keys = { enabledOn: [], stored: TALLY }
+const IN_DATABASE: V2Keys = { ...LISTED, areInDatabase: true }
+const v2Flag = (value: string): EtcdFlag => ({ name: 'enable-v2', value })
+
+const asking = (args: readonly EtcdFlag[], more: Partial<Desired> = {}): Desired => ({
+  ...w.desired,
+  release: { ...w.desired.release, version: RUNS },
+  etcd: { ...w.desired.etcd, args },
+  ...more,
+})
+
+/** A healthy cluster of this action that serves the v2 API. */
+const serving = (v2Keys: V2Keys): Observed => {
+  const { hosts, cluster } = running(RUNS, RUNS, RUNS)
+  const statuses = cluster!.statuses!.map((status) => ({ ...status, raft: { term: '2', index: '9' } }))
+  const withApi = hosts.map((host, index) => {
+    const text = wantedUnit(asking([v2Flag('true')]), w.members[index]!)
+    const process = { ...host.process!, argv: parseExecStart(text)! }
+    return { ...host, process, service: { ...host.service, unit: w.publicFile(text) } }
+  })
+  return w.world(withApi, { cluster: { ...cluster!, statuses }, v2Keys })
+}
+const planOf = (desired: Desired, observed: Observed) => makePlan(desired, observed, { now: w.now })
+const aboutV2 = (sentences: readonly string[] = []) =>
+  sentences.filter((one) => one.includes('keys of the v2'))
+
+describe('a snapshot', () => {
+  const always = { snapshot: { ...w.desired.snapshot, when: 'always' } } as const
+  const plans = (v2Keys: V2Keys) =>
+    [
+      asking([], { operation: 'backup' }),
+      asking([v2Flag('true'), { name: 'snapshot-count', value: '5000' }], always),
+    ].map((desired) => aboutV2(readyOf(planOf(desired, serving(v2Keys))).warnings))
+
+  it.each<[string, V2Keys, readonly string[]]>([
+    ['that were listed', LISTED, [KEYS, '/v2/keys/']],
+    ['of a large store', { ...LISTED, listed: { ...TALLY, moreNames: 90 } }, ['/service and 90 more']],
+    ['behind a login', DENIED, ['could not be listed', 'Insufficient credentials']],
+    ['whose API is off', OFF, [KEYS, '--enable-v2=true']],
+  ])('names the keys %s', (_, v2Keys, facts) => {
+    expect(plans(v2Keys)).toEqual([[mentioning(...facts)], [mentioning(...facts)]])
+  })
+
+  it('lacks nothing of a store without keys, or of one in the database', () => {
+    expect([EMPTY, IN_DATABASE].flatMap(plans).flat()).toEqual([])
+  })
+})
+
+describe('a restore', () => {
+  const { cluster } = serving(LISTED)
+  const judge = (v2Keys: V2Keys, base = scene(), isUp = true) => {
+    const seen = { ...base, observed: { ...base.observed, v2Keys, cluster: isUp ? cluster : undefined } }
+    return {
+      findings: preflightFindings(seen, snapshot, w.now).filter(({ kind }) => kind === 'v2-keys-dropped'),
+      warnings: aboutV2(readyOf(planRestore(seen, proven, w.now)).warnings),
+    }
+  }
+
+  it('is refused for keys that were listed or may hide behind a login', async () => {
+    const findings = [LISTED, DENIED].flatMap((v2Keys) => judge(v2Keys).findings)
+    expect(findings).toHaveLength(2)
+    await expectWording('v2-restore', findings)
+  })
+
+  it.each<[string, Parameters<typeof judge>, string]>([
+    ['with consent', [LISTED, scene({ desired: { allowV2Loss: true } })], KEYS],
+    ['after an interruption', [LISTED, interrupted(['begun'], { all: w.runningHost })], KEYS],
+    ['of a cluster that is down', [{ enabledOn: w.names }, scene(), false], 'could not be listed'],
+    ['of a cluster without a quorum', [DENIED, scene(), false], 'could not be listed'],
+    ['of a cluster whose API is off', [OFF], KEYS],
+  ])('only warns %s', (_, given, fact) => {
+    expect(judge(...given)).toEqual({ findings: [], warnings: [mentioning(fact, 'member.removed-')] })
+  })
+
+  it.each([EMPTY, IN_DATABASE])('says nothing if it drops no key', (v2Keys) => {
+    expect(judge(v2Keys)).toEqual({ findings: [], warnings: [] })
+  })
+})
+
+describe('a deploy that switches the API off', () => {
+  const refused = (fact: string) => [finding('v2-switched-off', w.names.join(', '), fact)]
+
+  it.each<[string, readonly EtcdFlag[], V2Keys, string]>([
+    ['by a flag', [v2Flag('false')], LISTED, KEYS],
+    ['by leaving the flag out', [], LISTED, KEYS],
+    ['while its keys are in the database', [], IN_DATABASE, KEYS],
+    ['while its keys cannot be listed', [], DENIED, 'Insufficient credentials'],
+  ])('%s needs consent', (_, args, v2Keys, fact) => {
+    expect(findingsOf(planOf(asking(args), serving(v2Keys)))).toEqual(refused(fact))
+    const allowed = readyOf(planOf(asking(args, { allowV2Loss: true }), serving(v2Keys)))
+    expect(allowed.clientEffects).toEqual([mentioning(...w.names, fact)])
+  })
+
+  it('is worded', () => expectWording('v2-deploy', findingsOf(planOf(asking([]), serving(LISTED)))))
+
+  it('needs none if there is no key', () => {
+    expect(readyOf(planOf(asking([]), serving(EMPTY))).clientEffects).toBeUndefined()
+  })
+
+  it('is refused from the start if a later step does it', () => {
+    const observed = serving(LISTED)
+    const [first, second, third] = w.members
+    const roll = { ...w.desired.roll, allowDowntime: true }
+    const two = asking([], { members: [first!, second!], leaving: [third!], roll })
+    expect(planOf(two, observed)).toMatchObject({
+      summary: mentioning('step 2'),
+      findings: [{ kind: 'v2-switched-off' }],
+    })
+  })
+
+  it('by layout: own needs consent, unless the flag is taken over', () => {
+    const observed = serving(LISTED)
+    const hosts = observed.hosts.map((host, index): HostObserved => {
+      const { name, clientUrl, peerUrl } = w.members[index]!
+      const urls = `--listen-client-urls https://127.0.0.1:2379,${clientUrl} --advertise-client-urls ${clientUrl} --listen-peer-urls ${peerUrl}`
+      const unitText = `[Service]\nExecStart=/usr/bin/etcd --name ${name} --data-dir /var/lib/etcd ${urls} --enable-v2\n`
+      return {
+        ...host,
+        service: { ...host.service, unit: w.publicFile(unitText) },
+        process: { ...host.process!, argv: parseExecStart(unitText)! },
+        destination: w.bareHost(w.members[index]!),
+        adopted: {
+          layout: { ...w.desired.layout, binDir: '/usr/bin', caDir: '/tls' },
+          units: [{ path: '/etc/systemd/system/etcd.service', unitText }],
+          program: { path: '/usr/bin/etcd', version: RUNS },
+          override: {},
+          peerCaPem: w.testCa.certPem,
+        },
+      }
+    })
+    const theirs = { ...observed, hosts }
+    const plan = (args: readonly EtcdFlag[]) =>
+      planOf(keepLeftOut(asking(args, { ownLayout: true, leftOut: KEPT_INPUTS }), theirs), theirs)
+    expect(findingsOf(plan([v2Flag('false')]))).toEqual(refused(KEYS))
+    expect(findingsOf(plan([]))).toEqual([])
+  })
+})

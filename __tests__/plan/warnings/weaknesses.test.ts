@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest'
+import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
+import { parseExecStart } from '../../../src/etcd/parse-unit.js'
+import { renderUnit } from '../../../src/etcd/unit.js'
+import type { ReadyPlan } from '../../../src/plan/plan.js'
+import { keepLeftOut } from '../../../src/plan/unset-inputs/kept-inputs.js'
+import { withWeaknesses } from '../../../src/plan/warnings/weaknesses.js'
+import { mergeSentences } from '../../../src/report/steps.js'
+import { mentioning } from '../findings.js'
+import * as w from '../world.js'
+
+const PLAN: ReadyPlan = { kind: 'ready', summary: '', stages: [], units: [] }
+const withEtcd = (etcd: Partial<Desired['etcd']>): Desired => ({
+  ...w.desired,
+  etcd: { ...w.desired.etcd, ...etcd },
+})
+const SAFE = withEtcd({ hardening: true, localHttpListener: false })
+
+/** Returns the warnings of a deploy with `asked`, on a cluster that was deployed with `before`. */
+const warnings = (before: Desired, asked: Desired): readonly string[] => {
+  const observed = w.world(
+    w.members.map((member) => {
+      const text = renderUnit(before, member, { founded: true })
+      const host = w.butService(w.runningHost, { unit: w.publicFile(text) })(member)
+      return { ...host, process: { pid: 7, exeSha256: '', argv: parseExecStart(text)! } }
+    }),
+  )
+  return mergeSentences(withWeaknesses(PLAN, keepLeftOut(asked, observed), observed).warnings ?? [])
+}
+
+it.each<[string, Desired]>([
+  ['local-http-listener: false closes it', withEtcd({ ...SAFE.etcd, localHttpListener: true })],
+  ['port 2381 can read the metrics', withEtcd({ ...SAFE.etcd, metricsUrls: ['http://{address}:2381'] })],
+  ['port 9979 can read the metrics', withEtcd({ ...SAFE.etcd, metricsUrls: ['http://0.0.0.0:9979'] })],
+  ['without a sandbox', withEtcd({ ...SAFE.etcd, hardening: false })],
+  ['home directories', { ...SAFE, layout: { ...SAFE.layout, dataDir: '/home/etcd/data' } }],
+])('"%s" is said once, also when the input is left out, until the weakness goes', (says, weak) => {
+  expect(warnings(SAFE, weak)).toEqual([mentioning(...w.names, says)])
+  expect(warnings(weak, { ...SAFE, leftOut: KEPT_INPUTS })).toEqual([mentioning(...w.names, says)])
+  expect(warnings(weak, SAFE)).toEqual([])
+})
+
+it('warns of a flag while the members will have it', () => {
+  const weak = withEtcd({ ...SAFE.etcd, args: [{ name: 'max-wals', value: '0' }] })
+  expect(warnings(SAFE, weak)).toEqual([mentioning('--max-wals=0 keeps all old files')])
+  expect(warnings(weak, SAFE)).toEqual([])
+})
+
+it('has no objection to metrics on loopback or with TLS', () => {
+  const metricsUrls = ['https://0.0.0.0:9979', 'http://127.0.0.1:9980', 'http://[::1]:9981']
+  expect(warnings(SAFE, withEtcd({ ...SAFE.etcd, metricsUrls }))).toEqual([])
+})

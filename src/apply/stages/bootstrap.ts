@@ -1,0 +1,216 @@
+import { filePaths, unitPath } from '../../cluster/places.js'
+import { thenRunAgain } from '../../engine/stop.js'
+import { Failure, errorSentence } from '../../failure.js'
+import { setAside } from '../../host/data.js'
+import {
+  removeBootstrapMarker,
+  putUnit,
+  ensureDirectories,
+  putFiles,
+  writeBootstrapMarker,
+  ensureUser,
+} from '../../host/files.js'
+import { enableAndStart } from '../../host/service.js'
+import { bootstrapMarker } from '../../plan/bootstrap/marker.js'
+import { UNKNOWN_MEMBER_ID } from '../../plan/members/who-joins-and-leaves.js'
+import type { StageItems, Preparation } from '../../plan/stage.js'
+import {
+  type ApplyContext,
+  type HostContext,
+  withHosts,
+  onAllHosts,
+  withState,
+  awaitAll,
+  logDuration,
+} from '../context.js'
+import { startDiskCheck } from '../disk.js'
+import { judgeNewPair } from '../judge-pair.js'
+import { installRelease } from '../release.js'
+import { waitUntilActive } from '../serving.js'
+
+/**
+ * Starts the members of a new cluster without waiting for readiness, which needs a quorum (etcd
+ * server/etcdmain/etcd.go). One member starts first, and the others together once it listens. Throws Failure.
+ *
+ * A new member asks its peers, in the order of their URLs, whether it was started before (etcd
+ * server/etcdserver/cluster_util.go, isMemberBootstrapped). While it asks, it listens but does not answer. So
+ * members that start at the same instant wait for each other, a second for each peer.
+ */
+export const found = async (items: readonly StageItems['found'][], context: ApplyContext): Promise<void> => {
+  const { desired, say, signal } = context
+  const starting = withHosts(context, items).map(({ host }) => host)
+  say(`starting ${starting.map(({ member }) => member.name).join(', ')}`)
+  const start = async (host: HostContext, waits = false): Promise<void> => {
+    const until = waits ? { listensOn: desired.etcd.peerPort } : undefined
+    await enableAndStart(host.site, until)
+    // The journal line is not awaited, because members may already be active.
+    void context.audit(host, `started as a member of a new cluster, etcd ${desired.release.version}`)
+  }
+  const [first] = [...starting].sort(byPeerUrl)
+  const firstStart = first && start(first, starting.length > 1)
+  const work = async (host: HostContext): Promise<void> => {
+    if (host === first) return firstStart
+    // The others start even if the first one fails. The next run then has only one host to repair.
+    await firstStart?.catch(() => undefined)
+    await start(host)
+  }
+  await onAllHosts(starting, 'members that were started are left as they are', work, signal)
+}
+
+/** Orders hosts as etcd orders the peers that it asks: by the bytes of their URLs. */
+const byPeerUrl = (a: HostContext, b: HostContext): number => (a.member.peerUrl < b.member.peerUrl ? -1 : 1)
+
+/** Finishes a bootstrap by removing its markers from the hosts. Throws Failure. */
+export const confirm = (items: readonly StageItems['confirm'][], context: ApplyContext): Promise<void> =>
+  onAllHosts(
+    withHosts(context, items).map(({ host }) => host),
+    'the cluster is healthy; the next run removes the bootstrap markers',
+    ({ site }) => removeBootstrapMarker(site),
+    context.signal,
+  )
+
+/** Downloads and checks every archive of the plan on the runner, and changes no host. Throws Failure. */
+export const fetch = async (items: readonly StageItems['fetch'][], context: ApplyContext): Promise<void> => {
+  try {
+    await Promise.all(
+      withHosts(context, items).map(({ item, host }) =>
+        context.materials.archiveFor(host.machine, item.version),
+      ),
+    )
+  } catch (error) {
+    throw withState(error, context.unchangedState)
+  }
+}
+
+const STARTED = 'members were started and are left as they are'
+
+/**
+ * Waits for the members, and makes each unit require the WAL directory as soon as its member is active. An
+ * active member has had a quorum (Type=notify, etcd server/etcdmain/etcd.go), so clients may have written to
+ * it. A member that was never active can be bootstrapped again. Throws Failure.
+ */
+export const guard = async (items: readonly StageItems['guard'][], context: ApplyContext): Promise<void> => {
+  const { say, signal } = context
+  const guarding: Promise<void>[] = []
+  const guardOne = ({ member, site, unit }: HostContext): void => {
+    const guarded = putUnit(site, unit().settled)
+    // The error is logged at once, because the run may go on to fail with another member's error.
+    guarded.catch((error: unknown) =>
+      say(`${member.name}: its unit does not yet check that the data exists: ${errorSentence(error)}`),
+    )
+    guarding.push(guarded)
+  }
+  try {
+    const hosts = withHosts(context, items).map(({ host }) => host)
+    await waitUntilActive({ ...context, hosts }, guardOne)
+  } catch (error) {
+    await Promise.allSettled(guarding)
+    if (error === signal.reason || !(error instanceof Failure)) throw withState(error, `the ${STARTED}`)
+    const { next } = error.facts
+    throw error
+      .withState(`the other ${STARTED}`)
+      .withFacts(next === undefined ? {} : { next: thenRunAgain(next) })
+  }
+  await awaitAll(guarding, { signal }).catch((error: unknown) => {
+    throw withState(error, `the ${STARTED}`)
+  })
+}
+
+const NOTHING_STARTED = 'no member was started by this run'
+
+/**
+ * Prepares all hosts at once: first the user and directories, then the rest in parallel. Certificates are
+ * installed last, and only if no host's etcd rejects its own. Throws Failure.
+ */
+export const prepare = async (
+  items: readonly Pick<StageItems['prepare'], 'member' | 'act'>[],
+  context: ApplyContext,
+): Promise<void> => {
+  const { hosts, materials, signal } = context
+  const has = ({ member }: HostContext, act: Preparation): boolean =>
+    items.some((item) => item.member === member.name && item.act === act)
+  const perform = async (host: HostContext, act: Preparation): Promise<void> => {
+    if (has(host, act)) await PREPARATIONS[act](context, host)
+  }
+  const work = async (host: HostContext): Promise<void> => {
+    await perform(host, 'create-user')
+    await perform(host, 'make-directories')
+    await perform(host, 'clear-failed-start')
+    const places = has(host, 'place-certificates')
+    const diskIsFast = has(host, 'make-directories') ? startDiskCheck(context, host) : undefined
+    // The upload needs the network and the key needs the processor, so they run in parallel.
+    await awaitAll(
+      [
+        perform(host, 'note-bootstrap'),
+        perform(host, 'install-release'),
+        ...(places ? [materials.certificateFor(host.member).then(() => undefined)] : []),
+      ],
+      { where: host.member.name, signal },
+    )
+    // The unit is written after the disk check: the next run skips the check on a host that has its files.
+    const unit = async (): Promise<void> => {
+      await diskIsFast?.()
+      await perform(host, 'write-unit')
+    }
+    await awaitAll([unit(), ...(places ? [judgeFirstPair(context, host)] : [])], {
+      where: host.member.name,
+      signal,
+    })
+  }
+  await onAllHosts(hosts, NOTHING_STARTED, work, signal)
+  await onAllHosts(hosts, NOTHING_STARTED, (host) => perform(host, 'place-certificates'), signal)
+}
+
+/** Has etcd on the host try the certificate of a new member. Throws Failure if etcd rejects it. */
+const judgeFirstPair = async (context: ApplyContext, host: HostContext): Promise<void> =>
+  judgeNewPair(context, host, await context.materials.certificateFor(host.member), {
+    caPem: context.desired.certificates.caPem,
+  }).catch((error: unknown) => {
+    throw withState(error, 'no certificate was sent')
+  })
+
+type Act = (context: ApplyContext, host: HostContext) => Promise<void>
+
+/** Wraps a preparation so that it logs how long it took. */
+const withLog =
+  (what: string, act: Act): Act =>
+  (context, host) =>
+    logDuration(context, host, `${what}: done`, () => act(context, host))
+
+/** The work of each preparation on one host. */
+const PREPARATIONS: Readonly<Record<Preparation, Act>> = {
+  'create-user': withLog('create user', async (_, { site }) => {
+    await ensureUser(site, site.layout.serviceUser)
+  }),
+
+  'make-directories': async (_, { site }) => {
+    await ensureDirectories(site)
+  },
+
+  'note-bootstrap': ({ desired }, { site }) => writeBootstrapMarker(site, bootstrapMarker(desired)),
+
+  'clear-failed-start': async ({ startedAt, say }, { member, site }) => {
+    const paths = await setAside(site, { id: UNKNOWN_MEMBER_ID, at: startedAt })
+    for (const path of paths) say(`${member.name}: the files of its failed start are kept in ${path}`)
+  },
+
+  'install-release': withLog('install release', installRelease),
+
+  'place-certificates': withLog('place certificates', async ({ desired, materials }, { member, site }) => {
+    const { serviceUser } = site.layout
+    const paths = filePaths(site.layout)
+    const { certificatePem, privateKeyPem } = await materials.certificateFor(member)
+    // Key and certificate go in one call: etcd reads both at each handshake, and they must match.
+    await putFiles(site, [
+      { path: paths.ca, mode: '644', owner: 'root', group: 'root', content: desired.certificates.caPem },
+      { path: paths.serverKey, mode: '600', owner: serviceUser, group: '', content: privateKeyPem() },
+      { path: paths.serverCertificate, mode: '644', owner: 'root', group: 'root', content: certificatePem },
+    ])
+  }),
+
+  'write-unit': withLog('write unit', async (_, { site, unit }) => {
+    const path = unitPath(site.layout)
+    const content = unit().founding ?? unit().settled
+    await putFiles(site, [{ path, mode: '644', owner: 'root', group: 'root', content }])
+  }),
+}

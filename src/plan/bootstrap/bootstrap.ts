@@ -1,0 +1,201 @@
+import { type Desired, describeCluster } from '../../cluster/desired.js'
+import { destroyedOn } from '../../cluster/history.js'
+import type { Member } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import { metricsPorts } from '../../etcd/flags.js'
+import { visibleLine } from '../../text.js'
+import { blocked } from '../blocked.js'
+import { checkHost } from '../checks/checks.js'
+import { environmentFindings, environmentRemarks } from '../checks/environment.js'
+import { type Work, storageNotes } from '../checks/space.js'
+import { releaseDifferences, differencesOf } from '../differences/differences.js'
+import { foundingUnit, unitForExistingMember } from '../differences/unit.js'
+import { type HostFinding, when, withSubject } from '../findings.js'
+import { sharedPlaceFindings } from '../other-etcds/neighbours.js'
+import { conflictsWithMember, runningOthers } from '../other-etcds/other-etcds.js'
+import { aboutMembers, type Finding, type Plan } from '../plan.js'
+import { type FoundingHost, NO_WORK } from '../stages/planned-work.js'
+import { stagesFor } from '../stages/planners.js'
+import { otherEtcdNotes, riskWarnings } from '../warnings/risks.js'
+import { hostOf } from './evidence.js'
+import { bootstrapMarker, sameMarker } from './marker.js'
+
+/**
+ * Reports everything that would make a bootstrap fail half-way. Besides the checks of checks.ts, it requires
+ * free ports, empty directories, and that the hosts reach each other.
+ */
+export const preflight = (desired: Desired, observed: Observed): readonly Finding[] => [
+  ...desired.members.flatMap((member) => newMemberFindings(desired, observed, member)),
+  ...reachabilityFindings(desired.members, observed),
+]
+
+/**
+ * Reports what would keep a new member from starting on its host. Its data and log directories must be empty,
+ * unless `expectsFiles` says that an interrupted run, or a member that it replaces, has left files there.
+ */
+export const newMemberFindings = (
+  desired: Desired,
+  observed: Observed,
+  member: Member,
+  { expectsFiles } = { expectsFiles: false },
+): readonly Finding[] => {
+  const host = hostOf(observed, member)
+  return withSubject(aboutMembers(member.name), [
+    ...portFindings(desired, host),
+    ...foreignFindings(desired, member, host),
+    ...sharedPlaceFindings(desired, host, 'ours'),
+    ...(expectsFiles ? [] : contentFindings(desired, host)),
+    ...checkHost({ desired, observed, host, works: bootstrapWork(desired, host) }),
+    ...(desired.layout.adopted ? [] : environmentFindings(desired, member, host)),
+  ])
+}
+
+/** Returns the work that a host is checked for: the bootstrap, and the installation if one is needed. */
+const bootstrapWork = (desired: Desired, host: HostObserved): ReadonlySet<Work> =>
+  new Set<Work>(['found', ...when(releaseDifferences(desired, host).length > 0, 'install')])
+
+/** Reports other running etcds that conflict with the member. */
+const foreignFindings = (desired: Desired, member: Member, host: HostObserved): readonly HostFinding[] =>
+  runningOthers(desired, member, host)
+    .filter(conflictsWithMember)
+    .map(({ clause, next }) => ({ kind: 'other-etcd', problem: clause, next }))
+
+/** Reports a data or log directory that contains unknown files. */
+const contentFindings = (desired: Desired, host: HostObserved): readonly HostFinding[] => {
+  const marker = host.bootstrapMarker
+  // A first start of ours that failed early leaves files without a log behind.
+  const ours = marker !== undefined && sameMarker(marker, bootstrapMarker(desired))
+  if (host.hasMemberData || ours) return []
+  const { dataDir, walDir } = desired.layout
+  const places = [
+    { input: 'data-dir', path: dataDir, empty: host.dataDir.empty },
+    { input: 'wal-dir', path: walDir, empty: host.walDir?.empty ?? true },
+  ]
+  return places
+    .filter(({ empty }) => !empty)
+    .map(({ input, path }) => ({
+      kind: 'directory-not-empty',
+      problem: `${path} is not empty, though it holds no etcd member`,
+      next: `choose another ${input}, or find out who owns these files, and move them elsewhere if nobody needs them`,
+    }))
+}
+
+/** Reports each member that cannot reach the peer URL of another. */
+export const reachabilityFindings = (members: readonly Member[], { links }: Observed): readonly Finding[] =>
+  links.flatMap(({ from, to, outcome, reason }) => {
+    const member = members.find(({ name }) => name === to)
+    if (outcome !== 'failed' || member === undefined || !members.some(({ name }) => name === from)) return []
+    return [
+      {
+        kind: 'peer-unreachable',
+        about: aboutMembers(from),
+        problem: `cannot reach ${member.peerUrl} of ${to}: ${reason}`,
+        next: 'check routes and firewalls between them',
+      },
+    ]
+  })
+
+/** Reports ports that the member needs and another process has. */
+const portFindings = ({ etcd }: Desired, { listeners, service }: HostObserved): readonly HostFinding[] => {
+  const ports = [
+    { port: etcd.clientPort, next: 'choose another client-port, or another host' },
+    { port: etcd.peerPort, next: 'choose another peer-port, or another host' },
+    ...metricsPorts(etcd).map((port, index) => ({
+      port,
+      next:
+        index === 0
+          ? 'choose another host, or give that process another port: etcd serves its metrics on this one'
+          : 'choose another port in metrics-urls, or another host',
+    })),
+  ]
+  return listeners.flatMap(({ port, pid, command }) => {
+    const ours = ports.find((needed) => needed.port === port)
+    const own = service.mainPid !== 0 && pid === service.mainPid
+    if (ours === undefined || own) return []
+    const who = pid === 0 ? 'an unknown process' : `${command || 'a process'} (pid ${pid})`
+    return [{ kind: 'port-in-use', problem: `port ${port} is taken by ${who}`, next: ours.next }]
+  })
+}
+
+export interface BootstrapOptions {
+  readonly now: Date
+  readonly kind: 'fresh' | 'unfinished'
+  /** The inputs with the generated token in place of `NEW_TOKEN`. Only units, which are not shown, use it. */
+  readonly withRealToken: Desired
+}
+
+/**
+ * Plans a new cluster, or the rest of an interrupted bootstrap. Once the members have formed a cluster it
+ * accepts writes, so running members are no longer changed, and only missing ones are started.
+ */
+export const planBootstrap = (
+  desired: Desired,
+  observed: Observed,
+  { now, kind, withRealToken }: BootstrapOptions,
+): Plan => {
+  const begun = hasFormedCluster(desired, observed)
+  const hosts = desired.members.map((member): FoundingHost => {
+    const host = hostOf(observed, member)
+    const unit = foundingUnit(desired, member, host)
+    const phase = begun && host.process !== undefined ? 'formed' : 'founding'
+    return { member, host, differences: differencesOf(desired, member, host, { phase, unit, now }) }
+  })
+  const differences = hosts.flatMap((host) => host.differences.filter(({ takes }) => takes === 'impossible'))
+  if (differences.length > 0) {
+    return blocked(
+      'the members of an unfinished bootstrap are already running, but do not match the inputs',
+      {
+        differences,
+      },
+    )
+  }
+  const findings = preflight(desired, observed)
+  if (findings.length > 0) {
+    return blocked('the hosts are not ready for a bootstrap', { findings })
+  }
+  const verb = kind === 'fresh' ? 'bootstrap' : 'finish the bootstrap of'
+  const remarks = environmentRemarks(desired, observed)
+  const notes = [
+    ...desired.members.flatMap((member) => storageNotes(hostOf(observed, member), desired.layout)),
+    ...remarks.notes,
+    ...otherEtcdNotes(desired, observed),
+    ...destroyedNotes(observed),
+  ]
+  const warnings = [...remarks.warnings, ...observed.hosts.flatMap((host) => riskWarnings(desired, host))]
+  return {
+    kind: 'ready',
+    stages: stagesFor({
+      ...NO_WORK,
+      desired,
+      observed,
+      founding: hosts,
+      skipsVerdict: false,
+    }),
+    summary: `${verb} ${describeCluster(desired)}`,
+    units: hosts.map(({ member, host }) => ({
+      member: member.name,
+      founding: foundingUnit(withRealToken, member, host),
+      settled: unitForExistingMember(withRealToken, member, host, observed.cluster),
+    })),
+    ...(notes.length > 0 && { notes }),
+    ...(warnings.length > 0 && { warnings }),
+  }
+}
+
+const destroyedNotes = ({ hosts }: Observed): readonly string[] => {
+  const destroyed = destroyedOn(hosts)
+  return destroyed
+    ? [
+        `cluster ${destroyed.clusterId}, with its data in ${visibleLine(destroyed.dataDir)}, was destroyed on these hosts: the new one is empty and has none of its settings, whereas operation restore brings it back`,
+      ]
+    : []
+}
+
+/**
+ * Checks whether the members have had a quorum. With Type=notify, a unit is active only after that (etcd
+ * server/etcdmain/etcd.go).
+ */
+const hasFormedCluster = (desired: Desired, observed: Observed): boolean =>
+  observed.cluster !== undefined ||
+  desired.members.some((member) => hostOf(observed, member).service.activeState === 'active')

@@ -1,0 +1,242 @@
+import { type Desired, KEPT_INPUTS, type Layout } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import { logDirectory, unitName } from '../../cluster/places.js'
+import { memberFlags } from '../../etcd/flags.js'
+import { runningSettings, type Settings, unitSettings } from '../../etcd/settings.js'
+import { isGuarded, isOurUnit } from '../../etcd/unit.js'
+import { listedAt } from '../members/member-list.js'
+import {
+  dormantOthers,
+  conflictsWithMember,
+  type othersBeforeBootstrap,
+  runningOthers,
+  adviceOnOwn,
+  ownPlaces,
+} from '../other-etcds/other-etcds.js'
+import { keptDirectories } from '../unset-inputs/kept-inputs.js'
+import { presentOn } from '../unset-inputs/present.js'
+import { bootstrapMarker, describeMarker, sameMarker } from './marker.js'
+
+/**
+ * The traces of etcd on one host.
+ * - `bare`: none, or only our disabled unit of a member that has left the cluster or never joined it.
+ * - `marked`: the marker of this bootstrap, and no data.
+ * - `started`: that marker and data.
+ * - `other-bootstrap`: data, and the marker of a bootstrap with other inputs.
+ * - `member`: data without a marker.
+ * - `lost`: no data, but a unit that requires a log, so there once was one.
+ * - `unlinked`: our member runs, but its data was deleted.
+ * - `foreign`: no data in our directory, but some other etcd.
+ */
+export interface Evidence {
+  readonly member: string
+  readonly kind:
+    'bare' | 'marked' | 'started' | 'other-bootstrap' | 'member' | 'lost' | 'unlinked' | 'foreign'
+  /** A clause that follows the member's name. */
+  readonly clause: string
+  /** Advice in one clause; absent if it depends on the other hosts. */
+  readonly next?: string | undefined
+  /** The kind of its finding, if more is known than `FINDING_KINDS` says. */
+  readonly findingKind?: string
+}
+
+/** The kind of the finding that reports each kind of evidence. */
+export const FINDING_KINDS: Readonly<Record<Evidence['kind'], string>> = {
+  bare: 'no-data',
+  marked: 'prepared-without-data',
+  started: 'data-of-this-bootstrap',
+  'other-bootstrap': 'data-of-other-bootstrap',
+  member: 'has-data',
+  lost: 'log-missing',
+  unlinked: 'log-deleted-while-running',
+  foreign: 'other-etcd',
+}
+
+/** Returns the observed host of a member. Throws Error if there is none, because a plan would be a guess. */
+export const hostOf = ({ hosts }: Observed, { name }: Pick<Member, 'name'>): HostObserved => {
+  const host = hosts.find(({ member }) => member === name)
+  if (host === undefined) throw new Error(`host of ${name} was not observed`)
+  return host
+}
+
+/** Checks whether our service runs, or has data in the directories of its unit, whatever the inputs name. */
+export const holdsDataOfUnit = ({ service, process, unitHolds = [] }: HostObserved): boolean =>
+  isOurUnit(service.unit?.text ?? '') && (process !== undefined || unitHolds.length > 0)
+
+/** Checks whether a host has a unit of ours that is disabled and has no data, as a removal leaves it. */
+export const hasSpentUnit = (host: HostObserved): boolean =>
+  isOurUnit(host.service.unit?.text ?? '') &&
+  host.service.unitFileState === 'disabled' &&
+  !holdsDataOfUnit(host)
+
+/** Returns the layout with the directories of data and log that a host's unit has, if that unit is ours. */
+export const layoutInUnit = (desired: Desired, host: HostObserved): Layout => {
+  const present = presentOn({}, host)
+  if (present === undefined) return desired.layout
+  const { isLogInWalDir, ...layout } = desired.layout
+  return { ...layout, ...keptDirectories({ ...desired, leftOut: KEPT_INPUTS }, [present]) }
+}
+
+/** Classifies the traces of etcd on a member's host, including whether its peer port answers other hosts. */
+export const evidenceOf = (desired: Desired, observed: Observed, member: Member): Evidence => {
+  const host = hostOf(observed, member)
+  const { dataDir } = desired.layout
+  const marker = host.bootstrapMarker
+  const hasOurMarker = marker !== undefined && sameMarker(marker, bootstrapMarker(desired))
+  const evidence = (kind: Evidence['kind'], clause: string, next?: string): Evidence => ({
+    member: member.name,
+    kind,
+    clause,
+    next,
+  })
+  if (host.hasMemberData) {
+    if (marker === undefined) return evidence('member', `holds the data of an etcd member in ${dataDir}`)
+    if (hasOurMarker)
+      return evidence('started', `holds data of this bootstrap, which was not finished, in ${dataDir}`)
+    const asked = describeMarker(marker)
+    return evidence(
+      'other-bootstrap',
+      `holds data in ${dataDir} from an unfinished bootstrap that was started with ${asked}`,
+    )
+  }
+  const { process, adopted } = host
+  // The directories of an adopted member were read from its unit, so its data cannot be elsewhere.
+  if (adopted) {
+    const clause = `has ${unitName(adopted.layout)}, but no log in ${logDirectory(adopted.layout)}`
+    return host.service.activeState === 'active'
+      ? evidence('unlinked', `${clause}, although it runs`)
+      : evidence('lost', clause)
+  }
+  if (
+    process !== undefined &&
+    !hasOurMarker &&
+    usesRequestedDirectories(desired, member, runningSettings(host))
+  ) {
+    const service = `${desired.layout.serviceName}.service (pid ${process.pid})`
+    return evidence(
+      'unlinked',
+      `runs ${service}, and its log in ${logDirectory(desired.layout)} was deleted while it was running`,
+    )
+  }
+  // Only the member list proves that the unit's member is gone. Otherwise its disk may just be missing.
+  const { cluster } = observed
+  const hasLeft = hasSpentUnit(host) && cluster !== undefined && !listedAt(cluster, member.peerUrl)
+  const gone = hasLeft ? undefined : describeLostLog(desired, member, host)
+  if (gone !== undefined) return evidence('lost', gone)
+  const etcd =
+    runningOthers(desired, member, host, hasOurMarker ? 'strangers' : 'all').find(conflictsWithMember) ??
+    (hasLeft ? undefined : serviceElsewhere(desired, member, host, hasOurMarker)) ??
+    unexplainedListener(desired, observed, member, host, hasOurMarker)
+  if (etcd !== undefined) return evidence('foreign', etcd.clause, etcd.next)
+  if (hasOurMarker) return evidence('marked', 'was prepared for this bootstrap and holds no data')
+  return evidence('bare', `holds no data in ${dataDir}`)
+}
+
+/** Returns a clause if our unit requires a log and no etcd runs in its place. The host must have no data. */
+const describeLostLog = (desired: Desired, member: Member, host: HostObserved): string | undefined => {
+  const { service, process } = host
+  const text = service.unit?.text
+  const settings = unitSettings(host)
+  const others = runningOthers(desired, member, host, 'all').filter(conflictsWithMember)
+  if (text === undefined || settings === undefined || process !== undefined || others.length > 0)
+    return undefined
+  if (!isGuarded(text, desired.layout) || !usesRequestedDirectories(desired, member, settings))
+    return undefined
+  const lost = `has lost the log of its member, which was in ${logDirectory(desired.layout)}`
+  return service.startRefused === 'assert' ? `${lost}, so systemd refuses to start it` : lost
+}
+
+/** The description of an unexpected etcd, and the advice for it. */
+type FoundEtcd = Pick<Evidence, 'clause' | 'next'>
+
+/** Finds a service with our name that keeps its data elsewhere. */
+const serviceElsewhere = (
+  desired: Desired,
+  member: Member,
+  host: HostObserved,
+  hasOurMarker: boolean,
+): FoundEtcd | undefined => {
+  const service = unitName(desired.layout)
+  const place = (): string => ownPlaces(host)?.dataDir || 'its default directory'
+  if (
+    host.process !== undefined &&
+    !(hasOurMarker && usesRequestedDirectories(desired, member, runningSettings(host)))
+  ) {
+    return {
+      clause: `runs ${service} (pid ${host.process.pid}) with data in ${place()}`,
+      next: adviceOnOwn(desired, member, host),
+    }
+  }
+  const settings = unitSettings(host)
+  if (settings !== undefined && !usesRequestedDirectories(desired, member, settings)) {
+    return {
+      clause: `has a unit ${service} that keeps its data in ${place()}`,
+      next: adviceOnOwn(desired, member, host),
+    }
+  }
+  return undefined
+}
+
+/**
+ * Returns evidence of conflicting etcds that do not run: units, static pods and data. Any of them may be all
+ * that is left of the intended cluster. `others` finds the candidates.
+ */
+export const dormantEvidence = (
+  desired: Desired,
+  observed: Observed,
+  member: Member,
+  others: typeof othersBeforeBootstrap = dormantOthers,
+): Evidence | undefined => {
+  const found = others(desired, member, hostOf(observed, member)).filter(conflictsWithMember)
+  const [first] = found
+  return first === undefined
+    ? undefined
+    : {
+        member: member.name,
+        kind: 'foreign',
+        next: first.next,
+        clause: found.map(({ clause }) => clause).join('; and '),
+      }
+}
+
+/**
+ * Reports a peer address that answers although nothing on the host listens there. It may be an etcd in a
+ * container, or another machine with that address.
+ */
+const unexplainedListener = (
+  { etcd }: Desired,
+  { links }: Observed,
+  { name, peerUrl }: Member,
+  host: HostObserved,
+  hasOurMarker: boolean,
+): FoundEtcd | undefined => {
+  const link = links.find(({ to, outcome }) => to === name && outcome === 'reached')
+  const explained = host.process !== undefined || host.listeners.some(({ port }) => port === etcd.peerPort)
+  // Between two attempts of a member that keeps failing, the port opens and closes while we look.
+  const restarting = hasOurMarker && host.service.activeState === 'activating'
+  if (link === undefined || explained || restarting) return undefined
+  return {
+    clause: `runs no etcd, but ${peerUrl} answers (asked from ${link.from})`,
+    next: 'first find out which machine has that address (ip neigh on the host that asked), or choose another host or peer-port',
+  }
+}
+
+/**
+ * Checks whether flags set the requested data and log directories. Variables and config files do not qualify
+ * even with the same paths: that service is somebody else's, and may have lost its data.
+ */
+const usesRequestedDirectories = (
+  desired: Desired,
+  member: Member,
+  settings: Settings | undefined,
+): boolean => {
+  if (settings === undefined) return false
+  const wanted = memberFlags(desired, member)
+  return ['data-dir', 'wal-dir'].every((flag) => {
+    const { value = '', from } = settings.get(flag)
+    const asked = wanted.find(({ name }) => name === flag)?.value ?? ''
+    return (from === 'flag' || from === 'default') && value === asked
+  })
+}

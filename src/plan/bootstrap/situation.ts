@@ -1,0 +1,401 @@
+import type { MemberListed } from '../../cluster/answers.js'
+import type { Desired } from '../../cluster/desired.js'
+import { type Member, quorumOf } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import { clusterNamed, type Observed } from '../../cluster/observed.js'
+import { walFolder } from '../../cluster/places.js'
+import { count } from '../../text.js'
+import { differentCaCause } from '../change/quorum.js'
+import { listedAt } from '../members/member-list.js'
+import { othersBeforeBootstrap } from '../other-etcds/other-etcds.js'
+import { aboutMembers, type Finding } from '../plan.js'
+import { type Survivors, findSurvivors } from '../recovery/lost-quorum.js'
+import {
+  type Evidence,
+  holdsDataOfUnit,
+  hostOf,
+  layoutInUnit,
+  dormantEvidence,
+  evidenceOf,
+  FINDING_KINDS,
+} from './evidence.js'
+
+/** The share of hosts that still have usable data. */
+type Remaining = 'none' | 'minority' | 'quorum'
+
+interface HostState {
+  readonly evidence: Evidence
+  readonly member: Member
+  readonly listed: MemberListed | undefined
+  readonly lost: boolean
+  /** The reason why this host's data cannot count toward the quorum; undefined if it can, or has none. */
+  readonly unusable: UnusableData | undefined
+  /** True if its service has a process, which may be about to create its log. */
+  readonly runs: boolean
+}
+
+interface UnusableData {
+  readonly kind: string
+  readonly clause: string
+  readonly next?: string
+}
+
+/**
+ * Reports hosts that have lost the data of their members, with advice for every host. An empty host counts as
+ * lost if the cluster lists it, or if no cluster answers. Returns undefined if no host has lost data, or if
+ * some host shows anything else, such as another etcd.
+ */
+export const lostMembers = (
+  desired: Desired,
+  observed: Observed,
+  evidence: readonly Evidence[],
+): { readonly summary: string; readonly findings: readonly Finding[] } | undefined => {
+  const { cluster } = observed
+  const standing = cluster === undefined ? findSurvivors(desired, observed) : undefined
+  const all = evidence.flatMap((entry): readonly HostState[] => {
+    const member = desired.members.find(({ name }) => name === entry.member)
+    const listed = cluster && member && listedAt(cluster, member.peerUrl)
+    const empty = entry.kind === 'bare' || entry.kind === 'marked'
+    const gone = entry.kind === 'lost' || entry.kind === 'unlinked'
+    if (member === undefined) return []
+    const host = hostOf(observed, member)
+    const unusable = whyDataIsUnusable(host, cluster?.clusterId ?? standing?.clusterId, standing)
+    return [
+      {
+        evidence: entry,
+        member,
+        listed,
+        runs: host.process !== undefined,
+        lost: gone || empty,
+        unusable,
+      },
+    ]
+  })
+  const holds = ({ evidence: { kind } }: HostState): boolean => kind === 'member' || kind === 'started'
+  // A cluster that answers knows its members. Other hosts have no part in its quorum.
+  const hosts = all.filter(({ listed }) => cluster === undefined || listed !== undefined)
+  if (!hosts.some(({ lost }) => lost) || !all.every((host) => host.lost || holds(host))) return undefined
+  const held = hosts.filter((host) => holds(host) && host.unusable === undefined).length
+  const quorum = standing?.quorum ?? quorumOf(hosts.length)
+  const remaining: Remaining = held === 0 ? 'none' : held < quorum ? 'minority' : 'quorum'
+  return {
+    summary: SUMMARY[remaining](hosts.length - held, held, quorum),
+    findings: all
+      .filter((host) => hosts.includes(host) || host.evidence.kind === 'unlinked' || holds(host))
+      .map((host) => ({
+        kind: host.unusable?.kind ?? FINDING_KINDS[host.evidence.kind],
+        about: aboutMembers(host.evidence.member),
+        problem: (host.unusable?.clause ?? host.evidence.clause) + membershipClause(cluster, host),
+        next: host.lost ? adviceToLost(remaining, desired, host) : adviceToHolder(remaining, desired, host),
+        ...(!host.lost && differentCaCause(desired, hostOf(observed, host.member), observed.hosts)),
+      })),
+  }
+}
+
+const SUMMARY: Readonly<Record<Remaining, (lost: number, held: number, quorum: number) => string>> = {
+  none: () =>
+    'the cluster existed before, but no host has its data; no new cluster is bootstrapped in its place',
+  minority: (lost, held, quorum) =>
+    `${describeLostCount(lost, held)}, and the ${held} that ${held === 1 ? 'does is' : 'do are'} fewer than the quorum of ${quorum}; no new cluster is bootstrapped in its place`,
+  quorum: (lost, held, quorum) =>
+    `${describeLostCount(lost, held)}; the ${held} that ${held === 1 ? 'does is' : 'do are'} enough for the quorum of ${quorum}, and nothing is changed while one is missing`,
+}
+
+/** Returns "2 of 3 hosts hold no data of their members". */
+const describeLostCount = (lost: number, held: number): string =>
+  `${lost} of ${lost + held} hosts ${lost === 1 ? 'holds' : 'hold'} no data of ${lost === 1 ? 'its member' : 'their members'}`
+
+/** Returns a clause on whether the running cluster lists the host; empty if no cluster answers. */
+const membershipClause = (cluster: Observed['cluster'], { listed }: HostState): string => {
+  if (cluster === undefined) return ''
+  return listed === undefined
+    ? `, and is not a member of ${clusterNamed(cluster.clusterId)}`
+    : `, and is member ${listed.id} of ${clusterNamed(cluster.clusterId)}`
+}
+
+/** Returns the advice for a host that has lost its data, by how much of the cluster remains. */
+const adviceToLost = (
+  remaining: Remaining,
+  { layout }: Desired,
+  { evidence, listed, runs }: HostState,
+): string => {
+  const { serviceName } = layout
+  if (evidence.kind === 'unlinked') {
+    return remaining === 'quorum'
+      ? `take a snapshot of the cluster first (etcdctl snapshot save); then, while all others are healthy, run systemctl stop ${serviceName} there, and run again: the member is replaced`
+      : 'do not stop it, because its data is lost when the process exits: take a snapshot of it now (etcdctl snapshot save), and restore it: see docs/backup.md#restore-a-snapshot'
+  }
+  if (runs)
+    return 'leave it running and look at its journal: it may be about to create its log; then run again'
+  const mayBeNew = evidence.kind !== 'lost' && listed === undefined
+  const back = `bring its disk back (is it mounted?) and run systemctl start ${serviceName} there${mayBeNew ? ', or leave it out of hosts if it was never a member' : ''}`
+  if (remaining === 'none') {
+    return `${back}; otherwise restore a snapshot (docs/backup.md#restore-a-snapshot); only if you no longer need any of the cluster's data, delete /etc/systemd/system/${serviceName}.service on all hosts, and the next run bootstraps an empty cluster`
+  }
+  return remaining === 'minority'
+    ? `${back}; if it is permanently lost, see docs/lost-quorum.md`
+    : `${back}; if it is permanently lost, make sure that all others are healthy, and run again: the member is replaced`
+}
+
+/** Returns the advice for a host that still has data, while others have lost theirs. */
+const adviceToHolder = (remaining: Remaining, { layout }: Desired, { runs, unusable }: HostState): string => {
+  const keep = `keep ${layout.dataDir} as it is`
+  if (unusable?.next !== undefined) return `${keep}, and ${unusable.next}`
+  if (remaining !== 'quorum' || unusable !== undefined)
+    return `${keep}: it may be the only copy of what was written`
+  return runs ? 'no action is needed there' : `run systemctl start ${layout.serviceName} there`
+}
+
+/** Returns why a host's data cannot count toward the quorum: it is damaged, foreign, or not a voter's. */
+const whyDataIsUnusable = (
+  { member, hasMemberData, dataOf, damaged }: HostObserved,
+  clusterId: string | undefined,
+  standing: Survivors | undefined,
+): UnusableData | undefined => {
+  if (!hasMemberData) return undefined
+  if (damaged !== undefined) return { kind: 'data-damaged', clause: `holds damaged data (${damaged})` }
+  if (dataOf === undefined || clusterId === undefined) return undefined
+  if (dataOf.clusterId !== clusterId) {
+    const clause = `holds data of a different cluster, ${clusterNamed(dataOf.clusterId)}`
+    return { kind: 'data-of-other-cluster', clause, next: 'leave its host out of hosts' }
+  }
+  const counts = standing?.holders.some((entry) => entry.member === member) ?? true
+  return counts || standing?.unread.includes(member) === true
+    ? undefined
+    : { kind: 'data-of-non-voter', clause: `holds data of member ${dataOf.memberId}, which has no vote` }
+}
+
+/**
+ * The state of all hosts together.
+ * - `fresh`: there is no cluster.
+ * - `unfinished`: a bootstrap of exactly this cluster was interrupted.
+ * - `existing`: there is a cluster.
+ * - `mixed`: the hosts do not fit together. Nothing may be done, and the findings describe each host.
+ */
+export type Situation =
+  | { readonly kind: 'fresh' | 'unfinished' | 'existing'; readonly evidence: readonly Evidence[] }
+  | { readonly kind: 'mixed'; readonly summary: string; readonly findings: readonly Finding[] }
+
+/** Classifies the hosts as a whole. Only `fresh` and `unfinished` can lead to a bootstrap. */
+export const judgeSituation = (desired: Desired, observed: Observed): Situation => {
+  const evidence = desired.members.map((member) => evidenceOf(desired, observed, member))
+  const every = (...kinds: readonly Evidence['kind'][]) => evidence.every(({ kind }) => kinds.includes(kind))
+  const some = (kind: Evidence['kind']) => evidence.some((entry) => entry.kind === kind)
+  // If no cluster answers, any advice may end in a bootstrap, so its stricter rule applies.
+  const others = observed.cluster === undefined ? othersBeforeBootstrap : undefined
+  const all = withDormantEtcds(desired, observed, evidence, ['bare', 'marked', 'lost'], others)
+
+  if (observed.cluster?.elsewhere?.length) {
+    return mixedSituation(
+      'the hosts belong to several clusters',
+      withMembership(desired, observed, all),
+      SEVERAL_CLUSTERS_ADVICE,
+    )
+  }
+  // No member can be lost if there was never a cluster, or only the start of one.
+  const lost =
+    every('bare', 'marked') || every('started', 'marked') ? undefined : lostMembers(desired, observed, all)
+  if (lost !== undefined) return { kind: 'mixed', ...lost }
+  if (every('bare', 'marked')) {
+    if (observed.cluster !== undefined) return { kind: 'existing', evidence }
+    // A marked host was checked for other etcds before it got its marker.
+    const found = withDormantEtcds(desired, observed, evidence, ['bare'], othersBeforeBootstrap)
+    return found === evidence
+      ? { kind: 'fresh', evidence }
+      : mixedSituation(OTHER_ETCD_SUMMARY, found, OTHER_ETCD_ADVICE)
+  }
+  if (every('started', 'marked')) {
+    const lost = lostDataDespiteMarker(desired, observed, evidence)
+    return lost ?? { kind: 'unfinished', evidence }
+  }
+  if (every('member', 'started')) return { kind: 'existing', evidence }
+  // The data directory that was asked for is not the one the members use: a difference like any other.
+  if (every('bare', 'marked', 'foreign') && observed.cluster) return { kind: 'existing', evidence }
+  const unfit = unfitNewHosts(desired, observed, all)
+  if (unfit !== undefined) return unfit
+  if (some('other-bootstrap') && !some('member')) {
+    return mixedSituation(
+      'an unfinished bootstrap with different inputs was found',
+      evidence,
+      OTHER_BOOTSTRAP_ADVICE,
+    )
+  }
+  return some('member') || some('started') || some('other-bootstrap')
+    ? mixedSituation(
+        'some hosts hold etcd data and others do not belong to the same cluster',
+        withMembership(desired, observed, all),
+        ADVICE,
+      )
+    : mixedSituation(OTHER_ETCD_SUMMARY, all, OTHER_ETCD_ADVICE)
+}
+
+/**
+ * Reports the hosts that cannot join a cluster which answers, if they are the only obstacle. Its members and
+ * the empty hosts need no advice then.
+ */
+const unfitNewHosts = (
+  desired: Desired,
+  observed: Observed,
+  evidence: readonly Evidence[],
+): Situation | undefined => {
+  const { cluster } = observed
+  if (cluster === undefined) return undefined
+  const isListed = (entry: Evidence): boolean =>
+    desired.members.some(({ name, peerUrl }) => name === entry.member && listedAt(cluster, peerUrl))
+  const unfit = evidence.filter((entry) => !isListed(entry) && !['bare', 'lost'].includes(entry.kind))
+  if (unfit.length === 0 || evidence.some((entry) => isListed(entry) && entry.kind !== 'member'))
+    return undefined
+  const described = unfit.map((entry) => {
+    const host = hostOf(observed, { name: entry.member })
+    const { dataOf, process } = host
+    if (entry.kind === 'foreign' && holdsDataOfUnit(host))
+      return { ...entry, next: adviceOnFormerMember(layoutInUnit(desired, host)) }
+    if (dataOf === undefined || dataOf.clusterId === cluster.clusterId) return entry
+    const runs = process === undefined ? '' : ', which its etcd still runs with and may serve to clients'
+    const clause = `holds data of a different cluster, ${clusterNamed(dataOf.clusterId)}${runs}`
+    return {
+      ...entry,
+      clause,
+      next: adviceOnFormerMember(desired.layout),
+      findingKind: 'data-of-other-cluster',
+    }
+  })
+  return mixedSituation(
+    `${clusterNamed(cluster.clusterId)} answers, but ${count(unfit.length, 'host')} cannot join it`,
+    withMembership(desired, observed, described),
+    ADVICE,
+  )
+}
+
+const adviceOnFormerMember = (layout: Desired['layout']): string => {
+  const folders = [`${layout.dataDir}/member`, walFolder(layout)].filter((path) => path !== '')
+  // With such a name it counts as old data, which `snapshots` lists and `restore-from` accepts.
+  const ending = 'old=removed-0-$(date -u +%Y%m%dT%H%M%SZ)'
+  const renames = [ending, ...folders.map((path) => `mv ${path} ${path}.$old`)].join(' && ')
+  return `leave it out of hosts if that data is in use; if its member was removed, or a restore has replaced its cluster, set the data aside there, and the host joins: systemctl disable --now ${layout.serviceName} && ${renames}`
+}
+
+const OTHER_ETCD_SUMMARY = 'another etcd is on the hosts'
+
+/**
+ * Adds conflicting stopped etcds to the evidence of these kinds, because an empty member would take their
+ * place. Returns the same array if there are none.
+ */
+const withDormantEtcds = (
+  desired: Desired,
+  observed: Observed,
+  evidence: readonly Evidence[],
+  kinds: readonly Evidence['kind'][],
+  others?: typeof othersBeforeBootstrap,
+): readonly Evidence[] => {
+  const found = evidence.map((entry) => {
+    const member = desired.members.find(({ name }) => name === entry.member)
+    const rest =
+      member === undefined || !kinds.includes(entry.kind)
+        ? undefined
+        : dormantEvidence(desired, observed, member, others)
+    return rest === undefined ? entry : { ...rest, clause: `${entry.clause}; and ${rest.clause}` }
+  })
+  return found.some((entry, index) => entry !== evidence[index]) ? found : evidence
+}
+
+/**
+ * Returns a mixed situation if marked hosts have no data, although the members once formed a cluster.
+ * A marker stays if a run dies just after the cluster formed, so it does not prove that nothing was written.
+ * Hosts that later lose their data look as if they had never started. Starting a majority of them empty would
+ * destroy every write that the minority still has.
+ */
+const lostDataDespiteMarker = (
+  desired: Desired,
+  observed: Observed,
+  evidence: readonly Evidence[],
+): Situation | undefined => {
+  const empty = evidence.filter(({ kind }) => kind === 'marked').map(({ member }) => member)
+  const lost = desired.members.filter(({ name, peerUrl }) => {
+    // A member publishes its client URLs once it is up (etcd server/etcdserver/server.go publishV3).
+    const listed = observed.cluster && listedAt(observed.cluster, peerUrl)
+    return empty.includes(name) && listed !== undefined && listed.clientUrls.length > 0
+  })
+  const withData = desired.members.filter(({ name }) => !empty.includes(name))
+  // Type=notify: a unit is active only once its member has had a quorum (etcd server/etcdmain/etcd.go).
+  const wasReady = withData.some((member) => hostOf(observed, member).service.activeState === 'active')
+  const minority = withData.length < quorumOf(desired.members.length)
+  if (lost.length === 0 && !(wasReady && minority)) return undefined
+  return mixedSituation(
+    'the members have been a cluster before, and some hosts have lost its data since',
+    withMembership(desired, observed, evidence),
+    ADVICE,
+  )
+}
+
+type Advice = Readonly<Record<Evidence['kind'], string>>
+
+/**
+ * The default advice for each kind of evidence. It never stops an etcd or removes data, because the reader
+ * may be wrong about what they are.
+ */
+const ADVICE: Advice = {
+  bare: 'bring its data directory back, or leave it out of hosts',
+  marked: 'bring its data directory back, or leave it out of hosts',
+  lost: 'bring its disk back (is it mounted?)',
+  unlinked:
+    'do not stop it, because its data is lost when the process exits: take a snapshot of it now (etcdctl snapshot save)',
+  started: 'keep its data: it may be the only copy of what was written',
+  'other-bootstrap': 'keep its data until it is clear what it belongs to',
+  member:
+    'keep its data: it may be the only copy of what was written; list only the members of one cluster in hosts, or choose another host',
+  foreign: 'leave it as it is, and choose another host',
+}
+
+const OTHER_ETCD_ADVICE: Advice = {
+  ...ADVICE,
+  bare: 'no action is needed there',
+  marked: 'no action is needed there',
+}
+
+const OTHER_BOOTSTRAP_ADVICE: Advice = {
+  ...OTHER_ETCD_ADVICE,
+  started: 'keep its data until it is clear whether that cluster was ever used',
+  'other-bootstrap':
+    'run again with the original hosts and cluster-token to finish it; to abandon it, see "A bootstrap with other inputs" in docs/troubleshooting.md',
+}
+
+const SEVERAL_CLUSTERS_ADVICE: Advice = {
+  ...ADVICE,
+  started: 'list only the members of one cluster in hosts',
+  member: 'list only the members of one cluster in hosts',
+}
+
+/** Builds a `mixed` situation with one finding for each host. */
+const mixedSituation = (summary: string, evidence: readonly Evidence[], advice: Advice): Situation => ({
+  kind: 'mixed',
+  summary,
+  findings: evidence.map(({ member, kind, clause, next, findingKind }) => ({
+    kind: findingKind ?? FINDING_KINDS[kind],
+    about: aboutMembers(member),
+    problem: clause,
+    next: next ?? advice[kind],
+  })),
+})
+
+/**
+ * Adds to each host's evidence which cluster lists it. That tells a lost disk from a host of another cluster.
+ */
+const withMembership = (
+  { members }: Desired,
+  { cluster }: Observed,
+  evidence: readonly Evidence[],
+): readonly Evidence[] => {
+  if (cluster === undefined) return evidence
+  return evidence.map((entry) => {
+    const member = members.find(({ name }) => name === entry.member)
+    const listed = member && listedAt(cluster, member.peerUrl)
+    const other = cluster.elsewhere?.find(({ member }) => member === entry.member)
+    if (other !== undefined)
+      return { ...entry, clause: `${entry.clause}, and is a member of ${clusterNamed(other.clusterId)}` }
+    const clause = listed
+      ? `is member ${listed.id} of ${clusterNamed(cluster.clusterId)}`
+      : `is not a member of ${clusterNamed(cluster.clusterId)}`
+    return { ...entry, clause: `${entry.clause}, and ${clause}` }
+  })
+}

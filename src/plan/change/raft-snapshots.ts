@@ -1,0 +1,202 @@
+import type { Desired } from '../../cluster/desired.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { ClusterObserved, Observed } from '../../cluster/observed.js'
+import {
+  sameRaftMembers,
+  canLoseMembers,
+  raftMembersOf,
+  worksWithListed,
+} from '../../cluster/raft-members.js'
+import { minorOf } from '../../cluster/version.js'
+import { computeClusterId } from '../../etcd/data.js'
+import { authenticationFindings } from '../checks/checks.js'
+import { when } from '../findings.js'
+import { listedAt } from '../members/member-list.js'
+import { aboutMembers, subjectName, type Finding } from '../plan.js'
+import type { MemberChange } from './member.js'
+
+export { canLoseMembers }
+
+/*
+ * After restarts, a member of etcd 3.6 can work with the members from before a change, and acknowledged
+ * writes can be lost then. It replays its log from its newest raft snapshot on. If that log holds an older
+ * version of the cluster, it saves a snapshot half-way (server/etcdserver/apply/apply.go, ClusterVersionSet),
+ * with the members of that point and the member list of now. The next start begins with that one, and rejects
+ * the later changes as already done. A raft snapshot of each member from after the last change prevents it.
+ */
+
+/** The need for running members to save raft snapshots before any is restarted. */
+export interface OwedSnapshots {
+  /** One clause. */
+  readonly reason: string
+  /** Members that would work with old members after one restart; empty if it would take two. */
+  readonly next: readonly string[]
+}
+
+/**
+ * Returns why members must save raft snapshots; undefined if no restart is known to bring back old members.
+ */
+export const owedSnapshots = ({ hosts, cluster }: Observed): OwedSnapshots | undefined => {
+  if (cluster === undefined) return undefined
+  const { members, statuses = [] } = cluster
+  const seen = hosts.filter(({ member }) =>
+    statuses.some((status) => status.member === member && canLoseMembers(status.version)),
+  )
+  const next = seen.filter(({ raftMembers }) => worksWithListed(raftMembers, members) === 'until-restart')
+  if (next.length > 0) {
+    const names = next.map(({ member }) => member)
+    return {
+      next: names,
+      reason: `after its next restart ${names.join(', ')} would work with the members from before a change (a fault of etcd 3.6)`,
+    }
+  }
+  return seen.some((host) => beginsBeforeChange(host, cluster))
+    ? {
+        next: [],
+        reason:
+          'members were changed since the last raft snapshot, and restarts could bring the old ones back (a fault of etcd 3.6)',
+      }
+    : undefined
+}
+
+/**
+ * Checks whether a member that is correct now would replay its log from before the last change of members.
+ */
+const beginsBeforeChange = ({ raftMembers }: HostObserved, cluster: ClusterObserved): boolean => {
+  if (worksWithListed(raftMembers, cluster.members) !== 'yes') return false
+  const now = raftMembersOf(cluster.members)
+  // Without a snapshot the log begins with the founders.
+  return raftMembers?.snapshot === undefined
+    ? now.learners.length > 0 || computeClusterId(now.voters) !== cluster.clusterId
+    : !sameRaftMembers(raftMembers.snapshot.raft, now)
+}
+
+/** Returns the first reason why members cannot save raft snapshots now, if any. */
+export const snapshotObstacle = (desired: Desired, observed: Observed): Finding | undefined => {
+  const { hosts, cluster } = observed
+  const [refused] = authenticationFindings(observed, 'make members save raft snapshots')
+  if (refused) return refused
+  const { statuses = [], members = [] } = cluster ?? {}
+  const silent = members.flatMap((row) => {
+    const member = desired.members.find(({ peerUrl }) => cluster && listedAt(cluster, peerUrl) === row)
+    const name = member?.name ?? (row.name || row.id)
+    return when(!statuses.some((status) => status.member === name), name)
+  })
+  if (silent.length > 0) {
+    return {
+      kind: 'member-down',
+      about: aboutMembers(...silent),
+      problem: 'does not answer, and members can save raft snapshots only while all of them are up',
+      next: 'bring it back, then run deploy again',
+    }
+  }
+  const old = hosts.filter(({ raftMembers }) => worksWithListed(raftMembers, members) === 'no')
+  if (old.length > 0) {
+    return {
+      kind: 'old-members',
+      about: aboutMembers(...old.map(({ member }) => member)),
+      problem: 'works with old members already, and would save them in its raft snapshot',
+      next: 'repair that first',
+    }
+  }
+  const others = statuses.filter(({ version }) => !canLoseMembers(version))
+  if (others.length > 0) {
+    return {
+      kind: 'mixed-minors',
+      about: aboutMembers(...others.map(({ member }) => member)),
+      problem:
+        'does not run etcd 3.6 yet, and members save raft snapshots only if all run the same minor version',
+      next: 'finish the upgrade first, without any other change',
+    }
+  }
+  const to = downgradeTarget(cluster)
+  return to === undefined
+    ? undefined
+    : {
+        kind: 'downgrade-enabled',
+        about: { kind: 'cluster' },
+        problem: `has a downgrade to ${minorOf(to)} enabled, which must end first`,
+        next: 'finish the downgrade, or run etcdctl downgrade cancel',
+      }
+}
+
+/** Returns the warning that raft snapshots are needed and cannot be saved. */
+export const describeObstacle = ({ reason }: OwedSnapshots, { about, problem, next }: Finding): string =>
+  `${reason}. Members cannot save new raft snapshots now, which would prevent it: ${subjectName(about)} ${problem}; ${next}`
+
+/** Returns the target of an enabled downgrade, X.Y.Z, if there is one. */
+const downgradeTarget = (cluster: ClusterObserved | undefined): string | undefined =>
+  cluster?.statuses?.find(({ downgradeTo }) => downgradeTo !== undefined)?.downgradeTo
+
+/**
+ * Checks whether an earlier run left this downgrade enabled. It counts as the user's if no host has our note,
+ * or if it leads to the requested minor.
+ */
+export const isOurLeftoverDowngrade = (
+  downgradeTo: string | undefined,
+  { release }: Pick<Desired, 'release'>,
+  hosts: readonly Pick<HostObserved, 'downgradeNote'>[],
+): boolean =>
+  downgradeTo !== undefined &&
+  minorOf(downgradeTo) !== minorOf(release.version) &&
+  hosts.some(({ downgradeNote }) => downgradeNote)
+
+/**
+ * Returns the observations without a downgrade that an earlier run left enabled, which is cancelled first.
+ */
+export const withoutOurDowngrade = (desired: Desired, observed: Observed): Observed => {
+  const { hosts, cluster } = observed
+  if (cluster?.statuses === undefined || !isOurLeftoverDowngrade(downgradeTarget(cluster), desired, hosts))
+    return observed
+  const statuses = cluster.statuses.map(({ downgradeTo, ...status }) => status)
+  return { ...observed, cluster: { ...cluster, statuses } }
+}
+
+/** Checks whether the members owe raft snapshots and cannot save them now. */
+export const snapshotsMustWait = (desired: Desired, observed: Observed): boolean =>
+  owedSnapshots(observed) !== undefined && snapshotObstacle(desired, observed) !== undefined
+
+export interface WhileSnapshotsWait {
+  /** The changes that may be made now. */
+  readonly changes: readonly MemberChange[]
+  /** Reasons why no member may be restarted. */
+  readonly findings: readonly Finding[]
+  readonly notes: readonly string[]
+  readonly warnings: readonly string[]
+}
+
+/**
+ * Limits the changes to those that are safe while raft snapshots are needed and cannot be saved. Members that
+ * are down may be started, because the others may be waiting for them.
+ */
+export const whileSnapshotsWait = (
+  desired: Desired,
+  observed: Observed,
+  changes: readonly MemberChange[],
+): WhileSnapshotsWait => {
+  const nothing = { changes, findings: [], notes: [], warnings: [] }
+  const owed = owedSnapshots(observed)
+  const hindrance = owed && snapshotObstacle(desired, observed)
+  if (owed === undefined || hindrance === undefined) return nothing
+  const restarted = changes.filter(({ parts }) => parts.size > 0)
+  const running = restarted.filter(({ down }) => !down)
+  // One more restart is harmless for members outside `owed.next`, and for those that leave 3.6.
+  const isLost = running.some(({ member }) => owed.next.includes(member.name))
+  if (!isLost || !canLoseMembers(desired.release.version)) {
+    return { ...nothing, warnings: [describeObstacle(owed, hindrance)] }
+  }
+  if (running.length === restarted.length) {
+    const { about, problem, next } = hindrance
+    return {
+      ...nothing,
+      findings: [{ kind: 'raft-snapshots-needed', about, problem: `${problem}; and ${owed.reason}`, next }],
+    }
+  }
+  return {
+    ...nothing,
+    changes: changes.map((change) =>
+      change.down ? change : { ...change, parts: new Map(), rewritten: false },
+    ),
+    notes: ['the others are restarted once all members are up and have saved a raft snapshot'],
+  }
+}

@@ -1,0 +1,335 @@
+/*
+ * The checks before a bootstrap and before every change. There is one list, so that `plan` fails whenever
+ * `deploy` would. Each check names the work that it blocks: a member is never stopped if it could not start
+ * again.
+ */
+import { authenticationAdvice, authenticationRefusal } from '../../cluster/answers.js'
+import type { Desired } from '../../cluster/desired.js'
+import { alarmAdvice, describeAlarm } from '../../cluster/health.js'
+import type { HostObserved, ExposedFact } from '../../cluster/observed-host.js'
+import type { ClusterObserved, Observed } from '../../cluster/observed.js'
+import { hasForeignDirectories } from '../../cluster/places.js'
+import { isNearQuota } from '../../cluster/sizes.js'
+import { databaseQuota } from '../../etcd/flags.js'
+import { archOfMachine } from '../../etcd/release.js'
+import { formatDuration } from '../../time/format.js'
+import { type HostFinding, when } from '../findings.js'
+import { ABOUT_CLUSTER, aboutMembers, type Finding } from '../plan.js'
+import { settingsCheck } from './environment.js'
+import {
+  type Check,
+  type WorkOnHost,
+  noexecCheck,
+  mountCheck,
+  snapshotMountCheck,
+  spaceCheck,
+} from './space.js'
+
+/**
+ * Checks that the unit's `User=` and `Group=` exist (systemd.exec(5)), and that no other user has the same
+ * UID. A login shell is not needed.
+ */
+export const accountCheck: Check = {
+  name: 'service user and group',
+  stops: ['found', 'restart', 'start', 'renew', 'correct'],
+  find: ({ desired: { layout }, host, works }) => {
+    const { serviceUser: user, dataDir } = layout
+    if (user === 'root') return []
+    // A bootstrap creates the user.
+    if (!host.userExists) return when(!works.has('found'), missingUserFinding(user, dataDir))
+    if (host.account === undefined || layout.adopted) return []
+    const { uid, nameOfUid, groupExists } = host.account
+    return [
+      ...when(!groupExists, {
+        kind: 'group-missing',
+        problem: `there is a user ${user}, but no group ${user}, which the unit also needs: systemd would not start it`,
+        next: `run groupadd --system ${user} there, or choose another service-user`,
+      }),
+      ...when(nameOfUid !== '' && nameOfUid !== user, {
+        kind: 'uid-shared',
+        problem: `the users ${user} and ${nameOfUid} have the same UID (${uid}), so each can read and change the other's files`,
+        next: works.has('found')
+          ? 'choose another service-user'
+          : uid === '0'
+            ? `during maintenance, one host at a time, give ${user} another UID (usermod --uid) and chown the member's data, log and key to it`
+            : `give ${nameOfUid} another UID (usermod --uid); do not change the UID of ${user}, which owns the data`,
+      }),
+    ]
+  },
+}
+
+const missingUserFinding = (user: string, dataDir: string): HostFinding => ({
+  kind: 'user-missing',
+  problem: `there is no user ${user} any more, so its member cannot start`,
+  next: `create it again with the UID that owns ${dataDir} (stat -c %u ${dataDir}): useradd --system --user-group --uid ID ${user}`,
+})
+
+/**
+ * Reports each alarm with the member that raised it. No member is restarted under an alarm. NOSPACE allows no
+ * write that could verify a restart, and with CORRUPT it is unknown whose data is right.
+ */
+export const alarmFindings = (cluster: ClusterObserved | undefined): readonly Finding[] =>
+  (cluster?.alarms ?? []).map((entry) => ({
+    kind: 'alarm',
+    about: entry.memberId === '' ? ABOUT_CLUSTER : aboutMembers(memberNameOrId(cluster, entry.memberId)),
+    problem: `has raised ${describeAlarm(entry)}`,
+    next: alarmAdvice(entry.alarm),
+  }))
+
+const memberNameOrId = (cluster: ClusterObserved | undefined, memberId: string): string =>
+  cluster?.members.find(({ id }) => id === memberId)?.name || memberId
+
+/**
+ * Reports databases near the requested quota, which would fail the first health check of a rolling restart.
+ */
+export const quotaFindings = (
+  desired: Pick<Desired, 'etcd'>,
+  cluster: ClusterObserved | undefined,
+): readonly Finding[] => {
+  const quota = databaseQuota(desired)
+  return (cluster?.statuses ?? [])
+    .filter(({ dbSize = 0 }) => isNearQuota(dbSize, quota))
+    .map(({ member, dbSize }) => ({
+      kind: 'near-quota',
+      about: aboutMembers(member),
+      problem: `its database holds ${dbSize} bytes, 80 % or more of the quota of ${quota} bytes`,
+      next: 'compact and defragment it, or raise --quota-backend-bytes in etcd-args',
+    }))
+}
+
+/**
+ * Reports members whose authentication rejects our certificate. Hashes, snapshots and moving the leadership
+ * need the role root (server/etcdserver/api/v3rpc/maintenance.go authMaintenanceServer). `purpose` completes
+ * "it needs the role root to".
+ */
+export const authenticationFindings = (
+  { refused = [], silent = [] }: Pick<Observed, 'refused' | 'silent'>,
+  purpose = 'restart members one at a time',
+): readonly Finding[] => {
+  const known = refused.flatMap(({ members }) => members)
+  const mute = silent.flatMap(({ member, reason }) =>
+    when(!known.includes(member), { members: [member], user: '', reason }),
+  )
+  return [...refused, ...mute].flatMap(({ members, user, reason }): readonly Finding[] => {
+    const refusal = authenticationRefusal(reason)
+    if (refusal === undefined) return []
+    const name = user === '' ? '' : ` with the name (CN) ${user}`
+    return [
+      {
+        kind: 'authentication',
+        about: aboutMembers(...members),
+        problem: `etcd's authentication is switched on and rejects the certificate${name}: ${refusal.said}; it needs the role root to ${purpose}`,
+        next: authenticationAdvice(refusal, user),
+      },
+    ]
+  })
+}
+
+/**
+ * Checks whether a member is silent only because it rejects our certificate, and so is not down. Some
+ * releases deny even their status to a certificate without the role root.
+ */
+export const deniesAccess = ({ silent = [] }: Pick<Observed, 'silent'>, name: string): boolean =>
+  silent.some(({ member, reason }) => member === name && authenticationRefusal(reason) !== undefined)
+
+/** The largest tolerated clock difference. Beyond it, hosts disagree on new certificates and on leases. */
+const MAX_SKEW_MS = 5000
+
+const CLOCK_ADVICE = 'synchronise both clocks (NTP)'
+
+/**
+ * Compares the host's clock with the runner's, which dates certificates, and with those of the other hosts,
+ * which verify them. The error of the measurement is allowed for.
+ */
+export const clockCheck: Check = {
+  name: 'clock',
+  stops: ['found', 'restart', 'install', 'renew'],
+  find: ({ host, observed: { hosts } }) => {
+    if (!differsFromRunner(host)) return hostSkewFindings(host, hosts)
+    const all =
+      hosts.length > 1 && hosts.every(differsFromRunner) && hosts.every((other) => clocksAgree(host, other))
+    const problem = `its clock is ${describeSkew(host.clockSkewMs)} the runner's`
+    return [
+      all
+        ? {
+            kind: 'runner-clock-skew',
+            problem: `${problem}, and so are those of all hosts: the runner's own may be wrong`,
+            next: "synchronise the runner's clock (NTP)",
+          }
+        : { kind: 'clock-skew', problem, next: CLOCK_ADVICE },
+    ]
+  },
+}
+
+/** Checks whether the host's clock is too far from the runner's. */
+const differsFromRunner = ({ clockSkewMs, clockErrorMs }: HostObserved): boolean =>
+  Math.abs(clockSkewMs) - clockErrorMs > MAX_SKEW_MS
+
+const clocksAgree = (a: HostObserved, b: HostObserved): boolean =>
+  Math.abs(a.clockSkewMs - b.clockSkewMs) - a.clockErrorMs - b.clockErrorMs <= MAX_SKEW_MS
+
+/**
+ * Reports a host whose clock is too far ahead of another host's. Hosts that differ from the runner are
+ * skipped, because they have their own finding.
+ */
+const hostSkewFindings = (host: HostObserved, hosts: readonly HostObserved[]): readonly HostFinding[] => {
+  const behind = hosts.find(
+    (other) => !differsFromRunner(other) && !clocksAgree(host, other) && host.clockSkewMs > other.clockSkewMs,
+  )
+  if (behind === undefined) return []
+  return [
+    {
+      kind: 'clock-skew-between-hosts',
+      problem: `its clock is ${describeSkew(host.clockSkewMs - behind.clockSkewMs)} that of ${behind.member}`,
+      next: CLOCK_ADVICE,
+    },
+  ]
+}
+
+/** Formats a clock difference: "7.0 s behind". */
+const describeSkew = (ms: number): string =>
+  `${formatDuration(Math.abs(ms))} ${ms > 0 ? 'ahead of' : 'behind'}`
+
+/** Checks that the host runs systemd, through which the service is managed. */
+export const systemdCheck: Check = {
+  name: 'init',
+  stops: ['found', 'restart', 'start', 'correct'],
+  find: ({ host }) =>
+    when(host.init !== 'systemd', {
+      kind: 'no-systemd',
+      problem: `its init is ${host.init || 'unknown'}, not systemd`,
+      next: 'use a host that runs systemd',
+    }),
+}
+
+/** Checks that etcd has a release for the host's architecture, if one must be installed. */
+export const architectureCheck: Check = {
+  name: 'machine',
+  stops: ['found', 'install'],
+  find: ({ host }) =>
+    when(!hasRelease(host.machine), {
+      kind: 'unsupported-architecture',
+      problem: `its architecture is ${host.machine || 'unknown'}, which etcd has no release for`,
+      next: 'use an amd64, arm64, ppc64le or s390x host',
+    }),
+}
+
+/** Checks that the unit is not masked, because systemd would neither start nor enable it. */
+export const maskedUnitCheck: Check = {
+  name: 'masked unit',
+  stops: ['found', 'restart', 'start', 'correct'],
+  find: ({ desired: { layout }, host: { service }, works }) =>
+    when(service.loadState === 'masked', {
+      kind: 'unit-masked',
+      problem: `${layout.serviceName}.service is masked`,
+      next: `run systemctl unmask ${layout.serviceName} there${works.has('found') ? ', or choose another service-name' : ''}`,
+    }),
+}
+
+/** Checks whether etcd is released for the architecture that `uname -m` printed. */
+const hasRelease = (name: string): boolean => {
+  try {
+    archOfMachine(name)
+    return true
+  } catch {
+    return false
+  }
+}
+
+/**
+ * Checks that only root can write to the directories in which root works, and to their parents. Another user
+ * could redirect root's changes with a symbolic link. etcd owns its data directories, but not their parents.
+ */
+export const privatePathsCheck: Check = {
+  name: 'only root can write to parent directories',
+  stops: ['found', 'restart', 'install', 'renew', 'correct', 'backup'],
+  find: ({ desired, host: { exposed = [] }, works, snapshotOf }) => {
+    // Root follows no link in the data directories of an adopted member (sh/lib/pin.sh).
+    const leavesData = hasForeignDirectories(desired.layout)
+    const relevant = exposed
+      .filter(({ of }) => !(leavesData && (of === 'data' || of === 'wal')))
+      .filter(({ of }) =>
+        works.has('backup') ? BACKUP_DIRECTORIES.has(of) : of !== 'snapshot' || snapshotOf !== undefined,
+      )
+    // One directory may be a parent of several.
+    return [...new Map(relevant.map((fact) => [fact.path, fact])).values()].map((fact) =>
+      unsafeDirectoryFinding(desired, fact),
+    )
+  },
+}
+
+/** The directories that a backup uses: it runs etcd's tools, and writes below `snapshot-dir`. */
+const BACKUP_DIRECTORIES: ReadonlySet<ExposedFact['of']> = new Set(['bin', 'snapshot'] as const)
+
+/** Reports one directory that users other than root can write to. */
+const unsafeDirectoryFinding = (desired: Desired, fact: ExposedFact): HostFinding => {
+  const { of, path, how } = fact
+  const [input, asked] = DIRECTORY_NAMES[of](desired)
+  const ours =
+    asked === path ? `${input} ${path}` : `${path}, on the path to ${input}${asked && ` ${asked}`},`
+  return {
+    kind: 'unsafe-directory',
+    problem: `${ours} is ${how}: users other than root can write there, and could redirect root's changes with a symbolic link`,
+    next: unsafeDirectoryAdvice(fact, input),
+  }
+}
+
+/** Returns advice that never locks out a running member, which reads its certificates at each handshake. */
+const unsafeDirectoryAdvice = ({ path, how, isEtcds }: ExposedFact, input: string): string => {
+  if (isEtcds) return `leave that directory to etcd, and put ${input} outside of it`
+  if (hasStickyBit(how))
+    return `leave that directory as it is, and put ${input} in one that only root can write to`
+  // chmod comes first, so that the former owner never loses access.
+  return `make it writable only by root: chmod a+x,go-w ${path} && chown root ${path}`
+}
+
+/** Checks whether a mode such as `drwxrwxrwt` marks a directory that all users share. */
+const hasStickyBit = (how: string): boolean => /^d\S{8}[tT]/.test(how)
+
+/** The name of each directory in messages, and its path if an input sets one. */
+const DIRECTORY_NAMES: Readonly<Record<ExposedFact['of'], (desired: Desired) => readonly [string, string]>> =
+  {
+    bin: ({ layout }) => ['bin-dir', layout.binDir],
+    ca: ({ layout }) => ['ca-dir', layout.caDir],
+    data: ({ layout }) => ['data-dir', layout.dataDir],
+    wal: ({ layout }) => ['wal-dir', layout.walDir],
+    unit: () => ['the directory of systemd units', ''],
+    state: () => ["the action's state directory", ''],
+    snapshot: ({ snapshot }) => ['snapshot-dir', snapshot.dir],
+  }
+
+/** All checks of a host, for every operation. */
+export const CHECKS: readonly Check[] = [
+  systemdCheck,
+  architectureCheck,
+  maskedUnitCheck,
+  clockCheck,
+  noexecCheck,
+  mountCheck,
+  snapshotMountCheck,
+  accountCheck,
+  privatePathsCheck,
+  spaceCheck,
+  settingsCheck,
+]
+
+/** Runs the checks that apply to the planned work on a host, and returns their findings. */
+export const checkHost = (planned: WorkOnHost): readonly HostFinding[] =>
+  CHECKS.filter(({ stops }) => stops.some((work) => planned.works.has(work))).flatMap(({ find }) =>
+    find(planned),
+  )
+
+/** Reports problems of the cluster that block the restart of any member. */
+export const restartFindings = (desired: Desired, observed: Observed): readonly Finding[] => [
+  ...authenticationFindings(observed),
+  ...alarmFindings(observed.cluster),
+  ...quotaFindings(desired, observed.cluster),
+]
+
+/** Returns the problems that do not block the planned work, but would block a later restart of the member. */
+export const restartNotes = (planned: WorkOnHost): readonly string[] => {
+  const stopping = checkHost(planned).map(({ problem }) => problem)
+  return checkHost({ ...planned, works: new Set(['restart']) })
+    .map(({ problem }) => problem)
+    .filter((problem) => !stopping.includes(problem))
+}

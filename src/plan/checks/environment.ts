@@ -1,0 +1,358 @@
+import type { Desired } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
+import type { EnvironmentFact, HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import { unitPath } from '../../cluster/places.js'
+import {
+  PROXY_VARIABLES,
+  givenVariables,
+  type Variable,
+  formatVariable,
+  variableForFlag,
+  processVariables,
+  flagForVariable,
+} from '../../etcd/environment.js'
+import { whyVariableIgnored } from '../../etcd/judge-flag.js'
+import { parseExecStart } from '../../etcd/parse-unit.js'
+import { resolveSettings, type Settings, unitSettings } from '../../etcd/settings.js'
+import { readCertificate } from '../../pki/certificate.js'
+import { hostOf } from '../bootstrap/evidence.js'
+import { flagChanges, ONLY_AT_BOOTSTRAP, wantedUnit } from '../differences/unit.js'
+import { type HostFinding, when } from '../findings.js'
+import type { Check } from './space.js'
+
+/** The settings from outside its unit that a member gets at its next start. */
+export interface NextStart {
+  /** Variables from systemd, from drop-ins, and from the files that drop-ins name. */
+  readonly variables: readonly Variable[]
+  /** The command line that a drop-in starts in place of the unit's; undefined: none does. */
+  readonly replaced: { readonly source: string; readonly argv: readonly string[] } | undefined
+  /** Environment files that drop-ins require, and that do not exist. */
+  readonly missing: readonly { readonly path: string; readonly source: string }[]
+}
+
+/**
+ * Returns what a member inherits at its next start with our unit; undefined if its environment was not read.
+ */
+export const nextStartOf = (
+  desired: Desired,
+  { environment }: Pick<HostObserved, 'environment'>,
+): NextStart | undefined => {
+  if (environment === undefined) return undefined
+  const unit = unitPath(desired.layout)
+  const unset = desired.etcd.keepProxy ? [] : PROXY_VARIABLES
+  return {
+    variables: givenVariables(environment, { without: unit, unset }),
+    replaced: dropInCommand(environment),
+    missing: missingEnvironmentFiles(environment.given.filter(({ by }) => by !== unit)),
+  }
+}
+
+const missingEnvironmentFiles = (rows: EnvironmentFact['given']): NextStart['missing'] =>
+  rows
+    .filter(({ kind }) => kind === 'missing')
+    .map(({ file = '', by = '', line = 0 }) => ({ path: file, source: `${by}, line ${line}` }))
+
+/** Returns the names of the flags that the member's unit will have, without dashes. */
+export const wantedFlags = (desired: Desired, member: Member): readonly string[] =>
+  (parseExecStart(wantedUnit(desired, member)) ?? [])
+    .slice(1)
+    .flatMap((word) => /^--([^=]+)=/.exec(word)?.[1] ?? [])
+
+/** Returns the command that drop-ins set with `ExecStart=`, and its source; undefined if they set none. */
+const dropInCommand = ({ given }: EnvironmentFact): NextStart['replaced'] => {
+  const rows = given.filter(({ kind }) => kind === 'start')
+  const text = rows
+    .map((row, index) => (isContinuation(rows, index) ? '' : 'ExecStart=') + row.text)
+    .join('\n')
+  const argv = parseExecStart(`[Service]\n${text}\n`)
+  const first = rows.findLast(({ text: line }, index) => line !== '' && !isContinuation(rows, index))
+  return argv === undefined || first === undefined
+    ? undefined
+    : { source: `${first.file}, line ${first.line}`, argv }
+}
+
+/** Checks whether the previous line ends in a backslash. */
+const isContinuation = (rows: readonly { readonly text: string }[], index: number): boolean =>
+  rows[index - 1]?.text.endsWith('\\') ?? false
+
+/**
+ * Reports inherited settings that would keep etcd from starting, or from running as requested. They are
+ * outside the unit, so neither a restart nor its revert changes them.
+ */
+export const environmentFindings = (
+  desired: Desired,
+  member: Member,
+  host: HostObserved,
+): readonly HostFinding[] => {
+  const start = nextStartOf(desired, host)
+  if (start === undefined) return []
+  return [
+    ...configFileFindings(start),
+    ...conflictFindings(start, wantedFlags(desired, member)),
+    ...dropInCommandFindings(start, wantedUnit(desired, member), host),
+    ...missingFileFindings(start),
+    ...forceFlagIn(resolveSettings({ argv: start.replaced?.argv ?? [], variables: start.variables })),
+    ...droppedVariableFindings(desired, host, start),
+  ]
+}
+
+/** Reports a `force-new-cluster` setting that was left in place after a repair. */
+export const forceFlagFindings = (desired: Desired, host: HostObserved): readonly HostFinding[] => {
+  const start = host.adopted ? undefined : nextStartOf(desired, host)
+  // A drop-in may start another command than the unit.
+  return forceFlagIn(
+    start?.replaced ? resolveSettings({ ...start, argv: start.replaced.argv }) : unitSettings(host),
+  )
+}
+
+const forceFlagIn = (settings: Settings | undefined): readonly HostFinding[] => {
+  const { value = '', source } = settings?.get('force-new-cluster') ?? {}
+  return when(/^(?:1|t|true)$/i.test(value), {
+    kind: 'force-flag-left',
+    problem: `is started with force-new-cluster (${source}), which removes all other members from the cluster`,
+    next: 'remove that setting there, then run systemctl daemon-reload',
+  })
+}
+
+/** Checks the settings of a member that is started with the unit that it has, whoever wrote that. */
+export const settingsCheck: Check = {
+  name: 'settings of the next start',
+  stops: ['start'],
+  find: ({ desired, host }) => [
+    ...forceFlagFindings(desired, host),
+    ...missingFileFindings({ missing: missingEnvironmentFiles(host.environment?.given ?? []) }),
+  ],
+}
+
+const RELOAD = 'then run systemctl daemon-reload'
+
+/** Reports ETCD_CONFIG_FILE, which makes etcd ignore all flags. */
+const configFileFindings = ({ variables }: NextStart): readonly HostFinding[] => {
+  const file = resolveSettings({ argv: [], variables }).configFile
+  if (file === undefined) return []
+  return [
+    {
+      kind: 'config-file-variable',
+      problem: `ETCD_CONFIG_FILE makes etcd read all settings from ${file.source} and ignore its flags`,
+      next: `remove that variable, move the settings that you need from the file to etcd-args, ${RELOAD}`,
+    },
+  ]
+}
+
+/**
+ * Reports variables whose flag is also set. Every release exits then, even if the value is equal or empty
+ * (etcd pkg/flags/flag.go verifyEnv).
+ */
+const conflictFindings = ({ variables }: NextStart, flags: readonly string[]): readonly HostFinding[] => {
+  const taken = new Map(flags.map((flag) => [variableForFlag(flag), flag]))
+  return variables.flatMap((variable) => {
+    const flag = taken.get(variable.name)
+    if (flag === undefined) return []
+    return [
+      {
+        kind: 'variable-conflicts-with-flag',
+        problem: `${formatVariable(variable)} is set in ${variable.source}, and etcd does not start if both a variable and its flag --${flag} are set, even to the same value`,
+        next: `unset it there, ${RELOAD}; the flag keeps the value from the inputs`,
+      },
+    ]
+  })
+}
+
+/** Reports a drop-in that starts another binary, or other flags, than the unit. */
+const dropInCommandFindings = (
+  { replaced }: NextStart,
+  unitText: string,
+  host: HostObserved,
+): readonly HostFinding[] => {
+  const wanted = parseExecStart(unitText)
+  if (replaced === undefined || wanted === undefined) return []
+  const differs =
+    replaced.argv[0] !== wanted[0] ||
+    flagChanges(replaced.argv, unitText, { founding: !host.hasMemberData }).length > 0
+  return when(differs, {
+    kind: 'drop-in-replaces-command',
+    problem: `a drop-in overrides the command in its unit (${replaced.source})`,
+    next: `move the flags that you need to etcd-args, remove ExecStart= from the drop-in, ${RELOAD}`,
+  })
+}
+
+/** Reports required environment files that do not exist. */
+const missingFileFindings = ({ missing: files }: Pick<NextStart, 'missing'>): readonly HostFinding[] =>
+  files.map(({ path, source }) => ({
+    kind: 'environment-file-missing',
+    problem: `there is no ${path}, which ${source} names as EnvironmentFile=, and systemd does not start a service without it`,
+    next: `create that file, or put a - before its path, ${RELOAD}`,
+  }))
+
+/**
+ * Reports variables that the running release uses and the requested one ignores. etcd would only log a
+ * warning, and run without the setting.
+ */
+const droppedVariableFindings = (
+  desired: Desired,
+  host: HostObserved,
+  { variables }: NextStart,
+): readonly HostFinding[] => {
+  const runs = host.binaries.etcd?.version ?? ''
+  const used = (host.environment && processVariables(host.environment)) ?? []
+  const { version } = desired.release
+  return variables.flatMap((variable) => {
+    const why = whyIgnored(variable, version)
+    const inUse = used.some(({ name }) => name === variable.name)
+    if (why === undefined || !inUse || runs === '' || whyIgnored(variable, runs) !== undefined) return []
+    return [
+      {
+        kind: 'variable-dropped',
+        problem: `${formatVariable(variable)} (${variable.source}) is in use, and etcd ${version} ignores it (${why})`,
+        next: `unset it there, put what you still need in etcd-args, in the form that ${version} accepts, ${RELOAD}`,
+      },
+    ]
+  })
+}
+
+/** Returns why a release ignores a variable; undefined if it does not, or if the value means "off" anyway. */
+const whyIgnored = ({ name, value = '' }: Variable, version: string): string | undefined =>
+  /^(?:|0|f|false|off)$/i.test(value) ? undefined : whyVariableIgnored(version, name, value)
+
+/**
+ * The values that Go accepts for the TLS settings in GODEBUG. Any other value ends the program
+ * (crypto/tls/policy.go, since 1.26.12).
+ */
+const TLS_POLICIES = { tlsauth: ['all', 'no256ecc'], tlskex: ['all', 'no256ecc', 'pq'] } as const
+
+/** Keys that `tlsauth=no256ecc` refuses, in a certificate or in that of its CA. */
+const REJECTED_KEY_TYPES: readonly string[] = ['ecdsa-p256', 'ed25519']
+
+/**
+ * Warns of GODEBUG settings that keep etcd from starting, or make it reject our certificates. They block
+ * nothing: an etcd built with an older Go ignores them, and its Go version is unknown until it runs.
+ */
+export const tlsPolicyWarnings = (
+  { certificates }: Pick<Desired, 'certificates'>,
+  variables: readonly Variable[],
+): readonly string[] => {
+  const variable = variables.find(({ name }) => name === 'GODEBUG')
+  if (variable?.value === undefined) return []
+  const { source, value } = variable
+  // The last value of a repeated setting wins.
+  const settings = new Map(value.split(',').map((one) => splitSetting(one)))
+  const unknown = Object.entries(TLS_POLICIES).flatMap(([name, values]) => {
+    const policy = settings.get(name) ?? ''
+    return when(
+      policy !== '' && !(values as readonly string[]).includes(policy),
+      `GODEBUG has ${name}=${policy} (${source}), with which newer releases of etcd do not start; unset it there, then run systemctl daemon-reload`,
+    )
+  })
+  if (settings.get('tlsauth') !== 'no256ecc') return unknown
+  const refuses = `GODEBUG has tlsauth=no256ecc (${source}), with which newer releases of etcd reject`
+  const ca = readCertificate(certificates.issuerPem ?? certificates.caPem)?.key ?? ''
+  return [
+    ...unknown,
+    ...when(
+      REJECTED_KEY_TYPES.includes(certificates.key),
+      `${refuses} members' certificates with a key of type ${certificates.key}; set certificate-key to ecdsa-p384, or unset it there, then run systemctl daemon-reload`,
+    ),
+    ...when(
+      REJECTED_KEY_TYPES.includes(ca),
+      `${refuses} all certificates of a CA whose key is of type ${ca}; change the CA to one with ecdsa-p384, or unset it there, then run systemctl daemon-reload`,
+    ),
+  ]
+}
+
+/** Splits `name=value`. */
+const splitSetting = (setting: string): readonly [string, string] => {
+  const [name = '', value = ''] = setting.split('=')
+  return [name, value]
+}
+
+export interface EnvironmentRemarks {
+  readonly notes: readonly string[]
+  /** Problems that should be fixed, but do not block the plan. */
+  readonly warnings: readonly string[]
+}
+
+const PROXY_SETTINGS: readonly string[] = [...PROXY_VARIABLES, 'NO_PROXY', 'no_proxy']
+
+/**
+ * Returns notes on the variables that members inherit, because their units do not show them. Warns of those
+ * that differ between members.
+ */
+export const environmentRemarks = (desired: Desired, observed: Observed): EnvironmentRemarks => {
+  const members = desired.members.map((member) => {
+    const host = hostOf(observed, member)
+    const next = relevantVariables(nextStartOf(desired, host)?.variables ?? [])
+    const now = runningVariables(host)
+    return { member: member.name, now, next, used: now ?? next }
+  })
+  const names = [...new Set(members.flatMap(({ used, next }) => [...used, ...next].map(({ name }) => name)))]
+  const differing = names.filter(
+    (name) => new Set(members.map(({ used }) => normalisedValue(used, name))).size > 1,
+  )
+  const { version } = desired.release
+  return {
+    warnings: [
+      ...differing.map(
+        (name) =>
+          `the members do not run with the same ${name}: ${members
+            .map(({ member, used }) => `${member} ${describeVariable(used, name)}`)
+            .join(', ')}; set it for all members in etcd-args, and remove the variable`,
+      ),
+      ...members.flatMap(({ member, next }) =>
+        tlsPolicyWarnings(desired, next).map((warning) => `${member}: ${warning}`),
+      ),
+    ],
+    notes: members.flatMap(({ member, now, next, used }) => [
+      ...used
+        .filter(({ name }) => !differing.includes(name))
+        .map(
+          (variable) =>
+            `${member}: ${formatVariable(variable)} comes from ${variableSource(variable, next)}, and is in effect`,
+        ),
+      ...names
+        .filter((name) => now !== undefined && normalisedValue(now, name) !== normalisedValue(next, name))
+        .map((name) => `${member}: its next start changes ${name}: ${describeVariable(next, name)}`),
+      ...next.flatMap((variable) => {
+        const why = whyVariableIgnored(version, variable.name, variable.value ?? '')
+        return why === undefined
+          ? []
+          : [`${member}: etcd ${version} ignores ${formatVariable(variable)} in ${variable.source} (${why})`]
+      }),
+    ]),
+  }
+}
+
+/** Returns the relevant variables of the running process; undefined if they are unknown. */
+const runningVariables = ({ environment }: HostObserved): readonly Variable[] | undefined => {
+  const now = environment && processVariables(environment)
+  return now && relevantVariables(now)
+}
+
+/**
+ * Drops empty variables, proxies (which change/links.ts judges), and those that matter only at the bootstrap.
+ */
+const relevantVariables = (variables: readonly Variable[]): readonly Variable[] =>
+  variables.filter(
+    ({ name, value }) =>
+      value !== '' &&
+      !PROXY_SETTINGS.includes(name) &&
+      !ONLY_AT_BOOTSTRAP.includes(`--${flagForVariable(name) ?? ''}`),
+  )
+
+/** Returns the value of a variable, with booleans in lower case: etcd reads `True` as `true`. */
+const normalisedValue = (variables: readonly Variable[], name: string): string | undefined => {
+  const value = variables.find((variable) => variable.name === name)?.value
+  return /^true$/i.test(value ?? '') ? 'true' : /^false$/i.test(value ?? '') ? 'false' : value
+}
+
+/** Returns the value and source of a variable for a message, or "without it". */
+const describeVariable = (variables: readonly Variable[], name: string): string => {
+  const variable = variables.find((one) => one.name === name)
+  if (variable === undefined) return 'without it'
+  return `${variable.value === undefined ? 'with it' : variable.value} (${variable.source})`
+}
+
+/** Returns where a variable of the process is set, by looking it up among those of the next start. */
+const variableSource = (variable: Variable, next: readonly Variable[]): string =>
+  next.find(({ name, value }) => name === variable.name && value === variable.value)?.source ??
+  variable.source

@@ -1,0 +1,16 @@
+import type { Layout } from '../../cluster/desired.js'
+import type { DirectoryFact, HostObserved } from '../../cluster/observed-host.js'
+import { visibleLine } from '../../text.js'
+
+/** Returns a clause for the advice on a full disk, if the host has old data on it; otherwise nothing. */
+export const oldDataAdvice = (
+  { oldData = [], dataDir, walDir }: HostObserved,
+  layout: Pick<Layout, 'dataDir'>,
+  full: DirectoryFact | undefined,
+): string => {
+  const directoryOf = (path: string) => (path.startsWith(`${layout.dataDir}/`) ? dataDir : walDir)
+  const paths = oldData.filter((path) => directoryOf(path)?.mount?.device === full?.mount?.device)
+  return paths.length === 0
+    ? ''
+    : `; that disk has data that was set aside (${visibleLine(paths.join(', '), 600)}): backup with remove-old-data deletes it, or remove it manually if no backup can run`
+}

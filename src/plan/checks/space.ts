@@ -1,0 +1,321 @@
+import type { Desired } from '../../cluster/desired.js'
+import type { HostObserved, DirectoryFact } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import { spaceForSnapshot } from '../../cluster/sizes.js'
+import { type HostFinding, when } from '../findings.js'
+import { oldDataAdvice } from './old-data-advice.js'
+
+/**
+ * A kind of work on a host.
+ * - `found`: bootstrap its member, or finish that.
+ * - `restart`: restart its member in a rolling restart, even if it is down.
+ * - `start`: start a stopped member with the files that it has.
+ * - `install`: install a release.
+ * - `renew`: replace key and certificate, without a restart.
+ * - `correct`: fix modes, owners, the start at boot or the unit's text, without a restart.
+ * - `backup`: only take a snapshot.
+ */
+export type Work = 'found' | 'restart' | 'start' | 'install' | 'renew' | 'correct' | 'backup'
+
+/** One host, and what is about to be done there. */
+export interface WorkOnHost {
+  readonly desired: Desired
+  readonly observed: Observed
+  readonly host: HostObserved
+  readonly works: ReadonlySet<Work>
+  /** Bytes of the database whose snapshot is taken there; absent: none is. */
+  readonly snapshotOf?: number | undefined
+  /** The number of releases that this run installs one after another; absent: at most one. */
+  readonly rolls?: number
+}
+
+/** One check of a host. */
+export interface Check {
+  readonly name: string
+  /** The kinds of work that a finding blocks. */
+  readonly stops: readonly Work[]
+  readonly find: (planned: WorkOnHost) => readonly HostFinding[]
+}
+
+/** A directory that is written to, and the space that is needed there. */
+export interface SpaceNeed {
+  readonly path: string
+  readonly fact: DirectoryFact
+  readonly bytes: number
+  readonly inodes: number
+  /** The reason for the need; empty if it is obvious. */
+  readonly why: string
+}
+
+const MIB = 1024 * 1024
+
+/** Three binaries of up to 80 MiB, and their archive of up to 30 MiB. An upgrade keeps the old ones too. */
+const RELEASE_BYTES = 200 * MIB
+/** An upgrade over several releases keeps only the last two (the stage `prune`). */
+const MAX_RELEASES = 2
+/** The minimum for a small cluster: two preallocated log segments of 64 MB, the database, and snapshots. */
+const NEW_DATA_BYTES = 512 * MIB
+/** The log keeps five segments of 64 MB by default. */
+const NEW_LOG_BYTES = 320 * MIB
+/**
+ * etcd extends the last log segment to 64 MB at each start, and preallocates the next. It exits if either
+ * fails (server/storage/wal/wal.go SegmentSizeBytes, ReadAll with fileutil.ZeroToEnd, file_pipeline.go).
+ */
+const LOG_AT_START = 128 * MIB
+/**
+ * The database grows by 16 MiB at a time (bbolt db.go AllocSize). A snapshot of the store is written every
+ * `snapshot-count` entries.
+ */
+const DATA_AT_START = 64 * MIB
+/** Certificates, units and small scratch files. */
+const SMALL_FILES_BYTES = MIB
+/** A key and a certificate, each written beside the one that it replaces. */
+const PAIR_BYTES = 64 * 1024
+
+const FEW_FILES = 16
+
+const START_REASON = 'at each start etcd allocates two segments of its log, 64 MB each, before it serves'
+
+/** Returns each directory that the planned work writes to, with the bytes and inodes that it needs. */
+export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
+  const { desired, host, works, snapshotOf, rolls = 1 } = planned
+  const { layout, snapshot } = desired
+  const does = (...any: readonly Work[]): boolean => any.some((work) => works.has(work))
+  const small = does('found', 'restart') ? SMALL_FILES_BYTES : does('renew', 'install') ? PAIR_BYTES : 0
+  const files = does('found', 'restart', 'renew', 'install') ? FEW_FILES : 0
+  const place = (
+    path: string,
+    fact: DirectoryFact | undefined,
+    isUsed: boolean,
+    bytes: number,
+    inodes = files,
+    why = '',
+  ): readonly SpaceNeed[] => (fact === undefined || !isUsed ? [] : [{ path, fact, bytes, inodes, why }])
+  const { data, log } = dataAndLogBytes(planned)
+  const why = does('restart', 'start') ? START_REASON : ''
+  const logIsInDataDir = host.walDir === undefined
+  return [
+    ...place(
+      layout.binDir,
+      host.binDir,
+      does('found', 'install'),
+      does('install') ? RELEASE_BYTES * Math.min(rolls, MAX_RELEASES) : 0,
+    ),
+    ...place(layout.caDir, host.caDir, does('found', 'restart', 'renew', 'correct'), small),
+    ...place(
+      'the directory of systemd units',
+      host.unitDir,
+      does('found', 'restart', 'start', 'correct'),
+      small,
+    ),
+    ...place(
+      'the directory for temporary files',
+      host.tempDir,
+      does('found', 'restart', 'renew', 'install'),
+      small,
+    ),
+    ...place("the action's state directory", host.stateDir, does('found', 'restart'), small),
+    ...place(
+      layout.dataDir,
+      host.dataDir,
+      does('found', 'restart', 'start', 'correct'),
+      logIsInDataDir ? data + log : data,
+      files,
+      logIsInDataDir ? why : '',
+    ),
+    ...place(layout.walDir, host.walDir, does('found', 'restart', 'start', 'correct'), log, files, why),
+    ...place(
+      snapshot.dir,
+      host.snapshotDir,
+      snapshotOf !== undefined,
+      spaceForSnapshot(snapshotOf ?? 0, snapshot.verify) + (snapshotOf ?? 0) * (rolls - 1),
+      2,
+      whySnapshot(planned),
+    ),
+  ]
+}
+
+/** Returns a clause on why `snapshot-dir` needs space. */
+const whySnapshot = ({ works, desired: { snapshot }, rolls = 1 }: WorkOnHost): string => {
+  const taken = rolls > 1 ? 'before each minor' : 'before the first restart'
+  const reason = works.has('backup') ? 'it holds the snapshot' : `a snapshot is taken ${taken}`
+  return snapshot.verify === 'restore' ? `${reason}, and a test restore of it` : reason
+}
+
+/** Returns the bytes needed for data and log: most for a new member, less for a start, none without one. */
+const dataAndLogBytes = ({ host, works }: WorkOnHost): { readonly data: number; readonly log: number } => {
+  if (works.has('restart') || works.has('start')) return { data: DATA_AT_START, log: LOG_AT_START }
+  if (!works.has('found') || (host.hasMemberData && host.process !== undefined)) return { data: 0, log: 0 }
+  if (host.hasMemberData) return { data: DATA_AT_START, log: LOG_AT_START }
+  // NEW_DATA_BYTES includes the log, unless that has its own directory.
+  return { data: NEW_DATA_BYTES, log: host.walDir === undefined ? 0 : NEW_LOG_BYTES }
+}
+
+/** Checks that directories are writable, and that each file system has enough bytes and inodes. */
+export const spaceCheck: Check = {
+  name: 'space',
+  stops: ['found', 'restart', 'start', 'install', 'renew', 'correct', 'backup'],
+  find: (planned) => {
+    const places = spaceNeeds(planned)
+    const down =
+      planned.host.service.activeState !== 'active' && planned.works.has('restart') ? { down: true } : {}
+    return [
+      ...places.filter(({ fact }) => !fact.writable).map(unwritableFinding),
+      ...byFileSystem(places.filter(({ fact }) => fact.writable)).flatMap((needs) => {
+        const advice = oldDataAdvice(planned.host, planned.desired.layout, needs[0]!.fact)
+        return shortageFindings(needs).map((finding) => ({ ...finding, next: `${finding.next}${advice}` }))
+      }),
+    ].map((finding) => ({ ...finding, ...down }))
+  },
+}
+
+const unwritableFinding = ({ path }: SpaceNeed): HostFinding => ({
+  kind: 'not-writable',
+  problem: `${path} cannot be written to`,
+  next: 'mount its file system read-write, or choose another directory',
+})
+
+/** Groups needs by file system. A directory on an unknown file system forms its own group. */
+const byFileSystem = (places: readonly SpaceNeed[]): readonly (readonly SpaceNeed[])[] => {
+  const groups = new Map<string, SpaceNeed[]>()
+  for (const place of places) {
+    if (place.bytes === 0 && place.inodes === 0) continue
+    const id = place.fact.mount?.device ?? place.path
+    groups.set(id, [...(groups.get(id) ?? []), place])
+  }
+  return [...groups.values()]
+}
+
+/** Reports the needs that one file system cannot meet. */
+const shortageFindings = (places: readonly SpaceNeed[]): readonly HostFinding[] => {
+  const all = totalNeed(places)
+  // Directories are reported together only if each would fit by itself.
+  const alone = places.filter((place) => isShort(totalNeed([place])))
+  return alone.length > 0
+    ? alone.flatMap((place) => describeShortage(totalNeed([place])))
+    : isShort(all)
+      ? describeShortage(all)
+      : []
+}
+
+interface TotalNeed {
+  readonly paths: readonly string[]
+  readonly bytes: number
+  readonly inodes: number
+  readonly why: string
+  readonly free: Pick<DirectoryFact, 'availableBytes' | 'availableInodes'>
+}
+
+/** Adds up the needs on one file system, and notes the least free space that was seen there. */
+const totalNeed = (places: readonly SpaceNeed[]): TotalNeed => {
+  const bytes = places.reduce((sum, place) => sum + place.bytes, 0)
+  const inodes = places.reduce((sum, place) => sum + place.inodes, 0)
+  const why = [...new Set(places.map((place) => place.why).filter((reason) => reason !== ''))].join('; ')
+  const free = places.reduce(
+    (least, { fact }) => (fact.availableBytes < least.availableBytes ? fact : least),
+    places[0]!.fact,
+  )
+  return { paths: places.map(({ path }) => path), bytes, inodes, why, free }
+}
+
+/** Checks whether fewer bytes or inodes are free than needed. */
+const isShort = ({ bytes, inodes, free }: TotalNeed): boolean =>
+  free.availableBytes < bytes || (free.availableInodes ?? Infinity) < inodes
+
+/** Returns the finding for a shortage of bytes, or else of inodes. */
+const describeShortage = ({ paths, bytes, inodes, why, free }: TotalNeed): readonly HostFinding[] => {
+  const has = paths.length > 1 ? `${joinWithAnd(paths)} share a file system that has` : `${paths[0]} has`
+  const because = why === '' ? '' : `: ${why}`
+  if (free.availableBytes < bytes) {
+    const [left, needed] = formatAmounts(free.availableBytes, bytes)
+    return [
+      {
+        kind: 'no-space',
+        problem: `${has} ${left} free, and ${needed} are needed${because}`,
+        next: 'free up space there, or choose another directory',
+      },
+    ]
+  }
+  return [
+    {
+      kind: 'no-inodes',
+      problem: `${has} ${free.availableInodes} inodes free, and ${inodes} are needed${because}`,
+      next: 'delete files there that nobody needs (df -i), or choose another directory',
+    },
+  ]
+}
+
+/** Formats the free and the needed space in MiB, or in bytes if less than 1 MiB is needed. */
+const formatAmounts = (left: number, needed: number): readonly [string, string] =>
+  needed < MIB
+    ? [`${left} bytes`, `${needed} bytes`]
+    : [`${Math.floor(left / MIB)} MiB`, `${Math.ceil(needed / MIB)} MiB`]
+
+const joinWithAnd = (paths: readonly string[]): string =>
+  `${paths.slice(0, -1).join(', ')} and ${paths.at(-1) ?? ''}`
+
+/** Checks that `bin-dir` is not mounted noexec. Our scripts come over SSH, and need no such directory. */
+export const noexecCheck: Check = {
+  name: 'bin-dir can be executed from',
+  stops: ['found', 'restart', 'start', 'install'],
+  find: ({ desired: { layout }, host: { binDir } }) =>
+    when(binDir.mount?.noexec, {
+      kind: 'noexec',
+      problem: `${layout.binDir} is on a file system that is mounted noexec (${binDir.mount?.point}), and no program can be started there`,
+      next: `mount it without noexec (mount -o remount,exec ${binDir.mount?.point}, and in /etc/fstab), or choose another bin-dir`,
+    }),
+}
+
+/**
+ * Checks that the data disks in /etc/fstab are mounted. A later mount would hide the new data, and bring back
+ * the old.
+ */
+export const mountCheck: Check = {
+  name: 'disks are mounted',
+  stops: ['found', 'start'],
+  find: ({ host: { unmounted = [] } }) =>
+    unmounted.map((point) => ({
+      kind: 'disk-not-mounted',
+      problem: `${point} is listed in /etc/fstab, but is not mounted`,
+      next: `mount it (mount ${point}) and run again: the member's data may be on it; if that disk is gone, correct /etc/fstab`,
+    })),
+}
+
+/** Checks that a snapshot goes to the disk that is meant for it. A later mount would hide it. */
+export const snapshotMountCheck: Check = {
+  name: 'the disk for snapshots is mounted',
+  stops: spaceCheck.stops,
+  find: ({ host: { snapshotDir: { unmounted: point } = {} }, snapshotOf }) =>
+    when(point !== undefined && snapshotOf !== undefined, {
+      kind: 'disk-not-mounted',
+      problem: `${point} is listed in /etc/fstab, but is not mounted`,
+      next: `mount it (mount ${point}) and run again, or choose another snapshot-dir`,
+    }),
+}
+
+const IN_MEMORY = /^(?:tmpfs|ramfs)$/
+const OVER_NETWORK =
+  /^(?:nfs\d?|cifs|smb\d?|smbfs|9p|ceph|afs|lustre|glusterfs|gfs2|ocfs2|fuse\.(?:glusterfs|ceph|sshfs|s3fs|rclone))$/
+
+/** Returns notes on data that is kept in memory or on a network file system. Neither blocks a plan. */
+export const storageNotes = (host: HostObserved, { dataDir, walDir }: Paths): readonly string[] =>
+  [
+    { path: dataDir, mount: host.dataDir.mount },
+    { path: walDir, mount: host.walDir?.mount },
+  ].flatMap(({ path, mount }) => {
+    if (mount === undefined) return []
+    if (IN_MEMORY.test(mount.type))
+      return [
+        `${host.member}: ${path} is on ${mount.type}, in memory: the member's data is lost when the host restarts`,
+      ]
+    return OVER_NETWORK.test(mount.type)
+      ? [
+          `${host.member}: ${path} is on ${mount.type}: etcd waits for its disk at every write, and storage over a network is slow and fails when the network does`,
+        ]
+      : []
+  })
+
+interface Paths {
+  readonly dataDir: string
+  readonly walDir: string
+}

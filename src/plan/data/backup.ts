@@ -1,0 +1,232 @@
+import type { Desired } from '../../cluster/desired.js'
+import { describeDivergence, DIVERGED, highestRevision } from '../../cluster/divergence.js'
+import { describeAlarm } from '../../cluster/health.js'
+import type { Member } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import {
+  clusterNamed,
+  type ClusterObserved,
+  type MemberStatus,
+  type Observed,
+} from '../../cluster/observed.js'
+import { OLD_MEMBERS_ADVICE } from '../../cluster/raft-members.js'
+import { minorOf } from '../../cluster/version.js'
+import { blocked, refusalOfDivergence, refusalOfOtherCluster } from '../blocked.js'
+import { snapshotToolFindings } from '../change/upgrade.js'
+import { alarmFindings, authenticationFindings, checkHost, deniesAccess } from '../checks/checks.js'
+import { when, withSubject } from '../findings.js'
+import { listedAt } from '../members/member-list.js'
+import { oldMembersIn } from '../members/outdated-list.js'
+import { aboutMembers, type Finding, type Plan } from '../plan.js'
+import { canBump, BUMPS_SINCE } from '../restore/hosts.js'
+import { followerFirst } from '../stages/change.js'
+import { NO_WORK } from '../stages/planned-work.js'
+import { stagesFor } from '../stages/planners.js'
+import { planOldDataRemoval } from './old-data.js'
+import { otherClustersNotes } from './retention.js'
+
+const REFUSED = 'no snapshot can be taken'
+const PURPOSE = 'take a snapshot'
+
+/** A member whose snapshot can be taken. */
+interface SnapshotSource {
+  readonly member: Member
+  readonly host: HostObserved
+  readonly status: MemberStatus
+  readonly leads: boolean
+}
+
+/**
+ * Plans a backup: a snapshot on a healthy follower, or on the leader if there is none. Neither a member that
+ * is down nor the alarm NOSPACE blocks it. If members hold different data, it is taken from the majority,
+ * and blocked if there is none.
+ */
+export const planBackup = (desired: Desired, observed: Observed): Plan => {
+  const { cluster } = observed
+  const agreeing = cluster && agreeingMajority(cluster)
+  const refusal =
+    refusalOfOtherCluster(desired, observed) ?? (agreeing ? undefined : refusalOfDivergence(observed))
+  if (refusal !== undefined) return refusal
+  const old = oldMembersIn(observed)
+  const sources = (cluster ? snapshotSources(desired, observed, cluster) : []).filter(
+    ({ member }) => agreeing?.includes(member.name) ?? true,
+  )
+  // A member whose raft works with old members may have missed writes.
+  const upToDate = sources.filter(({ member }) => !old.some((entry) => entry.member === member.name))
+  const source = followerFirst(upToDate) ?? followerFirst(sources)
+  if (cluster === undefined || source === undefined) {
+    const ifDown = 'there is no healthy member to take a snapshot from'
+    return refusalWithoutSource(desired, observed, { purpose: PURPOSE, ifDenied: REFUSED, ifDown })
+  }
+  const findings = [...clusterFindings(observed, cluster), ...snapshotHostFindings(desired, observed, source)]
+  if (findings.length > 0) return blocked(REFUSED, { findings })
+  const { name } = source.member
+  const snapshotOn = {
+    member: name,
+    reason: !source.leads
+      ? 'it is a follower'
+      : sources.length > 1
+        ? 'all others work with old members'
+        : 'no other member is healthy',
+  }
+  const { removals, ...kept } = planOldDataRemoval(desired, observed)
+  const warnings = [
+    ...kept.warnings,
+    ...backupWarnings(observed, cluster),
+    ...divergenceWarnings(cluster, agreeing ?? []),
+    ...restoreReleaseWarnings(source.status.version),
+    ...old.map(({ member, says }) => `${member} ${says}; ${OLD_MEMBERS_ADVICE}`),
+  ]
+  const compared = observed.source
+  const notes = [
+    ...(compared?.kind === 'same' ? [`${compared.members.join(', ')} hold the same data`] : []),
+    ...(compared?.kind === 'unknown' ? [`the data of ${name} cannot be compared: ${compared.reason}`] : []),
+    ...otherClustersNotes(observed),
+  ]
+  return {
+    kind: 'ready',
+    stages: stagesFor({ ...NO_WORK, desired, observed, snapshotOn, removals, skipsVerdict: false }),
+    summary: `take a snapshot of ${clusterNamed(cluster.clusterId)} on ${name}, without a restart`,
+    units: [],
+    clusterId: cluster.clusterId,
+    ...(notes.length > 0 && { notes }),
+    ...(warnings.length > 0 && { warnings }),
+  }
+}
+
+export const countVoters = ({ members }: ClusterObserved): number =>
+  members.filter(({ isLearner }) => !isLearner).length
+
+/**
+ * Returns the members that agree with each other in a diverged cluster, if they are more than half of its
+ * voters. Returns undefined if another member has writes that they lack: that is how it looks when most
+ * members have lost their disks and started anew, and the majority is then the wrong side.
+ */
+export const agreeingMajority = (cluster: ClusterObserved): readonly string[] | undefined => {
+  const { divergence, statuses = [] } = cluster
+  const majority = divergence?.sides.find(({ members }) => 2 * members.length > countVoters(cluster))?.members
+  if (majority === undefined || divergence?.shownBy === 'log') return undefined
+  if (divergence?.shownBy === 'hashes' && !divergence.historiesDiffer) return majority
+  const newest = (isInside: boolean): bigint => {
+    const side = statuses.filter(({ member }) => majority.includes(member) === isInside)
+    return BigInt(highestRevision(side.map(({ revision = '0' }) => revision)))
+  }
+  return newest(true) > newest(false) ? majority : undefined
+}
+
+/** Names the members that the majority has outvoted. */
+const divergenceWarnings = (
+  { divergence }: ClusterObserved,
+  agreeing: readonly string[],
+): readonly string[] => {
+  if (divergence === undefined) return []
+  const outvoted = divergence.sides
+    .flatMap(({ members }) => members)
+    .filter((name) => !agreeing.includes(name))
+  return [
+    `${DIVERGED}: ${describeDivergence(divergence)}; the backup passes over ${outvoted.join(', ')} and has the data of the majority, and no older snapshot is deleted until the members agree; see docs/troubleshooting.md, "The members hold different data"`,
+  ]
+}
+
+/** Warns if a restore will need another release than the one that the cluster runs. */
+const restoreReleaseWarnings = (version: string): readonly string[] =>
+  when(
+    !canBump(version),
+    `restore cannot use etcd ${version}, whose tools cannot raise the revision: restoring this snapshot will need etcd ${BUMPS_SINCE[minorOf(version)]} or later`,
+  )
+
+/**
+ * Returns the voters that see a leader. A learner serves no snapshot
+ * (server/etcdserver/api/v3rpc/interceptor.go).
+ */
+export const snapshotSources = (
+  { members }: Desired,
+  { hosts }: Observed,
+  cluster: ClusterObserved,
+): readonly SnapshotSource[] =>
+  members.flatMap((member) => {
+    const host = hosts.find((one) => one.member === member.name)
+    const status = cluster.statuses?.find((one) => one.member === member.name)
+    const isElsewhere = cluster.elsewhere?.some((one) => one.member === member.name) === true
+    const isLearner = listedAt(cluster, member.peerUrl)?.isLearner === true
+    return host === undefined || status?.raft === undefined || isElsewhere || isLearner
+      ? []
+      : [{ member, host, status, leads: status.isLeader }]
+  })
+
+/** Refuses an operation that no member can serve. Each member either rejects our certificate or is down. */
+export const refusalWithoutSource = (
+  { members }: Desired,
+  observed: Observed,
+  { purpose, ifDenied, ifDown }: Readonly<Record<'purpose' | 'ifDenied' | 'ifDown', string>>,
+): Plan => {
+  const denied = authenticationFindings(observed, purpose)
+  const down = members.flatMap(({ name }) =>
+    deniesAccess(observed, name) ? [] : downFinding(observed, name),
+  )
+  return blocked(denied.length > 0 ? ifDenied : ifDown, { findings: [...denied, ...down] })
+}
+
+const downFinding = ({ hosts, silent = [] }: Observed, name: string): Finding => {
+  const state = hosts.find(({ member }) => member === name)?.service.activeState
+  const reason = silent.find(({ member }) => member === name)?.reason
+  const problem =
+    state === undefined
+      ? 'its host could not be reached'
+      : state === 'active'
+        ? `does not answer, or sees no leader${reason === undefined ? '' : `: ${reason}`}`
+        : `its service is ${state}`
+  return {
+    kind: 'member-down',
+    about: aboutMembers(name),
+    problem,
+    next: 'bring it back first',
+    down: state !== undefined,
+  }
+}
+
+/** Checks for what blocks a backup on any host: mixed clusters, the alarm CORRUPT, authentication. */
+export const clusterFindings = (
+  observed: Observed,
+  cluster: ClusterObserved,
+  purpose = PURPOSE,
+): readonly Finding[] => [
+  ...(cluster.elsewhere ?? []).map(({ member, clusterId }) => ({
+    kind: 'several-clusters',
+    about: aboutMembers(member),
+    problem: `belongs to ${clusterNamed(clusterId)}, and the others to ${clusterNamed(cluster.clusterId)}`,
+    next: 'list only the members of one cluster in hosts',
+  })),
+  ...alarmFindings({ ...cluster, alarms: cluster.alarms?.filter(({ alarm }) => alarm === 'CORRUPT') ?? [] }),
+  ...authenticationFindings(observed, purpose),
+]
+
+/** Checks that the chosen host can store and verify the snapshot. */
+const snapshotHostFindings = (
+  desired: Desired,
+  observed: Observed,
+  { member, host, status: { dbSize = 0, version } }: SnapshotSource,
+): readonly Finding[] =>
+  withSubject(aboutMembers(member.name), [
+    ...checkHost({ desired, observed, host, works: new Set(['backup']), snapshotOf: dbSize }),
+    ...snapshotToolFindings(
+      { ...desired, release: { ...desired.release, kept: true } },
+      { host, version },
+      `run deploy with version ${version}, which installs it`,
+    ),
+  ])
+
+/** Returns warnings about members that are down or silent, and alarms. None of these blocks a backup. */
+const backupWarnings = (
+  { hosts, silent = [] }: Observed,
+  { alarms = [] }: ClusterObserved,
+): readonly string[] => [
+  ...hosts
+    .filter(
+      ({ member, service }) =>
+        service.activeState !== 'active' && !silent.some((one) => one.member === member),
+    )
+    .map(({ member, service }) => `${member} is down: its service is ${service.activeState}`),
+  ...silent.map(({ member, reason }) => `${member} does not answer: ${reason}`),
+  ...alarms.map((alarm) => `the cluster has raised ${describeAlarm(alarm)}`),
+]

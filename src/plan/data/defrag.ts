@@ -1,0 +1,206 @@
+import type { Desired } from '../../cluster/desired.js'
+import { type Member, faultTolerance, quorumOf } from '../../cluster/member.js'
+import { type Observed, clusterNamed } from '../../cluster/observed.js'
+import { OLD_MEMBERS_ADVICE } from '../../cluster/raft-members.js'
+import { spaceForDefragment, inMebibytes } from '../../cluster/sizes.js'
+import { count } from '../../text.js'
+import { blocked, refusalOfDivergence, refusalOfClusterState } from '../blocked.js'
+import { alarmFindings, authenticationFindings, deniesAccess } from '../checks/checks.js'
+import { oldDataAdvice } from '../checks/old-data-advice.js'
+import { when } from '../findings.js'
+import { membershipDifferences } from '../members/member-list.js'
+import { oldMembersIn } from '../members/outdated-list.js'
+import {
+  ALLOW_DOWNTIME,
+  ABOUT_CLUSTER,
+  aboutMembers,
+  type Finding,
+  type Plan,
+  type QuorumPlan,
+} from '../plan.js'
+import { membersIn } from '../stage.js'
+import { isFull, recoversFromNoSpace, describeThreshold, estimateDefragGain } from '../stages/defrag.js'
+import { NO_WORK } from '../stages/planned-work.js'
+import { stagesFor } from '../stages/planners.js'
+import { quotaOfMember } from '../warnings/risks.js'
+
+/** Reports everything that keeps `members` from being defragmented safely. */
+export const defragFindings = (
+  desired: Desired,
+  observed: Observed,
+  members: readonly string[],
+): readonly Finding[] => {
+  const { cluster } = observed
+  const denied = authenticationFindings(observed, 'defragment members')
+  if (cluster === undefined) {
+    const next = 'look at the services on the hosts (operation: health shows more), or check hosts'
+    const mute = { kind: 'no-member-answers', about: ABOUT_CLUSTER, problem: 'no member answers', next }
+    return [...(denied.length > 0 ? denied : [mute]), ...silentFindings(desired, observed)]
+  }
+  return [
+    ...membershipDifferences(desired, cluster).map(({ kind, about, detail }) => ({
+      kind,
+      about,
+      problem: detail,
+      next: ['learner', 'never-started'].includes(kind)
+        ? 'run deploy first, which finishes adding it'
+        : 'list exactly the members of the cluster in hosts: no member is defragmented while another one may be down',
+    })),
+    ...denied,
+    ...silentFindings(desired, observed),
+    // While a member rewrites its database, the others must be able to work without it.
+    ...oldMembersIn(observed).map(({ member, says }) => ({
+      kind: 'old-members',
+      about: aboutMembers(member),
+      problem: says,
+      next: OLD_MEMBERS_ADVICE,
+    })),
+    ...fullFindings(desired, observed),
+    ...alarmFindings({
+      ...cluster,
+      alarms: (cluster.alarms ?? []).filter(({ alarm }) => alarm !== 'NOSPACE'),
+    }),
+    ...desired.members.flatMap((member) => defragHostFindings(desired, observed, member, members)),
+    ...defragDowntimeFindings(desired, members),
+  ]
+}
+
+/** Reports each member that raised the alarm NOSPACE, unless `recover-space` is set. */
+const fullFindings = ({ defrag }: Desired, observed: Observed): readonly Finding[] => {
+  const { cluster } = observed
+  if (defrag.recoverSpace || !isFull(observed)) return []
+  const raised = (cluster?.alarms ?? []).filter(({ alarm }) => alarm === 'NOSPACE')
+  return raised.map(({ memberId }) => {
+    const name = cluster?.members.find(({ id }) => id === memberId)?.name || memberId
+    const { dbSize = 0 } = cluster?.statuses?.find(({ member }) => member === name) ?? {}
+    const quota = quotaOfMember(observed, name)
+    return {
+      kind: 'database-full',
+      about: aboutMembers(name),
+      problem: `its database is full: ${inMebibytes(dbSize)}${quota === Infinity ? '' : ` of a quota of ${inMebibytes(quota)}`}, and the cluster accepts no writes (the alarm NOSPACE)`,
+      next: 'run defrag with recover-space: true, which compacts the history, defragments every member and disarms the alarm; plan-defrag with the same input shows the steps first',
+    }
+  })
+}
+
+/** Reports members that returned no status, except those that only reject our certificate. */
+const silentFindings = (
+  { members }: Desired,
+  { cluster, silent = [], hosts }: Observed,
+): readonly Finding[] =>
+  members
+    .filter(({ name }) => !cluster?.statuses?.some(({ member }) => member === name))
+    .filter(({ name }) => !deniesAccess({ silent }, name))
+    .map(({ name }) => {
+      const state = hosts.find(({ member }) => member === name)?.service.activeState ?? 'unknown'
+      const why = silent.find(({ member }) => member === name)?.reason
+      return {
+        kind: 'member-down',
+        about: aboutMembers(name),
+        problem:
+          state === 'active'
+            ? `does not answer${why === undefined ? '' : ` (${why})`}`
+            : `its service is ${state}`,
+        next: 'look at its journal and bring it back first: no member is defragmented while another one is down',
+        down: true,
+      }
+    })
+
+/**
+ * Reports a host that has an unconfirmed change. If its member is among the `members` to defragment, it also
+ * reports missing data, and too little space for the new database.
+ */
+const defragHostFindings = (
+  desired: Desired,
+  observed: Observed,
+  { name }: Member,
+  members: readonly string[],
+): readonly Finding[] => {
+  const { layout } = desired
+  const { hosts, cluster } = observed
+  const host = hosts.find(({ member }) => member === name)
+  const about = aboutMembers(name)
+  if (host?.unconfirmed === true) {
+    const next =
+      'run deploy, which confirms or reverts it, or wait a few minutes: its host reverts it on its own'
+    return [
+      { kind: 'unconfirmed-change', about, problem: 'an earlier run left an unconfirmed change on it', next },
+    ]
+  }
+  if (host === undefined || !members.includes(name)) return []
+  if (!host.hasMemberData) {
+    const next =
+      'set data-dir to its data directory: the new database is written beside the old one, and needs space there'
+    return [{ kind: 'data-missing', about, problem: `its data is not in ${layout.dataDir}`, next }]
+  }
+  const inUse = cluster?.statuses?.find(({ member }) => member === name)?.dbSizeInUse ?? 0
+  const [free, need] = [host.dataDir.availableBytes, spaceForDefragment(inUse)]
+  // A compaction lowers the need, so a recovery checks the space later, before each member.
+  if (free >= need || recoversFromNoSpace(desired, observed)) return []
+  const problem = `${layout.dataDir} has ${inMebibytes(free)} free, and ${inMebibytes(need)} are needed: etcd writes the new database beside the old one`
+  return [
+    {
+      kind: 'no-space',
+      about,
+      problem,
+      next: `free up space there${oldDataAdvice(host, layout, host.dataDir)}`,
+    },
+  ]
+}
+
+/** Requires `allow-downtime` if the cluster cannot spare a member. */
+const defragDowntimeFindings = (
+  { members: all, roll }: Desired,
+  members: readonly string[],
+): readonly Finding[] =>
+  when(members.length > 0 && faultTolerance(all.length) === 0 && !roll.allowDowntime, {
+    kind: 'downtime-not-allowed',
+    about: aboutMembers(...members),
+    problem: `does not respond while it is defragmented, and with ${count(all.length, 'voter')} that may stop reads and writes`,
+    ...ALLOW_DOWNTIME,
+  })
+
+/** Plans the defragmentation of databases with enough unused space, or returns all reasons that block it. */
+export const planDefrag = (desired: Desired, observed: Observed): Plan => {
+  const { cluster, hosts } = observed
+  const existing = { ...desired, etcd: { ...desired.etcd, clusterState: 'auto' as const } }
+  const refusal =
+    refusalOfClusterState(existing, observed, { kind: 'existing', evidence: [] }) ??
+    refusalOfDivergence(observed)
+  if (refusal) return refusal
+  const stages = stagesFor({ ...NO_WORK, desired, observed, skipsVerdict: false })
+  const members = membersIn(stages, 'defragment')
+  const findings = defragFindings(desired, observed, members)
+  if (findings.length > 0) return blocked('no member can be defragmented now', { findings })
+  const named = clusterNamed(cluster?.clusterId ?? '')
+  const notes = (cluster?.statuses ?? [])
+    .filter(({ member }) => !members.includes(member))
+    .map(
+      (status) =>
+        `${status.member} is left alone: ${estimateDefragGain(desired.defrag.threshold, status).clause}`,
+    )
+  const limit = `defrag-threshold: ${describeThreshold(desired.defrag.threshold)}`
+  return {
+    kind: 'ready',
+    stages,
+    summary:
+      members.length === 0
+        ? `nothing to change: no database of ${named} has enough unused space to defragment (${limit})`
+        : `${recoversFromNoSpace(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${members.length} of ${count(desired.members.length, 'member')} of ${named}, one at a time`,
+    units: hosts.map(({ member, service }) => ({ member, settled: service.unit?.text ?? '' })),
+    clusterId: cluster?.clusterId,
+    quorum: members.length > 0 ? quorumPlan(desired.members.length) : undefined,
+    ...(notes.length > 0 && { notes }),
+  }
+}
+
+/**
+ * Describes the effect on the quorum. A member that is defragmented keeps writing its log, but serves no
+ * client.
+ */
+const quorumPlan = (voters: number): QuorumPlan => {
+  const [quorum, tolerance] = [quorumOf(voters), faultTolerance(voters)]
+  const held = `1 at a time does not respond while it is defragmented, quorum ${quorum} held`
+  const note = tolerance > 0 ? held : `quorum ${quorum}: reads and writes may stop for as long as each takes`
+  return { voters, quorum, tolerance, note: `${count(voters, 'voter')}, ${note}` }
+}

@@ -1,0 +1,238 @@
+/**
+ * Plans `destroy`. The cluster's ID is read from the members' logs, so a stopped cluster is confirmed too.
+ */
+import type { Desired } from '../../cluster/desired.js'
+import type { MemberHome, MemberToDestroy } from '../../cluster/destroy.js'
+import { urlHostname } from '../../cluster/member.js'
+import type { EtcdCandidate } from '../../cluster/observed-host.js'
+import { clusterNamed, type Observed } from '../../cluster/observed.js'
+import { isWithin } from '../../cluster/places.js'
+import { startSettings } from '../../etcd/found-start.js'
+import { count, visibleLine } from '../../text.js'
+import { blocked, refusalOfOtherCluster } from '../blocked.js'
+import { type HostFinding, when, withSubject } from '../findings.js'
+import { aboutMembers, type Finding, type Plan } from '../plan.js'
+import { confirmFindings } from '../restore/keys.js'
+import { NO_WORK } from '../stages/planned-work.js'
+import { stagesFor } from '../stages/planners.js'
+import { dependentEffects } from '../warnings/dependents.js'
+
+export const CANNOT_DESTROY = 'the cluster cannot be destroyed'
+
+/** `destroy` asks no etcd, and has its own look at the hosts. */
+export const NOTHING_OBSERVED: Observed = { hosts: [], links: [], cluster: undefined }
+
+/** Adds destroyed members to a host's etcds, except if the service exists: it may run a new cluster. */
+export const withDestroyed = (
+  present: readonly EtcdCandidate[],
+  destroyed: readonly EtcdCandidate[],
+): readonly EtcdCandidate[] => [
+  ...present,
+  ...destroyed.filter(({ serviceName }) => !present.some((etcd) => etcd.serviceName === serviceName)),
+]
+
+/** Checks for an absolute path without `..`, and without a variable that was not expanded. */
+const isPlainPath = (path: string): boolean => /^\/./.test(path) && !/[$%\p{Cc}]|\/\.\.(?:\/|$)/u.test(path)
+
+/** Returns the service and directories of an etcd, or the reason why this action cannot name them. */
+export const homeOf = (member: string, etcd: EtcdCandidate): MemberHome | Finding => {
+  const { serviceName, running, owner } = etcd
+  const settings = startSettings(etcd)
+  const refusal = { about: aboutMembers(member), next: 'remove it with the tool that set it up' }
+  if (!serviceName || settings === undefined)
+    return {
+      ...refusal,
+      kind: 'destroy-container',
+      problem: `is run by ${owner}, which this action never changes`,
+    }
+  const { path, value } = settings
+  const dataDir = running?.dataDir ?? settings.dataDir
+  const logDir = isWithin(path('wal-dir'), `${dataDir}/member`) ? '' : path('wal-dir')
+  if (!isPlainPath(dataDir) || (logDir !== '' && (!isPlainPath(logDir) || isWithin(dataDir, logDir))))
+    return {
+      ...refusal,
+      kind: 'destroy-unknown-data',
+      problem: `the settings of ${owner} do not show which directories hold only its data`,
+    }
+  const [peerUrls, clientUrls] = [value('initial-advertise-peer-urls'), value('advertise-client-urls')]
+  return { serviceName, dataDir, logDir, peerUrls, clientUrls }
+}
+
+/** Returns the other etcds of a host that have a member's data directory. Destroyed ones have no claim. */
+export const sharersOf = (home: MemberHome, etcds: readonly EtcdCandidate[]): MemberToDestroy['sharers'] =>
+  etcds
+    .filter(
+      ({ serviceName, running, enabled }) =>
+        serviceName !== home.serviceName && (running ?? enabled) !== undefined,
+    )
+    // A path inside a container is not that of the host.
+    .filter(({ running }) => !running?.process.container)
+    .filter((etcd) => (etcd.running?.dataDir ?? startSettings(etcd)?.dataDir) === home.dataDir)
+    .map(({ owner, running, enabled }) => ({ owner, isInUse: running !== undefined || enabled === true }))
+
+/** Plans what is left to do for the members that were found. */
+export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[]): Plan => {
+  const { confirm = '', removeData = false } = desired.destroy ?? {}
+  const clusterId = clusterIdOf(found, confirm)
+  const other = clusterId && refusalOfOtherCluster(desired, { cluster: { clusterId, members: [] } })
+  if (other) return other
+  const findings = [
+    ...(clusterId === '' ? [] : confirmFindings(confirm, clusterId)),
+    ...found.flatMap((one) => destroyFindings(one, clusterId)),
+    ...unlistedMembers(desired, found),
+  ]
+  if (findings.length > 0) return blocked(CANNOT_DESTROY, { findings })
+  const isDeleted = (path: string): boolean =>
+    removeData && path.includes(`.removed-${clusterId || confirm}-`)
+  const act = removeData ? ('delete' as const) : ('set-aside' as const)
+  const destructions = found.flatMap(({ member, home, isOurUnit, ...state }) => {
+    const paths = [...state.data, ...state.setAside.filter(isDeleted)]
+    // Earlier releases only disabled the unit of another tool.
+    const canStart = state.unit !== '' && state.notedClusterId !== '' && !state.isFenced
+    const isLeft =
+      paths.length > 0 || isOurUnit || canStart || state.isActive || state.isEnabled || state.hasOurFiles
+    return isLeft ? { member, home, act, isOurUnit, reason: listPaths(paths) || 'no data is left' } : []
+  })
+  const fate = removeData ? 'delete the data permanently' : 'set the data aside'
+  const stages = stagesFor({
+    ...NO_WORK,
+    desired,
+    observed: NOTHING_OBSERVED,
+    destructions,
+    skipsVerdict: true,
+  })
+  const clientEffects = dependentEffects(
+    stages,
+    found.map((one) => ({ member: one.member, service: one })),
+  )
+  return {
+    kind: 'ready',
+    stages,
+    ...(clientEffects.length > 0 && { clientEffects }),
+    summary:
+      destructions.length === 0
+        ? 'there is nothing to destroy'
+        : `destroy ${clusterNamed(clusterId)}: stop ${count(destructions.length, 'member')}, and ${fate}`,
+    units: [],
+    ...(clusterId !== '' && { clusterId, needsConfirm: clusterId }),
+    warnings: destructions.length === 0 ? [] : found.flatMap(dependentWarnings),
+    notes: [
+      ...(destructions.length === 0 ? [] : generalNotes(clusterId, confirm)),
+      ...desired.members.flatMap(({ name }) =>
+        hostNotes(
+          found.find(({ member }) => member === name),
+          isDeleted,
+        ).map((note) => `${name}: ${note}`),
+      ),
+    ],
+  }
+}
+
+const listPaths = (paths: readonly string[]): string => visibleLine(paths.join(', '), 1000)
+
+/** Returns the cluster in the members' logs or, once those are set aside, in the notes of earlier runs. */
+const clusterIdOf = (found: readonly MemberToDestroy[], confirm: string): string => {
+  const inLogs = found.flatMap(({ clusterId }) => clusterId || [])
+  const ids = inLogs.length > 0 ? inLogs : found.flatMap(({ notedClusterId }) => notedClusterId || [])
+  return ids.includes(confirm) ? confirm : (ids[0] ?? '')
+}
+
+const destroyFindings = (one: MemberToDestroy, clusterId: string): readonly Finding[] =>
+  withSubject(aboutMembers(one.member), [
+    ...one.fixed.map((path) => ({
+      kind: 'destroy-fixed-data',
+      problem: `${visibleLine(path)} cannot be renamed: it is a link or a mount point, is read-only, or another user controls the path to it`,
+      next: 'correct that, or stop the member and remove its data manually',
+    })),
+    ...when(one.isMoving, {
+      kind: 'change-unconfirmed',
+      problem: 'its data is being moved, and may not be where its unit says',
+      next: 'wait until its host has finished or undone that, or run deploy',
+    }),
+    ...sharedDataFindings(one),
+    ...when(one.clusterId !== '' && one.clusterId !== clusterId, {
+      kind: 'destroy-mixed',
+      problem: `has data of cluster ${one.clusterId}, not of cluster ${clusterId}`,
+      next: 'destroy each cluster in a run of its own',
+    }),
+    ...when(clusterId === '' && (one.isActive || one.data.length > 0), {
+      kind: 'destroy-unknown-id',
+      problem: "runs or has data, but no member has a readable log with the cluster's ID",
+      next: 'stop the member and remove its data manually',
+    }),
+  ])
+
+/** Reports data that another service on the host uses too. */
+const sharedDataFindings = (one: MemberToDestroy): readonly HostFinding[] => {
+  // A new layout leaves the old unit disabled. Without a unit of its own, a member has no claim to the data.
+  const sharer = one.sharers.find(({ isInUse }) => isInUse || one.unit === '')
+  if (sharer === undefined) return []
+  return when(one.data.length > 0, {
+    kind: 'destroy-shared-data',
+    problem: `${visibleLine(one.home.dataDir)} is the data directory of ${visibleLine(sharer.owner)} too`,
+    next: 'if that is the cluster you mean, set service-name to its name; if both run the same member, stop and disable one of them',
+  })
+}
+
+/** Finds the members that `hosts` leaves out. Destroying only the others could cost them their quorum. */
+const unlistedMembers = (
+  { members, destroy }: Desired,
+  found: readonly MemberToDestroy[],
+): readonly Finding[] => {
+  const urls = [
+    ...members.map(({ peerUrl }) => peerUrl),
+    ...found.flatMap(({ home }) => home.peerUrls.split(',')),
+  ]
+  const hostnames = urls.map(urlHostname)
+  // The list of a stopped member may be out of date.
+  const running = found.filter(({ isActive, members: rows }) => isActive && rows.length > 0)
+  const rows = (running.length > 0 ? running : found).flatMap((one) => one.members)
+  return [...new Map(rows.map((row) => [row.id, row])).values()]
+    .filter(({ id }) => !found.some(({ memberId }) => memberId === id))
+    .filter(({ peerUrls }) => !peerUrls.some((url) => hostnames.includes(urlHostname(url))))
+    .filter(({ id, name }) => !destroy?.gone.some((gone) => gone === name || gone === id))
+    .map((row) => ({
+      kind: 'destroy-unlisted',
+      about: { kind: 'listed', row },
+      problem: 'is a member, but is not in hosts',
+      next: `add it to hosts or, if its host is permanently lost, add ${row.name || row.id} to gone-members`,
+    }))
+}
+
+const dependentWarnings = ({ member, home, wantedBy }: MemberToDestroy): readonly string[] =>
+  wantedBy.map(
+    (unit) =>
+      `${member}: ${visibleLine(unit)} wants ${home.serviceName}.service, and will not be able to start it`,
+  )
+
+const generalNotes = (clusterId: string, confirm: string): readonly string[] => [
+  'snapshots, certificates, releases and the service user stay on the hosts',
+  ...when(
+    confirm === '',
+    clusterId === '' ? 'no host has data, so confirm accepts any ID' : `destroy needs confirm: ${clusterId}`,
+  ),
+]
+
+const hostNotes = (
+  one: MemberToDestroy | undefined,
+  isDeleted: (path: string) => boolean,
+): readonly string[] => {
+  if (one === undefined) return ['no service of this cluster was found, so nothing is changed there']
+  const kept = one.setAside.filter((path) => !isDeleted(path))
+  return [
+    ...when(
+      kept.length > 0,
+      `data that was set aside earlier stays, and only rm -r deletes it afterwards: ${listPaths(kept)}`,
+    ),
+    ...(one.unit !== '' && !one.isOurUnit
+      ? [
+          `${one.unit} belongs to another tool and stays; remove it before deploy bootstraps a new cluster there`,
+          `the drop-in etcd-deploy-destroyed.conf keeps ${one.home.serviceName}.service from starting; restore and deploy remove it, but another tool does not`,
+        ]
+      : []),
+    ...when(
+      one.keepsRelease,
+      'the drop-in zz-etcd-deploy.conf stays, so that a restore finds the release of the data; remove it before a new cluster is set up there',
+    ),
+  ]
+}

@@ -1,0 +1,49 @@
+/** Decides beside which folders of a host the old data of one service may be. */
+import type { Layout } from '../../cluster/desired.js'
+import type { MemberHome } from '../../cluster/destroy.js'
+import type { EtcdCandidate } from '../../cluster/observed-host.js'
+import { walFolder } from '../../cluster/places.js'
+import { startSettings } from '../../etcd/found-start.js'
+import { when } from '../findings.js'
+import { homeOf } from './destroy.js'
+
+export interface OldDataPlaces {
+  readonly serviceName: string
+  readonly folders: readonly string[]
+  /** The folders of the host's other services. What was set aside beside them may be theirs. */
+  readonly foreign: readonly string[]
+}
+
+/** A WAL that moves to another disk leaves its original inside `member`. */
+const foldersOf = ({ dataDir, logDir }: Pick<MemberHome, 'dataDir' | 'logDir'>): readonly string[] => [
+  `${dataDir}/member`,
+  `${dataDir}/member/wal`,
+  ...when(logDir !== '', logDir),
+]
+
+const foldersOfEtcd = (etcd: EtcdCandidate): readonly string[] => {
+  // The directories of a container count too, as they often have the same paths on its host.
+  const home = homeOf('', { ...etcd, serviceName: etcd.serviceName ?? etcd.owner })
+  return 'problem' in home ? [] : foldersOf(home)
+}
+
+/**
+ * Returns the places for the member `own`, which is undefined if the host has none. `etcds` has all of the
+ * host, also destroyed ones. Earlier releases did not note from where data had moved, so the directories of
+ * the inputs count as well, unless the host has another etcd.
+ */
+export const oldDataPlaces = (
+  layout: Layout,
+  own: EtcdCandidate | undefined,
+  etcds: readonly EtcdCandidate[],
+): OldDataPlaces => {
+  const serviceName = own?.serviceName ?? layout.serviceName
+  const isOwn = (etcd: EtcdCandidate): boolean => own !== undefined && etcd.serviceName === serviceName
+  const folders = etcds.filter(isOwn).flatMap(foldersOfEtcd)
+  // A new layout leaves the member's former unit disabled.
+  const isFormerUnit = (etcd: EtcdCandidate): boolean =>
+    etcd.enabled === false && !etcd.running && folders.includes(foldersOfEtcd(etcd)[0] ?? '')
+  const others = etcds.filter((etcd) => !isOwn(etcd) && startSettings(etcd) && !isFormerUnit(etcd))
+  const inInputs = others.length > 0 ? [] : foldersOf({ ...layout, logDir: walFolder(layout) })
+  return { serviceName, folders: [...folders, ...inInputs], foreign: others.flatMap(foldersOfEtcd) }
+}

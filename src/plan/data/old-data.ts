@@ -1,0 +1,83 @@
+/** Decides which copy of old data `restore-from` means, and which ones a backup deletes. */
+import type { Desired } from '../../cluster/desired.js'
+import type { Observed } from '../../cluster/observed.js'
+import type { OldData } from '../../cluster/old-data.js'
+import { inMebibytes } from '../../cluster/sizes.js'
+import { ageAt } from '../../cluster/snapshots.js'
+import { Failure } from '../../failure.js'
+import { count, visibleLine } from '../../text.js'
+import { formatAge } from '../../time/format.js'
+import type { OldDataRemoval } from '../stages/old-data.js'
+
+/**
+ * Returns the copy to restore, and the others of its kind. One run sets the data of several members aside,
+ * each under its own name. Any of these names means the copy that got furthest, unless `member` names a host.
+ * Throws Failure.
+ */
+export const chooseOldData = (
+  found: readonly OldData[],
+  { folder, member }: { readonly folder: string; readonly member?: string | undefined },
+): { readonly chosen: OldData; readonly others: readonly OldData[] } => {
+  const refuse = (why: string, next: string): never => {
+    throw new Failure({ what: `cannot restore from ${folder}`, why, next })
+  }
+  const listed = member === undefined ? found : found.filter((one) => one.member === member)
+  const named = listed.filter(({ name, path }) => folder === name || folder === path)
+  const first =
+    named.find(({ clusterId }) => clusterId !== '') ??
+    named[0] ??
+    refuse(
+      member === undefined ? 'no host has this data' : `${member} does not have this data`,
+      'set restore-from to a name or a path that operation snapshots lists',
+    )
+  const copies = listed
+    .filter((one) => named.includes(one) || (one.time === first.time && one.clusterId === first.clusterId))
+    .filter(({ index }) => index !== '')
+  if (copies.some(({ clusterId }) => clusterId !== '' && clusterId !== first.clusterId))
+    refuse(
+      'the hosts have data of several clusters under this name',
+      `say which: ${first.member}:${first.path}`,
+    )
+  const [chosen, ...others] = copies.toSorted((a, b) => Number(BigInt(b.index) - BigInt(a.index)))
+  return chosen
+    ? { chosen, others }
+    : refuse('it has only a WAL, or its database cannot be read', 'use other data or a snapshot')
+}
+
+/** Returns why no old data may be deleted now, or undefined. Any of it may be the only right copy then. */
+const reasonToKeep = ({ hosts, cluster, source, oldData }: Observed): string | undefined => {
+  const unfinished = hosts.find(({ restoring, unconfirmed }) => restoring ?? unconfirmed)
+  if (unfinished)
+    return `${unfinished.restoring ? 'a restore' : 'a change'} is unfinished on ${unfinished.member}`
+  const down = hosts.find(({ service }) => service.activeState !== 'active')
+  if (down) return `${down.member} is down`
+  if (oldData?.unread.length) return `${oldData.unread.join(', ')} could not be looked at`
+  if (cluster?.divergence) return 'the members hold different data'
+  const isAlone = cluster?.members.length === 1
+  return isAlone || source?.kind === 'same' ? undefined : 'the data of the members could not be compared'
+}
+
+/** Plans `remove-old-data`: the deletions on each host, and warnings about what is old enough and stays. */
+export const planOldDataRemoval = (
+  { removeOldDataMs: maxAgeMs }: Pick<Desired, 'removeOldDataMs'>,
+  observed: Observed,
+): { readonly removals: readonly OldDataRemoval[]; readonly warnings: readonly string[] } => {
+  if (maxAgeMs === undefined || observed.oldData === undefined) return { removals: [], warnings: [] }
+  const { found, services, now } = observed.oldData
+  const expired = found.filter((one) => ageAt(one, now) > maxAgeMs)
+  const reason = expired.length > 0 ? reasonToKeep(observed) : undefined
+  if (reason) return { removals: [], warnings: [`remove-old-data deletes nothing, because ${reason}`] }
+  const removals = Object.entries(services).flatMap(([member, serviceName]) => {
+    const own = expired.filter((one) => one.member === member && !one.isShared)
+    const size = inMebibytes(own.reduce((sum, one) => sum + one.size, 0))
+    const reason = `${count(own.length, 'folder')} with ${size}, set aside more than ${formatAge(maxAgeMs)} ago`
+    return own.length === 0 ? [] : { member, serviceName, paths: own.map(({ path }) => path).sort(), reason }
+  })
+  const warnings = expired
+    .filter(({ isShared }) => isShared)
+    .map(
+      ({ member, path }) =>
+        `${member}: ${visibleLine(path)} stays, because another service has used that directory too; remove it manually if nobody needs it`,
+    )
+  return { removals, warnings }
+}

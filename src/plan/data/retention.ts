@@ -1,0 +1,88 @@
+/**
+ * Decides which older snapshots a new one replaces. Each host keeps its own: only snapshots of the cluster on
+ * the host of the new one are deleted. The number to keep is the cluster's, whichever host has recorded it.
+ */
+import type { Desired } from '../../cluster/desired.js'
+import type { Observed } from '../../cluster/observed.js'
+import type { KeepGiven, StoredSnapshot } from '../../cluster/snapshots.js'
+import { count } from '../../text.js'
+
+/** A snapshot that is deleted once the new one is verified. */
+export interface Deletion {
+  readonly path: string
+  /** One clause. */
+  readonly reason: string
+}
+
+/** What happens to the snapshots that are there. */
+export interface Retention {
+  /** Absent if none is deleted. */
+  readonly deletes?: readonly Deletion[]
+  /** The value of an earlier run, which is recorded again with the new snapshot; absent if none counts. */
+  readonly keeps?: KeepGiven
+}
+
+/** Plans the deletions on the host of `member`. There are none unless `observed` has a listing. */
+export const planRetention = (
+  { operation, snapshot }: Pick<Desired, 'operation' | 'snapshot'>,
+  { snapshots, cluster }: Pick<Observed, 'snapshots' | 'cluster'>,
+  member: string,
+): Retention => {
+  if (snapshots === undefined || cluster === undefined) return {}
+  const own = snapshots.found.filter(({ clusterId }) => clusterId === cluster.clusterId)
+  const keeps = snapshot.isKeepOmitted ? lastGiven(own) : undefined
+  const rule = !snapshot.isKeepOmitted
+    ? { keep: snapshot.keep, among: own, reason: `snapshot-keep is ${snapshot.keep}` }
+    : keeps
+      ? { keep: keeps.count, among: own, reason: `snapshot-keep was last given as ${keeps.count}` }
+      : operation === 'backup'
+        ? { among: own, ...defaultOfBackup(snapshots.found, own, snapshot.keep) }
+        : {
+            keep: snapshot.keep,
+            among: own.filter(({ takenBy }) => takenBy === 'deploy'),
+            reason: `snapshot-keep was never given, so ${snapshot.keep} of those that deploys took are kept`,
+          }
+  // The new snapshot always stays, even if the clock of another runner was ahead.
+  const surplus = rule.among
+    .filter((stored) => stored.member === member)
+    .slice(rule.keep - 1)
+    .filter(({ inUse }) => !inUse)
+    .reverse()
+  // While members differ, an older snapshot may be the only right one. A host that could not be read may
+  // have recorded a larger number, so the number of snapshots is not lowered without it.
+  const isUnsure = snapshot.isKeepOmitted && snapshots.hostsRead < snapshots.hosts
+  const doomed = cluster.divergence ? [] : isUnsure ? surplus.slice(0, 1) : surplus
+  return {
+    ...(doomed.length > 0 && { deletes: doomed.map(({ path }) => ({ path, reason: rule.reason })) }),
+    ...(keeps && { keeps }),
+  }
+}
+
+const lastGiven = (snapshots: readonly StoredSnapshot[]): KeepGiven | undefined =>
+  snapshots.flatMap(({ keep }) => keep ?? []).sort((a, b) => Date.parse(b.time) - Date.parse(a.time))[0]
+
+/**
+ * A restore gives a cluster a new ID. So a number that was given before the cluster's oldest snapshot still
+ * counts, if it keeps more than the default. If it was meant for a neighbour, that loses nothing.
+ */
+const defaultOfBackup = (all: readonly StoredSnapshot[], own: readonly StoredSnapshot[], usual: number) => {
+  const since = own.at(-1)?.time ?? ''
+  const living = new Set(all.filter(({ time }) => time > since).map(({ clusterId }) => clusterId))
+  const former = lastGiven(all.filter(({ clusterId }) => !living.has(clusterId)))
+  return former !== undefined && former.count > usual
+    ? {
+        keep: former.count,
+        reason: `snapshot-keep was last given as ${former.count}, for a former cluster ID`,
+      }
+    : { keep: usual, reason: `snapshot-keep was never given, so ${usual} are kept` }
+}
+
+/** Returns a note if the hosts have snapshots that no backup of this cluster will ever delete. */
+export const otherClustersNotes = ({ snapshots, cluster }: Observed): readonly string[] => {
+  const others = snapshots?.found.filter(({ clusterId }) => clusterId !== cluster?.clusterId) ?? []
+  if (others.length === 0) return []
+  const ids = [...new Set(others.map(({ clusterId }) => clusterId))].join(', ')
+  return [
+    `the hosts also have ${count(others.length, 'snapshot')} of other cluster IDs (${ids}), such as those from before a restore; snapshot-keep never deletes them, and operation snapshots lists them`,
+  ]
+}

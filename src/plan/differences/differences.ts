@@ -1,0 +1,344 @@
+/*
+ * One list of differences serves both a bootstrap and a change. Each difference has an aspect and a remedy:
+ * no restart, a start, a restart, or none that is possible.
+ */
+import type { Desired } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
+import type { FileFact, HostObserved, DirectoryFact } from '../../cluster/observed-host.js'
+import { filePaths, toolPath, unitName } from '../../cluster/places.js'
+import { compareVersions, parseVersion } from '../../cluster/version.js'
+import { readCertificate } from '../../pki/certificate.js'
+import { requestFor } from '../../pki/issue.js'
+import { reviewCertificate } from '../../pki/review.js'
+import { sameCaBundle, droppedCaNames } from '../../pki/trust.js'
+import { when } from '../findings.js'
+import type { Aspect, Difference, Takes } from '../plan.js'
+import { reviewForeseen } from '../steps/foreseen-certificate.js'
+import { type HostDifference, type MemberPhase, flagChanges, unitDifferences } from './unit.js'
+
+/** Compares the CA, certificate and key of a member with the inputs. */
+export const certificateDifferences = (
+  desired: Desired,
+  member: Member,
+  host: HostObserved,
+  now: Date,
+): readonly HostDifference[] => [
+  ...caDifferences(desired, host.files.ca),
+  ...leafDifferences(desired, member, host, now),
+  ...servedCertificateDifferences(desired, member, host),
+  ...keyDifferences(desired, host.files.serverKey),
+]
+
+/** Compares the host's CA file with `ca-cert`. */
+const caDifferences = (
+  { certificates, layout }: Desired,
+  file: FileFact | undefined,
+): readonly HostDifference[] => {
+  const path = filePaths(layout).ca
+  if (file === undefined) return [{ aspect: 'ca', detail: `there is no ${path}` }]
+  // Without `ca-cert` nothing is asked of the CA.
+  if (certificates.caPem === '' || sameCaBundle(file.text, certificates.caPem)) return []
+  return [{ aspect: 'ca', detail: `${path} ${describeCaMismatch(file.text, certificates)}` }]
+}
+
+/**
+ * Describes how a CA file differs. During a change of the CA it names the CAs, because the target is not
+ * `ca-cert` then.
+ */
+const describeCaMismatch = (text: string, { caPem, caChange }: Desired['certificates']): string => {
+  const [lacks, surplus] = [droppedCaNames(caPem, text), droppedCaNames(text, caPem)]
+  if (caChange === undefined || lacks.length + surplus.length === 0) {
+    return 'holds other CA certificates than ca-cert'
+  }
+  return [
+    ...when(lacks.length > 0, `does not hold ${lacks.join(', ')} yet`),
+    ...when(surplus.length > 0, `still holds ${surplus.join(', ')}`),
+  ].join(', and ')
+}
+
+/** Returns the reasons why the certificate on the host's disk must be reissued. */
+const leafDifferences = (
+  { members, certificates, layout }: Desired,
+  member: Member,
+  { files: { ca, serverCertificate: certificate } }: HostObserved,
+  now: Date,
+): readonly HostDifference[] => {
+  const path = filePaths(layout).serverCertificate
+  if (certificate === undefined) return [{ aspect: 'certificate', detail: `there is no ${path}` }]
+  const foreseen = reviewForeseen(certificate, { members, certificates }, member)
+  if (foreseen) return foreseen.map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }))
+  const trustedPem = certificates.caPem || (ca?.text ?? '')
+  return reviewCertificate({
+    pem: certificate.text,
+    caPem: certificates.caChange?.step === 'trust' ? trustedPem : (certificates.issuerPem ?? trustedPem),
+    trustedPem,
+    wanted: requestFor({ member, members, certificates }),
+    now,
+    renewBeforeMs: certificates.renewBeforeMs,
+  }).map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }))
+}
+
+/**
+ * Compares the certificate that is served with the one on disk. etcd reads it at each handshake
+ * (client/pkg/transport/listener.go), so a mismatch means a broken pair, or that another server answers. A
+ * new pair fixes the first and exposes the second.
+ */
+const servedCertificateDifferences = (
+  { layout }: Desired,
+  { clientUrl, peerUrl }: Member,
+  { files, wire, service, pairRefused }: HostObserved,
+): readonly HostDifference[] => {
+  if (pairRefused !== undefined) {
+    return [
+      {
+        aspect: 'certificate',
+        detail: `etcd exited because it cannot use its key with ${filePaths(layout).serverCertificate}: ${pairRefused}`,
+      },
+    ]
+  }
+  if (wire === undefined) return []
+  const url = service.activeState === 'active' ? clientUrl : peerUrl
+  if (wire.kind === 'broken') {
+    const detail = `${url} aborts every TLS handshake: its key and ${filePaths(layout).serverCertificate} may not match`
+    return [{ aspect: 'certificate', detail }]
+  }
+  const serial = readCertificate(files.serverCertificate?.text ?? '')?.serial.replace(/^0+/, '')
+  if (serial === undefined || serial === wire.serial) return []
+  const detail = `${url} serves a certificate with serial ${wire.serial}, and ${filePaths(layout).serverCertificate} has ${serial}`
+  return [{ aspect: 'certificate', detail }]
+}
+
+/** Checks that the private key exists, has mode 0600, and belongs to the service user. */
+const keyDifferences = ({ layout }: Desired, key: FileFact | undefined): readonly HostDifference[] => {
+  const path = filePaths(layout).serverKey
+  if (key === undefined) return [{ aspect: 'certificate', detail: `there is no ${path}` }]
+  return [
+    ...when(key.mode !== '600', { aspect: 'modes', detail: `${path} has mode 0${key.mode}, expected 0600` }),
+    ...when(key.owner !== layout.serviceUser, {
+      aspect: 'modes',
+      detail: `${path} belongs to ${key.owner}, expected ${layout.serviceUser}`,
+    }),
+  ]
+}
+
+/** Checks the existence, mode and owner of the data and log directories. */
+export const directoryDifferences = ({ layout }: Desired, host: HostObserved): readonly HostDifference[] => [
+  ...privateDirectoryDifferences(layout.dataDir, host.dataDir, layout.serviceUser),
+  ...(host.walDir === undefined
+    ? []
+    : privateDirectoryDifferences(layout.walDir, host.walDir, layout.serviceUser)),
+]
+
+/** Checks that a directory exists, has mode 0700, and belongs to `owner`. */
+const privateDirectoryDifferences = (
+  path: string,
+  directory: DirectoryFact,
+  owner: string,
+): readonly HostDifference[] => {
+  if (!directory.exists) return [{ aspect: 'data', detail: `there is no ${path}` }]
+  return [
+    ...when(directory.mode !== '700', {
+      aspect: 'directories',
+      detail: `${path} has mode 0${directory.mode}, expected 0700`,
+    }),
+    ...when(directory.owner !== owner, {
+      aspect: 'directories',
+      detail: `${path} belongs to ${directory.owner}, expected ${owner}`,
+    }),
+  ]
+}
+
+export interface ProcessOptions {
+  readonly phase: MemberPhase
+  /** The unit that is asked for. */
+  readonly wanted: string
+  /** The differences between the unit on the host and `wanted`. */
+  readonly unit: readonly HostDifference[]
+  /** The version that the member reports, X.Y.Z; undefined if it does not answer. */
+  readonly served?: string | undefined
+}
+
+/**
+ * Compares the running process with the files on the host, which may have changed since it started. A stopped
+ * service is a difference too, except during a bootstrap.
+ */
+export const processDifferences = (
+  desired: Desired,
+  host: HostObserved,
+  asked: ProcessOptions,
+): readonly HostDifference[] => {
+  const { process, service } = host
+  const { release, layout } = desired
+  const founding = asked.phase !== 'cluster'
+  const etcd = host.binaries.etcd
+  const name = unitName(layout)
+  const differs = (detail: string, aspect: Aspect = 'process'): HostDifference => ({ aspect, detail })
+  if (founding && process === undefined) return []
+  if (!founding && service.activeState !== 'active') {
+    return [differs(`${name} is ${service.activeState} (${service.subState})`)]
+  }
+  const otherBinary = process !== undefined && process.exeSha256 !== '' && process.exeSha256 !== etcd?.sha256
+  const otherVersion = asked.served !== undefined && asked.served !== release.version
+  // If the unit is rewritten anyway, the next start brings the right flags.
+  const flags =
+    process === undefined || unitNeedsRestart(asked)
+      ? []
+      : flagChanges(process.argv, asked.wanted, { founding })
+  return [
+    ...when(
+      etcd?.version === release.version && (otherBinary || otherVersion),
+      differs(`runs a different binary than the one at ${toolPath(layout, 'etcd')}`),
+    ),
+    ...when(
+      flags.length > 0,
+      differs(`its flags differ from those in its unit: ${flags.join(', ')}`, 'flags'),
+    ),
+    // A bootstrap rewrites and reloads the unit once the member is active.
+    ...when(
+      service.needsReload && asked.phase !== 'formed' && !unitNeedsRestart(asked),
+      differs(`systemd has not read the latest ${name}, and it may run with an older one`),
+    ),
+    ...when(
+      !founding && process?.caChangedSince === true,
+      differs('runs with the CA it read before ca.pem was last changed'),
+    ),
+  ]
+}
+
+const unitNeedsRestart = ({ unit }: Pick<ProcessOptions, 'unit'>): boolean =>
+  unit.some(({ needsNoRestart }) => needsNoRestart === undefined)
+
+/** etcdutl was split off etcdctl in 3.5.0 (etcd CHANGELOG-3.5); releases before it have none. */
+const FIRST_WITH_ETCDUTL = { major: 3, minor: 5, patch: 0 }
+
+/**
+ * Compares the binaries in `bin-dir` with the requested release, if there is one. If etcd itself differs, all
+ * differences have the aspect `release`, because the binaries are switched together.
+ */
+export const releaseDifferences = (
+  { release, layout }: Desired,
+  host: HostObserved,
+): readonly HostDifference[] => {
+  if (release.kept === true) return []
+  const version = parseVersion(release.version)
+  const withEtcdutl = version !== undefined && compareVersions(version, FIRST_WITH_ETCDUTL) >= 0
+  const names = ['etcd', 'etcdctl', ...when(withEtcdutl, 'etcdutl')] as const
+  const aspect = host.binaries.etcd?.version === release.version ? 'tools' : 'release'
+  return names.flatMap((name): readonly HostDifference[] => {
+    const binary = host.binaries[name]
+    const path = toolPath(layout, name)
+    if (binary === undefined) return [{ aspect, detail: `there is no ${path}` }]
+    // A tool's version may be unknown, to save starting it. etcd itself is always asked.
+    if (binary.version === '' && name !== 'etcd') return []
+    if (binary.version === '') return [{ aspect, detail: `${path} does not run` }]
+    return when(binary.version !== release.version, {
+      aspect,
+      detail: `${path}: ${binary.version} -> ${release.version}`,
+    })
+  })
+}
+
+/**
+ * The remedy for each aspect, by the member's phase. An aspect that is not listed is ignored in that phase.
+ */
+const REMEDIES: Readonly<Record<MemberPhase, Readonly<Partial<Record<Aspect, Takes>>>>> = {
+  founding: {
+    user: 'start',
+    release: 'start',
+    tools: 'start',
+    ca: 'start',
+    certificate: 'start',
+    modes: 'start',
+    unit: 'start',
+    flags: 'start',
+    process: 'start',
+  },
+  formed: {
+    // Only the next start needs the user.
+    user: 'nothing',
+    release: 'impossible',
+    tools: 'impossible',
+    ca: 'impossible',
+    certificate: 'impossible',
+    modes: 'impossible',
+    directories: 'impossible',
+    data: 'impossible',
+    unit: 'impossible',
+    flags: 'impossible',
+    process: 'impossible',
+  },
+  cluster: {
+    release: 'restart',
+    tools: 'nothing',
+    ca: 'restart',
+    certificate: 'nothing',
+    modes: 'nothing',
+    directories: 'nothing',
+    boot: 'nothing',
+    unit: 'restart',
+    flags: 'restart',
+    process: 'restart',
+  },
+}
+
+export interface DifferenceOptions {
+  readonly phase: MemberPhase
+  /** The text that the unit should have. */
+  readonly unit: string
+  /** The runner's time, to find certificates that are about to expire. */
+  readonly now: Date
+  /** The version that the member reports, X.Y.Z; undefined if it does not answer. */
+  readonly served?: string | undefined
+}
+
+/** Returns all differences between a member's files and process and the inputs, each with its remedy. */
+export const differencesOf = (
+  desired: Desired,
+  member: Member,
+  host: HostObserved,
+  { phase, unit: wanted, now, served }: DifferenceOptions,
+): readonly Difference[] => {
+  const founding = phase !== 'cluster'
+  const unit = unitDifferences(desired.layout, host, wanted, { founding })
+  const all = [
+    ...userDifferences(desired, host),
+    ...releaseDifferences(desired, host),
+    ...certificateDifferences(desired, member, host, now),
+    ...directoryDifferences(desired, host),
+    ...bootDifferences(desired, host),
+    // A bootstrap restarts no process for these, and writes them once the member is active.
+    ...unit.filter(
+      ({ needsNoRestart }) => !(founding && needsNoRestart !== undefined && host.process !== undefined),
+    ),
+    ...processDifferences(desired, host, { wanted, unit, phase, served }),
+  ]
+  return all.flatMap(({ aspect, detail, needsNoRestart }) => {
+    const takes = REMEDIES[phase][aspect]
+    if (takes === undefined) return []
+    return [
+      {
+        member: member.name,
+        aspect,
+        takes: needsNoRestart !== undefined && takes === 'restart' ? 'nothing' : takes,
+        detail,
+      },
+    ]
+  })
+}
+
+/** Checks that the service user exists. */
+const userDifferences = (
+  { layout: { serviceUser } }: Desired,
+  { userExists }: HostObserved,
+): readonly HostDifference[] =>
+  when(serviceUser !== 'root' && !userExists, { aspect: 'user', detail: `there is no user ${serviceUser}` })
+
+/** Checks that the service is enabled, so that it starts at boot. */
+const bootDifferences = (
+  { layout }: Desired,
+  { service: { unitFileState } }: HostObserved,
+): readonly HostDifference[] =>
+  when(unitFileState !== 'enabled', {
+    aspect: 'boot',
+    detail: `${unitName(layout)} is ${unitFileState || 'not there'}, not enabled`,
+  })

@@ -1,0 +1,228 @@
+import type { Layout, Desired } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import { unitPath } from '../../cluster/places.js'
+import { founderId } from '../../etcd/data.js'
+import { NOT_SHOWN, redactValue } from '../../etcd/hidden.js'
+import { parseExecStart, parseUnit } from '../../etcd/parse-unit.js'
+import { isStray, flagsIn, groupValues, unitSettings } from '../../etcd/settings.js'
+import { isGuarded, renderUnit } from '../../etcd/unit.js'
+import { when } from '../findings.js'
+import { listedAt } from '../members/member-list.js'
+import type { Difference } from '../plan.js'
+
+/**
+ * The phase that a member is in.
+ * - `founding`: a bootstrap, before the members have formed a cluster.
+ * - `formed`: an unfinished bootstrap that accepts writes already. Running members are no longer changed.
+ * - `cluster`: an existing cluster.
+ */
+export type MemberPhase = 'founding' | 'formed' | 'cluster'
+
+/** A difference on a host, before its member and its remedy are added. */
+export type HostDifference = Pick<Difference, 'aspect' | 'detail'> & {
+  /** Set if the change applies only from the `next-start`, or affects only the `text` of the unit. */
+  readonly needsNoRestart?: 'next-start' | 'text'
+}
+
+/** The number of changes that a message lists. More would bury the first ones. */
+const MAX_SHOWN = 20
+
+/**
+ * Returns one clause for each setting that differs: `--snapshot-count: 10000 -> 50000`. A missing setting
+ * reads `(none)`. Values that may be secrets of a hand-written unit are hidden.
+ */
+export const changesBetween = (
+  old: ReadonlyMap<string, readonly string[]>,
+  wanted: ReadonlyMap<string, readonly string[]>,
+): readonly string[] => {
+  const names = [...new Set([...old.keys(), ...wanted.keys()])]
+  const changes = names.flatMap((name) => {
+    const [from, to] = [old.get(name), wanted.get(name)]
+    return describeValues(from) === describeValues(to) ? [] : [describeSettingChange(name, from, to)]
+  })
+  const more = changes.length - MAX_SHOWN
+  return more > 0 ? [...changes.slice(0, MAX_SHOWN), `and ${more} more`] : changes
+}
+
+type Values = readonly string[] | undefined
+
+/** Formats one change as `name: old -> new`, with possible secrets hidden. */
+const describeSettingChange = (name: string, from: Values, to: Values): string => {
+  const shown = (values: Values): string => describeValues(values?.map((value) => redactValue(name, value)))
+  return `${isStray(name) ? `an argument that is not a flag ${NOT_SHOWN}` : name}: ${shown(from)} -> ${shown(to)}`
+}
+
+/** Joins the values of a setting; `(none)` if it is not set. */
+const describeValues = (values: Values): string =>
+  values === undefined ? '(none)' : values.map((value) => (value === '' ? '""' : value)).join(', ')
+
+/**
+ * The flags that etcd ignores once a member has a WAL (server/etcdserver/bootstrap.go
+ * bootstrapClusterWithWAL). A unit that differs only in these is neither rewritten nor restarted. The prefix
+ * is not a test: `--initial-election-tick-advance` applies at every start.
+ */
+export const ONLY_AT_BOOTSTRAP = [
+  '--initial-cluster',
+  '--initial-cluster-state',
+  '--initial-cluster-token',
+  '--initial-advertise-peer-urls',
+]
+
+/** Unit settings that need a reload but no restart, with the reason to show when one is added or removed. */
+const AT_NEXT_START: Readonly<Record<string, { readonly added: string; readonly removed?: string }>> = {
+  '[Unit] AssertPathExists': {
+    added: 'so that a member which has lost its disk does not bootstrap an empty cluster',
+    removed: 'until the host holds a member again',
+  },
+  '[Unit] RequiresMountsFor': {
+    added: 'so that a member is not started before the disk of its log is there',
+  },
+  UnsetEnvironment: { added: 'so that members do not connect through a proxy' },
+}
+
+export interface UnitComparison {
+  /** True if the member has yet to be bootstrapped, so that `ONLY_AT_BOOTSTRAP` is compared too. */
+  readonly founding: boolean
+}
+
+/**
+ * Compares the unit on a host with the requested one. Differences only in comments, whitespace, order or
+ * `AT_NEXT_START` are marked as needing no restart.
+ */
+export const unitDifferences = (
+  layout: Pick<Layout, 'serviceName'>,
+  { service }: Pick<HostObserved, 'service'>,
+  wanted: string,
+  comparison: UnitComparison,
+): readonly HostDifference[] => {
+  const text = service.unit?.text
+  if (text === undefined) return [{ aspect: 'unit', detail: `there is no ${unitPath(layout)}` }]
+  if (text === wanted) return []
+  const [have, want] = [comparableSettings(text, comparison), comparableSettings(wanted, comparison)]
+  const changes = changesBetween(have, want)
+  if (changesBetween(withoutNextStartSettings(have), withoutNextStartSettings(want)).length > 0) {
+    return [{ aspect: 'unit', detail: `its unit differs: ${changes.join(', ')}` }]
+  }
+  if (changes.length > 0) {
+    return nextStartChanges(have, want).map((change) => ({
+      aspect: 'unit',
+      needsNoRestart: 'next-start',
+      detail: `its unit: ${change}`,
+    }))
+  }
+  const same = !comparison.founding && withoutBootstrapFlags(text) === withoutBootstrapFlags(wanted)
+  return when(!same, {
+    aspect: 'unit',
+    needsNoRestart: 'text',
+    detail: 'its unit differs only in comments, whitespace or line order',
+  })
+}
+
+/** Returns one clause for each flag that differs between a command line and a unit. */
+export const flagChanges = (
+  argv: readonly string[],
+  unitText: string,
+  comparison: UnitComparison,
+): readonly string[] => {
+  const wanted = parseExecStart(unitText)
+  return wanted === undefined
+    ? []
+    : changesBetween(relevantFlags(argv, comparison), relevantFlags(wanted, comparison))
+}
+
+type Settings = ReadonlyMap<string, readonly string[]>
+
+const withoutNextStartSettings = (settings: Settings): Settings =>
+  new Map([...settings].filter(([name]) => !Object.hasOwn(AT_NEXT_START, name)))
+
+/** Describes the changes to settings in `AT_NEXT_START`, each with its reason. */
+const nextStartChanges = (have: Settings, want: Settings): readonly string[] =>
+  Object.entries(AT_NEXT_START).flatMap(([name, { added, removed }]) => {
+    const only = (settings: Settings): Settings => new Map([...settings].filter(([key]) => key === name))
+    const why = want.has(name) ? added : removed
+    return changesBetween(only(have), only(want)).map((change) =>
+      why === undefined ? change : `${change}, ${why}`,
+    )
+  })
+
+/** Returns the flags of a command line, without those that a bootstrapped member ignores. */
+const relevantFlags = (argv: readonly string[], { founding }: UnitComparison): Settings =>
+  new Map([...flagsIn(argv)].filter(([name]) => founding || !ONLY_AT_BOOTSTRAP.includes(name)))
+
+/** Parses a unit into its settings, with each relevant flag of etcd as a setting of its own. */
+const comparableSettings = (text: string, comparison: UnitComparison): Settings => {
+  const argv = parseExecStart(text) ?? []
+  const settings = parseUnit(text).flatMap(({ section, key, value }) =>
+    key === 'ExecStart' ? [] : [[settingLabel(section, key), value] as const],
+  )
+  return new Map([
+    ...groupValues(settings),
+    ['ExecStart', argv.slice(0, 1)],
+    ...relevantFlags(argv, comparison),
+  ])
+}
+
+/** Names a setting in messages, with its section unless that is [Service]. */
+const settingLabel = (section: string, key: string): string =>
+  section === 'Service' ? key : `[${section}] ${key}`
+
+/** Removes the bootstrap flags from the text of one of our units, which has each on its own line. */
+const withoutBootstrapFlags = (text: string): string =>
+  text
+    .split('\n')
+    .filter((line) => !ONLY_AT_BOOTSTRAP.some((flag) => line.trim().startsWith(`${flag}=`)))
+    .join('\n')
+
+/** etcd's default cluster token (server/embed/config.go, NewConfig). */
+const DEFAULT_TOKEN = 'etcd-cluster'
+
+/** Renders the unit of a bootstrapped member from the inputs only. */
+export const wantedUnit = (desired: Desired, member: Member): string =>
+  renderUnit(desired, member, { founded: true })
+
+/**
+ * Renders the unit for a member's first start, which does not require a log yet. A member that got that
+ * requirement from an interrupted run keeps it.
+ */
+export const foundingUnit = (
+  desired: Desired,
+  member: Member,
+  { service, hasMemberData }: Pick<HostObserved, 'service' | 'hasMemberData'>,
+): string => {
+  const founded = hasMemberData && service.unit !== undefined && isGuarded(service.unit.text, desired.layout)
+  return renderUnit(desired, member, { founded })
+}
+
+/**
+ * Renders the unit of a member of an existing cluster. If the host has data, it keeps the bootstrap flags of
+ * its present unit. A member that joined later always gets `initial-cluster-state=existing`, so that it
+ * cannot bootstrap a new cluster after losing its disk.
+ */
+export const unitForExistingMember = (
+  desired: Desired,
+  member: Member,
+  host: Pick<HostObserved, 'service' | 'hasMemberData' | 'environment'>,
+  cluster: Observed['cluster'],
+): string => {
+  const text = host.hasMemberData ? host.service.unit?.text : undefined
+  const settings = text === undefined ? undefined : unitSettings(host)
+  const kept = new Map(
+    ONLY_AT_BOOTSTRAP.flatMap((dashed) => {
+      const flag = dashed.slice(2)
+      const value = settings?.get(flag).value
+      return value === undefined ? [] : [[flag, value] as const]
+    }),
+  )
+  const token =
+    kept.get('initial-cluster-token') ?? (text === undefined ? desired.etcd.clusterToken : DEFAULT_TOKEN)
+  if (hasJoined(member, token, cluster)) kept.set('initial-cluster-state', 'existing')
+  return renderUnit(desired, member, { kept, founded: true })
+}
+
+/** Checks by its ID whether a member was added after the bootstrap; false if it is not listed. */
+const hasJoined = ({ peerUrl }: Member, token: string, cluster: Observed['cluster']): boolean => {
+  const listed = cluster && listedAt(cluster, peerUrl)
+  return listed !== undefined && listed.id !== founderId(listed.peerUrls, token)
+}

@@ -1,0 +1,147 @@
+/** Decides with which programs and certificates a host queries a cluster that was found on it. */
+import { X509Certificate } from 'node:crypto'
+import type { Member } from '../../cluster/member.js'
+import type { CheckedFile, EtcdCandidate, WantedFile } from '../../cluster/observed-host.js'
+import {
+  filePaths,
+  folderOf,
+  type GivenPlaces,
+  type Places,
+  type Tool,
+  type Toolkit,
+} from '../../cluster/places.js'
+import { startSettings } from '../../etcd/found-start.js'
+import { settingsInConfig } from '../../etcd/settings.js'
+import { isTrustedBy } from '../../pki/trust.js'
+import { metricsUrlOf, quotaOf } from './places.js'
+
+/** Returns the paths at which a program is looked for, the best first. */
+const programPaths = ({ running }: EtcdCandidate, { binDir }: GivenPlaces, tool: Tool): readonly string[] => {
+  if (binDir !== undefined) return [`${binDir}/${tool}`]
+  const program = running?.program ?? ''
+  if (tool === 'etcd') return [program]
+  return [...new Set([folderOf(program), '/usr/local/bin', '/usr/bin'])].map((folder) => `${folder}/${tool}`)
+}
+
+/** Returns the TLS files that may be used: the CA, and the server's pair before that for peers. */
+const tlsFiles = (etcd: EtcdCandidate, { caDir }: GivenPlaces) => {
+  const settings = startSettings(etcd)
+  const path = (flag: string): string => settings?.path(flag) ?? ''
+  const [served, trusted] = [path('cert-file'), path('trusted-ca-file')]
+  if (caDir !== undefined) {
+    const { ca, serverCertificate: certificate, serverKey: key } = filePaths({ caDir })
+    return { served, trusted, ca, pairs: [{ certificate, key }] }
+  }
+  const pairs = ['', 'peer-', 'peer-client-']
+    .map((prefix) => ({ certificate: path(`${prefix}cert-file`), key: path(`${prefix}key-file`) }))
+    .filter(({ certificate, key }) => certificate !== '' && key !== '')
+  return { served, trusted, ca: trusted || path('peer-trusted-ca-file') || served, pairs }
+}
+
+/** Returns the files that must be checked on the host before `decidePlaces`. */
+export const wantedFiles = (etcd: EtcdCandidate, given: GivenPlaces): readonly WantedFile[] => {
+  const { served, ca, pairs } = tlsFiles(etcd, given)
+  const wanted = (kind: WantedFile['kind'], paths: readonly string[]) =>
+    [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }))
+  const programs = (['etcd', 'etcdctl', 'etcdutl'] as const).flatMap((tool) =>
+    programPaths(etcd, given, tool),
+  )
+  const certificates = [served, ca, ...pairs.map(({ certificate }) => certificate)]
+  const keys = pairs.map(({ key }) => key)
+  return [...wanted('program', programs), ...wanted('certificate', certificates), ...wanted('key', keys)]
+}
+
+type Files = readonly CheckedFile[]
+const isUsable = (files: Files, path: string): boolean =>
+  files.some((file) => file.path === path && file.state === 'ok')
+const pemAt = (files: Files, path: string): string => files.find((file) => file.path === path)?.pem ?? ''
+
+/** Returns the places of a member, from its etcd, the inputs and the checked files of `wantedFiles`. */
+export const decidePlaces = (
+  member: Member,
+  etcd: EtcdCandidate | undefined,
+  given: GivenPlaces,
+  files: Files,
+): Places => {
+  const { owner = '', serviceName } = etcd ?? {}
+  const names = { owner, ...(serviceName !== undefined && { serviceName }) }
+  if (etcd?.running === undefined) {
+    const toolkit = etcd ? `${owner} is stopped` : 'its host has no etcd of this cluster'
+    return { ...names, dataDir: '', pems: { certificate: '', ca: '' }, toolkit }
+  }
+  const { process, dataDir } = etcd.running
+  const { served, ca } = tlsFiles(etcd, given)
+  const metricsUrl = metricsUrlOf(member, etcd)
+  const programs = choosePrograms(etcd, given, files)
+  const tls = member.clientUrl.startsWith('https:') ? chooseTls(etcd, given, files) : undefined
+  return {
+    ...names,
+    process,
+    dataDir: given.dataDir ?? dataDir,
+    quotaBytes: quotaOf(etcd),
+    ...(etcd.config?.lines && { config: settingsInConfig(etcd.config) }),
+    ...(metricsUrl !== undefined && { metricsUrl }),
+    pems: {
+      certificate: pemAt(files, served),
+      ca: pemAt(files, ca),
+      ...(process.container !== '' && { isInContainer: true }),
+    },
+    toolkit:
+      typeof programs === 'string'
+        ? programs
+        : typeof tls === 'string'
+          ? tls
+          : { process, programs, ...(tls && { tls }) },
+  }
+}
+
+/** Returns the programs, or a clause that says why there is no etcdctl. */
+const choosePrograms = (
+  etcd: EtcdCandidate,
+  given: GivenPlaces,
+  files: Files,
+): Toolkit['programs'] | string => {
+  const find = (tool: Tool): string =>
+    programPaths(etcd, given, tool).find((path) => isUsable(files, path)) ?? ''
+  if (find('etcdctl') !== '')
+    return { etcd: find('etcd'), etcdctl: find('etcdctl'), etcdutl: find('etcdutl') }
+  const paths = programPaths(etcd, given, 'etcdctl')
+  const unsafe = files.find(({ path, state }) => state === 'unsafe' && paths.includes(path))
+  return unsafe
+    ? `another user could replace ${unsafe.path} (make it and its directories writable only by root)`
+    : `there is no ${paths.join(' or ')} (install etcdctl, or ${given.binDir ? 'omit' : 'set'} bin-dir)`
+}
+
+/** Returns the CA and the first pair that etcd accepts from a client, or why there is none. */
+const chooseTls = (etcd: EtcdCandidate, given: GivenPlaces, files: Files): Toolkit['tls'] | string => {
+  const { trusted, ca, pairs } = tlsFiles(etcd, given)
+  // Without a trusted CA, etcd asks for no client certificate.
+  const isAccepted = (pem: string): boolean =>
+    trusted === '' || (allowsClientAuth(pem) && isTrustedBy(pem, pemAt(files, ca)))
+  const pair = pairs.find(
+    ({ certificate, key }) =>
+      [ca, certificate, key].every((path) => isUsable(files, path)) && isAccepted(pemAt(files, certificate)),
+  )
+  if (pair) return { ca, ...pair }
+  const missing = files
+    .filter(({ kind, state }) => kind !== 'program' && state !== 'ok')
+    .map(({ path }) => path)
+  const problem =
+    missing.length > 0
+      ? `the user of etcd cannot find or read ${missing.join(', ')}`
+      : 'none of its certificates is valid for a client of etcd'
+  return `${problem} (${given.caDir ? 'omit ca-dir, or set it' : 'set ca-dir'} to a directory with a client's ca.pem, etcd.pem and etcd-key.pem)`
+}
+
+/** The extended key usages clientAuth and anyExtendedKeyUsage (RFC 5280, 4.2.1.12). */
+const CLIENT_USAGES = ['1.3.6.1.5.5.7.3.2', '2.5.29.37.0']
+
+/** Checks whether a client may use a certificate. One without extended key usages allows all. */
+const allowsClientAuth = (pem: string): boolean => {
+  try {
+    const usages = new X509Certificate(pem).keyUsage as readonly string[] | undefined
+    return usages?.some((usage) => CLIENT_USAGES.includes(usage)) ?? true
+  } catch {
+    return false
+  }
+}

@@ -1,0 +1,92 @@
+import type { MemberListed } from '../../cluster/answers.js'
+import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import { type Member, urlHostname, hasPeerUrl } from '../../cluster/member.js'
+import { clusterNamed, type ClusterObserved } from '../../cluster/observed.js'
+import { when } from '../findings.js'
+import type { About, Remedy } from '../plan.js'
+
+/** One difference between the member list and `hosts`. `detail` is a clause about its subject. */
+export interface MembershipDifference {
+  /** The kind of the finding that reports this difference. */
+  readonly kind: string
+  readonly about: About
+  readonly detail: string
+}
+
+/**
+ * Compares the member list with `hosts`. Members are matched by peer URL, because an unstarted one has no
+ * name, and a restart can change a name.
+ */
+export const membershipDifferences = (
+  { members }: Desired,
+  cluster: ClusterObserved,
+): readonly MembershipDifference[] => {
+  const extra = cluster.members.filter(
+    (listed) => !members.some(({ peerUrl }) => hasPeerUrl(listed, peerUrl)),
+  )
+  return [
+    ...members.flatMap((member): readonly MembershipDifference[] => {
+      const listed = listedAt(cluster, member.peerUrl)
+      if (listed !== undefined) {
+        return entryDifferences(listed, member.name).map((difference) => ({
+          ...difference,
+          about: { kind: 'asked', member },
+        }))
+      }
+      const moved = extra.find(({ name }) => name === member.name)
+      const detail = moved
+        ? `is in the member list with the peer URL ${moved.peerUrls.join(', ')}, expected ${member.peerUrl}`
+        : `is not a member of ${clusterNamed(cluster.clusterId)}`
+      return [{ kind: moved ? 'peer-url-differs' : 'not-a-member', about: { kind: 'asked', member }, detail }]
+    }),
+    ...extra
+      .filter(({ name }) => name === '' || !members.some((member) => member.name === name))
+      .map((row): MembershipDifference => ({
+        kind: 'not-in-hosts',
+        about: { kind: 'listed', row },
+        detail: 'is in the member list but not in hosts',
+      })),
+  ]
+}
+
+/** Returns the entry of the member list that has this peer URL. */
+export const listedAt = ({ members }: ClusterObserved, peerUrl: string): MemberListed | undefined =>
+  members.find((listed) => hasPeerUrl(listed, peerUrl))
+
+/** Returns how an entry differs from a started voter with the requested name and one peer URL. */
+const entryDifferences = (
+  { id, name, isLearner, peerUrls }: MemberListed,
+  wantedName: string,
+): readonly Omit<MembershipDifference, 'about'>[] => [
+  ...when(name === '', { kind: 'never-started', detail: `was added as member ${id} but has never started` }),
+  ...when(name !== '' && name !== wantedName, {
+    kind: 'name-differs',
+    detail: `is named ${name} in the member list`,
+  }),
+  ...when(isLearner, { kind: 'learner', detail: `is a learner (member ${id}), not a voter` }),
+  ...when(peerUrls.length > 1, {
+    kind: 'several-peer-urls',
+    detail: `has several peer URLs in the member list: ${peerUrls.join(', ')}`,
+  }),
+]
+
+/** Checks whether a line of `hosts` has the name or the address of an entry, whatever its ports. */
+export const seemsMeantBy = ({ name, peerUrl }: Member, row: MemberListed): boolean =>
+  row.name === name || row.peerUrls.map(urlHostname).includes(urlHostname(peerUrl))
+
+/**
+ * Returns the remedy for a listed member whose host is in `hosts` with another peer port. It has no data by
+ * which it would be recognised there, so it must be replaced at the port that it has.
+ */
+export const remedyAtOldPort = (
+  desired: Pick<Desired, 'members' | 'leaving'>,
+  { peerUrls: [url = ''] }: Pick<MemberListed, 'peerUrls'>,
+): Remedy | undefined => {
+  const withoutPort = (text: string): string => text.slice(0, text.lastIndexOf(':') + 1)
+  if (!everyoneIn(desired).some(({ peerUrl }) => withoutPort(peerUrl) === withoutPort(url))) return undefined
+  const port = url.slice(withoutPort(url).length)
+  return {
+    next: `its host is in hosts with another port: first deploy with peer-port ${port}, then change the port in another run`,
+    advice: { set: { 'peer-port': port }, isFirst: true },
+  }
+}

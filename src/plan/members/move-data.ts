@@ -1,0 +1,292 @@
+import { type Desired, everyoneIn, layoutOf } from '../../cluster/desired.js'
+import { type Member, hasPeerUrl } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import { clusterNamed, type ClusterObserved, type Observed } from '../../cluster/observed.js'
+import { type FolderMove, walFolder } from '../../cluster/places.js'
+import { lowestVersion } from '../../cluster/version.js'
+import { runningSettings, serviceSettings } from '../../etcd/settings.js'
+import type { AdvisedRun } from '../../failure.js'
+import { blocked, blockedIfAny } from '../blocked.js'
+import { hostOf } from '../bootstrap/evidence.js'
+import { foreignDataFindings, memberIdentityFindings } from '../change/identity.js'
+import { linksMendedBy } from '../change/links.js'
+import { unitChange } from '../differences/text-diff.js'
+import { unitForExistingMember } from '../differences/unit.js'
+import { when } from '../findings.js'
+import { aboutMembers, type Finding, type Plan, type Remedy } from '../plan.js'
+import { NO_WORK, type Relocated } from '../stages/planned-work.js'
+import { stagesFor } from '../stages/planners.js'
+import { unknownFlagFindings, servedVersion } from '../unset-inputs/release-and-token.js'
+import { listedAt, remedyAtOldPort, seemsMeantBy } from './member-list.js'
+import type { Moved } from './new-address.js'
+import { downtimeFindings, memberChangeFindings } from './plan-members.js'
+import { membershipChange, remedyWithoutData } from './who-joins-and-leaves.js'
+
+/** A member's `--data-dir` and `--wal-dir`. */
+interface Directories {
+  readonly data: string
+  /** Empty if the log is inside the data directory. */
+  readonly log: string
+}
+
+/**
+ * Finds the members whose data must move. If there are any, it adds members that an interrupted run has moved
+ * and left stopped. Those must serve before another member is stopped.
+ */
+export const findDataMoves = (desired: Desired, observed: Observed): readonly Relocated[] => {
+  const { cluster } = observed
+  if (cluster === undefined || desired.moveData !== true) return []
+  const to: Directories = { data: desired.layout.dataDir, log: walFolder(desired.layout) }
+  const found = desired.members.flatMap((member) => {
+    const host = hostOf(observed, member)
+    // Moving the data of another tool's member would write our unit. Its differences name `layout: own`.
+    const from = layoutOf(desired, member).adopted ? undefined : currentDirectories(host)
+    if (from === undefined || listedAt(cluster, member.peerUrl) === undefined) return []
+    const moves = movesBetween(from, to)
+    const waits = host.service.activeState === 'inactive' && hasOwnData(desired, cluster, member, host)
+    return when(moves.length > 0 || waits, { member, moves })
+  })
+  return found.some(({ moves }) => moves.length > 0) ? found : []
+}
+
+/**
+ * Refuses the run if running members have their data in other directories and `move-data` is not set. That is
+ * so after a move that ended between two members, and if members are to be added or removed. Only that is
+ * named: the rest cannot be judged as long as the data is not found.
+ */
+export const refusalWithoutMoveData = (desired: Desired, observed: Observed): Plan | undefined => {
+  const { cluster } = observed
+  if (cluster === undefined) return undefined
+  const { members, leaving = [], prune, layout } = desired
+  const elsewhere = findDataMoves({ ...desired, moveData: true }, observed).filter(
+    ({ member }) => hostOf(observed, member).process !== undefined,
+  )
+  if (elsewhere.length === 0 || membershipChange(desired, observed)) return undefined
+  const changesMembers =
+    prune === true || leaving.length > 0 || members.some(({ peerUrl }) => !listedAt(cluster, peerUrl))
+  const dataDirs = members
+    .filter(({ peerUrl }) => listedAt(cluster, peerUrl))
+    .flatMap((member) => currentDirectories(hostOf(observed, member))?.data ?? [])
+  const isSplit =
+    new Set(dataDirs).size > 1 && elsewhere.some(({ member }) => !hostOf(observed, member).hasMemberData)
+  if (!changesMembers && !isSplit) return undefined
+  const next = `the members have different directories: set move-data to true, which brings the data of all to ${layout.dataDir}`
+  const findings = elsewhere.flatMap(({ member }) =>
+    memberIdentityFindings(desired, member, hostOf(observed, member), true).map((finding) => ({
+      about: aboutMembers(member.name),
+      ...finding,
+      ...(isSplit && finding.next.includes('move-data') && { next }),
+    })),
+  )
+  return blockedIfAny('members keep their data in other directories than the inputs name', findings)
+}
+
+/** Checks that a host has the complete data of its own member, so that it may be started. */
+const hasOwnData = (
+  desired: Desired,
+  cluster: ClusterObserved,
+  member: Member,
+  host: HostObserved,
+): boolean =>
+  host.hasMemberData &&
+  host.damaged === undefined &&
+  host.dataOf?.clusterId === cluster.clusterId &&
+  host.dataOf.memberId === listedAt(cluster, member.peerUrl)?.id &&
+  foreignDataFindings(desired, member, host, cluster).length === 0
+
+/** Returns the directories in a member's flags, of its process or else its unit; undefined without flags. */
+const currentDirectories = (host: HostObserved): Directories | undefined => {
+  const settings = serviceSettings(host)
+  if (settings?.get('data-dir').from !== 'flag') return undefined
+  return { data: settings.value('data-dir'), log: settings.value('wal-dir') }
+}
+
+/** Lists the moves from one pair of directories to another. A log inside the data moves with it. */
+const movesBetween = (from: Directories, to: Directories): readonly FolderMove[] => {
+  const inside = `${to.data}/member/wal`
+  const [now, then] = [from.log || inside, to.log || inside]
+  return [
+    ...(from.data === to.data ? [] : [[`${from.data}/member`, `${to.data}/member`] as const]),
+    ...(now === then ? [] : [[now, then] as const]),
+  ]
+}
+
+/** Plans the step that moves data, one member at a time. Other changes of their units are made with it. */
+export const planDataMoves = (
+  desired: Desired,
+  observed: Observed,
+  relocated: readonly Relocated[],
+): Plan => {
+  const names = relocated.map(({ member }) => member.name)
+  const moving = relocated.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []))
+  const staying = everyoneIn(desired).filter(
+    ({ name, peerUrl }) => !names.includes(name) && listedAt(observed.cluster!, peerUrl) !== undefined,
+  )
+  const hosts = relocated.map(({ member }) => hostOf(observed, member))
+  const runs = lowestVersion(hosts.map((host) => servedVersion(host, observed.cluster)))
+  const findings = [
+    ...hosts.flatMap((host) => missingDataFindings(desired, host)),
+    ...relocated.flatMap((one) => takenTargetFindings(one, hostOf(observed, one.member))),
+    ...learnerFindings(observed.cluster!),
+    ...listedElsewhereFindings(desired, observed),
+    // The members are started again on the release that they had.
+    ...(runs === ''
+      ? []
+      : unknownFlagFindings(desired, runs, 'move the data first, and set it in a run after that')),
+    ...memberChangeFindings(desired, observed, {
+      staying,
+      joining: [],
+      leaving: [],
+      findings: [],
+      asked: '',
+    }),
+    ...unreachedFindings(desired, observed, observed.cluster!),
+    ...downtimeFindings(desired, observed, names),
+  ]
+  if (findings.length > 0) return blocked('the data of members cannot be moved now', { findings })
+  const { clusterId } = observed.cluster!
+  const units = relocated.map(({ member }) => {
+    const host = { ...hostOf(observed, member), hasMemberData: true }
+    return { member: member.name, settled: unitForExistingMember(desired, member, host, observed.cluster) }
+  })
+  return {
+    kind: 'ready',
+    clusterId,
+    units,
+    files: units
+      .map(({ member, settled }) => unitChange(desired, hostOf(observed, { name: member }), settled))
+      .filter(({ before, after }) => before !== after),
+    stages: stagesFor({
+      ...NO_WORK,
+      desired,
+      observed,
+      skipsVerdict: true,
+      relocated,
+    }),
+    summary: `${clusterNamed(clusterId)}: move the data of ${moving.join(' and ')}${moving.length > 1 ? ', one at a time' : ''}`,
+    notes: [
+      'each member is stopped while its data is moved; if it then fails to start, its host moves the data back',
+    ],
+  }
+}
+
+/** Returns the target of a move, which changes no release: the one that runs, or none if members differ. */
+export const withRunningRelease = (desired: Desired, { hosts, cluster }: Observed): Desired => {
+  if (desired.release.version === '') return desired
+  const running = new Set(
+    hosts.map((host) => servedVersion(host, cluster)).filter((version) => version !== ''),
+  )
+  const [version = ''] = running.size === 1 ? running : []
+  return { ...desired, release: { ...desired.release, version } }
+}
+
+const WITH_OLD_DIRECTORIES: AdvisedRun = { asBefore: ['data-dir', 'wal-dir'], isFirst: true }
+
+const ADDRESS_FIRST: Remedy = {
+  next: 'its name is in hosts with another address: first deploy with the old data-dir and wal-dir, then move the data',
+  advice: WITH_OLD_DIRECTORIES,
+}
+
+/** Finds members that are not in `hosts`. The health checks of a move would stop at them. */
+const unreachedFindings = (
+  desired: Desired,
+  observed: Observed,
+  cluster: ClusterObserved,
+): readonly Finding[] =>
+  cluster.members
+    .filter((row) => !everyoneIn(desired).some(({ peerUrl }) => listedAt(cluster, peerUrl) === row))
+    .map((row) => ({
+      kind: 'unreached-during-move',
+      about: { kind: 'listed', row },
+      problem:
+        'is in the member list but not in hosts, and data is moved only while every member can be checked',
+      next: 'add its host to hosts; if it is permanently lost, first deploy with prune and the old data-dir and wal-dir',
+      ...(everyoneIn(desired).some((member) => seemsMeantBy(member, row)) && ADDRESS_FIRST),
+      ...(desired.prune === true ? { advice: WITH_OLD_DIRECTORIES } : remedyWithoutData(observed, row)),
+      ...remedyAtOldPort(desired, row),
+    }))
+
+/** Finds members whose restart at a new address was taken back. The others cannot connect to them. */
+const listedElsewhereFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
+  desired.members
+    .filter((member) => listedAt(observed.cluster!, member.peerUrl))
+    .filter((member) => linksMendedBy(desired, observed, member) === 'all')
+    .map(({ name, peerUrl }) => ({
+      kind: 'old-address-during-move',
+      about: aboutMembers(name),
+      problem: `is listed at ${peerUrl} but does not listen there yet, and data is moved only while all members reach each other`,
+      next: 'first deploy with the old data-dir and wal-dir, which restarts it there',
+      advice: WITH_OLD_DIRECTORIES,
+    }))
+
+/** Finds a learner that `planWholeCluster` could not deal with. The health checks of a move stop at it. */
+const learnerFindings = ({ members }: ClusterObserved): readonly Finding[] =>
+  members
+    .filter(({ isLearner }) => isLearner)
+    .map((row) => ({
+      kind: 'learner-during-move',
+      about: { kind: 'listed', row },
+      problem: 'is a learner, and data is moved only while every member votes',
+      next: 'first deploy with the old data-dir and wal-dir: it is promoted if it is in hosts, and removed with leave or prune',
+      advice: WITH_OLD_DIRECTORIES,
+    }))
+
+/**
+ * Finds a folder in the place to which one must move. If the member is stopped and its data is not in the old
+ * place, that folder may be the data itself.
+ */
+const takenTargetFindings = (
+  { member, moves }: Relocated,
+  { process, unitHolds = [], dataFolders = [] }: HostObserved,
+): readonly Finding[] => {
+  const isAtSource = (from: string): boolean =>
+    process !== undefined || unitHolds.some((dir) => from === dir || from === `${dir}/member`)
+  return moves
+    .filter(([from, to]) => dataFolders.includes(to) && isAtSource(from))
+    .slice(0, 1)
+    .map(([from, to]) => ({
+      kind: 'move-target-exists',
+      about: aboutMembers(member.name),
+      problem: `${to} already exists, so ${from} cannot be moved there`,
+      next: `choose another directory, or rename what is in the way: mv -T ${to} ${to}.kept-1`,
+    }))
+}
+
+/** Finds a member that has no data to move. It must first be replaced, with the old directories. */
+const missingDataFindings = (
+  { layout }: Desired,
+  { member, hasMemberData, unitHolds }: HostObserved,
+): readonly Finding[] =>
+  when(!hasMemberData && unitHolds !== undefined && unitHolds.length === 0, {
+    kind: 'no-data-to-move',
+    about: aboutMembers(member),
+    problem: `has no data in its old directory or in ${layout.dataDir}`,
+    next: 'if a run was interrupted while it moved this data, repeat that run first; otherwise bring its disk back (is it mounted?); if it is permanently lost, deploy with the old data-dir and wal-dir, which replaces the member, and move the data after that',
+    advice: WITH_OLD_DIRECTORIES,
+  })
+
+/**
+ * Plans the step that corrects the member list for members that already serve at a new address; undefined if
+ * there are none. An interrupted run or a manual change leaves them so. Nothing is restarted.
+ */
+export const planAddressCorrection = (
+  desired: Desired,
+  observed: Observed,
+  moved: readonly Moved[],
+): Plan | undefined => {
+  const unlisted = moved.filter(({ member, up }) => {
+    const peerUrls = runningSettings(hostOf(observed, member))?.urls('listen-peer-urls') ?? []
+    // A member that listens on all addresses may not have a certificate for the new one yet.
+    return up && hasPeerUrl({ peerUrls }, member.peerUrl)
+  })
+  if (unlisted.length === 0) return undefined
+  const { clusterId } = observed.cluster!
+  return {
+    kind: 'ready',
+    clusterId,
+    units: [],
+    stages: stagesFor({ ...NO_WORK, desired, observed, unlisted, skipsVerdict: true }),
+    summary: `${clusterNamed(clusterId)}: correct the address of ${unlisted.map(({ member }) => member.name).join(' and ')} in the member list`,
+    notes: ['no member is restarted for that'],
+  }
+}

@@ -1,0 +1,224 @@
+import type { MemberListed } from '../../cluster/answers.js'
+import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import { bareHost, type Member } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { ClusterObserved, Observed } from '../../cluster/observed.js'
+import { walFolder } from '../../cluster/places.js'
+import { listensAt, runningSettings, unitSettings } from '../../etcd/settings.js'
+import { sortSans } from '../../pki/der.js'
+import { blockedIfAny } from '../blocked.js'
+import { hostOf } from '../bootstrap/evidence.js'
+import { when } from '../findings.js'
+import { type Finding, type Plan, aboutMembers } from '../plan.js'
+import { listedAt, seemsMeantBy } from './member-list.js'
+
+/** Makes a member from its row in the member list. Its host is never logged in to. */
+export const memberOfRow = ({ id, name, peerUrls, clientUrls }: MemberListed): Member => {
+  const [peerUrl = ''] = peerUrls
+  const host = URL.canParse(peerUrl) ? bareHost(new URL(peerUrl).hostname) : ''
+  return {
+    name: name || id,
+    address: host,
+    clientUrl: clientUrls[0] ?? '',
+    peerUrl,
+    ssh: { user: '', host, port: 0 },
+  }
+}
+
+/** A voter whose host has its data, and another address or peer port than the member list. */
+export interface Moved {
+  readonly member: Member
+  readonly row: MemberListed
+  /** The member still serves, at the old address. */
+  readonly up: boolean
+}
+
+/**
+ * Finds the voters whose address or peer port in `hosts` differs from the member list. Learners are removed
+ * and added again instead. Before 3.5.31 and 3.6.12, and in all of 3.4, `etcdctl member update` would list a
+ * learner as a voter (etcd server/etcdserver/api/membership/cluster.go, UpdateRaftAttributes).
+ */
+export const findMovedMembers = (desired: Desired, observed: Observed): readonly Moved[] => {
+  const { cluster, hosts } = observed
+  if (cluster === undefined) return []
+  return desired.members.flatMap((member) => {
+    const host = hosts.find((candidate) => candidate.member === member.name)
+    const row = host && rowOfHost(desired, host, cluster)
+    if (row === undefined || row.isLearner) return []
+    if (listedAt(cluster, member.peerUrl)) return []
+    // The only member of a cluster has no peers that could show it to be up.
+    const answers = cluster.statuses?.some((status) => status.member === member.name) === true
+    return [{ member, row, up: answers || hosts.some(({ peers }) => peers?.includes(row.id) === true) }]
+  })
+}
+
+/**
+ * Finds the row of a host's member by the ids in its data. Data that is still to be moved was not read. Then
+ * the row must have the member's name, and the peer URL at which its service listens.
+ */
+const rowOfHost = (
+  { layout }: Desired,
+  host: HostObserved,
+  { clusterId, members }: ClusterObserved,
+): MemberListed | undefined => {
+  const { dataOf, unitHolds } = host
+  if (dataOf) return members.find(({ id }) => id === dataOf.memberId && clusterId === dataOf.clusterId)
+  const settings = runningSettings(host) ?? (unitHolds?.length ? unitSettings(host) : undefined)
+  if (settings === undefined) return undefined
+  const isInPlace =
+    settings.value('data-dir') === layout.dataDir && settings.value('wal-dir') === walFolder(layout)
+  return isInPlace
+    ? undefined
+    : members.find(
+        ({ name, peerUrls }) => name === host.member && peerUrls.some((url) => listensAt(settings, url)),
+      )
+}
+
+/** Checks whether a member could still serve at the address at which it is listed. */
+export const hasOldAddress = (observed: Observed, { member, row, up }: Moved): boolean => {
+  const { address } = memberOfRow(row)
+  return up || address === member.address || hostOf(observed, member).addresses?.includes(address) === true
+}
+
+/**
+ * Refuses new addresses for members that would be cut off, have another name, or are marked to leave. A host
+ * that keeps its old address still connects from it. Its peers check that address against its certificate
+ * (etcd client/pkg/transport/listener_tls.go, checkCertSAN).
+ */
+export const refusalOfMoving = (
+  desired: Desired,
+  observed: Observed,
+  moved: readonly Moved[],
+): Plan | undefined => {
+  const findings = [
+    ...moved.flatMap(otherNameFindings),
+    ...oldAddressFindings(desired, observed, moved),
+    ...leavingFindings(desired, observed),
+  ]
+  return blockedIfAny('members cannot get other addresses now', findings)
+}
+
+/** Finds members whose hosts keep an address that their new certificates would lack. */
+const oldAddressFindings = (
+  { certificates: { sans } }: Desired,
+  { cluster }: Observed,
+  moved: readonly Moved[],
+): readonly Finding[] => {
+  if (cluster === undefined || cluster.members.length === 1) return []
+  const uncovered = moved.flatMap(({ member, row, up }) => {
+    const [old] = sortSans([memberOfRow(row).address]).ips
+    const isCovered = old === undefined || old === member.address || sortSans(sans).ips.includes(old)
+    return up && !isCovered ? { member, old } : []
+  })
+  return uncovered.map(({ member, old }) => ({
+    kind: 'old-address-not-in-certificate',
+    about: { kind: 'asked', member },
+    problem: `its host still has ${old}, and will connect to the others from there; they would reject a certificate without that address`,
+    next: `add ${old} to certificate-sans, and remove it once the host no longer has that address`,
+    advice: { set: { 'certificate-sans': [...sans, ...uncovered.map((one) => one.old)].join() } },
+  }))
+}
+
+/** Finds members marked to leave that are listed with another port, or another name and address. */
+const leavingFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
+  const { cluster } = observed
+  if (cluster === undefined || desired.prune) return []
+  const listed = everyoneIn(desired).filter(
+    (member) =>
+      cluster.members.some((row) => seemsMeantBy(member, row)) ||
+      rowOfHost(desired, hostOf(observed, member), cluster),
+  )
+  return findMovedMembers({ ...desired, members: desired.leaving ?? [] }, observed).map(
+    ({ member, row }) => ({
+      kind: 'leaving-member-moves',
+      about: aboutMembers(member.name),
+      problem: `is marked to leave, but is listed at ${row.peerUrls.join(', ')}, not at ${member.peerUrl}`,
+      next: 'remove it first, with its old address and peer-port, or first deploy with only the present members and without leave',
+      advice: { onlyHosts: listed.map(({ address }) => address), isFirst: true },
+    }),
+  )
+}
+
+/** Finds a moved member whose name in `hosts` differs from its name in the member list. */
+const otherNameFindings = ({ member, row }: Moved): readonly Finding[] =>
+  when(row.name !== member.name, {
+    kind: 'moved-under-other-name',
+    about: { kind: 'asked', member },
+    problem: `holds the data of ${row.name}, member ${row.id}, which is listed at ${row.peerUrls.join(', ')}`,
+    next: `to move that member there, write name=${row.name} after its new address`,
+  })
+
+/** Returns the inputs with the moved members at their old addresses. */
+export const withOldAddresses = (desired: Desired, moved: readonly Moved[]): Desired => ({
+  ...desired,
+  members: desired.members.map((member) => {
+    const was = moved.find((one) => one.member.name === member.name)
+    return was ? { ...memberOfRow(was.row), name: member.name, ssh: member.ssh } : member
+  }),
+})
+
+/**
+ * Returns the world with the moved members listed at their new addresses, as their restart will list them.
+ */
+export const withNewAddresses = (observed: Observed, moved: readonly Moved[]): Observed =>
+  observed.cluster === undefined || moved.length === 0
+    ? observed
+    : {
+        ...observed,
+        cluster: {
+          ...observed.cluster,
+          members: observed.cluster.members.map((row) => {
+            const to = moved.find((one) => one.row.id === row.id)
+            return to ? { ...row, peerUrls: [to.member.peerUrl] } : row
+          }),
+        },
+      }
+
+/**
+ * Refuses the run if a stopped host has a copy of another member's data, for example from a cloned disk. etcd
+ * takes its id from its data, so that member would vote twice. Two could lead at once, and acknowledged
+ * writes could be lost.
+ */
+export const refusalOfCopies = (desired: Desired, observed: Observed): Plan | undefined =>
+  blockedIfAny('a member would be in two places at once', clonedDataFindings(desired, observed))
+
+const clonedDataFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
+  everyoneIn(desired).flatMap((member) => {
+    const host = hostOf(observed, member)
+    const copied = host.service.activeState === 'active' ? undefined : whyCopied(observed, member, host)
+    const { dataDir, walDir } = desired.layout
+    if (copied === undefined) return []
+    return [
+      {
+        kind: 'data-copied',
+        about: aboutMembers(member.name),
+        problem: `${copied}; if started, it would vote a second time for that member`,
+        next: `do not start etcd there; move what is in ${dataDir}${walDir && ` and ${walDir}`} elsewhere, and run again`,
+      },
+    ]
+  })
+
+/** Explains whose data a host has a copy of, as a clause after its name; undefined if the data is its own. */
+const whyCopied = (
+  { cluster, hosts }: Observed,
+  member: Member,
+  { dataOf }: HostObserved,
+): string | undefined => {
+  if (dataOf === undefined) return undefined
+  const twin = hosts.find(
+    (other) =>
+      other.member !== member.name &&
+      other.dataOf?.memberId === dataOf.memberId &&
+      other.dataOf.clusterId === dataOf.clusterId,
+  )
+  if (cluster === undefined) return twin && `holds the data of the same member as ${twin.member}`
+  const owner = cluster.members.find(({ id }) => id === dataOf.memberId)
+  const ownRow = listedAt(cluster, member.peerUrl)
+  if (owner === undefined || owner === ownRow || dataOf.clusterId !== cluster.clusterId) return undefined
+  // A member may have moved to an unlisted host, but not while it serves at its old one.
+  const isElsewhere = ownRow ?? twin ?? hosts.find(({ peers }) => peers?.includes(owner.id))
+  return (
+    isElsewhere &&
+    `holds a copy of the data of ${owner.name || owner.id}, which is at ${owner.peerUrls.join(', ')}`
+  )
+}

@@ -1,0 +1,144 @@
+import type { MemberListed } from '../../cluster/answers.js'
+import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import { clusterNamed, type ClusterObserved, type Observed } from '../../cluster/observed.js'
+import { type AtOdds, findRaftMismatch } from '../../cluster/raft-members.js'
+import { blocked } from '../blocked.js'
+import { aboutMembers, type Finding, type Plan } from '../plan.js'
+import { listedAt } from './member-list.js'
+import { withOldAddresses, findMovedMembers } from './new-address.js'
+import { planMembers } from './plan-members.js'
+import { type Joining, hostRole, type MembershipChange } from './who-joins-and-leaves.js'
+
+/**
+ * Returns the members whose raft works with other members than the member list has, a fault of etcd 3.6.
+ * While there is one, two majorities are possible, and each accepts writes that the other never gets.
+ */
+export const oldMembersIn = ({ cluster, hosts }: Observed): readonly AtOdds[] =>
+  cluster === undefined
+    ? []
+    : hosts.flatMap((host) => {
+        const found =
+          isListed(host, cluster) && findRaftMismatch(host.member, host.raftMembers, cluster.members)
+        return found && found.works === 'no' ? [found] : []
+      })
+
+/**
+ * Checks that the host's member was not removed. A removed one differs from the list, and exits by itself.
+ */
+const isListed = ({ dataOf }: HostObserved, { members }: ClusterObserved): boolean =>
+  dataOf === undefined || members.some(({ id }) => id === dataOf.memberId)
+
+/**
+ * Plans to replace one member that works with old members, and nothing else; undefined if there is none. A
+ * restart would not help: the new member on that host gets its log from a correct leader.
+ */
+export const planRepair = (
+  asked: Desired,
+  observed: Observed,
+  now: Date,
+): { readonly plan: Plan; readonly desired: Desired } | undefined => {
+  const old = oldMembersIn(observed)
+  const { cluster, hosts } = observed
+  const isUnfinished = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined)
+  if (cluster === undefined || old.length === 0 || cluster.elsewhere !== undefined || isUnfinished)
+    return undefined
+  const { leaving, prune, ...desired } = withOldAddresses(asked, findMovedMembers(asked, observed))
+  const everyone = everyoneIn({ ...desired, ...(leaving && { leaving }) })
+  const listed = everyone.filter(({ peerUrl }) => listedAt(cluster, peerUrl) !== undefined)
+  const isOld = ({ name }: Member): boolean => old.some(({ member }) => member === name)
+  const correct = listed.filter((member) => !isOld(member) && hasStatus(cluster, member))
+  if (correct.length === 0) {
+    return { plan: blocked(ALL_AFFECTED, { findings: manualRepairFindings(desired, old) }), desired: asked }
+  }
+  const begun = unfinishedRepair(desired, observed, everyone)
+  const joining = begun ?? replacementFor(cluster, listed.find(isOld)!, old)
+  const staying = listed
+    .filter(({ name }) => name !== joining.member.name)
+    // The first of them gives the snapshot.
+    .sort((one, other) => Number(correct.includes(other)) - Number(correct.includes(one)))
+  const members = everyone.filter((member) => staying.includes(member) || member.name === joining.member.name)
+  const known = everyone.map(({ peerUrl }) => listedAt(cluster, peerUrl)?.id)
+  const change: MembershipChange = {
+    staying,
+    joining: [joining],
+    leaving: [],
+    findings: cluster.members.filter(({ id }) => !known.includes(id)).map(notInHostsFinding),
+  }
+  const planned = planMembers({ ...desired, members }, observed, change, now)
+  if (planned.plan.kind === 'blocked') {
+    const others = old.map(({ member, says }) => ({
+      kind: 'old-members',
+      about: aboutMembers(member),
+      problem: says,
+      next: WAIT_ADVICE,
+    }))
+    const findings = [...(planned.plan.findings ?? []), ...others]
+    return { plan: { ...planned.plan, summary: CANNOT_REPAIR, findings }, desired: asked }
+  }
+  const rest = old.length > 1 || begun ? '; other affected members are repaired next' : ''
+  return {
+    ...planned,
+    plan: {
+      ...planned.plan,
+      summary: `${clusterNamed(cluster.clusterId)}: replace ${joining.member.name}, which ${begun ? 'an earlier run began to repair' : 'works with old members'}`,
+      notes: [
+        `a restart would not repair it; nothing else is changed until all members work with the current member list${rest}`,
+      ],
+    },
+  }
+}
+
+const CANNOT_REPAIR = 'a member works with old members, and cannot be repaired now'
+const ALL_AFFECTED = 'no member works with the current member list, so none can repair the others'
+const WAIT_ADVICE =
+  'deploy repairs it once the other problems are fixed; until then do not restart, add or remove any member'
+
+/** Checks whether the member answers. */
+const hasStatus = ({ statuses = [] }: ClusterObserved, { name }: Member): boolean =>
+  statuses.some(({ member }) => member === name)
+
+/** Finds a member that an earlier run removed from the list, and has not brought back as a voter yet. */
+const unfinishedRepair = (
+  desired: Desired,
+  observed: Observed,
+  everyone: readonly Member[],
+): Joining | undefined => {
+  const roles = everyone.map((member) => hostRole(desired, observed, observed.cluster!, member))
+  return roles.find(
+    (role) => typeof role === 'object' && (role.added !== undefined || role.replaces?.listed === false),
+  ) as Joining | undefined
+}
+
+/** Describes the replacement of an affected member on its own host. */
+const replacementFor = (cluster: ClusterObserved, member: Member, old: readonly AtOdds[]): Joining => {
+  const { id, isLearner } = listedAt(cluster, member.peerUrl)!
+  return {
+    member,
+    reason: `it ${old.find((entry) => entry.member === member.name)!.says}`,
+    replaces: { id, listed: true, votes: !isLearner, serves: true },
+  }
+}
+
+/** Returns the finding for a listed member that cannot be checked, because it is not in `hosts`. */
+const notInHostsFinding = (row: MemberListed): Finding => ({
+  kind: 'not-in-hosts',
+  about: { kind: 'listed', row },
+  problem: 'is in the member list but not in hosts, and a repair must check all members',
+  next: `add its host to hosts; if that host is permanently lost, run etcdctl member remove ${row.id}`,
+})
+
+/** Explains how to repair one member by hand, if no correct member answers. */
+const manualRepairFindings = (
+  { layout: { dataDir, serviceName } }: Desired,
+  old: readonly AtOdds[],
+): readonly Finding[] =>
+  old.map(({ member, says }) => ({
+    kind: 'only-old-members',
+    about: aboutMembers(member),
+    problem: says,
+    next:
+      `on one of them, run systemctl stop ${serviceName}, move the newest file in ${dataDir}/member/snap that ends in .snap elsewhere, and start it again ` +
+      '(if it does not start, put that file back); once it works with the right members, deploy repairs the others',
+  }))

@@ -1,0 +1,424 @@
+import type { MemberListed } from '../../cluster/answers.js'
+import { type Desired, desiredFor, type EtcdFlag, everyoneIn } from '../../cluster/desired.js'
+import { type Member, quorumOf, faultTolerance, hasPeerUrl } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import { type ClusterObserved, type Observed, clusterNamed } from '../../cluster/observed.js'
+import { unitSettings } from '../../etcd/settings.js'
+import { count } from '../../text.js'
+import { blockedIfAny } from '../blocked.js'
+import { dormantEvidence, evidenceOf, holdsDataOfUnit, hostOf } from '../bootstrap/evidence.js'
+import { isAhead } from '../change/identity.js'
+import { linksMendedBy } from '../change/links.js'
+import { when } from '../findings.js'
+import { aboutMembers, type Finding, aboutInput, type Plan, type QuorumPlan, type Remedy } from '../plan.js'
+import { listedAt, remedyAtOldPort } from './member-list.js'
+import { memberOfRow, type Moved } from './new-address.js'
+
+/** A member in `hosts` that must be added to the cluster. */
+export interface Joining {
+  readonly member: Member
+  /** A clause on why it is not a member yet. */
+  readonly reason: string
+  /** The ID of its entry, if an interrupted run has added it already. */
+  readonly added?: string
+  /** The member on this host that it replaces, if any. */
+  readonly replaces?: ReplacedMember
+}
+
+export interface ReplacedMember {
+  readonly id: string
+  /** True if it is still in the member list. It is removed there before its data is touched. */
+  readonly listed: boolean
+  readonly votes: boolean
+  /** Set if it serves until it is removed; absent if it is down or has no data. */
+  readonly serves?: true
+}
+
+/**
+ * The role of a host: `taken` by its member, `unclear` and left to other rules, or that of a joining member.
+ */
+export type HostRole = 'taken' | 'unclear' | Joining
+
+/** Decides whether a host has its member in the running cluster, or needs one added or replaced. */
+export const hostRole = (
+  desired: Desired,
+  observed: Observed,
+  cluster: ClusterObserved,
+  member: Member,
+): HostRole => {
+  const host = hostOf(observed, member)
+  const row = listedAt(cluster, member.peerUrl)
+  if (host.hasMemberData) return roleOfHostWithData(host, cluster, member, row)
+  const own = desiredFor(desired, member)
+  const { kind } = evidenceOf(own, observed, member)
+  const empty = kind === 'bare' || kind === 'lost'
+  if (!empty || host.process !== undefined || dormantEvidence(own, observed, member) !== undefined)
+    return 'unclear'
+  // A start that fails before there is a log leaves a database behind, which a full disk may have cut off.
+  const isDamaged = host.damaged !== undefined
+  const leftover = (host.adopted !== undefined || isDamaged) &&
+    !host.dataDir.empty && { replaces: { id: UNKNOWN_MEMBER_ID, listed: false, votes: false } }
+  if (row === undefined) return { member, reason: 'it is not a member yet', ...leftover }
+  if (row.isLearner && row.name === '' && !isDamaged) return { member, reason: UNFINISHED, added: row.id }
+  const was = row.name === '' ? 'was added and has never started' : 'ran there before'
+  return {
+    member,
+    reason: `it holds no data of member ${row.id}, which ${was}`,
+    replaces: replacedMember(row),
+  }
+}
+
+/** The placeholder for a member ID that cannot be read from the host. */
+export const UNKNOWN_MEMBER_ID = 'unknown'
+
+/** Checks whether the host's unit belongs to this cluster: its `--initial-cluster` names a present member. */
+export const isServiceOf = (
+  host: Pick<HostObserved, 'service' | 'environment'>,
+  { members }: ClusterObserved,
+): boolean => {
+  const named = unitSettings(host)?.value('initial-cluster') ?? ''
+  const urls = named.split(',').map((pair) => pair.slice(pair.indexOf('=') + 1))
+  return members.some((row) => urls.some((url) => hasPeerUrl(row, url)))
+}
+
+const UNFINISHED = 'an earlier run added it and did not finish'
+
+/** Describes an entry of the member list as a member to replace. */
+const replacedMember = ({ id, isLearner }: MemberListed): ReplacedMember => ({
+  id,
+  listed: true,
+  votes: !isLearner,
+})
+
+/**
+ * Decides the role of a host that has data. A member joins there only if the data is damaged, a learner's, or
+ * a removed member's.
+ */
+const roleOfHostWithData = (
+  host: HostObserved,
+  cluster: ClusterObserved,
+  member: Member,
+  row: MemberListed | undefined,
+): HostRole => {
+  const { dataOf, damaged } = host
+  // Data of another cluster is never replaced, because somebody may need it.
+  if (dataOf !== undefined && dataOf.clusterId !== cluster.clusterId) {
+    return row === undefined || row.isLearner ? 'unclear' : 'taken'
+  }
+  const owner = cluster.members.find(({ id }) => id === dataOf?.memberId)
+  if (row === undefined && owner?.isLearner === true) {
+    const reason = `it is a learner that is listed at ${owner.peerUrls.join(', ')}, and is added again at ${member.peerUrl}`
+    return { member, reason, replaces: replacedMember(owner) }
+  }
+  if (row !== undefined && damaged !== undefined) {
+    return { member, reason: `its data is damaged (${damaged})`, replaces: replacedMember(row) }
+  }
+  // A damaged log may not even show which member it belongs to.
+  const unread = damaged !== undefined && isServiceOf(host, cluster) ? UNKNOWN_MEMBER_ID : undefined
+  const removed = dataOf === undefined ? unread : owner ? undefined : dataOf.memberId
+  if (row?.isLearner === true) {
+    const added = { member, reason: UNFINISHED, added: row.id }
+    return removed === undefined
+      ? added
+      : { ...added, replaces: { id: removed, listed: false, votes: false } }
+  }
+  const holds = `it holds the data of member ${removed}, which was removed`
+  // An entry that never started may belong to a cluster that was bootstrapped again, without this data.
+  const isGone = host.service.activeState !== 'active' && (row === undefined || row.clientUrls.length > 0)
+  if (removed === undefined || !isGone || isAhead(host, cluster))
+    return row === undefined ? 'unclear' : 'taken'
+  return row === undefined
+    ? { member, reason: holds, replaces: { id: removed, listed: false, votes: false } }
+    : { member, reason: `${holds}, and none of member ${row.id}`, replaces: replacedMember(row) }
+}
+
+/** A member that is removed. */
+export interface Leaving {
+  readonly member: Member
+  readonly reason: string
+  readonly id: string
+  /** False if it was already removed from the list, and only its host must be cleared. */
+  readonly listed: boolean
+  readonly votes: boolean
+  /** True if it is known to be serving. */
+  readonly up: boolean
+  /** True if its host is in `hosts`, so that its service can be stopped and its data set aside. */
+  readonly reached: boolean
+}
+
+/** The members that stay, join and leave, so that the member list matches `hosts`. */
+export interface MembershipChange {
+  readonly staying: readonly Member[]
+  readonly joining: readonly Joining[]
+  readonly leaving: readonly Leaving[]
+  /** Problems that block the change, such as a listed member that is missing from `hosts`. */
+  readonly findings: readonly Finding[]
+}
+
+type RemovedFirst = Pick<Leaving, 'member' | 'votes'> & Pick<ReplacedMember, 'serves'>
+
+/**
+ * Returns the members that are removed before any is added: those that are replaced, or leave and are down.
+ */
+export const removedFirst = ({
+  joining,
+  leaving,
+}: Pick<MembershipChange, 'joining' | 'leaving'>): readonly RemovedFirst[] => [
+  ...joining.flatMap(({ member, replaces }) => (replaces?.listed ? [{ member, ...replaces }] : [])),
+  ...leaving.filter(({ listed, up }) => listed && !up),
+]
+
+/**
+ * Works out which members must be added and removed. Returns undefined if none, or if other rules must
+ * decide: no single cluster answers, a bootstrap is unfinished, or the role of a host is unclear.
+ */
+export const membershipChange = (desired: Desired, observed: Observed): MembershipChange | undefined => {
+  const { cluster, hosts } = observed
+  const unfinished = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined)
+  if (cluster === undefined || cluster.elsewhere !== undefined || unfinished) return undefined
+  const roles = desired.members.map((member) => hostRole(desired, observed, cluster, member))
+  if (roles.includes('unclear')) return undefined
+  const newMembers = roles.filter((role) => typeof role === 'object')
+  // etcd has one learner at a time.
+  const joining = [...newMembers.filter(({ added }) => added), ...newMembers.filter(({ added }) => !added)]
+  const known = everyoneIn(desired).map(({ peerUrl }) => listedAt(cluster, peerUrl)?.id)
+  const replaced = newMembers.flatMap(({ replaces }) => replaces?.id ?? [])
+  const surplus = cluster.members.filter(({ id }) => !known.includes(id) && !replaced.includes(id))
+  const going = [
+    ...(desired.leaving ?? []).flatMap((member) => removalByLeave(observed, cluster, member)),
+    ...(desired.prune === true ? surplus.map((row) => removalByPrune(observed, row)) : []),
+  ]
+  if (joining.length + going.length === 0) return undefined
+  return {
+    staying: desired.members.filter((_, index) => roles[index] === 'taken'),
+    joining,
+    leaving: going,
+    findings: [
+      ...(desired.prune === true ? [] : surplus.map((row) => surplusFinding(desired, observed, row))),
+      ...(desired.leaving ?? []).flatMap((member) => wrongHostFindings(observed, cluster, member)),
+    ],
+  }
+}
+
+/** Reports a leaving member whose host has the data of another. A wrong `ssh=` would stop the wrong etcd. */
+const wrongHostFindings = (
+  observed: Observed,
+  cluster: ClusterObserved,
+  member: Member,
+): readonly Finding[] => {
+  const { dataOf } = hostOf(observed, member)
+  const row = listedAt(cluster, member.peerUrl)
+  if (row === undefined || dataOf === undefined || dataOf.memberId === row.id) return []
+  const owner = cluster.members.find(({ id }) => id === dataOf.memberId)
+  const isOurs = dataOf.clusterId === cluster.clusterId
+  if (isOurs && owner === undefined) return []
+  return [
+    {
+      kind: 'leaving-host-has-other-data',
+      about: aboutMembers(member.name),
+      problem: `is marked to leave, but its host holds the data of ${isOurs ? `${owner?.name} (${dataOf.memberId})` : clusterNamed(dataOf.clusterId)}`,
+      next: 'check its line in hosts, especially ssh=',
+    },
+  ]
+}
+
+type Row = Pick<MemberListed, 'id' | 'name' | 'peerUrls'>
+
+/** Returns the finding for a listed member that is not in `hosts`. */
+export const surplusFinding = (desired: Desired, observed: Observed, row: Row): Finding => ({
+  kind: 'not-in-hosts',
+  about: { kind: 'listed', row },
+  problem: 'is in the member list but not in hosts',
+  next: 'add its host to hosts to keep it; to remove it, add its host with leave at the end of the line, or, if that host is permanently lost, set prune to true',
+  ...(remedyAtOldPort(desired, row) ?? remedyWithoutData(observed, row)),
+})
+
+/** Advises `prune` for a member that has no data. The line of any other one may be missing by mistake. */
+export const remedyWithoutData = (observed: Observed, row: Row): Remedy | undefined => {
+  const advice = { set: { prune: 'true' } }
+  if (row.name === '') {
+    return {
+      next: 'set prune to true to remove it from the member list; to keep it, add its host to hosts, with the address that is listed',
+      advice,
+    }
+  }
+  const host = observed.hosts.find(({ member }) => member === row.name)
+  if (!host || host.hasMemberData || holdsDataOfUnit(host) || isUp(observed, row)) return undefined
+  return {
+    next: 'it is down, and its name is in hosts with another address and no data: set prune to true to remove it, or write the listed address',
+    advice,
+  }
+}
+
+/** Returns the removal of a member that is marked `leave`; none if nothing of it is left. */
+const removalByLeave = (observed: Observed, cluster: ClusterObserved, member: Member): readonly Leaving[] => {
+  const row = listedAt(cluster, member.peerUrl)
+  if (row !== undefined) {
+    return [{ ...listedState(observed, row), member, reason: 'its line in hosts says leave', reached: true }]
+  }
+  const host = hostOf(observed, member)
+  const { hasMemberData, dataOf, service } = host
+  const isOurs = dataOf ? dataOf.clusterId === cluster.clusterId : isServiceOf(host, cluster)
+  if (!isOurs || !(hasMemberData || service.unitFileState === 'enabled')) return []
+  const reason = `it was already removed from the member list, but its service ${hasMemberData ? 'and data are' : 'is'} still there`
+  const id = dataOf?.memberId ?? UNKNOWN_MEMBER_ID
+  return [{ member, reason, id, listed: false, votes: false, up: false, reached: true }]
+}
+
+/** Returns the removal of a member that is not in `hosts`. Its host is not touched. */
+const removalByPrune = (observed: Observed, row: MemberListed): Leaving => ({
+  ...listedState(observed, row),
+  member: memberOfRow(row),
+  reason: 'it is not listed in hosts, and prune is true',
+  reached: false,
+})
+
+/** Returns the ID of a listed member, whether it votes, and whether it is up. */
+const listedState = (observed: Observed, row: MemberListed) => ({
+  id: row.id,
+  listed: true,
+  votes: !row.isLearner,
+  up: isUp(observed, row),
+})
+
+/** Checks whether anything shows that a listed member is up. */
+const isUp = ({ cluster, hosts }: Observed, { id, name }: Row): boolean =>
+  cluster?.statuses?.some(({ member }) => member === name) === true ||
+  cluster?.answering?.includes(id) === true ||
+  hosts.some(({ peers }) => peers?.includes(id) === true)
+
+/**
+ * Refuses a bootstrap if `leave` or `prune` implies an existing cluster that just does not answer. A new
+ * cluster would serve without any of its keys.
+ */
+export const refusalOfBootstrap = (desired: Desired, observed: Observed): Plan | undefined => {
+  const findings = [...leavingHostFindings(desired, observed), ...when(desired.prune === true, PRUNE)]
+  return blockedIfAny(
+    'the inputs remove members, but no cluster answers; no new cluster is bootstrapped in its place',
+    findings,
+  )
+}
+
+const PRUNE: Finding = {
+  kind: 'prune-without-cluster',
+  about: aboutInput('prune'),
+  problem: 'removes members of an existing cluster, but there is none on these hosts',
+  next: 'check hosts: at least one must be a member of that cluster; leave prune out to bootstrap a new cluster',
+}
+
+/** Reports hosts that are marked `leave` and still have traces of an etcd. */
+const leavingHostFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
+  (desired.leaving ?? []).flatMap((member) => {
+    const seen = evidenceOf(desired, observed, member)
+    const left = seen.kind === 'bare' ? dormantEvidence(desired, observed, member) : seen
+    if (left === undefined || left.kind === 'marked') return []
+    return [
+      {
+        kind: 'leave-without-cluster',
+        about: aboutMembers(member.name),
+        problem: `is marked to leave, and ${left.clause}`,
+        next: `start etcd there (systemctl start ${desired.layout.serviceName}), because new members get their data from it; if you do not need its data, leave it out of hosts`,
+      },
+    ]
+  })
+
+/** Summarises a change of members, with the number of voters after each step. */
+export const describeMembershipChange = (
+  listed: readonly MemberListed[],
+  change: MembershipChange,
+): { readonly summary: string; readonly quorum: QuorumPlan } => {
+  const { joining, leaving } = change
+  const last = leaving.filter(({ listed, up }) => listed && up)
+  const steps = [
+    ...removedFirst(change).map(voterChangeOnRemoval),
+    ...joining.map(() => 1),
+    ...last.map(voterChangeOnRemoval),
+  ]
+  const voters = steps.reduce<readonly number[]>(
+    (counts, step) => [...counts, counts.at(-1)! + step],
+    [listed.filter(({ isLearner }) => !isLearner).length],
+  )
+  const fewest = Math.min(...voters)
+  const [replaced, added] = [
+    joining.filter(({ replaces }) => replaces?.listed),
+    joining.filter(({ replaces }) => !replaces?.listed),
+  ]
+  const parts = [
+    ...describeAction('replace', replaced),
+    ...describeAction('add', added),
+    ...describeAction(
+      'remove',
+      leaving.filter((entry) => entry.listed),
+    ),
+    ...describeAction(
+      'clear the host of',
+      leaving.filter((entry) => !entry.listed),
+    ),
+  ]
+  return {
+    summary: `${parts.join(', ')}${joining.length + leaving.length > 1 ? ', one at a time' : ''}`,
+    quorum: {
+      voters: fewest,
+      quorum: quorumOf(fewest),
+      tolerance: faultTolerance(fewest),
+      note: `${withoutRepeats(voters).join(' -> ')} ${voters.at(-1) === 1 ? 'voter' : 'voters'}, one change at a time; a new member votes once it has caught up`,
+    },
+  }
+}
+
+/** Returns -1 for a voter, and 0 for a learner. */
+const voterChangeOnRemoval = ({ votes }: { readonly votes: boolean }): number => (votes ? -1 : 0)
+
+/** Returns a phrase such as "add a and b" or "add 4 members"; none if there are no members. */
+const describeAction = (
+  verb: string,
+  members: readonly { readonly member: { readonly name: string } }[],
+): readonly string[] =>
+  when(
+    members.length > 0,
+    `${verb} ${members.length > 3 ? count(members.length, 'member') : members.map(({ member }) => member.name).join(' and ')}`,
+  )
+
+/** Drops each number that equals the one before it. */
+const withoutRepeats = (numbers: readonly number[]): readonly number[] =>
+  numbers.filter((number, index) => number !== numbers[index - 1])
+
+/**
+ * Narrows the inputs to the present members, if one of them must be restarted before any is added or removed.
+ * That is so if it is stopped, moves, or cannot connect until it restarts. Returns undefined otherwise.
+ */
+export const withPresentMembersOnly = (
+  { leaving, prune, ...desired }: Desired,
+  observed: Observed,
+  { staying, leaving: removals }: Pick<MembershipChange, 'staying' | 'leaving'>,
+  moved: readonly Moved[] = [],
+): Desired | undefined => {
+  const waits = staying.some(
+    (member) =>
+      hostOf(observed, member).service.activeState !== 'active' ||
+      linksMendedBy(desired, observed, member) !== undefined ||
+      moved.some((entry) => entry.member.name === member.name),
+  )
+  const serving = removals.filter(({ listed, up, reached }) => listed && up && reached)
+  return waits ? { ...desired, members: [...staying, ...serving.map(({ member }) => member)] } : undefined
+}
+
+/**
+ * Returns the settings of joining members, each with the members that exist at its turn. etcd exits if
+ * `--initial-cluster` does not match the member list (server/etcdserver/api/membership/cluster.go,
+ * ValidateClusterAndAssignIDs). With the state `existing` it never bootstraps a cluster.
+ */
+export const joiningFlags = (
+  present: readonly MemberListed[],
+  joining: readonly Joining[],
+): readonly (readonly EtcdFlag[])[] =>
+  joining.map((_, turn) => {
+    const members = [
+      ...present.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)),
+      ...joining.slice(0, turn + 1).map(({ member: { name, peerUrl } }) => `${name}=${peerUrl}`),
+    ]
+    return [
+      { name: 'initial-cluster', value: members.join(',') },
+      { name: 'initial-cluster-state', value: 'existing' },
+    ]
+  })

@@ -1,0 +1,194 @@
+/*
+ * Plans a new layout for the members: ours in place of another tool's, or ours with other programs,
+ * certificates, user or service name. The new places are filled first. An ordinary rolling restart then hands
+ * each member over. Release, members, CA and data stay as they are, and later steps change them.
+ */
+import { type Desired, KEPT_INPUTS, type KeptInput } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
+import { clusterNamed, type Observed } from '../../cluster/observed.js'
+import { filePaths, toolPath, unitName, walFolder } from '../../cluster/places.js'
+import { formatName } from '../../pki/der.js'
+import { count } from '../../text.js'
+import { type AdoptedMember, isAdopted } from '../adopted/start.js'
+import {
+  refusalOfClusterState,
+  refusalOfDivergence,
+  refusalOfOtherCluster,
+  blockedIfAny,
+} from '../blocked.js'
+import { evidenceOf, hostOf } from '../bootstrap/evidence.js'
+import { linkFindings } from '../change/links.js'
+import type { MemberChange } from '../change/member.js'
+import { judgeQuorum } from '../change/quorum.js'
+import { whileSnapshotsWait } from '../change/raft-snapshots.js'
+import { checkHost, restartFindings } from '../checks/checks.js'
+import { environmentFindings } from '../checks/environment.js'
+import { differencesOf } from '../differences/differences.js'
+import { unitChange } from '../differences/text-diff.js'
+import { unitForExistingMember } from '../differences/unit.js'
+import { when, withSubject } from '../findings.js'
+import { aboutMembers, type Aspect, type Plan } from '../plan.js'
+import { snapshotBeforeRoll, snapshotMember } from '../stages/change.js'
+import { type FoundingHost, NO_WORK } from '../stages/planned-work.js'
+import { stagesFor } from '../stages/planners.js'
+import { keptDirectories } from '../unset-inputs/kept-inputs.js'
+import { presentMembers } from '../unset-inputs/present.js'
+import { unknownFlagFindings } from '../unset-inputs/release-and-token.js'
+import { clusterObstacles, keepsTlsFiles, memberObstacles } from './obstacles.js'
+import { hasOurUnit, obsoleteFiles, oldUnitWarnings, withoutOldUnit } from './old-unit.js'
+import { unlikeMemberFindings } from './unlike-members.js'
+
+/** Returns the step with its target, or undefined if no member must leave its layout. */
+export const planNewLayout = (
+  desired: Desired,
+  observed: Observed,
+  now: Date,
+): { readonly plan: Plan; readonly desired: Desired } | undefined => {
+  // A host that has left keeps the unit that it had.
+  if (!desired.members.some((member) => hostOf(observed, member).destination)) return undefined
+  const target = targetOf(desired, observed)
+  const refusal = refusalOfOtherCluster(target, observed) ?? refusalOfDivergence(observed)
+  if (refusal) return { plan: refusal, desired: target }
+  const plan =
+    blockedIfAny(REFUSED, unlikeMemberFindings(target, observed)) ??
+    blockedIfAny(REFUSED, clusterObstacles(target, observed)) ??
+    planMoves(target, observed, now)
+  // A member that an interrupted run has left half-way is an obstacle only until it is reverted.
+  const isInterrupted = plan.kind === 'blocked' && observed.hosts.some(({ unconfirmed }) => unconfirmed)
+  return { plan: isInterrupted ? planLeftovers(target, observed) : plan, desired: target }
+}
+
+const REFUSED = 'the layout of the members cannot be changed now'
+
+/** Returns the inputs with the release and the data directories that the members have. */
+const targetOf = (desired: Desired, { hosts, cluster }: Observed): Desired => {
+  const kept = (leftOut: readonly KeptInput[]) =>
+    keptDirectories({ ...desired, leftOut }, presentMembers(desired, hosts))
+  const found = kept(KEPT_INPUTS)
+  // An inherited unit does not show whether the directory above its log is etcd's. A given `wal-dir` does.
+  const directories = walFolder(found) === walFolder(desired.layout) ? kept(['data-dir']) : found
+  const version = cluster?.statuses?.[0]?.version ?? ''
+  return {
+    ...desired,
+    layout: { ...desired.layout, ...directories },
+    release: { ...desired.release, version },
+  }
+}
+
+const planLeftovers = (desired: Desired, observed: Observed): Plan => ({
+  kind: 'ready',
+  units: [],
+  stages: stagesFor({ ...NO_WORK, desired, observed, skipsVerdict: false }),
+  summary: 'confirm or revert what an earlier run left unconfirmed',
+})
+
+/** The change of one member, and what its new places lack. */
+interface Move {
+  readonly change: MemberChange
+  readonly destination: FoundingHost
+}
+
+const planMoves = (target: Desired, observed: Observed, now: Date): Plan => {
+  const moves = target.members.flatMap((member) => moveOf(target, observed, member, now) ?? [])
+  const changes = moves.map(({ change }) => change)
+  const voters = judgeQuorum(target, observed, changes, changes)
+  const evidence = target.members.map((member) => evidenceOf(target, observed, member))
+  const refusal =
+    refusalOfClusterState(target, observed, { kind: 'existing', evidence }) ??
+    blockedIfAny(REFUSED, [
+      ...changes.flatMap(({ member, findings }) => withSubject(aboutMembers(member.name), findings)),
+      ...unknownFlagFindings(
+        target,
+        target.release.version,
+        'change the layout first, and set it in a run after that',
+      ),
+      ...restartFindings(target, observed),
+      ...linkFindings(target, observed, new Map(), []),
+      ...whileSnapshotsWait(target, observed, changes).findings,
+      ...voters.findings,
+    ])
+  if (refusal) return refusal
+  const { clusterId } = observed.cluster!
+  const destinations = moves.map(({ destination }) => destination)
+  const snapshotOn = snapshotBeforeRoll(snapshotMember(target, changes, false))
+  return {
+    kind: 'ready',
+    clusterId,
+    stages: stagesFor({
+      ...NO_WORK,
+      desired: target,
+      observed,
+      changes,
+      destinations,
+      snapshotOn,
+      skipsVerdict: true,
+    }),
+    summary: `${clusterNamed(clusterId)}: restart ${count(changes.length, 'member')} in a new layout, one at a time`,
+    quorum: voters.quorum,
+    units: changes.map(({ member, unit }) => ({ member: member.name, settled: unit })),
+    files: changes.map(({ host, unit }) => unitChange(target, host, unit)),
+    notes: [...new Set(changes.flatMap(({ notes }) => notes))],
+    warnings: changes.flatMap(({ warnings }) => warnings),
+  }
+}
+
+const moveOf = (target: Desired, observed: Observed, member: Member, now: Date): Move | undefined => {
+  const host = hostOf(observed, member)
+  if (!isAdopted(host) || host.destination === undefined) return undefined
+  const { adopted, destination } = host
+  const unit = unitForExistingMember(target, member, host, observed.cluster)
+  const aspects: readonly Aspect[] = [
+    'user',
+    'release',
+    'tools',
+    ...(keepsTlsFiles(target, host) ? [] : (['ca', 'certificate', 'modes'] as const)),
+  ]
+  const differences = differencesOf(target, member, destination, { phase: 'founding', unit, now }).filter(
+    ({ aspect }) => aspects.includes(aspect),
+  )
+  const works = new Set(['restart', 'install'] as const)
+  const change: MemberChange = {
+    member,
+    host,
+    down: false,
+    cutOff: false,
+    leads:
+      observed.cluster?.statuses?.some((status) => status.member === member.name && status.isLeader) ?? false,
+    mendsLinks: undefined,
+    version: target.release.version,
+    parts: new Map([['layout', describeMove(target, host)]]),
+    correct: [],
+    tools: [],
+    renew: [],
+    findings: [
+      ...memberObstacles(target, host, destination),
+      ...checkHost({ desired: target, observed, host: { ...destination, userExists: true }, works }),
+      ...environmentFindings(target, member, withoutOldUnit(host, adopted, target.layout)),
+    ],
+    unit,
+    rewritten: true,
+    notes: when(!keepsTlsFiles(target, host), describeCertificates(target)),
+    warnings: oldUnitWarnings(host, adopted, target.layout, unit),
+  }
+  return { change, destination: { member, host: destination, differences } }
+}
+
+/** Returns a clause for each place of a member that changes. */
+const describeMove = ({ layout: to }: Desired, { adopted }: AdoptedMember): readonly string[] => {
+  const { layout: from } = adopted
+  const places = [
+    ['service', unitName(from), unitName(to)],
+    ['user', from.serviceUser, to.serviceUser],
+    ['program', toolPath(from, 'etcd'), toolPath(to, 'etcd')],
+    ['certificates', from.caDir, to.caDir],
+  ]
+  return [
+    ...when(!hasOurUnit(adopted), `this action's unit replaces ${adopted.units[0]?.path}`),
+    ...places.flatMap(([what, before, after]) => (before === after ? [] : `${what}: ${before} -> ${after}`)),
+    ...obsoleteFiles(adopted, to).map((path) => `${path} is removed`),
+  ]
+}
+
+const describeCertificates = ({ layout, certificates: { subject, sans } }: Desired): string =>
+  `${filePaths(layout).serverCertificate} gets the subject ${formatName(subject)}` +
+  `${sans.length === 0 ? '' : `, and also covers ${sans.join(', ')}`}; the old keys and certificates stay on the hosts`

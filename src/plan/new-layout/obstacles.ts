@@ -1,0 +1,276 @@
+/** Finds what keeps a member from getting a new layout. */
+import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import { filePaths, walFolder } from '../../cluster/places.js'
+import { metricsPorts } from '../../etcd/flags.js'
+import { foreignSettings } from '../../etcd/foreign-start.js'
+import { sameCaBundle } from '../../pki/trust.js'
+import { type AdoptedMember, pendingEditFindings, startOf } from '../adopted/start.js'
+import { hostOf } from '../bootstrap/evidence.js'
+import { type HostFinding, when, withSubject } from '../findings.js'
+import { listedAt } from '../members/member-list.js'
+import { oldMembersIn } from '../members/outdated-list.js'
+import { sharedPlaceFindings } from '../other-etcds/neighbours.js'
+import { ABOUT_CLUSTER, aboutMembers, type Finding, type Remedy } from '../plan.js'
+import { flagsToInherit, maybeSecret } from '../unset-inputs/present.js'
+import { listUnits } from '../warnings/dependents.js'
+import { hasOurUnit, localDropIns } from './old-unit.js'
+
+const SEPARATELY: Remedy = {
+  next: 'first deploy without layout, bin-dir, ca-dir, service-user and service-name, then change these in another run',
+  advice: {
+    set: { layout: '', 'bin-dir': '', 'ca-dir': '', 'service-user': '', 'service-name': '' },
+    isFirst: true,
+  },
+}
+
+const FINISH_FIRST = 'some members have the new service-name already: first finish that'
+
+/**
+ * Returns the remedies for changes of members and of their URLs. A run without `service-name` would not find
+ * all members of a cluster that is renamed in part.
+ */
+const remediesFor = (desired: Desired, observed: Observed): Record<'members' | 'urls', Remedy> => {
+  const { statuses = [] } = observed.cluster ?? {}
+  const serving = everyoneIn(desired).filter(({ name }) => statuses.some(({ member }) => member === name))
+  const isRenamed = (member: Member): boolean =>
+    [undefined, desired.layout.serviceName].includes(hostOf(observed, member).adopted?.layout.serviceName)
+  if (serving.every(isRenamed) || !serving.some(isRenamed)) return { members: SEPARATELY, urls: SEPARATELY }
+  return {
+    members: {
+      next: `${FINISH_FIRST}, with only the present members in hosts and without leave`,
+      advice: { onlyHosts: serving.map(({ address }) => address), isFirst: true },
+    },
+    urls: {
+      next: `${FINISH_FIRST}, with the earlier addresses and ports`,
+      advice: { asBefore: ['hosts', 'client-port', 'peer-port'], isFirst: true },
+    },
+  }
+}
+
+/** Reports a cluster whose members are not all up, at the URLs of the inputs and on one release. */
+export const clusterObstacles = (desired: Desired, observed: Observed): readonly Finding[] => {
+  const { members } = desired
+  const { members: listed = [], statuses = [] } = observed.cluster ?? {}
+  const remedies = remediesFor(desired, observed)
+  const hasLearner = listed.some(({ isLearner }) => isLearner)
+  const whole = [
+    ...when(oldMembersIn(observed).length > 0, {
+      kind: 'layout-with-old-members',
+      problem: 'its members do not agree on the member list',
+      ...SEPARATELY,
+    }),
+    ...when(listed.length > members.length, {
+      kind: 'layout-with-members',
+      problem: 'it has members that are not in hosts, or are marked to leave',
+      ...remedies.members,
+    }),
+    ...when(hasLearner, {
+      kind: 'layout-with-learner',
+      problem: 'one of its members is still a learner',
+      ...SEPARATELY,
+    }),
+    ...when(new Set(statuses.map(({ version }) => version)).size > 1, {
+      kind: 'layout-with-releases',
+      problem: 'its members run different releases',
+      ...SEPARATELY,
+    }),
+  ]
+  return [
+    ...members.flatMap((member) =>
+      withSubject(aboutMembers(member.name), seatObstacles(member, observed, remedies)),
+    ),
+    ...withSubject(ABOUT_CLUSTER, whole),
+  ]
+}
+
+const seatObstacles = (
+  member: Member,
+  observed: Observed,
+  remedies: ReturnType<typeof remediesFor>,
+): readonly HostFinding[] => {
+  const { cluster } = observed
+  const row = cluster && listedAt(cluster, member.peerUrl)
+  if (!cluster?.statuses?.some((status) => status.member === member.name)) {
+    const remedy = row ? SEPARATELY : remedies.members
+    return [{ kind: 'layout-while-down', problem: 'does not serve as a member of the cluster', ...remedy }]
+  }
+  return when(row?.clientUrls.includes(member.clientUrl) !== true || row.name !== member.name, {
+    kind: 'layout-with-urls',
+    problem: `is not in the member list with this name, ${member.peerUrl} and ${member.clientUrl}`,
+    ...remedies.urls,
+    next: `this action's layout needs TLS, and one address for peers and clients; to change an address or a port, ${remedies.urls.next}`,
+  })
+}
+
+/** Checks whether a member already reads all its TLS files from the places of the new layout. */
+export const keepsTlsFiles = ({ layout }: Desired, { files }: HostObserved): boolean =>
+  Object.entries(filePaths(layout)).every(([role, path]) => files[role as keyof typeof files]?.path === path)
+
+/** Checks whether the CA file at the new place is somebody else's, such as that of Kubernetes. */
+export const hasOtherCa = ({ certificates }: Desired, { files }: HostObserved): boolean =>
+  files.ca !== undefined && !sameCaBundle(files.ca.text, certificates.caPem)
+
+/** Reports what one member would lose, or take from others. `destination` has the facts of its new places. */
+export const memberObstacles = (
+  target: Desired,
+  host: AdoptedMember,
+  destination: HostObserved,
+): readonly HostFinding[] => [
+  ...trustObstacles(target, host, destination),
+  ...dataObstacles(target, host),
+  ...sharedPlaceFindings(target, host, 'any'),
+  ...(hasOurUnit(host.adopted)
+    ? renameObstacles(target, host, destination)
+    : [
+        ...takeOverObstacles(target, host),
+        ...pendingEditFindings(host),
+        ...flagObstacles(target, host),
+        ...listenerObstacles(host),
+      ]),
+  ...dependentObstacles(target, host),
+  ...destination.listeners.flatMap(({ port, pid, command }) =>
+    when(metricsPorts(target.etcd).includes(port) && pid !== host.service.mainPid, {
+      kind: 'metrics-port-in-use',
+      problem: `port ${port} is taken by ${command || 'a process'} (pid ${pid})`,
+      next: 'give that process another port: etcd serves its metrics on this one',
+    }),
+  ),
+]
+
+/** Such a unit would stop with the former service, and could not start again without starting that too. */
+const dependentObstacles = (
+  { layout }: Desired,
+  { adopted, service }: AdoptedMember,
+): readonly HostFinding[] => {
+  const { serviceName: former } = adopted.layout
+  return when(former !== layout.serviceName && service.dependents !== undefined, {
+    kind: 'dependent-of-former-service',
+    problem: `${listUnits(service.dependents ?? [])} would stop with ${former}.service, and could not start without it`,
+    next: `set service-name: ${former}, or change Requires=, BindsTo= or PartOf= there to Wants=${layout.serviceName}.service and run systemctl daemon-reload`,
+  })
+}
+
+const trustObstacles = (
+  target: Desired,
+  host: AdoptedMember,
+  destination: HostObserved,
+): readonly HostFinding[] => {
+  const { layout, certificates } = target
+  const { caDir } = host.adopted.layout
+  const { serverCertificate, serverKey } = filePaths(layout)
+  const overwrites = Object.values(host.files).some(
+    (file) => file?.path === serverCertificate || file?.path === serverKey,
+  )
+  const trusted = [host.files.ca?.text ?? '', host.adopted.peerCaPem]
+  const trustsCaCert = trusted.every((pem) => sameCaBundle(pem, certificates.caPem))
+  const isOurs = hasOurUnit(host.adopted)
+  return [
+    ...when(!trustsCaCert, {
+      kind: 'layout-with-other-ca',
+      problem: 'does not trust exactly the CAs in ca-cert, for both clients and peers',
+      ...(isOurs
+        ? SEPARATELY
+        : {
+            next: 'set ca-cert to the CA file of the members, and change the CA in another run; separate CAs for clients and peers need the present layout',
+          }),
+    }),
+    ...when(!keepsTlsFiles(target, host) && (overwrites || hasOtherCa(target, destination)), {
+      kind: 'ca-dir-in-use',
+      problem: `${layout.caDir} holds TLS files that would be overwritten`,
+      ...(isOurs
+        ? {
+            next: `set ca-dir to ${caDir} as before, or to a directory of its own`,
+            advice: { set: { 'ca-dir': caDir } },
+          }
+        : { next: 'set ca-dir to a directory of its own' }),
+    }),
+  ]
+}
+
+const dataObstacles = (
+  { layout }: Desired,
+  { adopted: { layout: now }, exposed = [] }: AdoptedMember,
+): readonly HostFinding[] => {
+  // A log in a folder below `wal-dir` is given away together with that directory, which is etcd's.
+  const open = exposed.find(({ of }) => of === 'data' || (of === 'wal' && now.walDir === layout.walDir))
+  return [
+    ...when(now.dataDir !== layout.dataDir || now.walDir !== walFolder(layout), {
+      kind: 'layout-with-directories',
+      problem: `keeps its data or log in another directory than the other members (${[now.dataDir, now.walDir].join(' ').trim()})`,
+      next: "this action's layout has the same directories on all hosts: move them first, or keep the present layout",
+    }),
+    ...when(open !== undefined && now.serviceUser !== layout.serviceUser, {
+      kind: 'data-owner-unsafe',
+      problem: `its data cannot be given to ${layout.serviceUser} safely, because users other than root can write to ${open?.path}`,
+      next: `set service-user to ${now.serviceUser}, and to change it, first move the data below directories of root`,
+      advice: { set: { 'service-user': now.serviceUser } },
+    }),
+  ]
+}
+
+const renameObstacles = (
+  { layout }: Desired,
+  { adopted, hiddenUnit }: AdoptedMember,
+  { service }: HostObserved,
+): readonly HostFinding[] => {
+  if (adopted.layout.serviceName === layout.serviceName) return []
+  return [
+    ...when(service.loadState !== 'not-found', {
+      kind: 'service-name-in-use',
+      problem: `already has a unit ${layout.serviceName}.service`,
+      next: 'choose another service-name',
+    }),
+    ...when(hiddenUnit !== undefined, {
+      kind: 'unit-would-come-back',
+      problem: `its unit hides ${hiddenUnit}, which would come back and could start another etcd on its data`,
+      next: `set service-name to ${adopted.layout.serviceName}`,
+      advice: { set: { 'service-name': adopted.layout.serviceName } },
+    }),
+    ...localDropIns(adopted).map(({ path }) => ({
+      kind: 'drop-in-left-behind',
+      problem: `${path} would no longer apply to it`,
+      next: `move it to ${layout.serviceName}.service.d and run systemctl daemon-reload`,
+    })),
+  ]
+}
+
+/** Reports a new name for another tool's service, whose unit would stay and could start on the same data. */
+const takeOverObstacles = ({ layout }: Desired, { adopted }: AdoptedMember): readonly HostFinding[] => {
+  const { serviceName } = adopted.layout
+  return when(serviceName !== layout.serviceName, {
+    kind: 'layout-with-other-name',
+    problem: `runs in ${serviceName}.service of another tool, which this action's unit must replace first`,
+    next: `first deploy with service-name: ${serviceName}, then change the name in another run`,
+    advice: { set: { 'service-name': serviceName }, isFirst: true },
+  })
+}
+
+/** Reports settings that cannot simply be copied into our unit, unless `etcd-args` replaces them. */
+const flagObstacles = ({ etcd }: Desired, host: AdoptedMember): readonly HostFinding[] =>
+  flagsToInherit(host)
+    .filter(({ name }) => !etcd.args.some((flag) => flag.name === name))
+    .flatMap(({ name, value, source }) => [
+      ...when(maybeSecret({ name, value }), {
+        kind: 'setting-not-copied',
+        problem: `${source} sets ${name}, which may be secret, and every user of the host can read a unit`,
+        next: `set --${name} in etcd-args`,
+      }),
+      ...when(etcd.hardening && /^log-outputs?$/.test(name) && /(?:^|,)\//.test(value ?? ''), {
+        kind: 'log-file-in-sandbox',
+        problem: `${source} makes it log to a file, which the sandbox does not allow`,
+        next: `set --${name}=stderr in etcd-args, or hardening to false`,
+      }),
+    ])
+
+/** Reports a separate port for HTTP clients, which our unit cannot keep. */
+const listenerObstacles = (host: AdoptedMember): readonly HostFinding[] =>
+  foreignSettings(startOf(host)).all.flatMap(({ name, value, source }) =>
+    when(name === 'listen-client-http-urls' && value !== '', {
+      kind: 'listener-not-kept',
+      problem: `${source} sets ${name}, which this action's unit does not support`,
+      next: 'point its clients at the client port and remove that setting, or keep the present layout',
+    }),
+  )

@@ -1,0 +1,29 @@
+/** Finds members of another tool that differ in what our layout has only once for the whole cluster. */
+import type { Desired } from '../../cluster/desired.js'
+import { portOf } from '../../cluster/member.js'
+import type { Observed } from '../../cluster/observed.js'
+import { unitName } from '../../cluster/places.js'
+import { hostOf } from '../bootstrap/evidence.js'
+import { when } from '../findings.js'
+import { ABOUT_CLUSTER, type Finding } from '../plan.js'
+import { hasOurUnit } from './old-unit.js'
+
+/** Reports members without a common service name and client port. No input describes such a cluster. */
+export const unlikeMemberFindings = ({ members }: Desired, observed: Observed): readonly Finding[] => {
+  const theirs = members.flatMap((member) => {
+    const { adopted } = hostOf(observed, member)
+    const urls = observed.cluster?.members.find(({ name }) => name === member.name)?.clientUrls ?? []
+    if (adopted === undefined || hasOurUnit(adopted) || urls.length === 0) return []
+    return { name: member.name, unit: unitName(adopted.layout), ports: [...new Set(urls.map(portOf))] }
+  })
+  const areAlike = theirs.every((one) =>
+    theirs.every(({ unit, ports }) => unit === one.unit && ports.some((port) => one.ports.includes(port))),
+  )
+  const each = theirs.map(({ name, unit, ports }) => `${name} has ${unit} and ${ports.join(' or ')}`)
+  return when(!areAlike, {
+    about: ABOUT_CLUSTER,
+    kind: 'layout-with-unlike-members',
+    problem: `its members differ in service name or client port: ${each.join(', ')}`,
+    next: "this action's layout has the same service name, ports and directories on all hosts: first make them the same with the tool that set the members up, or leave layout out to keep them as they are",
+  })
+}

@@ -1,0 +1,120 @@
+import type { Desired } from '../../cluster/desired.js'
+import { portOf } from '../../cluster/member.js'
+import type { EtcdPlaces } from '../../etcd/found-start.js'
+import { when } from '../findings.js'
+
+/**
+ * The situation of an etcd that was found on a member's host.
+ * - `member ...`: the member itself, in another unit, in a container, with a config file, or started by hand.
+ * - `... in use`: another etcd has the member's directory, ports or service name.
+ * - `... at rest`: a stopped unit with data, static pod or container.
+ * - `unit alone`: a stopped unit without data.
+ * - `data alone`: data of an unknown owner.
+ * - `moved`: our own service, with its data in another directory than requested.
+ * - `beside`: an etcd that does not conflict.
+ */
+export type FoundSituation =
+  | 'member elsewhere'
+  | 'member in a container'
+  | 'member by a file'
+  | 'member by hand'
+  | 'data in use'
+  | 'ports in use'
+  | 'name in use'
+  | 'member at rest'
+  | 'another at rest'
+  | 'static pod at rest'
+  | 'container at rest'
+  | 'unit alone'
+  | 'data alone'
+  | 'moved'
+  | 'beside'
+
+export interface FoundFacts {
+  readonly situation: FoundSituation
+  readonly places: EtcdPlaces
+  /** The name of the unit, or the path of a static pod; empty if there is none. */
+  readonly unit: string
+}
+
+/**
+ * Returns the advice for an etcd that was found, as one clause. No advice stops a running etcd, moves its
+ * files, or removes a member, because the reader may be wrong about what it is. `advice-law.test.ts` checks
+ * that.
+ */
+export const adviceOn = (desired: Desired, facts: FoundFacts): string =>
+  ADVICE[facts.situation](desired, facts)
+
+type Advice = (desired: Desired, facts: FoundFacts) => string
+
+const LEAVE = 'leave it running'
+const KEEP = 'keep its data, which may be the only copy of what was written'
+const DOCS = 'see "Hosts that do not fit together" in docs/troubleshooting.md'
+const LET_FIND = 'leave service-name, client-port and peer-port out, so that it is found,'
+const PLAN = 'and run operation plan, which changes nothing and shows what would be changed'
+
+const ADVICE: Readonly<Record<FoundSituation, Advice>> = {
+  'member elsewhere': (desired, facts) =>
+    `${LEAVE}: it is the member itself; ${inputAdvice(desired, facts)} ${PLAN}`,
+  'member in a container': () =>
+    `${LEAVE}: it is the member itself, and this action cannot manage an etcd in a container; use other hosts`,
+  'member by a file': (_, { places }) =>
+    `${LEAVE}: it is the member itself, with its settings in ${places.configFile}; ${LET_FIND} ${PLAN}`,
+  'member by hand': () =>
+    `${LEAVE}: it is the member itself, and this action only manages systemd services; use other hosts`,
+  'data in use': () => `${LEAVE}; choose another data-dir and wal-dir, or another host`,
+  'ports in use': () => `${LEAVE}; choose another host, or another client-port and peer-port`,
+  'name in use': () => `${LEAVE}; choose another service-name, or another host`,
+  'member at rest': (desired, facts) =>
+    `${KEEP}; if that is the cluster you mean, start it there (systemctl start ${facts.unit}) and ${
+      facts.places.configFile === '' ? `${inputAdvice(desired, facts)} ${PLAN}` : `${LET_FIND} ${PLAN}`
+    }; otherwise use other hosts`,
+  'another at rest': () => `${KEEP}; choose another host, or another data-dir, client-port and peer-port`,
+  'static pod at rest': () => `${KEEP}: the kubelet starts it again; use other hosts`,
+  'container at rest': (_, { unit }) =>
+    `${KEEP}; if that is the cluster you mean, start its container again (${unit}), which this action cannot manage; otherwise use other hosts`,
+  'unit alone': () =>
+    `first check whether its disk is mounted, because the unit suggests that a member ran here; if nobody needs the unit, ${DOCS}`,
+  'data alone': (_, { places }) =>
+    `${KEEP}; if it belongs to this cluster, set data-dir to ${places.dataDir}; otherwise use another host, or ${DOCS}`,
+  moved: (desired, facts) => {
+    const inputs = inputChanges(desired, facts)
+    return inputs === ''
+      ? `its data can stay where it is, in ${facts.places.dataDir} with the log in ${facts.places.walDir}, but no input can describe that layout; leave it as it is`
+      : `its data can stay where it is: ${inputs}, as it runs now`
+  },
+  beside: () => 'no action is needed',
+}
+
+/**
+ * Returns the changes that point the inputs at that etcd: "set data-dir to /srv/etcd"; empty if there are
+ * none.
+ */
+const inputChanges = ({ layout, etcd }: Desired, { places, unit }: FoundFacts): string => {
+  const name = unit.replace(/\.service$/, '')
+  const wal = walInput(places)
+  const [clientPort, peerPort] = [advertisedPort(places.clientUrls), advertisedPort(places.peerUrls)]
+  const sets = [
+    ...when(name !== '' && name !== layout.serviceName, `service-name to ${name}`),
+    ...when(places.dataDir !== '' && places.dataDir !== layout.dataDir, `data-dir to ${places.dataDir}`),
+    ...when(wal !== undefined && wal !== '' && wal !== layout.walDir, `wal-dir to ${wal}`),
+    ...when(clientPort !== undefined && clientPort !== etcd.clientPort, `client-port to ${clientPort}`),
+    ...when(peerPort !== undefined && peerPort !== etcd.peerPort, `peer-port to ${peerPort}`),
+  ]
+  const drops = when(wal === '' && layout.walDir !== '', 'leave wal-dir out')
+  return [...when(sets.length > 0, `set ${sets.join(', ')}`), ...drops].join(' and ')
+}
+
+/** Returns `inputChanges`, or the inputs to check if there are none, followed by a comma. */
+const inputAdvice = (desired: Desired, facts: FoundFacts): string =>
+  `${inputChanges(desired, facts) || 'check service-name, data-dir and wal-dir'},`
+
+/** Returns the port of the first URL, which is the advertised one; undefined if it has none. */
+const advertisedPort = ([url = '']: readonly string[]): number | undefined =>
+  /^https?:/.test(url) && URL.canParse(url) ? portOf(url) : undefined
+
+/** Returns the `wal-dir` input whose subdirectory `wal` is this etcd's log; undefined if none can be. */
+const walInput = ({ walDir }: EtcdPlaces): string | undefined => {
+  if (walDir === '') return ''
+  return /^(\/.+)\/wal$/.exec(walDir)?.[1]
+}

@@ -1,0 +1,201 @@
+/** Tells a cluster from the others on its hosts, and keeps it out of their places. */
+import { type Desired, everyoneIn, isGiven, type Layout } from '../../cluster/desired.js'
+import { bareHost } from '../../cluster/member.js'
+import type { EtcdStart, HostObserved } from '../../cluster/observed-host.js'
+import { adoptedBinDir, folderOf } from '../../cluster/places.js'
+import { METRICS_PORT, readMetricsUrl } from '../../etcd/flags.js'
+import { startSettings } from '../../etcd/found-start.js'
+import { parseExecStart } from '../../etcd/parse-unit.js'
+import { isOurUnit } from '../../etcd/unit.js'
+import { type HostFinding, when } from '../findings.js'
+import { USUAL_PEER_PORT } from '../locate/places.js'
+import { presentMembers } from '../unset-inputs/present.js'
+
+/** An etcd on a host, running or not. */
+export interface Neighbour {
+  /** Without `.service`; empty if systemd does not run it. */
+  readonly service: string
+  readonly isOurs: boolean
+  readonly addresses: readonly string[]
+  readonly clientPorts: readonly number[]
+  readonly peerPorts: readonly number[]
+  readonly metricsPorts: readonly number[]
+  readonly binDir: string
+  readonly caDir: string
+  readonly dataDir: string
+}
+
+const asNeighbour = (start: EtcdStart, unit: string, isOurs: boolean): readonly Neighbour[] => {
+  const settings = startSettings(start)
+  if (settings === undefined) return []
+  const advertised = settings.urls('advertise-client-urls', 'initial-advertise-peer-urls')
+  return [
+    {
+      service: /^(.+)\.service$/.exec(unit)?.[1] ?? '',
+      isOurs,
+      addresses: advertised.flatMap((url) => readMetricsUrl(url) ?? []).map(({ host }) => bareHost(host)),
+      clientPorts: settings.ports('listen-client-urls'),
+      peerPorts: settings.ports('listen-peer-urls'),
+      metricsPorts: settings.ports('listen-metrics-urls'),
+      binDir: folderOf(start.argv[0] ?? parseExecStart(start.unitText ?? '')?.[0] ?? ''),
+      caDir: folderOf(settings.path('cert-file')),
+      dataDir: settings.path('data-dir'),
+    },
+  ]
+}
+
+/** Returns the etcds of a host, except the service that was looked at and units that are no longer used. */
+export const etcdsOn = ({ foreignEtcd, dormantEtcd = [] }: HostObserved): readonly Neighbour[] => [
+  ...foreignEtcd.flatMap((etcd) => asNeighbour(etcd, etcd.unit, etcd.hasOurUnit === true)),
+  ...dormantEtcd
+    .filter(({ enabled, dataIn }) => enabled || dataIn.length > 0)
+    .flatMap((etcd) => asNeighbour(etcd, etcd.name, isOurUnit(etcd.unitText ?? ''))),
+]
+
+/** Returns the etcds of other clusters on a host, which have another service and other ports. */
+export const neighboursOn = ({ layout, etcd }: Desired, host: HostObserved): readonly Neighbour[] =>
+  etcdsOn(host).filter(
+    ({ service, peerPorts }) =>
+      service !== layout.serviceName && peerPorts.length > 0 && !peerPorts.includes(etcd.peerPort),
+  )
+
+/** Returns the other etcds that advertise an address in `hosts`, and have the ports that are given. */
+const candidates = (asked: Desired, hosts: readonly HostObserved[], on = etcdsOn): readonly Neighbour[] =>
+  hosts
+    .flatMap(on)
+    .filter(({ addresses }) => everyoneIn(asked).some(({ address }) => addresses.includes(address)))
+    .filter(
+      ({ clientPorts }) => !isGiven(asked, 'client-port') || clientPorts.includes(asked.etcd.clientPort),
+    )
+    .filter(({ peerPorts }) => !isGiven(asked, 'peer-port') || peerPorts.includes(asked.etcd.peerPort))
+
+/** Returns the members of ours that were destroyed on a host. */
+const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }: HostObserved): readonly Neighbour[] =>
+  [destroyed ?? [], destroyedOthers]
+    .flat()
+    .flatMap(({ serviceName, unitText }) =>
+      asNeighbour({ argv: [], unitText }, `${serviceName}.service`, true),
+    )
+
+/**
+ * Returns the service of ours that the inputs mean, if it is not the one that was looked at. A given port
+ * chooses among several, and otherwise the usual peer port does. A restore may mean a destroyed one.
+ */
+export const otherServiceMeant = (asked: Desired, hosts: readonly HostObserved[]): string | undefined => {
+  const isPortGiven = isGiven(asked, 'client-port') || isGiven(asked, 'peer-port')
+  const isInUse = hosts.some(
+    ({ process, service, hasMemberData }) =>
+      process !== undefined ||
+      service.unitFileState === 'enabled' ||
+      (service.unit !== undefined && (hasMemberData || isOurUnit(service.unit.text))),
+  )
+  if (isGiven(asked, 'service-name') || (isInUse && !isPortGiven)) return undefined
+  // Kubernetes keeps events in a second cluster, which is meant only if an input chooses it.
+  const among = (on: typeof etcdsOn) =>
+    candidates(asked, hosts, on).filter(({ service }) => isPortGiven || !/events/i.test(service))
+  const existing = among(etcdsOn)
+  const mayBeDestroyed = existing.length === 0 && !isInUse && asked.operation === 'restore'
+  const all = mayBeDestroyed ? among(destroyedEtcdsOn) : existing
+  const usual = all.filter(({ peerPorts }) => peerPorts.includes(USUAL_PEER_PORT))
+  const meant = usual.length > 0 ? usual : all
+  const [service, ...others] = new Set(meant.map((etcd) => etcd.service))
+  const isOther = others.length === 0 && (!mayBeDestroyed || service !== asked.layout.serviceName)
+  return isOther && meant.some(({ isOurs }) => isOurs) ? service : undefined
+}
+
+/**
+ * Returns the peer port of members of ours that have the requested ports under another name than the given
+ * one, which therefore renames them. With `layout: own` those of other tools count too. Returns undefined if
+ * there are none.
+ */
+export const portOfRenamed = (desired: Desired, hosts: readonly HostObserved[]): number | undefined => {
+  if (!isGiven(desired, 'service-name')) return undefined
+  const running = hosts
+    .filter(({ service }) => service.loadState === 'not-found')
+    .map((host) => ({ ...host, dormantEtcd: [] }))
+  // Members that have the name already show the port, also if the inputs ask for other ports.
+  const [renamed] = presentMembers(desired, hosts).filter(({ host }) => host.process)
+  const isBeside = ({ isOurs, peerPorts }: Neighbour): boolean =>
+    isOurs && peerPorts.some((port) => port === renamed?.peerPort)
+  if (running.flatMap(etcdsOn).some(isBeside)) return renamed?.peerPort
+  const isMeant = ({ isOurs, service, peerPorts }: Neighbour): boolean =>
+    (isOurs || (desired.ownLayout === true && service !== '')) &&
+    (isGiven(desired, 'client-port') || peerPorts.includes(desired.etcd.peerPort))
+  return candidates(desired, running).find(isMeant)?.peerPorts[0]
+}
+
+/** Returns the directory for a service's certificates if the default one is in use. */
+export const separateCaDir = (serviceName: string): string => `/etc/etcd-deploy/${serviceName}`
+
+type FreePlaces = Pick<Layout, 'binDir' | 'caDir' | 'dataDir'> & { readonly metricsPort: number }
+
+/**
+ * Returns the defaults, with a place named after the service for each that another cluster uses. With
+ * `yieldsAll` none is used, because the first cluster of the hosts may want them later.
+ */
+export const freePlaces = (
+  defaults: Desired,
+  hosts: readonly HostObserved[],
+  yieldsAll: boolean,
+): FreePlaces => {
+  const { layout, etcd } = defaults
+  // A workflow that does not ask for a second cluster gets the defaults, or is refused.
+  const isNew = hosts.every(({ service }) => service.loadState === 'not-found')
+  const isAsked = hosts.some(({ adopted }) => adopted) || (isNew && layout.serviceName !== 'etcd')
+  const neighbours = hosts
+    .flatMap((host) => neighboursOn(defaults, host))
+    .filter(({ isOurs }) => isOurs || isAsked)
+  const isSecond = yieldsAll && neighbours.length > 0
+  const place = (key: 'binDir' | 'caDir' | 'dataDir', instead: string): string =>
+    isSecond || neighbours.some((other) => `${other[key]}/`.startsWith(`${layout[key]}/`))
+      ? instead
+      : layout[key]
+  const taken = [
+    etcd.clientPort,
+    etcd.peerPort,
+    ...neighbours.flatMap(({ clientPorts, peerPorts, metricsPorts }) => [
+      ...clientPorts,
+      ...peerPorts,
+      ...metricsPorts,
+    ]),
+    // The look does not return the variable or the config file with which another etcd serves metrics.
+    ...hosts.flatMap(({ listeners, foreignEtcd }) =>
+      listeners.filter(({ pid }) => foreignEtcd.some((other) => other.pid === pid)).map(({ port }) => port),
+    ),
+    ...when(isSecond, METRICS_PORT),
+  ]
+  const above = taken.map((_, index) => Math.min(etcd.peerPort, 65_000) + 1 + index)
+  const name = layout.serviceName
+  return {
+    binDir: place('binDir', `${adoptedBinDir(name)}/bin`),
+    caDir: place('caDir', separateCaDir(name)),
+    dataDir: place('dataDir', `/var/lib/${/^etcd-(?!deploy$)/.test(name) ? name : `etcd-${name}`}`),
+    metricsPort:
+      neighbours.length === 0
+        ? METRICS_PORT
+        : ([METRICS_PORT, ...above].find((port) => !taken.includes(port)) ?? METRICS_PORT),
+  }
+}
+
+/** Reports programs and certificates that a member would share with another cluster. */
+export const sharedPlaceFindings = (
+  desired: Desired,
+  host: HostObserved,
+  whose: 'ours' | 'any',
+): readonly HostFinding[] =>
+  neighboursOn(desired, host)
+    .filter(({ isOurs }) => isOurs || whose === 'any')
+    .flatMap((other) =>
+      (
+        [
+          ['bin-dir', 'binDir'],
+          ['ca-dir', 'caDir'],
+        ] as const
+      )
+        .filter(([, key]) => other[key] === desired.layout[key])
+        .map(([input, key]) => ({
+          kind: 'place-of-other-cluster',
+          problem: `${other[key]} is used by ${other.service || 'another etcd'}, so a change of one cluster would change the other`,
+          next: `set ${input} to a directory of its own, or leave it out`,
+        })),
+    )

@@ -1,0 +1,366 @@
+import type { Desired } from '../../cluster/desired.js'
+import { type Member, urlHostname, portOf } from '../../cluster/member.js'
+import type {
+  DormantEtcdFact,
+  ForeignEtcdFact,
+  FoundDataFact,
+  HostObserved,
+} from '../../cluster/observed-host.js'
+import { unitName, isWithin } from '../../cluster/places.js'
+import { givenVariables, processVariables, type Variable } from '../../etcd/environment.js'
+import { metricsPorts } from '../../etcd/flags.js'
+import { type EtcdPlaces, UNKNOWN_PLACES, findPlaces } from '../../etcd/found-start.js'
+import { isOurUnit } from '../../etcd/unit.js'
+import { adviceOn, type FoundSituation } from './advice.js'
+
+/**
+ * The relation between an etcd that was found and the requested member.
+ * - `member`: it has the member's peer or client address, so it is that member.
+ * - `data`: their directories overlap.
+ * - `ports`: their ports collide.
+ * - `beside`: it is independent, like the events cluster of Kubernetes.
+ */
+export type Relation = 'member' | 'data' | 'ports' | 'beside'
+
+/** etcd's default ports (server/embed/config.go). */
+const DEFAULT_PORTS = { client: 2379, peer: 2380 }
+
+/** Classifies an etcd by its addresses and directories. Unknown addresses count as etcd's default ports. */
+export const relationOf = (desired: Desired, member: Member, places: EtcdPlaces): Relation => {
+  const { etcd, layout } = desired
+  const urls = [...places.peerUrls, ...places.clientUrls]
+  if (
+    urls.some((url) =>
+      [member.peerUrl, member.clientUrl].some((own) => hostWithPort(own) === hostWithPort(url)),
+    )
+  ) {
+    return 'member'
+  }
+  const mine = [layout.dataDir, layout.walDir].filter((path) => path !== '')
+  const theirs = [places.dataDir, places.walDir].filter((path) => path !== '')
+  if (mine.some((path) => theirs.some((other) => isWithin(path, other) || isWithin(other, path))))
+    return 'data'
+  const wanted = [etcd.clientPort, etcd.peerPort, ...metricsPorts(etcd)]
+  const taken = [
+    ...tcpPorts(places.peerUrls, DEFAULT_PORTS.peer),
+    ...tcpPorts(places.clientUrls, DEFAULT_PORTS.client),
+  ]
+  return taken.some((port) => wanted.includes(port)) ? 'ports' : 'beside'
+}
+
+/** A function that classifies an etcd. `called` is the name of its unit or container. */
+export type Relate = (desired: Desired, member: Member, places: EtcdPlaces, called: string) => Relation
+
+/** The values of inputs that are not set. */
+const INPUT_DEFAULTS = { clientPort: 2379, peerPort: 2380, serviceName: 'etcd' }
+
+/**
+ * Classifies an etcd more strictly, before a bootstrap: one at the member's address is that member, whatever
+ * its ports. That does not apply if the inputs set ports or a service name for a second cluster, or if
+ * "events" in its name marks it as the events cluster of Kubernetes.
+ */
+export const relationBeforeBootstrap: Relate = (desired, member, places, called) => {
+  const relation = relationOf(desired, member, places)
+  const { clientPort, peerPort } = desired.etcd
+  const asked =
+    clientPort !== INPUT_DEFAULTS.clientPort ||
+    peerPort !== INPUT_DEFAULTS.peerPort ||
+    desired.layout.serviceName !== INPUT_DEFAULTS.serviceName
+  if (relation !== 'beside' || asked || /events/i.test(`${called} ${places.dataDir}`)) return relation
+  const own = urlHostname(member.peerUrl)
+  return places.peerUrls.some((url) => urlHostname(url) === own) ? 'member' : relation
+}
+
+/** Returns `10.0.0.1:2380` for a URL of any scheme. */
+const hostWithPort = (url: string): string => (URL.canParse(url) ? new URL(url).host.toLowerCase() : url)
+
+/** Returns the ports of these URLs, or the standard port if they are unknown. */
+const tcpPorts = (urls: readonly string[], standard: number): readonly number[] => {
+  const tcp = urls.filter((url) => !url.startsWith('unix'))
+  if (tcp.length === 0 || tcp.some((url) => !URL.canParse(url))) return [standard]
+  return tcp.map(portOf)
+}
+
+/** An etcd on the host of a member that is not the one its service runs. */
+export interface OtherEtcd {
+  readonly relation: Relation
+  /** True if it runs, or a process has its data open. */
+  readonly inUse: boolean
+  /** A clause that follows the member's name: "runs another etcd (pid 99) with data in /data/etcd3". */
+  readonly clause: string
+  /** Advice in one clause, from `adviceOn`. */
+  readonly next: string
+  /** A short description: "etcd-events.service (pid 99), data in /var/lib/etcd-events". */
+  readonly name: string
+}
+
+/** Checks whether the other etcd and the member cannot both run. */
+export const conflictsWithMember = ({ relation }: OtherEtcd): boolean => relation !== 'beside'
+
+type EtcdFacts = Pick<HostObserved, 'foreignEtcd' | 'dormantEtcd' | 'foundData' | 'process'>
+
+const DEFAULT_PLACE = 'its default directory'
+
+/**
+ * Returns the etcds that run on the host outside the member's service. `all` includes those inside it, for a
+ * host that has nothing of ours.
+ */
+export const runningOthers = (
+  desired: Desired,
+  member: Member,
+  host: EtcdFacts,
+  which: 'all' | 'strangers' = 'strangers',
+): readonly OtherEtcd[] =>
+  (which === 'all' ? host.foreignEtcd : outsideOwnService(desired, host)).map((fact) =>
+    describeRunning(desired, member, fact),
+  )
+
+/** Returns all etcds on a host, running or not, classified by the stricter rule for a bootstrap. */
+export const othersBeforeBootstrap = (
+  desired: Desired,
+  member: Member,
+  host: EtcdFacts,
+): readonly OtherEtcd[] => [
+  ...host.foreignEtcd.map((fact) => describeRunning(desired, member, fact, relationBeforeBootstrap)),
+  ...dormantOthers(desired, member, host, relationBeforeBootstrap),
+]
+
+/** Returns the etcds that do not run: units, static pods, containers, and data that none of them explains. */
+export const dormantOthers = (
+  desired: Desired,
+  member: Member,
+  host: EtcdFacts,
+  relate: Relate = relationOf,
+): readonly OtherEtcd[] => {
+  const { foreignEtcd, dormantEtcd = [], foundData = [] } = host
+  const live = foreignEtcd.map((fact) => findPlaces(fact) ?? UNKNOWN_PLACES)
+  // Our own running service is among these facts if its unit is not one that an administrator wrote.
+  const own = (name: string): boolean => host.process !== undefined && name === unitName(desired.layout)
+  const dormant = dormantEtcd.flatMap((fact) => {
+    const places = own(fact.name) ? undefined : findPlaces(fact)
+    return places === undefined || isRunningStaticPod(fact, places, foreignEtcd, live)
+      ? []
+      : [{ fact, places }]
+  })
+  const explained = new Set([
+    ...live.flatMap(({ dataDir, walDir }) => [dataDir, walDir]),
+    ...dormant.flatMap(({ fact, places }) => [...fact.dataIn, places.dataDir, places.walDir]),
+  ])
+  // Data has another path inside a container, so it is matched by the process that has it open.
+  const isOpen = ({ holder }: FoundDataFact): boolean => foreignEtcd.some(({ pid }) => pid === holder?.pid)
+  return [
+    ...dormant.map(({ fact, places }) => describeDormant(desired, member, fact, places, relate)),
+    ...foundData
+      .filter((fact) => !explained.has(fact.dir) && !isOpen(fact))
+      .map((fact) => describeOrphanData(desired, member, fact)),
+  ]
+}
+
+/** Checks whether this is the manifest of a static pod whose process was found running. */
+const isRunningStaticPod = (
+  { kind }: DormantEtcdFact,
+  { dataDir, peerUrls }: EtcdPlaces,
+  facts: readonly ForeignEtcdFact[],
+  live: readonly EtcdPlaces[],
+): boolean =>
+  kind === 'manifest' &&
+  live.some(
+    (places, at) =>
+      facts[at]?.container !== undefined &&
+      (places.dataDir === dataDir || places.peerUrls.some((url) => peerUrls.includes(url))),
+  )
+
+/** Classifies and describes a running etcd, with advice. */
+const describeRunning = (
+  desired: Desired,
+  member: Member,
+  fact: ForeignEtcdFact,
+  relate: Relate = relationOf,
+): OtherEtcd => {
+  const places = findPlaces(fact) ?? UNKNOWN_PLACES
+  const { pid, unit, container, byHand } = fact
+  const relation = relate(desired, member, places, container ?? unit)
+  const where =
+    container !== undefined
+      ? ` in the container ${container}`
+      : byHand === true
+        ? `, started by hand in ${unit}`
+        : unit === ''
+          ? ''
+          : ` in ${unit}`
+  const data = `data in ${places.dataDir || DEFAULT_PLACE}`
+  const what = relation === 'member' ? "an etcd at this member's address" : 'another etcd'
+  return {
+    relation,
+    inUse: true,
+    clause: `runs ${what} (pid ${pid}${where}) with ${data}${configFileClause(places)}`,
+    next:
+      adviceOn(desired, { situation: runningSituation(relation, fact, places), places, unit }) +
+      secondClusterAdvice(desired, member, places, relation),
+    name: `${container ?? (unit === '' || byHand === true ? 'an etcd' : unit)} (pid ${pid}), ${data}`,
+  }
+}
+
+/** Returns extra advice if the etcd counts as the member only by its address, so that both could run. */
+const secondClusterAdvice = (
+  desired: Desired,
+  member: Member,
+  places: EtcdPlaces,
+  relation: Relation,
+): string =>
+  relation === 'member' && relationOf(desired, member, places) === 'beside'
+    ? '; for a new cluster beside it, give that one a service-name, client-port and peer-port of its own'
+    : ''
+
+/** Chooses the situation, and so the advice, for a running etcd. */
+const runningSituation = (
+  relation: Relation,
+  { unit, container, byHand }: ForeignEtcdFact,
+  { configFile }: EtcdPlaces,
+) => {
+  if (relation === 'beside') return 'beside' as const
+  if (relation === 'data') return 'data in use' as const
+  if (relation === 'ports') return 'ports in use' as const
+  if (container !== undefined) return 'member in a container' as const
+  if (configFile !== '') return 'member by a file' as const
+  return unit === '' || byHand === true || !unit.endsWith('.service')
+    ? ('member by hand' as const)
+    : ('member elsewhere' as const)
+}
+
+/** The name and situation of a stopped etcd that is not a systemd unit. */
+const AT_REST = {
+  manifest: { what: 'static pod', situation: 'static pod at rest' },
+  container: { what: 'container', situation: 'container at rest' },
+} as const
+
+/** Classifies and describes a stopped unit, static pod or container, with advice. */
+const describeDormant = (
+  desired: Desired,
+  member: Member,
+  fact: DormantEtcdFact,
+  places: EtcdPlaces,
+  relate: Relate,
+): OtherEtcd => {
+  const { kind, name, state, enabled, dataIn } = fact
+  const related = relate(desired, member, places, name)
+  // A package that somebody installed for its etcdctl, perhaps: never started, and not about to be.
+  const isUnused = related !== 'data' && (related !== 'member' || places.dataDir === '')
+  // A member that has left leaves our unit behind, and the service may have been renamed since.
+  const idle = dataIn.length === 0 && !enabled && (isUnused || isOurUnit(fact.unitText ?? ''))
+  const relation = idle ? 'beside' : related
+  const holds = dataIn.length > 0 ? `, which hold${dataIn.length === 1 ? 's' : ''} a member's data` : ''
+  const data = `data in ${dataIn.join(' and ') || places.dataDir || DEFAULT_PLACE}${holds}`
+  const what =
+    kind !== 'unit'
+      ? `has the ${AT_REST[kind].what} of an etcd (${name}), which is not running,`
+      : `has ${relation === 'member' ? "the unit of an etcd at this member's address" : 'the unit of another etcd'} (${name}, ${state})`
+  const situation =
+    relation === 'beside'
+      ? ('beside' as const)
+      : kind !== 'unit'
+        ? AT_REST[kind].situation
+        : dataIn.length > 0
+          ? relation === 'member'
+            ? ('member at rest' as const)
+            : ('another at rest' as const)
+          : ('unit alone' as const)
+  return {
+    relation,
+    inUse: false,
+    clause: `${what} with ${data}${configFileClause(places)}`,
+    next:
+      adviceOn(desired, {
+        situation,
+        places: { ...places, dataDir: dataIn[0] ?? places.dataDir },
+        unit: name,
+      }) + secondClusterAdvice(desired, member, places, relation),
+    name: `${name}${state === '' ? '' : ` (${state})`}, data in ${places.dataDir || DEFAULT_PLACE}`,
+  }
+}
+
+/** Classifies and describes a data directory that no known etcd explains, with advice. */
+const describeOrphanData = (desired: Desired, member: Member, { dir, holder }: FoundDataFact): OtherEtcd => {
+  const places = { ...UNKNOWN_PLACES, dataDir: dir }
+  const relation = relationOf(desired, member, places)
+  const who =
+    holder === undefined ? '' : `, which ${holder.command || 'a process'} (pid ${holder.pid}) has open`
+  return {
+    relation,
+    inUse: holder !== undefined,
+    clause: `holds the data of an etcd member in ${dir}${ownerSuffix(dir)}${who}`,
+    next: adviceOn(desired, {
+      situation: relation === 'beside' ? 'beside' : holder === undefined ? 'data alone' : 'data in use',
+      places,
+      unit: '',
+    }),
+    name: `a member's data in ${dir}${ownerSuffix(dir)}`,
+  }
+}
+
+/** Returns a clause that names the etcd's config file; empty if it has none. */
+const configFileClause = ({ configFile }: EtcdPlaces): string =>
+  configFile === '' ? '' : `, according to its config file ${configFile}`
+
+/** Products that keep etcd data in well-known directories. */
+const OWNERS: readonly (readonly [RegExp, string])[] = [
+  [/^\/var\/lib\/rancher\//, "k3s' or RKE2's"],
+  [/^\/var\/lib\/minikube\//, "minikube's"],
+  [/^\/var\/lib\/k0s\//, "k0s'"],
+  [/^\/var\/snap\//, "a snap's"],
+  [/^\/var\/lib\/docker\//, "a container's"],
+  [/^\/var\/lib\/origin\//, "OpenShift's"],
+]
+
+/** Returns the product that a directory belongs to, in parentheses; empty if unknown. */
+const ownerSuffix = (dir: string): string => {
+  const owner = OWNERS.find(([pattern]) => pattern.test(dir))?.[1]
+  return owner === undefined ? '' : ` (${owner})`
+}
+
+/**
+ * Returns the etcd processes outside the member's service. One inside it is ours: systemd may have restarted
+ * the member while the facts were collected.
+ */
+const outsideOwnService = (
+  { layout }: Pick<Desired, 'layout'>,
+  { foreignEtcd }: Pick<HostObserved, 'foreignEtcd'>,
+): readonly ForeignEtcdFact[] => foreignEtcd.filter(({ unit }) => unit !== unitName(layout))
+
+/** Returns the directories and URLs of the member's own service: from its process, or else from its unit. */
+export const ownPlaces = ({ process, service, environment }: HostObserved): EtcdPlaces | undefined => {
+  const byName = (variables: readonly Variable[] = []): Readonly<Record<string, string>> =>
+    Object.fromEntries(variables.map(({ name, value = '' }) => [name, value]))
+  if (process !== undefined) {
+    return findPlaces({ argv: process.argv, variables: byName(environment && processVariables(environment)) })
+  }
+  const unitText = service.unit?.text
+  return unitText === undefined
+    ? undefined
+    : findPlaces({ argv: [], unitText, variables: byName(environment && givenVariables(environment)) })
+}
+
+/** Returns the advice for a member whose data is in another directory than requested. */
+export const adviceOnMoved = (desired: Desired, host: HostObserved): string =>
+  adviceOn(desired, {
+    situation: 'moved',
+    places: ownPlaces(host) ?? UNKNOWN_PLACES,
+    unit: unitName(desired.layout),
+  })
+
+/**
+ * Returns the advice for a service with our name but another data directory. It may or may not be the member.
+ */
+export const adviceOnOwn = (desired: Desired, member: Member, host: HostObserved): string => {
+  const places = ownPlaces(host) ?? UNKNOWN_PLACES
+  const relation = relationOf(desired, member, places)
+  const isRunning = host.process !== undefined
+  const unit = unitName(desired.layout)
+  const SITUATIONS: Readonly<Record<typeof relation, FoundSituation>> = {
+    member: 'moved',
+    data: isRunning ? 'data in use' : 'another at rest',
+    ports: isRunning ? 'ports in use' : 'another at rest',
+    beside: 'name in use',
+  }
+  return adviceOn(desired, { situation: SITUATIONS[relation], places, unit })
+}

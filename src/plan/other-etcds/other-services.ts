@@ -1,0 +1,47 @@
+/** Keeps a member from taking the data or the ports of another service on its host, running or not. */
+import type { Desired } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
+import type { EtcdStart, HostObserved } from '../../cluster/observed-host.js'
+import { unitName } from '../../cluster/places.js'
+import { findPlaces } from '../../etcd/found-start.js'
+import type { HostFinding } from '../findings.js'
+import { conflictsWithMember, dormantOthers, ownPlaces, runningOthers } from './other-etcds.js'
+
+/** Checks whether the member's own service has the requested ports, so that it takes them from nobody. */
+const isSettled = ({ etcd }: Desired, host: HostObserved): boolean => {
+  const { clientUrls = [], peerUrls = [] } = ownPlaces(host) ?? {}
+  const has = (urls: readonly string[], port: number) => urls.some((url) => url.endsWith(`:${port}`))
+  return host.adopted !== undefined || (has(clientUrls, etcd.clientPort) && has(peerUrls, etcd.peerPort))
+}
+
+/**
+ * Reports the other etcds whose places a member would take. Beside a service that has these places already,
+ * another counts only if it runs or would start on the same data: a new layout leaves the old unit disabled.
+ * `desired` must have that member's layout.
+ */
+export const otherServiceFindings = (
+  desired: Desired,
+  member: Member,
+  host: HostObserved,
+): readonly HostFinding[] => {
+  const { layout } = desired
+  const settled = isSettled(desired, host)
+  const hasData = (other: EtcdStart): boolean => findPlaces(other)?.dataDir === layout.dataDir
+  // A path inside a container is not that of the host.
+  const foreignEtcd = host.foreignEtcd.filter((other) => !settled || (!other.container && hasData(other)))
+  const dormantEtcd = (host.dormantEtcd ?? []).filter(
+    (other) => other.name !== unitName(layout) && (!settled || (other.enabled && hasData(other))),
+  )
+  return [
+    ...runningOthers(desired, member, { ...host, foreignEtcd }),
+    ...dormantOthers(desired, member, { ...host, dormantEtcd, foundData: [] }),
+  ]
+    .filter(conflictsWithMember)
+    .map(({ clause }) => ({
+      kind: 'other-etcd',
+      problem: `${clause}, whose directory or ports ${unitName(layout)} would take`,
+      next: settled
+        ? 'find out which of the two is meant to run there, and disable the other'
+        : 'if that is the cluster you mean, set service-name to the name of its service; for a cluster beside it, set a data-dir, client-port and peer-port of its own',
+    }))
+}

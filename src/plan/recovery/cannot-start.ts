@@ -1,0 +1,93 @@
+import type { Desired } from '../../cluster/desired.js'
+import { bareHost, canonicalAddress, isAddress } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import { unitSettings } from '../../etcd/settings.js'
+import { blockedIfAny } from '../blocked.js'
+import { when } from '../findings.js'
+import { aboutMembers, type Finding, type Plan } from '../plan.js'
+import { findSurvivors } from './lost-quorum.js'
+import { stoppedMembersToMove } from './start-elsewhere.js'
+
+/**
+ * Returns a blocked plan if members have their data, but a fault on their hosts that only a person can fix
+ * keeps them from starting. Call it before other checks: such members look lost, and are not.
+ */
+export const refusalIfCannotStart = (desired: Desired, observed: Observed): Plan | undefined => {
+  const hosts = observed.hosts.filter(({ member }) => desired.members.some(({ name }) => name === member))
+  const isLost = observed.cluster === undefined && !regainsQuorumAtNewAddress(desired, observed)
+  const findings = hosts.flatMap((host): readonly Finding[] => [
+    ...unwritableDataFindings(host.adopted?.layout ?? desired.layout, host),
+    // With a quorum, now or after one start, the member list can be given the new address.
+    ...(isLost ? addressFindings(host) : []),
+  ])
+  return blockedIfAny(
+    'members still have their data, but a problem on their hosts keeps them from starting',
+    findings,
+  )
+}
+
+/**
+ * Checks whether starting one member at its new address restores the quorum. The other members of that quorum
+ * must still have their addresses.
+ */
+const regainsQuorumAtNewAddress = (desired: Desired, observed: Observed): boolean => {
+  const standing = findSurvivors(desired, observed)
+  const atOwnAddress = standing?.holders.filter(({ member }) => {
+    const host = observed.hosts.find((candidate) => candidate.member === member)
+    return host !== undefined && missingAddresses(host).length === 0
+  })
+  return (
+    standing !== undefined &&
+    (atOwnAddress ?? []).length + 1 >= standing.quorum &&
+    stoppedMembersToMove(desired, observed).length > 0
+  )
+}
+
+/** Reports data that the service user cannot write to. */
+const unwritableDataFindings = (
+  { dataDir, walDir }: Desired['layout'],
+  { member, locked }: HostObserved,
+): readonly Finding[] => {
+  if (locked === undefined) return []
+  const { path, user, owner } = locked
+  const folders = [dataDir, ...when(walDir !== '', walDir)].join(' ')
+  return [
+    {
+      kind: 'data-not-writable',
+      about: aboutMembers(member),
+      problem: `${path} belongs to ${owner}, and etcd runs as ${user}, who cannot write there`,
+      next: `run chown -R ${user}: ${folders} there`,
+    },
+  ]
+}
+
+/** Reports a member that listens on an address which its host has lost. */
+const addressFindings = (host: HostObserved): readonly Finding[] => {
+  const missing = missingAddresses(host)
+  return when(missing.length > 0, {
+    kind: 'address-lost',
+    about: aboutMembers(host.member),
+    problem: `its member listens on ${missing.join(' and ')}, which its host does not have any more (it has ${routableAddresses(host).join(', ')}), and without a quorum no member can be given another address`,
+    next: `add the old one back as a second address (ip address add ${missing[0]}/PREFIX dev DEVICE), make it the host's source address, because its certificate covers no other (ip route replace NETWORK dev DEVICE src ${missing[0]}), and start etcd; then run again with the old and the new addresses of all members in certificate-sans: the members then move to the new ones, one at a time`,
+  })
+}
+
+/** Returns the listen addresses of the unit that the host does not have; none if either is unknown. */
+const missingAddresses = (host: HostObserved): readonly string[] => {
+  const settings = host.addresses === undefined ? undefined : unitSettings(host)
+  if (settings === undefined) return []
+  const urls = settings.urls('listen-peer-urls', 'listen-client-urls')
+  const listened = urls.flatMap((url) => (URL.canParse(url) ? [bareHost(new URL(url).hostname)] : []))
+  const own = (host.addresses ?? []).map(canonicalAddress)
+  return [...new Set(listened)].filter(
+    (address) =>
+      isAddress(address) && !WILDCARD_ADDRESSES.includes(address) && !own.includes(canonicalAddress(address)),
+  )
+}
+
+const WILDCARD_ADDRESSES = ['0.0.0.0', '::']
+
+/** Returns the host's addresses, except loopback and link-local ones. */
+const routableAddresses = ({ addresses = [] }: HostObserved): readonly string[] =>
+  addresses.filter((address) => !/^(?:127\.|::1$|fe80:)/.test(address))

@@ -1,0 +1,220 @@
+import { type Desired, everyoneIn, type ForceNewCluster } from '../../cluster/desired.js'
+import { clusterNamed, type Observed } from '../../cluster/observed.js'
+import { unitSettings } from '../../etcd/settings.js'
+import { blocked } from '../blocked.js'
+import { dormantEvidence, type Evidence, evidenceOf, FINDING_KINDS, hostOf } from '../bootstrap/evidence.js'
+import { when } from '../findings.js'
+import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
+import { NO_WORK } from '../stages/planned-work.js'
+import { stagesFor } from '../stages/planners.js'
+import {
+  hasNewerLog,
+  hasDataForQuorum,
+  type Survivors,
+  describeExtent,
+  findSurvivors,
+  describeLostWrites,
+} from './lost-quorum.js'
+
+/** Refuses a `force-new-cluster` that names no member. Their names are known only after the first look. */
+export const refusalOfUnknownSurvivor = ({ force, members }: Desired): Plan | undefined => {
+  const names = members.map(({ name }) => name)
+  if (force === undefined || names.includes(force.member)) return undefined
+  const finding = {
+    kind: 'survivor-unknown',
+    about: aboutInput('force-new-cluster'),
+    problem: `names ${force.member}, which is not a member in hosts`,
+    next: `set it to one of ${names.join(', ')}, or remove it`,
+  }
+  return blocked('it is not clear from which member to rebuild the cluster', { findings: [finding] })
+}
+
+/**
+ * Reports why the cluster must not be rebuilt from the chosen member: it is the wrong cluster, a quorum can
+ * still return, the member cannot be used, or another has newer data.
+ */
+export const survivorFindings = (
+  { member, clusterId }: ForceNewCluster,
+  standing: Survivors,
+  { hosts }: Observed,
+): readonly Finding[] => {
+  const { holders, quorum, majorities } = standing
+  const survivor = holders.find((entry) => entry.member === member)
+  const [best] = holders
+  if (clusterId !== standing.clusterId) {
+    return [
+      {
+        kind: 'confirm-mismatch',
+        about: aboutInput('confirm'),
+        problem: `names cluster ${clusterId}, but the data on these hosts belongs to ${clusterNamed(standing.clusterId)}`,
+        next: 'check hosts and confirm',
+      },
+    ]
+  }
+  // An interrupted run may have made it the only member already. This run completes that.
+  const isAlone = quorum === 1 && survivor !== undefined
+  const others = majorities.find(({ members }) => members.some((name) => name !== member))
+  if (others !== undefined || (hasDataForQuorum(standing) && !isAlone)) {
+    const enough = others ?? { members: holders.map((entry) => entry.member), quorum }
+    return [
+      {
+        kind: 'force-not-needed',
+        about: aboutMembers(...enough.members),
+        problem: `still hold their data, and ${enough.quorum} of them are a quorum: the cluster can recover without losing data`,
+        next: 'remove force-new-cluster and run again; if a member has damaged data, move it aside on that host first',
+      },
+    ]
+  }
+  if (best === undefined || survivor === undefined) {
+    const damaged = hosts.find((entry) => entry.member === member)?.damaged
+    return [
+      {
+        kind: damaged === undefined ? 'data-missing' : 'data-damaged',
+        about: aboutMembers(member),
+        problem: damaged === undefined ? 'holds no data of that cluster' : `its data is damaged (${damaged})`,
+        next: best
+          ? `set force-new-cluster to ${best.member}, which has the most recent data`
+          : 'restore a snapshot: see docs/backup.md#restore-a-snapshot',
+      },
+    ]
+  }
+  if (survivor.members.length === 0) {
+    return [
+      {
+        kind: 'member-list-unknown',
+        about: aboutMembers(member),
+        problem: 'its database does not list the other members, so it is unknown which could come back',
+        next: 'restore a snapshot: see docs/backup.md#restore-a-snapshot',
+      },
+    ]
+  }
+  const settings = unitSettings(hosts.find((entry) => entry.member === member)!)
+  const file = settings?.configFile
+  if (file !== undefined) {
+    return [
+      {
+        kind: 'config-file',
+        about: aboutMembers(member),
+        problem: `reads its settings only from ${file.source}, so it would ignore --force-new-cluster`,
+        next: 'write them as flags into its unit, or restore a snapshot: see docs/backup.md#restore-a-snapshot',
+      },
+    ]
+  }
+  return when(hasNewerLog(best, survivor), {
+    kind: 'survivor-not-newest',
+    about: aboutMembers(member),
+    problem: `holds older data (${describeExtent(survivor)}) than ${best.member} (${describeExtent(best)})`,
+    next: `set force-new-cluster to ${best.member}; if that member's data is damaged, move it aside there first`,
+  })
+}
+
+const ADVICE: Partial<Record<Evidence['kind'], string>> = {
+  unlinked:
+    'take a snapshot of it now (etcdctl snapshot save), because its data is lost when the process exits, and restore that: see docs/backup.md#restore-a-snapshot',
+}
+
+/**
+ * Reports other members and etcds that make a rebuild unsafe. Every old member must be on a host where it can
+ * be stopped, or be named in `gone-members`. Data of other clusters is never touched.
+ */
+export const otherMemberFindings = (
+  desired: Desired,
+  observed: Observed,
+  { gone }: ForceNewCluster,
+  { missing, unstarted, possibleMembers, others, unread, answering }: Survivors,
+): readonly Finding[] => [
+  ...answering.map((name) => ({
+    kind: 'unlisted-member-answers',
+    about: aboutMembers(name),
+    problem:
+      'is not listed in hosts, and something answers at its peer address: it is not gone, and may have a quorum with others',
+    next: 'add its host to hosts; if something else answers there, stop that',
+  })),
+  ...unread.map((name) => ({
+    kind: 'data-unreadable',
+    about: aboutMembers(name),
+    problem: 'holds data of a member that could not be read, and may be the most recent',
+    next: 'run again; if the data is damaged, move it aside on that host first',
+  })),
+  // A member that seems never to have started may have, so the user must confirm that it is gone.
+  ...[...missing, ...unstarted, ...possibleMembers]
+    .filter(
+      (name) =>
+        !gone.includes(name) &&
+        !answering.includes(name) &&
+        !observed.hosts.some(({ member }) => member === name),
+    )
+    .map((name) => ({
+      kind: 'member-may-return',
+      about: aboutMembers(name),
+      problem: 'is a member, and its host is not listed in hosts: it could come back with its data',
+      next: 'add its host to hosts; if it is permanently lost, name it in gone-members',
+    })),
+  ...others.map(({ member, of }) => ({
+    kind: 'data-of-other-cluster',
+    about: aboutMembers(member),
+    problem: `holds data of a different cluster, ${clusterNamed(of.clusterId)}`,
+    next: 'leave its host out of hosts',
+  })),
+  ...everyoneIn(desired).flatMap((member) => {
+    const {
+      kind,
+      clause,
+      next = ADVICE[kind] ?? 'leave its host out of hosts',
+    } = evidenceOf(desired, observed, member)
+    if (hostOf(observed, member).hasMemberData) return []
+    const about = aboutMembers(member.name)
+    if (kind === 'foreign' || kind === 'unlinked')
+      return [{ kind: FINDING_KINDS[kind], about, problem: clause, next }]
+    // Data of the old cluster in another place would come back with the next boot.
+    const rest = dormantEvidence(desired, observed, member)
+    return rest === undefined
+      ? []
+      : [{ kind: 'other-etcd', about, problem: rest.clause, next: rest.next ?? next }]
+  }),
+]
+
+/**
+ * Plans `force-new-cluster`; returns undefined if it is not set, or there is a quorum.
+ * The other hosts are disabled first. Their members could otherwise form a quorum of the old cluster, and
+ * acknowledge writes that are lost later. They rejoin in a later plan of the same run.
+ */
+export const planForce = (
+  asked: Desired,
+  observed: Observed,
+): { readonly plan: Plan; readonly desired: Desired } | undefined => {
+  const { force } = asked
+  const standing = force && findSurvivors(asked, observed)
+  if (force === undefined || standing === undefined) return undefined
+  const findings = [
+    ...survivorFindings(force, standing, observed),
+    ...otherMemberFindings(asked, observed, force, standing),
+  ]
+  if (findings.length > 0) {
+    return {
+      desired: asked,
+      plan: blocked(`the cluster cannot be rebuilt from ${force.member} now`, { findings }),
+    }
+  }
+  const survivor = observed.hosts.find(({ member }) => member === force.member)
+  const version = asked.release.version || (survivor?.binaries.etcd?.version ?? '')
+  const desired = { ...asked, release: { ...asked.release, version } }
+  const extent = describeExtent(standing.holders.find(({ member }) => member === force.member)!)
+  return {
+    desired,
+    plan: {
+      kind: 'ready',
+      clusterId: standing.clusterId,
+      units: [],
+      stages: stagesFor({
+        ...NO_WORK,
+        desired,
+        observed,
+        skipsVerdict: true,
+        force: { survivor: force.member, reason: `it holds the most recent data (${extent})` },
+      }),
+      summary: `${clusterNamed(standing.clusterId)}: rebuild it from ${force.member}, and set aside the data of the other members`,
+      notes: [describeLostWrites(standing.missing), 'the other hosts then rejoin with empty data'],
+    },
+  }
+}

@@ -1,0 +1,245 @@
+import type { MemberListed } from '../../cluster/answers.js'
+import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import { quorumOf, hasPeerUrl } from '../../cluster/member.js'
+import type { Observed, OfflineData } from '../../cluster/observed.js'
+import { count } from '../../text.js'
+import { blocked } from '../blocked.js'
+import { when } from '../findings.js'
+import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan, bringsMembersBack } from '../plan.js'
+
+/** The remains of a cluster that has lost its quorum. */
+export interface Survivors {
+  readonly clusterId: string
+  /** Voters with usable data, the most recent log first. */
+  readonly holders: readonly OfflineData[]
+  /** Names of the voters without usable data, except those in `unstarted`. */
+  readonly missing: readonly string[]
+  /** Names of possible further members that are on none of these hosts. */
+  readonly possibleMembers: readonly string[]
+  /** Names of voters that were added and never started. They have no data to lose or to bring back. */
+  readonly unstarted: readonly string[]
+  /** Voters that have to be up. */
+  readonly quorum: number
+  /**
+   * Sets of hosts whose data forms a quorum of some host's member list. The most recent member may have been
+   * made the only one by hand, while the others are still a quorum of the earlier list.
+   */
+  readonly majorities: readonly Majority[]
+  /** Data of other clusters on these hosts. */
+  readonly others: readonly OfflineData[]
+  /** Hosts with data whose owner or extent could not be read. */
+  readonly unread: readonly string[]
+  /** Names of members that are on none of these hosts, and whose peer address answers one of them. */
+  readonly answering: readonly string[]
+}
+
+/** Hosts with data of voters, and how many of these are a quorum. */
+export interface Majority {
+  readonly members: readonly string[]
+  readonly quorum: number
+}
+
+/**
+ * Works out which voters still have their data. It looks at the cluster that `confirm` names, or else at the
+ * one on most hosts. Returns undefined if there is a quorum, or no readable data.
+ */
+export const findSurvivors = (
+  desired: Pick<Desired, 'members' | 'leaving' | 'force'>,
+  { remains = [], hosts }: Observed,
+): Survivors | undefined => {
+  const clusterId = chooseClusterId(remains, desired.force?.clusterId)
+  const found = remains.filter(({ of }) => of.clusterId === clusterId).sort(newestLogFirst)
+  const damaged = hosts.filter((host) => host.damaged !== undefined).map(({ member }) => member)
+  const usable = found
+    .filter(({ member }) => !damaged.includes(member))
+    // A copy on another host is not a second vote.
+    .filter(({ of }, at, all) => all.findIndex((other) => other.of.memberId === of.memberId) === at)
+  // Removed members and learners may have data too. The most recent voter has the best member list.
+  const best = usable.find((entry) => isDataOfVoter(entry, entry.members)) ?? usable[0]
+  const reference = best ?? found[0]
+  if (clusterId === undefined || reference === undefined) return undefined
+  const everyone = everyoneIn(desired)
+  const indexInHosts = (row: MemberListed): number => {
+    const place = everyone.findIndex(({ peerUrl }) => hasPeerUrl(row, peerUrl))
+    return place < 0 ? everyone.length : place
+  }
+  const voters = reference.members
+    .filter(({ isLearner }) => !isLearner)
+    .sort((one, other) => indexInHosts(one) - indexInHosts(other))
+  const holders = usable.filter((entry) => entry === best || isDataOfVoter(entry, reference.members))
+  const without = voters.filter(({ id }) => !holders.some(({ of }) => of.memberId === id))
+  const asked = everyone.map(({ name }) => name)
+  const nameOf = (entry: MemberListed): string =>
+    everyone[indexInHosts(entry)]?.name ?? (entry.name || entry.id)
+  return {
+    clusterId,
+    holders,
+    // If its database lists no members, assume those in `hosts`.
+    missing:
+      voters.length > 0
+        ? without.filter(({ name }) => name !== '').map(nameOf)
+        : asked.filter((name) => !holders.some(({ member }) => member === name)),
+    possibleMembers: (reference.perhaps ?? [])
+      .filter(({ id }) => !found.some(({ of }) => of.memberId === id))
+      .map(nameOf),
+    unstarted: without.filter(({ name }) => name === '').map(nameOf),
+    quorum: quorumOf(voters.length || asked.length),
+    majorities: usable.flatMap(({ members, perhaps = [] }) => [
+      ...majorityOf(members, usable),
+      ...(perhaps.length === 0 ? [] : majorityOf([...members, ...perhaps], usable)),
+    ]),
+    others: remains.filter(({ of }) => of.clusterId !== clusterId),
+    unread: hosts
+      .filter(
+        ({ member, hasMemberData }) =>
+          hasMemberData && !damaged.includes(member) && !remains.some((entry) => entry.member === member),
+      )
+      .map(({ member }) => member),
+    answering: voters
+      .filter(({ id }) => found.some(({ answering = [] }) => answering.includes(id)))
+      .map(nameOf),
+  }
+}
+
+/** Returns the hosts that have the data of these voters, if they form a quorum. */
+const majorityOf = (
+  members: readonly MemberListed[],
+  usable: readonly OfflineData[],
+): readonly Majority[] => {
+  const voters = members.filter(({ isLearner }) => !isLearner)
+  const present = usable.filter((entry) => isDataOfVoter(entry, voters))
+  const quorum = quorumOf(voters.length)
+  return when(voters.length > 0 && present.length >= quorum, {
+    members: present.map(({ member }) => member),
+    quorum,
+  })
+}
+
+/** Checks whether enough members have their data to form a quorum once they are started. */
+export const hasDataForQuorum = ({ holders, quorum, majorities }: Survivors): boolean =>
+  holders.length >= quorum || majorities.length > 0
+
+/**
+ * Checks whether the quorum might still return. Unreadable data and members that answer elsewhere count as
+ * present, so that nobody is advised to give them up.
+ */
+export const mayRegainQuorum = (standing: Survivors): boolean => {
+  const { holders, unread, answering, quorum } = standing
+  return hasDataForQuorum(standing) || holders.length + unread.length + answering.length >= quorum
+}
+
+export const hasNewerLog = (one: OfflineData, other: OfflineData): boolean => compareLogs(one, other) > 0
+
+/** Returns the preferred cluster ID if any host has data of it, otherwise the most common one. */
+const chooseClusterId = (remains: readonly OfflineData[], preferred = ''): string | undefined => {
+  const ids = remains.map(({ of }) => of.clusterId)
+  const hostsOf = (id: string): number => ids.filter((other) => other === id).length
+  return ids.includes(preferred) ? preferred : [...ids].sort((a, b) => hostsOf(b) - hostsOf(a))[0]
+}
+
+/** Checks whether the data belongs to a voter in `members`. An empty list means unknown, and returns true. */
+const isDataOfVoter = ({ of }: OfflineData, members: readonly MemberListed[]): boolean =>
+  members.length === 0 || members.some(({ id, isLearner }) => id === of.memberId && !isLearner)
+
+const newestLogFirst = (one: OfflineData, other: OfflineData): number => compareLogs(other, one)
+
+/** Compares logs as raft does: by the term of the last entry, then by its index. */
+const compareLogs = ({ last: one }: OfflineData, { last: other }: OfflineData): number =>
+  compareDecimals(one?.term, other?.term) || compareDecimals(one?.index, other?.index)
+
+/** Compares two 64-bit numbers in decimal. A missing one is the smallest. */
+const compareDecimals = (one = '-1', other = '-1'): number => {
+  const difference = BigInt(one) - BigInt(other)
+  return difference > 0n ? 1 : difference < 0n ? -1 : 0
+}
+
+const DOCS = 'docs/lost-quorum.md'
+
+/**
+ * Returns the options after a lost quorum, the best first, each with what it loses. Returns none if there is
+ * a quorum, or if it may still return.
+ */
+export const recoveryOptions = (
+  desired: Pick<Desired, 'members' | 'leaving'>,
+  observed: Observed,
+): readonly Finding[] => {
+  const standing = findSurvivors(desired, observed)
+  if (standing === undefined || mayRegainQuorum(standing)) return []
+  const { holders, missing, unstarted } = standing
+  const [best, ...others] = holders
+  return [
+    losslessOption(standing),
+    ...(best === undefined
+      ? []
+      : [
+          {
+            kind: 'option-force-new-cluster',
+            about: aboutMembers(best.member),
+            problem: `holds the most recent data (${describeExtent(best)})${others.map((entry) => describeComparison(entry, best)).join('')}; a cluster rebuilt from it keeps all of that, and ${describeLostWrites(missing)}`,
+            next: `second option, if ${missing.length === 0 ? `${unstarted.join(' and ')} cannot be started` : 'the missing members are permanently lost'}: deploy with ${forceInputs(best.member, standing, observed)}; see ${DOCS}`,
+          },
+        ]),
+    {
+      kind: 'option-restore-snapshot',
+      about: ABOUT_CLUSTER,
+      problem: 'restoring a snapshot loses everything that was written after it was taken',
+      next: 'last option, if no member has usable data: see docs/backup.md#restore-a-snapshot',
+    },
+  ]
+}
+
+/** Returns the option that loses nothing: starting the members that are missing. */
+const losslessOption = ({ holders, missing, unstarted, quorum }: Survivors): Finding => {
+  const more = quorum - holders.length
+  return missing.length === 0
+    ? {
+        kind: 'option-start-added-member',
+        about: ABOUT_CLUSTER,
+        problem: `has no quorum of ${quorum}, because ${unstarted.join(' and ')} ${unstarted.length === 1 ? 'was' : 'were'} added and never started`,
+        next: 'first option: start etcd there with the settings that etcdctl member add printed',
+      }
+    : {
+        kind: 'option-bring-members-back',
+        about: ABOUT_CLUSTER,
+        problem: `has lost its quorum of ${quorum}; no write is lost if ${count(more, 'more member')} ${more === 1 ? 'comes' : 'come'} back with ${more === 1 ? 'its' : 'their'} data`,
+        next: `first option: bring back the disk or host of ${missing.join(' or ')}, and start etcd there`,
+      }
+}
+
+/** Returns a clause on the writes that are lost with the missing members. */
+export const describeLostWrites = (missing: Survivors['missing']): string =>
+  missing.length === 0 ? 'nothing is lost' : `writes that only ${missing.join(' and ')} had are lost`
+
+/**
+ * Blocks a deploy after a lost quorum, and adds the recovery options. A plan is left unchanged if
+ * `force-new-cluster` is set, or if it may bring members back.
+ */
+export const withRecoveryOptions = (plan: Plan, desired: Desired, observed: Observed): Plan => {
+  const options =
+    desired.operation === 'deploy' && desired.force === undefined ? recoveryOptions(desired, observed) : []
+  if (options.length === 0 || (plan.kind === 'ready' && bringsMembersBack(plan))) return plan
+  return plan.kind === 'blocked'
+    ? { ...plan, findings: [...plan.findings, ...options] }
+    : blocked('the cluster has lost its quorum', { findings: options })
+}
+
+/** Describes how far a member's data goes: "log up to term 3, index 120; revision 61". */
+export const describeExtent = ({ last, revision }: OfflineData): string =>
+  [
+    last === undefined
+      ? 'the end of its log could not be read'
+      : `log up to term ${last.term}, index ${last.index}`,
+    ...(revision === undefined ? [] : [`revision ${revision}`]),
+  ].join('; ')
+
+/** Returns a clause that compares the most recent data with another member's. */
+const describeComparison = (entry: OfflineData, best: OfflineData): string =>
+  `, ${hasNewerLog(best, entry) ? 'ahead of' : 'level with'} ${entry.member} (${describeExtent(entry)})`
+
+/** Returns the inputs that rebuild the cluster: "force-new-cluster: etcd-1 and confirm: 8149bcdbc6aad324". */
+const forceInputs = (member: string, { clusterId, missing }: Survivors, { hosts }: Observed): string => {
+  const gone = missing.filter((name) => !hosts.some((host) => host.member === name))
+  return gone.length === 0
+    ? `force-new-cluster: ${member} and confirm: ${clusterId}`
+    : `force-new-cluster: ${member}, confirm: ${clusterId} and gone-members: ${gone.join(', ')}, and leave those members out of hosts`
+}

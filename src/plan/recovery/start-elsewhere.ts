@@ -1,0 +1,78 @@
+import type { Desired } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
+import { clusterNamed, type Observed } from '../../cluster/observed.js'
+import { listensAt, unitSettings } from '../../etcd/settings.js'
+import { blocked, refusalOfOtherCluster } from '../blocked.js'
+import { hostOf } from '../bootstrap/evidence.js'
+import { memberChange } from '../change/member.js'
+import { judgeReadiness } from '../change/quorum.js'
+import { judgeTrust } from '../change/trust.js'
+import type { Moved } from '../members/new-address.js'
+import type { Plan } from '../plan.js'
+import { NO_WORK } from '../stages/planned-work.js'
+import { stagesFor } from '../stages/planners.js'
+import { installedVersion } from '../unset-inputs/release-and-token.js'
+import { hasDataForQuorum, findSurvivors } from './lost-quorum.js'
+import { unsafeFindings } from './stopped.js'
+
+/**
+ * Returns stopped members that must get another address or port, if starting one restores a lost quorum.
+ * Their hosts may have lost the old address, or a move was interrupted.
+ */
+export const stoppedMembersToMove = (desired: Desired, observed: Observed): readonly Moved[] => {
+  const standing = observed.cluster === undefined ? findSurvivors(desired, observed) : undefined
+  if (standing === undefined || !hasDataForQuorum(standing)) return []
+  // A member that must not start at its old address must not start at a new one either.
+  const isOther = refusalOfOtherCluster(desired, { cluster: { clusterId: standing.clusterId, members: [] } })
+  if (isOther !== undefined || unsafeFindings(standing, observed).length > 0) return []
+  if (desired.etcd.clusterState === 'new') return []
+  const { holders, quorum } = standing
+  const runs = holders.filter((entry) => hostOf(observed, { name: entry.member }).process !== undefined)
+  if (runs.length + 1 < quorum) return []
+  return desired.members.flatMap((member) => {
+    const remains = holders.find((entry) => entry.member === member.name)
+    const host = hostOf(observed, member)
+    const settings = host.process === undefined && !host.adopted ? unitSettings(host) : undefined
+    if (remains === undefined || settings === undefined || listensAtRequestedUrls(settings, member)) return []
+    const { memberId: id } = remains.of
+    // The newest data has the best member list.
+    const row = holders.flatMap(({ members }) => members).find((entry) => entry.id === id)
+    return [{ member, row: row ?? { ...UNLISTED, id, name: member.name }, up: false }]
+  })
+}
+
+const UNLISTED = { peerUrls: [], clientUrls: [], isLearner: false } as const
+
+/** Checks whether the settings have the member's requested peer and client URL. */
+const listensAtRequestedUrls = (
+  settings: NonNullable<ReturnType<typeof unitSettings>>,
+  { peerUrl, clientUrl }: Member,
+): boolean => listensAt(settings, peerUrl) && listensAt(settings, clientUrl, 'client')
+
+/**
+ * Plans to start one member at its new address, to restore the quorum. Its release and all other members are
+ * unchanged. Returns undefined if there is no such member, or it has other problems.
+ */
+export const planStartElsewhere = (asked: Desired, observed: Observed, now: Date): Plan | undefined => {
+  const [first] = stoppedMembersToMove(asked, observed)
+  if (first === undefined) return undefined
+  const { member } = first
+  const { kept, ...release } = asked.release
+  const version = installedVersion(hostOf(observed, member))
+  if (version === '') return undefined
+  const desired = { ...asked, release: { ...release, version } }
+  const trust = judgeTrust(desired, observed.hosts)
+  const change = memberChange(desired, observed, member, { trust, now, moved: [first] })
+  if (change.findings.length + trust.findings.length > 0) return undefined
+  const { findings, notes } = judgeReadiness(desired, observed, [change], { snapshotOn: undefined, rolls: 1 })
+  if (findings.length > 0)
+    return blocked(`${member.name} cannot be started at its new address now`, { findings })
+  const { clusterId } = findSurvivors(asked, observed)!
+  return {
+    kind: 'ready',
+    stages: stagesFor({ ...NO_WORK, desired, observed, changes: [change], skipsVerdict: true }),
+    summary: `start ${member.name}, which is stopped, at ${member.address}, so that ${clusterNamed(clusterId)} has its quorum again`,
+    notes: [...notes, ...change.notes],
+    units: [{ member: member.name, settled: change.unit }],
+  }
+}

@@ -1,0 +1,392 @@
+import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import { type Member, quorumOf, hasPeerUrl } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import { clusterNamed, type Observed, type OfflineData } from '../../cluster/observed.js'
+import { toolPath, unitName } from '../../cluster/places.js'
+import { count } from '../../text.js'
+import { blocked, refusalOfOtherCluster } from '../blocked.js'
+import { hostOf } from '../bootstrap/evidence.js'
+import { memberIdentityFindings, foreignDataFindings } from '../change/identity.js'
+import { isCutOff } from '../change/links.js'
+import { checkHost, restartFindings } from '../checks/checks.js'
+import { type HostFinding, when, withSubject } from '../findings.js'
+import { unprovenFindings } from '../members/adopted.js'
+import { listedAt, membershipDifferences } from '../members/member-list.js'
+import { membershipChange, surplusFinding } from '../members/who-joins-and-leaves.js'
+import { conflictsWithMember, runningOthers } from '../other-etcds/other-etcds.js'
+import { otherServiceFindings } from '../other-etcds/other-services.js'
+import { aboutMembers, type Finding, type Plan } from '../plan.js'
+import { NO_WORK } from '../stages/planned-work.js'
+import { stagesFor } from '../stages/planners.js'
+import { type Survivors, hasDataForQuorum, findSurvivors } from './lost-quorum.js'
+
+/**
+ * Reports why no member of a stopped cluster may be started: there are competing versions of its data, or a
+ * member outside `hosts` may still serve.
+ */
+export const unsafeFindings = (standing: Survivors, { remains = [] }: Observed): readonly Finding[] => {
+  const { others, answering, clusterId } = standing
+  const rivals = rivalQuorum(standing, remains)
+  const unknown = unknownToOthers(standing)
+  return [
+    ...others.map(({ member, of }) => ({
+      kind: 'data-of-other-cluster',
+      about: aboutMembers(member),
+      problem: `has data of a different cluster, ${clusterNamed(of.clusterId)}, and the other hosts have data of ${clusterNamed(clusterId)}`,
+      next: 'leave its host out of hosts',
+    })),
+    ...answering.map((name) => ({
+      kind: 'unlisted-member-answers',
+      about: aboutMembers(name),
+      problem:
+        'is a member of this cluster, is not in hosts, and its peer address answers: it may serve with others that have replaced the members in hosts',
+      next: 'add its host to hosts, so that it can be asked; if something else answers there, stop that',
+    })),
+    ...unknown.map((name) => ({
+      kind: 'data-of-unstarted-member',
+      about: aboutMembers(name),
+      problem:
+        'has data, but according to most other members it has never started: they bootstrapped the cluster again without this data, and starting it would mix the data of both clusters',
+      next: 'decide which data to keep, move the other data elsewhere on its hosts, and run again',
+    })),
+    ...when(rivals.length > 0, {
+      kind: 'split-cluster',
+      about: aboutMembers(...rivals),
+      problem: `could serve without ${standing.holders.map(({ member }) => member).join(', ')}, whose newer data does not list them as members: the cluster was split, and there are two versions of the data`,
+      next: 'decide which version to keep, move the other data elsewhere on its hosts, and run again',
+    }),
+  ]
+}
+
+/**
+ * Checks whether this data records that a member has started. etcd 3.5.1 to 3.5.19 writes that only to the
+ * log, and 3.6 only to the database.
+ */
+const recordsStartOf = ({ members, published = [] }: OfflineData, memberId: string): boolean =>
+  published.includes(memberId) ||
+  members.some(({ id, clientUrls }) => id === memberId && clientUrls.length > 0)
+
+/**
+ * Returns the members that have started according to their own data, but not according to most others. The
+ * others then bootstrapped the cluster again, with the same IDs (see change/identity.ts).
+ */
+const unknownToOthers = ({ holders }: Survivors): readonly string[] =>
+  holders
+    .filter((own) => {
+      const { memberId } = own.of
+      // A member publishes its client URLs once it is up. A peer that was down may have missed that, so the
+      // peers are counted.
+      const records = (by: OfflineData, isUp: boolean): boolean =>
+        by.members.some(({ id }) => id === memberId) && recordsStartOf(by, memberId) === isUp
+      const count = (isUp: boolean): number => holders.filter((entry) => records(entry, isUp)).length
+      // Members that bootstrapped it again know each other.
+      const others = holders.filter((entry) => records(entry, false))
+      const areTogether = others.every((one) => others.every(({ of }) => recordsStartOf(one, of.memberId)))
+      return records(own, true) && areTogether && count(false) >= count(true)
+    })
+    .map(({ member }) => member)
+
+/**
+ * Returns members that the newest data does not list, but that are a quorum of their own member list.
+ * `--force-new-cluster` leaves such members behind; removing them one by one does not.
+ */
+const rivalQuorum = (
+  { holders, clusterId }: Survivors,
+  remains: readonly OfflineData[],
+): readonly string[] => {
+  const left = remains.filter((entry) => entry.of.clusterId === clusterId && !holders.includes(entry))
+  const known = ({ members }: OfflineData): string =>
+    members
+      .flatMap(({ id, isLearner }) => (isLearner ? [] : [id]))
+      .sort()
+      .join()
+  return left
+    .filter((entry) => {
+      const voters = known(entry).split(',')
+      const same = left.filter((other) => known(other) === known(entry) && voters.includes(other.of.memberId))
+      return voters.includes(entry.of.memberId) && same.length >= quorumOf(voters.length)
+    })
+    .map(({ member }) => member)
+}
+
+/** Reports why a member cannot be started with the files that it has. */
+export const startFindings = (
+  asked: Desired,
+  observed: Observed,
+  member: Member,
+  host: HostObserved,
+): readonly HostFinding[] => {
+  const desired = withPresentLayout(asked, host)
+  // Without a unit, the data that was found may be that of another service.
+  const taken = host.service.loadState === 'not-found' ? otherServiceFindings(desired, member, host) : []
+  const missing = taken.length > 0 ? taken : missingUnitOrBinaryFindings(desired, host)
+  return missing.length > 0
+    ? missing
+    : [
+        ...(host.adopted
+          ? incompleteDataFindings(desired, host)
+          : memberIdentityFindings(desired, member, host, true)),
+        ...checkHost({ desired, observed, host, works: new Set(['start'] as const) }),
+      ]
+}
+
+/** Returns the inputs with the layout that a host has now. A member is started where it is. */
+const withPresentLayout = (desired: Desired, { adopted }: HostObserved): Desired =>
+  adopted ? { ...desired, layout: adopted.layout } : desired
+
+/** Reports an adopted member without its log or database. Its unit would bootstrap a cluster then. */
+const incompleteDataFindings = (
+  { layout }: Desired,
+  { dataOf, dataDir }: HostObserved,
+): readonly HostFinding[] =>
+  when(dataOf === undefined || dataDir.empty, {
+    kind: 'data-missing',
+    problem: `holds no member data in ${layout.dataDir}`,
+    next: 'bring its disk back (is it mounted?)',
+  })
+
+/** Reports voters in an adopted cluster's data that `hosts` lacks, because another cluster may be meant. */
+const unlistedVoterFindings = (
+  desired: Desired,
+  observed: Observed,
+  { holders }: Survivors,
+): readonly Finding[] =>
+  desired.prune || !observed.hosts.some(({ adopted }) => adopted)
+    ? []
+    : (holders[0]?.members ?? [])
+        .filter(
+          (row) => !row.isLearner && !everyoneIn(desired).some(({ peerUrl }) => hasPeerUrl(row, peerUrl)),
+        )
+        .map((row) => surplusFinding(desired, observed, row))
+
+const missingUnitOrBinaryFindings = (
+  { layout }: Desired,
+  { service, binaries }: HostObserved,
+): readonly HostFinding[] => [
+  ...when(service.loadState === 'not-found', {
+    kind: 'unit-missing',
+    problem: `has no ${unitName(layout)}, so nothing there can start its member`,
+    next: `restore that unit from a backup, or copy it from another member and change name and addresses; then run systemctl daemon-reload`,
+  }),
+  ...when(binaries.etcd === undefined, {
+    kind: 'binary-missing',
+    problem: `has no ${toolPath(layout, 'etcd')}`,
+    next: 'install the release that its member last ran',
+  }),
+]
+
+/** Members to start, or why none may be started. */
+type Judgement =
+  | {
+      readonly kind: 'start'
+      readonly clusterId: string
+      readonly members: readonly Member[]
+      /** A clause on why they are started first. */
+      readonly reason: string
+    }
+  | { readonly kind: 'blocked'; readonly plan: Plan }
+
+/**
+ * Plans to start stopped members with the files that they have, if the quorum or the replacement of another
+ * member needs them. Returns undefined if none must be started, or if that would not be enough.
+ */
+export const planStart = (desired: Desired, observed: Observed, now: Date): Plan | undefined => {
+  const judged = judgeStart(desired, observed, now)
+  if (judged?.kind !== 'start') return judged?.plan
+  const { clusterId, members, reason } = judged
+  const stopped = members.map(({ name }) => ({ member: name, reason }))
+  return {
+    kind: 'ready',
+    clusterId,
+    units: [],
+    stages: stagesFor({ ...NO_WORK, desired, observed, stopped, skipsVerdict: true }),
+    summary: `start ${count(members.length, 'stopped member')} of ${clusterNamed(clusterId)}`,
+  }
+}
+
+/** Changes the advice for stopped members in a blocked plan to "run deploy", if a deploy would start them. */
+export const withAdviceToDeploy = (plan: Plan, desired: Desired, observed: Observed, now: Date): Plan => {
+  if (plan.kind !== 'blocked') return plan
+  const names = startedByDeploy(desired, observed, now)
+  const isStarted = ({ about, down }: Finding): boolean =>
+    down === true && about.kind === 'members' && about.names.every((name) => names.includes(name))
+  return {
+    ...plan,
+    findings: plan.findings.map((finding) =>
+      isStarted(finding) ? { ...finding, next: 'operation deploy starts it with its data' } : finding,
+    ),
+  }
+}
+
+/** Returns the names of the stopped members that a deploy would start; none if it would be blocked. */
+export const startedByDeploy = (desired: Desired, observed: Observed, now: Date): readonly string[] => {
+  // A deploy needs every host in hosts.
+  if (everyoneIn(desired).some(({ name }) => !observed.hosts.some(({ member }) => member === name))) return []
+  const judged = judgeStart(desired, observed, now)
+  if (judged?.kind === 'blocked') return []
+  return (judged?.members ?? startableMembers(desired, observed, desired.members, now)).map(
+    ({ name }) => name,
+  )
+}
+
+/** Decides which stopped members are started before anything else; undefined if that does not apply. */
+const judgeStart = (desired: Desired, observed: Observed, now: Date): Judgement | undefined => {
+  if (desired.etcd.clusterState === 'new' || hasConflictingEtcd(desired, observed)) return undefined
+  const standing = findSurvivors(desired, observed)
+  return standing === undefined
+    ? (judgeBeforeReplacement(desired, observed, now) ?? judgeAdopted(desired, observed, now))
+    : judgeWithoutQuorum(desired, observed, standing, now)
+}
+
+/** Checks whether an etcd outside the service runs in the place of any member, which is then not stopped. */
+const hasConflictingEtcd = (desired: Desired, observed: Observed): boolean =>
+  everyoneIn(desired).some((member) =>
+    runningOthers(desired, member, hostOf(observed, member)).some(conflictsWithMember),
+  )
+
+/** Such a service was stopped, has exited, or waits to be restarted. */
+const hasNoProcess = ({ process }: HostObserved): boolean => process === undefined
+
+/** The size of the quorum, and how much of it is running. */
+export interface QuorumShortfall {
+  readonly quorum: number
+  /** Members that run and wait for others. */
+  readonly waiting: number
+}
+
+/** Counts the running voters with data and an accepted certificate; undefined unless the quorum is lost. */
+export const quorumShortfall = (
+  desired: Desired,
+  observed: Observed,
+  now: Date,
+): QuorumShortfall | undefined => {
+  const standing = findSurvivors(desired, observed)
+  if (standing === undefined) return undefined
+  const waiting = usableVoters(desired, observed, standing, now).filter(({ host }) => !hasNoProcess(host))
+  return { quorum: standing.quorum, waiting: waiting.length }
+}
+
+interface Holder {
+  readonly member: Member
+  readonly host: HostObserved
+}
+
+/** Returns the voters with data, except those whose certificates are rejected and must be replaced first. */
+const usableVoters = (
+  desired: Desired,
+  observed: Observed,
+  { holders }: Survivors,
+  now: Date,
+): readonly Holder[] =>
+  everyoneIn(desired)
+    .map((member) => ({ member, host: hostOf(observed, member) }))
+    .filter(({ member, host }) => {
+      const remains = holders.find((entry) => entry.member === member.name)
+      // The newest data is always among the holders, even if it records that its member was removed.
+      const votes =
+        remains !== undefined &&
+        (remains.members.length === 0 || remains.members.some(({ id }) => id === remains.of.memberId))
+      return votes && !isCutOff(host, observed.hosts, now)
+    })
+
+/** Decides whether starting the stopped members is safe, and enough to restore the quorum. */
+const judgeWithoutQuorum = (
+  desired: Desired,
+  observed: Observed,
+  standing: Survivors,
+  now: Date,
+): Judgement | undefined => {
+  const isAnyStopped = standing.holders.some(({ member }) =>
+    observed.hosts.some((host) => host.member === member && hasNoProcess(host)),
+  )
+  if (!hasDataForQuorum(standing) || !isAnyStopped) return undefined
+  const { clusterId, quorum } = standing
+  const unsafe = [
+    ...unsafeFindings(standing, observed),
+    ...unlistedVoterFindings(desired, observed, standing),
+  ]
+  if (unsafe.length > 0) return { kind: 'blocked', plan: blocked(NOT_STARTED, { findings: unsafe }) }
+  const other = refusalOfOtherCluster(desired, { cluster: { clusterId, members: [] } })
+  if (other !== undefined) return { kind: 'blocked', plan: other }
+  const holders = usableVoters(desired, observed, standing, now)
+  const waiting = holders.filter(({ host }) => !hasNoProcess(host))
+  const stopped = holders
+    .filter(({ host }) => hasNoProcess(host))
+    .map(({ member, host }) => ({ member, findings: startFindings(desired, observed, member, host) }))
+  const members = stopped.flatMap(({ member, findings }) => (findings.length === 0 ? [member] : []))
+  if (waiting.length + members.length >= quorum) {
+    const reason = `stopped, with its data; the cluster has no quorum: ${quorum} of its members must run`
+    return members.length === 0 ? undefined : { kind: 'start', clusterId, members, reason }
+  }
+  // New certificates may bring back the others.
+  if (waiting.length + stopped.length < quorum) return undefined
+  const findings = stopped.flatMap((entry) => withSubject(aboutMembers(entry.member.name), entry.findings))
+  return { kind: 'blocked', plan: blocked(NOT_STARTED, { findings }) }
+}
+
+const NOT_STARTED = 'the cluster is stopped, and its members cannot be started now'
+
+/** Chooses stopped members to start first, because a member is replaced only while all others serve. */
+const judgeBeforeReplacement = (desired: Desired, observed: Observed, now: Date): Judgement | undefined => {
+  const { cluster, hosts } = observed
+  const change = cluster && membershipChange(desired, observed)
+  if (change === undefined || change.findings.length > 0) return undefined
+  // A member that starts could not connect to these: they get other certificates first.
+  if (hosts.some((host) => !hasNoProcess(host) && isCutOff(host, hosts, now))) return undefined
+  const { staying, joining, leaving } = change
+  const isReplaced =
+    joining.some(({ replaces, added }) => replaces?.listed === true || added !== undefined) ||
+    leaving.some(({ listed, up }) => listed && !up)
+  const members = startableMembers(desired, observed, staying, now)
+  const reason = 'stopped, with its data; others are replaced or removed only while it serves'
+  return isReplaced && members.length > 0
+    ? { kind: 'start', clusterId: cluster!.clusterId, members, reason }
+    : undefined
+}
+
+/**
+ * Chooses the stopped members of another tool's running cluster. One that has failed is left to the rolling
+ * restart, because it may need other files.
+ */
+const judgeAdopted = (desired: Desired, observed: Observed, now: Date): Judgement | undefined => {
+  const { cluster, hosts } = observed
+  if (cluster === undefined || cluster.elsewhere || hosts.some(({ unconfirmed }) => unconfirmed))
+    return undefined
+  const stopped = desired.members.filter((member) => {
+    const { adopted, service } = hostOf(observed, member)
+    const isVoter = listedAt(cluster, member.peerUrl)?.isLearner === false
+    return (
+      adopted &&
+      isVoter &&
+      service.activeState === 'inactive' &&
+      unprovenFindings(observed, [member]).length === 0
+    )
+  })
+  if (stopped.length === 0) return undefined
+  const mismatches = membershipChange(desired, observed)?.findings ?? membershipDifferences(desired, cluster)
+  const members = mismatches.length > 0 ? [] : startableMembers(desired, observed, stopped, now)
+  const reason = 'stopped, with its data; it is started with the files that it has'
+  return members.length > 0 ? { kind: 'start', clusterId: cluster.clusterId, members, reason } : undefined
+}
+
+/**
+ * Returns those of `members` that are stopped and can be started into the running cluster. Returns none while
+ * anything, such as an alarm, blocks restarts.
+ */
+const startableMembers = (
+  desired: Desired,
+  observed: Observed,
+  members: readonly Member[],
+  now: Date,
+): readonly Member[] => {
+  if (observed.cluster === undefined || restartFindings(desired, observed).length > 0) return []
+  return members.filter((member) => {
+    const host = hostOf(observed, member)
+    return (
+      hasNoProcess(host) &&
+      !isCutOff(host, observed.hosts, now) &&
+      foreignDataFindings(desired, member, host, observed.cluster).length === 0 &&
+      startFindings(desired, observed, member, host).length === 0
+    )
+  })
+}

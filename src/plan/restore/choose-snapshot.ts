@@ -1,0 +1,185 @@
+/** Decides which stored snapshot `restore-from` means, and whether the newest one is recent enough. */
+import { bareHost } from '../../cluster/member.js'
+import { ageAt, type RestoreFrom, type SnapshotListed, type StoredSnapshot } from '../../cluster/snapshots.js'
+import { hasDigestBySize } from '../../etcd/snapshot-file.js'
+import { Failure } from '../../failure.js'
+import { count } from '../../text.js'
+import { formatAge } from '../../time/format.js'
+
+const NAME =
+  /^etcd-([0-9a-f]{1,16})-(\d{4})(\d\d)(\d\dT\d\d)(\d\d)(\d\dZ)-rev(\d{1,20})\.db(?:\.age|\.gz){0,3}$/
+
+/** Returns the facts in a name that `backup` gave. They are empty for any other name. */
+export const factsInName = (name: string): Pick<StoredSnapshot, 'clusterId' | 'time' | 'revision'> => {
+  const [, clusterId = '', year, month, dayAndHour, minute, second, revision = ''] = NAME.exec(name) ?? []
+  const time = `${year}-${month}-${dayAndHour}:${minute}:${second}`
+  return clusterId === '' || Number.isNaN(Date.parse(time))
+    ? { clusterId: '', time: '', revision: '' }
+    : { clusterId, time, revision }
+}
+
+/** Describes a file in `dir` on the host of `member`. */
+export const storedSnapshot = (
+  member: string,
+  dir: string,
+  { recordedSize, ...file }: SnapshotListed,
+): StoredSnapshot => ({
+  ...file,
+  ...factsInName(file.name),
+  member,
+  path: `${dir}/${file.name}`,
+  complete: hasDigestBySize(file.size) && file.size === recordedSize,
+})
+
+/** Returns the files that `backup` or `deploy` wrote, the newest first. */
+export const newestFirst = (files: readonly StoredSnapshot[]): readonly StoredSnapshot[] =>
+  files
+    .filter(({ name, clusterId }) => clusterId !== '' && name.endsWith('.db'))
+    .sort(
+      (a, b) =>
+        Date.parse(b.time) - Date.parse(a.time) ||
+        Number(BigInt(b.revision) - BigInt(a.revision)) ||
+        Number(b.complete) - Number(a.complete),
+    )
+
+/** Returns a line for each cluster that has snapshots. */
+const describeClusters = (snapshots: readonly StoredSnapshot[]): readonly string[] =>
+  [...new Set(snapshots.map(({ clusterId }) => clusterId))].map((id) => {
+    const own = snapshots.filter(({ clusterId }) => clusterId === id)
+    return `cluster ${id} has ${count(own.length, 'snapshot')} since ${own.at(-1)!.time}, the newest is ${own[0]!.name}`
+  })
+
+export interface SnapshotWanted {
+  readonly from: Exclude<RestoreFrom, { kind: 'file' | 'path' }>
+  /** The cluster whose snapshots `latest` and a time mean; empty if neither inputs nor hosts name one. */
+  readonly clusterId: string
+  /** The cluster that was destroyed on the hosts. It is meant if it has snapshots and no other is named. */
+  readonly destroyedId?: string | undefined
+  readonly dir: string
+}
+
+/**
+ * Returns the file that is meant. Only a name can select a snapshot of another cluster. A damaged snapshot is
+ * not skipped, because an older one would lose more data than the user expects. Throws Failure.
+ */
+export const chooseSnapshot = (
+  files: readonly StoredSnapshot[],
+  { from, clusterId: named, destroyedId, dir }: SnapshotWanted,
+): StoredSnapshot => {
+  const snapshots = newestFirst(files)
+  const clusterId = named || (snapshots.find((one) => one.clusterId === destroyedId)?.clusterId ?? '')
+  const usual =
+    snapshots.length === 0
+      ? 'check snapshot-dir, or set restore-from to a file on the runner, or to old data that operation snapshots lists'
+      : 'set restore-from to one of the names that operation snapshots lists'
+  const refuse = (why: string, next = usual): never => {
+    throw new Failure({ what: 'cannot choose a snapshot', why, next, each: describeClusters(snapshots) })
+  }
+  if (from.kind === 'name') {
+    const copies = files.filter(({ name }) => name === from.name)
+    // Other tools give different snapshots the same name on each host.
+    if (copies.length > 1 && copies[0]!.clusterId === '')
+      refuse(
+        `${copies.length} hosts have a file ${from.name}, and these may differ`,
+        `say which one is meant, as in restore-from: ${copies[0]!.member}:${copies[0]!.path}`,
+      )
+    const found = copies.find(({ complete }) => complete) ?? copies[0]
+    return found ?? refuse(`${from.name} is neither a file on the runner nor in ${dir} on any host`)
+  }
+  const own = snapshots.filter((snapshot) => clusterId === '' || snapshot.clusterId === clusterId)
+  if (own.some((snapshot) => snapshot.clusterId !== own[0]!.clusterId))
+    refuse('the hosts have snapshots of several clusters')
+  const limit = from.kind === 'time' ? ` from ${from.time} or earlier` : ''
+  return (
+    own.find(({ time }) => from.kind === 'latest' || time <= from.time) ??
+    refuse(`no host has a snapshot${clusterId && ` of cluster ${clusterId}`}${limit} in ${dir}`)
+  )
+}
+
+/** The members that are to be restored: their peer URLs, and all known addresses of their hosts. */
+export interface OwnPeers {
+  readonly peerUrls: readonly string[]
+  readonly addresses: readonly string[]
+}
+
+/**
+ * Returns a member's peer URL if a snapshot is that of another cluster on the same hosts, which share
+ * `snapshot-dir`. `inSnapshot` has the peer URLs of its members.
+ */
+const neighbourIn = (inSnapshot: readonly string[], own: OwnPeers): string | undefined => {
+  const parse = (urls: readonly string[]) =>
+    urls.filter((url) => URL.canParse(url)).map((url) => new URL(url))
+  const [theirs, ours] = [parse(inSnapshot), parse(own.peerUrls)]
+  if (theirs.some(({ host }) => ours.some((url) => url.host === host))) return undefined
+  return theirs.find(({ hostname }) => own.addresses.includes(bareHost(hostname)))?.origin
+}
+
+/** Throws Failure if a snapshot is that of another cluster on the same hosts. */
+export const refuseNeighbour = (
+  { name, clusterId }: Pick<StoredSnapshot, 'name' | 'clusterId'>,
+  inSnapshot: readonly string[],
+  own: OwnPeers,
+): void => {
+  const beside = neighbourIn(inSnapshot, own)
+  if (beside === undefined) return
+  throw new Failure({
+    what: 'cannot choose a snapshot',
+    why: `${name} is of cluster ${clusterId}, which is another one on these hosts: its member was at ${beside}`,
+    next: 'check service-name, peer-port and snapshot-dir; to restore that snapshot here anyway, set restore-from to its name',
+  })
+}
+
+/** Returns the newest snapshot of each cluster that was backed up after the last backup of `clusterId`. */
+export const laterClusters = (
+  files: readonly StoredSnapshot[],
+  clusterId: string,
+): readonly StoredSnapshot[] => {
+  const all = newestFirst(files)
+  const newest = [...new Set(all.map((one) => one.clusterId))].map((id) =>
+    all.find((one) => one.clusterId === id)!,
+  )
+  return newest.slice(
+    0,
+    Math.max(
+      0,
+      newest.findIndex((one) => one.clusterId === clusterId),
+    ),
+  )
+}
+
+/** Throws Failure if a later snapshot may be that of a cluster which has followed the destroyed one. */
+export const refuseSuccessor = (
+  { name, clusterId }: Pick<StoredSnapshot, 'name' | 'clusterId'>,
+  inSnapshot: readonly string[],
+  own: OwnPeers,
+): void => {
+  if (neighbourIn(inSnapshot, own) !== undefined) return
+  throw new Failure({
+    what: 'cannot choose a snapshot',
+    why: `cluster ${clusterId} has a newer snapshot than the cluster that was destroyed on these hosts`,
+    next: `set restore-from to ${name}, or to another name that operation snapshots lists`,
+  })
+}
+
+/** A snapshot from further in the future was named by a wrong clock, and would hide that backups stopped. */
+const CLOCK_TOLERANCE_MS = 600_000
+
+/** Returns the newest complete snapshot of a cluster. Throws Failure if there is none within `maxAgeMs`. */
+export const requireRecentSnapshot = (
+  files: readonly StoredSnapshot[],
+  { clusterId, dir, maxAgeMs, now }: { clusterId: string; dir: string; maxAgeMs: number; now: string },
+): StoredSnapshot => {
+  const newest = newestFirst(files)
+    .filter(({ time }) => Date.parse(time) <= Date.parse(now) + CLOCK_TOLERANCE_MS)
+    .find((snapshot) => snapshot.clusterId === clusterId && snapshot.complete)
+  if (newest && ageAt(newest, now) <= maxAgeMs) return newest
+  throw new Failure({
+    what: `cluster ${clusterId} has no recent snapshot`,
+    why: newest
+      ? `the newest complete one, ${newest.name} on ${newest.member}, is ${formatAge(ageAt(newest, now))} old, and max-snapshot-age is ${formatAge(maxAgeMs)}`
+      : `no complete one was found in ${dir}`,
+    state: 'all endpoints are healthy',
+    next: 'run operation: backup, and check that it runs on a schedule',
+    isDiagnosed: true,
+  })
+}

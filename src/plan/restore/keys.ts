@@ -1,0 +1,210 @@
+/** Plans `restore-keys`: keys of a snapshot are written into the running cluster. */
+import type { Desired } from '../../cluster/desired.js'
+import {
+  joinSamples,
+  type KeyState,
+  listSample,
+  type PrefixSurvey,
+  showPrefix,
+  type SnapshotContents,
+} from '../../cluster/keys.js'
+import type { Member } from '../../cluster/member.js'
+import { clusterNamed, type Observed } from '../../cluster/observed.js'
+import type { OpenQuestion } from '../../cluster/prefixes.js'
+import { inMebibytes } from '../../cluster/sizes.js'
+import type { ChosenSnapshot } from '../../cluster/snapshots.js'
+import { count } from '../../text.js'
+import { blocked, refusalOfDivergence, refusalOfOtherCluster, blockedIfAny } from '../blocked.js'
+import { alarmFindings } from '../checks/checks.js'
+import { clusterFindings, refusalWithoutSource, snapshotSources } from '../data/backup.js'
+import { when } from '../findings.js'
+import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
+import { NO_WORK } from '../stages/planned-work.js'
+import { stagesFor } from '../stages/planners.js'
+import { quotaOfMember } from '../warnings/risks.js'
+
+const REFUSED = 'no keys can be restored'
+const PURPOSE = 'restore keys'
+
+/** Returns the voters that see a leader, in the order of `hosts`. */
+export const writableMembers = (desired: Desired, observed: Observed): readonly Member[] =>
+  observed.cluster ? snapshotSources(desired, observed, observed.cluster).map(({ member }) => member) : []
+
+/** Refuses a cluster that accepts no writes, or is not the one that is meant. */
+export const refusalOfWrites = (desired: Desired, observed: Observed): Plan | undefined => {
+  const { cluster } = observed
+  const refusal = refusalOfOtherCluster(desired, observed) ?? refusalOfDivergence(observed)
+  if (refusal) return refusal
+  if (cluster === undefined || writableMembers(desired, observed).length === 0) {
+    const ifDown = 'restore-keys needs a cluster with a quorum'
+    return refusalWithoutSource(desired, observed, { purpose: PURPOSE, ifDenied: REFUSED, ifDown })
+  }
+  const findings = [
+    ...confirmFindings(desired.restore?.confirm ?? '', cluster.clusterId),
+    ...clusterFindings(observed, { ...cluster, alarms: [] }, PURPOSE),
+    ...alarmFindings(cluster),
+  ]
+  return blockedIfAny(REFUSED, findings)
+}
+
+/** Checks that `confirm`, if it is set, names the cluster on the hosts. */
+export const confirmFindings = (confirm: string, clusterId: string): readonly Finding[] =>
+  when(confirm !== '' && confirm !== clusterId, {
+    kind: 'confirm-mismatch',
+    about: aboutInput('confirm'),
+    problem: `names cluster ${confirm}, but the hosts have cluster ${clusterId}`,
+    next: 'check hosts, and set service-name if they have several clusters',
+  })
+
+/** The result of comparing a snapshot with the cluster. */
+export interface KeysSurveyed {
+  /** The member that the keys are written through. */
+  readonly member: string
+  readonly snapshot: Pick<ChosenSnapshot, 'name' | 'sha256' | 'clusterId'>
+  readonly contents: Pick<SnapshotContents, 'members'>
+  /** If there are any, no keys were compared. */
+  readonly questions: readonly OpenQuestion[]
+  readonly surveys: readonly PrefixSurvey[]
+}
+
+const NOTHING_IN_LATEST =
+  'no key comes back: if a backup has run since the mistake, pause the backups, and set restore-from to a time before it (operation snapshots lists them)'
+
+/** Plans the writes for a cluster that `refusalOfWrites` has accepted. */
+export const planKeys = (desired: Desired, observed: Observed, surveyed: KeysSurveyed): Plan => {
+  const { member, snapshot, questions, surveys } = surveyed
+  const { clusterId = '', members: listed = [] } = observed.cluster ?? {}
+  const overwrite = desired.restore?.overwrite === true
+  const empty = surveys.filter(isEmpty)
+  const noKeys = when(empty.length > 0, emptyPrefixes(empty))
+  const findings = [
+    ...questions.map(unclearLine),
+    ...(empty.length === surveys.length ? noKeys : []),
+    ...overQuota(observed, surveys),
+  ]
+  if (findings.length > 0) return blocked(REFUSED, { findings })
+  const keysToWrite = inLines(surveys.filter(({ writes }) => writes.size > 0)).flatMap((line) => {
+    const reason = reasonFor(line, overwrite)
+    return line.map(({ prefix, sha256 }) => ({
+      member,
+      prefix,
+      snapshot: snapshot.sha256,
+      keys: sha256,
+      reason,
+      ...(line.length > 1 && { among: line.length }),
+    }))
+  })
+  const leftOut = leasedKeys(surveys)
+  const isLeftOutByWish = desired.restore?.leases === 'revoke'
+  const total = surveys.reduce((sum, { writes }) => sum + writes.size, 0)
+  const skipsVerdict = !isWhole(desired, observed)
+  // If the name has a cluster ID, the choice of the snapshot has already warned.
+  const isForeign =
+    snapshot.clusterId === '' &&
+    !surveyed.contents.members.some(({ id }) => listed.some((row) => row.id === id))
+  return {
+    kind: 'ready',
+    stages: stagesFor({ ...NO_WORK, desired, observed, keysToWrite, skipsVerdict }),
+    summary:
+      total === 0
+        ? `no key of ${snapshot.name} needs to be restored into ${clusterNamed(clusterId)}`
+        : `restore ${count(total, 'key')} from ${snapshot.name} into ${clusterNamed(clusterId)}, without a restart`,
+    units: [],
+    clusterId,
+    notes: [...notesOn(surveys, overwrite), ...(isLeftOutByWish ? leftOut : [])],
+    warnings: [
+      ...when(
+        isForeign,
+        `${snapshot.name} is probably from another cluster: it has none of this one's members`,
+      ),
+      ...when(skipsVerdict, 'not every member answers, so the run ends without a health check'),
+      ...noKeys.map(({ problem }) => problem),
+      ...when(total === 0 && desired.restore?.from.kind === 'latest', NOTHING_IN_LATEST),
+      ...(isLeftOutByWish ? [] : leftOut),
+    ],
+  }
+}
+
+/** Checks whether every member serves. Keys are needed too urgently to wait for one that does not. */
+export const isWhole = (desired: Desired, observed: Observed): boolean => {
+  const { length } = writableMembers(desired, observed)
+  return length === desired.members.length && length === observed.cluster?.members.length
+}
+
+const isEmpty = ({ same, missing, different, leased, expired }: PrefixSurvey): boolean =>
+  same.count + missing.count + different.count + leased.count + expired.count === 0
+
+const unclearLine = ({ line, bothMatch, narrow, wide }: OpenQuestion): Finding => {
+  const [one, other] = [narrow, wide].map((prefixes) => JSON.stringify(prefixes))
+  return {
+    kind: 'unclear-prefix',
+    about: aboutInput('restore-keys'),
+    problem: bothMatch
+      ? `the line ${showPrefix(line)} can be read in two ways, and the snapshot has keys for both`
+      : `the snapshot has no key that begins with ${narrow.map(showPrefix).join(' or ')}, and a part of that line would match other keys`,
+    next: `write that line as a JSON list, whose strings are taken as they are: ${one} or ${other}`,
+  }
+}
+
+const emptyPrefixes = (surveys: readonly PrefixSurvey[]): Finding => ({
+  kind: 'no-such-keys',
+  about: aboutInput('restore-keys'),
+  problem: `the snapshot has no key that begins with ${listSample(joinSamples(surveys.map(({ prefix }) => ({ count: 1, names: [showPrefix(prefix)] }))))}`,
+  next: 'check the prefix, or set restore-from to a time before the keys were deleted',
+})
+
+/** The bytes that etcd stores with each key: its revisions, its lease, and the header of its row. */
+const ROW_BYTES = 80
+
+/** Finds the members that the writes could fill. That would stop all writes, also those of other clients. */
+const overQuota = (observed: Observed, surveys: readonly PrefixSurvey[]): readonly Finding[] => {
+  // A value that is slightly larger than a page takes two.
+  const need = 2 * surveys.reduce((sum, { bytes, writes }) => sum + bytes + ROW_BYTES * writes.size, 0)
+  return (observed.cluster?.statuses ?? []).flatMap(({ member, dbSize = 0 }) => {
+    const quota = quotaOfMember(observed, member)
+    if (need === 0 || dbSize + need < quota) return []
+    return {
+      kind: 'keys-exceed-quota',
+      about: aboutMembers(member),
+      problem: `the keys need up to ${inMebibytes(need)}, and its database has ${inMebibytes(dbSize)} of its quota of ${inMebibytes(quota)}`,
+      next: 'run operation: defrag, raise --quota-backend-bytes in etcd-args, or restore fewer keys',
+    }
+  })
+}
+
+/** The most lines that a plan has of one kind, however many prefixes there are. */
+const MAX_LINES = 10
+
+/** Gives each prefix a line of its own. If there are too many, the last line is for all the rest. */
+const inLines = (surveys: readonly PrefixSurvey[]): readonly (readonly PrefixSurvey[])[] =>
+  surveys.slice(0, MAX_LINES).map((survey, at) => (at < MAX_LINES - 1 ? [survey] : surveys.slice(at)))
+
+const reasonFor = (line: readonly PrefixSurvey[], overwrite: boolean): string => {
+  const total = (state: KeyState): number => line.reduce((sum, survey) => sum + survey[state].count, 0)
+  return `${total('missing')} missing${overwrite ? `, ${total('different')} with another value` : ''}`
+}
+
+/** Returns lists of the keys that are in a state. */
+const listsOf = (surveys: readonly PrefixSurvey[], state: KeyState): readonly string[] =>
+  inLines(surveys.filter((survey) => survey[state].count > 0)).map((line) =>
+    listSample(joinSamples(line.map((survey) => survey[state]))),
+  )
+
+const notesOn = (surveys: readonly PrefixSurvey[], overwrite: boolean): readonly string[] => {
+  const fate = overwrite
+    ? 'values to replace'
+    : 'values that differ are kept, unless restore-overwrite is true'
+  return [
+    ...listsOf(surveys, 'missing').map((keys) => `missing keys: ${keys}`),
+    ...listsOf(surveys, 'different').map((keys) => `${fate}: ${keys}`),
+  ]
+}
+
+/** Returns sentences on the keys that are left out because of a lease. */
+const leasedKeys = (surveys: readonly PrefixSurvey[]): readonly string[] => [
+  ...listsOf(surveys, 'leased').map(
+    (keys) =>
+      `keys with a lease, such as locks and leader keys, are not restored unless restore-leases is keep: ${keys}`,
+  ),
+  ...listsOf(surveys, 'expired').map((keys) => `keys whose lease has ended are not restored: ${keys}`),
+]

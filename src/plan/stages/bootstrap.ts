@@ -1,0 +1,174 @@
+import type { Layout } from '../../cluster/desired.js'
+import { markerPath } from '../../cluster/places.js'
+import { when } from '../findings.js'
+import type { Aspect } from '../plan.js'
+import type { StageItems, Preparation } from '../stage.js'
+import type { FoundingHost } from './planned-work.js'
+import type { StageRecord } from './record.js'
+
+declare module '../stage.js' {
+  interface StageItems {
+    readonly fetch: Item & { readonly version: string }
+    readonly prepare: Item & { readonly act: Preparation }
+    readonly found: Item
+    readonly guard: Item
+    readonly confirm: Item
+  }
+}
+
+/** The releases of later steps are fetched too, so that a bad archive fails before any host is changed. */
+export const fetch: StageRecord<'fetch'> = {
+  kind: 'fetch',
+  description: 'Downloads the release to the runner and checks it.',
+  words: { mark: ' ', action: ({ version }) => `fetch etcd ${version}` },
+  writes: false,
+  incidental: true,
+  plan: ({ desired, later, founding, membership, changes, destinations = [] }) => {
+    const getting = [
+      ...[...founding, ...destinations, ...(membership?.founding ?? [])].filter(needsRelease),
+      ...changes.filter(({ parts, tools }) => parts.has('release') || tools.length > 0),
+    ]
+    // Every member needs the later releases, even if it has the first one already.
+    const following = later.flatMap(({ release, members }) =>
+      members.map(({ name }) => ({ member: name, version: release.version })),
+    )
+    return [
+      ...getting.map(({ member }) => ({ member: member.name, version: desired.release.version })),
+      ...following,
+    ].map((item) => ({ ...item, reason: 'to the runner, where it is checked before anything is changed' }))
+  },
+}
+
+type Prepared = StageItems['prepare']
+
+/** The words for each preparation in the plan. */
+export const PREPARATION_WORDS: { readonly [K in Preparation]: string } = {
+  'create-user': 'create user on',
+  'make-directories': 'create directories on',
+  'note-bootstrap': 'write bootstrap marker on',
+  'clear-failed-start': 'set the files of a failed start aside on',
+  'install-release': 'install release on',
+  'place-certificates': 'place certificates on',
+  'write-unit': 'write unit on',
+}
+
+/** The differences that each preparation resolves, on a host whose member is about to be started. */
+const RESOLVED_ASPECTS = {
+  'create-user': ['user'],
+  'install-release': ['release', 'tools'],
+  'place-certificates': ['ca', 'certificate', 'modes'],
+  'write-unit': ['unit'],
+} as const satisfies Partial<Record<Preparation, readonly Aspect[]>>
+
+/** Every host gets the marker before the first member starts, even if it lacks nothing else (marker.ts). */
+export const prepare: StageRecord<'prepare'> = {
+  kind: 'prepare',
+  description:
+    'Creates the user, directories, bootstrap marker, release, certificates and unit on each host.',
+  words: { mark: '+', action: ({ act }) => PREPARATION_WORDS[act], noun: 'host' },
+  writes: ({ act }) => act !== 'note-bootstrap',
+  certifies: ({ act }) => act === 'place-certificates',
+  plan: ({ desired: { layout }, founding }) =>
+    founding.flatMap((host) => {
+      const note: Prepared = {
+        member: host.member.name,
+        act: 'note-bootstrap',
+        reason: `${markerPath(layout.serviceName)} marks the bootstrap as unfinished for later runs`,
+      }
+      return preparations(layout, host, [note, ...failedStart(host)])
+    }),
+}
+
+/** A first start on a full disk leaves a cut-off database and no log. Each later start would fail at it. */
+const failedStart = ({ member, host: { hasMemberData, damaged } }: FoundingHost): readonly Prepared[] =>
+  hasMemberData || damaged === undefined
+    ? []
+    : [{ member: member.name, act: 'clear-failed-start', reason: `they are damaged (${damaged})` }]
+
+/** Returns the preparations that a host needs to start its member, in order. `notes` precede all files. */
+export const preparations = (
+  layout: Layout,
+  host: FoundingHost,
+  notes: readonly Prepared[] = [],
+): readonly Prepared[] => {
+  const files = (['install-release', 'place-certificates', 'write-unit'] as const).flatMap((act) =>
+    preparationItem(host, act),
+  )
+  const member = host.member.name
+  const directories: Prepared = { member, act: 'make-directories', reason: directoriesReason(layout) }
+  return [...preparationItem(host, 'create-user'), ...when(files.length > 0, directories), ...notes, ...files]
+}
+
+export const needsRelease = (host: FoundingHost): boolean =>
+  preparationItem(host, 'install-release').length > 0
+
+/** Returns the item for one preparation, or none if the host does not need it. */
+const preparationItem = (
+  { member, differences }: FoundingHost,
+  act: keyof typeof RESOLVED_ASPECTS,
+): readonly Prepared[] => {
+  const aspects: readonly Aspect[] = RESOLVED_ASPECTS[act]
+  const reasons = differences.filter(({ aspect }) => aspects.includes(aspect)).map(({ detail }) => detail)
+  return when(reasons.length > 0, { member: member.name, act, reason: reasons.join('; ') })
+}
+
+const directoriesReason = ({ binDir, caDir, dataDir, walDir }: Layout): string =>
+  `if missing: ${[binDir, caDir, dataDir, walDir].filter((path) => path !== '').join(', ')}`
+
+/** A member that already runs on the right files is left alone. */
+export const found: StageRecord<'found'> = {
+  kind: 'found',
+  description:
+    'Enables and starts all members at once. Restarts one that runs on older files of an unfinished bootstrap.',
+  words: { mark: '+', action: 'start', noun: 'member' },
+  writes: true,
+  plan: ({ founding }) => {
+    const reasons = [...new Set(founding.map(startReason).filter((reason) => reason !== ''))].join(', ')
+    return founding
+      .filter((host) => startReason(host) !== '')
+      .map(({ member }) => ({ member: member.name, reason: reasons }))
+  },
+}
+
+/** Returns why a member must be started or restarted, or an empty string if it need not be. */
+const startReason = ({ host, differences }: FoundingHost): string => {
+  if (host.process === undefined)
+    return host.hasMemberData
+      ? 'members that stopped'
+      : 'all at once, since no member becomes ready without a quorum'
+  return differences.some(({ takes }) => takes === 'start') ? 'members that run on older files' : ''
+}
+
+/** An active member has had a quorum, so clients may have written to it. */
+export const guard: StageRecord<'guard'> = {
+  kind: 'guard',
+  description: 'Waits until each member is active, then makes its unit require the WAL directory.',
+  words: { mark: ' ', action: 'wait for', noun: 'member' },
+  writes: false,
+  plan: ({ founding }) =>
+    founding.map(({ member }) => ({
+      member: member.name,
+      reason: 'once it is active, its unit does not start without its data',
+    })),
+}
+
+/**
+ * The markers are removed once the whole cluster is healthy. That includes markers left by a run that died
+ * while removing them, which would later look like an unfinished bootstrap.
+ */
+export const confirm: StageRecord<'confirm'> = {
+  kind: 'confirm',
+  description: 'Removes the bootstrap marker.',
+  words: { mark: '-', action: 'remove the bootstrap marker from', noun: 'host' },
+  writes: false,
+  closes: true,
+  plan: ({ observed, founding, skipsVerdict: first }) => {
+    const noted = first
+      ? []
+      : observed.hosts.filter(
+          ({ member, bootstrapMarker }) =>
+            bootstrapMarker !== undefined || founding.some((host) => host.member.name === member),
+        )
+    return noted.map(({ member }) => ({ member, reason: 'the bootstrap is finished' }))
+  },
+}

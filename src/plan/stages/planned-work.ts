@@ -1,0 +1,80 @@
+import type { Desired } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import type { FolderMove } from '../../cluster/places.js'
+import type { MemberChange } from '../change/member.js'
+import type { Moved } from '../members/new-address.js'
+import type { MembershipChange } from '../members/who-joins-and-leaves.js'
+import type { Difference, UpgradePlan } from '../plan.js'
+import type { Item } from '../stage.js'
+
+/** A member whose data or log must move to other directories. */
+export interface Relocated {
+  readonly member: Member
+  /** Empty if the data was moved already, and the member only has to be started. */
+  readonly moves: readonly FolderMove[]
+}
+
+/** A member that is started for the first time, and what its host lacks. */
+export interface FoundingHost {
+  readonly member: Member
+  readonly host: HostObserved
+  readonly differences: readonly Difference[]
+}
+
+/** The digest of a restore's snapshot, and the names of the members that each part of its work concerns. */
+export interface RestoreFacts {
+  readonly sha256: string
+  readonly revokesLeases?: boolean
+  readonly unprepared: readonly string[]
+  readonly building: readonly string[]
+  readonly stopping: readonly string[]
+  /** Hosts on which the service cannot start yet. */
+  readonly closed: readonly string[]
+  readonly opening: readonly string[]
+}
+
+/** The facts from which every stage is planned: the target, the observed world, and their differences. */
+export interface Facts {
+  readonly desired: Desired
+  /** The releases that follow on the upgrade path. */
+  readonly later: readonly Desired[]
+  readonly observed: Observed
+  /** In the order of `hosts`; empty if a cluster exists. */
+  readonly founding: readonly FoundingHost[]
+  /** In the order of `hosts`; empty if there is no cluster yet. */
+  readonly changes: readonly MemberChange[]
+  /** The members to add and remove, and what the hosts of new ones lack. */
+  readonly membership?: MembershipChange & { readonly founding: readonly FoundingHost[] }
+  /** The member from which the cluster is rebuilt, and why it is that one. */
+  readonly force?: { readonly survivor: string; readonly reason: string }
+  /** Members that are stopped, and why each is started before anything else; absent: none is. */
+  readonly stopped?: readonly Item[]
+  /** Members that serve at another address than the member list has. */
+  readonly unlisted?: readonly Moved[]
+  /** Members that get a new layout, and what its places lack. */
+  readonly destinations?: readonly FoundingHost[]
+  /** Members whose data must move. */
+  readonly relocated?: readonly Relocated[]
+  /** Only a restore has it. */
+  readonly restore?: RestoreFacts
+  /** The member that takes a snapshot, and why; undefined if none is taken. */
+  readonly snapshotOn: Item | undefined
+  /** Undefined if no version changes. */
+  readonly upgrade: UpgradePlan | undefined
+  /** The step ends without the health verdict, because another look at the hosts follows. */
+  readonly skipsVerdict: boolean
+}
+
+/** The facts of a step without work. Each planner adds its own to them. */
+export const NO_WORK: Pick<Facts, 'later' | 'founding' | 'changes' | 'snapshotOn' | 'upgrade'> = {
+  later: [],
+  founding: [],
+  changes: [],
+  snapshotOn: undefined,
+  upgrade: undefined,
+}
+
+export const changesWithRestart = ({ changes }: Pick<Facts, 'changes'>): readonly MemberChange[] =>
+  changes.filter(({ parts }) => parts.size > 0)

@@ -1,0 +1,136 @@
+import type { Desired, Target } from '../../cluster/desired.js'
+import type { Observed } from '../../cluster/observed.js'
+import { sameMembers } from '../../cluster/raft-members.js'
+import { sha256 } from '../differences/text-diff.js'
+import { wantedUnit } from '../differences/unit.js'
+import type { Plan, ReadyPlan } from '../plan.js'
+import { membersIn, type Stage } from '../stage.js'
+import { STAGES } from '../stages/planners.js'
+import { actionsIn } from './compare.js'
+
+/**
+ * Returns the SHA-256 by which a whole run is approved; empty for a blocked plan. It covers the stages, the
+ * cluster, and versions and units before and after. It leaves out what does not last: reasons, the time, the
+ * leader, and the host of the snapshot. It also leaves out an unconfirmed change of an earlier run. The hosts
+ * revert that by themselves, so a plan that was approved before that run died stays approved.
+ */
+export const planDigest = (plan: Plan, desired: Desired & Partial<Target>): string =>
+  plan.kind === 'blocked' ? '' : digestOf(digestedFacts(plan, desired), deletionsIn(plan))
+
+/** Deleted snapshots count by their number, because each backup changes which ones are the oldest. */
+const digestOf = (facts: object, deletions: number): string =>
+  sha256(canonicalJson({ ...facts, ...(deletions > 0 && { deletions }) }))
+
+const deletionsIn = ({ stages }: ReadyPlan): number =>
+  stages.flatMap((stage) =>
+    stage.kind === 'snapshot' ? stage.items.flatMap(({ deletes = [] }) => deletes) : [],
+  ).length
+
+/** The most snapshots that a host can have to lose, by the limit of `snapshot-keep`. */
+const MAX_DELETIONS = 1000
+
+/**
+ * Checks whether `digest` approves a plan. It also does if it is that of the same plan with more snapshots to
+ * delete, or with other databases that were too busy to be read.
+ */
+export const isApprovedBy = (
+  digest: string,
+  plan: ReadyPlan,
+  desired: Desired & Partial<Target>,
+  observed: Observed,
+): boolean => {
+  const variants = [plan, ...plansIfBusy(plan, observed)].map((variant) => digestedFacts(variant, desired))
+  const least = deletionsIn(plan)
+  const most = least + (membersIn(plan.stages, 'snapshot').length > 0 ? MAX_DELETIONS : 0)
+  for (let deletions = least; deletions <= most; deletions++)
+    if (variants.some((facts) => digestOf(facts, deletions) === digest)) return true
+  return false
+}
+
+/**
+ * Returns the forms that the same plan has if other databases are too busy to be read. Such a member gets
+ * the stage `member-rows` as a precaution, which rewrites the member list unchanged, and must not void an
+ * approval.
+ */
+const plansIfBusy = (plan: ReadyPlan, { upgrade, cluster }: Observed): readonly ReadyPlan[] => {
+  if (!plan.upgrade?.minor || !upgrade?.rows || !cluster) return []
+  const choices = upgrade.rows.reduce<readonly (readonly string[])[]>(
+    (before, { member, rows }) => {
+      const isIncomplete = rows.length > 0 && !sameMembers(rows, cluster.members)
+      return [...(isIncomplete ? [] : before), ...before.map((members) => [...members, member])]
+    },
+    [[]],
+  )
+  const others: readonly Stage[] = plan.stages.filter(({ kind }) => kind !== 'member-rows')
+  const at = others.findIndex(({ kind }) => kind === 'snapshot' || kind === 'staging')
+  return choices.map((members) => {
+    const items = members.map((member) => ({ member, reason: '' }))
+    const stages = items.length === 0 ? others : others.toSpliced(at, 0, { kind: 'member-rows', items })
+    return { ...plan, stages }
+  })
+}
+
+/** Goes up when the same plan gets another digest. */
+const DIGEST_SCHEMA = 2
+
+const digestedFacts = (plan: ReadyPlan, desired: Desired & Partial<Target>): object => ({
+  schema: DIGEST_SCHEMA,
+  clusterId: plan.clusterId ?? '',
+  clusterToken: desired.etcd.clusterToken,
+  version: desired.release.version,
+  versions: (plan.upgrade?.from ?? []).map(({ member, version }) => `${member} ${version}`).sort(),
+  caCertificates: sha256(desired.certificates.caPem),
+  units: desired.members.map((member) => [member.name, sha256(wantedUnit(desired, member))]),
+  // A move of data is approved by its directories and by `units`.
+  files: (membersIn(plan.stages, 'relocate').length > 0 ? [] : (plan.files ?? []))
+    .map(({ member, path, before, after }) => [member, path, before, after])
+    .sort(),
+  ...digestedLaterSteps(plan, desired.waypoints ?? []),
+  stages: workFingerprint(plan.stages.filter(({ kind }) => STAGES[kind].digest !== 'nothing')),
+})
+
+/**
+ * Returns what the digest covers of the steps after the first. Steps that only go from waypoint to waypoint
+ * follow from the first one, so release and CA identify them. Any other run is covered action by action.
+ */
+const digestedLaterSteps = ({ steps = [] }: ReadyPlan, waypoints: readonly Desired[]): object => {
+  const following = steps.slice(1)
+  const isOnlyWaypoints =
+    following.length <= waypoints.length &&
+    following.every(({ stages }) => membersIn(stages, 'verify').length > 0)
+  const later = waypoints.map(({ release: { version }, certificates: { caChange } }) =>
+    caChange === undefined ? version : `${version} ${caChange.step}`,
+  )
+  return {
+    ...(later.length > 0 && { later }),
+    ...(!isOnlyWaypoints && {
+      steps: following.map((step) =>
+        actionsIn(step)
+          .map(({ key }) => key)
+          .sort(),
+      ),
+    }),
+  }
+}
+
+/** Returns what stages do and where, without reasons. The same work gives the same text. */
+export const workFingerprint = (stages: readonly Stage[]): string =>
+  canonicalJson(stages.map((stage) => [stage.kind, ...digestedItems(stage)]))
+
+/** Returns the sorted items of a stage without reasons; none if the digest covers only its kind. */
+const digestedItems = ({ kind, items }: Stage): readonly string[] =>
+  STAGES[kind].digest === 'kind'
+    ? []
+    : items
+        .map((item) =>
+          canonicalJson({ ...item, reason: undefined, turn: undefined, cutOff: undefined, among: undefined }),
+        )
+        .sort()
+
+/** Returns JSON with the keys of every object sorted. */
+const canonicalJson = (value: unknown): string =>
+  JSON.stringify(value, (_, inner: unknown) =>
+    typeof inner === 'object' && inner !== null && !Array.isArray(inner)
+      ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : inner,
+  )

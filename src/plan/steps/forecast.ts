@@ -1,0 +1,291 @@
+/*
+ * The forecast: what a look at the hosts will show once a step has succeeded. Facts that no stage changes are
+ * carried over. Facts that cannot be known, such as raft snapshots, are left out, which the planner reads as
+ * "no objection". Every step is checked again against the real hosts before it begins.
+ */
+import type { MemberListed } from '../../cluster/answers.js'
+import { type Desired, everyoneIn, desiredFor } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
+import type { DirectoryFact, HostObserved } from '../../cluster/observed-host.js'
+import type { ClusterObserved, MemberStatus, Observed, UpgradeFacts } from '../../cluster/observed.js'
+import { filePaths } from '../../cluster/places.js'
+import { sameMembers } from '../../cluster/raft-members.js'
+import { parseExecStart } from '../../etcd/parse-unit.js'
+import { isInStore } from '../../etcd/upgrade.js'
+import { withRenewedInPlace } from '../adopted/certificates.js'
+import { isAdopted, withDropIn } from '../adopted/start.js'
+import { listedAt } from '../members/member-list.js'
+import { withoutOldUnit } from '../new-layout/old-unit.js'
+import type { ReadyPlan } from '../plan.js'
+import { membersIn, type StageKind } from '../stage.js'
+import { certifiedIn } from '../stages/planners.js'
+import { foreseenCertificate } from './foreseen-certificate.js'
+
+/** The work of one step, and its target. */
+export interface StepWork extends Pick<ReadyPlan, 'stages' | 'units'> {
+  readonly target: Desired
+}
+
+/** A world in which a cluster answers. No other can be forecast. */
+type Answering = Observed & { readonly cluster: ClusterObserved }
+
+/** Returns the world as it will be after a step. Pure. */
+export const after = (observed: Answering, step: StepWork): Observed => {
+  const { cluster, upgrade = {}, silent = [], refused = [] } = observed
+  const members = memberListAfter(observed, step)
+  const hosts = observed.hosts.map((host) => {
+    const member = everyoneIn(step.target).find(({ name }) => name === host.member)
+    return member
+      ? hostAfter(host, {
+          ...step,
+          target: desiredFor(step.target, member),
+          member,
+          cluster: { ...cluster, members },
+        })
+      : host
+  })
+  const serving = servingAfter(step)
+  const certified = certifiedIn(step.stages)
+  return {
+    hosts: withLivePeers(hosts, members, serving),
+    links: observed.links.filter(({ to }) => !serving.includes(to)),
+    cluster: {
+      ...cluster,
+      members,
+      ...(cluster.statuses && { statuses: statusesAfter(cluster.statuses, hosts, step) }),
+    },
+    silent: silent.filter(({ member }) => !serving.includes(member)),
+    // A new certificate may have a name that etcd's authentication accepts.
+    refused: refused.filter((refusal) => !refusal.members.some((name) => certified.includes(name))),
+    upgrade: upgradeFactsAfter(upgrade, cluster, step),
+    ...(observed.v2Keys && { v2Keys: observed.v2Keys }),
+  }
+}
+
+/** Stages that end with a new process of the member. */
+const STARTS: readonly StageKind[] = ['join', 'relocate', 'roll']
+
+/** Returns the names of the members that the step has seen serving when it ends. */
+const servingAfter = ({ stages }: StepWork): readonly string[] =>
+  membersIn(stages, ...STARTS, 'readdress', 'certificates', 'late-certificates')
+
+/** Returns the member list without removed members, and with new members and new addresses. */
+const memberListAfter = (
+  { cluster, hosts }: Answering,
+  { stages, target }: StepWork,
+): readonly MemberListed[] => {
+  const removed = stages.flatMap((stage) =>
+    stage.kind === 'take-out' || stage.kind === 'remove' ? stage.items.map(({ id }) => id) : [],
+  )
+  const rows = new Map(cluster.members.filter(({ id }) => !removed.includes(id)).map((row) => [row.id, row]))
+  const published = membersIn(stages, 'join', 'roll', 'readdress')
+  for (const { name, peerUrl, clientUrl } of target.members.filter(({ name }) => published.includes(name))) {
+    const known = [
+      listedAt(cluster, peerUrl)?.id,
+      hosts.find(({ member }) => member === name)?.dataOf?.memberId,
+    ]
+    // etcd makes the id of a new member from the time at which it is added.
+    const id = known.find((candidate) => candidate !== undefined && rows.has(candidate)) ?? `(new ${name})`
+    rows.set(id, { id, name, peerUrls: [peerUrl], clientUrls: [clientUrl], isLearner: false })
+  }
+  return [...rows.values()]
+}
+
+/** Returns what the members will report of themselves. The leader is assumed to stay. */
+const statusesAfter = (
+  before: readonly MemberStatus[],
+  hosts: readonly HostObserved[],
+  step: StepWork,
+): readonly MemberStatus[] => {
+  const removed = membersIn(step.stages, 'take-out', 'remove')
+  const started = membersIn(step.stages, ...STARTS)
+  const serving = servingAfter(step)
+  return hosts.flatMap(({ member, binaries }) => {
+    const own = removed.includes(member) ? undefined : before.find((status) => status.member === member)
+    if (!serving.includes(member) || (own && !started.includes(member))) return own ?? []
+    // A member that did not answer before gets the data of the others.
+    const data = own ?? { storageVersion: '', ...before[0], isLeader: false }
+    return { ...data, member, version: binaries.etcd?.version ?? '' }
+  })
+}
+
+/** Connects the `serving` members with all that are up, as the health checks of the step have ensured. */
+const withLivePeers = (
+  hosts: readonly HostObserved[],
+  listed: readonly MemberListed[],
+  serving: readonly string[],
+): readonly HostObserved[] => {
+  if (serving.length === 0) return hosts
+  const isUp = ({ id, name }: MemberListed): boolean =>
+    hosts.some(
+      ({ member, process, peers = [] }) => peers.includes(id) || (member === name && process !== undefined),
+    )
+  const up = listed.filter(isUp)
+  return hosts.map((host) =>
+    host.peers ? { ...host, peers: up.filter(({ name }) => name !== host.member).map(({ id }) => id) } : host,
+  )
+}
+
+/** Returns the obstacles to a minor upgrade that will outlast the step. */
+const upgradeFactsAfter = (
+  facts: UpgradeFacts,
+  cluster: ClusterObserved,
+  { stages, target }: StepWork,
+): UpgradeFacts => {
+  const { v2 = [], rows = [] } = facts
+  const replaced = membersIn(stages, 'take-out', 'remove', 'join')
+  const rolls = membersIn(stages, 'roll').length > 0
+  const completed = [...replaced, ...membersIn(stages, 'member-rows')]
+  // A raft snapshot, which the members write on an upgrade path, clears the log but not the store.
+  const lasting = v2.filter((fact) => isInStore(fact) || !(rolls || replaced.includes(fact.member)))
+  const others = target.members.filter(({ name }) => !lasting.some(({ member }) => member === name))
+  return {
+    ...facts,
+    v2: [...lasting, ...others.map(({ name }) => ({ member: name, kind: 'none', reason: '' }) as const)],
+    rows: rows.filter(
+      (stored) => !completed.includes(stored.member) && !sameMembers(stored.rows, cluster.members),
+    ),
+  }
+}
+
+interface HostWork extends StepWork {
+  readonly member: Member
+  /** The cluster with its member list after the step. */
+  readonly cluster: ClusterObserved
+}
+
+type Effect = (host: HostObserved, work: HostWork) => HostObserved
+
+/** Applies to one host the effect of each stage that works on it. */
+const hostAfter = (
+  { unconfirmed, downgradeNote, raftMembers, ...host }: HostObserved,
+  work: HostWork,
+): HostObserved => {
+  const isIn = (...kinds: readonly StageKind[]): boolean =>
+    membersIn(work.stages, ...kinds).includes(host.member)
+  const items = work.stages.flatMap((stage) => stage.items.filter(({ member }) => member === host.member))
+  const parts = items.flatMap((item) => ('parts' in item ? item.parts : []))
+  const setup = work.units.find(({ member }) => member === host.member)?.setup
+  if (setup) {
+    const prepared = { ...(setup.copy ? withRelease(host, work) : host), ...setup.foreseen }
+    return withNewProcess(withDataAndEnabled(prepared, work), work)
+  }
+  const effects: readonly (readonly [applies: boolean, Effect])[] = [
+    [isIn('resume', 'revert-leftovers', ...STARTS), withoutNotedDependents],
+    [parts.includes('layout'), withNewLayout],
+    [isIn('join', 'tools') || parts.includes('release'), withRelease],
+    [isIn('join') || parts.includes('ca'), withCa],
+    [certifiedIn(work.stages).includes(host.member), withNewCertificate],
+    [isIn('join', 'relocate') || parts.includes('unit') || items.some((item) => 'unit' in item), withUnit],
+    [isIn('join', 'relocate', 'correct'), withDataAndEnabled],
+    [isIn('correct'), withPrivateKey],
+    [isIn(...STARTS), withNewProcess],
+    [isIn('retire'), withoutMember],
+    [isIn('confirm'), (confirmed) => ({ ...confirmed, bootstrapMarker: undefined })],
+  ]
+  return effects.reduce<HostObserved>(
+    (changed, [applies, effect]) => (applies ? effect(changed, work) : changed),
+    host,
+  )
+}
+
+const withoutNotedDependents: Effect = ({ service: { notedDependents, ...service }, ...host }) => ({
+  ...host,
+  service,
+})
+
+/** Replaces the facts of the former places with those of the new ones, once they are filled. */
+const withNewLayout: Effect = ({ adopted, destination, account, wire, quotaBytes, ...host }, work) => {
+  if (!adopted || !destination) return host
+  const { binDir, caDir, binaries, files, exposed = [] } = destination
+  const { layout } = work.target
+  const left = withoutOldUnit(host, adopted, layout)
+  const moved: HostObserved = { ...left, binDir, caDir, binaries, files, exposed }
+  return [withRelease, withCa, withPrivateKey, withUnit, withDataAndEnabled].reduce(
+    (changed, effect) => effect(changed, work),
+    moved,
+  )
+}
+
+const withRelease: Effect = (host, { target }) => {
+  const { version } = target.release
+  const binary =
+    host.binaries.etcd?.version === version ? host.binaries.etcd : { version, sha256: `(of ${version})` }
+  return { ...host, binaries: { etcd: binary, etcdctl: binary, etcdutl: binary } }
+}
+
+const withCa: Effect = (host, { target: { layout, certificates } }) => ({
+  ...host,
+  files: {
+    ...host.files,
+    ca: { path: filePaths(layout).ca, mode: '644', owner: 'root', text: certificates.caPem },
+  },
+})
+
+const withNewCertificate: Effect = ({ wire, pairRefused, rejectedFrom, ...host }, work) => {
+  if (host.adopted && work.target.layouts) return { ...host, files: withRenewedInPlace(host.files) }
+  const certificate = foreseenCertificate(work.target, work.member, host.files.ca?.text ?? '')
+  const files = { ...host.files, serverCertificate: certificate, peerCertificate: certificate }
+  return withPrivateKey({ ...host, files }, work)
+}
+
+/** Gives the key the mode and the owner that it must have. */
+const withPrivateKey: Effect = (host, { target: { layout } }) => {
+  const key = { path: filePaths(layout).serverKey, mode: '600', owner: layout.serviceUser, text: '' }
+  return { ...host, files: { ...host.files, serverKey: key, peerKey: key } }
+}
+
+const withUnit: Effect = (host, { units }) => {
+  const planned = units.find(({ member }) => member === host.member)
+  if (planned?.flags && isAdopted(host)) return withDropIn(host, planned)
+  const text = planned?.settled ?? ''
+  const unit = { mode: '644', owner: 'root', text }
+  return { ...host, service: { ...host.service, loadState: 'loaded', needsReload: false, unit } }
+}
+
+/** Puts the member's data into the directories of the target, and has its service start at boot. */
+const withDataAndEnabled: Effect = (host, { target, member, cluster }) => {
+  const filled = (directory: DirectoryFact): DirectoryFact => ({
+    ...directory,
+    exists: true,
+    empty: false,
+    mode: '700',
+    owner: target.layout.serviceUser,
+  })
+  const row = listedAt(cluster, member.peerUrl)
+  return {
+    ...host,
+    ...(row && { dataOf: { clusterId: cluster.clusterId, memberId: row.id } }),
+    hasMemberData: true,
+    dataDir: filled(host.dataDir),
+    walDir: target.layout.walDir === '' ? undefined : filled(host.walDir ?? host.dataDir),
+    service: { ...host.service, unitFileState: 'enabled' },
+  }
+}
+
+/** Runs the member on the files that its host has by now. */
+const withNewProcess: Effect = (
+  { damaged, locked, addresses, unitHolds, raftSnapshot, ...host },
+  { target },
+) => ({
+  ...host,
+  ...(host.environment && { environment: { given: host.environment.given } }),
+  userExists: true,
+  service: { ...host.service, activeState: 'active', subState: 'running', needsReload: false },
+  process: {
+    pid: host.service.mainPid,
+    exeSha256: host.binaries.etcd?.sha256 ?? '',
+    // Another tool's line may have variables, which only the process shows.
+    argv:
+      (target.layout.adopted && host.process?.argv) ?? parseExecStart(host.service.unit?.text ?? '') ?? [],
+  },
+})
+
+/** Stops and disables the service, and sets its data aside. */
+const withoutMember: Effect = ({ dataOf, damaged, locked, addresses, peers, wire, ...host }) => ({
+  ...host,
+  hasMemberData: false,
+  process: undefined,
+  listeners: [],
+  service: { ...host.service, activeState: 'inactive', subState: 'dead', unitFileState: 'disabled' },
+})

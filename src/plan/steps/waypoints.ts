@@ -1,0 +1,114 @@
+import type { Desired, DesiredCertificates } from '../../cluster/desired.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import { compareMinors, minorOf } from '../../cluster/version.js'
+import { SNAPSHOT_COUNT } from '../../etcd/upgrade-flags.js'
+import { oldLogObstacle, HOPS } from '../../etcd/upgrade-rules.js'
+import { judgeUpgrade } from '../../etcd/upgrade.js'
+import { otherCasInAll, isTrustedBy } from '../../pki/trust.js'
+import { rowsFindings, lowestServedVersion } from '../change/upgrade.js'
+import { servedVersion } from '../unset-inputs/release-and-token.js'
+
+/**
+ * Returns the steps that bring members to the CA in `ca-cert`; undefined if no old CA has to be dropped.
+ * Members first trust both CAs, then get new certificates, then trust only the new CA. A single step would
+ * not work, because etcd reads its CA file only at the start (client/pkg/transport/listener.go). Clients must
+ * trust the new CA before the second step, and only their owner knows when they do. So the change pauses
+ * there unless `ca-rotation` is `finish`.
+ */
+export const caChangeSteps = (
+  { certificates, layouts }: Desired,
+  hosts: readonly HostObserved[],
+  now: Date,
+): readonly [DesiredCertificates, ...DesiredCertificates[]] | undefined => {
+  // The CA files of another tool are never changed (adopted/certificates.ts).
+  if (layouts !== undefined) return undefined
+  const oldPem = oldCas(certificates.caPem, hosts, now)
+  if (oldPem === '') return undefined
+  const both = { ...certificates, caPem: certificates.caPem + oldPem }
+  const trust: DesiredCertificates = { ...both, caChange: { step: 'trust', oldPem } }
+  if (certificates.rotation !== 'finish') return [trust]
+  return [
+    trust,
+    // Without `ca-key`, all that is known of the issuer is that it is in `ca-cert`.
+    { ...both, issuerPem: certificates.issuerPem ?? certificates.caPem, caChange: { step: 'renew', oldPem } },
+    { ...certificates, caChange: { step: 'drop', oldPem } },
+  ]
+}
+
+/**
+ * Returns the PEM of the CAs that members trust and `ca-cert` lacks. Only a CA in every member's file counts.
+ * So a CA on one host is not spread, and once one member has dropped it the others follow. An expired CA
+ * counts only while a member still has a certificate from it.
+ */
+const oldCas = (caPem: string, hosts: readonly HostObserved[], now: Date): string => {
+  if (caPem === '') return ''
+  const bundles = hosts.map(({ files }) => files.ca?.text ?? '')
+  const isShown = (ca: string): boolean =>
+    hosts.some(({ files }) => isTrustedBy(files.peerCertificate?.text ?? '', ca))
+  return otherCasInAll(bundles, caPem)
+    .filter(({ pem, notAfter }) => notAfter > now || isShown(pem))
+    .map(({ pem }) => pem)
+    .join('')
+}
+
+/** The stops on the way to what was asked for, which is the last one. */
+export type Waypoints = readonly [Desired, ...Desired[]]
+
+/**
+ * Returns the states that the cluster passes through, in order. Some may be reached already. If the CA
+ * changes too, members trust both CAs from the first rolling restart on. The old CA is dropped last, on the
+ * final release.
+ */
+export const waypointsTo = (asked: Desired, observed: Observed, now: Date): Waypoints => {
+  const releases = upgradePath(asked, observed)
+  const caSteps = caChangeSteps(asked, observed.hosts, now)
+  if (caSteps === undefined) return releases
+  const [certificates, ...others] = caSteps
+  const [first, ...between] = releases
+  return [
+    { ...first, certificates },
+    ...between.map((waypoint) => ({ ...waypoint, certificates })),
+    ...others.map((step) => ({ ...asked, certificates: step })),
+  ]
+}
+
+/**
+ * Returns the upgrade path that etcd's rules require (etcd/upgrade-rules.ts). If there is no such path it
+ * returns only `asked`, and the plan then explains the refusal.
+ */
+const upgradePath = (asked: Desired, observed: Observed): Waypoints => {
+  const { version } = asked.release
+  const from = observed.hosts.map((host) => ({
+    member: host.member,
+    version: servedVersion(host, observed.cluster),
+  }))
+  // A member that is down and cannot start on 3.6 is first started on the release of the others.
+  const back = rowsFindings(asked, observed).length > 0 ? lowestServedVersion(observed) : ''
+  if (back !== '') return [{ ...asked, release: { ...asked.release, version: back } }, asked]
+  const direct = judgeUpgrade({ from, to: version, flags: [] })
+  const [, next = version] = direct.ok ? [] : direct.path
+  // A member that is past the next stop would need a downgrade, which a person must decide on.
+  const isAhead = from.some((member) => compareMinors(member.version, next) > 0)
+  if (direct.ok || isAhead || direct.path.at(-1) !== version) return [asked]
+  const [first, ...others] = direct.path.slice(1, -1).map((release, index, between) => ({
+    ...asked,
+    release: { ...asked.release, version: release },
+    ...(needsFreshLog(release, between[index + 1] ?? version) && {
+      etcd: withFrequentRaftSnapshots(asked.etcd),
+    }),
+  }))
+  return first === undefined ? [asked] : [first, ...others, asked]
+}
+
+/** Checks whether `next` fails to start on entries that older releases may have left in the log. */
+const needsFreshLog = (release: string, next: string): boolean =>
+  HOPS.some(
+    (hop) =>
+      hop.from === minorOf(release) && hop.to === minorOf(next) && oldLogObstacle(hop, next) !== undefined,
+  )
+
+const withFrequentRaftSnapshots = (etcd: Desired['etcd']): Desired['etcd'] => ({
+  ...etcd,
+  args: [...etcd.args.filter(({ name }) => name !== SNAPSHOT_COUNT.name), SNAPSHOT_COUNT],
+})

@@ -1,0 +1,373 @@
+/*
+ * Fills in the inputs that are left out with what the cluster has. If its members differ, the most common
+ * value counts, so that a member which was edited by hand is corrected. A new cluster gets the defaults.
+ */
+import {
+  type CertificateKey,
+  type Desired,
+  everyoneIn,
+  isGiven,
+  type KeptInput,
+  type Layout,
+  withEveryone,
+} from '../../cluster/desired.js'
+import { bareHost, defaultName, type Member, urlHostname, hasPeerUrl } from '../../cluster/member.js'
+import type { Observed } from '../../cluster/observed.js'
+import { METRICS_PORT, metricsPorts } from '../../etcd/flags.js'
+import { type CertificateFacts, readCertificate } from '../../pki/certificate.js'
+import { checkSubject, sortSans } from '../../pki/der.js'
+import { isTrustedBy, otherCasInAll } from '../../pki/trust.js'
+import { USUAL_PEER_PORT } from '../locate/places.js'
+import { freePlaces } from '../other-etcds/neighbours.js'
+import { mostCommon, type Present, presentMembers, readOurUnit, type PresentUnit } from './present.js'
+
+/** Returns a function that chooses between a given input and the values of the members. */
+const chooser =
+  (asked: Desired) =>
+  <T>(input: KeptInput, value: T, found: readonly (T | undefined)[], usual = value): T =>
+    isGiven(asked, input) ? value : mostCommon(found, usual)
+
+/** Returns the inputs with the values of the service that `observed` shows, in the order of `hosts`. */
+export const keepLeftOut = (asked: Desired, observed: Observed): Desired => {
+  const present = presentMembers(asked, observed.hosts)
+  const located = withKeptUrls(withLeavingAsListed(asked, observed, present), observed, present)
+  const isTakenOver = present.some(({ isOurs }) => !isOurs)
+  const free = freePlaces(located, observed.hosts, isTakenOver && located.etcd.peerPort !== USUAL_PEER_PORT)
+  return {
+    ...located,
+    layout: keptLayout(asked, present, free),
+    etcd: {
+      ...keptSettings(located, present, free.metricsPort),
+      ...keptInheritance(located, observed, present),
+    },
+    certificates: keptCertificates(asked, observed, present),
+  }
+}
+
+/**
+ * Foresees from the hosts' units alone where `keepLeftOut` will find the members, so that the first look is made
+ * there. `unitTexts` is in the order of `hosts`. A wrong guess only costs another look.
+ */
+export const guessLeftOut = (asked: Desired, unitTexts: readonly string[]): Desired => {
+  const units = unitTexts.map(readOurUnit)
+  const known = units.filter((unit) => unit !== undefined)
+  if (known.length === 0) return asked
+  const atPorts = withKeptPorts(asked, known)
+  const located = withDistinctNames(
+    atPorts,
+    everyoneIn(atPorts).map((member, index) => keptName(member, units[index])),
+  )
+  return {
+    ...located,
+    layout: keptLayout(asked, known, asked.layout),
+    etcd: keptSettings(located, known, METRICS_PORT),
+  }
+}
+
+/**
+ * Makes the names, certificates and inherited flags that were found count for the rest of a run. A later look
+ * could miss the name of a member that is being replaced, mistake a removed member's address for an extra
+ * name, or miss a flag that an upgrade overrides for a while.
+ */
+export const withSettledInputs = (asked: Desired, found: Desired): Desired => {
+  const { certificates, etcd } = found
+  const names = everyoneIn(found).map(({ name }) => name)
+  return {
+    ...withNames(asked, names),
+    certificates,
+    etcd: { ...asked.etcd, ...(etcd.inherited && { inherited: etcd.inherited }) },
+    leftOut: (asked.leftOut ?? []).filter((input) => !input.startsWith('certificate-')),
+  }
+}
+
+/** Returns the inputs with other names for the members, in the order of `hosts`. */
+export const withNames = (asked: Desired, names: readonly string[]): Desired =>
+  withEveryone(
+    asked,
+    everyoneIn(asked).map((member, index) => ({ ...member, name: names[index]! })),
+  )
+
+/** Checks whether a look with the first inputs has missed something that the second ones need. */
+export const needsAnotherLook = (lookedWith: Desired, next: Desired): boolean => {
+  const scope = (desired: Desired): string =>
+    JSON.stringify([Object.entries(desired.layout).sort(), everyoneIn(desired), metricsPorts(desired.etcd)])
+  return scope(lookedWith) !== scope(next)
+}
+
+/** Gives each member that leaves its listed address, if its unit has its name and no other line is there. */
+const withLeavingAsListed = (asked: Desired, { cluster }: Observed, present: readonly Present[]): Desired => {
+  const taken = everyoneIn(asked).map(({ peerUrl }) => urlHostname(peerUrl))
+  const asListed = (member: Member): Member => {
+    const isOnHost = present.some(({ host, name }) => host.member === member.name && name === member.name)
+    const [url = ''] = cluster?.members.find(({ name }) => name === member.name)?.peerUrls ?? []
+    const hostname = urlHostname(url)
+    if (!isOnHost || !URL.canParse(url) || taken.includes(hostname)) return member
+    return {
+      ...member,
+      address: bareHost(hostname),
+      clientUrl: `https://${hostname}:${asked.etcd.clientPort}`,
+      peerUrl: `https://${hostname}:${asked.etcd.peerPort}`,
+    }
+  }
+  return asked.leaving ? { ...asked, leaving: asked.leaving.map(asListed) } : asked
+}
+
+/** Gives the members the ports of the cluster. */
+const withKeptPorts = (asked: Desired, present: readonly PresentUnit[]): Desired => {
+  const keep = chooser(asked)
+  const clientPort = keep(
+    'client-port',
+    asked.etcd.clientPort,
+    present.map((one) => one.clientPort),
+  )
+  const peerPort = keep(
+    'peer-port',
+    asked.etcd.peerPort,
+    present.map((one) => one.peerPort),
+  )
+  const atPorts = everyoneIn(asked).map((member) => ({
+    ...member,
+    clientUrl: member.clientUrl.replace(/:\d+$/, `:${clientPort}`),
+    peerUrl: member.peerUrl.replace(/:\d+$/, `:${peerPort}`),
+  }))
+  return withEveryone({ ...asked, etcd: { ...asked.etcd, clientPort, peerPort } }, atPorts)
+}
+
+/** Gives the members the ports of the cluster, and the names that they have unless `hosts` names them. */
+const withKeptUrls = (asked: Desired, { hosts, cluster }: Observed, present: readonly Present[]): Desired => {
+  const atPorts = withKeptPorts(asked, present)
+  const names = everyoneIn(atPorts).map((member, index) => {
+    // Only the member list has the name of a member whose host was wiped.
+    const listed =
+      present.length > 0 ? cluster?.members.find((row) => hasPeerUrl(row, member.peerUrl)) : undefined
+    return keptName(
+      member,
+      present.find(({ host }) => host === hosts[index]),
+      listed?.name,
+    )
+  })
+  return withDistinctNames(atPorts, names)
+}
+
+const withDistinctNames = (asked: Desired, names: readonly string[]): Desired =>
+  new Set(names).size < names.length ? asked : withNames(asked, names)
+
+/** Returns a member's name. A unit with another address may be on a copy of another member's disk. */
+const keptName = ({ name, address }: Member, own: PresentUnit | undefined, listed = ''): string => {
+  const found = listed || (own?.address === address ? (own.name ?? '') : '')
+  return name === defaultName(address) && /^[\w.:@-]{1,253}$/.test(found) ? found : name
+}
+
+const keptLayout = (
+  asked: Desired,
+  present: readonly PresentUnit[],
+  free: Pick<Layout, 'binDir' | 'caDir' | 'dataDir'>,
+): Layout => {
+  const keep = chooser(asked)
+  const { layout } = asked
+  const ours = present.filter(({ isOurs }) => isOurs)
+  return {
+    serviceName: layout.serviceName,
+    binDir: keep(
+      'bin-dir',
+      layout.binDir,
+      ours.map(({ binDir }) => binDir),
+      free.binDir,
+    ),
+    caDir: keep(
+      'ca-dir',
+      layout.caDir,
+      ours.map(({ caDir }) => caDir),
+      free.caDir,
+    ),
+    serviceUser: keep(
+      'service-user',
+      layout.serviceUser,
+      ours.map(({ serviceUser }) => serviceUser),
+    ),
+    ...keptDirectories(asked, present, free.dataDir),
+  }
+}
+
+/** Returns the directories of data and log, which even `layout: own` moves only if an input asks for it. */
+export const keptDirectories = (
+  asked: Desired,
+  present: readonly PresentUnit[],
+  usual = asked.layout.dataDir,
+) => {
+  const dataDir = chooser(asked)(
+    'data-dir',
+    asked.layout.dataDir,
+    present.map((one) => one.dataDir),
+    usual,
+  )
+  const log = mostCommon(
+    present.map((one) => one.log),
+    '',
+  )
+  const inherits = present.some(({ inherited }) => inherited !== undefined)
+  const walDir = isGiven(asked, 'wal-dir') ? asked.layout.walDir : inherits ? log : log.replace(/\/wal$/, '')
+  return {
+    dataDir,
+    walDir,
+    ...(inherits && { inheritsDirectories: true as const }),
+    ...(inherits && log !== '' && walDir === log && { isLogInWalDir: true as const }),
+  }
+}
+
+const keptSettings = (asked: Desired, present: readonly PresentUnit[], freePort: number): Desired['etcd'] => {
+  const keep = chooser(asked)
+  const { metricsUrls: askedUrls = [], ...etcd } = asked.etcd
+  const ours = present.filter(({ isOurs }) => isOurs)
+  const metricsUrls = keep(
+    'metrics-urls',
+    askedUrls,
+    present.map((one) => one.metricsUrls),
+  )
+  const metricsPort = mostCommon(
+    present.map((one) => one.metricsPort),
+    freePort,
+  )
+  return {
+    ...etcd,
+    hardening: keep(
+      'hardening',
+      etcd.hardening,
+      ours.map(({ hardening }) => hardening),
+    ),
+    localHttpListener: keep(
+      'local-http-listener',
+      etcd.localHttpListener,
+      present.map((one) => one.localHttpListener),
+    ),
+    ...(metricsUrls.length > 0 && { metricsUrls }),
+    ...(metricsPort !== METRICS_PORT && { metricsPort }),
+  }
+}
+
+/** Lets each member keep what it has from another tool's unit. A new member gets what most others have. */
+const keptInheritance = (
+  desired: Desired,
+  { hosts }: Observed,
+  present: readonly Present[],
+): Pick<Desired['etcd'], 'inherited'> => {
+  const all = present.flatMap(({ inherited }) => inherited ?? [])
+  if (all[0] === undefined || desired.etcd.inherited) return {}
+  const usual = mostCommon(all, all[0])
+  const isShared = ({ value }: { value: string }): boolean =>
+    all.every(({ urls }) => urls.some((url) => url.value === value))
+  const forNew = { ...usual, urls: usual.urls.filter(isShared) }
+  return {
+    inherited: everyoneIn(desired).map(({ name }, index) => ({
+      member: name,
+      ...(present.find(({ host }) => host === hosts[index])?.inherited ?? forNew),
+    })),
+  }
+}
+
+const KEYS: readonly CertificateKey[] = ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384']
+
+/**
+ * Returns the members' certificates of a role that come from `ca-cert`, or from a CA that all members trust.
+ * Otherwise a host could have any subject and name signed, by writing them into a certificate of its own.
+ */
+const genuineLeaves = (
+  { certificates: { caPem } }: Desired,
+  present: readonly Present[],
+  role: 'serverCertificate' | 'peerCertificate',
+): readonly CertificateFacts[] => {
+  const bundles = present.map(({ host }) => host.files.ca?.text ?? '')
+  const trusted = [caPem, ...otherCasInAll(bundles, caPem).map(({ pem }) => pem)].join('\n')
+  return present
+    .map(({ host }) => host.files[role]?.text ?? '')
+    .filter((pem) => isTrustedBy(pem, trusted))
+    .flatMap((pem) => readCertificate(pem) ?? [])
+}
+
+const keptCertificates = (
+  asked: Desired,
+  observed: Observed,
+  present: readonly Present[],
+): Desired['certificates'] => {
+  const keep = chooser(asked)
+  const { certificates } = asked
+  // etcd's users and `--peer-cert-allowed-cn` know a member by the pair with which it connects.
+  const leaves = genuineLeaves(asked, present, 'peerCertificate')
+  // A copy of one member's certificate on another host is a fault, and does not cover that host.
+  const fitting = present.flatMap(({ host, address = '' }) => {
+    const leaf = readCertificate(host.files.peerCertificate?.text ?? '')
+    return leaf && namesIn(leaf).includes(canonical([address])[0] ?? '') ? { pem: leaf.pem, address } : []
+  })
+  const isShared = fitting.some((one) =>
+    fitting.some(({ pem, address }) => pem === one.pem && address !== one.address),
+  )
+  const subjects = leaves
+    .map(({ subject }) => subject)
+    .filter((subject) => subject.length > 0 && checkSubject(subject).length === 0)
+  const isTakenOver = present.some(({ isOurs }) => !isOurs)
+  // Each member's own address is in a minority of the certificates, unless they share one.
+  const implied = [
+    '127.0.0.1',
+    'localhost',
+    ...(isTakenOver || leaves.length < 2 || new Set(leaves.map(({ pem }) => pem)).size < leaves.length
+      ? memberAddresses(asked, observed, present)
+      : []),
+  ]
+  const names = isTakenOver
+    ? namesOfAny([...genuineLeaves(asked, present, 'serverCertificate'), ...leaves])
+    : namesOfMost(leaves)
+  return {
+    ...certificates,
+    mode: keep('certificate-mode', certificates.mode, isShared ? ['shared'] : []),
+    subject: keep('certificate-subject', certificates.subject, subjects),
+    key: keep(
+      'certificate-key',
+      certificates.key,
+      leaves.map(({ key }) => KEYS.find((known) => known === key)),
+    ),
+    sans: keep('certificate-sans', certificates.sans, [
+      names.filter((name) => !canonical(implied).includes(name)),
+    ]),
+  }
+}
+
+const canonical = (names: readonly string[]): readonly string[] => {
+  const { dns, ips } = sortSans(names)
+  return [...dns, ...ips]
+}
+
+const namesIn = ({ sans }: CertificateFacts): readonly string[] => canonical([...sans.dns, ...sans.ips])
+
+const namesOfMost = (leaves: readonly CertificateFacts[]): readonly string[] => {
+  const all = leaves.flatMap(namesIn)
+  return canonical(all).filter((name) => 2 * all.filter((other) => other === name).length > leaves.length)
+}
+
+/** Returns the names in any certificate of any member, because clients may connect by each of them. */
+const namesOfAny = (leaves: readonly CertificateFacts[]): readonly string[] =>
+  canonical(leaves.flatMap(namesIn))
+
+/**
+ * Returns the addresses of the members, and of former ones. The former address of a member that has moved is
+ * left out: it is in certificates because its host still connects from there.
+ */
+const memberAddresses = (
+  asked: Desired,
+  { cluster }: Observed,
+  present: readonly Present[],
+): readonly string[] => {
+  const urls = [
+    ...(cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls),
+    ...present
+      .flatMap(({ settings }) => settings.value('initial-cluster').split(','))
+      .map((founder) => founder.split('='))
+      .flatMap(([name, url = '']) => (present.some((one) => one.name === name) ? [] : url)),
+  ]
+  return [
+    ...everyoneIn(asked).map(({ address }) => address),
+    ...present.flatMap(({ address }) => address ?? []),
+    ...urls
+      .filter((url) => url.startsWith('http') && URL.canParse(url))
+      .map((url) => bareHost(new URL(url).hostname)),
+  ]
+}

@@ -1,0 +1,266 @@
+/*
+ * The values of inputs that are not set. A default never changes a running cluster: it only says what a new
+ * cluster gets. So `version`, `cluster-token` and tuning flags are resolved after the hosts were observed.
+ */
+import type { Desired, EtcdFlag, DesiredRelease } from '../../cluster/desired.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { ClusterObserved, Observed } from '../../cluster/observed.js'
+import { toolPath } from '../../cluster/places.js'
+import { TUNING, type TuningFlag, flagsToKeep, TOKEN } from '../../etcd/flags.js'
+import { whyFlagUnknown, judgeFlag } from '../../etcd/judge-flag.js'
+import { parseExecStart } from '../../etcd/parse-unit.js'
+import { RECOMMENDED } from '../../etcd/release.js'
+import { runningSettings, serviceSettings, unitSettings } from '../../etcd/settings.js'
+import { blocked } from '../blocked.js'
+import { begunVersion, bootstrapMarker, sameMarker, begunToken } from '../bootstrap/marker.js'
+import { when } from '../findings.js'
+import { aboutInput, type Finding, type Plan, aboutMembers } from '../plan.js'
+
+/** Reports flags in `etcd-args` that the release X.Y.Z does not know. `next` is the advice to give. */
+export const unknownFlagFindings = (
+  { etcd }: Pick<Desired, 'etcd'>,
+  version: string,
+  next = 'correct it, or leave it out',
+): readonly Finding[] =>
+  etcd.args.flatMap((flag) => {
+    const why = whyFlagUnknown(version, flag)
+    if (why === undefined) return []
+    return [
+      {
+        kind: 'flag-unknown-to-release',
+        about: aboutInput('etcd-args'),
+        problem: `--${flag.name} ${why}`,
+        next,
+      },
+    ]
+  })
+
+/** Returns the version that a member reports, X.Y.Z, or else the one that is installed. */
+export const servedVersion = (host: HostObserved, cluster: ClusterObserved | undefined): string =>
+  cluster?.statuses?.find(({ member }) => member === host.member)?.version ?? installedVersion(host)
+
+/** Returns the version of the host's etcd binary; empty if the process runs a different binary. */
+export const installedVersion = ({ binaries, process }: HostObserved): string => {
+  const { sha256 = '', version = '' } = binaries.etcd ?? {}
+  return process === undefined || process.exeSha256 === '' || process.exeSha256 === sha256 ? version : ''
+}
+
+/**
+ * Blocks a deploy whose `etcd-args` would add an unsafe flag to a member. A cluster that already runs with
+ * the flag keeps it, so that its workflow goes on working. Other findings of the plan are kept.
+ */
+export const blockNewRisks = (plan: Plan, desired: Desired, observed: Observed): Plan => {
+  const findings = desired.operation === 'deploy' ? newRiskFindings(desired, observed) : []
+  if (findings.length === 0) return plan
+  return plan.kind === 'blocked'
+    ? { ...plan, findings: [...plan.findings, ...findings] }
+    : blocked('etcd-args contains flags that cannot be added to a member', { findings })
+}
+
+/** Reports unsafe flags in `etcd-args`, unless all members already have them. */
+const newRiskFindings = ({ etcd }: Desired, { hosts }: Observed): readonly Finding[] => {
+  // A unit on a host without data belongs to no cluster.
+  const members = hosts.filter((host) => host.hasMemberData && serviceSettings(host) !== undefined)
+  return etcd.args.flatMap((flag) => {
+    const judgement = judgeFlag('', flag, etcd.args)
+    if (judgement?.verdict !== 'kept') return []
+    const without = members.filter((host) => !hasUnsafeFlag(host, flag)).map(({ member }) => member)
+    if (members.length > 0 && without.length === 0) return []
+    const why =
+      without.length === members.length
+        ? 'only a cluster that already runs with it may keep it'
+        : `${without.join(' and ')} ${without.length === 1 ? 'runs' : 'run'} without it`
+    return [
+      {
+        kind: 'flag-unsafe',
+        about: aboutInput('etcd-args'),
+        problem: `${judgement.flag} ${judgement.clause}`,
+        next: `leave it out: ${why}`,
+      },
+    ]
+  })
+}
+
+/** Checks whether the member's process or unit already has this flag with an unsafe value. */
+const hasUnsafeFlag = (host: HostObserved, { name }: EtcdFlag): boolean =>
+  [runningSettings(host), unitSettings(host)].some(
+    (settings) =>
+      settings !== undefined &&
+      flagAliases(name).some((known) => {
+        const { value } = settings.get(known)
+        return value !== undefined && judgeFlag('', { name: known, value })?.verdict === 'kept'
+      }),
+  )
+
+/** Returns the names that a flag may have in different releases. Many flags began as experimental. */
+const flagAliases = (name: string): readonly string[] => [
+  name,
+  name.startsWith('experimental-') ? name.slice('experimental-'.length) : `experimental-${name}`,
+  ...when(name === 'log-outputs', 'log-output'),
+]
+
+/** The release to use, or the findings that explain why `version` must be set. */
+export type ResolvedRelease =
+  | {
+      readonly ok: true
+      readonly release: DesiredRelease
+      /** A line for the log; empty if `version` is set. */
+      readonly logLine: string
+    }
+  | { readonly ok: false; readonly findings: readonly Finding[] }
+
+/**
+ * Resolves `version`. If it is not set, an existing cluster keeps its release, an unfinished bootstrap keeps
+ * the one that it started with, and a new cluster gets the recommended one. Returns findings if members
+ * disagree.
+ */
+export const resolveRelease = (
+  desired: Desired,
+  observed: Observed,
+  situation: 'fresh' | 'unfinished' | 'existing',
+): ResolvedRelease => {
+  if (desired.release.version !== '') return { ok: true, release: desired.release, logLine: '' }
+  return situation === 'existing'
+    ? releaseOfCluster(desired, observed)
+    : releaseOfBootstrap(desired, observed)
+}
+
+const SET_VERSION = 'set version to the release that every member should run'
+
+/** Returns the release that all members run and would start again, or findings if there is none. */
+const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed): ResolvedRelease => {
+  const members = hosts.map((host) => ({ host, runs: servedVersion(host, cluster) }))
+  const versions = new Set(members.map(({ runs }) => runs))
+  const findings = members.flatMap(({ host, runs }) => {
+    const problems = [
+      ...when(versions.size > 1 && runs !== '', describeVersion(host, runs)),
+      ...whyNotKept(desired, host, runs),
+    ]
+    return when(problems.length > 0, {
+      kind: 'version-ambiguous',
+      about: aboutMembers(host.member),
+      problem: problems.join(', and '),
+      next: SET_VERSION,
+    })
+  })
+  const [version = ''] = versions
+  if (findings.length > 0 || version === '') return { ok: false, findings }
+  return {
+    ok: true,
+    release: { ...desired.release, version, kept: true },
+    logLine: `version is not set: keeping etcd ${version}, which every member runs`,
+  }
+}
+
+/** Returns a clause on the version that a member runs, or would start. */
+const describeVersion = ({ process }: HostObserved, version: string): string =>
+  process === undefined ? `is down and would start ${version}` : `runs ${version}`
+
+/**
+ * Returns why a member cannot stay on its release: its binary has changed or is unusable, or etcdctl is
+ * missing.
+ */
+const whyNotKept = ({ layout }: Desired, host: HostObserved, runs: string): readonly string[] => {
+  const { etcd, etcdctl } = host.binaries
+  const path = toolPath(layout, 'etcd')
+  const started = host.process?.argv[0] ?? (host.service.unit && parseExecStart(host.service.unit.text)?.[0])
+  if (etcd === undefined) {
+    const where =
+      started === undefined || started === path ? '' : `: it starts ${started} (is bin-dir right?)`
+    return [`there is no ${path}${where}`]
+  }
+  if (etcd.version === '') return [`${path} does not run`]
+  if (runs === '')
+    return [`does not report its version, and runs a different binary than ${path} (${etcd.version})`]
+  return [
+    ...when(etcd.version !== runs, `${path} is ${etcd.version}, which it would run after a restart`),
+    ...when(etcdctl === undefined, `there is no ${path}ctl to ask it with`),
+  ]
+}
+
+/** Returns the release that a bootstrap was started with, or else the recommended one. */
+const releaseOfBootstrap = (desired: Desired, { hosts }: Observed): ResolvedRelease => {
+  const ours = hosts.flatMap(({ member, bootstrapMarker: marker }) => {
+    const version =
+      marker !== undefined && sameMarker(marker, bootstrapMarker(desired)) ? begunVersion(marker) : undefined
+    return version === undefined ? [] : [{ member, version }]
+  })
+  // An older action wrote no version into the marker. Its members run what is installed.
+  const begun = ours.length > 0 ? ours : hosts.flatMap(startedVersion)
+  const [version, ...others] = new Set(begun.map((entry) => entry.version))
+  if (others.length > 0) {
+    return {
+      ok: false,
+      findings: begun.map((entry) => ({
+        kind: 'bootstrap-versions-differ',
+        about: aboutMembers(entry.member),
+        problem: `its bootstrap was started with etcd ${entry.version}`,
+        next: SET_VERSION,
+      })),
+    }
+  }
+  return version === undefined
+    ? {
+        ok: true,
+        release: { ...desired.release, version: RECOMMENDED },
+        logLine: `version is not set: using etcd ${RECOMMENDED}, which this version of the action recommends`,
+      }
+    : {
+        ok: true,
+        release: { ...desired.release, version },
+        logLine: `version is not set: using etcd ${version}, which this bootstrap was started with`,
+      }
+}
+
+/** Returns the installed version of a host that has data, as a list of at most one entry. */
+const startedVersion = ({ member, hasMemberData, binaries }: HostObserved) =>
+  hasMemberData && binaries.etcd !== undefined && binaries.etcd.version !== ''
+    ? [{ member, version: binaries.etcd.version }]
+    : []
+
+/**
+ * The placeholder for a generated token in plans and digests, which must be the same each time. No input can
+ * have this value.
+ */
+export const NEW_TOKEN = '(unique)'
+
+/** Fills in an unset `cluster-token`: from an unfinished bootstrap, or else with `NEW_TOKEN`. */
+export const withBegunToken = (asked: Desired, { hosts }: Observed): Desired =>
+  asked.etcd.clusterToken === '' ? withToken(asked, begunToken(asked, hosts) ?? NEW_TOKEN) : asked
+
+/** Replaces the placeholder `NEW_TOKEN` with the generated token. */
+export const withNewToken = (desired: Desired, generated: string): Desired =>
+  desired.etcd.clusterToken === NEW_TOKEN ? withToken(desired, generated) : desired
+
+export const withToken = (desired: Desired, clusterToken: string): Desired => ({
+  ...desired,
+  etcd: { ...desired.etcd, clusterToken },
+})
+
+/**
+ * Lets each member of an existing cluster keep its token, and the tuning values that this action once set. A
+ * member without a unit gets the token of the others, or none: etcd no longer reads it.
+ */
+export const withKeptFlags = (
+  desired: Desired,
+  asked: Pick<Desired, 'etcd'>,
+  { hosts }: Observed,
+  tuning: readonly TuningFlag[] = TUNING,
+): Desired => {
+  const kept = desired.members.flatMap(({ name }) => {
+    const host = hosts.find(({ member }) => member === name)
+    if (host === undefined) return []
+    const flags = flagsToKeep(asked.etcd, flagReader(host), tuning)
+    return when(flags.length > 0, { member: host.member, flags })
+  })
+  const tokens = kept.flatMap(({ flags }) => flags.filter(({ name }) => name === TOKEN))
+  const { etcd } = desired
+  const clusterToken = etcd.clusterToken === NEW_TOKEN ? (tokens[0]?.value ?? '') : etcd.clusterToken
+  return { ...desired, etcd: { ...etcd, clusterToken, ...(kept.length > 0 && { kept }) } }
+}
+
+/** Returns a function that reads a flag from the host's unit, or from its process if it has no unit. */
+const flagReader = (host: HostObserved): ((name: string) => string | undefined) => {
+  const settings = unitSettings(host) ?? runningSettings(host)
+  return (name) => settings?.get(name).value
+}

@@ -1,0 +1,118 @@
+/** Derives from the stages of any operation what happens to the systemd units that depend on etcd. */
+import type { ServiceFact } from '../../cluster/observed-host.js'
+import { visibleLine } from '../../text.js'
+import { when } from '../findings.js'
+import type { Plan, StepPlan } from '../plan.js'
+import { membersIn, type Stage, type StageKind } from '../stage.js'
+
+/** A host, with the units that depend on its member. */
+export interface HostWithDependents {
+  readonly member: string
+  readonly service: Pick<ServiceFact, 'dependents' | 'notedDependents' | 'idleDependents'>
+}
+
+/** Stages that end with a member that was started, so that its dependents must run too. */
+const STARTING: readonly StageKind[] = [
+  'resume',
+  'force',
+  'found',
+  'start',
+  'join',
+  'relocate',
+  'roll',
+  'restore-open',
+]
+
+/** Returns the members whose etcd stays stopped after these stages. */
+export const stoppedForGood = (stages: readonly Stage[]): readonly string[] => {
+  // A restore also switches the hosts that leave, but its verdict is only about those that stay.
+  const staying = membersIn(stages, 'verify')
+  const leaving = membersIn(stages, 'restore-open').filter(
+    (name) => staying.length > 0 && !staying.includes(name),
+  )
+  return [...membersIn(stages, 'retire', 'shut-down'), ...leaving]
+}
+
+/** The cancel of a restore starts only the members that ran before it. */
+const startedByCancel = (stages: readonly Stage[]): readonly string[] =>
+  stages.flatMap(({ kind, items }) =>
+    kind === 'restore-cancel' ? items.flatMap(({ member, starts }) => (starts ? member : [])) : [],
+  )
+
+/** Returns the members whose dependents must run after these stages. */
+export const startedIn = (stages: readonly Stage[]): readonly string[] =>
+  [...new Set([...membersIn(stages, ...STARTING), ...startedByCancel(stages)])].filter(
+    (member) => !stoppedForGood(stages).includes(member),
+  )
+
+/** Returns the members that these stages stop for longer than a restart. */
+const pausedIn = (stages: readonly Stage[]): readonly string[] => [
+  ...membersIn(stages, 'disband', 'force', 'relocate', 'restore-stop'),
+  ...stages.flatMap(({ kind, items }) =>
+    kind === 'make-ready' ? items.flatMap(({ act, member }) => (act === 'clear' ? member : [])) : [],
+  ),
+]
+
+/** Lists units for a message. Their names are text of others. */
+export const listUnits = (units: readonly string[]): string => visibleLine([...units].sort().join(', '), 1000)
+
+const fateOfRunning = (stages: readonly Stage[], member: string): string | undefined => {
+  if (stoppedForGood(stages).includes(member)) return 'stopped with etcd, and not started again'
+  if (pausedIn(stages).includes(member)) return 'stopped with etcd, and started again once it is back'
+  return membersIn(stages, 'roll', 'found').includes(member) ? 'restarted with etcd' : undefined
+}
+
+/** Returns a sentence for each host whose dependents the stages stop, restart or start. */
+export const dependentEffects = (
+  stages: readonly Stage[],
+  hosts: readonly HostWithDependents[],
+): readonly string[] =>
+  hosts.flatMap(({ member, service: { dependents = [], notedDependents = [] } }) => {
+    const fate = fateOfRunning(stages, member)
+    const stopped = notedDependents.filter((unit) => !dependents.includes(unit))
+    return [
+      ...when(
+        fate !== undefined && dependents.length > 0,
+        `${member}: ${listUnits(dependents)} will be ${fate}`,
+      ),
+      ...when(
+        stopped.length > 0 && startedIn(stages).includes(member),
+        `${member}: ${listUnits(stopped)}, which an earlier run stopped with etcd, will be started`,
+      ),
+    ]
+  })
+
+/**
+ * Returns a warning for each host that gets a running etcd, and has clients that stay down. They stopped with
+ * an etcd that crashed, was stopped or was destroyed, or else on purpose, so only the user can start them.
+ */
+export const idleWarnings = (
+  stages: readonly Stage[],
+  hosts: readonly HostWithDependents[],
+): readonly string[] =>
+  hosts.flatMap(({ member, service: { idleDependents = [], notedDependents = [] } }) => {
+    const idle = idleDependents.filter((unit) => !notedDependents.includes(unit))
+    return idle.length > 0 && startedIn(stages).includes(member)
+      ? `${member}: this run does not start enabled units that need etcd and are down; start them afterwards with systemctl start: ${listUnits(idle)}`
+      : []
+  })
+
+/** Adds the effects on dependents to each step of a plan, before those that its planner has named. */
+export const withDependentEffects = (plan: Plan, hosts: readonly HostWithDependents[]): Plan => {
+  if (plan.kind === 'blocked') return plan
+  const withEffects = <S extends StepPlan>(step: S, index = 0): S => {
+    // Units that an earlier run stopped are started in the first step.
+    const known =
+      index === 0
+        ? hosts
+        : hosts.map((host) => ({ ...host, service: { ...host.service, notedDependents: [] } }))
+    const effects = dependentEffects(step.stages, known)
+    const warnings = index === 0 ? idleWarnings(step.stages, hosts) : []
+    return {
+      ...step,
+      ...(effects.length > 0 && { clientEffects: [...effects, ...(step.clientEffects ?? [])] }),
+      ...(warnings.length > 0 && { warnings: [...(step.warnings ?? []), ...warnings] }),
+    }
+  }
+  return { ...withEffects(plan), ...(plan.steps && { steps: plan.steps.map(withEffects) }) }
+}

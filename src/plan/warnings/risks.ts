@@ -1,0 +1,115 @@
+import type { Desired, EtcdFlag } from '../../cluster/desired.js'
+import type { HostObserved, ProcessFact } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import { isNearQuota } from '../../cluster/sizes.js'
+import { flagForVariable, formatVariable, processVariables } from '../../etcd/environment.js'
+import { matchingRules } from '../../etcd/flag-catalogue.js'
+import { redactValue } from '../../etcd/hidden.js'
+import { quotaFor } from '../../etcd/quota.js'
+import { runningSettings } from '../../etcd/settings.js'
+import { hostOf } from '../bootstrap/evidence.js'
+import { nextStartOf } from '../checks/environment.js'
+import { dormantOthers, conflictsWithMember, runningOthers } from '../other-etcds/other-etcds.js'
+
+/** The facts of a host that risks are read from. */
+type HostSettings = Pick<HostObserved, 'member' | 'environment' | 'adopted'> & {
+  /** The settings in the config file of a member that is not in `adopted`. */
+  readonly config?: readonly EtcdFlag[] | undefined
+  readonly process?: Pick<ProcessFact, 'argv'> | undefined
+}
+
+/**
+ * Warns of flags and variables that expose a member or endanger its data, and of `etcd-args` that a new
+ * cluster would not get. They never block a plan, because they are there already. `keepsUnit` is true if
+ * no deploy rewrites the member's unit.
+ */
+export const riskWarnings = (desired: Desired, host: HostSettings, keepsUnit = false): readonly string[] => [
+  ...flagRisks(desired, host).map(
+    ({ flag, danger, isAsked }) =>
+      `${host.member}: its etcd runs with ${flag}, which ${danger}; ` +
+      (isAsked
+        ? 'it stays until you remove it from etcd-args, which restarts the members'
+        : keepsUnit
+          ? 'remove it where it is set, then restart the members one at a time'
+          : 'the next deploy that restarts the member removes the flag'),
+  ),
+  ...variableRisks(desired, host).map(
+    ({ variable, danger }) =>
+      `${host.member}: ${variable} ${danger}; unset it there, then run systemctl daemon-reload, and restart the members one at a time`,
+  ),
+]
+
+interface FlagRisk {
+  readonly flag: string
+  readonly danger: string
+  readonly isAsked: boolean
+}
+
+/** Returns the risky flags and keys of the running process, and whether `etcd-args` sets each. */
+const flagRisks = ({ etcd }: Pick<Desired, 'etcd'>, host: HostSettings): readonly FlagRisk[] =>
+  (runningSettings(host)?.all ?? []).flatMap(({ name, value, from }) => {
+    if (value === undefined || from === 'variable') return []
+    const dashed = `--${name}`
+    const isAsked = etcd.args.some((flag) => flag.name === name)
+    const danger = describeRisk({ name, value }, isAsked)
+    return danger === undefined ? [] : [{ flag: `${dashed}=${redactValue(dashed, value)}`, danger, isAsked }]
+  })
+
+/** Returns the risky variables of the running process and of its next start. */
+const variableRisks = (
+  desired: Desired,
+  host: HostSettings,
+): readonly { variable: string; danger: string }[] => {
+  const next = nextStartOf(desired, host)?.variables ?? []
+  const now = (host.environment && processVariables(host.environment)) ?? []
+  const all = new Map([...now, ...next].map((variable) => [variable.name, variable]))
+  return [...all.values()].flatMap((variable) => {
+    const name = flagForVariable(variable.name)
+    const danger = name === undefined ? undefined : describeRisk({ name, value: variable.value ?? '' })
+    return danger === undefined
+      ? []
+      : [{ variable: `${formatVariable(variable)} (${variable.source})`, danger }]
+  })
+}
+
+/**
+ * Returns the risk of a setting, if any. etcd treats an empty value as not set. If it is in `etcd-args`
+ * (`isAsked`), a flag that only existing members may keep counts too.
+ */
+const describeRisk = (flag: EtcdFlag, isAsked = false): string | undefined =>
+  flag.value === ''
+    ? undefined
+    : matchingRules(flag).find(({ risk, verdict }) => risk === true || (isAsked && verdict === 'kept'))
+        ?.clause
+
+/** Returns a note for each other etcd on the hosts that is left alone, or may have been missed. */
+export const otherEtcdNotes = (desired: Desired, observed: Observed): readonly string[] =>
+  desired.members.flatMap((member) => {
+    const host = hostOf(observed, member)
+    const others = [
+      ...runningOthers(desired, member, host).filter((other) => !conflictsWithMember(other)),
+      ...dormantOthers(desired, member, host),
+    ]
+    return [
+      ...others.map(({ name }) => `also here: ${name}; left alone`),
+      ...(host.unsearched ?? []).map(
+        (what) => `another etcd may be here, because reading its ${what} took too long`,
+      ),
+    ].map((note) => `${member.name}: ${note}`)
+  })
+
+/**
+ * Returns the members whose database is near their present quota. Even a tiny write may raise the alarm
+ * NOSPACE there (server/etcdserver/apply/apply.go, quotaApplierV3).
+ */
+export const fullDatabases = (observed: Pick<Observed, 'hosts' | 'cluster'>): readonly string[] =>
+  (observed.cluster?.statuses ?? [])
+    .filter(({ member, dbSize = 0 }) => isNearQuota(dbSize, quotaOfMember(observed, member)))
+    .map(({ member }) => member)
+
+/** Returns the quota that a member runs with, in bytes; Infinity if it has none. */
+export const quotaOfMember = ({ hosts }: Pick<Observed, 'hosts'>, member: string): number => {
+  const host = hosts.find((one) => one.member === member)
+  const settings = host?.quotaBytes ? undefined : host && runningSettings(host)
+  return settings?.quota ?? quotaFor(host?.quotaBytes)
+}

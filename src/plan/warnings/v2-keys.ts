@@ -1,0 +1,126 @@
+/**
+ * Says what a run means for keys of the v2 API: a snapshot lacks them, a restore drops them, and a deploy may
+ * switch their API off. The last two need `allow-v2-loss` while clients can use such keys.
+ */
+import type { Desired } from '../../cluster/desired.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import type { V2Keys } from '../../cluster/v2-keys.js'
+import { foreignSettings } from '../../etcd/foreign-start.js'
+import { unitSettings } from '../../etcd/settings.js'
+import { describeV2Keys, ENABLE_V2, servesV2 } from '../../etcd/v2-keys.js'
+import { isAdopted, startOf } from '../adopted/start.js'
+import { blocked } from '../blocked.js'
+import type { PlanFor } from '../decisions.js'
+import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan, type ReadyPlan } from '../plan.js'
+import { membersIn } from '../stage.js'
+import { after } from '../steps/forecast.js'
+
+const MANUAL = 'see docs/backup.md#keys-of-the-v2-api'
+const SAVE = 'save them with a GET of /v2/keys/?recursive=true'
+
+/** Names the keys that a cluster has or may have. Returns undefined if nothing points to any. */
+const keysAtStake = ({ enabledOn, listed, stored, error }: V2Keys): string | undefined => {
+  if (listed) return listed.keys > 0 ? describeV2Keys(listed) : undefined
+  const why = enabledOn.length === 0 ? 'that API is off' : (error ?? 'no member that enables it answers')
+  const earlier = stored ? `; the last raft snapshot has at least ${describeV2Keys(stored)}` : ''
+  return `any keys of the v2 API (they could not be listed: ${why}${earlier})`
+}
+
+/** Like `keysAtStake`, but only for keys that are in no snapshot. */
+const keysBesideDatabase = ({ v2Keys }: Observed): string | undefined =>
+  v2Keys && !v2Keys.areInDatabase ? keysAtStake(v2Keys) : undefined
+
+/**
+ * Checks whether losing the keys at stake needs consent. It does not if their API is off already, or if the
+ * cluster is down: what cannot be checked must not delay a recovery.
+ */
+const needsConsent = ({ allowV2Loss }: Desired, { v2Keys, cluster }: Observed): boolean =>
+  !allowV2Loss &&
+  (v2Keys?.listed !== undefined ||
+    (v2Keys?.error !== undefined && cluster?.statuses?.some(({ raft }) => raft !== undefined) === true))
+
+/** Returns a clause if a snapshot of this cluster lacks v2 keys, or may. */
+export const v2KeysNotInSnapshot = (observed: Observed): readonly string[] => {
+  const keys = keysBesideDatabase(observed)
+  if (keys === undefined) return []
+  const next = observed.v2Keys?.enabledOn.length
+    ? `${SAVE}, or move their clients to the v3 API`
+    : `if they are needed, deploy with --${ENABLE_V2}=true in etcd-args and ${SAVE}`
+  return [`it lacks ${keys}, which no snapshot of etcd holds: ${next} (${MANUAL})`]
+}
+
+/** Reports a restore that would drop v2 keys without consent. */
+export const v2RestoreFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
+  const keys = keysBesideDatabase(observed)
+  if (keys === undefined || !needsConsent(desired, observed)) return []
+  return [
+    {
+      kind: 'v2-keys-dropped',
+      about: ABOUT_CLUSTER,
+      problem: `would lose ${keys}, which no snapshot of etcd holds`,
+      next: `${SAVE} if they are needed, then set allow-v2-loss: true (${MANUAL})`,
+    },
+  ]
+}
+
+/** Returns a sentence if a restore drops v2 keys, or may. */
+export const v2RestoreWarnings = (observed: Observed): readonly string[] => {
+  const keys = keysBesideDatabase(observed)
+  return keys === undefined
+    ? []
+    : [
+        `the restore drops ${keys}: they remain only in the old data, which is set aside as member.removed-* in each member's data directory`,
+      ]
+}
+
+/** Checks whether a member that is started with its present files serves the v2 API. */
+const startsWithV2 = (host: HostObserved): boolean => {
+  const settings = isAdopted(host) ? foreignSettings(startOf(host)) : unitSettings(host)
+  return servesV2(host.binaries.etcd?.version ?? '', settings?.get(ENABLE_V2).value)
+}
+
+/** Returns the members that serve the v2 API before a step, and that the step restarts without it. */
+const switchedOff = (plan: ReadyPlan, target: Desired, observed: Observed): readonly string[] => {
+  const { v2Keys: { enabledOn = [] } = {}, cluster = { clusterId: '', members: [] } } = observed
+  const started = membersIn(plan.stages, 'roll', 'relocate', 'join')
+  const leaving = membersIn(plan.stages, 'remove', 'take-out')
+  if (enabledOn.length === 0 || started.length + leaving.length === 0) return []
+  const serving = after({ ...observed, cluster }, { ...plan, target })
+    .hosts.filter((host) =>
+      started.includes(host.member)
+        ? startsWithV2(host)
+        : enabledOn.includes(host.member) && !leaving.includes(host.member),
+    )
+    .map(({ member }) => member)
+  // Members may also give way to new ones that never had the API.
+  return enabledOn.filter((name) => !serving.includes(name) && (started.includes(name) || !serving.length))
+}
+
+const withSwitchJudged = (plan: ReadyPlan, target: Desired, observed: Observed): Plan => {
+  const keys = observed.v2Keys && keysAtStake(observed.v2Keys)
+  const members = keys === undefined ? [] : switchedOff(plan, target, observed)
+  if (members.length === 0) return plan
+  if (!needsConsent(target, observed)) {
+    const effect = `${members.join(', ')} will no longer serve ${keys}: they stay in the data until they are deleted or expire`
+    return { ...plan, clientEffects: [...(plan.clientEffects ?? []), effect] }
+  }
+  const finding = {
+    kind: 'v2-switched-off',
+    about: aboutMembers(...members),
+    problem: `would no longer serve ${keys}`,
+    next: `keep --${ENABLE_V2}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${MANUAL})`,
+  }
+  return blocked('the v2 API would be switched off while it may be in use', { findings: [finding] })
+}
+
+/** Adds to a step what it means for v2 keys, or refuses it. */
+export const withV2Keys = (step: PlanFor, observed: Observed): PlanFor => {
+  if (step.plan.kind === 'blocked' || observed.v2Keys === undefined) return step
+  const { stages, warnings = [] } = step.plan
+  const lacking = membersIn(stages, 'snapshot').flatMap((member) =>
+    v2KeysNotInSnapshot(observed).map((clause) => `snapshot of ${member}: ${clause}`),
+  )
+  const plan = lacking.length === 0 ? step.plan : { ...step.plan, warnings: [...warnings, ...lacking] }
+  return { ...step, plan: withSwitchJudged(plan, step.target, observed) }
+}

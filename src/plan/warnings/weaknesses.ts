@@ -1,0 +1,82 @@
+/**
+ * Warns of what weakens a member. The warnings follow from the settings that it runs with, or will run with
+ * after the run. So they stay when an input is left out and its value is kept, and go when the weakness does.
+ */
+import { type Desired, desiredFor, type EtcdFlag } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
+import type { Observed } from '../../cluster/observed.js'
+import { weaknessOf } from '../../etcd/flag-catalogue.js'
+import { memberFlags } from '../../etcd/flags.js'
+import { redactValue } from '../../etcd/hidden.js'
+import { isLoopbackAddress, type Listener, socketsOf } from '../../etcd/in-force.js'
+import { resolveSettings, runningSettings } from '../../etcd/settings.js'
+import { sandboxLines } from '../../etcd/unit.js'
+import { settingsAfterRun } from '../adopted/differences.js'
+import { isAdopted } from '../adopted/start.js'
+import { hostOf } from '../bootstrap/evidence.js'
+import { nextStartOf } from '../checks/environment.js'
+import type { ReadyPlan } from '../plan.js'
+import { servedVersion } from '../unset-inputs/release-and-token.js'
+
+/** Returns the warnings about a member with these settings, without its name. */
+export const settingWarnings = (settings: readonly EtcdFlag[]): readonly string[] => {
+  const plain = (flag: Listener) => socketsOf(settings, flag).filter(({ isPlain }) => isPlain)
+  const onNetwork = (flag: Listener) => plain(flag).filter(({ address }) => !isLoopbackAddress(address))
+  const isOpen = onNetwork('listen-client-urls').length + onNetwork('listen-peer-urls').length > 0
+  const [local] = plain('listen-client-urls')
+  const metricsPorts = [...new Set(onNetwork('listen-metrics-urls').map(({ port }) => port))]
+  return [
+    ...(isOpen
+      ? [
+          'etcd accepts connections from the network without TLS, so anyone who can reach it can read and write all data; no input changes that in a running cluster',
+        ]
+      : local
+        ? [
+            `every user of the host can read and write all data without a certificate, at port ${local.port} of loopback; local-http-listener: false closes it`,
+          ]
+        : []),
+    ...metricsPorts.map(
+      (port) =>
+        `anyone who can reach port ${port} can read the metrics, which name members and show what they do; let only your monitoring in, or write https in metrics-urls, which requires a client certificate`,
+    ),
+    ...settings.flatMap(({ name, value }) => {
+      const clause = weaknessOf({ name, value })
+      return clause === undefined ? [] : `--${name}=${redactValue(`--${name}`, value)} ${clause}`
+    }),
+  ]
+}
+
+/** Returns the warning about a member without a sandbox. `isOurs` is true if this action writes its unit. */
+export const sandboxWarning = (isOurs: boolean): string =>
+  `etcd runs without a sandbox; ${isOurs ? 'hardening: true' : 'layout: own'} gives it one`
+
+const ownWarnings = (desired: Desired, observed: Observed, member: Member): readonly string[] => {
+  const argv = ['etcd', ...memberFlags(desired, member).map(({ name, value }) => `--${name}=${value}`)]
+  const { variables = [] } = nextStartOf(desired, hostOf(observed, member)) ?? {}
+  const sandbox = !desired.etcd.hardening
+    ? [sandboxWarning(true)]
+    : sandboxLines(desired).includes('ProtectHome=yes')
+      ? []
+      : ['its sandbox does not protect home directories, because one of its directories is among them']
+  return [...settingWarnings(resolveSettings({ argv, variables }).known), ...sandbox]
+}
+
+const memberWarnings = (desired: Desired, observed: Observed, member: Member): readonly string[] => {
+  const host = hostOf(observed, member)
+  if (isAdopted(host) && !desired.ownLayout)
+    return settingWarnings(settingsAfterRun(desired, member, host, servedVersion(host, observed.cluster)))
+  const running = runningSettings(host)
+  if (observed.hosts.some(({ runBy }) => runBy !== undefined))
+    return running ? settingWarnings(running.known) : []
+  // A new member in another tool's layout becomes like the others, which are warned of.
+  return desired.layout.adopted ? [] : ownWarnings(desired, observed, member)
+}
+
+/** Adds to the plan of a deploy the weaknesses that the members will have after it. */
+export const withWeaknesses = (plan: ReadyPlan, desired: Desired, observed: Observed): ReadyPlan => {
+  if (desired.operation !== 'deploy') return plan
+  const warnings = desired.members.flatMap((member) =>
+    memberWarnings(desiredFor(desired, member), observed, member).map((text) => `${member.name}: ${text}`),
+  )
+  return warnings.length === 0 ? plan : { ...plan, warnings: [...(plan.warnings ?? []), ...warnings] }
+}
