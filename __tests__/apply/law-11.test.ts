@@ -98,7 +98,7 @@ const READS = [
   'readRaftNow',
   'readRaftSnapshot',
   'readDataExcerpts',
-  'readRestoreSite',
+  'readRestoreTraces',
   'readUnfinishedRestores',
   'readRunning',
   'readService',

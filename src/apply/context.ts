@@ -139,7 +139,7 @@ export const withHosts = <I extends Item>(
   })
 
 /** Joins the names of the hosts' members with commas. */
-export const memberNames = (hosts: readonly Pick<HostContext, 'member'>[]): string =>
+export const namesOfHosts = (hosts: readonly Pick<HostContext, 'member'>[]): string =>
   hosts.map(({ member }) => member.name).join(', ')
 
 type TaskInput = Pick<ApplyContext, 'desired' | 'observed' | 'plan'>

@@ -5,7 +5,7 @@ import { OpenFailure } from '../ssh/port.js'
 import { servedSerial } from '../ssh/tls.js'
 import { formatDuration } from '../time/format.js'
 import { pollUntil } from '../time/poll.js'
-import { type ApplyContext, type HostContext, memberNames } from './context.js'
+import { type ApplyContext, type HostContext, namesOfHosts } from './context.js'
 import { timeToJoin } from './start-in-turn.js'
 
 /**
@@ -57,14 +57,14 @@ export const waitUntilActive = async (
     for (const { host, state } of states) if (hasFailed(state)) throw exitFailure(host, state)
     return (waiting = states.filter(({ state }) => state.activeState !== 'active').map(({ host }) => host))
   }
-  const onWaiting = (): void => live.set(`waiting for ${memberNames(waiting)} to join the cluster`)
+  const onWaiting = (): void => live.set(`waiting for ${namesOfHosts(waiting)} to join the cluster`)
   const [late] = await pollUntil(look, ({ length }) => length === 0, {
     timeoutMs,
     everyMs: LOOK_EVERY_MS,
     signal,
     onWaiting,
   })
-  if (late) throw timeoutFailure(late, memberNames(waiting), timeoutMs)
+  if (late) throw timeoutFailure(late, namesOfHosts(waiting), timeoutMs)
 }
 
 /** Checks whether a service has failed, or has exited and waits for its automatic restart. */

@@ -1,7 +1,7 @@
 import type { AdoptedFile, Layout } from './desired.js'
 import type { HostHistory } from './history.js'
 import type { PathFact } from './member-setup.js'
-import type { EtcdProcess, FileRole, Places } from './places.js'
+import type { EtcdProcess, Discovery, FileRole } from './places.js'
 import type { RaftMembersSeen } from './raft-members.js'
 
 /** The settings that an etcd was or would be started with, as far as they name its directories and URLs. */
@@ -399,7 +399,7 @@ export interface HostObserved extends HostHistory {
 }
 
 /** An etcd that root has set up on a host, running or not. */
-export interface EtcdCandidate extends EtcdStart, Pick<Places, 'owner' | 'serviceName'> {
+export interface EtcdCandidate extends EtcdStart, Pick<Discovery, 'owner' | 'serviceName'> {
   /** systemd, or the kubelet, starts it at the next boot; absent if that is unknown. */
   readonly enabled?: boolean
   /** Absent if it is only known from its unit, manifest or container. */

@@ -136,8 +136,8 @@ export interface Toolkit {
   readonly tls?: { readonly ca: string; readonly certificate: string; readonly key: string }
 }
 
-/** The places of one member as they were found on its host. `Layout` has the rules for our own members. */
-export interface Places {
+/** What a search of its host has shown of one member. `Layout` has the rules for our own members. */
+export interface Discovery {
   /** The service, container or manifest that runs it, for messages; empty if the host has no such member. */
   readonly owner: string
   /** The systemd unit without `.service`; absent if systemd does not run it. */
@@ -161,7 +161,7 @@ export interface Places {
 }
 
 /** Returns the path at which a host can measure the free space of its member's data directory. */
-export const dataDirOnHost = ({ process, dataDir }: Places): string =>
+export const dataDirOnHost = ({ process, dataDir }: Discovery): string =>
   process?.container ? `/proc/${process.pid}/root${dataDir}` : dataDir
 
 /** The values that the inputs set. The others are left out, and may be found on the hosts. */

@@ -45,7 +45,7 @@ export interface RestoreRecord {
 }
 
 /** The facts of a host that only a restore needs. */
-export interface RestoreSite {
+export interface RestoreTraces {
   readonly member: string
   /** The record of its latest restore; absent if it had none. */
   readonly record?: RestoreRecord

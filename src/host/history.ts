@@ -5,7 +5,7 @@ import { STATE_DIR } from '../cluster/places.js'
 import {
   highestKnown,
   type RestoreRecord,
-  type RestoreSite,
+  type RestoreTraces,
   revisionAfter,
   type UnfinishedRestore,
 } from '../cluster/restore-record.js'
@@ -90,7 +90,7 @@ export const sinceRestore = async (
   session: HostSession,
   { serviceName, snapshotDir, clusterId }: Record<'serviceName' | 'snapshotDir' | 'clusterId', string>,
   stateDir = STATE_DIR,
-): Promise<NonNullable<RestoreSite['since']>> => {
+): Promise<NonNullable<RestoreTraces['since']>> => {
   const label = 'look at the time of the last restore'
   const args = [`${stateDir}/${serviceName}/restored`, snapshotDir, clusterId]
   const { stdout } = await runScript(session, { label, script: sh['since-restore'], args, timeoutMs: 30_000 })

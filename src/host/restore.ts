@@ -1,7 +1,7 @@
 /** The work of a restore on one host. Each function may run twice, and throws Failure. */
 import type { Layout } from '../cluster/desired.js'
 import { STATE_DIR, walFolder } from '../cluster/places.js'
-import { RESTORE_PHASES, type RestoreRecord, type RestoreSite } from '../cluster/restore-record.js'
+import { RESTORE_PHASES, type RestoreRecord, type RestoreTraces } from '../cluster/restore-record.js'
 import { Failure } from '../failure.js'
 import type { Command, CommandResult, HostSession } from '../ssh/port.js'
 import { linesIn } from './etcdctl.js'
@@ -89,7 +89,7 @@ const parseRecord = (member: string, text: string): RestoreRecord => {
 }
 
 /** Parses the output of sh/restore-look.sh. Throws Failure if the record is damaged. */
-export const parseRestoreSite = (member: string, stdout: string): RestoreSite => {
+export const parseRestoreTraces = (member: string, stdout: string): RestoreTraces => {
   const rows = linesIn(stdout).map((line) => line.split('\t'))
   const values = (name: string) => rows.flatMap(([key, value = '']) => (key === name ? [value] : []))
   const [record] = values('record')
@@ -103,8 +103,8 @@ export const parseRestoreSite = (member: string, stdout: string): RestoreSite =>
 }
 
 /** Reads the record of the host's latest restore, and what could hinder a new one. */
-export const readRestoreSite = async (site: Site): Promise<RestoreSite> =>
-  parseRestoreSite(
+export const readRestoreTraces = async (site: Site): Promise<RestoreTraces> =>
+  parseRestoreTraces(
     site.member,
     await runStep(site, { label: 'look at the places for a restore', script: sh['restore-look'] }),
   )

@@ -1,5 +1,5 @@
 import type { Layout } from '../cluster/desired.js'
-import type { Places } from '../cluster/places.js'
+import type { Discovery } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 
 /**
@@ -12,7 +12,7 @@ export interface Site extends HostSession {
   /** The URL at which its host reads its metrics over plain HTTP; undefined if it serves none there. */
   readonly metricsUrl: string | undefined
   /** What a search of the host has shown. Absent for a member in our layout, which says it all. */
-  readonly discovery?: Places
+  readonly discovery?: Discovery
 }
 
 /** Groups the sites that have the same key, in their order. */

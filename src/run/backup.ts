@@ -76,7 +76,7 @@ const withSourceCompared = async (
 }
 
 /** Shows where `backup` would take its snapshot, and changes nothing. Throws Failure if it could not. */
-export const planBackup = (asked: Run): Promise<void> =>
+export const showBackupPlan = (asked: Run): Promise<void> =>
   withHosts(asked, async (run, sites) => void (await decideBackup(asked, run, sites)))
 
 /** Takes a snapshot of a healthy member, verifies it and keeps it on that host. Throws Failure. */

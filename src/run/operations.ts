@@ -1,5 +1,5 @@
 import type { Asked, Mode, Modes, Operation } from '../cluster/operations.js'
-import { backup, planBackup } from './backup.js'
+import { backup, showBackupPlan } from './backup.js'
 import { deploy, plan } from './deploy.js'
 import { destroy } from './destroy.js'
 import { health } from './health.js'
@@ -14,7 +14,7 @@ type Work = (run: Run) => Promise<void>
 const WORK: { readonly [O in Operation]: Readonly<Record<Modes[O], Work>> } = {
   deploy: { plan, do: deploy },
   health: { do: health },
-  backup: { plan: planBackup, do: backup },
+  backup: { plan: showBackupPlan, do: backup },
   // Defragmentation uses the loop of a deploy, with another plan.
   defrag: { plan, do: deploy },
   restore: { plan: restore, do: restore },

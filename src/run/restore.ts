@@ -13,7 +13,7 @@ import {
   isUnfinished,
   lostRevisions,
   type RestoreRecord,
-  type RestoreSite,
+  type RestoreTraces,
   revisionBump,
 } from '../cluster/restore-record.js'
 import { accessIn } from '../etcd/database.js'
@@ -21,7 +21,7 @@ import { atCurrentAddress } from '../etcd/settings.js'
 import { errorClause, Failure } from '../failure.js'
 import { readMemberRows } from '../host/data.js'
 import { sinceRestore } from '../host/history.js'
-import { readRestoreSite } from '../host/restore.js'
+import { readRestoreTraces } from '../host/restore.js'
 import { withScratchFolder } from '../host/scratch-member.js'
 import type { Site } from '../host/site.js'
 import { countClients, lossAgainst } from '../observe/keys.js'
@@ -75,7 +75,7 @@ import {
 } from './snapshot-source.js'
 import { finalChecks } from './verdict-end.js'
 
-type Scene = RestoreScene & { readonly run: Run; readonly look: Look }
+type Scene = Look & RestoreScene
 
 /** Makes `hosts` a cluster with the data of a snapshot, or only shows the plan. Throws Failure. */
 export const restore = async (asked: Run): Promise<void> => {
@@ -96,15 +96,15 @@ const readScene = async (look: Look): Promise<Scene> => {
   const asked = desired.restore!
   // A file on the runner may have another path in the next run, or other content at the same path.
   const from = progress.restored?.snapshot.sha256 ?? JSON.stringify(asked.from)
-  const scene = { look, run: look.run, observed: look.observed, desired, asked, from, sites: [] }
+  const scene = { ...look, desired, asked, from, traces: [] }
   mustHaveNone(scene, unchangeableFindings(scene))
-  return { ...scene, sites: await Promise.all(look.sites.map((site) => readSite(scene, site))) }
+  return { ...scene, traces: await Promise.all(look.sites.map((site) => readTraces(scene, site))) }
 }
 
-const readSite = async ({ desired, observed }: Scene, site: Site): Promise<RestoreSite> => {
+const readTraces = async ({ desired, observed }: Scene, site: Site): Promise<RestoreTraces> => {
   const { destroyed, restored, hasMemberData } = hostOf(observed, { name: site.member })
   const [traces, since, destroyedRevision, access] = await Promise.all([
-    readRestoreSite(site),
+    readRestoreTraces(site),
     restored &&
       sinceRestore(site, {
         ...restored,
@@ -123,10 +123,10 @@ const readSite = async ({ desired, observed }: Scene, site: Site): Promise<Resto
   }
 }
 
-const unchangedState = ({ sites }: Scene): string => {
-  if (!sites.some(({ record }) => isUnfinished(record))) return stateBefore()
+const unchangedState = ({ traces }: Scene): string => {
+  if (!traces.some(({ record }) => isUnfinished(record))) return stateBefore()
   const state = 'this run changed nothing, and the earlier restore is still unfinished'
-  return sites.some(({ record }) => record?.phase === 'committed')
+  return traces.some(({ record }) => record?.phase === 'committed')
     ? state
     : `${state} (while no host has committed it, deploy with cancel-restore: true keeps the old cluster)`
 }
@@ -170,17 +170,17 @@ const continueRestore = async (scene: Scene, record: RestoreRecord): Promise<voi
 
 /** Plans and carries out a restore from its start, also after one that was interrupted before its commit. */
 const beginRestore = async (seen: Scene, choose: ChooseSource): Promise<void> => {
-  const { run, look } = seen
+  const { run, sites } = seen
   mustHaveNone(seen, ownershipFindings(seen))
   mustHaveNone(seen, identityFindings(seen))
   const begun = begunRestore(seen)
   const pinned = begun && asksFor(seen, begun) ? begun.snapshot : undefined
-  const source = await choose(look.sites, { ...sourceContext(seen), pinned })
+  const source = await choose(sites, { ...sourceContext(seen), pinned })
   const token = randomBytes(16).toString('hex')
   const scene = withRestoreTarget(seen, { version: restoreVersion(seen, source.snapshot), token })
   mustHaveNone(scene, preflightFindings(scene, source.snapshot, run.startedAt))
   const { members, mode } = scene.desired
-  const receivers = look.sites.slice(0, mode === 'plan' ? 1 : members.length)
+  const receivers = sites.slice(0, mode === 'plan' ? 1 : members.length)
   await withinAll<HostSession, string, void>(receivers, withScratchFolder, async (folders) => {
     const copies = receivers.map((session, index) => ({ session, path: `${folders[index]}/snapshot.db` }))
     const proven = await run.part('Test the snapshot in a temporary etcd', () =>
@@ -281,7 +281,7 @@ const readKeys = async (
 
 /** Returns lines on the keys that the restore changes, if an old member answers, and reports their counts. */
 const compareKeys = async (
-  { run, desired, observed, look }: Scene,
+  { run, desired, observed, sites }: Scene,
   scratch: ScratchMember,
   counter: ClientCounter,
 ): Promise<Pick<ProvenSnapshot, 'loss' | 'goneKeys'>> => {
@@ -290,7 +290,7 @@ const compareKeys = async (
   const { clientUrl } = atCurrentAddress(member, hostOf(observed, member))
   const loss = await lossAgainst(
     scratch,
-    look.sites[desired.members.indexOf(member)]!,
+    sites[desired.members.indexOf(member)]!,
     { endpoint: clientUrl },
     counter.add,
   )
@@ -364,8 +364,7 @@ const carryOutRestore = async (
   plan: ReadyPlan,
   given: Pick<RestoreWork, 'record' | 'source'>,
 ): Promise<void> => {
-  const { desired, observed, look } = scene
-  const { sites } = look
+  const { desired, observed, sites } = scene
   const { clusterId: expectClusterId, token } = given.record
   const run = runFor(scene.run, { ...desired, health: { ...desired.health, expectClusterId } })
   const work: RestoreWork = {
@@ -376,7 +375,7 @@ const carryOutRestore = async (
   }
   const end = finalChecks(run, { plan, observed, sites })
   const usual = createApplyContext(run, plan, {
-    ...look,
+    ...scene,
     undone: [],
     untouched: unchangedState(scene),
     verify: end.verify,

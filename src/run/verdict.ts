@@ -4,7 +4,7 @@ import { healthAdvice, memberToBlame, worksWithOldMembers, healthWarnings } from
 import { type HealthVerdict, problemTexts } from '../cluster/health.js'
 import { type Member, portOf } from '../cluster/member.js'
 import { OPERATIONS } from '../cluster/operations.js'
-import { type Places, filePaths } from '../cluster/places.js'
+import { type Discovery, filePaths } from '../cluster/places.js'
 import type { AtOdds } from '../cluster/raft-members.js'
 import { judge, withDataComparison, withRaftMismatches } from '../cluster/verdict.js'
 import { requestTimeoutMs } from '../etcd/etcdctl.js'
@@ -65,7 +65,7 @@ export const readCertificates = (sites: readonly Site[]): Promise<readonly Membe
   )
 
 /** Returns the certificate and CA of a found member. A deploy may have renewed it since the look. */
-const currentPems = async (site: Site, { pems, layout, toolkit }: Places): Promise<MemberPems> => {
+const currentPems = async (site: Site, { pems, layout, toolkit }: Discovery): Promise<MemberPems> => {
   const path = layout && filePaths(layout).serverCertificate
   if (!path || typeof toolkit === 'string') return pems
   const [file] = await checkMemberFiles(site, toolkit.process, [{ kind: 'certificate', path }])
@@ -344,7 +344,7 @@ export interface Running {
 const runningWarnings = (
   desired: Desired,
   host: RunningFacts,
-  config: Places['config'],
+  config: Discovery['config'],
 ): readonly string[] => {
   const isOurs = isOurUnit(host.heading)
   const settings = knownSettings(host, config)

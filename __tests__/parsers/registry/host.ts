@@ -11,7 +11,7 @@ import { parseSyncTimes } from '../../../src/host/data.js'
 import { explainExecError } from '../../../src/host/etcdctl.js'
 import { parseEnvironment, parseStorage } from '../../../src/host/parse-facts.js'
 import { commandFailure } from '../../../src/host/refusal.js'
-import { parseRestoreSite } from '../../../src/host/restore.js'
+import { parseRestoreTraces } from '../../../src/host/restore.js'
 import { parseServiceState } from '../../../src/host/service.js'
 import { jsonFields } from '../../../src/observe/gateway.js'
 import { parseActivePeers, parseClusterVersion } from '../../../src/observe/loopback.js'
@@ -102,7 +102,7 @@ export const HOST: readonly Parser[] = [
   {
     name: 'parseRestoreSite',
     files: ['host/restore.ts'],
-    read: (text) => parseRestoreSite('etcd-1', text),
+    read: (text) => parseRestoreTraces('etcd-1', text),
     refuses: true,
     samples: [
       'fixed\t/var/lib/etcd/member\nleft\t62532\t/var/lib/etcd/.etcd-deploy-restore\n',

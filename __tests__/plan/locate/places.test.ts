@@ -11,7 +11,7 @@ import {
   withFoundUrls,
   withListedNames,
 } from '../../../src/plan/locate/places.js'
-import { decidePlaces, wantedFiles } from '../../../src/plan/locate/toolkit.js'
+import { decideDiscovery, wantedFiles } from '../../../src/plan/locate/toolkit.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
 import { makeCa } from '../../pki/openssl.js'
 
@@ -168,7 +168,7 @@ describe('the toolkit of a host', () => {
       pem: file.path.endsWith('ca.pem') ? ca.certPem : client.pem,
       ...changed[file.path],
     }))
-    const { toolkit } = decidePlaces(member, etcd, given, files)
+    const { toolkit } = decideDiscovery(member, etcd, given, files)
     expect(
       typeof toolkit === 'string' ? toolkit : `${toolkit.programs.etcdctl} ${toolkit.tls?.key}`,
     ).toContain(expected)

@@ -3,7 +3,7 @@ import { clientCounter } from '../../../src/cluster/clients.js'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { SnapshotContents } from '../../../src/cluster/keys.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
-import type { RestorePhase, RestoreRecord, RestoreSite } from '../../../src/cluster/restore-record.js'
+import type { RestorePhase, RestoreRecord, RestoreTraces } from '../../../src/cluster/restore-record.js'
 import type { ChosenSnapshot } from '../../../src/cluster/snapshots.js'
 import type { Finding, Plan } from '../../../src/plan/plan.js'
 import type { RestoreScene } from '../../../src/plan/restore/old-cluster.js'
@@ -47,7 +47,7 @@ export interface Changes {
   readonly desired?: Partial<Desired>
   readonly confirm?: string
   readonly records?: readonly (RestoreRecord | undefined)[]
-  readonly site?: Partial<RestoreSite>
+  readonly site?: Partial<RestoreTraces>
 }
 
 export const scene = ({
@@ -67,7 +67,7 @@ export const scene = ({
   asked: { from: { kind: 'latest' }, confirm, gone: [], allowUnhashed: false, keys: [], overwrite: false },
   from: 'latest',
   observed: w.world(w.hostsOf(w.but(all, first), all, all)),
-  sites: w.names.map((member, index) => ({
+  traces: w.names.map((member, index) => ({
     member,
     fixed: [],
     closed: [],

@@ -7,13 +7,13 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import { FINISH_COMMITTED_RESTORE, isUnfinished } from '../../cluster/restore-record.js'
 import { readUnit } from '../../etcd/read-unit.js'
 import { errorSentence, Failure } from '../../failure.js'
-import { putOldDataBack, readRestoreSite } from '../../host/restore.js'
+import { putOldDataBack, readRestoreTraces } from '../../host/restore.js'
 import { serviceState } from '../../host/service.js'
 import { unprotectSnapshots } from '../../host/stored-snapshots.js'
 import { hostOf, layoutInUnit } from '../../plan/bootstrap/evidence.js'
 import type { StageItems } from '../../plan/stage.js'
 import { pollEach } from '../../time/poll.js'
-import { type ApplyContext, awaitAll, type HostContext, withHosts, memberNames } from '../context.js'
+import { type ApplyContext, awaitAll, type HostContext, withHosts, namesOfHosts } from '../context.js'
 import { startsInTurn, timeToJoin } from '../start-in-turn.js'
 import { servingHosts } from './start.js'
 
@@ -57,7 +57,7 @@ const layoutOfRestore = ({ desired, observed }: ApplyContext, host: HostObserved
 
 /** Reads the record again. Unlike the look, this waits for a script that a dead run has left running. */
 const mustNotBeCommitted = async ({ unchangedState }: ApplyContext, host: Host): Promise<void> => {
-  const { record } = await readRestoreSite(host.site)
+  const { record } = await readRestoreTraces(host.site)
   if (!isUnfinished(record) || record?.phase === 'begun') return
   throw new Failure({
     what: 'the restore cannot be cancelled',
@@ -114,6 +114,6 @@ const letOldMembersServe = async (context: ApplyContext, started: readonly Host[
     timeoutMs: timeToJoin(context),
     everyMs: LOOK_EVERY_MS,
     signal: context.signal,
-    onWaiting: (waiting) => context.live.set(`waiting for ${memberNames(waiting)} to serve`),
+    onWaiting: (waiting) => context.live.set(`waiting for ${namesOfHosts(waiting)} to serve`),
   })
 }

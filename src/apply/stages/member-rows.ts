@@ -5,7 +5,7 @@ import { systemctlOn } from '../../host/site.js'
 import { memberRowsOn } from '../../observe/raft-members.js'
 import type { StageItems } from '../../plan/stage.js'
 import { pollEach } from '../../time/poll.js'
-import { type ApplyContext, withHosts, type HostContext, memberNames } from '../context.js'
+import { type ApplyContext, withHosts, type HostContext, namesOfHosts } from '../context.js'
 import { memberListEditor } from '../world.js'
 
 /** Time limit for an update to reach the database. etcd commits ten times a second, if the disk keeps up. */
@@ -44,7 +44,7 @@ export const memberRows = async (
   if (pending.length > 0) {
     throw new Failure({
       what: 'the members in its database still differ from the member list',
-      where: memberNames(pending),
+      where: namesOfHosts(pending),
       state: 'no member was restarted',
       next: `run ${systemctlOn(
         'restart',

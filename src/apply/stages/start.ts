@@ -9,7 +9,7 @@ import { quorumShortfall } from '../../plan/recovery/stopped.js'
 import type { StageItems } from '../../plan/stage.js'
 import { formatDuration } from '../../time/format.js'
 import { pollUntil } from '../../time/poll.js'
-import { type ApplyContext, type HostContext, withHosts, memberNames } from '../context.js'
+import { type ApplyContext, type HostContext, withHosts, namesOfHosts } from '../context.js'
 import { startsInTurn, timeToJoin } from '../start-in-turn.js'
 
 const LOOK_EVERY_MS = 200
@@ -38,7 +38,7 @@ export const start = async (items: readonly StageItems['start'][], context: Appl
     ...host,
     member: atAddressIn(unitSettings(hostOf(observed, host.member)), host.member),
   }))
-  say(`starting ${memberNames(starting)}`)
+  say(`starting ${namesOfHosts(starting)}`)
   const refused = new Map<HostContext, string>()
   const inTurn = startsInTurn(context)
   await Promise.all(
@@ -53,7 +53,7 @@ export const start = async (items: readonly StageItems['start'][], context: Appl
     }),
   )
   const { serving, others } = await waitUntilServing(context, starting, refused)
-  say(`${memberNames(serving)} ${serving.length === 1 ? 'serves' : 'serve'} again`)
+  say(`${namesOfHosts(serving)} ${serving.length === 1 ? 'serves' : 'serve'} again`)
   for (const { member } of others)
     context.warn(`${member.name}: etcd was started and does not serve; the cluster has a quorum without it`)
 }
@@ -94,7 +94,7 @@ const waitUntilServing = async (
       everyMs: LOOK_EVERY_MS,
       signal,
       onWaiting: ({ running, serving }) =>
-        live.set(`waiting for ${memberNames(running.filter((host) => !serving?.includes(host)))} to serve`),
+        live.set(`waiting for ${namesOfHosts(running.filter((host) => !serving?.includes(host)))} to serve`),
     },
   )
   const serving = last.serving ?? (await servingHosts(context, last.running))
@@ -141,7 +141,7 @@ export const servingHosts = async (
 const startFailure = (ended: readonly Started[]): Failure =>
   new Failure({
     what: 'etcd did not start, and the cluster cannot serve without it',
-    where: memberNames(ended.map(({ host }) => host)),
+    where: namesOfHosts(ended.map(({ host }) => host)),
     why: ended[0]?.why,
     state: KEEP_RUNNING,
     next: thenRunAgain(
@@ -154,7 +154,7 @@ const startFailure = (ended: readonly Started[]): Failure =>
 const noQuorumFailure = (context: ApplyContext, hosts: readonly HostContext[]): Failure =>
   new Failure({
     what: `etcd was started but does not serve after ${formatDuration(timeToJoin(context))} (health-timeout)`,
-    where: memberNames(hosts),
+    where: namesOfHosts(hosts),
     state: KEEP_RUNNING,
     next: thenRunAgain(
       `read the last lines of the journal in the log (journalctl -u ${hosts[0]?.site.layout.serviceName}), and check that the peer port is open between the hosts`,

@@ -18,13 +18,13 @@ import {
   folderOf,
   type GivenPlaces,
   overridePaths,
-  type Places,
+  type Discovery,
 } from '../../cluster/places.js'
 import { givenVariables, processVariables, specifiersIn, type Variable } from '../../etcd/environment.js'
 import { etcdCommand, startSettings } from '../../etcd/found-start.js'
 import { expandSpecifiers, parseExecStart, parseUnit } from '../../etcd/parse-unit.js'
 import { quotaOf } from './places.js'
-import { decidePlaces, wantedFiles } from './toolkit.js'
+import { decideDiscovery, wantedFiles } from './toolkit.js'
 
 /** A service that runs the chosen etcd, with the files that were read so far. */
 export interface Examined {
@@ -127,7 +127,7 @@ export const wantedByAdopted = (examined: Examined, given: GivenPlaces): readonl
   return [...new Map(all.map((file) => [`${file.kind} ${file.path}`, file])).values()]
 }
 
-const layoutFor = (examined: Examined, { toolkit, metricsUrl }: Places) => {
+const layoutFor = (examined: Examined, { toolkit, metricsUrl }: Discovery) => {
   const etcd = asRunning(examined)
   const { path } = startSettings(etcd)!
   const { serviceName, user, group } = examined.service
@@ -175,7 +175,7 @@ const CLOCK_GRAIN_S = 2
 const isNewerThanProcess = (examined: Examined, path: string): boolean =>
   (fileAt(examined, path)?.stat?.modified ?? 0) > (examined.service.born ?? Infinity) + CLOCK_GRAIN_S
 
-const factFor = (examined: Examined, layout: Layout, { metricsUrl }: Places): AdoptedFact => {
+const factFor = (examined: Examined, layout: Layout, { metricsUrl }: Discovery): AdoptedFact => {
   const { service } = examined
   const ours = overridePaths(service)
   const path = programOf(examined, 'theirs')
@@ -195,7 +195,11 @@ const factFor = (examined: Examined, layout: Layout, { metricsUrl }: Places): Ad
 }
 
 /** Lets a toolkit prefer the programs of our store, which a roll may install or remove at any time. */
-const withStore = (examined: Examined, toolkit: Places['toolkit'], store: string): Places['toolkit'] => {
+const withStore = (
+  examined: Examined,
+  toolkit: Discovery['toolkit'],
+  store: string,
+): Discovery['toolkit'] => {
   if (typeof toolkit === 'string') return toolkit
   // Before 3.6, etcdctl can stand in for a missing etcdutl.
   const theirs = { ...toolkit.programs, etcdutl: toolkit.programs.etcdutl || toolkit.programs.etcdctl }
@@ -215,13 +219,13 @@ const binariesOf = (examined: Examined): HostObserved['binaries'] => {
   }
 }
 
-/** Returns the places of an adopted member, and the facts that root must not read by itself. */
+/** Returns what is known of an adopted member, and the facts that root must not read by itself. */
 export const describeAdopted = (
   member: Member,
   examined: Examined,
   given: GivenPlaces,
-): { readonly places: Places; readonly facts: AdoptedHost } => {
-  const found = decidePlaces(member, asRunning(examined), given, examined.files)
+): { readonly discovery: Discovery; readonly facts: AdoptedHost } => {
+  const found = decideDiscovery(member, asRunning(examined), given, examined.files)
   const layout = layoutFor(examined, found)
   const { files } = layout.adopted
   const placed = ({ path, mode, owner }: AdoptedFile) => {
@@ -230,7 +234,7 @@ export const describeAdopted = (
     return mode === '' ? undefined : { path, mode, owner, text, ...(obstacle && { obstacle }) }
   }
   return {
-    places: {
+    discovery: {
       ...found,
       layout,
       dataDir: layout.dataDir,
@@ -253,8 +257,8 @@ export const describeAdopted = (
   }
 }
 
-/** Returns the places of a member that is about to be set up in an adopted layout; undefined in ours. */
-export const placesOfNew = (layout: Layout): Places | undefined => {
+/** Returns what a search would show of a member once it has an adopted layout; undefined in ours. */
+export const discoveryOfNew = (layout: Layout): Discovery | undefined => {
   const { adopted, binDir, serviceName, dataDir } = layout
   if (adopted === undefined) return undefined
   const { files, clientPair: pair, program, metricsUrl } = adopted

@@ -9,9 +9,10 @@ import { isOurUnit } from '../../etcd/unit.js'
 import { hostOf } from '../bootstrap/evidence.js'
 import { dormantOthers, runningOthers } from '../other-etcds/other-etcds.js'
 
-const hasOurUnit = ({ service }: HostObserved): boolean => isOurUnit(service.unit?.text ?? '')
+const runsOurUnit = ({ service }: HostObserved): boolean => isOurUnit(service.unit?.text ?? '')
 
-const hasOtherUnit = (host: HostObserved): boolean => host.service.loadState === 'loaded' && !hasOurUnit(host)
+const hasOtherUnit = (host: HostObserved): boolean =>
+  host.service.loadState === 'loaded' && !runsOurUnit(host)
 
 /**
  * Checks whether the inputs take over members whose files are already at our places, which needs no
@@ -28,7 +29,9 @@ const isTakeOverByInputs = (desired: Desired, hosts: readonly HostObserved[]): b
     !dropIns.includes(overridePaths(layout).dropIn)
   const hasOurUser = theirs.every(({ dataDir }) => dataDir.owner === layout.serviceUser)
   const isAsked =
-    hosts.some(hasOurUnit) || gives('service-user') || (hasOurUser && gives('bin-dir', 'ca-dir', 'hardening'))
+    hosts.some(runsOurUnit) ||
+    gives('service-user') ||
+    (hasOurUser && gives('bin-dir', 'ca-dir', 'hardening'))
   return (
     !ownLayout && !layout.inheritsDirectories && isAsked && theirs.length > 0 && theirs.every(isAtOurPlaces)
   )
@@ -53,7 +56,7 @@ export const searchAfter = (
   const { hosts } = observed
   if (isOtherServiceMeant(desired, observed, given)) return given
   if (isTakeOverByInputs(desired, hosts)) return undefined
-  if (hosts.some(hasOurUnit))
+  if (hosts.some(runsOurUnit))
     return hosts.some(hasOtherUnit) ? { ...given, serviceName: desired.layout.serviceName } : undefined
   const hasEtcd = (host: HostObserved): boolean =>
     hasOtherUnit(host) || host.foreignEtcd.length > 0 || (host.dormantEtcd ?? []).length > 0

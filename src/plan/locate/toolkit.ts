@@ -6,7 +6,7 @@ import {
   filePaths,
   folderOf,
   type GivenPlaces,
-  type Places,
+  type Discovery,
   type Tool,
   type Toolkit,
 } from '../../cluster/places.js'
@@ -38,7 +38,7 @@ const tlsFiles = (etcd: EtcdCandidate, { caDir }: GivenPlaces) => {
   return { served, trusted, ca: trusted || path('peer-trusted-ca-file') || served, pairs }
 }
 
-/** Returns the files that must be checked on the host before `decidePlaces`. */
+/** Returns the files that must be checked on the host before `decideDiscovery`. */
 export const wantedFiles = (etcd: EtcdCandidate, given: GivenPlaces): readonly WantedFile[] => {
   const { served, ca, pairs } = tlsFiles(etcd, given)
   const wanted = (kind: WantedFile['kind'], paths: readonly string[]) =>
@@ -56,13 +56,13 @@ const isUsable = (files: Files, path: string): boolean =>
   files.some((file) => file.path === path && file.state === 'ok')
 const pemAt = (files: Files, path: string): string => files.find((file) => file.path === path)?.pem ?? ''
 
-/** Returns the places of a member, from its etcd, the inputs and the checked files of `wantedFiles`. */
-export const decidePlaces = (
+/** Returns what is known of a member, from its etcd, the inputs and the checked files of `wantedFiles`. */
+export const decideDiscovery = (
   member: Member,
   etcd: EtcdCandidate | undefined,
   given: GivenPlaces,
   files: Files,
-): Places => {
+): Discovery => {
   const { owner = '', serviceName } = etcd ?? {}
   const names = { owner, ...(serviceName !== undefined && { serviceName }) }
   if (etcd?.running === undefined) {

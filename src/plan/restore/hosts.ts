@@ -263,11 +263,11 @@ export const siteFindings = (
 
 /** Checks that the old data is where the inputs say, and that it can be renamed. */
 const folderFindings = (
-  { desired, observed, sites }: RestoreScene,
+  { desired, observed, traces }: RestoreScene,
   member: Member,
 ): readonly HostFinding[] => {
   const [layout, host] = [layoutOf(desired, member), hostOf(observed, member)]
-  const { fixed = [], closed = [] } = sites.find((site) => site.member === member.name) ?? {}
+  const { fixed = [], closed = [] } = traces.find((trace) => trace.member === member.name) ?? {}
   const { serviceUser, adopted } = layout
   const settings = adopted ? undefined : unitSettings(host)
   const found = settings && {
@@ -364,13 +364,13 @@ const adoptedFindings = (
 
 /** Checks that the new data fits beside the old. The copy of the snapshot may share its disk. */
 const spaceFindings = (
-  { desired, observed, sites }: RestoreScene,
+  { desired, observed, traces }: RestoreScene,
   member: Member,
   { size }: ChosenSnapshot,
 ): readonly HostFinding[] => {
   const [layout, host] = [layoutOf(desired, member), hostOf(observed, member)]
   const { dataDir, walDir, stateDir } = host
-  const left = sites.find((site) => site.member === member.name)?.leftBytes ?? 0
+  const left = traces.find((trace) => trace.member === member.name)?.leftBytes ?? 0
   const copy = dataDir.mount?.device === stateDir?.mount?.device ? size : 0
   // The old member needs space for its own WAL until it stops.
   const forLogs = 2 * spaceForScratch(0)

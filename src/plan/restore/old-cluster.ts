@@ -8,7 +8,7 @@ import {
   highestKnown,
   isUnfinished,
   type RestoreRecord,
-  type RestoreSite,
+  type RestoreTraces,
   revisionAfter,
 } from '../../cluster/restore-record.js'
 import type { ChosenSnapshot, RestoreAsked } from '../../cluster/snapshots.js'
@@ -22,14 +22,14 @@ export interface RestoreScene {
   /** Identifies what `restore-from` asks for. */
   readonly from: string
   readonly observed: Observed
-  readonly sites: readonly RestoreSite[]
+  readonly traces: readonly RestoreTraces[]
 }
 
-const recordsIn = ({ sites }: RestoreScene): readonly RestoreRecord[] =>
-  sites.flatMap(({ record }) => record ?? [])
+const recordsIn = ({ traces }: RestoreScene): readonly RestoreRecord[] =>
+  traces.flatMap(({ record }) => record ?? [])
 
-export const recordOn = ({ sites }: Pick<RestoreScene, 'sites'>, name: string): RestoreRecord | undefined =>
-  sites.find(({ member }) => member === name)?.record
+export const recordOn = ({ traces }: Pick<RestoreScene, 'traces'>, name: string): RestoreRecord | undefined =>
+  traces.find(({ member }) => member === name)?.record
 
 /** Returns the record of an interrupted restore, from a host that could still put its old data back. */
 export const begunRestore = (scene: RestoreScene): RestoreRecord | undefined =>
@@ -58,11 +58,11 @@ const REPEAT_WITHIN_MS = 24 * 3_600_000
  * same. Without it, a later backup than the restore's own gives `latest` another meaning.
  */
 const isRepeatOf = (scene: RestoreScene, record: RestoreRecord): boolean => {
-  const { asked, sites } = scene
+  const { asked, traces } = scene
   // Earlier releases did not record it, but needed it to replace a cluster.
   const hadConfirm = (record.confirm ?? record.oldClusterId) !== ''
-  const own = sites.filter((site) => site.record?.token === record.token)
-  const hasLaterBackup = own.some((site) => site.record?.phase === 'done' && site.since?.hasBackup)
+  const own = traces.filter((trace) => trace.record?.token === record.token)
+  const hasLaterBackup = own.some((trace) => trace.record?.phase === 'done' && trace.since?.hasBackup)
   return (
     asksFor(scene, record) &&
     own.every(({ since }) => (since?.ms ?? 0) < REPEAT_WITHIN_MS) &&
@@ -101,7 +101,7 @@ export const oldRevision = (scene: RestoreScene, snapshot?: Pick<ChosenSnapshot,
     ...recordsIn(scene).map((record) =>
       record.phase === 'begun' ? record.oldRevision : revisionAfter(record),
     ),
-    ...(bringsBack ? scene.sites.map(({ destroyedRevision }) => destroyedRevision) : []),
+    ...(bringsBack ? scene.traces.map(({ destroyedRevision }) => destroyedRevision) : []),
   ])
 }
 

@@ -257,7 +257,7 @@ const restoreWarnings = (scene: RestoreScene, proven: ProvenSnapshot): readonly 
       'the snapshot comes from other hosts: this cluster will hold all their secrets, and programs that use it act on the same real systems; give a clone its own CA',
     ),
     ...accessWarnings(
-      scene.sites.flatMap(({ access }) => access ?? []),
+      scene.traces.flatMap(({ access }) => access ?? []),
       contents.access,
     ),
     ...leaseWarnings(proven.clients, scene.asked),
@@ -330,9 +330,9 @@ export const formerState = (
 export const planRestOfRestore = (scene: RestoreScene, record: RestoreRecord, now: Date): Plan => {
   const { desired } = scene
   const { clusterId, snapshot } = record
-  const own = scene.sites.filter((site) => site.record?.token === record.token)
-  const closed = own.filter((site) => isUnfinished(site.record)).map(({ member }) => member)
-  const isDone = closed.length === 0 && own.some((site) => site.record?.phase === 'done')
+  const own = scene.traces.filter((trace) => trace.record?.token === record.token)
+  const closed = own.filter((trace) => isUnfinished(trace.record)).map(({ member }) => member)
+  const isDone = closed.length === 0 && own.some((trace) => trace.record?.phase === 'done')
   const hosts = restoredHosts(scene, now).filter(({ member }) => closed.includes(member.name))
   const findings = isDone
     ? []

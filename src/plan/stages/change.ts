@@ -2,7 +2,7 @@ import type { Desired } from '../../cluster/desired.js'
 import type { MemberChange } from '../change/member.js'
 import { planRetention, type Retention } from '../data/retention.js'
 import type { Renewal, InTurn, Item } from '../stage.js'
-import { type Facts, changesWithRestart } from './planned-work.js'
+import { type PlannedWork, changesWithRestart } from './planned-work.js'
 import type { StageRecord } from './record.js'
 
 declare module '../stage.js' {
@@ -96,7 +96,7 @@ export const lateCertificates: StageRecord<'late-certificates'> = {
  * Checks whether renewals must wait for the roll. A new certificate is tried at every member, so all must be
  * up, connected and at their addresses first. Members that are cut off by their certificate never wait.
  */
-const waitsForRoll = (facts: Facts): boolean =>
+const waitsForRoll = (facts: PlannedWork): boolean =>
   changesWithRestart(facts).some(
     ({ down, mendsLinks, parts }) => down || mendsLinks !== undefined || parts.has('address'),
   )

@@ -17,7 +17,7 @@ declare module '../stage.js' {
 }
 
 declare module './planned-work.js' {
-  interface Facts {
+  interface PlannedWork {
     readonly destructions?: readonly Destruction[]
   }
 }

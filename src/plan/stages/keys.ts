@@ -19,7 +19,7 @@ declare module '../stage.js' {
 }
 
 declare module './planned-work.js' {
-  interface Facts {
+  interface PlannedWork {
     readonly keysToWrite?: readonly KeysToWrite[]
   }
 }

@@ -14,7 +14,7 @@ declare module '../stage.js' {
 }
 
 declare module './planned-work.js' {
-  interface Facts {
+  interface PlannedWork {
     readonly removals?: readonly OldDataRemoval[]
   }
 }

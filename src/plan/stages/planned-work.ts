@@ -36,7 +36,7 @@ export interface RestoreFacts {
 }
 
 /** The facts from which every stage is planned: the target, the observed world, and their differences. */
-export interface Facts {
+export interface PlannedWork {
   readonly desired: Desired
   /** The releases that follow on the upgrade path. */
   readonly later: readonly Desired[]
@@ -68,7 +68,7 @@ export interface Facts {
 }
 
 /** The facts of a step without work. Each planner adds its own to them. */
-export const NO_WORK: Pick<Facts, 'later' | 'founding' | 'changes' | 'snapshotOn' | 'upgrade'> = {
+export const NO_WORK: Pick<PlannedWork, 'later' | 'founding' | 'changes' | 'snapshotOn' | 'upgrade'> = {
   later: [],
   founding: [],
   changes: [],
@@ -76,5 +76,5 @@ export const NO_WORK: Pick<Facts, 'later' | 'founding' | 'changes' | 'snapshotOn
   upgrade: undefined,
 }
 
-export const changesWithRestart = ({ changes }: Pick<Facts, 'changes'>): readonly MemberChange[] =>
+export const changesWithRestart = ({ changes }: Pick<PlannedWork, 'changes'>): readonly MemberChange[] =>
   changes.filter(({ parts }) => parts.size > 0)

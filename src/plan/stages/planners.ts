@@ -10,7 +10,7 @@ import { writeKeys } from './keys.js'
 import * as members from './members.js'
 import { newPlaces } from './new-places.js'
 import { removeOldData } from './old-data.js'
-import type { Facts } from './planned-work.js'
+import type { PlannedWork } from './planned-work.js'
 import type { StageRecord } from './record.js'
 import * as restore from './restore.js'
 import * as raft from './save-snapshots.js'
@@ -110,7 +110,7 @@ export const STAGES: { readonly [K in StageKind]: StageRecord<K> } = Object.from
 ) as RecordsByKind<ListedKind>
 
 /** Plans every stage of the operation, and returns those with work to do. Returns none if nothing changes. */
-export const stagesFor = (facts: Facts): readonly Stage[] => {
+export const stagesFor = (facts: PlannedWork): readonly Stage[] => {
   const stages = stageKindsOf(facts.desired.operation)
     .map((kind) => ({ kind, items: STAGES[kind].plan(facts) }) as Stage)
     .filter(({ items }) => items.length > 0)

@@ -1,5 +1,5 @@
 import type { StageItems, StageKind } from '../stage.js'
-import type { Facts } from './planned-work.js'
+import type { PlannedWork } from './planned-work.js'
 
 /**
  * Everything about one kind of stage, except its executor (apply/carry-out.ts).
@@ -30,7 +30,7 @@ export interface StageRecord<K extends StageKind> {
    */
   readonly incidental?: true
   /** Returns the items in the order of the work, or none if the stage is not needed. Must be pure. */
-  readonly plan: (facts: Facts) => readonly StageItems[K][]
+  readonly plan: (facts: PlannedWork) => readonly StageItems[K][]
 }
 
 /** One answer for all items of a stage, or a function that answers for each. */

@@ -1,6 +1,6 @@
 import type { Item, StageKind } from '../stage.js'
 import { PREPARATION_WORDS, preparations } from './bootstrap.js'
-import type { Facts, RestoreFacts } from './planned-work.js'
+import type { PlannedWork, RestoreFacts } from './planned-work.js'
 import type { StageRecord } from './record.js'
 
 declare module '../stage.js' {
@@ -31,7 +31,7 @@ export const REVERSIBLE_STAGES: readonly StageKind[] = [
 /** Returns a planner that gives each member of a group an item. */
 const forEach =
   (group: Exclude<keyof RestoreFacts, 'sha256' | 'revokesLeases'>, reason: string) =>
-  ({ restore }: Facts): readonly Item[] =>
+  ({ restore }: PlannedWork): readonly Item[] =>
     (restore?.[group] ?? []).map((member) => ({ member, reason }))
 
 export const prepare: StageRecord<'restore-prepare'> = {

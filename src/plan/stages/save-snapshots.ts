@@ -1,7 +1,7 @@
 import { minorOf } from '../../cluster/version.js'
 import { canLoseMembers, owedSnapshots, snapshotObstacle } from '../change/raft-snapshots.js'
 import { listedAt } from '../members/member-list.js'
-import type { Facts } from './planned-work.js'
+import type { PlannedWork } from './planned-work.js'
 import type { StageRecord } from './record.js'
 
 declare module '../stage.js' {
@@ -79,7 +79,7 @@ export const lateSaveSnapshots: StageRecord<'late-save-snapshots'> = {
 }
 
 /** Checks whether the member list changes. Clearing the host of a removed member does not change it. */
-const changesList = (membership: Facts['membership']): boolean =>
+const changesList = (membership: PlannedWork['membership']): boolean =>
   membership !== undefined &&
   (membership.joining.length > 0 || membership.leaving.some(({ listed }) => listed))
 

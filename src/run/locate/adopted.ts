@@ -4,7 +4,7 @@ import { type Desired, everyoneIn, withEveryone } from '../../cluster/desired.js
 import { isAddress, type Member } from '../../cluster/member.js'
 import type { AdoptedHost, EtcdCandidate, WantedFile } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { GivenPlaces, Places } from '../../cluster/places.js'
+import type { GivenPlaces, Discovery } from '../../cluster/places.js'
 import { startSettings, startsContainer } from '../../etcd/found-start.js'
 import { describePaths } from '../../host/entries.js'
 import { checkMemberFiles, readService } from '../../host/find-etcds.js'
@@ -34,7 +34,7 @@ interface ExaminedHost {
   readonly member: Member
   /** The name in its settings; empty if unknown. */
   readonly etcdName: string
-  readonly discovery?: Places
+  readonly discovery?: Discovery
   readonly facts?: AdoptedHost
 }
 
@@ -80,7 +80,8 @@ export const lookAtAdopted = async (
   const first = await glanceAs(inputsFor(run, hosts, model, []))
   // Only the member list has the name of a member whose host was wiped.
   const listed = inputsFor(run, hosts, model, first.glance.observed.cluster?.members ?? [])
-  const { glance, ...located } = namesIn(listed) === namesIn(first.desired) ? first : await glanceAs(listed)
+  const { glance, ...located } =
+    joinedNames(listed) === joinedNames(first.desired) ? first : await glanceAs(listed)
   requireToolkits(
     run,
     located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running),
@@ -88,7 +89,7 @@ export const lookAtAdopted = async (
   return withPathFacts({ ...located, observed: await glance.complete() })
 }
 
-const namesIn = (desired: Desired): string =>
+const joinedNames = (desired: Desired): string =>
   everyoneIn(desired)
     .map(({ name }) => name)
     .join()
@@ -133,7 +134,7 @@ const examine = async (
   const unread = { etcd, service, files: [] }
   const configured = await read(unread, wantedConfigs(unread))
   const examined = await read(configured, wantedByAdopted(configured, given))
-  const { places: discovery, facts } = describeAdopted(member, examined, given)
+  const { discovery, facts } = describeAdopted(member, examined, given)
   return { ...named(asRunning(examined)), discovery, facts }
 }
 

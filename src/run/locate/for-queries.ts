@@ -6,7 +6,7 @@ import type { MemberListed } from '../../cluster/answers.js'
 import type { Desired, Layout } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
-import { type Places, UNIT_DIR, overridePaths } from '../../cluster/places.js'
+import { type Discovery, UNIT_DIR, overridePaths } from '../../cluster/places.js'
 import { memberList } from '../../etcd/etcdctl.js'
 import { parseMemberList, toAnswer } from '../../etcd/replies.js'
 import { canQuery } from '../../host/as-member.js'
@@ -127,7 +127,7 @@ const searchHosts = async (
   return { desired: found, sites }
 }
 
-const describeAccess = ({ owner, toolkit }: Places, { clientUrl }: Member): string =>
+const describeAccess = ({ owner, toolkit }: Discovery, { clientUrl }: Member): string =>
   typeof toolkit === 'string' ? toolkit : `${owner} at ${clientUrl}, queried with ${toolkit.programs.etcdctl}`
 
 /** Returns the inputs with the data directory and the quota of a running member. */

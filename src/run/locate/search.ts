@@ -2,7 +2,7 @@
 import { type Desired, everyoneIn } from '../../cluster/desired.js'
 import { type Member, portOf } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
-import type { Places } from '../../cluster/places.js'
+import type { Discovery } from '../../cluster/places.js'
 import { Failure, type FailureFacts } from '../../failure.js'
 import { canQuery } from '../../host/as-member.js'
 import { findDestroyed } from '../../host/destroy.js'
@@ -10,7 +10,7 @@ import { runEtcdctl } from '../../host/etcdctl.js'
 import { checkMemberFiles, findEtcds } from '../../host/find-etcds.js'
 import type { Site } from '../../host/site.js'
 import { peerPortOf, USUAL_PEER_PORT, type HostEtcds } from '../../plan/locate/places.js'
-import { decidePlaces, wantedFiles } from '../../plan/locate/toolkit.js'
+import { decideDiscovery, wantedFiles } from '../../plan/locate/toolkit.js'
 import type { HostSession } from '../../ssh/port.js'
 import type { Looking } from '../run.js'
 import { makeSite } from './sites.js'
@@ -60,17 +60,17 @@ export const discover = async (
   session: HostSession,
   member: Member,
   etcd: EtcdCandidate | undefined,
-): Promise<Places> => {
+): Promise<Discovery> => {
   const files = etcd?.running
     ? await checkMemberFiles(session, etcd.running.process, wantedFiles(etcd, givenPlaces))
     : []
-  const discovery = decidePlaces(member, etcd, givenPlaces, files)
+  const discovery = decideDiscovery(member, etcd, givenPlaces, files)
   if (desired.operation !== 'backup') return discovery
   return { ...discovery, toolkit: await withSnapshotTool(makeSite(session, desired, discovery), discovery) }
 }
 
 /** Returns a host's toolkit for a backup. Before 3.6, etcdctl can stand in for a missing etcdutl. */
-const withSnapshotTool = async (site: Site, { toolkit }: Places): Promise<Places['toolkit']> => {
+const withSnapshotTool = async (site: Site, { toolkit }: Discovery): Promise<Discovery['toolkit']> => {
   if (typeof toolkit === 'string' || toolkit.programs.etcdutl !== '') return toolkit
   const { etcdctl } = toolkit.programs
   const { stdout } = await runEtcdctl(site, { argv: ['etcdctl', 'version'], timeoutMs: 10_000 })

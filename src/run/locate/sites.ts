@@ -1,12 +1,12 @@
 /** Makes each member's `Site`. Beyond this folder, only the planners know a layout of the whole cluster. */
 import { type Desired, everyoneIn, type Layout, layoutOf } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { Places } from '../../cluster/places.js'
+import type { Discovery } from '../../cluster/places.js'
 import { metricsUrlAt } from '../../etcd/flags.js'
 import { toolkitOf } from '../../host/as-member.js'
 import type { Site } from '../../host/site.js'
 import { hostOf } from '../../plan/bootstrap/evidence.js'
-import { placesOfNew } from '../../plan/locate/adopted-layout.js'
+import { discoveryOfNew } from '../../plan/locate/adopted-layout.js'
 import { handedOver, type Stage } from '../../plan/stage.js'
 import type { HostSession } from '../../ssh/port.js'
 
@@ -19,7 +19,7 @@ export interface Located {
 }
 
 /** Returns the site of a session's member. Without a discovery, it lives where `desired` says. */
-export const makeSite = (session: HostSession, desired: Desired, discovery?: Places): Site => {
+export const makeSite = (session: HostSession, desired: Desired, discovery?: Discovery): Site => {
   const { member, target, run, hold, openTcp, close } = session
   const wanted = layoutOf(desired, { name: member })
   return {
@@ -43,7 +43,7 @@ const NOWHERE = '/dev/null/none'
  * to no program, no TLS file and no file of a container. A container stands in for a service as `pid:PID`
  * (sh/lib/show-service.sh).
  */
-const withoutFiles = (layout: Layout, { serviceName, process, dataDir }: Places): Layout => ({
+const withoutFiles = (layout: Layout, { serviceName, process, dataDir }: Discovery): Layout => ({
   ...layout,
   serviceName: serviceName ?? `pid:${process?.pid ?? 0}`,
   binDir: NOWHERE,
@@ -55,7 +55,7 @@ const withoutFiles = (layout: Layout, { serviceName, process, dataDir }: Places)
 export const makeSites = (
   sessions: readonly HostSession[],
   desired: Desired,
-  discoveries: readonly (Places | undefined)[] = [],
+  discoveries: readonly (Discovery | undefined)[] = [],
 ): readonly Site[] =>
   everyoneIn(desired).map(({ name }, index) =>
     makeSite({ ...sessions[index]!, member: name }, desired, discoveries[index]),
@@ -88,7 +88,7 @@ export const sitesForStep = (
     const wasInterrupted = unconfirmed && binaries?.etcdctl && files?.serverKey
     if (wasInterrupted || handedOver(stages).includes(name)) return makeSite(site, target)
     const isSetUp = Object.hasOwn(target.layouts ?? {}, name) && toolkitOf(site) === undefined
-    return makeSite(site, target, (isSetUp && placesOfNew(layoutOf(target, { name }))) || site.discovery)
+    return makeSite(site, target, (isSetUp && discoveryOfNew(layoutOf(target, { name }))) || site.discovery)
   })
 
 /** A lock that a run takes: that of a service on a host. */
