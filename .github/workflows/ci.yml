@@ -156,7 +156,7 @@ jobs:
         with:
           node-version: 20
           cache: npm
-      - name: Play 100,000 rolls
+      - name: Play 100,000 rolls and renewals
         run: |
           script/setup fast
           script/simulate 100000

@@ -28,9 +28,12 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   // What every run goes through. Its own row keeps a narrower one from matching alone.
   [/^src\/(engine|ssh|host\/sh\/(lib|facts))\//, SHARDS],
   [/^src\/.*(restore|snapshot|keys|scratch|destroy|defrag|backup)/, ['data']],
-  [/^src\/(plan\/(adopted|new-layout|unset-inputs)\/|.*(locate\/|places|etcds)|etcd\/(drop-in|.*-start|config-))/, ['adopted', 'data']],
+  [
+    /^src\/(plan\/(adopted|new-layout|unset-inputs|locate)\/|.*(places|etcds)|etcd\/(drop-in|.*-start|config-))/,
+    ['adopted', 'data'],
+  ],
   [/^src\/(plan\/members\/|apply\/stages\/members\.ts)/, ['members', 'recovery', 'adopted']],
-  [/^src\/(plan\/(recovery|bootstrap)\/|apply\/stages\/start\.ts)/, ['recovery']],
+  [/^src\/(plan\/(recovery\/|bootstrap\/(evidence|situation))|apply\/stages\/start\.ts)/, ['recovery']],
   [
     /^src\/(plan\/change\/|(host\/(roll|revert)|apply\/stages\/change)\.ts)/,
     ['roll', 'upgrade', 'tls-health'],
