@@ -33,12 +33,12 @@ env_is_unfinished() { # KEY VALUE: succeeds if a continued value cannot be read 
 }
 env_unit() { # PATH
   env_number=0 env_key='' env_more=no env_begun=''
-  while IFS= read -r env_whole || [ -n "$env_whole" ]; do
+  # Each line comes after its indent, so that `read` can trim it. A pattern takes minutes for a long one.
+  head -c 65536 "$1" | LC_ALL=C awk '{ sub(/\r$/, ""); match($0, /^[ \t]*/); print substr($0, 1, RLENGTH); print }' |
+  while IFS= read -r env_indent && read -r env_line; do
     env_number=$((env_number + 1))
-    env_whole=${env_whole%"${env_whole##*[![:space:]]}"}
-    env_line=${env_whole#"${env_whole%%[![:space:]]*}"}
     case $env_line in '#'* | ';'*) continue ;; *%*) each_specifier "$env_line" env_specifier ;; esac
-    env_given=$env_begun$env_whole env_begun=
+    env_given=$env_begun${env_line:+$env_indent$env_line} env_begun=
     if [ $env_more = no ]; then
       env_key=${env_line%%=*} env_given=${env_line#*=}
       env_key=${env_key%%[!A-Za-z]*}
@@ -77,12 +77,12 @@ set -f
 env_all manager '' '' '' <<EOF
 $(systemctl show-environment)
 EOF
-[ ! -f "$unit" ] || head -c 65536 "$unit" | env_unit "$unit"
+[ ! -f "$unit" ] || env_unit "$unit"
 set +f
 # shellcheck disable=SC2086 # a list of paths
 drop_ins "$service" ${loaded_drop_ins-} | while IFS= read -r env_each; do
   set -f
-  head -c 65536 "$env_each" | env_unit "$env_each"
+  env_unit "$env_each"
   set +f
 done
 . lib/environment-of-process.sh
