@@ -133,15 +133,21 @@ describe.each(SHELLS)('what a host tells of an environment, under $name', ({ arg
 
   it('sends whole assignments, which mean what they mean in their file', async () => {
     const lines = [
-      ...['ETCD_A="x,\\', 'y"', 'ETCD_B = 2 ', 'ETCD_C=x\\', 'ETCD_X=y', 'ETCD_D=\\', '  "x"', 'ETCD_E=5\r'],
-      ...[
-        `ETCD_F= 'x\\' "\\"y" z`,
-        'ETCD_G=x\\\\',
-        "; it's a comment",
-        'ETCD_H=x"y',
-        'ETCD_I=',
-        'ETCD_J=x#y',
-      ],
+      'ETCD_A="x,\\',
+      'y"',
+      'ETCD_B = 2 ',
+      'ETCD_C=x\\',
+      'ETCD_X=y',
+      'ETCD_D=\\',
+      '  "x"',
+      'ETCD_E=5\r',
+
+      `ETCD_F= 'x\\' "\\"y" z`,
+      'ETCD_G=x\\\\',
+      "; it's a comment",
+      'ETCD_H=x"y',
+      'ETCD_I=',
+      'ETCD_J=x#y',
     ]
     put('etcd.service', '[Service]', 'EnvironmentFile=\\', `  ${put('etcd.env', ...lines)}`)
     const variables = await variablesOf()

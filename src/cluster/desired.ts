@@ -353,7 +353,7 @@ export const layoutOf = (
   { name }: Pick<Member, 'name'>,
 ): Layout => (Object.hasOwn(layouts, name) ? layouts[name]! : layout)
 
-/** Returns the inputs with one member's layout and client port, for functions that are about only that member. */
+/** Returns the inputs with one member's layout and client port, for functions about only that member. */
 export const desiredFor = (desired: Desired, member: Pick<Member, 'name' | 'clientUrl'>): Desired =>
   desired.layouts
     ? {

@@ -1,6 +1,6 @@
 import { BlockList, isIP, isIPv4, isIPv6 } from 'node:net'
+import { assignmentsIn } from '../cluster/environment-file.js'
 import type { EnvironmentFact, EnvironmentRow } from '../cluster/observed-host.js'
-import { withoutTail } from '../text.js'
 import type { SettingsFormat, GivenSetting } from './config-file.js'
 import { isSecretVariable } from './hidden.js'
 import { expandSpecifiers, type Specifiers, splitWords } from './parse-unit.js'
@@ -24,95 +24,8 @@ export const formatVariable = ({
   readonly value: string | undefined
 }): string => (value === undefined || isSecretVariable(name) ? name : `${name}=${value}`)
 
-/**
- * The format of a unit's EnvironmentFile=, as systemd reads it (src/basic/env-file.c,
- * parse_env_file_internal): lines of `NAME=VALUE` with comments, quotes, escapes and continuations. Variables
- * of other programs are read too.
- */
-export const environmentFile: SettingsFormat<string> = {
-  read: (text, file) => {
-    const found: GivenSetting[] = []
-    const lineAt = lineCounter(text)
-    let at = skip(BLANK, text, 0)
-    while (at < text.length) {
-      const start = at
-      const end = skip(COMMENT, text, at)
-      const equals = skip(NAME, text, at)
-      if (end > at || text[equals] !== '=') at = Math.max(end, equals)
-      else {
-        const value = valueAt(text, equals + 1)
-        const source = `${file}, line ${lineAt(start)}`
-        // systemd does not skip a byte order mark: it becomes part of the first name.
-        found.push({ name: withoutTail(text.slice(start, equals), SPACES), value: value.text, source })
-        at = value.end
-      }
-      at = skip(BLANK, text, at)
-    }
-    return found
-  },
-  nameOf: variableForFlag,
-}
-
-const BLANK = /[ \t\n\r]*/y
-const COMMENT = /(?:[#;](?:\\[^]|[^\\\n\r])*\\?)?/y
-const NAME = /[^=\n\r]*/y
-const SPACE = /[ \t]*/y
-const SPACES = /[ \t]/
-const SINGLE = /'[^']*'?/y
-const DOUBLE = /"(?:\\[^]|[^"\\])*\\?"?/y
-/** The unquoted rest of a value, in which quotes are ordinary characters. */
-const BARE = /(?:\\[^]|[^\\\n\r])*\\?/y
-
-/** Returns the offset after a match of a sticky pattern at `at`, or `at` if it does not match. */
-const skip = (pattern: RegExp, text: string, at: number): number => {
-  pattern.lastIndex = at
-  return pattern.test(text) ? pattern.lastIndex : at
-}
-
-/** Reads the value that starts at `from`: its quoted pieces, joined, and then the rest of the line. */
-const valueAt = (text: string, from: number): { readonly text: string; readonly end: number } => {
-  const pieces: string[] = []
-  let at = skip(SPACE, text, from)
-  while (text[at] === '"' || text[at] === "'") {
-    const end = skip(text[at] === '"' ? DOUBLE : SINGLE, text, at)
-    pieces.push(
-      text[at] === '"' ? unescapeDoubleQuoted(text.slice(at, end)) : stripQuotes(text.slice(at, end)),
-    )
-    at = skip(SPACE, text, end)
-  }
-  const end = skip(BARE, text, at)
-  return { text: [...pieces, unescapeUnquoted(text.slice(at, end))].join(''), end }
-}
-
-/** Removes the quotes around a text. The closing one may be missing at the end of the file. */
-const stripQuotes = (quoted: string): string =>
-  quoted.slice(1, quoted.length > 1 && quoted.endsWith(quoted[0] ?? '') ? -1 : undefined)
-
-/** Decodes a text in double quotes. A backslash joins lines and escapes four characters; others keep it. */
-const unescapeDoubleQuoted = (quoted: string): string =>
-  (/^"((?:\\[^]|[^"\\])*)/.exec(quoted)?.[1] ?? '').replace(/\\([^])/g, (all, next: string) =>
-    next === '\n' ? '' : '"\\`$'.includes(next) ? next : all,
-  )
-
-/** Decodes an unquoted value. A backslash joins lines and escapes any character, even a trailing blank. */
-const unescapeUnquoted = (text: string): string => {
-  const parts = text.match(/\\[^]|[^\\]+/g) ?? []
-  const last = parts.at(-1) ?? ''
-  const end = last.startsWith('\\') ? last : withoutTail(last, /[ \t]/)
-  return [...parts.slice(0, -1), end]
-    .map((part) => (part.startsWith('\\') ? part.slice(1).replace(/[\n\r]/, '') : part))
-    .join('')
-}
-
-/** Returns a function that maps an offset to its line number, from 1. Offsets must come in rising order. */
-const lineCounter = (text: string): ((at: number) => number) => {
-  let line = 1
-  let seen = 0
-  return (at) => {
-    for (; seen < at; seen++) if (text[seen] === '\n') line++
-    return line
-  }
-}
+/** The format of a unit's EnvironmentFile=. Variables of other programs are read too. */
+export const environmentFile: SettingsFormat<string> = { read: assignmentsIn, nameOf: variableForFlag }
 
 /** An environment variable with its source: a line of a file, systemd itself or the running process. */
 export type Variable = GivenSetting

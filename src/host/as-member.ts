@@ -1,6 +1,6 @@
 /**
- * Commands of etcdctl and etcdutl are built once, and may then run on any host. Each host has its own programs
- * and TLS files, so they are put in here, just before a command is sent.
+ * Commands of etcdctl and etcdutl are built once, and may then run on any host. Each host has its own
+ * programs and TLS files, so they are put in here, just before a command is sent.
  */
 import {
   type EtcdProcess,
@@ -53,7 +53,7 @@ export const clientFiles = (site: Site): ClientFiles => {
   return toolkit ? tlsPaths(toolkit) : { ca, certificate, key }
 }
 
-/** Adds TLS files to a command of etcdctl that has an https endpoint. With another, it would still read them. */
+/** Adds TLS files to a command of etcdctl, unless its endpoint is plain HTTP: it would still read them. */
 export const withClientFiles = (
   argv: readonly string[],
   { ca, certificate, key }: ClientFiles,

@@ -16,8 +16,8 @@ export interface HandOver {
 }
 
 /**
- * Stages a hand-over to the layout of `site`, for the member's next restart. Does not touch the running member.
- * Throws Failure.
+ * Stages a hand-over to the layout of `site`, for the member's next restart. Does not touch the running
+ * member. Throws Failure.
  */
 export const stageHandOver = async (
   site: Site,

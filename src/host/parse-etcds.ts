@@ -1,6 +1,7 @@
+import { assignmentsIn } from '../cluster/environment-file.js'
 import type { DormantEtcdFact, EtcdStart, ForeignEtcdFact, FoundDataFact } from '../cluster/observed-host.js'
 import { SCRATCH, UNIT_HEADING } from '../cluster/places.js'
-import { environmentFile } from '../etcd/environment.js'
+
 import { withoutEnds } from '../text.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 
@@ -216,8 +217,8 @@ const parseAssignments = (text: string): Readonly<Record<string, string>> =>
   Object.fromEntries(
     text
       .split('\n')
-      .flatMap((line) => environmentFile.read(line, ''))
-      .map(({ name, value = '' }) => [name, value]),
+      .flatMap((line) => assignmentsIn(line, ''))
+      .map(({ name, value }) => [name, value]),
   )
 
 /** Parses the `ETCD_*=VALUE` lines of a text, and strips quotes from the values. */

@@ -289,8 +289,8 @@ export interface Glance {
 }
 
 /**
- * Reads all hosts in parallel, in one round trip each, and changes nothing. `sites` has one for each member of
- * `desired`, in any order. `adopted` is in the order of `hosts`. Throws Failure if a host cannot be read.
+ * Reads all hosts in parallel, in one round trip each, and changes nothing. `sites` has one for each member
+ * of `desired`, in any order. `adopted` is in the order of `hosts`. Throws Failure if a host cannot be read.
  */
 export const glanceAt = async (
   desired: Desired,

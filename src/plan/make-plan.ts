@@ -1,6 +1,6 @@
 /*
- * Plans a whole run: plan a step (decisions.ts), forecast the world after it (steps/forecast.ts), and plan again
- * until nothing is left. A forecast never stands in the way of a repair.
+ * Plans a whole run: plan a step (decisions.ts), forecast the world after it (steps/forecast.ts), and plan
+ * again until nothing is left. A forecast never stands in the way of a repair.
  */
 import { type Desired, everyoneIn, type Target } from '../cluster/desired.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../cluster/observed.js'

@@ -51,7 +51,7 @@ export const FILES: readonly Parser[] = [
   },
   {
     name: 'environmentFile',
-    files: ['etcd/environment.ts'],
+    files: ['etcd/environment.ts', 'cluster/environment-file.ts'],
     read: (text) => environmentFile.read(text, '/etc/default/etcd'),
     samples: ['# a \\\n# b\n ETCD_A = "a \\" b" \'c\' d \nETCD_B=a\\\n b\n; c\nexport ETCD_C=1'],
     attacks: [

@@ -100,7 +100,7 @@ export const HOST: readonly Parser[] = [
     share: 0.3,
   },
   {
-    name: 'parseRestoreSite',
+    name: 'parseRestoreTraces',
     files: ['host/restore.ts'],
     read: (text) => parseRestoreTraces('etcd-1', text),
     refuses: true,

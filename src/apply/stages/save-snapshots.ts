@@ -42,7 +42,7 @@ const MIN_TIMEOUT_MS = 30_000
 /** Time for cancelling the downgrade after the run was cancelled, out of 6 s in all. */
 const AFTER_CANCEL_MS = 2500
 
-/** A member, with sites whose sessions outlive a cancel of the run: an enabled downgrade must still be cancelled. */
+/** A member, with sites that outlive a cancel of the run: an enabled downgrade must still be cancelled. */
 export interface SavingMember {
   readonly name: string
   readonly site: Site
@@ -263,7 +263,7 @@ const hostNamed = ({ hosts }: ApplyContext, name: string): HostContext =>
 const steadySite = (context: ApplyContext, name: string): Site =>
   context.cleanupSites.find(({ member }) => member === name) ?? hostNamed(context, name).site
 
-/** Returns a site with the data directory that its member runs with. That of a planned move is still empty. */
+/** Returns a site with the data directory that is in use. That of a planned move is still empty. */
 const withDataInUse = ({ observed }: ApplyContext, site: Site): Site => {
   const dataDir = site.discovery ? undefined : ownPlaces(hostOf(observed, { name: site.member }))?.dataDir
   return dataDir?.startsWith('/') ? { ...site, layout: { ...site.layout, dataDir } } : site

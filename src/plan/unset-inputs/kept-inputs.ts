@@ -19,7 +19,7 @@ import { checkSubject, sortSans } from '../../pki/der.js'
 import { isTrustedBy, otherCasInAll } from '../../pki/trust.js'
 import { USUAL_PEER_PORT } from '../locate/places.js'
 import { freePlaces } from '../other-etcds/neighbours.js'
-import { mostCommon, type Present, presentMembers, readOurUnit, type PresentUnit } from './present.js'
+import { mostCommon, type Present, presentMembers, describeOurUnit, type PresentUnit } from './present.js'
 
 /** Returns a function that chooses between a given input and the values of the members. */
 const chooser =
@@ -45,11 +45,11 @@ export const keepLeftOut = (asked: Desired, observed: Observed): Desired => {
 }
 
 /**
- * Foresees from the hosts' units alone where `keepLeftOut` will find the members, so that the first look is made
- * there. `unitTexts` is in the order of `hosts`. A wrong guess only costs another look.
+ * Foresees from the hosts' units alone where `keepLeftOut` will find the members, so that the first look is
+ * made there. `unitTexts` is in the order of `hosts`. A wrong guess only costs another look.
  */
 export const guessLeftOut = (asked: Desired, unitTexts: readonly string[]): Desired => {
-  const units = unitTexts.map(readOurUnit)
+  const units = unitTexts.map(describeOurUnit)
   const known = units.filter((unit) => unit !== undefined)
   if (known.length === 0) return asked
   const atPorts = withKeptPorts(asked, known)

@@ -43,11 +43,11 @@ export const maybeSecret = ({ name, value }: Pick<Setting, 'name' | 'value'>): b
   value === undefined || redactValue(`--${name}`, value) !== value
 
 /** Describes a unit; undefined unless it is ours. */
-export const readOurUnit = (text: string): PresentUnit | undefined =>
+export const describeOurUnit = (text: string): PresentUnit | undefined =>
   isOurUnit(text) ? { ...readUnit(text), isOurs: true, inherited: inheritedIn(text) } : undefined
 
 const ourMember = (host: HostObserved, text: string): Present | undefined => {
-  const unit = readOurUnit(text)
+  const unit = describeOurUnit(text)
   return unit && { ...unit, host }
 }
 

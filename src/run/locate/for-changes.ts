@@ -71,8 +71,8 @@ const guessFromUnits = async (asked: Desired, sessions: readonly HostSession[]):
   )
 
 /**
- * Glances at the hosts in our layout, and fills in the inputs that `asked` leaves out. `last` is the result of
- * an earlier look of this run. Throws Failure.
+ * Glances at the hosts in our layout, and fills in the inputs that `asked` leaves out. `last` is the result
+ * of an earlier look of this run. Throws Failure.
  */
 const glanceAtOurs = async (
   asked: Desired,

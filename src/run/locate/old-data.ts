@@ -60,7 +60,7 @@ export const findOldData = async (
   }
 }
 
-/** Returns a found cluster with the directories that were asked for. Its data may have moved away from those. */
+/** Returns a found cluster with the directories that were asked for. Its data may have moved from there. */
 export const withGivenDirectories = (found: Desired, asked: Desired): Desired => ({
   ...found,
   layout: { ...asked.layout, serviceName: found.layout.serviceName },
