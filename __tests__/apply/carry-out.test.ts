@@ -35,7 +35,7 @@ const recorded = async (
     (_, { label }) => ({ stdout: label.startsWith('look at') ? ACTIVE : '' }),
     plan,
   )
-  await carryOut(choose(stagesBeforeNextLook(plan.stages)), {
+  await carryOut('deploy', choose(stagesBeforeNextLook(plan.stages)), {
     ...context,
     desired,
     observed: world,
@@ -96,7 +96,9 @@ describe('stages that are carried out', () => {
     const { ran, context } = hostsThat()
     const staging: Stage = { kind: 'staging', items: [{ member: w.names[0]!, parts: ['unit'], reason: '' }] }
     const reason = new Error('the run was cancelled')
-    await expect(carryOut([staging], { ...context, part: () => Promise.reject(reason) })).rejects.toBe(reason)
+    await expect(
+      carryOut('deploy', [staging], { ...context, part: () => Promise.reject(reason) }),
+    ).rejects.toBe(reason)
     expect(ran).toEqual(w.names.map((name) => `${name}: remove the files staged for the member`))
   })
 

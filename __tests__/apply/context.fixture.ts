@@ -1,4 +1,4 @@
-import type { ApplyContext } from '../../src/apply/context.js'
+import type { VerifyingContext } from '../../src/apply/context.js'
 import type { Site } from '../../src/host/site.js'
 import { wantedUnit } from '../../src/plan/differences/unit.js'
 import type { ReadyPlan } from '../../src/plan/plan.js'
@@ -31,7 +31,7 @@ export const hostsThat = (
         openTcp: () => Promise.reject(new Error('nothing is forwarded here')),
       }) as unknown as Site,
   )
-  const context: ApplyContext = {
+  const context: VerifyingContext = {
     desired,
     plan,
     cleanupSites: sites,
@@ -58,7 +58,7 @@ export const hostsThat = (
     part: (_, work) => work(),
     markChanged: () => undefined,
     runEngine: () => Promise.reject(new Error('not here')),
-    afterRestore: () => Promise.resolve(),
+    restoreHook: () => Promise.resolve(),
     seal: (plain) => Promise.resolve(plain),
     verify: () => Promise.resolve(),
     keep: {

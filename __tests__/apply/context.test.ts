@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { renewalTask, rollTask, leftoversTask } from '../../src/apply/context.js'
+import { leftoversTask, renewalTask, rollTask } from '../../src/apply/tasks.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import type { Stage } from '../../src/plan/stage.js'
 import { changed } from '../plan/change/worlds.js'

@@ -6,7 +6,7 @@ import { forgetDependents, resumeDependents } from '../host/dependents.js'
 import type { Site } from '../host/site.js'
 import type { Stage } from '../plan/stage.js'
 import { listUnits, startedIn, stoppedForGood } from '../plan/warnings/dependents.js'
-import type { ApplyContext } from './context.js'
+import type { ApplyContext, StageContext } from './context.js'
 
 interface HostWithUnits {
   readonly site: Site
@@ -14,7 +14,7 @@ interface HostWithUnits {
   readonly units: readonly string[]
 }
 
-const hostsWithUnits = ({ observed, hosts }: ApplyContext): readonly HostWithUnits[] =>
+const hostsWithUnits = ({ observed, hosts }: StageContext): readonly HostWithUnits[] =>
   hosts.flatMap(({ member, site }) => {
     const service = observed.hosts.find((host) => host.member === member.name)?.service
     const units = [...new Set([...(service?.dependents ?? []), ...(service?.notedDependents ?? [])])]
@@ -25,7 +25,7 @@ const isRunning = (state: string): boolean => state === 'active' || state === 'r
 
 /** Starts a host's units and waits for them. Returns a clause for each that does not run. Throws Failure. */
 const resume = async (
-  { desired, say }: ApplyContext,
+  { desired, say }: StageContext,
   { site, units }: HostWithUnits,
 ): Promise<readonly string[]> => {
   const states = await resumeDependents(site, { units, timeoutMs: desired.health.timeoutMs })
@@ -48,7 +48,7 @@ export const mindingDependents =
   }
 
 /** Ends the stages of a step. Throws Failure if a unit that they have stopped with etcd does not run. */
-export const settleDependents = async (stages: readonly Stage[], context: ApplyContext): Promise<void> => {
+export const settleDependents = async (stages: readonly Stage[], context: StageContext): Promise<void> => {
   const among = (members: readonly string[]) =>
     hostsWithUnits(context).filter(({ site }) => members.includes(site.member))
   await Promise.all(among(stoppedForGood(stages)).map(({ site }) => forgetDependents(site)))

@@ -2,6 +2,11 @@ import type { SnapshotContents } from '../cluster/keys.js'
 import type { Member } from '../cluster/member.js'
 import type { RestoreRecord } from '../cluster/restore-record.js'
 import type { SharedRecord } from '../plan/restore/restore.js'
+import type { VerifyingContext } from './context.js'
+
+export interface RestoreContext extends VerifyingContext {
+  readonly restore: RestoreWork
+}
 
 /** The state that the stages of a restore share. */
 export interface RestoreWork {
@@ -14,7 +19,6 @@ export interface RestoreWork {
   /** The moment at which this run began to stop a cluster that served, by `performance.now()`. */
   stoppedAt?: number
   readonly formerState: (member: string) => Pick<RestoreRecord, 'suffix' | 'wasRunning'>
-  readonly hook: (when: 'before' | 'after', member: Member) => Promise<unknown>
   /** Absent if the restore is committed already. */
   readonly source?: RestoreSource
   /** The facts of a scratch member with the same bump as the new data; absent until that is built. */

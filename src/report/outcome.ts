@@ -62,18 +62,13 @@ export interface ServiceShown {
   readonly lines: readonly string[]
 }
 
-/** The result of a run, and the only input of every renderer. Holds no secret. */
-export interface Outcome {
+/** What a run collects while it works. */
+export interface RunResults {
   /** The rating of `systemd-analyze security` for each member that got a new layout. */
   readonly exposure?:
     readonly { readonly member: string; readonly before: string; readonly after: string }[] | undefined
-  readonly operation: OperationWord
-  /** Every endpoint is healthy and everything asked for is done. */
-  readonly healthy: boolean
   /** Something was written or restarted on a host. */
   readonly changed: boolean
-  /** True if a signal ended the run. */
-  readonly cancelled?: boolean | undefined
   /** The status of each responding member before any change; absent if none was queried. */
   readonly before?: readonly MemberStatus[] | undefined
   /** The members at the last look of a roll, for runs that end without a verdict. */
@@ -106,18 +101,27 @@ export interface Outcome {
   readonly restored?: Restored | undefined
   /** The time in which no member served, in milliseconds, if a restore has replaced a cluster that served. */
   readonly downtimeMs?: number | undefined
-  /** The request of `destroy`. */
-  readonly destroy?: DestroyAsked | undefined
-  /** The failure; absent if the job passed. */
-  readonly failure?: ReportedFailure | undefined
   /** The status and journal of the member that caused the failure, if any. */
   readonly service?: ServiceShown | undefined
-  /** The parts of the run, in order. */
-  readonly timings: readonly Timing[]
   /** The results of `commit-probe`; empty without it. */
   readonly commitLatencies: readonly CommitLatency[]
   /** Whole days until the first member certificate expires; absent if none was read. */
   readonly certificateDaysLeft?: number | undefined
+}
+
+/** The result of a run, and the only input of every renderer. Holds no secret. */
+export interface Outcome extends RunResults {
+  readonly operation: OperationWord
+  /** Every endpoint is healthy and everything asked for is done. */
+  readonly healthy: boolean
+  /** True if a signal ended the run. */
+  readonly cancelled?: boolean | undefined
+  /** The request of `destroy`. */
+  readonly destroy?: DestroyAsked | undefined
+  /** The failure; absent if the job passed. */
+  readonly failure?: ReportedFailure | undefined
+  /** The parts of the run, in order. */
+  readonly timings: readonly Timing[]
   readonly warnings: readonly string[]
   /** The start time in ISO 8601, UTC. */
   readonly startedAt: string

@@ -83,7 +83,6 @@ export const showBackupPlan = (asked: Run): Promise<void> =>
 export const backup = (asked: Run): Promise<void> =>
   withHosts(asked, async (run, sites, cleanupSites) => {
     const { observed, plan } = await decideBackup(asked, run, sites)
-    const verify = (): Promise<never> => Promise.reject(new Error('a backup ends without a verdict'))
-    const hosts = { observed, sites, cleanupSites, undone: [], untouched: stateBefore(), verify }
-    await carryOut(plan.stages, createApplyContext(run, plan, hosts))
+    const hosts = { observed, sites, cleanupSites, undone: [], untouched: stateBefore() }
+    await carryOut('backup', plan.stages, createApplyContext(run, plan, hosts))
   })

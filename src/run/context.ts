@@ -1,5 +1,5 @@
 import type { Canary } from '../apply/canary.js'
-import type { ApplyContext } from '../apply/context.js'
+import type { ApplyContext, StageContext } from '../apply/context.js'
 import { sshWorld } from '../apply/world.js'
 import { everyoneIn } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
@@ -86,7 +86,8 @@ export const rollListener = (
     waiting: (reason) => run.live.set(reason === '' ? doing : `${doing}: ${reason}`),
     ended: (span) => {
       run.live.clear()
-      run.progress.spans.push({ ...span, from: Math.round(span.from), to: Math.round(span.to) })
+      const rounded = { ...span, from: Math.round(span.from), to: Math.round(span.to) }
+      run.progress.phases = [...(run.progress.phases ?? []), rounded]
     },
     looked: ({ members }) => {
       run.progress.lastSeen = members.map(({ name, status, ready, activeState, subState }) => ({
@@ -97,7 +98,9 @@ export const rollListener = (
         state: activeState === '' ? '' : `${activeState}/${subState}`,
       }))
     },
-    defragmented: (sizes) => void run.progress.defragmented.push(sizes),
+    defragmented: (sizes) => {
+      run.progress.defragmented = [...(run.progress.defragmented ?? []), sizes]
+    },
     decided: (what) => run.ci.notice(what),
   }
   return {
@@ -243,7 +246,7 @@ const rollPolicy = ({ inputs: { desired } }: Run): RollPolicy => ({
 })
 
 /** Runs `before-member` or `after-member`, and returns whether that input is set. */
-export const runMemberHook = async (
+const runMemberHook = async (
   run: Run,
   when: 'before' | 'after',
   member: Member,
@@ -273,7 +276,6 @@ export interface StepContext {
   readonly undone: string[]
   /** The state to report if this step fails before it changes anything, as one clause. */
   readonly untouched: string
-  readonly verify: () => Promise<void>
 }
 
 /** Returns the unit that a plan has for a member. Throws Error for a plan that writes no units. */
@@ -283,13 +285,36 @@ const plannedUnit = ({ units }: ReadyPlan, { name }: Member): PlannedUnit => {
   return unit
 }
 
-/** Builds the context that the executors of a plan's stages work with. */
+/** Connects stages to the log, the progress and the cancel of a run. */
+export const createStageContext = (
+  { ci, progress, place, inputs, live, signal, startedAt, part }: Run,
+  hosts: Pick<StageContext, 'observed' | 'hosts' | 'cleanupSites'>,
+): StageContext => ({
+  ...hosts,
+  desired: inputs.desired,
+  live,
+  signal,
+  startedAt,
+  part,
+  say: (line) => ci.info(line),
+  notice: (text) => ci.notice(text),
+  warn: (text) => ci.warning(text),
+  audit: ({ member, site }, what) =>
+    audit(site, { what, run: place.runUrl, actor: place.actor }).catch((error: unknown) =>
+      ci.info(`${member.name}: could not write the audit line to its journal: ${errorSentence(error)}`),
+    ),
+  markChanged: () => {
+    progress.changed = true
+  },
+})
+
+/** Builds the context for the stages of a plan that was made from a look at the hosts. */
 export const createApplyContext = (
   run: Run,
   plan: ReadyPlan,
-  { observed, sites, cleanupSites, undone, untouched: unchangedState, verify }: StepContext,
+  { observed, sites, cleanupSites, undone, untouched: unchangedState }: StepContext,
 ): ApplyContext => {
-  const { ci, progress, place, inputs, live, signal, startedAt, part } = run
+  const { progress, inputs } = run
   let rolled: readonly string[] = []
   const placeOf = (member: Member): Member => {
     const host = observed.hosts.find((candidate) => candidate.member === member.name)
@@ -297,42 +322,26 @@ export const createApplyContext = (
   }
   const memberCas = observed.hosts.map(({ files }) => files.ca?.text ?? '')
   const requestMs = requestTimeoutMs(inputs.desired, observed.hosts)
+  const hosts = everyoneIn(inputs.desired).flatMap((member) => {
+    const site = sites.find((candidate) => candidate.member === member.name)
+    const host = observed.hosts.find((candidate) => candidate.member === member.name)
+    const unit = (): PlannedUnit => plannedUnit(plan, member)
+    if (!site || !host) return []
+    const known = { member, site, machine: host.machine, unit }
+    return {
+      ...known,
+      get currentMember() {
+        return placeOf(member)
+      },
+    }
+  })
   return {
-    desired: inputs.desired,
-    observed,
+    ...createStageContext(run, { observed, hosts, cleanupSites }),
+    hosts,
     plan,
-    cleanupSites,
-    live,
-    signal,
-    startedAt,
-    part,
     unchangedState,
-    verify,
-    hosts: everyoneIn(inputs.desired).flatMap((member) => {
-      const site = sites.find((candidate) => candidate.member === member.name)
-      const host = observed.hosts.find((candidate) => candidate.member === member.name)
-      const unit = (): PlannedUnit => plannedUnit(plan, member)
-      if (!site || !host) return []
-      const known = { member, site, machine: host.machine, unit }
-      return {
-        ...known,
-        get currentMember() {
-          return placeOf(member)
-        },
-      }
-    }),
     materials: makeMaterials(run),
-    say: (line) => ci.info(line),
-    notice: (text) => ci.notice(text),
-    warn: (text) => ci.warning(text),
-    audit: ({ member, site }, what) =>
-      audit(site, { what, run: place.runUrl, actor: place.actor }).catch((error: unknown) =>
-        ci.info(`${member.name}: could not write the audit line to its journal: ${errorSentence(error)}`),
-      ),
-    markChanged: () => {
-      progress.changed = true
-    },
-    afterRestore: (member) => runMemberHook(run, 'after', member, 'restore'),
+    restoreHook: (when, member) => runMemberHook(run, when, member, 'restore'),
     seal: (plain) => encryptStream(inputs.desired.snapshot.encryptTo, plain),
     runEngine: (task, engine, rules, { asked: members, gone } = { asked: inputs.desired.members }) => {
       const narrowed = runFor(run, { ...inputs.desired, members })

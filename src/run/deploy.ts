@@ -268,12 +268,12 @@ export const deploy = (asked: Run): Promise<void> =>
         await checkReleases(run, decided.plan, { observed, next: stages, state: untouched })
       const stepRun = runFor(run, decided.target)
       const end = finalChecks(stepRun, { plan: decided.plan, observed, sites, earlyProbe })
-      const hosts = { observed, sites, cleanupSites, undone, untouched, verify: end.verify }
-      const context = createApplyContext(stepRun, decided.plan, hosts)
+      const hosts = { observed, sites, cleanupSites, undone, untouched }
+      const context = { ...createApplyContext(stepRun, decided.plan, hosts), verify: end.verify }
       await clearAbandoned(context)
       await signAhead(stepRun, stages, context)
       await rateSandboxes(stepRun, stages, { before: seen.sites, after: sites }, () =>
-        carryOut(stages, context),
+        carryOut(decided.target.operation === 'defrag' ? 'defrag' : 'deploy', stages, context),
       )
       if (onlyLeftovers) continue
       if (decided.target.isFinal) {

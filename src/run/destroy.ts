@@ -6,7 +6,7 @@ import { startSettings } from '../etcd/found-start.js'
 import { isOurUnit } from '../etcd/unit.js'
 import { walIdentity } from '../etcd/wal.js'
 import { inspectHome } from '../host/destroy.js'
-import { blocked, stateBefore } from '../plan/blocked.js'
+import { blocked } from '../plan/blocked.js'
 import {
   CANNOT_DESTROY,
   homeOf,
@@ -18,7 +18,7 @@ import {
 import { chooseCluster } from '../plan/locate/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { fileTimestamp } from '../time/format.js'
-import { createApplyContext } from './context.js'
+import { createStageContext } from './context.js'
 import { findOldData } from './locate/old-data.js'
 
 import { searchHost, refusal } from './locate/search.js'
@@ -90,10 +90,6 @@ const lookAtHome = async ({ session, home, sharers }: FoundHome): Promise<Member
   }
 }
 
-const unused = (): never => {
-  throw new Error('destroy writes no unit and ends without a verdict')
-}
-
 const planAndDestroy = async (
   run: Run,
   homes: readonly FoundHome[],
@@ -105,22 +101,12 @@ const planAndDestroy = async (
   if (desired.mode === 'plan') return
   const { sites } = asDescribed(desired, opened.sessions)
   const cleanupSites = overSessions(sites, opened.cleanupSessions)
-  const step = {
-    sites,
-    cleanupSites,
-    observed: NOTHING_OBSERVED,
-    undone: [],
-    untouched: stateBefore(),
-    verify: unused,
-  }
-  const hosts = desired.members.map((member, index) => ({
-    member,
-    currentMember: member,
-    site: sites[index]!,
-    machine: '',
-    unit: unused,
-  }))
-  await carryOut(plan.stages, { ...createApplyContext(run, plan, step), hosts })
+  const hosts = desired.members.map((member, index) => ({ member, site: sites[index]! }))
+  await carryOut(
+    'destroy',
+    plan.stages,
+    createStageContext(run, { observed: NOTHING_OBSERVED, hosts, cleanupSites }),
+  )
   if (desired.destroy?.removeData) {
     const left = await findOldData(run, opened.sessions)
     run.progress.oldData = left.found.filter(({ isShared }) => !isShared)

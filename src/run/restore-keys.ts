@@ -114,7 +114,7 @@ const planAndWrite = async (
   const plan = await showPlan(run, observed, planKeys(desired, observed, surveyed))
   if (desired.mode === 'plan') return
   const { verify, close } = finalChecks(run, { ...hosts, plan })
-  const context = createApplyContext(run, plan, { ...hosts, undone: [], untouched: stateBefore(), verify })
-  await carryOut(plan.stages, { ...context, keys: { ...stores, surveys, onWritten } })
+  const context = createApplyContext(run, plan, { ...hosts, undone: [], untouched: stateBefore() })
+  await carryOut('restore-keys', plan.stages, { ...context, verify, stores, surveys, onWritten })
   if (isWhole(desired, observed)) await close()
 }

@@ -61,7 +61,7 @@ import { membersIn } from '../plan/stage.js'
 import { needsRelease } from '../plan/stages/bootstrap.js'
 import { REVERSIBLE_STAGES } from '../plan/stages/restore.js'
 import type { HostSession } from '../ssh/port.js'
-import { createApplyContext, runMemberHook } from './context.js'
+import { createApplyContext } from './context.js'
 import { publishPlan } from './deploy.js'
 import { type Look, withCluster } from './look.js'
 import { issueClientCertificates, signAhead } from './materials.js'
@@ -371,30 +371,29 @@ const carryOutRestore = async (
     ...given,
     hasBegun: begunRestore(scene) !== undefined,
     formerState: (name) => formerState(scene, name, { token, now: run.startedAt }),
-    hook: (when, member) => runMemberHook(run, when, member, 'restore'),
   }
   const end = finalChecks(run, { plan, observed, sites })
   const usual = createApplyContext(run, plan, {
     ...scene,
     undone: [],
     untouched: unchangedState(scene),
-    verify: end.verify,
   })
   // The restored members have the addresses in `hosts`, whatever the old ones had.
   const context = {
     ...usual,
+    verify: end.verify,
     restore: work,
     hosts: usual.hosts.map((host) => ({ ...host, currentMember: host.member })),
   }
   await signAhead(run, plan.stages, context)
   const reversible = plan.stages.filter(({ kind }) => given.source && REVERSIBLE_STAGES.includes(kind))
-  await carryOut(reversible, context).catch(async (error: unknown) => {
+  await carryOut('restore', reversible, context).catch(async (error: unknown) => {
     throw await putBack(context, error)
   })
   keepResult(run, work.record)
   const suffix = observed.hosts.map(({ member }) => work.formerState(member).suffix).find(isOfMember)
   if (suffix) run.progress.wayBack = { name: `member.${suffix}`, confirm: expectClusterId }
-  await carryOut(plan.stages.slice(reversible.length), context).catch((error: unknown) => {
+  await carryOut('restore', plan.stages.slice(reversible.length), context).catch((error: unknown) => {
     throw withProgress(error, run)
   })
   if (plan.stages.length > 0 && membersIn(plan.stages, 'verify').length === 0) return

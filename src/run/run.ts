@@ -1,13 +1,9 @@
 import { type Ci, STATE } from '../ci/port.js'
 import type { Desired } from '../cluster/desired.js'
-import type { HealthVerdict } from '../cluster/health.js'
-import type { MemberStatus } from '../cluster/observed.js'
 import { isOperationWord } from '../cluster/operations.js'
-import type { MemberSeen, PhaseSpan, RollProgress } from '../cluster/roll-phase.js'
-import type { Defragmented } from '../cluster/sizes.js'
 import { type Failure, failureFacts } from '../failure.js'
 import type { Inputs } from '../inputs/read.js'
-import type { CommitLatency, Outcome, ServiceShown, SnapshotTaken, WriteGap } from '../report/outcome.js'
+import type { Outcome, RunResults } from '../report/outcome.js'
 import { formatDuration } from '../time/format.js'
 import { type Live, liveLines, Phases } from '../time/live.js'
 
@@ -24,37 +20,9 @@ export interface RunPlace {
 }
 
 /** The results of a run so far. They are kept so that a failure can still report them. */
-export interface Progress {
-  changed: boolean
+export type Progress = { -readonly [K in keyof RunResults]: RunResults[K] } & {
   /** The hosts showed that an input is missing or wrong, before anything was changed. */
   hasInvalidInput?: true
-  plan: Outcome['plan']
-  recorded: Outcome['recorded']
-  exposure?: Outcome['exposure']
-  /** Undefined until there is a plan that may be carried out. */
-  planDigest: string | undefined
-  /** The gaps that the canary has measured. */
-  writeGap: WriteGap | undefined
-  snapshot: SnapshotTaken | undefined
-  snapshots?: Outcome['snapshots']
-  oldData?: Outcome['oldData']
-  wayBack?: Outcome['wayBack']
-  restored?: Outcome['restored']
-  downtimeMs?: number
-  /** The members' status before anything was changed. */
-  before: readonly MemberStatus[] | undefined
-  /** The members at the last look of a rolling restart. */
-  lastSeen: readonly MemberSeen[] | undefined
-  roll: RollProgress | undefined
-  /** In the order it happened. */
-  readonly defragmented: Defragmented[]
-  /** The phases of rolling restarts, in order. */
-  readonly spans: PhaseSpan[]
-  verdict: HealthVerdict | undefined
-  /** The service status and journal that were last shown for a failure. */
-  service: ServiceShown | undefined
-  commitLatencies: readonly CommitLatency[]
-  certificateDaysLeft: number | undefined
   /** The position of the run, for the message of a cancel: `during "Plan"`. */
   at: string
 }
@@ -92,27 +60,12 @@ export interface NewRun {
   readonly keepSecret: (secret: string) => void
 }
 
+const NO_RESULTS: RunResults = { changed: false, commitLatencies: [] }
+
 /** Creates a run that has not done anything yet. */
 export const newRun = ({ ci, inputs, place, startedAt, signal, abort, keepSecret }: NewRun): Run => {
   const phases = new Phases()
-  const progress: Progress = {
-    changed: false,
-    plan: undefined,
-    recorded: undefined,
-    planDigest: undefined,
-    writeGap: undefined,
-    snapshot: undefined,
-    before: undefined,
-    lastSeen: undefined,
-    roll: undefined,
-    defragmented: [],
-    spans: [],
-    verdict: undefined,
-    service: undefined,
-    commitLatencies: [],
-    certificateDaysLeft: undefined,
-    at: 'before its first part',
-  }
+  const progress: Progress = { ...NO_RESULTS, at: 'before its first part' }
   const live = liveLines((text, ms) => ci.progress(`${text} (${formatDuration(ms)} so far)`))
   const reach = (at: string): void => {
     progress.at = at
@@ -175,33 +128,14 @@ export const outcomeOf = ({
   warnings,
   operation,
 }: RunEnd): Outcome => ({
+  ...(run?.progress ?? NO_RESULTS),
   operation: isOperationWord(operation) ? operation : 'deploy',
   healthy: failure === undefined && run?.progress.verdict?.healthy === true,
-  changed: run?.progress.changed ?? false,
-  verdict: run?.progress.verdict,
-  plan: run?.progress.plan,
-  recorded: run?.progress.recorded,
-  exposure: run?.progress.exposure,
-  planDigest: run?.progress.planDigest,
-  writeGap: run?.progress.writeGap,
-  snapshot: run?.progress.snapshot,
-  snapshots: run?.progress.snapshots,
-  oldData: run?.progress.oldData,
-  wayBack: run?.progress.wayBack,
-  restored: run?.progress.restored,
-  downtimeMs: run?.progress.downtimeMs,
   destroy: run?.inputs.desired.destroy,
-  before: run?.progress.before,
-  lastSeen: run?.progress.lastSeen,
-  roll: run?.progress.roll,
-  defragmented: run?.progress.defragmented.length ? run.progress.defragmented : undefined,
-  phases: run?.progress.spans.length ? run.progress.spans : undefined,
   failure: failure === undefined ? undefined : failureFacts(failure),
   service: failure === undefined ? undefined : run?.progress.service,
   cancelled: cancelled && failure !== undefined,
   timings: run?.phases.done ?? [],
-  commitLatencies: run?.progress.commitLatencies ?? [],
-  certificateDaysLeft: run?.progress.certificateDaysLeft,
   warnings,
   startedAt: startedAt.toISOString(),
   runUrl: place.runUrl,

@@ -180,7 +180,7 @@ const reportLinks = (run: Run, replies: readonly PeerReport[], strict: boolean):
 
 /** Returns the result of the comparison that ended this step's rolling restart; undefined if none did. */
 const rollComparison = ({ progress }: Run, { stages }: ReadyPlan): DataCompared | undefined => {
-  const last = progress.spans.at(-1)
+  const last = progress.phases?.at(-1)
   return stages.some(({ kind }) => kind === 'roll') && last?.phase === 'compare data' && last.ok
     ? {}
     : undefined

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { rollTask } from '../../../src/apply/context.js'
+import { rollTask } from '../../../src/apply/tasks.js'
 import type { Member } from '../../../src/cluster/member.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed, OfflineData } from '../../../src/cluster/observed.js'

@@ -16,12 +16,13 @@ import { UNKNOWN_MEMBER_ID } from '../../plan/members/who-joins-and-leaves.js'
 import type { StageItems, Preparation } from '../../plan/stage.js'
 import {
   type ApplyContext,
-  type HostContext,
-  withHosts,
-  onAllHosts,
-  withState,
   awaitAll,
+  type HostContext,
+  hostsOfItems,
   logDuration,
+  onAllHosts,
+  withHosts,
+  withState,
 } from '../context.js'
 import { startDiskCheck } from '../disk.js'
 import { judgeNewPair } from '../judge-pair.js'
@@ -38,7 +39,7 @@ import { waitUntilActive } from '../serving.js'
  */
 export const found = async (items: readonly StageItems['found'][], context: ApplyContext): Promise<void> => {
   const { desired, say, signal } = context
-  const starting = withHosts(context, items).map(({ host }) => host)
+  const starting = hostsOfItems(context, items)
   say(`starting ${starting.map(({ member }) => member.name).join(', ')}`)
   const start = async (host: HostContext, waits = false): Promise<void> => {
     const until = waits ? { listensOn: desired.etcd.peerPort } : undefined
@@ -63,7 +64,7 @@ const byPeerUrl = (a: HostContext, b: HostContext): number => (a.member.peerUrl 
 /** Finishes a bootstrap by removing its markers from the hosts. Throws Failure. */
 export const confirm = (items: readonly StageItems['confirm'][], context: ApplyContext): Promise<void> =>
   onAllHosts(
-    withHosts(context, items).map(({ host }) => host),
+    hostsOfItems(context, items),
     'the cluster is healthy; the next run removes the bootstrap markers',
     ({ site }) => removeBootstrapMarker(site),
     context.signal,
@@ -101,7 +102,7 @@ export const guard = async (items: readonly StageItems['guard'][], context: Appl
     guarding.push(guarded)
   }
   try {
-    const hosts = withHosts(context, items).map(({ host }) => host)
+    const hosts = hostsOfItems(context, items)
     await waitUntilActive({ ...context, hosts }, guardOne)
   } catch (error) {
     await Promise.allSettled(guarding)

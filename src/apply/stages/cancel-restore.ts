@@ -86,7 +86,7 @@ const putBackAll = async (context: ApplyContext, hosts: readonly Host[]): Promis
   )
   for (const { member, site } of context.hosts) {
     await unprotectSnapshots(site, desired.snapshot.dir)
-    await context.afterRestore(member).catch((reason: unknown) => {
+    await context.restoreHook('after', member).catch((reason: unknown) => {
       signal.throwIfAborted()
       warn(`after-member did not complete for ${member.name}: ${errorSentence(reason)}`)
     })

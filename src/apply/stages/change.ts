@@ -15,18 +15,17 @@ import { httpsStatus, type TlsClient, servedSerial, verifyServer } from '../../s
 import { type NewPairs, newPairsOf, stageAdoptedPairs } from '../adopted-pairs.js'
 import {
   type ApplyContext,
-  type HostContext,
-  withHosts,
-  renewalTask,
   awaitAllThenThrowFirst,
+  type HostContext,
+  hostsOfItems,
   logDuration,
-  leftoversTask,
-  rollTask,
+  withHosts,
 } from '../context.js'
 import { mindingDependents } from '../dependents.js'
 import { judgeKeptPair, judgeNewPair } from '../judge-pair.js'
 import { etcdBinary, sendRelease, installRelease, type StoredRelease } from '../release.js'
 import { correctAndCheckServing } from '../serving.js'
+import { leftoversTask, renewalTask, rollTask } from '../tasks.js'
 import { stageNewLayout } from './new-layout.js'
 
 export { snapshot } from './snapshot.js'
@@ -151,7 +150,7 @@ const renewPairs = async (
 ): Promise<void> => {
   const { desired, materials, cleanupSites, say } = context
   const caOf = caInForce(context, rolled)
-  const renewing = withHosts(context, items).map(({ host }) => host)
+  const renewing = hostsOfItems(context, items)
   const stageOne = async (host: HostContext): Promise<void> => {
     if (host.site.layout.adopted) return stageNext(host.site, {}).then(() => stageAdoptedPairs(context, host))
     const pair = await materials.certificateFor(host.member)

@@ -16,8 +16,9 @@ import { commitProbe } from '../../observe/commit-probe.js'
 import type { StageItems } from '../../plan/stage.js'
 import { newestReportedRevision } from '../../plan/stages/defrag.js'
 import { quotaOfMember } from '../../plan/warnings/risks.js'
-import { type ApplyContext, type HostContext, withHosts, defragmentTask } from '../context.js'
+import { type ApplyContext, type HostContext, hostsOfItems, withHosts } from '../context.js'
 import { readStatusOn } from '../snapshot.js'
+import { defragmentTask } from '../tasks.js'
 
 /** etcd's error if an earlier run has already compacted (api/v3rpc/rpctypes/error.go, ErrCompacted). */
 const ALREADY_COMPACTED = /required revision has been compacted/
@@ -79,7 +80,7 @@ export const disarm = async (
   context: ApplyContext,
 ): Promise<void> => {
   const { desired, say, signal } = context
-  const hosts = withHosts(context, items).map(({ host }) => host)
+  const hosts = hostsOfItems(context, items)
   const [host] = hosts
   if (host === undefined) return
   const statuses = await Promise.all(context.hosts.map(requireStatus))

@@ -3,19 +3,19 @@ import { pastRevision } from '../../observe/past-revision.js'
 import type { Item, StageItems } from '../../plan/stage.js'
 import type { Destruction } from '../../plan/stages/destroy.js'
 import { fileTimestamp } from '../../time/format.js'
-import { type ApplyContext, type HostContext, onAllHosts, withHosts } from '../context.js'
+import { hostsOfItems, type MemberAtSite, onAllHosts, type StageContext } from '../context.js'
 
 /** Works on all hosts at once, and writes the clause that `work` returns to the log and the journal. */
 const onEach = <I extends Item>(
   items: readonly I[],
-  context: ApplyContext,
+  context: StageContext,
   state: string,
-  work: (item: I, host: HostContext, clusterId: string) => Promise<string>,
+  work: (item: I, host: MemberAtSite, clusterId: string) => Promise<string>,
 ): Promise<void> => {
   const clusterId = context.desired.destroy?.confirm
   if (!clusterId) throw new Error('destroy was not confirmed')
-  const hosts = withHosts(context, items).map(({ host }) => host)
-  const report = async (host: HostContext): Promise<void> => {
+  const hosts = hostsOfItems(context, items)
+  const report = async (host: MemberAtSite): Promise<void> => {
     const done = await work(items[hosts.indexOf(host)]!, host, clusterId)
     context.say(`${host.member.name}: ${done}`)
     await context.audit(host, `destroy cluster ${clusterId}: ${done}`)
@@ -24,7 +24,7 @@ const onEach = <I extends Item>(
 }
 
 /** Stops and disables all members. Throws Failure. */
-export const shutDown = (items: readonly StageItems['shut-down'][], context: ApplyContext): Promise<void> =>
+export const shutDown = (items: readonly StageItems['shut-down'][], context: StageContext): Promise<void> =>
   onEach(
     items,
     context,
@@ -36,7 +36,7 @@ export const shutDown = (items: readonly StageItems['shut-down'][], context: App
   )
 
 /** Sets the data of all members aside, or deletes it. Throws Failure. */
-export const dispose = (items: readonly Destruction[], context: ApplyContext): Promise<void> =>
+export const dispose = (items: readonly Destruction[], context: StageContext): Promise<void> =>
   onEach(items, context, 'all members were stopped', async (item, { site }, clusterId) => {
     const at = context.startedAt
     await disposeOfData(site, { ...item, clusterId, at })

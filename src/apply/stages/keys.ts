@@ -15,19 +15,15 @@ import { Failure } from '../../failure.js'
 import { keysIn, type KeyStore, type KeyStores } from '../../observe/keys.js'
 import type { KeysToWrite } from '../../plan/stages/keys.js'
 import { count, visibleLine } from '../../text.js'
-import { type ApplyContext, withHosts, withState } from '../context.js'
+import { hostsOfItems, type VerifyingContext, withState } from '../context.js'
 
-/** The open snapshot, and the keys that the plan has shown. */
-export interface KeysWork extends KeyStores {
+export interface KeysContext extends VerifyingContext {
+  /** The open snapshot, and the cluster. */
+  readonly stores: KeyStores
+  /** The keys that the plan has shown. */
   readonly surveys: readonly PrefixSurvey[]
   /** Called with the number of keys written so far. */
   readonly onWritten: (keys: number) => void
-}
-
-declare module '../context.js' {
-  interface ApplyContext {
-    readonly keys?: KeysWork
-  }
 }
 
 /** By default etcd accepts 1.5 MiB in a request (server/embed/config.go). */
@@ -91,9 +87,8 @@ const write = async (
 }
 
 /** Writes the planned keys, and warns of those that have changed since the plan. Throws Failure. */
-export const writeKeys = async (items: readonly KeysToWrite[], context: ApplyContext): Promise<void> => {
-  if (context.keys === undefined) throw new Error('no snapshot is open')
-  const { snapshot, cluster, surveys, onWritten } = context.keys
+export const writeKeys = async (items: readonly KeysToWrite[], context: KeysContext): Promise<void> => {
+  const { stores, surveys, onWritten } = context
   const prefixes = new Set(items.map(({ prefix }) => prefix))
   const planned = surveys.filter(({ prefix }) => prefixes.has(prefix))
   const total = planned.reduce((sum, { writes }) => sum + writes.size, 0)
@@ -110,12 +105,12 @@ export const writeKeys = async (items: readonly KeysToWrite[], context: ApplyCon
     context.live.set(progress())
   }
   try {
-    for await (const batch of batchesOf(snapshot, planned)) await write(cluster, batch, record)
+    for await (const batch of batchesOf(stores.snapshot, planned)) await write(stores.cluster, batch, record)
   } catch (error) {
     throw withState(error, `at least ${progress()}`)
   }
   context.say(progress())
-  await context.audit(withHosts(context, items)[0]!.host, progress())
+  await context.audit(hostsOfItems(context, items)[0]!, progress())
   const { changed, expired, tooLarge } = fates
   if (changed.count > 0)
     context.warn(`keys that were changed during this run are left as they are: ${listSample(changed)}`)

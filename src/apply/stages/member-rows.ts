@@ -5,7 +5,7 @@ import { systemctlOn } from '../../host/site.js'
 import { memberRowsOn } from '../../observe/raft-members.js'
 import type { StageItems } from '../../plan/stage.js'
 import { pollEach } from '../../time/poll.js'
-import { type ApplyContext, withHosts, type HostContext, namesOfHosts } from '../context.js'
+import { type ApplyContext, type HostContext, hostsOfItems, namesOfHosts } from '../context.js'
 import { memberListEditor } from '../world.js'
 
 /** Time limit for an update to reach the database. etcd commits ten times a second, if the disk keeps up. */
@@ -23,7 +23,7 @@ export const memberRows = async (
 ): Promise<void> => {
   const { desired, observed, signal, say } = context
   const listed = observed.cluster?.members ?? []
-  const incomplete = withHosts(context, items).map(({ host }) => host)
+  const incomplete = hostsOfItems(context, items)
   const [through] = incomplete
   if (through === undefined) return
   const membership = memberListEditor({

@@ -16,13 +16,14 @@ import {
   type ApplyContext,
   type Bystanders,
   type HostContext,
-  withHosts,
-  memberTask,
-  onAllHosts,
+  hostsOfItems,
   logDuration,
+  onAllHosts,
+  withHosts,
 } from '../context.js'
 import { setUpMember } from '../member-setup.js'
 import { waitUntilActive } from '../serving.js'
+import { memberTask } from '../tasks.js'
 import { memberListEditor } from '../world.js'
 import { prepare } from './bootstrap.js'
 import { saveSnapshots } from './save-snapshots.js'
@@ -77,7 +78,7 @@ const removeAll = async (
 /** Adds new members one at a time. Throws Failure. */
 export const join = async (items: readonly StageItems['join'][], context: ApplyContext): Promise<void> => {
   const { runEngine, say } = context
-  const joining = withHosts(context, items).map(({ host }) => host)
+  const joining = hostsOfItems(context, items)
   const staying = membersBeforeJoin(context)
   const moving = joining.map(({ member }) => ({ member, joins: member.peerUrl }))
   const settle = async (name: string): Promise<void> => {
@@ -110,7 +111,7 @@ export const retire = async (
     const { id } = items.find(({ member }) => member === host.member.name)!
     return logDuration(context, host, 'stopped and disabled', () => clearHost(context, host, id))
   }
-  const hosts = withHosts(context, items).map(({ host }) => host)
+  const hosts = hostsOfItems(context, items)
   await onAllHosts(hosts, 'the removed members are no longer in the member list', clear, context.signal)
 }
 

@@ -1,10 +1,10 @@
 import { removeOldFolder } from '../../host/old-data.js'
 import type { OldDataRemoval } from '../../plan/stages/old-data.js'
-import { type ApplyContext, type HostContext, onAllHosts, withHosts } from '../context.js'
+import { type ApplyContext, type HostContext, hostsOfItems, onAllHosts } from '../context.js'
 
 /** Deletes the old data that the plan lists, on all hosts at once. Throws Failure. */
 export const removeOldData = (items: readonly OldDataRemoval[], context: ApplyContext): Promise<void> => {
-  const hosts = withHosts(context, items).map(({ host }) => host)
+  const hosts = hostsOfItems(context, items)
   const remove = async (host: HostContext): Promise<void> => {
     const { member, serviceName, paths } = items[hosts.indexOf(host)]!
     for (const path of paths) {

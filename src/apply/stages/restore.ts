@@ -38,33 +38,25 @@ import {
   awaitAll,
   awaitAllThenThrowFirst,
   type HostContext,
+  hostsOfItems,
   logDuration,
-  withHosts,
   withState,
 } from '../context.js'
 import { startDiskCheck } from '../disk.js'
 import { judgeNewPair } from '../judge-pair.js'
 import { etcdBinary, sendRelease } from '../release.js'
-import type { RestoreSource, RestoreWork } from '../restore-work.js'
+import type { RestoreSource, RestoreContext } from '../restore-work.js'
 import { waitUntilActive } from '../serving.js'
 import { startsInTurn } from '../start-in-turn.js'
 import { servingHosts } from './start.js'
 
-type Executor = (items: readonly Item[], context: ApplyContext) => Promise<void>
+type Executor = (items: readonly Item[], context: RestoreContext) => Promise<void>
 
-const workOf = ({ restore }: ApplyContext): RestoreWork => {
-  if (restore === undefined) throw new Error('this run is not a restore')
-  return restore
-}
-
-const sourceOf = (context: ApplyContext): RestoreSource => {
-  const { source } = workOf(context)
+const sourceOf = (context: RestoreContext): RestoreSource => {
+  const { source } = context.restore
   if (source === undefined) throw new Error('this restore has no snapshot')
   return source
 }
-
-const hostsOf = (context: ApplyContext, items: readonly Item[]): readonly HostContext[] =>
-  withHosts(context, items).map(({ host }) => host)
 
 const stays = ({ desired }: ApplyContext, { member }: HostContext): boolean =>
   desired.members.some(({ name }) => name === member.name)
@@ -79,8 +71,8 @@ const onEach = (
     { signal },
   )
 
-const recordFor = (context: ApplyContext, name: string, phase: RestorePhase): RestoreRecord => {
-  const { record, formerState } = workOf(context)
+const recordFor = (context: RestoreContext, name: string, phase: RestorePhase): RestoreRecord => {
+  const { record, formerState } = context.restore
   return { ...record, ...formerState(name), phase }
 }
 
@@ -93,7 +85,7 @@ const gets = ({ plan }: ApplyContext, { member }: HostContext, act: Preparation)
   )
 
 /** Returns the folder with our programs for the restored member. A new release is still only in the store. */
-const binDirOn = async (context: ApplyContext, host: HostContext): Promise<string> => {
+const binDirOn = async (context: RestoreContext, host: HostContext): Promise<string> => {
   const [{ binDir }, { version }] = [host.site.layout, context.desired.release]
   if (!gets(context, host, 'install-release')) return binDir
   const { sha256 } = await context.materials.archiveFor(host.machine, version)
@@ -101,7 +93,7 @@ const binDirOn = async (context: ApplyContext, host: HostContext): Promise<strin
 }
 
 /** Returns the programs of the restored member. `tool` works on snapshot files. */
-const programsOn = async (context: ApplyContext, host: HostContext) => {
+const programsOn = async (context: RestoreContext, host: HostContext) => {
   const toolkit = toolkitOf(host.site)
   if (toolkit) {
     const { etcd, etcdctl, etcdutl } = toolkit.programs
@@ -117,7 +109,7 @@ const programsOn = async (context: ApplyContext, host: HostContext) => {
 
 /** Gives hosts what does not affect their old members, and has etcd try the rest. Throws Failure. */
 export const prepare: Executor = (items, context) =>
-  onEach(context, hostsOf(context, items), async (host) => {
+  onEach(context, hostsOfItems(context, items), async (host) => {
     const { desired, materials } = context
     const { site, member } = host
     const { layout } = site
@@ -135,10 +127,10 @@ export const prepare: Executor = (items, context) =>
   })
 
 /** Builds the new data on all hosts, and the scratch member that it is compared with. Throws Failure. */
-export const build: Executor = (items, context) => buildOn(context, hostsOf(context, items))
+export const build: Executor = (items, context) => buildOn(context, hostsOfItems(context, items))
 
-const buildOn = async (context: ApplyContext, hosts: readonly HostContext[]): Promise<void> => {
-  const [work, { deliver, examine, pems }] = [workOf(context), sourceOf(context)]
+const buildOn = async (context: RestoreContext, hosts: readonly HostContext[]): Promise<void> => {
+  const [work, { deliver, examine, pems }] = [context.restore, sourceOf(context)]
   const { token, snapshot, members } = work.record
   const bump = revisionBump(work.record)
   const files = await deliver()
@@ -171,11 +163,11 @@ const buildOn = async (context: ApplyContext, hosts: readonly HostContext[]): Pr
 
 /** Runs `before-member` for all, then stops them. Throws Failure. */
 export const stop: Executor = async (items, context) => {
-  const [work, hosts] = [workOf(context), hostsOf(context, items)]
+  const [work, hosts] = [context.restore, hostsOfItems(context, items)]
   await sourceOf(context).protect()
   work.hooked = []
   for (const { member } of hosts) {
-    await work.hook('before', member)
+    await context.restoreHook('before', member)
     work.hooked.push(member)
   }
   work.hasBegun = true
@@ -200,7 +192,7 @@ const LARGEST_DATABASE = 8 * 1024 ** 3
 
 /** Renames the old data, and makes sure that the new revision is above all of it. Throws Failure. */
 export const setAside: Executor = async (items, context) => {
-  const [work, hosts] = [workOf(context), hostsOf(context, items)]
+  const [work, hosts] = [context.restore, hostsOfItems(context, items)]
   const built = revisionBump(work.record)
   await onEach(context, hosts, async (host) => {
     const { member, site } = host
@@ -229,10 +221,10 @@ export const setAside: Executor = async (items, context) => {
 /** Verifies the new members while no client can reach them. Throws Failure. */
 export const prove: Executor = async (items, context) => {
   const { say, signal, desired, observed } = context
-  const { record, reference } = workOf(context)
+  const { record, reference } = context.restore
   if (reference === undefined) throw new Error('the new data was not built')
   const members = await Promise.all(
-    hostsOf(context, items).map(async (host) => ({
+    hostsOfItems(context, items).map(async (host) => ({
       ...host,
       observed: hostOf(observed, host.member),
       programs: await programsOn(context, host),
@@ -251,7 +243,7 @@ export const prove: Executor = async (items, context) => {
 
 /** Records on all hosts that the new data counts. Throws Failure. */
 export const commit: Executor = async (items, context) => {
-  const hosts = hostsOf(context, items)
+  const hosts = hostsOfItems(context, items)
   // The record names only the hosts that stay. A cancel could miss a commit that only another host has.
   for (const isStaying of [true, false]) {
     const group = hosts.filter((host) => stays(context, host) === isStaying)
@@ -263,7 +255,7 @@ export const commit: Executor = async (items, context) => {
 
 /** Starts the members on the new data, and runs `after-member` for all. Throws Failure. */
 export const open: Executor = async (items, context) => {
-  const [{ record, hook }, hosts] = [workOf(context), hostsOf(context, items)]
+  const [{ record }, hosts] = [context.restore, hostsOfItems(context, items)]
   const inTurn = startsInTurn(context)
   await onEach(context, hosts, async (host) => {
     const opened = recordFor(context, host.member.name, 'open')
@@ -282,12 +274,12 @@ export const open: Executor = async (items, context) => {
       context,
       hosts.filter((host) => stays(context, host)),
     )
-  for (const { member } of hosts) await hook('after', member)
+  for (const { member } of hosts) await context.restoreHook('after', member)
 }
 
 /** Waits until the restored members are active, and reports how long none served. Throws Failure. */
-const awaitService = async (context: ApplyContext, hosts: readonly HostContext[]): Promise<void> => {
-  const { stoppedAt } = workOf(context)
+const awaitService = async (context: RestoreContext, hosts: readonly HostContext[]): Promise<void> => {
+  const { stoppedAt } = context.restore
   let firstActiveAt: number | undefined
   await waitUntilActive({ ...context, hosts }, () => (firstActiveAt ??= performance.now()))
   if (stoppedAt === undefined || firstActiveAt === undefined) return
@@ -308,7 +300,7 @@ const awaitService = async (context: ApplyContext, hosts: readonly HostContext[]
 
 /** Lets the snapshot be deleted in its turn again, and records the restore as done. Throws Failure. */
 export const finish: Executor = async (items, context) => {
-  const hosts = hostsOf(context, items)
+  const hosts = hostsOfItems(context, items)
   await onEach(context, hosts, ({ site }) => unprotectSnapshots(site, context.desired.snapshot.dir))
   await onEach(context, hosts, (host) =>
     writeRestoreRecord(host.site, recordFor(context, host.member.name, 'done')),
@@ -316,9 +308,9 @@ export const finish: Executor = async (items, context) => {
 }
 
 /** Undoes the stages before the commit, also after a cancel. Returns `error` with the state of the hosts. */
-export const putBack = async (context: ApplyContext, error: unknown): Promise<unknown> => {
+export const putBack = async (context: RestoreContext, error: unknown): Promise<unknown> => {
   const { desired, cleanupSites, warn } = context
-  const { hasBegun, hooked, hook } = workOf(context)
+  const { hasBegun, hooked } = context.restore
   const stuck: string[] = []
   const inTurn = startsInTurn(context)
   await Promise.all(
@@ -334,9 +326,11 @@ export const putBack = async (context: ApplyContext, error: unknown): Promise<un
   if (stuck.length === 0 && (hasBegun || hooked))
     await Promise.allSettled(cleanupSites.map((site) => unprotectSnapshots(site, desired.snapshot.dir)))
   for (const member of hasBegun ? context.hosts.map(({ member }) => member) : (hooked ?? []))
-    await hook('after', member).catch((reason: unknown) =>
-      warn(`after-member did not complete for ${member.name}: ${errorSentence(reason)}`),
-    )
+    await context
+      .restoreHook('after', member)
+      .catch((reason: unknown) =>
+        warn(`after-member did not complete for ${member.name}: ${errorSentence(reason)}`),
+      )
   if (!hasBegun) return withState(error, 'no member was stopped, and no old data was touched')
   if (stuck.length === 0 || !(error instanceof Failure))
     return withState(

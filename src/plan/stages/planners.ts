@@ -100,14 +100,14 @@ export const chaptersOf = (operation: Operation): readonly Chapter[] => CONTENTS
 export const stageKindsOf = (operation: Operation): readonly StageKind[] =>
   chaptersOf(operation).flatMap(({ stages }) => stages.map(({ kind }) => kind))
 
-type ListedKind = (typeof CONTENTS)[Operation][number]['stages'][number]['kind']
+export type StageKindOf<O extends Operation> = (typeof CONTENTS)[O][number]['stages'][number]['kind']
 
 /** The records by kind. A type error here means that a stage is missing from `CONTENTS`. */
 export const STAGES: { readonly [K in StageKind]: StageRecord<K> } = Object.fromEntries(
   Object.values<readonly Chapter[]>(CONTENTS)
     .flat()
     .flatMap(({ stages }) => stages.map((record) => [record.kind, record])),
-) as RecordsByKind<ListedKind>
+) as RecordsByKind<StageKindOf<Operation>>
 
 /** Plans every stage of the operation, and returns those with work to do. Returns none if nothing changes. */
 export const stagesFor = (facts: PlannedWork): readonly Stage[] => {

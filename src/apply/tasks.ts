@@ -1,0 +1,155 @@
+/** Turns the stages of a plan into tasks for the engine. */
+import type { Member } from '../cluster/member.js'
+import { listedAt } from '../plan/members/member-list.js'
+import { oldMembersIn } from '../plan/members/outdated-list.js'
+import type { Observed } from '../cluster/observed.js'
+import { bringsMembersBack } from '../plan/plan.js'
+import { fullDatabases } from '../plan/warnings/risks.js'
+import { databaseQuota } from '../etcd/flags.js'
+import { linksMendedBy } from '../plan/change/links.js'
+import { findMovedMembers } from '../plan/members/new-address.js'
+import { stoppedMembersToMove } from '../plan/recovery/start-elsewhere.js'
+import { type Item, membersIn, type Renewal } from '../plan/stage.js'
+import type { RollTask } from '../engine/port.js'
+import type { ApplyContext } from './context.js'
+
+type TaskInput = Pick<ApplyContext, 'desired' | 'observed' | 'plan'>
+
+/** Builds the engine's task for the members that the plan restarts. */
+export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
+  const rolling = membersIn(plan.stages, 'roll')
+  const { cluster } = observed
+  // Without a quorum a member's listed address is uncertain, so the list is corrected in any case.
+  const moved =
+    cluster === undefined ? stoppedMembersToMove(desired, observed) : findMovedMembers(desired, observed)
+  const addressChange = ({ name, peerUrl: to }: Member): Pick<RollTask['members'][number], 'moves'> => {
+    const row = moved.find(({ member }) => member.name === name)?.row
+    return row === undefined || !rolling.includes(name)
+      ? {}
+      : { moves: { id: row.id, from: row.peerUrls[0] ?? to, to } }
+  }
+  return {
+    members: desired.members.map((member) => ({
+      ...addressChange(member),
+      name: member.name,
+      votes: isVoter(observed, member),
+      mendsLinks: linksMendedBy(desired, observed, member),
+      version: desired.release.version,
+      roll: rolling.includes(member.name),
+      unconfirmed: isUnconfirmed(observed, member.name),
+      ...outdatedFlag(observed, member.name),
+    })),
+    clusterId: cluster?.clusterId ?? '',
+    quotaBytes: databaseQuota(desired),
+    full: fullDatabases(observed),
+    minorUpgrade: plan.upgrade?.minor ?? false,
+  }
+}
+
+/**
+ * Builds the engine's task for confirming or reverting the changes of an earlier run. If the plan is to bring
+ * members back, the task is a renewal: there may be no quorum to return the member list.
+ */
+export const leftoversTask = (input: TaskInput): RollTask => ({
+  ...rollTask(input),
+  ...(bringsMembersBack(input.plan) ? { act: 'renew' as const } : {}),
+})
+
+/** Builds the engine's task for renewing certificates. `observed` may be from before a roll. */
+export const renewalTask = (
+  {
+    desired: { members },
+    observed,
+  }: Pick<ApplyContext, 'observed'> & { desired: Pick<ApplyContext['desired'], 'members'> },
+  renewals: readonly Renewal[],
+): RollTask => ({
+  members: members.map((member) => {
+    const { name } = member
+    const renewal = renewals.find((item) => item.member === name)
+    return {
+      name,
+      votes: isVoter(observed, member),
+      // Any version will do: the process must only stay the same, and a roll may have upgraded it.
+      version: '',
+      roll: renewal !== undefined,
+      cutOff: renewal?.cutOff ?? false,
+      unconfirmed: isUnconfirmed(observed, name),
+      ...outdatedFlag(observed, name),
+    }
+  }),
+  act: 'renew',
+  clusterId: observed.cluster?.clusterId ?? '',
+  quotaBytes: undefined,
+  full: fullDatabases(observed),
+  minorUpgrade: false,
+})
+
+/** Builds the engine's task for defragmenting the members of these items. */
+export const defragmentTask = (
+  { desired: { members }, observed }: Pick<TaskInput, 'desired' | 'observed'>,
+  items: readonly Item[],
+): RollTask => ({
+  members: members.map((member) => ({
+    name: member.name,
+    votes: isVoter(observed, member),
+    version: '',
+    roll: items.some((item) => item.member === member.name),
+    ...outdatedFlag(observed, member.name),
+  })),
+  act: 'defragment',
+  clusterId: observed.cluster?.clusterId ?? '',
+  quotaBytes: undefined,
+  full: fullDatabases(observed),
+  minorUpgrade: false,
+})
+
+/** Members that join (with their peer URL), leave (with their ID), or have their data moved. */
+export type ChangingMembers = readonly (Pick<RollTask['members'][number], 'joins' | 'leaves'> & {
+  readonly member: Member
+})[]
+
+/** Builds the engine's task for adding, removing or moving members. `staying` are all other members. */
+export const memberTask = (
+  { desired, observed }: Pick<TaskInput, 'desired' | 'observed'>,
+  act: 'join' | 'remove' | 'move',
+  { staying, moving }: { readonly staying: readonly Member[]; readonly moving: ChangingMembers },
+): RollTask => {
+  const { version } = desired.release
+  return {
+    members: [
+      ...staying.map((member) => ({
+        name: member.name,
+        votes: isVoter(observed, member),
+        version,
+        roll: false,
+        ...outdatedFlag(observed, member.name),
+      })),
+      ...moving.map(({ member, ...how }) => ({
+        name: member.name,
+        ...how,
+        votes: act !== 'join' && isVoter(observed, member),
+        version,
+        roll: true,
+        // A joining member starts with empty data, so its member list cannot be outdated.
+        ...(act === 'join' ? {} : outdatedFlag(observed, member.name)),
+      })),
+    ],
+    act,
+    clusterId: observed.cluster?.clusterId ?? '',
+    quotaBytes: undefined,
+    full: fullDatabases(observed),
+    minorUpgrade: false,
+  }
+}
+
+/** Returns `isOld` for a member whose raft uses an outdated member list. Such a member must not lead. */
+const outdatedFlag = (observed: Observed, name: string): Pick<RollTask['members'][number], 'isOld'> =>
+  oldMembersIn(observed).some(({ member }) => member === name) ? { isOld: true } : {}
+
+/** Checks whether a member votes. Every member does, unless the member list shows it as a learner. */
+const isVoter = ({ cluster }: ApplyContext['observed'], { peerUrl }: Member): boolean =>
+  (cluster && listedAt(cluster, peerUrl))?.isLearner !== true
+
+/** Checks whether an earlier run left an unconfirmed change on a member's host. */
+const isUnconfirmed = ({ hosts }: ApplyContext['observed'], name: string): boolean =>
+  hosts.some(({ member, unconfirmed }) => member === name && unconfirmed === true)
