@@ -40,7 +40,7 @@ const recorded = async (
     desired,
     observed: world,
     materials: {
-      issue: () => Promise.reject(new Error('not here')),
+      ...context.materials,
       certificateFor: () => Promise.resolve({ certificatePem: 'pem', privateKeyPem: () => 'key' }),
       archiveFor: () =>
         Promise.resolve({ path: '/a.tar.gz', sha256: 'ab'.repeat(32), size: 1, arch: 'amd64' }),

@@ -46,6 +46,7 @@ export const hostsThat = (
       unit: () => ({ member: member.name, settled: wantedUnit(desired, member) }),
     })),
     materials: {
+      scratchPair: () => Promise.reject(new Error('not here')),
       issue: () => Promise.reject(new Error('not here')),
       certificateFor: () => Promise.reject(new Error('not here')),
       archiveFor: () => Promise.reject(new Error('not here')),

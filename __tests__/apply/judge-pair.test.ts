@@ -23,6 +23,7 @@ const stage = async (
   await staging([{ member, parts, reason: '' }], {
     ...context,
     materials: {
+      scratchPair: () => Promise.reject(new Error('not here')),
       issue: () => Promise.reject(new Error('not here')),
       certificateFor: () => Promise.resolve({ certificatePem: '<renewed>', privateKeyPem: () => '<key>' }),
       archiveFor: () =>

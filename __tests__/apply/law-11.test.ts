@@ -104,7 +104,7 @@ const READS = [
   'readService',
   'rejectedConnections',
   'ownStreams',
-  'restoreScratch',
+  'withNewSnapshotRestored',
   'dataEtcdctl',
   'withScratchEtcd',
   'withScratchFolder',

@@ -39,6 +39,8 @@ export interface Materials {
   issue(member: Member, request: NewPair['request']): Promise<CertificatePair>
   /** Returns the archive of a release (X.Y.Z) for a host whose `uname -m` prints `machine`. */
   archiveFor(machine: string, version: string): Promise<ReleaseArchive>
+  /** Makes a certificate and its key, as PEM, for one temporary etcd and its client. */
+  readonly scratchPair: () => Promise<() => string>
 }
 
 export interface MemberAtSite {

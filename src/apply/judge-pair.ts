@@ -1,12 +1,12 @@
 /*
  * Go's TLS rejects certificates that OpenSSL accepts, and its rules differ between releases. So the etcd that
- * will use a certificate judges it, in a scratch member on the host (host/scratch.ts). If that cannot be
+ * will use a certificate judges it, in a scratch member on the host (host/judge-pair.ts). If that cannot be
  * tried, the run continues: a restart or renewal that fails is still reverted.
  */
 import { pairRefusal } from '../etcd/last-words.js'
 import { Failure } from '../failure.js'
 import { describeHost } from '../host/refusal.js'
-import { judgePair, type PairToJudge } from '../host/scratch.js'
+import { judgePair, type PairToJudge } from '../host/judge-pair.js'
 import type { Site } from '../host/site.js'
 import { membersIn } from '../plan/stage.js'
 import { formatDuration } from '../time/format.js'

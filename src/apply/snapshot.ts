@@ -6,10 +6,10 @@
 import type { Answer, HashKvEntry, StatusEntry } from '../cluster/answers.js'
 import type { SnapshotPolicy } from '../cluster/desired.js'
 import { folderOf } from '../cluster/places.js'
-import { inMebibytes, spaceForScratch, spaceForSnapshot, timeForBytes } from '../cluster/sizes.js'
+import { spaceForSnapshot, timeForBytes } from '../cluster/sizes.js'
 import { isUnreadable, type SourceCompared, withoutRecord } from '../cluster/snapshots.js'
 import { compareMinors } from '../cluster/version.js'
-import { snapshotTool, parseSnapshotStatus, snapshotName, snapshotStatus } from '../etcd/data.js'
+import { parseSnapshotStatus, snapshotName, snapshotStatus } from '../etcd/data.js'
 import {
   endpointHashKv,
   type EtcdctlAccess,
@@ -17,15 +17,13 @@ import {
   endpointHealth,
   snapshotSave,
 } from '../etcd/etcdctl.js'
-import { mainComplaint } from '../etcd/last-words.js'
 import { toAnswer, hashKvAnswer, parseEndpointHashKv, statusAnswer, healthAnswer } from '../etcd/replies.js'
 import { Failure } from '../failure.js'
 import { runEtcdctl } from '../host/etcdctl.js'
 import { explainStderr } from '../host/refusal.js'
-import { restoreScratch } from '../host/scratch.js'
+import { type ScratchRefusal, withNewSnapshotRestored } from '../host/scratch-member.js'
 import type { Site } from '../host/site.js'
 import {
-  queryFreeSpace,
   checkSnapshot,
   discardSnapshot,
   keepSnapshot,
@@ -33,6 +31,7 @@ import {
   type SnapshotToKeep,
 } from '../host/snapshot.js'
 import { NEWEST } from '../observe/ask.js'
+import type { Materials } from './context.js'
 
 /** The revisions of a member around the saving of its snapshot, in decimal. */
 export interface RevisionsAround {
@@ -82,13 +81,9 @@ export interface SnapshotToProve {
   readonly site: Site
   /** Access to the member that the snapshot came from. */
   readonly access: EtcdctlAccess
-
-  /** X.Y.Z that the member runs. */
-  readonly version: string
+  readonly scratchPair: Materials['scratchPair']
   /** The temporary path of the snapshot. */
   readonly saved: string
-  /** Bytes. */
-  readonly size: number
   /** The newest revision in the snapshot, in decimal. */
   readonly revision: string
   /** With `unsure`, only the member's current data can show whether the snapshot lacks something. */
@@ -115,7 +110,7 @@ type Hashed = Pick<HashKvEntry, 'hash' | 'compactRevision' | 'revision'>
  * Returns the revision compared. Throws Failure if the restore fails, cannot be tried, or has other data.
  */
 export const proveSnapshot = async (snapshot: SnapshotToProve): Promise<string> => {
-  const { site, access, version, saved, size, revision, age, verify, stepMs } = snapshot
+  const { site, access, scratchPair, saved, revision, age, verify, stepMs } = snapshot
   const fail = (why: string, next: string, kinds?: readonly string[]): Failure =>
     new Failure({
       kinds,
@@ -130,14 +125,6 @@ export const proveSnapshot = async (snapshot: SnapshotToProve): Promise<string> 
       await runEtcdctl(site, endpointHashKv({ ...access, commandTimeoutMs: stepMs }, at)),
       access.endpoint,
     )
-  const folder = folderOf(saved)
-  const [free, need] = [await queryFreeSpace(site, folder), spaceForScratch(size)]
-  if (free < need) {
-    throw fail(
-      `${inMebibytes(free)} are free beside it, and ${inMebibytes(need)} are needed to restore it there`,
-      'free some space there, or choose another snapshot-dir',
-    )
-  }
   // The member is asked before the restore, because it keeps compacting. It cannot hash the revision that it
   // has compacted to (observe/data.ts), but it can always hash its newest one.
   const known = age === 'right' ? await hashAt(revision) : undefined
@@ -146,22 +133,25 @@ export const proveSnapshot = async (snapshot: SnapshotToProve): Promise<string> 
   const [member, at] = isNewest ? [newest, NEWEST] : [known, revision]
   if (!member.ok) throw fail(`its member returned no hash of its keys: ${member.reason}`, 'run again')
   const { compactRevision } = member.value
-  const tool = snapshotTool(version)
-  const result = await restoreScratch(site, { saved, tool, revision: at, compactRevision, stepMs })
-  const restored = toAnswer(result, parseEndpointHashKv)
+  const explain = ({ why, isRejected, next }: ScratchRefusal): Failure => {
+    if (!isRejected) {
+      const otherwise = verify === 'restore' ? 'or set snapshot-verify to digest' : 'then run again'
+      return fail(`it could not be tried: ${why}`, next ?? `fix that, ${otherwise}`)
+    }
+    return isUnreadable(why)
+      ? fail(`etcd does not start on it: ${why}`, DAMAGED_NEXT, [DAMAGED])
+      : fail(`etcd does not start on it: ${why}`, 'look at the disk there (dmesg), then run again')
+  }
+  const request = { path: saved, pair: await scratchPair(), stepMs, explain }
+  const restored = await withNewSnapshotRestored(site, request, async (etcdctl) => {
+    // A hash covers what the last compaction left. The command fails harmlessly if that was already done.
+    if (BigInt(compactRevision) > 0n) await etcdctl(['compact', compactRevision])
+    return toAnswer(await etcdctl(['endpoint', 'hashkv', `--rev=${at}`]), parseEndpointHashKv)
+  })
   const scratch = restored.ok ? restored.value[0] : undefined
   if (scratch === undefined) {
-    const refused = result.code === 22
-    const why = restored.ok
-      ? 'the temporary etcd returned no hash'
-      : mainComplaint(result.stderr) || restored.reason
-    if (refused && isUnreadable(why)) throw fail(`etcd does not start on it: ${why}`, DAMAGED_NEXT, [DAMAGED])
-    throw fail(
-      `${refused ? 'etcd does not start on it' : 'it could not be tried'}: ${why}`,
-      refused
-        ? 'look at the disk there (dmesg), then run again'
-        : `fix that${verify === 'restore' ? ', or set snapshot-verify to digest' : ', then run again'}`,
-    )
+    const why = restored.ok ? 'the temporary etcd returned no hash' : restored.reason
+    throw explain({ why, isRejected: false, next: undefined })
   }
   const differs = restoreDifference(member.value, scratch, at)
   if (differs !== undefined) throw fail(differs, 'run again, and run health, which compares all members')
@@ -232,7 +222,7 @@ export interface SnapshotSource {
   readonly cleanupSite: Site
 
   readonly access: EtcdctlAccess
-
+  readonly scratchPair: Materials['scratchPair']
   /** The status that the member has just reported. */
   readonly status: Pick<StatusEntry, 'clusterId' | 'dbSize' | 'revision' | 'version'>
 }
@@ -319,7 +309,7 @@ export interface SnapshotOrder
  * were planned. Throws Failure, after removing the partial file.
  */
 export const takeSnapshot = async (
-  { site, cleanupSite, access, status }: SnapshotSource,
+  { site, cleanupSite, access, scratchPair, status }: SnapshotSource,
   { dir, verify, deletes, compared, record: asked }: SnapshotOrder,
   now: Date,
 ): Promise<Snapshot> => {
@@ -350,7 +340,7 @@ export const takeSnapshot = async (
       toAnswer(await runEtcdctl(site, snapshotStatus(status.version, saved)), parseSnapshotStatus),
     )
     const { version } = status
-    const snapshot = { site, access, version, saved, ...checked, revision, verify, stepMs }
+    const snapshot = { site, access, scratchPair, saved, revision, verify, stepMs }
     const judged = await judgeSnapshot(snapshot, { before: status.revision, after: later })
     const isCompared = compared.kind === 'same'
     const isRead = judged !== undefined || isCompared || compareMinors(version, '3.6.0') >= 0

@@ -4,16 +4,17 @@
  */
 import { randomBytes } from 'node:crypto'
 import { Readable } from 'node:stream'
-import type { EtcdProcess, Toolkit } from '../cluster/places.js'
+import { type EtcdProcess, folderOf, type Toolkit } from '../cluster/places.js'
 import { isUnreadable, withoutRecord } from '../cluster/snapshots.js'
 import { Failure } from '../failure.js'
 import type { Command, CommandResult, HostSession } from '../ssh/port.js'
 import { visibleLine } from '../text.js'
-import { memberPrefix } from './as-member.js'
+import { memberPrefix, toolkitOf } from './as-member.js'
 import { linesIn } from './etcdctl.js'
 import { explainStderr, runScript } from './refusal.js'
 import { type ReleaseArchive, releasePath, uploadArchive } from './release.js'
 import sh from './sh.json'
+import type { Site } from './site.js'
 
 const HEARTBEAT_MS = 15_000
 /** The host cleans up after four missed heartbeats. */
@@ -30,12 +31,19 @@ export const whileHeld = async <T>(
   session: HostSession,
   { args = [], stdin: firstLine, ...command }: Command & { readonly stdin?: string },
   work: () => Promise<T>,
+  explain = explainForRestore,
 ): Promise<T> => {
   const stdin = new Readable({ read: () => {} })
   if (firstLine !== undefined) stdin.push(`${firstLine}\n`)
   const timer = setInterval(() => stdin.push('.'), HEARTBEAT_MS).unref()
   try {
-    const held = await session.hold({ ...command, args: [SILENCE_S, ...args], stdin }).catch(withAdvice)
+    const held = await session
+      .hold({ ...command, args: [SILENCE_S, ...args], stdin })
+      .catch((error: unknown) => {
+        // A lost connection has its advice already.
+        if (!(error instanceof Failure) || error.facts.next !== undefined) throw error
+        throw explain(refusalIn(error), error)
+      })
     try {
       return await work()
     } finally {
@@ -46,23 +54,39 @@ export const whileHeld = async <T>(
   }
 }
 
-/** Rethrows the failure of a script that did not get ready, with advice. */
-const withAdvice = (error: unknown): never => {
-  if (!(error instanceof Failure) || error.facts.next !== undefined) throw error
-  const why = visibleLine(error.facts.why ?? '', 500)
-  const known = why.includes('MiB are needed')
-    ? 'free some space there, then run again'
-    : explainStderr(why)?.next
-  const [, rejection] = why.split('rejected: ')
-  if (known !== undefined || rejection === undefined)
-    throw error.withFacts({ why: rejection ?? why, next: known })
-  throw error.withFacts({
-    why: `etcd rejects it (${withoutRecord(rejection)})`,
-    next: isUnreadable(rejection)
-      ? 'the database in this file is damaged: set restore-from to an older snapshot, or to one of another member (operation snapshots lists them)'
-      : 'use an etcd release that is not older than the snapshot, or set restore-from to another complete file from operation: backup or etcdctl snapshot save',
-  })
+/** Why a script did not get ready. */
+export interface ScratchRefusal {
+  /** One clause, without any record of the database. */
+  readonly why: string
+  /** True if etcd does not accept the snapshot, and the host is not to blame. */
+  readonly isRejected: boolean
+  /** The advice, if the cause is a known one on the host. */
+  readonly next: string | undefined
 }
+
+const refusalIn = ({ facts }: Failure): ScratchRefusal => {
+  const said = visibleLine(facts.why ?? '', 500)
+  const next = said.includes('MiB are needed')
+    ? 'free some space there, then run again'
+    : explainStderr(said)?.next
+  const [, rejection] = said.split('rejected: ')
+  return {
+    why: withoutRecord(rejection ?? said),
+    isRejected: rejection !== undefined && next === undefined,
+    next,
+  }
+}
+
+/** Adds advice to a refusal. If etcd rejects the snapshot, that is to choose another `restore-from`. */
+const explainForRestore = ({ why, isRejected, next }: ScratchRefusal, failure: Failure): Failure =>
+  isRejected
+    ? failure.withFacts({
+        why: `etcd rejects it (${why})`,
+        next: isUnreadable(why)
+          ? 'the database in this file is damaged: set restore-from to an older snapshot, or to one of another member (operation snapshots lists them)'
+          : 'use an etcd release that is not older than the snapshot, or set restore-from to another complete file from operation: backup or etcdctl snapshot save',
+      })
+    : failure.withFacts({ why, next })
 
 const withFolder = <T>(
   session: HostSession,
@@ -108,14 +132,14 @@ export type DataEtcdctl = (words: readonly string[], stdin?: string) => Promise<
 
 /** Returns an etcdctl for the users' data, which no transcript shows. `start` begins each command line. */
 export const dataEtcdctl =
-  (session: HostSession, start: readonly string[]): DataEtcdctl =>
+  (session: HostSession, start: readonly string[], seconds = ANSWER_S): DataEtcdctl =>
   (words, stdin = '') =>
     session.run({
       label: `run etcdctl ${words[0]}`,
       script: sh['etcdctl-data'],
-      args: [MAX_ANSWER_BYTES, ANSWER_S, ...start, `--command-timeout=${ANSWER_S}s`, ...words].map(String),
+      args: [MAX_ANSWER_BYTES, seconds, ...start, `--command-timeout=${seconds}s`, ...words].map(String),
       stdin,
-      timeoutMs: 3 * ANSWER_S * 1000,
+      timeoutMs: 3 * seconds * 1000,
       mostBytes: MAX_ANSWER_BYTES,
     })
 
@@ -163,25 +187,39 @@ const CONNECTION = [
   '--write-out=json',
 ]
 
-/** Runs `work` with an etcd that was restored from a snapshot. Throws Failure, also if etcd rejects it. */
-export const withScratchEtcd = <T>(
-  session: HostSession,
+/** Returns the command that runs a temporary etcd in `folder`, and the words that begin its etcdctl. */
+const scratchCommands = (
   { path, toolkit: { process, programs }, pair, bump = '0', skipHash }: ScratchRequest,
-  work: (scratch: ScratchEtcd) => Promise<T>,
-): Promise<T> => {
-  const folder = newFolder(PARENT)
+  {
+    folder,
+    kind,
+    stepS,
+  }: { readonly folder: string; readonly kind: 'stored' | 'new'; readonly stepS: number },
+) => {
   const flags = [
     ...(bump === '0' ? [] : [`--bump-revision=${BigInt(bump)}`, '--mark-compacted']),
     ...(skipHash ? ['--skip-hash-check'] : []),
   ].join(' ')
   const prefix = memberPrefix({ process, programs }, folder)
+  const { etcd, etcdctl, etcdutl } = programs
   const command = {
     label: 'open the snapshot in a temporary etcd',
     script: sh['scratch-member'],
-    args: [folder, path, programs.etcd, programs.etcdctl, programs.etcdutl, String(STEP_S), flags, ...prefix],
+    args: [folder, path, etcd, etcdctl, etcdutl, String(stepS), flags, kind, ...prefix],
     stdin: Buffer.from(pair()).toString('base64'),
-    timeoutMs: 4 * STEP_S * 1000,
+    timeoutMs: 4 * stepS * 1000,
   }
+  return { command, client: [...prefix, etcdctl, ...CONNECTION] }
+}
+
+/** Runs `work` with an etcd that was restored from a snapshot. Throws Failure, also if etcd rejects it. */
+export const withScratchEtcd = <T>(
+  session: HostSession,
+  request: ScratchRequest,
+  work: (scratch: ScratchEtcd) => Promise<T>,
+): Promise<T> => {
+  const folder = newFolder(PARENT)
+  const { command, client } = scratchCommands(request, { folder, kind: 'stored', stepS: STEP_S })
   return whileHeld(session, command, async () => {
     const { stdout } = await runScript(session, {
       label: 'read the snapshot',
@@ -191,11 +229,29 @@ export const withScratchEtcd = <T>(
       mostBytes: MAX_ANSWER_BYTES,
     })
     const [status = '', ...pages] = linesIn(stdout)
-    return work({
-      etcdctl: dataEtcdctl(session, [...prefix, programs.etcdctl, ...CONNECTION]),
-      status,
-      pages,
-      bump,
-    })
+    return work({ etcdctl: dataEtcdctl(session, client), status, pages, bump: request.bump ?? '0' })
   })
+}
+
+export interface NewSnapshot extends Pick<ScratchRequest, 'pair'> {
+  /** The path that `prepareSnapshot` has returned. */
+  readonly path: string
+  /** Time limit for each step that reads the whole snapshot. */
+  readonly stepMs: number
+  readonly explain: (refusal: ScratchRefusal) => Failure
+}
+
+/**
+ * Runs `work` with an etcd that was restored from a snapshot that is not stored yet. It lives beside that
+ * file, where the plan has checked the space. Throws Failure.
+ */
+export const withNewSnapshotRestored = <T>(
+  site: Site,
+  { stepMs, explain, ...snapshot }: NewSnapshot,
+  work: (etcdctl: DataEtcdctl) => Promise<T>,
+): Promise<T> => {
+  const [folder, stepS] = [newFolder(folderOf(snapshot.path)), Math.ceil(stepMs / 1000)]
+  const request = { ...snapshot, toolkit: toolkitOf(site) ?? toolkitIn(site.layout.binDir) }
+  const { command, client } = scratchCommands(request, { folder, kind: 'new', stepS })
+  return whileHeld(site, command, () => work(dataEtcdctl(site, client, stepS)), explain)
 }

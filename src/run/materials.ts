@@ -15,6 +15,7 @@ import {
   requestFor,
 } from '../pki/issue.js'
 import type { Issuer } from '../pki/issuer.js'
+import { createCa } from '../pki/new-ca.js'
 import { readSigned } from '../pki/review.js'
 import { otherCasInAll, isTrustedBy } from '../pki/trust.js'
 import { membersIn, type Stage } from '../plan/stage.js'
@@ -111,6 +112,12 @@ export const makeMaterials = (run: Run): Materials => {
       (machine: string, version: string) => `${machine} ${version}`,
       (machine, version) => archiveFor(run, machine, version),
     ),
+    scratchPair: async () => {
+      // etcd takes the user from a client's certificate. If authentication is on, the user root exists and may
+      // read everything (server/auth/store.go, AuthEnable). Only the temporary etcd trusts this certificate.
+      const { certificatePem, privateKeyPem } = await createCa(new Date(), 'root', 'ecdsa-p256')
+      return () => certificatePem + privateKeyPem()
+    },
   }
 }
 

@@ -10,7 +10,6 @@ import {
 } from '../host/scratch-member.js'
 import type { Site } from '../host/site.js'
 import { examineScratch, type ScratchMember } from '../observe/keys.js'
-import { createCa } from '../pki/new-ca.js'
 import { makeMaterials } from './materials.js'
 import type { Run } from './run.js'
 
@@ -37,10 +36,8 @@ export const withScratchMember = async <T>(
   { programs, ...snapshot }: SnapshotToOpen,
   work: (member: ScratchMember) => Promise<T>,
 ): Promise<T> => {
-  // etcd takes the user from a client's certificate. If authentication is on, the user root exists and may
-  // read everything (server/auth/store.go, AuthEnable). Only the temporary etcd trusts this certificate.
-  const { certificatePem, privateKeyPem } = await createCa(new Date(), 'root', 'ecdsa-p256')
-  const pair = (): string => certificatePem + privateKeyPem()
+  const materials = makeMaterials(run)
+  const pair = await materials.scratchPair()
   const open = (toolkit: Toolkit): Promise<T> =>
     withScratchEtcd(site, { ...snapshot, toolkit, pair }, async (etcd) =>
       work(await examineScratch(site, etcd)),
@@ -49,7 +46,7 @@ export const withScratchMember = async <T>(
   if (programs === 'installed') return open(installedToolkit(site))
   if ('folder' in programs) return open(toolkitIn(programs.folder))
   const { machine, version } = programs
-  const { path: archive, ...facts } = await makeMaterials(run).archiveFor(machine, version)
+  const { path: archive, ...facts } = await materials.archiveFor(machine, version)
   const release = { ...facts, archive, binDir, version, timeoutMs: timeForBytes(facts.size, MIN_UPLOAD_RATE) }
   return withScratchRelease(site, release, (folder) => open(toolkitIn(folder)))
 }

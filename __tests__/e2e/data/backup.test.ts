@@ -193,6 +193,14 @@ test('one of another time is refused; one whose newest change was deleted and co
   await refused('older', /test restore.*ends at revision \d+.* has compacted/)
 })
 
+test('a test restore needs no setpriv on the host', async () => {
+  await at.lab.on(source, 'mv /usr/bin/setpriv /usr/bin/setpriv.away')
+  onTestFinished(async () => void (await at.lab.on(source, 'mv /usr/bin/setpriv.away /usr/bin/setpriv')))
+  expect(shownLog(good(await backup({ 'snapshot-verify': 'restore' })))).toContain(
+    'test restore had the same',
+  )
+})
+
 test('room is looked for before anything is written, as the plan says too', async () => {
   await mountSmall('32M')
   for (const operation of ['plan-backup', 'backup']) {
@@ -212,9 +220,12 @@ test('a scratch member goes with its run, also where that is killed', async () =
   started.signal('SIGKILL')
   await started.done
   await expect
-    .poll(() => at.lab.on(source, `pgrep -c -x etcd; ls -d ${DIR}/.*/scratch 2>/dev/null; true`), {
-      timeout: 60_000,
-    })
+    .poll(
+      () => at.lab.on(source, `pgrep -c -x etcd; ls -d ${DIR}/.*/.etcd-deploy-scratch-* 2>/dev/null; true`),
+      {
+        timeout: 60_000,
+      },
+    )
     .toBe('1\n')
   await repair()
   // What it had saved is swept by the next one.

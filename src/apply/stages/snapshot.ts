@@ -72,7 +72,13 @@ const takeAndLogSnapshot = async (
     })
   }
   const cleanupSite = context.cleanupSites.find((candidate) => candidate.member === member.name) ?? site
-  const source = { site, cleanupSite, access, status: answer.value }
+  const source = {
+    site,
+    cleanupSite,
+    access,
+    scratchPair: context.materials.scratchPair,
+    status: answer.value,
+  }
   live.set(
     `taking a snapshot of ${member.name}, whose database has ${formatByteProgress(answer.value.dbSize, undefined)}`,
     PROGRESS_KEY,

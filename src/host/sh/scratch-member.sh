@@ -1,16 +1,19 @@
 # Runs etcd on a copy of a snapshot while heartbeats arrive on stdin. It listens only on Unix sockets in a
 # folder that nobody else can enter. The first line of stdin is its certificate and key, in base64.
 # Arguments: seconds without a heartbeat until all is deleted, the folder, the snapshot, etcd, etcdctl, etcdutl
-# or '', seconds for each step, flags for the restore, then the words that run a program in that folder
-# (as-member.sh).
+# or '', seconds for each step, flags for the restore, `stored` or `new`, then the words that run a program in
+# that folder (as-member.sh).
+#
+# A stored snapshot is copied, and described in the file `facts`. A new one has just been read through by its
+# backup, and lies in a private folder beside this one, so a link does for a copy.
 
 . lib/scratch-folder.sh
 . lib/scratch-etcd.sh
 . lib/database-pages.sh
 . lib/tool-error.sh
 
-silence=$1 folder=$2 snapshot=$3 etcd=$4 etcdctl=$5 tool=$6 seconds=$7 flags=$8
-shift 8
+silence=$1 folder=$2 snapshot=$3 etcd=$4 etcdctl=$5 tool=$6 seconds=$7 flags=$8 kind=$9
+shift 9
 here=/proc/self/cwd said=$folder/said
 stop() { echo "$1"; exit 21; }
 # `begin SECONDS COMMAND...` starts a command in the background. timeout(1) gives it a process group.
@@ -36,16 +39,19 @@ guard "${snapshot%/*}/"
 [ -f "$snapshot" ] || stop "$snapshot is not there"
 [ -s "$snapshot" ] || stop 'rejected: the file is empty'
 open_scratch "$folder" 0700
-# The restore holds two copies for a moment, and etcd reserves 128 MiB for its WAL. A member that shares the
-# disk needs as much for its own.
-need=$(($(stat -L -c %s -- "$snapshot") * 2 / 1048576 + 256))
+# etcd reserves 128 MiB for its WAL. A member that shares the disk needs as much for its own, which a backup
+# has left free already (cluster/sizes.ts).
+size=$(($(stat -L -c %s -- "$snapshot") / 1048576))
+if [ "$kind" = new ]; then need=$((size + 160)); else need=$((size * 2 + 256)); fi
 free=$(df -P -m -- "$folder" | { read -r _ && read -r _ _ _ free _ && echo "$free"; })
 [ "$free" -ge "$need" ] || stop "${folder%/*} has $free MiB free, and $need MiB are needed"
 # The programs run as another user. The folder keeps everybody else away from these files.
 (
   umask 022
   mkdir -m 0700 -- "$folder/scratch" && printf %s "$pair" | base64 -d >"$folder/scratch/pair.pem" &&
-    sed '/END CERTIFICATE/q' "$folder/scratch/pair.pem" >"$folder/scratch/ca.pem" && cat -- "$snapshot" >"$folder/snapshot.db"
+    sed '/END CERTIFICATE/q' "$folder/scratch/pair.pem" >"$folder/scratch/ca.pem" &&
+    if [ "$kind" = new ]; then chmod 0644 -- "$snapshot" && ln -- "$snapshot" "$folder/snapshot.db"
+    else cat -- "$snapshot" >"$folder/snapshot.db"; fi
 ) || exit 23
 
 gentle root
@@ -57,9 +63,11 @@ step "$@" "$tool" snapshot restore /proc/self/fd/6 $flags --data-dir=$here/data 
   126 | 127) stop "$(tool_error "$tool" $_status <"$said")" ;;
   *) stop "rejected: $(tool_error "$tool" $_status <"$said")" ;;
 esac
-step "$@" "$tool" --write-out=json snapshot status /proc/self/fd/6 >"$folder/facts" || stop "rejected: $(tool_error "$tool" $_status <"$said")"
-database_pages "$folder/snapshot.db" >>"$folder/facts"
-: >"$folder/snapshot.db"
+if [ "$kind" = stored ]; then
+  step "$@" "$tool" --write-out=json snapshot status /proc/self/fd/6 >"$folder/facts" || stop "rejected: $(tool_error "$tool" $_status <"$said")"
+  database_pages "$folder/snapshot.db" >>"$folder/facts"
+  : >"$folder/snapshot.db"
+fi
 
 # The time limit ends etcd even if this script is killed.
 begin 21600 "$@" "$etcd" --data-dir=$here/data --quota-backend-bytes=-1 --heartbeat-interval=10 --election-timeout=50 \

@@ -4,6 +4,7 @@
 # Sets $drop to the prefix that runs a program as the process's user.
 member_user() {
   if [ "$uid" = 0 ] || [ "$uid" = root ]; then drop=
+  elif ! command -v setpriv >/dev/null; then drop="chroot --skip-chdir --userspec=$uid:$gid --groups=$groups /"
   elif [ -n "$groups" ]; then drop="setpriv --no-new-privs --reuid=$uid --regid=$gid --groups=$groups --"
   else drop="setpriv --no-new-privs --reuid=$uid --regid=$gid --clear-groups --"; fi
 }

@@ -1,0 +1,55 @@
+import { filePaths, SCRATCH } from '../cluster/places.js'
+import sh from './sh.json'
+import type { Site } from './site.js'
+
+export interface PairToJudge {
+  /** Path of etcd on the host, with its etcdctl beside it. */
+  readonly etcd: string
+
+  /** The CA file that the pair must work with, as PEM. */
+  readonly caPem: string
+  readonly certificatePem: string
+  /** Without this, the member's key on the host is used. */
+  readonly privateKeyPem?: () => string
+}
+
+/** The result of trying a pair. `said` is the output of etcd and etcdctl, and `why` is one clause. */
+export type Judged =
+  | { readonly kind: 'accepted' }
+  | { readonly kind: 'refused'; readonly said: string }
+  | { readonly kind: 'untried'; readonly why: string }
+
+/**
+ * Tries a key and certificate in a scratch etcd, which runs as the service user on a free port of 127.0.0.1.
+ * The etcdctl of the same release connects with the same pair. Go checks every name in the certificate
+ * against the name constraints, not only the one dialled (crypto/x509/verify.go), and uses the host's clock.
+ * Leaves nothing behind, and does not touch the running member. Throws Failure if the session is lost.
+ */
+export const judgePair = async (
+  site: Site,
+  { etcd, caPem, certificatePem, privateKeyPem }: PairToJudge,
+  scratch = `${SCRATCH}-${site.layout.serviceName}`,
+): Promise<Judged> => {
+  const parts = [caPem, certificatePem, ...(privateKeyPem ? [privateKeyPem()] : [])].map((text) =>
+    Buffer.from(text),
+  )
+  const { code, stdout, stderr } = await site.run({
+    label: 'check the key and certificate with etcd',
+    script: sh['judge-pair'],
+    args: [
+      scratch,
+      etcd,
+      etcd.replace(/etcd$/, 'etcdctl'),
+      site.layout.serviceUser,
+      privateKeyPem ? '' : filePaths(site.layout).serverKey,
+      ...parts.map(({ length }) => String(length)),
+    ],
+    stdin: Buffer.concat(parts),
+    timeoutMs: 60_000,
+  })
+  if (code !== 0) {
+    const why = stderr.trim().split('\n').at(-1) || `exit status ${code}`
+    return { kind: 'untried', why }
+  }
+  return stdout.trim() === 'accepted' ? { kind: 'accepted' } : { kind: 'refused', said: stderr }
+}
