@@ -71,3 +71,19 @@ export const withoutTail = (text: string, noise: RegExp): string => {
   while (end > 0 && noise.test(text.charAt(end - 1))) end--
   return text.slice(0, end)
 }
+
+/** Parses a JSON object. Returns an empty object for any other text. */
+export const jsonFields = (text: string): Record<string, unknown> => {
+  try {
+    const value: unknown = JSON.parse(text)
+    return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {}
+  } catch {
+    return {}
+  }
+}
+
+/** Splits a line at the first `separator`. The second part is empty if there is none. */
+export const splitOnce = (line: string, separator: string): readonly [string, string] => {
+  const at = line.indexOf(separator)
+  return at < 0 ? [line, ''] : [line.slice(0, at), line.slice(at + separator.length)]
+}

@@ -3,6 +3,7 @@
  * that contradict each other are a proof of divergence that costs nothing. HashKV shows the rest.
  */
 import type { StatusEntry } from './answers.js'
+import { groupBy } from './group-by.js'
 
 /** Proof that members hold different data. It does not show which of them is right. */
 export interface Divergence {
@@ -227,16 +228,6 @@ export const hashSides = (hashes: readonly MemberHash[], revision: string): read
     members: side.map(({ name }) => name),
     holds: `${side.length === 1 ? 'hashes' : 'hash'} to ${side[0]?.hash} at revision ${revision}`,
   }))
-
-/** Groups items by key, in the order in which the keys first appear. */
-const groupBy = <T>(items: readonly T[], keyOf: (item: T) => string): readonly (readonly T[])[] => [
-  ...items
-    .reduce((found, item) => {
-      const key = keyOf(item)
-      return found.set(key, [...(found.get(key) ?? []), item])
-    }, new Map<string, readonly T[]>())
-    .values(),
-]
 
 /** Returns the highest of some decimal revisions, or "0" if there is none. */
 export const highestRevision = (revisions: readonly string[]): string =>

@@ -1,3 +1,4 @@
+import { jsonFields } from '../text.js'
 /**
  * The steps that can fail in systemd before it runs the program, by exit status (systemd.exec(5), PROCESS
  * EXIT CODES). Other statuses concern settings that our units do not have.
@@ -172,15 +173,6 @@ const parseJsonComplaint = (message: string): readonly Complaint[] => {
   )
   const details = rest.map(([name, value]) => `${name} ${String(value)}`).join(', ')
   return [{ weight, text: details === '' ? msg : `${msg}: ${details}` }]
-}
-
-/** Returns the fields of a JSON log line, or none if it is not valid JSON. */
-const jsonFields = (message: string): Readonly<Record<string, unknown>> => {
-  try {
-    return JSON.parse(message) as Record<string, unknown>
-  } catch {
-    return {}
-  }
 }
 
 /** The default log format of etcd 3.4: "2026-11-24 21:15:54.502390 C | etcdmain: ". */

@@ -93,7 +93,7 @@ export const readMemberRows = async (site: Site): Promise<readonly string[]> => 
     timeoutMs: 60_000,
     mostBytes: 4 * 1024 * 1024,
   })
-  return stdout.split('\n').filter((line) => line !== '')
+  return linesIn(stdout)
 }
 
 /** Returns the path of a member's database file. */

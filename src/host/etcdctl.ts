@@ -30,7 +30,7 @@ export const runEtcdctl = (site: Site, { argv, timeoutMs }: TimedCommand): Promi
 export const etcdctlOn =
   (site: Site) =>
   (argv: readonly string[], timeoutMs: number): Promise<CommandResult> =>
-    runWithTimeout(site, sh.etcdctl, argv, timeoutMs, [])
+    runEtcdctl(site, { argv, timeoutMs })
 
 /**
  * Runs a tool on the database of a stopped member. If a process has the database locked after all, nothing

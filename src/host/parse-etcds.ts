@@ -2,7 +2,7 @@ import { assignmentsIn } from '../cluster/environment-file.js'
 import type { DormantEtcdFact, EtcdStart, ForeignEtcdFact, FoundDataFact } from '../cluster/observed-host.js'
 import { SCRATCH, UNIT_HEADING } from '../cluster/places.js'
 
-import { withoutEnds } from '../text.js'
+import { splitOnce, withoutEnds } from '../text.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 
 /** The unit or container that a process belongs to. */
@@ -182,7 +182,7 @@ const parseUnitStates = (rows: Rows): ReadonlyMap<string, UnitState> =>
       .map(([line = '']) => line)
       .join('\n')
       .split(/\n{2,}/)
-      .map((block) => new Map(block.split('\n').map((line) => splitAt(line, '='))))
+      .map((block) => new Map(block.split('\n').map((line) => splitOnce(line, '='))))
       .filter((values) => values.has('Id'))
       .map((values) => [
         values.get('Id') ?? '',
@@ -226,15 +226,9 @@ export const parseEtcdVariables = (text: string): Readonly<Record<string, string
   Object.fromEntries(
     text
       .split('\n')
-      .map((line) => splitAt(line, '='))
+      .map((line) => splitOnce(line, '='))
       .filter(([name]) => name.startsWith('ETCD_'))
       .map(([name, value]) => [name, unquote(value)]),
   )
 
 const unquote = (word: string): string => withoutEnds(word, /["']/)
-
-/** Splits a line at the first `separator`. The second part is empty if there is none. */
-const splitAt = (line: string, separator: string): readonly [string, string] => {
-  const at = line.indexOf(separator)
-  return at < 0 ? [line, ''] : [line.slice(0, at), line.slice(at + 1)]
-}

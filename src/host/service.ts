@@ -1,6 +1,7 @@
 import type { ServiceFact } from '../cluster/observed-host.js'
 import { STATE_DIR } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
+import { splitOnce } from '../text.js'
 import { runScript } from './refusal.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
@@ -43,12 +44,6 @@ export const parseServiceState = (lines: readonly string[]): ServiceState => {
     ...(notedDependents.length === 0 ? {} : { notedDependents }),
     ...(idleDependents.length === 0 ? {} : { idleDependents }),
   }
-}
-
-/** Splits a line at the first `separator`. The second part is empty if there is none. */
-const splitOnce = (line: string, separator: string): readonly [string, string] => {
-  const at = line.indexOf(separator)
-  return at < 0 ? [line, ''] : [line.slice(0, at), line.slice(at + separator.length)]
 }
 
 /** Reads the current state of the service from systemd. Throws Failure. */

@@ -1,4 +1,5 @@
 import type { Layout } from '../cluster/desired.js'
+import { groupBy } from '../cluster/group-by.js'
 import type { Discovery } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 
@@ -15,16 +16,9 @@ export interface Site extends HostSession {
   readonly discovery?: Discovery
 }
 
-/** Groups the sites that have the same key, in their order. */
-export const groupSites = (
-  sites: readonly Site[],
-  keyOf: (site: Site) => string,
-): readonly (readonly Site[])[] =>
-  [...new Set(sites.map(keyOf))].map((key) => sites.filter((site) => keyOf(site) === key))
-
 /** Words a command for a message: "systemctl start etcd on a, b and systemctl start etcd3 on c". */
 export const systemctlOn = (verb: string, sites: readonly Site[]): string =>
-  groupSites(sites, ({ layout }) => layout.serviceName)
+  groupBy(sites, ({ layout }) => layout.serviceName)
     .map(
       (alike) =>
         `systemctl ${verb} ${alike[0]!.layout.serviceName} on ${alike.map(({ member }) => member).join(', ')}`,

@@ -7,6 +7,7 @@ import { parseGatewayStatus, parseMemberList } from '../etcd/replies.js'
 import { errorSentence, withoutStop } from '../failure.js'
 import type { Site } from '../host/site.js'
 import { forwardedAgent, type ForwardedTls } from '../ssh/forward.js'
+import { jsonFields } from '../text.js'
 
 /** Time on top of etcd's own request timeout, so that etcd's error arrives before ours. */
 const SLACK_MS = 3000
@@ -55,16 +56,6 @@ export const gatewayPost =
       })
       call.end(text)
     })
-
-/** Parses a JSON object. Returns an empty object for any other text. */
-export const jsonFields = (text: string): Record<string, unknown> => {
-  try {
-    const value: unknown = JSON.parse(text)
-    return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {}
-  } catch {
-    return {}
-  }
-}
 
 /** Extracts the message from an error answer: `error` in 3.4 and 3.5, only `message` from 3.6 on. */
 const errorMessage = (text: string): string => {

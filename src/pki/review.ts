@@ -13,6 +13,7 @@ import {
 import { formatName, sameName, type ExtendedUsage, type SubjectAltNames, sortSans } from './der.js'
 import { type CertificateRequest, MEMBER_USAGES, DAY_MS } from './issue.js'
 import type { Issuer } from './issuer.js'
+import { hasIssued } from './trust.js'
 import { type ChainToVerify, verifyChain, whyGoCannotParse } from './verify.js'
 
 export interface ReviewOptions {
@@ -79,8 +80,8 @@ const otherRejections = (leaf: CertificateFacts, chain: ChainToVerify): readonly
 }
 
 /** Returns the first CA in `caPem` that signed the certificate. */
-const findIssuer = ({ x509 }: CertificateFacts, caPem: string): CertificateFacts | undefined =>
-  certificatesIn(caPem).find((ca) => x509.checkIssued(ca.x509) && x509.verify(ca.x509.publicKey))
+const findIssuer = (certificate: CertificateFacts, caPem: string): CertificateFacts | undefined =>
+  certificatesIn(caPem).find((ca) => hasIssued(ca, certificate))
 
 /** Returns a clause if a certificate is not valid now, or if it is due for renewal. */
 export const reviewTime = (

@@ -82,7 +82,7 @@ export const otherCasInAll = (bundles: readonly string[], pem: string): readonly
 }
 
 /** Checks by name and signature whether `ca` issued the certificate. */
-const hasIssued = (ca: CertificateFacts, { x509 }: CertificateFacts): boolean =>
+export const hasIssued = (ca: CertificateFacts, { x509 }: CertificateFacts): boolean =>
   x509.checkIssued(ca.x509) && x509.verify(ca.x509.publicKey)
 
 /**

@@ -1,3 +1,4 @@
+import { groupBy } from '../cluster/group-by.js'
 import type { HealthVerdict } from '../cluster/health.js'
 import { operationAndMode, isPlanned, OPERATIONS } from '../cluster/operations.js'
 import { healthLines } from '../cluster/verdict.js'
@@ -8,14 +9,13 @@ import { formatDuration } from '../time/format.js'
 import type { CommitLatency, Outcome } from './outcome.js'
 import { aboutOldData, listingLine, restoredLine } from './snapshots.js'
 import {
-  fileChanges,
-  groupBy,
-  obstaclesOf,
-  describeImpact,
-  type ReadyShown,
-  mergeSentences,
-  stageLines,
   allMemberNames,
+  describeImpact,
+  fileChanges,
+  mergeSentences,
+  obstaclesOf,
+  type ReadyShown,
+  stageLines,
 } from './steps.js'
 
 /**

@@ -1,23 +1,10 @@
+import { groupBy } from '../cluster/group-by.js'
 import { aspectTitle } from '../plan/blocked.js'
 import { planKind } from '../plan/plan-kind.js'
 import { type FileChange, subjectName, type BlockedPlan, type ShownPlan } from '../plan/plan.js'
 import { membersIn, type Stage, type StageKind, type StageOf, type InTurn } from '../plan/stage.js'
 import { STAGES } from '../plan/stages/planners.js'
 import type { Mark } from '../plan/stages/record.js'
-
-/** Groups things that have the same key, in the order in which each key first appears. */
-export const groupBy = <T>(
-  things: readonly T[],
-  keyOf: (thing: T) => string,
-): readonly (readonly [T, ...T[]])[] => {
-  const groups = new Map<string, [T, ...T[]]>()
-  for (const thing of things) {
-    const group = groups.get(keyOf(thing))
-    if (group === undefined) groups.set(keyOf(thing), [thing])
-    else group.push(thing)
-  }
-  return [...groups.values()]
-}
 
 /** Merges sentences of the form `NAME: TEXT` that share their text into one, `NAME, NAME: TEXT`. */
 export const mergeSentences = (sentences: readonly string[]): readonly string[] =>

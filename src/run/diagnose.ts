@@ -1,6 +1,7 @@
 // A failure says why etcd exited. The reason comes from the journal of the last start, which is found by
 // systemd's invocation ID and parsed by etcd/last-words.ts.
 
+import { groupBy } from '../cluster/group-by.js'
 import { raisedAlarms } from '../cluster/health-advice.js'
 import type { HealthVerdict } from '../cluster/health.js'
 import { quorumOf } from '../cluster/member.js'
@@ -17,7 +18,7 @@ import {
   serviceJournal,
   serviceStatus,
 } from '../host/service.js'
-import { type Site, groupSites, systemctlOn } from '../host/site.js'
+import { type Site, systemctlOn } from '../host/site.js'
 import { failureDetails } from '../report/annotations.js'
 import type { Run } from './run.js'
 
@@ -153,7 +154,7 @@ const withCauses = (
   down: readonly DownMember[],
 ): Partial<FailureFacts> => {
   const refused = down.filter(({ kind }) => kind === 'refused').map(({ site }) => site)
-  const lost = groupSites(refused, ({ layout }) => `${layout.serviceName} ${logDirectory(layout)}`).map(
+  const lost = groupBy(refused, ({ layout }) => `${layout.serviceName} ${logDirectory(layout)}`).map(
     describeRefusedStart,
   )
   const causes = [...down.map((one) => one.why), ...lost].filter(

@@ -13,7 +13,6 @@ import { parseEnvironment, parseStorage } from '../../../src/host/parse-facts.js
 import { commandFailure } from '../../../src/host/refusal.js'
 import { parseRestoreTraces } from '../../../src/host/restore.js'
 import { parseServiceState } from '../../../src/host/service.js'
-import { jsonFields } from '../../../src/observe/gateway.js'
 import { parseActivePeers, parseClusterVersion } from '../../../src/observe/loopback.js'
 import {
   begunToken,
@@ -25,6 +24,7 @@ import {
 import { diffLines } from '../../../src/plan/differences/text-diff.js'
 import { publicUrl } from '../../../src/runner/download.js'
 import type { HostSession } from '../../../src/ssh/port.js'
+import { jsonFields } from '../../../src/text.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
 import { differs, type Parser } from '../parser.js'
 
