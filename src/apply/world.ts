@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { adviceOnRefusal, type MemberListed } from '../cluster/answers.js'
-import type { Member } from '../cluster/member.js'
+import { hasPeerUrl, type Member } from '../cluster/member.js'
 import { dataDirOnHost } from '../cluster/places.js'
 import { findRaftMismatch } from '../cluster/raft-members.js'
 import { spaceForDefragment, inMebibytes } from '../cluster/sizes.js'
@@ -110,7 +110,7 @@ export interface MemberAccess {
 export const memberListEditor = (through: MemberAccess) => ({
   /** Adds a member as a learner, and returns its ID. */
   add: async ({ name, peerUrl }: Pick<Member, 'name' | 'peerUrl'>): Promise<string> => {
-    const row = (rows: readonly MemberListed[]) => rows.find(({ peerUrls }) => peerUrls.includes(peerUrl))
+    const row = (rows: readonly MemberListed[]) => rows.find((listed) => hasPeerUrl(listed, peerUrl))
     const rows = await changeMemberList(
       through,
       memberAdd(accessTo(through), name, peerUrl),
@@ -125,7 +125,7 @@ export const memberListEditor = (through: MemberAccess) => ({
   },
   readdress: async (id: string, peerUrl: string): Promise<void> => {
     await changeMemberList(through, memberUpdate(accessTo(through), id, peerUrl), (rows) =>
-      rows.some((row) => row.id === id && row.peerUrls.includes(peerUrl)),
+      rows.some((row) => row.id === id && hasPeerUrl(row, peerUrl)),
     )
   },
   /** Makes every member write this member's entry to its database again. Nothing else changes. */

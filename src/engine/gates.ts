@@ -1,5 +1,5 @@
 import type { KeysHash } from '../cluster/divergence.js'
-import { quorumOf } from '../cluster/member.js'
+import { hasPeerUrl, quorumOf } from '../cluster/member.js'
 import { clusterNamed } from '../cluster/observed.js'
 import { type MemberCondition, CLUSTER_CONDITIONS, type ClusterCondition } from '../cluster/roll-phase.js'
 import { isNearQuota } from '../cluster/sizes.js'
@@ -246,7 +246,7 @@ const judgeMemberList = (
     task.members.some((member) => member.name === name) && (ids.get(name) ?? id) === id
   for (const row of listed) {
     const { name, id, isLearner, peerUrls, clientUrls } = row
-    if (changing.some(({ leaves, joins = '' }) => leaves === id || peerUrls.includes(joins))) continue
+    if (changing.some(({ leaves, joins = '' }) => leaves === id || hasPeerUrl({ peerUrls }, joins))) continue
     if (except.some((of) => isUnnamed(of, row))) continue
     if (name === '')
       return finalRefusal(`the member ${id} at ${peerUrls.join(', ')} was added but has never started`)

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { Access, Accounts } from '../cluster/access.js'
 import type { MemberListed } from '../cluster/answers.js'
-import { quorumOf } from '../cluster/member.js'
+import { hasPeerUrl, quorumOf } from '../cluster/member.js'
 import { asFields, asHexId, parseExactJson, asString, asStrings } from './replies.js'
 
 /** The rows of one bucket, by their keys. */
@@ -140,7 +140,7 @@ export const knownMembers = (lines: readonly string[], ownId: string): MembersKn
   const isCurrent = members.some(({ id }) => id === ownId) && members.length === configuration.length
   if (!isCurrent) return { rows, members: rows, perhaps: [] }
   const isKnown = (row: MemberListed): boolean =>
-    members.some(({ id, peerUrls }) => id === row.id || peerUrls.some((url) => row.peerUrls.includes(url)))
+    members.some(({ id, peerUrls }) => id === row.id || peerUrls.some((url) => hasPeerUrl(row, url)))
   return { rows, members: nameStartedMembers(members, rows), perhaps: rows.filter((row) => !isKnown(row)) }
 }
 

@@ -6,7 +6,7 @@ import {
   authenticationRefusal,
 } from '../cluster/answers.js'
 import { parseAlarms } from '../cluster/health.js'
-import type { Member } from '../cluster/member.js'
+import { hasPeerUrl, type Member } from '../cluster/member.js'
 import type { ClusterObserved, MemberStatus, SilentMember, AccessRefused } from '../cluster/observed.js'
 import { mostCompleteList } from '../cluster/raft-members.js'
 import { memberList, type EtcdctlCommand, endpointHashKv } from '../etcd/etcdctl.js'
@@ -110,7 +110,7 @@ export const observeMembersOutsideHosts = async (
   { cluster, serving }: Pick<ClusterSeen, 'cluster' | 'serving'>,
 ): Promise<readonly string[]> => {
   const isOnKnownHost = ({ id, peerUrls }: MemberListed): boolean =>
-    hosts.some(({ host, member }) => host.dataOf?.memberId === id || peerUrls.includes(member.peerUrl))
+    hosts.some(({ host, member }) => host.dataOf?.memberId === id || hasPeerUrl({ peerUrls }, member.peerUrl))
   const responds = async ({ clientUrls: [clientUrl = ''] }: MemberListed): Promise<boolean> => {
     const command = STATUS.command({ endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS })
     // All hosts ask in parallel, because a dead member costs each of them the full timeout.

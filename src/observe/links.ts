@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { isIP } from 'node:net'
 import type { Duplex } from 'node:stream'
 import type { Desired } from '../cluster/desired.js'
-import type { Member } from '../cluster/member.js'
+import { hasPeerUrl, type Member } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { PeerLink, ClusterObserved } from '../cluster/observed.js'
 import { deadLinks, type PeerReport } from '../cluster/verdict.js'
@@ -237,7 +237,7 @@ const peerReports = (
   peers: readonly Peers[],
 ): readonly PeerReport[] =>
   hosts.map(({ member: { name, peerUrl }, host }, index) => {
-    const listed = cluster?.members.find(({ peerUrls }) => peerUrls.includes(peerUrl))
+    const listed = cluster?.members.find((row) => hasPeerUrl(row, peerUrl))
     const runs = host.service.activeState === 'active'
     return { name, memberId: runs ? (listed?.id ?? '') : '', peers: peers[index] }
   })

@@ -1,6 +1,6 @@
 import type { MemberListed } from '../cluster/answers.js'
 import { type Desired, everyoneIn } from '../cluster/desired.js'
-import { bareHost, type Member, portOf, urlHostname } from '../cluster/member.js'
+import { bareHost, hasPeerUrl, type Member, portOf, urlHostname } from '../cluster/member.js'
 import type { AdoptedHost, HostObserved, WireFact } from '../cluster/observed-host.js'
 import type { ClusterObserved, UpgradeFacts, V2Fact, OfflineData, Observed } from '../cluster/observed.js'
 import { walFolder } from '../cluster/places.js'
@@ -170,7 +170,9 @@ const readOfflineData = async (
   // The ID identifies a member on one of our hosts even if its address or port is about to change.
   const elsewhere = [...members, ...perhaps].filter(
     ({ id, peerUrls }) =>
-      !hosts.some(({ host, member }) => host.dataOf?.memberId === id || peerUrls.includes(member.peerUrl)),
+      !hosts.some(
+        ({ host, member }) => host.dataOf?.memberId === id || hasPeerUrl({ peerUrls }, member.peerUrl),
+      ),
   )
   const answering = (await Promise.all(elsewhere.map((row) => idIfReachable(site, row)))).flat()
   return [

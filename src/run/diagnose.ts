@@ -4,7 +4,7 @@
 import { groupBy } from '../cluster/group-by.js'
 import { raisedAlarms } from '../cluster/health-advice.js'
 import type { HealthVerdict } from '../cluster/health.js'
-import { quorumOf } from '../cluster/member.js'
+import { hasPeerUrl, quorumOf } from '../cluster/member.js'
 import { logDirectory } from '../cluster/places.js'
 import { unitName } from '../cluster/places.js'
 import { redactWords } from '../etcd/hidden.js'
@@ -183,9 +183,7 @@ const adviceForDown = (
   if (!allStopped || verdict === undefined || !hasQuorum(verdict)) return undefined
   const isListed = ({ member }: DownMember): boolean => {
     const peerUrl = inputs.desired.members.find(({ name }) => name === member)?.peerUrl ?? ''
-    return verdict.members.some(
-      (row) => !row.isLearner && (row.name === member || row.peerUrls.includes(peerUrl)),
-    )
+    return verdict.members.some((row) => !row.isLearner && (row.name === member || hasPeerUrl(row, peerUrl)))
   }
   // Started by hand, the etcd of a host that has not joined would only exit.
   if (verdict.members.length > 0 && !down.every(isListed) && deployStarts(down, verdict))

@@ -1,6 +1,6 @@
 import { everyoneIn } from '../../cluster/desired.js'
 import { firstStartPaths } from '../../cluster/member-setup.js'
-import type { Member } from '../../cluster/member.js'
+import { hasPeerUrl, type Member } from '../../cluster/member.js'
 import { sameRaftMembers, canLoseMembers } from '../../cluster/raft-members.js'
 import { joinWith, removeEngine, MEMBER_RULES } from '../../engine/members.js'
 import { requestTimeoutMs } from '../../etcd/etcdctl.js'
@@ -152,7 +152,7 @@ export const leavingMembers = (
   items.map(({ member, id }) => {
     const row = observed.cluster?.members.find((each) => each.id === id)
     if (!row) throw new Error(`${member} (${id}) is in no member list`)
-    return everyoneIn(desired).find(({ peerUrl }) => row.peerUrls.includes(peerUrl)) ?? memberOfRow(row)
+    return everyoneIn(desired).find(({ peerUrl }) => hasPeerUrl(row, peerUrl)) ?? memberOfRow(row)
   })
 
 /**
