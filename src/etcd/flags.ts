@@ -252,10 +252,15 @@ const lastFlag = ({ args, inherited }: Desired['etcd'], name: string) =>
   [...(inherited?.[0]?.flags ?? []), ...args].findLast((flag) => flag.name === name)
 
 /** Returns the least quota in bytes that the members have once the inputs are applied; Infinity if none. */
-export const databaseQuota = ({ etcd, layout }: Pick<Desired, 'etcd'> & Partial<Desired>): number => {
+export const databaseQuota = ({
+  etcd,
+  layout,
+  layouts = {},
+}: Pick<Desired, 'etcd'> & Partial<Desired>): number => {
   const asked = lastFlag(etcd, QUOTA_FLAG)
   if (asked) return quotaFor(asked.value)
-  if (layout?.adopted) return quotaFor(layout.adopted.quotaBytes)
+  const adopted = [layout, ...Object.values(layouts)].flatMap((one) => one?.adopted ?? [])
+  if (layout?.adopted) return Math.min(...adopted.map(({ quotaBytes }) => quotaFor(quotaBytes)))
   const isQuota = ({ name }: EtcdFlag): boolean => name === QUOTA_FLAG
   const kept = (etcd.kept ?? []).flatMap(({ flags }) => flags.filter(isQuota))
   if (kept.length > 0) return Math.min(...kept.map(({ value }) => quotaFor(value)))

@@ -1,5 +1,5 @@
 import type { MemberListed } from '../../cluster/answers.js'
-import type { Desired } from '../../cluster/desired.js'
+import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { type Member, quorumOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
@@ -256,7 +256,7 @@ const unfitNewHosts = (
     return {
       ...entry,
       clause,
-      next: adviceOnFormerMember(desired.layout),
+      next: adviceOnFormerMember(layoutOf(desired, { name: entry.member })),
       findingKind: 'data-of-other-cluster',
     }
   })

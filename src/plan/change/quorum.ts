@@ -1,4 +1,4 @@
-import { type Desired, desiredFor } from '../../cluster/desired.js'
+import { type Desired, desiredFor, layoutOf } from '../../cluster/desired.js'
 import { quorumOf, faultTolerance } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -48,11 +48,12 @@ export interface QuorumJudgement {
  * only if the others form a quorum and none of them stays down.
  */
 export const judgeQuorum = (
-  { members, roll, health, layout }: Desired,
+  desired: Desired,
   { cluster, hosts, silent = [] }: Observed,
   changes: readonly MemberChange[],
   rolling: readonly MemberChange[],
 ): QuorumJudgement => {
+  const { members, roll, health } = desired
   const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? members.length
   const quorum = quorumOf(voters)
   const tolerance = faultTolerance(voters)
@@ -81,8 +82,8 @@ export const judgeQuorum = (
             about: aboutMembers(change.member.name),
             problem: `${downClause(change)}, and ${voters - down.length} of ${voters} voters are up, fewer than the quorum of ${quorum}`,
             down: true,
-            next: `bring the members back first (systemctl start ${layout.serviceName}); nothing is restarted, and no certificate replaced, until there is a quorum`,
-            ...differentCaCause({ layout }, change.host, hosts),
+            next: `bring the members back first (systemctl start ${layoutOf(desired, change.member).serviceName}); nothing is restarted, and no certificate replaced, until there is a quorum`,
+            ...differentCaCause(desiredFor(desired, change.member), change.host, hosts),
             ...rejectedSourceCause(change.host),
           }))
         : []),
@@ -179,7 +180,7 @@ export const judgeReadiness = (
         ...restartNotes(planned).map(
           (problem) => `${member.name}: ${problem}, which would block a restart of its member`,
         ),
-        ...storageNotes(host, desired.layout),
+        ...storageNotes(host, layoutOf(desired, member)),
       ]),
     ],
   }

@@ -1,4 +1,4 @@
-import type { Desired } from '../../cluster/desired.js'
+import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { type Member, faultTolerance, quorumOf } from '../../cluster/member.js'
 import { type Observed, clusterNamed } from '../../cluster/observed.js'
 import { OLD_MEMBERS_ADVICE } from '../../cluster/raft-members.js'
@@ -116,7 +116,7 @@ const defragHostFindings = (
   { name }: Member,
   members: readonly string[],
 ): readonly Finding[] => {
-  const { layout } = desired
+  const layout = layoutOf(desired, { name })
   const { hosts, cluster } = observed
   const host = hosts.find(({ member }) => member === name)
   const about = aboutMembers(name)

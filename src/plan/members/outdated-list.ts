@@ -1,5 +1,5 @@
 import type { MemberListed } from '../../cluster/answers.js'
-import { type Desired, everyoneIn } from '../../cluster/desired.js'
+import { type Desired, everyoneIn, layoutOf } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../../cluster/observed.js'
@@ -130,15 +130,15 @@ const notInHostsFinding = (row: MemberListed): Finding => ({
 })
 
 /** Explains how to repair one member by hand, if no correct member answers. */
-const manualRepairFindings = (
-  { layout: { dataDir, serviceName } }: Desired,
-  old: readonly AtOdds[],
-): readonly Finding[] =>
-  old.map(({ member, says }) => ({
-    kind: 'only-old-members',
-    about: aboutMembers(member),
-    problem: says,
-    next:
-      `on one of them, run systemctl stop ${serviceName}, move the newest file in ${dataDir}/member/snap that ends in .snap elsewhere, and start it again ` +
-      '(if it does not start, put that file back); once it works with the right members, deploy repairs the others',
-  }))
+const manualRepairFindings = (desired: Desired, old: readonly AtOdds[]): readonly Finding[] =>
+  old.map(({ member, says }) => {
+    const { dataDir, serviceName } = layoutOf(desired, { name: member })
+    return {
+      kind: 'only-old-members',
+      about: aboutMembers(member),
+      problem: says,
+      next:
+        `on one of them, run systemctl stop ${serviceName}, move the newest file in ${dataDir}/member/snap that ends in .snap elsewhere, and start it again ` +
+        '(if it does not start, put that file back); once it works with the right members, deploy repairs the others',
+    }
+  })

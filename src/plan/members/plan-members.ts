@@ -124,7 +124,10 @@ const stayingFindings = (desired: Desired, observed: Observed, member: Member): 
   const host = hostOf(observed, member)
   const { activeState } = host.service
   const answers = observed.cluster?.statuses?.some((status) => status.member === member.name) ?? true
-  const foreignData = withSubject(about, foreignDataFindings(desired, member, host, observed.cluster))
+  const foreignData = withSubject(
+    about,
+    foreignDataFindings(desiredFor(desired, member), member, host, observed.cluster),
+  )
   if (activeState === 'active' && answers) return foreignData
   return [
     ...foreignData,
@@ -132,8 +135,8 @@ const stayingFindings = (desired: Desired, observed: Observed, member: Member): 
       kind: 'member-down',
       about,
       problem: `${activeState === 'active' ? 'does not answer at its client URL' : `its service is ${activeState}`}, and members are changed only while all that stay are healthy`,
-      next: `look at its journal and start it (systemctl start ${desired.layout.serviceName}); if its disk is permanently lost, empty its data directory to have the member replaced`,
-      ...differentCaCause(desired, host, observed.hosts),
+      next: `look at its journal and start it (systemctl start ${layoutOf(desired, member).serviceName}); if its disk is permanently lost, empty its data directory to have the member replaced`,
+      ...differentCaCause(desiredFor(desired, member), host, observed.hosts),
       down: true,
     },
   ]
@@ -280,11 +283,11 @@ export const planMembers = (
       summary: `${clusterNamed(cluster.clusterId)}: ${description.summary}`,
       quorum: description.quorum,
       notes: [
-        ...joining.flatMap(({ member }) => storageNotes(hostOf(observed, member), desired.layout)),
+        ...joining.flatMap(({ member }) => storageNotes(hostOf(observed, member), layoutOf(desired, member))),
         ...leaving.flatMap(({ member, up, reached }) =>
           when(
             up && !reached,
-            `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run systemctl disable --now ${desired.layout.serviceName} there)`,
+            `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run systemctl disable --now ${layoutOf(desired, member).serviceName} there)`,
           ),
         ),
       ],

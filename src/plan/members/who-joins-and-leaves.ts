@@ -1,5 +1,5 @@
 import type { MemberListed } from '../../cluster/answers.js'
-import { type Desired, desiredFor, type EtcdFlag, everyoneIn } from '../../cluster/desired.js'
+import { type Desired, desiredFor, type EtcdFlag, everyoneIn, layoutOf } from '../../cluster/desired.js'
 import { type Member, quorumOf, faultTolerance, hasPeerUrl } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { type ClusterObserved, type Observed, clusterNamed } from '../../cluster/observed.js'
@@ -317,7 +317,7 @@ const leavingHostFindings = (desired: Desired, observed: Observed): readonly Fin
         kind: 'leave-without-cluster',
         about: aboutMembers(member.name),
         problem: `is marked to leave, and ${left.clause}`,
-        next: `start etcd there (systemctl start ${desired.layout.serviceName}), because new members get their data from it; if you do not need its data, leave it out of hosts`,
+        next: `start etcd there (systemctl start ${layoutOf(desired, member).serviceName}), because new members get their data from it; if you do not need its data, leave it out of hosts`,
       },
     ]
   })

@@ -1,0 +1,45 @@
+/** Members that another tool has set up may differ in everything. A plan must speak of each one's own. */
+import { expect, test } from 'vitest'
+import type { Desired } from '../../src/cluster/desired.js'
+import { databaseQuota } from '../../src/etcd/flags.js'
+import { judgeQuorum } from '../../src/plan/change/quorum.js'
+import { makePlan } from '../../src/plan/make-plan.js'
+import { findingsOf } from './acts.js'
+import { changed, cluster, down, statuses } from './change/worlds.js'
+import * as w from './world.js'
+
+const layouts = Object.fromEntries(
+  w.names.map((name, index) => [
+    name,
+    { ...w.desired.layout, serviceName: `kv${index}`, dataDir: `/srv/kv${index}` },
+  ]),
+)
+const unlike: Desired = { ...w.desired, layout: layouts[w.names[0]!]!, layouts }
+
+test("defrag names the directory of the member that lacks space, not the first member's", () => {
+  const airy = statuses(0).map((status) => ({ ...status, dbSize: 5e8, dbSizeInUse: 1e8 }))
+  const observed = changed(
+    { 1: ({ dataDir }) => ({ dataDir: { ...dataDir, availableBytes: 0 } }) },
+    { cluster: { ...cluster, statuses: airy } },
+  )
+  const [found] = findingsOf(makePlan({ ...unlike, operation: 'defrag' }, observed, { now: w.now }))
+  expect(found?.problem).toMatch(/^\/srv\/kv1 has/)
+})
+
+test('the advice to start members names the service of each', () => {
+  const observed = changed({ 1: down, 2: down })
+  const changes = observed.hosts.map((host, index) => ({
+    member: w.members[index],
+    host,
+    down: index > 0,
+    renew: [],
+  }))
+  const { findings } = judgeQuorum(unlike, observed, changes as never, [])
+  expect(findings.map(({ next }) => /systemctl start (\w+)/.exec(next)?.[1])).toEqual(['kv1', 'kv2'])
+})
+
+test('the least quota of all members counts', () => {
+  const withQuota = (quotaBytes: string) => ({ ...w.desired.layout, adopted: { quotaBytes } }) as never
+  const [large, small] = [withQuota('8000'), withQuota('2000')]
+  expect(databaseQuota({ ...w.desired, layout: large, layouts: { a: large, b: small } })).toBe(2000)
+})
