@@ -248,12 +248,16 @@ describe('what a run works on', () => {
     ],
     [
       'endpoints without scheme, port, or with a path',
-      { ...healthByEndpoints, endpoints: '10.0.0.1:2379\nhttps://10.0.0.2\nhttps://h:2379/v3\nhttps://h:0' },
+      {
+        ...healthByEndpoints,
+        endpoints: '10.0.0.1:2379\nhttps://10.0.0.2\nhttps://h:2379/v3\nhttps://h:0\nhttps://h:00',
+      },
       [
         `endpoints "10.0.0.1:2379" is not a URL that begins with https:// or http:// ${URL}`,
         `endpoints "https://10.0.0.2" does not end in a port; add etcd's client port ${URL}`,
         `endpoints "https://h:2379/v3" does not end in a port; add etcd's client port ${URL}`,
         `endpoints "https://h:0" has the port 0, which no member can have ${URL}`,
+        `endpoints "https://h:00" has the port 0, which no member can have ${URL}`,
       ],
     ],
     [

@@ -44,6 +44,8 @@ describe('the inputs of a restore', () => {
     [{ 'restore-from': '2026-02-30T03:00Z' }, 'is not a valid date'],
     [{ 'restore-from': '2026-13-01T03:00Z' }, 'is not a valid date'],
     [{ 'restore-from': 'Thu 2026-12-24 03:00:00 CST' }, 'give its offset'],
+    [{ 'restore-from': '2026-12-24 15:00 AM UTC' }, 'is not a valid date'],
+    [{ 'restore-from': '2026-12-24 27:00 PM UTC' }, 'is not a valid date'],
     [{ 'restore-from': 'yesterday' }, 'is not a full time'],
     [{ 'restore-from': '24.12.2026' }, 'is not a full time'],
     [{ 'restore-from': '03:00' }, 'is not a full time'],

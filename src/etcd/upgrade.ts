@@ -144,7 +144,7 @@ export const judgeV2 = (
   if (found.length > 0) {
     return {
       refusal:
-        `${memberNames(found)} holds data of the v2 API, on which etcd 3.6 does not start ` +
+        `${memberNames(found)} ${found.length === 1 ? 'holds' : 'hold'} data of the v2 API, on which etcd 3.6 does not start ` +
         `(${[...new Set(found.map(({ reason }) => reason))].join('; ')})`,
       next: found.some(isInStore)
         ? `delete the keys of the v2 API with their directories, and its users and roles (ETCDCTL_API=2 etcdctl ls, then rm --recursive; if that API is off, first deploy the version that runs now with --enable-v2=true in etcd-args), then ${NEW_SNAPSHOT}`

@@ -384,7 +384,7 @@ export const parseEndpoint = (text: string): Parsed<string> => {
   }
   // The URL class drops the default port of a scheme, etcdctl needs it.
   const port = /:(\d+)\/?$/.exec(text)?.[1] ?? ''
-  if (port === '0') return bad(text, 'has the port 0, which no member can have', ENDPOINT)
+  if (Number(port) === 0) return bad(text, 'has the port 0, which no member can have', ENDPOINT)
   return good(`${url.protocol}//${url.hostname}:${Number(port)}`)
 }
 

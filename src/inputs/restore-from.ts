@@ -46,6 +46,9 @@ const parseTime = (text: string): Parsed<RestoreFrom> | undefined => {
       '2026-12-24 04:00 +01:00',
     )
   if (zone === undefined) return bad(text, 'has no time zone; add Z for UTC, or an offset', TIME_EXAMPLE)
+  // 15:00 PM can mean only one thing, and 15:00 AM cannot.
+  if (half !== undefined && Number(hour) > (half.toUpperCase() === 'PM' ? 23 : 12))
+    return bad(text, 'is not a valid date and time', TIME_EXAMPLE)
   const hours =
     half === undefined ? hour : String((Number(hour) % 12) + (half.toUpperCase() === 'PM' ? 12 : 0))
   const local = `${year}-${month}-${day}T${hours.padStart(2, '0')}:${minute}:${second}`
