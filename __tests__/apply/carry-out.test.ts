@@ -87,7 +87,7 @@ describe('stages that are carried out', () => {
       return times
     }
     expect(await touched(w.freshWorld, ['fetch', 'guard', 'verify', 'confirm'])).toBe(0)
-    expect(await touched(w.freshWorld, ['prepare', 'found'])).toBe(2)
+    expect(await touched(w.freshWorld, ['prepare', 'bootstrap'])).toBe(2)
     const waiting = w.world(w.hostsOf(w.waitingHost, w.waitingHost, w.waitingHost))
     expect(await touched(waiting, ['prepare', 'guard'])).toBe(0)
   })

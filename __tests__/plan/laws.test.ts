@@ -27,7 +27,7 @@ describe('law 10: bootstrap only where nothing is', () => {
     fc.assert(
       fc.property(fc.oneof(anyWorld, nearlyBlankWorld), (observed) => {
         const plan = planOf(observed)
-        const starts = actsOf(plan).some(({ kind }) => kind === 'found')
+        const starts = actsOf(plan).some(({ kind }) => kind === 'bootstrap')
         if (starts) bootstraps++
         if (observed.hosts.some((host) => holdsUnmarkedData(host) || hasOtherEtcd(host)))
           expect(starts).toBe(false)
@@ -53,7 +53,7 @@ describe('law 10: bootstrap only where nothing is', () => {
         const of = (kind: string): readonly string[] =>
           acts.filter((act) => act.kind === kind).map(({ member }) => member)
         expect(observed.cluster).toBeDefined()
-        expect(of('found')).toEqual([])
+        expect(of('bootstrap')).toEqual([])
         expect(of('roll').filter((member) => lost.includes(member))).toEqual([])
         expect(of('start').filter((member) => lost.includes(member))).toEqual([])
         // Those that are stopped with their data come first, and the others once these serve.

@@ -20,7 +20,7 @@ const CASES: readonly [name: string, world: Observed, stages: readonly string[]]
   [
     'a bootstrap',
     w.freshWorld,
-    ['fetch: 1 2 3', 'prepare: 1 2 3', 'found: 1 2 3', 'guard: 1 2 3', 'verify: 1 2 3', 'confirm: 1 2 3'],
+    ['fetch: 1 2 3', 'prepare: 1 2 3', 'bootstrap: 1 2 3', 'guard: 1 2 3', 'verify: 1 2 3', 'confirm: 1 2 3'],
   ],
   [
     'a bootstrap whose members all run: the notes are there for all, and every unit is to ask for its log',

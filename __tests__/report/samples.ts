@@ -59,7 +59,7 @@ export const bootstrapPlan: ReadyPlan = {
       kind: 'prepare',
       items: [{ act: 'write-unit', member: 'etcd-192.168.1.1', reason: 'there is none' }],
     },
-    { kind: 'found', items: [{ member: 'etcd-192.168.1.1', reason: 'all at once' }] },
+    { kind: 'bootstrap', items: [{ member: 'etcd-192.168.1.1', reason: 'all at once' }] },
     { kind: 'guard', items: [{ member: 'etcd-192.168.1.1', reason: 'its unit asks for its log' }] },
   ],
   units: [],

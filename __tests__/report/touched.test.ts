@@ -54,7 +54,7 @@ describe('the members table calls touched', () => {
             { ...item(three), act: 'write-unit' },
           ],
         },
-        { kind: 'found', items: [item(three)] },
+        { kind: 'bootstrap', items: [item(three)] },
         guarded,
       ),
       [`${three}: created`],

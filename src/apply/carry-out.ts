@@ -74,7 +74,7 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
     force: members.force,
     fetch: bootstrap.fetch,
     prepare: bootstrap.prepare,
-    found: bootstrap.found,
+    bootstrap: bootstrap.found,
     guard: bootstrap.guard,
     'new-places': newPlaces,
     correct: change.correct,

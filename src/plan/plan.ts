@@ -105,7 +105,7 @@ export interface ReadyPlan extends StepPlan {
 }
 
 /** One step of a run, with the main facts of its target. */
-export interface RunStep extends StepPlan {
+export interface RunStep<S = Stage> extends StepPlan<S> {
   /** X.Y.Z that the step installs or keeps; empty if the step is not concerned with the release. */
   readonly version: string
   /** `NAME=PEER-URL` of each member of its target. */
@@ -113,9 +113,9 @@ export interface RunStep extends StepPlan {
 }
 
 /** The work between two looks at the hosts. */
-export interface StepPlan {
+export interface StepPlan<S = Stage> {
   /** The stages in the order in which they are carried out; empty if nothing changes. */
-  readonly stages: readonly Stage[]
+  readonly stages: readonly S[]
   /** One line for people: "bootstrap 3 members with etcd 3.6.14". */
   readonly summary: string
   /** The cluster that is changed; absent if it is not known, or there is none yet. */

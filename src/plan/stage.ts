@@ -51,8 +51,23 @@ export type StageOf<K extends StageKind> = {
 
 export type Stage = StageOf<StageKind>
 
+/** A stage as reports have it. */
+export type ReportedStage = {
+  [Kind in StageKind]: {
+    readonly kind: Kind extends 'bootstrap' ? 'found' : Kind
+    readonly items: readonly StageItems[Kind][]
+  }
+}[StageKind]
+
+/** Returns a stage under its name in reports and digests, which must never change. */
+export const asReported = (stage: Stage): ReportedStage =>
+  stage.kind === 'bootstrap' ? { ...stage, kind: 'found' } : stage
+
 /** Returns the members that have an item in a stage of these kinds, in order. */
-export const membersIn = (stages: readonly Stage[], ...kinds: readonly StageKind[]): readonly string[] =>
+export const membersIn = <K extends string>(
+  stages: readonly { readonly kind: K; readonly items: readonly Item[] }[],
+  ...kinds: readonly NoInfer<K>[]
+): readonly string[] =>
   stages.flatMap(({ kind, items }) => (kinds.includes(kind) ? items.map(({ member }) => member) : []))
 
 /** Returns the names of the members that these stages restart in a new layout. */

@@ -7,15 +7,16 @@ import { planKind } from '../plan/plan-kind.js'
 import {
   allStages,
   bringsMembersBack,
-  subjectName,
   type Finding,
-  type ReadyPlan,
-  type ShownPlan,
   type PlanKind,
+  type ReadyPlan,
+  type RunStep,
   shownPlan,
+  type ShownPlan,
+  subjectName,
 } from '../plan/plan.js'
 import { recordedInputs, type Recorded } from '../plan/record.js'
-import { membersIn, type Stage } from '../plan/stage.js'
+import { asReported, membersIn, type ReportedStage } from '../plan/stage.js'
 import { planDigest } from '../plan/steps/digest.js'
 import { withDependentEffects } from '../plan/warnings/dependents.js'
 import { planLines } from './lines.js'
@@ -24,14 +25,19 @@ import type { Outcome } from './outcome.js'
 /**
  * A plan in the report and the output `plan`. `summary` and `steps` cover the run, the rest its first step.
  */
-export interface PlanDocument extends Omit<Partial<ReadyPlan>, 'kind' | 'stages' | 'summary' | 'units'> {
+export interface PlanDocument extends Omit<
+  Partial<ReadyPlan>,
+  'kind' | 'stages' | 'steps' | 'summary' | 'units'
+> {
   /**
    * `bootstrap`: a cluster is created, or its creation is finished. `roll`: an existing cluster is changed.
    * `none`: everything is as asked. `blocked`: the run is refused.
    */
   readonly kind: 'bootstrap' | 'roll' | 'none' | 'blocked'
   /** The stages of the first step, in order; empty if nothing changes or the plan is blocked. */
-  readonly stages: readonly Stage[]
+  readonly stages: readonly ReportedStage[]
+  /** All steps in order, the first one included; absent if there is only one. */
+  readonly steps?: readonly RunStep<ReportedStage>[]
   /** Differences that block the plan because a bootstrap is unfinished. */
   readonly differences: readonly { readonly member: string; readonly what: string; readonly detail: string }[]
   /** Problems of the hosts, the cluster or the inputs that block the plan. */
@@ -93,12 +99,19 @@ export const planJson = (plan: ShownPlan): PlanDocument =>
         })),
       }
     : {
-        ...plan,
+        ...withReportedStages(plan),
         ...continuationFields(plan),
         kind: KIND_IN_REPORT[planKind(plan)],
         differences: [],
         findings: [],
       }
+
+/** Gives the stages of a plan, and of its steps, their names in reports. */
+const withReportedStages = ({ steps, ...plan }: Omit<ReadyPlan, 'units'>) => ({
+  ...plan,
+  stages: plan.stages.map(asReported),
+  ...(steps && { steps: steps.map((step) => ({ ...step, stages: step.stages.map(asReported) })) }),
+})
 
 /** Derives the fields with which schema 3 says that a run goes on after its first step. */
 const continuationFields = (

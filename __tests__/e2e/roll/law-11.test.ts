@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type Gates, openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
-import type { StageKind } from '../../../src/plan/stage.js'
+import type { ReportedStage } from '../../../src/plan/stage.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 
 /** Commands that leave nothing that lasts, but for lines in the journal. */
@@ -10,7 +10,7 @@ const LOOKS =
   /^(look |list |read |test the restore |lock |check |have etcd |write a line into the journal|run etcdctl (member list|endpoint)|run etcdutl snapshot status)/
 
 /** The stages that each command may belong to. What is in neither list is a write that nobody has thought of. */
-const WRITES: Readonly<Record<string, readonly StageKind[]>> = {
+const WRITES: Readonly<Record<string, readonly ReportedStage['kind'][]>> = {
   'create user etcd': ['prepare'],
   'create etcd': ['prepare'],
   'create directories': ['prepare', 'correct', 'snapshot', 'staging'],
@@ -67,7 +67,7 @@ describe('law 11: every change on a host is in a stage of the plan that was show
     const { exitCode, log, outputs } = await run({ ...(await lab.inputs([1], more['version'])), ...more })
     expect(exitCode, log).toBe(0)
     const { stages } = JSON.parse(outputs['plan'] ?? '') as {
-      readonly stages: readonly { kind: StageKind }[]
+      readonly stages: readonly { kind: ReportedStage['kind'] }[]
     }
     const shown = stages.map(({ kind }) => kind)
     const writes = [...ran].filter((name) => !LOOKS.test(name))

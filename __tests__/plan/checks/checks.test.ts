@@ -11,7 +11,7 @@ import { expectWording, mentioning } from '../findings.js'
 import * as w from '../world.js'
 
 const MIB = 1024 * 1024
-const WORKS: readonly Work[] = ['found', 'restart', 'install', 'renew', 'correct']
+const WORKS: readonly Work[] = ['bootstrap', 'restart', 'install', 'renew', 'correct']
 const mount = (more: Partial<MountFact> = {}): MountFact => ({
   device: '8:1',
   point: '/',
@@ -21,7 +21,7 @@ const mount = (more: Partial<MountFact> = {}): MountFact => ({
 })
 
 const [member] = w.members
-const at = (work: Work): HostObserved => (work === 'found' ? w.bareHost : w.runningHost)(member!)
+const at = (work: Work): HostObserved => (work === 'bootstrap' ? w.bareHost : w.runningHost)(member!)
 const place = (change: Partial<DirectoryFact>) => (of: DirectoryFact) => ({ ...of, ...change })
 const asked = (work: Work, change: (host: HostObserved) => Partial<HostObserved>): WorkOnHost => {
   const host = { ...at(work), ...change(at(work)) }
@@ -39,50 +39,50 @@ const FAULTS: readonly [
     'a disk that is not mounted',
     () => ({ unmounted: ['/var/lib'] }),
     ['disk-not-mounted', '/var/lib'],
-    ['found'],
+    ['bootstrap'],
   ],
-  ['another init', () => ({ init: 'runit' }), ['no-systemd', 'runit'], ['found', 'restart', 'correct']],
+  ['another init', () => ({ init: 'runit' }), ['no-systemd', 'runit'], ['bootstrap', 'restart', 'correct']],
   [
     'a machine without a release',
     () => ({ machine: 'riscv64' }),
     ['unsupported-architecture', 'riscv64'],
-    ['found', 'install'],
+    ['bootstrap', 'install'],
   ],
   [
     'a masked unit',
     ({ service }) => ({ service: { ...service, loadState: 'masked' } }),
     ['unit-masked', 'etcd.service'],
-    ['found', 'restart', 'correct'],
+    ['bootstrap', 'restart', 'correct'],
   ],
   [
     'a clock hours ahead',
     () => ({ clockSkewMs: 3 * 3_600_000 }),
     ['clock-skew', 'ahead'],
-    ['found', 'restart', 'install', 'renew'],
+    ['bootstrap', 'restart', 'install', 'renew'],
   ],
   [
     'bin-dir mounted noexec',
     ({ binDir }) => ({ binDir: { ...binDir, mount: mount({ noexec: true, point: '/opt' }) } }),
     ['noexec', '/opt/kube/bin', '/opt'],
-    ['found', 'restart', 'install'],
+    ['bootstrap', 'restart', 'install'],
   ],
   [
     'a user without a group of the same name',
     () => ({ userExists: true, account: { uid: '998', nameOfUid: 'etcd', groupExists: false } }),
     ['group-missing', 'etcd'],
-    ['found', 'restart', 'renew', 'correct'],
+    ['bootstrap', 'restart', 'renew', 'correct'],
   ],
   [
     'a user with the id of another one',
     () => ({ userExists: true, account: { uid: '0', nameOfUid: 'root', groupExists: true } }),
     ['uid-shared', 'etcd', 'root', '(0)'],
-    ['found', 'restart', 'renew', 'correct'],
+    ['bootstrap', 'restart', 'renew', 'correct'],
   ],
   [
     'a user with the id of another one that is not root',
     () => ({ userExists: true, account: { uid: '998', nameOfUid: 'db', groupExists: true } }),
     ['uid-shared', 'etcd', 'db', '(998)'],
-    ['found', 'restart', 'renew', 'correct'],
+    ['bootstrap', 'restart', 'renew', 'correct'],
   ],
   [
     'a user that is gone',
@@ -94,25 +94,25 @@ const FAULTS: readonly [
     'a full data-dir',
     ({ dataDir }) => ({ dataDir: place({ availableBytes: 191 * MIB })(dataDir) }),
     ['no-space', '/var/lib/etcd', '191 MiB'],
-    ['found', 'restart'],
+    ['bootstrap', 'restart'],
   ],
   [
     'a data-dir without inodes',
     ({ dataDir }) => ({ dataDir: place({ availableInodes: 3 })(dataDir) }),
     ['no-inodes', '/var/lib/etcd', '3', '16'],
-    ['found', 'restart'],
+    ['bootstrap', 'restart'],
   ],
   [
     'a data-dir that is read-only',
     ({ dataDir }) => ({ dataDir: place({ writable: false })(dataDir) }),
     ['not-writable', '/var/lib/etcd'],
-    ['found', 'restart', 'correct'],
+    ['bootstrap', 'restart', 'correct'],
   ],
   [
     'a full ca-dir',
     ({ caDir }) => ({ caDir: place({ availableBytes: 60 * 1024 })(caDir) }),
     ['no-space', '/etc/kubernetes/ssl'],
-    ['found', 'restart', 'renew'],
+    ['bootstrap', 'restart', 'renew'],
   ],
   [
     'a full bin-dir',
@@ -124,7 +124,7 @@ const FAULTS: readonly [
     'no room for our own notes',
     ({ tempDir }) => ({ stateDir: place({ availableBytes: 0 })(tempDir) }),
     ['no-space', 'state directory', ' 0 MiB'],
-    ['found', 'restart'],
+    ['bootstrap', 'restart'],
   ],
 ]
 
@@ -177,7 +177,7 @@ describe('a host that is asked before something is done there', () => {
 })
 
 describe('a way that others can change', () => {
-  const WORKS: readonly Work[] = ['found', 'restart', 'install', 'renew', 'correct']
+  const WORKS: readonly Work[] = ['bootstrap', 'restart', 'install', 'renew', 'correct']
   const [member] = w.members
   const exposed = (change: Partial<ExposedFact> = {}): ExposedFact => ({
     of: 'data',
@@ -187,7 +187,7 @@ describe('a way that others can change', () => {
     ...change,
   })
   const find = (facts: readonly ExposedFact[], work: Work = 'restart', more: Partial<WorkOnHost> = {}) => {
-    const host = { ...(work === 'found' ? w.bareHost : w.runningHost)(member!), exposed: facts }
+    const host = { ...(work === 'bootstrap' ? w.bareHost : w.runningHost)(member!), exposed: facts }
     const of = { desired: w.desired, observed: w.world([host]), host, works: new Set([work]), ...more }
     return checkHost(of).filter(({ kind }) => kind === 'unsafe-directory')
   }

@@ -128,6 +128,6 @@ describe('all members go to other hosts', () => {
   })
 
   it('but one is where they have left nothing', () => {
-    expect(toldBy(planOf(worldWith(w.members.map(w.bareHost)), toThem))).toContain('found: 4 5 6')
+    expect(toldBy(planOf(worldWith(w.members.map(w.bareHost)), toThem))).toContain('bootstrap: 4 5 6')
   })
 })

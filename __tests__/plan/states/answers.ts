@@ -16,7 +16,14 @@ export interface Answer {
 }
 
 /** After one of these a member serves as it is asked to. */
-const MENDS: readonly StageKind[] = ['found', 'start', 'join', 'roll', 'certificates', 'late-certificates']
+const MENDS: readonly StageKind[] = [
+  'bootstrap',
+  'start',
+  'join',
+  'roll',
+  'certificates',
+  'late-certificates',
+]
 /** Of each leg at least one host comes out mended. */
 const MAX_LEGS = 6
 
@@ -63,7 +70,7 @@ const after = (states: Hosts, { stages }: ReadyPlan): Hosts => {
 }
 
 const WORDS: ReadonlyMap<StageKind, string> = new Map([
-  ['found', 'creates the cluster'],
+  ['bootstrap', 'creates the cluster'],
   ['certificates', 'renews a certificate'],
   ['start', 'starts the cluster'],
   ['take-out', 'removes a member'],

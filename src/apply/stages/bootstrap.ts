@@ -37,7 +37,10 @@ import { waitUntilActive } from '../serving.js'
  * server/etcdserver/cluster_util.go, isMemberBootstrapped). While it asks, it listens but does not answer. So
  * members that start at the same instant wait for each other, a second for each peer.
  */
-export const found = async (items: readonly StageItems['found'][], context: ApplyContext): Promise<void> => {
+export const found = async (
+  items: readonly StageItems['bootstrap'][],
+  context: ApplyContext,
+): Promise<void> => {
   const { desired, say, signal } = context
   const starting = hostsOfItems(context, items)
   say(`starting ${starting.map(({ member }) => member.name).join(', ')}`)

@@ -53,7 +53,7 @@ export const newMemberFindings = (
 
 /** Returns the work that a host is checked for: the bootstrap, and the installation if one is needed. */
 const bootstrapWork = (desired: Desired, host: HostObserved): ReadonlySet<Work> =>
-  new Set<Work>(['found', ...when(releaseDifferences(desired, host).length > 0, 'install')])
+  new Set<Work>(['bootstrap', ...when(releaseDifferences(desired, host).length > 0, 'install')])
 
 /** Reports other running etcds that conflict with the member. */
 const foreignFindings = (desired: Desired, member: Member, host: HostObserved): readonly HostFinding[] =>

@@ -31,12 +31,12 @@ import {
  */
 export const accountCheck: Check = {
   name: 'service user and group',
-  stops: ['found', 'restart', 'start', 'renew', 'correct'],
+  stops: ['bootstrap', 'restart', 'start', 'renew', 'correct'],
   find: ({ desired: { layout }, host, works }) => {
     const { serviceUser: user, dataDir } = layout
     if (user === 'root') return []
     // A bootstrap creates the user.
-    if (!host.userExists) return when(!works.has('found'), missingUserFinding(user, dataDir))
+    if (!host.userExists) return when(!works.has('bootstrap'), missingUserFinding(user, dataDir))
     if (host.account === undefined || layout.adopted) return []
     const { uid, nameOfUid, groupExists } = host.account
     return [
@@ -48,7 +48,7 @@ export const accountCheck: Check = {
       ...when(nameOfUid !== '' && nameOfUid !== user, {
         kind: 'uid-shared',
         problem: `the users ${user} and ${nameOfUid} have the same UID (${uid}), so each can read and change the other's files`,
-        next: works.has('found')
+        next: works.has('bootstrap')
           ? 'choose another service-user'
           : uid === '0'
             ? `during maintenance, one host at a time, give ${user} another UID (usermod --uid) and chown the member's data, log and key to it`
@@ -143,7 +143,7 @@ const CLOCK_ADVICE = 'synchronise both clocks (NTP)'
  */
 export const clockCheck: Check = {
   name: 'clock',
-  stops: ['found', 'restart', 'install', 'renew'],
+  stops: ['bootstrap', 'restart', 'install', 'renew'],
   find: ({ host, observed: { hosts } }) => {
     if (!differsFromRunner(host)) return hostSkewFindings(host, hosts)
     const all =
@@ -193,7 +193,7 @@ const describeSkew = (ms: number): string =>
 /** Checks that the host runs systemd, through which the service is managed. */
 export const systemdCheck: Check = {
   name: 'init',
-  stops: ['found', 'restart', 'start', 'correct'],
+  stops: ['bootstrap', 'restart', 'start', 'correct'],
   find: ({ host }) =>
     when(host.init !== 'systemd', {
       kind: 'no-systemd',
@@ -205,7 +205,7 @@ export const systemdCheck: Check = {
 /** Checks that etcd has a release for the host's architecture, if one must be installed. */
 export const architectureCheck: Check = {
   name: 'machine',
-  stops: ['found', 'install'],
+  stops: ['bootstrap', 'install'],
   find: ({ host }) =>
     when(!hasRelease(host.machine), {
       kind: 'unsupported-architecture',
@@ -217,12 +217,12 @@ export const architectureCheck: Check = {
 /** Checks that the unit is not masked, because systemd would neither start nor enable it. */
 export const maskedUnitCheck: Check = {
   name: 'masked unit',
-  stops: ['found', 'restart', 'start', 'correct'],
+  stops: ['bootstrap', 'restart', 'start', 'correct'],
   find: ({ desired: { layout }, host: { service }, works }) =>
     when(service.loadState === 'masked', {
       kind: 'unit-masked',
       problem: `${layout.serviceName}.service is masked`,
-      next: `run systemctl unmask ${layout.serviceName} there${works.has('found') ? ', or choose another service-name' : ''}`,
+      next: `run systemctl unmask ${layout.serviceName} there${works.has('bootstrap') ? ', or choose another service-name' : ''}`,
     }),
 }
 
@@ -242,7 +242,7 @@ const hasRelease = (name: string): boolean => {
  */
 export const privatePathsCheck: Check = {
   name: 'only root can write to parent directories',
-  stops: ['found', 'restart', 'install', 'renew', 'correct', 'backup'],
+  stops: ['bootstrap', 'restart', 'install', 'renew', 'correct', 'backup'],
   find: ({ desired, host: { exposed = [] }, works, snapshotOf }) => {
     // Root follows no link in the data directories of an adopted member (sh/lib/pin.sh).
     const leavesData = hasForeignDirectories(desired.layout)

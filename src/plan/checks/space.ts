@@ -7,7 +7,7 @@ import { oldDataAdvice } from './old-data-advice.js'
 
 /**
  * A kind of work on a host.
- * - `found`: bootstrap its member, or finish that.
+ * - `bootstrap`: start its member for the first time, or finish that.
  * - `restart`: restart its member in a rolling restart, even if it is down.
  * - `start`: start a stopped member with the files that it has.
  * - `install`: install a release.
@@ -15,7 +15,7 @@ import { oldDataAdvice } from './old-data-advice.js'
  * - `correct`: fix modes, owners, the start at boot or the unit's text, without a restart.
  * - `backup`: only take a snapshot.
  */
-export type Work = 'found' | 'restart' | 'start' | 'install' | 'renew' | 'correct' | 'backup'
+export type Work = 'bootstrap' | 'restart' | 'start' | 'install' | 'renew' | 'correct' | 'backup'
 
 /** One host, and what is about to be done there. */
 export interface WorkOnHost {
@@ -81,8 +81,8 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
   const { desired, host, works, snapshotOf, rolls = 1 } = planned
   const { layout, snapshot } = desired
   const does = (...any: readonly Work[]): boolean => any.some((work) => works.has(work))
-  const small = does('found', 'restart') ? SMALL_FILES_BYTES : does('renew', 'install') ? PAIR_BYTES : 0
-  const files = does('found', 'restart', 'renew', 'install') ? FEW_FILES : 0
+  const small = does('bootstrap', 'restart') ? SMALL_FILES_BYTES : does('renew', 'install') ? PAIR_BYTES : 0
+  const files = does('bootstrap', 'restart', 'renew', 'install') ? FEW_FILES : 0
   const place = (
     path: string,
     fact: DirectoryFact | undefined,
@@ -98,32 +98,32 @@ export const spaceNeeds = (planned: WorkOnHost): readonly SpaceNeed[] => {
     ...place(
       layout.binDir,
       host.binDir,
-      does('found', 'install'),
+      does('bootstrap', 'install'),
       does('install') ? RELEASE_BYTES * Math.min(rolls, MAX_RELEASES) : 0,
     ),
-    ...place(layout.caDir, host.caDir, does('found', 'restart', 'renew', 'correct'), small),
+    ...place(layout.caDir, host.caDir, does('bootstrap', 'restart', 'renew', 'correct'), small),
     ...place(
       'the directory of systemd units',
       host.unitDir,
-      does('found', 'restart', 'start', 'correct'),
+      does('bootstrap', 'restart', 'start', 'correct'),
       small,
     ),
     ...place(
       'the directory for temporary files',
       host.tempDir,
-      does('found', 'restart', 'renew', 'install'),
+      does('bootstrap', 'restart', 'renew', 'install'),
       small,
     ),
-    ...place("the action's state directory", host.stateDir, does('found', 'restart'), small),
+    ...place("the action's state directory", host.stateDir, does('bootstrap', 'restart'), small),
     ...place(
       layout.dataDir,
       host.dataDir,
-      does('found', 'restart', 'start', 'correct'),
+      does('bootstrap', 'restart', 'start', 'correct'),
       logIsInDataDir ? data + log : data,
       files,
       logIsInDataDir ? why : '',
     ),
-    ...place(layout.walDir, host.walDir, does('found', 'restart', 'start', 'correct'), log, files, why),
+    ...place(layout.walDir, host.walDir, does('bootstrap', 'restart', 'start', 'correct'), log, files, why),
     ...place(
       snapshot.dir,
       host.snapshotDir,
@@ -145,7 +145,8 @@ const whySnapshot = ({ works, desired: { snapshot }, rolls = 1 }: WorkOnHost): s
 /** Returns the bytes needed for data and log: most for a new member, less for a start, none without one. */
 const dataAndLogBytes = ({ host, works }: WorkOnHost): { readonly data: number; readonly log: number } => {
   if (works.has('restart') || works.has('start')) return { data: DATA_AT_START, log: LOG_AT_START }
-  if (!works.has('found') || (host.hasMemberData && host.process !== undefined)) return { data: 0, log: 0 }
+  if (!works.has('bootstrap') || (host.hasMemberData && host.process !== undefined))
+    return { data: 0, log: 0 }
   if (host.hasMemberData) return { data: DATA_AT_START, log: LOG_AT_START }
   // NEW_DATA_BYTES includes the log, unless that has its own directory.
   return { data: NEW_DATA_BYTES, log: host.walDir === undefined ? 0 : NEW_LOG_BYTES }
@@ -154,7 +155,7 @@ const dataAndLogBytes = ({ host, works }: WorkOnHost): { readonly data: number; 
 /** Checks that directories are writable, and that each file system has enough bytes and inodes. */
 export const spaceCheck: Check = {
   name: 'space',
-  stops: ['found', 'restart', 'start', 'install', 'renew', 'correct', 'backup'],
+  stops: ['bootstrap', 'restart', 'start', 'install', 'renew', 'correct', 'backup'],
   find: (planned) => {
     const places = spaceNeeds(planned)
     const down =
@@ -257,7 +258,7 @@ const joinWithAnd = (paths: readonly string[]): string =>
 /** Checks that `bin-dir` is not mounted noexec. Our scripts come over SSH, and need no such directory. */
 export const noexecCheck: Check = {
   name: 'bin-dir can be executed from',
-  stops: ['found', 'restart', 'start', 'install'],
+  stops: ['bootstrap', 'restart', 'start', 'install'],
   find: ({ desired: { layout }, host: { binDir } }) =>
     when(binDir.mount?.noexec, {
       kind: 'noexec',
@@ -272,7 +273,7 @@ export const noexecCheck: Check = {
  */
 export const mountCheck: Check = {
   name: 'disks are mounted',
-  stops: ['found', 'start'],
+  stops: ['bootstrap', 'start'],
   find: ({ host: { unmounted = [] } }) =>
     unmounted.map((point) => ({
       kind: 'disk-not-mounted',

@@ -10,7 +10,7 @@ declare module '../stage.js' {
   interface StageItems {
     readonly fetch: Item & { readonly version: string }
     readonly prepare: Item & { readonly act: Preparation }
-    readonly found: Item
+    readonly bootstrap: Item
     readonly guard: Item
     readonly confirm: Item
   }
@@ -116,10 +116,10 @@ const directoriesReason = ({ binDir, caDir, dataDir, walDir }: Layout): string =
   `if missing: ${[binDir, caDir, dataDir, walDir].filter((path) => path !== '').join(', ')}`
 
 /** A member that already runs on the right files is left alone. */
-export const found: StageRecord<'found'> = {
-  kind: 'found',
+export const firstStart: StageRecord<'bootstrap'> = {
+  kind: 'bootstrap',
   description:
-    'Enables and starts all members at once. Restarts one that runs on older files of an unfinished bootstrap.',
+    'Enables and starts all members at once. Restarts one that runs on older files of an unfinished bootstrap. Reports call it `found`.',
   words: { mark: '+', action: 'start', noun: 'member' },
   writes: true,
   plan: ({ founding }) => {

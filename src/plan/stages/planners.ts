@@ -43,7 +43,10 @@ const CONTENTS = {
     { stages: [resume] },
     { title: () => 'Rebuild the cluster from one member', stages: [members.disband, members.force] },
     { title: () => 'Fetch the release', stages: [bootstrap.fetch] },
-    { title: () => 'Bootstrap the cluster', stages: [bootstrap.prepare, bootstrap.found, bootstrap.guard] },
+    {
+      title: () => 'Bootstrap the cluster',
+      stages: [bootstrap.prepare, bootstrap.firstStart, bootstrap.guard],
+    },
     { title: () => 'Prepare the new layout', stages: [newPlaces] },
     { title: () => 'Correct the hosts', stages: [change.correct, change.tools] },
     { title: (n) => `Renew the certificate of ${count(n, 'member')}`, stages: [change.certificates] },

@@ -1,5 +1,5 @@
 import type { RunStep } from '../plan.js'
-import type { Stage } from '../stage.js'
+import { asReported, type Stage } from '../stage.js'
 import { STAGES } from '../stages/planners.js'
 
 /** Checks whether a stage needs approval in a later step. Every stage that restarts a member does. */
@@ -51,7 +51,7 @@ const actionsInStage = (stage: Stage): readonly Action[] => {
   const kind = stage.kind === 'late-certificates' ? 'certificates' : stage.kind
   return stage.items.map(({ reason, ...item }) => ({
     key: JSON.stringify([
-      kind,
+      kind === stage.kind ? asReported(stage).kind : kind,
       Object.entries(item)
         .filter(([name]) => name !== 'cutOff')
         .sort(([a], [b]) => (a < b ? -1 : 1)),

@@ -4,7 +4,7 @@ import { sameMembers } from '../../cluster/raft-members.js'
 import { sha256 } from '../differences/text-diff.js'
 import { wantedUnit } from '../differences/unit.js'
 import type { Plan, ReadyPlan } from '../plan.js'
-import { membersIn, type Stage } from '../stage.js'
+import { asReported, membersIn, type Stage } from '../stage.js'
 import { STAGES } from '../stages/planners.js'
 import { actionsIn } from './compare.js'
 
@@ -115,7 +115,7 @@ const digestedLaterSteps = ({ steps = [] }: ReadyPlan, waypoints: readonly Desir
 
 /** Returns what stages do and where, without reasons. The same work gives the same text. */
 export const workFingerprint = (stages: readonly Stage[]): string =>
-  canonicalJson(stages.map((stage) => [stage.kind, ...digestedItems(stage)]))
+  canonicalJson(stages.map((stage) => [asReported(stage).kind, ...digestedItems(stage)]))
 
 /** Returns the sorted items of a stage without reasons; none if the digest covers only its kind. */
 const digestedItems = ({ kind, items }: Stage): readonly string[] =>

@@ -15,7 +15,7 @@ export interface HostWithDependents {
 const STARTING: readonly StageKind[] = [
   'resume',
   'force',
-  'found',
+  'bootstrap',
   'start',
   'join',
   'relocate',
@@ -59,7 +59,7 @@ export const listUnits = (units: readonly string[]): string => visibleLine([...u
 const fateOfRunning = (stages: readonly Stage[], member: string): string | undefined => {
   if (stoppedForGood(stages).includes(member)) return 'stopped with etcd, and not started again'
   if (pausedIn(stages).includes(member)) return 'stopped with etcd, and started again once it is back'
-  return membersIn(stages, 'roll', 'found').includes(member) ? 'restarted with etcd' : undefined
+  return membersIn(stages, 'roll', 'bootstrap').includes(member) ? 'restarted with etcd' : undefined
 }
 
 /** Returns a sentence for each host whose dependents the stages stop, restart or start. */
