@@ -24,6 +24,12 @@ describe('docs/report.schema.json', () => {
     ['a run that did not begin', documentOf({ verdict: undefined, timings: [] })],
   ])('describes the report of %s', (_, document) => expect(schemaFaults(document)).toEqual([]))
 
+  // The generator writes {}, which accepts anything, for a type that it cannot follow.
+  it.each(['before', 'roll', 'phases', 'snapshot', 'snapshots', 'restored', 'commitLatencies', 'recorded'])(
+    'says what %s is',
+    (field) => expect(schemaFaults({ ...(documentOf({}) as object), [field]: 7 })).not.toEqual([]),
+  )
+
   it('describes what was recorded of any world, and the plan for it', () => {
     fc.assert(
       fc.property(anyWorld, (observed) => {

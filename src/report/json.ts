@@ -20,7 +20,7 @@ import { asReported, membersIn, type ReportedStage } from '../plan/stage.js'
 import { planDigest } from '../plan/steps/digest.js'
 import { withDependentEffects } from '../plan/warnings/dependents.js'
 import { planLines } from './lines.js'
-import type { Outcome } from './outcome.js'
+import type { Outcome, RunResults } from './outcome.js'
 
 /**
  * A plan in the report and the output `plan`. `summary` and `steps` cover the run, the rest its first step.
@@ -156,30 +156,30 @@ export interface ReportDocument {
   readonly cancelled: boolean
   readonly warnings: readonly string[]
   /** The members' status before anything was changed. */
-  readonly before: Outcome['before'] | null
+  readonly before: RunResults['before'] | null
   /** The last look of a roll. */
-  readonly lastSeen: Outcome['lastSeen'] | null
-  readonly roll: Outcome['roll'] | null
-  readonly defragmented: Outcome['defragmented'] | null
-  readonly phases: Outcome['phases'] | null
+  readonly lastSeen: RunResults['lastSeen'] | null
+  readonly roll: RunResults['roll'] | null
+  readonly defragmented: RunResults['defragmented'] | null
+  readonly phases: RunResults['phases'] | null
   readonly verdict: VerdictDocument | null
   readonly plan: PlanDocument | null
   readonly planDigest: string | null
-  readonly writeGap: Outcome['writeGap'] | null
-  readonly snapshot: Outcome['snapshot'] | null
+  readonly writeGap: RunResults['writeGap'] | null
+  readonly snapshot: RunResults['snapshot'] | null
   /** Only runs that list snapshots have it. */
-  readonly snapshots?: Outcome['snapshots']
+  readonly snapshots?: RunResults['snapshots']
   /** The data that is set aside on the hosts. Only `snapshots`, and `destroy` with `remove-data`, have it. */
-  readonly oldData?: Outcome['oldData']
+  readonly oldData?: RunResults['oldData']
   /** Only a restore and its plan have it. */
-  readonly restored?: Outcome['restored']
+  readonly restored?: RunResults['restored']
   /** Milliseconds in which no member served. Only a restore that has replaced a serving cluster has it. */
   readonly downtimeMs?: number
-  readonly commitLatencies: Outcome['commitLatencies']
+  readonly commitLatencies: RunResults['commitLatencies']
   readonly certificateDaysLeft: number | null
   readonly timings: Outcome['timings']
   /** The facts from which the plan was made, for `etcd-deploy replay`. */
-  readonly recorded: Outcome['recorded'] | null
+  readonly recorded: RunResults['recorded'] | null
 }
 
 type VerdictDocument = Omit<HealthVerdict, 'problems'> & { readonly problems: readonly string[] }
